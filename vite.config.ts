@@ -7,21 +7,21 @@ import react from '@vitejs/plugin-react';
 import { defineConfig, mergeConfig } from 'vite';
 import type { ViteUserConfig } from 'vitest/config';
 import { CHUNKS } from './src/build/chunks.ts';
-import { assetHeaders, contentPolicy } from './src/build/content-policy.ts';
+import { assetHeadersPlugin, contentPolicyPlugin } from './src/build/content-policy.ts';
 import { customMedia } from './src/build/custom-media.ts';
-import { essay } from './src/build/essay/plugin.ts';
+import { essayPlugin } from './src/build/essay/plugin.ts';
 import { firstFramePlugin } from './src/build/first-frame.ts';
-import { manual } from './src/build/manual/plugin.ts';
-import { networkFile } from './src/build/network-file.ts';
-import { offline } from './src/build/offline.ts';
-import { oldBrowser } from './src/build/old-browser.ts';
-import { plainExports } from './src/build/plain-exports.ts';
-import { preloads } from './src/build/preloads.ts';
-import { publicUrl } from './src/build/public-url.ts';
-import { gzippedWasm, withoutWasmUrl } from './src/build/quickjs.ts';
-import { recordings } from './src/build/recordings.ts';
-import { SINGLE, singleConfig, singleFile } from './src/build/single-file.ts';
-import { workerChunks } from './src/build/worker-chunks.ts';
+import { manualPlugin } from './src/build/manual/plugin.ts';
+import { lanUrlsPlugin } from './src/build/network-file.ts';
+import { offlinePlugin } from './src/build/offline.ts';
+import { oldBrowserNoticePlugin } from './src/build/old-browser.ts';
+import { plainExportsPlugin } from './src/build/plain-exports.ts';
+import { preloadsPlugin } from './src/build/preloads.ts';
+import { publicUrlPlugin } from './src/build/public-url.ts';
+import { gzipWasmPlugin, removeWasmUrlPlugin } from './src/build/quickjs.ts';
+import { recordingsPlugin } from './src/build/recordings.ts';
+import { SINGLE_FILE_MODE, singleFileConfig, singleFilePlugin } from './src/build/single-file.ts';
+import { workerChunksPlugin } from './src/build/worker-chunks.ts';
 import { BREAKPOINTS } from './src/ui/kit/breakpoints.ts';
 import { sized } from './test/tiers.ts';
 
@@ -43,17 +43,17 @@ const config: ViteUserConfig = {
   plugins: [
     react(),
     firstFramePlugin(),
-    oldBrowser(),
-    plainExports(),
-    withoutWasmUrl(),
-    gzippedWasm(),
-    publicUrl(),
-    recordings(),
+    oldBrowserNoticePlugin(),
+    plainExportsPlugin(),
+    removeWasmUrlPlugin(),
+    gzipWasmPlugin(),
+    publicUrlPlugin(),
+    recordingsPlugin(),
   ],
   css: { postcss: { plugins: [customMedia(BREAKPOINTS)] } },
   worker: {
     format: 'es',
-    plugins: () => [withoutWasmUrl(), gzippedWasm()],
+    plugins: () => [removeWasmUrlPlugin(), gzipWasmPlugin()],
     rolldownOptions: { checks: { pluginTimings: false } },
   },
   build: {
@@ -141,21 +141,21 @@ const config: ViteUserConfig = {
 };
 
 export default defineConfig(({ mode }) =>
-  mode === SINGLE
+  mode === SINGLE_FILE_MODE
     ? mergeConfig(config, {
-        ...singleConfig,
-        plugins: [singleFile(), contentPolicy({ isSingleFile: true })],
+        ...singleFileConfig,
+        plugins: [singleFilePlugin(), contentPolicyPlugin({ isSingleFile: true })],
       })
     : mergeConfig(config, {
         plugins: [
-          workerChunks(),
-          preloads(),
-          manual(),
-          essay(),
-          offline(),
-          contentPolicy({ isSingleFile: false }),
-          assetHeaders(),
-          networkFile(),
+          workerChunksPlugin(),
+          preloadsPlugin(),
+          manualPlugin(),
+          essayPlugin(),
+          offlinePlugin(),
+          contentPolicyPlugin({ isSingleFile: false }),
+          assetHeadersPlugin(),
+          lanUrlsPlugin(),
         ],
       }),
 );

@@ -8,8 +8,8 @@
  * `README.md` in this folder describes the whole layout.
  */
 import { installFeatures } from './ui/kit/registry.ts';
-import { keepTrying } from './ui/kit/retry.ts';
-import { OTHER_DOCUMENTS } from './entries/documents.ts';
+import { retryWithBackoff } from './ui/kit/retry.ts';
+import { STANDALONE_DOCUMENTS } from './entries/documents.ts';
 import { FEATURES } from './entries/features.ts';
 import { allowPageTranslation } from './ui/shell/page-translation.ts';
 import { retryStylesheets } from './ui/shell/stylesheets.ts';
@@ -19,6 +19,6 @@ retryStylesheets();
 allowPageTranslation();
 installFeatures(FEATURES);
 
-const standalone = OTHER_DOCUMENTS.find(({ isOpen }) => isOpen());
-if (standalone) keepTrying(standalone.start);
+const standalone = STANDALONE_DOCUMENTS.find(({ isOpen }) => isOpen());
+if (standalone) retryWithBackoff(standalone.start);
 else startApp(document.getElementById('root')!);

@@ -14,19 +14,19 @@ import type { ShellContext } from './ui/kit/context.ts';
 import { LiveMap } from './ui/map/run/map-wiring.tsx';
 import { AppShell } from './ui/shell/app-shell.tsx';
 import { watchFirstScreen } from './ui/shell/first-screen.ts';
-import { fetchPanels } from './ui/shell/preload.ts';
+import { preloadCommonPanels } from './ui/shell/preload.ts';
 import { createScreen } from './ui/kit/screen.ts';
 import { attachSounds } from './ui/shell/sound/attach-sounds.ts';
-import { fontsLoaded } from './ui/kit/fonts.ts';
-import { applyEarlyPresses } from './ui/top/early-presses.ts';
+import { waitForFonts } from './ui/kit/fonts.ts';
+import { connectPrerenderedControls } from './ui/top/early-presses.ts';
 import { en } from './ui/text/en.ts';
 import type { Messages } from './ui/text/en.ts';
-import { keepTrying } from './ui/kit/retry.ts';
+import { retryWithBackoff } from './ui/kit/retry.ts';
 import { loadWords } from './ui/text/load.ts';
 import { registerServiceWorker } from './worker/base/trusted.ts';
-import { newerBuild, watchForDeploy, watchForNewerBuild } from './ui/shell/newer-build.ts';
-import { isMetered, saveForOffline } from './ui/kit/offline-copy.ts';
-import { provided } from './ui/kit/registry.ts';
+import { newerBuildStore, watchForDeploy, watchForNewerBuild } from './ui/shell/newer-build.ts';
+import { isMeteredConnection, saveForOffline } from './ui/kit/offline-copy.ts';
+import { findFeatureService } from './ui/kit/registry.ts';
 import { FEATURES } from './entries/features.ts';
 import { inOpening } from './app/player/guided.ts';
 // Import these styles last, so that they come after the screen's and the features' styles in the
@@ -57,7 +57,7 @@ function render({ app, screen }: Parts, container: HTMLElement): void {
 
   /** Loads messages and font before rendering, so that the page is never half translated. */
   async function applyLanguage(language: Language): Promise<void> {
-    const [messages] = await Promise.all([loadWords(language), fontsLoaded(language)]);
+    const [messages] = await Promise.all([loadWords(language), waitForFonts(language)]);
     if (app.store.getState().language === language) show(language, messages);
   }
 
@@ -81,7 +81,7 @@ function render({ app, screen }: Parts, container: HTMLElement): void {
     if (now.theme !== before.theme) applyTheme(now);
     if (now.language !== before.language) void switchLanguage(now.language);
   });
-  keepTrying(() =>
+  retryWithBackoff(() =>
     applyLanguage(app.store.getState().language).catch((error: unknown) => {
       // Show English, which is bundled with this script, until a retry loads the user's language.
       if (!shown) show('en', en);
@@ -99,9 +99,9 @@ function listenForKeys({ app, screen }: Parts): void {
   /** Lazy-loads the key handler without blocking rendering. On failure, retries at the next key press. */
   async function loadKeyHandler(): Promise<void> {
     try {
-      const { attachAccess } = await import('./ui/shell/access/attach.ts');
+      const { attachAccessibility } = await import('./ui/shell/access/attach.ts');
       document.removeEventListener('keydown', holdKey);
-      attachAccess({ app, screen }, earlyKeys);
+      attachAccessibility({ app, screen }, earlyKeys);
     } catch {
       // Loading failed. Discard the buffered key presses, because a later retry would replay them much too late.
       earlyKeys.length = 0;
@@ -120,14 +120,14 @@ function fetchTheRestLater({ store, preloadQueries }: App, gate: Gate): void {
   // Ignore a failed preload. A panel that fails to load is fetched again when it is opened.
   const preload = async (): Promise<void> => {
     await new Promise<void>((resolve) => gate.whenOpen(resolve));
-    await fetchPanels(store.getState().language).catch(() => undefined);
-    if (!isMetered()) preloadQueries();
+    await preloadCommonPanels(store.getState().language).catch(() => undefined);
+    if (!isMeteredConnection()) preloadQueries();
   };
   const acted = new Promise<void>((resolve) => {
     // Ignore the press while an update is on offer, since it may be on the Reload button. Giving
     // the old service worker work at that point would delay the new service worker by 30 s.
     const onPress = (): void => {
-      if (!newerBuild.getState().reload) resolve();
+      if (!newerBuildStore.getState().reload) resolve();
     };
     for (const type of ['pointerdown', 'keydown']) addEventListener(type, onPress);
   });
@@ -151,7 +151,7 @@ function fetchTheRestLater({ store, preloadQueries }: App, gate: Gate): void {
     const { summary, embedded } = state;
     const isPlaying = inOpening(state) && state.guided?.phase !== 'waiting';
     // Do not preload in an embed, because the visitor of the host page may never use the app.
-    if (embedded || isMetered() || summary.traceHash === '' || isPlaying) return;
+    if (embedded || isMeteredConnection() || summary.traceHash === '' || isPlaying) return;
     stopWatching();
     void preload();
   });
@@ -160,9 +160,9 @@ function fetchTheRestLater({ store, preloadQueries }: App, gate: Gate): void {
 export function startApp(container: HTMLElement): void {
   const gates = { run: new Gate(), background: new Gate() };
   const app = createBrowserApp(
-    provided('openingScript') ?? undefined,
+    findFeatureService('openingScript') ?? undefined,
     gates,
-    provided('offerNextStep') ?? undefined,
+    findFeatureService('offerNextStep') ?? undefined,
   );
   const screen = createScreen();
   app.start();
@@ -180,7 +180,7 @@ export function startApp(container: HTMLElement): void {
       reportError(error);
     }
   }
-  applyEarlyPresses(container, app.actions);
+  connectPrerenderedControls(container, app.actions);
   fetchTheRestLater(app, gates.background);
   render({ app, screen }, container);
 }

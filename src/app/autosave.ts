@@ -4,28 +4,28 @@
  */
 import type { AppPorts } from './ports.ts';
 import {
-  NOTHING_SAVED,
+  DEFAULT_PREFERENCES,
   OWN_RUN_KEY,
-  ownFirst,
-  readRunText,
-  readSaved,
-  savedFrom,
-  mergeSaved,
-  writeSaved,
+  layeredStorage,
+  readStoredText,
+  readPreferences,
+  preferencesFromState,
+  mergePreferences,
+  writePreferences,
 } from './persistence/saved.ts';
-import type { Saved } from './persistence/saved.ts';
+import type { SavedPreferences } from './persistence/saved.ts';
 import type { Storage } from './state/storage.ts';
 import type { State } from './state/state.ts';
 import type { WorkLibrary } from './state/work.ts';
 import { createWorkLibrary } from './my-work/library.ts';
-import { importReleasedDrafts } from './my-work/released-drafts.ts';
+import { importLegacyDrafts } from './my-work/released-drafts.ts';
 
 const hasStoredRun = (storage: Storage): boolean =>
-  readRunText(storage, OWN_RUN_KEY) !== '' || readSaved(storage).fragment !== null;
+  readStoredText(storage, OWN_RUN_KEY) !== '' || readPreferences(storage).fragment !== null;
 
 export class Autosave {
   /** The preferences as they were stored at startup. */
-  readonly saved: Saved;
+  readonly saved: SavedPreferences;
   readonly isFirstVisit: boolean;
   /**
    * Storage for runs and drafts saved as text. Reads try this tab's storage first, and writes also
@@ -35,15 +35,15 @@ export class Autosave {
   readonly work: WorkLibrary;
   private readonly ports: Pick<AppPorts, 'storage' | 'tabStorage'>;
   /** The preferences that this tab last saved. */
-  private lastSaved: Saved;
+  private lastSaved: SavedPreferences;
 
   constructor(ports: Autosave['ports']) {
     this.ports = ports;
-    this.storage = ownFirst(ports.tabStorage, ports.storage);
+    this.storage = layeredStorage(ports.tabStorage, ports.storage);
     this.work = createWorkLibrary(ports.storage);
-    for (const place of [ports.storage, ports.tabStorage]) importReleasedDrafts(this.work, place);
-    this.saved = this.lastSaved = readSaved(ports.storage);
-    this.isFirstVisit = this.saved === NOTHING_SAVED && !this.hasRun;
+    for (const place of [ports.storage, ports.tabStorage]) importLegacyDrafts(this.work, place);
+    this.saved = this.lastSaved = readPreferences(ports.storage);
+    this.isFirstVisit = this.saved === DEFAULT_PREFERENCES && !this.hasRun;
   }
 
   /**
@@ -56,8 +56,8 @@ export class Autosave {
 
   savePreferences(state: State, openingSeen: boolean): void {
     const { storage } = this.ports;
-    const now = { ...this.lastSaved, ...savedFrom(state, openingSeen) };
-    writeSaved(storage, mergeSaved(readSaved(storage), this.lastSaved, now));
+    const now = { ...this.lastSaved, ...preferencesFromState(state, openingSeen) };
+    writePreferences(storage, mergePreferences(readPreferences(storage), this.lastSaved, now));
     this.lastSaved = now;
   }
 }

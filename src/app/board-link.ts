@@ -5,24 +5,27 @@
 import { isBoardRun } from '../engine/internal.ts';
 import type { Run } from '../engine/internal.ts';
 import type { App } from './state/app.ts';
-import type { Opener } from './roles.ts';
-import { WHITEBOARD, showOnBoard } from './state/board.ts';
+import type { RunStarter } from './roles.ts';
+import { WHITEBOARD_PANEL_ID, showOnWhiteboard } from './state/board.ts';
 import { hasPanel } from './state/panels.ts';
 
 /**
  * Opens `run` on the whiteboard and returns true. If `run` is not a whiteboard run, does nothing
  * and returns false.
  */
-export function openOnBoard(
-  { store, opener }: Pick<App, 'store'> & { readonly opener: Pick<Opener, 'hasRun' | 'showOwn'> },
+export function tryOpenOnWhiteboard(
+  {
+    store,
+    opener,
+  }: Pick<App, 'store'> & { readonly opener: Pick<RunStarter, 'hasRun' | 'showOwn'> },
   run: Run,
 ): boolean {
-  if (!isBoardRun(run) || !hasPanel(WHITEBOARD)) return false;
+  if (!isBoardRun(run) || !hasPanel(WHITEBOARD_PANEL_ID)) return false;
   if (!opener.hasRun) opener.showOwn();
-  showOnBoard({ store }, run);
+  showOnWhiteboard({ store }, run);
   // Open the whiteboard again in a microtask. When a link is pasted into the address bar, the
   // caller next opens the page named in the URL's query, and a query that names no page would close
   // the whiteboard.
-  queueMicrotask(() => store.setState({ panel: WHITEBOARD }));
+  queueMicrotask(() => store.setState({ panel: WHITEBOARD_PANEL_ID }));
   return true;
 }

@@ -1,8 +1,8 @@
 import { isReload } from './routes/is-reload.ts';
-import { openWorker } from '../worker/client/channel.ts';
+import { openRunWorker } from '../worker/client/channel.ts';
 import type { App } from './state/app.ts';
 import { createApp } from './create-app.ts';
-import { everyFrame, followVisibility } from './frames.ts';
+import { onEveryFrame, trackVisibility } from './frames.ts';
 import type { DownloadGates } from './gate.ts';
 import { postponedChannel } from './postponed-channel.ts';
 import type { AppPorts } from './ports.ts';
@@ -10,8 +10,8 @@ import { lazyModule } from './lazy-module.ts';
 import { NO_STORAGE } from './persistence/saved.ts';
 import type { ListableStorage } from './state/storage.ts';
 import { syncHistoryEntry } from './routes/browser-history.ts';
-import { addressPort, followHistory, tidyAddress } from './routes/url-sync.ts';
-import { pageIn, playgroundIn } from './state/destinations.ts';
+import { createUrlPort, syncWithBrowserHistory, cleanUpUrl } from './routes/url-sync.ts';
+import { pageInQuery, playgroundInQuery } from './state/destinations.ts';
 
 /**
  * Returns the browser's storage, or a stub that stores nothing if storage is unavailable. Merely
@@ -36,33 +36,33 @@ export function createBrowserApp(
 ): App {
   const motionQuery = window.matchMedia('(prefers-reduced-motion: reduce)');
   const lazyCode = lazyModule(() => import('./lazy-code.ts'));
-  const unknownParameter = tidyAddress();
+  const unknownParameter = cleanUpUrl();
   syncHistoryEntry();
   const { search } = window.location;
   const embedded = new URLSearchParams(search).has('embed');
   const app: App = createApp({
-    openChannel: gates ? postponedChannel(openWorker, gates.run) : openWorker,
+    openChannel: gates ? postponedChannel(openRunWorker, gates.run) : openRunWorker,
     gates,
     openingScript,
     onPlainAddress: () => onPlainAddress?.(app),
     storage: browserStorage('localStorage'),
     tabStorage: browserStorage('sessionStorage'),
-    everyFrame,
-    address: addressPort(() => app, embedded),
+    everyFrame: onEveryFrame,
+    address: createUrlPort(() => app, embedded),
     reducedMotion: motionQuery.matches,
     languages: navigator.languages,
     reloaded: isReload(),
     lazyCode,
     device: navigator,
     embedded,
-    panel: pageIn(search),
-    playground: playgroundIn(search),
+    panel: pageInQuery(search),
+    playground: playgroundInQuery(search),
   });
   if (unknownParameter)
     app.store.setState({ notice: { key: 'address', parameters: { name: unknownParameter } } });
-  if (embedded) followVisibility(app.store, document.documentElement);
+  if (embedded) trackVisibility(app.store, document.documentElement);
   motionQuery.addEventListener('change', () => app.actions.setReducedMotion(motionQuery.matches));
-  followHistory(app, (then) => {
+  syncWithBrowserHistory(app, (then) => {
     if (lazyCode.getIfLoaded()) then();
     // Continue even if lazy loading fails. The failure is reported when the share link is opened.
     else void lazyCode.load().then(then, then);

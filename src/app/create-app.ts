@@ -6,7 +6,7 @@
  * The main parts are:
  * - `RunSession`, which owns the displayed run, its playhead and its worker.
  * - `InterventionController`, which applies the user's faults and requests.
- * - `Replays`, which replays the run with another mode, other settings or another seed.
+ * - `ReplayController`, which replays the run with another mode, other settings or another seed.
  * - `RunOpener` and `OwnRun`, which decide which run is on screen and whether that run is the
  *   user's.
  * - `Player`, which plays scripts such as the introduction and the lessons.
@@ -21,11 +21,11 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { InterventionController } from './interventions.ts';
 import type { App } from './state/app.ts';
 import { LinkRestore } from './link-restore.ts';
-import { preferenceActions } from './actions/preferences.ts';
-import { firstState } from './fresh.ts';
+import { createPreferenceActions } from './actions/preferences.ts';
+import { createInitialAppState } from './fresh.ts';
 import { withLockGuard } from './actions/lock-guard.ts';
-import { followPage } from './routes/follow-page.ts';
-import { wantsWholeRun } from './run/follow-window.ts';
+import { syncPageWithPanel } from './routes/follow-page.ts';
+import { shouldMeasureWholeRun } from './run/follow-window.ts';
 import { FrameLoop } from './frame-loop.ts';
 import { IdlePause } from './idle-pause.ts';
 import { freshCheckpoint } from './run/initial.ts';
@@ -33,19 +33,19 @@ import { Autosave } from './autosave.ts';
 import type { ComparisonRuns } from './compare/comparison-runs.ts';
 import { LazyCodeLoader } from './lazy-code-loader.ts';
 import { isHopByHop } from './run/watched.ts';
-import { GAP_MS } from './run/pacing.ts';
+import { MAX_FRAME_GAP_MS } from './run/pacing.ts';
 import type { AppPorts } from './ports.ts';
-import { ReceivedAddress } from './received-address.ts';
-import { Replays } from './replays.ts';
+import { ReceivedUrlGuard } from './received-address.ts';
+import { ReplayController } from './replays.ts';
 import { RunSession } from './run/session.ts';
 import type { Actions, State } from './state/state.ts';
 import { Player } from './player/player.ts';
 import { inOpening, isScriptOver, currentLessonPlace } from './player/guided.ts';
-import { runActions } from './actions/run.ts';
-import { timeActions } from './actions/time.ts';
+import { createRunActions } from './actions/run.ts';
+import { createTimeActions } from './actions/time.ts';
 import { OwnRun } from './own-run.ts';
-import { openActions } from './actions/open.ts';
-import { panelActions } from './actions/panel.ts';
+import { createOpenActions } from './actions/open.ts';
+import { createPanelActions } from './actions/panel.ts';
 import { RunOpener } from './run-opener.ts';
 import type { SessionListener } from './run/session-ports.ts';
 
@@ -87,8 +87,8 @@ class Application implements App {
   readonly session: RunSession;
   readonly opener: RunOpener;
   readonly ownRun: OwnRun;
-  readonly receivedAddress: ReceivedAddress;
-  readonly replays: Replays;
+  readonly receivedAddress: ReceivedUrlGuard;
+  readonly replays: ReplayController;
   readonly interventions: InterventionController;
   readonly linkRestore: LinkRestore;
   readonly autosave: Autosave;
@@ -121,8 +121,8 @@ class Application implements App {
     this.storage = this.autosave.storage;
     this.tabStorage = ports.tabStorage;
     this.work = this.autosave.work;
-    this.store = createStore<State>(() => firstState(this.autosave, ports));
-    followPage(this.store);
+    this.store = createStore<State>(() => createInitialAppState(this.autosave, ports));
+    syncPageWithPanel(this.store);
     this.session = new RunSession(
       this.store,
       ports.openChannel,
@@ -137,17 +137,17 @@ class Application implements App {
     this.linkRestore = new LinkRestore(this);
     this.player = new Player(this, this.session, () => this.replays.mustQueue);
     this.opener = new RunOpener(this);
-    this.receivedAddress = new ReceivedAddress(this);
-    this.replays = new Replays(this);
+    this.receivedAddress = new ReceivedUrlGuard(this);
+    this.replays = new ReplayController(this);
     this.interventions = new InterventionController(this);
     this.idle = new IdlePause(this.store);
     const actions = {
       ...this.interventions.actions,
-      ...runActions(this),
-      ...timeActions(this),
-      ...openActions(this),
-      ...panelActions(this),
-      ...preferenceActions(this),
+      ...createRunActions(this),
+      ...createTimeActions(this),
+      ...createOpenActions(this),
+      ...createPanelActions(this),
+      ...createPreferenceActions(this),
     };
     this.actions = withLockGuard(this, this.idle.wrapActions(actions, this.loop.wake));
     this.store.subscribe((now, before) => {
@@ -159,7 +159,7 @@ class Application implements App {
       if (FIELDS_IN_URL.some((field) => now[field] !== before[field]))
         this.hasUnsavedChanges = true;
       if (currentLessonPlace(now) !== currentLessonPlace(before)) this.hasUnsavedChanges = true;
-      const showWholeRun = wantsWholeRun(now, before);
+      const showWholeRun = shouldMeasureWholeRun(now, before);
       if (showWholeRun !== now.showWholeRun) this.store.setState({ showWholeRun });
     });
   }
@@ -197,11 +197,11 @@ class Application implements App {
   private readonly onAnimationFrame = (elapsedMs: number): void => {
     const { prefetch } = this.replays;
     // Skip this tick if the browser needs time to paint a newly selected run, or if the tab was hidden or stalled.
-    if (prefetch?.yieldsToPaint() || elapsedMs > GAP_MS) return;
+    if (prefetch?.yieldsToPaint() || elapsedMs > MAX_FRAME_GAP_MS) return;
     prefetch?.budget.recordFrame(elapsedMs);
     const pace = this.lazyCode
       .getIfLoaded()
-      ?.drawingPace(this.state, this.session, prefetch?.budget);
+      ?.renderThrottle(this.state, this.session, prefetch?.budget);
     const dueMs = (this.sinceTickMs += elapsedMs);
     if (pace && dueMs < pace.leastTickMs) return;
     this.sinceTickMs = 0;

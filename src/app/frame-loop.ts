@@ -5,7 +5,7 @@ import type { AppPorts } from './ports.ts';
  * How long the loop keeps running after the last call to `wake`. This is longer than the throttle
  * intervals that can delay the effects of a change.
  */
-export const QUIET_MS = 600;
+export const FRAME_LOOP_IDLE_MS = 600;
 
 export class FrameLoop {
   private readonly everyFrame: AppPorts['everyFrame'];
@@ -68,9 +68,9 @@ export class FrameLoop {
   private readonly frame = (elapsedMs: number): void => {
     // Cap the time that one frame adds. After a stall, the frames that were skipped may have left
     // work to do, so the loop must not stop at once.
-    this.quietMs += Math.min(elapsedMs, QUIET_MS / 10);
+    this.quietMs += Math.min(elapsedMs, FRAME_LOOP_IDLE_MS / 10);
     this.tick(elapsedMs);
-    if (this.quietMs < QUIET_MS) return;
+    if (this.quietMs < FRAME_LOOP_IDLE_MS) return;
     this.stop();
     this.onRest();
   };

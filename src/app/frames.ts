@@ -8,7 +8,7 @@ import type { State } from './state/state.ts';
  * just after the frame is painted, so that React's work and the browser's layout are two short
  * tasks instead of one long task.
  */
-export const everyFrame: AppPorts['everyFrame'] = (tick) => {
+export const onEveryFrame: AppPorts['everyFrame'] = (tick) => {
   let last: number | undefined;
   let isStopped = false;
   const afterPaint = (now: number): void => {
@@ -32,7 +32,7 @@ export const everyFrame: AppPorts['everyFrame'] = (tick) => {
  * Keeps the store's `isOutOfView` up to date as `element` enters and leaves the viewport. This also
  * works inside a cross-origin iframe. Returns a function that stops observing.
  */
-export function followVisibility(store: StoreApi<State>, element: Element): () => void {
+export function trackVisibility(store: StoreApi<State>, element: Element): () => void {
   const observer = new IntersectionObserver((entries) =>
     store.setState({ isOutOfView: !entries.at(-1)!.isIntersecting }),
   );

@@ -1,7 +1,7 @@
 /** Pauses playback when the user is idle, to save battery and to keep an unattended run from reaching its end. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Actions, State } from './state/state.ts';
-import { CHANGING } from './actions/lock-guard.ts';
+import { RUN_CHANGING_ACTIONS } from './actions/lock-guard.ts';
 import { inOpening, inLesson } from './player/guided.ts';
 
 export const IDLE_PAUSE_MS = 180_000;
@@ -15,7 +15,12 @@ const AUTOMATIC: ReadonlySet<string> = new Set<keyof Actions>([
 ]);
 
 /** Actions that resume playback after an idle pause, because their effect shows only as time passes. */
-const RESUMING: ReadonlySet<string> = new Set([...CHANGING, 'compare', 'restart', 'setSpeed']);
+const RESUMING: ReadonlySet<string> = new Set([
+  ...RUN_CHANGING_ACTIONS,
+  'compare',
+  'restart',
+  'setSpeed',
+]);
 
 export class IdlePause {
   private readonly store: StoreApi<State>;

@@ -6,12 +6,12 @@
  * queued, so actions take effect in order. If a script such as a lesson is waiting for the user to
  * act, the action goes to the script's player instead.
  */
-import type { Change as Asked, Replacement } from '../engine/internal.ts';
+import type { Change as Asked, OverwriteRequest } from '../engine/internal.ts';
 import type { Refusal, UntimedIntervention } from '../worker/shared/messages.ts';
 import { lastUndoGroup } from '../worker/shared/undo-group.ts';
-import { CHANGES, isWaiting, focusOf } from './run/focus.ts';
-import { stormy } from './run/fault-status.ts';
-import { nothingNotice } from './run/intervention-notices.ts';
+import { WRITE_KIND_BY_VALUE_KIND, isAwaitingReply, displayedDataOf } from './run/focus.ts';
+import { hasActiveStorm } from './run/fault-status.ts';
+import { noEffectNotice } from './run/intervention-notices.ts';
 import type { State } from './state/state.ts';
 import type { SubmittedIntervention } from './run/result-notices.ts';
 import { isScriptOver, isInputPrompted } from './player/guided.ts';
@@ -19,13 +19,13 @@ import type { App } from './state/app.ts';
 import type { RunSession } from './run/session.ts';
 import type { ComparisonRuns } from './compare/comparison-runs.ts';
 import type { LazyCodeLoader } from './lazy-code-loader.ts';
-import type { Replays } from './replays.ts';
-import { playedRunOf } from './run/played.ts';
+import type { ReplayController } from './replays.ts';
+import { runAsPlayed } from './run/played.ts';
 
 interface Parts extends Pick<App, 'store' | 'player'> {
   readonly session: RunSession;
   readonly lazyCode: LazyCodeLoader;
-  readonly replays: Replays;
+  readonly replays: ReplayController;
   readonly comparisons: ComparisonRuns | null;
 }
 
@@ -79,7 +79,7 @@ export class InterventionController {
     if (refusal.kind === 'changes-nothing' && pending?.intervention === null)
       this.app.session.showNotice({ key: 'nothingBroken', parameters: this.stormParameters() });
     else if (refusal.kind === 'changes-nothing')
-      this.app.session.showNotice(nothingNotice(pending?.intervention ?? null));
+      this.app.session.showNotice(noEffectNotice(pending?.intervention ?? null));
     else this.app.session.showNotice({ key: refusal.kind, parameters: {} });
   }
 
@@ -114,8 +114,8 @@ export class InterventionController {
   }
 
   readonly pay = (client: string, amount: number): void => {
-    const { valueKind, isBehindFlows } = focusOf(this.state.scenario);
-    const kind = isBehindFlows ? 'pay' : CHANGES[valueKind];
+    const { valueKind, isBehindFlows } = displayedDataOf(this.state.scenario);
+    const kind = isBehindFlows ? 'pay' : WRITE_KIND_BY_VALUE_KIND[valueKind];
     if (kind) this.changeValue(client, { kind, amount });
   };
 
@@ -126,7 +126,7 @@ export class InterventionController {
     this.invoke({ client, request: this.steppedAct });
   };
 
-  readonly changeValue = (client: string, change: Asked | Replacement): void => {
+  readonly changeValue = (client: string, change: Asked | OverwriteRequest): void => {
     const key = this.keyOf(client);
     if (key !== undefined) this.invoke({ client, request: { kind: 'change', key, change } });
   };
@@ -151,7 +151,9 @@ export class InterventionController {
   private submit(interventions: readonly UntimedIntervention[]): void {
     if (this.app.player.intercept(interventions[0]!)) return;
     if (!this.mayActNow(() => this.submit(interventions))) return;
-    const refusal = this.app.lazyCode.getIfLoaded()?.refusalOf(this.state.run, interventions);
+    const refusal = this.app.lazyCode
+      .getIfLoaded()
+      ?.invalidInterventionNotice(this.state.run, interventions);
     if (refusal) return this.app.session.showNotice(refusal);
     // Hide the share link banner and any notice, since a notice's Undo button would now undo the wrong action.
     this.updateState({ notice: null, sharedRun: null });
@@ -167,7 +169,7 @@ export class InterventionController {
     for (const { client } of requests) {
       const phone = this.state.summary.phones.find((candidate) => candidate.client === client);
       const busyRuns = this.app.comparisons?.runsAwaitingReply(client) ?? '';
-      if (busyRuns !== '' || (phone && isWaiting(phone))) {
+      if (busyRuns !== '' || (phone && isAwaitingReply(phone))) {
         this.app.session.showNotice({ key: 'busy', parameters: { client, systems: busyRuns } });
         return;
       }
@@ -226,7 +228,7 @@ export class InterventionController {
    * to tell the user that "Repair" does not end a storm.
    */
   private stormParameters(): { readonly storm: number } {
-    return { storm: stormy(this.state.summary) ? 1 : 0 };
+    return { storm: hasActiveStorm(this.state.summary) ? 1 : 0 };
   }
 
   readonly undo = (): void => {
@@ -244,11 +246,11 @@ export class InterventionController {
   };
 
   private undoIntervention(): void {
-    const last = lastUndoGroup(playedRunOf(this.state).interventions);
+    const last = lastUndoGroup(runAsPlayed(this.state).interventions);
     if (last.length === 0) return;
     this.app.session.undo();
-    this.app.replays.whenCodeLoads(({ undoneNotice }) =>
-      this.app.session.showNotice(undoneNotice(last)),
+    this.app.replays.whenCodeLoads(({ interventionsUndoneNotice }) =>
+      this.app.session.showNotice(interventionsUndoneNotice(last)),
     );
   }
 

@@ -4,37 +4,41 @@
  * these exports through `LazyCodeLoader`.
  */
 import '../entries/systems.ts';
-import { LIMITS, parseRunOf, resolveScenario } from '../engine/internal.ts';
+import { LIMITS, parseRunWithValidScenario, resolveScenario } from '../engine/internal.ts';
 import type { Run } from '../engine/internal.ts';
 import type { UntimedIntervention } from '../worker/shared/messages.ts';
 import type { Notice } from './state/state.ts';
 
-export { openFragment, openText, replayNotice } from './persistence/documents.ts';
+export { decodeFragment, parseRunFileText, replayMismatchNotice } from './persistence/documents.ts';
 export { savedRuns } from './saved-runs/saved-runs.ts';
 export { isWorthKeeping } from './saved-runs/stored-run.ts';
 export {
-  bringBack,
+  reopenReplacedRun,
   dismissSharedBanner,
   offerUnfinishedLesson,
   openAndPlay,
-  openEntry,
+  openHistoryEntry,
   openLink,
   openRunItem,
-  returnToOwn,
-  reopenOwn,
+  returnToOwnRun,
+  reopenLastSavedRun,
 } from './open-link.ts';
 export { openPlayground } from './playground.ts';
-export { openAndSave } from './my-work/draft.ts';
-export { stepBack, stepBackTo, stepForth } from './state/changes.ts';
+export { openFileAndSaveTopology } from './my-work/draft.ts';
+export { undoRunChange, undoUntilRun, redoRunChange } from './state/changes.ts';
 export { applyUndoStep } from './undo-step.ts';
 export { createPrefetcher } from './compare/prefetch.ts';
 export { ComparisonRuns } from './compare/comparison-runs.ts';
-export { changeUndone, interventionNotice, undoneNotice } from './run/result-notices.ts';
-export { TimeMachine } from './time-machine.ts';
-export { offerOf, playbackStart } from './persistence/sharing.ts';
-export { drawingPace } from './run/drawing-pace.ts';
-export { standardCp } from './run/standard-cp.ts';
-export { switched, tuned } from './run/tuning.ts';
+export {
+  runChangeUndoneNotice,
+  interventionNotice,
+  interventionsUndoneNotice,
+} from './run/result-notices.ts';
+export { TimelineController } from './time-machine.ts';
+export { buildShareLink, playbackStart } from './persistence/sharing.ts';
+export { renderThrottle } from './run/drawing-pace.ts';
+export { withStandardCp } from './run/standard-cp.ts';
+export { switchRunMode, applySettingChanges } from './run/tuning.ts';
 
 export function isRunnable(run: Run): boolean {
   return run.settings.length <= LIMITS.settings && resolveScenario(run).ok;
@@ -44,12 +48,12 @@ export function isRunnable(run: Run): boolean {
  * Returns an error notice if the interventions could not be stored in a share link or file, for
  * example because an amount is too large. Returns null if they are valid.
  */
-export function refusalOf(
+export function invalidInterventionNotice(
   { scenario, ...run }: Run,
   untimed: readonly UntimedIntervention[],
 ): Notice | null {
   const interventions = untimed.map((intervention) => ({ ...intervention, at: 1 }));
-  const parsed = parseRunOf(scenario, { ...run, interventions });
+  const parsed = parseRunWithValidScenario(scenario, { ...run, interventions });
   if (parsed.ok) return null;
   const { kind, path, parameters } = parsed.problem;
   return { key: 'outOfLimits', parameters: { ...parameters, kind, field: path } };

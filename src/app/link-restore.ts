@@ -9,7 +9,7 @@ import { preferredLanguage } from './persistence/browser-language.ts';
 import type { RunSession } from './run/session.ts';
 import type { State } from './state/state.ts';
 import { InterventionNotices } from './intervention-notices.ts';
-import { SkippedRequests } from './skipped-requests.ts';
+import { SkippedRequestNotices } from './skipped-requests.ts';
 import type { LinkNotices } from './roles.ts';
 import type { LazyCodeLoader } from './lazy-code-loader.ts';
 
@@ -23,7 +23,7 @@ export class LinkRestore implements LinkNotices {
   private readonly store: StoreApi<State>;
   private readonly session: RunSession;
   private readonly lazyCode: LazyCodeLoader;
-  private readonly skipped: SkippedRequests;
+  private readonly skipped: SkippedRequestNotices;
   private readonly interventions: InterventionNotices;
   /** The share link being opened, and the run created from it. */
   private pending: { readonly link: LinkContent; readonly run: Run } | null = null;
@@ -34,7 +34,7 @@ export class LinkRestore implements LinkNotices {
     this.store = store;
     this.session = session;
     this.lazyCode = lazyCode;
-    this.skipped = new SkippedRequests(store);
+    this.skipped = new SkippedRequestNotices(store);
     this.interventions = new InterventionNotices(store);
   }
 
@@ -82,7 +82,7 @@ export class LinkRestore implements LinkNotices {
     const state = store.getState();
     // Compare the replay with the sender's result only if the run and playhead still match the share link.
     const matchesLink = state.run === run && session.playhead === link.playhead;
-    const notice = matchesLink && this.lazyCode.getIfLoaded()?.replayNotice(link, state);
+    const notice = matchesLink && this.lazyCode.getIfLoaded()?.replayMismatchNotice(link, state);
     // Do not replace the notice that offers to continue a lesson, because that offer is made only
     // once.
     if (notice && state.notice?.key !== 'unfinished') session.showNotice(notice);

@@ -7,31 +7,31 @@
  * a user's protocol code opens only after the user agrees to run that code.
  */
 import { ENGINE_REVISION, isSameRun, SECOND, protocolSourcesIn } from '../engine/internal.ts';
-import { isAlike } from '../formats/lesson/exercise-rules.ts';
+import { isEqualIgnoringKeyOrder } from '../formats/lesson/exercise-rules.ts';
 import { fragmentIn } from '../formats/link/address.ts';
 import type { LinkContent } from '../formats/link/link.ts';
-import { openOnBoard } from './board-link.ts';
+import { tryOpenOnWhiteboard } from './board-link.ts';
 import type { App } from './state/app.ts';
-import type { LinkNotices, Opener, RunOwnership, RunReplacer } from './roles.ts';
-import type { SavedRunsParts } from './saved-runs/saved-runs.ts';
-import { openFragment } from './persistence/documents.ts';
+import type { LinkNotices, RunStarter, RunOwnership, RunReplacer } from './roles.ts';
+import type { SavedRunsDeps } from './saved-runs/saved-runs.ts';
+import { decodeFragment } from './persistence/documents.ts';
 import type { OpenResult } from './persistence/documents.ts';
-import { UNFINISHED_KEY, readRunText, writeRunText } from './persistence/saved.ts';
+import { UNFINISHED_LESSON_KEY, readStoredText, writeStoredText } from './persistence/saved.ts';
 import { playbackStart, withLinkBranches } from './persistence/sharing.ts';
-import { readStoryPlace, writeStoryPlace } from './persistence/story-place.ts';
+import { readStoryPosition, writeStoryPosition } from './persistence/story-place.ts';
 import { inOpening } from './player/guided.ts';
 import { lessonPlaceholder } from './player/lesson-placeholder.ts';
-import { openOrHoldCode } from './run/held-code.ts';
+import { openAfterCodeConsent } from './run/held-code.ts';
 import { savedRuns } from './saved-runs/saved-runs.ts';
-import { isWorthKeeping, openStored, runOfItem } from './saved-runs/stored-run.ts';
+import { isWorthKeeping, decodeStoredRun, storedRunOfItem } from './saved-runs/stored-run.ts';
 import type { StoredRun } from './saved-runs/stored-run.ts';
-import { isOwnable } from './state/destinations.ts';
+import { canBeOwnRun } from './state/destinations.ts';
 import { hasPanel } from './state/panels.ts';
 import type { State } from './state/state.ts';
 import type { WorkItem } from './state/work.ts';
 
-export interface LinkParts extends SavedRunsParts, Pick<App, 'actions' | 'save'> {
-  readonly opener: Opener;
+export interface LinkOpenerDeps extends SavedRunsDeps, Pick<App, 'actions' | 'save'> {
+  readonly opener: RunStarter;
   readonly ownRun: RunOwnership;
   readonly replays: RunReplacer;
   readonly linkRestore: LinkNotices;
@@ -64,8 +64,8 @@ interface OpenOptions {
  * Opens the run of a browser history entry. `id` is the entry's `ownRunId`, which is undefined for
  * a link that the user followed. Returns false if the entry has no run, or the run cannot be read.
  */
-export function openEntry(
-  app: LinkParts,
+export function openHistoryEntry(
+  app: LinkOpenerDeps,
   fragment: string,
   id: number | null | undefined,
 ): boolean {
@@ -73,15 +73,17 @@ export function openEntry(
   const { tabStorage } = app;
   const stored = savedRuns(app).atEntry(fragment, id);
   if (id !== null && stored && showStored(app, stored)) return true;
-  const storedVisit = id === null && stored && openStored(stored);
+  const storedVisit = id === null && stored && decodeStoredRun(stored);
   if (!storedVisit && fragment === '') return false;
-  const opened: OpenResult = storedVisit ? { ok: true, link: storedVisit } : openFragment(fragment);
+  const opened: OpenResult = storedVisit
+    ? { ok: true, link: storedVisit }
+    : decodeFragment(fragment);
   if (!opened.ok) return open(app, opened, {});
   const { link } = opened;
-  if (!link.lesson && openOnBoard(app, link.run)) return true;
+  if (!link.lesson && tryOpenOnWhiteboard(app, link.run)) return true;
   const isUnread =
-    readStoryPlace(tabStorage, link.prefixHash) !== null ||
-    readRunText(tabStorage, UNREAD_KEY) === JSON.stringify(link.run);
+    readStoryPosition(tabStorage, link.prefixHash) !== null ||
+    readStoredText(tabStorage, UNREAD_KEY) === JSON.stringify(link.run);
   open(app, opened, { ownRunId: id, onShown: () => storedVisit && savedRuns(app).opened(stored) });
   // Show the banner again if it was never dismissed, or if a reload interrupted the link's story
   // (its narrated replay). The banner offers to resume the story.
@@ -93,16 +95,16 @@ export function openEntry(
  * Opens a link that the user followed, as a visit with a banner. If the link is exactly the URL of
  * the user's own run, opens that run instead.
  */
-function followLink(app: LinkParts, fragment: string, addsEntry: boolean): boolean {
+function followLink(app: LinkOpenerDeps, fragment: string, addsEntry: boolean): boolean {
   const runs = savedRuns(app);
   const own = runs.isOwnAddress(fragmentIn(fragment)) && runs.own;
   if (own && showStored(app, own, addsEntry)) return true;
-  const opened = openFragment(fragment);
-  if (opened.ok && !opened.link.lesson && openOnBoard(app, opened.link.run)) return true;
+  const opened = decodeFragment(fragment);
+  if (opened.ok && !opened.link.lesson && tryOpenOnWhiteboard(app, opened.link.run)) return true;
   if (!open(app, opened, { addsEntry })) return false;
   // Forget any saved position in the link's narrated story, so that a newly followed link opens at
   // the time that the link specifies.
-  writeStoryPlace(app.ports.tabStorage, null);
+  writeStoryPosition(app.ports.tabStorage, null);
   showBanner(app);
   return true;
 }
@@ -111,30 +113,30 @@ function followLink(app: LinkParts, fragment: string, addsEntry: boolean): boole
  * Shows the share-link banner. The banner is recorded in the tab's storage, so that a reload or
  * Back shows it again, until the user closes the banner or leaves the link's story.
  */
-function showBanner({ linkRestore, store, ports }: LinkParts): void {
+function showBanner({ linkRestore, store, ports }: LinkOpenerDeps): void {
   linkRestore.markShared();
   const { sharedRun } = store.getState();
   if (!sharedRun) return;
-  writeRunText(ports.tabStorage, JSON.stringify(sharedRun), UNREAD_KEY);
+  writeStoredText(ports.tabStorage, JSON.stringify(sharedRun), UNREAD_KEY);
   const stop = store.subscribe((state) => {
     if (state.sharedRun === sharedRun || state.guided?.script.kind === 'story') return;
     stop();
-    writeRunText(ports.tabStorage, '', UNREAD_KEY);
+    writeStoredText(ports.tabStorage, '', UNREAD_KEY);
   });
 }
 
-export function dismissSharedBanner({ store, session }: LinkParts, play: boolean): void {
+export function dismissSharedBanner({ store, session }: LinkOpenerDeps, play: boolean): void {
   if (play) session.seek(playbackStart(store.getState()));
   store.setState({ sharedRun: null, ...(play && { playing: true }) });
 }
 
 export function openLink(
-  app: LinkParts,
+  app: LinkOpenerDeps,
   fragment: string,
   story?: string,
   panel?: State['panel'],
 ): void {
-  const opened = story === undefined ? null : openFragment(fragment);
+  const opened = story === undefined ? null : decodeFragment(fragment);
   if (!opened?.ok) return void followLink(app, fragment, true);
   openLinkValue(app, { ...opened.link, playing: true }, { addsEntry: true });
   app.store.setState({
@@ -150,7 +152,7 @@ export function openLink(
 const MIN_WATCHED_TIME = 10 * SECOND;
 
 /** Arranges for a "restored" notice, if the user had changed or watched the run. */
-function announceReturn({ linkRestore }: LinkParts, stored: StoredRun): void {
+function announceReturn({ linkRestore }: LinkOpenerDeps, stored: StoredRun): void {
   if (stored.playhead >= MIN_WATCHED_TIME || isWorthKeeping(stored)) linkRestore.markRestored();
 }
 
@@ -158,11 +160,11 @@ function announceReturn({ linkRestore }: LinkParts, stored: StoredRun): void {
  * Shows the user's own run at the time where they left it. Returns false if no run is stored, or if
  * the stored run cannot be the user's own, such as a lesson.
  */
-export function returnToOwn(app: LinkParts): boolean {
+export function returnToOwnRun(app: LinkOpenerDeps): boolean {
   const { ownRun } = app;
   const stored = savedRuns(app).own;
-  const link = stored && openStored(stored);
-  if (!link || link.lesson || !isOwnable(link)) return false;
+  const link = stored && decodeStoredRun(stored);
+  if (!link || link.lesson || !canBeOwnRun(link)) return false;
   const isRemembered = ownRun.lastShown?.ownRunId === stored.id;
   showStored(app, stored);
   if (!isRemembered) announceReturn(app, stored);
@@ -173,7 +175,7 @@ export function returnToOwn(app: LinkParts): boolean {
  * Opens the last saved run, for a URL that names no run. Returns false if no run is saved, or the
  * run cannot be read.
  */
-export function reopenOwn(app: LinkParts): boolean {
+export function reopenLastSavedRun(app: LinkOpenerDeps): boolean {
   const { own } = savedRuns(app);
   if (!own || !showStored(app, own)) return false;
   announceReturn(app, own);
@@ -181,7 +183,7 @@ export function reopenOwn(app: LinkParts): boolean {
 }
 
 /** Reopens the run that the user's current run replaced. */
-export function bringBack(app: LinkParts): void {
+export function reopenReplacedRun(app: LinkOpenerDeps): void {
   app.save();
   const { earlier } = savedRuns(app);
   if (earlier && showStored(app, earlier, true)) app.linkRestore.markRestored();
@@ -191,18 +193,18 @@ export function bringBack(app: LinkParts): void {
  * Opens a run that is saved in My work. A run that was saved as a changed visit opens as a visit
  * again.
  */
-export function openRunItem(app: LinkParts, item: WorkItem): void {
-  showStored(app, runOfItem(item), true);
+export function openRunItem(app: LinkOpenerDeps, item: WorkItem): void {
+  showStored(app, storedRunOfItem(item), true);
 }
 
-function showStored(app: LinkParts, stored: StoredRun, addsEntry = false): boolean {
+function showStored(app: LinkOpenerDeps, stored: StoredRun, addsEntry = false): boolean {
   const { ownRun, store, opener } = app;
   const runs = savedRuns(app);
   const { own } = runs;
-  const link = openStored(stored);
+  const link = decodeStoredRun(stored);
   // Earlier releases saved whatever was on screen, even a lesson. Open such a run this once as a
   // visit, and forget it. Also forget a run that cannot be read.
-  if (!link || link.lesson || !isOwnable(link)) runs.forget(stored);
+  if (!link || link.lesson || !canBeOwnRun(link)) runs.forget(stored);
   if (!link) runs.setAside(stored.text);
   if (!link) return false;
   const isFirstRun = !opener.hasRun;
@@ -233,15 +235,15 @@ function showStored(app: LinkParts, stored: StoredRun, addsEntry = false): boole
  * Shows a notice that offers to continue the lesson that the user left unfinished. The lesson is
  * forgotten as soon as the notice is accepted, closed or replaced.
  */
-export function offerUnfinishedLesson({ store, ports }: LinkParts): void {
-  const fragment = readRunText(ports.storage, UNFINISHED_KEY);
+export function offerUnfinishedLesson({ store, ports }: LinkOpenerDeps): void {
+  const fragment = readStoredText(ports.storage, UNFINISHED_LESSON_KEY);
   if (fragment === '' || store.getState().notice) return;
   const notice = { key: 'unfinished', parameters: { fragment }, action: 'continue' } as const;
   store.setState({ notice });
   const stop = store.subscribe((state) => {
     if (state.notice === notice) return;
     stop();
-    writeRunText(ports.storage, '', UNFINISHED_KEY);
+    writeStoredText(ports.storage, '', UNFINISHED_LESSON_KEY);
   });
 }
 
@@ -249,16 +251,18 @@ const topologyName = ({ scenario }: State['run']): string | null =>
   typeof scenario === 'string' ? null : scenario.name;
 
 /** Opens a run from a file, as the user's own, and starts playing it. */
-export function openAndPlay(app: LinkParts, opened: OpenResult): void {
+export function openAndPlay(app: LinkOpenerDeps, opened: OpenResult): void {
   const { store, ownRun } = app;
   const shown = store.getState();
   const run = opened.ok ? opened.link.run : null;
-  if (run && openOnBoard(app, run)) return;
+  if (run && tryOpenOnWhiteboard(app, run)) return;
   const name = run && topologyName(run);
   // Pressing Run in the topology editor opens the topology again each time. Keep the same run id
   // then, so that the earlier versions become branches instead of separate saved runs.
   const isEdited =
-    name !== null && name === topologyName(shown.run) && isAlike(run!.settings, shown.run.settings);
+    name !== null &&
+    name === topologyName(shown.run) &&
+    isEqualIgnoringKeyOrder(run!.settings, shown.run.settings);
   const ownRunId = (isEdited && shown.ownRunId) || ownRun.newId();
   if (!open(app, opened, { ownRunId, addsEntry: true }) || store.getState().notice?.heldCode)
     return;
@@ -266,7 +270,7 @@ export function openAndPlay(app: LinkParts, opened: OpenResult): void {
   if (opened.ok && opened.warning) store.setState({ notice: opened.warning });
 }
 
-function open(app: LinkParts, opened: OpenResult, options: OpenOptions): boolean {
+function open(app: LinkOpenerDeps, opened: OpenResult, options: OpenOptions): boolean {
   app.store.setState({ notice: opened.ok ? null : opened.notice });
   if (opened.ok) openLinkValue(app, opened.link, options);
   return opened.ok;
@@ -276,10 +280,10 @@ function open(app: LinkParts, opened: OpenResult, options: OpenOptions): boolean
  * Opens a decoded link. If the link contains protocol code, first asks the user for permission to
  * run the code.
  */
-function openLinkValue(app: LinkParts, link: LinkContent, options: OpenOptions = {}): void {
+function openLinkValue(app: LinkOpenerDeps, link: LinkContent, options: OpenOptions = {}): void {
   const { ownRun, actions, opener, store } = app;
   if (!opener.hasRun && protocolSourcesIn(link).length > 0) opener.showOwn();
-  openOrHoldCode(app, link, () => {
+  openAfterCodeConsent(app, link, () => {
     const { ownRunId, guided, page, run } = store.getState();
     // Add no history entry if the same link is already open, so that Back leads to the screen
     // before the link.
@@ -289,13 +293,13 @@ function openLinkValue(app: LinkParts, link: LinkContent, options: OpenOptions =
       !page &&
       isSameRun(run, { ...link.run, engineRevision: run.engineRevision });
     if (options.addsEntry && opener.hasRun && !isAgain) actions.pushHistoryEntry();
-    const id = link.lesson || !isOwnable(link) ? null : (options.ownRunId ?? null);
+    const id = link.lesson || !canBeOwnRun(link) ? null : (options.ownRunId ?? null);
     ownRun.switchTo(id, () => showLink(app, link, id, options.left));
     options.onShown?.();
   });
 }
 
-function showLink(app: LinkParts, link: LinkContent, id: number | null, left?: State): void {
+function showLink(app: LinkOpenerDeps, link: LinkContent, id: number | null, left?: State): void {
   const { store, replays, session, opener } = app;
   const savesBranch = !inOpening(store.getState());
   opener.clearStage();

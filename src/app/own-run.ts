@@ -10,12 +10,12 @@ import type { Autosave } from './autosave.ts';
 import type { LazyCodeLoader } from './lazy-code-loader.ts';
 import type { AppPorts } from './ports.ts';
 import type { RunOwnership } from './roles.ts';
-import type { SavedRunsParts } from './saved-runs/saved-runs.ts';
+import type { SavedRunsDeps } from './saved-runs/saved-runs.ts';
 import { inOpening } from './player/guided.ts';
-import { isOwnable } from './state/destinations.ts';
+import { canBeOwnRun } from './state/destinations.ts';
 import type { State } from './state/state.ts';
 
-interface Parts extends SavedRunsParts {
+interface Parts extends SavedRunsDeps {
   readonly ports: AppPorts;
   readonly autosave: Pick<Autosave, 'hasRun'>;
   readonly lazyCode: LazyCodeLoader;
@@ -26,7 +26,7 @@ interface Parts extends SavedRunsParts {
  * code editor or an embed is always a visit.
  */
 const canBeOwn = (state: State): boolean =>
-  !state.guided && !state.codeEditor && !state.embedded && isOwnable(state);
+  !state.guided && !state.codeEditor && !state.embedded && canBeOwnRun(state);
 
 export class OwnRun implements RunOwnership {
   /**

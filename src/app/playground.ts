@@ -1,15 +1,15 @@
 import type { Run } from '../engine/internal.ts';
 import { STANDARD_SETTINGS } from './run/initial.ts';
 import { currentMode } from './run/main-service.ts';
-import { sameTraffic } from './run/traffic.ts';
-import { changeableOf, hasWork } from './saved-runs/stored-run.ts';
-import { isPlayground, playgroundOf } from './state/destinations.ts';
+import { trafficSettingsOf } from './run/traffic.ts';
+import { editableContentOf, hasUserWork } from './saved-runs/stored-run.ts';
+import { isPlayground, currentPlayground } from './state/destinations.ts';
 import type { Playground, State } from './state/state.ts';
 import type { App } from './state/app.ts';
-import type { Opener } from './roles.ts';
+import type { RunStarter } from './roles.ts';
 
 interface Parts extends Pick<App, 'store' | 'actions'> {
-  readonly opener: Pick<Opener, 'openScenario' | 'showOwn'>;
+  readonly opener: Pick<RunStarter, 'openScenario' | 'showOwn'>;
 }
 
 /**
@@ -19,7 +19,7 @@ interface Parts extends Pick<App, 'store' | 'actions'> {
  */
 const carriedFrom = (state: State): Partial<Run> => ({
   mode: currentMode(state),
-  settings: [...STANDARD_SETTINGS, ...sameTraffic(state.run)],
+  settings: [...STANDARD_SETTINGS, ...trafficSettingsOf(state.run)],
 });
 
 /**
@@ -34,9 +34,9 @@ export function openPlayground(
   const state = store.getState();
   const isVisit = state.ownRunId === null;
   if (wanted) {
-    if (wanted !== playgroundOf(state)) {
+    if (wanted !== currentPlayground(state)) {
       opener.openScenario(wanted, carriedFrom(state));
-      if (!isVisit && hasWork(changeableOf(state)))
+      if (!isVisit && hasUserWork(editableContentOf(state)))
         store.setState({ notice: { key: 'putAside', parameters: {}, action: 'bring-back' } });
     }
   } else if (isVisit) {

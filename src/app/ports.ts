@@ -1,4 +1,4 @@
-import type { OpenChannel } from '../worker/client/channel.ts';
+import type { OpenWorkerChannel } from '../worker/client/channel.ts';
 import type { NavigatorWithPower } from './compare/power-budget.ts';
 import type { DownloadGates } from './gate.ts';
 import type { LazyModule } from './lazy-module.ts';
@@ -22,7 +22,7 @@ export interface AppPorts extends PersistencePorts {
    * run.
    */
   readonly onPlainAddress?: () => void;
-  readonly openChannel: OpenChannel;
+  readonly openChannel: OpenWorkerChannel;
   /** Calls `tick` on every animation frame with the elapsed ms. Returns a function that stops it. */
   readonly everyFrame: (tick: (elapsedMs: number) => void) => () => void;
   readonly reducedMotion: boolean;

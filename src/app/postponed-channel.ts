@@ -1,4 +1,4 @@
-import type { OpenChannel, WorkerChannel } from '../worker/client/channel.ts';
+import type { OpenWorkerChannel, WorkerChannel } from '../worker/client/channel.ts';
 import type { Gate } from './gate.ts';
 
 /**
@@ -6,7 +6,7 @@ import type { Gate } from './gate.ts';
  * posted before then are queued, and delivered in order.
  */
 export const postponedChannel =
-  (openChannel: OpenChannel, gate: Gate): OpenChannel =>
+  (openChannel: OpenWorkerChannel, gate: Gate): OpenWorkerChannel =>
   (onMessage, died) => {
     if (gate.isOpen) return openChannel(onMessage, died);
     let channel: WorkerChannel | undefined;

@@ -8,15 +8,15 @@
  */
 import type { App } from './state/app.ts';
 import type { PersistencePorts } from './persistence/ports.ts';
-import type { Opener } from './roles.ts';
-import { WHITEBOARD, boardLinkOf } from './state/board.ts';
+import type { RunStarter } from './roles.ts';
+import { WHITEBOARD_PANEL_ID, boardLinkStoreOf } from './state/board.ts';
 
 interface Parts extends Pick<App, 'store'> {
   readonly ports: Pick<PersistencePorts, 'address'>;
-  readonly opener: Pick<Opener, 'hasRun'>;
+  readonly opener: Pick<RunStarter, 'hasRun'>;
 }
 
-export class ReceivedAddress {
+export class ReceivedUrlGuard {
   private readonly app: Parts;
   private isOpening = false;
   /** The URL fragment of a link that could not be opened because a download failed. */
@@ -34,7 +34,7 @@ export class ReceivedAddress {
     });
     // Forget a failed download once the whiteboard has shown the link's run, since the link did
     // open.
-    boardLinkOf(app.store).subscribe(({ received }, before) => {
+    boardLinkStoreOf(app.store).subscribe(({ received }, before) => {
       if (received === null && before.received !== null) this.release();
     });
   }
@@ -43,7 +43,8 @@ export class ReceivedAddress {
   get isKept(): boolean {
     const { store, ports } = this.app;
     const { notice, page } = store.getState();
-    const awaitsBoard = page === WHITEBOARD && boardLinkOf(store).getState().received !== null;
+    const awaitsBoard =
+      page === WHITEBOARD_PANEL_ID && boardLinkStoreOf(store).getState().received !== null;
     const awaitsPress = notice?.heldCode !== undefined;
     const hasFailed = this.failedFragment === ports.address.read();
     return this.isOpening || awaitsBoard || awaitsPress || hasFailed;

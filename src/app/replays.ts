@@ -14,25 +14,25 @@ import type { Micros, Mode } from '../engine/internal.ts';
 import type { RunChange, RunVersion } from './state/changes.ts';
 import type { ModePrefetcher } from './compare/prefetch.ts';
 import { currentMode } from './run/main-service.ts';
-import { CURTAIN } from './run/first-run.ts';
+import { PLAYBACK_START_TIME } from './run/first-run.ts';
 import { REWIND_MS } from './run/pacing.ts';
-import { isTrial } from './run/trial.ts';
+import { isSettingOrSeedChange } from './run/trial.ts';
 import type { LoadOptions } from './run/session-ports.ts';
-import type { State, SettingChange as Setting, Switched } from './state/state.ts';
+import type { State, SettingChange as Setting, RunWithSavedSettings } from './state/state.ts';
 import type { LazyCode } from './lazy-code.ts';
 import { inOpening, isInputPrompted } from './player/guided.ts';
 import type { ComparisonRuns } from './compare/comparison-runs.ts';
 import type { LazyCodeLoader } from './lazy-code-loader.ts';
 import type { AppPorts } from './ports.ts';
 import type { RunSession } from './run/session.ts';
-import type { Opener, RunOwnership, RunReplacer } from './roles.ts';
-import type { UndoParts } from './undo-step.ts';
+import type { RunStarter, RunOwnership, RunReplacer } from './roles.ts';
+import type { UndoDeps } from './undo-step.ts';
 
-interface Parts extends UndoParts {
+interface Parts extends UndoDeps {
   readonly session: RunSession;
   readonly ports: AppPorts;
   readonly lazyCode: LazyCodeLoader;
-  readonly opener: Pick<Opener, 'playOpening'>;
+  readonly opener: Pick<RunStarter, 'playOpening'>;
   readonly ownRun: RunOwnership;
   readonly comparisons: Pick<ComparisonRuns, 'isIntervening'> | null;
 }
@@ -43,7 +43,7 @@ interface Parts extends UndoParts {
  */
 const MAX_UNDO_DEPTH = 200;
 
-export class Replays implements RunReplacer {
+export class ReplayController implements RunReplacer {
   private readonly app: Parts;
   /** A FIFO queue of changes to the run, such as a new mode, that must wait until the worker is free. */
   private queuedChanges: (() => void)[] = [];
@@ -116,11 +116,11 @@ export class Replays implements RunReplacer {
   setMode(mode: Mode): void {
     const { player, session } = this.app;
     if (player.intercept({ kind: 'mode', mode })) return;
-    this.whenCodeLoads(({ switched }) => {
+    this.whenCodeLoads(({ switchRunMode }) => {
       const { run, savedTunableSettings, scenario } = this.state;
       if (session.intervening) this.enqueue(() => this.setMode(mode));
       else if (mode !== currentMode(this.state)) {
-        this.replay('rule', switched(run, mode, savedTunableSettings, scenario.shown), mode);
+        this.replay('rule', switchRunMode(run, mode, savedTunableSettings, scenario.shown), mode);
         this.explainReplay();
       }
     });
@@ -140,7 +140,12 @@ export class Replays implements RunReplacer {
   }
 
   /** Replays the same interventions with another mode or other settings, up to the same playhead. */
-  private replay(kind: RunChange['kind'], next: Switched, mode?: Mode, rewind = true): void {
+  private replay(
+    kind: RunChange['kind'],
+    next: RunWithSavedSettings,
+    mode?: Mode,
+    rewind = true,
+  ): void {
     const { store, session } = this.app;
     const { reducedMotion, scenario, summary } = this.state;
     // With background traffic, skip the rewind animation: the charts already show the effect of the change.
@@ -162,7 +167,7 @@ export class Replays implements RunReplacer {
   /** Replaces the current run. Unless `options.savesBranch` is false, undo returns to the previous one. */
   replaceRun(
     kind: RunChange['kind'],
-    { run, savedTunableSettings }: Switched,
+    { run, savedTunableSettings }: RunWithSavedSettings,
     playhead: Micros,
     options: Partial<LoadOptions> = {},
   ): void {
@@ -178,7 +183,9 @@ export class Replays implements RunReplacer {
     const { undoHistory, branches, run: previousRun } = this.state;
     const last = undoHistory.done.at(-1);
     const continuesSeries =
-      isTrial(kind) && isTrial(last?.kind) && isSameRun(last!.after.run, previousRun);
+      isSettingOrSeedChange(kind) &&
+      isSettingOrSeedChange(last?.kind) &&
+      isSameRun(last!.after.run, previousRun);
     const done = savesBranch
       ? [...undoHistory.done.slice(1 - MAX_UNDO_DEPTH), { kind, before: this.version(), after }]
       : [];
@@ -206,22 +213,22 @@ export class Replays implements RunReplacer {
   changeSettings(changes: readonly Setting[], mode?: Mode, rewind = true): void {
     const { session } = this.app;
     if (isInputPrompted(this.state)) return;
-    this.whenCodeLoads(({ tuned, isRunnable }) => {
+    this.whenCodeLoads(({ applySettingChanges, isRunnable }) => {
       if (session.intervening) {
         this.enqueue(() => this.changeSettings(changes, mode, rewind));
         return;
       }
-      const next = tuned(this.state, changes, mode, this.state.scenario.shown);
+      const next = applySettingChanges(this.state, changes, mode, this.state.scenario.shown);
       if (isRunnable(next.run)) this.replay('numbers', next, mode, rewind);
       else session.showNotice({ key: 'cannotTune', parameters: {} });
     });
   }
 
   restoreStandardCp(): void {
-    this.whenCodeLoads(({ standardCp }) => {
+    this.whenCodeLoads(({ withStandardCp }) => {
       const { run, savedTunableSettings } = this.state;
       if (this.app.session.intervening) this.enqueue(() => this.restoreStandardCp());
-      else this.replay('numbers', { run: standardCp(run), savedTunableSettings });
+      else this.replay('numbers', { run: withStandardCp(run), savedTunableSettings });
     });
   }
 
@@ -232,12 +239,12 @@ export class Replays implements RunReplacer {
   undo(otherwise: () => void): void {
     if (this.state.undoHistory.done.length === 0) otherwise();
     else
-      this.whenCodeLoads(({ stepBack, applyUndoStep, changeUndone }) => {
-        const step = stepBack(this.state.undoHistory, this.version());
+      this.whenCodeLoads(({ undoRunChange, applyUndoStep, runChangeUndoneNotice }) => {
+        const step = undoRunChange(this.state.undoHistory, this.version());
         if (!step) otherwise();
         else {
           applyUndoStep(this.app, step);
-          this.app.session.showNotice(changeUndone(step.change));
+          this.app.session.showNotice(runChangeUndoneNotice(step.change));
         }
       });
   }
@@ -245,8 +252,8 @@ export class Replays implements RunReplacer {
   redo(otherwise: () => void): void {
     if (this.state.undoHistory.undone.length === 0) otherwise();
     else
-      this.whenCodeLoads(({ stepForth, applyUndoStep }) => {
-        const step = stepForth(this.state.undoHistory, this.version());
+      this.whenCodeLoads(({ redoRunChange, applyUndoStep }) => {
+        const step = redoRunChange(this.state.undoHistory, this.version());
         if (step) applyUndoStep(this.app, step);
         else otherwise();
       });
@@ -259,8 +266,8 @@ export class Replays implements RunReplacer {
     const { run } = outgoingRun ?? {};
     if (!outgoingRun) session.cancelSeek();
     else if (run)
-      this.whenCodeLoads(({ stepBackTo, applyUndoStep }) => {
-        const step = stepBackTo(run, this.state.undoHistory, this.version());
+      this.whenCodeLoads(({ undoUntilRun, applyUndoStep }) => {
+        const step = undoUntilRun(run, this.state.undoHistory, this.version());
         if (step) applyUndoStep(this.app, step);
       });
     else {
@@ -278,7 +285,7 @@ export class Replays implements RunReplacer {
     store.setState({ notice: null });
     if (lock !== 'none') {
       // A run opened from a locked share link keeps its interventions and simply plays again.
-      session.seek(CURTAIN);
+      session.seek(PLAYBACK_START_TIME);
       store.setState({ playing: true });
       return;
     }
@@ -287,7 +294,7 @@ export class Replays implements RunReplacer {
       this.replaceRun(
         'start',
         { run: { ...run, interventions: [] }, savedTunableSettings },
-        CURTAIN,
+        PLAYBACK_START_TIME,
       );
   }
 

@@ -10,10 +10,10 @@ import type { Micros, Mode, Run } from '../engine/internal.ts';
 import type { LinkContent } from '../formats/link/link.ts';
 import type { LoadOptions } from './run/session-ports.ts';
 import type { RunChange } from './state/changes.ts';
-import type { SettingChange, State, Switched } from './state/state.ts';
+import type { SettingChange, State, RunWithSavedSettings } from './state/state.ts';
 
 /** The methods of `RunOpener` that start runs. */
-export interface Opener {
+export interface RunStarter {
   readonly hasRun: boolean;
   readonly showOwn: () => void;
   readonly openScenario: (scenario: string, carried?: Partial<Run>) => void;
@@ -44,7 +44,7 @@ export interface RunReplacer {
   ) => void;
   readonly replaceRun: (
     kind: RunChange['kind'],
-    next: Switched,
+    next: RunWithSavedSettings,
     playhead: Micros,
     options?: Partial<LoadOptions>,
   ) => void;

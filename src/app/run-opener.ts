@@ -7,9 +7,9 @@
  * and never replaces the user's own run.
  */
 import type { Run } from '../engine/internal.ts';
-import { UNFINISHED_KEY, readRunText } from './persistence/saved.ts';
-import { isOwnable } from './state/destinations.ts';
-import { freshStart } from './fresh.ts';
+import { UNFINISHED_LESSON_KEY, readStoredText } from './persistence/saved.ts';
+import { canBeOwnRun } from './state/destinations.ts';
+import { newRunWithStartTime } from './fresh.ts';
 import { UNSHARED_RUN_STATE } from './run/initial.ts';
 import { OPENING_SCENARIO, OPENING_SEED } from './run/first-run.ts';
 import type { State } from './state/state.ts';
@@ -20,21 +20,21 @@ import type { LazyCodeLoader } from './lazy-code-loader.ts';
 import type { LinkRestore } from './link-restore.ts';
 import type { OwnRun } from './own-run.ts';
 import type { AppPorts } from './ports.ts';
-import type { Replays } from './replays.ts';
-import type { Opener } from './roles.ts';
-import type { LinkParts } from './open-link.ts';
+import type { ReplayController } from './replays.ts';
+import type { RunStarter } from './roles.ts';
+import type { LinkOpenerDeps } from './open-link.ts';
 
-interface Parts extends LinkParts {
+interface Parts extends LinkOpenerDeps {
   readonly ports: AppPorts;
   readonly autosave: Autosave;
   readonly lazyCode: LazyCodeLoader;
   readonly ownRun: OwnRun;
-  readonly replays: Replays;
+  readonly replays: ReplayController;
   readonly linkRestore: LinkRestore;
   readonly prefersReducedMotion: boolean;
 }
 
-export class RunOpener implements Opener {
+export class RunOpener implements RunStarter {
   private readonly app: Parts;
   openingSeen: boolean;
   /** True once a run has been chosen, from saved state, a share link or a user action. */
@@ -54,7 +54,8 @@ export class RunOpener implements Opener {
     const fragment = address.read();
     const ownRunId = address.readOwnRunId?.();
     const nothingSaved = ownRunId === undefined && (!this.openingSeen || !this.app.ownRun.exists);
-    if (fragment === '' && nothingSaved && !readRunText(storage, UNFINISHED_KEY)) this.begin(null);
+    if (fragment === '' && nothingSaved && !readStoredText(storage, UNFINISHED_LESSON_KEY))
+      this.begin(null);
     else {
       // Show a loading state until the code that decodes saved and shared runs has downloaded.
       this.app.store.setState({ seekStatus: 'blank' });
@@ -70,7 +71,7 @@ export class RunOpener implements Opener {
     if (this.hasRun) return;
     const { ports, autosave, linkRestore, receivedAddress, store } = this.app;
     const { panel = null, playground, embedded, languages = [] } = ports;
-    if (receivedAddress.keepDuring(() => code?.openEntry(this.app, fragment, ownRunId))) {
+    if (receivedAddress.keepDuring(() => code?.openHistoryEntry(this.app, fragment, ownRunId))) {
       if (embedded || autosave.isFirstVisit) linkRestore.applyLanguage(embedded ? [] : languages);
       this.openingSeen = true;
       if (ports.reloaded === true) linkRestore.markRestored();
@@ -79,7 +80,7 @@ export class RunOpener implements Opener {
       this.playOpening(OPENING_SEED);
       // Starting the opening clears all notices, so restore any notice about an invalid share link.
       store.setState({ notice });
-    } else if (playground || !code?.reopenOwn(this.app)) {
+    } else if (playground || !code?.reopenLastSavedRun(this.app)) {
       // If the user has a saved run with changes, open the playground as a visit, so that following
       // a URL does not replace that run.
       const stored = code?.savedRuns(this.app).own;
@@ -98,7 +99,7 @@ export class RunOpener implements Opener {
    */
   showOwn(): void {
     if (!this.app.ownRun.exists) return this.freePlay();
-    this.app.lazyCode.whenLoaded((code) => code.returnToOwn(this.app) || this.freePlay());
+    this.app.lazyCode.whenLoaded((code) => code.returnToOwnRun(this.app) || this.freePlay());
   }
 
   /**
@@ -131,9 +132,9 @@ export class RunOpener implements Opener {
     id: number | null = this.app.ownRun.newId(),
   ): void {
     const { store, replays, ownRun, ports } = this.app;
-    const fresh = freshStart(scenario, ports.tabStorage);
+    const fresh = newRunWithStartTime(scenario, ports.tabStorage);
     const run = { ...fresh.run, ...carried };
-    const branches = this.branchesFor(isOwnable({ run, lock: 'none' }) ? id : null);
+    const branches = this.branchesFor(canBeOwnRun({ run, lock: 'none' }) ? id : null);
     const options = { savesBranch: !inOpening(this.state), hidesMetrics: fresh.blank, branches };
     this.openingSeen = true;
     ownRun.switchTo(id, () => {

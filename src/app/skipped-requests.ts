@@ -3,7 +3,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { State } from './state/state.ts';
 import { inLesson } from './player/guided.ts';
 
-export class SkippedRequests {
+export class SkippedRequestNotices {
   private readonly store: StoreApi<State>;
   /**
    * The number of skipped requests that have been reported to the user. Null disables these

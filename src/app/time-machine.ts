@@ -12,7 +12,7 @@ import {
   LIMITS,
   isSameRunPart,
   isSameExceptInterventions,
-  withoutStop,
+  withoutPaymentTrigger,
 } from '../engine/internal.ts';
 import type { Intervention, Micros, Run } from '../engine/internal.ts';
 import type { RunQueryResult, StepQueryResult } from '../worker/shared/messages.ts';
@@ -23,7 +23,7 @@ import type { PendingSeek } from './run/pending-seek.ts';
 import { branchTree, divergenceTime } from './run/branch-tree.ts';
 import type { RunOwnership, RunReplacer } from './roles.ts';
 import type { RunSession } from './run/session.ts';
-import { WantedReadings } from './run/wanted-readings.ts';
+import { ReadingSubscriptions } from './run/wanted-readings.ts';
 import type { State, TimelineResults, TimelineRequest } from './state/state.ts';
 
 const EMPTY_RESULTS: TimelineResults = {
@@ -50,15 +50,15 @@ const WAITS_FOR_INTERVENTION: ReadonlySet<TimelineRequest['kind']> = new Set([
   'again',
 ]);
 
-export interface TimeMachineParts {
+export interface TimeMachineDeps {
   readonly store: StoreApi<State>;
   readonly session: RunSession;
   readonly replays: RunReplacer;
   readonly ownRun: Pick<RunOwnership, 'adopt'>;
 }
 
-export class TimeMachine {
-  private readonly ports: TimeMachineParts;
+export class TimelineController {
+  private readonly ports: TimeMachineDeps;
   /**
    * The queue of requests to step to the next or previous event. The first request is in flight.
    */
@@ -71,7 +71,7 @@ export class TimeMachine {
   private countsRequest: (TimelineRequest & { kind: 'marks' }) | null = null;
   /** The time up to which events have been counted, or Infinity while a reply is pending. */
   private countedUntil: Micros = -1;
-  private readonly wantedReadings = new WantedReadings();
+  private readonly wantedReadings = new ReadingSubscriptions();
   /**
    * The seek that cannot end until its metrics (readings) have been measured. `results` is set once
    * the worker has replied.
@@ -86,7 +86,7 @@ export class TimeMachine {
   /** The playback position at which the run was last compared with another branch, or -1 if it has not been. */
   private branchComparedAt: Micros = -1;
 
-  constructor(parts: TimeMachineParts) {
+  constructor(parts: TimeMachineDeps) {
     this.ports = parts;
     parts.session.onQueryResult = (result) => this.onQueryResult(result);
     parts.session.mayEndSeek = (seek, time) => this.mayEndSeek(seek, time);
@@ -373,7 +373,7 @@ export class TimeMachine {
     // The intervention may no longer be in this run, e.g. if the user has since intervened at an earlier time.
     if (!run.interventions.some((other) => isSameRunPart(other, intervention))) return;
     const { replays, session, store } = this.ports;
-    const moved = { ...withoutStop(intervention), at: Math.max(1, intervention.at + by) };
+    const moved = { ...withoutPaymentTrigger(intervention), at: Math.max(1, intervention.at + by) };
     const isMovedAgain =
       this.lastMoved &&
       isSameRunPart(this.lastMoved.intervention, intervention) &&

@@ -12,7 +12,7 @@ import type { RunReplacer } from './roles.ts';
  * Returns a new run of a built-in scenario with the standard settings. A playground run gets light
  * background traffic, unless the user turned traffic off in this tab.
  */
-export function playgroundRun(scenario: string, tab: Storage): Run {
+export function newPlaygroundRun(scenario: string, tab: Storage): Run {
   const blank = blankRun(scenario, OPENING_SEED);
   const run = isPlayground(blank) ? { ...blank, settings: STANDARD_SETTINGS } : blank;
   return readTrafficOff(tab) ? run : withLightTraffic(run);

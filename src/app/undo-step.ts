@@ -2,18 +2,18 @@
 import type { App } from './state/app.ts';
 import type { RunSession } from './run/session.ts';
 import type { RunOwnership } from './roles.ts';
-import { isTrial } from './run/trial.ts';
+import { isSettingOrSeedChange } from './run/trial.ts';
 import { UNSHARED_RUN_STATE } from './run/initial.ts';
 import type { UndoStep } from './state/changes.ts';
 import type { State } from './state/state.ts';
 
-export interface UndoParts extends Pick<App, 'store' | 'player' | 'save'> {
+export interface UndoDeps extends Pick<App, 'store' | 'player' | 'save'> {
   readonly session: Pick<RunSession, 'load'>;
   readonly ownRun: Pick<RunOwnership, 'switchTo'>;
 }
 
 export function applyUndoStep(
-  { store, session, player, ownRun, save }: UndoParts,
+  { store, session, player, ownRun, save }: UndoDeps,
   { targetVersion, changes: undoHistory, change }: UndoStep,
 ): void {
   const { run, playhead, playedUntil, undone, savedTunableSettings } = targetVersion;
@@ -30,6 +30,6 @@ export function applyUndoStep(
       store.setState({ ...UNSHARED_RUN_STATE, title });
       load(isSame ? undefined : branches);
     });
-  } else load(isTrial(change.kind) ? store.getState().branches : undefined);
+  } else load(isSettingOrSeedChange(change.kind) ? store.getState().branches : undefined);
   save();
 }

@@ -34,7 +34,7 @@ const INLINE_ATTRIBUTE = /<[a-z][^<>]*\s(style|on[a-z]+)=/;
  * Returns the Content Security Policy for a page, including the hashes of its inline scripts and
  * styles.
  */
-export function policyOf(html: string, isSingleFile: boolean): string {
+export function buildContentPolicy(html: string, isSingleFile: boolean): string {
   const sameOrigin = isSingleFile ? [] : ["'self'"];
   const directives: Readonly<Record<string, readonly string[]>> = {
     'default-src': isSingleFile ? ["'none'"] : sameOrigin,
@@ -59,17 +59,17 @@ export function policyOf(html: string, isSingleFile: boolean): string {
 }
 
 /** Inserts the Content Security Policy ahead of all scripts and styles. Throws if the policy would break the page. */
-export function withPolicy(html: string, isSingleFile: boolean): string {
+export function insertContentPolicy(html: string, isSingleFile: boolean): string {
   const body = html.replaceAll(/<(script|style)\b[^>]*>[^]*?<\/\1>/g, '');
   const loose = INLINE_ATTRIBUTE.exec(body);
   if (loose) throw new Error(`the page's policy would ignore this: ${loose[0].slice(0, 200)}`);
   const charset = /<meta charset="[^"]*" \/>/;
   if (!charset.test(html)) throw new Error('the page has no charset to put its policy behind');
-  const policy = `<meta http-equiv="Content-Security-Policy" content="${policyOf(html, isSingleFile)}" />`;
+  const policy = `<meta http-equiv="Content-Security-Policy" content="${buildContentPolicy(html, isSingleFile)}" />`;
   return html.replace(charset, (meta) => `${meta}\n    ${policy}`);
 }
 
-export function contentPolicy({ isSingleFile }: { readonly isSingleFile: boolean }): Plugin {
+export function contentPolicyPlugin({ isSingleFile }: { readonly isSingleFile: boolean }): Plugin {
   return {
     name: 'content-policy',
     apply: 'build',
@@ -79,7 +79,7 @@ export function contentPolicy({ isSingleFile }: { readonly isSingleFile: boolean
       handler: (_, bundle) => {
         for (const file of Object.values(bundle)) {
           if (file.type === 'asset' && file.fileName.endsWith('.html'))
-            file.source = withPolicy(String(file.source), isSingleFile);
+            file.source = insertContentPolicy(String(file.source), isSingleFile);
         }
       },
     },
@@ -96,7 +96,7 @@ export const ASSET_HEADERS = {
   'Cache-Control': 'max-age=31536000, immutable',
 } as const;
 
-export function assetHeaders(): Plugin {
+export function assetHeadersPlugin(): Plugin {
   return {
     name: 'asset-headers',
     configurePreviewServer: ({ middlewares }) => {

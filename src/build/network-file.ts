@@ -4,7 +4,7 @@ import type { Plugin } from 'vite';
 /** Endpoint that returns the page's LAN URLs as a JSON list. The URL most likely to be reachable comes first. */
 export const NETWORK_PATH = '/network.json';
 
-export function networkFile(): Plugin {
+export function lanUrlsPlugin(): Plugin {
   return {
     name: 'network-file',
     configurePreviewServer: (server) => {

@@ -97,7 +97,7 @@ function withImports(files: readonly OfflineFile[], folder: string): OfflineFile
   return files.map((file) => (needed.has(file.url) ? { ...file, part: 'playground' } : file));
 }
 
-export function offline(): Plugin {
+export function offlinePlugin(): Plugin {
   let folder = '';
   return {
     name: 'offline',

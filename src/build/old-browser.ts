@@ -45,7 +45,7 @@ interface NoticeModule {
   >;
 }
 
-export function oldBrowser(): Plugin {
+export function oldBrowserNoticePlugin(): Plugin {
   return {
     name: 'old-browser',
     transformIndexHtml: {

@@ -13,7 +13,7 @@ for (const [name, value] of Object.entries(__vite_ssr_exports__)) {
 for (const name in Object.create(__vite_ssr_exports__)) break;
 `;
 
-export const plainExports = (): Plugin => ({
+export const plainExportsPlugin = (): Plugin => ({
   name: 'plain-exports',
   apply: (_, { mode }) => mode === 'test',
   enforce: 'post',

@@ -61,7 +61,7 @@ addEventListener('DOMContentLoaded', () => {
 });
 }`;
 
-export function preloads(): Plugin {
+export function preloadsPlugin(): Plugin {
   return {
     name: 'preloads',
     apply: 'build',

@@ -44,7 +44,7 @@ export function withPublicUrl(name: string, body: Buffer, url: string): Buffer {
   return body;
 }
 
-export function publicUrl(setting = process.env[PUBLIC_URL_VARIABLE]): Plugin | null {
+export function publicUrlPlugin(setting = process.env[PUBLIC_URL_VARIABLE]): Plugin | null {
   if (!setting) return null;
   const url = parsePublicUrl(setting);
   if (url === null)

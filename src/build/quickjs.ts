@@ -6,7 +6,7 @@ import type { Plugin } from 'vite';
  * Returns a plugin that removes the WebAssembly file's URL from QuickJS's loader. Otherwise Vite
  * would ship a second copy of the binary in addition to the copy that the sandbox inlines.
  */
-export const withoutWasmUrl = (): Plugin => ({
+export const removeWasmUrlPlugin = (): Plugin => ({
   name: 'without-wasm-url',
   enforce: 'pre',
   transform: {
@@ -24,7 +24,7 @@ export const withoutWasmUrl = (): Plugin => ({
  * Returns a plugin that gzips the WebAssembly binary before it is inlined. Web servers compress
  * Base64 poorly, so this makes the download a fifth smaller.
  */
-export const gzippedWasm = (): Plugin => ({
+export const gzipWasmPlugin = (): Plugin => ({
   name: 'gzipped-wasm',
   enforce: 'pre',
   load: {

@@ -47,7 +47,7 @@ async function analyseRecordings(folder: string): Promise<object[]> {
     });
 }
 
-export function recordings(): Plugin {
+export function recordingsPlugin(): Plugin {
   let all: Promise<object[]> | undefined;
   return {
     name: 'recordings',

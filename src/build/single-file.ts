@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Plugin, UserConfig } from 'vite';
 
-export const SINGLE = 'single';
+export const SINGLE_FILE_MODE = 'single';
 const NAME = 'cap-local.html';
 
 /** Matches `new Worker(new URL('./x.worker.ts', import.meta.url), …)`, which must be inlined. */
@@ -13,7 +13,7 @@ const PUBLIC_FILE_LINK = /href="([\w.-]+\.(?:txt|json))"/g;
 const dataUrl = (type: string, file: string): string =>
   `data:${type};base64,${readFileSync(new URL(`../../public/${file}`, import.meta.url), 'base64')}`;
 
-export const singleConfig: UserConfig = {
+export const singleFileConfig: UserConfig = {
   publicDir: false,
   worker: { format: 'iife' },
   build: {
@@ -27,7 +27,7 @@ export const singleConfig: UserConfig = {
   },
 };
 
-export function singleFile(): Plugin {
+export function singleFilePlugin(): Plugin {
   return {
     name: 'single-file',
     enforce: 'pre',

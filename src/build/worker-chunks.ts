@@ -49,7 +49,7 @@ function indirectImports(chunks: Chunks, name: string): string {
     .join('');
 }
 
-export function workerChunks(): Plugin {
+export function workerChunksPlugin(): Plugin {
   let entry = '';
   const codes = new Map<string, string>();
   const names = new Set<string>();

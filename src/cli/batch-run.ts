@@ -2,7 +2,12 @@
  * Simulates a single run of `simulate --runs N`, and reduces it to the numbers that the summary
  * needs.
  */
-import { latencies, modeOf, simulationFor, valuesOf } from '../engine/internal.ts';
+import {
+  latencies,
+  modeOf,
+  createSimulationForReadings,
+  evaluateReadings,
+} from '../engine/internal.ts';
 import type { Micros, Mode, Run, Readings } from '../engine/internal.ts';
 import { droppedRequestsIn } from './findings.ts';
 import type { DroppedRequests } from './findings.ts';
@@ -27,11 +32,11 @@ export interface BatchRunOptions {
 
 function simulateAndReport(run: Run, { until, readings, readingsOnly }: BatchRunOptions) {
   if (!readingsOnly) return simulateRun(run, until, null, readings);
-  const simulation = simulationFor(run, Object.values(readings), until);
+  const simulation = createSimulationForReadings(run, Object.values(readings), until);
   simulation.runUntil(until);
   return {
     simulation,
-    report: { ...droppedRequestsIn(simulation), readings: valuesOf(readings, simulation) },
+    report: { ...droppedRequestsIn(simulation), readings: evaluateReadings(readings, simulation) },
   };
 }
 

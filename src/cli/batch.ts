@@ -2,20 +2,20 @@
  * `--runs N`: runs seeds seed..seed+N-1 on all cores and summarises them. Results are sorted by seed before
  * aggregation, so the output does not depend on thread scheduling.
  */
-import { isAsShipped } from '../engine/internal.ts';
+import { usesUpstreamDefaults } from '../engine/internal.ts';
 import type { Mode, Run } from '../engine/internal.ts';
 import type { BatchRunOptions, BatchRunResult } from './batch-run.ts';
 import type { DroppedRequests } from './findings.ts';
 import { summarise } from './statistics.ts';
-import type { Summary } from './statistics.ts';
+import type { SummaryStatistics } from './statistics.ts';
 import { runTasks } from './tasks.ts';
 
 export interface BatchReport {
   readonly scenario: string;
   readonly mode: Mode;
   readonly runs: number;
-  readonly metrics: Readonly<Record<string, Summary>>;
-  readonly pooled: Readonly<Record<'latencyMs.read' | 'latencyMs.write', Summary | null>>;
+  readonly metrics: Readonly<Record<string, SummaryStatistics>>;
+  readonly pooled: Readonly<Record<'latencyMs.read' | 'latencyMs.write', SummaryStatistics | null>>;
   /** Set if the runs use the real systems' default settings (`--as-shipped`). */
   readonly asShipped?: true;
 }
@@ -54,7 +54,7 @@ export async function simulateBatch(
     },
   );
   return {
-    report: { ...summary(results), ...(isAsShipped(run) && { asShipped: true }) },
+    report: { ...summary(results), ...(usesUpstreamDefaults(run) && { asShipped: true }) },
     warnings,
   };
 }
@@ -68,7 +68,7 @@ function summary(results: readonly BatchRunResult[]): BatchReport {
       else values.set(name, [value]);
     }
   }
-  const metrics: Record<string, Summary> = {};
+  const metrics: Record<string, SummaryStatistics> = {};
   for (const [name, list] of values) metrics[name] = summarise(list)!;
   return {
     scenario: results[0]!.scenario,

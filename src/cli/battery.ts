@@ -5,16 +5,16 @@
 
 import { modeOf, modePreset } from '../engine/internal.ts';
 import {
-  ASKED_OF_TEAM,
-  DEFAULT_GOAL,
-  TARGETS,
+  TEAM_CHECKLIST_ITEMS,
+  DEFAULT_SURVIVAL_GOAL,
+  KPI_TARGET_PRESETS,
   goalStatusOf,
   losesWrites,
   measureBattery,
   availabilityVerdictOf,
   checklistOf,
   isAboutSafety,
-  testsOf,
+  summariseBatteryTests,
   whyUntested,
 } from '../tools/model.ts';
 import type { Scenario } from '../engine/internal.ts';
@@ -23,11 +23,11 @@ import type {
   BatteryRun,
   ChecklistAnswer,
   ScenarioChange,
-  Targets,
+  KpiTargets,
 } from '../tools/model.ts';
-import { moment } from '../ui/text/format.ts';
+import { formatSimTime } from '../ui/text/format.ts';
 import {
-  answerText,
+  checklistAnswerText,
   availabilityLegend,
   batteryRunText,
   worstAnswerOf,
@@ -38,23 +38,23 @@ import {
   testHeading,
 } from '../tools/reports/operate/battery-report.ts';
 import type { BatteryResult } from '../tools/reports/operate/battery-report.ts';
-import type { Wording } from '../tools/reports/operate/wording.ts';
+import type { OperateWording } from '../tools/reports/operate/wording.ts';
 import type { CliWords } from './text/index.ts';
-import { htmlOf } from '../tools/reports/html.ts';
-import { linesOf } from '../tools/reports/plain-text.ts';
+import { reportToHtml } from '../tools/reports/html.ts';
+import { plainTextLines } from '../tools/reports/plain-text.ts';
 import { summaryElements, survivalJson } from '../tools/reports/survival.ts';
 import { linkTo } from '../formats/link/link-to.ts';
-import { chosenRun, printed } from './chosen-run.ts';
-import { incidentJson, setupOf, wordingIn } from './incident.ts';
+import { loadChosenRun, toCommandResult } from './chosen-run.ts';
+import { incidentJson, strategyOrModeName, cliWordingFor } from './incident.ts';
 import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
-import { BATTERY } from './definitions/battery.ts';
-import { measured } from './tasks.ts';
+import { BATTERY_DEFINITION } from './definitions/battery.ts';
+import { computeWithTasks } from './tasks.ts';
 import { forTerminal } from './usage.ts';
 import type { CommandResult } from './usage.ts';
-import { inMs } from './milliseconds.ts';
+import { microsToMs } from './milliseconds.ts';
 
-const runJson = (run: BatteryRun, targets: Targets) => ({
+const runJson = (run: BatteryRun, targets: KpiTargets) => ({
   failure: run.test,
   about: run.failureTargets,
   verdict: run.verdict,
@@ -84,25 +84,25 @@ const changeJson = ({ settings, promoted, cables = [], table, run }: ScenarioCha
 });
 
 function plainLines(
-  w: Wording,
+  w: OperateWording,
   cli: CliWords,
   found: BatteryResult,
-  targets: Targets,
+  targets: KpiTargets,
   seed: number,
 ): string[] {
   const { plan, runs: all } = found;
   const { battery: messages, checklist } = w.messages;
-  const tests = testsOf(all, targets);
+  const tests = summariseBatteryTests(all, targets);
   const answers = checklistOf(plan, all, targets, found.table);
   const linkLine = (batteryRun: BatteryRun | null, indent: string): string[] =>
     batteryRun?.verdict === 'broken' ? [`${indent}${linkTo(batteryRun) ?? cli.swarm.noLink}`] : [];
   return [
-    ...summaryElements(batterySummary(w, found)).flatMap((part) => ['', ...linesOf(part)]),
+    ...summaryElements(batterySummary(w, found)).flatMap((part) => ['', ...plainTextLines(part)]),
     '',
     w.messages.survival.method,
     '',
     messages.named,
-    messages.span({ startTime: moment(plan.from), endTime: moment(plan.to), seed }),
+    messages.span({ startTime: formatSimTime(plan.from), endTime: formatSimTime(plan.to), seed }),
     ...tests.flatMap((test) => [
       '',
       testHeading(w, test),
@@ -119,35 +119,35 @@ function plainLines(
     checklist.title,
     ...answers.flatMap((answer) => [
       `  ${checklist.questions[answer.name]}`,
-      `    ${checklist.answers[answer.answer]}. ${answerText(w, answer, plan, all)}`,
+      `    ${checklist.answers[answer.answer]}. ${checklistAnswerText(w, answer, plan, all)}`,
       ...linkLine(isAboutSafety(answer.name) ? answer.run : null, '    '),
     ]),
     '',
     checklist.team,
-    ...ASKED_OF_TEAM.map((name) => `  ${checklist.ofTeam[name]}`),
+    ...TEAM_CHECKLIST_ITEMS.map((name) => `  ${checklist.ofTeam[name]}`),
   ];
 }
 
-export const battery = defineCommand(BATTERY, runBattery);
+export const batteryCommand = defineCommand(BATTERY_DEFINITION, runBattery);
 
 async function runBattery({
   values,
   positionals,
   language,
   words: cli,
-}: CommandInput<typeof BATTERY>): Promise<string | CommandResult> {
-  const { html, survive: goal = DEFAULT_GOAL, require: required = [] } = values;
-  const targets = TARGETS[values.targets ?? BATTERY.options.targets.default];
-  const chosen = await chosenRun(positionals[0]!, values, cli);
-  const w = wordingIn(language);
+}: CommandInput<typeof BATTERY_DEFINITION>): Promise<string | CommandResult> {
+  const { html, survive: goal = DEFAULT_SURVIVAL_GOAL, require: required = [] } = values;
+  const targets = KPI_TARGET_PRESETS[values.targets ?? BATTERY_DEFINITION.options.targets.default];
+  const chosen = await loadChosenRun(positionals[0]!, values, cli);
+  const w = cliWordingFor(language);
   const { battery: messages } = w.messages;
-  const found = await measured(
+  const found = await computeWithTasks(
     (need) => measureBattery(need, chosen.run, goal).result!,
     (finishedRuns, totalRuns) => messages.progress({ finishedRuns, totalRuns }),
   );
   const { plan, runs: all, table, change } = found;
   const goalStatus = goalStatusOf(table, goal);
-  const tests = testsOf(all, targets);
+  const tests = summariseBatteryTests(all, targets);
   const answers = checklistOf(plan, all, targets, table);
   const namesWith = (verdict: AvailabilityVerdict, answer: ChecklistAnswer['answer']) =>
     [
@@ -177,8 +177,8 @@ async function runBattery({
     goal: goalStatus,
     survives: survivalJson(table),
     change: change && changeJson(change),
-    fromMs: inMs(plan.from),
-    toMs: inMs(plan.to),
+    fromMs: microsToMs(plan.from),
+    toMs: microsToMs(plan.to),
     tests: tests.map(({ runs, ...test }) => ({
       ...test,
       runs: runs.map((run) => runJson(run, targets)),
@@ -186,14 +186,14 @@ async function runBattery({
     checklist: answers.map((answer) => ({
       name: answer.name,
       answer: answer.answer,
-      text: forTerminal(answerText(w, answer, plan, all)),
+      text: forTerminal(checklistAnswerText(w, answer, plan, all)),
       run: answer.run && runJson(answer.run, targets),
     })),
     worst: worstAnswerOf(answers),
     missed,
-    askYourTeam: ASKED_OF_TEAM,
+    askYourTeam: TEAM_CHECKLIST_ITEMS,
   });
-  const subtitle = `${scenario}, ${setupOf(w, chosen)}`;
+  const subtitle = `${scenario}, ${strategyOrModeName(w, chosen)}`;
   const lines = () => [
     `${messages.title}: ${subtitle}`,
     ...plainLines(w, cli, found, targets, seed),
@@ -201,10 +201,10 @@ async function runBattery({
   ];
   const report = () =>
     html
-      ? htmlOf(batteryReport(w, found, { language, subtitle, targets }))
+      ? reportToHtml(batteryReport(w, found, { language, subtitle, targets }))
       : forTerminal(`${lines().join('\n')}\n`);
   const result = values.json ? json() : report();
   const isBroken = all.some(({ verdict }) => verdict === 'broken');
   const exitCode = isBroken || unmet.size > 0 ? 1 : 0;
-  return { ...printed(result, chosen.warnings, [], cli), exitCode };
+  return { ...toCommandResult(result, chosen.warnings, [], cli), exitCode };
 }

@@ -9,7 +9,7 @@ import type { Intervention, Run, Simulation } from '../engine/internal.ts';
  * the end. Requests never time out on a whiteboard, and the metrics count only finished requests.
  * Without this step, the waiting clients would be left out of the availability.
  */
-export function withWaitsEnded({ run, scenario, history, now }: Simulation): Run {
+export function abandonPendingRequests({ run, scenario, history, now }: Simulation): Run {
   const giveUps = history
     .filter(({ outcome }) => outcome === null)
     .map(({ client }): Intervention => ({

@@ -1,29 +1,29 @@
 /** `swarm --scenario`: finds the fewest faults that cause a violation, lost write or outage in a scenario. */
-import { BREAK_RUNS, GOALS, survivalTasks } from '../tools/model.ts';
+import { BREAK_RUNS, BREAK_GOALS, survivalTasks } from '../tools/model.ts';
 import type { Language } from '../engine/internal.ts';
 import { CLI_WORDS } from './text/index.ts';
-import { findingLines } from '../tools/reports/operate/wording.ts';
+import { faultSearchLines } from '../tools/reports/operate/wording.ts';
 import { linkTo } from '../formats/link/link-to.ts';
-import { chosenRun, printed } from './chosen-run.ts';
-import { incidentJson, setupOf, wordingIn } from './incident.ts';
-import type { SWARM } from './definitions/swarm.ts';
+import { loadChosenRun, toCommandResult } from './chosen-run.ts';
+import { incidentJson, strategyOrModeName, cliWordingFor } from './incident.ts';
+import type { SWARM_DEFINITION } from './definitions/swarm.ts';
 import type { OptionValues } from './definitions/types.ts';
 import { brokenInvariantLines } from './swarm-runs.ts';
 import { runTasks } from './tasks.ts';
 import { forTerminal } from './usage.ts';
 import type { CommandResult } from './usage.ts';
-import { inMs } from './milliseconds.ts';
+import { microsToMs } from './milliseconds.ts';
 
 export async function breakScenario(
   what: string,
-  values: OptionValues<typeof SWARM.options>,
+  values: OptionValues<typeof SWARM_DEFINITION.options>,
   language: Language,
 ): Promise<CommandResult> {
   const cli = CLI_WORDS[language];
   const { runs: maxRuns = BREAK_RUNS, from: firstSeed = 1 } = values;
-  const goals = values.goal === undefined ? GOALS : [values.goal];
-  const chosen = await chosenRun(what, values, cli);
-  const w = wordingIn(language);
+  const goals = values.goal === undefined ? BREAK_GOALS : [values.goal];
+  const chosen = await loadChosenRun(what, values, cli);
+  const w = cliWordingFor(language);
   const rows = goals.includes('lost-write') ? survivalTasks({ run: chosen.run }) : [];
   const table = (await runTasks('survival', rows)).flat();
   const progress = await runTasks(
@@ -41,7 +41,7 @@ export async function breakScenario(
       const report = values.json
         ? { scenario, findings: [], assertion }
         : [...brokenInvariantLines(assertion, cli), ''].join('\n');
-      return { ...printed(report, chosen.warnings, [], cli), exitCode: 1 };
+      return { ...toCommandResult(report, chosen.warnings, [], cli), exitCode: 1 };
     }
     results.push({ goal, ...last });
   }
@@ -54,8 +54,8 @@ export async function breakScenario(
       faults: counterexample.faults.map(({ kind, target, ...span }) => ({
         kind,
         target,
-        fromMs: inMs(span.from),
-        toMs: inMs(span.to),
+        fromMs: microsToMs(span.from),
+        toMs: microsToMs(span.to),
       })),
       failure: counterexample.outcome?.failure ?? null,
       requests: counterexample.addedRequestCount,
@@ -67,13 +67,15 @@ export async function breakScenario(
     '',
     w.messages.break.goals[goalResult.goal],
     ...[
-      ...findingLines(w, goalResult.goal, goalResult),
+      ...faultSearchLines(w, goalResult.goal, goalResult),
       ...(goalResult.counterexample ? [linkTo(goalResult.counterexample) ?? cli.swarm.noLink] : []),
     ].map((line) => `  ${line}`),
   ]);
-  const text = [`${w.messages.break.title}: ${scenario}, ${setupOf(w, chosen)}`, ...lines, ''].join(
-    '\n',
-  );
+  const text = [
+    `${w.messages.break.title}: ${scenario}, ${strategyOrModeName(w, chosen)}`,
+    ...lines,
+    '',
+  ].join('\n');
   // An outage counts as a failure (exit code 1) only if the search looked for nothing else. In
   // general an outage is expected, because cutting enough links stops any strongly consistent
   // system.
@@ -81,5 +83,5 @@ export async function breakScenario(
     ({ goal, counterexample }) => counterexample && (goal !== 'outage' || goals.length === 1),
   );
   const result = values.json ? { scenario, findings } : forTerminal(text);
-  return { ...printed(result, chosen.warnings, [], cli), exitCode: isFailure ? 1 : 0 };
+  return { ...toCommandResult(result, chosen.warnings, [], cli), exitCode: isFailure ? 1 : 0 };
 }

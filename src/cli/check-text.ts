@@ -1,24 +1,34 @@
-import { notation, withEdnShown } from '../engine/internal.ts';
+import { formatHistoryValue, unwrapEdnInJson } from '../engine/internal.ts';
 import type { Verdict } from '../engine/internal.ts';
 import type { ExplainedRecordOperation, Explanation } from '../formats/history/explain.ts';
 import { recordVerdict } from '../tools/histories/formats/check.ts';
 import { TRANSACTION_LEVELS } from '../tools/histories/formats/judged.ts';
 import type { JudgedRecord } from '../tools/histories/formats/check.ts';
 import { count } from '../ui/text/format.ts';
-import type { JudgeMessages } from '../ui/consistency/text/en.ts';
+import type { CheckerMessages } from '../ui/consistency/text/en.ts';
 import type { CliWords } from './text/index.ts';
-import type { RecordMessages } from '../ui/text/history-io/en.ts';
-import { eventsOf, explanationSentences } from '../ui/text/history-io/explanation-text.ts';
-import { isolationSentences, levelsText, verdictText } from '../tools/histories/judged-text.ts';
+import type { HistoryIoMessages } from '../ui/text/history-io/en.ts';
 import {
-  noteSentences,
-  recordProblemText,
-  recordWarningText,
-  unreadableText,
+  operationEventNumbers,
+  explanationSentences,
+} from '../ui/text/history-io/explanation-text.ts';
+import {
+  isolationSentences,
+  transactionLevelsText,
+  historyVerdictText,
+} from '../tools/histories/judged-text.ts';
+import {
+  checkResultNotes,
+  historyFileProblemText,
+  historyWarningText,
+  unreadableHistoryText,
 } from '../tools/histories/problem-text.ts';
 import { forTerminal } from './usage.ts';
 
-export function checkedJson(judged: readonly JudgedRecord[], words: RecordMessages): string {
+export function formatCheckResultsAsJson(
+  judged: readonly JudgedRecord[],
+  words: HistoryIoMessages,
+): string {
   return judged.map((record) => `${JSON.stringify(objectOf(record, words))}\n`).join('');
 }
 
@@ -26,10 +36,10 @@ export function checkedJson(judged: readonly JudgedRecord[], words: RecordMessag
  * Returns the JSON object that `check --json` prints for one history. The format is public, and
  * documented in docs/json.md.
  */
-function objectOf(judged: JudgedRecord, words: RecordMessages): object {
+function objectOf(judged: JudgedRecord, words: HistoryIoMessages): object {
   const { id, line } = judged;
   if (judged.kind === 'broken') {
-    return { id, error: recordProblemText(words, judged.problem), line };
+    return { id, error: historyFileProblemText(words, judged.problem), line };
   }
   if (judged.kind === 'transactions') {
     const holds = { ok: true, violated: false, unknown: null };
@@ -70,7 +80,7 @@ function objectOf(judged: JudgedRecord, words: RecordMessages): object {
     ...(model === 'unchecked' && { unchecked: operations }),
     ...(judged.satisfiedEventualModel && { converges: judged.satisfiedEventualModel }),
     ...(judged.warnings.length > 0 && {
-      warnings: judged.warnings.map((warning) => recordWarningText(words, warning)),
+      warnings: judged.warnings.map((warning) => historyWarningText(words, warning)),
     }),
   };
 }
@@ -80,7 +90,7 @@ function witnessJson(
   { operations, offendingIndex, validResults }: Explanation,
 ): object {
   const { process, f, key, invokedValue, returnedValue, type } = operation;
-  const events = eventsOf(operation);
+  const events = operationEventNumbers(operation);
   const blamed = operations[offendingIndex] === operation;
   return {
     process,
@@ -94,10 +104,10 @@ function witnessJson(
   };
 }
 
-export function checkedText(
+export function formatCheckResultsAsText(
   judged: readonly JudgedRecord[],
-  words: RecordMessages,
-  rules: JudgeMessages['rules'],
+  words: HistoryIoMessages,
+  rules: CheckerMessages['rules'],
 ): string {
   const readable = judged.filter(({ kind }) => kind !== 'broken' || judged.length > 1);
   const lines = readable.flatMap((record) => linesOf(record, words, rules));
@@ -107,38 +117,41 @@ export function checkedText(
 
 function linesOf(
   judged: JudgedRecord,
-  words: RecordMessages,
-  rules: JudgeMessages['rules'],
+  words: HistoryIoMessages,
+  rules: CheckerMessages['rules'],
 ): string[] {
   const { id: historyId } = judged;
-  if (judged.kind === 'broken') return [unreadableText(words, judged)];
+  if (judged.kind === 'broken') return [unreadableHistoryText(words, judged)];
   const why = judged.explanation ? explanationSentences(words, judged.explanation) : [];
   const indented = why.map((sentence) => `  ${sentence}`);
   const messages = words.judged;
   if (judged.kind === 'transactions') {
     return [
-      messages.transactions({ historyId, isolationVerdicts: levelsText(words, judged.verdicts) }),
+      messages.transactions({
+        historyId,
+        isolationVerdicts: transactionLevelsText(words, judged.verdicts),
+      }),
       ...indented,
     ];
   }
   const { model, operations } = judged.judgement;
-  const verdict = verdictText(words, judged);
+  const verdict = historyVerdictText(words, judged);
   const broken = judged.breaches.map(({ kind, of, found, expected }) =>
     rules.breaches[kind]({
-      subject: withEdnShown(of ?? ''),
+      subject: unwrapEdnInJson(of ?? ''),
       found: found ?? 0,
       expected: expected ?? 0,
     }),
   );
   indented.push(...broken.map((sentence) => `  ${forTerminal(sentence)}.`));
-  indented.push(...noteSentences(words, judged).map((sentence) => `  ${forTerminal(sentence)}`));
+  indented.push(...checkResultNotes(words, judged).map((sentence) => `  ${forTerminal(sentence)}`));
   if (judged.isolation) {
     const named = isolationSentences(words, judged.isolation);
     indented.unshift(...named.map((sentence) => `  ${sentence}`));
   }
   if (judged.inferredInitial !== null) {
     indented.unshift(
-      `  ${messages.assumed({ initialValue: notation(judged.inferredInitial.value) })}`,
+      `  ${messages.assumed({ initialValue: formatHistoryValue(judged.inferredInitial.value) })}`,
     );
   }
   return [
@@ -147,7 +160,7 @@ function linesOf(
   ];
 }
 
-function summary(judged: readonly JudgedRecord[], words: RecordMessages): string {
+function summary(judged: readonly JudgedRecord[], words: HistoryIoMessages): string {
   const of = (verdict: Verdict | 'broken'): string =>
     count(judged.filter((record) => recordVerdict(record) === verdict).length);
   const parts = { ok: of('ok'), violated: of('violated'), unknown: of('unknown') };
@@ -156,13 +169,13 @@ function summary(judged: readonly JudgedRecord[], words: RecordMessages): string
 
 export function parseErrorSummary(
   judged: readonly JudgedRecord[],
-  words: RecordMessages,
+  words: HistoryIoMessages,
   cli: CliWords,
 ): string | null {
   const broken = judged.filter((record) => record.kind === 'broken');
   const [first] = broken;
   if (!first) return null;
-  const firstProblem = unreadableText(words, first);
+  const firstProblem = unreadableHistoryText(words, first);
   return cli.check.notRead({
     firstProblem,
     unreadableCount: count(broken.length),

@@ -1,41 +1,45 @@
 import { createReadStream, statSync } from 'node:fs';
-import { decodedStream } from '../formats/scenario/decode.ts';
+import { decodeTextStream } from '../formats/scenario/decode.ts';
 import { judgeRecord, recordVerdict } from '../tools/histories/formats/check.ts';
 import type { JudgedRecord } from '../tools/histories/formats/check.ts';
 import { WEAKER_MODELS } from '../tools/histories/formats/judged.ts';
-import { MODELS } from '../tools/histories/formats/models.ts';
-import { RecordReader } from '../tools/histories/formats/reader.ts';
-import { initialValueOf } from '../tools/histories/formats/record.ts';
-import type { ReadOptions, ReadRecord } from '../tools/histories/formats/record.ts';
-import { loadJudge } from '../ui/consistency/text/load.ts';
-import { loadRecords } from '../ui/text/history-io/load.ts';
+import { DATA_MODELS } from '../tools/histories/formats/models.ts';
+import { HistoryFileReader } from '../tools/histories/formats/reader.ts';
+import { parseInitialValue } from '../tools/histories/formats/record.ts';
+import type { HistoryReadOptions, ParsedHistoryRecord } from '../tools/histories/formats/record.ts';
+import { loadCheckerMessages } from '../ui/consistency/text/load.ts';
+import { loadHistoryIoMessages } from '../ui/text/history-io/load.ts';
 import type { CliWords } from './text/index.ts';
-import { checkedJson, checkedText, parseErrorSummary } from './check-text.ts';
+import {
+  formatCheckResultsAsJson,
+  formatCheckResultsAsText,
+  parseErrorSummary,
+} from './check-text.ts';
 import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
-import { CHECK } from './definitions/check.ts';
-import { STDIN, inputName, readError } from './input.ts';
+import { CHECK_DEFINITION } from './definitions/check.ts';
+import { STDIN, inputName, toReadUsageError } from './input.ts';
 import { showProgress } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 
-export const check = defineCommand(CHECK, runCheck);
+export const checkCommand = defineCommand(CHECK_DEFINITION, runCheck);
 
 async function runCheck({
   values,
   positionals,
   language,
   words: cli,
-}: CommandInput<typeof CHECK>): Promise<string | CommandResult> {
+}: CommandInput<typeof CHECK_DEFINITION>): Promise<string | CommandResult> {
   const { format = 'auto', model } = values;
   const { 'consistency-models': requestedModels, 'ignore-fields': ignoredFields } = values;
   const path = positionals[0]!;
   const weakerModel = WEAKER_MODELS.find((weaker) => weaker === model);
   const judged: JudgedRecord[] = [];
-  const options: ReadOptions = {
+  const options: HistoryReadOptions = {
     name: inputName(path).split(/[/\\]/).at(-1)!,
     format: format === 'auto' ? null : format,
-    model: MODELS.find((known) => known === model) ?? null,
-    ...(values.init !== undefined && { init: initialValueOf(values.init) }),
+    model: DATA_MODELS.find((known) => known === model) ?? null,
+    ...(values.init !== undefined && { init: parseInitialValue(values.init) }),
   };
   for await (const record of recordsOf(path, options, cli)) {
     judged.push(
@@ -46,9 +50,14 @@ async function runCheck({
       }),
     );
   }
-  const [words, { rules }] = await Promise.all([loadRecords(language), loadJudge(language)]);
+  const [words, { rules }] = await Promise.all([
+    loadHistoryIoMessages(language),
+    loadCheckerMessages(language),
+  ]);
   return {
-    text: values.json ? checkedJson(judged, words) : checkedText(judged, words, rules),
+    text: values.json
+      ? formatCheckResultsAsJson(judged, words)
+      : formatCheckResultsAsText(judged, words, rules),
     exitCode: exitCode(judged),
     stderr: parseErrorSummary(judged, words, cli),
   };
@@ -57,22 +66,22 @@ async function runCheck({
 /** Reads the file's histories as a stream, so that only one history is in memory at a time. */
 async function* recordsOf(
   path: string,
-  options: ReadOptions,
+  options: HistoryReadOptions,
   words: CliWords,
-): AsyncGenerator<ReadRecord> {
-  const reader = new RecordReader(options);
+): AsyncGenerator<ParsedHistoryRecord> {
+  const reader = new HistoryFileReader(options);
   try {
     const file =
       path === STDIN
         ? null
         : { size: statSync(path).size, stream: createReadStream(path, { highWaterMark: 2 ** 20 }) };
-    for await (const text of decodedStream(file?.stream ?? process.stdin)) {
+    for await (const text of decodeTextStream(file?.stream ?? process.stdin)) {
       yield* reader.push(text);
       if (file?.size) showProgress(`${Math.floor((file.stream.bytesRead / file.size) * 100)} %`);
     }
     showProgress();
   } catch (error) {
-    throw readError(error, path, words);
+    throw toReadUsageError(error, path, words);
   }
   yield* reader.end();
 }

@@ -1,33 +1,33 @@
 import {
-  AS_SHIPPED,
-  STRATEGY,
+  AS_SHIPPED_SETTING_PATH,
+  STRATEGY_SETTING_PATH,
   isBoardRun,
-  migratedRun,
+  migrateRun,
   resolveScenario,
-  respelledRun,
-  withPlainTimes,
+  normalizeRunSpelling,
+  withTimeSettingsInMicros,
   loadSandboxFor,
   systemOf,
   withProtocol,
   COMMON_READINGS,
   FAILOVER_READINGS,
 } from '../engine/internal.ts';
-import { endOfBoard, withCurrentRules } from '../whiteboard/model.ts';
+import { endOfBoard, upgradeBoardRun } from '../whiteboard/model.ts';
 import type { Micros, Run, Scenario, Readings } from '../engine/internal.ts';
 import { isBareNumber } from '../formats/scenario/warnings.ts';
 import type { CliWords } from './text/index.ts';
-import type { SIMULATE } from './definitions/simulate.ts';
+import type { SIMULATE_DEFINITION } from './definitions/simulate.ts';
 import type { OptionValues } from './definitions/types.ts';
-import { choice, setting, until } from './options.ts';
-import { sourceRun } from './source.ts';
-import type { Source, Warning } from './source.ts';
+import { parseChoice, parseSetOption, parseUntilOption } from './options.ts';
+import { loadRunArgument } from './source.ts';
+import type { LoadedRun, InputWarning } from './source.ts';
 import { UsageError, problemLine } from './usage.ts';
 import type { CommandResult } from './usage.ts';
-import { warningsOf } from './warnings.ts';
-import { protocolSource } from './protocol-file.ts';
+import { collectInputWarnings } from './warnings.ts';
+import { readProtocolSource } from './protocol-file.ts';
 
 /** The options of `simulate`, some of which other commands share. */
-export type SimulateOptions = OptionValues<typeof SIMULATE.options>;
+export type SimulateOptions = OptionValues<typeof SIMULATE_DEFINITION.options>;
 
 /** The run that the command line selects, with all options applied and validated. */
 export interface ChosenRun {
@@ -35,27 +35,27 @@ export interface ChosenRun {
   readonly scenario: Scenario;
   readonly endTime: Micros;
   readonly readings: Readings;
-  readonly warnings: readonly Warning[];
-  readonly locationOf: Source['locationOf'];
+  readonly warnings: readonly InputWarning[];
+  readonly locationOf: LoadedRun['locationOf'];
 }
 
 /**
  * Loads the run that `what` names (a built-in scenario, a file or a link), and applies the
  * command-line options to it. Throws a `UsageError` if the result is invalid.
  */
-export async function chosenRun(
+export async function loadChosenRun(
   what: string,
   options: SimulateOptions,
   words: CliWords,
 ): Promise<ChosenRun> {
   const { protocol: protocolPath, seed, strategy } = options;
-  const typedSettings = (options.set ?? []).map((text) => setting(words, text));
-  const chosenEnd = options.until === undefined ? null : until(words, options.until);
-  const loaded = await sourceRun(what, words);
-  const { settings } = migratedRun({ settings: typedSettings });
-  const source: Source = {
+  const typedSettings = (options.set ?? []).map((text) => parseSetOption(words, text));
+  const chosenEnd = options.until === undefined ? null : parseUntilOption(words, options.until);
+  const loaded = await loadRunArgument(what, words);
+  const { settings } = migrateRun({ settings: typedSettings });
+  const source: LoadedRun = {
     ...loaded,
-    run: withCurrentRules(loaded.run),
+    run: upgradeBoardRun(loaded.run),
     lacksUnit: (path) => {
       const set = settings.findLast((candidate) => `${path}.`.startsWith(`${candidate.path}.`));
       return set
@@ -66,7 +66,7 @@ export async function chosenRun(
   const { mode, ...given } =
     protocolPath === undefined
       ? source.run
-      : withProtocol(source.run, await protocolSource(protocolPath, words));
+      : withProtocol(source.run, await readProtocolSource(protocolPath, words));
   // Precedence of the consistency mode: `--mode`, then `--strategy`, then the loaded run's own mode.
   const requestedMode = options.mode ?? (strategy === undefined ? mode : undefined);
   const typed: Run = {
@@ -75,12 +75,14 @@ export async function chosenRun(
     ...(seed !== undefined && { seed }),
     settings: [
       ...given.settings,
-      ...(strategy === undefined ? [] : [{ path: STRATEGY, value: strategy }]),
-      ...(options['as-shipped'] ? [{ path: AS_SHIPPED, value: true }] : []),
+      ...(strategy === undefined ? [] : [{ path: STRATEGY_SETTING_PATH, value: strategy }]),
+      ...(options['as-shipped'] ? [{ path: AS_SHIPPED_SETTING_PATH, value: true }] : []),
       ...settings,
     ],
   };
-  const run = withPlainTimes(resolveScenario(typed).ok ? typed : (respelledRun(typed) as Run));
+  const run = withTimeSettingsInMicros(
+    resolveScenario(typed).ok ? typed : (normalizeRunSpelling(typed) as Run),
+  );
   const scenario = resolveScenario(run);
   if (!scenario.ok) {
     const { problem } = scenario;
@@ -90,14 +92,15 @@ export async function chosenRun(
   // A saved run may extend past the scenario's duration; simulate up to the saved time.
   const savedEnd = Math.max(scenario.value.duration, source.savedPlayhead);
   const endTime = chosenEnd ?? (isBoardRun(run) ? endOfBoard(run) : savedEnd);
-  const warnings = warningsOf(run, scenario.value, endTime, options, source, words);
+  const warnings = collectInputWarnings(run, scenario.value, endTime, options, source, words);
   const all = {
     ...COMMON_READINGS,
     ...(options.readings && FAILOVER_READINGS),
     ...systemOf(run.scenario)?.record.readings,
   };
   const known = Object.keys(all);
-  const names = options.readings?.map((name) => choice(words, '--readings', name, known)) ?? known;
+  const names =
+    options.readings?.map((name) => parseChoice(words, '--readings', name, known)) ?? known;
   const readings = Object.fromEntries(names.map((name) => [name, all[name]!]));
   return {
     run,
@@ -113,9 +116,9 @@ export async function chosenRun(
  * Builds a command's result from its output and its warnings. An object is printed as JSON, with
  * the warnings included. The warnings always go to stderr as well.
  */
-export function printed(
+export function toCommandResult(
   result: string | object,
-  inputWarnings: readonly Warning[],
+  inputWarnings: readonly InputWarning[],
   runWarnings: readonly string[],
   cli: CliWords,
 ): CommandResult {
@@ -127,10 +130,10 @@ export function printed(
     text:
       typeof result === 'string'
         ? result
-        : json({ ...result, warnings: warnings.map(({ text }) => text) }),
+        : toJsonLine({ ...result, warnings: warnings.map(({ text }) => text) }),
     exitCode: 0,
     stderr: lines.length > 0 ? lines.join('\n') : null,
   };
 }
 
-export const json = (value: unknown): string => `${JSON.stringify(value)}\n`;
+export const toJsonLine = (value: unknown): string => `${JSON.stringify(value)}\n`;

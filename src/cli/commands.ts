@@ -1,38 +1,38 @@
 import '../course/content/systems/index.ts';
-import { battery } from './battery.ts';
-import { challenge } from './challenge.ts';
-import { check } from './check.ts';
-import { decide } from './decide.ts';
+import { batteryCommand } from './battery.ts';
+import { challengeCommand } from './challenge.ts';
+import { checkCommand } from './check.ts';
+import { decideCommand } from './decide.ts';
 import { defineCommand } from './define-command.ts';
 import type { CliCommand } from './define-command.ts';
-import { SCHEMA } from './definitions/schema.ts';
-import { explore } from './explore.ts';
+import { SCHEMA_DEFINITION } from './definitions/schema.ts';
+import { exploreCommand } from './explore.ts';
 import { exportCommand } from './export.ts';
-import { grade } from './grade.ts';
+import { gradeCommand } from './grade.ts';
 import { scenarioJsonSchema } from './schema.ts';
 import { serveCommand } from './serve.ts';
-import { simulate } from './simulate.ts';
-import { swarm } from './swarm.ts';
+import { simulateCommand } from './simulate.ts';
+import { swarmCommand } from './swarm.ts';
 import { systemJsonSchema } from './system-schema.ts';
-import { systems } from './systems.ts';
+import { systemsCommand } from './systems.ts';
 
 /**
  * Returns the package's commands, in the order in which the help lists them. `pageFolder` is the
  * folder of the built site.
  */
-export const commandsFor = (pageFolder: string): CliCommand[] => [
+export const createCommands = (pageFolder: string): CliCommand[] => [
   serveCommand(pageFolder),
   exportCommand(pageFolder),
-  simulate,
-  check,
-  swarm,
-  explore,
-  challenge,
-  battery,
-  systems,
-  decide,
-  grade,
-  defineCommand(SCHEMA, ({ values }) =>
+  simulateCommand,
+  checkCommand,
+  swarmCommand,
+  exploreCommand,
+  challengeCommand,
+  batteryCommand,
+  systemsCommand,
+  decideCommand,
+  gradeCommand,
+  defineCommand(SCHEMA_DEFINITION, ({ values }) =>
     values.system ? systemJsonSchema() : scenarioJsonSchema(),
   ),
 ];

@@ -2,19 +2,19 @@
  * Applies the options of `decide` to a decision file. The options supply the values that a plain
  * table of round-trip times lacks, and override the values in an existing decision file.
  */
-import { microsOf } from '../engine/internal.ts';
+import { parseMicros } from '../engine/internal.ts';
 import { DECISION_LIMITS as MOST, HOURS_A_YEAR } from '../tools/model.ts';
 import type { DecisionFile } from '../tools/model.ts';
 import type { CliWords } from './text/index.ts';
 import type { DecideMessages } from '../tools/test-layout/text/decide/en.ts';
-import type { DECIDE } from './definitions/decide.ts';
+import type { DECIDE_DEFINITION } from './definitions/decide.ts';
 import type { OptionValues } from './definitions/types.ts';
-import { integerOption } from './options.ts';
+import { parseIntegerOption } from './options.ts';
 import { UsageError, forTerminal } from './usage.ts';
 
-export function withOverrides(
+export function applyDecideOptions(
   file: DecisionFile,
-  values: OptionValues<typeof DECIDE.options>,
+  values: OptionValues<typeof DECIDE_DEFINITION.options>,
   words: CliWords,
   { cli }: DecideMessages,
 ): DecisionFile {
@@ -43,10 +43,10 @@ export function withOverrides(
       : refuse(cli.badRate({ given, most: String(MOST.rate) })),
   );
   const replicas = perSite('replicas', (given) =>
-    integerOption(words, '--replicas', given, 0, MOST.replicas),
+    parseIntegerOption(words, '--replicas', given, 0, MOST.replicas),
   );
   const deadlineOf = (given: string): number => {
-    const micros = Math.round(microsOf(given) ?? microsOf(`${given} ms`) ?? 0);
+    const micros = Math.round(parseMicros(given) ?? parseMicros(`${given} ms`) ?? 0);
     return micros >= MOST.deadlineMin && micros <= MOST.deadline
       ? micros
       : refuse(cli.badDeadline({ given }));

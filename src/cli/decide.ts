@@ -6,8 +6,8 @@ import Papa from 'papaparse';
 import {
   DECISION_RUNS,
   DEFAULT_DECISION,
-  ceilingOf,
-  hasOwnCosts,
+  throughputLimitOf,
+  hasUserCostInputs,
   measureDecision,
   planGrid,
 } from '../tools/model.ts';
@@ -18,30 +18,33 @@ import { hi } from '../tools/test-layout/text/decide/hi.ts';
 import { hiLatn } from '../tools/test-layout/text/decide/hi-latn.ts';
 import { decisionCsv, decisionData } from '../tools/reports/decision/data.ts';
 import { siteLossWarnings } from '../tools/reports/decision/caveats.ts';
-import { statusOf } from '../tools/reports/decision/doubts.ts';
+import { decisionStatusOf } from '../tools/reports/decision/doubts.ts';
 import { decisionReport } from '../tools/reports/decision/report.ts';
 import { decisionNoteText, decisionProblemText } from '../tools/reports/decision/text.ts';
-import type { WordedNote } from '../tools/reports/decision/text.ts';
-import { linesOf } from '../tools/reports/plain-text.ts';
+import type { DecisionNote as WordedNote } from '../tools/reports/decision/text.ts';
+import { plainTextLines } from '../tools/reports/plain-text.ts';
 import { el } from '../tools/reports/report.ts';
-import { htmlOf } from '../tools/reports/html.ts';
+import { reportToHtml } from '../tools/reports/html.ts';
 import {
   isDecisionText,
   readDecisionFile,
   resolveDecision,
 } from '../tools/test-layout/formats/decision-file.ts';
-import { withTable } from '../tools/test-layout/formats/decision-file.ts';
-import { failed } from '../tools/test-layout/formats/decision-notes.ts';
+import { withSitesFromTable } from '../tools/test-layout/formats/decision-file.ts';
+import { decisionFailure } from '../tools/test-layout/formats/decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from '../tools/test-layout/formats/decision-notes.ts';
-import { readRoundTripTable, tableNotes } from '../tools/test-layout/formats/round-trip-table.ts';
+import {
+  readRoundTripTable,
+  roundTripTableNotes,
+} from '../tools/test-layout/formats/round-trip-table.ts';
 import { queryIn } from '../formats/link/address.ts';
 import { decodeDecision, encodeDecision } from '../tools/test-layout/formats/decision-link.ts';
-import { withOverrides } from './decide-overrides.ts';
+import { applyDecideOptions } from './decide-overrides.ts';
 import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
-import { DECIDE } from './definitions/decide.ts';
-import { fileText, inputName } from './input.ts';
-import { measured, runTasks } from './tasks.ts';
+import { DECIDE_DEFINITION } from './definitions/decide.ts';
+import { readInputText, inputName } from './input.ts';
+import { computeWithTasks, runTasks } from './tasks.ts';
 import { UsageError, forTerminal } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 
@@ -62,24 +65,25 @@ async function fileOf(
   warnings: DecisionNote[],
 ): Promise<ResultWithNotes<DecisionFile>> {
   const link = queryIn(what.includes('?') ? what : `?${what}`).get('decide');
-  const text = link === null ? await fileText(what, words) : decodeDecision(link);
-  if (text === null) return failed('bad-link');
-  if (isDecisionText(text)) return sites ? failed('sites-of-file') : readDecisionFile(text);
+  const text = link === null ? await readInputText(what, words) : decodeDecision(link);
+  if (text === null) return decisionFailure('bad-link');
+  if (isDecisionText(text))
+    return sites ? decisionFailure('sites-of-file') : readDecisionFile(text);
   const table = readRoundTripTable(text);
   if (!table.ok) return table;
   const chosen = sites ?? table.value.names;
-  warnings.push(...tableNotes(table.value, chosen));
-  return withTable(DEFAULT_DECISION, table.value, chosen);
+  warnings.push(...roundTripTableNotes(table.value, chosen));
+  return withSitesFromTable(DEFAULT_DECISION, table.value, chosen);
 }
 
-export const decide = defineCommand(DECIDE, runDecide);
+export const decideCommand = defineCommand(DECIDE_DEFINITION, runDecide);
 
 async function runDecide({
   values,
   positionals,
   language,
   words,
-}: CommandInput<typeof DECIDE>): Promise<string | CommandResult> {
+}: CommandInput<typeof DECIDE_DEFINITION>): Promise<string | CommandResult> {
   const text = TEXTS[language];
   const what = positionals[0]!;
   const valueOf = <T>(read: ResultWithNotes<T>): T => {
@@ -97,7 +101,7 @@ async function runDecide({
     ...(levels && { levels: [...levels] }),
     ...(values['all-pairs'] && { allPairs: true }),
   };
-  const file = withOverrides(given, values, words, text);
+  const file = applyDecideOptions(given, values, words, text);
   const { decision, warnings: found } = valueOf(resolveDecision(file));
   const warnings = [...skipped, ...found];
   const warn = (note: WordedNote): void =>
@@ -106,9 +110,11 @@ async function runDecide({
     );
   // Print the warnings before starting the simulations, which may take minutes.
   warnings.forEach(warn);
-  const hasCosts = [values.costs, values.json, values.csv, hasOwnCosts(decision)].some(Boolean);
+  const hasCosts = [values.costs, values.json, values.csv, hasUserCostInputs(decision)].some(
+    Boolean,
+  );
   const plan = planGrid(decision, (kind) => hasCosts || kind !== 'siteLost');
-  const outcome = await measured(
+  const outcome = await computeWithTasks(
     (need) => measureDecision(need, plan, runs).results!,
     (done, of) => text.cli.progress({ done: String(done), of: String(of) }),
   );
@@ -122,7 +128,7 @@ async function runDecide({
   const json = () => ({
     ...decisionData(outcome, warnings),
     ...(load && {
-      load: load.map((points, i) => ({ level: decision.levels[i], ...ceilingOf(points) })),
+      load: load.map((points, i) => ({ level: decision.levels[i], ...throughputLimitOf(points) })),
     }),
   });
   const printed = (): string => {
@@ -133,10 +139,14 @@ async function runDecide({
       ...extras,
       encodedDecision: encodeDecision(file),
     });
-    if (values.html) return htmlOf(report);
+    if (values.html) return reportToHtml(report);
     return forTerminal(
-      `${[...linesOf(el('div', report.pages)), '', report.subtitle].join('\n')}\n`,
+      `${[...plainTextLines(el('div', report.pages)), '', report.subtitle].join('\n')}\n`,
     );
   };
-  return { text: printed(), exitCode: EXIT_CODES[statusOf(outcome, warnings)], stderr: null };
+  return {
+    text: printed(),
+    exitCode: EXIT_CODES[decisionStatusOf(outcome, warnings)],
+    stderr: null,
+  };
 }

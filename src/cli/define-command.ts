@@ -5,11 +5,11 @@ import { CLI_WORDS } from './text/index.ts';
 import type { CliWords } from './text/index.ts';
 import { COMMON_EXIT_CODES, LANGUAGE_OPTION } from './definitions/shared.ts';
 import type { CommandDefinition, OptionDefinition, OptionValues } from './definitions/types.ts';
-import { exampleText, flagsOf, optionText, plain } from './help.ts';
-import { choice, integerOption } from './options.ts';
-import { newCommand, parsed } from './parser.ts';
-import type { Call } from './parser.ts';
-import { NPM_RUN } from './usage.ts';
+import { exampleText, formatOptionFlags, optionText, stripBackticks } from './help.ts';
+import { parseChoice, parseIntegerOption } from './options.ts';
+import { newCommand, parseAndRun } from './parser.ts';
+import type { CommandContext } from './parser.ts';
+import { npmRunPrefix } from './usage.ts';
 import type { CommandPrefix, CommandResult } from './usage.ts';
 
 export interface CommandInput<Definition extends CommandDefinition> {
@@ -27,7 +27,7 @@ export interface CliCommand {
   /** Runs the command. Resolves to its output, or rejects with a `UsageError` for bad input. */
   (argv: readonly string[], invocation?: CommandPrefix): Promise<string | CommandResult>;
   readonly definition: CommandDefinition;
-  readonly commandFor: (call: Call) => Command;
+  readonly commandFor: (call: CommandContext) => Command;
 }
 
 /**
@@ -40,7 +40,7 @@ export function defineCommand<Definition extends CommandDefinition>(
     input: CommandInput<Definition>,
   ) => string | CommandResult | Promise<string | CommandResult>,
 ): CliCommand {
-  function commandFor(call: Call): Command {
+  function commandFor(call: CommandContext): Command {
     const { language } = call;
     const command = buildCommand(definition, call);
     return command.action(async () => {
@@ -53,24 +53,24 @@ export function defineCommand<Definition extends CommandDefinition>(
       );
     });
   }
-  const call = (argv: readonly string[], invocation = NPM_RUN) =>
-    parsed(commandFor, argv, invocation);
+  const call = (argv: readonly string[], invocation = npmRunPrefix) =>
+    parseAndRun(commandFor, argv, invocation);
   return Object.assign(call, { definition, commandFor });
 }
 
-function buildCommand(definition: CommandDefinition, call: Call): Command {
+function buildCommand(definition: CommandDefinition, call: CommandContext): Command {
   const { name, argument, secondArgument, details, options, examples, exitCodes } = definition;
   const words = CLI_WORDS[call.language];
   const command = newCommand(name, call)
     .summary(words.commands[name])
-    .description(plain([words.commands[name], details].filter(Boolean).join('\n\n')));
+    .description(stripBackticks([words.commands[name], details].filter(Boolean).join('\n\n')));
   for (const positional of [argument, secondArgument])
-    if (positional) command.argument(positional.name, plain(positional.description));
+    if (positional) command.argument(positional.name, stripBackticks(positional.description));
   for (const [flag, option] of Object.entries({ ...options, lang: LANGUAGE_OPTION }))
-    command.addOption(optionOf(flag, option, words));
+    command.addOption(createCommanderOption(flag, option, words));
   const help = command.createHelp();
   const codes = Object.entries({ ...COMMON_EXIT_CODES, ...exitCodes }).map(([code, meaning]) =>
-    help.formatItem(code, 1, plain(meaning), help),
+    help.formatItem(code, 1, stripBackticks(meaning), help),
   );
   const shown = examples.map((example) => exampleText(call.invocation(name), example));
   return command.addHelpText(
@@ -79,14 +79,21 @@ function buildCommand(definition: CommandDefinition, call: Call): Command {
   );
 }
 
-export function optionOf(name: string, definition: OptionDefinition, words: CliWords): Option {
+export function createCommanderOption(
+  name: string,
+  definition: OptionDefinition,
+  words: CliWords,
+): Option {
   const { value, choices, range, list, multiple, conflicts = [] } = definition;
-  const option = new Option(flagsOf(name, definition), plain(optionText(definition)));
+  const option = new Option(
+    formatOptionFlags(name, definition),
+    stripBackticks(optionText(definition)),
+  );
   option.conflicts(conflicts.map((other) => new Option(`--${other}`).attributeName()));
   if (!value) return option;
   const itemOf = (text: string) => {
-    if (range) return integerOption(words, `--${name}`, text, ...range);
-    return choices ? choice(words, `--${name}`, text, choices) : text;
+    if (range) return parseIntegerOption(words, `--${name}`, text, ...range);
+    return choices ? parseChoice(words, `--${name}`, text, choices) : text;
   };
   return option.argParser<unknown>((text, earlier = []) => {
     // Reject a value that looks like an option. Commander accepts any next word as the value, so

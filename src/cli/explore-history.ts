@@ -4,33 +4,38 @@
  */
 import type { Language } from '../engine/internal.ts';
 import { linkTo } from '../formats/link/link-to.ts';
-import { initialValueOf, keysOf, parseTextbookHistory, withExample } from '../tools/model.ts';
+import {
+  initialValueOf,
+  textbookKeysOf,
+  parseTextbookHistory,
+  explainTextbookProblem,
+} from '../tools/model.ts';
 import type { TextbookHistory } from '../tools/model.ts';
 import { en } from '../ui/text/textbook/en.ts';
 import { hiLatn } from '../ui/text/textbook/hi-latn.ts';
 import { hi } from '../ui/text/textbook/hi.ts';
 import {
   HISTORY_SYSTEMS,
-  assumptionsOf,
-  detailsOf,
+  searchAssumptionsText,
+  answerDetailsText,
   emptyBoard,
-  fitHistory,
+  fitHistoryToBoard,
   loadSystemRowsText,
   replayActions,
   searchHistory,
   withLabels,
 } from '../whiteboard/model.ts';
-import type { BoardLabels, HistorySearch, SystemAnswer } from '../whiteboard/model.ts';
-import type { EXPLORE } from './definitions/explore.ts';
+import type { BoardLabels, HistorySearch, HistorySearchResult } from '../whiteboard/model.ts';
+import type { EXPLORE_DEFINITION } from './definitions/explore.ts';
 import type { OptionValues } from './definitions/types.ts';
-import { printed } from './chosen-run.ts';
+import { toCommandResult } from './chosen-run.ts';
 import { inputName } from './input.ts';
 import { linkLines } from './link-lines.ts';
 import type { CliWords } from './text/index.ts';
 import { UsageError, forTerminal, showProgress } from './usage.ts';
 
 /** The values of `--allow` that apply only to a history, and not to a whiteboard. */
-export const HISTORY_ALLOWANCES: readonly string[] = ['slow-clock', 'open-write'];
+export const HISTORY_ONLY_FAULTS: readonly string[] = ['slow-clock', 'open-write'];
 const BOARD_OPTIONS = ['goal', 'protocol', 'steps'] as const;
 const TEXTBOOK_WORDS = { en, 'hi-Latn': hiLatn, hi };
 const EXIT_CODES = { none: 0, found: 1, unfinished: 3 };
@@ -38,7 +43,7 @@ const EXIT_CODES = { none: 0, found: 1, unfinished: 3 };
 interface HistoryInput {
   readonly path: string;
   readonly content: string;
-  readonly values: OptionValues<typeof EXPLORE.options>;
+  readonly values: OptionValues<typeof EXPLORE_DEFINITION.options>;
   readonly language: Language;
   readonly words: CliWords;
 }
@@ -47,7 +52,7 @@ function historyIn({ path, content, language }: HistoryInput): TextbookHistory {
   const parsed = parseTextbookHistory(content);
   if (parsed.ok) return parsed.value;
   const { place, problems, example } = TEXTBOOK_WORDS[language];
-  const problem = withExample(parsed.problem);
+  const problem = explainTextbookProblem(parsed.problem);
   const sentence = `${problems[problem.kind](problem)} ${example} “${problem.example}”.`;
   throw new UsageError(`${inputName(path)}: ${place(problem)}: ${sentence}`);
 }
@@ -58,7 +63,7 @@ function historyIn({ path, content, language }: HistoryInput): TextbookHistory {
  */
 function interpretationLines(history: TextbookHistory, language: Language): string[] {
   const { timed, untimed, assumedZero } = TEXTBOOK_WORDS[language];
-  const keys = keysOf(history).filter((key) => initialValueOf(history, key).isAssumed);
+  const keys = textbookKeysOf(history).filter((key) => initialValueOf(history, key).isAssumed);
   return [
     history.isTimed ? timed : untimed,
     ...(keys.length > 0 ? [assumedZero({ keys: keys.join(', ') })] : []),
@@ -67,14 +72,17 @@ function interpretationLines(history: TextbookHistory, language: Language): stri
 
 function refuseBoardOptions({ values, words }: HistoryInput): void {
   const option = BOARD_OPTIONS.find((name) => values[name] !== undefined);
-  const fault = values.allow?.find((name) => !HISTORY_ALLOWANCES.includes(name));
+  const fault = values.allow?.find((name) => !HISTORY_ONLY_FAULTS.includes(name));
   if (option || fault)
     throw new UsageError(
       words.explore.onlyForBoard({ option: option ? `--${option}` : `--allow ${fault}` }),
     );
 }
 
-function answerOf(search: HistorySearch, progressText: (states: number) => string): SystemAnswer {
+function answerOf(
+  search: HistorySearch,
+  progressText: (states: number) => string,
+): HistorySearchResult {
   for (const progress of searchHistory(search)) {
     showProgress(progress.kind === 'searching' ? progressText(progress.states) : '');
     if (progress.kind !== 'searching') return progress;
@@ -82,13 +90,13 @@ function answerOf(search: HistorySearch, progressText: (states: number) => strin
   throw new Error('the search ended without an answer');
 }
 
-function linkOf(answer: SystemAnswer, labels: BoardLabels): string | null {
+function linkOf(answer: HistorySearchResult, labels: BoardLabels): string | null {
   if (answer.kind !== 'yes') return null;
   const { run, simulation } = replayActions(emptyBoard(answer.settings), answer.actions).board;
   return linkTo({ run: withLabels(run, labels), until: simulation.now });
 }
 
-function reportOf(answer: SystemAnswer) {
+function reportOf(answer: HistorySearchResult) {
   const yes = answer.kind === 'yes' ? answer : null;
   return {
     answer: answer.kind,
@@ -108,7 +116,7 @@ export async function exploreHistory(input: HistoryInput) {
   const history = historyIn(input);
   refuseBoardOptions(input);
   const text = await loadSystemRowsText(language);
-  const fit = fitHistory(history);
+  const fit = fitHistoryToBoard(history);
   if (!fit.ok)
     throw new UsageError(`${inputName(path)}: ${text.misfits[fit.misfit.kind](fit.misfit)}`);
   const { target, labels } = fit;
@@ -124,7 +132,7 @@ export async function exploreHistory(input: HistoryInput) {
     );
     return { system, answer, link: linkOf(answer, labels) };
   });
-  const has = (kind: SystemAnswer['kind']): boolean =>
+  const has = (kind: HistorySearchResult['kind']): boolean =>
     rows.some(({ answer }) => answer.kind === kind);
   const verdict = has('yes') ? 'found' : has('undecided') ? 'unfinished' : 'none';
   const report = {
@@ -134,7 +142,7 @@ export async function exploreHistory(input: HistoryInput) {
     systems: rows.map(({ system, answer, link }) => ({ system, ...reportOf(answer), link })),
   };
   const rowLines = rows.map(({ system, answer }) => {
-    const details = detailsOf(answer, { history, labels }, text);
+    const details = answerDetailsText(answer, { history, labels }, text);
     return forTerminal(
       `${text.systems[system]}: ${text.answers[answer.kind]}${details && ` (${details})`}`,
     );
@@ -148,9 +156,9 @@ export async function exploreHistory(input: HistoryInput) {
     text.title,
     ...rowLines.map((line) => `  ${line}`),
     ...interpretationLines(history, language),
-    ...(has('no') ? [assumptionsOf(allows.slowClock, text)] : []),
+    ...(has('no') ? [searchAssumptionsText(allows.slowClock, text)] : []),
     ...links,
   ];
-  const output = printed(values.json ? report : `${lines.join('\n')}\n`, [], [], words);
+  const output = toCommandResult(values.json ? report : `${lines.join('\n')}\n`, [], [], words);
   return { ...output, exitCode: EXIT_CODES[verdict] };
 }

@@ -3,7 +3,7 @@
  * received during it.
  */
 import { manualOperation } from '../engine/internal.ts';
-import { boardAt, boardOffers, boardVerdicts } from '../whiteboard/model.ts';
+import { boardAt, availableBoardActions, boardVerdicts } from '../whiteboard/model.ts';
 import type { Operation } from '../engine/internal.ts';
 import type { ActionOf, Board, BoardAction, BoardRequest } from '../whiteboard/model.ts';
 import type { CliWords } from './text/index.ts';
@@ -23,7 +23,7 @@ function actionText(before: Board, action: BoardAction, { explore: text }: CliWo
   if (action.kind === 'request') return requestText(action);
   if ('message' in action) {
     const named = JSON.stringify(action.message);
-    const { from, to, kind, values, writes } = boardOffers(before).messages.find(
+    const { from, to, kind, values, writes } = availableBoardActions(before).messages.find(
       ({ name }) => JSON.stringify(name) === named,
     )!;
     const contents =
@@ -47,7 +47,7 @@ function actionText(before: Board, action: BoardAction, { explore: text }: CliWo
   return `${lanes.filter(Boolean).join(' → ')}: ${text.actions[action.kind]}`;
 }
 
-export function storyLines(board: Board, words: CliWords): string[] {
+export function formatBoardSteps(board: Board, words: CliWords): string[] {
   const { requests, consistency } = boardVerdicts(board);
   const answerLine = ({ id, client, op, outcome, read, wrote }: BoardRequest): string => {
     const result = [outcome, wrote ?? read].filter((part) => part !== null).join(', ');

@@ -6,11 +6,11 @@
 import { existsSync } from 'node:fs';
 import { ProtocolError, loadSandboxFor } from '../engine/internal.ts';
 import {
-  ALLOWANCES,
+  ALLOWABLE_FAULTS,
   BOARD_LIMITS,
-  NO_MEMORY,
-  boardOf,
-  changeRemembering,
+  EMPTY_BOARD_MEMORY,
+  boardFromRun,
+  changeSettingsWithMemory,
   rememberedRequests,
   searchBoard,
 } from '../whiteboard/model.ts';
@@ -18,15 +18,15 @@ import type { Board, BoardSearch, BoardSearchResult } from '../whiteboard/model.
 import { linkTo } from '../formats/link/link-to.ts';
 import type { CliWords } from './text/index.ts';
 import { protocolProblemText } from '../ui/text/protocol-problem.ts';
-import { printed } from './chosen-run.ts';
+import { toCommandResult } from './chosen-run.ts';
 import { defineCommand } from './define-command.ts';
-import { EXPLORE } from './definitions/explore.ts';
-import { HISTORY_ALLOWANCES, exploreHistory } from './explore-history.ts';
-import { requestText, storyLines } from './explore-text.ts';
-import { STDIN, fileText } from './input.ts';
+import { EXPLORE_DEFINITION } from './definitions/explore.ts';
+import { HISTORY_ONLY_FAULTS, exploreHistory } from './explore-history.ts';
+import { requestText, formatBoardSteps } from './explore-text.ts';
+import { STDIN, readInputText } from './input.ts';
 import { linkLines } from './link-lines.ts';
-import { protocolSource } from './protocol-file.ts';
-import { runInText, shortened, sourceRun } from './source.ts';
+import { readProtocolSource } from './protocol-file.ts';
+import { loadRunFromText, truncateArgument, loadRunArgument } from './source.ts';
 import { UsageError, showProgress } from './usage.ts';
 
 const EXIT_CODES = { none: 0, found: 1, error: 2, unfinished: 3 };
@@ -42,18 +42,19 @@ async function chosenBoard(
   words: CliWords,
 ) {
   const { run, warnings } =
-    text === null ? await sourceRun(what, words) : runInText(text, what, words);
-  const source = protocol === undefined ? undefined : await protocolSource(protocol, words);
+    text === null ? await loadRunArgument(what, words) : loadRunFromText(text, what, words);
+  const source = protocol === undefined ? undefined : await readProtocolSource(protocol, words);
   await loadSandboxFor([run, { custom: { source } }]);
   try {
-    const opened = boardOf(run);
-    if (!opened) throw new UsageError(words.explore.noBoard({ givenArgument: shortened(what) }));
+    const opened = boardFromRun(run);
+    if (!opened)
+      throw new UsageError(words.explore.noBoard({ givenArgument: truncateArgument(what) }));
     if (opened.board.simulation.history.length === 0)
       throw new UsageError(words.explore.noRequests);
     const changed =
       source === undefined
-        ? { board: opened.board, memory: NO_MEMORY, skipped: 0, overflow: 0 }
-        : changeRemembering(opened.board, NO_MEMORY, { mode: 'custom', source });
+        ? { board: opened.board, memory: EMPTY_BOARD_MEMORY, skipped: 0, overflow: 0 }
+        : changeSettingsWithMemory(opened.board, EMPTY_BOARD_MEMORY, { mode: 'custom', source });
     const overflow = opened.overflow + changed.overflow;
     const skipped = opened.skipped + changed.skipped - overflow;
     const remarks = [
@@ -96,15 +97,15 @@ function verdictLines(result: BoardSearchResult, goalName: string, words: CliWor
   ];
 }
 
-export const explore = defineCommand(
-  EXPLORE,
+export const exploreCommand = defineCommand(
+  EXPLORE_DEFINITION,
   async ({ values, positionals: [what], language, words }) => {
-    const content = what === STDIN || existsSync(what!) ? await fileText(what!, words) : null;
+    const content = what === STDIN || existsSync(what!) ? await readInputText(what!, words) : null;
     // Treat a file as a history unless it is JSON. A whiteboard's file is a JSON object, and a
     // history never starts with a brace.
     if (content !== null && !/^\s*\{/.test(content) && !what!.endsWith('.json'))
       return exploreHistory({ path: what!, content, values, language, words });
-    const forHistory = values.allow?.find((fault) => HISTORY_ALLOWANCES.includes(fault));
+    const forHistory = values.allow?.find((fault) => HISTORY_ONLY_FAULTS.includes(fault));
     if (forHistory || values.system)
       throw new UsageError(
         words.explore.onlyForHistory({ option: forHistory ? `--allow ${forHistory}` : '--system' }),
@@ -129,8 +130,8 @@ export const explore = defineCommand(
       words,
     );
     const { kind, states, depth, anyDelay, untried } = result;
-    const allowed = ALLOWANCES.filter((fault) => result.allows[fault]);
-    const story: Board | undefined = 'run' in result ? boardOf(result.run)!.board : undefined;
+    const allowed = ALLOWABLE_FAULTS.filter((fault) => result.allows[fault]);
+    const story: Board | undefined = 'run' in result ? boardFromRun(result.run)!.board : undefined;
     const link = story ? linkTo({ run: story.run, until: story.simulation.now }) : null;
     const { explore: text } = words;
     const lines = [
@@ -142,7 +143,7 @@ export const explore = defineCommand(
           ...allowed.map((fault) => text.faults[fault]),
         ],
       }),
-      ...(story ? ['', ...storyLines(story, words), '', ...linkLines(link, words)] : []),
+      ...(story ? ['', ...formatBoardSteps(story, words), '', ...linkLines(link, words)] : []),
     ];
     const report = {
       verdict: kind,
@@ -159,7 +160,7 @@ export const explore = defineCommand(
       error: kind === 'error' ? result.problem : null,
       link,
     };
-    const output = printed(
+    const output = toCommandResult(
       values.json ? report : `${lines.join('\n')}\n`,
       warnings,
       remarks,

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { defineCommand } from './define-command.ts';
 import type { CliCommand } from './define-command.ts';
-import { EXPORT } from './definitions/export.ts';
+import { EXPORT_DEFINITION } from './definitions/export.ts';
 import { readSite } from './site.ts';
 import { UsageError } from './usage.ts';
 
@@ -18,7 +18,7 @@ function isSafeToWrite(folder: string, names: readonly string[]): boolean {
 }
 
 export const exportCommand = (pageFolder: string): CliCommand =>
-  defineCommand(EXPORT, ({ values, positionals: [folder], words }) => {
+  defineCommand(EXPORT_DEFINITION, ({ values, positionals: [folder], words }) => {
     if (!folder) throw new UsageError(words.site.noFolder);
     const { files, publicUrl } = readSite(pageFolder, values['public-url'], words);
     try {

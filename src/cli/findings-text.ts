@@ -19,7 +19,7 @@ export function truncatedList(
   return (more > 0 ? [...named, findings.more({ moreCount: count(more) })] : named).join('; ');
 }
 
-export function reasonRows({ reasons, abandoned }: Findings, { findings }: CliWords): Row[] {
+export function failureReasonRows({ reasons, abandoned }: Findings, { findings }: CliWords): Row[] {
   const early = abandoned ? ` (${findings.abandoned({ requestCount: count(abandoned) })})` : '';
   const all = Object.entries(reasons).map(
     ([why, times]) => `${why} ${count(times)}${why === 'timed-out' ? early : ''}`,
@@ -90,7 +90,10 @@ export const findingRows = (report: RunReport, words: CliWords): Row[] => [
   ...splitBrainRows(report, words),
 ];
 
-export function differenceRows({ notAsShipped = [] }: Findings, { findings }: CliWords): Row[] {
+export function unsupportedDefaultRows(
+  { notAsShipped = [] }: Findings,
+  { findings }: CliWords,
+): Row[] {
   const known: Readonly<Record<string, string>> = findings.differences;
   return notAsShipped.map((id) => [findings.differs, known[id] ?? id]);
 }

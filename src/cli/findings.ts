@@ -1,20 +1,20 @@
 import {
-  Audit,
+  BalanceAudit,
   LeadershipMeter,
   UPSTREAM_DEFAULTS,
   hasAccounts,
-  invariantsOf,
-  isAsShipped,
-  skippedIn,
+  evaluateInvariants,
+  usesUpstreamDefaults,
+  skippedRequestsIn,
   FAILOVER_READINGS,
-  valuesOf,
+  evaluateReadings,
 } from '../engine/internal.ts';
 import { isAbandoned } from '../tools/model.ts';
 import type {
   InvariantResult,
   Measures,
   Simulation,
-  SpentCredit,
+  SpentCancelledCredit,
   SimulationOptions,
   InterventionWarning,
 } from '../engine/internal.ts';
@@ -34,7 +34,7 @@ export interface Findings {
     readonly onTheWay: number;
     readonly paidOut: number;
     readonly made: number;
-    readonly spentCredits: readonly SpentCredit[];
+    readonly spentCredits: readonly SpentCancelledCredit[];
   };
   /**
    * The time, in milliseconds, during which a service had more than one primary. It is present only
@@ -81,14 +81,14 @@ interface FullKey {
  * afterwards.
  */
 export class FindingsCollector {
-  private audit: Audit | null = null;
+  private audit: BalanceAudit | null = null;
   private leadership: LeadershipMeter | null = null;
 
   readonly observers: NonNullable<SimulationOptions['observers']> = (
     replicas,
     { scenario, world },
   ) => {
-    this.audit = hasAccounts(scenario) ? new Audit(scenario, replicas) : null;
+    this.audit = hasAccounts(scenario) ? new BalanceAudit(scenario, replicas) : null;
     this.leadership = new LeadershipMeter(world, replicas);
     return this.audit ? [this.audit, this.leadership] : [this.leadership];
   };
@@ -96,14 +96,14 @@ export class FindingsCollector {
   findings(simulation: Simulation, measures: Measures): Findings {
     const { posted: _, change: __, ...money } = this.audit?.money() ?? {};
     return {
-      invariants: invariantsOf(simulation, measures, this.audit),
+      invariants: evaluateInvariants(simulation, measures, this.audit),
       reasons: reasonsOf(simulation),
       ...('made' in money && { money }),
       ...(measures.splitBrains && {
-        splitBrainMs: valuesOf(FAILOVER_READINGS, simulation)['splitBrainTime']!,
+        splitBrainMs: evaluateReadings(FAILOVER_READINGS, simulation)['splitBrainTime']!,
       }),
       ...droppedRequestsIn(simulation),
-      ...(isAsShipped(simulation.run) && { notAsShipped: notReproduced(simulation) }),
+      ...(usesUpstreamDefaults(simulation.run) && { notAsShipped: notReproduced(simulation) }),
     };
   }
 
@@ -160,7 +160,7 @@ function reasonsOf({ history }: Simulation): Findings['reasons'] {
 }
 
 const skippedOf = (simulation: Simulation): readonly SkippedRequest[] =>
-  skippedIn(simulation).map(({ client, at, request: asked }) => {
+  skippedRequestsIn(simulation).map(({ client, at, request: asked }) => {
     const change = asked.kind === 'change' ? asked.change : asked;
     const request = change.kind === 'act' ? change.name : change.kind;
     return { client, atMs: at / 1000, request, key: asked.key };

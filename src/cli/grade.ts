@@ -1,22 +1,22 @@
 import { existsSync } from 'node:fs';
-import { batchesOf } from '../course/homework/formats/batches.ts';
+import { groupIntoBatches } from '../course/homework/formats/batches.ts';
 import {
   csvTooLargeText,
-  detailsText,
-  exemptionNote,
+  gradeDetailsText,
+  sameLinkNote,
   gradedRows,
-  identicalText,
-  readingNotes,
+  identicalSubmittersText,
+  listParsingNotes,
   resultsCsv,
   studentName,
   submissionsProblemText,
   taskProblemText,
-  verdictsFor,
+  verdictsToCount,
 } from '../course/homework/formats/results.ts';
-import type { DescribeMiss, GradedRow } from '../course/homework/formats/results.ts';
+import type { DescribeMissedCondition, GradedRow } from '../course/homework/formats/results.ts';
 import {
   SUBMISSION_LIMITS,
-  listTextOf,
+  readClassListFile,
   readSubmissions,
 } from '../course/homework/formats/submissions.ts';
 import type { Submissions } from '../course/homework/formats/submissions.ts';
@@ -28,9 +28,9 @@ import type { HomeworkMessages } from '../course/homework/text/en.ts';
 import { hiLatn } from '../course/homework/text/hi-latn.ts';
 import { hi } from '../course/homework/text/hi.ts';
 import { defineCommand } from './define-command.ts';
-import { GRADE } from './definitions/grade.ts';
-import { fileBytes, fileText, inputName } from './input.ts';
-import { shortened } from './source.ts';
+import { GRADE_DEFINITION } from './definitions/grade.ts';
+import { readInputBytes, readInputText, inputName } from './input.ts';
+import { truncateArgument } from './source.ts';
 import { runTasks } from './tasks.ts';
 import { UsageError, forTerminal, showProgress } from './usage.ts';
 
@@ -41,37 +41,42 @@ const TEXT = { en, 'hi-Latn': hiLatn, hi };
  */
 const NAME_WIDTH_MAX = 32;
 
-const describe: DescribeMiss = ({ condition: [name], value }) => `${name} = ${value}`;
+const describe: DescribeMissedCondition = ({ condition: [name], value }) => `${name} = ${value}`;
 
-export const grade = defineCommand(GRADE, async ({ values, positionals, language, words }) => {
-  const text = TEXT[language];
-  const task = await taskFrom(positionals[0]!, text, words);
-  const submissions = await submissionsFrom(positionals[1]!, values.column, text, words);
-  const answers = submissions.rows.map(({ answer }) => answer);
-  const total = new Set(answers).size;
-  const progress = (done: number): string => text.links.progress({ done, total });
-  showProgress(progress(0));
-  const grades = new Map((await runTasks('gradeBatch', batchesOf(task, answers), progress)).flat());
-  const rows = gradedRows(
-    submissions,
-    answers.map((answer) => grades.get(answer)!),
-  );
-  const exemption = exemptionNote(text, task, rows);
-  if (values.csv) {
-    if (exemption) process.stderr.write(`${exemption}\n`);
-    // Print the notes on how the table was read to stderr, since the CSV has no place for them.
-    // They include the choice of name columns, on which the "Identical to" column depends.
-    if (submissions.nameColumns.length + submissions.skippedLines.length > 0)
-      process.stderr.write(`${readingNotes(text, submissions).join(' ')}\n`);
-    const csv = resultsCsv(text, submissions, rows, describe);
-    if (csv === null) throw new UsageError(csvTooLargeText(text));
-    return csv;
-  }
-  if (!values.json) return tableText(text, submissions, rows, exemption);
-  const { header, skippedLines, nameColumns } = submissions;
-  const counts = Object.fromEntries(countsOf(rows));
-  return `${JSON.stringify({ counts, headerLine: header?.line ?? null, skippedLines, nameColumns, rows: rows.map(rowJson) })}\n`;
-});
+export const gradeCommand = defineCommand(
+  GRADE_DEFINITION,
+  async ({ values, positionals, language, words }) => {
+    const text = TEXT[language];
+    const task = await taskFrom(positionals[0]!, text, words);
+    const submissions = await submissionsFrom(positionals[1]!, values.column, text, words);
+    const answers = submissions.rows.map(({ answer }) => answer);
+    const total = new Set(answers).size;
+    const progress = (done: number): string => text.links.progress({ done, total });
+    showProgress(progress(0));
+    const grades = new Map(
+      (await runTasks('gradeBatch', groupIntoBatches(task, answers), progress)).flat(),
+    );
+    const rows = gradedRows(
+      submissions,
+      answers.map((answer) => grades.get(answer)!),
+    );
+    const exemption = sameLinkNote(text, task, rows);
+    if (values.csv) {
+      if (exemption) process.stderr.write(`${exemption}\n`);
+      // Print the notes on how the table was read to stderr, since the CSV has no place for them.
+      // They include the choice of name columns, on which the "Identical to" column depends.
+      if (submissions.nameColumns.length + submissions.skippedLines.length > 0)
+        process.stderr.write(`${listParsingNotes(text, submissions).join(' ')}\n`);
+      const csv = resultsCsv(text, submissions, rows, describe);
+      if (csv === null) throw new UsageError(csvTooLargeText(text));
+      return csv;
+    }
+    if (!values.json) return tableText(text, submissions, rows, exemption);
+    const { header, skippedLines, nameColumns } = submissions;
+    const counts = Object.fromEntries(countsOf(rows));
+    return `${JSON.stringify({ counts, headerLine: header?.line ?? null, skippedLines, nameColumns, rows: rows.map(rowJson) })}\n`;
+  },
+);
 
 async function taskFrom(
   argument: string,
@@ -79,10 +84,10 @@ async function taskFrom(
   words: CliWords,
 ): Promise<HomeworkTask> {
   const isLink = !existsSync(argument) && /[#?]|^\d+\.[\w-]+$|^[a-z]+-\d+$/i.test(argument);
-  const read = readTask(isLink ? argument : await fileText(argument, words));
+  const read = readTask(isLink ? argument : await readInputText(argument, words));
   if (read.ok) return read.task;
   const problem = forTerminal(taskProblemText(text, words.problems, read.problem));
-  throw new UsageError(`${isLink ? shortened(argument) : inputName(argument)}: ${problem}`);
+  throw new UsageError(`${isLink ? truncateArgument(argument) : inputName(argument)}: ${problem}`);
 }
 
 async function submissionsFrom(
@@ -95,7 +100,7 @@ async function submissionsFrom(
     bytes: SUBMISSION_LIMITS.bytes,
     message: submissionsProblemText(text, { kind: 'tooLarge' }),
   };
-  const list = await listTextOf(await fileBytes(path, words, undefined, limit));
+  const list = await readClassListFile(await readInputBytes(path, words, undefined, limit));
   const read = list.ok ? readSubmissions(list.value, column) : list;
   if (read.ok) return read.value;
   const { problem } = read;
@@ -108,7 +113,7 @@ async function submissionsFrom(
 }
 
 const countsOf = (rows: readonly GradedRow[]) =>
-  verdictsFor(rows).map(
+  verdictsToCount(rows).map(
     (verdict) => [verdict, rows.filter((row) => row.verdict === verdict).length] as const,
   );
 
@@ -137,17 +142,17 @@ function tableText(
     Math.max(...rows.map((row) => studentName(text, row).length)),
   );
   const verdictWidth = Math.max(
-    ...verdictsFor(rows).map((verdict) => text.verdicts[verdict].length),
+    ...verdictsToCount(rows).map((verdict) => text.verdicts[verdict].length),
   );
   const lines = rows.map((row) => {
-    const others = identicalText(text, row);
+    const others = identicalSubmittersText(text, row);
     return [
       studentName(text, row).padEnd(nameWidth),
       text.verdicts[row.verdict].padEnd(verdictWidth),
-      detailsText(text, row, describe) + (others && ` · ${text.results.identical}: ${others}`),
+      gradeDetailsText(text, row, describe) + (others && ` · ${text.results.identical}: ${others}`),
     ].join('  ');
   });
   const totals = countsOf(rows).map(([verdict, count]) => `${text.verdicts[verdict]}: ${count}`);
-  const notes = [...readingNotes(text, submissions), ...(exemption ? [exemption] : [])];
+  const notes = [...listParsingNotes(text, submissions), ...(exemption ? [exemption] : [])];
   return [...lines, '', ...notes, totals.join(', '), ''].join('\n');
 }

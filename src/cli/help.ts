@@ -1,7 +1,7 @@
 /** Formats options and examples, for both the `--help` output and the manual. */
 import type { OptionDefinition } from './definitions/types.ts';
 
-export const flagsOf = (name: string, { short, value }: OptionDefinition): string =>
+export const formatOptionFlags = (name: string, { short, value }: OptionDefinition): string =>
   [short && `-${short},`, `--${name}`, value && `<${value}>`].filter(Boolean).join(' ');
 
 export function optionText(option: OptionDefinition): string {
@@ -13,7 +13,7 @@ export function optionText(option: OptionDefinition): string {
   return notes.length === 0 ? option.description : `${option.description} (${notes.join('; ')})`;
 }
 
-export const plain = (text: string): string => text.replaceAll('`', '');
+export const stripBackticks = (text: string): string => text.replaceAll('`', '');
 
 export const exampleText = (command: string, [purpose, rest]: readonly [string, string]): string =>
   `  # ${purpose}\n  ${command} ${rest}`;

@@ -1,20 +1,26 @@
 /** `simulate --incident`, plus helpers shared with the other commands that report on failures. */
 import { MODES, modeOf, strategyOf } from '../engine/internal.ts';
-import { KPIS, TARGETS, adviceOf, alternativesTo, meetsTarget } from '../tools/model.ts';
+import {
+  KPI_UNITS,
+  KPI_TARGET_PRESETS,
+  adviceFromReruns,
+  alternativeRunsFor,
+  meetsTarget,
+} from '../tools/model.ts';
 import type { Language } from '../engine/internal.ts';
-import type { Incident } from '../tools/model.ts';
+import type { IncidentReport } from '../tools/model.ts';
 import { en } from '../tools/test-layout/text/operate/en.ts';
 import { hiLatn } from '../tools/test-layout/text/operate/hi-latn.ts';
 import { hi } from '../tools/test-layout/text/operate/hi.ts';
 import { modeLabelsIn } from '../ui/text/protocols/index.ts';
-import { htmlOf } from '../tools/reports/html.ts';
+import { reportToHtml } from '../tools/reports/html.ts';
 import { KPI_NAMES, incidentReport } from '../tools/reports/operate/incident-report.ts';
-import type { Wording } from '../tools/reports/operate/wording.ts';
-import { plainTextOf } from '../tools/reports/plain-text.ts';
+import type { OperateWording } from '../tools/reports/operate/wording.ts';
+import { reportToPlainText } from '../tools/reports/plain-text.ts';
 import { linkTo } from '../formats/link/link-to.ts';
 import type { ChosenRun, SimulateOptions } from './chosen-run.ts';
 import { TARGETS_OPTION } from './definitions/shared.ts';
-import { inMs } from './milliseconds.ts';
+import { microsToMs } from './milliseconds.ts';
 import type { RunReport } from './report.ts';
 import { runTasks } from './tasks.ts';
 import { forTerminal } from './usage.ts';
@@ -23,7 +29,7 @@ import { forTerminal } from './usage.ts';
  * Returns the translated wording for CLI reports. Things are named by their ids instead of their
  * display names, so that users can paste the names into options.
  */
-export const wordingIn = (language: Language): Wording => ({
+export const cliWordingFor = (language: Language): OperateWording => ({
   messages: { en, 'hi-Latn': hiLatn, hi }[language],
   name: (kind, id) => {
     const mode = kind === 'mode' && MODES.find((candidate) => candidate === id);
@@ -35,16 +41,18 @@ export const wordingIn = (language: Language): Wording => ({
  * Returns the name of the run's strategy, or the name of its consistency mode if it has no
  * strategy.
  */
-export const setupOf = ({ name }: Wording, { run, scenario }: ChosenRun): string =>
-  String(strategyOf(run) ?? name('mode', modeOf(scenario)));
+export const strategyOrModeName = (
+  { name }: OperateWording,
+  { run, scenario }: ChosenRun,
+): string => String(strategyOf(run) ?? name('mode', modeOf(scenario)));
 
 const periodJson = <Period extends { since: number; until: number | null }>({
   since,
   until,
   ...rest
-}: Period) => ({ ...rest, sinceMs: inMs(since), untilMs: inMs(until) });
+}: Period) => ({ ...rest, sinceMs: microsToMs(since), untilMs: microsToMs(until) });
 
-export function incidentJson(incident: Incident) {
+export function incidentJson(incident: IncidentReport) {
   const {
     requests,
     unansweredOrInconsistent,
@@ -66,50 +74,53 @@ export function incidentJson(incident: Incident) {
     overdue: incident.overdue,
     stalls: incident.stalls.map(periodJson),
     splitBrains: incident.splitBrains.map(periodJson),
-    recoveryPointMs: inMs(incident.recoveryPoint),
+    recoveryPointMs: microsToMs(incident.recoveryPoint),
     classes: countsByClass,
     broken: violatedGuarantees,
     kpis: Object.fromEntries(
       KPI_NAMES.map((name) =>
-        KPIS[name] === 'time' ? [`${name}Ms`, inMs(kpis[name])] : [name, kpis[name]],
+        KPI_UNITS[name] === 'time' ? [`${name}Ms`, microsToMs(kpis[name])] : [name, kpis[name]],
       ),
     ),
   };
 }
 
-function detailsJson(incident: Incident) {
+function detailsJson(incident: IncidentReport) {
   const { causes, sites, events, suspicions, alerts, ruleChanges, harmfulPromotions } = incident;
   return {
-    ruleChanges: ruleChanges.map(({ at, ...rest }) => ({ ...rest, atMs: inMs(at) })),
-    harmfulPromotions: harmfulPromotions.map(({ at, ...rest }) => ({ ...rest, atMs: inMs(at) })),
+    ruleChanges: ruleChanges.map(({ at, ...rest }) => ({ ...rest, atMs: microsToMs(at) })),
+    harmfulPromotions: harmfulPromotions.map(({ at, ...rest }) => ({
+      ...rest,
+      atMs: microsToMs(at),
+    })),
     causes: causes.map(({ operations, firstAt, lastAt, ...rest }) => ({
       ...rest,
       count: operations.length + rest.notSent,
-      firstMs: inMs(firstAt),
-      lastMs: inMs(lastAt),
+      firstMs: microsToMs(firstAt),
+      lastMs: microsToMs(lastAt),
     })),
     sites: sites.map(({ unanswered, inconsistent, longestOutage, ...rest }) => ({
       ...rest,
       unanswered: unanswered.length + rest.notSent,
       inconsistent: inconsistent.length,
-      longestOutageMs: inMs(longestOutage),
+      longestOutageMs: microsToMs(longestOutage),
     })),
     events: events.map(({ intervention, noticedAt }) => ({
       kind: intervention.kind,
-      atMs: inMs(intervention.at),
-      noticedAtMs: inMs(noticedAt),
+      atMs: microsToMs(intervention.at),
+      noticedAtMs: microsToMs(noticedAt),
     })),
     suspicions: suspicions.map(({ observer, suspectedHosts, since, until, faultSince }) => ({
       by: observer,
       of: suspectedHosts,
-      sinceMs: inMs(since),
-      untilMs: inMs(until),
-      faultSinceMs: inMs(faultSince),
+      sinceMs: microsToMs(since),
+      untilMs: microsToMs(until),
+      faultSinceMs: microsToMs(faultSince),
     })),
     alerts: alerts.map(({ name, raisedAt, clearedAt, isTruePositive }) => ({
       name,
-      raisedMs: inMs(raisedAt),
-      clearedMs: inMs(clearedAt),
+      raisedMs: microsToMs(raisedAt),
+      clearedMs: microsToMs(clearedAt),
       isTrue: isTruePositive,
     })),
   };
@@ -122,17 +133,17 @@ export async function incidentOutput(
   language: Language,
 ) {
   const { run, scenario, endTime: until } = chosen;
-  const w = wordingIn(language);
-  const [[incident]] = (await runTasks('incident', [{ run, until }])) as [[Incident]];
+  const w = cliWordingFor(language);
+  const [[incident]] = (await runTasks('incident', [{ run, until }])) as [[IncidentReport]];
   const { unansweredOrInconsistent } = incident;
-  const others = unansweredOrInconsistent > 0 ? alternativesTo(run, scenario) : [];
+  const others = unansweredOrInconsistent > 0 ? alternativeRunsFor(run, scenario) : [];
   const reruns = await runTasks(
     'incident',
     others.map((other) => ({ run: other.run, until })),
     (finishedRuns) => w.messages.battery.progress({ finishedRuns, totalRuns: others.length }),
   );
-  const list = adviceOf(incident, others, reruns.flat());
-  const targets = TARGETS[options.targets ?? TARGETS_OPTION.default];
+  const list = adviceFromReruns(incident, others, reruns.flat());
+  const targets = KPI_TARGET_PRESETS[options.targets ?? TARGETS_OPTION.default];
   if (options.json) {
     const missed = KPI_NAMES.filter(
       (name) => meetsTarget(name, incident.kpis[name], targets) === false,
@@ -149,7 +160,7 @@ export async function incidentOutput(
   const printable = incidentReport(w, {
     language,
     system: scenario.name,
-    setupName: setupOf(w, chosen),
+    setupName: strategyOrModeName(w, chosen),
     seed: run.seed,
     incident,
     targets,
@@ -159,5 +170,5 @@ export async function incidentOutput(
         : null,
     link: report.link,
   });
-  return options.html ? htmlOf(printable) : forTerminal(plainTextOf(printable));
+  return options.html ? reportToHtml(printable) : forTerminal(reportToPlainText(printable));
 }

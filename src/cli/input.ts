@@ -1,9 +1,9 @@
 /** Reads the file that an argument names, or standard input. */
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
-import { decoded } from '../formats/scenario/decode.ts';
-import { TOO_LONG } from '../formats/scenario/json.ts';
-import { BYTES_MAX } from '../formats/scenario/run-file.ts';
+import { decodeFileText } from '../formats/scenario/decode.ts';
+import { FILE_TOO_LONG_PROBLEM } from '../formats/scenario/json.ts';
+import { MAX_RUN_FILE_BYTES } from '../formats/scenario/run-file.ts';
 import type { CliWords } from './text/index.ts';
 import { UsageError, problemLine } from './usage.ts';
 
@@ -12,14 +12,14 @@ export const STDIN = '-';
 
 export const inputName = (path: string): string => (path === STDIN ? 'stdin' : path);
 
-export const fileText = async (...given: Parameters<typeof fileBytes>): Promise<string> =>
-  decoded(await fileBytes(...given));
+export const readInputText = async (...given: Parameters<typeof readInputBytes>): Promise<string> =>
+  decodeFileText(await readInputBytes(...given));
 
-export async function fileBytes(
+export async function readInputBytes(
   path: string,
   words: CliWords,
   missingText = words.usage.noFile({ path }),
-  limit = { bytes: BYTES_MAX, message: problemLine(words, TOO_LONG) },
+  limit = { bytes: MAX_RUN_FILE_BYTES, message: problemLine(words, FILE_TOO_LONG_PROBLEM) },
 ): Promise<Uint8Array> {
   async function* withinLimit(pieces: AsyncIterable<Uint8Array>) {
     let size = 0;
@@ -32,7 +32,7 @@ export async function fileBytes(
   try {
     return await buffer(withinLimit(path === STDIN ? process.stdin : createReadStream(path)));
   } catch (error) {
-    throw readError(error, path, words, missingText);
+    throw toReadUsageError(error, path, words, missingText);
   }
 }
 
@@ -40,7 +40,7 @@ export async function fileBytes(
  * Converts a file system error into a `UsageError` with a readable message. Any other error is
  * returned unchanged.
  */
-export function readError(
+export function toReadUsageError(
   error: unknown,
   path: string,
   { usage }: CliWords,

@@ -3,13 +3,13 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
-import { commandsFor } from './commands.ts';
+import { createCommands } from './commands.ts';
 import { runProgram } from './program.ts';
 
 const root = join(fileURLToPath(import.meta.url), '../..');
 const executable = process.env['npm_command'] === 'exec' ? 'npx cap-local' : 'cap-local';
 const program = {
-  commands: commandsFor(join(root, 'dist')),
+  commands: createCommands(join(root, 'dist')),
   defaultCommand: 'serve',
   invocation: (name: string) => `${executable} ${name}`,
   root,

@@ -1,6 +1,6 @@
 import { decodeLink } from '../formats/link/link.ts';
 import type { CliWords } from './text/index.ts';
-import { SERVE } from './definitions/serve.ts';
+import { SERVE_DEFINITION } from './definitions/serve.ts';
 import { publishedUrl } from './site.ts';
 
 /**
@@ -12,5 +12,8 @@ export function linkLines(fragment: string | null, words: CliWords): string[] {
   const site = publishedUrl();
   return site
     ? [`${site}#${fragment}`]
-    : [words.swarm.serveFirst, `http://127.0.0.1:${SERVE.options.port.default}/#${fragment}`];
+    : [
+        words.swarm.serveFirst,
+        `http://127.0.0.1:${SERVE_DEFINITION.options.port.default}/#${fragment}`,
+      ];
 }

@@ -1,14 +1,17 @@
 import { benchCommand } from '../../test/bench/index.ts';
-import { commandsFor } from './commands.ts';
+import { createCommands } from './commands.ts';
 import { runProgram } from './program.ts';
-import { NPM_RUN } from './usage.ts';
+import { npmRunPrefix } from './usage.ts';
 
 /** Runs the CLI from the repository's sources, as the npm scripts do. Resolves to the exit code. */
 export function main(argv: readonly string[], root: string): Promise<number> {
   // Leave out `serve` and `export`. In the repository, `npm start` and `npm run build` do their
   // jobs.
-  const shared = commandsFor(`${root}/dist`).filter(
+  const shared = createCommands(`${root}/dist`).filter(
     ({ definition }) => !['serve', 'export'].includes(definition.name),
   );
-  return runProgram({ commands: [...shared, benchCommand(root)], invocation: NPM_RUN, root }, argv);
+  return runProgram(
+    { commands: [...shared, benchCommand(root)], invocation: npmRunPrefix, root },
+    argv,
+  );
 }

@@ -1,7 +1,7 @@
 import type { AddressInfo } from 'node:net';
 import type { NetworkInterfaceInfo } from 'node:os';
 
-export type Interfaces = NodeJS.Dict<readonly NetworkInterfaceInfo[]>;
+export type NetworkInterfaces = NodeJS.Dict<readonly NetworkInterfaceInfo[]>;
 
 export interface NetworkAddress {
   readonly url: string;
@@ -16,7 +16,7 @@ const LINK_LOCAL = /^fe[89ab].:/i;
 /** IPv4 addresses that an interface assigns itself when DHCP fails. */
 const SELF_ASSIGNED = /^169\.254\./;
 
-export const listensEverywhere = ({ address }: AddressInfo): boolean =>
+export const isListeningOnAllInterfaces = ({ address }: AddressInfo): boolean =>
   address === '0.0.0.0' || address === '::';
 
 export const isLoopback = ({ address }: AddressInfo): boolean =>
@@ -29,15 +29,18 @@ const urlOf = (address: string, port: number): string =>
  * Returns the URL at which this computer can open the server. A wildcard address, which browsers
  * refuse, is replaced with 127.0.0.1.
  */
-export const ownUrl = (bound: AddressInfo): string =>
-  urlOf(listensEverywhere(bound) ? '127.0.0.1' : bound.address, bound.port);
+export const localUrl = (bound: AddressInfo): string =>
+  urlOf(isListeningOnAllInterfaces(bound) ? '127.0.0.1' : bound.address, bound.port);
 
 /**
  * Returns the URLs at which other devices can reach this server, best candidate first. The list is
  * empty unless the server listens on all interfaces.
  */
-export function networkAddresses(bound: AddressInfo, interfaces: Interfaces): NetworkAddress[] {
-  if (!listensEverywhere(bound)) return [];
+export function networkAddresses(
+  bound: AddressInfo,
+  interfaces: NetworkInterfaces,
+): NetworkAddress[] {
+  if (!isListeningOnAllInterfaces(bound)) return [];
   return Object.entries(interfaces)
     .flatMap(([name, all = []]) => all.map((info) => ({ name, ...info })))
     .filter(({ internal, address }) => !internal && !LINK_LOCAL.test(address))

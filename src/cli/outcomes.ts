@@ -4,7 +4,7 @@
  */
 import { reportedOutcomes } from '../engine/internal.ts';
 import type { Simulation, ReportedOutcomes } from '../engine/internal.ts';
-import { inMs } from './milliseconds.ts';
+import { microsToMs } from './milliseconds.ts';
 
 function windowJson({ scenario }: Simulation, outcomes: ReportedOutcomes['wholeRun']) {
   const {
@@ -19,13 +19,13 @@ function windowJson({ scenario }: Simulation, outcomes: ReportedOutcomes['wholeR
   return {
     ...counts,
     sinceMs: window.since / 1000,
-    untilMs: inMs(window.until),
+    untilMs: microsToMs(window.until),
     faults: window.faults,
     bySide: Object.fromEntries(
       sides.map(({ name, answered, closed }) => [name, { answered, closed }]),
     ),
     byPlace: Object.fromEntries(scenario.sites.map(({ id }, place) => [id, byPlace[place]!])),
-    latencyMs: { p50: inMs(latency.p50), p99: inMs(latency.p99) },
+    latencyMs: { p50: microsToMs(latency.p50), p99: microsToMs(latency.p99) },
   };
 }
 

@@ -56,7 +56,7 @@ function acceptsGzip(header = ''): boolean {
  * Creates the server without starting it. It serves the files (a few MB) from memory, which rules out path traversal.
  * `network` returns the URLs at which other devices can open the page.
  */
-export function pageServer(site: Site['files'], network: () => readonly string[]): Server {
+export function createPageServer(site: Site['files'], network: () => readonly string[]): Server {
   const files = new Map(
     [...site].map(([name, body]) => [encodeURI(`/${name}`), createServedFile(`/${name}`, body)]),
   );

@@ -4,8 +4,8 @@
 import { Command, CommanderError } from 'commander';
 import type { Language } from '../engine/internal.ts';
 import { HELP_OPTION } from './definitions/shared.ts';
-import { flagsOf } from './help.ts';
-import { languageOf } from './options.ts';
+import { formatOptionFlags } from './help.ts';
+import { languageFromArgs } from './options.ts';
 import { UsageError } from './usage.ts';
 import type { CommandPrefix, CommandResult } from './usage.ts';
 
@@ -13,26 +13,26 @@ import type { CommandPrefix, CommandResult } from './usage.ts';
  * The context of one invocation of the CLI. `write` collects help text, and `finish` receives the
  * command's result.
  */
-export interface Call {
+export interface CommandContext {
   readonly language: Language;
   readonly invocation: CommandPrefix;
   readonly write: (text: string) => void;
   readonly finish: (result: string | CommandResult) => void;
 }
 
-export const newCommand = (name: string, { invocation, write }: Call): Command =>
+export const newCommand = (name: string, { invocation, write }: CommandContext): Command =>
   new Command(name)
     .exitOverride()
-    .helpOption(flagsOf('help', HELP_OPTION), HELP_OPTION.description)
+    .helpOption(formatOptionFlags('help', HELP_OPTION), HELP_OPTION.description)
     .configureOutput({ writeOut: write, writeErr: () => {} })
     .configureHelp({ commandUsage: (command) => `${invocation(name)} ${command.usage()}` });
 
-export async function parsed(
-  commandFor: (call: Call) => Command,
+export async function parseAndRun(
+  commandFor: (call: CommandContext) => Command,
   argv: readonly string[],
   invocation: CommandPrefix,
 ): Promise<string | CommandResult> {
-  const language = languageOf(argv);
+  const language = languageFromArgs(argv);
   let help = '';
   let result: string | CommandResult = '';
   try {

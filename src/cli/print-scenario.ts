@@ -3,17 +3,17 @@ import {
   modeOf,
   parseScenario,
   strategyOf,
-  writtenScenario,
+  scenarioAsSaved,
   playedInterventions,
-  resolvedRun,
+  runWithResolvedInterventions,
 } from '../engine/internal.ts';
 import type { Run, Scenario } from '../engine/internal.ts';
 import { simulateRun } from './report.ts';
 
 export function scenarioText(run: Run): string {
-  const written = writtenScenario(run);
+  const written = scenarioAsSaved(run);
   if (!written.ok) throw new Error(`the run does not resolve: ${written.problem.path}`);
-  const timeline = playedInterventions(written.value, resolvedRun(run)).toSorted(
+  const timeline = playedInterventions(written.value, runWithResolvedInterventions(run)).toSorted(
     (a, b) => a.at - b.at,
   );
   const scenario = withUpdatedGuarantees(run, { ...written.value, timeline });

@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { ProtocolError } from '../engine/internal.ts';
 import { protocolProblemText } from '../ui/text/protocol-problem.ts';
 import { CLI_WORDS } from './text/index.ts';
-import { optionOf } from './define-command.ts';
+import { createCommanderOption } from './define-command.ts';
 import type { CliCommand } from './define-command.ts';
 import { LANGUAGE_OPTION } from './definitions/shared.ts';
 import { exampleText } from './help.ts';
-import { languageOf } from './options.ts';
-import { newCommand, parsed } from './parser.ts';
-import type { Call } from './parser.ts';
+import { languageFromArgs } from './options.ts';
+import { newCommand, parseAndRun } from './parser.ts';
+import type { CommandContext } from './parser.ts';
 import { UsageError } from './usage.ts';
 import type { CommandPrefix } from './usage.ts';
 
@@ -21,7 +21,7 @@ interface Program {
   readonly root: string;
 }
 
-function programCommand({ commands, root }: Program, call: Call) {
+function programCommand({ commands, root }: Program, call: CommandContext) {
   const words = CLI_WORDS[call.language];
   const examples = commands
     .slice(0, 3)
@@ -32,7 +32,7 @@ function programCommand({ commands, root }: Program, call: Call) {
     .description(words.help.about)
     .enablePositionalOptions()
     .version(version, '-v, --version', 'Print the version')
-    .addOption(optionOf('lang', LANGUAGE_OPTION, words))
+    .addOption(createCommanderOption('lang', LANGUAGE_OPTION, words))
     .helpCommand('help [command]', words.help.ofCommand)
     .addHelpText('after', ['', words.help.examples, ...examples].join('\n'));
   for (const { commandFor } of commands) program.addCommand(commandFor(call));
@@ -66,7 +66,7 @@ export async function runProgram(program: Program, argv: readonly string[]): Pro
   // several commands.
   process.stdout.off('error', exitOnClosedPipe).on('error', exitOnClosedPipe);
   try {
-    const result = await parsed(
+    const result = await parseAndRun(
       (call) => programCommand(program, call),
       withCommand(argv, program.defaultCommand),
       program.invocation,
@@ -80,7 +80,7 @@ export async function runProgram(program: Program, argv: readonly string[]): Pro
     return result.exitCode;
   } catch (error) {
     if (error instanceof ProtocolError) {
-      const { problems } = CLI_WORDS[languageOf(argv)];
+      const { problems } = CLI_WORDS[languageFromArgs(argv)];
       process.stderr.write(`${protocolProblemText(problems, error.problem)}\n`);
       return 2;
     }

@@ -1,9 +1,9 @@
 import { PROTOCOL_LIMITS, ProtocolError } from '../engine/internal.ts';
 import type { CliWords } from './text/index.ts';
-import { fileText } from './input.ts';
+import { readInputText } from './input.ts';
 
-export async function protocolSource(path: string, words: CliWords): Promise<string> {
-  const source = await fileText(path, words);
+export async function readProtocolSource(path: string, words: CliWords): Promise<string> {
+  const source = await readInputText(path, words);
   const limit = PROTOCOL_LIMITS.source;
   if (source.length > limit) throw new ProtocolError({ cause: 'too-large', detail: path, limit });
   return source;

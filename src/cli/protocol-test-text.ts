@@ -4,16 +4,16 @@
  */
 import type { Language } from '../engine/internal.ts';
 import type { CauseStep, ChallengeResult, Counterexample, FailingRun } from '../tools/model.ts';
-import { rowsOf } from '../tools/code/cause/layout.ts';
+import { failureTimelineRows } from '../tools/code/cause/layout.ts';
 import {
   failureSentences,
   replicaName,
   stepDetails,
   stepTitle,
 } from '../tools/code/cause/sentences.ts';
-import type { Sentence, Telling } from '../tools/code/cause/sentences.ts';
-import { faultEvents, requestEvents } from '../tools/code/counterexample-text.ts';
-import { coverageSentences, faultsText } from '../tools/code/coverage-text.ts';
+import type { StepSentence, FailureTextContext } from '../tools/code/cause/sentences.ts';
+import { describeFaults, describeRequests } from '../tools/code/counterexample-text.ts';
+import { coverageSentences, injectedFaultsText } from '../tools/code/coverage-text.ts';
 import { en } from '../tools/code/text/en.ts';
 import { hiLatn } from '../tools/code/text/hi-latn.ts';
 import { hi } from '../tools/code/text/hi.ts';
@@ -43,14 +43,14 @@ export function passLines(
   if (!coverage) return [passed];
   return [
     passed,
-    faultsText(text, coverage.faults),
+    injectedFaultsText(text, coverage.faults),
     ...coverageSentences(text, runCount, coverage),
   ];
 }
 
-function stepLines(telling: Telling, step: CauseStep): string[] {
+function stepLines(telling: FailureTextContext, step: CauseStep): string[] {
   const { cause } = telling.text;
-  const withLine = ({ text, line }: Sentence) =>
+  const withLine = ({ text, line }: StepSentence) =>
     line ? `${text}  [${cause.line({ line })}]` : text;
   const isFailing = telling.failing.cause.failing.includes(step.id);
   const terms = step.declared?.log.map(({ term }) => term).join(', ');
@@ -86,12 +86,12 @@ export async function failureLines(
           .filter(({ invokedAt }) => invokedAt > (failure?.calm?.from ?? 0))
           .slice(0, failure?.calm && REQUESTS_MAX);
   const events = [
-    ...faultEvents(text, words, failing, faultText),
-    ...requestEvents(text, words, run, listed),
+    ...describeFaults(text, words, failing, faultText),
+    ...describeRequests(text, words, run, listed),
   ]
     .toSorted((a, b) => a.at - b.at)
     .map((event) => timed(event.at, event.sentence, wrong && event.request?.id === wrong.id));
-  const steps = rowsOf(failing).flatMap((row) =>
+  const steps = failureTimelineRows(failing).flatMap((row) =>
     row.kind === 'step'
       ? stepLines(telling, row.step)
       : timed(row.at, `${replicaName(telling, row.replica)} ${text.cause[row.kind]}`),

@@ -11,7 +11,7 @@ import { encodeLink } from '../formats/link/link.ts';
 import { CLI_WORDS } from './text/index.ts';
 import type { CliWords } from './text/index.ts';
 import { protocolProblemText, protocolWarningText } from '../ui/text/protocol-problem.ts';
-import { inMs } from './milliseconds.ts';
+import { microsToMs } from './milliseconds.ts';
 import { CODE_TEXT, failureLines, passLines } from './protocol-test-text.ts';
 import { linkLines } from './link-lines.ts';
 import { createTaskRunner } from './tasks.ts';
@@ -27,7 +27,7 @@ type TestInput = Omit<ChallengeInput, 'challenge'> & { readonly challenge?: Chal
 const EFFORT = { min: 0.01, max: 100 };
 const EXIT_CODES = { passed: 0, failed: 1, error: 2 };
 
-export function effortOption(words: CliWords, givenArgument = '1'): number {
+export function parseEffortOption(words: CliWords, givenArgument = '1'): number {
   const effort = Number(givenArgument);
   if (effort >= EFFORT.min && effort <= EFFORT.max) return effort;
   const limits = { min: String(EFFORT.min), max: String(EFFORT.max) };
@@ -86,7 +86,7 @@ export async function testProtocol(
       failure: failure?.kind ?? null,
       error: problem ?? null,
       warnings,
-      atMs: failing ? inMs(failing.at) : null,
+      atMs: failing ? microsToMs(failing.at) : null,
       cause: failing?.cause ?? null,
       link,
     };

@@ -2,19 +2,19 @@ import {
   convergenceStatusOf,
   createSimulation,
   firstElection,
-  isAsShipped,
+  usesUpstreamDefaults,
   isBoardRun,
-  isRegisterAt,
-  asShippedExceptions,
+  isRegisterKey,
+  settingsOverridingUpstreamDefaults,
   latencies,
   latestPartition,
   modeOf,
-  namedPeriods,
+  withNamedSides,
   overall,
   nearestRankQuantile,
-  readBack,
-  worstPlace,
-  valuesOf,
+  missedWritesByReadDelay,
+  leastAvailableSite,
+  evaluateReadings,
   playedInterventions,
 } from '../engine/internal.ts';
 import type {
@@ -30,10 +30,10 @@ import type {
 } from '../engine/internal.ts';
 import type { ChromeTrace } from '../formats/history/chrome-trace.ts';
 import { encodeLink } from '../formats/link/link.ts';
-import { withWaitsEnded } from './board-report.ts';
+import { abandonPendingRequests } from './board-report.ts';
 import { FindingsCollector } from './findings.ts';
 import type { Findings } from './findings.ts';
-import { inMs } from './milliseconds.ts';
+import { microsToMs } from './milliseconds.ts';
 import { outcomesJson } from './outcomes.ts';
 import type { OutcomesJson } from './outcomes.ts';
 
@@ -139,7 +139,7 @@ export function simulateRun(
 ): Simulated {
   const { simulation, report } = simulateAsWritten(run, until, trace, readings);
   if (!isBoardRun(run)) return { simulation, report };
-  const ended = simulateAsWritten(withWaitsEnded(simulation), until, null, readings).report;
+  const ended = simulateAsWritten(abandonPendingRequests(simulation), until, null, readings).report;
   const { consistency } = report;
   return {
     simulation,
@@ -205,19 +205,19 @@ function reportOf(
     messages: simulation.messages,
     ...collector.findings(simulation, measures),
     metrics: { ...metricsOf(simulation, measures), ...collector.metrics(simulation) },
-    readings: valuesOf(readings, simulation),
+    readings: evaluateReadings(readings, simulation),
     link: linkOf(simulation, measures, end),
-    ...(isAsShipped(run) && {
+    ...(usesUpstreamDefaults(run) && {
       asShipped: true,
-      asShippedExcept: asShippedExceptions(run).map(({ path }) => path),
+      asShippedExcept: settingsOverridingUpstreamDefaults(run).map(({ path }) => path),
     }),
   };
 }
 
 function availabilityOf(simulation: Simulation, measures: Measures): RunReport['availability'] {
   const { sites } = simulation.scenario;
-  const worst = worstPlace(measures.byPlace);
-  const periods = namedPeriods(simulation.scenario, measures.periods);
+  const worst = leastAvailableSite(measures.byPlace);
+  const periods = withNamedSides(simulation.scenario, measures.periods);
   const partition = latestPartition(periods);
   const now = periods.at(-1)!;
   const sides = partition?.sides ?? [];
@@ -235,7 +235,7 @@ function availabilityOf(simulation: Simulation, measures: Measures): RunReport['
     partition: partition
       ? {
           sinceMs: partition.since / 1000,
-          untilMs: inMs(partition.until),
+          untilMs: microsToMs(partition.until),
           requests: Object.fromEntries(
             sides.map(({ name, answered, closed }) => [name, { answered, closed }]),
           ),
@@ -274,9 +274,11 @@ function consistencyOf(
     lostWrites: measures.lostWrites.length,
     eventual: convergedAt === null ? (due ? 'violated' : 'unknown') : 'ok',
     converged: convergedAt === null ? 0 : 1,
-    convergedAtMs: inMs(convergedAt),
+    convergedAtMs: microsToMs(convergedAt),
     caughtUpMs:
-      convergedAt === null || repaired === null ? null : inMs(Math.max(0, convergedAt - repaired)),
+      convergedAt === null || repaired === null
+        ? null
+        : microsToMs(Math.max(0, convergedAt - repaired)),
   };
 }
 
@@ -293,7 +295,7 @@ function uncheckedOf({
       if (own === service) used.set(op.key, (used.get(op.key) ?? 0) + 1);
     }
     for (const [key, count] of used) {
-      if (isRegisterAt(settings, key)) continue;
+      if (isRegisterKey(settings, key)) continue;
       keys.push(`${service}/${key}`);
       operations += count;
     }
@@ -304,9 +306,9 @@ function uncheckedOf({
 function latencyOf(simulation: Simulation): RunReport['latencyMs'] {
   const { read, write } = latencies(simulation.history);
   const percentiles = (ascending: readonly Micros[]): Percentiles => ({
-    p50: inMs(nearestRankQuantile(ascending, 0.5)),
-    p99: inMs(nearestRankQuantile(ascending, 0.99)),
-    p999: inMs(nearestRankQuantile(ascending, 0.999)),
+    p50: microsToMs(nearestRankQuantile(ascending, 0.5)),
+    p99: microsToMs(nearestRankQuantile(ascending, 0.99)),
+    p999: microsToMs(nearestRankQuantile(ascending, 0.999)),
   });
   return { read: percentiles(read), write: percentiles(write) };
 }
@@ -319,7 +321,10 @@ const WITHIN = [1, 2, 3, 5, 10];
  * returned one of the K newest.
  */
 function freshness({ history, scenario }: Simulation): [string, number][] {
-  const reads = readBack(history, (client) => scenario.clients[client]?.follows?.after);
+  const reads = missedWritesByReadDelay(
+    history,
+    (client) => scenario.clients[client]?.follows?.after,
+  );
   return [...reads].flatMap(([after, missed]) =>
     WITHIN.map((k): [string, number] => {
       const name = `fresh.${after / 1000}${k === 1 ? '' : `.within.${k}`}`;

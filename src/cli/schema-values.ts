@@ -5,7 +5,7 @@ import type { SchemaNode } from './schema-node.ts';
  * Returns lines to append to a field's description, each explaining one of its allowed values. JSON
  * Schema has no keyword for describing the values of an enum.
  */
-export function valueLines(path: string, field: SchemaNode): string {
+export function describeEnumValues(path: string, field: SchemaNode): string {
   const [, meanings] =
     Object.entries(valueDescriptions).find(([end]) => `.${path}`.endsWith(`.${end}`)) ?? [];
   if (!meanings) return '';

@@ -1,15 +1,15 @@
 import { toJsonSchema } from '@valibot/to-json-schema';
-import { LIMITS, TIME_TEXT, scenarioSchema, DEFAULTED_FIELDS } from '../engine/internal.ts';
+import { LIMITS, TIME_TEXT_PATTERN, scenarioSchema, DEFAULTED_FIELDS } from '../engine/internal.ts';
 import {
   schemaDescriptions,
-  schemaField,
-  schemaLatency,
-  schemaMeans,
-  schemaTime,
+  schemaKeywordField,
+  latencyDescription,
+  scenarioSchemaDescription,
+  timeDescription,
   schemaTitle,
   schemaTitles,
 } from './text/schema.ts';
-import { valueLines } from './schema-values.ts';
+import { describeEnumValues } from './schema-values.ts';
 
 type Node = Record<string, unknown>;
 /** The generated JSON Schema names the recursive latency definition `0`. It is renamed to `latency`. */
@@ -31,20 +31,20 @@ export function scenarioJsonSchema(): string {
   const described = {
     $schema,
     title: schemaTitle,
-    description: schemaMeans,
+    description: scenarioSchemaDescription,
     ...whole,
     // Allow `$schema`, by which code editors find this schema. The engine never sees it.
-    properties: { $schema: schemaField, ...(whole['properties'] as Node) },
+    properties: { $schema: schemaKeywordField, ...(whole['properties'] as Node) },
     $defs: {
       [LATENCY.named]: {
-        description: schemaLatency,
+        description: latencyDescription,
         anyOf: [
           { type: 'integer', minimum: 1, maximum: LIMITS.latency },
           { $ref: '#/$defs/time' },
           annotated(latency, LATENCY.named),
         ],
       },
-      time: { type: 'string', pattern: TIME_TEXT.source, description: schemaTime },
+      time: { type: 'string', pattern: TIME_TEXT_PATTERN.source, description: timeDescription },
     },
   };
   const text = JSON.stringify(described, null, 2);
@@ -52,7 +52,7 @@ export function scenarioJsonSchema(): string {
 }
 
 function annotated(node: Node, path: string): Node {
-  if (node['pattern'] === TIME_TEXT.source) return { $ref: '#/$defs/time' };
+  if (node['pattern'] === TIME_TEXT_PATTERN.source) return { $ref: '#/$defs/time' };
   const title = Object.hasOwn(schemaTitles, path) ? { title: schemaTitles[path] } : {};
   const { properties, items, additionalProperties, oneOf, anyOf, required } = node;
   return {
@@ -65,7 +65,7 @@ function annotated(node: Node, path: string): Node {
       properties: Object.fromEntries(
         Object.entries(properties).map(([name, field]) => {
           const at = path === '' ? name : `${path}.${name}`;
-          const description = descriptionOf(at, name) + valueLines(at, field as Node);
+          const description = descriptionOf(at, name) + describeEnumValues(at, field as Node);
           return [name, { ...annotated(field as Node, at), description }];
         }),
       ),

@@ -6,39 +6,40 @@ import { networkInterfaces } from 'node:os';
 import type { CliWords } from './text/index.ts';
 import { defineCommand } from './define-command.ts';
 import type { CliCommand } from './define-command.ts';
-import { SERVE } from './definitions/serve.ts';
-import { isLoopback, listensEverywhere, networkAddresses, ownUrl } from './network.ts';
-import type { Interfaces, NetworkAddress } from './network.ts';
-import { pageServer } from './page-server.ts';
+import { SERVE_DEFINITION } from './definitions/serve.ts';
+import { isLoopback, isListeningOnAllInterfaces, networkAddresses, localUrl } from './network.ts';
+import type { NetworkInterfaces, NetworkAddress } from './network.ts';
+import { createPageServer } from './page-server.ts';
 import { readSite } from './site.ts';
 import { UsageError } from './usage.ts';
 
 export function serveCommand(
   folder: string,
-  interfaces: () => Interfaces = networkInterfaces,
+  interfaces: () => NetworkInterfaces = networkInterfaces,
 ): CliCommand {
-  return defineCommand(SERVE, async ({ values, words }) => {
-    const port = values.port ?? SERVE.options.port.default;
-    const host = values.host ?? SERVE.options.host.default;
+  return defineCommand(SERVE_DEFINITION, async ({ values, words }) => {
+    const port = values.port ?? SERVE_DEFINITION.options.port.default;
+    const host = values.host ?? SERVE_DEFINITION.options.host.default;
     // Node treats an empty host as all interfaces; an unset shell variable must not expose the server.
     if (host === '') throw new UsageError(words.usage.wantsValue({ option: '--host' }));
     const { files, publicUrl } = readSite(folder, values['public-url'], words);
     // Recomputed for each request, because the machine may join a network after the server starts.
     const network = () =>
       networkAddresses(server.address() as AddressInfo, listInterfaces(interfaces));
-    const server: Server = pageServer(files, () => network().map(({ url }) => url));
+    const server: Server = createPageServer(files, () => network().map(({ url }) => url));
     const bound = await listen(server, host, port, words);
-    const address = ownUrl(bound);
+    const address = localUrl(bound);
     if (values.open) openBrowser(address, () => process.stderr.write(`${words.serve.notOpened}\n`));
     const reach = reachLines(bound, network(), words);
     if (publicUrl) reach.push(words.site.linksUse({ address: publicUrl }));
-    else if (listensEverywhere(bound) && network().length > 1) reach.push(words.serve.firstShared);
+    else if (isListeningOnAllInterfaces(bound) && network().length > 1)
+      reach.push(words.serve.firstShared);
     return `${[words.serve.at({ address }), ...reach].join('\n')}\n`;
   });
 }
 
 /** Lists the network interfaces. The result is empty on systems that forbid listing them, such as Android. */
-function listInterfaces(interfaces: () => Interfaces): Interfaces {
+function listInterfaces(interfaces: () => NetworkInterfaces): NetworkInterfaces {
   try {
     return interfaces();
   } catch {
@@ -51,7 +52,7 @@ function reachLines(
   network: readonly NetworkAddress[],
   { serve }: CliWords,
 ): string[] {
-  if (!listensEverywhere(bound)) return isLoopback(bound) ? [serve.onlyHere] : [];
+  if (!isListeningOnAllInterfaces(bound)) return isLoopback(bound) ? [serve.onlyHere] : [];
   if (network.length === 0) return [serve.noNetwork];
   const lines = network.map(({ url, name }) => `  ${url}  (${name})`);
   return [serve.network, ...lines];

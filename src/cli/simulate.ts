@@ -3,32 +3,32 @@ import { BUILT_IN } from '../course/content/systems/index.ts';
 import { builtInSystem, expandCrowd } from '../engine/internal.ts';
 import type { Scenario } from '../engine/internal.ts';
 import { ChromeTrace } from '../formats/history/chrome-trace.ts';
-import { runText } from '../formats/history/run-histories.ts';
+import { serializeRunHistories } from '../formats/history/run-histories.ts';
 import type { CliWords } from './text/index.ts';
-import { chosenRun, json, printed } from './chosen-run.ts';
+import { loadChosenRun, toJsonLine, toCommandResult } from './chosen-run.ts';
 import type { ChosenRun, SimulateOptions } from './chosen-run.ts';
 import { incidentOutput } from './incident.ts';
 import { findingWarnings } from './findings-text.ts';
 import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
-import { SIMULATE } from './definitions/simulate.ts';
+import { SIMULATE_DEFINITION } from './definitions/simulate.ts';
 import { simulateBatch } from './batch.ts';
 import { scenarioText } from './print-scenario.ts';
 import { simulateRun } from './report.ts';
 import type { RunReport } from './report.ts';
-import { listText, batchText, reportText } from './text.ts';
+import { scenarioListText, batchText, reportText } from './text.ts';
 import { UsageError } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 import { abandonedWarnings, interventionWarningsOf } from './warnings.ts';
 
-export const simulate = defineCommand(SIMULATE, simulateOrList);
+export const simulateCommand = defineCommand(SIMULATE_DEFINITION, simulateOrList);
 
 async function simulateOrList({
   values: options,
   positionals: [source],
   language,
   words: cli,
-}: CommandInput<typeof SIMULATE>): Promise<string | CommandResult> {
+}: CommandInput<typeof SIMULATE_DEFINITION>): Promise<string | CommandResult> {
   const lone = (['html', 'targets'] as const).find((name) => name in options && !options.incident);
   if (lone)
     throw new UsageError(cli.usage.needs({ option: `--${lone}`, otherOption: '--incident' }));
@@ -37,11 +37,11 @@ async function simulateOrList({
     const all = BUILT_IN.map((scenario) =>
       builtInSystem(scenario.name) ? expandCrowd(scenario) : scenario,
     );
-    return options.json ? json(all.map(listed)) : listText(all, cli);
+    return options.json ? toJsonLine(all.map(listed)) : scenarioListText(all, cli);
   }
-  const chosen = await chosenRun(source, options, cli);
+  const chosen = await loadChosenRun(source, options, cli);
   const { run, endTime, readings, warnings } = chosen;
-  if (options['print-scenario']) return printed(scenarioText(run), warnings, [], cli);
+  if (options['print-scenario']) return toCommandResult(scenarioText(run), warnings, [], cli);
   if (options.runs ?? options.readings) {
     const question = { until: endTime, readings, readingsOnly: 'readings' in options };
     const { report: many, warnings: remarks } = await simulateBatch(
@@ -58,7 +58,7 @@ async function simulateOrList({
         cli.findings.inRuns({ runCount: String(runs), seed: String(seed), findingText }),
       ),
     );
-    return printed(
+    return toCommandResult(
       options.json ? many : batchText(many, cli, options.readings ? Object.keys(readings) : null),
       warnings,
       ofRuns,
@@ -71,7 +71,7 @@ async function simulateOrList({
     : options.json
       ? report
       : reportText(report, cli);
-  return printed(
+  return toCommandResult(
     result,
     [...warnings, ...interventionWarningsOf(report, chosen, cli)],
     [...findingWarnings(report, cli), ...abandonedWarnings(report, run, cli)],
@@ -101,7 +101,7 @@ function simulateOne(
       words,
       '--history',
       options.history,
-      runText(simulation, format, options.updates ?? false),
+      serializeRunHistories(simulation, format, options.updates ?? false),
     );
   }
   if (trace && options.trace !== undefined)

@@ -4,30 +4,35 @@
 
 import { existsSync } from 'node:fs';
 import { BUILT_IN } from '../course/content/systems/index.ts';
-import { builtIn, builtInName, ENGINE_REVISION, resolveScenario } from '../engine/internal.ts';
+import {
+  builtIn,
+  matchBuiltInScenarioName,
+  ENGINE_REVISION,
+  resolveScenario,
+} from '../engine/internal.ts';
 import type { Micros, Problem, Run } from '../engine/internal.ts';
-import { firstRun, lineOfField, readRunFile } from '../formats/scenario/run-file.ts';
+import { newRunOf, lineOfField, readRunFile } from '../formats/scenario/run-file.ts';
 import type { RunFile } from '../formats/scenario/run-file.ts';
-import { textWarnings } from '../formats/scenario/text-warnings.ts';
+import { systemTextWarnings } from '../formats/scenario/text-warnings.ts';
 import { duplicateFieldWarnings } from '../formats/scenario/warnings.ts';
 import { readAddress } from '../formats/link/address.ts';
 import { decodeLink } from '../formats/link/link.ts';
 import type { CliWords } from './text/index.ts';
 import { fileWarningText } from '../ui/text/problems.ts';
-import { fileText, inputName } from './input.ts';
+import { readInputText, inputName } from './input.ts';
 import { withSuggestion } from './suggest.ts';
 import { UsageError, forTerminal, problemLine } from './usage.ts';
 
-export interface Warning {
+export interface InputWarning {
   /** The message, prefixed with the field's path, as printed by `--json`. */
   readonly text: string;
   /** Location prefix such as "my.json, line 31: ", or empty. */
   readonly location: string;
 }
 
-export interface Source {
+export interface LoadedRun {
   readonly run: Run;
-  readonly warnings: readonly Warning[];
+  readonly warnings: readonly InputWarning[];
   /** Simulated time at which the run was saved; 0 for a new run. */
   readonly savedPlayhead: Micros;
   /** Returns the location prefix ("my.json, line 31: ") of the field at `path`; empty if not in a file. */
@@ -35,20 +40,21 @@ export interface Source {
   readonly lacksUnit: RunFile['lacksUnit'];
 }
 
-export async function sourceRun(what: string, words: CliWords): Promise<Source> {
-  const nowhere: Omit<Source, 'run'> = {
+export async function loadRunArgument(what: string, words: CliWords): Promise<LoadedRun> {
+  const nowhere: Omit<LoadedRun, 'run'> = {
     savedPlayhead: 0,
     warnings: [],
     locationOf: () => '',
     lacksUnit: () => false,
   };
   // Prefer an exact built-in name, then an existing file, then a built-in name in another letter case.
-  const name = builtIn(what) || !existsSync(what) ? builtInName(what) : undefined;
-  if (name !== undefined) return { run: firstRun(name), ...nowhere };
+  const name = builtIn(what) || !existsSync(what) ? matchBuiltInScenarioName(what) : undefined;
+  if (name !== undefined) return { run: newRunOf(name), ...nowhere };
   const isLink = readAddress(what).fragment !== null || /^\d+\.(?!json)/.test(what);
   if (isLink && !existsSync(what)) {
     const link = decodeLink(what);
-    if (!link.ok) throw new UsageError(`${shortened(what)}: ${problemLine(words, link.problem)}`);
+    if (!link.ok)
+      throw new UsageError(`${truncateArgument(what)}: ${problemLine(words, link.problem)}`);
     const { run, playhead } = link.value;
     return {
       ...nowhere,
@@ -57,13 +63,13 @@ export async function sourceRun(what: string, words: CliWords): Promise<Source> 
       warnings: revisionWarnings(run, words),
     };
   }
-  return fileRun(what, words);
+  return loadRunFromFile(what, words);
 }
 
-const revisionWarnings = ({ engineRevision }: Run, { problems }: CliWords): Warning[] =>
+const revisionWarnings = ({ engineRevision }: Run, { problems }: CliWords): InputWarning[] =>
   engineRevision < ENGINE_REVISION ? [{ text: problems.olderEngine, location: '' }] : [];
 
-export function shortened(link: string): string {
+export function truncateArgument(link: string): string {
   const shown = 40;
   return link.length > shown ? `${link.slice(0, shown)}…` : link;
 }
@@ -85,24 +91,24 @@ function invalidFileError(path: string, words: CliWords, problems: readonly Prob
   return new UsageError(first, others);
 }
 
-export async function fileRun(path: string, words: CliWords): Promise<Source> {
+export async function loadRunFromFile(path: string, words: CliWords): Promise<LoadedRun> {
   const names = BUILT_IN.map(({ name }) => name);
   const missing = words.usage.nothingCalled({ givenArgument: path });
-  const text = await fileText(path, words, withSuggestion(missing, path, names, words));
-  return runInText(text, path, words);
+  const text = await readInputText(path, words, withSuggestion(missing, path, names, words));
+  return loadRunFromText(text, path, words);
 }
 
 /**
  * Parses a run from `text`, the content of the file at `path`. Throws a `UsageError` that lists the
  * problems if the file is invalid.
  */
-export function runInText(text: string, path: string, words: CliWords): Source {
+export function loadRunFromText(text: string, path: string, words: CliWords): LoadedRun {
   const read = readRunFile(text);
   if (read.ok) return sourceOf(path, words, read.file);
   throw invalidFileError(path, words, [read.problem, ...(read.otherProblems ?? [])]);
 }
 
-function sourceOf(path: string, words: CliWords, file: RunFile): Source {
+function sourceOf(path: string, words: CliWords, file: RunFile): LoadedRun {
   const place = (parameters: Problem['parameters']): string => placeOf(path, words, parameters);
   const { run, playhead, json } = file;
   return {
@@ -110,7 +116,7 @@ function sourceOf(path: string, words: CliWords, file: RunFile): Source {
     savedPlayhead: playhead ?? endOfInterventions(run),
     warnings: [
       ...revisionWarnings(run, words),
-      ...[...duplicateFieldWarnings(json), ...textWarnings(run, json)].map((warning) => ({
+      ...[...duplicateFieldWarnings(json), ...systemTextWarnings(run, json)].map((warning) => ({
         text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,
         location: `${place({ line: json.lineOf(warning.path) })}: `,
       })),

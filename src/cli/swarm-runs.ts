@@ -1,7 +1,7 @@
 /** Runs random fault-injection simulations on all cores. Results do not depend on thread scheduling. */
 import { createSimulation } from '../engine/internal.ts';
 import { shrinkFailure, shrinkBrokenInvariant } from '../tools/model.ts';
-import type { Micros, Profile, Run } from '../engine/internal.ts';
+import type { Micros, RandomRunProfile, Run } from '../engine/internal.ts';
 import type { AssertedFailure, BrokenInvariant } from '../tools/model.ts';
 import { encodeLink } from '../formats/link/link.ts';
 import type { CliWords } from './text/index.ts';
@@ -24,7 +24,7 @@ export interface SwarmResult {
 }
 
 export interface SwarmRequest {
-  readonly profile: Profile;
+  readonly profile: RandomRunProfile;
   readonly firstSeed: number;
   readonly runs: number;
   /**
@@ -67,7 +67,7 @@ function trySeeds({ profile, firstSeed, runs, onlyProperty }: SwarmRequest, unti
  * as soon as the lowest failing seed is known. The result's `shrunk` is the minimised failing run,
  * which the link opens.
  */
-export async function swarmOf(
+export async function runSwarmSeeds(
   request: SwarmRequest,
   untilFound: boolean,
 ): Promise<SwarmResult & { readonly shrunk: Run | null }> {

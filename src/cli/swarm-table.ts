@@ -1,8 +1,8 @@
 /** `swarm --table`: checks that random runs catch each injected bug, and pass without it. */
-import { BUGS, withoutBug } from '../engine/internal.ts';
+import { INJECTABLE_BUGS, withoutBug } from '../engine/internal.ts';
 import type { Bug } from '../engine/internal.ts';
 import type { CliWords } from './text/index.ts';
-import { swarmOf } from './swarm-runs.ts';
+import { runSwarmSeeds } from './swarm-runs.ts';
 import type { CommandResult } from './usage.ts';
 
 interface Row {
@@ -36,7 +36,7 @@ export async function bugTable(
 
 async function rowOf(bug: Bug, firstSeed: number, runs: number): Promise<Row> {
   const { name, protocol, property, profile } = bug;
-  const search = await swarmOf(
+  const search = await runSwarmSeeds(
     { profile, firstSeed, runs, onlyProperty: property, linksFirstFailure: false },
     true,
   );
@@ -47,7 +47,7 @@ async function rowOf(bug: Bug, firstSeed: number, runs: number): Promise<Row> {
     runs: runs + 1,
     onlyProperty: undefined,
   };
-  const clean = await swarmOf({ ...control, linksFirstFailure: false }, false);
+  const clean = await runSwarmSeeds({ ...control, linksFirstFailure: false }, false);
   const broken = clean.safetyViolations + clean.livenessFailures;
   return {
     name,
@@ -59,8 +59,8 @@ async function rowOf(bug: Bug, firstSeed: number, runs: number): Promise<Row> {
   };
 }
 
-const NAME_WIDTH = Math.max(...BUGS.map(({ name }) => name.length));
-const PROPERTY_WIDTH = Math.max(...BUGS.map(({ property }) => property.length));
+const NAME_WIDTH = Math.max(...INJECTABLE_BUGS.map(({ name }) => name.length));
+const PROPERTY_WIDTH = Math.max(...INJECTABLE_BUGS.map(({ property }) => property.length));
 
 function line(row: Row, { swarm: messages }: CliWords): string {
   const { name, property, seed, tried } = row;

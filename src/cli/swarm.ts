@@ -1,42 +1,48 @@
 import {
   DEFAULT_PROFILE,
-  BUGS,
-  modesOf,
+  INJECTABLE_BUGS,
+  modesOfProtocol,
   withoutBug,
   SERIAL_PROFILE,
   loadSandboxFor,
 } from '../engine/internal.ts';
-import { SWARM_PROPERTIES, counterexampleIn, customProfile } from '../tools/model.ts';
+import { SWARM_PROPERTIES, findCounterexample, customProfile } from '../tools/model.ts';
 import type { Run, Scenario, Language } from '../engine/internal.ts';
 import type { CliWords } from './text/index.ts';
 import { breakScenario } from './break.ts';
 import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
-import { DRAWING, SWARM, SWARM_PROTOCOLS, SWARM_RUNS, TABLE_RUNS } from './definitions/swarm.ts';
-import { choice } from './options.ts';
+import {
+  RANDOM_SYSTEM_OPTIONS,
+  SWARM_DEFINITION,
+  SWARM_PROTOCOLS,
+  DEFAULT_SWARM_RUNS,
+  DEFAULT_BUG_TABLE_RUNS,
+} from './definitions/swarm.ts';
+import { parseChoice } from './options.ts';
 import { linkLines } from './link-lines.ts';
-import { brokenInvariantLines, swarmOf } from './swarm-runs.ts';
+import { brokenInvariantLines, runSwarmSeeds } from './swarm-runs.ts';
 import type { SwarmResult } from './swarm-runs.ts';
 import { bugTable } from './swarm-table.ts';
 import { UsageError, forTerminal } from './usage.ts';
 import type { CommandResult } from './usage.ts';
-import { protocolSource } from './protocol-file.ts';
+import { readProtocolSource } from './protocol-file.ts';
 import { failureLines } from './protocol-test-text.ts';
-import { effortOption, testProtocol } from './protocol-test.ts';
+import { parseEffortOption, testProtocol } from './protocol-test.ts';
 
-const BUG_NAMES = BUGS.map(({ name }) => name);
+const BUG_NAMES = INJECTABLE_BUGS.map(({ name }) => name);
 
-export const swarm = defineCommand(SWARM, runSwarm);
+export const swarmCommand = defineCommand(SWARM_DEFINITION, runSwarm);
 
 async function runSwarm({
   values,
   language,
   words,
-}: CommandInput<typeof SWARM>): Promise<string | CommandResult> {
+}: CommandInput<typeof SWARM_DEFINITION>): Promise<string | CommandResult> {
   const isGiven = (name: string): boolean => name in values;
   const file = /[./\\]|^-$/.test(values.protocol ?? '') ? values.protocol : undefined;
   if (file) {
-    const other = DRAWING.find(isGiven);
+    const other = RANDOM_SYSTEM_OPTIONS.find(isGiven);
     const option = `--protocol ${file}`;
     if (other) throw new UsageError(words.usage.notBoth({ option, otherOption: `--${other}` }));
   } else if (isGiven('scenario') && isGiven('protocol'))
@@ -49,24 +55,25 @@ async function runSwarm({
   const json = values.json ?? false;
   if (values['list-bugs']) return listed(bugs(words), json);
   if (values['list-promises']) return listed(properties(words), json);
-  const { runs = values.table ? TABLE_RUNS : SWARM_RUNS, from: firstSeed = 1 } = values;
+  const { runs = values.table ? DEFAULT_BUG_TABLE_RUNS : DEFAULT_SWARM_RUNS, from: firstSeed = 1 } =
+    values;
   if (file && values.search) {
-    const search = { seed: firstSeed, effort: effortOption(words, values.effort) };
+    const search = { seed: firstSeed, effort: parseEffortOption(words, values.effort) };
     return testProtocol(
-      { custom: { source: await protocolSource(file, words) }, search },
+      { custom: { source: await readProtocolSource(file, words) }, search },
       language,
       json,
     );
   }
-  const named = values.bug && choice(words, '--bug', values.bug, BUG_NAMES);
+  const named = values.bug && parseChoice(words, '--bug', values.bug, BUG_NAMES);
   const protocol =
-    !file && values.protocol && choice(words, '--protocol', values.protocol, SWARM_PROTOCOLS);
-  const bug = BUGS.find(({ name }) => name === named);
+    !file && values.protocol && parseChoice(words, '--protocol', values.protocol, SWARM_PROTOCOLS);
+  const bug = INJECTABLE_BUGS.find(({ name }) => name === named);
   if (bug && protocol && bug.protocol !== protocol) {
     throw new UsageError(words.swarm.otherProtocol({ bug: bug.name, protocol: bug.protocol }));
   }
   if (values.table) {
-    const bugs = BUGS.filter(
+    const bugs = INJECTABLE_BUGS.filter(
       (candidate) => (!bug || candidate === bug) && (!protocol || candidate.protocol === protocol),
     );
     return bugTable(bugs, firstSeed, runs, json, words);
@@ -75,17 +82,17 @@ async function runSwarm({
   const injectBug = bug !== undefined && !values.sound;
   const usual = values.serial ? SERIAL_PROFILE : DEFAULT_PROFILE;
   const aimed = injectBug ? bug.profile : withoutBug(bug?.profile ?? usual);
-  const modes = protocol ? modesOf(protocol) : aimed.modes;
+  const modes = protocol ? modesOfProtocol(protocol) : aimed.modes;
   const onlyProperty = injectBug ? bug.property : undefined;
   const request = {
-    profile: file ? customProfile(await protocolSource(file, words)) : { ...aimed, modes },
+    profile: file ? customProfile(await readProtocolSource(file, words)) : { ...aimed, modes },
     firstSeed,
     runs,
     onlyProperty,
     linksFirstFailure: true,
   };
   await loadSandboxFor(request);
-  const { shrunk, ...result } = await swarmOf(request, injectBug && !values.all);
+  const { shrunk, ...result } = await runSwarmSeeds(request, injectBug && !values.all);
   const details = file && shrunk && !json ? await shrunkLines(shrunk, language) : [];
   return {
     text: json ? `${JSON.stringify(result)}\n` : formatResult(result, details, words),
@@ -95,7 +102,7 @@ async function runSwarm({
 }
 
 function checkSearchOptions(
-  { search, effort }: CommandInput<typeof SWARM>['values'],
+  { search, effort }: CommandInput<typeof SWARM_DEFINITION>['values'],
   file: string | undefined,
   { usage }: CliWords,
 ): void {
@@ -110,7 +117,7 @@ function checkSearchOptions(
  * the run is linearizable and only failed to recover.
  */
 async function shrunkLines(run: Run, language: Language): Promise<string[]> {
-  const failure = counterexampleIn(run);
+  const failure = findCounterexample(run);
   if (!failure) return [];
   // Copy the faults from the scenario's timeline, where a random run keeps them, to
   // `interventions`, where `failureLines` looks for them.
@@ -126,7 +133,7 @@ interface Listed {
 }
 
 const bugs = ({ bugs: mistakes }: CliWords) =>
-  BUGS.map(({ name, protocol, property }) => ({
+  INJECTABLE_BUGS.map(({ name, protocol, property }) => ({
     name,
     protocol,
     promise: property,

@@ -6,13 +6,13 @@ import {
   chaptersOf,
   planDemo,
   predictionAnsweredBy,
-  rightOption,
+  correctOptionIndex,
   unmetCondition,
 } from '../engine/internal.ts';
 import type { DemoInput, DemoMoment } from '../engine/internal.ts';
 import type { CliWords } from './text/index.ts';
-import { cellOf, filled } from '../ui/text/readings.ts';
-import { withCountNames } from '../ui/text/scoreboard.ts';
+import { metricCellText, fillMetricTemplate } from '../ui/text/readings.ts';
+import { withDefaultMetricLabels } from '../ui/text/scoreboard.ts';
 
 const MARKS = { must: ' ✗', goal: ' !', none: '' };
 
@@ -26,9 +26,9 @@ export function demoTranscript(
 ): { text: string; isComplete: boolean } {
   const { system, seed } = input;
   const { readings } = system;
-  const text = withCountNames(words, readings, input.text);
+  const text = withDefaultMetricLabels(words, readings, input.text);
   const lineAt = ({ at, values }: DemoMoment, keys: readonly string[]): string =>
-    `${(at / 1e6).toFixed(3).padStart(9)} s  ${filled(words, keys.flatMap((key) => text[key] ?? []).join(' '), readings, values)}`;
+    `${(at / 1e6).toFixed(3).padStart(9)} s  ${fillMetricTemplate(words, keys.flatMap((key) => text[key] ?? []).join(' '), readings, values)}`;
   const lines = [`${system.scenario.name} (seed ${seed})`];
   let isComplete = true;
   for (const { id, columns, demos } of chaptersOf(system)) {
@@ -48,7 +48,7 @@ export function demoTranscript(
       );
       const prediction = predictionAnsweredBy(system, demo);
       if (prediction) {
-        const right = rightOption(prediction, end.values);
+        const right = correctOptionIndex(prediction, end.values);
         const options = prediction.options.map(
           ({ caption }, index) => `    ${index === right ? '✓' : '·'} ${text[caption] ?? caption}`,
         );
@@ -56,7 +56,7 @@ export function demoTranscript(
       }
       const cells = columns.map(
         (column) =>
-          cellOf(words, readings, column.reading, end.values).join(' ').trim() +
+          metricCellText(words, readings, column.reading, end.values).join(' ').trim() +
           MARKS[unmetCondition(column, end.values) ?? 'none'],
       );
       table.push([title, ...cells]);

@@ -1,7 +1,7 @@
 import { schemaDescriptions } from './text/schema.ts';
 import { readingDescriptions, systemDescriptions } from './text/system-schema.ts';
 import type { SchemaNode } from './schema-node.ts';
-import { valueLines } from './schema-values.ts';
+import { describeEnumValues } from './schema-values.ts';
 
 /**
  * Matches the path of a demo's action or of a variant's timeline entry. Both have the same fields
@@ -25,7 +25,7 @@ export function withDescriptions(node: SchemaNode, path = ''): SchemaNode {
   const { properties, items, additionalProperties, oneOf, anyOf } = node;
   const described = ([name, field]: [string, SchemaNode]) => {
     const at = `${path}.${name}`;
-    const description = descriptionOf(at, node)?.concat(valueLines(at, field));
+    const description = descriptionOf(at, node)?.concat(describeEnumValues(at, field));
     return [name, { ...withDescriptions(field, at), description }];
   };
   return {

@@ -1,8 +1,8 @@
 /** `schema --system`: converts the validation schema of system files to JSON Schema. */
 import { toJsonSchema } from '@valibot/to-json-schema';
-import { TIME_TEXT, ownScenario, systemSchema } from '../engine/internal.ts';
-import { schemaField } from './text/schema.ts';
-import { systemMeans, systemTitle } from './text/system-schema.ts';
+import { TIME_TEXT_PATTERN, systemScenarioSchema, systemSchema } from '../engine/internal.ts';
+import { schemaKeywordField } from './text/schema.ts';
+import { systemSchemaDescription, systemSchemaTitle } from './text/system-schema.ts';
 import { scenarioJsonSchema } from './schema.ts';
 import { withDescriptions } from './system-descriptions.ts';
 
@@ -86,7 +86,7 @@ export function systemJsonSchema(): string {
   const names = new Map<unknown, string>();
   const reference = (to: string) => ({ kind: 'schema', type: 'any', to });
   const replace = (part: Node) => {
-    if (part === (ownScenario as unknown)) return reference('#/$defs/scenario');
+    if (part === (systemScenarioSchema as unknown)) return reference('#/$defs/scenario');
     if (part['type'] !== 'lazy') return undefined;
     const getter = part['getter'] as (input: unknown) => Schema;
     if (!names.has(getter)) {
@@ -103,7 +103,8 @@ export function systemJsonSchema(): string {
       ignoreActions: ['check', 'finite'],
       overrideSchema: ({ valibotSchema: source, jsonSchema: json }) => {
         if ('to' in source) return { $ref: String(source.to) };
-        if (json.pattern === TIME_TEXT.source) return { $ref: 'scenario.schema.json#/$defs/time' };
+        if (json.pattern === TIME_TEXT_PATTERN.source)
+          return { $ref: 'scenario.schema.json#/$defs/time' };
         const defaulted = json.properties && defaultedIn(json.properties);
         if (defaulted && json.required)
           return { ...json, required: json.required.filter((name) => name !== defaulted) };
@@ -116,10 +117,10 @@ export function systemJsonSchema(): string {
   const { properties, ...root } = convert(systemSchema);
   const described = {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
-    title: systemTitle,
-    description: systemMeans,
+    title: systemSchemaTitle,
+    description: systemSchemaDescription,
     ...root,
-    properties: { $schema: schemaField, ...(properties as Node) },
+    properties: { $schema: schemaKeywordField, ...(properties as Node) },
     $defs: definitions,
   };
   return `${JSON.stringify(described)}\n`;

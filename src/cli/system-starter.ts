@@ -2,7 +2,7 @@
  * The example system file that `systems --starter` prints. It is stored as a string to preserve its
  * formatting and comments.
  */
-export const STARTER = `{ // Edit this file, then drop it on the page. See "Make a system" in the manual.
+export const STARTER_SYSTEM_FILE = `{ // Edit this file, then drop it on the page. See "Make a system" in the manual.
   "version": 1,
   "scenario": {
     "name": "gold", "duration": "60 s",

@@ -6,29 +6,35 @@
 
 import { existsSync } from 'node:fs';
 import { BUILT_IN_SYSTEMS } from '../course/content/systems/index.ts';
-import { loadText } from '../course/content/systems/load-text.ts';
-import { loadSandboxFor, systemOf, textIn, runName, startingScenario } from '../engine/internal.ts';
+import { loadSystemText } from '../course/content/systems/load-text.ts';
+import {
+  loadSandboxFor,
+  systemOf,
+  systemTextInLanguage,
+  setupName,
+  startingScenario,
+} from '../engine/internal.ts';
 import type { Claim, NamedReading, SystemRecord, SystemText } from '../engine/internal.ts';
-import type { Borne } from '../course/model.ts';
-import { systemText } from '../formats/scenario/system-file.ts';
+import type { ClaimCheck } from '../course/model.ts';
+import { serializeSystemFile } from '../formats/scenario/system-file.ts';
 import { LINK_LANGUAGES } from '../formats/link/link.ts';
 import type { CliWords } from './text/index.ts';
-import { withCountNames } from '../ui/text/scoreboard.ts';
+import { withDefaultMetricLabels } from '../ui/text/scoreboard.ts';
 import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
-import { SYSTEMS, CLAIM_RUNS } from './definitions/systems.ts';
-import { choice } from './options.ts';
-import { fileRun } from './source.ts';
+import { SYSTEMS_DEFINITION, DEFAULT_CLAIM_RUNS } from './definitions/systems.ts';
+import { parseChoice } from './options.ts';
+import { loadRunFromFile } from './source.ts';
 import { STDIN, inputName } from './input.ts';
 import { systemList } from './system-list.ts';
 import { demoTranscript } from './system-demos.ts';
-import { STARTER } from './system-starter.ts';
-import { claimsOf } from './systems-runs.ts';
+import { STARTER_SYSTEM_FILE } from './system-starter.ts';
+import { evaluateClaims } from './systems-runs.ts';
 import { UsageError } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 
 /** One printed row: a claim that a system makes about a metric, and the measured result. */
-interface Row extends Pick<Claim, 'id' | 'range'>, Borne {
+interface Row extends Pick<Claim, 'id' | 'range'>, ClaimCheck {
   readonly run: string;
   readonly unit: NamedReading['unit'];
   /** Claimed range for the mean of 100 or more runs, if the claim has one. */
@@ -38,26 +44,29 @@ interface Row extends Pick<Claim, 'id' | 'range'>, Borne {
   readonly text: string;
 }
 
-export const systems = defineCommand(SYSTEMS, (input) =>
+export const systemsCommand = defineCommand(SYSTEMS_DEFINITION, (input) =>
   input.values.list ? systemList(input) : runSystems(input),
 );
 
-async function runSystems(input: CommandInput<typeof SYSTEMS>): Promise<string | CommandResult> {
+async function runSystems(
+  input: CommandInput<typeof SYSTEMS_DEFINITION>,
+): Promise<string | CommandResult> {
   const { values, positionals, language, words } = input;
   const [what] = positionals;
   if (values.starter && what !== undefined)
     throw new UsageError(words.usage.notBoth({ option: '--starter', otherOption: what }));
-  if (values.starter) return STARTER;
-  const { runs = values.demos ? 1 : CLAIM_RUNS, from = 1 } = values;
+  if (values.starter) return STARTER_SYSTEM_FILE;
+  const { runs = values.demos ? 1 : DEFAULT_CLAIM_RUNS, from = 1 } = values;
   const names = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name);
   const isFile =
     what !== undefined &&
     !names.includes(what) &&
     (what === STDIN || existsSync(what) || /[./\\]/.test(what));
-  const file = isFile ? await fileRun(what, words) : null;
+  const file = isFile ? await loadRunFromFile(what, words) : null;
   const own = file && systemOf(file.run.scenario);
   if (file && !own) throw new UsageError(words.usage.noClaims({ path: inputName(what!) }));
-  const requestedName = file || what === undefined ? null : choice(words, 'systems', what, names);
+  const requestedName =
+    file || what === undefined ? null : parseChoice(words, 'systems', what, names);
   const chosen = own
     ? [own.record]
     : BUILT_IN_SYSTEMS.filter(
@@ -69,7 +78,9 @@ async function runSystems(input: CommandInput<typeof SYSTEMS>): Promise<string |
   const stderr = warnings?.join('\n') || null;
   const isBuiltIn = !own || own.builtIn !== undefined;
   const textOf = async ({ scenario, text }: SystemRecord, textLanguage: typeof language) =>
-    isBuiltIn ? loadText(own?.builtIn ?? scenario.name, textLanguage) : textIn(text, textLanguage);
+    isBuiltIn
+      ? loadSystemText(own?.builtIn ?? scenario.name, textLanguage)
+      : systemTextInLanguage(text, textLanguage);
   if (values['all-languages'] && !values.print) throw new UsageError(words.usage.printsSystem);
   if (values.print) {
     if (what === undefined) throw new UsageError(words.usage.printsSystem);
@@ -79,7 +90,7 @@ async function runSystems(input: CommandInput<typeof SYSTEMS>): Promise<string |
     );
     const text = chosen[0]!.text ?? (isBuiltIn ? Object.fromEntries(await Promise.all(texts)) : {});
     return {
-      text: systemText({ ...chosen[0]!, ...(Object.keys(text).length > 0 && { text }) }),
+      text: serializeSystemFile({ ...chosen[0]!, ...(Object.keys(text).length > 0 && { text }) }),
       exitCode: 0,
       stderr,
     };
@@ -101,13 +112,13 @@ async function runSystems(input: CommandInput<typeof SYSTEMS>): Promise<string |
   const rows: Row[] = [];
   for (const system of chosen) {
     const { name } = system.scenario;
-    const text = withCountNames(words, system.readings, await textOf(system, language));
-    for (const { claim, evaluation } of await claimsOf(system, from, runs)) {
+    const text = withDefaultMetricLabels(words, system.readings, await textOf(system, language));
+    for (const { claim, evaluation } of await evaluateClaims(system, from, runs)) {
       const { id, range, mean } = claim;
       rows.push({
         system: name,
         id,
-        run: runName(claim),
+        run: setupName(claim),
         text: text[`claim.${id}`] ?? labelOf(claim, text),
         unit: system.readings[claim.reading]!.unit,
         range,

@@ -5,18 +5,18 @@
 import {
   createTaskCache,
   SHARED_TASKS,
-  asserted,
+  tryWithAssertions,
   searchProtocol,
-  trySeedAsserted,
+  trySeedWithAssertions,
 } from '../tools/model.ts';
-import type { Need } from '../tools/model.ts';
+import type { RequestTaskResults } from '../tools/model.ts';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
 import { TaskRunner, serveTask } from '../engine/internal.ts';
 import { measureClaims } from '../course/model.ts';
 import type {
-  OpenTaskWorker,
+  TaskWorkerFactory,
   TaskInput,
   TaskRequest,
   TaskResult,
@@ -33,7 +33,7 @@ import { showProgress } from './usage.ts';
 function* assertedBreak(question: TaskInput<typeof SHARED_TASKS.break>) {
   const search = SHARED_TASKS.break(question);
   for (;;) {
-    const step = asserted(() => search.next());
+    const step = tryWithAssertions(() => search.next());
     if ('assertion' in step) {
       yield step;
       return;
@@ -50,14 +50,16 @@ const TASKS = {
   gradeBatch,
   claims: (input: Readonly<Parameters<typeof measureClaims>>) => [measureClaims(...input)],
   searchProtocol,
-  swarmRun: (input: Readonly<Parameters<typeof trySeedAsserted>>) => [trySeedAsserted(...input)],
+  swarmRun: (input: Readonly<Parameters<typeof trySeedWithAssertions>>) => [
+    trySeedWithAssertions(...input),
+  ],
 } satisfies TaskTable;
 
 type Tasks = typeof TASKS;
 
 const ROLE = 'cap-local-tasks';
 
-const openWorker: OpenTaskWorker = (onReply, onCrash) => {
+const openWorker: TaskWorkerFactory = (onReply, onCrash) => {
   const worker = new Worker(fileURLToPath(import.meta.url), { workerData: ROLE });
   worker.on('message', onReply).on('error', onCrash).on('exit', onCrash);
   return {
@@ -112,8 +114,8 @@ if (!isMainThread && workerData === ROLE) {
  * tasks that `measure` requested through `need`, and repeats until no result is missing. Returns
  * the value of the last call.
  */
-export const measured = <Value>(
-  measure: (need: Need) => Value,
+export const computeWithTasks = <Value>(
+  measure: (need: RequestTaskResults) => Value,
   progress: (done: number, total: number) => string,
 ): Promise<Value> =>
   withWorkers(async (run) => {

@@ -3,8 +3,17 @@
 import { overall } from '../engine/internal.ts';
 import type { Scenario } from '../engine/internal.ts';
 import type { CliWords } from './text/index.ts';
-import { availabilityNotes, outcomeSum, windowName } from '../ui/wording/outcome-parts.ts';
-import { differenceRows, findingRows, truncatedList, reasonRows } from './findings-text.ts';
+import {
+  availabilityNotes,
+  outcomeBreakdownText,
+  windowLabelWithDuration,
+} from '../ui/wording/outcome-parts.ts';
+import {
+  unsupportedDefaultRows,
+  findingRows,
+  truncatedList,
+  failureReasonRows,
+} from './findings-text.ts';
 import type { BatchReport } from './batch.ts';
 import type { RunReport } from './report.ts';
 import type { OutcomesJson } from './outcomes.ts';
@@ -25,7 +34,7 @@ function lines(rows: readonly (readonly [string, string])[]): string {
   return rows.map(([name, text]) => `${name.padEnd(width)}${text}\n`).join('');
 }
 
-export function listText(scenarios: readonly Scenario[], words: CliWords): string {
+export function scenarioListText(scenarios: readonly Scenario[], words: CliWords): string {
   return lines(
     scenarios.map(({ name, duration, sites, clients }) => [
       name,
@@ -44,7 +53,7 @@ export function reportText(report: RunReport, words: CliWords): string {
   return lines([
     [say.run, say.runIs({ ...report, seed: String(report.seed) })],
     ...defaults(report, words),
-    ...differenceRows(report, words),
+    ...unsupportedDefaultRows(report, words),
     [
       say.time,
       say.timeIs({
@@ -63,8 +72,8 @@ export function reportText(report: RunReport, words: CliWords): string {
         unknown: count(operations.unknown),
       }),
     ],
-    ...reasonRows(report, words),
-    [say.outcomes, outcomeSum(words, outcomes)],
+    ...failureReasonRows(report, words),
+    [say.outcomes, outcomeBreakdownText(words, outcomes)],
     [say.answered, availabilityText(outcomes, outcomes.byPlace, words)],
     ...waitingRows(report, words),
     [say.story, linearizabilityText(report, words)],
@@ -111,10 +120,14 @@ function latestFaultRows(
   const { sinceMs, untilMs, faults, bySide } = latestFault;
   const since = Math.round(sinceMs * 1000);
   const until = untilMs && Math.round(untilMs * 1000);
-  const name = windowName(words, { kind: 'fault', since, until, faults }, simulatedMs * 1000);
+  const name = windowLabelWithDuration(
+    words,
+    { kind: 'fault', since, until, faults },
+    simulatedMs * 1000,
+  );
   return [
     [words.report.latestFault, name.replaceAll('\u00a0', ' ')],
-    ['', outcomeSum(words, latestFault)],
+    ['', outcomeBreakdownText(words, latestFault)],
     ['', `${words.report.answered} ${availabilityText(latestFault, bySide, words)}`],
   ];
 }

@@ -21,7 +21,7 @@ export interface CommandResult {
 
 export type CommandPrefix = (command: string) => string;
 
-export const NPM_RUN: CommandPrefix = (command) => `npm run --silent ${command} --`;
+export const npmRunPrefix: CommandPrefix = (command) => `npm run --silent ${command} --`;
 
 export function problemLine({ problems }: CliWords, problem: Problem | LinkProblem): string {
   const { kind, parameters } = problem;

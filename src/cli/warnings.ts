@@ -1,12 +1,12 @@
 import {
-  AS_SHIPPED,
+  AS_SHIPPED_SETTING_PATH,
   isBoardRun,
   modeOf,
   resolveService,
   modePreset,
-  writtenScenario,
-  absentFrom,
-  withoutAbsent,
+  scenarioAsSaved,
+  idsAbsentFromLayout,
+  withoutAbsentTargets,
   settingsChangedByLayout,
 } from '../engine/internal.ts';
 import type { Micros, Run, Scenario } from '../engine/internal.ts';
@@ -18,19 +18,19 @@ import { count, exactSeconds } from '../ui/text/format.ts';
 import { fileWarningText, interventionWarningText } from '../ui/text/problems.ts';
 import type { Findings } from './findings.ts';
 import type { SimulateOptions } from './chosen-run.ts';
-import type { Source, Warning } from './source.ts';
+import type { LoadedRun, InputWarning } from './source.ts';
 import { forTerminal } from './usage.ts';
 
 const MAX_LISTED_WARNINGS = 3;
 
-export function warningsOf(
+export function collectInputWarnings(
   run: Run,
   scenario: Scenario,
   end: Micros,
   options: SimulateOptions,
-  source: Source,
+  source: LoadedRun,
   words: CliWords,
-): readonly Warning[] {
+): readonly InputWarning[] {
   const scenarioWarnings = scenarioWarningsIn(run);
   // Give a line number only if the scenario file causes the warning, not if a command-line option does.
   const own = new Set(scenarioWarningsIn(source.run).map(({ path }) => path));
@@ -63,10 +63,10 @@ const MAX_LISTED_INTERVENTIONS = 10;
  */
 export function interventionWarningsOf(
   { interventionWarnings: all = [] }: Pick<Findings, 'interventionWarnings'>,
-  { run, locationOf }: Pick<Source, 'run' | 'locationOf'>,
+  { run, locationOf }: Pick<LoadedRun, 'run' | 'locationOf'>,
   { problems }: CliWords,
-): readonly Warning[] {
-  const written = all.length > 0 && writtenScenario(run);
+): readonly InputWarning[] {
+  const written = all.length > 0 && scenarioAsSaved(run);
   if (!written || !written.ok) return [];
   const paths = written.value.timeline.flatMap(({ off }, i) => (off ? [] : `timeline.${i}`));
   const listed = all
@@ -87,7 +87,7 @@ export function interventionWarningsOf(
 }
 
 function scenarioWarningsIn(run: Run): readonly ScenarioWarning[] {
-  const written = writtenScenario(run);
+  const written = scenarioAsSaved(run);
   const all = written.ok ? [...scenarioWarnings(written.value), ...unusedFieldWarnings(run)] : [];
   // For a whiteboard run, warn only about fields that the run's settings change. The app generates
   // the rest of a whiteboard's scenario, so the user is not responsible for it.
@@ -104,8 +104,8 @@ function modeIgnored(
   { warnings }: CliWords,
 ): string[] {
   // Warn only about consistency levels that the scenario sets. `--as-shipped` also sets some, so turn it off.
-  const ours = [...run.settings, { path: AS_SHIPPED, value: false }];
-  const written = writtenScenario({ ...run, settings: ours });
+  const ours = [...run.settings, { path: AS_SHIPPED_SETTING_PATH, value: false }];
+  const written = scenarioAsSaved({ ...run, settings: ours });
   if (mode === undefined || !written.ok) return [];
   const scenario = written.value;
   const services = Object.entries(scenario.services).filter(([, { switchable }]) => switchable);
@@ -128,8 +128,10 @@ function modeIgnored(
 }
 
 function changedByLayout(run: Run, scenario: Scenario, { warnings }: CliWords): string[] {
-  const named = absentFrom(scenario, run).filter((id) =>
-    run.interventions.some((intervention) => withoutAbsent(intervention, [id]) !== intervention),
+  const named = idsAbsentFromLayout(scenario, run).filter((id) =>
+    run.interventions.some(
+      (intervention) => withoutAbsentTargets(intervention, [id]) !== intervention,
+    ),
   );
   return [
     ...settingsChangedByLayout(scenario, run).map(({ path, applied }) =>

@@ -10,7 +10,7 @@ import type { OtherDocument } from '../ui/kit/feature.ts';
  */
 export const essayDocument: OtherDocument = {
   isOpen: () => document.getElementById('root') === null,
-  start: async () => (await import('./essay/page/wake.tsx')).wakeFigures(),
+  start: async () => (await import('./essay/page/wake.tsx')).activateEssayFigures(),
 };
 
 /** A page that shows a single figure, for embedding in an iframe on another site. */

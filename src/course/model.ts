@@ -3,7 +3,7 @@
  * other parts of the app. Nothing here depends on React.
  */
 export type { DialRequest, DialResult } from './model/dial/measure.ts';
-export { judgeAttempt } from './model/lesson/attempt.ts';
+export { judgeExerciseAttempt } from './model/lesson/attempt.ts';
 export type { ProofReplies } from './model/lesson/cap-proof.ts';
 export {
   type DemoQuestion,
@@ -17,19 +17,19 @@ export {
 } from './model/lesson/demo.ts';
 export type { BoxRow, FigureBox, FigureData, QuorumRow } from './model/lesson/figures.ts';
 export type { RunEvents } from './model/lesson/figures/events.ts';
-export { isReached, readingsFor } from './model/lesson/goals.ts';
-export { judgedMoments } from './model/lesson/judged-moments.ts';
+export { isGoalReached, readingNamesForExercise } from './model/lesson/goals.ts';
+export { goalCheckTimes } from './model/lesson/judged-moments.ts';
 export { type LessonDraft, parseLessonDraft } from './model/lesson/migrate-draft.ts';
-export { type ProofWorld, isSound } from './model/lesson/proof-world.ts';
-export { LESSON_READINGS, readingOf } from './model/lesson/reading-names.ts';
+export { type ProofExecution, isConsistentAndAvailable } from './model/lesson/proof-world.ts';
+export { LESSON_READINGS, parseReadingName } from './model/lesson/reading-names.ts';
 export { parseLesson } from './model/lesson/schema.ts';
 export {
   LessonEvaluator,
   type SettingsOutcome,
   type StepResult,
-  markStep,
-  trySpace,
-  walkLesson,
+  evaluateLessonStep,
+  trySettingCombinations,
+  evaluateLessonSteps,
 } from './model/lesson/walk.ts';
-export { type Borne, borneOut } from './model/systems/borne-out.ts';
-export { distinct, measureClaims } from './model/systems/measure-claims.ts';
+export { type ClaimCheck, checkClaim } from './model/systems/borne-out.ts';
+export { distinctSetups, measureClaims } from './model/systems/measure-claims.ts';

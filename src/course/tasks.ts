@@ -1,8 +1,8 @@
 import { measureDial } from './content/dials/runs.ts';
 import type { DialId } from './content/dials/dials.ts';
-import { measureTrial, planDemo } from '../engine/internal.ts';
-import { LessonEvaluator, walkLesson } from './model.ts';
-import type { DemoInput, TaskTable, TrialInput } from '../engine/internal.ts';
+import { runExerciseTrial, planDemo } from '../engine/internal.ts';
+import { LessonEvaluator, evaluateLessonSteps } from './model.ts';
+import type { DemoInput, TaskTable, ExerciseTrialInput } from '../engine/internal.ts';
 import { gradeAnswer, gradeBatch } from './homework/formats/grade.ts';
 import type { GradeInput } from './homework/formats/grade.ts';
 import { tryAllSettings, tryOtherSeeds } from './lesson/tasks.ts';
@@ -27,8 +27,8 @@ export function createCourseTasks() {
     ],
     lessonSeeds: tryOtherSeeds,
     lessonSettings: tryAllSettings,
-    lessonSteps: walkLesson,
+    lessonSteps: evaluateLessonSteps,
     liveRows: (input: LiveRowsInput) => [measureRows(input)],
-    trial: (input: TrialInput) => [measureTrial(input)],
+    trial: (input: ExerciseTrialInput) => [runExerciseTrial(input)],
   } satisfies TaskTable;
 }

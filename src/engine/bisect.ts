@@ -3,7 +3,11 @@
  * `test` returns true. Returns `end` if there is no such index. Once `test` is true for an index,
  * it must be true for all later indices.
  */
-export function firstWhere(from: number, end: number, test: (position: number) => boolean): number {
+export function binarySearchFirst(
+  from: number,
+  end: number,
+  test: (position: number) => boolean,
+): number {
   let low = from;
   let high = end;
   while (low < high) {

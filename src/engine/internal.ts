@@ -8,8 +8,8 @@ export * from './analysis/index.ts';
 export * from './checker/index.ts';
 export { CLEARING_INTERVAL } from './datatypes/clearing/record.ts';
 export type { FlowTable } from './datatypes/flow/table.ts';
-export { FLOOR_LIMIT } from './datatypes/flow/tables.ts';
-export { KINDS } from './datatypes/index.ts';
+export { OFFLINE_SALE_LIMIT_RUPEES } from './datatypes/flow/tables.ts';
+export { DATA_KINDS } from './datatypes/index.ts';
 export type { ActionSpec, DisplayValue } from './datatypes/record.ts';
 export * from './scenario/cities.ts';
 export type { TimedRun } from './scenario/types.ts';
@@ -17,39 +17,39 @@ export * from './scenario/board-run.ts';
 export * from './safeguards/scripted-bugs.ts';
 export * from './diagram/index.ts';
 export type * from './event-log/happenings.ts';
-export { lineOfNote } from './event-log/note-line.ts';
+export { noteToEventLogLine } from './event-log/note-line.ts';
 export type { PolicyChange } from './event-log/policy-log.ts';
-export { asOf } from './history/as-of.ts';
+export { dataFreshAt } from './history/as-of.ts';
 export type * from './history/history.ts';
-export { asEdn, notation, withEdnShown } from './history/notation.ts';
+export { wrapEdnText, formatHistoryValue, unwrapEdnInJson } from './history/notation.ts';
 export { recordedEventsOf } from './history/recorded-events.ts';
 export * from './history/recorded.ts';
-export { beginningOf, followedBy, madeBy } from './kernel/chains.ts';
+export { decodeChainOrigin, receivingStepId, sendingStepId } from './kernel/chains.ts';
 export { isRelayed, type ReplyMessage } from './kernel/envelopes.ts';
-export type { Flight, Leg, LossReason, RunObserver } from './kernel/ports.ts';
-export { firstWhere } from './bisect.ts';
-export { overall, worstPlace } from './measure/availability.ts';
+export type { Flight, RouteLeg, LossReason, RunObserver } from './kernel/ports.ts';
+export { binarySearchFirst } from './bisect.ts';
+export { overall, leastAvailableSite } from './measure/availability.ts';
 export { isServed } from './history/history.ts';
-export { branchOf } from './measure/branches.ts';
+export { branchRankOf } from './measure/branches.ts';
 export { firstElection } from './measure/first-election.ts';
-export { breaches } from './measure/invariants.ts';
+export { countInvariantBreaches } from './measure/invariants.ts';
 export { latencies, nearestRankQuantile } from './measure/latency.ts';
 export { LeadershipMeter, type LeaderlessGap } from './measure/leadership.ts';
-export { MARK } from './measure/measures.ts';
+export { OPERATION_FLAG } from './measure/measures.ts';
 export type { AmountRange } from './measure/outcomes/balances.ts';
 export type { LastRequest } from './measure/outcomes/last-requests.ts';
 export * from './measure/outcomes/types.ts';
 export { RAFT_PROPERTIES, type RaftViolation } from './measure/raft-safety.ts';
-export { readBack } from './measure/read-back.ts';
-export { lagOf, rivalPrimaries, type ReplicationLag } from './measure/replication.ts';
+export { missedWritesByReadDelay } from './measure/read-back.ts';
+export { replicationLagOf, rivalPrimaries, type ReplicationLag } from './measure/replication.ts';
 export { siteComponents } from './measure/world.ts';
 export * from './mechanism/index.ts';
 export * from './model.ts';
-export { Audit, hasAccounts } from './money/audit.ts';
-export { nameOfCall, stageIn } from './money/flow-state.ts';
-export type { FlowsSeen, Trail, TrailCall } from './money/flows-seen.ts';
-export type { SpentCredit } from './money/money.ts';
-export { STORM_LOSS, STORM_SLOWER } from './network/conditions.ts';
+export { BalanceAudit, hasAccounts } from './money/audit.ts';
+export { nameOfCall, paymentStageIn } from './money/flow-state.ts';
+export type { FlowsSnapshot, PaymentSnapshot, PaymentCall } from './money/flows-seen.ts';
+export type { SpentCancelledCredit } from './money/money.ts';
+export { STORM_EXTRA_LOSS_RATE, STORM_DELAY_FACTOR } from './network/conditions.ts';
 export type { VoteTally } from './protocol/blocks.ts';
 export { PROTOCOL_LIMITS } from './protocol/custom/limits.ts';
 export { findSourceProblem, findSourceWarnings } from './protocol/custom/load.ts';
@@ -65,13 +65,13 @@ export type { DynamoNote, PaxosNote } from './protocol/dynamo/notes.ts';
 export type { Ballot } from './protocol/dynamo/paxos/ballot.ts';
 export type { PaxosMessage } from './protocol/dynamo/paxos/types.ts';
 export type { DynamoConfig, DynamoMessage, DynamoTimer } from './protocol/dynamo/types.ts';
-export { MODES, SERVICE_MODES, type SwitchableMode } from './protocol/modes.ts';
+export { MODES, ALL_MODES, type SwitchableMode } from './protocol/modes.ts';
 export type { NakamotoMessage } from './protocol/nakamoto/messages.ts';
 export type { NakamotoConfig } from './protocol/nakamoto/nakamoto.ts';
 export type { NakamotoInspection } from './protocol/nakamoto/record.ts';
 export { activeRules } from './protocol/policy/config.ts';
-export type { HealthCheck, RuleInForce } from './protocol/policy/notes.ts';
-export { ruleOf } from './protocol/policy/notes.ts';
+export type { HealthCheck, ActivePolicyRule } from './protocol/policy/notes.ts';
+export { activePolicyRuleOf } from './protocol/policy/notes.ts';
 export type { InspectedEntry, RaftInspection } from './protocol/raft/inspect.ts';
 export type { CallNote, RaftMessage, RaftNote, RaftTimer } from './protocol/raft/messages.ts';
 export type { RaftConfig } from './protocol/raft/settings.ts';
@@ -82,31 +82,31 @@ export type { TendermintMessage } from './protocol/tendermint/messages.ts';
 export type { TendermintInspection } from './protocol/tendermint/record.ts';
 export type { TendermintConfig } from './protocol/tendermint/state.ts';
 export { isMajority, majorityOf, quorumOverlap } from './quorum.ts';
-export { casesOf, type Case, type CaseGroup } from './reading/cases.ts';
+export { metricCasesOf, type MetricCase, type MetricCaseGroup } from './reading/cases.ts';
 export {
   OUTCOMES,
-  allMet,
-  isMet,
-  isNamed,
-  readingsIn,
+  areAllConditionsMet,
+  isConditionMet,
+  isReadingName,
+  readingNamesIn,
   type ReadingValues,
 } from './reading/conditions.ts';
 export {
-  evaluate,
-  isObserved,
-  sharedRuns,
-  simulationFor,
-  valuesOf,
-  type OtherRuns,
+  evaluateReading,
+  needsObservers,
+  createCachedRerunProvider,
+  createSimulationForReadings,
+  evaluateReadings,
+  type RerunProvider,
 } from './reading/evaluate.ts';
 export {
   pickReadings,
-  isOfOtherRun,
+  needsRerun,
   measurementsIn,
   FAILOVER_READINGS,
   COMMON_READINGS,
 } from './reading/definitions.ts';
-export { otherRun } from './reading/other-run.ts';
+export { runWithModeOrStrategy } from './reading/other-run.ts';
 export {
   resultsCountedBy,
   withResultParts,
@@ -116,27 +116,31 @@ export {
 export type { NamedReading, Reading, Readings } from './reading/types.ts';
 export { builtIn, builtInSystem, builtInSystems, completeRegistration } from './run/built-in.ts';
 export { createSimulation } from './run/create.ts';
-export { invariantsOf, type InvariantResult } from './run/invariants.ts';
+export { evaluateInvariants, type InvariantResult } from './run/invariants.ts';
 export {
-  migratedDecision,
-  migratedLesson,
-  migratedRun,
-  migratedScenario,
-  migratedSystem,
+  migrateDecision,
+  migrateLesson,
+  migrateRun,
+  migrateScenario,
+  migrateSystem,
   type Migration,
-  type Renaming,
+  type AppliedRename,
 } from './migrations/index.ts';
 export {
-  asShippedExceptions,
+  settingsOverridingUpstreamDefaults,
   resolveScenario,
-  unfitSetting,
-  withPlainTimes,
-  writtenScenario,
+  indexOfInvalidSetting,
+  withTimeSettingsInMicros,
+  scenarioAsSaved,
 } from './run/resolve.ts';
-export { resolvedRun } from './run/resolved.ts';
-export { builtInName, respelledRun, respelledScenario } from './run/respell.ts';
+export { runWithResolvedInterventions } from './run/resolved.ts';
+export {
+  matchBuiltInScenarioName,
+  normalizeRunSpelling,
+  respelledScenario,
+} from './run/respell.ts';
 export { loadSandboxFor, needsSandbox } from './run/sandbox.ts';
-export { excessOf, worstFirst, type SafeguardHarm } from './safeguards/harm.ts';
+export { excessHarmOf, compareByHarmPrevented, type SafeguardHarm } from './safeguards/harm.ts';
 export {
   isSafeguardBug,
   safeguardsOf,
@@ -150,33 +154,36 @@ export { safeguardChanges, safeguardsOfRun, withSafeguards } from './safeguards/
 export * from './scenario/index.ts';
 export { advanceSimulation } from './simulation/advance.ts';
 export { composeSimulation } from './simulation/compose.ts';
-export type { InterventionCause, InterventionWarning } from './simulation/intervention-warning.ts';
+export type {
+  InterventionWarningCause,
+  InterventionWarning,
+} from './simulation/intervention-warning.ts';
 export { leaderOf } from './simulation/leader.ts';
-export { kindOfMessage, nameOfMessage } from './simulation/message-name.ts';
+export { describeMessageTarget, identifyMessage } from './simulation/message-name.ts';
 export type { SimulationOptions } from './simulation/options.ts';
-export { PaymentWatch } from './simulation/payment-watch.ts';
-export { plainParts } from './simulation/plain-parts.ts';
-export { interventionNeedsFullEngine, plainRaft } from './simulation/plain.ts';
-export { withMeaning } from './simulation/record-meaning.ts';
-export { hostsDown, repairInterventions } from './simulation/repair-all.ts';
+export { PaymentTracker } from './simulation/payment-watch.ts';
+export { raftOnlyEngineParts } from './simulation/plain-parts.ts';
+export { interventionNeedsFullEngine, scenarioForRaftOnlyEngine } from './simulation/plain.ts';
+export { withRecordedIntent } from './simulation/record-meaning.ts';
+export { hostsDown, repairsForActiveFaults } from './simulation/repair-all.ts';
 export type * from './simulation/simulation.ts';
 export type { Bug } from './bugs/bug.ts';
-export { BUGS } from './bugs/bugs.ts';
+export { INJECTABLE_BUGS } from './bugs/bugs.ts';
 export { SeededRandom } from './dice.ts';
 export { SERIAL_PROFILE } from './bugs/dynamo/bugs.ts';
-export { DEFAULT_PROFILE, withoutBug, type Profile } from './bugs/profile.ts';
-export { borrowedSystem } from './systems/borrowed.ts';
+export { DEFAULT_PROFILE, withoutBug, type RandomRunProfile } from './bugs/profile.ts';
+export { closestBuiltInSystem } from './systems/borrowed.ts';
 export {
-  fileOf,
-  readCarriedSystem,
-  scenarioCarrying,
+  toSystemFile,
+  readEmbeddedSystem,
+  scenarioWithEmbeddedSystem,
   systemFieldOf,
   systemOf,
-  withRenamedInSystem,
-  withoutVariant,
+  withIdRenamedInSystem,
+  baseScenarioOf,
 } from './systems/carried.ts';
 export {
-  allColumns,
+  allScoreboardColumns,
   chapterOf,
   chaptersOf,
   defaultColumns,
@@ -185,27 +192,31 @@ export {
   predictionAnsweredBy,
   readingsOfColumns,
   unmetCondition,
-  viewOf,
+  systemViewFor,
 } from './systems/chapters.ts';
-export type { ScoreboardRow, View } from './systems/controls.ts';
+export type { ScoreboardRow, SystemView } from './systems/controls.ts';
 export { planDemo, type DemoInput, type DemoMoment, type DemoPlan } from './systems/demo-plan.ts';
-export { measureTrial, type Trial, type TrialInput } from './systems/exercise.ts';
-export { freeRunOf, type FreeRun } from './systems/free-run.ts';
-export { playableRun } from './systems/playable-run.ts';
-export { runName, runOf } from './systems/runs.ts';
 export {
-  isSystem,
-  judgeSystem,
-  ownScenario,
-  respelledSystem,
+  runExerciseTrial,
+  type ExerciseTrial,
+  type ExerciseTrialInput,
+} from './systems/exercise.ts';
+export { freePlayRunOf, type FreePlayRun } from './systems/free-run.ts';
+export { playableRun } from './systems/playable-run.ts';
+export { setupName, runOfSystem } from './systems/runs.ts';
+export {
+  looksLikeSystemFile,
+  validateSystem,
+  systemScenarioSchema,
+  normalizeSystemSpelling,
   systemSchema,
-  writtenSystem,
+  serializeSystem,
 } from './systems/schema.ts';
 export {
-  endingOf,
+  endingTextKeysOf,
   readingsForEndings,
-  rightOption,
-  type Action,
+  correctOptionIndex,
+  type DemoAction,
   type Demo,
 } from './systems/story.ts';
 export {
@@ -216,9 +227,9 @@ export {
   type Topic,
 } from './systems/system.ts';
 export {
-  PLACEHOLDER,
+  PLACEHOLDER_PATTERN,
   readingsInTemplate,
-  textIn,
+  systemTextInLanguage,
   type Language,
   type SystemText,
 } from './systems/text.ts';
@@ -226,8 +237,8 @@ export type { TrackSettings } from './systems/track.ts';
 export {
   TaskRunner,
   serveTask,
-  taskReplies,
-  type OpenTaskWorker,
+  runTaskToReplies,
+  type TaskWorkerFactory,
   type TaskInput,
   type TaskReply,
   type TaskRequest,
@@ -238,18 +249,18 @@ export {
 export { isSerial } from './validation/level.ts';
 export { LIMITS } from './validation/limits.ts';
 export type { Parsed, Problem, ProblemKind } from './validation/problem.ts';
-export { matcher } from './validation/spelling.ts';
-export { TIME_TEXT, microsOf } from './validation/time-text.ts';
-export { escapedFault, type EscapedFault } from './what-if/escaped-faults.ts';
+export { createLenientMatcher } from './validation/spelling.ts';
+export { TIME_TEXT_PATTERN, parseMicros } from './validation/time-text.ts';
+export { findEscapedFault, type EscapedFault } from './what-if/escaped-faults.ts';
 export { remainingRepairs } from './what-if/remaining-repairs.ts';
 export {
   Replayer,
-  during,
+  runWithProgress,
   interventionsToAdd,
-  type Replay,
+  type WatchedReplay,
   type ReplayUpdate,
   type ReplayWatch,
 } from './what-if/replay.ts';
-export { beforeFaults, replayRows } from './what-if/rows.ts';
+export { watchBeforeFaults, replayRows } from './what-if/rows.ts';
 export { manualOperation } from './workload/operations.ts';
-export type { Condition, ReadingValue } from './reading/conditions.ts';
+export type { ReadingCondition, ReadingValue } from './reading/conditions.ts';

@@ -17,17 +17,17 @@ export type ClientId = number;
 export type Key = string;
 /** An operation's id, unique in a run. A write's id is also the id of the version that it creates. */
 export type OperationId = number;
-/** The id of the operation that wrote the version; `INITIAL` for the initial value. */
+/** The id of the operation that wrote the version; `INITIAL_VERSION_ID` for the initial value. */
 export type VersionId = OperationId;
 
-export const INITIAL: VersionId = 0;
+export const INITIAL_VERSION_ID: VersionId = 0;
 const ORDINALS = 2 ** 24;
 
 /** Packs a client index and its 0-based operation number into an id, which is never 0. */
 export function operationId(client: ClientId, ordinal: number): OperationId {
   return (client + 1) * ORDINALS + ordinal;
 }
-/** Returns the client that issued an operation, or -1 for `INITIAL`. */
+/** Returns the client that issued an operation, or -1 for `INITIAL_VERSION_ID`. */
 export function clientOf(id: OperationId): ClientId {
   return Math.floor(id / ORDINALS) - 1;
 }
@@ -41,18 +41,21 @@ export function ordinalOf(id: OperationId): number {
  * The first client index that is reserved for services that call other services. Real clients have
  * lower indices.
  */
-export const CALLERS = 2 ** 20;
+export const FIRST_SERVICE_CLIENT_ID = 2 ** 20;
 /** Number of ids reserved for the service-to-service calls made for each client operation. */
-export const STEPS = 16;
+export const CALL_IDS_PER_OPERATION = 16;
 
 /** Returns the client operation behind a service-to-service call. Other ids are returned unchanged. */
 export function parentOperation(id: OperationId): OperationId {
   return id < FIRST_CALL ? id : parentOfCall(id);
 }
 
-const FIRST_CALL = (CALLERS + 1) * ORDINALS;
+const FIRST_CALL = (FIRST_SERVICE_CLIENT_ID + 1) * ORDINALS;
 const parentOfCall = (id: OperationId): OperationId =>
-  operationId(clientOf(id) % CALLERS, Math.floor(ordinalOf(id) / STEPS));
+  operationId(
+    clientOf(id) % FIRST_SERVICE_CLIENT_ID,
+    Math.floor(ordinalOf(id) / CALL_IDS_PER_OPERATION),
+  );
 
 /** Returns the key's content as a reply reports it, or null if the request was not served. */
 export function contentInReply({ outcome, seen, data, is }: Reply): Content | null {
@@ -64,13 +67,13 @@ export function contentInReply({ outcome, seen, data, is }: Reply): Content | nu
  * Returns `time` unchanged, but represented as a 32-bit integer if it fits. V8 stores a float field
  * as a separate heap object, which makes a record a third larger.
  */
-export const unboxed = (time: Micros): Micros => ((time | 0) === time ? time | 0 : time);
+export const asSmallInteger = (time: Micros): Micros => ((time | 0) === time ? time | 0 : time);
 
 /**
  * Returns a copy of `list` with `item` added at the end. Unlike `[...list, item]`, it allocates no
  * spare capacity.
  */
-export function appended<T>(list: readonly T[], item: T): readonly T[] {
+export function withItemAppended<T>(list: readonly T[], item: T): readonly T[] {
   return list.length === 0 ? [item] : list.toSpliced(list.length, 0, item);
 }
 
@@ -100,7 +103,8 @@ export interface Content {
  * Returns true if `data` is the content's only field. Callers can then copy that field alone, which
  * is much faster than an object spread.
  */
-export const isBare = (content: Content): boolean => content.is === undefined && !('id' in content);
+export const hasOnlyData = (content: Content): boolean =>
+  content.is === undefined && !('id' in content);
 
 /** One version of a key: its content and its id. */
 export interface Value extends Content {
@@ -143,20 +147,20 @@ export type Change =
  * Returns the rupees that a change adds or subtracts, or 0 for an operation that is specific to a
  * data type (`act`).
  */
-export const amountOf = (change: Change | Replacement): number =>
+export const amountOf = (change: Change | OverwriteRequest): number =>
   change.kind === 'act' ? 0 : change.amount;
 
 export type ChangeFields = Readonly<Record<string, string | number>>;
 
 /** A user's or script's request to overwrite the value with `amount`. Sent as a `write`. */
-export interface Replacement {
+export interface OverwriteRequest {
   readonly kind: 'set';
   readonly amount: number;
 }
 
 /** A position in a replicated log that can fork into branches. Ordered by `branch`, then by `index`. */
 export type LogPosition = readonly [branch: number, index: number];
-export const isBefore = (a: LogPosition, b: LogPosition): boolean =>
+export const isLogPositionBefore = (a: LogPosition, b: LogPosition): boolean =>
   (a[0] - b[0] || a[1] - b[1]) < 0;
 
 /** One attempt of a client operation as it reaches a replica. Retries share `id`. */
@@ -183,7 +187,7 @@ export type Outcome = 'ok' | 'declined' | 'failed' | 'unknown';
  * The reason for an outcome other than `ok`. Each reason needs a description in the page's
  * translated texts.
  */
-export type Why =
+export type OutcomeReason =
   | 'no-leader' // Raft: this replica knows no leader and cannot reach a majority.
   | 'stepped-down' // Raft: the leader lost its majority. Reads fail; logged writes may still commit.
   | 'no-quorum' // Dynamo: the coordinator believed that too few replicas were alive, so it did not send them the request.
@@ -204,7 +208,7 @@ export type Why =
 
 export interface Reply {
   readonly outcome: Outcome;
-  readonly why?: Why;
+  readonly why?: OutcomeReason;
   /** The version that a read returned, or that an update or compare-and-set read. */
   readonly seen?: Value;
   /** The data written by an acknowledged write or update. Its version id is the request id. */
@@ -234,7 +238,7 @@ export interface Reply {
 export type MessageClass = 'request' | 'copy' | 'vote' | 'answer' | 'beat' | 'repair';
 
 /**
- * The types that each protocol defines for itself. `Protocol`, `Input` and `Out` are generic over
+ * The types that each protocol defines for itself. `Protocol`, `Input` and `StepEffects` are generic over
  * them.
  */
 export interface ProtocolTypes {
@@ -332,7 +336,7 @@ export type Input<T extends ProtocolTypes> =
     };
 
 /** Collects the effects of handling one input. The kernel applies them in order after `step` returns. */
-export interface Out<T extends ProtocolTypes> {
+export interface StepEffects<T extends ProtocolTypes> {
   send(to: ReplicaId, message: T['Message']): void;
   /**
    * Starts or restarts a timer, without waiting for the disk. The delay is random within [min, max]: uniform by
@@ -362,7 +366,7 @@ export interface Out<T extends ProtocolTypes> {
 }
 
 /** A summary of a replica's state that has the same form for every protocol. */
-export interface ReplicaFacts {
+export interface ReplicaStatusFacts {
   readonly role: 'leader' | 'follower' | 'candidate' | 'member';
   readonly term: number;
   readonly commitIndex: number;
@@ -407,11 +411,11 @@ export interface VoterGroups {
  * `versions`, the newer version of each key wins. With `blocks`, they build a chain of blocks,
  * without a lasting leader.
  */
-export type AgreesBy = 'log' | 'versions' | 'blocks';
+export type AgreementMethod = 'log' | 'versions' | 'blocks';
 
 export interface ProtocolInfo {
   readonly name: string;
-  readonly agreesBy: AgreesBy;
+  readonly agreesBy: AgreementMethod;
 }
 
 /** A replica's state or, if it is down (`state` is undefined), the journal that it will recover from. */
@@ -424,7 +428,7 @@ interface ReplicaStorage<T extends ProtocolTypes> {
  * Functions that inspect a log that can fork and roll back, as after a forced failover or in a
  * blockchain.
  */
-export interface Branches<T extends ProtocolTypes> {
+export interface LogBranchInspector<T extends ProtocolTypes> {
   /** Ranks this replica's branch of the log: the highest rank wins. Returns 0 if the log cannot fork yet. */
   rank(replica: ReplicaStorage<T>): number;
   /**
@@ -469,7 +473,7 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   /** Rebuilds a replica from its journal (empty on first start). A `started` input follows. */
   boot(self: ReplicaId, config: T['Config'], journal: readonly T['Record'][]): T['State'];
   /** Processes one input. Mutates only `state`, and records effects in `out`. */
-  step(state: T['State'], input: Input<T>, config: T['Config'], out: Out<T>): void;
+  step(state: T['State'], input: Input<T>, config: T['Config'], out: StepEffects<T>): void;
   /** Copies the state's containers and shares the immutable values inside them. */
   clone(state: T['State']): T['State'];
   /** Returns the message's modelled size on the wire, in bytes. */
@@ -503,7 +507,7 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
    * null, the hasher scans the message itself.
    */
   numbers?(message: T['Message']): readonly number[] | null;
-  facts(state: T['State']): ReplicaFacts;
+  facts(state: T['State']): ReplicaStatusFacts;
   /**
    * Returns the replica's log. The method is absent, or returns undefined, if the protocol has no
    * log or does not expose it.
@@ -569,5 +573,5 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
    * Functions that inspect the forks of the protocol's log, as in a blockchain. They are absent if
    * the protocol never rolls back an applied entry.
    */
-  readonly branches?: Branches<T>;
+  readonly branches?: LogBranchInspector<T>;
 }

@@ -36,7 +36,10 @@ const failureOf = (error: unknown): TaskReply => ({
 });
 
 /** Runs one task, and yields the messages to post back to the caller. */
-export function* taskReplies(tasks: TaskTable, { name, input }: TaskRequest): Generator<TaskReply> {
+export function* runTaskToReplies(
+  tasks: TaskTable,
+  { name, input }: TaskRequest,
+): Generator<TaskReply> {
   try {
     for (const result of tasks[name]!(input as never)) yield { kind: 'result', result };
     yield { kind: 'finished' };
@@ -56,7 +59,7 @@ export async function serveTask(
 ): Promise<void> {
   try {
     await loadSandboxFor(request.input);
-    for (const reply of taskReplies(tasks, request)) post(reply);
+    for (const reply of runTaskToReplies(tasks, request)) post(reply);
   } catch (error) {
     post(failureOf(error));
   }
@@ -71,13 +74,13 @@ interface TaskWorker {
  * A function that starts a worker, and reports the worker's replies and its crash to the given
  * callbacks.
  */
-export type OpenTaskWorker = (
+export type TaskWorkerFactory = (
   onReply: (reply: TaskReply) => void,
   onCrash: (reason?: unknown) => void,
 ) => TaskWorker;
 
 export interface TaskRunnerOptions {
-  readonly openWorker: OpenTaskWorker;
+  readonly openWorker: TaskWorkerFactory;
   readonly maxWorkers: number;
   /**
    * If true, idle workers are kept until `stop` is called, so that a task can resume the simulation

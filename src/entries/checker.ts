@@ -3,20 +3,20 @@
  * and those that the optional products add.
  */
 import { judgeFile } from '../tools/histories/worker/judge-file.ts';
-import type { FileAnswer, FileQuestion } from '../tools/histories/worker/messages.ts';
-import type { RunAnswer, RunQuestion } from '../worker/check/messages.ts';
-import { serveRunChecks } from '../worker/check/serve.ts';
+import type { CheckFileResponse, CheckFileRequest } from '../tools/histories/worker/messages.ts';
+import type { RunCheckReply, RunCheckRequest } from '../worker/check/messages.ts';
+import { createRunCheckHandler } from '../worker/check/serve.ts';
 
 interface Exchanges {
-  readonly run: { readonly question: RunQuestion; readonly answer: RunAnswer };
-  readonly file: { readonly question: FileQuestion; readonly answer: FileAnswer };
+  readonly run: { readonly question: RunCheckRequest; readonly answer: RunCheckReply };
+  readonly file: { readonly question: CheckFileRequest; readonly answer: CheckFileResponse };
 }
 
-export type ToJudge = Exchanges[keyof Exchanges]['question'];
-export type FromJudge = Exchanges[keyof Exchanges]['answer'];
+export type CheckerRequest = Exchanges[keyof Exchanges]['question'];
+export type CheckerReply = Exchanges[keyof Exchanges]['answer'];
 
 interface CheckerPorts {
-  readonly post: (message: FromJudge) => void;
+  readonly post: (message: CheckerReply) => void;
   readonly wallMs: () => number;
 }
 
@@ -24,8 +24,8 @@ interface CheckerPorts {
  * Returns the checker worker's message handler, which passes each request to the code that answers
  * it.
  */
-export function serveJudge(ports: CheckerPorts): (message: ToJudge) => void {
-  const checkRun = serveRunChecks(ports);
+export function createCheckerHandler(ports: CheckerPorts): (message: CheckerRequest) => void {
+  const checkRun = createRunCheckHandler(ports);
   return (message) => {
     if (message.kind === 'file') return void judgeFile(message, ports);
     return checkRun(message);

@@ -3,8 +3,8 @@
  * work. The "Export everything" command saves each record in the exported file under the record's
  * `field`.
  */
-import { marksIn, mergeMarks } from '../course/path/backup.ts';
-import { mergePracticeRecord, practiceRecordIn } from '../course/lesson/practice-record.ts';
+import { exportProgressMarks, importProgressMarks } from '../course/path/backup.ts';
+import { mergePracticeRecord, readPracticeRecord } from '../course/lesson/practice-record.ts';
 import type { Storage } from '../app/state/storage.ts';
 
 interface ProgressRecord {
@@ -15,6 +15,6 @@ interface ProgressRecord {
 }
 
 export const PROGRESS_RECORDS: readonly ProgressRecord[] = [
-  { field: 'practice', read: practiceRecordIn, merge: mergePracticeRecord },
-  { field: 'course', read: marksIn, merge: mergeMarks },
+  { field: 'practice', read: readPracticeRecord, merge: mergePracticeRecord },
+  { field: 'course', read: exportProgressMarks, merge: importProgressMarks },
 ];

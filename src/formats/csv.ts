@@ -25,7 +25,7 @@ export function mergeTables(
 }
 
 /** Serialises a table, with a byte order mark so that spreadsheets detect UTF-8. */
-export function csvOf(rows: Table): string {
+export function toCsv(rows: Table): string {
   const text = Papa.unparse([...rows], {
     // Escape cells that look like formulas. Names in a shared run are untrusted, and a spreadsheet
     // would execute them.

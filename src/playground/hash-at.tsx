@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/shallow';
 import { useApp } from '../ui/kit/context.ts';
 import { usePanelWords } from '../ui/panel-words.tsx';
 
-export function HashAt() {
+export function TraceHashRow() {
   const { about } = usePanelWords();
   const [time, hash] = useApp(
     useShallow(({ summary }) => [summary.time, summary.traceHash] as const),

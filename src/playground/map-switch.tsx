@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import { PLAYGROUNDS, playgroundOf } from '../app/state/destinations.ts';
+import { PLAYGROUNDS, currentPlayground } from '../app/state/destinations.ts';
 import type { Playground } from '../app/state/state.ts';
 import { useActions, useApp, useScreen, useShell } from '../ui/kit/context.ts';
 import { ToolIcon } from '../ui/kit/icons/icons.tsx';
@@ -24,7 +24,7 @@ export function MapSwitch() {
   const layout = useApp(({ scenario, summary }) =>
     String(summary.replicaHosts.length || scenario.hosts.length),
   );
-  const shown = useApp(playgroundOf);
+  const shown = useApp(currentPlayground);
   const locked = useApp(({ lock }) => lock !== 'none');
   const button = useRef<HTMLButtonElement>(null);
   const { legend, toggle } = useLegend(button);

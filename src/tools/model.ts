@@ -5,25 +5,25 @@
 export { savedDrafts } from './code/protocol-draft.ts';
 export type { CauseMessage, CauseStep } from './model/challenge/cause/types.ts';
 export { CHALLENGES, type ChallengeId } from './model/challenge/challenges.ts';
-export { counterexampleIn } from './model/challenge/counterexample-in.ts';
-export { RULES as CHALLENGE_RULES } from './model/challenge/rules.ts';
+export { findCounterexample } from './model/challenge/counterexample-in.ts';
+export { RULES_BY_CHALLENGE as CHALLENGE_RULES } from './model/challenge/rules.ts';
 export { timeLimitsOf } from './model/challenge/schedules.ts';
 export {
   type ChallengeInput,
   type ChallengeProgress,
   type ChallengeResult,
   type Counterexample,
-  type Coverage,
+  type ChallengeCoverage,
   type FailingRun,
   type SearchOptions,
   searchProtocol,
   testChallenge,
 } from './model/challenge/search.ts';
-export { ceilingOf } from './model/decision/ceiling.ts';
+export { throughputLimitOf } from './model/decision/ceiling.ts';
 export { isInIndia } from './model/decision/cities.ts';
-export { hourCostOf, totalOf, yearCostsOf } from './model/decision/cost.ts';
+export { hourlyFailureCost, totalOutcomeCost, yearCostsOf } from './model/decision/cost.ts';
 export {
-  DECISION_DATA,
+  DECISION_DATA_KINDS,
   DECISION_LEVELS,
   DECISION_LIMITS,
   DECISION_RUNS,
@@ -39,16 +39,16 @@ export {
   HOURS_A_YEAR,
   LOCAL_ROUND_TRIP_MS,
   type Prices,
-  SERVED,
-  type TroubleKind,
-  WITHIN_SITE_MS,
-  hasOwnCosts,
-  hasPairs,
-  isGiven,
+  MIN_SERVED_SHARE,
+  type ActualFailureKind,
+  MAX_LOCAL_ROUND_TRIP_MS,
+  hasUserCostInputs,
+  simulatesPairPartitions,
+  isUserSupplied,
   serviceMicrosOf,
   totalRateOf,
 } from './model/decision/decision.ts';
-export { type Estimate, twoFigures } from './model/decision/estimate.ts';
+export { type Estimate, roundToTwoFigures } from './model/decision/estimate.ts';
 export type { GridColumn } from './model/decision/failures.ts';
 export {
   type CellSummary,
@@ -58,24 +58,33 @@ export {
   gridTask,
   hasLateP99,
   planGrid,
-  realKeysOf,
+  realKeyCountOf,
   summariseCell,
 } from './model/decision/grid.ts';
 export {
   type LayoutChange,
-  layoutChangeOf,
-  layoutChangesFor,
+  evaluateLayoutChange,
+  candidateLayoutChanges,
   planLayoutChange,
 } from './model/decision/layout-change.ts';
 export type { LoadPoint } from './model/decision/load.ts';
 export { servingSitesOf, usesPaxos } from './model/decision/placement.ts';
-export { type Recommendation, nearestFirst, recommend } from './model/decision/recommend.ts';
+export {
+  type Recommendation,
+  sortByClosestFit,
+  recommendLevel,
+} from './model/decision/recommend.ts';
 export type { Remedy } from './model/decision/remedies.ts';
 export { parseDecisionFile } from './model/decision/schema.ts';
 export type { LevelRanking } from './model/decision/standing.ts';
 export { survivalSubjectOf } from './model/decision/survival.ts';
 export { dynamoTimersOf, raftTimersOf } from './model/decision/timers.ts';
-export { TROUBLES, columnHoursOf, hoursOfLayout, layoutSizeOf } from './model/decision/year.ts';
+export {
+  ACTUAL_FAILURE_KINDS,
+  columnHoursOf,
+  scaleHoursToLayout,
+  layoutSizeOf,
+} from './model/decision/year.ts';
 export {
   type CustomQuorumSystem,
   MAX_CUSTOM_REPLICAS,
@@ -86,16 +95,21 @@ export {
   type ExperimentFit,
   type ExperimentRow,
   type ExperimentSample,
-  type Measured,
-  type Published,
+  type MeasuredResult,
+  type PublishedResult,
   estimateRows,
-  fitOf,
+  compareWithPublished,
   runExperiment,
 } from './model/laboratory/experiment.ts';
 export { EXPERIMENTS } from './model/laboratory/experiments.ts';
 export { measureBattery, measureDecision, measureWithCosts } from './model/measurements.ts';
 export { isAbandoned } from './model/operate/abandoned.ts';
-export { type Advice, type Rerun, adviceOf, alternativesTo } from './model/operate/advice.ts';
+export {
+  type Advice,
+  type AlternativeRun,
+  adviceFromReruns,
+  alternativeRunsFor,
+} from './model/operate/advice.ts';
 export type { Alert } from './model/operate/alerts.ts';
 export { INCIDENT_CLASSES, beginsFault, repairsFault } from './model/operate/classes.ts';
 export {
@@ -103,31 +117,31 @@ export {
   type BreakFinding,
   type BreakGoal,
   type BreakProgress,
-  GOALS,
-  OUTAGE,
+  BREAK_GOALS,
+  MIN_OUTAGE_MICROS,
 } from './model/operate/goals.ts';
 export type { ImpactCause } from './model/operate/impact.ts';
 export {
   type HostSuspicion,
-  type Incident,
-  incidentIn,
-  incidentOf,
+  type IncidentReport,
+  simulateIncident,
+  buildIncidentReport,
 } from './model/operate/incident.ts';
 export {
-  ALERTS,
+  ALERT_NAMES,
   type AlertName,
-  KPIS,
+  KPI_UNITS,
   type KpiName,
-  TARGETS,
-  THRESHOLDS,
+  KPI_TARGET_PRESETS,
+  DEFAULT_ALERT_THRESHOLDS,
   type TargetPreset,
-  type Targets,
-  type Thresholds,
+  type KpiTargets,
+  type AlertThresholds,
   meetsTarget,
 } from './model/operate/targets.ts';
 export {
-  ASKED_OF_RUNS,
-  ASKED_OF_TEAM,
+  SIMULATED_CHECKLIST_ITEMS,
+  TEAM_CHECKLIST_ITEMS,
   type AvailabilityVerdict,
   BATTERY_TESTS,
   type BatteryCase,
@@ -139,32 +153,32 @@ export {
   batteryRunsOf,
   checklistOf,
   isAboutSafety,
-  liveShareOf,
-  mostHarmfulOf,
-  testsOf,
+  liveReplicaAvailability,
+  mostHarmfulRun,
+  summariseBatteryTests,
   whyUntested,
-  worstSiteOf,
+  lowestAvailabilitySite,
 } from './model/operate/verdicts.ts';
-export { Watch } from './model/operate/watch.ts';
+export { MonitoredSimulation } from './model/operate/watch.ts';
 export { type RequirementStatus, overallStatusOf } from './model/requirement.ts';
-export { type SiteStop, stopsOf, worstLeaderFor } from './model/survival/by-site.ts';
+export { type SiteStop, failuresThatStopSite, worstLeaderFor } from './model/survival/by-site.ts';
 export type { ScenarioChange } from './model/survival/change.ts';
 export { settingsText } from './model/survival/safer-settings.ts';
 export {
-  DEFAULT_GOAL,
+  DEFAULT_SURVIVAL_GOAL,
   FAILURE_FAMILIES,
-  type Failure,
+  type LayoutFailure,
   type FailureFamily,
   type FailureOutcome,
   type SurvivalRow,
   type SurvivalTable,
   familiesOfGoal,
   familyStatusOf,
-  firstMissOf,
-  gainsOver,
+  mostImportantMiss,
+  extraSurvivedFamilies,
   goalStatusOf,
   losesWrites,
-  restsOnLeader,
+  isMissLeaderDependent,
   stopsWrites,
   survivalStatusOf,
   survivalTasks,
@@ -172,37 +186,47 @@ export {
 export {
   type AssertedFailure,
   type BrokenInvariant,
-  asserted,
+  tryWithAssertions,
   shrinkBrokenInvariant,
-  trySeedAsserted,
+  trySeedWithAssertions,
 } from './model/swarm/broken-invariant.ts';
 export { customProfile } from './model/swarm/custom/properties.ts';
 export { SWARM_PROPERTIES } from './model/swarm/properties.ts';
 export { shrinkFailure } from './model/swarm/swarm.ts';
-export { type Need, createTaskCache } from './model/task-cache.ts';
+export { type RequestTaskResults, createTaskCache } from './model/task-cache.ts';
 export { SHARED_TASKS } from './model/tasks.ts';
 export {
   type TextbookHistory,
   type TextbookOperation,
   assumedZeroKeys,
   initialValueOf,
-  keysOf,
+  textbookKeysOf,
   precedes,
-  valueOf,
+  operationValueOf,
 } from './model/textbook/history.ts';
 export {
   TEXTBOOK_LIMITS,
   type TextbookProblem,
   parseTextbookHistory,
 } from './model/textbook/parse.ts';
-export { type Grip, type Move, textAfterMove, textWithRealTime } from './model/textbook/edit.ts';
-export { ladderOfTextbook } from './model/textbook/ladder.ts';
-export { ladderOfRecords } from './model/ladder/of-records.ts';
-export { LADDER_MODELS, type Ladder, type LadderModel, type Rung } from './model/ladder/types.ts';
 export {
-  marginOf,
+  type DragHandle,
+  type OperationMove,
+  textAfterMove,
+  textWithRealTime,
+} from './model/textbook/edit.ts';
+export { checkModelsOfTextbook } from './model/textbook/ladder.ts';
+export { checkModelsOfRecords } from './model/ladder/of-records.ts';
+export {
+  LADDER_MODELS,
+  type ConsistencyModelVerdicts,
+  type LadderModel,
+  type ConsistencyModelVerdict,
+} from './model/ladder/types.ts';
+export {
+  firstOperationColumn,
   operationText,
   printTextbookHistory,
   textWithoutGaps,
 } from './model/textbook/print.ts';
-export { withExample } from './model/textbook/examples.ts';
+export { explainTextbookProblem } from './model/textbook/examples.ts';

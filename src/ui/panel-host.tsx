@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from 'react';
 import type { ComponentType } from 'react';
 import { isPage } from '../app/state/destinations.ts';
-import { panelOf } from '../app/state/panels.ts';
+import { panelContainingTab } from '../app/state/panels.ts';
 import type { PanelId } from '../app/state/state.ts';
 import { useApp, useShell } from './kit/context.ts';
-import type { Load } from './kit/lazy.ts';
+import type { ChunkLoader } from './kit/lazy.ts';
 import { EMPTY_PANEL_STACK, PanelStackContext, nextPanelStack } from './kit/panel/panel-stack.ts';
 import type { PanelStack } from './kit/panel/panel-stack.ts';
 import { LazyPanel } from './kit/panel/lazy-panel.tsx';
@@ -15,17 +15,17 @@ async function loadPanel(id: PanelId): Promise<ComponentType> {
   if (!panel) throw new Error(`no feature has the panel "${id}"`);
   // Import the page's frame first, so that its styles come earlier in the cascade and a panel's own
   // styles can override them.
-  const [{ asPage }, view] = await Promise.all([import('./kit/page.tsx'), panel.load()]);
-  return isPage(id) ? asPage(view) : view;
+  const [{ withPageFrame }, view] = await Promise.all([import('./kit/page.tsx'), panel.load()]);
+  return isPage(id) ? withPageFrame(view) : view;
 }
 
-const loads = new Map<PanelId, Load<ComponentType>>();
+const loads = new Map<PanelId, ChunkLoader<ComponentType>>();
 
 /**
  * Returns the loader of a panel. It is always the same function for the same id, because `useLazy`
  * uses the function as its cache key.
  */
-export function loadOf(id: PanelId): Load<ComponentType> {
+export function panelLoader(id: PanelId): ChunkLoader<ComponentType> {
   const load = loads.get(id) ?? (() => loadPanel(id));
   loads.set(id, load);
   return load;
@@ -69,7 +69,7 @@ export function PanelHost() {
   if (panel === null) return null;
   return (
     <PanelStackContext value={stack}>
-      <LazyPanel key={panelOf(panel)} load={loadOf(panelOf(panel))} />
+      <LazyPanel key={panelContainingTab(panel)} load={panelLoader(panelContainingTab(panel))} />
     </PanelStackContext>
   );
 }

@@ -1,6 +1,6 @@
 import { createContext, useContext } from 'react';
 import type { ComponentType } from 'react';
-import { loadPanels } from './text/panels/load.ts';
+import { loadPanelMessages } from './text/panels/load.ts';
 import type { PanelMessages } from './text/panels/en.ts';
 import { usePanelChunk } from './kit/lazy.ts';
 
@@ -18,7 +18,7 @@ export function usePanelWords(): PanelMessages {
  */
 export function withPanelWords(Panel: ComponentType): ComponentType {
   return function Worded() {
-    const text = usePanelChunk(loadPanels);
+    const text = usePanelChunk(loadPanelMessages);
     return (
       text && (
         <PanelWords value={text}>

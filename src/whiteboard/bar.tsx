@@ -1,27 +1,27 @@
 /** The controls below the whiteboard's diagram. */
 import { useEffect, useRef } from 'react';
-import { isAlike } from '../formats/lesson/exercise-rules.ts';
+import { isEqualIgnoringKeyOrder } from '../formats/lesson/exercise-rules.ts';
 import { LinkButton, QuietButton } from '../ui/kit/buttons.tsx';
 import { useApp, useMessages, useScreen, useShell } from '../ui/kit/context.ts';
 import { TAKES_FOCUS } from '../ui/kit/focus.ts';
 import { ToolIcon } from '../ui/kit/icons/icons.tsx';
 import { Checkbox } from '../ui/kit/inputs.tsx';
 import { Dropdown } from '../ui/kit/popup/dropdown.tsx';
-import { provided } from '../ui/kit/registry.ts';
+import { findFeatureService } from '../ui/kit/registry.ts';
 import { cutsBetweenReplicas, mainRequests } from './choice.ts';
-import type { Choice } from './choice.ts';
+import type { PendingChoice } from './choice.ts';
 import { useBoard, useBoardState } from './context.ts';
 import { envelopesByLane } from './envelopes.tsx';
 import { Hint } from './hint.tsx';
-import { Lists } from './lists.tsx';
-import { MessageRow, MoreMessages } from './messages.tsx';
-import { NewMenu } from './new-menu.tsx';
+import { StoryAndPuzzleLists } from './lists.tsx';
+import { MessageRow, MessageOverflowMenu } from './messages.tsx';
+import { NewBoardMenu } from './new-menu.tsx';
 import { PuzzleRequests } from './puzzles/task.tsx';
-import { Votes } from './raft/outcome.tsx';
+import { ElectionVotes } from './raft/outcome.tsx';
 import { TitleField } from './rename.tsx';
-import { FoundRequests, Search, useOffersSearch } from './search.tsx';
-import { earlierOf } from './state.ts';
-import { Targets } from './targets.tsx';
+import { SearchedRequests, ViolationSearch, useIsSearchOffered } from './search.tsx';
+import { undoTargetOf } from './state.ts';
+import { ChoiceTargetButtons } from './targets.tsx';
 
 function Steps() {
   const { board, view, text } = useBoard();
@@ -49,10 +49,16 @@ function Steps() {
   );
 }
 
-function ChoiceButton({ choice, label }: { readonly choice: Choice; readonly label: string }) {
+function ChoiceButton({
+  choice,
+  label,
+}: {
+  readonly choice: PendingChoice;
+  readonly label: string;
+}) {
   const { board } = useBoard();
   const isChosen = useBoardState((state) =>
-    isAlike({ ...state.choice, client: '' }, { ...choice, client: '' }),
+    isEqualIgnoringKeyOrder({ ...state.choice, client: '' }, { ...choice, client: '' }),
   );
   return (
     <QuietButton aria-pressed={isChosen} onClick={() => board.choose(isChosen ? null : choice)}>
@@ -77,7 +83,7 @@ function BoardMenu() {
   const { holdsReplies, hidesResults } = useBoardState((state) => state);
   const isPresenting = useScreen((state) => state.isPresenterView);
   const isEmbedded = useApp((state) => state.embedded);
-  const present = provided('enterPresenterView');
+  const present = findFeatureService('enterPresenterView');
   const entry = (label: string, onPress: () => void) => (
     <button type="button" onClick={onPress}>
       {label}
@@ -93,7 +99,7 @@ function BoardMenu() {
     <Dropdown className="board-menu" label={label} placement={{ preferredSides: ['top-end'] }}>
       {view.actions.length > 0 && entry(text.stepThrough, () => board.showStep(0))}
       {view.puzzle && view.actions.length > 0 && entry(text.restart, () => board.startOver([]))}
-      {isCompact && (view.puzzle ? <Lists /> : <TitleField />)}
+      {isCompact && (view.puzzle ? <StoryAndPuzzleLists /> : <TitleField />)}
       <Checkbox
         checked={holdsReplies}
         onChange={(on) => board.store.setState({ holdsReplies: on })}
@@ -123,14 +129,14 @@ function useCanDeliver(): boolean {
   return !puzzle && offers.actions.some(({ kind }) => kind === 'deliver');
 }
 
-export function Bar() {
+export function BoardToolbar() {
   const { board, view, text, isCompact } = useBoard();
   const { bar } = useMessages();
-  const canUndo = useBoardState((state) => earlierOf(state) !== undefined);
+  const canUndo = useBoardState((state) => undoTargetOf(state) !== undefined);
   const canDeliver = useCanDeliver();
   return (
     <div className="board-bar" data-slide="omit">
-      {!(isCompact && view.puzzle) && <NewMenu />}
+      {!(isCompact && view.puzzle) && <NewBoardMenu />}
       <QuietButton disabled={!canUndo} onClick={board.undo}>
         {bar.undo}
       </QuietButton>
@@ -177,7 +183,7 @@ function MessageList() {
       {current.map((message) => (
         <MessageRow key={message.id} message={message} />
       ))}
-      <MoreMessages messages={messages.filter(({ isLate }) => isLate)} />
+      <MessageOverflowMenu messages={messages.filter(({ isLate }) => isLate)} />
     </>
   );
 }
@@ -190,16 +196,16 @@ function MessageList() {
 function MessagesBelowEnvelopes() {
   const { view, text } = useBoard();
   const { messages } = view.offers;
-  if (!view.puzzle) return <MoreMessages messages={messages} label={text.allMessages} />;
+  if (!view.puzzle) return <MessageOverflowMenu messages={messages} label={text.allMessages} />;
   const drawn = envelopesByLane(view).flat();
-  return <MoreMessages messages={messages.filter((message) => !drawn.includes(message))} />;
+  return <MessageOverflowMenu messages={messages.filter((message) => !drawn.includes(message))} />;
 }
 
 /**
  * The panel below the diagram on a small screen. It shows the hint, followed by the targets of an
  * unfinished action, the step slider or the waiting messages, depending on what the user is doing.
  */
-export function Tray() {
+export function CompactBoardPanel() {
   const { board, view, text, isDown } = useBoard();
   const { choice, candidate, isSearchOpen } = useBoardState((state) => state);
   const canDeliver = useCanDeliver();
@@ -208,10 +214,10 @@ export function Tray() {
   useEffect(() => {
     if (list.current && messages.length > 0) list.current.scrollTop = 0;
   }, [messages]);
-  const offersSearch = useOffersSearch();
+  const offersSearch = useIsSearchOffered();
   const isStepping = view.step < view.actions.length;
-  if (isSearchOpen && !choice) return <Search />;
-  if (candidate && !choice) return <Votes candidate={candidate} />;
+  if (isSearchOpen && !choice) return <ViolationSearch />;
+  if (candidate && !choice) return <ElectionVotes candidate={candidate} />;
   return (
     <div className="board-tray" data-envelopes={isDown || undefined}>
       <Hint>
@@ -219,11 +225,11 @@ export function Tray() {
           <LinkButton onClick={board.deliverAll}>{text.deliverAll}</LinkButton>
         )}
       </Hint>
-      {choice && <Targets key={JSON.stringify(choice)} choice={choice} />}
+      {choice && <ChoiceTargetButtons key={JSON.stringify(choice)} choice={choice} />}
       {!choice && isStepping && <Steps />}
       {!choice && !isStepping && (
         <div ref={list} className="board-list">
-          <FoundRequests />
+          <SearchedRequests />
           {isDown ? <MessagesBelowEnvelopes /> : <MessageList />}
           {offersSearch && (
             <LinkButton onClick={() => board.showSearch(true)}>{text.search.title}</LinkButton>

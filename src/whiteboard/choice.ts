@@ -3,12 +3,12 @@
  * click, for example by choosing the client and replica of a request, or the position of a
  * partition.
  */
-import { isAlike } from '../formats/lesson/exercise-rules.ts';
+import { isEqualIgnoringKeyOrder } from '../formats/lesson/exercise-rules.ts';
 import type { ClientRequest } from '../engine/internal.ts';
 import type { ActionOf, BoardAction } from './model.ts';
 import type { BoardView } from './model/viewer.ts';
 
-export type Choice =
+export type PendingChoice =
   | { readonly kind: 'request'; readonly request: ClientRequest; readonly client?: string }
   | { readonly kind: 'resend'; readonly client: string }
   /** The user has drawn an arrow from a client to a replica, and must still choose the request. */
@@ -18,15 +18,17 @@ export type Choice =
 export type ClientAction = ActionOf<'request' | 'resend'>;
 
 /** Returns the available actions that would complete the user's partial choice. */
-export function actionsFor(view: BoardView, choice: Choice): ClientAction[] {
+export function actionsCompletingChoice(view: BoardView, choice: PendingChoice): ClientAction[] {
   if (choice.kind === 'arrow')
     return mainRequests(view)
-      .flatMap((request) => actionsFor(view, { kind: 'request', client: choice.client, request }))
+      .flatMap((request) =>
+        actionsCompletingChoice(view, { kind: 'request', client: choice.client, request }),
+      )
       .filter(({ replica = choice.replica }) => replica === choice.replica);
   const fields = Object.entries(choice);
   const isChosen = (action: BoardAction): boolean =>
     action.kind === choice.kind &&
-    fields.every(([name, value]) => isAlike(Reflect.get(action, name), value));
+    fields.every(([name, value]) => isEqualIgnoringKeyOrder(Reflect.get(action, name), value));
   return view.offers.actions.filter((action): action is ClientAction => isChosen(action));
 }
 

@@ -2,8 +2,8 @@
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { BoardView } from './model/viewer.ts';
-import { actionsFor } from './choice.ts';
-import type { Choice } from './choice.ts';
+import { actionsCompletingChoice } from './choice.ts';
+import type { PendingChoice } from './choice.ts';
 import type { BoardState, Whiteboard } from './state.ts';
 import type { BoardMessages } from './text/en.ts';
 
@@ -24,9 +24,9 @@ export interface BoardContext {
   readonly isSlide: boolean;
 }
 
-export const Board = createContext<BoardContext | null>(null);
+export const BoardReactContext = createContext<BoardContext | null>(null);
 
-export const useBoard = (): BoardContext => use(Board)!;
+export const useBoard = (): BoardContext => use(BoardReactContext)!;
 
 export const useBoardState = <T>(select: (state: BoardState) => T): T =>
   useStore(useBoard().board.store, select);
@@ -35,8 +35,8 @@ export const useBoardState = <T>(select: (state: BoardState) => T): T =>
  * Starts a choice. If there is no replica to pick, because the client contacts all replicas itself
  * or a puzzle fixes the replica, the action is performed immediately.
  */
-export function begin({ board, view }: BoardContext, choice: Choice): void {
-  const [first] = 'client' in choice ? actionsFor(view, choice) : [];
+export function beginChoice({ board, view }: BoardContext, choice: PendingChoice): void {
+  const [first] = 'client' in choice ? actionsCompletingChoice(view, choice) : [];
   if (first && (first.replica === undefined || view.puzzle)) board.act(first);
   else board.choose(choice);
 }

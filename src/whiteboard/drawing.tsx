@@ -1,20 +1,20 @@
 /** The whiteboard's space-time diagram, with the controls that are overlaid on it. */
 import { useMemo, useRef } from 'react';
 import type { CSSProperties } from 'react';
-import { PLAIN_BOARD_KEYS } from './model.ts';
+import { NON_MONEY_BOARD_KEYS } from './model.ts';
 import { useMeasured, widthAndFontSize } from '../ui/kit/use-measured.ts';
 import { SpaceTimeDiagram } from '../ui/diagram/diagram.tsx';
 import type { DiagramProps } from '../ui/diagram/diagram.tsx';
-import type { DiagramWords } from '../ui/diagram/labels.ts';
-import type { Layout } from '../ui/diagram/layout.ts';
+import type { DiagramLabelContext } from '../ui/diagram/labels.ts';
+import type { DiagramLayout } from '../ui/diagram/layout.ts';
 import { useBoard, useBoardState } from './context.ts';
-import { Envelopes, envelopeRoom } from './envelopes.tsx';
-import { foldedForSlide } from './fold.ts';
-import { END_ROOM, LaneEnds } from './lane-ends.tsx';
+import { Envelopes, envelopesHeightRem } from './envelopes.tsx';
+import { simplifyDiagramForSlide } from './fold.ts';
+import { LANE_END_WIDTH_REM, LaneEndControls } from './lane-ends.tsx';
 import { LaneMenu } from './menu.tsx';
 import { ValueEditors } from './rename.tsx';
-import { Sketch } from './sketch.tsx';
-import { Targets } from './targets.tsx';
+import { SketchOverlay } from './sketch.tsx';
+import { ChoiceTargetButtons } from './targets.tsx';
 
 /**
  * Returns the maximum font size, in rem, for a diagram with this many arrows. The font shrinks as
@@ -23,7 +23,13 @@ import { Targets } from './targets.tsx';
 const maxFontRem = (arrows: number): number =>
   Math.min(1.375, Math.max(0.875, 1.7 - 0.025 * arrows));
 
-function Overlay({ layout, emsPerRem }: { readonly layout: Layout; readonly emsPerRem: number }) {
+function Overlay({
+  layout,
+  emsPerRem,
+}: {
+  readonly layout: DiagramLayout;
+  readonly emsPerRem: number;
+}) {
   const { view, isCompact, isDown } = useBoard();
   const choice = useBoardState((state) => state.choice);
   const { lanes } = view.diagram;
@@ -34,12 +40,12 @@ function Overlay({ layout, emsPerRem }: { readonly layout: Layout; readonly emsP
     }) as CSSProperties;
   return (
     <>
-      <Sketch isDown={isDown} />
+      <SketchOverlay isDown={isDown} />
       {!view.puzzle && !choice && <ValueEditors layout={layout} />}
       {isDown && <Envelopes layout={layout} />}
-      {!isCompact && <LaneEnds layout={layout} emsPerRem={emsPerRem} />}
+      {!isCompact && <LaneEndControls layout={layout} emsPerRem={emsPerRem} />}
       {!isCompact && choice && (
-        <Targets key={JSON.stringify(choice)} choice={choice} placeOf={placeOf} />
+        <ChoiceTargetButtons key={JSON.stringify(choice)} choice={choice} placeOf={placeOf} />
       )}
     </>
   );
@@ -53,7 +59,7 @@ const overlayAt =
   (remPx: number): NonNullable<DiagramProps['overlay']> =>
   (layout, _, emPx) => <Overlay layout={layout} emsPerRem={remPx / emPx} />;
 
-export function Drawing({ words }: { readonly words: DiagramWords }) {
+export function BoardDiagram({ words }: { readonly words: DiagramLabelContext }) {
   const { view, isCompact, isDown, isSlide } = useBoard();
   const hidesResults = useBoardState((state) => state.hidesResults);
   const pointed = useBoardState((state) => state.pointedMessage);
@@ -61,10 +67,10 @@ export function Drawing({ words }: { readonly words: DiagramWords }) {
   const context = useMemo(() => {
     const text = { ...words.text, roles: { ...words.text.roles, leader } };
     const { names = {}, values = {} } = view.labels;
-    return { ...words, text, hidesResults, names, values, plainKeys: PLAIN_BOARD_KEYS };
+    return { ...words, text, hidesResults, names, values, plainKeys: NON_MONEY_BOARD_KEYS };
   }, [words, hidesResults, leader, view.labels]);
   const runs = useMemo(
-    () => [{ diagram: isSlide ? foldedForSlide(view) : view.diagram }],
+    () => [{ diagram: isSlide ? simplifyDiagramForSlide(view) : view.diagram }],
     [view, isSlide],
   );
   const { messages } = view.diagram;
@@ -85,7 +91,8 @@ export function Drawing({ words }: { readonly words: DiagramWords }) {
         related={pointed === null ? undefined : { [pointed]: 'selected' }}
         {...(!isSlide && {
           mostFontPx: maxFontRem(messages.length) * remPx,
-          endRoomPx: (isDown ? envelopeRoom(view) : isCompact ? 0 : END_ROOM) * remPx,
+          endRoomPx:
+            (isDown ? envelopesHeightRem(view) : isCompact ? 0 : LANE_END_WIDTH_REM) * remPx,
           laneControl,
           overlay: overlayAt(remPx),
         })}

@@ -2,10 +2,10 @@
  * On a phone, draws each undelivered message as an envelope at the end of its receiver's lane in
  * the diagram. Tapping the envelope delivers the message.
  */
-import type { Layout } from '../ui/diagram/layout.ts';
-import { colourOf } from '../ui/diagram/plot.tsx';
+import type { DiagramLayout } from '../ui/diagram/layout.ts';
+import { diagramColourIndex } from '../ui/diagram/plot.tsx';
 import { useBoard } from './context.ts';
-import { envelopeParts, messageParts } from './labels.ts';
+import { envelopeLabelParts, messageLabelParts } from './labels.ts';
 import type { WaitingMessage } from './model.ts';
 import type { BoardView } from './model/viewer.ts';
 
@@ -29,7 +29,7 @@ export function envelopesByLane({ offers, diagram }: BoardView): WaitingMessage[
 }
 
 /** Returns the height that the envelopes need below the lanes, in rem. */
-export function envelopeRoom(view: BoardView): number {
+export function envelopesHeightRem(view: BoardView): number {
   const rows = Math.max(...envelopesByLane(view).map(({ length }) => length));
   return rows === 0 ? 0 : CONNECTOR + ROW * rows;
 }
@@ -38,17 +38,17 @@ function Envelope({ message }: { readonly message: WaitingMessage }) {
   const context = useBoard();
   const { board, view, text } = context;
   const { name, purpose, blockedBy } = message;
-  const { owner, content } = envelopeParts(context, message);
+  const { owner, content } = envelopeLabelParts(context, message);
   const describe = blockedBy ? text.blocked[blockedBy] : text.deliver;
   const request = view.diagram.requests.find(({ record }) => record.id === message.request);
   return (
     <button
       type="button"
       disabled={blockedBy !== null}
-      data-colour={purpose === 'write' ? colourOf(request?.write) : undefined}
+      data-colour={purpose === 'write' ? diagramColourIndex(request?.write) : undefined}
       onClick={() => board.act({ kind: 'deliver', message: name })}
     >
-      <span className="sr-only">{describe(messageParts(context, message))}</span>
+      <span className="sr-only">{describe(messageLabelParts(context, message))}</span>
       <span aria-hidden="true">
         <svg viewBox="0 0 14 10" aria-hidden="true">
           <path d="M1 1h12v8H1zl6 5 6-5" />
@@ -60,7 +60,7 @@ function Envelope({ message }: { readonly message: WaitingMessage }) {
   );
 }
 
-export function Envelopes({ layout }: { readonly layout: Layout }) {
+export function Envelopes({ layout }: { readonly layout: DiagramLayout }) {
   const { view } = useBoard();
   const byLane = envelopesByLane(view);
   const ids = new Set(byLane.flat().map(({ id }) => id));

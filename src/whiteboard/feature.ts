@@ -1,6 +1,6 @@
 import type { Feature } from '../ui/kit/feature.ts';
 
-const loadHistory = async () => (await import('./history/parts.ts')).parts;
+const loadHistory = async () => (await import('./history/parts.ts')).historyExports;
 
 export const feature: Feature = {
   pages: [
@@ -14,7 +14,7 @@ export const feature: Feature = {
         hi: 'मैसेज पहुँचाइए, पहेलियाँ सुलझाइए',
       },
       load: async () => (await import('./page.tsx')).WhiteboardPage,
-      loadShareContent: async () => (await import('./state.ts')).shareContent,
+      loadShareContent: async () => (await import('./state.ts')).boardShareContent,
     },
     {
       id: 'typed-history',
@@ -39,5 +39,8 @@ export const feature: Feature = {
     openTypedHistory: (app, text) =>
       void loadHistory().then(({ open }) => open(app, text), app.actions.reportPanelLoadFailure),
   },
-  loadWorkForm: async () => [(await import('./state.ts')).workForm, (await loadHistory()).workForm],
+  loadWorkForm: async () => [
+    (await import('./state.ts')).boardWorkItemOpener,
+    (await loadHistory()).workForm,
+  ],
 };

@@ -72,5 +72,5 @@ function withoutIdleClients(diagram: Diagram): Diagram {
   };
 }
 
-export const foldedForSlide = (view: BoardView): Diagram =>
+export const simplifyDiagramForSlide = (view: BoardView): Diagram =>
   withoutIdleClients(withoutRoutine(view));

@@ -3,8 +3,8 @@
  * a replica.
  */
 import type { PointerEvent as ReactPointerEvent } from 'react';
-import { actionsFor } from './choice.ts';
-import type { Choice } from './choice.ts';
+import { actionsCompletingChoice } from './choice.ts';
+import type { PendingChoice } from './choice.ts';
 import type { BoardContext } from './context.ts';
 
 const MIN_DRAG_PX = 12;
@@ -13,7 +13,7 @@ const MIN_DRAG_PX = 12;
  * Tracks the pointer until it is released. `onEnd` receives null if the browser cancels the
  * gesture, for example to scroll.
  */
-export function follow(
+export function trackPointer(
   onMove: (event: PointerEvent) => void,
   onEnd: (event: PointerEvent | null) => void,
 ): void {
@@ -30,14 +30,14 @@ export function follow(
 
 export function dragToReplica(
   { board, view }: BoardContext,
-  choice: Choice,
+  choice: PendingChoice,
   start: ReactPointerEvent,
 ): void {
   const button = start.currentTarget;
   let isDragged = false;
   const elementAt = ({ clientX, clientY }: PointerEvent) =>
     document.elementFromPoint(clientX, clientY);
-  follow(
+  trackPointer(
     (event) => {
       const distance = Math.hypot(event.clientX - start.clientX, event.clientY - start.clientY);
       if (isDragged || distance < MIN_DRAG_PX || button.contains(elementAt(event))) return;
@@ -48,7 +48,9 @@ export function dragToReplica(
       if (!isDragged) return;
       const replica =
         event && elementAt(event)?.closest('[data-replica]')?.getAttribute('data-replica');
-      const action = actionsFor(view, choice).find((candidate) => candidate.replica === replica);
+      const action = actionsCompletingChoice(view, choice).find(
+        (candidate) => candidate.replica === replica,
+      );
       if (action) board.act(action);
       else board.choose(null);
     },

@@ -2,19 +2,19 @@
 import type { ReactNode } from 'react';
 import { BOARD_LIMITS } from './model.ts';
 import type { ProtocolProblem } from '../engine/internal.ts';
-import { loadProblems } from '../ui/text/problems/load.ts';
+import { loadProblemMessages } from '../ui/text/problems/load.ts';
 import { protocolProblemText } from '../ui/text/protocol-problem.ts';
-import { announced } from '../ui/kit/announced.ts';
+import { announcementProps } from '../ui/kit/announced.ts';
 import { LinkButton } from '../ui/kit/buttons.tsx';
 import { useMessages } from '../ui/kit/context.ts';
 import { Checkbox } from '../ui/kit/inputs.tsx';
 import { useLazy } from '../ui/kit/lazy.ts';
 import { useBoard, useBoardState } from './context.ts';
-import { nextFirstStep } from './first-steps.ts';
+import { nextTutorialHint } from './first-steps.ts';
 import { requestLabel, stepLabel } from './labels.ts';
 
 function Problem({ problem }: { readonly problem: ProtocolProblem }) {
-  const messages = useLazy(loadProblems);
+  const messages = useLazy(loadProblemMessages);
   return messages && protocolProblemText(messages, problem);
 }
 
@@ -68,7 +68,7 @@ function useHint(): readonly [hint: string, offer?: Offer] {
   }
   if (notice) return [hints[notice.kind]];
   if (full) return [full];
-  const firstStep = !hidesResults && nextFirstStep(view);
+  const firstStep = !hidesResults && nextTutorialHint(view);
   // Offer a CP button on a small screen, where the mode selector is hidden in a menu.
   if (firstStep === 'afterRead' && isCompact)
     return [hints.afterRead, ['CP', () => board.set({ mode: 'cp' })]];
@@ -99,7 +99,7 @@ export function Hint({ children }: { readonly children?: ReactNode }) {
   const isCutting = useBoardState(({ choice }) => choice?.kind === 'cut');
   return (
     <div className="board-hint" data-slide="omit">
-      <p {...announced({ order: 'action' })}>
+      <p {...announcementProps({ order: 'action' })}>
         {hint} {notice && 'problem' in notice && <Problem problem={notice.problem} />}
       </p>
       {isCutting && <SpareClients />}

@@ -4,7 +4,7 @@
  */
 import { useEffect } from 'react';
 import { useApp, useShell } from '../ui/kit/context.ts';
-import { takeKeys } from '../ui/kit/keys.ts';
+import { overrideShortcuts } from '../ui/kit/keys.ts';
 import type { Whiteboard } from './state.ts';
 
 /**
@@ -35,7 +35,7 @@ export function useBoardKeys(board: Whiteboard): void {
       action();
     };
     // Register the step keys with the screen's store too, where the presenter view looks them up.
-    const release = takeKeys(screen, steps);
+    const release = overrideShortcuts(screen, steps);
     document.addEventListener('keydown', onKeyDown);
     return () => {
       release();

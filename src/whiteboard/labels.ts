@@ -27,11 +27,11 @@ export function requestLabel(context: BoardContext, request: ClientRequest): str
   return text.requests[kind]({ key, value });
 }
 
-export const assignment = (context: BoardContext, key: string, data: number | null): string =>
+export const assignmentText = (context: BoardContext, key: string, data: number | null): string =>
   `${keyName(context, key)} = ${valueText(context, key, data)}`;
 
-export function writeText(context: BoardContext, op: Operation): string {
-  if (op.f === 'write') return assignment(context, op.key, op.data);
+export function writeOperationText(context: BoardContext, op: Operation): string {
+  if (op.f === 'write') return assignmentText(context, op.key, op.data);
   const key = keyName(context, op.key);
   if (op.f !== 'update' || op.change.kind === 'act') return key;
   return `${key} ${op.change.kind === 'pay' ? '−' : '+'} ${amountText(op.key, op.change.amount)}`;
@@ -50,7 +50,7 @@ function ownerOf({ view }: BoardContext, { purpose, request, from }: WaitingMess
  * Returns the two short lines of text on a message's envelope. An amount of money is shown without
  * its key, which would not fit.
  */
-export function envelopeParts(context: BoardContext, message: WaitingMessage) {
+export function envelopeLabelParts(context: BoardContext, message: WaitingMessage) {
   const { text, nameOf } = context;
   const { purpose, values, writes, kind } = message;
   const owner = nameOf(ownerOf(context, message));
@@ -70,8 +70,8 @@ function contentOf(context: BoardContext, message: WaitingMessage): string {
   const { purpose, values, writes, from, kind } = message;
   const carried =
     values.length > 0
-      ? values.map(({ key, data }) => assignment(context, key, data))
-      : writes.map((op) => writeText(context, op));
+      ? values.map(({ key, data }) => assignmentText(context, key, data))
+      : writes.map((op) => writeOperationText(context, op));
   const content = carried.length > 2 ? `…, ${carried.at(-1)}` : carried.join(', ');
   if (purpose === 'write' && content) return content;
   if (purpose === 'custom') return text.customMessage({ name: nameOf(from), kind });
@@ -82,7 +82,7 @@ function contentOf(context: BoardContext, message: WaitingMessage): string {
  * Returns the description of a message and the name of its receiver. The description also names the
  * sender if another sender has a message with the same description waiting for that receiver.
  */
-export function messageParts(context: BoardContext, message: WaitingMessage) {
+export function messageLabelParts(context: BoardContext, message: WaitingMessage) {
   const { view, text, nameOf } = context;
   const content = contentOf(context, message);
   const hasTwin = view.offers.messages.some(
@@ -109,7 +109,9 @@ export function actionLabel(context: BoardContext, action: BoardAction): string 
     }
     case 'deliver':
     case 'drop':
-      return view.lastMessage ? text[action.kind](messageParts(context, view.lastMessage)) : '';
+      return view.lastMessage
+        ? text[action.kind](messageLabelParts(context, view.lastMessage))
+        : '';
     case 'cut': {
       const others = view.diagram.lanes
         .filter(({ kind }) => kind === 'replica' || !action.sparesClients)

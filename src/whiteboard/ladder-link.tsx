@@ -1,4 +1,4 @@
-import { SILENT } from '../ui/kit/announced.ts';
+import { NOT_ANNOUNCED } from '../ui/kit/announced.ts';
 import { LinkButton } from '../ui/kit/buttons.tsx';
 import { useShell } from '../ui/kit/context.ts';
 import { useBoard } from './context.ts';
@@ -7,12 +7,16 @@ import { useBoard } from './context.ts';
  * A link next to the consistency verdict that opens the list of all consistency models. It appears
  * once a request has been answered.
  */
-export function LadderLink() {
+export function ConsistencyModelsLink() {
   const { app } = useShell();
   const { view, text } = useBoard();
   if (view.verdicts.availability.answered === 0) return null;
   return (
-    <LinkButton {...SILENT} data-slide="omit" onClick={() => app.actions.openPanel('board-ladder')}>
+    <LinkButton
+      {...NOT_ANNOUNCED}
+      data-slide="omit"
+      onClick={() => app.actions.openPanel('board-ladder')}
+    >
       {text.allModels}
     </LinkButton>
   );

@@ -3,18 +3,18 @@
  * of each client, and the buttons of each undelivered message.
  */
 import type { CSSProperties } from 'react';
-import { isAlike } from '../formats/lesson/exercise-rules.ts';
+import { isEqualIgnoringKeyOrder } from '../formats/lesson/exercise-rules.ts';
 import { QuietButton } from '../ui/kit/buttons.tsx';
-import type { Layout } from '../ui/diagram/layout.ts';
-import { actionsFor, mainRequests } from './choice.ts';
-import { begin, useBoard, useBoardState } from './context.ts';
+import type { DiagramLayout } from '../ui/diagram/layout.ts';
+import { actionsCompletingChoice, mainRequests } from './choice.ts';
+import { beginChoice, useBoard, useBoardState } from './context.ts';
 import { dragToReplica } from './gestures.ts';
 import { requestLabel } from './labels.ts';
-import { MessageRow, MoreMessages } from './messages.tsx';
-import { stacked } from './stack.ts';
+import { MessageRow, MessageOverflowMenu } from './messages.tsx';
+import { spreadRows } from './stack.ts';
 
 /** The width reserved for the controls, in rem. It must match the stylesheet. */
-export const END_ROOM = 18;
+export const LANE_END_WIDTH_REM = 18;
 /** The height of a row of buttons, in rem. */
 const ROW = 2.25;
 
@@ -39,14 +39,14 @@ function ClientButtons({
     <fieldset className="board-client" style={style} aria-label={nameOf(client)}>
       {mainRequests(view).map((request) => {
         const choice = { kind: 'request', client, request } as const;
-        const [first] = actionsFor(view, choice);
-        const isChosen = isAlike(chosen, choice);
+        const [first] = actionsCompletingChoice(view, choice);
+        const isChosen = isEqualIgnoringKeyOrder(chosen, choice);
         return (
           first && (
             <QuietButton
               key={request.kind}
               aria-pressed={first.replica && !view.puzzle ? isChosen : undefined}
-              onClick={() => (isChosen ? context.board.choose(null) : begin(context, choice))}
+              onClick={() => (isChosen ? context.board.choose(null) : beginChoice(context, choice))}
               onPointerDown={(event) => first.replica && dragToReplica(context, choice, event)}
             >
               {requestLabel(context, request)}
@@ -59,11 +59,11 @@ function ClientButtons({
   );
 }
 
-export function LaneEnds({
+export function LaneEndControls({
   layout,
   emsPerRem,
 }: {
-  readonly layout: Layout;
+  readonly layout: DiagramLayout;
   readonly emsPerRem: number;
 }) {
   const { view } = useBoard();
@@ -89,7 +89,7 @@ export function LaneEnds({
   const rows = shown
     .map((message) => ({ message, end: ends.get(message.id) ?? most }))
     .sort((a, b) => a.end - b.end);
-  const places = stacked(
+  const places = spreadRows(
     [...rows.map(({ end }) => end), ...(others.length > 0 ? [most] : [])],
     row,
     least,
@@ -114,7 +114,7 @@ export function LaneEnds({
         {rows.map(({ message }, index) => (
           <MessageRow key={message.id} message={message} style={at(places[index]!)} />
         ))}
-        <MoreMessages messages={others} style={at(places.at(-1) ?? 0)} />
+        <MessageOverflowMenu messages={others} style={at(places.at(-1) ?? 0)} />
       </div>
       {clients.slice(1)}
     </div>

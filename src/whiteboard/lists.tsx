@@ -7,18 +7,18 @@ import { PUZZLE_IDS } from './puzzles/index.ts';
 import { loadPuzzleText } from './puzzles/text/load.ts';
 import { useShell } from '../ui/kit/context.ts';
 import { useLazy } from '../ui/kit/lazy.ts';
-import type { Load } from '../ui/kit/lazy.ts';
+import type { ChunkLoader } from '../ui/kit/lazy.ts';
 import type { ListedItem } from '../ui/kit/feature.ts';
-import { provided } from '../ui/kit/registry.ts';
-import { isSolved } from './puzzles/solved.ts';
+import { findFeatureService } from '../ui/kit/registry.ts';
+import { isPuzzleSolved } from './puzzles/solved.ts';
 import { useBoard } from './context.ts';
 import { whiteboardOf } from './state.ts';
 
-const loadPuzzles: Load<readonly ListedItem[]> = async (language) => {
+const loadPuzzles: ChunkLoader<readonly ListedItem[]> = async (language) => {
   const { puzzles } = await loadPuzzleText(language);
   return PUZZLE_IDS.map((id) => ({
     title: puzzles[id].title,
-    isDone: (app) => isSolved(app.storage, id),
+    isDone: (app) => isPuzzleSolved(app.storage, id),
     open: (app) => whiteboardOf(app).openPuzzle(id),
   }));
 };
@@ -28,7 +28,7 @@ function List({
   load,
 }: {
   readonly label: string;
-  readonly load: Load<readonly ListedItem[]>;
+  readonly load: ChunkLoader<readonly ListedItem[]>;
 }) {
   const { app } = useShell();
   const { text } = useBoard();
@@ -50,9 +50,9 @@ function List({
   );
 }
 
-export function Lists() {
+export function StoryAndPuzzleLists() {
   const { text } = useBoard();
-  const loadStories = provided('loadBoardStories');
+  const loadStories = findFeatureService('loadBoardStories');
   return (
     <div className="board-lists" data-slide="omit">
       {loadStories && <List label={text.lists.stories} load={loadStories} />}

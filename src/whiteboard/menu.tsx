@@ -3,16 +3,16 @@
  * lane in the diagram.
  */
 import type { ReactNode } from 'react';
-import { isAlike } from '../formats/lesson/exercise-rules.ts';
+import { isEqualIgnoringKeyOrder } from '../formats/lesson/exercise-rules.ts';
 import type { DiagramLane } from '../engine/internal.ts';
 import type { BoardAction } from './model.ts';
 import { ToolIcon } from '../ui/kit/icons/icons.tsx';
 import { Dropdown } from '../ui/kit/popup/dropdown.tsx';
-import { actionsFor, mainRequests } from './choice.ts';
-import { begin, useBoard, useBoardState } from './context.ts';
+import { actionsCompletingChoice, mainRequests } from './choice.ts';
+import { beginChoice, useBoard, useBoardState } from './context.ts';
 import type { BoardContext } from './context.ts';
 import { actionLabel } from './labels.ts';
-import { LaneNameField, WriteWord } from './rename.tsx';
+import { LaneNameField, WriteWordForm } from './rename.tsx';
 
 /**
  * Returns the actions for a lane's menu. Each request is listed once instead of once per replica,
@@ -23,14 +23,14 @@ function actionsOf({ view, isCompact }: BoardContext, lane: string): BoardAction
   const inView = isCompact ? [] : mainRequests(view);
   const keys = new Set(['x', ...view.verdicts.requests.map(({ op }) => op.key)]);
   const own = view.offers.actions.flatMap((action): BoardAction[] => {
-    if (action.kind === 'cut') return isAlike(action.side, [lane]) ? [action] : [];
+    if (action.kind === 'cut') return isEqualIgnoringKeyOrder(action.side, [lane]) ? [action] : [];
     if (!('client' in action)) return 'host' in action && action.host === lane ? [action] : [];
     if (action.client !== lane) return [];
     if (action.kind === 'resend') return [{ kind: 'resend', client: lane }];
     if (action.kind !== 'request') return [action];
     const { request } = action;
     const isListed = request.kind !== 'check' || keys.has(request.key);
-    return isListed && !inView.some((other) => isAlike(other, request))
+    return isListed && !inView.some((other) => isEqualIgnoringKeyOrder(other, request))
       ? [{ kind: 'request', client: lane, request }]
       : [];
   });
@@ -41,7 +41,7 @@ function Entries({ lane }: { readonly lane: string }) {
   const context = useBoard();
   const press = (action: BoardAction): void =>
     action.kind === 'request' || action.kind === 'resend'
-      ? begin(context, action)
+      ? beginChoice(context, action)
       : context.board.act(action);
   return actionsOf(context, lane).map((action) => (
     <button key={JSON.stringify(action)} type="button" onClick={() => press(action)}>
@@ -60,7 +60,9 @@ export function LaneMenu(props: { readonly lane: DiagramLane; readonly children:
   const { id } = props.lane;
   const choice = useBoardState((state) => state.choice);
   const offered =
-    choice?.kind === 'request' || choice?.kind === 'resend' ? actionsFor(view, choice) : [];
+    choice?.kind === 'request' || choice?.kind === 'resend'
+      ? actionsCompletingChoice(view, choice)
+      : [];
   const isChoosingClient = choice?.kind === 'request' && !choice.client;
   const action = offered.find(
     (candidate) => (isChoosingClient ? candidate.client : candidate.replica) === id,
@@ -71,7 +73,7 @@ export function LaneMenu(props: { readonly lane: DiagramLane; readonly children:
   if (view.offers.isFull || hasNoMenu) return props.children;
   if (action) {
     const press = () =>
-      isChoosingClient ? begin(context, { ...choice, client: id }) : board.act(action);
+      isChoosingClient ? beginChoice(context, { ...choice, client: id }) : board.act(action);
     return (
       <button
         type="button"
@@ -92,7 +94,7 @@ export function LaneMenu(props: { readonly lane: DiagramLane; readonly children:
   return (
     <Dropdown className="board-lane-menu" label={label}>
       <Entries lane={id} />
-      {props.lane.kind === 'client' && <WriteWord client={id} />}
+      {props.lane.kind === 'client' && <WriteWordForm client={id} />}
       {!view.puzzle && <LaneNameField lane={id} />}
     </Dropdown>
   );

@@ -4,7 +4,7 @@ import type { WaitingMessage } from './model.ts';
 import { Button, QuietButton } from '../ui/kit/buttons.tsx';
 import { Dropdown } from '../ui/kit/popup/dropdown.tsx';
 import { useBoard } from './context.ts';
-import { messageParts } from './labels.ts';
+import { messageLabelParts } from './labels.ts';
 import { useDeliverFocus } from './use-deliver-focus.ts';
 
 export function MessageRow(props: {
@@ -14,7 +14,7 @@ export function MessageRow(props: {
   const context = useBoard();
   const { board, text, view } = context;
   const { id, name, blockedBy } = props.message;
-  const parts = messageParts(context, props.message);
+  const parts = messageLabelParts(context, props.message);
   const point = (pointedMessage: number | null) => () => board.store.setState({ pointedMessage });
   const events = {
     onPointerEnter: point(id),
@@ -54,7 +54,7 @@ export function MessageRow(props: {
  * A dropdown for the messages that do not get their own row: those whose request has already ended,
  * and those for which there is no room.
  */
-export function MoreMessages(props: {
+export function MessageOverflowMenu(props: {
   readonly messages: readonly WaitingMessage[];
   readonly label?: string;
   readonly style?: CSSProperties;

@@ -9,7 +9,7 @@ export type { ActionOf, BoardAction } from './model/actions.ts';
 export {
   type Board,
   type BoardResult,
-  actionsOn,
+  boardActions,
   applyAction,
   boardAt,
   deliverAll,
@@ -20,27 +20,44 @@ export { BOARD_GOALS, meetsGoal } from './model/goals.ts';
 export {
   type HistorySearch,
   type Relaxations,
-  type SystemAnswer,
-  type SystemProgress,
+  type HistorySearchResult,
+  type HistorySearchProgress,
   searchHistory,
 } from './model/history/search.ts';
 export { HISTORY_SYSTEMS, type HistorySystem, usesClocks } from './model/history/systems.ts';
-export { type Target, clientsWithAwaitedWrite } from './model/history/target.ts';
+export { type TargetHistory, clientsWithAwaitedWrite } from './model/history/target.ts';
 export { type BoardLabels, LABEL_LENGTHS, withLabels } from './model/labels.ts';
 export {
   type BoardMemory,
-  NO_MEMORY,
-  changeRemembering,
+  EMPTY_BOARD_MEMORY,
+  changeSettingsWithMemory,
   rememberedRequests,
-  requestsOn,
+  boardRequests,
 } from './model/memory.ts';
 export type { MessagePurpose, WaitingMessage } from './model/messages.ts';
-export { boardOffers } from './model/offers.ts';
-export { puzzleFoul, solvedAfter } from './model/puzzle.ts';
-export { boardOf, changeBoardSettings, replayActions, withCurrentRules } from './model/replay.ts';
-export { SERVICE, STEP, SUBSTEP, emptyRun, endOfBoard, stepsUntil } from './model/scenario.ts';
-export type { Allowances } from './model/search/parts.ts';
-export { ALLOWANCES, allowancesFor, requestsUnder, untriedFaults } from './model/search/scope.ts';
+export { availableBoardActions } from './model/offers.ts';
+export { brokenPuzzleRule, stepsToSolve } from './model/puzzle.ts';
+export {
+  boardFromRun,
+  changeBoardSettings,
+  replayActions,
+  upgradeBoardRun,
+} from './model/replay.ts';
+export {
+  BOARD_SERVICE_ID,
+  STEP_MICROS,
+  SUBSTEP_MICROS,
+  emptyBoardRun,
+  endOfBoard,
+  countStepsUntil,
+} from './model/scenario.ts';
+export type { AllowedFaults } from './model/search/parts.ts';
+export {
+  ALLOWABLE_FAULTS,
+  allowedFaultsFor,
+  adaptRequestsToSettings,
+  untriedFaults,
+} from './model/search/scope.ts';
 export {
   type BoardSearch,
   type BoardSearchProgress,
@@ -53,16 +70,16 @@ export {
   type BoardMode,
   type BoardSettings,
   DEFAULT_BOARD_SETTINGS,
-  PLAIN_BOARD_KEYS,
+  NON_MONEY_BOARD_KEYS,
   boardLanes,
   boardSettingsInUse,
   completeSettings,
 } from './model/settings.ts';
 export { type BoardRequest, type BoardViolation, boardVerdicts } from './model/verdicts.ts';
-export { PUZZLES, PUZZLE_IDS, type PuzzleId, puzzleIdIn } from './puzzles/index.ts';
-export { ADD, read, write } from './puzzles/requests.ts';
+export { PUZZLES, PUZZLE_IDS, type PuzzleId, parsePuzzleId } from './puzzles/index.ts';
+export { INCREMENT_REQUEST, readRequest, writeRequest } from './puzzles/requests.ts';
 export type { PuzzleMessages } from './puzzles/text/en.ts';
 export { loadPuzzleText } from './puzzles/text/load.ts';
-export { assumptionsOf, detailsOf } from './systems/details.ts';
-export { fitHistory } from './systems/fit.ts';
+export { searchAssumptionsText, answerDetailsText } from './systems/details.ts';
+export { fitHistoryToBoard } from './systems/fit.ts';
 export { loadSystemRowsText } from './systems/text/load.ts';

@@ -3,10 +3,10 @@ import { useShell } from '../ui/kit/context.ts';
 import { Dropdown } from '../ui/kit/popup/dropdown.tsx';
 import { panelTitle } from '../ui/kit/registry.ts';
 import { useBoard, useBoardState } from './context.ts';
-import { Lists } from './lists.tsx';
-import { LogsForm } from './raft/form.tsx';
+import { StoryAndPuzzleLists } from './lists.tsx';
+import { RaftLogsDialog } from './raft/form.tsx';
 
-export function NewMenu() {
+export function NewBoardMenu() {
   const { board, text } = useBoard();
   const { app, language } = useShell();
   const isTypingLogs = useBoardState((state) => state.isTypingLogs);
@@ -26,12 +26,12 @@ export function NewMenu() {
         <button type="button" onClick={() => board.showLogsForm(true)}>
           {text.newBoard.logs}
         </button>
-        <Lists />
+        <StoryAndPuzzleLists />
         <button type="button" onClick={() => app.actions.openPanel('work')}>
           {text.earlierBoards({ name: panelTitle('work', language) })}
         </button>
       </Dropdown>
-      {isTypingLogs && <LogsForm onClose={() => board.showLogsForm(false)} />}
+      {isTypingLogs && <RaftLogsDialog onClose={() => board.showLogsForm(false)} />}
     </>
   );
 }

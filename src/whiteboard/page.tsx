@@ -10,26 +10,26 @@ import { QuietButton } from '../ui/kit/buttons.tsx';
 import { useScreen, useShell } from '../ui/kit/context.ts';
 import { usePanelChunk } from '../ui/kit/lazy.ts';
 import { panelTitle } from '../ui/kit/registry.ts';
-import { layoutWindow, useBreakpoint } from '../ui/kit/use-breakpoint.ts';
+import { layoutWindowStore, useBreakpoint } from '../ui/kit/use-breakpoint.ts';
 import { useMeasured, widthAndFontSize } from '../ui/kit/use-measured.ts';
-import { usePageDrawn } from '../ui/kit/use-page-drawn.ts';
-import { WHITEBOARD } from '../app/state/board.ts';
-import { useDiagramWords } from '../ui/diagram/use-diagram.ts';
-import { Bar, Tray } from './bar.tsx';
-import { Board } from './context.ts';
+import { useReportPageDrawn } from '../ui/kit/use-page-drawn.ts';
+import { WHITEBOARD_PANEL_ID } from '../app/state/board.ts';
+import { useDiagramLabelContext } from '../ui/diagram/use-diagram.ts';
+import { BoardToolbar, CompactBoardPanel } from './bar.tsx';
+import { BoardReactContext } from './context.ts';
 import type { BoardContext } from './context.ts';
-import { Drawing } from './drawing.tsx';
+import { BoardDiagram } from './drawing.tsx';
 import { Hint } from './hint.tsx';
 import { useBoardKeys } from './keys.ts';
 import { PuzzleResult } from './puzzles/result.tsx';
 import { PuzzleTask } from './puzzles/task.tsx';
-import { FoundRequests, Search } from './search.tsx';
-import { Settings } from './settings.tsx';
+import { SearchedRequests, ViolationSearch } from './search.tsx';
+import { BoardSettingsPanel } from './settings.tsx';
 import { whiteboardOf } from './state.ts';
 import { loadBoardMessages } from './text/load.ts';
-import { Title } from './rename.tsx';
-import { Logs } from './raft/logs.tsx';
-import { Outcome } from './raft/outcome.tsx';
+import { BoardTitle } from './rename.tsx';
+import { RaftLogs } from './raft/logs.tsx';
+import { BoardOutcome } from './raft/outcome.tsx';
 import './whiteboard.css';
 
 /**
@@ -42,14 +42,14 @@ export function WhiteboardPage() {
   const { app, words, language } = useShell();
   const board = whiteboardOf(app);
   const text = usePanelChunk(loadBoardMessages);
-  const diagramWords = useDiagramWords();
+  const diagramWords = useDiagramLabelContext();
   const view = useStore(board.store, (state) => state.view);
   const puzzle = view?.puzzle;
   const hasFailed = useStore(board.store, ({ notice }) => notice?.kind === 'failed');
   const isCompact = useBreakpoint('compact');
   const isPresenting = useScreen((state) => state.isPresenterView);
   const main = useRef<HTMLElement>(null);
-  const isSlide = useStore(layoutWindow, (state) => state.view !== null);
+  const isSlide = useStore(layoutWindowStore, (state) => state.view !== null);
   const { width } = useMeasured(main, widthAndFontSize, { width: 0, fontSizePx: 16 });
   const isPhone = isCompact && width < VERTICAL_LIMITS.widthPx;
   useEffect(() => board.attach(), [board]);
@@ -67,19 +67,19 @@ export function WhiteboardPage() {
   // On a slide of a Raft board with no steps, hide the empty diagram and give its space to the
   // logs.
   const hasOnlyLogs = isSlide && view?.step === 0 && view.servers.length > 0;
-  usePageDrawn(Boolean(context && diagramWords) || hasFailed);
+  useReportPageDrawn(Boolean(context && diagramWords) || hasFailed);
   return (
     <main
       ref={main}
       className="page whiteboard"
-      data-page={WHITEBOARD}
+      data-page={WHITEBOARD_PANEL_ID}
       data-slide="page"
       aria-labelledby="page-title"
       aria-busy={!context}
       tabIndex={-1}
     >
       <h2 id="page-title" className="sr-only">
-        {panelTitle(WHITEBOARD, language)}
+        {panelTitle(WHITEBOARD_PANEL_ID, language)}
       </h2>
       {!view && hasFailed && (
         <div className="trouble" role="alert">
@@ -88,20 +88,20 @@ export function WhiteboardPage() {
         </div>
       )}
       {context && diagramWords && (
-        <Board value={context}>
-          {!puzzle && <Title />}
+        <BoardReactContext value={context}>
+          {!puzzle && <BoardTitle />}
           {!isCompact && <Hint />}
-          {!hasOnlyLogs && <Drawing words={diagramWords} />}
-          <Logs />
+          {!hasOnlyLogs && <BoardDiagram words={diagramWords} />}
+          <RaftLogs />
           {isCompact &&
             (puzzle ? (
               <PuzzleResult id={puzzle}>
-                <Tray />
+                <CompactBoardPanel />
               </PuzzleResult>
             ) : (
-              <Tray />
+              <CompactBoardPanel />
             ))}
-          <Bar />
+          <BoardToolbar />
           {/*
            * The key remounts the side column when presenting starts or stops, which scrolls it back
            * to the verdicts.
@@ -111,14 +111,14 @@ export function WhiteboardPage() {
               <PuzzleTask id={puzzle} />
             ) : (
               <>
-                <Outcome />
-                <Settings />
+                <BoardOutcome />
+                <BoardSettingsPanel />
               </>
             )}
-            {!isCompact && <FoundRequests />}
-            {!isCompact && <Search />}
+            {!isCompact && <SearchedRequests />}
+            {!isCompact && <ViolationSearch />}
           </div>
-        </Board>
+        </BoardReactContext>
       )}
     </main>
   );

@@ -4,15 +4,15 @@
  */
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
-import type { Label } from '../ui/diagram/labels.ts';
-import type { Layout } from '../ui/diagram/layout.ts';
-import { geometryOf } from '../ui/diagram/plot.tsx';
+import type { DiagramLabel } from '../ui/diagram/labels.ts';
+import type { DiagramLayout } from '../ui/diagram/layout.ts';
+import { plotGeometry } from '../ui/diagram/plot.tsx';
 import { Dropdown } from '../ui/kit/popup/dropdown.tsx';
-import { actionsFor, mainRequests } from './choice.ts';
-import { begin, useBoard } from './context.ts';
+import { actionsCompletingChoice, mainRequests } from './choice.ts';
+import { beginChoice, useBoard } from './context.ts';
 import type { BoardContext } from './context.ts';
-import { assignment, keyName, valueText } from './labels.ts';
-import { LABEL_LENGTHS, PLAIN_BOARD_KEYS } from './model.ts';
+import { assignmentText, keyName, valueText } from './labels.ts';
+import { LABEL_LENGTHS, NON_MONEY_BOARD_KEYS } from './model.ts';
 import type { BoardLabels } from './model.ts';
 import type { BoardMessages } from './text/en.ts';
 
@@ -135,7 +135,7 @@ export function TitleField() {
  * The board's editable title. An empty title is hidden on a slide and on a small screen, where the
  * board's menu offers the field instead.
  */
-export function Title() {
+export function BoardTitle() {
   const { view, isCompact, isSlide } = useBoard();
   const { title } = view.labels;
   if (!title && (isCompact || isSlide)) return null;
@@ -183,20 +183,20 @@ function wordsInUse(context: BoardContext, key: string): string[] {
  * A form in which the user types a word as the value of the client's next write. Submitting it sets
  * that label and starts the write.
  */
-export function WriteWord({ client }: { readonly client: string }) {
+export function WriteWordForm({ client }: { readonly client: string }) {
   const context = useBoard();
   const { board, view, text } = context;
   const [word, setWord] = useState('');
   const request = mainRequests(view).find(({ kind }) => kind === 'change');
   if (request?.kind !== 'change' || request.change.kind !== 'set') return null;
   const choice = { kind: 'request', client, request } as const;
-  if (actionsFor(view, choice).length === 0) return null;
+  if (actionsCompletingChoice(view, choice).length === 0) return null;
   const { key } = request;
   const { amount } = request.change;
   const refusal = validationError(text, word.trim(), LABEL_LENGTHS.value, wordsInUse(context, key));
   const write = (): void => {
     board.relabel((labels) => withWord(labels, key, amount, word));
-    begin(context, choice);
+    beginChoice(context, choice);
   };
   // Use a form, so that Enter in the field clicks the submit button, which also closes the menu.
   return (
@@ -244,7 +244,7 @@ function ValueFields({ boardKey, data }: { readonly boardKey: string; readonly d
         label={text.rename.key}
         value={keyName(context, boardKey)}
         maxLength={LABEL_LENGTHS.name}
-        taken={PLAIN_BOARD_KEYS.map((key) => keyName(context, key))}
+        taken={NON_MONEY_BOARD_KEYS.map((key) => keyName(context, key))}
         onSave={(name) => board.relabel((labels) => withName(labels, boardKey, name))}
       />
     </>
@@ -255,7 +255,7 @@ function ValueFields({ boardKey, data }: { readonly boardKey: string; readonly d
  * Returns the value that the user can rename by clicking this label of the diagram, or null if
  * there is none. It is the value of a write, or the initial value on the first replica's lane.
  */
-function valueOn({ view }: BoardContext, { of, at, lane, request }: Label) {
+function valueOn({ view }: BoardContext, { of, at, lane, request }: DiagramLabel) {
   const op = request?.record.op;
   if (of === 'start' && op?.f === 'write' && op.data !== null)
     return { key: op.key, data: op.data };
@@ -268,16 +268,18 @@ function valueOn({ view }: BoardContext, { of, at, lane, request }: Label) {
  * Places a button over each label of the diagram that introduces a value. The button opens the
  * fields for renaming that value and its key.
  */
-export function ValueEditors({ layout }: { readonly layout: Layout }) {
+export function ValueEditors({ layout }: { readonly layout: DiagramLayout }) {
   const context = useBoard();
-  const geometry = geometryOf(layout, context.view.diagram);
+  const geometry = plotGeometry(layout, context.view.diagram);
   return layout.labels.map((label) => {
     const value = valueOn(context, label);
-    if (!value || !PLAIN_BOARD_KEYS.includes(value.key)) return null;
+    if (!value || !NON_MONEY_BOARD_KEYS.includes(value.key)) return null;
     const { lane, at, start, length, breadth } = label;
     const [width, height] = layout.direction === 'down' ? [breadth, length] : [length, breadth];
     const centre = geometry.at([start + length / 2, layout.acrossOf(lane)]);
-    const name = context.text.rename.edit({ value: assignment(context, value.key, value.data) });
+    const name = context.text.rename.edit({
+      value: assignmentText(context, value.key, value.data),
+    });
     return (
       <div key={`${lane} ${at}`} className="board-value" style={centre}>
         <Dropdown

@@ -3,9 +3,14 @@
  * board's requests and messages, and shows the shortest violation on the board.
  */
 import { useEffect, useState } from 'react';
-import { ALLOWANCES, allowancesFor, requestsUnder, untriedFaults } from './model.ts';
-import type { Allowances, BoardSearchProgress } from './model.ts';
-import { announced } from '../ui/kit/announced.ts';
+import {
+  ALLOWABLE_FAULTS,
+  allowedFaultsFor,
+  adaptRequestsToSettings,
+  untriedFaults,
+} from './model.ts';
+import type { AllowedFaults, BoardSearchProgress } from './model.ts';
+import { announcementProps } from '../ui/kit/announced.ts';
 import { QuietButton } from '../ui/kit/buttons.tsx';
 import { useMessages } from '../ui/kit/context.ts';
 import { Checkbox } from '../ui/kit/inputs.tsx';
@@ -19,10 +24,10 @@ import { actionLabel } from './labels.ts';
  * violation. While results are hidden it is offered regardless, because a missing button would
  * reveal the verdict.
  */
-export function useOffersSearch(): boolean {
+export function useIsSearchOffered(): boolean {
   const { settings, requests, verdicts, puzzle } = useBoard().view;
   const { hidesResults } = useBoardState((state) => state);
-  const hasRequests = requestsUnder(settings, requests).length > 0;
+  const hasRequests = adaptRequestsToSettings(settings, requests).length > 0;
   return !puzzle && hasRequests && (hidesResults || verdicts.consistency.isLinearizable);
 }
 
@@ -30,7 +35,7 @@ export function useOffersSearch(): boolean {
 function Requests() {
   const context = useBoard();
   const { view, text, nameOf } = context;
-  const requests = requestsUnder(view.settings, view.requests);
+  const requests = adaptRequestsToSettings(view.settings, view.requests);
   const byClient = [...new Set(requests.map(({ client }) => client))].map((client) => {
     const own = requests.filter((request) => request.client === client);
     return `${nameOf(client)}: ${own.map((request) => actionLabel(context, request)).join(', ')}`;
@@ -46,14 +51,14 @@ function Requests() {
  * Lists the searched requests next to a run that the search has found, because that run may use
  * only some of them.
  */
-export function FoundRequests() {
+export function SearchedRequests() {
   const kind = useBoardState(({ notice }) => notice?.kind);
   const isSearchOpen = useBoardState((state) => state.isSearchOpen);
   return (kind === 'found' || kind === 'foundProblem') && !isSearchOpen ? <Requests /> : null;
 }
 
 /** Runs the search for as long as this component is mounted, and shows its progress. */
-function Progress(props: { readonly allows: Allowances }) {
+function Progress(props: { readonly allows: AllowedFaults }) {
   // Keep the initial `allows`, so that a new but equal object does not restart the search. When the
   // allowed faults really change, the parent remounts this component.
   const [allows] = useState(props.allows);
@@ -85,7 +90,7 @@ function Progress(props: { readonly allows: Allowances }) {
   const { search } = text;
   const covered = progress ?? { states: 0, depth: 0 };
   const isSearching = (progress === null || progress.kind === 'searching') && end === null;
-  const faults = ALLOWANCES.flatMap((name) => (allows[name] ? search.allowances[name] : []));
+  const faults = ALLOWABLE_FAULTS.flatMap((name) => (allows[name] ? search.allowances[name] : []));
   const untried = untriedFaults(view.actions).map((fault) => search.untriedFaults[fault]);
   const isUndecided = progress?.kind === 'unfinished' && progress.limit === 'faults';
   const result = [
@@ -105,7 +110,7 @@ function Progress(props: { readonly allows: Allowances }) {
   };
   return (
     <div className="board-progress">
-      <p {...announced({ order: 'details', topic: String(isSearching) })}>
+      <p {...announcementProps({ order: 'details', topic: String(isSearching) })}>
         {isSearching ? search.searching(covered) : end === 'failed' ? search.failed : result}
       </p>
       {isSearching && <QuietButton onClick={stop}>{search.stop}</QuietButton>}
@@ -113,13 +118,13 @@ function Progress(props: { readonly allows: Allowances }) {
   );
 }
 
-export function Search() {
+export function ViolationSearch() {
   const { board, view, text, isCompact } = useBoard();
   const { buttons } = useMessages();
   const { allows: asked, isSearchOpen } = useBoardState((state) => state);
-  const allows = allowancesFor(view.actions, asked);
-  const onBoard = allowancesFor(view.actions);
-  const isOffered = useOffersSearch();
+  const allows = allowedFaultsFor(view.actions, asked);
+  const onBoard = allowedFaultsFor(view.actions);
+  const isOffered = useIsSearchOffered();
   if (!isOffered) return null;
   if (!isSearchOpen)
     return (
@@ -137,7 +142,7 @@ export function Search() {
       <Requests />
       <fieldset>
         <legend>{text.search.allow}</legend>
-        {ALLOWANCES.map((name) => (
+        {ALLOWABLE_FAULTS.map((name) => (
           <Checkbox
             key={name}
             checked={allows[name] === true}

@@ -10,7 +10,7 @@ import type { BoardSettings } from './model.ts';
 import { useApp, useMessages, useShell } from '../ui/kit/context.ts';
 import { ToolIcon } from '../ui/kit/icons/icons.tsx';
 import { Checkbox, Select } from '../ui/kit/inputs.tsx';
-import type { Option } from '../ui/kit/inputs.tsx';
+import type { SelectOption } from '../ui/kit/inputs.tsx';
 import { Dropdown } from '../ui/kit/popup/dropdown.tsx';
 import { useBoard } from './context.ts';
 
@@ -30,7 +30,7 @@ const SWITCHES = [
  */
 const MOST_ON_PHONE = 3;
 
-const range = (least: number, most: number): Option<number>[] =>
+const range = (least: number, most: number): SelectOption<number>[] =>
   Array.from({ length: most - least + 1 }, (_, at) => [least + at, String(least + at)]);
 
 type Listed =
@@ -44,7 +44,7 @@ type Listed =
 
 function Setting(props: {
   readonly name: Listed;
-  readonly options: readonly Option<string | number>[];
+  readonly options: readonly SelectOption<string | number>[];
 }) {
   const { board, view, text } = useBoard();
   const { name, options } = props;
@@ -196,7 +196,7 @@ function useQuorumText(): string {
  * Shows the board's settings. On a small screen they open from a button that names the mode, and on
  * a slide they are a single line of text.
  */
-export function Settings() {
+export function BoardSettingsPanel() {
   const { view, text, isCompact, isSlide } = useBoard();
   const { rules, mode: modeText } = useMessages();
   const differences = useDifferences();

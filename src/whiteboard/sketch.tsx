@@ -6,15 +6,15 @@
 import { useState } from 'react';
 import type { PointerEvent as ReactPointerEvent } from 'react';
 import { useBoard } from './context.ts';
-import { follow } from './gestures.ts';
-import { meaningOf } from './stroke.ts';
+import { trackPointer } from './gestures.ts';
+import { interpretStroke } from './stroke.ts';
 
 type Point = Pick<PointerEvent, 'clientX' | 'clientY'>;
 
 /** A drag shorter than this counts as a click. */
 const MIN_DRAG_PX = 16;
 
-export function Sketch({ isDown }: { readonly isDown: boolean }) {
+export function SketchOverlay({ isDown }: { readonly isDown: boolean }) {
   const { board, view } = useBoard();
   const [drawn, setDrawn] = useState<{ path: string; meaning: string } | null>(null);
   const begin = (start: ReactPointerEvent<SVGElement>): void => {
@@ -24,12 +24,12 @@ export function Sketch({ isDown }: { readonly isDown: boolean }) {
       (isDown ? (clientX - left) / width : (clientY - top) / height) * view.diagram.lanes.length -
       0.5;
     const meaningAt = (end: Point) =>
-      meaningOf(view, {
+      interpretStroke(view, {
         from: across(start),
         to: across(end),
         alongPx: Math.abs(lengthTo(end)[isDown ? 1 : 0]!),
       });
-    follow(
+    trackPointer(
       (end) => {
         const meant = meaningAt(end);
         setDrawn({

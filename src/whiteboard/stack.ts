@@ -3,7 +3,7 @@
  * possible from their `wanted` positions and keeping them within `[least, most]`. `wanted` must be
  * in ascending order.
  */
-export function stacked(
+export function spreadRows(
   wanted: readonly number[],
   height: number,
   least: number,

@@ -11,21 +11,21 @@
  * link. If the link contains a user-written protocol, its code runs only after the user has agreed.
  */
 import { createStore } from 'zustand/vanilla';
-import { WHITEBOARD, boardLinkOf } from '../app/state/board.ts';
-import { puzzleVisit } from '../app/state/open-puzzle.ts';
+import { WHITEBOARD_PANEL_ID, boardLinkStoreOf } from '../app/state/board.ts';
+import { puzzleOpenState } from '../app/state/open-puzzle.ts';
 import { setOpenedFromPage } from '../app/state/origin.ts';
 import type { App } from '../app/state/app.ts';
-import { placeOn, setPlaceOn } from '../app/state/page-place.ts';
+import { pageLocationInUrl, setPageLocationInUrl } from '../app/state/page-place.ts';
 import { perApp } from '../app/state/per-app.ts';
 import type { WorkDocument, WorkItem } from '../app/state/work.ts';
-import { PUZZLES, puzzleIdIn } from './puzzles/index.ts';
+import { PUZZLES, parsePuzzleId } from './puzzles/index.ts';
 import type { PuzzleId } from './puzzles/index.ts';
 import { ProtocolError, protocolSourcesIn } from '../engine/internal.ts';
-import { isAlike } from '../formats/lesson/exercise-rules.ts';
+import { isEqualIgnoringKeyOrder } from '../formats/lesson/exercise-rules.ts';
 import type { ProtocolProblem, Run } from '../engine/internal.ts';
-import type { Allowances, BoardAction, BoardLabels, BoardSettings } from './model.ts';
+import type { AllowedFaults, BoardAction, BoardLabels, BoardSettings } from './model.ts';
 import { linkTo } from '../formats/link/link-to.ts';
-import type { PageContent, WorkItemOpener } from '../ui/kit/feature.ts';
+import type { ShareablePageContent, WorkItemOpener } from '../ui/kit/feature.ts';
 import { createTaskRunner } from '../worker/tasks/client.ts';
 import type {
   BoardChange,
@@ -34,8 +34,8 @@ import type {
   BoardSource,
   BoardView,
 } from './model/viewer.ts';
-import type { Choice } from './choice.ts';
-import { BoardStorage, boardFileText, boardRunIn, memoryIn } from './storage.ts';
+import type { PendingChoice } from './choice.ts';
+import { BoardStorage, boardFileText, parseBoardRun, parseBoardMemory } from './storage.ts';
 
 export type BoardNotice =
   | { readonly kind: 'opening' | 'received' | 'notBoard' | 'failed' | 'stroke' }
@@ -60,7 +60,7 @@ export interface BoardState {
   /** The current board, or null until the worker has returned its first result. */
   readonly view: BoardView | null;
   readonly undoStack: readonly UndoEntry[];
-  readonly choice: Choice | null;
+  readonly choice: PendingChoice | null;
   readonly notice: BoardNotice | null;
   /** The id of the message whose button is hovered or focused. */
   readonly pointedMessage: number | null;
@@ -77,7 +77,7 @@ export interface BoardState {
    * the board closes it.
    */
   readonly isSearchOpen: boolean;
-  readonly allows: Allowances;
+  readonly allows: AllowedFaults;
   readonly isTypingLogs: boolean;
 }
 
@@ -106,12 +106,12 @@ const scriptOf = ({ settings, actions, labels, memory, puzzle }: BoardScript): B
  * at a puzzle survives a reload but its undo stack does not, so in a puzzle with an empty stack,
  * Undo removes the last step.
  */
-export function earlierOf({ view, undoStack }: BoardState): UndoEntry | undefined {
+export function undoTargetOf({ view, undoStack }: BoardState): UndoEntry | undefined {
   if (undoStack.length > 0 || !view?.puzzle || view.actions.length === 0) return undoStack.at(-1);
   return { script: { ...scriptOf(view), actions: view.actions.slice(0, -1) }, document: null };
 }
 
-const addressedPuzzle = () => puzzleIdIn(placeOn(WHITEBOARD));
+const addressedPuzzle = () => parsePuzzleId(pageLocationInUrl(WHITEBOARD_PANEL_ID));
 
 export class Whiteboard {
   readonly store = createStore<BoardState>(() => ({
@@ -158,7 +158,7 @@ export class Whiteboard {
    * and call the returned function when it closes.
    */
   readonly attach = (): (() => void) => {
-    const link = boardLinkOf(this.app.store);
+    const link = boardLinkStoreOf(this.app.store);
     const takeLink = (): void => {
       const { received } = link.getState();
       if (received && received !== this.receiving) this.receive(received);
@@ -167,7 +167,8 @@ export class Whiteboard {
       // Leave the URL alone while it holds a link that has not been opened yet. The current board
       // is only a placeholder then.
       if (view && link.getState().received) return;
-      if (view && view.puzzle !== addressedPuzzle()) setPlaceOn(WHITEBOARD, view.puzzle ?? '');
+      if (view && view.puzzle !== addressedPuzzle())
+        setPageLocationInUrl(WHITEBOARD_PANEL_ID, view.puzzle ?? '');
       if (view && !view.puzzle) setOpenedFromPage(false);
       link.setState({ fragment: view && (linkTo(view.whole) ?? '') });
       this.app.save();
@@ -179,7 +180,7 @@ export class Whiteboard {
     const isHeld = waiting === this.receiving && this.state.notice?.kind === 'heldCode';
     if (waiting && !isHeld) takeLink();
     else if (!this.queue || puzzle !== this.state.view?.puzzle) {
-      const run = puzzle && !puzzleVisit(this.app).isNew && this.storage.lastTry(puzzle);
+      const run = puzzle && !puzzleOpenState(this.app).isNew && this.storage.lastTry(puzzle);
       if (run) this.open({ run, puzzle });
       else if (puzzle) this.openPuzzle(puzzle);
       else this.resume();
@@ -204,7 +205,7 @@ export class Whiteboard {
       clearTimeout(timer);
       setAddress(null);
       this.showSearch(false);
-      puzzleVisit(this.app).isNew = false;
+      puzzleOpenState(this.app).isNew = false;
     };
   };
 
@@ -214,7 +215,8 @@ export class Whiteboard {
    */
   open(source: BoardSource, options: OpenOptions = {}): void {
     const { notice = null, item, isOwn = false } = options;
-    if (this.app.store.getState().page !== WHITEBOARD) this.app.actions.openPanel(WHITEBOARD);
+    if (this.app.store.getState().page !== WHITEBOARD_PANEL_ID)
+      this.app.actions.openPanel(WHITEBOARD_PANEL_ID);
     this.ask(
       () => ({ source }),
       (view) => {
@@ -288,12 +290,12 @@ export class Whiteboard {
   readonly undo = (): void =>
     this.ask(
       () => {
-        const earlier = earlierOf(this.state);
+        const earlier = undoTargetOf(this.state);
         return earlier ? { source: earlier.script } : null;
       },
       () => {
         const { undoStack } = this.state;
-        this.document = earlierOf(this.state)!.document;
+        this.document = undoTargetOf(this.state)!.document;
         return { undoStack: undoStack.slice(0, -1) };
       },
     );
@@ -314,7 +316,7 @@ export class Whiteboard {
   readonly stepBy = (count: number): void =>
     this.ask((view) => view && { source: scriptOf(view), step: view.step + count });
 
-  readonly choose = (choice: Choice | null): void => this.store.setState({ choice });
+  readonly choose = (choice: PendingChoice | null): void => this.store.setState({ choice });
 
   readonly showLogsForm = (isTypingLogs: boolean): void => this.store.setState({ isTypingLogs });
 
@@ -373,7 +375,13 @@ export class Whiteboard {
 
   private edited(view: BoardView): Partial<BoardState> {
     const { settings, actions, labels } = this.state.view!;
-    if (isAlike([view.settings, view.actions, view.labels], [settings, actions, labels])) return {};
+    if (
+      isEqualIgnoringKeyOrder(
+        [view.settings, view.actions, view.labels],
+        [settings, actions, labels],
+      )
+    )
+      return {};
     if (!view.puzzle) this.document ??= this.app.work.open();
     return { undoStack: this.pushed() };
   }
@@ -424,7 +432,7 @@ export class Whiteboard {
    * without it. From then on, the URL follows the board again.
    */
   private finishReceiving(run: Run | null): void {
-    const link = boardLinkOf(this.app.store);
+    const link = boardLinkStoreOf(this.app.store);
     if (run === null || run !== this.receiving) return;
     this.receiving = null;
     if (link.getState().received === run) link.setState({ received: null });
@@ -459,24 +467,24 @@ function withCode(input: BoardInput): BoardInput {
 
 export const whiteboardOf = perApp((app) => new Whiteboard(app));
 
-export function shareContent(app: App): PageContent {
+export function boardShareContent(app: App): ShareablePageContent {
   const { view } = whiteboardOf(app).store.getState();
-  const query = `?${WHITEBOARD}${view?.puzzle ? `=${view.puzzle}` : ''}`;
+  const query = `?${WHITEBOARD_PANEL_ID}${view?.puzzle ? `=${view.puzzle}` : ''}`;
   if (!view) return { kind: 'plain', link: { query, fragment: '' } };
   const fragment = linkTo(view.whole);
-  const file = { name: `${WHITEBOARD}.json`, text: boardFileText(view.whole) };
+  const file = { name: `${WHITEBOARD_PANEL_ID}.json`, text: boardFileText(view.whole) };
   const link = fragment === null ? null : { query, fragment };
   return { kind: 'board', title: view.labels.title, link, file };
 }
 
-export const workForm: WorkItemOpener = {
+export const boardWorkItemOpener: WorkItemOpener = {
   kinds: ['board'],
   readFile: () => null,
   open(app, item) {
-    const run = item && boardRunIn(item.text);
+    const run = item && parseBoardRun(item.text);
     if (item && !run) return 'unreadable';
     whiteboardOf(app).open(
-      run ? { run, memory: memoryIn(item?.place) } : { settings: {}, actions: [] },
+      run ? { run, memory: parseBoardMemory(item?.place) } : { settings: {}, actions: [] },
       { item },
     );
     return null;

@@ -3,10 +3,10 @@
  * file. A board that was only opened, for example from a link, is kept in this tab's session
  * storage.
  */
-import { orNull } from '../app/my-work/library.ts';
-import { resumedItem, setResumed } from '../app/my-work/resume.ts';
-import { openText, runFileText } from '../app/persistence/documents.ts';
-import { readRunText, writeRunText } from '../app/persistence/saved.ts';
+import { tryOrNull } from '../app/my-work/library.ts';
+import { lastOpenedItem, setLastOpenedItem } from '../app/my-work/resume.ts';
+import { parseRunFileText, runFileText } from '../app/persistence/documents.ts';
+import { readStoredText, writeStoredText } from '../app/persistence/saved.ts';
 import type { App } from '../app/state/app.ts';
 import type { WorkDocument, WorkItem } from '../app/state/work.ts';
 import { isBoardRun, isSameRun } from '../engine/internal.ts';
@@ -20,8 +20,8 @@ const tryKey = (puzzle: string): string => `cap-local-puzzle-${puzzle}`;
 
 export const boardFileText = ({ run, until }: TimedRun): string => runFileText(run, until);
 
-export function boardRunIn(text: string): Run | null {
-  const opened = text !== '' && openText(text);
+export function parseBoardRun(text: string): Run | null {
+  const opened = text !== '' && parseRunFileText(text);
   return opened && opened.ok && isBoardRun(opened.link.run) ? opened.link.run : null;
 }
 
@@ -29,8 +29,8 @@ export function boardRunIn(text: string): Run | null {
  * Validates a stored `BoardMemory`. Returns undefined if it is missing, as in boards from earlier
  * releases, or if it is damaged. The board itself can then still be opened.
  */
-export function memoryIn(stored: unknown): BoardMemory | undefined {
-  const isWhole = orNull(() => {
+export function parseBoardMemory(stored: unknown): BoardMemory | undefined {
+  const isWhole = tryOrNull(() => {
     const { requests, orders } = stored as BoardMemory;
     return (
       requests.every(
@@ -38,7 +38,7 @@ export function memoryIn(stored: unknown): BoardMemory | undefined {
       ) &&
       orders.every(
         ({ run, faults }) =>
-          boardRunIn(JSON.stringify(run)) !== null &&
+          parseBoardRun(JSON.stringify(run)) !== null &&
           faults.every(({ kind }) => typeof kind === 'string'),
       )
     );
@@ -81,33 +81,35 @@ export class BoardStorage {
     const { store, storage, tabStorage } = this.app;
     if (store.getState().embedded) return;
     const text = boardFileText(whole);
-    writeRunText(tabStorage, document ? '' : text, OPENED_KEY);
-    writeRunText(tabStorage, document ? '' : JSON.stringify(memory), OPENED_MEMORY_KEY);
+    writeStoredText(tabStorage, document ? '' : text, OPENED_KEY);
+    writeStoredText(tabStorage, document ? '' : JSON.stringify(memory), OPENED_MEMORY_KEY);
     if (!document) return;
     const { title = '' } = labelsOfRun(whole.run);
     document.save({ kind: 'board', title, text, place: memory });
-    setResumed(storage, 'board', document.id());
+    setLastOpenedItem(storage, 'board', document.id());
   }
 
   /** Saves an attempt at a puzzle in this tab's session storage, so that it survives a reload. */
   saveTry(puzzle: string, whole: TimedRun): void {
-    writeRunText(this.app.tabStorage, boardFileText(whole), tryKey(puzzle));
+    writeStoredText(this.app.tabStorage, boardFileText(whole), tryKey(puzzle));
   }
 
   lastTry(puzzle: string): Run | null {
-    return boardRunIn(readRunText(this.app.tabStorage, tryKey(puzzle)));
+    return parseBoardRun(readStoredText(this.app.tabStorage, tryKey(puzzle)));
   }
 
   private opened(): StoredBoard | null {
     const { tabStorage } = this.app;
-    const run = boardRunIn(readRunText(tabStorage, OPENED_KEY));
-    const memory = orNull((): unknown => JSON.parse(readRunText(tabStorage, OPENED_MEMORY_KEY)));
-    return run && { run, memory: memoryIn(memory) };
+    const run = parseBoardRun(readStoredText(tabStorage, OPENED_KEY));
+    const memory = tryOrNull((): unknown =>
+      JSON.parse(readStoredText(tabStorage, OPENED_MEMORY_KEY)),
+    );
+    return run && { run, memory: parseBoardMemory(memory) };
   }
 
   private own(): StoredBoard | null {
-    const item = resumedItem(this.app, 'board');
-    const run = item && boardRunIn(item.text);
-    return run ? { run, memory: memoryIn(item.place), item } : null;
+    const item = lastOpenedItem(this.app, 'board');
+    const run = item && parseBoardRun(item.text);
+    return run ? { run, memory: parseBoardMemory(item.place), item } : null;
   }
 }

@@ -5,8 +5,8 @@
  */
 import type { BoardAction } from './model.ts';
 import type { BoardView } from './model/viewer.ts';
-import { actionsFor, cutsBetweenReplicas } from './choice.ts';
-import type { Choice } from './choice.ts';
+import { actionsCompletingChoice, cutsBetweenReplicas } from './choice.ts';
+import type { PendingChoice } from './choice.ts';
 
 export interface Stroke {
   /**
@@ -29,10 +29,10 @@ const REACH = 0.25;
 
 const isInGap = (across: number): boolean => Math.abs(across - Math.round(across)) > REACH;
 
-export function meaningOf(
+export function interpretStroke(
   view: BoardView,
   { from, to, alongPx }: Stroke,
-): { readonly action: BoardAction } | { readonly choice: Choice } | null {
+): { readonly action: BoardAction } | { readonly choice: PendingChoice } | null {
   const lanes = view.diagram.lanes.map(({ id }) => id);
   if (isInGap(from) && isInGap(to) && Math.floor(from) === Math.floor(to)) {
     const side = lanes.slice(0, Math.ceil(from));
@@ -53,5 +53,5 @@ export function meaningOf(
   if (message) return { action: { kind: 'deliver', message: message.name } };
   if (!sender || !receiver || view.diagram.lanes[Math.round(to)]!.kind !== 'replica') return null;
   const choice = { kind: 'arrow', client: sender, replica: receiver } as const;
-  return actionsFor(view, choice).length > 0 ? { choice } : null;
+  return actionsCompletingChoice(view, choice).length > 0 ? { choice } : null;
 }

@@ -4,9 +4,9 @@
  */
 import type { CSSProperties } from 'react';
 import { useEffect, useRef } from 'react';
-import { actionsFor, cutsBetweenReplicas } from './choice.ts';
-import type { Choice } from './choice.ts';
-import { begin, useBoard } from './context.ts';
+import { actionsCompletingChoice, cutsBetweenReplicas } from './choice.ts';
+import type { PendingChoice } from './choice.ts';
+import { beginChoice, useBoard } from './context.ts';
 import type { BoardContext } from './context.ts';
 import { actionLabel } from './labels.ts';
 
@@ -17,7 +17,7 @@ interface Target {
   readonly onPress: () => void;
 }
 
-function targetsOf(context: BoardContext, choice: Choice): Target[] {
+function targetsOf(context: BoardContext, choice: PendingChoice): Target[] {
   const { board, view, text, nameOf } = context;
   const lanes = view.diagram.lanes.map(({ id }) => id);
   if (choice.kind === 'cut')
@@ -26,7 +26,7 @@ function targetsOf(context: BoardContext, choice: Choice): Target[] {
       const label = text.cutBetween({ one: nameOf(lanes[lane - 1]!), other: nameOf(lanes[lane]!) });
       return { lane: lane - 0.5, label, onPress: () => board.act(action) };
     });
-  const actions = actionsFor(view, choice);
+  const actions = actionsCompletingChoice(view, choice);
   if (choice.kind === 'arrow')
     return actions.map((action, at) => ({
       lane: lanes.indexOf(choice.replica) + at - (actions.length - 1) / 2,
@@ -37,7 +37,7 @@ function targetsOf(context: BoardContext, choice: Choice): Target[] {
     return [...new Set(actions.map(({ client }) => client))].map((client) => ({
       lane: lanes.indexOf(client),
       label: nameOf(client),
-      onPress: () => begin(context, { ...choice, client }),
+      onPress: () => beginChoice(context, { ...choice, client }),
     }));
   return actions.map((action) => ({
     lane: lanes.indexOf(action.replica!),
@@ -52,8 +52,8 @@ function targetsOf(context: BoardContext, choice: Choice): Target[] {
  * lane of the diagram. The first button takes the focus, and the previously focused control gets
  * the focus back when the buttons disappear.
  */
-export function Targets(props: {
-  readonly choice: Choice;
+export function ChoiceTargetButtons(props: {
+  readonly choice: PendingChoice;
   readonly placeOf?: (lane: number) => CSSProperties;
 }) {
   const { choice, placeOf } = props;

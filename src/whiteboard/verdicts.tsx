@@ -5,13 +5,13 @@
 import type { BoardRequest, BoardViolation } from './model.ts';
 import { MODEL_TERMS } from '../ui/consistency/text/terms.ts';
 import { list } from '../ui/text/format.ts';
-import { announced } from '../ui/kit/announced.ts';
+import { announcementProps } from '../ui/kit/announced.ts';
 import { QuietButton } from '../ui/kit/buttons.tsx';
 import { useMessages } from '../ui/kit/context.ts';
 import { useBoard, useBoardState } from './context.ts';
 import type { BoardContext } from './context.ts';
-import { assignment, valueText } from './labels.ts';
-import { LadderLink } from './ladder-link.tsx';
+import { assignmentText, valueText } from './labels.ts';
+import { ConsistencyModelsLink } from './ladder-link.tsx';
 
 function violationText(context: BoardContext, violation: BoardViolation): string {
   const { view, text, nameOf } = context;
@@ -29,11 +29,11 @@ function violationText(context: BoardContext, violation: BoardViolation): string
   const before =
     other.op.f === 'read' || other.outcome === 'declined'
       ? sentences.read({ name, value: valueText(context, other.op.key, other.read) })
-      : sentences.wrote({ name, value: assignment(context, other.op.key, other.wrote) });
+      : sentences.wrote({ name, value: assignmentText(context, other.op.key, other.wrote) });
   return `${before} ${sentences[isSelf ? 'laterSelf' : 'later'](own)}`;
 }
 
-export function useConsistency() {
+export function useConsistencyVerdict() {
   const context = useBoard();
   const { verdict } = useMessages().outcomes;
   const { text, view } = context;
@@ -42,13 +42,14 @@ export function useConsistency() {
     session && text.breaks({ guarantee: MODEL_TERMS[session.guarantee].toLowerCase() });
   const [lost] = lostWrites;
   const cause =
-    lost?.cause === 'skew' && text.lostToClock({ value: assignment(context, lost.key, lost.data) });
+    lost?.cause === 'skew' &&
+    text.lostToClock({ value: assignmentText(context, lost.key, lost.data) });
   if (violation) {
     const detail = [violationText(context, violation), cause || broken].filter(Boolean).join(' ');
     return { tone: 'bad', headline: `✕ ${verdict.notLinearizable}`, detail };
   }
   if (lost) {
-    const detail = cause || text.lostWrite({ value: assignment(context, lost.key, lost.data) });
+    const detail = cause || text.lostWrite({ value: assignmentText(context, lost.key, lost.data) });
     return { tone: 'wait', headline: verdict.lostWrite, detail };
   }
   const hasAnswers = view.verdicts.availability.answered > 0;
@@ -95,9 +96,9 @@ function useAvailability() {
     : { headline: counts, detail };
 }
 
-export function Verdicts() {
+export function BoardVerdictsPanel() {
   const { text, board } = useBoard();
-  const verdicts = { consistency: useConsistency(), availability: useAvailability() };
+  const verdicts = { consistency: useConsistencyVerdict(), availability: useAvailability() };
   if (useBoardState(({ hidesResults }) => hidesResults))
     return (
       <div className="board-verdicts">
@@ -115,9 +116,10 @@ export function Verdicts() {
       {(['consistency', 'availability'] as const).map((side) => (
         <section key={side} aria-label={text[side]}>
           <h3>{text[side]}</h3>
-          <p {...announced({ order: 'caption' })}>
+          <p {...announcementProps({ order: 'caption' })}>
             <b data-tone={verdicts[side].tone}>{verdicts[side].headline}</b>{' '}
-            <span>{verdicts[side].detail}</span> {side === 'consistency' && <LadderLink />}
+            <span>{verdicts[side].detail}</span>{' '}
+            {side === 'consistency' && <ConsistencyModelsLink />}
           </p>
         </section>
       ))}

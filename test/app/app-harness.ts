@@ -5,7 +5,7 @@ import { TRAFFIC_KEY } from '../../src/app/persistence/saved.ts';
 import { createApp } from '../../src/app/create-app.ts';
 import * as workshop from '../../src/app/lazy-code.ts';
 import type { AppPorts } from '../../src/app/ports.ts';
-import { pageIn, playgroundIn } from '../../src/app/state/destinations.ts';
+import { pageInQuery, playgroundInQuery } from '../../src/app/state/destinations.ts';
 import type { State } from '../../src/app/state/state.ts';
 import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import type { LinkContent } from '../../src/formats/link/link.ts';
@@ -76,8 +76,8 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
     ...(options.languages && { languages: options.languages }),
     ...(options.device && { device: options.device }),
     embedded: options.embedded ?? new URLSearchParams(search).has('embed'),
-    panel: pageIn(search),
-    playground: playgroundIn(search),
+    panel: pageInQuery(search),
+    playground: playgroundInQuery(search),
     lazyCode: options.lazyFeatures ?? {
       getIfLoaded: () => workshop,
       load: () => Promise.resolve(workshop),

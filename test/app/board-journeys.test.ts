@@ -2,9 +2,9 @@
 /** Drawn journeys on the whiteboard, against a model of the order that each mode must keep. */
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { actionsOn } from '../../src/whiteboard/model.ts';
+import { boardActions } from '../../src/whiteboard/model.ts';
 import type { BoardAction, BoardSettings } from '../../src/whiteboard/model.ts';
-import type { OpenTaskWorker } from '../../src/engine/task-runner.ts';
+import type { TaskWorkerFactory } from '../../src/engine/task-runner.ts';
 import { whiteboardOf } from '../../src/whiteboard/state.ts';
 import { linkTo } from '../../src/formats/link/link-to.ts';
 import { read, set, staged, write } from '../whiteboard/model/staging.ts';
@@ -23,7 +23,7 @@ vi.mock('../../src/app/frames.ts', () => ({
 
 /** A worker that never answers stands for one whose code is still being downloaded. */
 const openSilentWorker = fakeTaskWorkers().open;
-let openWorker: OpenTaskWorker = openEagerWorker;
+let openWorker: TaskWorkerFactory = openEagerWorker;
 stubTaskWorkers((...listeners) => openWorker(...listeners));
 
 type Mode = BoardSettings['mode'];
@@ -136,7 +136,7 @@ const receive = command('follow a link, and reload while it loads', async (journ
   await journey.reload();
   journey.mode = 'ap';
   journey.orders.clear();
-  journey.orders.set('ap', actionsOn(received));
+  journey.orders.set('ap', boardActions(received));
 });
 
 async function follow(commands: Iterable<fc.AsyncCommand<Journey, null>>): Promise<void> {

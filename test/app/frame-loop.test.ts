@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { QUIET_MS } from '../../src/app/frame-loop.ts';
+import { FRAME_LOOP_IDLE_MS } from '../../src/app/frame-loop.ts';
 import { ISLAND, SECOND } from '../engine/runs.ts';
 import { freePlay } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
@@ -76,5 +76,5 @@ test('a paused app keeps its frames while a worker owes a reply, and so notices 
   harness.silence();
   harness.app.actions.seekAndPause(2 * SECOND);
   const waited = harness.until(({ notice }) => notice?.key === 'workerReplaced');
-  expect(waited).toBeGreaterThan(QUIET_MS);
+  expect(waited).toBeGreaterThan(FRAME_LOOP_IDLE_MS);
 });

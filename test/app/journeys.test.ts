@@ -3,11 +3,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { openPuzzle } from '../../src/app/state/open-puzzle.ts';
-import { lessonsOf } from '../../src/course/lesson/lessons.ts';
-import { stopsOf } from '../../src/course/lesson/talks.ts';
-import { placeOn } from '../../src/app/state/page-place.ts';
+import { lessonControllerOf } from '../../src/course/lesson/lessons.ts';
+import { stepsOfTalk } from '../../src/course/lesson/talks.ts';
+import { pageLocationInUrl } from '../../src/app/state/page-place.ts';
 import { branchTree } from '../../src/app/run/branch-tree.ts';
-import { isChangedCp } from '../../src/app/run/main-service.ts';
+import { isWeakenedCp } from '../../src/app/run/main-service.ts';
 import { returnToOrigin, returnToPageBefore } from '../../src/app/state/origin.ts';
 import type { App } from '../../src/app/state/app.ts';
 import type { WorkItem } from '../../src/app/state/work.ts';
@@ -17,14 +17,14 @@ import { LESSONS } from '../../src/course/content/lessons/index.ts';
 import { PUZZLE_IDS } from '../../src/whiteboard/puzzles/index.ts';
 import { BUILT_IN_SYSTEMS } from '../../src/course/content/systems/index.ts';
 import { LIMITS, mumbai } from '../../src/engine/internal.ts';
-import { isAlike } from '../../src/formats/lesson/exercise-rules.ts';
-import { workbenchOf } from '../../src/tools/code/workbench.ts';
-import { mumbaiRun, openSmallRun, pay } from '../../src/course/learn/glossary/small-runs.ts';
-import { formOf, loadForms } from '../../src/playground/my-work/open.ts';
-import { tellerOf } from '../../src/playground/share/story/teller.ts';
+import { isEqualIgnoringKeyOrder } from '../../src/formats/lesson/exercise-rules.ts';
+import { getProtocolWorkbench } from '../../src/tools/code/workbench.ts';
+import { mumbaiRun, openExampleRun, payAt } from '../../src/course/learn/glossary/small-runs.ts';
+import { openerForKind, loadItemOpeners } from '../../src/playground/my-work/open.ts';
+import { storyTellerOf } from '../../src/playground/share/story/teller.ts';
 import { openAnswer } from '../../src/course/questions/open.ts';
 import { createScreen } from '../../src/ui/kit/screen.ts';
-import { storyOf } from '../../src/course/systems/story/story.ts';
+import { storyControllerOf } from '../../src/course/systems/story/story.ts';
 import { openSystem } from '../../src/course/systems/story/open-system.ts';
 import { ISLAND, ms } from '../engine/runs.ts';
 import { fakeTaskWorkers, stubTaskWorkers } from '../ports/task-workers.ts';
@@ -126,9 +126,9 @@ class Model {
     next.close();
     this.tab.bringToFront();
     expect(screenOf(next.state), 'the plain address').toEqual(this.latest.screen);
-    if (this.latest.isPlainCp) expect(isChangedCp(next.state)).toBe(false);
+    if (this.latest.isPlainCp) expect(isWeakenedCp(next.state)).toBe(false);
     const playgrounds = this.shown.kind === 'other' ? [next.state] : [state, next.state];
-    for (const { mode, summary } of playgrounds.filter((playground) => !isChangedCp(playground)))
+    for (const { mode, summary } of playgrounds.filter((playground) => !isWeakenedCp(playground)))
       if (mode === 'cp') expect(summary.wholeRun.anomalies, 'anomalies under CP').toBe(0);
   }
 }
@@ -174,7 +174,10 @@ const changes = Object.entries(CHANGES).map(([name, change]) =>
 );
 
 const RECEIVED = fragmentOf({
-  run: mumbaiRun('ap', [{ kind: 'cut', at: ms(1100), fibres: [...ISLAND] }, pay(1.2, 'asha', 100)]),
+  run: mumbaiRun('ap', [
+    { kind: 'cut', at: ms(1100), fibres: [...ISLAND] },
+    payAt(1.2, 'asha', 100),
+  ]),
   playhead: ms(1500),
 });
 const [LESSON] = LESSONS;
@@ -185,16 +188,20 @@ const EXERCISE = LESSONS.flatMap((lesson) =>
 )[0]!;
 
 const VISITS: [string, Shown['kind'], (app: App) => void][] = [
-  ['a lesson', 'other', (app) => lessonsOf(app).start({ lesson: LESSON!, stepIndex: 1 })],
-  ['an exercise', 'other', (app) => lessonsOf(app).start(EXERCISE)],
-  ['a scene', 'other', (app) => lessonsOf(app).start({ lesson: CLASSIC_SCENES[0]!, stepIndex: 0 })],
+  ['a lesson', 'other', (app) => lessonControllerOf(app).start({ lesson: LESSON!, stepIndex: 1 })],
+  ['an exercise', 'other', (app) => lessonControllerOf(app).start(EXERCISE)],
+  [
+    'a scene',
+    'other',
+    (app) => lessonControllerOf(app).start({ lesson: CLASSIC_SCENES[0]!, stepIndex: 0 }),
+  ],
   ['a system', 'other', (app) => openSystem(app, 'merging')],
   ['an answer', 'answer', (app) => openAnswer({ app }, { question: 'failover-loss' })],
   ['a pasted link', 'link', (app) => app.actions.openLink(RECEIVED)],
   [
     'a run of the glossary',
     'link',
-    (app) => openSmallRun(app, { run: mumbaiRun('ap', [pay(1.2, 'ravi', 50)]) }, 'Look.'),
+    (app) => openExampleRun(app, { run: mumbaiRun('ap', [payAt(1.2, 'ravi', 50)]) }, 'Look.'),
   ],
 ];
 
@@ -345,14 +352,14 @@ test('one’s own run changes only by one’s own action, a reload shows what wa
   );
 });
 
-const leaveLesson = (app: App) => lessonsOf(app).leave();
+const leaveLesson = (app: App) => lessonControllerOf(app).leave();
 const visitNamed = (name: string) => VISITS.find(([own]) => own === name)![2];
 
 /** Each kind of visit: how it opens, what its × does, and whether its steps are entries of the browser's history. */
 const CLOSABLE: [string, (app: App) => void, (app: App) => void, boolean][] = [
   ['a lesson', visitNamed('a lesson'), leaveLesson, true],
   ['an exercise', visitNamed('an exercise'), leaveLesson, true],
-  ['a talk', (app) => lessonsOf(app).start(stopsOf(10)[0]!, 10), leaveLesson, true],
+  ['a talk', (app) => lessonControllerOf(app).start(stepsOfTalk(10)[0]!, 10), leaveLesson, true],
   ['a story', visitNamed('a scene'), leaveLesson, false],
   ['an answer', visitNamed('an answer'), leaveLesson, false],
   [
@@ -365,7 +372,7 @@ const CLOSABLE: [string, (app: App) => void, (app: App) => void, boolean][] = [
   [
     'a system’s demo',
     (app) =>
-      storyOf({ app, screen: createScreen() }).openDemo(
+      storyControllerOf({ app, screen: createScreen() }).openDemo(
         'merging',
         BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'merging')!.demos![0]!.id,
       ),
@@ -395,7 +402,7 @@ describe.each([
       await tab.open(address);
       if (origin === 'a system') await press(model, () => openSystem(tab.app, 'trains'));
       const place = () =>
-        tab.state.page ? [tab.state.page, placeOn(tab.state.page)] : screenOf(tab.state);
+        tab.state.page ? [tab.state.page, pageLocationInUrl(tab.state.page)] : screenOf(tab.state);
       const before = place();
       const visit = async (takesStep: boolean): Promise<void> => {
         await press(model, () => open(tab.app));
@@ -426,8 +433,8 @@ test.each([
   await tab.open(address);
   await press(model, (actions) => actions.seekAndPause(ms(3000)));
   const before = screenOf(tab.state);
-  for (const close of [() => history.back(), () => tellerOf(tab.app).leave()]) {
-    await press(model, () => tellerOf(tab.app).play(() => new Promise(() => undefined)));
+  for (const close of [() => history.back(), () => storyTellerOf(tab.app).leave()]) {
+    await press(model, () => storyTellerOf(tab.app).play(() => new Promise(() => undefined)));
     await press(model, () => tab.app.player.next());
     expect(screenOf(tab.state)).toMatchObject({ script: 'story' });
     await press(model, close);
@@ -436,7 +443,7 @@ test.each([
   finish(model);
 });
 
-const forms = await loadForms();
+const forms = await loadItemOpeners();
 
 const keyOf = ({ scenario, mode = 'cp', settings, seed, interventions }: State['run']): string =>
   JSON.stringify([scenario, mode, settings, seed, interventions.map(({ kind, at }) => [kind, at])]);
@@ -475,7 +482,7 @@ class Work {
     const { run, playhead } = this.tab.state;
     await this.press(action);
     const changed = this.tab.state.run;
-    const isReplayed = isAlike(changed.interventions, run.interventions);
+    const isReplayed = isEqualIgnoringKeyOrder(changed.interventions, run.interventions);
     if (isReplayed || run.interventions.every(({ at }) => at <= playhead))
       this.made.delete(keyOf(run));
     if (changed.interventions.length > 0) this.made.add(keyOf(changed));
@@ -493,7 +500,7 @@ class Work {
     for (const open of [
       () => undefined,
       () => next.app.actions.bringBackRun(),
-      ...items.map((item) => () => formOf(forms, item.kind)?.open(next.app, item)),
+      ...items.map((item) => () => openerForKind(forms, item.kind)?.open(next.app, item)),
     ]) {
       open();
       for (const { run, name } of treeOf(next.state)) found.add(keyOf(run)).add(name);
@@ -569,7 +576,7 @@ const EDITS = [
 ];
 
 const friendsLink = (amount: number): string =>
-  fragmentOf({ run: mumbaiRun('ap', [pay(1.2, 'asha', amount)]), playhead: ms(1500) });
+  fragmentOf({ run: mumbaiRun('ap', [payAt(1.2, 'asha', amount)]), playhead: ms(1500) });
 
 const TRAVELS = [
   ...[100, 200].map((amount) =>
@@ -731,7 +738,7 @@ test('the code editor and a replay of the opening leave one’s own run, its und
   await press(model, (actions) => actions.setMode('ap'));
   const { undoHistory, branches } = tab.state;
   const own = screenOf(tab.state);
-  workbenchOf(tab.app).open({ source: '', challenge: null });
+  getProtocolWorkbench(tab.app).open({ source: '', challenge: null });
   await press(model, (actions) => actions.startOpening());
   await press(model, (actions) => actions.skipOpening());
   expect(screenOf(tab.state)).toEqual(own);

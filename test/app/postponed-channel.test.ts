@@ -1,11 +1,11 @@
 import { expect, test, vi } from 'vitest';
 import { Gate } from '../../src/app/gate.ts';
 import { postponedChannel } from '../../src/app/postponed-channel.ts';
-import type { OpenChannel } from '../../src/worker/client/channel.ts';
+import type { OpenWorkerChannel } from '../../src/worker/client/channel.ts';
 
 function postponed() {
   const worker = { post: vi.fn(), close: vi.fn() };
-  const open = vi.fn<OpenChannel>(() => worker);
+  const open = vi.fn<OpenWorkerChannel>(() => worker);
   const died = vi.fn();
   const gate = new Gate();
   const channel = postponedChannel(open, gate)(() => undefined, died);

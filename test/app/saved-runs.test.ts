@@ -2,7 +2,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { branchTree } from '../../src/app/run/branch-tree.ts';
 import { LISTED_BRANCHES_MAX } from '../../src/app/saved-runs/branch-limit.ts';
 import { EARLIER_RUNS_MAX } from '../../src/app/saved-runs/run-items.ts';
-import { openStored, runOfItem } from '../../src/app/saved-runs/stored-run.ts';
+import { decodeStoredRun, storedRunOfItem } from '../../src/app/saved-runs/stored-run.ts';
 import { LIMITS } from '../../src/engine/internal.ts';
 import { openSystem } from '../../src/course/systems/story/open-system.ts';
 import { ISLAND, ms, runOf } from '../engine/runs.ts';
@@ -32,7 +32,8 @@ function open(options: AppHarnessOptions = { search: '?playground' }) {
     harness.app.stop();
     return open({ saved: harness.saved, tab: harness.tab, ...harness.address });
   };
-  const runs = () => harness.app.work.list().map((item) => openStored(runOfItem(item))?.run);
+  const runs = () =>
+    harness.app.work.list().map((item) => decodeStoredRun(storedRunOfItem(item))?.run);
   const alerts = () => harness.app.work.status.getState().alerts;
   return { ...harness, press, tree, reload, runs, alerts };
 }
@@ -67,9 +68,9 @@ describe('earlier runs', () => {
       return page.state().run;
     });
     expect(page.runs()).toEqual(made.toSpliced(2, 1).toReversed());
-    expect(page.alerts().map(({ kind, item }) => [kind, openStored(runOfItem(item))?.run])).toEqual(
-      [['oldestRun', made[2]]],
-    );
+    expect(
+      page.alerts().map(({ kind, item }) => [kind, decodeStoredRun(storedRunOfItem(item))?.run]),
+    ).toEqual([['oldestRun', made[2]]]);
   });
 
   test('opening the oldest of ten drops none', () => {
@@ -106,7 +107,7 @@ describe('earlier runs', () => {
     name(page, 'later');
     for (let i = 0; i < 3; i++) page.press((actions) => actions.undo());
     expect(page.state()).toMatchObject({ run: first, title: 'Mine' });
-    const kept = page.app.work.list().map((item) => openStored(runOfItem(item))!);
+    const kept = page.app.work.list().map((item) => decodeStoredRun(storedRunOfItem(item))!);
     expect(kept.flatMap(({ branches }) => branches.map(({ name }) => name))).toContain('later');
   });
 
@@ -131,7 +132,7 @@ describe('earlier runs', () => {
     const next = page.reload();
     const unsaved = next.app.work.status.getState().unsavedItems;
     expect(next.state().run).toEqual(page.state().run);
-    expect(unsaved.map((item) => openStored(runOfItem(item))?.run)).toContainEqual(
+    expect(unsaved.map((item) => decodeStoredRun(storedRunOfItem(item))?.run)).toContainEqual(
       page.state().run,
     );
   });
@@ -207,9 +208,9 @@ describe('branches', () => {
       return { number: i + 1, run: page.state().run };
     });
     expect(page.tree()).toMatchObject(made.toSpliced(1, 1));
-    expect(page.alerts().map(({ kind, item }) => [kind, openStored(runOfItem(item))?.run])).toEqual(
-      [['oldestBranch', made[1]!.run]],
-    );
+    expect(
+      page.alerts().map(({ kind, item }) => [kind, decodeStoredRun(storedRunOfItem(item))?.run]),
+    ).toEqual([['oldestBranch', made[1]!.run]]);
   });
 });
 
@@ -255,7 +256,7 @@ test('a run that was left in its past keeps its length, after a reload and from 
   expect(reloaded.state()).toMatchObject(moments);
   const [item] = reloaded.app.work.list();
   // A run that is too large for an address has only its stored moments.
-  expect(openStored({ ...runOfItem(item!), fragment: '' })).toMatchObject(moments);
+  expect(decodeStoredRun({ ...storedRunOfItem(item!), fragment: '' })).toMatchObject(moments);
   const elsewhere = open({ search: '?india' });
   elsewhere.press((actions) => actions.openRunItem(item!));
   expect(elsewhere.state()).toMatchObject(moments);

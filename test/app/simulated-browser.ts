@@ -4,7 +4,7 @@
  */
 import { vi } from 'vitest';
 import { createBrowserApp } from '../../src/app/browser.ts';
-import { lessonsOf } from '../../src/course/lesson/lessons.ts';
+import { lessonControllerOf } from '../../src/course/lesson/lessons.ts';
 import { inLesson } from '../../src/app/player/guided.ts';
 import { syncHistoryEntry } from '../../src/app/routes/browser-history.ts';
 import type { App } from '../../src/app/state/app.ts';
@@ -126,7 +126,7 @@ export class Tab {
     for (let calm = 0, turn = 0; calm < 3; turn++) {
       if (turn > 500) throw new Error('the app does not come to rest');
       // The lesson's column does this as it mounts.
-      if (inLesson(this.state)) lessonsOf(this.app);
+      if (inLesson(this.state)) lessonControllerOf(this.app);
       await vi.dynamicImportSettled();
       this.app.store.setState({ playing: false });
       // Only the rewind of a run without traffic needs time to pass.

@@ -1,5 +1,5 @@
 import type { BrowserContextOptions, Page } from 'playwright';
-import { builtIn, TRAFFIC } from '../../src/engine/internal.ts';
+import { builtIn, TRAFFIC_SETTING_PATH } from '../../src/engine/internal.ts';
 import type { Micros, Mode, Run } from '../../src/engine/internal.ts';
 import { encodeLink } from '../../src/formats/link/link.ts';
 import type { LinkContent } from '../../src/formats/link/link.ts';
@@ -15,7 +15,7 @@ export type MapName = 'mumbai' | 'india';
 
 export const playground = (scenario: MapName, traffic: 'round' | 'heavy', mode: Mode): Run => ({
   ...freshRun(scenario, mode),
-  settings: [{ path: TRAFFIC, value: traffic }],
+  settings: [{ path: TRAFFIC_SETTING_PATH, value: traffic }],
 });
 
 export function partitioned(run: Run, from: Micros, until: Micros): Run {

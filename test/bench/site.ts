@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 import type { Page } from 'playwright';
-import { pageServer } from '../../src/cli/page-server.ts';
+import { createPageServer } from '../../src/cli/page-server.ts';
 import { readSite } from '../../src/cli/site.ts';
 import { CLI_WORDS } from '../../src/cli/text/index.ts';
 
@@ -20,7 +20,7 @@ export type Files = ReturnType<typeof filesOf>;
  */
 export async function host(first: Files, folder = 'site/') {
   const serverOf = (files: Files) =>
-    pageServer(new Map([...files].map(([name, body]) => [folder + name, body])), () => []);
+    createPageServer(new Map([...files].map(([name, body]) => [folder + name, body])), () => []);
   let deployed = serverOf(first);
   const sockets: Socket[] = [];
   const paths: string[] = [];

@@ -1,13 +1,13 @@
 // @everyday
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import { policyOf, withPolicy } from '../../src/build/content-policy.ts';
+import { buildContentPolicy, insertContentPolicy } from '../../src/build/content-policy.ts';
 
 const page = (body: string, head = ''): string =>
   `<!doctype html><head>\n    <meta charset="utf-8" />\n${head}</head><body>${body}</body>`;
 
 const allowed = (html: string, directive: string, singleFile = false): readonly string[] =>
-  policyOf(html, singleFile)
+  buildContentPolicy(html, singleFile)
     .split('; ')
     .map((one) => one.split(' '))
     .find(([name]) => name === directive)
@@ -33,15 +33,15 @@ describe('the Content Security Policy of a built page', () => {
 
   test('has no unsafe-* keyword, host or wildcard, but the single file’s workers may compile WebAssembly', () => {
     for (const singleFile of [true, false]) {
-      expect(policyOf(html, singleFile).match(/[\w-]*unsafe[\w-]*|https?:|\*/g)).toEqual(
+      expect(buildContentPolicy(html, singleFile).match(/[\w-]*unsafe[\w-]*|https?:|\*/g)).toEqual(
         singleFile ? ['wasm-unsafe-eval'] : null,
       );
-      expect(policyOf(html, singleFile)).toMatch(/^default-src '(self|none)'; /);
+      expect(buildContentPolicy(html, singleFile)).toMatch(/^default-src '(self|none)'; /);
     }
   });
 
   test('is inserted right after the charset tag, before any content', () => {
-    expect(withPolicy(html, false)).toMatch(
+    expect(insertContentPolicy(html, false)).toMatch(
       /^<!doctype html><head>\s*<meta charset[^>]*>\s*<meta http-equiv/,
     );
   });
@@ -49,12 +49,12 @@ describe('the Content Security Policy of a built page', () => {
   test.each(['<p style="color: red">', '<p class="a" onclick="x()">', '<svg\n  onload="x()">'])(
     'the build fails on an inline attribute that the policy would block: %s',
     (tag) => {
-      expect(() => withPolicy(page(tag), false)).toThrow(/would ignore/);
+      expect(() => insertContentPolicy(page(tag), false)).toThrow(/would ignore/);
     },
   );
 
   test('the build does not fail on text that only looks like an inline style or event handler', () => {
     const text = '<p data-style="a" aria-label="one = two">style="x" onclick="y"</p>';
-    expect(withPolicy(page(text, '<script>"<p style=1>"</script>'), true)).toContain(text);
+    expect(insertContentPolicy(page(text, '<script>"<p style=1>"</script>'), true)).toContain(text);
   });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { check } from '../../src/cli/check.ts';
+import { checkCommand } from '../../src/cli/check.ts';
 import type { CommandResult } from '../../src/cli/usage.ts';
 import { en } from '../../src/ui/text/textbook/en.ts';
 import { scratchFolder } from './scratch.ts';
@@ -7,7 +7,7 @@ import { scratchFolder } from './scratch.ts';
 const { put } = scratchFolder();
 
 const checked = async (text: string, ...options: string[]) =>
-  (await check([put('exercise.txt', text), ...options])) as CommandResult;
+  (await checkCommand([put('exercise.txt', text), ...options])) as CommandResult;
 
 const STALE = '# Exercise 1\nP1: W(x)a\nP2:        R(x)NIL';
 const TWO_ORDERS = 'P1: W(x)a\nP2: W(x)b\nP3: R(x)a R(x)b\nP4: R(x)b R(x)a';

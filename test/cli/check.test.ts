@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { check } from '../../src/cli/check.ts';
+import { checkCommand } from '../../src/cli/check.ts';
 import { UsageError } from '../../src/cli/usage.ts';
 import { command } from './command.ts';
 import { scratchFolder } from './scratch.ts';
@@ -17,7 +17,7 @@ interface Checked {
 }
 
 async function checked(...argv: string[]): Promise<Checked> {
-  const found = await check([...argv, '--json']);
+  const found = await checkCommand([...argv, '--json']);
   if (typeof found === 'string') throw new Error('expected a check result, but got plain text');
   const lines = found.text.split('\n').slice(0, -1);
   return { ...found, objects: lines.map((line) => JSON.parse(line) as Record<string, unknown>) };
@@ -183,7 +183,7 @@ describe('usage errors of the `check` command', () => {
     [['a', '--model', 'stack'], '--model is one of auto, register, update-register,'],
     [['a', '--lang', 'fr'], '--lang is one of en, hi-Latn, hi, not "fr".'],
   ])('the arguments %j are rejected with an explanation', async (argv, message) => {
-    const said = await check(argv).catch((error: unknown) => error);
+    const said = await checkCommand(argv).catch((error: unknown) => error);
     expect(said).toBeInstanceOf(UsageError);
     expect((said as UsageError).message).toContain(message);
   });
@@ -227,7 +227,7 @@ test('`check --model causal` exits with 3 (undecidable) if the same value is wri
   const write = '[0,"invoke","write",1],[0,"ok","write",1]';
   const read = '[1,"invoke","read",null],[1,"ok","read",1]';
   const path = put('twice.jsonl', HISTORY('register', '0', write, write, read));
-  const found = await check([path, '--model', 'causal']);
+  const found = await checkCommand([path, '--model', 'causal']);
   expect(found).toMatchObject({
     exitCode: 3,
     text: expect.stringContaining('Some values were written more than once') as string,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { CLI_WORDS } from '../../src/cli/text/index.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { linkTo } from '../../src/formats/link/link-to.ts';
-import { boardOf, boardVerdicts, openingBoard } from '../../src/whiteboard/model.ts';
+import { boardFromRun, boardVerdicts, openingBoard } from '../../src/whiteboard/model.ts';
 import { en as text } from '../../src/whiteboard/systems/text/en.ts';
 import { command } from './command.ts';
 import { scratchFolder } from './scratch.ts';
@@ -32,7 +32,7 @@ test(
     const link = decodeLink(systems[0]!.link);
     if (!link.ok) throw new Error('the link cannot be read');
     expect(link.value.run.scenario).toMatchObject({ labels: { values: { x: { 1: 'a' } } } });
-    expect(boardVerdicts(boardOf(link.value.run)!.board).requests.at(-1)!.read).toBe(1);
+    expect(boardVerdicts(boardFromRun(link.value.run)!.board).requests.at(-1)!.read).toBe(1);
   },
   SLOW,
 );

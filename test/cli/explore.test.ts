@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { boardOf, boardVerdicts, emptyBoard } from '../../src/whiteboard/model.ts';
+import { boardFromRun, boardVerdicts, emptyBoard } from '../../src/whiteboard/model.ts';
 import type { Board } from '../../src/whiteboard/model.ts';
 import { linkTo } from '../../src/formats/link/link-to.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
@@ -31,7 +31,7 @@ test(
       steps: [{ client: 'asha' }, { client: 'ravi' }],
     });
     const link = decodeLink(report.link);
-    const board = link.ok && boardOf(link.value.run)!.board;
+    const board = link.ok && boardFromRun(link.value.run)!.board;
     expect(board && boardVerdicts(board).consistency.isLinearizable).toBe(false);
   },
   SLOW,

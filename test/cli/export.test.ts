@@ -1,7 +1,7 @@
 import { copyFileSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { parsePublicUrl, publicUrl } from '../../src/build/public-url.ts';
+import { parsePublicUrl, publicUrlPlugin } from '../../src/build/public-url.ts';
 import { exportCommand } from '../../src/cli/export.ts';
 import { root } from './command.ts';
 import { scratchFolder } from './scratch.ts';
@@ -63,5 +63,5 @@ test('a malformed address stops the export and the build, and names its setting'
   await expect(exported('bad', '--public-url', 'cap')).rejects.toThrow('--public-url takes');
   vi.stubEnv('CAP_LOCAL_URL', 'cap');
   await expect(exported('bad')).rejects.toThrow('CAP_LOCAL_URL takes');
-  expect(() => publicUrl()).toThrow('CAP_LOCAL_URL must');
+  expect(() => publicUrlPlugin()).toThrow('CAP_LOCAL_URL must');
 });

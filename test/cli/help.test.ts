@@ -1,15 +1,15 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import manifest from '../../package.json';
-import { commandsFor } from '../../src/cli/commands.ts';
-import { systems } from '../../src/cli/systems.ts';
+import { createCommands } from '../../src/cli/commands.ts';
+import { systemsCommand } from '../../src/cli/systems.ts';
 import { BUILT_IN_SYSTEMS } from '../../src/course/content/systems/index.ts';
 import { command, commandProcess, root } from './command.ts';
 import { scratchFolder } from './scratch.ts';
 import { commandLine, shell, shellOrThrow } from './shell.ts';
 import { sample } from '../tiers.ts';
 
-const COMMANDS = new Map(commandsFor('dist').map((one) => [one.definition.name as string, one]));
+const COMMANDS = new Map(createCommands('dist').map((one) => [one.definition.name as string, one]));
 const cli = `node "${join(root, 'src/cli/launch.mjs')}"`;
 const { folder, put } = scratchFolder();
 put('round-trips.csv', 'Mumbai,Delhi,28\nMumbai,Chennai,24\nDelhi,Chennai,38\n');
@@ -25,7 +25,7 @@ test.each([...COMMANDS])(
 );
 
 test('`help COMMAND` prints that command’s help, and `--version` the version', async () => {
-  expect((await command(['help', 'systems'])).stdout).toBe(await systems(['-h']));
+  expect((await command(['help', 'systems'])).stdout).toBe(await systemsCommand(['-h']));
   expect((await command(['--version'])).stdout).toBe(`${manifest.version}\n`);
 });
 
@@ -50,7 +50,7 @@ test('a misspelled command gets a suggestion', async () => {
 });
 
 test('`systems --list` has every system, with its translated title and its strategies', async () => {
-  const rows = JSON.parse((await systems(['--list', '--json', '--lang', 'hi'])) as string);
+  const rows = JSON.parse((await systemsCommand(['--list', '--json', '--lang', 'hi'])) as string);
   expect(rows).toHaveLength(BUILT_IN_SYSTEMS.length);
   expect(rows).toContainEqual({
     name: 'trains',

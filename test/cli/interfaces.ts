@@ -1,7 +1,9 @@
 import type { NetworkInterfaceInfo } from 'node:os';
-import type { Interfaces } from '../../src/cli/network.ts';
+import type { NetworkInterfaces } from '../../src/cli/network.ts';
 
-export const interfacesOf = (byName: Readonly<Record<string, readonly string[]>>): Interfaces =>
+export const interfacesOf = (
+  byName: Readonly<Record<string, readonly string[]>>,
+): NetworkInterfaces =>
   Object.fromEntries(
     Object.entries(byName).map(([name, addresses]) => [
       name,

@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { battery } from '../../src/cli/battery.ts';
-import { simulate } from '../../src/cli/simulate.ts';
-import { swarm } from '../../src/cli/swarm.ts';
+import { batteryCommand } from '../../src/cli/battery.ts';
+import { simulateCommand } from '../../src/cli/simulate.ts';
+import { swarmCommand } from '../../src/cli/swarm.ts';
 import { command, commandJson } from './command.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
@@ -180,14 +180,18 @@ test('`swarm --scenario` exits with 0 if it finds no violation, and with 1 if it
 });
 
 test.each([
-  [simulate, 'mumbai --incident --runs 3', "cannot be used with option '--incident'"],
-  [simulate, 'mumbai --html', '--html needs --incident.'],
-  [simulate, 'mumbai --incident --targets bank', '--targets is one of fintech, e-commerce, social'],
-  [battery, 'mumbay', 'No scenario, file or link "mumbay"'],
-  [battery, 'mumbai --require speed', '--require is one of split-brain'],
-  [swarm, '--scenario mumbai --serial', "cannot be used with option '--serial'"],
-  [swarm, '--mode ap', '--mode needs --scenario.'],
-  [swarm, '--scenario mumbai --goal fire', '--goal is one of violation, lost-write, outage'],
+  [simulateCommand, 'mumbai --incident --runs 3', "cannot be used with option '--incident'"],
+  [simulateCommand, 'mumbai --html', '--html needs --incident.'],
+  [
+    simulateCommand,
+    'mumbai --incident --targets bank',
+    '--targets is one of fintech, e-commerce, social',
+  ],
+  [batteryCommand, 'mumbay', 'No scenario, file or link "mumbay"'],
+  [batteryCommand, 'mumbai --require speed', '--require is one of split-brain'],
+  [swarmCommand, '--scenario mumbai --serial', "cannot be used with option '--serial'"],
+  [swarmCommand, '--mode ap', '--mode needs --scenario.'],
+  [swarmCommand, '--scenario mumbai --goal fire', '--goal is one of violation, lost-write, outage'],
 ])(
   'the incident and fault-testing commands reject bad input and give the reason: case %#',
   async (run, line, message) => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
-import { simulate } from '../../src/cli/simulate.ts';
+import { simulateCommand } from '../../src/cli/simulate.ts';
 import type { CommandResult } from '../../src/cli/usage.ts';
 import { BUILT_IN, builtIn } from '../../src/library.ts';
 import { ms, pay, runOf } from '../engine/runs.ts';
@@ -9,7 +9,7 @@ import { isSmall, oneIn, sample } from '../tiers.ts';
 
 const { put } = scratchFolder();
 
-const output = async (...argv: string[]) => (await simulate(argv)) as CommandResult;
+const output = async (...argv: string[]) => (await simulateCommand(argv)) as CommandResult;
 const report = async (...argv: string[]): Promise<RunReport> =>
   JSON.parse((await output(...argv, '--until', '1.5s', '--json')).text);
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
-import { simulate } from '../../src/cli/simulate.ts';
+import { simulateCommand } from '../../src/cli/simulate.ts';
 import { UsageError } from '../../src/cli/usage.ts';
 import type { CommandResult } from '../../src/cli/usage.ts';
 import type { Scenario } from '../../src/library.ts';
@@ -14,14 +14,17 @@ import { scratchFolder } from './scratch.ts';
 const { put } = scratchFolder();
 
 async function simulateJson(...options: string[]) {
-  const { text, exitCode, stderr } = (await simulate([...options, '--json'])) as CommandResult;
+  const { text, exitCode, stderr } = (await simulateCommand([
+    ...options,
+    '--json',
+  ])) as CommandResult;
   expect(exitCode).toBe(0);
   const report = JSON.parse(text) as RunReport & { readonly warnings: readonly string[] };
   return { report, lines: stderr?.split('\n') ?? [] };
 }
 
 async function refusal(...options: string[]): Promise<string> {
-  const error: unknown = await simulate(options).catch((thrown: unknown) => thrown);
+  const error: unknown = await simulateCommand(options).catch((thrown: unknown) => thrown);
   if (!(error instanceof UsageError)) throw new Error('expected a usage error');
   return error.message;
 }

@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
-import { simulate } from '../../src/cli/simulate.ts';
-import { systems } from '../../src/cli/systems.ts';
+import { simulateCommand } from '../../src/cli/simulate.ts';
+import { systemsCommand } from '../../src/cli/systems.ts';
 import type { CommandResult } from '../../src/cli/usage.ts';
 import { BUILT_IN_SYSTEMS } from '../../src/course/content/systems/index.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
@@ -16,7 +16,7 @@ const { folder } = scratchFolder();
 const UNTIL: Readonly<Record<string, string>> = { irctc: '7s', ledgers: '70s' };
 
 async function reportUntil(until: string, source: string): Promise<RunReport> {
-  const { text } = (await simulate([source, '--until', until, '--json'])) as CommandResult;
+  const { text } = (await simulateCommand([source, '--until', until, '--json'])) as CommandResult;
   return { ...(JSON.parse(text) as RunReport), wallMs: 0 };
 }
 
@@ -33,7 +33,7 @@ test.each(sample(SCRIPTED, ({ scenario }) => isSmall(scenario) || scenario.name 
     expect(Object.keys(report.readings)).toEqual(expect.arrayContaining(Object.keys(readings)));
 
     const path = join(folder, 'system.json');
-    writeFileSync(path, ((await systems([scenario.name, '--print'])) as CommandResult).text);
+    writeFileSync(path, ((await systemsCommand([scenario.name, '--print'])) as CommandResult).text);
     const { link: _, ...result } = report;
     expect(await reportOf(path)).toMatchObject(result);
 

@@ -7,10 +7,10 @@ import { buffer } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
 import { preview } from 'vite';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
-import { assetHeaders } from '../../src/build/content-policy.ts';
-import { networkFile } from '../../src/build/network-file.ts';
+import { assetHeadersPlugin } from '../../src/build/content-policy.ts';
+import { lanUrlsPlugin } from '../../src/build/network-file.ts';
 import { networkAddresses } from '../../src/cli/network.ts';
-import type { Interfaces } from '../../src/cli/network.ts';
+import type { NetworkInterfaces } from '../../src/cli/network.ts';
 import { serveCommand } from '../../src/cli/serve.ts';
 import { UsageError } from '../../src/cli/usage.ts';
 import { CLASSROOM, HAS_SECOND_LOOPBACK, interfacesOf } from './interfaces.ts';
@@ -61,7 +61,7 @@ async function statusOf(address: string, path: string): Promise<number | undefin
 test('serves every file with the same content type, caching and CSP headers as `npm start`', async () => {
   const ours = await started();
   const options = { host: '127.0.0.1', port: 0 };
-  const plugins = [assetHeaders(), networkFile()];
+  const plugins = [assetHeadersPlugin(), lanUrlsPlugin()];
   const vite = await preview({ configFile: false, root: folder, plugins, preview: options });
   const seen = async (address: string) => {
     const response = await fetch(address);
@@ -172,7 +172,7 @@ test('when bound to loopback, reports that no other device can connect', async (
 });
 
 test('the server picks up a network interface that comes up after it has started', async () => {
-  const interfaces = vi.fn((): Interfaces => {
+  const interfaces = vi.fn((): NetworkInterfaces => {
     throw new Error('not permitted');
   });
   const printed = await serve(EVERYWHERE, dist, interfaces);

@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { RunReport } from '../../src/cli/report.ts';
 import { BUILT_IN_SYSTEMS } from '../../src/course/content/systems/index.ts';
-import { loadText } from '../../src/course/content/systems/load-text.ts';
+import { loadSystemText } from '../../src/course/content/systems/load-text.ts';
 import { systemOf } from '../../src/engine/internal.ts';
-import { assign } from '../../src/engine/scenario/assign.ts';
-import { TRAINS } from '../../src/course/content/systems/trains/index.ts';
+import { assignAtPath } from '../../src/engine/scenario/assign.ts';
+import { TRAINS_SYSTEM } from '../../src/course/content/systems/trains/index.ts';
 import { readRunFile } from '../../src/formats/scenario/run-file.ts';
-import { systemText } from '../../src/formats/scenario/system-file.ts';
+import { serializeSystemFile } from '../../src/formats/scenario/system-file.ts';
 import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { command, commandJson } from './command.ts';
 import { scratchFolder } from './scratch.ts';
@@ -18,7 +18,7 @@ const { put } = scratchFolder();
 
 const saved = (text: string): string => put('system.json', text);
 
-const TEXT = await loadText('trains', 'en');
+const TEXT = await loadSystemText('trains', 'en');
 
 function readSystemFile(text: string) {
   const read = readRunFile(text);
@@ -32,7 +32,7 @@ const validate = new Ajv2020({ strict: true, strictTypes: false, strictTuples: f
   .compile(JSON.parse(published('system')) as object);
 
 /** A story for the tests to damage, with one of each thing that can be referred to. */
-const STORY: Partial<typeof TRAINS> = {
+const STORY: Partial<typeof TRAINS_SYSTEM> = {
   scoreboard: [{ reading: 'reads' }],
   chapters: [{ id: 'cut', columns: [{ reading: 'reads', goal: ['reads', '>=', 1] }] }],
   demos: [
@@ -57,8 +57,10 @@ const STORY: Partial<typeof TRAINS> = {
 };
 
 function edited(changes: Record<string, unknown>, story?: typeof STORY): string {
-  const file = JSON.parse(systemText({ ...TRAINS, ...story, text: { en: TEXT } })) as object;
-  for (const [path, value] of Object.entries(changes)) assign(file, path, value as never);
+  const file = JSON.parse(
+    serializeSystemFile({ ...TRAINS_SYSTEM, ...story, text: { en: TEXT } }),
+  ) as object;
+  for (const [path, value] of Object.entries(changes)) assignAtPath(file, path, value as never);
   return JSON.stringify(file, null, 2);
 }
 
@@ -67,15 +69,18 @@ test.each(sample(BUILT_IN_SYSTEMS, ({ scenario }, index) => isSmall(scenario) &&
   async (system) => {
     const { name } = system.scenario;
     const [en, hinglish, hi] = await Promise.all(
-      (['en', 'hi-Latn', 'hi'] as const).map((language) => loadText(name, language)),
+      (['en', 'hi-Latn', 'hi'] as const).map((language) => loadSystemText(name, language)),
     );
-    const text = systemText({ ...system, text: { en: en!, 'hi-Latn': hinglish!, hi: hi! } });
+    const text = serializeSystemFile({
+      ...system,
+      text: { en: en!, 'hi-Latn': hinglish!, hi: hi! },
+    });
     expect(readSystemFile(text)).toEqual({ ...system, text: { en, 'hi-Latn': hinglish, hi } });
     validate(JSON.parse(text));
     expect(validate.errors ?? []).toEqual([]);
 
     // Test with the Hindi text, which makes the longest share link of all the languages.
-    const read = readRunFile(systemText({ ...system, text: { hi: hi! } }));
+    const read = readRunFile(serializeSystemFile({ ...system, text: { hi: hi! } }));
     const encoded = read.ok ? encodeLink({ run: read.file.run, playhead: 0 }) : read;
     const link = encoded.ok ? decodeLink(encoded.value) : encoded;
     const opened = link.ok ? systemOf(link.value.run.scenario)?.record : link;
@@ -114,7 +119,7 @@ test('--print includes a system’s text in the selected language, or in all thr
 test('reports all unknown names in a system file at once, each with its line and the valid choices', () => {
   const text = edited({ 'demos.0.host': 'pune', 'text.en': { ...TEXT, 'end.mixed': '{runs}' } });
   const lineOf = (part: string) => text.split('\n').findIndex((line) => line.includes(part)) + 1;
-  const hosts = TRAINS.scenario.hosts.map(({ id }) => id).join(', ');
+  const hosts = TRAINS_SYSTEM.scenario.hosts.map(({ id }) => id).join(', ');
   expect(readSystemFile(text)).toMatchObject({
     problem: { path: 'demos.0.host', parameters: { line: lineOf('pune'), choices: hosts } },
     otherProblems: [
@@ -133,8 +138,8 @@ test('when a system file uses comments, units and mixed case, it parses the same
   const typed = edited({ 'readings.north-ok.from': '20.5 s', 'readings.north-ok.measure': 'OK' });
   const read = readSystemFile(`// Mine\n${typed.replace('"claims"', '"Claims"')}`);
   expect(read).toMatchObject({
-    readings: TRAINS.readings,
-    claims: TRAINS.claims,
+    readings: TRAINS_SYSTEM.readings,
+    claims: TRAINS_SYSTEM.claims,
   });
 });
 
@@ -214,7 +219,7 @@ test.each<[string, string, Record<string, unknown>]>([
   ['contradicts', 'claims.0.at', { ...named({ ...OK, mode: 'ap' }), 'claims.0.at': POLL }],
   ['contradicts', 'claims.0.at', { 'claims.0.at': '61 s' }],
   ['contradicts', 'claims.0.range.0', { 'claims.0.range': [2, 1] }],
-  ['duplicate', 'claims.1.id', { 'claims.1.id': TRAINS.claims[0]!.id }],
+  ['duplicate', 'claims.1.id', { 'claims.1.id': TRAINS_SYSTEM.claims[0]!.id }],
   ['unknown-reference', 'variants.cut.only.site', { 'variants.cut.only.site': 'pune' }],
   [
     'unknown-reference',

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { checkedJson, checkedText } from '../../src/cli/check-text.ts';
+import { formatCheckResultsAsJson, formatCheckResultsAsText } from '../../src/cli/check-text.ts';
 import { reportText } from '../../src/cli/text.ts';
-import { domainOfRun } from '../../src/engine/internal.ts';
+import { judgeDomainOfRun } from '../../src/engine/internal.ts';
 import { recordVerdict, judgeRecord } from '../../src/tools/histories/formats/check.ts';
-import { runText } from '../../src/formats/history/run-histories.ts';
+import { serializeRunHistories } from '../../src/formats/history/run-histories.ts';
 import { CLI_WORDS } from '../../src/cli/text/index.ts';
 import { en as judge } from '../../src/ui/consistency/text/en.ts';
 import { en } from '../../src/ui/text/history-io/en.ts';
@@ -42,12 +42,14 @@ test('a run that uses only registers reports no unchecked operations', () => {
 
 test('the `check` command reports exported CRDT operations as not checked, and does not count them as ok', () => {
   const { simulation } = reported(MIXED, [...APART, TILL]);
-  const judged = read(runText(simulation, 'jsonl')).map((record) => judgeRecord(record));
+  const judged = read(serializeRunHistories(simulation, 'jsonl')).map((record) =>
+    judgeRecord(record),
+  );
   expect(judged.map(recordVerdict)).toEqual(['ok', 'unknown']);
-  const text = checkedText(judged, en, judge.rules);
+  const text = formatCheckResultsAsText(judged, en, judge.rules);
   expect(text).toContain('(unchecked, 2 operations): not checked for linearizability');
   expect(text).toContain('1 ok, 0 violated, 1 undecided or not checked');
-  expect(JSON.parse(checkedJson(judged.slice(1), en))).toMatchObject({
+  expect(JSON.parse(formatCheckResultsAsJson(judged.slice(1), en))).toMatchObject({
     verdict: 'unknown',
     unchecked: 2,
     warnings: [expect.stringContaining('no checker applies to: 2')],
@@ -67,7 +69,9 @@ test('a CRDT history exported by an earlier release gets the verdict `unknown`',
 });
 
 test('concurrent CRDT sales beyond the stock are reported as overselling, not as double booking', () => {
-  const { doubleBooking, overselling } = domainOfRun(reported(MIXED, [TILL, ...APART]).simulation);
+  const { doubleBooking, overselling } = judgeDomainOfRun(
+    reported(MIXED, [TILL, ...APART]).simulation,
+  );
   expect(doubleBooking).toMatchObject({ verdict: 'ok', checked: 1 });
   expect(overselling!.first).toMatchObject({ at: 1, blame: [0], found: 1000, expected: 900 });
 });
@@ -75,5 +79,5 @@ test('concurrent CRDT sales beyond the stock are reported as overselling, not as
 test('payments that one service makes from another’s accounts are not reported as overselling (Paytm system)', () => {
   const { simulation } = reported('paytm', [], {}, 40_000);
   expect(simulation.history.some(({ service }) => service.startsWith('orders'))).toBe(true);
-  expect(domainOfRun(simulation).overselling!.first).toBeNull();
+  expect(judgeDomainOfRun(simulation).overselling!.first).toBeNull();
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { benchCommand } from '../bench/index.ts';
-import { simulate } from '../../src/cli/simulate.ts';
+import { simulateCommand } from '../../src/cli/simulate.ts';
 import { UsageError } from '../../src/cli/usage.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { command, root } from './command.ts';
@@ -64,7 +64,7 @@ describe('error messages for invalid command-line arguments', () => {
     '`simulate` rejects invalid arguments with a one-line message that names the problem: %j',
     async (options, names) => {
       const message = await refusal(
-        simulate(options.map((option) => option.replace('FOLDER', folder))),
+        simulateCommand(options.map((option) => option.replace('FOLDER', folder))),
       );
       expect(message).toContain(names);
       expect(message).not.toMatch(/undefined|\[object|\n/);
@@ -79,7 +79,7 @@ describe('error messages for invalid command-line arguments', () => {
     '`simulate` with the arguments %j reports its error in the language given by --lang',
     async (options, names) => {
       const message = await refusal(
-        simulate(options.map((option) => option.replace('FOLDER', folder))),
+        simulateCommand(options.map((option) => option.replace('FOLDER', folder))),
       );
       expect(message).toContain(names);
     },

@@ -3,14 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parse } from 'jsonc-parser';
 import { expect, onTestFinished, test } from 'vitest';
-import { STARTER } from '../../src/cli/system-starter.ts';
+import { STARTER_SYSTEM_FILE } from '../../src/cli/system-starter.ts';
 import { root } from '../cli/command.ts';
 import { shell } from '../cli/shell.ts';
 import { blocksOf, pageAt } from './pages.ts';
 
 test('the manual’s edits turn the starter into a system whose two strategies pay different prices', async () => {
   const [strategies, ...fields] = blocksOf(pageAt('src/docs/scenarios.md').text, 'text');
-  const system = { ...parse(STARTER), ...JSON.parse(`{${fields.join('')}}`) };
+  const system = { ...parse(STARTER_SYSTEM_FILE), ...JSON.parse(`{${fields.join('')}}`) };
   Object.assign(system.scenario, JSON.parse(`{${strategies}}`));
   const folder = mkdtempSync(join(tmpdir(), 'cap-local-own-system-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));

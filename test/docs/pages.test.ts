@@ -2,8 +2,8 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { withGenerated } from '../../src/build/manual/files.ts';
-import { reference } from '../../src/cli/reference/index.ts';
+import { insertGeneratedSections } from '../../src/build/manual/files.ts';
+import { generateManualSections } from '../../src/cli/reference/index.ts';
 import { simulateRun } from '../../src/cli/report.ts';
 import { ENGINE_REVISION } from '../../src/engine/internal.ts';
 import { readRunFile } from '../../src/formats/scenario/run-file.ts';
@@ -18,14 +18,16 @@ import type { Page } from './pages.ts';
 
 const readme = pageAt('README.md');
 
-const GENERATED = reference();
+const GENERATED = generateManualSections();
 
 const anchorsOf = ({ text }: Page): string[] =>
-  Array.from(proseOf(withGenerated(text, GENERATED)).matchAll(/^#+ (.+)$/gm), ([, heading]) =>
-    heading!
-      .toLowerCase()
-      .replaceAll(/[^\p{L}\p{M}\p{N} _-]/gu, '')
-      .replaceAll(' ', '-'),
+  Array.from(
+    proseOf(insertGeneratedSections(text, GENERATED)).matchAll(/^#+ (.+)$/gm),
+    ([, heading]) =>
+      heading!
+        .toLowerCase()
+        .replaceAll(/[^\p{L}\p{M}\p{N} _-]/gu, '')
+        .replaceAll(' ', '-'),
   );
 
 function linksOf({ path, text }: Page) {

@@ -1,6 +1,6 @@
 /** The course on a phone, by its main button. */
 import type { Page } from '@playwright/test';
-import { CHAPTERS, PATH, nameOf } from '../../src/course/content/chapters.ts';
+import { CHAPTERS, COURSE_PATH, courseItemKey } from '../../src/course/content/chapters.ts';
 import { en as systems } from '../../src/course/systems/story/text/en.ts';
 import { text as monsoon } from '../../src/course/content/systems/monsoon-2023/text/en.ts';
 import { en as practice } from '../../src/course/learn/practice/text/en.ts';
@@ -63,7 +63,7 @@ test('from the opening’s end, the main button leads through every item to the 
       '.stage:has(.story-question) :is(.system-mechanism, .strategy-table, .story-live, .map-cut)';
     await expect(page.locator(results).filter({ visible: true })).toHaveCount(0);
   });
-  expect([...visited].filter(Boolean)).toEqual(PATH.map(nameOf));
+  expect([...visited].filter(Boolean)).toEqual(COURSE_PATH.map(courseItemKey));
   for (const label of ['yourself', 'ours', 'covered'] as const)
     await on.button({ page }, learn.interview[label]).tap();
   await on.goTo({ page }, 'learn');

@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import type { Micros, Run, Scenario } from '../../src/library.ts';
 import { parseScenario } from '../../src/engine/scenario/schema.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
-import { firstRun } from '../../src/formats/scenario/run-file.ts';
+import { newRunOf } from '../../src/formats/scenario/run-file.ts';
 import { en } from '../../src/ui/text/editor/en.ts';
 import { en as words } from '../../src/ui/text/en.ts';
 
@@ -116,7 +116,7 @@ test('a scenario built in the editor has the same trace hash in the page and on 
 
   const file = await saved(page, button(editor, en.save));
   const scenario = scenarioOf(file.text);
-  const run = firstRun(scenario);
+  const run = newRunOf(scenario);
   expect(scenario.timeline.map(({ kind, at }) => [kind, at])).toEqual([
     ['cut', 1_200_000],
     ['invoke', 1_500_000],

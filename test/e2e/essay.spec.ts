@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import type { Locator, Page } from '@playwright/test';
 import sharp from 'sharp';
-import { ESSAY_PAGES } from '../../src/course/essay/files.ts';
+import { ESSAY_FILE_NAMES } from '../../src/course/essay/files.ts';
 import { loadEssayText } from '../../src/course/essay/text/load.ts';
 import { en as dialText } from '../../src/course/figure/dial/text/en.ts';
 import { expectAccessible } from './steps/axe.ts';
@@ -55,7 +55,7 @@ test.describe('without JavaScript', () => {
       page,
     }) => {
       const text = await loadEssayText(language);
-      await page.goto(`./cap/${ESSAY_PAGES[language]}`);
+      await page.goto(`./cap/${ESSAY_FILE_NAMES[language]}`);
       await expect(page).toHaveTitle(`${text.title} ${text.subtitle}`);
       await expect(page.locator('meta[name=description]')).toHaveAttribute(
         'content',
@@ -87,7 +87,7 @@ test('the essay’s first screen needs at most 120 KB in each language, under an
   request,
 }) => {
   const host = await serveUnderSubPath();
-  for (const address of Object.values(ESSAY_PAGES)) {
+  for (const address of Object.values(ESSAY_FILE_NAMES)) {
     const page = await browser.newPage();
     const sizes: Promise<[string, number]>[] = [];
     page.on('response', (response) =>
@@ -118,7 +118,7 @@ test('the essay’s first screen needs at most 120 KB in each language, under an
 for (const [width, address, tag] of [
   // CI covers this in test/e2e/essay.spec.ts ("nothing shifts as the essay’s figures come alive"), at 390 px.
   [1280, '', ' @prove'],
-  [390, ESSAY_PAGES.hi, ''],
+  [390, ESSAY_FILE_NAMES.hi, ''],
 ] as const) {
   test(`nothing shifts as the essay’s figures come alive, and one worker is left, at ${width} px${tag}`, async ({
     page,

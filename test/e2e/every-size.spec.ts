@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { BUILT_IN_SYSTEMS } from '../../src/course/content/systems/index.ts';
 import type { Run } from '../../src/engine/internal.ts';
-import { pays, paytm } from '../../src/course/content/systems/paytm/scenario.ts';
+import { paymentBy, paytmScenario } from '../../src/course/content/systems/paytm/scenario.ts';
 import { panelIds } from '../../src/app/state/panels.ts';
 import type { LinkContent } from '../../src/formats/link/link.ts';
 import { released } from '../released/fixture.ts';
@@ -137,8 +137,8 @@ const PENDING: Run = runOf('cp', {
 const BILLED: Run = runOf('ap', {
   scenario: 'paytm',
   interventions: [
-    ...paytm.timeline.filter(({ kind }) => kind !== 'heal'),
-    { ...pays('kabir-neft', 300), at: 40_000_000 },
+    ...paytmScenario.timeline.filter(({ kind }) => kind !== 'heal'),
+    { ...paymentBy('kabir-neft', 300), at: 40_000_000 },
   ],
 });
 

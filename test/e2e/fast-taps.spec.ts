@@ -1,15 +1,15 @@
 /** Taps the main button in every frame on a slow phone, and looks at each commit to the DOM. */
 import type { Page } from '@playwright/test';
-import { fragmentOf } from '../../src/course/lesson/links.ts';
+import { lessonStepFragment } from '../../src/course/lesson/links.ts';
 import { OPENING_SEED } from '../../src/app/run/first-run.ts';
 import { CLASSIC_SCENES } from '../../src/course/content/classics/index.ts';
 import { LESSONS } from '../../src/course/content/lessons/index.ts';
 import { BUILT_IN_SYSTEMS } from '../../src/course/content/systems/index.ts';
-import { loadText } from '../../src/course/content/systems/load-text.ts';
+import { loadSystemText } from '../../src/course/content/systems/load-text.ts';
 import { chaptersOf, mainDemos, planDemo } from '../../src/engine/internal.ts';
 import { scenesOf } from '../../src/formats/lesson/scenes.ts';
 import { en } from '../../src/ui/text/page/outcomes/en.ts';
-import { cellOf, filled } from '../../src/ui/text/readings.ts';
+import { metricCellText, fillMetricTemplate } from '../../src/ui/text/readings.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
 import { sample, sized } from '../tiers.ts';
@@ -100,7 +100,7 @@ for (const system of BUILT_IN_SYSTEMS) {
     page,
   }) => {
     test.slow();
-    const text = await loadText(name, 'en');
+    const text = await loadSystemText(name, 'en');
     await page.goto('./?systems');
     await page.locator(`[data-system="${name}"]`).click();
     await page.locator('.story-next').waitFor();
@@ -110,10 +110,15 @@ for (const system of BUILT_IN_SYSTEMS) {
         const { steps, end } = planDemo({ system, demo, text, scenario: name, seed: OPENING_SEED });
         const own = screens.filter(({ place }) => place === demo.id);
         const expected = [...steps, end].map(({ at, textKeys, values }) => ({
-          caption: filled(en, textKeys.map((key) => text[key]).join(' '), system.readings, values),
+          caption: fillMetricTemplate(
+            en,
+            textKeys.map((key) => text[key]).join(' '),
+            system.readings,
+            values,
+          ),
           time: at,
           table: columns
-            .map(({ reading }) => cellOf(en, system.readings, reading, values)[0])
+            .map(({ reading }) => metricCellText(en, system.readings, reading, values)[0])
             .join(' | '),
         }));
         const ending = expected.at(-1)!;
@@ -140,7 +145,7 @@ for (const lesson of sample([...LESSONS, ...CLASSIC_SCENES], ({ id }) => SAMPLE.
     page,
   }) => {
     test.slow();
-    await page.goto(`./#${fragmentOf({ lesson, stepIndex: 0 })}`);
+    await page.goto(`./#${lessonStepFragment({ lesson, stepIndex: 0 })}`);
     await page.locator('.story-next').waitFor();
     const screens = await tapThrough(page, 'dialog[open], .page');
     for (const [index, { from, until, part }] of scenesOf(lesson).entries()) {

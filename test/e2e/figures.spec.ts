@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import type { Frame, Page } from '@playwright/test';
-import { fragmentOf as stepFragment } from '../../src/course/lesson/links.ts';
+import { lessonStepFragment as stepFragment } from '../../src/course/lesson/links.ts';
 import { withLightTraffic } from '../../src/app/run/traffic.ts';
 import { lessonOfDemo } from '../../src/course/model.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import type { Point } from '../../src/ui/map/render/geometry.ts';
-import { figureCode } from '../../src/ui/share/embed-code.ts';
+import { figureEmbedHtml } from '../../src/ui/share/embed-code.ts';
 import { ISLAND_CITY, fragmentOf, openFreePlay, openRun, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
 import {
@@ -56,7 +56,9 @@ const MAPS = [0, 1, 3, EMBED];
 
 /** Six figures, and the embed as it was released, which begins locked. */
 async function openPost(page: Page, site: string): Promise<void> {
-  const figures = FIGURES.map((address, index) => figureCode(site + address, `Figure ${index}`));
+  const figures = FIGURES.map((address, index) =>
+    figureEmbedHtml(site + address, `Figure ${index}`),
+  );
   await openBlog(page, [...figures, RELEASED.replace('https://example.org/', site)]);
 }
 

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { check as commandCheck } from '../../src/cli/check.ts';
+import { checkCommand as commandCheck } from '../../src/cli/check.ts';
 import type { Mode } from '../../src/engine/internal.ts';
-import { runText } from '../../src/formats/history/run-histories.ts';
-import type { WrittenFormat } from '../../src/formats/history/write.ts';
+import { serializeRunHistories } from '../../src/formats/history/run-histories.ts';
+import type { HistoryFileFormat } from '../../src/formats/history/write.ts';
 import { en as share } from '../../src/ui/share/text/en.ts';
 import { en as lanes } from '../../src/ui/lanes/text/en.ts';
 import { edn } from '../tools/histories/formats/history-files.ts';
@@ -189,7 +189,7 @@ test('a scenario file dropped on the page is opened as a run, not checked as a h
 for (const [mode, format] of [
   ['ap', 'jsonl'],
   ['cp', 'edn'],
-] as const satisfies readonly (readonly [Mode, WrittenFormat])[]) {
+] as const satisfies readonly (readonly [Mode, HistoryFileFormat])[]) {
   // CI covers this in test/worker/check/history-check.test.ts ("export matches the CLI’s output").
   test(`the current run exports as ${format} and gets the same verdict from the CLI and the page @prove`, async ({
     page,
@@ -209,7 +209,7 @@ for (const [mode, format] of [
     const path = info.outputPath(download.suggestedFilename());
     await download.saveAs(path);
     const text = readFileSync(path, 'utf8');
-    expect(text).toBe(runText(replayed(run, MOMENT), format));
+    expect(text).toBe(serializeRunHistories(replayed(run, MOMENT), format));
 
     const found = await commandCheck([path]);
     expect(typeof found === 'string' ? null : found.exitCode).toBe(mode === 'ap' ? 1 : 0);

@@ -9,7 +9,7 @@ import { fragmentOf, runOf, waitForFreePlay } from './run-by-link.ts';
 import { focusDefect, listen } from './steps/hearing.ts';
 import { expect, speedUp, test } from './steps/test.ts';
 import { lessonPlaceOf } from '../../src/course/lesson/lesson-steps.ts';
-import { NUMBERED } from '../../src/course/lesson/talks.ts';
+import { SELF_STUDY_LESSONS } from '../../src/course/lesson/talks.ts';
 
 test.use({ hearsAnnouncer: true, savesData: true });
 
@@ -134,7 +134,7 @@ const KEYS = [
 /** These lead out of the app: to another page, the file picker or the printer. */
 const LEAVES = /print|download|open a file|manual|save|export/i;
 
-const LESSON = NUMBERED[0]!;
+const LESSON = SELF_STUDY_LESSONS[0]!;
 const { run, from } = scenesOf(LESSON)[0]!;
 
 const WALKS = [

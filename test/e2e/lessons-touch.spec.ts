@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { LESSONS } from '../../src/course/content/lessons/index.ts';
-import { ISLAND } from '../../src/formats/lesson/builders.ts';
-import { fragmentOf } from '../../src/course/lesson/links.ts';
+import { ISLAND_FIBRES } from '../../src/formats/lesson/builders.ts';
+import { lessonStepFragment } from '../../src/course/lesson/links.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { draw, finger, lineAcross } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
@@ -46,11 +46,11 @@ const setMode = (mode: RegExp) => (page: Page) =>
 /** What each exercise's caption and hint say to do. */
 const EXERCISES: Record<string, (page: Page) => Promise<void>> = {
   'refuse noSide': async (page) => {
-    await cut(page, ISLAND);
+    await cut(page, ISLAND_FIBRES);
     await swipe(page, ['western-line', 'airoli']);
   },
   'always loseOne': async (page) => {
-    await cut(page, ISLAND);
+    await cut(page, ISLAND_FIBRES);
     await payBothAndRepair(page);
   },
   'always withoutCut': async (page) => {
@@ -115,7 +115,7 @@ for (const { lesson, step, stepIndex, name } of sample(STEPS, (one) => SAMPLE.in
   const { gate, interventions, bet, exercise } = step;
   const open = async (page: Page, phase: string): Promise<void> => {
     await presetLanguage(page, 'en', true);
-    await page.goto(`/#${fragmentOf({ lesson, stepIndex })}`);
+    await page.goto(`/#${lessonStepFragment({ lesson, stepIndex })}`);
     await page.locator(`.stage:not([data-blank]) .lesson[data-phase=${phase}]`).waitFor();
     await page.locator('.map-sign').first().waitFor();
   };

@@ -1,8 +1,8 @@
 import type { Page, Route } from '@playwright/test';
 import { LESSONS } from '../../src/course/content/lessons/index.ts';
-import { dialAt } from '../../src/course/lesson/lesson-dials.ts';
-import { fragmentOf } from '../../src/course/lesson/links.ts';
-import { loadLearn } from '../../src/course/lesson/views/text/load.ts';
+import { dialForStep } from '../../src/course/lesson/lesson-dials.ts';
+import { lessonStepFragment } from '../../src/course/lesson/links.ts';
+import { loadLessonText } from '../../src/course/lesson/views/text/load.ts';
 import solutions from '../course/content/lessons/solutions.json' with { type: 'json' };
 import { axeViolations } from './steps/axe.ts';
 import { presetLanguage, sampleLanguage } from './steps/languages.ts';
@@ -130,7 +130,7 @@ for (const language of sampleLanguage('en')) {
     page,
   }) => {
     test.slow();
-    const { hall, lessons } = await loadLearn(language);
+    const { hall, lessons } = await loadLessonText(language);
     await presetLanguage(page, language, true);
     await page.goto('/?teach');
     await page.evaluate(() => {
@@ -199,12 +199,13 @@ for (const language of sampleLanguage('en')) {
       await presetLanguage(page, language, true);
       for (const [stepIndex, step] of lesson.steps.entries()) {
         const { bet, exercise, figure, gate, duration, result, caption: say } = step;
-        const dial = dialAt(lesson, stepIndex);
+        const dial = dialForStep(lesson, stepIndex);
         if (!bet && !exercise && !figure && !dial) continue;
         // A step that waits for nothing plays at once, and its result replaces its caption.
         const caption = bet || gate ? say : (result ?? say);
-        await page.goto(`/#${fragmentOf({ lesson, stepIndex })}`);
-        const words: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
+        await page.goto(`/#${lessonStepFragment({ lesson, stepIndex })}`);
+        const words: Record<string, Record<string, string>> = (await loadLessonText(language))
+          .lessons;
         await expect(page.locator('.story-caption')).toContainText(
           words[lesson.id]![caption!]!.split('{')[0]!,
         );

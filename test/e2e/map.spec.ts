@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test';
-import { NOTHING_SAVED } from '../../src/app/persistence/saved.ts';
+import { DEFAULT_PREFERENCES } from '../../src/app/persistence/saved.ts';
 import { initialState } from '../../src/app/run/initial.ts';
 import { en } from '../../src/ui/text/en.ts';
-import { MUMBAI } from '../../src/ui/map/atlas/mumbai.ts';
-import { contains, grown } from '../../src/ui/map/render/geometry.ts';
-import { kindFor } from '../../src/ui/map/render/layout.ts';
-import { mapModel } from '../../src/ui/map/run/map-model.ts';
-import { takePicture } from '../../src/worker/run/picture.ts';
+import { MUMBAI_ATLAS } from '../../src/ui/map/atlas/mumbai.ts';
+import { containsRect, inflateRect } from '../../src/ui/map/render/geometry.ts';
+import { layoutKindFor } from '../../src/ui/map/render/layout.ts';
+import { buildMapModel } from '../../src/ui/map/run/map-model.ts';
+import { captureFrame } from '../../src/worker/run/picture.ts';
 import { takeSummary } from '../../src/worker/run/summary.ts';
 import { boxesOf, layoutOf } from '../ui/map/boxes.ts';
 import { ISLAND_CITY, fragmentOf, openRun, replayed, runOf } from './run-by-link.ts';
@@ -94,7 +94,7 @@ test('the page draws boards, pins and labels in the boxes that are computed with
   const { scenario } = simulation;
   const summary = takeSummary(simulation);
   const state = {
-    ...initialState(NOTHING_SAVED, false),
+    ...initialState(DEFAULT_PREFERENCES, false),
     guided: null,
     scenario,
     summary,
@@ -131,17 +131,19 @@ test('the page draws boards, pins and labels in the boxes that are computed with
     await page.setViewportSize({ width, height: width === 360 ? 640 : 720 });
     await expect(async () => {
       const { frame, drawn } = await measure();
-      const model = mapModel(
+      const model = buildMapModel(
         en,
         state,
-        takePicture(simulation).replicas,
-        kindFor(frame) === 'phone',
+        captureFrame(simulation).replicas,
+        layoutKindFor(frame) === 'phone',
       );
-      const boxes = boxesOf(layoutOf(MUMBAI, model, frame), model);
+      const boxes = boxesOf(layoutOf(MUMBAI_ATLAS, model, frame), model);
       expect(boxes.filter(({ id }) => id.startsWith('side'))).toHaveLength(2);
       expect(drawn).toHaveLength(boxes.length);
       // The margin is for a board's frame, and for the space above and below a line of text.
-      expect(boxes.filter(({ rect }, i) => !contains(grown(rect, 4), drawn[i]!))).toEqual([]);
+      expect(boxes.filter(({ rect }, i) => !containsRect(inflateRect(rect, 4), drawn[i]!))).toEqual(
+        [],
+      );
     }).toPass({ timeout: 20_000 });
   }
 });

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { addressOf } from '../../src/app/state/destinations.ts';
+import { pageQueryParameter } from '../../src/app/state/destinations.ts';
 import { released } from '../released/fixture.ts';
 import { followLink, runOf } from './run-by-link.ts';
 import { axeViolations } from './steps/axe.ts';
@@ -21,7 +21,7 @@ const OTHERS = PAGE_RECORDS.map(({ id }) => id).filter((id) => id !== 'tools');
 async function expectPage(page: Page, id: PanelId, language: Language = 'en'): Promise<void> {
   await expect(on.fullPage({ page })).toHaveAttribute('data-page', id);
   await expect(page).toHaveTitle(`${pageTitles(language)[id]} · ${CATALOGUES[language].app.name}`);
-  await expect(page).toHaveURL(new RegExp(`\\?${addressOf(id)}\\b`));
+  await expect(page).toHaveURL(new RegExp(`\\?${pageQueryParameter(id)}\\b`));
   await expect(page.locator('.stage')).toBeHidden();
 }
 

@@ -1,7 +1,7 @@
 import { MUMBAI_CUTS, MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
 import { en as live } from '../../src/ui/meters/text/en.ts';
 import { en as words } from '../../src/ui/text/en.ts';
-import { factor, list } from '../../src/ui/text/format.ts';
+import { formatSpeed, list } from '../../src/ui/text/format.ts';
 import { fibreName, shortPlaceName } from '../../src/ui/text/names.ts';
 import { en as panels } from '../../src/ui/text/panels/en.ts';
 import { en as proof } from '../../src/ui/proof/text/en.ts';
@@ -37,7 +37,7 @@ async function close(visit: Visit): Promise<void> {
 /** Sets a fixed speed of `times` simulated seconds per second, which turns off slow motion. */
 async function atSpeed(visit: Visit, times: number): Promise<void> {
   await activate(visit, 'speed');
-  await visit.page.getByRole('radio', { name: factor(times), exact: true }).check();
+  await visit.page.getByRole('radio', { name: formatSpeed(times), exact: true }).check();
   await close(visit);
 }
 

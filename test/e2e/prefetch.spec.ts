@@ -1,5 +1,5 @@
 import { en } from '../../src/ui/text/en.ts';
-import type { ToWorker } from '../../src/worker/shared/messages.ts';
+import type { ToWorkerMessage } from '../../src/worker/shared/messages.ts';
 import { expectHash, openRun, replayed, runOf } from './run-by-link.ts';
 import { expect, test } from './steps/test.ts';
 
@@ -15,7 +15,7 @@ test('switching the consistency mode and back reuses the web workers that have a
     /** The consistency modes that each worker has loaded. */
     const hosted = new Map<Worker, Set<string>>();
     window.Worker = class extends Worker {
-      override postMessage(message: ToWorker, transfer?: object): void {
+      override postMessage(message: ToWorkerMessage, transfer?: object): void {
         if (message.type === 'load') {
           hosted.set(
             this,

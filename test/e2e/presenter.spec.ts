@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
-import { dialAt } from '../../src/course/lesson/lesson-dials.ts';
-import { stopsOf } from '../../src/course/lesson/talks.ts';
+import { dialForStep } from '../../src/course/lesson/lesson-dials.ts';
+import { stepsOfTalk } from '../../src/course/lesson/talks.ts';
 import { DIALS } from '../../src/course/content/dials/dials.ts';
-import { loadLearn } from '../../src/course/lesson/views/text/load.ts';
+import { loadLessonText } from '../../src/course/lesson/views/text/load.ts';
 import { LANGUAGE_CHOICES } from '../../src/ui/text/load.ts';
 import { fragmentOf, runOf } from './run-by-link.ts';
 import { activate, control } from './steps/controls.ts';
@@ -93,8 +93,8 @@ test('the 20-minute presentation can be run from start to end with a presentatio
 }) => {
   test.setTimeout(480_000);
   await speedUp(page);
-  const { hall, card, desk, task } = await loadLearn('en');
-  const stops = stopsOf(20);
+  const { hall, card, desk, task } = await loadLessonText('en');
+  const stops = stepsOfTalk(20);
   const intro = page.getByRole('dialog', { name: hall.intro });
   const end = page.getByRole('dialog', { name: card.theorem });
   const isAt = (stepNumber: number) =>
@@ -123,7 +123,7 @@ test('the 20-minute presentation can be run from start to end with a presentatio
     await expect(page.locator('.lesson')).toHaveAttribute('data-phase', /done|waiting/, {
       timeout: 60_000,
     });
-    const dial = dialAt(lesson, stepIndex);
+    const dial = dialForStep(lesson, stepIndex);
     const stopCount = dial ? DIALS[dial].stops.length : 0;
     for (let stop = 1; stop < stopCount; stop++) {
       const figure = page.locator(`.dial[data-dial=${dial}]`);

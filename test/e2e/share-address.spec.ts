@@ -3,8 +3,8 @@ import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
 import { encode } from 'uqr';
-import { networkAddresses, ownUrl } from '../../src/cli/network.ts';
-import { pageServer } from '../../src/cli/page-server.ts';
+import { networkAddresses, localUrl } from '../../src/cli/network.ts';
+import { createPageServer } from '../../src/cli/page-server.ts';
 import { readSite } from '../../src/cli/site.ts';
 import { CLI_WORDS } from '../../src/cli/text/index.ts';
 import { CLASSROOM, HAS_SECOND_LOOPBACK } from '../cli/interfaces.ts';
@@ -19,10 +19,13 @@ const DIST = fileURLToPath(new URL('../../dist', import.meta.url));
 async function inClassroom(visit: (own: string, network: string) => Promise<void>): Promise<void> {
   const bound = () => server.address() as AddressInfo;
   const network = (): string[] => networkAddresses(bound(), CLASSROOM).map(({ url }) => url);
-  const server = pageServer(readSite(DIST, '', CLI_WORDS.en).files, network).listen(0, '0.0.0.0');
+  const server = createPageServer(readSite(DIST, '', CLI_WORDS.en).files, network).listen(
+    0,
+    '0.0.0.0',
+  );
   await once(server, 'listening');
   try {
-    await visit(ownUrl(bound()), network()[0]!);
+    await visit(localUrl(bound()), network()[0]!);
   } finally {
     server.close().closeAllConnections();
   }

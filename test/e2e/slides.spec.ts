@@ -1,6 +1,11 @@
 import type { Page } from '@playwright/test';
 import { lessonPlaceOf } from '../../src/course/lesson/lesson-steps.ts';
-import { NUMBERED, TALKS, stopsOf, talkRows } from '../../src/course/lesson/talks.ts';
+import {
+  SELF_STUDY_LESSONS,
+  TALK_LENGTHS_MINUTES,
+  stepsOfTalk,
+  segmentsOfTalk,
+} from '../../src/course/lesson/talks.ts';
 import { scenesOf } from '../../src/formats/lesson/scenes.ts';
 import type { Lesson } from '../../src/formats/lesson/types.ts';
 import { text as irctc } from '../../src/course/content/systems/irctc/text/en.ts';
@@ -65,7 +70,7 @@ async function openLesson(page: Page, lesson: Lesson, index: number) {
   await page.locator('.story-step').waitFor();
 }
 
-const LESSON = NUMBERED[0]!;
+const LESSON = SELF_STUDY_LESSONS[0]!;
 const QUESTION = LESSON.steps.findIndex(({ bet }) => bet);
 
 const SCREENS: Record<string, (page: Page) => Promise<void>> = {
@@ -206,7 +211,7 @@ test('printing a lesson from Teach neither finishes it nor loses the place in it
   expect(await page.evaluate(() => Object.keys(localStorage).join())).not.toContain('finished');
 });
 
-for (const minutes of TALKS)
+for (const minutes of TALK_LENGTHS_MINUTES)
   test(`the deck of the ${minutes}-minute talk has its definitions, results, solutions and summary, in large type @prove`, async ({
     page,
   }) => {
@@ -223,12 +228,12 @@ for (const minutes of TALKS)
     const small = await smallTexts(page, svgs);
     expect(small.filter((line) => !line.endsWith(learn.lessons.election.credit))).toEqual([]);
     const seen: Partial<Record<string, string[]>> = learn.card.seen;
-    for (const { id } of talkRows(minutes))
+    for (const { id } of segmentsOfTalk(minutes))
       expect(pages.at(-1)).toContain(squeezed(seen[id]?.[1] ?? ''));
     if (minutes === 45)
       for (const term of ['R + W > N', 'Raft', 'election'])
         expect(pages.slice(0, -1).join()).toContain(squeezed(term));
-    const stops = stopsOf(minutes).map(({ lesson, stepIndex }) => lesson.steps[stepIndex]!);
+    const stops = stepsOfTalk(minutes).map(({ lesson, stepIndex }) => lesson.steps[stepIndex]!);
     const pagesWith = (text: string) => pages.filter((one) => one.includes(squeezed(text)));
     expect(pagesWith(words.stage.runResult)).toHaveLength(stops.filter(({ bet }) => bet).length);
     expect(pagesWith(learn.task.reachesGoal)).toHaveLength(

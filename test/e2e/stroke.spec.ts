@@ -1,6 +1,6 @@
 import { sideTitle } from '../../src/ui/wording/sides.ts';
 import { mumbai, MUMBAI_CUTS, MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
-import { fibreName, inGroupName, placeName } from '../../src/ui/text/names.ts';
+import { fibreName, sideNameInSentence, placeName } from '../../src/ui/text/names.ts';
 import { activate } from './steps/controls.ts';
 import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';
@@ -94,7 +94,7 @@ test('cutting a link that has a detour reroutes messages, and a toast shows the 
   const more = {
     via: placeName(words, 'vashi'),
     extraLatency: 24_000,
-    joinedRegion: inGroupName(words, 'south'),
+    joinedRegion: sideNameInSentence(words, 'south'),
   };
   await expect(page.getByText(words.notices.reroutedOneMore(more))).toBeVisible();
   await expect(on.cable(visit, 'harbour', false)).toHaveClass(/map-cable-asked/);

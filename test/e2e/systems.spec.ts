@@ -1,7 +1,7 @@
 /** Plays every demo of every system to its end, at laptop and phone size. */
 import type { Page } from '@playwright/test';
 import { BUILT_IN_SYSTEMS } from '../../src/course/content/systems/index.ts';
-import { loadText } from '../../src/course/content/systems/load-text.ts';
+import { loadSystemText } from '../../src/course/content/systems/load-text.ts';
 import { mainDemos } from '../../src/engine/internal.ts';
 import type { Demo } from '../../src/engine/internal.ts';
 import { en as story } from '../../src/course/systems/story/text/en.ts';
@@ -12,8 +12,8 @@ import * as on from './steps/page.ts';
 import { expect, test, speedUp } from './steps/test.ts';
 import { sample } from '../tiers.ts';
 import {
-  furtherParts,
-  opensPart,
+  optionalDemosByChapter,
+  isFirstDemoOfChapter,
   predictionBefore,
 } from '../../src/course/systems/story/story-order.ts';
 
@@ -87,7 +87,7 @@ for (const system of sample(BUILT_IN_SYSTEMS, ({ scenario }) => scenario.name ==
   }) => {
     test.slow();
     await speedUp(page);
-    const text = await loadText(name, 'en');
+    const text = await loadSystemText(name, 'en');
     const next = page.locator('.story-next');
     const ending = page.locator('.story-conclusion');
     await page.goto('./?systems');
@@ -106,7 +106,7 @@ for (const system of sample(BUILT_IN_SYSTEMS, ({ scenario }) => scenario.name ==
     const main = mainDemos(system);
     const watch = async (demo: Demo): Promise<void> => {
       const { id, endings = [] } = demo;
-      if (demo !== main[0] && opensPart(system, demo)) {
+      if (demo !== main[0] && isFirstDemoOfChapter(system, demo)) {
         await expect(page.locator('.story-setting')).toBeInViewport();
         await next.click();
       }
@@ -136,7 +136,7 @@ for (const system of sample(BUILT_IN_SYSTEMS, ({ scenario }) => scenario.name ==
     await expect(summary).toBeInViewport();
     await expectWholePage(page, 'at the summary');
     await expectAccessible(page);
-    for (const [index, { chapter, demos }] of furtherParts(system).entries()) {
+    for (const [index, { chapter, demos }] of optionalDemosByChapter(system).entries()) {
       await page.locator('.story-further').getByRole('button').nth(index).click();
       for (const demo of demos) {
         await watch(demo);

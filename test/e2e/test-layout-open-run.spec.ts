@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
 import { countOutcomes } from '../../src/engine/internal.ts';
-import { incidentIn } from '../../src/tools/model.ts';
+import { simulateIncident } from '../../src/tools/model.ts';
 import type { Intervention } from '../../src/engine/internal.ts';
 import { en as words } from '../../src/ui/text/en.ts';
-import { NUMBER_FIELD } from '../../src/ui/text/number-field.ts';
+import { NUMBER_FIELD_MESSAGES } from '../../src/ui/text/number-field.ts';
 import { en as says } from '../../src/tools/test-layout/text/operate/en.ts';
 import { en as grid } from '../../src/tools/test-layout/grid/text/en.ts';
 import { ISLAND_CITY, openRun, readShareLink, replayed, runOf } from './run-by-link.ts';
@@ -11,7 +11,7 @@ import { axeViolations, injectAxe } from './steps/axe.ts';
 import { activate, control } from './steps/controls.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
-import { outcomeSum } from '../../src/ui/wording/outcome-parts.ts';
+import { outcomeBreakdownText } from '../../src/ui/wording/outcome-parts.ts';
 import { inspect } from './steps/inspect.ts';
 
 test.use({ savesData: true, contextOptions: { reducedMotion: 'reduce' } });
@@ -30,7 +30,7 @@ test('the monitoring panel shows the alerts raised by a partition, and prints an
 }) => {
   const cut: Intervention = { kind: 'cut', at: 3_000_000, fibres: ISLAND_CITY };
   const run = runOf('cp', { interventions: [cut], settings: [{ path: 'crowd.size', value: 10 }] });
-  const { unansweredOrInconsistent: failedCount, requests: requestCount } = incidentIn({
+  const { unansweredOrInconsistent: failedCount, requests: requestCount } = simulateIncident({
     run,
     until: 7_000_000,
   })!;
@@ -44,7 +44,7 @@ test('the monitoring panel shows the alerts raised by a partition, and prints an
   await expect(errors).toContainText(says.monitor.quiet);
   await errors.getByRole('spinbutton').blur();
   await errors.getByRole('spinbutton').fill('many');
-  await expect(errors).toContainText(NUMBER_FIELD.en.inUse({ value: '90.5' }));
+  await expect(errors).toContainText(NUMBER_FIELD_MESSAGES.en.inUse({ value: '90.5' }));
   await expect(panel).not.toContainText('True: fault at 3.0');
   await panel.getByLabel(says.monitor.truth).check();
   await expect(panel).toContainText('True: fault at 3.0');
@@ -73,7 +73,7 @@ test('the report opened from the dashboard shows the run’s anomaly counts, and
   await page.getByRole('tab', { name: 'Incident' }).click();
   await on.panel({ page }).getByText('Report', { exact: true }).click();
   const panel = on.panel({ page });
-  await expect(panel).toContainText(outcomeSum(says, outcomes));
+  await expect(panel).toContainText(outcomeBreakdownText(says, outcomes));
   const row = panel.getByRole('row', { name: says.classes['chosen-availability'].name });
   const count = row.getByRole('button').first();
   const n = Number(await count.textContent());

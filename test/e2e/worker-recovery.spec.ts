@@ -1,7 +1,7 @@
 /** Kills workers at random times and checks recovery. Recovery time varies by machine, so it is only reported. */
 import type { Page } from '@playwright/test';
 import type { LinkBranch } from '../../src/formats/link/others.ts';
-import { AHEAD } from '../../src/worker/shared/messages.ts';
+import { LOOKAHEAD_TIME } from '../../src/worker/shared/messages.ts';
 import { fragmentOf, openFreePlay, readShareLink, replayed, runOf } from './run-by-link.ts';
 import { activate } from './steps/controls.ts';
 import { expect, test } from './steps/test.ts';
@@ -69,7 +69,7 @@ async function untilRecovered(page: Page): Promise<void> {
   await page.waitForFunction((ahead) => {
     const { born } = window as unknown as { readonly born: Watched[] };
     return (born.findLast((worker) => worker.shownMs)?.lead ?? 0) >= ahead;
-  }, AHEAD);
+  }, LOOKAHEAD_TIME);
 }
 
 const RUN = runOf('ap');

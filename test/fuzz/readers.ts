@@ -2,30 +2,30 @@
 import { deflateSync, strToU8 } from 'fflate';
 import * as fc from 'fast-check';
 import { BUILT_IN } from '../../src/course/content/systems/index.ts';
-import { loadText } from '../../src/course/content/systems/load-text.ts';
+import { loadSystemText } from '../../src/course/content/systems/load-text.ts';
 import {
   LIMITS,
   builtIn,
   createSimulation,
-  runOf,
+  runOfSystem,
   systemOf,
-  valuesOf,
+  evaluateReadings,
 } from '../../src/engine/internal.ts';
 import type { Run } from '../../src/engine/internal.ts';
 import type { SeededRandom } from '../../src/engine/dice.ts';
-import { drawRun } from '../../src/tools/model/swarm/draw.ts';
+import { drawSwarmRun } from '../../src/tools/model/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/bugs/profile.ts';
-import { TRAINS } from '../../src/course/content/systems/trains/index.ts';
-import { UPI } from '../../src/course/content/systems/upi/index.ts';
+import { TRAINS_SYSTEM } from '../../src/course/content/systems/trains/index.ts';
+import { UPI_SYSTEM } from '../../src/course/content/systems/upi/index.ts';
 import { readJson } from '../../src/formats/scenario/json.ts';
-import { systemText } from '../../src/formats/scenario/system-file.ts';
+import { serializeSystemFile } from '../../src/formats/scenario/system-file.ts';
 import { judgeRecord, recordVerdict } from '../../src/tools/histories/formats/check.ts';
 import { decompress, fromBase64Url, toBase64Url } from '../../src/formats/link/bytes.ts';
 import { DICTIONARY_1 } from '../../src/formats/link/dictionary.ts';
 import { encodeLink } from '../../src/formats/link/link.ts';
 import { problemText } from '../../src/ui/text/problems.ts';
 import { en as problems } from '../../src/ui/text/problems/en.ts';
-import { openFragment, openText } from '../../src/app/persistence/documents.ts';
+import { decodeFragment, parseRunFileText } from '../../src/app/persistence/documents.ts';
 import type { OpenResult } from '../../src/app/persistence/documents.ts';
 import { RICH } from '../formats/link/rich.ts';
 import { NOTATIONS, historyArbitrary, read } from '../tools/histories/formats/history-files.ts';
@@ -37,7 +37,7 @@ interface Reader {
   readonly answer: (text: string, dice: SeededRandom) => string;
 }
 
-const DRAWN = Array.from({ length: 12 }, (_, i) => drawRun(i + 1, DEFAULT_PROFILE));
+const DRAWN = Array.from({ length: 12 }, (_, i) => drawSwarmRun(i + 1, DEFAULT_PROFILE));
 const RELEASED = Object.values(
   import.meta.glob<string>('../formats/link/saved/*.link', {
     query: '?raw',
@@ -101,7 +101,7 @@ const links: Reader = {
     const level = text.length < STORED_MAX && dice.chance(80) ? 0 : 1;
     return `1.${toBase64Url(deflateSync(strToU8(text), { level, dictionary: DICTIONARY }))}`;
   },
-  answer: (text, dice) => answerOf(openFragment(text), dice),
+  answer: (text, dice) => answerOf(decodeFragment(text), dice),
 };
 
 /**
@@ -126,12 +126,15 @@ const scenarios: Reader = {
     if (dice.chance(20)) return corruptText(file, dice);
     return JSON.stringify(corruptData(JSON.parse(file), dice));
   },
-  answer: (text, dice) => answerOf(openText(text), dice),
+  answer: (text, dice) => answerOf(parseRunFileText(text), dice),
 };
 
 const SYSTEMS = await Promise.all(
-  [TRAINS, UPI].map(async (system) =>
-    systemText({ ...system, text: { en: await loadText(system.scenario.name, 'en') } }),
+  [TRAINS_SYSTEM, UPI_SYSTEM].map(async (system) =>
+    serializeSystemFile({
+      ...system,
+      text: { en: await loadSystemText(system.scenario.name, 'en') },
+    }),
   ),
 );
 
@@ -154,8 +157,8 @@ const systems: Reader = {
       ...(json.ok && (json.value.value as object)),
     };
     const record = systemOf({ ...builtIn('trains')!, system })?.record;
-    if (record) valuesOf(record.readings, createSimulation(runOf(record, {}, 1)));
-    return answerOf(openText(text), dice);
+    if (record) evaluateReadings(record.readings, createSimulation(runOfSystem(record, {}, 1)));
+    return answerOf(parseRunFileText(text), dice);
   },
 };
 

@@ -1,6 +1,6 @@
 /** A fake Worker that tests control. As in browsers, the page can detect its death only by the release of its Web Lock. */
 import { vi } from 'vitest';
-import { holdLifeline } from '../../src/worker/base/lifeline.ts';
+import { holdLivenessLock } from '../../src/worker/base/lifeline.ts';
 
 interface FakeWorkerHandle {
   readonly asked: readonly unknown[];
@@ -44,7 +44,7 @@ export function openBrowser(): Browser {
       this.name = name;
       const say = (data: unknown): void =>
         void this.dispatchEvent(new MessageEvent('message', { data }));
-      holdLifeline({ name, postMessage: say });
+      holdLivenessLock({ name, postMessage: say });
       const { asked } = this;
       born.push({ asked, say, alive: () => this.alive, kill: () => this.terminate() });
     }

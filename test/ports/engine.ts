@@ -1,10 +1,10 @@
 /** The engine's workers and the animation frames, on this thread and on the test's clock. */
 import { createSimulation } from '../../src/library.ts';
-import type { OpenChannel } from '../../src/worker/client/channel.ts';
-import type { FromWorker, ToWorker } from '../../src/worker/shared/messages.ts';
-import { openMailbox } from '../../src/worker/run/mailbox.ts';
-import { serve } from '../../src/worker/run/serve.ts';
-import type { ServePorts } from '../../src/worker/run/serve.ts';
+import type { OpenWorkerChannel } from '../../src/worker/client/channel.ts';
+import type { FromWorkerMessage, ToWorkerMessage } from '../../src/worker/shared/messages.ts';
+import { createMailbox } from '../../src/worker/run/mailbox.ts';
+import { createRunHandler } from '../../src/worker/run/serve.ts';
+import type { RunHandlerPorts } from '../../src/worker/run/serve.ts';
 import { QueryRunner } from '../../src/worker/run/queries.ts';
 
 export interface EngineOptions {
@@ -15,7 +15,7 @@ export interface EngineOptions {
   /** Maximum messages delivered per frame. The rest wait for the next frame. */
   readonly mailsPerFrame?: number;
   readonly createSimulation?: typeof createSimulation;
-  readonly onPost?: (message: ToWorker) => void;
+  readonly onPost?: (message: ToWorkerMessage) => void;
   /** Lazy-loads the full engine. If omitted, the full engine is available from the start. */
   readonly loadFullEngine?: () => Promise<typeof createSimulation>;
 }
@@ -42,15 +42,15 @@ export function fakeEngine(options: EngineOptions = {}) {
   const open: (() => void)[] = [];
   const ticks = new Set<(elapsedMs: number) => void>();
 
-  const openChannel: OpenChannel = (hear, died) => {
+  const openChannel: OpenWorkerChannel = (hear, died) => {
     opened++;
     silent = false;
     open.push(died);
     let closed = false;
     const behind = opened > 1 ? (options.besideFrames ?? 0) : 0;
-    const served: Omit<ServePorts, 'createSimulation'> = {
+    const served: Omit<RunHandlerPorts, 'createSimulation'> = {
       wallMs: () => (wall += options.lookMs ?? 0),
-      post: (message: FromWorker, transfer) => {
+      post: (message: FromWorkerMessage, transfer) => {
         const sent = structuredClone(message, { transfer });
         const deliver = (): void => {
           if (!closed) hear(sent);
@@ -63,10 +63,13 @@ export function fakeEngine(options: EngineOptions = {}) {
     };
     const { loadFullEngine } = options;
     const hearServer = loadFullEngine
-      ? openMailbox({ ...served, loadFullEngine })
-      : serve({ ...served, createSimulation: options.createSimulation ?? createSimulation });
+      ? createMailbox({ ...served, loadFullEngine })
+      : createRunHandler({
+          ...served,
+          createSimulation: options.createSimulation ?? createSimulation,
+        });
     return {
-      post: (message: ToWorker, transfer) => {
+      post: (message: ToWorkerMessage, transfer) => {
         options.onPost?.(message);
         const sent = structuredClone(message, { transfer });
         mail.push(() => (closed || silent ? undefined : hearServer(sent)));

@@ -1,7 +1,7 @@
 import { beforeAll, vi } from 'vitest';
-import { taskReplies } from '../../src/engine/task-runner.ts';
+import { runTaskToReplies } from '../../src/engine/task-runner.ts';
 import type {
-  OpenTaskWorker,
+  TaskWorkerFactory,
   TaskReply,
   TaskRequest,
   TaskTable,
@@ -19,13 +19,13 @@ export function fakeTaskWorkers(ignored: readonly string[] = []) {
   const replies: TaskReply[] = [];
   const pending = new Map<(reply: TaskReply) => void, Iterator<TaskReply>>();
   let closed = 0;
-  const open: OpenTaskWorker = (onReply) => {
+  const open: TaskWorkerFactory = (onReply) => {
     const tasks = createTasks();
     return {
       send: (request) => {
         requests.push(request);
         if (!ignored.includes(request.name))
-          pending.set(onReply, taskReplies(tasks, structuredClone(request)));
+          pending.set(onReply, runTaskToReplies(tasks, structuredClone(request)));
       },
       close: () => {
         closed++;
@@ -52,7 +52,7 @@ export const fakeLessonWorkers = (withSeeds = false) =>
   fakeTaskWorkers(withSeeds ? [] : ['lessonSeeds']);
 
 /** A worker that answers by itself, once the caller has returned. */
-export const openEagerWorker: OpenTaskWorker = (...listeners) => {
+export const openEagerWorker: TaskWorkerFactory = (...listeners) => {
   const workers = fakeTaskWorkers();
   const { send, close } = workers.open(...listeners);
   return {
@@ -65,9 +65,9 @@ export const openEagerWorker: OpenTaskWorker = (...listeners) => {
 };
 
 /** Makes `open` the task workers that the page starts, in the tests of this file. Other workers never answer. */
-export function stubTaskWorkers(open: OpenTaskWorker = openEagerWorker): void {
+export function stubTaskWorkers(open: TaskWorkerFactory = openEagerWorker): void {
   class FakeWorker extends EventTarget {
-    private readonly worker: ReturnType<OpenTaskWorker> | undefined;
+    private readonly worker: ReturnType<TaskWorkerFactory> | undefined;
 
     constructor(_: string, { name = '' }: WorkerOptions) {
       super();

@@ -1,5 +1,5 @@
 /** The workers that check histories, on this thread. Messages are cloned, as `postMessage` does. */
-import { serveJudge } from '../../src/entries/checker.ts';
+import { createCheckerHandler } from '../../src/entries/checker.ts';
 
 function fakeWorkers<Question, Answer>(
   serve: (post: (answer: Answer) => void) => (question: Question) => void,
@@ -36,5 +36,5 @@ function fakeWorkers<Question, Answer>(
 /** Their clock advances by `lookMs` each time it is read. */
 export function fakeCheckWorkers(lookMs = 1000) {
   let wall = 0;
-  return fakeWorkers((post) => serveJudge({ wallMs: () => (wall += lookMs), post }));
+  return fakeWorkers((post) => createCheckerHandler({ wallMs: () => (wall += lookMs), post }));
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { figuresOfRecording } from '../../src/tools/histories/formats/recording.ts';
+import { measureRecording } from '../../src/tools/histories/formats/recording.ts';
 import { root } from '../cli/command.ts';
 import { pageAt } from '../docs/pages.ts';
 import { modelledHistory } from './modelled.ts';
@@ -17,7 +17,7 @@ test.each([
   ['Tunable', () => modelledHistory('tunable', 1)],
   ['Cassandra, `QUORUM`', recorded('cassandra-quorum-none')],
 ])('the documented figures for %s are those of its history of the experiment', (name, history) => {
-  const { lanes, stale, dirty, lost } = figuresOfRecording(history());
+  const { lanes, stale, dirty, lost } = measureRecording(history());
   const answered = lanes.pairs
     .flatMap(({ reads, writes }) => [reads, writes])
     .map((lane) => `${lane.answeredInFault} of ${lane.askedInFault}`);

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { pageIn } from '../../src/app/state/destinations.ts';
-import { successorOf } from '../../src/app/state/panels.ts';
+import { pageInQuery } from '../../src/app/state/destinations.ts';
+import { resolveStoredPanelId } from '../../src/app/state/panels.ts';
 import { DATABASE_IDS } from '../../src/course/content/answers/databases.ts';
 import { QUESTION_IDS } from '../../src/course/content/answers/questions.ts';
-import { recordingAt } from '../../src/course/learn/databases/recordings.ts';
+import { findRecordingByName } from '../../src/course/learn/databases/recordings.ts';
 import { installFeatures } from '../../src/ui/kit/registry.ts';
 import { FEATURES } from '../../src/entries/features.ts';
 import { released } from './fixture.ts';
@@ -15,7 +15,7 @@ const { pages, questions, databases } = JSON.parse(released('addresses.json', '9
 test.each(Object.entries<string>(pages))(
   '%s opens the page %s, or its successor',
   (address, page) => {
-    expect(pageIn(address)).toBe(successorOf(page) ?? page);
+    expect(pageInQuery(address)).toBe(resolveStoredPanelId(page) ?? page);
   },
 );
 
@@ -26,5 +26,5 @@ test('every released `?question=ID` and `?databases=ID` still names one', () => 
 
 test('every released address of a recording opens that recording', () => {
   const { recordings } = JSON.parse(released('addresses.json', '92705343b'));
-  expect(recordings.map((id: string) => recordingAt(id)?.id)).toEqual(recordings);
+  expect(recordings.map((id: string) => findRecordingByName(id)?.id)).toEqual(recordings);
 });

@@ -1,7 +1,7 @@
 /** Boards, puzzles and saved runs, as release `00d30214f` stored and shared them. */
 import { expect, onTestFinished, test } from 'vitest';
 import { createWorkLibrary } from '../../src/app/my-work/library.ts';
-import { boardOf } from '../../src/whiteboard/model.ts';
+import { boardFromRun } from '../../src/whiteboard/model.ts';
 import { restoreBackup } from '../../src/playground/my-work/backup.ts';
 import { BoardStorage } from '../../src/whiteboard/storage.ts';
 import { gradeAnswer } from '../../src/course/homework/formats/grade.ts';
@@ -27,7 +27,7 @@ function reopen() {
 }
 
 function expectStaleRead(run, traceHash: string): void {
-  const { board, skipped } = boardOf(run)!;
+  const { board, skipped } = boardFromRun(run)!;
   expect([answersOf(board), skipped]).toEqual([['ok', 0], 0]);
   expect(board.simulation.traceHash()).toBe(traceHash);
 }

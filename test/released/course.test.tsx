@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { PATH } from '../../src/course/content/chapters.ts';
+import { COURSE_PATH } from '../../src/course/content/chapters.ts';
 import { en } from '../../src/course/path/text/en.ts';
 import { en as lessons } from '../../src/course/content/lessons/text/en.ts';
 import { renderAt } from '../ui/shell/render-app.tsx';
@@ -22,7 +22,7 @@ it.each([
       readFileSync(`test/released/${release}/storage.json`, 'utf8'),
     );
     await renderAt('?learn', { saved: new Map(Object.entries({ ...entries, ...more })) });
-    await screen.findByText(en.progress({ done: 1, total: PATH.length }));
+    await screen.findByText(en.progress({ done: 1, total: COURSE_PATH.length }));
     expect(screen.getByRole('button', { name: /^Done/, hidden: true })).toHaveTextContent(row);
   },
 );

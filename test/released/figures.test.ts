@@ -5,17 +5,17 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, onTestFinished, test } from 'vitest';
 import { createSimulation } from '../../src/engine/internal.ts';
 import { scenesOf } from '../../src/formats/lesson/scenes.ts';
-import { walkLesson } from '../../src/course/model.ts';
+import { evaluateLessonSteps } from '../../src/course/model.ts';
 import type { Lesson } from '../../src/formats/lesson/types.ts';
 import { parseFigureQuery } from '../../src/app/routes/figure-address.ts';
-import { FigureRun, readFigure } from '../../src/course/figure/run/figure-run.ts';
+import { FigureRun, parseFigureFragment } from '../../src/course/figure/run/figure-run.ts';
 import type { FigureContent, FigurePorts } from '../../src/course/figure/run/figure-run.ts';
-import { pageIn } from '../../src/app/state/destinations.ts';
-import { successorOf } from '../../src/app/state/panels.ts';
+import { pageInQuery } from '../../src/app/state/destinations.ts';
+import { resolveStoredPanelId } from '../../src/app/state/panels.ts';
 import type { Language } from '../../src/ui/text/load.ts';
 import { installFeatures } from '../../src/ui/kit/registry.ts';
 import { Essay } from '../../src/course/essay/essay.tsx';
-import { ESSAY_PAGES } from '../../src/course/essay/files.ts';
+import { ESSAY_FILE_NAMES } from '../../src/course/essay/files.ts';
 import { loadEssayText } from '../../src/course/essay/text/load.ts';
 import { FEATURES } from '../../src/entries/features.ts';
 import { released } from './fixture.ts';
@@ -42,7 +42,7 @@ const WITHOUT_WORKER: FigurePorts = {
 };
 
 function contentOf(address: string): FigureContent {
-  const content = readFigure(address.split('#')[1]!);
+  const content = parseFigureFragment(address.split('#')[1]!);
   if (typeof content === 'string') throw new Error(`${address} is ${content}`);
   return content;
 }
@@ -82,7 +82,7 @@ test.each(FIGURES)(
 );
 
 function stepsOf(lesson: Lesson) {
-  const results = [...walkLesson(lesson)];
+  const results = [...evaluateLessonSteps(lesson)];
   return scenesOf(lesson).map(({ from, until }, index) => ({
     from,
     until,
@@ -110,7 +110,7 @@ test.each(SCENES)(
 test.each(ESSAY)(
   'the essay at $address keeps its language and its anchors',
   async ({ address, language, anchors }) => {
-    expect(`cap/${ESSAY_PAGES[language]}`).toBe(address);
+    expect(`cap/${ESSAY_FILE_NAMES[language]}`).toBe(address);
     const text = await loadEssayText(language);
     // The build renders these pages without the app, and so without links to the glossary.
     installFeatures([]);
@@ -129,5 +129,5 @@ test.each(ESSAY)(
 );
 
 test.each(Object.entries(PAGES))('%s opens the page %s, or its successor', (address, page) => {
-  expect(pageIn(address)).toBe(successorOf(page) ?? page);
+  expect(pageInQuery(address)).toBe(resolveStoredPanelId(page) ?? page);
 });

@@ -2,17 +2,17 @@
 import { expect, test } from 'vitest';
 import {
   createSimulation,
-  migratedDecision,
-  migratedLesson,
-  migratedRun,
-  migratedScenario,
-  migratedSystem,
+  migrateDecision,
+  migrateLesson,
+  migrateRun,
+  migrateScenario,
+  migrateSystem,
   systemOf,
 } from '../../src/engine/internal.ts';
-import { parseLesson, walkLesson } from '../../src/course/model.ts';
+import { parseLesson, evaluateLessonSteps } from '../../src/course/model.ts';
 import { readDecisionFile } from '../../src/tools/test-layout/formats/decision-file.ts';
 import { readRunFile } from '../../src/formats/scenario/run-file.ts';
-import { systemText } from '../../src/formats/scenario/system-file.ts';
+import { serializeSystemFile } from '../../src/formats/scenario/system-file.ts';
 import { decodeDecision } from '../../src/tools/test-layout/formats/decision-link.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { readLessonText } from '../../src/course/lesson/links.ts';
@@ -26,8 +26,8 @@ test('a released system file opens whole, and runs with the trace hash that it h
   const read = readRunFile(text);
   if (!read.ok) throw new Error(JSON.stringify(read.problem));
   const { run } = read.file;
-  expect(JSON.parse(systemText(systemOf(run.scenario)!.record))).toMatchObject(
-    migratedSystem(JSON.parse(text)),
+  expect(JSON.parse(serializeSystemFile(systemOf(run.scenario)!.record))).toMatchObject(
+    migrateSystem(JSON.parse(text)),
   );
   const simulation = createSimulation(run);
   simulation.runUntil(20_000_000);
@@ -37,7 +37,7 @@ test('a released system file opens whole, and runs with the trace hash that it h
 test('a released decision opens whole, from its file and from its link', () => {
   const file = released('decision.json');
   const linked = decodeDecision(new URLSearchParams(released('decision.link')).get('decide')!)!;
-  const value = { ...migratedDecision(JSON.parse(file)), deadline: 800_000 };
+  const value = { ...migrateDecision(JSON.parse(file)), deadline: 800_000 };
   for (const text of [file, linked]) expect(readDecisionFile(text)).toMatchObject({ value });
 });
 
@@ -46,19 +46,24 @@ test('a released recorded lesson opens whole, from its file and from its link, a
   const link = decodeLink(released('lesson.link').slice(1));
   for (const lesson of [readLessonText(file), parseLesson(link.ok && link.value.lesson?.source)]) {
     if (!lesson.ok) throw new Error(JSON.stringify(lesson.problem));
-    expect(lesson.value).toMatchObject(migratedLesson(JSON.parse(file)));
-    expect([...walkLesson(lesson.value)].map(({ right }) => right)).toEqual([[], [2], [], []]);
+    expect(lesson.value).toMatchObject(migrateLesson(JSON.parse(file)));
+    expect([...evaluateLessonSteps(lesson.value)].map(({ right }) => right)).toEqual([
+      [],
+      [2],
+      [],
+      [],
+    ]);
   }
 });
 
 test('a released run file and topology open whole, and the run has the hash of its link', () => {
   const [run, topology] = ['run.json', 'topology.json'].map((name) => released(name, '92705343b'));
   expect(readRunFile(topology!)).toMatchObject({
-    file: { run: { scenario: migratedScenario(JSON.parse(topology!)) } },
+    file: { run: { scenario: migrateScenario(JSON.parse(topology!)) } },
   });
   const read = readRunFile(run!);
   if (!read.ok) throw new Error(JSON.stringify(read.problem));
-  expect({ ...read.file.run, playhead: read.file.playhead }).toEqual(migratedRun(JSON.parse(run!)));
+  expect({ ...read.file.run, playhead: read.file.playhead }).toEqual(migrateRun(JSON.parse(run!)));
   const simulation = createSimulation(read.file.run, { measured: false });
   simulation.runUntil(read.file.playhead!);
   expect(simulation.traceHash()).toBe(JSON.parse(released('links.json', '92705343b'))[2].traceHash);

@@ -1,20 +1,20 @@
 // @everyday
 /** One item of each kind, as release `1b45c7b0a` stored it and as `3ac960a0f` exported it. */
 import { expect, onTestFinished, test } from 'vitest';
-import { unfinishedDraft } from '../../src/app/my-work/draft.ts';
+import { parseDraft } from '../../src/app/my-work/draft.ts';
 import type { WorkItem, WorkKind } from '../../src/app/state/work.ts';
-import { readDraft } from '../../src/tools/code/protocol-draft.ts';
+import { parseProtocolDraft } from '../../src/tools/code/protocol-draft.ts';
 import { backupText, isBackup, restoreBackup } from '../../src/playground/my-work/backup.ts';
-import { formOf, loadForms } from '../../src/playground/my-work/open.ts';
+import { openerForKind, loadItemOpeners } from '../../src/playground/my-work/open.ts';
 import { readTargets } from '../../src/tools/test-layout/open-run/targets.ts';
-import { readDemo } from '../../src/course/record/demo-file.ts';
+import { parseDemoFile } from '../../src/course/record/demo-file.ts';
 import { readTask } from '../../src/course/homework/formats/task.ts';
 import { readDecisionFile } from '../../src/tools/test-layout/formats/decision-file.ts';
 import { openAppHarness } from '../app/app-harness.ts';
 import {
-  migratedDecision,
-  migratedDemo,
-  migratedScenario,
+  migrateDecision,
+  migrateDemo,
+  migrateScenario,
 } from '../../src/engine/migrations/index.ts';
 import { released } from './fixture.ts';
 
@@ -30,29 +30,29 @@ function contentOf(kind: WorkKind) {
   return content;
 }
 
-const forms = await loadForms();
+const forms = await loadItemOpeners();
 
 test.each(ITEMS)('a released $kind is listed as it was stored, and opens in its form', (item) => {
   const { app } = openAppHarness({ saved: new Map(ENTRIES) });
   onTestFinished(app.stop);
   expect(app.work.list().filter(({ kind }) => kind !== 'run')).toHaveLength(7);
   expect(app.work.list()).toContainEqual(item);
-  expect(formOf(forms, item.kind)!.open(app, item)).toBeNull();
+  expect(openerForKind(forms, item.kind)!.open(app, item)).toBeNull();
 });
 
 test.each([
-  ['topology', unfinishedDraft, migratedScenario],
-  ['system', unfinishedDraft, migratedScenario],
+  ['topology', parseDraft, migrateScenario],
+  ['system', parseDraft, migrateScenario],
   ['targets', readTargets, Object],
-  ['demo', readDemo, migratedDemo],
-  ['protocol', readDraft, Object],
+  ['demo', parseDemoFile, migrateDemo],
+  ['protocol', parseProtocolDraft, Object],
 ] as const)('a released %s is read with every field', (kind, read, migrated) => {
   expect(read(textOf(kind))).toMatchObject(migrated(contentOf(kind)));
 });
 
 test('a released decision is read with every field', () => {
   expect(readDecisionFile(textOf('decision'))).toMatchObject({
-    value: { ...migratedDecision(contentOf('decision')), deadline: 1_000_000 },
+    value: { ...migrateDecision(contentOf('decision')), deadline: 1_000_000 },
   });
 });
 
@@ -71,6 +71,9 @@ test('a released file of all work is restored whole, its items open, and it is e
   expect(await restoreBackup(app, file)).toMatchObject({ added: 8, damaged: [] });
   expect(JSON.parse(backupText(app))).toMatchObject(JSON.parse(text));
   const items = app.work.list();
-  expect(readDraft(items[0]!.text)).toMatchObject({ challenge: 'raft-election', isFinished: true });
-  for (const item of items) expect(formOf(forms, item.kind)!.open(app, item)).toBeNull();
+  expect(parseProtocolDraft(items[0]!.text)).toMatchObject({
+    challenge: 'raft-election',
+    isFinished: true,
+  });
+  for (const item of items) expect(openerForKind(forms, item.kind)!.open(app, item)).toBeNull();
 });

@@ -1,22 +1,22 @@
 // @everyday
 import { expect, test } from 'vitest';
 import { readLessonText } from '../../src/course/lesson/links.ts';
-import { unfinishedDraft } from '../../src/app/my-work/draft.ts';
-import { openText } from '../../src/app/persistence/documents.ts';
-import { simulate } from '../../src/cli/simulate.ts';
+import { parseDraft } from '../../src/app/my-work/draft.ts';
+import { parseRunFileText } from '../../src/app/persistence/documents.ts';
+import { simulateCommand } from '../../src/cli/simulate.ts';
 import {
-  migratedDecision,
-  migratedDemo,
-  migratedLesson,
-  migratedRun,
-  migratedScenario,
-  migratedSystem,
+  migrateDecision,
+  migrateDemo,
+  migrateLesson,
+  migrateRun,
+  migrateScenario,
+  migrateSystem,
 } from '../../src/engine/migrations/index.ts';
 import { parseLessonDraft } from '../../src/course/model/lesson/migrate-draft.ts';
 import { compress, toBase64Url } from '../../src/formats/link/bytes.ts';
 import { DICTIONARY_1 } from '../../src/formats/link/dictionary.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
-import { firstRun, readRunFile } from '../../src/formats/scenario/run-file.ts';
+import { newRunOf, readRunFile } from '../../src/formats/scenario/run-file.ts';
 import { createSimulation, mumbai, parseRun, parseScenario } from '../../src/library.ts';
 import { EXAMPLE } from '../course/model/lesson/example.ts';
 
@@ -132,14 +132,14 @@ const sentence = `${readings.map((name) => `{${name}}`).join(' ')} It {says} so.
 const hours = { 'off>siteIsolated': 1, 'apart>pairPartitioned': 2, 'lost>siteLost': 3, slow: 4 };
 
 test.each([
-  ['a scenario', migratedScenario, scenario],
-  ['a run', migratedRun, run],
-  ['a system', migratedSystem, { ...system, scenario }],
-  ['a decision', migratedDecision, { hours }],
-  ['a demo', migratedDemo, { run, steps: [{ run, interventions: timeline, goal: conditions }] }],
+  ['a scenario', migrateScenario, scenario],
+  ['a run', migrateRun, run],
+  ['a system', migrateSystem, { ...system, scenario }],
+  ['a decision', migrateDecision, { hours }],
+  ['a demo', migrateDemo, { run, steps: [{ run, interventions: timeline, goal: conditions }] }],
   [
     'a lesson',
-    migratedLesson,
+    migrateLesson,
     { run, 'starts>startsAt': 1, 'words>text': { hi: { say: sentence } }, steps: [step] },
   ],
 ] as const)(
@@ -165,14 +165,14 @@ test('a version 1 draft of a lesson keeps the feedback of each option', () => {
   expect(parseLessonDraft(oldOf(draft))).toEqual(newOf(draft));
 });
 
-const RUN = { ...firstRun(VALID_SCENARIO as never), settings, interventions: timeline };
+const RUN = { ...newRunOf(VALID_SCENARIO as never), settings, interventions: timeline };
 
 test.each<[string, object, (data: object) => unknown]>([
   ['parseScenario', VALID_SCENARIO, parseScenario],
   ['parseRun', RUN, parseRun],
-  ['a scenario file', VALID_SCENARIO, (data) => openText(JSON.stringify(data))],
-  ['a run file', RUN, (data) => openText(JSON.stringify(data))],
-  ['a draft', VALID_SCENARIO, (data) => ({ ok: true, ...unfinishedDraft(JSON.stringify(data)) })],
+  ['a scenario file', VALID_SCENARIO, (data) => parseRunFileText(JSON.stringify(data))],
+  ['a run file', RUN, (data) => parseRunFileText(JSON.stringify(data))],
+  ['a draft', VALID_SCENARIO, (data) => ({ ok: true, ...parseDraft(JSON.stringify(data)) })],
   [
     'a link',
     [VALID_SCENARIO, 0, settings.map(Object.values), 1, 0, 0, RUN.engineRevision],
@@ -186,14 +186,14 @@ test.each<[string, object, (data: object) => unknown]>([
 
 test('--set takes an old name in any letter case, and the output has the new one', async () => {
   const argv = ['mumbai', '--set', 'services.main.dynamo.DARKAFTER=5s', '--print-scenario'];
-  expect(await simulate(argv)).toMatchObject({
+  expect(await simulateCommand(argv)).toMatchObject({
     text: expect.stringContaining('"maxAge": 5000000'),
   });
 });
 
 test('createSimulation answers an old field with its new name', () => {
   const interventions = oldOf(timeline);
-  expect(() => createSimulation({ ...firstRun('mumbai'), interventions })).toThrow(
+  expect(() => createSimulation({ ...newRunOf('mumbai'), interventions })).toThrow(
     'interventions.0.act: act is now called request',
   );
 });

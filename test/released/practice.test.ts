@@ -1,18 +1,21 @@
 /** The sets that `?practice=NUMBER` named in release `3ac960a0f`, and what Practice stored. */
 import { expect, test } from 'vitest';
 import { LessonEvaluator } from '../../src/course/model.ts';
-import { dueKinds, practiceRecordIn } from '../../src/course/lesson/practice-record.ts';
-import { measurementsOf, rightOptions } from '../../src/course/learn/practice/question.ts';
 import {
-  DRAWS,
+  questionKindsDueForReview,
+  readPracticeRecord,
+} from '../../src/course/lesson/practice-record.ts';
+import { measurementTasksOf, rightOptions } from '../../src/course/learn/practice/question.ts';
+import {
+  QUESTION_GENERATORS,
   drawNumberedSet,
   drawQuestion,
   drawSet,
   questionBank,
-  retryOf,
-  setNumberIn,
+  withNextSeed,
+  setNumberFromQuery,
 } from '../../src/course/learn/practice/set.ts';
-import type { Kind, QuestionRef } from '../../src/course/learn/practice/set.ts';
+import type { QuestionKind, QuestionRef } from '../../src/course/learn/practice/set.ts';
 import { released } from './fixture.ts';
 import { hashOfQuestions } from './practice-sets.ts';
 
@@ -25,9 +28,11 @@ const ANSWERED: { address: string; retries: string; questions: object[] }[] =
   read('practice-answers.json');
 
 /** A later Practice, which has a new kind in first place and the others in reverse order. */
-const extended = questionBank<Kind | 'added'>({
-  added: DRAWS.crash,
-  ...(Object.fromEntries(Object.entries(DRAWS).toReversed()) as typeof DRAWS),
+const extended = questionBank<QuestionKind | 'added'>({
+  added: QUESTION_GENERATORS.crash,
+  ...(Object.fromEntries(
+    Object.entries(QUESTION_GENERATORS).toReversed(),
+  ) as typeof QUESTION_GENERATORS),
 });
 
 test('1,000 released sets keep their questions and options, even with a kind added and the others reordered', () => {
@@ -50,7 +55,7 @@ test('an added kind is asked in a learner’s own sets, and comes first once it 
 function answered(ref: QuestionRef) {
   const question = drawQuestion(ref);
   const evaluator = new LessonEvaluator();
-  const measurements = measurementsOf(question);
+  const measurements = measurementTasksOf(question);
   const readings = measurements.map(({ readingNames, moment }) =>
     evaluator.read(readingNames, moment, null),
   );
@@ -65,17 +70,17 @@ function answered(ref: QuestionRef) {
 test.each(ANSWERED)(
   '$address keeps its right answers, its trace hashes and the questions that follow a miss',
   ({ address, retries, questions }) => {
-    const set = drawNumberedSet(setNumberIn(address) as number);
+    const set = drawNumberedSet(setNumberFromQuery(address) as number);
     expect(set.map(answered)).toEqual(questions);
-    expect(hashOfQuestions(set.map(retryOf).map(drawQuestion))).toBe(retries);
+    expect(hashOfQuestions(set.map(withNextSeed).map(drawQuestion))).toBe(retries);
   },
 );
 
 test('a released record is read whole, and the kinds that were due still come first', () => {
   const entries: Record<string, string> = read('storage.json');
   const storage = { getItem: (key: string) => entries[key] ?? null, setItem: () => undefined };
-  expect(practiceRecordIn(storage)).toMatchObject(JSON.parse(entries['cap-local-practice']!));
-  const due = dueKinds(storage).toSorted();
+  expect(readPracticeRecord(storage)).toMatchObject(JSON.parse(entries['cap-local-practice']!));
+  const due = questionKindsDueForReview(storage).toSorted();
   expect(due).toEqual(['clock', 'race', 'read']);
   const first = drawSet(1, due).slice(0, due.length);
   expect(first.map(({ kind }) => kind).toSorted()).toEqual(due);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ChallengeInput } from '../../src/tools/model.ts';
 import { loadSandbox } from '../../src/library.ts';
-import { challengeOf } from '../../src/tools/code/protocol-draft.ts';
+import { findChallenge } from '../../src/tools/code/protocol-draft.ts';
 import { gradeAnswer } from '../../src/course/homework/formats/grade.ts';
 import type { Grade } from '../../src/course/homework/formats/grade.ts';
 import { readTask } from '../../src/course/homework/formats/task.ts';
@@ -47,7 +47,7 @@ describe.each(STAGES)('the released stage $stage', ({ stage, tasks, answers }) =
   // A pass takes a minute to grade, and `engine/custom/` shows that today's solution passes.
   test('has the solution that it had, apart from comments and layout', () => {
     const { link } = answers.find(({ grade }) => grade.isPublishedSolution)!;
-    const { id, solution } = challengeOf(stage)!;
+    const { id, solution } = findChallenge(stage)!;
     const task = { challenge: id, custom: { source: solution! } };
     expect(gradeAnswer({ task, answer: link }).reason).toBe('untouched');
   });

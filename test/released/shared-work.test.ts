@@ -2,14 +2,14 @@
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { createSimulation } from '../../src/engine/internal.ts';
-import { parseLesson, walkLesson } from '../../src/course/model.ts';
+import { parseLesson, evaluateLessonSteps } from '../../src/course/model.ts';
 import { scenesOf } from '../../src/formats/lesson/scenes.ts';
 import type { Micros, Run } from '../../src/engine/internal.ts';
-import { challengeOf } from '../../src/tools/code/protocol-draft.ts';
+import { findChallenge } from '../../src/tools/code/protocol-draft.ts';
 import { hasStory } from '../../src/playground/share/has-story.ts';
-import { captioned } from '../../src/playground/share/story/narration.ts';
-import { loadCatalogues } from '../../src/playground/share/story/step-text.ts';
-import { tellerOf } from '../../src/playground/share/story/teller.ts';
+import { toCaptionedStory } from '../../src/playground/share/story/narration.ts';
+import { loadStoryCatalogues } from '../../src/playground/share/story/step-text.ts';
+import { storyTellerOf } from '../../src/playground/share/story/teller.ts';
 import { readTask, taskAddress } from '../../src/course/homework/formats/task.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { en } from '../../src/ui/text/en.ts';
@@ -56,7 +56,7 @@ test.each(LINKS)('a released link with $name keeps its trace hash', async ({ lin
 
 test('a released link to a challenge still names one', () => {
   const ids = ['always-answer', 'converge', 'never-wrong', 'survive-a-crash', 'beat-cap'];
-  expect(ids.map((id) => challengeOf(id)?.id)).toEqual(ids);
+  expect(ids.map((id) => findChallenge(id)?.id)).toEqual(ids);
   expect(readTask(file('code.link'))).toMatchObject({ task: { challenge: 'always-answer' } });
 });
 
@@ -92,7 +92,13 @@ test('a released demo keeps its captions, the answer to its question and the has
     'Both of them',
     'Repaired.',
   ]);
-  expect([...walkLesson(lesson.value)].map(({ right }) => right)).toEqual([[], [], [], [1], []]);
+  expect([...evaluateLessonSteps(lesson.value)].map(({ right }) => right)).toEqual([
+    [],
+    [],
+    [],
+    [1],
+    [],
+  ]);
   expect(scenesOf(lesson.value).map(({ run, until }) => hashOf(run, until))).toEqual([
     '69b012d4eace6a05',
     'd47f046a65fb3d7b',
@@ -132,9 +138,11 @@ test.each(sample(LINKS, oneIn(6)))(
     expect(state().playhead).toBeGreaterThanOrEqual(contentOf(link).playhead);
     if (state().playing || !hasStory(state())) return;
     expect(state().summary.traceHash).toBe(traceHash);
-    const wording = { ...(await loadCatalogues('en')), words: en };
+    const wording = { ...(await loadStoryCatalogues('en')), words: en };
     let stretches: CaptionedStory['stretches'] = [];
-    tellerOf(app).measure((telling) => (stretches = captioned(wording, telling, '').stretches));
+    storyTellerOf(app).measure(
+      (telling) => (stretches = toCaptionedStory(wording, telling, '').stretches),
+    );
     until(() => stretches.length > 0);
     expect(stretches.flatMap(({ sentences }) => sentences).join(' ')).not.toMatch(/undefined|NaN/);
     expect(stretches.at(-1)!.until).toBe(contentOf(link).playhead);

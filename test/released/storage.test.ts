@@ -1,19 +1,19 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { LESSONS } from '../../src/course/content/lessons/index.ts';
-import { openPastedLink, loadForms } from '../../src/playground/my-work/open.ts';
+import { openPastedLink, loadItemOpeners } from '../../src/playground/my-work/open.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { editorOf } from '../../src/playground/editor/state/editing.ts';
-import { draft as decisionDraft } from '../../src/tools/test-layout/round-trips/state/draft.ts';
-import { readReleasedDraft } from '../../src/course/record/released-draft.ts';
-import { FinishedLessons } from '../../src/course/lesson/finished.ts';
-import { isChangedCp } from '../../src/app/run/main-service.ts';
-import { openStored, runOfItem } from '../../src/app/saved-runs/stored-run.ts';
+import { decisionDraft } from '../../src/tools/test-layout/round-trips/state/draft.ts';
+import { parseLegacyDraft } from '../../src/course/record/released-draft.ts';
+import { LessonCompletionTracker } from '../../src/course/lesson/finished.ts';
+import { isWeakenedCp } from '../../src/app/run/main-service.ts';
+import { decodeStoredRun, storedRunOfItem } from '../../src/app/saved-runs/stored-run.ts';
 import { isShown, openAppHarness } from '../app/app-harness.ts';
-import { migratedRun, migratedScenario } from '../../src/engine/migrations/index.ts';
+import { migrateRun, migrateScenario } from '../../src/engine/migrations/index.ts';
 import { ENGINE_REVISION } from '../../src/engine/internal.ts';
 import { released, withNewNames } from './fixture.ts';
 
-const forms = await loadForms();
+const forms = await loadItemOpeners();
 
 /** Opens the app in a browser whose local storage holds the entries of the file. */
 function returnTo(file: string) {
@@ -61,24 +61,24 @@ test('a released link to a decision opens when it is pasted into My work', () =>
 test('released drafts of a topology and of a lesson come back whole, and a finished lesson stays finished', () => {
   const { app, state, stored, storage } = returnTo('storage.json');
   expect(editorOf(app).store.getState().draft).toMatchObject(
-    migratedScenario(stored('cap-local-draft')),
+    migrateScenario(stored('cap-local-draft')),
   );
   const items = app.work.list().toSorted((a, b) => a.kind.localeCompare(b.kind));
   expect(items.map(({ kind }) => kind)).toEqual(['demo', 'run', 'topology']);
-  const { draft, source } = readReleasedDraft(items[0]!.text)!;
+  const { draft, source } = parseLegacyDraft(items[0]!.text)!;
   const leavesOf = (data: unknown): unknown[] =>
     typeof data === 'object' && data ? Object.values(data).flatMap(leavesOf) : [data];
   expect(leavesOf(draft)).toEqual(
     leavesOf(withNewNames(JSON.stringify(stored('cap-local-lesson').draft))),
   );
   expect(source?.run.interventions).toEqual(state.run.interventions);
-  const finished = new FinishedLessons(storage);
+  const finished = new LessonCompletionTracker(storage);
   expect(LESSONS.filter((lesson) => finished.has(lesson)).map(({ id }) => id)).toEqual(['pending']);
 });
 
 test('a released run that was too large for a link comes back whole', () => {
   const { state, stored } = returnTo('storage-large-run.json');
-  const { engineRevision: _, ...run } = migratedRun(stored('cap-local-run'));
+  const { engineRevision: _, ...run } = migrateRun(stored('cap-local-run'));
   expect(state.run).toMatchObject(run);
 });
 
@@ -112,10 +112,10 @@ test('a question’s run that a release saved is not called plain CP, and restor
   onTestFinished(app.stop);
   until(isShown);
   const { run } = state();
-  expect([isChangedCp(state()), state().summary.wholeRun.anomalies > 0]).toEqual([true, true]);
+  expect([isWeakenedCp(state()), state().summary.wholeRun.anomalies > 0]).toEqual([true, true]);
   app.actions.restoreStandardCp();
   until(isShown);
-  expect([isChangedCp(state()), state().summary.wholeRun.anomalies]).toEqual([false, 0]);
+  expect([isWeakenedCp(state()), state().summary.wholeRun.anomalies]).toEqual([false, 0]);
   expect(state().run.interventions).toEqual(
     run.interventions.filter(({ kind }) => kind !== 'takeover'),
   );
@@ -168,7 +168,7 @@ test.each([true, false])(
 
 test('a released visit that was too large for a link comes back after a reload', () => {
   const { text, playhead } = JSON.parse(LEFT['large visit']!.session['cap-local-visit']!);
-  const { engineRevision: _, ...run } = migratedRun(JSON.parse(text));
+  const { engineRevision: _, ...run } = migrateRun(JSON.parse(text));
   expect(reopen('large visit', true).state()).toMatchObject({ run, playhead, ownRunId: null });
 });
 
@@ -182,6 +182,6 @@ test.each([true, false])(
     const whole = app.work
       .list()
       .find(({ text }) => text === LEFT['1,001 interventions']!.fragment);
-    expect(openStored(runOfItem(whole!))?.isCutShort).toBe(true);
+    expect(decodeStoredRun(storedRunOfItem(whole!))?.isCutShort).toBe(true);
   },
 );

@@ -2,10 +2,10 @@
 /** Golden traces of the blockchain protocols. Run `vitest -u` to rewrite them, then review the diff. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/library.ts';
-import { ledgers } from '../../src/course/content/systems/ledgers/scenario.ts';
+import { ledgersScenario } from '../../src/course/content/systems/ledgers/scenario.ts';
 import { SECOND, check, ms, pay, runOf } from '../engine/runs.ts';
 
-const [cut, heal] = ledgers.timeline;
+const [cut, heal] = ledgersScenario.timeline;
 
 test.each([
   ['longest-chain', 'nakamoto.confirmations', 2, 26, 'confirmed conflict mined read reorg'],
@@ -26,7 +26,7 @@ test.each([
       { ...heal!, at: healsAt * SECOND },
       check(healsAt * SECOND + ms(3000), 'kabir'),
     ];
-    const scenario = { ...ledgers, clients: ledgers.clients.slice(0, 2), timeline };
+    const scenario = { ...ledgersScenario, clients: ledgersScenario.clients.slice(0, 2), timeline };
     const settings = [
       { path: 'services.main.mode', value: mode },
       { path: `services.main.${field}`, value },
@@ -35,7 +35,7 @@ test.each([
     run.runUntil((healsAt + 4) * SECOND);
     const lines = run.notes.map(({ time, slot, note: { kind, ...facts } }) => {
       const said = Object.entries(facts).map((fact) => fact.join('='));
-      return [time, ledgers.hosts[slot]!.id, kind, ...said].join(' ');
+      return [time, ledgersScenario.hosts[slot]!.id, kind, ...said].join(' ');
     });
     await expect([...lines, run.traceHash(), ''].join('\n')).toMatchFileSnapshot(`./${mode}.txt`);
     const seen = new Set(run.notes.map(({ note }) => note.kind.replace('block-', '')));

@@ -1,13 +1,13 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { microsOf } from '../../src/engine/internal.ts';
+import { parseMicros } from '../../src/engine/internal.ts';
 import { openMenu, playThrough, renderApp, renderFreePlay } from './shell/render-app.tsx';
 import type { RenderedApp } from './shell/render-app.tsx';
 import { change, click, find, get, openPhone, press, textsOf } from './shell/user.ts';
 import { simulated } from './shell/runs.ts';
 import { findInspect, listedRequests } from '../playground/inspect/inspect.ts';
 import { stepIdOf } from '../app/guided.ts';
-import { promptOf } from '../../src/app/player/guided.ts';
+import { currentPrompt } from '../../src/app/player/guided.ts';
 import { oneIn, sample } from '../tiers.ts';
 
 const openAbout = ({ harness }: RenderedApp): void =>
@@ -243,7 +243,7 @@ describe('the app outside the opening', () => {
       if (folded) fireEvent.click(folded);
       const [, at] = /Hash at ([\d.]+)\ss/.exec(dialog.textContent) ?? [];
       expect(dialog).toHaveTextContent(`with --until ${at}s.`);
-      const simulation = simulated(ui.state().run, microsOf(`${at}s`)!);
+      const simulation = simulated(ui.state().run, parseMicros(`${at}s`)!);
       expect(within(dialog).getByText(simulation.traceHash())).toBeVisible();
       click('Close', dialog);
     }
@@ -360,7 +360,7 @@ describe('the opening’s closing screen', () => {
     click('Learn it step by step');
     fireEvent.click(await screen.findByRole('link', { name: 'Library' }));
     fireEvent.click(await screen.findByText('The introduction, one press at a time'));
-    ui.until((state) => promptOf(state) === 'next');
+    ui.until((state) => currentPrompt(state) === 'next');
     expect(ui.state().reducedMotion).toBe(true);
     expect(get.button('Next')).toBeVisible();
     const { playhead, guided } = ui.state();
@@ -375,7 +375,7 @@ describe('the opening’s closing screen', () => {
       headlines.add(document.querySelector('.caption')!.textContent);
     }
     expect(ui.state().playhead).toBeGreaterThan(playhead);
-    expect(promptOf(ui.state())).not.toBe('exit');
+    expect(currentPrompt(ui.state())).not.toBe('exit');
     expect([...headlines].join('\n')).toMatch(/^Nariman Point forwards Asha’s payment/m);
     // Stepping through the opening turns animation off. Skipping the opening must turn it back on.
     fireEvent.click(screen.getAllByRole('button', { name: 'Skip' })[0]!);
@@ -395,7 +395,7 @@ it('the opening’s closing screen offers neither Pause nor Undo', async () => {
 
 it('in the opening, when the user cuts the wrong network link, a notice offers “Cut it for me”', async () => {
   const ui = await renderApp();
-  ui.until((state) => promptOf(state) === 'cut');
+  ui.until((state) => currentPrompt(state) === 'cut');
   act(() => ui.actions.cut(['harbour']));
   const toast = screen.getByText(/leaves South Mumbai joined/).parentElement!;
   click('Cut it for me', toast);

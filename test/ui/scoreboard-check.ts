@@ -1,5 +1,9 @@
 /** Holds what a screen says about counts against a recount from the run's history and replicas. */
-import { MechanismReader, PLACEHOLDER, resultsCountedBy } from '../../src/engine/internal.ts';
+import {
+  MechanismReader,
+  PLACEHOLDER_PATTERN,
+  resultsCountedBy,
+} from '../../src/engine/internal.ts';
 import type {
   OperationRecord,
   Simulation,
@@ -7,16 +11,16 @@ import type {
   Readings,
   SystemText,
 } from '../../src/engine/internal.ts';
-import { evaluate } from '../../src/engine/reading/evaluate.ts';
-import { resultsOf } from '../../src/engine/reading/results.ts';
+import { evaluateReading } from '../../src/engine/reading/evaluate.ts';
+import { requestResultsOf } from '../../src/engine/reading/results.ts';
 import { createSimulation } from '../../src/engine/run/create.ts';
 import { en } from '../../src/ui/text/page/outcomes/en.ts';
 import { hiLatn } from '../../src/ui/text/page/outcomes/hi-latn.ts';
 import { hi } from '../../src/ui/text/page/outcomes/hi.ts';
-import { cellOf, filled } from '../../src/ui/text/readings.ts';
-import { withCountNames } from '../../src/ui/text/scoreboard.ts';
+import { metricCellText, fillMetricTemplate } from '../../src/ui/text/readings.ts';
+import { withDefaultMetricLabels } from '../../src/ui/text/scoreboard.ts';
 import { measureMetrics } from '../../src/worker/run/run-figures.ts';
-import { focusOf } from '../../src/worker/shared/focus.ts';
+import { displayedDataOf } from '../../src/worker/shared/focus.ts';
 import { numbersIn } from '../on-screen.ts';
 
 export const WORDS = { en, 'hi-Latn': hiLatn, hi };
@@ -63,7 +67,7 @@ export function screenDisagreements(
 ) {
   const found: string[] = [];
   const scenario = { ...simulation.scenario, shown: { ...simulation.scenario.shown, ...shown } };
-  const { resultOf, count } = resultsOf(simulation);
+  const { resultOf, count } = requestResultsOf(simulation);
   const held = heldWrites(simulation);
   for (const one of simulation.history) {
     if (resultOf(one) === 'lost' && held.has(one.id)) found.push(`${one.id} is held, but lost`);
@@ -73,7 +77,7 @@ export function screenDisagreements(
   const unanswered = outcomes.refused + outcomes.timedOut + outcomes.notSent - outcomes.down;
   if (answered + unanswered !== closed)
     found.push(`${answered} of ${closed} answered, but ${unanswered} were not`);
-  const { service, key } = focusOf(shown ? scenario : simulation.scenario);
+  const { service, key } = displayedDataOf(shown ? scenario : simulation.scenario);
   const reader = new MechanismReader({
     simulationAt(time) {
       const earlier = createSimulation(simulation.run, { chronicle: false });
@@ -115,7 +119,7 @@ export function textDisagreements(
   const recounts = new Map();
   const partsOf = (name: string) => {
     if (!recounts.has(name)) {
-      const requests = evaluate(readings[name], simulation).operations;
+      const requests = evaluateReading(readings[name], simulation).operations;
       const counts = recount(
         simulation,
         requests.map((id) => simulation.operation(id)!),
@@ -128,19 +132,19 @@ export function textDisagreements(
     return recounts.get(name);
   };
   for (const [words, own] of texts) {
-    const text = withCountNames(words, readings, own);
+    const text = withDefaultMetricLabels(words, readings, own);
     const { result: names, count } = words.outcomes;
     for (const name of columns.filter((column) => resultsCountedBy(readings[column]).length > 0)) {
       const heading = text[`reading.${name}`].toLowerCase();
       const named = partsOf(name).filter(([result]) => heading.includes(names[result]));
       const sum = named.reduce((all, [, n]) => all + n, 0);
-      const [figure] = cellOf(words, readings, name, values);
+      const [figure] = metricCellText(words, readings, name, values);
       if (named.length === 0 || numbersIn(figure)[0] !== sum)
         found.push(`“${heading}” shows ${figure}, but the run has ${sum} of that name`);
     }
     for (const template of textKeys.flatMap((key) => text[key] ?? [])) {
-      const sentence = filled(words, template, readings, values);
-      for (const [, name, , , isNamed] of template.matchAll(PLACEHOLDER)) {
+      const sentence = fillMetricTemplate(words, template, readings, values);
+      for (const [, name, , , isNamed] of template.matchAll(PLACEHOLDER_PATTERN)) {
         const parts = resultsCountedBy(readings[name]).length > 1 ? partsOf(name) : [];
         // A sentence may word a loss itself, as long as all of it is one.
         const unnamed = parts.filter(

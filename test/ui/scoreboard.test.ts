@@ -3,15 +3,15 @@ import { describe, expect, test } from 'vitest';
 import { DIALS } from '../../src/course/content/dials/dials.ts';
 import { dialRuns } from '../../src/course/content/dials/runs.ts';
 import { essayFigures } from '../../src/course/figure/run/essay-runs.ts';
-import { readFigure } from '../../src/course/figure/run/figure-run.ts';
+import { parseFigureFragment } from '../../src/course/figure/run/figure-run.ts';
 import { OPENING_SEED } from '../../src/app/run/first-run.ts';
 import { CLASSIC_SCENES } from '../../src/course/content/classics/index.ts';
 import { LESSONS } from '../../src/course/content/lessons/index.ts';
 import { BUILT_IN_SYSTEMS } from '../../src/course/content/systems/index.ts';
-import { loadText } from '../../src/course/content/systems/load-text.ts';
+import { loadSystemText } from '../../src/course/content/systems/load-text.ts';
 import {
   createSimulation,
-  PLACEHOLDER,
+  PLACEHOLDER_PATTERN,
   builtInSystem,
   chaptersOf,
   listRequests,
@@ -19,24 +19,27 @@ import {
   resultsCountedBy,
 } from '../../src/engine/internal.ts';
 import { scenesOf } from '../../src/formats/lesson/scenes.ts';
-import { resultsOf } from '../../src/engine/reading/results.ts';
+import { requestResultsOf } from '../../src/engine/reading/results.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 
-import { laneSpan, queueScale } from '../../src/ui/mechanism/scales.ts';
+import { latencyAxisLength, queueScale } from '../../src/ui/mechanism/scales.ts';
 import { anomalyParts } from '../../src/ui/wording/outcome-parts.ts';
 import { en as page } from '../../src/ui/text/en.ts';
 import { anomalyText } from '../../src/ui/wording/anomaly-text.ts';
 import { verdictsOf } from '../../src/ui/wording/outcomes.ts';
 import { measureMetrics } from '../../src/worker/run/run-figures.ts';
-import { unansweredIn } from '../../src/worker/run/unanswered.ts';
-import { focusOf } from '../../src/worker/shared/focus.ts';
+import { findUnresponsiveHosts } from '../../src/worker/run/unanswered.ts';
+import { displayedDataOf } from '../../src/worker/shared/focus.ts';
 import { ISLAND, SECOND, partition, pay, runOf, simulated } from '../engine/runs.ts';
 import { sample } from '../tiers.ts';
 import { WORDS, screenDisagreements, textDisagreements } from './scoreboard-check.ts';
 
 const textsOf = ({ scenario }) =>
   Promise.all(
-    Object.entries(WORDS).map(async ([id, words]) => [words, await loadText(scenario.name, id)]),
+    Object.entries(WORDS).map(async ([id, words]) => [
+      words,
+      await loadSystemText(scenario.name, id),
+    ]),
   );
 const sourceOf = (system) => ({ system, scenario: system.scenario.name, seed: OPENING_SEED });
 
@@ -59,7 +62,7 @@ function played(system, { columns }, demo, texts) {
       found.push(`${moment.textKeys.join()} stands beside an empty picture`);
     if (snapshot?.view === 'queue') scales.push(String(queueScale(mechanism.total ?? 0, snapshot)));
     if (snapshot?.view === 'lanes' && !['time', 'replica'].includes(mechanism.by))
-      scales.push(laneSpan(mechanism, snapshot.lanes));
+      scales.push(latencyAxisLength(mechanism, snapshot.lanes));
     if (snapshot?.view === 'lanes' && mechanism.by === 'replica') scales.push(mechanism.span);
   }
   return { found, scales };
@@ -100,7 +103,7 @@ describe('in the systems', { timeout: 300_000 }, () => {
         return (
           (reading in system.readings && countedBy(reading).length > 0) ||
           (label && !sentence.startsWith(outcomes.result[label])) ||
-          [...sentence.matchAll(PLACEHOLDER)].some(
+          [...sentence.matchAll(PLACEHOLDER_PATTERN)].some(
             ([, name, , , isNamed]) => !isNamed && countedBy(name).join().includes('refused,'),
           )
         );
@@ -116,7 +119,7 @@ describe('in the systems', { timeout: 300_000 }, () => {
   ])('a wrong label in %s is found: %j', async (name, planted, finding) => {
     const system = builtInSystem(name);
     const part = chaptersOf(system).at(-1);
-    const texts = [[WORDS.en, { ...(await loadText(name, 'en')), ...planted }]];
+    const texts = [[WORDS.en, { ...(await loadSystemText(name, 'en')), ...planted }]];
     const demo = part.demos.find(({ id }) => id === 'wait' || id === 'split-brain');
     expect(played(system, part, demo, texts).found.join('\n')).toMatch(finding);
   });
@@ -170,7 +173,7 @@ describe('a figure agrees with what stands beside it', { timeout: 60_000 }, () =
   test('a database that is closed for a copy is marked as refusing, until it opens', () => {
     const markAt = (step) => {
       const { simulation, scenario } = stepOf('migration', 'stop-and-copy', step);
-      return unansweredIn(simulation, focusOf(scenario)).unansweredByHost?.mumbai;
+      return findUnresponsiveHosts(simulation, displayedDataOf(scenario)).unansweredByHost?.mumbai;
     };
     expect([1, 2, 3].map(markAt)).toEqual([undefined, 'refuses', undefined]);
   });
@@ -189,7 +192,7 @@ describe('a figure agrees with what stands beside it', { timeout: 60_000 }, () =
   });
 
   test.each(Object.keys(WORDS))('in %s, the picture names the table’s part of it', async (id) => {
-    const text = await loadText('migration', id);
+    const text = await loadSystemText('migration', id);
     expect(text['mechanism.dual.summary']).toContain(text['reading.lost'].toLowerCase());
   });
 
@@ -224,7 +227,7 @@ test.each(Object.entries(essayFigures()))(
   (_, { address, dial }) => {
     const moments = dial
       ? DIALS[dial].stops.flatMap((stop) => dialRuns(dial, stop))
-      : [readFigure(address.split('#')[1]).link];
+      : [parseFigureFragment(address.split('#')[1]).link];
     for (const { run, until, playhead = until } of moments)
       expect(screenDisagreements(simulated(run, playhead), null, undefined).found).toEqual([]);
   },
@@ -264,7 +267,7 @@ test('under last write wins, the writes at risk before a repair are those that i
   });
   const [before, after] = [7, 20].map((second) => {
     const simulation = simulated(run, second * SECOND);
-    return simulation.history.map(resultsOf(simulation).resultOf);
+    return simulation.history.map(requestResultsOf(simulation).resultOf);
   });
   expect(before).toEqual(['atRisk', 'atRisk', 'atRisk', 'ok']);
   expect(after).toEqual(['lost', 'lost', 'lost', 'ok']);

@@ -1,13 +1,13 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';
-import { contentOf } from '../../src/tools/code/protocol-draft.ts';
+import { draftToWorkContent } from '../../src/tools/code/protocol-draft.ts';
 import source from '../../src/docs/protocols/gossip.js?raw';
-import { openFragment } from '../../src/app/persistence/documents.ts';
+import { decodeFragment } from '../../src/app/persistence/documents.ts';
 import { loadSandboxFor } from '../../src/engine/internal.ts';
-import { BOARD_LIMITS, boardOf, withLabels } from '../../src/whiteboard/model.ts';
+import { BOARD_LIMITS, boardFromRun, withLabels } from '../../src/whiteboard/model.ts';
 import type { Board } from '../../src/whiteboard/model.ts';
-import { shareContent, whiteboardOf } from '../../src/whiteboard/state.ts';
-import { boardRunIn } from '../../src/whiteboard/storage.ts';
+import { boardShareContent, whiteboardOf } from '../../src/whiteboard/state.ts';
+import { parseBoardRun } from '../../src/whiteboard/storage.ts';
 import { en as text } from '../../src/whiteboard/text/en.ts';
 import { linkTo } from '../../src/formats/link/link-to.ts';
 import { read, set, staged, write } from './model/staging.ts';
@@ -262,7 +262,7 @@ test('the title, a name and the values are edited in place, and Undo takes an ed
   expect(consistency()).toHaveTextContent('Bob began after that, and still read playing.');
   await perform(one('Undo'), one('Undo'), one('Ravi'), type(text.rename.name, 'Eve'), ESCAPE);
   expect(get.group('Ravi')).toBeVisible();
-  expect(shareContent(app).title).toBe('World Cup');
+  expect(boardShareContent(app).title).toBe('World Cup');
   expect(app.work.list()).toMatchObject([{ title: 'World Cup' }]);
 });
 
@@ -373,7 +373,7 @@ const STALE = staged([write('asha', 'worli'), read('ravi', 'vashi')]);
 test('a link opens on the finished picture, which can be stepped through, and takes a new step before later ones', async () => {
   const ui = await openBoard(linkOf(STALE));
   expect(consistency()).toHaveTextContent('Not linearizable');
-  expect(openFragment(shareContent(ui.shell.app).link!.fragment)).toMatchObject({
+  expect(decodeFragment(boardShareContent(ui.shell.app).link!.fragment)).toMatchObject({
     link: { run: STALE.run },
   });
   await perform(one(text.stepThrough), one('Next'));
@@ -414,8 +414,8 @@ test('the board is saved beside the playground’s run, and a link replaces neit
 test('a board stays in My work when another is begun', async () => {
   const { app } = (await openBoard()).shell;
   await perform(ask('Ravi', 'Read x', 'Vashi'), EMPTY, ask('Asha', 'Read x', 'BKC'));
-  const boards = app.work.list().map((item) => boardRunIn(item.text)!);
-  expect(boards.map((run) => boardOf(run)!.board.steps.length).sort((a, b) => a - b)).toEqual([
+  const boards = app.work.list().map((item) => parseBoardRun(item.text)!);
+  expect(boards.map((run) => boardFromRun(run)!.board.steps.length).sort((a, b) => a - b)).toEqual([
     1, 2,
   ]);
   await perform(one(text.newBoard.title), one(text.earlierBoards({ name: 'My work' })));
@@ -430,7 +430,7 @@ test('a board’s labels are shown as text, and stay with it in its link and in 
     'wrote k = 1. <b>P2 began after that, and still read NIL',
   );
   await perform(mode('CP'));
-  expect(openFragment(shareContent(app).link!.fragment)).toMatchObject({
+  expect(decodeFragment(boardShareContent(app).link!.fragment)).toMatchObject({
     link: { run: { scenario: { labels } } },
   });
   expect(app.work.list()).toMatchObject([{ kind: 'board', title: 'Exam' }]);
@@ -483,7 +483,7 @@ describe('Find a violation', () => {
 describe('a user’s own protocol', () => {
   test('is chosen from My work, and stepped by its own timers and messages', async () => {
     await loadSandboxFor({ custom: { source } });
-    const content = { ...contentOf({ source, challenge: null }), title: 'Mine' };
+    const content = { ...draftToWorkContent({ source, challenge: null }), title: 'Mine' };
     await openBoard('?whiteboard', { prepare: ({ app }) => void app.work.add(content) });
     await perform(
       option('Protocol', 'Mine'),

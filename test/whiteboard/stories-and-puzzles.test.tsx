@@ -1,15 +1,15 @@
 import { act, fireEvent, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { isFinished } from '../../src/course/path/marks.ts';
-import { boardRunAt } from '../../src/course/lesson/stories.ts';
+import { whiteboardRunForStep } from '../../src/course/lesson/stories.ts';
 import { builtInLesson } from '../../src/course/lesson/talks.ts';
-import { ANSWERS, lessonIdOf } from '../../src/course/content/answers/list.ts';
+import { ANSWERS, lessonIdOfAnswer } from '../../src/course/content/answers/list.ts';
 import { puzzleItem } from '../../src/course/content/chapters.ts';
 import { en as text } from '../../src/whiteboard/puzzles/text/en.ts';
 import { STORY_OF_ANSWER, STORY_OF_SCENE } from '../../src/course/content/stories/index.ts';
 import { en as stories } from '../../src/course/content/stories/text/en.ts';
-import { boardOf, boardVerdicts } from '../../src/whiteboard/model.ts';
-import { shareContent } from '../../src/whiteboard/state.ts';
+import { boardFromRun, boardVerdicts } from '../../src/whiteboard/model.ts';
+import { boardShareContent } from '../../src/whiteboard/state.ts';
 import { stubTaskWorkers } from '../ports/task-workers.ts';
 import { renderAt } from '../ui/shell/render-app.tsx';
 import { get } from '../ui/shell/user.ts';
@@ -39,7 +39,7 @@ test('a puzzle offers only its own requests, gives a hint after a miss, and says
     'Solved in 2 steps. Par is 2. Asha wrote x = 1. Ravi began after that, and still read 0.',
   );
   expect(isFinished(app.storage, puzzleItem('stale-read'))).toBe(true);
-  expect(shareContent(app)).toMatchObject({ link: { query: '?whiteboard=stale-read' } });
+  expect(boardShareContent(app)).toMatchObject({ link: { query: '?whiteboard=stale-read' } });
   expect(app.work.list().filter(({ kind }) => kind === 'board')).toEqual([]);
   await press(text.next);
   expect(screen.getByText(text.puzzles['new-then-old'].task)).toBeVisible();
@@ -85,9 +85,11 @@ test('scenes and questions about an order of messages end on a board with a viol
     (answer) => 'question' in answer.subject && answer.scene in STORY_OF_ANSWER,
   );
   expect(new Set(answers.map(({ scene }) => scene))).toEqual(new Set(Object.keys(STORY_OF_ANSWER)));
-  for (const id of [...Object.keys(STORY_OF_SCENE), ...answers.map(lessonIdOf)]) {
+  for (const id of [...Object.keys(STORY_OF_SCENE), ...answers.map(lessonIdOfAnswer)]) {
     const lesson = builtInLesson(id)!;
-    const { board } = boardOf(boardRunAt({ lesson, stepIndex: lesson.steps.length - 1 })!)!;
+    const { board } = boardFromRun(
+      whiteboardRunForStep({ lesson, stepIndex: lesson.steps.length - 1 })!,
+    )!;
     expect(boardVerdicts(board).consistency.isLinearizable, id).toBe(false);
   }
 });

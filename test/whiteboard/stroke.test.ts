@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { meaningOf } from '../../src/whiteboard/stroke.ts';
+import { interpretStroke } from '../../src/whiteboard/stroke.ts';
 import { createBoardViewer } from '../../src/whiteboard/model/viewer.ts';
 
 // The lanes are Asha, Worli, BKC, Vashi, Ravi and Meera. Asha's write waits to go from Worli to the other replicas.
@@ -19,7 +19,7 @@ test.each([
   ['from a sender to a receiver delivers the message', 1, 3, deliveryTo('vashi')],
   ['from a waiting message to its receiver delivers it', 1.5, 2, deliveryTo('bkc')],
 ])('a slanted stroke %s', (_, from, to, meaning) => {
-  expect(meaningOf(view, { from, to, alongPx: 100 })).toMatchObject(meaning);
+  expect(interpretStroke(view, { from, to, alongPx: 100 })).toMatchObject(meaning);
 });
 
 test.each([
@@ -29,5 +29,5 @@ test.each([
   ['that is short', 2.5, 2.5, 20],
   ['outside the lanes', -0.4, -0.4, 100],
 ])('a stroke %s means nothing', (_, from, to, alongPx) => {
-  expect(meaningOf(view, { from, to, alongPx })).toBeNull();
+  expect(interpretStroke(view, { from, to, alongPx })).toBeNull();
 });

@@ -41,7 +41,10 @@ const OTHER_CHANGES: readonly (keyof Actions)[] = [
 ];
 
 /** The names of all actions that change the run. */
-export const CHANGING: ReadonlySet<string> = new Set([...INTERVENING, ...OTHER_CHANGES]);
+export const RUN_CHANGING_ACTIONS: ReadonlySet<string> = new Set([
+  ...INTERVENING,
+  ...OTHER_CHANGES,
+]);
 
 /**
  * Wraps `actions` so that, while the run is locked, an action that would change the run shows a
@@ -56,7 +59,7 @@ export function withLockGuard({ store, session }: Parts, actions: Actions): Acti
   const refuse = () => session.showNotice({ key: 'locked', parameters: {} });
   const guard = ([name, action]: [string, (...args: unknown[]) => unknown]) => [
     name,
-    CHANGING.has(name)
+    RUN_CHANGING_ACTIONS.has(name)
       ? (...args: unknown[]) => (isLocked(name) ? refuse() : action(...args))
       : action,
   ];

@@ -4,9 +4,9 @@ import type { ShareLinkOptions, ShareLinkResult, Actions } from '../state/state.
 import type { LazyCodeLoader } from '../lazy-code-loader.ts';
 import type { RunOpener } from '../run-opener.ts';
 import { inOpening } from '../player/guided.ts';
-import type { LinkParts } from '../open-link.ts';
+import type { LinkOpenerDeps } from '../open-link.ts';
 
-interface Parts extends LinkParts {
+interface Parts extends LinkOpenerDeps {
   readonly lazyCode: LazyCodeLoader;
   readonly opener: RunOpener;
   readonly prefersReducedMotion: boolean;
@@ -17,11 +17,13 @@ function createShareLink(
   options: ShareLinkOptions,
 ): ShareLinkResult {
   const { playhead, traceHash } = session;
-  const link = lazyCode.getIfLoaded()?.offerOf(store.getState(), playhead, traceHash, options);
+  const link = lazyCode
+    .getIfLoaded()
+    ?.buildShareLink(store.getState(), playhead, traceHash, options);
   return link ?? { fragment: '', omittedBranchCount: 0 };
 }
 
-export function openActions(app: Parts) {
+export function createOpenActions(app: Parts) {
   const { store, opener, ownRun, lazyCode, ports } = app;
   return {
     openScenario: (scenario) => {
@@ -53,21 +55,22 @@ export function openActions(app: Parts) {
       app.player.stop();
       ownRun.adopt();
     },
-    bringBackRun: () => lazyCode.whenLoaded((code) => code.bringBack(app)),
+    bringBackRun: () => lazyCode.whenLoaded((code) => code.reopenReplacedRun(app)),
     openRunItem: (item) => lazyCode.whenLoaded((code) => code.openRunItem(app, item)),
     openEntry: (fragment, ownRunId) =>
       lazyCode.whenLoaded((code) => {
-        const isOpen = code.openEntry(app, fragment, ownRunId);
+        const isOpen = code.openHistoryEntry(app, fragment, ownRunId);
         if (!isOpen && fragment === '') opener.showOwn();
       }),
     skipOpening: () => opener.showOwn(),
     startOpening: () => opener.startOpening(app.prefersReducedMotion),
     startOpeningHopByHop: () => opener.startOpening(true),
     openLink: (...args) => lazyCode.whenLoaded((code) => code.openLink(app, ...args)),
-    openFile: (text) => lazyCode.whenLoaded((code) => code.openAndPlay(app, code.openText(text))),
+    openFile: (text) =>
+      lazyCode.whenLoaded((code) => code.openAndPlay(app, code.parseRunFileText(text))),
     openTextFile: async (file) => {
       const code = await lazyCode.fetch();
-      if (code) code.openAndPlay(app, await code.openAndSave(file, app.work));
+      if (code) code.openAndPlay(app, await code.openFileAndSaveTopology(file, app.work));
     },
     link: (options) => createShareLink(app, options),
     dismissSharedBanner: (play) =>

@@ -7,7 +7,7 @@ interface Parts extends Pick<App, 'store'> {
   readonly lazyCode: LazyCodeLoader;
 }
 
-export function panelActions({ store, lazyCode }: Parts) {
+export function createPanelActions({ store, lazyCode }: Parts) {
   return {
     inspect: (inspectedHost) => store.setState({ panel: 'inspector', inspectedHost }),
     openPanel: (panel, operations) => {

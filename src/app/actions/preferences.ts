@@ -5,7 +5,7 @@ interface Parts extends Pick<App, 'store' | 'player' | 'save'> {
   prefersReducedMotion: boolean;
 }
 
-export function preferenceActions(app: Parts): PreferenceActions {
+export function createPreferenceActions(app: Parts): PreferenceActions {
   const { store, player } = app;
   const set = (preferences: Partial<Preferences>): void => {
     store.setState(preferences);

@@ -8,7 +8,7 @@ import type { LazyCodeLoader } from '../lazy-code-loader.ts';
 import type { LinkRestore } from '../link-restore.ts';
 import type { OwnRun } from '../own-run.ts';
 import type { AppPorts } from '../ports.ts';
-import type { Replays } from '../replays.ts';
+import type { ReplayController } from '../replays.ts';
 import type { RunOpener } from '../run-opener.ts';
 import type { RunSession } from '../run/session.ts';
 import type { App } from '../state/app.ts';
@@ -19,12 +19,12 @@ interface Parts extends App {
   readonly lazyCode: LazyCodeLoader;
   readonly opener: RunOpener;
   readonly ownRun: OwnRun;
-  readonly replays: Replays;
+  readonly replays: ReplayController;
   readonly linkRestore: LinkRestore;
   comparisons: ComparisonRuns | null;
 }
 
-export function runActions(app: Parts) {
+export function createRunActions(app: Parts) {
   const { store, session, opener, replays, linkRestore, lazyCode, ports } = app;
   return {
     setMode: (mode) => replays.setMode(mode),

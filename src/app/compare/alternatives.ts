@@ -1,19 +1,19 @@
 import { MODES, isSameExceptInterventions, resolveScenario } from '../../engine/internal.ts';
 import type { Mode, Run, Scenario } from '../../engine/internal.ts';
-import { focusOf, withFocus } from '../run/focus.ts';
-import type { Focus } from '../run/focus.ts';
-import { unswitched } from '../run/main-service.ts';
-import { switched } from '../run/tuning.ts';
-import type { Switched } from '../state/state.ts';
+import { displayedDataOf, withFocus } from '../run/focus.ts';
+import type { DisplayedData } from '../run/focus.ts';
+import { withoutModeSwitches } from '../run/main-service.ts';
+import { switchRunMode } from '../run/tuning.ts';
+import type { RunWithSavedSettings } from '../state/state.ts';
 
 /** The current run, converted to another consistency mode. */
-export interface Alternative {
+export interface RunInOtherMode {
   readonly mode: Mode;
   readonly run: Run;
 }
 
 /** The state needed to build the equivalent of the current run in another consistency mode. */
-export interface AlternativesOrigin extends Switched {
+export interface AlternativesInput extends RunWithSavedSettings {
   /** The service and key that the user chose to display, or null for the scenario's default. */
   readonly focus: Scenario['shown'] | null;
   /** The mode in force after a mid-run switch, or null if there was none. */
@@ -29,10 +29,10 @@ const CHAIN_MODES: readonly Mode[] = ['cp', 'longest-chain'];
 /**
  * Returns the displayed service, or null if `run` is invalid or cannot be replayed in another mode.
  */
-function comparableServiceOf(run: Run, shown: AlternativesOrigin['focus']): Focus | null {
+function comparableServiceOf(run: Run, shown: AlternativesInput['focus']): DisplayedData | null {
   const resolved = resolveScenario(run);
   if (!resolved.ok) return null;
-  const focus = focusOf(withFocus(resolved.value, shown));
+  const focus = displayedDataOf(withFocus(resolved.value, shown));
   // A run that scripts a mode switch or a Raft leadership transfer cannot be meaningfully replayed in another mode.
   const isSwitched = resolved.value.timeline.some(
     (intervention) =>
@@ -46,16 +46,16 @@ function comparableServiceOf(run: Run, shown: AlternativesOrigin['focus']): Focu
  * Converts the current run to each of the other consistency modes. Each conversion is done on first
  * use and cached, since validating a run takes milliseconds.
  */
-export class Alternatives {
-  private origin: AlternativesOrigin;
+export class OtherModeRuns {
+  private origin: AlternativesInput;
   /**
    * The modes to compare this run with. The dashboard charts the first mode. The list is empty if
    * the run cannot be compared.
    */
   private readonly modes: readonly Mode[];
-  private readonly cacheByRank = new Map<number, Alternative | null>();
+  private readonly cacheByRank = new Map<number, RunInOtherMode | null>();
 
-  constructor(origin: AlternativesOrigin) {
+  constructor(origin: AlternativesInput) {
     this.origin = origin;
     const service = comparableServiceOf(origin.run, origin.focus);
     const currentMode = origin.switchedMode ?? service?.settings.mode;
@@ -69,19 +69,19 @@ export class Alternatives {
         : [];
   }
 
-  /** Returns the `Alternatives` for `origin`. Reuses this instance if only the run's interventions changed. */
-  forOrigin(origin: AlternativesOrigin): Alternatives {
+  /** Returns the `OtherModeRuns` for `origin`. Reuses this instance if only the run's interventions changed. */
+  forOrigin(origin: AlternativesInput): OtherModeRuns {
     const { run, savedTunableSettings, focus, switchedMode } = this.origin;
     if (
       origin.savedTunableSettings !== savedTunableSettings ||
       origin.focus !== focus ||
       origin.switchedMode !== switchedMode
     )
-      return new Alternatives(origin);
+      return new OtherModeRuns(origin);
     if (origin.run === run) return this;
-    if (!isSameExceptInterventions(origin.run, run)) return new Alternatives(origin);
+    if (!isSameExceptInterventions(origin.run, run)) return new OtherModeRuns(origin);
     this.origin = origin;
-    const { interventions } = unswitched(origin.run);
+    const { interventions } = withoutModeSwitches(origin.run);
     for (const [rank, cached] of this.cacheByRank)
       this.cacheByRank.set(
         rank,
@@ -91,15 +91,15 @@ export class Alternatives {
   }
 
   /** Returns the current run converted to the mode `modes[rank]`, or null if the result is invalid. */
-  runForModeAt(rank: number): Alternative | null {
+  runForModeAt(rank: number): RunInOtherMode | null {
     if (!this.cacheByRank.has(rank)) this.cacheByRank.set(rank, this.forMode(this.modes[rank]));
     return this.cacheByRank.get(rank) ?? null;
   }
 
-  private forMode(mode: Mode | undefined): Alternative | null {
+  private forMode(mode: Mode | undefined): RunInOtherMode | null {
     if (!mode) return null;
     const { savedTunableSettings, focus } = this.origin;
-    const { run } = switched(this.origin.run, mode, savedTunableSettings, focus ?? undefined);
+    const { run } = switchRunMode(this.origin.run, mode, savedTunableSettings, focus ?? undefined);
     return comparableServiceOf(run, focus)?.settings.mode === mode ? { mode, run } : null;
   }
 }

@@ -22,7 +22,7 @@ function switchedModeAt(run: Run, scenario: Scenario, playhead: Micros): State['
 }
 
 /** Returns the state to display for `run` before it is simulated. Uses `fallback` if the run's scenario is invalid. */
-export function atRest(
+export function placeholderRunState(
   run: Run,
   fallback: Scenario,
   playhead: Micros,

@@ -9,7 +9,7 @@ import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameExceptInterventions, isSameRun } from '../../engine/internal.ts';
 import type { Micros, Run } from '../../engine/internal.ts';
-import type { OpenChannel } from '../../worker/client/channel.ts';
+import type { OpenWorkerChannel } from '../../worker/client/channel.ts';
 import { mainService } from '../../worker/shared/groups.ts';
 import { checkpointOf } from '../../worker/shared/messages.ts';
 import type {
@@ -19,11 +19,11 @@ import type {
   RunCheckpoint,
 } from '../../worker/shared/messages.ts';
 import type { App } from '../state/app.ts';
-import { wantsWholeRun } from '../run/follow-window.ts';
-import { atRest } from './at-rest.ts';
+import { shouldMeasureWholeRun } from '../run/follow-window.ts';
+import { placeholderRunState } from './at-rest.ts';
 import { RunView } from '../run/run-view.ts';
-import { WantedReadings } from '../run/wanted-readings.ts';
-import type { Actions, State, Switched, TimelineResults } from '../state/state.ts';
+import { ReadingSubscriptions } from '../run/wanted-readings.ts';
+import type { Actions, State, RunWithSavedSettings, TimelineResults } from '../state/state.ts';
 
 /** The state fields that each side-by-side run holds separately. All other fields are copied from the main store. */
 const PER_RUN_FIELDS = [
@@ -63,7 +63,7 @@ function perRunStateOf(state: State): PerRunState {
 
 export interface ComparisonRunPorts {
   readonly mainApp: App;
-  readonly openChannel: OpenChannel;
+  readonly openChannel: OpenWorkerChannel;
   readonly playhead: () => Micros;
   readonly actionsOf: (compared: ComparisonRun) => Actions;
 }
@@ -79,7 +79,7 @@ export class ComparisonRun implements App {
   readonly save: () => void;
   private readonly ports: ComparisonRunPorts;
   private readonly view: RunView;
-  readonly wantedReadings = new WantedReadings();
+  readonly wantedReadings = new ReadingSubscriptions();
   /** The latest metric values from the worker, which may not be on screen yet. */
   private latestMeasured = NOTHING_MEASURED;
   /** The metric values that are on screen. */
@@ -94,7 +94,7 @@ export class ComparisonRun implements App {
   failed = false;
   private onInterventionResult: ((checkpoint: RunCheckpoint | null) => void) | null = null;
 
-  constructor(ports: ComparisonRunPorts, { run, savedTunableSettings }: Switched) {
+  constructor(ports: ComparisonRunPorts, { run, savedTunableSettings }: RunWithSavedSettings) {
     const { mainApp } = ports;
     this.ports = ports;
     this.player = mainApp.player;
@@ -153,7 +153,7 @@ export class ComparisonRun implements App {
     // All runs measure the same time window. So if an anomaly in one of the user's own requests
     // calls for measuring the whole run, switch all runs.
     this.store.subscribe((now, before) => {
-      if (!now.showWholeRun && wantsWholeRun(now, before))
+      if (!now.showWholeRun && shouldMeasureWholeRun(now, before))
         mainApp.store.setState({ showWholeRun: true });
     });
     this.store.subscribe(({ panel }, before) => {
@@ -199,7 +199,7 @@ export class ComparisonRun implements App {
   }
 
   /** Replaces the run at the same playhead. If only interventions differ, replays from the first difference. */
-  show({ run, savedTunableSettings }: Switched): void {
+  show({ run, savedTunableSettings }: RunWithSavedSettings): void {
     this.onInterventionResult = null;
     const { checkpoint } = this.view.client;
     const playhead = this.ports.playhead();
@@ -219,7 +219,7 @@ export class ComparisonRun implements App {
   private initialState(run: Run): Partial<State> {
     const { ports } = this;
     const { scenario } = ports.mainApp.store.getState();
-    const placeholder = atRest(run, scenario, ports.playhead());
+    const placeholder = placeholderRunState(run, scenario, ports.playhead());
     return {
       ...placeholder,
       run,

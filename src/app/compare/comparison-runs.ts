@@ -7,23 +7,23 @@
  */
 import { isSameRun } from '../../engine/internal.ts';
 import type { Micros, Run } from '../../engine/internal.ts';
-import type { OpenChannel } from '../../worker/client/channel.ts';
+import type { OpenWorkerChannel } from '../../worker/client/channel.ts';
 import type { UntimedIntervention, Lookahead } from '../../worker/shared/messages.ts';
 import type { App } from '../state/app.ts';
-import { COMPARED_MAX } from '../../formats/link/others.ts';
+import { MAX_COMPARED_RUNS } from '../../formats/link/others.ts';
 import { syncInterventions, syncComparedRun, hasSameScenario } from './sync-run.ts';
 import { ComparisonRun } from './comparison-run.ts';
-import { isOfOneRun } from '../state/panels.ts';
+import { isPerRunPanel } from '../state/panels.ts';
 import type { PlaybackLimits } from '../run/session-ports.ts';
-import type { Actions, State, Switched } from '../state/state.ts';
-import { isWaiting } from '../run/focus.ts';
-import { switched, tuned } from '../run/tuning.ts';
+import type { Actions, State, RunWithSavedSettings } from '../state/state.ts';
+import { isAwaitingReply } from '../run/focus.ts';
+import { switchRunMode, applySettingChanges } from '../run/tuning.ts';
 import { inOpening } from '../player/guided.ts';
 import type { RunSession } from '../run/session.ts';
 
 export interface ComparisonRunsPorts {
   readonly mainApp: App;
-  readonly openChannel: OpenChannel;
+  readonly openChannel: OpenWorkerChannel;
   /** The main run's session. */
   readonly session: RunSession;
   readonly isRunnable: (run: Run) => boolean;
@@ -78,13 +78,13 @@ export class ComparisonRuns {
   }
 
   /** Sets the compared runs. Ignores runs whose scenario differs from the main run's. */
-  show(runs: readonly Switched[]): void {
+  show(runs: readonly RunWithSavedSettings[]): void {
     const { mainApp } = this.ports;
     const mainState = mainApp.store.getState();
     const { engineRevision } = mainState.run;
     const wanted = (!inOpening(mainState) ? runs : [])
       .filter(({ run }) => hasSameScenario(run, mainState.run))
-      .slice(0, COMPARED_MAX)
+      .slice(0, MAX_COMPARED_RUNS)
       .map(({ run, savedTunableSettings }) => ({
         run: { ...run, engineRevision },
         savedTunableSettings,
@@ -127,7 +127,9 @@ export class ComparisonRuns {
   runsAwaitingReply(client: string): string {
     if (this.compared.length === 0) return '';
     const isOpen = ({ store }: App): boolean =>
-      store.getState().summary.phones.some((phone) => phone.client === client && isWaiting(phone));
+      store
+        .getState()
+        .summary.phones.some((phone) => phone.client === client && isAwaitingReply(phone));
     const apps = [
       this.ports.mainApp,
       ...this.compared.map((compared) => (compared.failed ? null : compared)),
@@ -185,7 +187,7 @@ export class ComparisonRuns {
     });
   }
 
-  private open(beginning: Switched): ComparisonRun {
+  private open(beginning: RunWithSavedSettings): ComparisonRun {
     const { mainApp, openChannel, session } = this.ports;
     const playhead = (): Micros => session.playhead;
     return new ComparisonRun(
@@ -237,7 +239,7 @@ export class ComparisonRuns {
    */
   private actionsOf(compared: ComparisonRun): Actions {
     const { actions } = this.ports.mainApp;
-    const change = (next: Switched): void => {
+    const change = (next: RunWithSavedSettings): void => {
       if (!this.ports.isRunnable(next.run)) {
         this.ports.mainApp.store.setState({ notice: { key: 'cannotTune', parameters: {} } });
         return;
@@ -246,8 +248,8 @@ export class ComparisonRuns {
       this.publishRuns();
     };
     const open = (panel: State['panel'], listedOperationIds: readonly number[] = []): void => {
-      actions.openPanel(isOfOneRun(panel) ? null : panel, listedOperationIds);
-      const own = isOfOneRun(panel) ? panel : null;
+      actions.openPanel(isPerRunPanel(panel) ? null : panel, listedOperationIds);
+      const own = isPerRunPanel(panel) ? panel : null;
       compared.store.setState({ panel: own, listedOperationIds, requestFilter: null });
     };
     return {
@@ -256,13 +258,13 @@ export class ComparisonRuns {
       // choose which modes to compare.
       setMode: (mode) => {
         const { run, savedTunableSettings, scenario } = compared.store.getState();
-        change(switched(run, mode, savedTunableSettings, scenario.shown));
+        change(switchRunMode(run, mode, savedTunableSettings, scenario.shown));
       },
       changeSettings: (changes, mode) => {
         const { lock } = this.ports.mainApp.store.getState();
         if (lock === 'none') {
           const state = compared.store.getState();
-          change(tuned(state, changes, mode, state.scenario.shown));
+          change(applySettingChanges(state, changes, mode, state.scenario.shown));
         } else this.ports.mainApp.store.setState({ notice: { key: 'locked', parameters: {} } });
       },
       openPanel: open,

@@ -1,5 +1,5 @@
 /** Limits background simulation and redrawing to what the device can afford, judging by its battery, save-data flag and frame rate. */
-import { HEAVY_RATE } from '../run/drawing-pace.ts';
+import { HEAVY_REQUEST_RATE } from '../run/drawing-pace.ts';
 
 /** A subset of `navigator`. `connection` and `getBattery` are Chromium-only, and `getBattery` needs a secure origin. */
 export interface NavigatorWithPower {
@@ -71,7 +71,7 @@ export class PowerBudget {
    */
   affordableRuns(operations: number, rate: number): number {
     if (this.isSavingPower) return 0;
-    const traffic = rate > HEAVY_RATE ? 'heavy' : 'light';
+    const traffic = rate > HEAVY_REQUEST_RATE ? 'heavy' : 'light';
     const cores = this.device.hardwareConcurrency;
     return REQUIREMENTS.filter((needs) => cores >= needs[traffic] && operations <= needs.operations)
       .length;

@@ -13,13 +13,13 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameExceptInterventions, SECOND } from '../../engine/internal.ts';
 import type { Run } from '../../engine/internal.ts';
-import type { OpenChannel } from '../../worker/client/channel.ts';
+import type { OpenWorkerChannel } from '../../worker/client/channel.ts';
 import type { RunCheckpoint } from '../../worker/shared/messages.ts';
 import { metricsOf } from '../../worker/shared/metrics.ts';
 import { requestRate } from '../run/drawing-pace.ts';
 import type { RunSession } from '../run/session.ts';
 import type { State } from '../state/state.ts';
-import { Alternatives } from './alternatives.ts';
+import { OtherModeRuns } from './alternatives.ts';
 import { PrefetchedRun } from './prefetched-run.ts';
 import { PowerBudget } from './power-budget.ts';
 import type { NavigatorWithPower } from './power-budget.ts';
@@ -76,10 +76,10 @@ const mayChangeMode = (state: State): boolean =>
 export class ModePrefetcher {
   private readonly store: StoreApi<State>;
   private readonly session: RunSession;
-  private readonly openChannel: OpenChannel;
+  private readonly openChannel: OpenWorkerChannel;
   readonly budget: PowerBudget;
   private runs: PrefetchedRun[] = [];
-  private alternatives: Alternatives | null = null;
+  private alternatives: OtherModeRuns | null = null;
   /** Prefetched runs that failed recently, with the time left until each is retried. */
   private failedRuns: { readonly run: Run; retryMs: number }[] = [];
   private paintFrames = 0;
@@ -88,7 +88,7 @@ export class ModePrefetcher {
   constructor(
     store: StoreApi<State>,
     session: RunSession,
-    openChannel: OpenChannel,
+    openChannel: OpenWorkerChannel,
     device: NavigatorWithPower,
   ) {
     this.store = store;
@@ -125,13 +125,13 @@ export class ModePrefetcher {
     this.runs = [];
   }
 
-  private alternativesOf(run: Run): Alternatives {
+  private alternativesOf(run: Run): OtherModeRuns {
     const { savedTunableSettings, summary } = this.store.getState();
     const { client, outgoingRun } = this.session;
     // Ignore the summary's mid-run mode switch while a new run is loading: the summary still describes the old run.
     const switchedMode = outgoingRun ? null : summary.switchedMode;
     const origin = { run, savedTunableSettings, focus: client.focus, switchedMode };
-    return (this.alternatives = this.alternatives?.forOrigin(origin) ?? new Alternatives(origin));
+    return (this.alternatives = this.alternatives?.forOrigin(origin) ?? new OtherModeRuns(origin));
   }
 
   /** Simulates the other modes up to the playhead in background workers, as many as the device's power budget allows. */
@@ -272,5 +272,5 @@ export const createPrefetcher = (
   {
     openChannel,
     device,
-  }: { readonly openChannel: OpenChannel; readonly device?: NavigatorWithPower },
+  }: { readonly openChannel: OpenWorkerChannel; readonly device?: NavigatorWithPower },
 ): ModePrefetcher | undefined => device && new ModePrefetcher(store, session, openChannel, device);

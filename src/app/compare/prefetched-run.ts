@@ -1,17 +1,17 @@
 import {
   isSameExceptInterventions,
   isSameRun,
-  simulatedAlikeUntil,
+  simulationsIdenticalUntil,
 } from '../../engine/internal.ts';
 import type { Micros, Run, Scenario } from '../../engine/internal.ts';
 import { EngineClient } from '../../worker/client/client.ts';
-import { IGNORE_ALL } from '../../worker/client/listener.ts';
+import { NOOP_ENGINE_LISTENER } from '../../worker/client/listener.ts';
 import type { EngineListener } from '../../worker/client/listener.ts';
-import type { OpenChannel } from '../../worker/client/channel.ts';
+import type { OpenWorkerChannel } from '../../worker/client/channel.ts';
 import { checkpointOf } from '../../worker/shared/messages.ts';
 import type { RunFailure } from '../../worker/shared/messages.ts';
 import type { RunSummary } from '../../worker/shared/summary-types.ts';
-import { outcomesOf } from '../run/recounts.ts';
+import { countReplies } from '../run/recounts.ts';
 import type { PrefetchedSnapshot, SummaryOfRun } from '../run/run-view.ts';
 
 /**
@@ -49,7 +49,7 @@ export class PrefetchedRun {
   private sinceCaughtUpMs = Infinity;
 
   private readonly listener: EngineListener = {
-    ...IGNORE_ALL,
+    ...NOOP_ENGINE_LISTENER,
     onLoaded: (scenario) => {
       this.snapshot = { scenario };
     },
@@ -58,7 +58,7 @@ export class PrefetchedRun {
       this.snapshot = { ...this.snapshot, summary };
       this.latestSummary = { run: this.targetRun, focus: this.client.focus, summary };
       // Count the outcomes now to fill the cache, so that showing this run later is fast.
-      outcomesOf(summary.operations);
+      countReplies(summary.operations);
     },
     onFrame: (frame, lookahead, settled) => {
       this.latestFrame = { time: frame.time, settled: settled && this.targetRun !== null };
@@ -73,7 +73,7 @@ export class PrefetchedRun {
     onFatalError: () => (this.failure = 'broke'),
   };
 
-  constructor(openChannel: OpenChannel, sharesCores: boolean) {
+  constructor(openChannel: OpenWorkerChannel, sharesCores: boolean) {
     this.sharesCores = sharesCores;
     this.client = new EngineClient(openChannel, this.listener);
   }
@@ -133,7 +133,7 @@ export class PrefetchedRun {
     const isSameSoFar =
       isSameExceptInterventions(latestSummary.run, run) &&
       latestSummary.summary.time <=
-        simulatedAlikeUntil(latestSummary.run.interventions, run.interventions);
+        simulationsIdenticalUntil(latestSummary.run.interventions, run.interventions);
     return isSameSoFar ? latestSummary.summary : null;
   }
 

@@ -1,5 +1,10 @@
 /** Applies the main run's changes to a compared run. Each run keeps its own mode and service settings. */
-import { STRATEGY, isSameRunPart, FIRST_LEADER, REPLICAS } from '../../engine/internal.ts';
+import {
+  STRATEGY_SETTING_PATH,
+  isSameRunPart,
+  FIRST_LEADER_SETTING_PATH,
+  REPLICAS_SETTING_PATH,
+} from '../../engine/internal.ts';
 import type { Intervention, Run } from '../../engine/internal.ts';
 
 type Settings = Run['settings'];
@@ -21,9 +26,10 @@ function syncSettings(own: Settings, before: Settings, now: Settings): Settings 
   // If the runs already differ in strategy or replica layout, do not copy that setting, because the
   // user is comparing its values.
   const isCompared = (path: string): boolean =>
-    path === FIRST_LEADER
-      ? isCompared(REPLICAS)
-      : (path === STRATEGY || path === REPLICAS) && valueOf(own, path) !== valueOf(before, path);
+    path === FIRST_LEADER_SETTING_PATH
+      ? isCompared(REPLICAS_SETTING_PATH)
+      : (path === STRATEGY_SETTING_PATH || path === REPLICAS_SETTING_PATH) &&
+        valueOf(own, path) !== valueOf(before, path);
   const paths = new Set(
     [...before, ...now]
       .map(({ path }) => path)

@@ -1,9 +1,9 @@
 /** Holds at most one checker worker. Starting another, or cancelling, terminates the previous one. */
-import type { CheckerChannel, OpenJudge } from '../../worker/check/client.ts';
-import type { FromJudge } from '../../entries/checker.ts';
+import type { CheckerChannel, OpenCheckerWorker } from '../../worker/check/client.ts';
+import type { CheckerReply } from '../../entries/checker.ts';
 
-export class CheckerSlot {
-  private readonly openChannel: OpenJudge;
+export class CheckerWorkerSlot {
+  private readonly openChannel: OpenCheckerWorker;
   private channel: CheckerChannel | null = null;
   /**
    * A counter that increases whenever a worker is stopped. It is used to ignore messages from a
@@ -11,12 +11,12 @@ export class CheckerSlot {
    */
   private generation = 0;
 
-  constructor(open: OpenJudge) {
+  constructor(open: OpenCheckerWorker) {
     this.openChannel = open;
   }
 
   /** Starts a new worker and returns its request function. Calls `died` asynchronously if it crashes or cannot start. */
-  startWorker(onMessage: (message: FromJudge) => void, died: () => void): CheckerChannel['ask'] {
+  startWorker(onMessage: (message: CheckerReply) => void, died: () => void): CheckerChannel['ask'] {
     this.stopWorker();
     const { generation } = this;
     const fail = (): void => {

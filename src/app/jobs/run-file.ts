@@ -1,12 +1,12 @@
 import type { OperationRecord } from '../../engine/internal.ts';
-import { openJudge } from '../../worker/check/client.ts';
-import type { CheckerChannel, OpenJudge } from '../../worker/check/client.ts';
-import type { WrittenFormat } from '../../worker/check/messages.ts';
+import { openCheckerWorker } from '../../worker/check/client.ts';
+import type { CheckerChannel, OpenCheckerWorker } from '../../worker/check/client.ts';
+import type { HistoryFileFormat } from '../../worker/check/messages.ts';
 import { listDelta } from '../../worker/shared/summary-delta.ts';
 import type { App } from '../state/app.ts';
-import { CheckerSlot } from './checker-slot.ts';
+import { CheckerWorkerSlot } from './checker-slot.ts';
 
-export type { WrittenFormat } from '../../worker/check/messages.ts';
+export type { HistoryFileFormat } from '../../worker/check/messages.ts';
 
 /**
  * The number of operations sent to the worker in one batch. A batch is small enough not to delay a
@@ -36,13 +36,13 @@ export async function sendOperations(
 }
 
 /** Exports the current run's operation history as a file. Rejects if the checker worker fails or cannot start. */
-export async function runFile(
+export async function exportHistoryFile(
   app: App,
-  format: WrittenFormat,
-  open: OpenJudge = openJudge,
+  format: HistoryFileFormat,
+  open: OpenCheckerWorker = openCheckerWorker,
 ): Promise<File> {
   const { scenario, run, summary } = app.store.getState();
-  const slot = new CheckerSlot(open);
+  const slot = new CheckerWorkerSlot(open);
   const written = await new Promise<Blob>((resolve, reject) => {
     const ask = slot.startWorker(
       (message) => {

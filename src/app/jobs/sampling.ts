@@ -4,23 +4,23 @@
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
-import type { Sample, Sampled } from '../../worker/tasks/sample.ts';
+import type { SampleRequest, SampleResult } from '../../worker/tasks/sample.ts';
 
-export type { Sample };
+export type { SampleRequest };
 
 interface SamplingState {
   /** The results of the runs measured so far, in the order of the samples. */
-  readonly results: readonly Sampled[];
+  readonly results: readonly SampleResult[];
   readonly status: 'stopped' | 'running' | 'done' | 'failed';
 }
 
-export interface Sampling {
+export interface SamplingJob {
   readonly store: StoreApi<SamplingState>;
   readonly start: () => void;
   readonly stop: () => void;
 }
 
-export function createSampling(samples: readonly Sample[]): Sampling {
+export function createSamplingJob(samples: readonly SampleRequest[]): SamplingJob {
   const store = createStore<SamplingState>(() => ({ results: [], status: 'stopped' }));
   // Use a single worker, so that the results arrive in order.
   const runner = createTaskRunner({ maxWorkers: 1 });

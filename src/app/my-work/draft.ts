@@ -5,48 +5,50 @@
 import {
   LIMITS,
   isBoardRun,
-  migratedScenario,
+  migrateScenario,
   scenarioProblems,
-  unfinishedScenario,
-  writtenScenario,
+  parseDraftScenario,
+  scenarioAsSaved,
   builtInSystem,
   systemFieldOf,
   systemOf,
   playedInterventions,
-  playedRun,
+  applyResolutionToRun,
 } from '../../engine/internal.ts';
 import type { Problem, Run, Scenario } from '../../engine/internal.ts';
-import { readMigrated } from '../../formats/scenario/migrated-json.ts';
-import { systemText } from '../../formats/scenario/system-file.ts';
-import { openTextFile } from '../persistence/documents.ts';
+import { parseMigratedJson } from '../../formats/scenario/migrated-json.ts';
+import { serializeSystemFile } from '../../formats/scenario/system-file.ts';
+import { parseRunFile } from '../persistence/documents.ts';
 import type { OpenResult } from '../persistence/documents.ts';
 import type { TextFile } from '../state/state.ts';
 import type { WorkLibrary } from '../state/work.ts';
-import { scenarioContent } from './scenario-content.ts';
+import { scenarioToWorkContent } from './scenario-content.ts';
 
 /**
  * Converts a run to a scenario, with the run's mode and settings applied and its interventions
  * added to the timeline. Returns null if the run is invalid.
  */
 export function draftFromRun(run: Run): Scenario | null {
-  const written = writtenScenario(run);
+  const written = scenarioAsSaved(run);
   if (!written.ok) return null;
   // The sort is stable, so the scenario's own entries come first at equal times.
-  const all = playedInterventions(written.value, playedRun(run)).toSorted((a, b) => a.at - b.at);
-  return { ...written.value, timeline: structuredClone(all), ...systemField(run.scenario) };
+  const all = playedInterventions(written.value, applyResolutionToRun(run)).toSorted(
+    (a, b) => a.at - b.at,
+  );
+  return { ...written.value, timeline: structuredClone(all), ...systemFieldIfAny(run.scenario) };
 }
 
 /**
  * Returns `{ system }` if the scenario belongs to a built-in or custom system, and otherwise an
  * empty object.
  */
-export function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
+export function systemFieldIfAny(scenario: Run['scenario']): Pick<Scenario, 'system'> {
   const system = systemFieldOf(scenario);
   const isSystem = typeof system === 'string' ? builtInSystem(system) : system;
   return isSystem && system ? { system } : {};
 }
 
-export const problemsOf = (draft: Scenario): readonly Problem[] => scenarioProblems(draft);
+export const draftProblems = (draft: Scenario): readonly Problem[] => scenarioProblems(draft);
 
 /**
  * Returns the draft as the text of a file. The JSON is indented, unless that would make the file
@@ -56,27 +58,30 @@ export function draftText(draft: Scenario): string {
   // Use the system file format only for a draft without errors, because that format omits every
   // demo that an error prevents from running.
   const system =
-    typeof draft.system === 'object' && problemsOf(draft).length === 0 && systemOf(draft);
-  if (system) return systemText(system.record);
+    typeof draft.system === 'object' && draftProblems(draft).length === 0 && systemOf(draft);
+  if (system) return serializeSystemFile(system.record);
   const readable = `${JSON.stringify(draft, null, 2)}\n`;
   return readable.length <= LIMITS.text ? readable : JSON.stringify(draft);
 }
 
 /** Parses a saved draft, allowing validation errors. Returns null if the text is not a draft. */
-export function unfinishedDraft(text: string): Scenario | null {
+export function parseDraft(text: string): Scenario | null {
   if (text.length > LIMITS.text) return null;
-  const read = readMigrated(text, migratedScenario, (value) => ({ ok: true, value }));
+  const read = parseMigratedJson(text, migrateScenario, (value) => ({ ok: true, value }));
   if (!read.ok) return null;
   // An emptied number field (NaN) is saved as null, which a scenario never contains otherwise.
   const filled = (_: string, value: unknown): unknown => value ?? Number.NaN;
-  return unfinishedScenario(JSON.parse(JSON.stringify(read.value), filled));
+  return parseDraftScenario(JSON.parse(JSON.stringify(read.value), filled));
 }
 
 /** Opens a file. If the file contains a custom topology, also saves the topology in My work. */
-export async function openAndSave(file: TextFile, work: WorkLibrary): Promise<OpenResult> {
-  const opened = await openTextFile(file);
+export async function openFileAndSaveTopology(
+  file: TextFile,
+  work: WorkLibrary,
+): Promise<OpenResult> {
+  const opened = await parseRunFile(file);
   const run = opened.ok && opened.link.run;
   const draft = run && typeof run.scenario !== 'string' && !isBoardRun(run) && draftFromRun(run);
-  if (draft) work.add(scenarioContent(draft));
+  if (draft) work.add(scenarioToWorkContent(draft));
   return opened;
 }

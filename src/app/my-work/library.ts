@@ -24,7 +24,7 @@ const PREFIX = 'cap-local-work-';
  * Returns the result of `access`, or null if it throws. Blocked storage throws on any access, and a
  * damaged entry throws when it is parsed.
  */
-export function orNull<T>(access: () => T): T | null {
+export function tryOrNull<T>(access: () => T): T | null {
   try {
     return access();
   } catch {
@@ -36,7 +36,7 @@ export function orNull<T>(access: () => T): T | null {
  * Returns `data` as a work item if it has every field that the item list and the editors read.
  * Otherwise returns null.
  */
-export function wholeItem(data: unknown): WorkItem | null {
+export function validWorkItem(data: unknown): WorkItem | null {
   const item = (data ?? {}) as WorkItem;
   const isWhole =
     WORK_KINDS.includes(item.kind) &&
@@ -47,17 +47,17 @@ export function wholeItem(data: unknown): WorkItem | null {
 
 function parseItem(id: string, text: string | null): WorkItem | null {
   if (text === null) return null;
-  const item = orNull(() => wholeItem({ ...(JSON.parse(text) as object), id }));
-  return item ?? { ...newItem({ kind: 'damaged', title: '', text }), id, savedAt: 0 };
+  const item = tryOrNull(() => validWorkItem({ ...(JSON.parse(text) as object), id }));
+  return item ?? { ...newWorkItem({ kind: 'damaged', title: '', text }), id, savedAt: 0 };
 }
 
 // Returns a random id. It does not use `crypto.randomUUID`, which is unavailable over plain HTTP,
 // as on a classroom network.
-export const newId = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
+export const newWorkItemId = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
 
-export const newItem = (content: WorkContent): WorkItem => ({
+export const newWorkItem = (content: WorkContent): WorkItem => ({
   ...content,
-  id: newId(),
+  id: newWorkItemId(),
   name: '',
   savedAt: Date.now(),
   isCopy: false,
@@ -74,7 +74,7 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
    * would have overwritten.
    */
   const pending = new Map<string, { item: WorkItem; replaces: string | undefined }>();
-  const stored = (id: string) => orNull(() => parseItem(id, storage.getItem(PREFIX + id)));
+  const stored = (id: string) => tryOrNull(() => parseItem(id, storage.getItem(PREFIX + id)));
   const find = (id: string) => pending.get(id)?.item ?? stored(id);
   const publish = () =>
     status.setState({ unsavedItems: [...pending.values()].map(({ item }) => item) });
@@ -85,7 +85,7 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
     pending.delete(item.id);
     if (earlier && replaces !== undefined && earlier.replaces !== replaces) return writeCopy(item);
     const json = JSON.stringify(item);
-    const isStored = orNull(() => {
+    const isStored = tryOrNull(() => {
       storage.setItem(PREFIX + item.id, json);
       // Read the item back, because the stub for blocked storage accepts writes but stores nothing.
       return storage.getItem(PREFIX + item.id) !== null;
@@ -97,13 +97,13 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
   }
 
   function writeCopy(item: WorkItem): WorkItem {
-    const copy = write({ ...item, id: newId(), isCopy: true });
+    const copy = write({ ...item, id: newWorkItemId(), isCopy: true });
     status.setState({ alerts: [...status.getState().alerts, { kind: 'conflict', item: copy }] });
     return copy;
   }
 
   function list(): WorkItem[] {
-    const keys = orNull(() =>
+    const keys = tryOrNull(() =>
       Array.from({ length: storage.length }, (_, index) => storage.key(index)),
     );
     const ids = (keys ?? []).flatMap((key) =>
@@ -120,7 +120,7 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
       id: () => last?.id ?? null,
       save(content) {
         const current = last && find(last.id);
-        if (!last || !current || current.kind === 'damaged') last = write(newItem(content));
+        if (!last || !current || current.kind === 'damaged') last = write(newWorkItem(content));
         else if (current.text === content.text) last = current;
         else {
           const next = { ...current, ...content, savedAt: Date.now() };
@@ -134,14 +134,15 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
     status,
     list,
     open,
-    add: (content) => list().find(({ text }) => text === content.text) ?? write(newItem(content)),
+    add: (content) =>
+      list().find(({ text }) => text === content.text) ?? write(newWorkItem(content)),
     rename(id, name) {
       const item = find(id);
       if (item) write({ ...item, name, isCopy: false });
     },
     remove(id) {
       pending.delete(id);
-      orNull(() => storage.removeItem(PREFIX + id));
+      tryOrNull(() => storage.removeItem(PREFIX + id));
       publish();
       // Retry the rejected writes, since storage may have space for them now.
       for (const item of status.getState().unsavedItems) write(item);

@@ -3,12 +3,12 @@
  * under a fixed key.
  */
 import type { Scenario } from '../../engine/internal.ts';
-import { readRunText, readSaved } from '../persistence/saved.ts';
+import { readStoredText, readPreferences } from '../persistence/saved.ts';
 import type { Storage } from '../state/storage.ts';
 import type { WorkContent, WorkLibrary } from '../state/work.ts';
-import { orNull } from './library.ts';
-import { setResumed } from './resume.ts';
-import { scenarioContent } from './scenario-content.ts';
+import { tryOrNull } from './library.ts';
+import { setLastOpenedItem } from './resume.ts';
+import { scenarioToWorkContent } from './scenario-content.ts';
 
 /**
  * Converts an old lesson draft to an item of My work. The old draft did not include its run, so
@@ -16,10 +16,13 @@ import { scenarioContent } from './scenario-content.ts';
  */
 function lessonContent(text: string, storage: Storage): WorkContent {
   const lesson = JSON.parse(text) as { draft: { title: string } };
-  const { fragment, playhead } = readSaved(storage);
+  const { fragment, playhead } = readPreferences(storage);
   const run = fragment
     ? { fragment }
-    : { run: orNull((): unknown => JSON.parse(readRunText(storage, 'cap-local-run'))), playhead };
+    : {
+        run: tryOrNull((): unknown => JSON.parse(readStoredText(storage, 'cap-local-run'))),
+        playhead,
+      };
   return {
     kind: 'demo',
     title: lesson.draft.title.trim(),
@@ -31,15 +34,15 @@ function lessonContent(text: string, storage: Storage): WorkContent {
  * Moves the old drafts into the My work library. Call this before the current run is saved, which
  * overwrites the last saved run.
  */
-export function importReleasedDrafts(work: WorkLibrary, storage: Storage): void {
+export function importLegacyDrafts(work: WorkLibrary, storage: Storage): void {
   const move = (key: string, form: 'editor' | 'demo', contentOf: (text: string) => WorkContent) =>
-    orNull(() => {
+    tryOrNull(() => {
       const text = storage.getItem(key);
       if (!text) return;
       const item = work.add(contentOf(text));
       if (!work.status.getState().unsavedItems.includes(item)) storage.setItem(key, '');
-      setResumed(storage, form, item.id);
+      setLastOpenedItem(storage, form, item.id);
     });
-  move('cap-local-draft', 'editor', (text) => scenarioContent(JSON.parse(text) as Scenario));
+  move('cap-local-draft', 'editor', (text) => scenarioToWorkContent(JSON.parse(text) as Scenario));
   move('cap-local-lesson', 'demo', (text) => lessonContent(text, storage));
 }

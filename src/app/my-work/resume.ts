@@ -6,15 +6,15 @@
 import type { App } from '../state/app.ts';
 import type { Storage } from '../state/storage.ts';
 import type { WorkItem } from '../state/work.ts';
-import { orNull } from './library.ts';
+import { tryOrNull } from './library.ts';
 
 type Form = 'editor' | 'decision' | 'targets' | 'demo' | 'task' | 'protocol' | 'board';
 
-export function setResumed(storage: Storage, form: Form, id: string | null): void {
-  orNull(() => storage.setItem(`cap-local-open-${form}`, id ?? ''));
+export function setLastOpenedItem(storage: Storage, form: Form, id: string | null): void {
+  tryOrNull(() => storage.setItem(`cap-local-open-${form}`, id ?? ''));
 }
 
-export function resumedItem({ storage, work }: App, form: Form): WorkItem | undefined {
-  const id = orNull(() => storage.getItem(`cap-local-open-${form}`));
+export function lastOpenedItem({ storage, work }: App, form: Form): WorkItem | undefined {
+  const id = tryOrNull(() => storage.getItem(`cap-local-open-${form}`));
   return id ? work.list().find((item) => item.id === id) : undefined;
 }

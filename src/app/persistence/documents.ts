@@ -7,26 +7,26 @@ import {
   ENGINE_REVISION,
   LIMITS,
   resolveScenario,
-  writtenScenario,
+  scenarioAsSaved,
 } from '../../engine/internal.ts';
 import type { Micros, Problem, Run } from '../../engine/internal.ts';
-import { decoded } from '../../formats/scenario/decode.ts';
-import { textWarnings } from '../../formats/scenario/text-warnings.ts';
+import { decodeFileText } from '../../formats/scenario/decode.ts';
+import { systemTextWarnings } from '../../formats/scenario/text-warnings.ts';
 import { unusedFieldWarnings } from '../../formats/scenario/unused-fields.ts';
 import {
   scenarioWarnings,
   withoutUnitHint,
   duplicateFieldWarnings,
 } from '../../formats/scenario/warnings.ts';
-import { BYTES_MAX, lineOfField, readRunFile } from '../../formats/scenario/run-file.ts';
+import { MAX_RUN_FILE_BYTES, lineOfField, readRunFile } from '../../formats/scenario/run-file.ts';
 import type { RunFile } from '../../formats/scenario/run-file.ts';
 import { LINK_DEFAULTS, decodeLink } from '../../formats/link/link.ts';
 import type { LinkContent, LinkLimits, LinkProblem } from '../../formats/link/link.ts';
-import { CURTAIN } from '../run/first-run.ts';
-import { RUN_END } from '../run/pacing.ts';
+import { PLAYBACK_START_TIME } from '../run/first-run.ts';
+import { MAX_RUN_TIME } from '../run/pacing.ts';
 import type { Notice, State, TextFile } from '../state/state.ts';
 import { readShortFragment } from '../../formats/link/short-address.ts';
-import { TOO_LONG } from '../../formats/scenario/json.ts';
+import { FILE_TOO_LONG_PROBLEM } from '../../formats/scenario/json.ts';
 
 export interface OpenFailure {
   readonly ok: false;
@@ -82,45 +82,47 @@ function nameAt(data: unknown, path: string): string | null {
 /** The longest id that an error message will quote. Longer ids are left out of the message. */
 const NAME_LENGTH_MAX = 40;
 
-export function openFragment(fragment: string, limits?: LinkLimits): OpenResult {
+export function decodeFragment(fragment: string, limits?: LinkLimits): OpenResult {
   const link = readShortFragment(fragment);
   if (link) return { ok: true, link };
   const read = decodeLink(fragment, { limits, cutsShort: true });
-  return read.ok ? { ok: true, link: upToLimits(read.value) } : openFailure('link', read.problem);
+  return read.ok
+    ? { ok: true, link: truncateToLimits(read.value) }
+    : openFailure('link', read.problem);
 }
 
 /**
  * Truncates a link's run to what the app can play. The run ends at the maximum playback time or, if
  * it had too many interventions, at the last intervention within the limit.
  */
-export function upToLimits(link: LinkContent): LinkContent {
+export function truncateToLimits(link: LinkContent): LinkContent {
   const { run, isCutShort } = link;
   const isFull = isCutShort && run.interventions.length === LIMITS.interventions;
-  const end = Math.min(RUN_END, isFull ? run.interventions.at(-1)!.at : Infinity);
+  const end = Math.min(MAX_RUN_TIME, isFull ? run.interventions.at(-1)!.at : Infinity);
   const branches = link.branches.map((branch) => ({
     ...branch,
-    leftAt: Math.min(branch.leftAt, RUN_END),
-    shownUntil: Math.min(branch.shownUntil, RUN_END),
+    leftAt: Math.min(branch.leftAt, MAX_RUN_TIME),
+    shownUntil: Math.min(branch.shownUntil, MAX_RUN_TIME),
   }));
   const played = link.playedUntil !== undefined && { playedUntil: Math.min(link.playedUntil, end) };
   if (link.playhead <= end) return { ...link, ...played, branches };
   return { ...link, ...played, branches, playhead: end, prefixHash: null, isCutShort: true };
 }
 
-export function openText(text: string): OpenResult {
+export function parseRunFileText(text: string): OpenResult {
   const read = readRunFile(text);
   return read.ok ? asLink(read.file) : openFailure('file', read.problem, read.data);
 }
 
-export async function openTextFile(file: TextFile): Promise<OpenResult> {
-  const text = await textOfFile(file);
-  return typeof text === 'string' ? openText(text) : text;
+export async function parseRunFile(file: TextFile): Promise<OpenResult> {
+  const text = await readFileText(file);
+  return typeof text === 'string' ? parseRunFileText(text) : text;
 }
 
-export async function textOfFile(file: TextFile): Promise<string | OpenFailure> {
-  if (file.size > BYTES_MAX) return openFailure('file', TOO_LONG);
+export async function readFileText(file: TextFile): Promise<string | OpenFailure> {
+  if (file.size > MAX_RUN_FILE_BYTES) return openFailure('file', FILE_TOO_LONG_PROBLEM);
   try {
-    return await decoded(new Uint8Array(await file.arrayBuffer()));
+    return await decodeFileText(new Uint8Array(await file.arrayBuffer()));
   } catch {
     return openFailure('file', { kind: 'damaged', field: '', parameters: {} });
   }
@@ -141,17 +143,17 @@ function asLink(file: RunFile): OpenResult {
   }
   const last = run.interventions.reduce(
     (end, intervention) => Math.max(end, intervention.at),
-    CURTAIN,
+    PLAYBACK_START_TIME,
   );
   const link = {
     ...LINK_DEFAULTS,
     run,
-    playhead: Math.min(playhead ?? last, RUN_END),
+    playhead: Math.min(playhead ?? last, MAX_RUN_TIME),
   };
-  const written = writtenScenario(run);
+  const written = scenarioAsSaved(run);
   const [first, ...others] = [
     ...duplicateFieldWarnings(json),
-    ...textWarnings(run, json),
+    ...systemTextWarnings(run, json),
     ...unusedFieldWarnings(run).map((warning) => {
       const line = lineOfField(file, run, warning.path);
       return { ...warning, parameters: { ...warning.parameters, ...(line !== null && { line }) } };
@@ -177,7 +179,7 @@ const olderEngineNotice = (fileWarning: Notice['parameters'] = {}): Notice => ({
 });
 
 /** Returns a notice if a share link's run may differ from this replay. Otherwise returns null. */
-export function replayNotice(link: LinkContent, state: State): Notice | null {
+export function replayMismatchNotice(link: LinkContent, state: State): Notice | null {
   if (link.isCutShort) return { key: 'cutShort', parameters: {} };
   const { engineRevision } = link.run;
   if (engineRevision < ENGINE_REVISION)

@@ -2,7 +2,7 @@
  * Stores marks: small facts about what the user has done, such as finishing the introduction. Each
  * mark has its own storage key, so that two tabs never overwrite each other's marks.
  */
-import { orNull } from '../my-work/library.ts';
+import { tryOrNull } from '../my-work/library.ts';
 import type { Storage } from '../state/storage.ts';
 
 /**
@@ -11,11 +11,11 @@ import type { Storage } from '../state/storage.ts';
  */
 const unsaved = new WeakMap<Storage, Map<string, string>>();
 
-export const readMark = (storage: Storage, mark: string): string | null =>
-  unsaved.get(storage)?.get(mark) ?? orNull(() => storage.getItem(`cap-local-${mark}`));
+export const readProgressMark = (storage: Storage, mark: string): string | null =>
+  unsaved.get(storage)?.get(mark) ?? tryOrNull(() => storage.getItem(`cap-local-${mark}`));
 
-export function writeMark(storage: Storage, mark: string, value = '1'): void {
-  if (readMark(storage, mark) === value) return;
+export function writeProgressMark(storage: Storage, mark: string, value = '1'): void {
+  if (readProgressMark(storage, mark) === value) return;
   try {
     storage.setItem(`cap-local-${mark}`, value);
     unsaved.get(storage)?.delete(mark);

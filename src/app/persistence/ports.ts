@@ -1,4 +1,4 @@
-import type { Origin, State } from '../state/state.ts';
+import type { VisitOrigin, State } from '../state/state.ts';
 import type { ListableStorage } from '../state/storage.ts';
 
 /**
@@ -23,7 +23,7 @@ export interface PersistencePorts {
      * Returns the URL's query and the open page's view state, such as its scroll position, so that
      * both can be restored later.
      */
-    readonly readPlace?: () => Origin['place'];
+    readonly readPlace?: () => VisitOrigin['place'];
     /** Starts a new entry in the browser's history, so that the Back button returns to the current run. */
     readonly pushEntry?: () => void;
   };

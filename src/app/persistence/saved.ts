@@ -19,7 +19,7 @@ export const NO_STORAGE: ListableStorage = {
  * Combines this tab's storage (`own`) with the storage shared by all tabs. Reads try `own` first, and writes go to
  * both. Writing '' (to clear a key) does not erase a shared value that another tab wrote.
  */
-export function ownFirst(own: Storage, shared: Storage): Storage {
+export function layeredStorage(own: Storage, shared: Storage): Storage {
   return {
     getItem: (key) => own.getItem(key) || shared.getItem(key),
     setItem: (key, value) => {
@@ -30,7 +30,7 @@ export function ownFirst(own: Storage, shared: Storage): Storage {
   };
 }
 
-export interface Saved {
+export interface SavedPreferences {
   readonly language: Language;
   readonly theme: Theme;
   readonly sound: boolean;
@@ -62,14 +62,14 @@ export interface Saved {
 }
 
 export const OWN_RUN_KEY = 'cap-local-own-run';
-export const UNFINISHED_KEY = 'cap-local-left-lesson';
+export const UNFINISHED_LESSON_KEY = 'cap-local-left-lesson';
 const KEY = 'cap-local';
 const MAX_TEXT_LENGTH = 32_000;
 const MAX_SPEED = 100;
 const LANGUAGES: readonly unknown[] = ['en', 'hi-Latn', 'hi'] satisfies Language[];
 const THEMES: readonly unknown[] = ['system', 'light', 'dark'] satisfies Theme[];
 
-export const NOTHING_SAVED: Saved = {
+export const DEFAULT_PREFERENCES: SavedPreferences = {
   language: 'en',
   theme: 'system',
   sound: false,
@@ -87,7 +87,7 @@ const isSpeed = (value: unknown): value is number =>
   typeof value === 'number' && value > 0 && value <= MAX_SPEED;
 
 /** Returns `value` if it is a non-negative safe integer, and otherwise 0. */
-export const count = (value: unknown): number =>
+export const toNonNegativeInteger = (value: unknown): number =>
   Number.isSafeInteger(value) ? Math.max(0, Number(value)) : 0;
 
 function parse(text: string): Record<string, unknown> {
@@ -95,14 +95,14 @@ function parse(text: string): Record<string, unknown> {
   return typeof data === 'object' && data !== null ? { ...data } : {};
 }
 
-export function readSaved(storage: Storage): Saved {
+export function readPreferences(storage: Storage): SavedPreferences {
   try {
     const text = storage.getItem(KEY);
-    if (text === null || text.length > MAX_TEXT_LENGTH) return NOTHING_SAVED;
+    if (text === null || text.length > MAX_TEXT_LENGTH) return DEFAULT_PREFERENCES;
     const data = parse(text);
     const flag = (
       name: 'sound' | 'singleKeys' | 'showOtherMode' | 'showWrites' | 'openingSeen',
-    ): boolean => (typeof data[name] === 'boolean' ? data[name] : NOTHING_SAVED[name]);
+    ): boolean => (typeof data[name] === 'boolean' ? data[name] : DEFAULT_PREFERENCES[name]);
     return {
       language: LANGUAGES.includes(data['language']) ? (data['language'] as Language) : 'en',
       theme: THEMES.includes(data['theme']) ? (data['theme'] as Theme) : 'system',
@@ -113,16 +113,16 @@ export function readSaved(storage: Storage): Saved {
       showWrites: flag('showWrites'),
       openingSeen: flag('openingSeen'),
       speed: isSpeed(data['speed']) ? data['speed'] : null,
-      runId: count(data['runId']),
+      runId: toNonNegativeInteger(data['runId']),
       fragment: typeof data['fragment'] === 'string' ? data['fragment'] : null,
-      playhead: count(data['playhead']),
+      playhead: toNonNegativeInteger(data['playhead']),
     };
   } catch {
-    return NOTHING_SAVED;
+    return DEFAULT_PREFERENCES;
   }
 }
 
-export function writeSaved(storage: Storage, saved: Saved): void {
+export function writePreferences(storage: Storage, saved: SavedPreferences): void {
   try {
     storage.setItem(KEY, JSON.stringify(saved));
   } catch {
@@ -131,7 +131,7 @@ export function writeSaved(storage: Storage, saved: Saved): void {
 }
 
 /** Returns the text stored under `key`, or '' if there is none or storage is blocked. */
-export function readRunText(storage: Storage, key: string): string {
+export function readStoredText(storage: Storage, key: string): string {
   try {
     return storage.getItem(key) ?? '';
   } catch {
@@ -143,13 +143,13 @@ export function readRunText(storage: Storage, key: string): string {
  * Stores `text` under `key`. An empty string clears the stored text. Returns false if storage is
  * full or blocked.
  */
-export function writeRunText(storage: Storage, text: string, key: string): boolean {
+export function writeStoredText(storage: Storage, text: string, key: string): boolean {
   try {
     storage.setItem(key, text);
     return true;
   } catch {
     // Clear any older text, so that it is not restored by mistake.
-    if (text !== '') writeRunText(storage, '', key);
+    if (text !== '') writeStoredText(storage, '', key);
     return false;
   }
 }
@@ -190,13 +190,20 @@ const PREFERENCES = [
  * Merges preferences across tabs. Applies the changes that this tab made, from `before` to `now`,
  * on top of the `stored` preferences.
  */
-export function mergeSaved(stored: Saved, before: Saved, now: Saved): Saved {
+export function mergePreferences(
+  stored: SavedPreferences,
+  before: SavedPreferences,
+  now: SavedPreferences,
+): SavedPreferences {
   const changed = PREFERENCES.filter((choice) => now[choice] !== before[choice]);
   const chosen = Object.fromEntries(changed.map((choice) => [choice, now[choice]]));
   return { ...stored, ...chosen, speed: now.speed };
 }
 
-export function savedFrom(state: State, openingSeen: boolean): Partial<Saved> {
+export function preferencesFromState(
+  state: State,
+  openingSeen: boolean,
+): Partial<SavedPreferences> {
   const { language, theme, sound, singleKeys, showOtherMode, showWrites } = state;
   const speed = state.speed.auto ? null : state.speed.multiplier;
   return { language, theme, sound, singleKeys, showOtherMode, showWrites, openingSeen, speed };

@@ -11,15 +11,21 @@ import type { Micros } from '../../engine/internal.ts';
 import { encodeLink } from '../../formats/link/link.ts';
 import type { LinkContent } from '../../formats/link/link.ts';
 import { BRANCHES_MAX } from '../../formats/link/others.ts';
-import { otherBranches } from '../run/branch-tree.ts';
-import { CURTAIN } from '../run/first-run.ts';
-import type { Branch, ShareLinkOptions, ShareLinkResult, Start, State } from '../state/state.ts';
+import { branchesToShare } from '../run/branch-tree.ts';
+import { PLAYBACK_START_TIME } from '../run/first-run.ts';
+import type {
+  Branch,
+  ShareLinkOptions,
+  ShareLinkResult,
+  LinkStartPoint,
+  State,
+} from '../state/state.ts';
 import { currentLessonPlace } from '../player/guided.ts';
 
-export { TEXT_MAX as TITLE_MAX } from '../../formats/link/values.ts';
+export { MAX_LINK_TEXT_LENGTH as TITLE_MAX } from '../../formats/link/values.ts';
 
 /** With the "earlier" option, a share link starts playback this long before the sender's playhead. */
-export const EARLIER: Micros = 3_000_000;
+export const EARLIER_START_OFFSET: Micros = 3_000_000;
 
 /**
  * Returns the earliest start time for a share link. That is just after the first leader election,
@@ -27,7 +33,7 @@ export const EARLIER: Micros = 3_000_000;
  */
 function beginning({ scenario, run }: State): Micros {
   const interventions = playedInterventions(scenario, run);
-  return interventions.some(({ at }) => at < CURTAIN) ? 0 : CURTAIN;
+  return interventions.some(({ at }) => at < PLAYBACK_START_TIME) ? 0 : PLAYBACK_START_TIME;
 }
 
 /** Playback of a shared link starts this long before the first intervention, so that the viewer sees it happen. */
@@ -42,10 +48,10 @@ export function playbackStart(state: State): Micros {
   return Math.max(beginning(state), Math.min(...interventions, state.playhead) - BEFORE_FIRST);
 }
 
-function startOf(state: State, playhead: Micros, start: Start): Micros {
+function startOf(state: State, playhead: Micros, start: LinkStartPoint): Micros {
   if (start === 'here') return playhead;
   const first = Math.min(playhead, beginning(state));
-  return start === 'beginning' ? first : Math.max(first, playhead - EARLIER);
+  return start === 'beginning' ? first : Math.max(first, playhead - EARLIER_START_OFFSET);
 }
 
 /**
@@ -67,7 +73,7 @@ function chosenFocus({ run, scenario }: State): LinkContent['shown'] {
  * Builds the share link for playback position `time`. `prefixHash` is the trace hash at that time,
  * if known. If the link is too large, its oldest branches are dropped until it fits.
  */
-export function offerOf(
+export function buildShareLink(
   state: State,
   time: Micros,
   prefixHash: number | null,
@@ -102,7 +108,7 @@ export function offerOf(
   };
   const { playedUntil } = state;
   const all =
-    choice.includesBranches === false ? [] : otherBranches(run, playedUntil, state.branches);
+    choice.includesBranches === false ? [] : branchesToShare(run, playedUntil, state.branches);
   // Omit branches that contain protocol code other than the current run's, so that the link does
   // not leak code that the sender has since replaced.
   const sources = protocolSourcesIn(run);

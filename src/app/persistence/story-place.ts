@@ -3,11 +3,11 @@
  * only the story's end, so the position is kept in the tab's storage to survive a reload.
  */
 import type { Storage } from '../state/storage.ts';
-import { readRunText, writeRunText } from './saved.ts';
+import { readStoredText, writeStoredText } from './saved.ts';
 
 const KEY = 'cap-local-story-place';
 
-export interface StoryPlace {
+export interface StoryPosition {
   /** The run's trace hash at the end of the story, which identifies the run. */
   readonly prefixHash: number;
   /** The index of the current step. */
@@ -18,17 +18,20 @@ export interface StoryPlace {
   readonly ownRunId: number | null;
 }
 
-export const writeStoryPlace = (storage: Storage, place: StoryPlace | null): void =>
-  void writeRunText(storage, place ? JSON.stringify(place) : '', KEY);
+export const writeStoryPosition = (storage: Storage, place: StoryPosition | null): void =>
+  void writeStoredText(storage, place ? JSON.stringify(place) : '', KEY);
 
-export const hasStoryPlace = (storage: Storage): boolean => readRunText(storage, KEY) !== '';
+export const hasStoryPosition = (storage: Storage): boolean => readStoredText(storage, KEY) !== '';
 
 /**
  * Returns the saved position if it belongs to the run with this trace hash. Otherwise returns null.
  */
-export function readStoryPlace(storage: Storage, prefixHash: number | null): StoryPlace | null {
+export function readStoryPosition(
+  storage: Storage,
+  prefixHash: number | null,
+): StoryPosition | null {
   try {
-    const place: StoryPlace = JSON.parse(readRunText(storage, KEY));
+    const place: StoryPosition = JSON.parse(readStoredText(storage, KEY));
     return place.prefixHash === prefixHash && Number.isInteger(place.index) ? place : null;
   } catch {
     return null;

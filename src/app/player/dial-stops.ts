@@ -3,7 +3,7 @@
  * drag, so Next and Back move through fixed positions of the dial, called stops.
  */
 import type { State, StoreAndActions } from '../state/state.ts';
-import type { Step } from './script.ts';
+import type { ScriptStep } from './script.ts';
 
 export const setDialStop = ({ store }: Pick<StoreAndActions, 'store'>, dialStop: number): void =>
   store.setState(({ guided }) => ({ guided: guided && { ...guided, dialStop } }));
@@ -12,7 +12,7 @@ export const setDialStop = ({ store }: Pick<StoreAndActions, 'store'>, dialStop:
  * Moves the dial to its next or previous stop. Returns false if there is no further stop in that
  * direction, or the app is not in presenter view.
  */
-export function turnDial(app: Pick<StoreAndActions, 'store'>, direction: 1 | -1): boolean {
+export function moveDialStop(app: Pick<StoreAndActions, 'store'>, direction: 1 | -1): boolean {
   const { guided, isPresenterPaced } = app.store.getState();
   const next = (guided?.dialStop ?? 0) + direction;
   if (!isPresenterPaced || next < 0 || next >= (guided?.step.dialStops ?? 0)) return false;
@@ -24,5 +24,8 @@ export function turnDial(app: Pick<StoreAndActions, 'store'>, direction: 1 | -1)
  * Returns the stop at which the dial starts when a step is entered. That is the last stop when a
  * presenter goes backwards, and otherwise the first.
  */
-export const stopOnArrival = ({ isPresenterPaced }: State, step: Step, direction: 1 | -1): number =>
-  isPresenterPaced && direction < 0 ? (step.dialStops ?? 1) - 1 : 0;
+export const initialDialStop = (
+  { isPresenterPaced }: State,
+  step: ScriptStep,
+  direction: 1 | -1,
+): number => (isPresenterPaced && direction < 0 ? (step.dialStops ?? 1) - 1 : 0);

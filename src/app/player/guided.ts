@@ -3,17 +3,17 @@
  * introduction), a lesson or a demo. `state.guided` is null in free play.
  */
 import { ANSWER_PREFIX } from '../../formats/lesson/answer-prefix.ts';
-import { allMet } from '../../engine/internal.ts';
-import type { LessonPlace } from '../../formats/link/link.ts';
-import type { Control, Guided, PlayerState, Prompt, Script } from './script.ts';
+import { areAllConditionsMet } from '../../engine/internal.ts';
+import type { LessonPosition } from '../../formats/link/link.ts';
+import type { RevealableControl, GuidedState, PlayerState, Prompt, Script } from './script.ts';
 
 export const inOpening = ({ guided }: PlayerState): boolean => guided?.script.kind === 'opening';
 export const inLesson = ({ guided }: PlayerState): boolean => guided?.script.kind === 'lesson';
 export const isRecording = ({ guided }: PlayerState): boolean =>
   guided?.script.kind === 'recording';
 
-export const promptOf = ({ guided }: PlayerState): Prompt | null => guided?.prompt ?? null;
-export const isScriptOver = (state: PlayerState): boolean => promptOf(state) === 'exit';
+export const currentPrompt = ({ guided }: PlayerState): Prompt | null => guided?.prompt ?? null;
+export const isScriptOver = (state: PlayerState): boolean => currentPrompt(state) === 'exit';
 
 /**
  * Returns the value of the `data-step` attribute, which selects the screen's layout. Only the
@@ -23,17 +23,17 @@ export const layoutStepOf = (state: PlayerState): string =>
   inOpening(state) ? state.guided!.step.id : 'free';
 
 /** Returns the id of the demo that is playing or showing its ending, or null if there is none. */
-export const demoIdOf = ({ guided }: PlayerState): string | null =>
+export const currentDemoId = ({ guided }: PlayerState): string | null =>
   guided?.script.kind === 'demo' ? guided.script.id : null;
 
-export const currentLessonPlace = ({ guided }: PlayerState): LessonPlace | null =>
+export const currentLessonPlace = ({ guided }: PlayerState): LessonPosition | null =>
   guided?.step.lessonPlace ?? null;
 
 /**
  * Returns true while the app plays a scripted answer: to a question, or about a safeguard, a bug or
  * a database.
  */
-export function inAnswer(state: PlayerState): boolean {
+export function isPlayingAnswer(state: PlayerState): boolean {
   const source = currentLessonPlace(state)?.source;
   return typeof source === 'string' && source.startsWith(ANSWER_PREFIX);
 }
@@ -84,10 +84,10 @@ export function promptedAmount({ guided }: PlayerState, client: string): number 
   return action.request.change.kind === 'pay' ? action.request.change.amount : null;
 }
 
-const FREE_PLAY_CONTROLS: readonly Control[] = ['mode', 'verdict', 'refusals'];
+const FREE_PLAY_CONTROLS: readonly RevealableControl[] = ['mode', 'verdict', 'refusals'];
 
 /** Returns true if `control` is visible at the current step, or in free play. */
-export function isRevealed({ guided }: PlayerState, control: Control): boolean {
+export function isControlRevealed({ guided }: PlayerState, control: RevealableControl): boolean {
   // While the user is asked for a prediction, do not mark the replicas that refuse requests. The
   // marks would reveal the answer.
   if (control === 'refusals' && guided?.prompt === 'answer') return false;
@@ -95,12 +95,12 @@ export function isRevealed({ guided }: PlayerState, control: Control): boolean {
   return guided.step.reveals.some((reveal) =>
     typeof reveal === 'string'
       ? reveal === control
-      : reveal.control === control && allMet(reveal.if, guided.readings),
+      : reveal.control === control && areAllConditionsMet(reveal.if, guided.readings),
   );
 }
 
 /** Returns the player's state at the start of step `index` of `script`. */
-export function guidedAt(script: Script, index: number): Guided {
+export function guidedStateAtStep(script: Script, index: number): GuidedState {
   const step = script.steps[index]!;
   return {
     script,

@@ -15,19 +15,19 @@
  * player checks that `stepGeneration` has not changed.
  */
 import { shallow } from 'zustand/vanilla/shallow';
-import { allMet, isSameRun } from '../../engine/internal.ts';
-import type { Micros, Run, Action } from '../../engine/internal.ts';
-import { leaveMoment } from '../run/moments.ts';
+import { areAllConditionsMet, isSameRun } from '../../engine/internal.ts';
+import type { Micros, Run, DemoAction } from '../../engine/internal.ts';
+import { leaveViolationView } from '../run/moments.ts';
 import { REWIND_MS } from '../run/pacing.ts';
 import type { PlaybackLimits } from '../run/session-ports.ts';
 import type { RunSession } from '../run/session.ts';
 import { isHopByHop } from '../run/watched.ts';
 import type { State, StoreAndActions } from '../state/state.ts';
-import { stopOnArrival, turnDial } from './dial-stops.ts';
-import { guidedAt, isActionAwaited, isInputPrompted, isNarrated } from './guided.ts';
+import { initialDialStop, moveDialStop } from './dial-stops.ts';
+import { guidedStateAtStep, isActionAwaited, isInputPrompted, isNarrated } from './guided.ts';
 import { waitsForPress } from './waits-for-press.ts';
 import { performAsUser } from './perform.ts';
-import type { Guided, Prompt, Script, Step, StepAction, StepStart } from './script.ts';
+import type { GuidedState, Prompt, Script, ScriptStep, StepAction, StepStart } from './script.ts';
 
 const DEFAULT_CHECK_INTERVAL: Micros = 100_000;
 const DEFAULT_TIMEOUT: Micros = 3_000_000;
@@ -43,8 +43,8 @@ const VERDICT_MS = 1200;
 const READINGS_WAIT_MS = 1000;
 
 /** A point at which the script waited for the user. Back returns to the latest checkpoint. */
-export interface Checkpoint {
-  readonly guided: Guided;
+export interface PlayerCheckpoint {
+  readonly guided: GuidedState;
   readonly run: Run;
   readonly at: Micros;
 }
@@ -55,7 +55,7 @@ export class Player {
    * then do not advance automatically.
    */
   isStepping = false;
-  checkpoints: Checkpoint[] = [];
+  checkpoints: PlayerCheckpoint[] = [];
   private readonly app: StoreAndActions;
   private readonly session: RunSession;
   /** Returns true while the worker is busy, or changes to the run are queued for the worker. */
@@ -99,7 +99,7 @@ export class Player {
    */
   play(script: Script, index = 0, keepRun = false): void {
     this.exit(script);
-    this.enterStep(guidedAt(script, index), keepRun);
+    this.enterStep(guidedStateAtStep(script, index), keepRun);
   }
 
   /** Stops the script and returns to free play. The run on screen stays. */
@@ -112,7 +112,7 @@ export class Player {
     const { guided } = this.state;
     if (!guided) return;
     this.forgetProgress();
-    this.enterStep(guidedAt(guided.script, index), false);
+    this.enterStep(guidedStateAtStep(guided.script, index), false);
   }
 
   restartStep(): void {
@@ -137,7 +137,7 @@ export class Player {
     }
     if (guided.phase === 'waiting') this.answerPrompt(guided, guided.step.actions);
     else if (guided.phase === 'playing') this.skipWaiting(guided);
-    else if (!turnDial(this.app, 1) && guided.step.onNext?.() !== true) this.move(guided, 1);
+    else if (!moveDialStop(this.app, 1) && guided.step.onNext?.() !== true) this.move(guided, 1);
   }
 
   /**
@@ -180,7 +180,7 @@ export class Player {
   back(): boolean {
     const { guided } = this.state;
     if (!guided || guided.script.inputMode === 'free') return false;
-    if (turnDial(this.app, -1)) return true;
+    if (moveDialStop(this.app, -1)) return true;
     if (guided.script.inputMode === 'locked') this.move(guided, -1);
     else if (this.takesInput()) this.restore(this.checkpoints.pop());
     return true;
@@ -190,7 +190,7 @@ export class Player {
    * Lets the current prompt handle an action of the user. Returns false if no prompt handles the
    * action, in which case the caller should apply it.
    */
-  intercept(action: Action): boolean {
+  intercept(action: DemoAction): boolean {
     const { guided, scenario } = this.state;
     guided?.step.beforeAction?.();
     if (!guided || !(isInputPrompted(this.state) || isActionAwaited(this.state))) return false;
@@ -247,7 +247,7 @@ export class Player {
     this.update(isNew ? { readings } : {});
 
     const { conditions, at = 0 } = guided.step.until ?? {};
-    const isMet = !conditions || (readings !== null && allMet(conditions, readings));
+    const isMet = !conditions || (readings !== null && areAllConditionsMet(conditions, readings));
     const hasResult = guided.phase === 'done' || (isMet && this.session.playhead >= at);
     if (playing && (hasResult || this.resultShownMs > 0)) this.resultShownMs += elapsedMs;
     const showsVerdict =
@@ -271,7 +271,7 @@ export class Player {
     return showsVerdict || isEnding || isRead;
   }
 
-  private enterStep(entered: Guided, keptRun: boolean): void {
+  private enterStep(entered: GuidedState, keptRun: boolean): void {
     const { step } = entered;
     const { start } = step;
     this.leaveStep();
@@ -306,14 +306,14 @@ export class Player {
     this.isLoading = false;
   }
 
-  private answerPrompt(guided: Guided, actions: Step['actions']): void {
+  private answerPrompt(guided: GuidedState, actions: ScriptStep['actions']): void {
     this.saveCheckpoint(guided);
     this.app.store.setState({ notice: null });
     if (guided.step.promptOver) this.load(guided.step.start!);
     this.performActions(actions);
   }
 
-  private performActions(actions: Step['actions'] = []): void {
+  private performActions(actions: ScriptStep['actions'] = []): void {
     const { step, stopAt: previousStop, stepGeneration } = this.state.guided!;
     const { until } = step;
     const from = previousStop ?? this.session.playhead;
@@ -343,7 +343,7 @@ export class Player {
     else throw new Error(`a script with prompted input cannot perform "${action.kind}"`);
   }
 
-  private skipWaiting(guided: Guided): void {
+  private skipWaiting(guided: GuidedState): void {
     const { stopAt, step, script } = guided;
     const isPrompted = script.inputMode === 'prompted';
     // Do nothing if the step only loads its run. Otherwise the second click of a double click would
@@ -369,7 +369,7 @@ export class Player {
     return isBehind && isNarrated(this.state) && this.readingsAwaitedMs < READINGS_WAIT_MS;
   }
 
-  private finishOrExtend({ step, stopAt }: Guided, isMet: boolean): void {
+  private finishOrExtend({ step, stopAt }: GuidedState, isMet: boolean): void {
     const { checkInterval = DEFAULT_CHECK_INTERVAL, timeout = DEFAULT_TIMEOUT } = step.until ?? {};
     if (isMet || this.stepExtension >= timeout) return this.finishStep(false);
     this.stepExtension += checkInterval;
@@ -396,7 +396,7 @@ export class Player {
       this.move(guided, 1);
   }
 
-  private move(guided: Guided, direction: 1 | -1): void {
+  private move(guided: GuidedState, direction: 1 | -1): void {
     const { script } = guided;
     const index = guided.index + direction;
     const step = script.steps[index];
@@ -405,16 +405,16 @@ export class Player {
     if (step.addsEntry) this.app.actions.pushHistoryEntry('step');
     const keptRun = direction > 0 && step.keepsRun?.() === true;
     const entered = { ...guided, index, step, chosenOption: this.answerFor(step) };
-    this.enterStep({ ...entered, dialStop: stopOnArrival(this.state, step, direction) }, keptRun);
+    this.enterStep({ ...entered, dialStop: initialDialStop(this.state, step, direction) }, keptRun);
   }
 
-  private saveCheckpoint(guided: Guided): void {
+  private saveCheckpoint(guided: GuidedState): void {
     if (guided.script.inputMode === 'prompted')
       this.checkpoints.push({ guided, run: this.state.run, at: this.session.playhead });
   }
 
   /** Returns to a checkpoint of the script that is playing. */
-  restore(checkpoint: Checkpoint | undefined): void {
+  restore(checkpoint: PlayerCheckpoint | undefined): void {
     if (!checkpoint) return;
     const { guided, run, at } = checkpoint;
     this.leaveStep();
@@ -428,7 +428,7 @@ export class Player {
     });
   }
 
-  private answerFor({ question }: Step): number | null {
+  private answerFor({ question }: ScriptStep): number | null {
     const { step, chosenOption } = this.state.guided!;
     return step.question === question ? chosenOption : null;
   }
@@ -438,32 +438,32 @@ export class Player {
    * explain a violation, this returns to the present instead, and the input is ignored.
    */
   private takesInput(): boolean {
-    return !this.isBusy() && !leaveMoment(this.app.store, this.session);
+    return !this.isBusy() && !leaveViolationView(this.app.store, this.session);
   }
 
-  private isAtStop({ stopAt }: Guided): boolean {
+  private isAtStop({ stopAt }: GuidedState): boolean {
     return stopAt !== null && this.session.playhead >= stopAt;
   }
 
-  private promptAt(guided: Guided): Prompt | null {
+  private promptAt(guided: GuidedState): Prompt | null {
     if (guided.phase === 'waiting') return guided.step.prompt ?? null;
     const isHeld = guided.phase === 'done' && waitsForPress(guided, this.state);
     return isHeld || isHopByHop({ ...this.state, guided }) ? 'next' : null;
   }
 
-  private update(change: Partial<Guided>): void {
+  private update(change: Partial<GuidedState>): void {
     const { guided } = this.state;
     if (guided) this.publish({ ...guided, ...change });
   }
 
-  private publish(changed: Guided): void {
+  private publish(changed: GuidedState): void {
     const guided = { ...changed, prompt: this.promptAt(changed) };
     if (shallow(guided, this.state.guided)) return;
     const undo = { canUndo: this.checkpoints.length > 0, canRedo: false };
     this.app.store.setState({ guided, ...(isInputPrompted({ guided }) && undo) });
   }
 
-  private runHook(hook: Step['onEnter'], keptRun: boolean): void {
+  private runHook(hook: ScriptStep['onEnter'], keptRun: boolean): void {
     const cleanup = hook?.({ keptRun });
     if (cleanup) this.cleanups.push(cleanup);
   }

@@ -3,15 +3,15 @@
  * demos and a share link's narrated story are each compiled to a script.
  */
 import type {
-  Condition,
+  ReadingCondition,
   Micros,
   Mode,
   Run,
   Scenario,
-  Action,
+  DemoAction,
   ReadingValues,
 } from '../../engine/internal.ts';
-import type { LessonPlace } from '../../formats/link/link.ts';
+import type { LessonPosition } from '../../formats/link/link.ts';
 import type { Notice, PageState } from '../state/page.ts';
 import type { RunState } from '../state/run.ts';
 import type { TimeState } from '../state/time.ts';
@@ -19,7 +19,7 @@ import type { Frame } from '../../worker/shared/frame.ts';
 import type { Messages } from '../../ui/text/en.ts';
 
 export type StepAction =
-  | Action
+  | DemoAction
   /**
    * Rewinds to an earlier step that had a prompt, and replays the same interventions in another
    * mode.
@@ -30,7 +30,7 @@ export type StepAction =
 export type Prompt = 'next' | 'answer' | 'cut' | 'pay' | 'mode' | 'repair' | 'exit';
 
 /** The parts of the screen that a script can hide or reveal. */
-export type Control =
+export type RevealableControl =
   | 'languages'
   | 'mode'
   | 'verdict'
@@ -60,7 +60,7 @@ interface StepEnd {
    * Conditions that must hold before the step ends. They are tested at fixed simulated times, so
    * the frame rate cannot change the run.
    */
-  readonly conditions?: readonly Condition[];
+  readonly conditions?: readonly ReadingCondition[];
   readonly checkInterval?: Micros;
   readonly timeout?: Micros;
 }
@@ -71,7 +71,7 @@ interface StepEnd {
  */
 type StepHook = (arrival: { readonly keptRun: boolean }) => (() => void) | void;
 
-export interface Step {
+export interface ScriptStep {
   readonly id: string;
   /**
    * The run and time at which the step starts. A step without `start` continues where the previous
@@ -93,7 +93,7 @@ export interface Step {
    * action and shows the notice.
    */
   readonly accept?: (
-    action: Action,
+    action: DemoAction,
     scenario: Scenario,
   ) => boolean | readonly StepAction[] | Notice;
   /** The cables that the prompt asks the user to cut. The map highlights them. */
@@ -125,7 +125,10 @@ export interface Step {
    * The controls that are visible during the step, each optionally under conditions. By default the
    * step shows the same controls as free play.
    */
-  readonly reveals?: readonly (Control | { control: Control; if: readonly Condition[] })[];
+  readonly reveals?: readonly (
+    | RevealableControl
+    | { control: RevealableControl; if: readonly ReadingCondition[] }
+  )[];
   /** True if the user may change the run and keep playing it once the step is done. */
   readonly isExercise?: boolean;
   /**
@@ -147,7 +150,7 @@ export interface Step {
    */
   readonly addsEntry?: boolean;
   /** The lesson and step that a share link records while this step is shown. */
-  readonly lessonPlace?: LessonPlace;
+  readonly lessonPlace?: LessonPosition;
   readonly onEnter?: StepHook;
   readonly onDone?: StepHook;
   /**
@@ -169,7 +172,7 @@ export interface Script {
   /** Identifies the feature that renders the script. The player itself does not read this field. */
   readonly kind: 'opening' | 'lesson' | 'demo' | 'recording' | 'counterexample' | 'story';
   readonly id: string;
-  readonly steps: readonly Step[];
+  readonly steps: readonly ScriptStep[];
   /**
    * How the user's changes to the run are handled.
    * - `free`: changes are applied.
@@ -197,7 +200,7 @@ export interface Script {
   /** Returns the text of the caption for the main column. */
   readonly captionText?: (
     words: Messages,
-    guided: Guided,
+    guided: GuidedState,
     run: Pick<RunState, 'scenario' | 'summary'>,
   ) => CaptionText;
   /** The script's own undo and redo, which replace the run's Undo and Redo. */
@@ -215,10 +218,10 @@ export interface Script {
 type Phase = 'waiting' | 'playing' | 'done';
 
 /** The player's state: the script that is playing, and the progress of its current step. */
-export interface Guided {
+export interface GuidedState {
   readonly script: Script;
   readonly index: number;
-  readonly step: Step;
+  readonly step: ScriptStep;
   /** A counter that changes whenever a step is entered, even if the same step is entered again. */
   readonly stepGeneration: number;
   readonly phase: Phase;
@@ -242,7 +245,7 @@ export interface Guided {
 
 export interface PlayerState {
   /** The state of the script that is playing, or null in free play. */
-  readonly guided: Guided | null;
+  readonly guided: GuidedState | null;
 }
 
 /** The part of the app's state that a script's callbacks can read. */

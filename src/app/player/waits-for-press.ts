@@ -1,13 +1,13 @@
 import { isHopByHop } from '../run/watched.ts';
 import type { State } from '../state/state.ts';
-import type { Guided } from './script.ts';
+import type { GuidedState } from './script.ts';
 
 /**
  * Returns true if a finished step waits for the user to press Next, instead of advancing
  * automatically.
  */
 export function waitsForPress(
-  { script, index, step: { pauseMs = 0 } }: Guided,
+  { script, index, step: { pauseMs = 0 } }: GuidedState,
   state: State,
 ): boolean {
   if (pauseMs === Infinity || (pauseMs > 0 && state.isPresenterPaced)) return true;

@@ -4,7 +4,7 @@
  * reloaded, or only another page opened.
  */
 
-import type { Origin, PageView } from '../state/page.ts';
+import type { VisitOrigin, PageViewState } from '../state/page.ts';
 
 /**
  * The state stored in a browser history entry. `visit` identifies the page view, and stays the same when an overlay
@@ -23,9 +23,9 @@ interface HistoryEntryState {
   /** The number of open overlays that survive page navigation, such as presenter view. */
   readonly lasting?: number;
   /** The screen to return to when the user closes the lesson, system or link of this entry. */
-  readonly origin?: Origin | null | undefined;
+  readonly origin?: VisitOrigin | null | undefined;
   /** The page's scroll position and expanded sections, which Back restores. */
-  readonly view?: PageView | undefined;
+  readonly view?: PageViewState | undefined;
   /**
    * True for a puzzle that was opened from another page of the app. Closing the puzzle then goes
    * back one history entry.
@@ -35,7 +35,7 @@ interface HistoryEntryState {
 
 const entry = (): HistoryEntryState => (history.state as HistoryEntryState | null) ?? {};
 
-export const updateEntry = (fields: HistoryEntryState, address?: string): void =>
+export const updateHistoryEntry = (fields: HistoryEntryState, address?: string): void =>
   history.replaceState({ ...entry(), ...fields }, '', address);
 
 export const isOpenedFromPage = (): boolean => entry().isOpenedFromPage === true;
@@ -59,7 +59,7 @@ export function syncHistoryEntry(): 'link' | 'run' | 'opening' | 'page' | 'nothi
   const isNew = entry().visit === undefined;
   const { visit = nextNumber(), run = visit, opening } = entry();
   shown = { visit, run };
-  updateEntry(shown);
+  updateHistoryEntry(shown);
   if (isNew) return 'link';
   if (run !== before.run) return opening === true ? 'opening' : 'run';
   return visit === before.visit ? 'nothing' : 'page';
@@ -73,21 +73,21 @@ function push(address: string | undefined, same: Pick<HistoryEntryState, 'run'>)
 
 /** Adds a browser history entry for a new run, so that Back returns to the previous run. */
 export function pushRunEntry(address?: string, opening = false): void {
-  updateEntry({ opening });
+  updateHistoryEntry({ opening });
   push(address, {});
 }
 
 /** Adds a browser history entry for navigating to another page of the app while the same run stays loaded. */
-export function visitPage(address: string): void {
+export function pushPageEntry(address: string): void {
   const { run } = entry();
   push(address, run === undefined ? {} : { run });
 }
 
 /** Sets the current history entry's URL to a share link, and marks the entry as outside the opening. */
 export function replaceEntryUrl(address: string, ownRunId = entry().ownRunId): void {
-  updateEntry({ ownRunId, opening: false }, address);
+  updateHistoryEntry({ ownRunId, opening: false }, address);
 }
 
-export const entryOwnRunId = (): HistoryEntryState['ownRunId'] => entry().ownRunId;
-export const entryOrigin = (): Origin | null => entry().origin ?? null;
-export const entryView = (): PageView | undefined => entry().view;
+export const historyEntryRunId = (): HistoryEntryState['ownRunId'] => entry().ownRunId;
+export const historyEntryOrigin = (): VisitOrigin | null => entry().origin ?? null;
+export const historyEntryPageView = (): PageViewState | undefined => entry().view;

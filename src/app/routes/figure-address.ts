@@ -25,7 +25,7 @@ export interface FigureOptions {
  * The maximum number of buttons that the query can ask for. A figure also always has an Open
  * button.
  */
-export const MAX_BUTTONS = 4;
+export const MAX_FIGURE_BUTTONS = 4;
 
 const DEFAULT_CONTROLS = 'mode,repair,play';
 
@@ -55,7 +55,7 @@ export function parseFigureQuery(search: string): FigureOptions | FigureProblem 
     controls.push(control);
   }
   const buttons = controls.reduce((sum, { kind }) => sum + (kind === 'mode' ? 2 : 1), 0);
-  return buttons > MAX_BUTTONS ? { kind: 'tooMany' } : { view, controls };
+  return buttons > MAX_FIGURE_BUTTONS ? { kind: 'tooMany' } : { view, controls };
 }
 
 export const figureQuery = (view: FigureView, controls?: string): string =>

@@ -11,10 +11,10 @@ export const questionQuery = (id: string): string =>
  * Returns the question id in the URL, or null. The id stays in the URL for as long as the answer is
  * playing.
  */
-export const addressedQuestion = (): string | null =>
+export const questionIdInUrl = (): string | null =>
   new URLSearchParams(location.search).get(QUESTION_PARAMETER);
 
-export function setAddressedQuestion(id: string | null): void {
+export function setQuestionIdInUrl(id: string | null): void {
   const address = new URL(location.href);
   const others = address.search
     .slice(1)

@@ -5,17 +5,17 @@
 
 import { readAddress } from '../../formats/link/address.ts';
 import type { App } from '../state/app.ts';
-import { pageIn, playgroundIn, addressOf } from '../state/destinations.ts';
+import { pageInQuery, playgroundInQuery, pageQueryParameter } from '../state/destinations.ts';
 import type { AppPorts } from '../ports.ts';
 import {
-  entryOrigin,
-  entryOwnRunId,
-  entryView,
-  updateEntry,
+  historyEntryOrigin,
+  historyEntryRunId,
+  historyEntryPageView,
+  updateHistoryEntry,
   syncHistoryEntry,
   replaceEntryUrl,
   pushRunEntry,
-  visitPage,
+  pushPageEntry,
 } from './browser-history.ts';
 import type { PanelId } from '../state/panels.ts';
 import { inOpening } from '../player/guided.ts';
@@ -28,10 +28,14 @@ const fragmentNow = (): string => location.hash.slice(1);
 function urlOf(page: PanelId | null, fragment = fragmentNow()): string {
   const address = new URL(location.href);
   const parts = address.search.slice(1).split('&');
-  const others = parts.filter((part) => part !== '' && !pageIn(part) && !playgroundIn(part));
+  const others = parts.filter(
+    (part) => part !== '' && !pageInQuery(part) && !playgroundInQuery(part),
+  );
   // If the URL already gives this page's parameter a value, as in `glossary=quorum`, keep that value.
   const own =
-    page && (parts.find((part) => part.startsWith(`${addressOf(page)}=`)) ?? addressOf(page));
+    page &&
+    (parts.find((part) => part.startsWith(`${pageQueryParameter(page)}=`)) ??
+      pageQueryParameter(page));
   address.search = [...others, ...(own ? [own] : [])].join('&');
   address.hash = fragment;
   return address.href;
@@ -41,7 +45,7 @@ function urlOf(page: PanelId | null, fragment = fragmentNow()): string {
  * Removes from the URL any characters that a chat or mail program has added to it. Returns the
  * first query parameter that has no value and that the app does not recognize, if there is one.
  */
-export function tidyAddress(): string | undefined {
+export function cleanUpUrl(): string | undefined {
   const { page, query, fragment } = readAddress(location.href);
   const address = `${page}${query && `?${query}`}${fragment ? `#${fragment}` : ''}`;
   history.replaceState(history.state, '', address);
@@ -49,20 +53,22 @@ export function tidyAddress(): string | undefined {
   // always have a value.
   return query
     .split('&')
-    .find((part) => /^(?!embed$)[^=]+$/.test(part) && !pageIn(part) && !playgroundIn(part));
+    .find(
+      (part) => /^(?!embed$)[^=]+$/.test(part) && !pageInQuery(part) && !playgroundInQuery(part),
+    );
 }
 
 /**
  * Returns the object through which the app reads and writes the URL. An embedded app adds no
  * history entries, since Back belongs to the host page.
  */
-export function addressPort(app: () => App, embedded: boolean): AppPorts['address'] {
+export function createUrlPort(app: () => App, embedded: boolean): AppPorts['address'] {
   return {
     read: fragmentNow,
-    readOwnRunId: entryOwnRunId,
-    readPlace: () => ({ search: location.search, view: entryView() }),
+    readOwnRunId: historyEntryRunId,
+    readPlace: () => ({ search: location.search, view: historyEntryPageView() }),
     write: (fragment, ownRunId) => {
-      const page = embedded ? null : pageIn(location.search);
+      const page = embedded ? null : pageInQuery(location.search);
       replaceEntryUrl(urlOf(page, fragment), ownRunId);
     },
     pushEntry: () => {
@@ -84,14 +90,14 @@ export function addressPort(app: () => App, embedded: boolean): AppPorts['addres
  * Keeps the browser history in sync with the current run and the open page. `ready` defers a callback until
  * the app can open share links.
  */
-export function followHistory(app: App, ready: (then: () => void) => void): void {
+export function syncWithBrowserHistory(app: App, ready: (then: () => void) => void): void {
   const { store, actions } = app;
   let restoring = false;
-  store.setState({ origin: entryOrigin() });
+  store.setState({ origin: historyEntryOrigin() });
   store.subscribe(({ page, origin, embedded }, before) => {
-    if (origin !== before.origin) updateEntry({ origin });
+    if (origin !== before.origin) updateHistoryEntry({ origin });
     if (restoring || embedded || page === before.page) return;
-    if (page !== pageIn(location.search)) visitPage(urlOf(page));
+    if (page !== pageInQuery(location.search)) pushPageEntry(urlOf(page));
   });
   const restore = (run: () => void, page: PanelId | null): void => {
     restoring = true;
@@ -102,10 +108,10 @@ export function followHistory(app: App, ready: (then: () => void) => void): void
   // Read the new URL on `popstate`. It fires at once, even for a clicked link, before autosave can overwrite the URL.
   window.addEventListener('popstate', () => {
     const changed = syncHistoryEntry();
-    const page = pageIn(location.search);
+    const page = pageInQuery(location.search);
     const fragment = fragmentNow();
-    const ownRunId = entryOwnRunId();
-    store.setState({ origin: entryOrigin() });
+    const ownRunId = historyEntryRunId();
+    store.setState({ origin: historyEntryOrigin() });
     // Back or Forward may have restored a URL with an outdated playback position, so save to rewrite the URL.
     if (changed === 'nothing') app.save();
     else if (changed === 'page') restore(app.save, page);

@@ -1,9 +1,9 @@
 /** Compares this app's default settings with those of the real databases that it models. */
 import {
-  AS_SHIPPED,
+  AS_SHIPPED_SETTING_PATH,
   UPSTREAM_DEFAULTS,
   quorumAnalysisOf,
-  asShippedExceptions,
+  settingsOverridingUpstreamDefaults,
   scenarioModelCard,
   resolveScenario,
   modePreset,
@@ -12,12 +12,12 @@ import type {
   NamedUpstreamDefault,
   UpstreamDefaultId,
   Run,
-  ServiceModel,
+  ServiceModelCard,
 } from '../../engine/internal.ts';
 import type { SettingChange } from '../state/state.ts';
 
 export interface ServiceDefaults {
-  readonly model: ServiceModel;
+  readonly model: ServiceModelCard;
   /**
    * The quorum parameters N, R and W. The value is null for Raft, which has no consistency levels.
    */
@@ -37,14 +37,14 @@ export interface DefaultsComparison {
 }
 
 /** Returns the setting change that turns the real databases' defaults on or off. */
-export const shippedChange = (on: boolean): SettingChange => ({
-  path: AS_SHIPPED,
+export const shippedDefaultsChange = (on: boolean): SettingChange => ({
+  path: AS_SHIPPED_SETTING_PATH,
   value: on || null,
 });
 
 const withShipped = (run: Run, on: boolean): Run => ({
   ...run,
-  settings: [...run.settings, { path: AS_SHIPPED, value: on }],
+  settings: [...run.settings, { path: AS_SHIPPED_SETTING_PATH, value: on }],
 });
 
 function serviceDefaultsOf(run: Run, on: boolean): readonly ServiceDefaults[] {
@@ -65,7 +65,7 @@ function serviceDefaultsOf(run: Run, on: boolean): readonly ServiceDefaults[] {
  */
 export function compareDefaults(run: Run): readonly DefaultsComparison[] {
   const shipped = serviceDefaultsOf(run, true);
-  const own = asShippedExceptions(withShipped(run, true));
+  const own = settingsOverridingUpstreamDefaults(withShipped(run, true));
   return serviceDefaultsOf(run, false).flatMap((ours, i) => {
     const { id, mode } = ours.model;
     const theirs = shipped[i];

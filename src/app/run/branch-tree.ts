@@ -7,7 +7,7 @@
  * different names are never merged. Each remaining branch is then attached to the branch with which
  * it shares the longest history.
  */
-import { builtIn, isSameRunPart, sameUntil } from '../../engine/internal.ts';
+import { builtIn, isSameRunPart, interventionsAgreeUntil } from '../../engine/internal.ts';
 import type { Intervention, Micros, Mode, Run } from '../../engine/internal.ts';
 import { mainService } from '../../worker/shared/groups.ts';
 import type { Branch } from '../../worker/shared/summary-types.ts';
@@ -49,7 +49,7 @@ const isSamePart = (part: (typeof SETUP_FIELDS)[number], a: Run, b: Run): boolea
  */
 export function divergenceTime(a: Run, b: Run): Micros {
   if (SETUP_FIELDS.some((part) => !isSamePart(part, a, b))) return 0;
-  return sameUntil(a.interventions, b.interventions);
+  return interventionsAgreeUntil(a.interventions, b.interventions);
 }
 
 /**
@@ -125,7 +125,7 @@ function distinct(
  * Returns the smallest set of saved branches that produces the same list on screen, oldest first.
  * Each returned branch has its number stored in it.
  */
-export function listedBranches(
+export function compactBranches(
   run: Run,
   playedUntil: Micros,
   branches: readonly Branch[],
@@ -176,14 +176,15 @@ const isUnderOtherMode = (run: Run, other: Run): boolean =>
   isSamePart('scenario', run, other) &&
   isSamePart('seed', run, other) &&
   !(isSamePart('mode', run, other) && isSamePart('settings', run, other)) &&
-  sameUntil(run.interventions, other.interventions) >= (run.interventions.at(-1)?.at ?? -1);
+  interventionsAgreeUntil(run.interventions, other.interventions) >=
+    (run.interventions.at(-1)?.at ?? -1);
 
 /**
  * Returns the branches to include in a share link, oldest first. Omits the branch on screen. Also
  * omits unnamed branches that differ from a newer branch only in mode or settings, since the
  * recipient can make that change too.
  */
-export function otherBranches(
+export function branchesToShare(
   run: Run,
   playedUntil: Micros,
   branches: readonly Branch[],

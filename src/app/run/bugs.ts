@@ -1,10 +1,10 @@
 /** Lists injectable bugs and builds the setting changes that enable or disable them. */
-import { isScriptedBug, safeguardsOffFor } from '../../engine/internal.ts';
+import { isScriptedBug, safeguardsToDisableForBug } from '../../engine/internal.ts';
 import {
-  BUGS,
+  INJECTABLE_BUGS,
   MODES,
-  STRATEGY,
-  modesOf,
+  STRATEGY_SETTING_PATH,
+  modesOfProtocol,
   resolveScenario,
   modePreset,
   protocolSettingsOf,
@@ -70,7 +70,7 @@ function offersPaxos(scenario: Scenario): boolean {
 }
 
 const ofProtocol = (protocol: BugProtocol, scenario: Scenario): readonly Bug[] =>
-  BUGS.filter(
+  INJECTABLE_BUGS.filter(
     (bug) =>
       bug.protocol === protocol &&
       !isSafeguardBug(bug.name) &&
@@ -86,7 +86,7 @@ export function paxosSetupFor(
   run: Run,
   name: InjectedBugName | null,
 ): { readonly mode: Mode; readonly changes: readonly SettingChange[] } | null {
-  const bug = BUGS.find((candidate) => candidate.name === name);
+  const bug = INJECTABLE_BUGS.find((candidate) => candidate.name === name);
   const resolved = resolveScenario(run);
   if (!bug || !isOfPaxos(bug) || !resolved.ok) return null;
   const { id, settings } = mainServiceOf(resolved.value);
@@ -102,17 +102,17 @@ export function paxosSetupFor(
  * Returns the safeguards that may hide the bug `name`. These are on in `scenario`, but off in the
  * runs that are known to expose the bug.
  */
-export function safeguardsHiding(name: InjectedBugName, scenario: Scenario): SafeguardState[] {
+export function safeguardsHidingBug(name: InjectedBugName, scenario: Scenario): SafeguardState[] {
   const {
     raft,
     dynamo,
     service: { readRepair },
-  } = BUGS.find((bug) => bug.name === name)!.profile;
+  } = INJECTABLE_BUGS.find((bug) => bug.name === name)!.profile;
   const { id: service, settings } = mainServiceOf(scenario);
   const exposing = { ...settings, raft, dynamo, ...(readRepair && { readRepair }) };
   const exposingSafeguards = safeguardsOf({ services: { [service]: exposing } }, { service });
   const off = isScriptedBug(name)
-    ? safeguardsOffFor(name)
+    ? safeguardsToDisableForBug(name)
     : exposingSafeguards.flatMap(({ id, isOn }) => (isOn ? [] : id));
   return safeguardsOf(scenario, { service }).filter(({ id, isOn }) => isOn && off.includes(id));
 }
@@ -130,10 +130,14 @@ export function injectedBugGroups(run: Run): readonly InjectedBugGroup[] {
   const { services } = resolved.value;
   const { settings } = mainServiceOf(resolved.value);
   const inUse = modePreset(settings.mode).protocol;
-  const all = new Set([inUse, ...BUGS.map(({ protocol }) => protocol)]);
+  const all = new Set([inUse, ...INJECTABLE_BUGS.map(({ protocol }) => protocol)]);
   return [...all].flatMap((protocol): InjectedBugGroup[] => {
     const bugs = ofProtocol(protocol, resolved.value);
-    const group = { protocol, modes: modesOf(protocol), names: bugs.map(({ name }) => name) };
+    const group = {
+      protocol,
+      modes: modesOfProtocol(protocol),
+      names: bugs.map(({ name }) => name),
+    };
     if (protocol === inUse) {
       const bugNames = Object.values(services).map(
         (candidate) => protocolSettingsOf(candidate, protocol).bug,
@@ -161,7 +165,7 @@ export function enableBugChanges(
 ): SettingChange[] {
   const resolved = resolveScenario(run);
   if (!resolved.ok) return [];
-  const bug = BUGS.find((candidate) => candidate.name === name);
+  const bug = INJECTABLE_BUGS.find((candidate) => candidate.name === name);
   const others = disableBugsChanges(run).filter((change) =>
     change.path.endsWith(`.${protocol}.bug`),
   );
@@ -178,7 +182,7 @@ export function enableBugChanges(
 export function disableBugsChanges(run: Run): SettingChange[] {
   const resolved = resolveScenario(run);
   if (!resolved.ok || enabledBugs(resolved.value).length === 0) return [];
-  const protocols = new Set(BUGS.map(({ protocol }) => protocol));
+  const protocols = new Set(INJECTABLE_BUGS.map(({ protocol }) => protocol));
   const removals = Object.entries(resolved.value.services).flatMap(([id, settings]) =>
     [...protocols]
       .filter((protocol) => protocolSettingsOf(settings, protocol).bug !== undefined)
@@ -197,7 +201,9 @@ function replacementOfStrategy(
   { strategies = {} }: Scenario,
   removals: readonly SettingChange[],
 ): SettingChange[] {
-  const name = String(run.settings.findLast((setting) => setting.path === STRATEGY)?.value);
+  const name = String(
+    run.settings.findLast((setting) => setting.path === STRATEGY_SETTING_PATH)?.value,
+  );
   const ofStrategy = Object.hasOwn(strategies, name) ? strategies[name]! : [];
   const isAmong = (others: readonly SettingChange[], setting: SettingChange): boolean =>
     others.some((other) => other.path === setting.path);
@@ -205,5 +211,5 @@ function replacementOfStrategy(
   const remaining = ofStrategy.filter(
     (setting) => !isAmong([...removals, ...run.settings], setting),
   );
-  return [{ path: STRATEGY, value: null }, ...remaining];
+  return [{ path: STRATEGY_SETTING_PATH, value: null }, ...remaining];
 }

@@ -7,10 +7,16 @@
  * defines. A run has at most one strategy, so picking an option must keep those settings of the
  * previous strategy that belong to other controls.
  */
-import { MODES, STRATEGY, isSameRunPart, valueAt, viewOf } from '../../engine/internal.ts';
-import type { Mode, Scenario, Setting, SystemRecord, View } from '../../engine/internal.ts';
+import {
+  MODES,
+  STRATEGY_SETTING_PATH,
+  isSameRunPart,
+  valueAtPath,
+  systemViewFor,
+} from '../../engine/internal.ts';
+import type { Mode, Scenario, Setting, SystemRecord, SystemView } from '../../engine/internal.ts';
 import type { SettingChange, State } from '../state/state.ts';
-import { focusOf } from './focus.ts';
+import { displayedDataOf } from './focus.ts';
 import { currentMode } from './main-service.ts';
 
 export interface ControlOption {
@@ -23,7 +29,7 @@ export interface ControlOption {
 }
 
 /** A multiple-choice control in a system: a slider, or a row of buttons that select a mode or preset. */
-export interface Control {
+export interface ChoiceControl {
   /** The slider's id, or null if this control is the row of mode or preset buttons. */
   readonly sliderId: string | null;
   readonly ordered?: boolean;
@@ -34,28 +40,31 @@ export interface Control {
 }
 
 /** A system as the app shows it. `original` is the built-in scenario that it derives from, if any. */
-export type ShownRecord = SystemRecord & { readonly original?: Scenario | undefined };
+export type DisplayedSystem = SystemRecord & { readonly original?: Scenario | undefined };
 
-export type Chosen = Pick<State, 'run' | 'scenario' | 'mode' | 'summary'>;
+export type ChoiceState = Pick<State, 'run' | 'scenario' | 'mode' | 'summary'>;
 
-const modePath = (scenario: Scenario): string => `services.${focusOf(scenario).service}.mode`;
+const modePath = (scenario: Scenario): string =>
+  `services.${displayedDataOf(scenario).service}.mode`;
 
 const strategyIn = ({ strategies = {} }: Scenario, name: string): readonly Setting[] | undefined =>
   Object.hasOwn(strategies, name) ? strategies[name] : undefined;
 
 function strategyOf({ run, scenario }: Pick<State, 'run' | 'scenario'>): readonly Setting[] {
-  const name = run.settings.findLast(({ path }) => path === STRATEGY)?.value;
+  const name = run.settings.findLast(({ path }) => path === STRATEGY_SETTING_PATH)?.value;
   return (name !== undefined && strategyIn(scenario, String(name))) || [];
 }
 
-export const viewIn = (record: SystemRecord, scenario: Scenario): View | undefined =>
-  viewOf(record, focusOf(scenario));
+export const currentSystemView = (
+  record: SystemRecord,
+  scenario: Scenario,
+): SystemView | undefined => systemViewFor(record, displayedDataOf(scenario));
 
 function choicesOf(
-  record: ShownRecord | undefined,
+  record: DisplayedSystem | undefined,
   ids: readonly string[],
   scenario: Scenario,
-): Control {
+): ChoiceControl {
   const baseScenario = record?.scenario ?? scenario;
   const options = ids.map((id): ControlOption => {
     const settings = strategyIn(baseScenario, id);
@@ -68,43 +77,52 @@ function choicesOf(
   return { sliderId: null, options, baseScenario, original: record?.original };
 }
 
-export const choicesInView = (record: SystemRecord, scenario: Scenario): Control =>
-  choicesOf(record, viewIn(record, scenario)?.choices ?? record.choices ?? MODES, scenario);
+export const choiceControlForView = (record: SystemRecord, scenario: Scenario): ChoiceControl =>
+  choicesOf(
+    record,
+    currentSystemView(record, scenario)?.choices ?? record.choices ?? MODES,
+    scenario,
+  );
 
 /**
  * Returns a control with the options to compare side by side. These are the options listed for the
  * displayed key, or else the system's options, or else every consistency mode.
  */
-export function comparedChoices(record: SystemRecord | undefined, scenario: Scenario): Control {
-  const offered = record ? [viewIn(record, scenario)?.choices, record.choices] : [];
+export function comparisonChoiceControl(
+  record: SystemRecord | undefined,
+  scenario: Scenario,
+): ChoiceControl {
+  const offered = record ? [currentSystemView(record, scenario)?.choices, record.choices] : [];
   const ids = offered.find((list) => list !== undefined && list.length > 0) ?? MODES;
   return choicesOf(record, ids, scenario);
 }
 
 /** Returns the option that selects `mode` and changes nothing else, if there is one. */
-export const optionForMode = (control: Control, scenario: Scenario, mode: Mode) =>
+export const optionForMode = (control: ChoiceControl, scenario: Scenario, mode: Mode) =>
   control.options.find(({ settings }) =>
     isSameRunPart(settings, [{ path: modePath(scenario), value: mode }]),
   );
 
-export function slidersOf(record: ShownRecord, scenario: Scenario): Control[] {
+export function sliderControls(record: DisplayedSystem, scenario: Scenario): ChoiceControl[] {
   const { scenario: baseScenario, original } = record;
-  const sliders = viewIn(record, scenario)?.sliders ?? record.sliders ?? [];
+  const sliders = currentSystemView(record, scenario)?.sliders ?? record.sliders ?? [];
   return sliders.map(({ id: sliderId, ordered = false, steps }) => ({
     sliderId,
     ordered,
     original,
     baseScenario,
     options: steps.map(({ id, settings }) => {
-      const strategy = settings.find(({ path }) => path === STRATEGY)?.value.toString();
+      const strategy = settings
+        .find(({ path }) => path === STRATEGY_SETTING_PATH)
+        ?.value.toString();
       if (strategy === undefined) return { id, settings };
-      const own = settings.filter(({ path }) => path !== STRATEGY);
+      const own = settings.filter(({ path }) => path !== STRATEGY_SETTING_PATH);
       return { id, strategy, settings: [...(strategyIn(baseScenario, strategy) ?? []), ...own] };
     }),
   }));
 }
 
-const pathsOf = ({ options }: Control): string[] => [
+const pathsOf = ({ options }: ChoiceControl): string[] => [
   ...new Set(options.flatMap(({ settings }) => settings.map(({ path }) => path))),
 ];
 
@@ -112,11 +130,11 @@ const pathsOf = ({ options }: Control): string[] => [
  * True if the base scenario already has the value that one of the control's options sets at `path`. The user may have
  * saved the scenario with that option selected, so the value may not be the true default.
  */
-const isWrittenIn = ({ baseScenario, options }: Control, path: string): boolean =>
+const isWrittenIn = ({ baseScenario, options }: ChoiceControl, path: string): boolean =>
   options.some(({ settings }) =>
     settings.some(
       (setting) =>
-        setting.path === path && isSameRunPart(setting.value, valueAt(baseScenario, path)),
+        setting.path === path && isSameRunPart(setting.value, valueAtPath(baseScenario, path)),
     ),
   );
 
@@ -124,24 +142,27 @@ const isWrittenIn = ({ baseScenario, options }: Control, path: string): boolean 
  * Returns the default value of the scenario field at `path`. The default applies when the selected
  * option does not set the field.
  */
-const usualValue = (control: Control, path: string): unknown =>
-  valueAt((isWrittenIn(control, path) && control.original) || control.baseScenario, path);
+const usualValue = (control: ChoiceControl, path: string): unknown =>
+  valueAtPath((isWrittenIn(control, path) && control.original) || control.baseScenario, path);
 
-const valueUnder = (control: Control, { settings }: ControlOption, path: string): unknown =>
+const valueUnder = (control: ChoiceControl, { settings }: ControlOption, path: string): unknown =>
   settings.findLast((setting) => setting.path === path)?.value ?? usualValue(control, path);
 
 /** Returns the option that matches the run's settings, or undefined if none does. */
-export function optionInForce(control: Control, state: Chosen): ControlOption | undefined {
+export function selectedOption(
+  control: ChoiceControl,
+  state: ChoiceState,
+): ControlOption | undefined {
   const { options } = control;
   const { run, scenario } = state;
   const ofMode = modePath(scenario);
   const set = [...strategyOf(state), ...run.settings];
   const valueNow = (path: string): unknown => {
     if (path === ofMode)
-      return options.some(({ mode }) => mode) ? currentMode(state) : valueAt(scenario, path);
+      return options.some(({ mode }) => mode) ? currentMode(state) : valueAtPath(scenario, path);
     // Look in the run's settings first, because `scenario` omits any timeline event that a setting has disabled.
     const setting = set.findLast((candidate) => candidate.path === path);
-    return setting?.value ?? valueAt(scenario, path) ?? valueAt(control.baseScenario, path);
+    return setting?.value ?? valueAtPath(scenario, path) ?? valueAtPath(control.baseScenario, path);
   };
   const holds = (option: ControlOption, path: string): boolean =>
     // An unset flag counts as false.
@@ -160,8 +181,8 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
 }
 
 /** Returns the setting changes and mode to apply when the user picks `option`. Other controls keep their selections. */
-export function changesTo(
-  control: Control,
+export function changesForOption(
+  control: ChoiceControl,
   option: ControlOption,
   { run, scenario }: Pick<State, 'run' | 'scenario'>,
 ): [changes: SettingChange[], mode: Mode | undefined] {
@@ -185,13 +206,18 @@ export function changesTo(
   const isSet = (path: string): boolean => option.settings.some((setting) => setting.path === path);
   const resets = paths.map((path): SettingChange => {
     const usual = usualValue(control, path);
-    const isRestored = !isSet(path) && !isSameRunPart(usual, valueAt(control.baseScenario, path));
+    const isRestored =
+      !isSet(path) && !isSameRunPart(usual, valueAtPath(control.baseScenario, path));
     return { path, value: (isRestored ? (usual as Setting['value'] | undefined) : null) ?? null };
   });
   const changes = [...resets, ...own].filter(({ path }) => !setsMode || path !== ofMode);
   return [
     replaces
-      ? [{ path: STRATEGY, value: implied ? option.strategy! : null }, ...staying, ...changes]
+      ? [
+          { path: STRATEGY_SETTING_PATH, value: implied ? option.strategy! : null },
+          ...staying,
+          ...changes,
+        ]
       : changes,
     setsMode ? (valueUnder(control, option, ofMode) as Mode) : undefined,
   ];

@@ -8,7 +8,7 @@ import type { RunSession } from './session.ts';
  * The rate above which traffic counts as heavy, in requests per simulated second. Light traffic has
  * about 30.
  */
-export const HEAVY_RATE = 100;
+export const HEAVY_REQUEST_RATE = 100;
 
 export const requestRate = ({ operationCount, simulatedUntil }: SimulationCost): number =>
   (operationCount * SECOND) / Math.max(SECOND, simulatedUntil);
@@ -34,7 +34,7 @@ const JERKY_TICK_MS = 45;
  * Decides how much to throttle rendering. Returns `slowdown`, the factor by which the metrics
  * update less often, and `leastTickMs`, the minimum time between two ticks of the run.
  */
-export function drawingPace(
+export function renderThrottle(
   { guided, run, playing, speed, comparedRuns }: State,
   session: RunSession,
   device: { readonly isJerky: boolean } | undefined,
@@ -43,7 +43,7 @@ export function drawingPace(
   // the main content, so it keeps its full rate.
   const isFree = !guided && isPlayground(run);
   const isJerky = isFree && device?.isJerky === true;
-  const isHeavy = isFree && requestRate(session.client.simulationCost) > HEAVY_RATE;
+  const isHeavy = isFree && requestRate(session.client.simulationCost) > HEAVY_REQUEST_RATE;
   const mayWait = isJerky && playing && speed.multiplier >= 1 && !session.busy;
   return {
     slowdown: drawingSlowdown(1 + comparedRuns.length, isHeavy, isJerky),

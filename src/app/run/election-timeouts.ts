@@ -2,7 +2,7 @@
  * Builds the setting changes that give a run different Raft election timeouts while keeping the
  * same leader.
  */
-import { FIRST_LEADER } from '../../engine/internal.ts';
+import { FIRST_LEADER_SETTING_PATH } from '../../engine/internal.ts';
 import type { Micros, Run } from '../../engine/internal.ts';
 import type { SettingChange } from '../state/state.ts';
 
@@ -20,12 +20,12 @@ const leaderAtFirstFault = ({ interventions }: Run): string | undefined =>
  * timeout, the first election could otherwise end too late to transfer leadership to that host
  * before the fault.
  */
-export function timeoutChanges(run: Run, service: string, min: Micros): SettingChange[] {
+export function electionTimeoutChanges(run: Run, service: string, min: Micros): SettingChange[] {
   const leader = leaderAtFirstFault(run);
   return [
     { path: `services.${service}.raft.electionTimeoutMin`, value: min },
     { path: `services.${service}.raft.electionTimeoutMax`, value: 2 * min },
-    ...(leader === undefined ? [] : [{ path: FIRST_LEADER, value: leader }]),
+    ...(leader === undefined ? [] : [{ path: FIRST_LEADER_SETTING_PATH, value: leader }]),
   ];
 }
 
@@ -33,5 +33,5 @@ export function timeoutChanges(run: Run, service: string, min: Micros): SettingC
  * Returns the host that must be the initial leader because the run sets its own election timeouts.
  * Returns undefined if there is no such host.
  */
-export const leaderUnderTimeouts = (run: Run): string | undefined =>
+export const initialLeaderForTimeouts = (run: Run): string | undefined =>
   run.settings.some(({ path }) => isElectionTimeout(path)) ? leaderAtFirstFault(run) : undefined;

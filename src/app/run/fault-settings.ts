@@ -1,28 +1,43 @@
-import { STORM_LOSS, STORM_SLOWER, parseSetPath, setPath } from '../../engine/internal.ts';
-import type { SetTarget, SetWhat, Fibre, FibreFault, Micros } from '../../engine/internal.ts';
+import {
+  STORM_EXTRA_LOSS_RATE,
+  STORM_DELAY_FACTOR,
+  parseSetPath,
+  formatSetPath,
+} from '../../engine/internal.ts';
+import type {
+  SetTarget,
+  SettableProperty,
+  Fibre,
+  FibreFault,
+  Micros,
+} from '../../engine/internal.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import { typicalLatency } from './pace.ts';
 
 /** Builds a `set` intervention, rounding loss to six decimals and times to whole microseconds. */
-export function setIntervention(what: SetWhat, id: string, value: number): UntimedIntervention {
+export function buildSetIntervention(
+  what: SettableProperty,
+  id: string,
+  value: number,
+): UntimedIntervention {
   const rounded = what === 'loss' ? Math.round(value * 1_000_000) / 1_000_000 : Math.round(value);
-  return { kind: 'set', path: setPath({ what, id }), value: rounded };
+  return { kind: 'set', path: formatSetPath({ what, id }), value: rounded };
 }
 
 /** Returns the link's typical one-way latency, including the delay added by active faults. */
-export function crossingNow({ latency }: Fibre, fault: FibreFault | undefined): Micros {
+export function currentLatency({ latency }: Fibre, fault: FibreFault | undefined): Micros {
   const usual = typicalLatency(latency);
   if (!fault) return usual;
-  return (fault.stormUntil === null ? usual : usual * STORM_SLOWER) + fault.extra;
+  return (fault.stormUntil === null ? usual : usual * STORM_DELAY_FACTOR) + fault.extra;
 }
 
 /**
  * Returns the link's current loss probability, including the extra loss during a storm (a temporary
  * fault).
  */
-export function losingNow({ loss: usual = 0 }: Fibre, fault: FibreFault | undefined): number {
+export function currentLossRate({ loss: usual = 0 }: Fibre, fault: FibreFault | undefined): number {
   if (!fault) return usual;
-  return fault.stormUntil === null ? fault.loss : Math.min(1, fault.loss + STORM_LOSS);
+  return fault.stormUntil === null ? fault.loss : Math.min(1, fault.loss + STORM_EXTRA_LOSS_RATE);
 }
 
-export const settingOf = (path: string): SetTarget | null => parseSetPath(path);
+export const setTargetOfPath = (path: string): SetTarget | null => parseSetPath(path);

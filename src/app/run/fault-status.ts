@@ -6,11 +6,11 @@ export { enabledBugs } from '../../worker/shared/groups.ts';
 export { hostsDown } from '../../engine/internal.ts';
 
 /** Returns true if any link is in a storm, a temporary fault that adds delay and loss. */
-export const stormy = ({ faults }: Pick<RunSummary, 'faults'>): boolean =>
+export const hasActiveStorm = ({ faults }: Pick<RunSummary, 'faults'>): boolean =>
   Object.values(faults.fibres).some(({ stormUntil }) => stormUntil !== null);
 
 /** True if any link or host may have a fault to repair. */
-export const anyBroken = ({
+export const hasAnyFault = ({
   cutPositions,
   faults,
 }: Pick<RunSummary, 'cutPositions' | 'faults'>): boolean =>
@@ -23,7 +23,7 @@ const NETWORK_FAULT_KINDS: ReadonlySet<string> = new Set(['cut', 'storm', 'block
  * True if a network fault was injected at or before the playhead. If so, the measured latencies are not those of a
  * healthy network.
  */
-export const wasCut = ({
+export const hadNetworkFault = ({
   run,
   scenario,
   summary,

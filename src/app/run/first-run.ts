@@ -13,7 +13,7 @@ export const OPENING_LEADER = 'bkc';
  * The simulated time at which playback starts. The first second is skipped, because it is spent
  * electing a leader.
  */
-export const CURTAIN: Micros = 1_000_000;
+export const PLAYBACK_START_TIME: Micros = 1_000_000;
 
 export const OPENING_SCENARIO = 'mumbai';
 
@@ -21,4 +21,4 @@ export const OPENING_SCENARIO = 'mumbai';
  * The simulated time at which the other built-in scenarios start. By this time each of them has
  * elected a leader.
  */
-export const SCENARIO_OPENS_AT = 2_000_000;
+export const SCENARIO_START_TIME = 2_000_000;

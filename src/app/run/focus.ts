@@ -1,16 +1,16 @@
 export {
   shardsOf,
-  CHANGES,
-  isAbout,
+  WRITE_KIND_BY_VALUE_KIND,
+  focusOperationFilter,
   valueKindOfKey,
-  focusOf,
+  displayedDataOf,
   withFocus,
   focusOptions,
 } from '../../worker/shared/focus.ts';
-import type { Phone } from '../../worker/shared/summary-types.ts';
+import type { PhoneState } from '../../worker/shared/summary-types.ts';
 
 /** True if the client is waiting for a reply, whether for the displayed key or another. */
-export const isWaiting = ({ lastOperation, awaitsOtherKey }: Phone): boolean =>
+export const isAwaitingReply = ({ lastOperation, awaitsOtherKey }: PhoneState): boolean =>
   lastOperation?.outcome === null || !!awaitsOtherKey;
 
-export type { StoredValueKind, Focus } from '../../worker/shared/focus.ts';
+export type { StoredValueKind, DisplayedData } from '../../worker/shared/focus.ts';

@@ -16,7 +16,7 @@ function hiddenAnomalyAt({ summary: { outcomes, wholeRun } }: State): number | n
  * user's latest experiment. A new fault limits the metrics to that fault's time window. An anomaly
  * in one of the user's own requests after the repair extends them to the whole run.
  */
-export function wantsWholeRun(now: State, before: State): boolean {
+export function shouldMeasureWholeRun(now: State, before: State): boolean {
   if (now.summary === before.summary) return now.showWholeRun;
   const hidden = hiddenAnomalyAt(now);
   if (hidden !== null && hidden !== hiddenAnomalyAt(before)) return true;

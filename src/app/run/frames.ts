@@ -3,7 +3,7 @@ import type { Frame } from '../../worker/shared/frame.ts';
 type Listener = (frame: Frame) => void;
 
 /** Holds a run's latest frame and passes new frames to subscribers, bypassing the store. */
-export class Frames {
+export class FrameEmitter {
   latest: Frame | null = null;
   private readonly listeners = new Set<Listener>();
 

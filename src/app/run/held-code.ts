@@ -6,7 +6,7 @@ import type { Notice } from '../state/state.ts';
  * Calls `open` at once, unless `content` contains a user's protocol code. In that case, shows a
  * notice that asks for permission, and calls `open` only when the user agrees to run the code.
  */
-export function openOrHoldCode(
+export function openAfterCodeConsent(
   { store }: Pick<App, 'store'>,
   content: NonNullable<Notice['heldCode']>['link'] & { readonly steps?: readonly object[] },
   open: () => void,

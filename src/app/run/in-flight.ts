@@ -1,5 +1,5 @@
-import { kindOfMessage, nameOfMessage } from '../../engine/internal.ts';
-import type { MessageAction, MessageName, Micros, Scenario } from '../../engine/internal.ts';
+import { describeMessageTarget, identifyMessage } from '../../engine/internal.ts';
+import type { MessageAction, MessageSelector, Micros, Scenario } from '../../engine/internal.ts';
 import type { FlightFrame, Frame } from '../../worker/shared/frame.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 
@@ -11,8 +11,8 @@ export const inFlightMessages = ({ flights }: Pick<Frame, 'flights'>): readonly 
     .filter(({ isDropped }) => !isDropped)
     .toSorted((a, b) => ORDER.indexOf(a.prominence) - ORDER.indexOf(b.prominence));
 
-export const messageOf = (scenario: Scenario, flight: FlightFrame): MessageName =>
-  kindOfMessage(scenario, flight);
+export const messageNameOf = (scenario: Scenario, flight: FlightFrame): MessageSelector =>
+  describeMessageTarget(scenario, flight);
 
 /** Builds an intervention that targets this one message. A held message is released after `duration`. */
 export function messageIntervention(
@@ -22,6 +22,6 @@ export function messageIntervention(
   scenario: Scenario,
   duration?: Micros,
 ): UntimedIntervention {
-  const message = nameOfMessage(scenario, flight, inFlightMessages(frame));
+  const message = identifyMessage(scenario, flight, inFlightMessages(frame));
   return { kind: 'message', action, message, ...(duration !== undefined && { duration }) };
 }

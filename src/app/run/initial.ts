@@ -2,22 +2,24 @@
 import {
   ENGINE_REVISION,
   mumbai,
-  HEDGED_REQUESTS,
-  EVERYONE,
-  NO_COUNTS,
-  WHOLE_RUN,
+  HEDGED_REQUESTS_SETTING_PATH,
+  ALL_CLIENTS_LANE_ID,
+  ZERO_OUTCOME_COUNTS,
+  WHOLE_RUN_WINDOW,
 } from '../../engine/internal.ts';
 import type { Mode, Run, Scenario, SessionStatus } from '../../engine/internal.ts';
-import { groupsOf, mainService } from '../../worker/shared/groups.ts';
-import { phoneKeyOf, focusOf } from '../../worker/shared/focus.ts';
+import { partitionSidesFor, mainService } from '../../worker/shared/groups.ts';
+import { phoneKeyOf, displayedDataOf } from '../../worker/shared/focus.ts';
 import type { RunCheckpoint } from '../../worker/shared/messages.ts';
 import type { Meters, RunSummary } from '../../worker/shared/summary-types.ts';
-import { CURTAIN, OPENING_SCENARIO, OPENING_SEED } from './first-run.ts';
-import { STANDING } from './pace.ts';
+import { PLAYBACK_START_TIME, OPENING_SCENARIO, OPENING_SEED } from './first-run.ts';
+import { DEFAULT_PACE } from './pace.ts';
 import type { Preferences, State } from '../state/state.ts';
 
 /** The settings of every new playground run, apart from its traffic level. */
-export const STANDARD_SETTINGS: Run['settings'] = [{ path: HEDGED_REQUESTS, value: true }];
+export const STANDARD_SETTINGS: Run['settings'] = [
+  { path: HEDGED_REQUESTS_SETTING_PATH, value: true },
+];
 
 export function blankRun(scenario: string, seed: number, mode?: Mode): Run {
   return {
@@ -36,7 +38,13 @@ export function blankRun(scenario: string, seed: number, mode?: Mode): Run {
  */
 export function freshCheckpoint(): RunCheckpoint {
   const run = blankRun(OPENING_SCENARIO, OPENING_SEED);
-  return { run, playhead: CURTAIN, playedUntil: CURTAIN, branches: [], undone: [] };
+  return {
+    run,
+    playhead: PLAYBACK_START_TIME,
+    playedUntil: PLAYBACK_START_TIME,
+    branches: [],
+    undone: [],
+  };
 }
 
 const NOTHING_CHECKED = {
@@ -61,11 +69,11 @@ const NO_RECENT = {
   writes: NO_SAMPLE,
   answers: { right: 0, agreed: 0, anomalous: 0 },
 };
-const NO_LANE = { ...NO_RECENT, id: EVERYONE, sides: [] };
+const NO_LANE = { ...NO_RECENT, id: ALL_CLIENTS_LANE_ID, sides: [] };
 const NO_TIMES = { count: 0, p50: null, p90: null, p99: null, max: null };
 const NO_OUTCOMES: RunSummary['outcomes'] = {
-  ...NO_COUNTS,
-  window: WHOLE_RUN,
+  ...ZERO_OUTCOME_COUNTS,
+  window: WHOLE_RUN_WINDOW,
   verdict: 'noAnswers',
   availability: NONE,
   firstTry: null,
@@ -95,7 +103,7 @@ function emptyMeters({ sites, hosts }: Scenario): Meters {
 }
 
 export function initialSummary(scenario: Scenario): RunSummary {
-  const focus = focusOf(scenario);
+  const focus = displayedDataOf(scenario);
   return {
     time: 0,
     prefixHash: 0,
@@ -136,7 +144,7 @@ export function initialSummary(scenario: Scenario): RunSummary {
     faults: { blocked: [], held: [], fibres: {}, hosts: {}, moved: {} },
     displayValues: null,
     replicaHosts: mainService(scenario).hosts,
-    groups: groupsOf(scenario, [], mainService(scenario).mode),
+    groups: partitionSidesFor(scenario, [], mainService(scenario).mode),
     phones: scenario.clients.flatMap((client) => {
       const key = phoneKeyOf(scenario, focus, client);
       if (key === null) return [];
@@ -184,7 +192,7 @@ export function initialState(
     guided: null,
     playing: true,
     playhead: 0,
-    speed: STANDING.speed,
+    speed: DEFAULT_PACE.speed,
     summary: initialSummary(scenario),
     rewinding: false,
     seekStatus: null,

@@ -15,13 +15,13 @@ export const needsFaultNotice = <Act extends UntimedIntervention | Intervention>
  * Returns the notice that confirms an intervention and offers Undo, or null if the effect is
  * already visible on screen.
  */
-export const doneNotice = (intervention: UntimedIntervention): Notice | null =>
+export const interventionDoneNotice = (intervention: UntimedIntervention): Notice | null =>
   needsFaultNotice(intervention)
     ? { key: 'handDone', parameters: {}, action: 'undo', intervention }
     : null;
 
 /** Returns the notice that an intervention had no effect. */
-export const nothingNotice = (intervention: UntimedIntervention | null): Notice =>
+export const noEffectNotice = (intervention: UntimedIntervention | null): Notice =>
   intervention === null || intervention.kind === 'invoke'
     ? { key: 'changesNothing', parameters: {} }
     : { key: 'handNothing', parameters: {}, intervention };

@@ -3,15 +3,15 @@
  * apply a layout.
  */
 import {
-  FIRST_LEADER,
-  REPLICAS,
+  FIRST_LEADER_SETTING_PATH,
+  REPLICAS_SETTING_PATH,
   growingLayouts,
   isReplicationFactor,
-  isUsualLayout,
-  layoutValue,
+  isDefaultLayout,
+  layoutSettingValue,
 } from '../../engine/internal.ts';
 import type { Run, ReplicaLayout } from '../../engine/internal.ts';
-import { leaderUnderTimeouts } from './election-timeouts.ts';
+import { initialLeaderForTimeouts } from './election-timeouts.ts';
 import type { SettingChange } from '../state/state.ts';
 
 /**
@@ -39,12 +39,15 @@ export function offeredLayouts({ map, counts }: ReplicaLayout): ReplicaLayout[] 
  */
 export const layoutChanges = (run: Run, layout: ReplicaLayout): SettingChange[] => [
   ...run.settings.flatMap(({ path }) => (isReplicationFactor(path) ? { path, value: null } : [])),
-  { path: REPLICAS, value: isUsualLayout(layout) ? null : layoutValue(layout) },
   {
-    path: FIRST_LEADER,
+    path: REPLICAS_SETTING_PATH,
+    value: isDefaultLayout(layout) ? null : layoutSettingValue(layout),
+  },
+  {
+    path: FIRST_LEADER_SETTING_PATH,
     value:
-      (isUsualLayout(layout) ? undefined : layout.map.growth?.[0]) ??
-      leaderUnderTimeouts(run) ??
+      (isDefaultLayout(layout) ? undefined : layout.map.growth?.[0]) ??
+      initialLeaderForTimeouts(run) ??
       null,
   },
 ];

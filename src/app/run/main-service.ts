@@ -1,20 +1,20 @@
 import { resolveService, modePreset } from '../../engine/internal.ts';
 import type { Mode, Run, Scenario, ServiceSettings } from '../../engine/internal.ts';
 import type { State } from '../state/state.ts';
-import { focusOf } from './focus.ts';
+import { displayedDataOf } from './focus.ts';
 
 /** True if, in this mode, the user chooses the consistency levels. */
-export const isTuned = (mode: Mode): boolean => modePreset(mode).numbers === 'chosen';
+export const isTunableMode = (mode: Mode): boolean => modePreset(mode).numbers === 'chosen';
 /** True if the mode uses majority consensus. */
-export const isVoted = (mode: Mode): boolean => modePreset(mode).agreesBy === 'log';
+export const isConsensusMode = (mode: Mode): boolean => modePreset(mode).agreesBy === 'log';
 /** True if the mode has read and write consistency levels (such as ONE or QUORUM), whether fixed or user-chosen. */
-export const hasLevels = (mode: Mode): boolean => modePreset(mode).numbers !== 'none';
+export const hasConsistencyLevels = (mode: Mode): boolean => modePreset(mode).numbers !== 'none';
 
 export function mainServiceOf(scenario: Scenario): {
   readonly id: string;
   readonly settings: ServiceSettings;
 } {
-  const { service: id, settings } = focusOf(scenario);
+  const { service: id, settings } = displayedDataOf(scenario);
   return { id, settings };
 }
 
@@ -31,9 +31,9 @@ export const currentMode = ({ mode, summary }: Pick<State, 'mode' | 'summary'>):
  * Returns true if the mode is CP but the run no longer guarantees linearizability. The cause can be
  * local reads, a forced leader takeover, an injected bug or a lease under clock drift.
  */
-export function isChangedCp(state: State): boolean {
+export function isWeakenedCp(state: State): boolean {
   const { scenario, run, summary, isSeeking } = state;
-  if (!isVoted(currentMode(state))) return false;
+  if (!isConsensusMode(currentMode(state))) return false;
   const { raft } = mainServiceOf(scenario).settings;
   // Trust the summary only when no seek is in progress, since during a seek it may belong to
   // another run. Look for a takeover in the run itself, because the summary reflects a takeover
@@ -48,7 +48,7 @@ export function isChangedCp(state: State): boolean {
 }
 
 /** Returns the run without its mid-run mode switches, which would override a newly chosen mode. */
-export const unswitched = (run: Run): Run => ({
+export const withoutModeSwitches = (run: Run): Run => ({
   ...run,
   interventions: run.interventions.filter(({ kind }) => kind !== 'switch'),
 });
@@ -57,7 +57,9 @@ export const unswitched = (run: Run): Run => ({
  * Lists the main service's quorum settings that differ from its mode's preset. Returns an empty
  * list if the mode has no fixed quorum settings.
  */
-export function overridden(scenario: Scenario): readonly ('read' | 'write' | 'quorum')[] {
+export function overriddenQuorumFields(
+  scenario: Scenario,
+): readonly ('read' | 'write' | 'quorum')[] {
   const { id, settings } = mainServiceOf(scenario);
   const { mode, hosts, initial } = settings;
   if (modePreset(mode).numbers !== 'fixed') return [];
@@ -70,5 +72,6 @@ export function overridden(scenario: Scenario): readonly ('read' | 'write' | 'qu
  * Returns true if the read and write levels should be shown. They are shown only if they are
  * tunable or the scenario overrides them.
  */
-export const hasNumbers = (scenario: Scenario, mode: Mode): boolean =>
-  isTuned(mode) || (modePreset(mode).numbers === 'fixed' && overridden(scenario).length > 0);
+export const showsQuorumLevels = (scenario: Scenario, mode: Mode): boolean =>
+  isTunableMode(mode) ||
+  (modePreset(mode).numbers === 'fixed' && overriddenQuorumFields(scenario).length > 0);

@@ -13,7 +13,7 @@ interface Seekable {
  * Stops showing a violation, and returns the playhead to where it was before. Returns false if no violation was being
  * shown.
  */
-export function leaveMoment(store: StoreApi<State>, session: Seekable): boolean {
+export function leaveViolationView(store: StoreApi<State>, session: Seekable): boolean {
   const { violationMoment, playheadBeforeRewind } = store.getState();
   if (!violationMoment) return false;
   store.setState({
@@ -31,14 +31,14 @@ const CLEARED_REWIND = { violationMoment: null, playheadBeforeRewind: null } as 
  * Subscribes to the store and, whenever the run changes, clears the time from which the user
  * rewound (`playheadBeforeRewind`).
  */
-export function forgetWithRun(store: StoreApi<State>): void {
+export function clearRewindOnRunChange(store: StoreApi<State>): void {
   store.subscribe((now, before) => {
     if (now.run !== before.run && now.playheadBeforeRewind !== null) store.setState(CLEARED_REWIND);
   });
 }
 
 /** Returns a state update that clears the saved return time (`playheadBeforeRewind`) once playback has caught up with it. */
-export const backAt = (
+export const clearRewindIfCaughtUp = (
   { violationMoment, playheadBeforeRewind }: State,
   playhead: Micros,
 ): Partial<State> =>
@@ -47,7 +47,7 @@ export const backAt = (
     : {};
 
 /** Pauses playback and steps it forward or back. A step is a fifth of a typical network hop's latency. */
-export function stepBy(store: StoreApi<State>, session: Seekable, direction: 1 | -1): void {
+export function stepPlayhead(store: StoreApi<State>, session: Seekable, direction: 1 | -1): void {
   const micros = slowMotionFactor(store.getState().scenario) * 100_000;
   store.setState({ playing: false });
   session.seek(session.playhead + direction * micros);

@@ -1,10 +1,10 @@
 import { resolveScenario } from '../../engine/internal.ts';
 import type { Run } from '../../engine/internal.ts';
-import { levelsOf } from '../../worker/shared/groups.ts';
+import { quorumSizesOf } from '../../worker/shared/groups.ts';
 import { mainServiceOf } from './main-service.ts';
 
 export interface TunableValues {
-  readonly levels: ReturnType<typeof levelsOf>;
+  readonly levels: ReturnType<typeof quorumSizesOf>;
   /** The number of background clients. */
   readonly customers: number;
 }
@@ -22,7 +22,7 @@ export function tunableValues(run: Run): TunableValues | null {
   const resolved = resolveScenario(run);
   if (!resolved.ok) return null;
   const { value } = resolved;
-  const levels = levelsOf(value, mainServiceOf(value).settings.mode);
+  const levels = quorumSizesOf(value, mainServiceOf(value).settings.mode);
   const numbers = { levels, customers: value.crowd?.size ?? 0 };
   cache.set(run, numbers);
   return numbers;

@@ -1,12 +1,12 @@
 import type { State } from '../state/state.ts';
-import { focusOf } from './focus.ts';
+import { displayedDataOf } from './focus.ts';
 
 /**
  * Returns true if background clients pay from the balance that the map shows. That balance then
  * changes even when the user does nothing.
  */
-export function hasOtherPayers({ scenario }: Pick<State, 'scenario'>): boolean {
-  const focus = focusOf(scenario);
+export function hasBackgroundPayers({ scenario }: Pick<State, 'scenario'>): boolean {
+  const focus = displayedDataOf(scenario);
   return (
     focus.valueKind === 'rupees' &&
     scenario.clients.some(

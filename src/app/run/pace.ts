@@ -6,11 +6,11 @@
  * also slows down after a cut, repair or mode change, and fast-forwards through idle periods. The
  * speed rises gradually but drops at once, so that no event of interest is skipped.
  */
-import { agreesOnBlocks, raftTiming } from '../../engine/internal.ts';
+import { isBlockchainMode, raftTiming } from '../../engine/internal.ts';
 import type { Intervention, LatencySpec, Micros, Run, Scenario } from '../../engine/internal.ts';
 import type { Lookahead } from '../../worker/shared/messages.ts';
-import { focusOf } from './focus.ts';
-import type { Speed } from '../state/state.ts';
+import { displayedDataOf } from './focus.ts';
+import type { PlaybackSpeed } from '../state/state.ts';
 
 /** While a user's operation is in flight, playback slows so that a median hop takes this many real seconds. */
 const HOP_SECONDS = 0.5;
@@ -28,9 +28,9 @@ const RAMP_MS = 300;
 /** Playback starts to slow down this many real seconds before the next network hop of a user's operation. */
 const BRAKE_SECONDS = 0.15;
 
-export interface Pace {
+export interface PlaybackPace {
   /** The speed shown in the UI. The actual speed (`multiplier`) ramps towards this speed. */
-  readonly speed: Speed;
+  readonly speed: PlaybackSpeed;
   /** The current speed, in simulated seconds per real second. */
   readonly multiplier: number;
   /**
@@ -40,7 +40,7 @@ export interface Pace {
   readonly fastForward: { readonly until: Micros; readonly multiplier: number } | null;
 }
 
-export interface PaceInput extends Tempo {
+export interface PaceInput extends ScenarioPacing {
   readonly playhead: Micros;
   readonly lookahead: Lookahead | null;
   /** The time of the last cut, repair or mode change at or before the playhead. */
@@ -50,7 +50,7 @@ export interface PaceInput extends Tempo {
 }
 
 /** The properties of a scenario that affect the automatic playback speed. */
-export interface Tempo {
+export interface ScenarioPacing {
   /** Playback speed during the user's own requests. It is chosen so that a typical network hop takes 0.5 s on screen. */
   readonly userRequestSpeed: number;
   /** True if the clients send requests automatically, so that the run has no idle periods. */
@@ -59,7 +59,7 @@ export interface Tempo {
   readonly hasSlowRequests?: boolean;
 }
 
-export const STANDING: Pace = {
+export const DEFAULT_PACE: PlaybackPace = {
   speed: { auto: true, multiplier: 1, reason: 'calm' },
   multiplier: 1,
   fastForward: null,
@@ -103,13 +103,13 @@ export function slowMotionFactor(scenario: Scenario): number {
   return 1 / Math.max(1, Math.round(slowness / step) * step);
 }
 
-export const tempoOf = (scenario: Scenario): Tempo => ({
+export const scenarioPacingOf = (scenario: Scenario): ScenarioPacing => ({
   userRequestSpeed: slowMotionFactor(scenario),
   hasBackgroundTraffic: scenario.clients.some(({ workload }) => workload !== undefined),
   hasSlowRequests:
-    focusOf(scenario).isFlow ||
-    focusOf(scenario).hasFrontServices ||
-    agreesOnBlocks(focusOf(scenario).settings.mode),
+    displayedDataOf(scenario).isFlow ||
+    displayedDataOf(scenario).hasFrontServices ||
+    isBlockchainMode(displayedDataOf(scenario).settings.mode),
 });
 
 /** The number of real seconds that the shortest election timeout takes on screen. */
@@ -124,7 +124,7 @@ export function electionSpeed(
   stage: NonNullable<Lookahead['election']>,
 ): number {
   if (stage === 'voting') return slowMotionFactor(scenario);
-  const { electionTimeoutMin } = raftTiming(focusOf(scenario).settings.raft);
+  const { electionTimeoutMin } = raftTiming(displayedDataOf(scenario).settings.raft);
   return 1 / Math.ceil((TIMEOUT_SECONDS * 1e6) / electionTimeoutMin);
 }
 
@@ -135,7 +135,7 @@ export const modeAndSettingsKey = ({ mode, settings }: Run): string =>
  * Returns the time of the last intervention up to the playhead, not counting client requests.
  * Returns null if there is none.
  */
-export function lastChange(
+export function lastChangeTime(
   interventions: readonly Intervention[],
   playhead: Micros,
 ): Micros | null {
@@ -145,7 +145,7 @@ export function lastChange(
 }
 
 /** Returns the target playback speed, before smoothing and fast-forwarding are applied. */
-function targetSpeed(input: PaceInput): Pick<Speed, 'multiplier' | 'reason'> {
+function targetSpeed(input: PaceInput): Pick<PlaybackSpeed, 'multiplier' | 'reason'> {
   const { lookahead, changedAt, playhead } = input;
   if (
     input.hasSlowRequests &&
@@ -172,7 +172,11 @@ function targetSpeed(input: PaceInput): Pick<Speed, 'multiplier' | 'reason'> {
  * Chooses a speed for fast-forwarding through a long idle period, and keeps it until the period ends. Recomputing it
  * from the remaining time would keep slowing playback, so the period would never end.
  */
-function fastForwardFor(pace: Pace, input: PaceInput, factor: number): Pace['fastForward'] {
+function fastForwardFor(
+  pace: PlaybackPace,
+  input: PaceInput,
+  factor: number,
+): PlaybackPace['fastForward'] {
   const { lookahead, playhead } = input;
   if (
     !lookahead ||
@@ -195,7 +199,7 @@ function fastForwardFor(pace: Pace, input: PaceInput, factor: number): Pace['fas
 }
 
 /** Updates the playback speed after `elapsedMs` of real time. A speed that the user chose stays unchanged. */
-export function nextPace(pace: Pace, input: PaceInput, elapsedMs: number): Pace {
+export function nextPace(pace: PlaybackPace, input: PaceInput, elapsedMs: number): PlaybackPace {
   if (!pace.speed.auto) return { ...pace, multiplier: pace.speed.multiplier };
   const base = targetSpeed(input);
   const fastForward = fastForwardFor(pace, input, base.multiplier);

@@ -2,23 +2,23 @@ import { LIMITS } from '../../engine/internal.ts';
 import type { Intervention, Micros, Run, Scenario } from '../../engine/internal.ts';
 import type { Lookahead } from '../../worker/shared/messages.ts';
 import {
-  STANDING,
+  DEFAULT_PACE,
   electionSpeed,
-  lastChange,
+  lastChangeTime,
   nextPace,
   modeAndSettingsKey,
-  tempoOf,
+  scenarioPacingOf,
 } from './pace.ts';
-import type { Pace, Tempo } from './pace.ts';
-import type { Speed } from '../state/state.ts';
+import type { PlaybackPace, ScenarioPacing } from './pace.ts';
+import type { PlaybackSpeed } from '../state/state.ts';
 
 /** The latest simulated time that can be played. The limit bounds memory use. */
-export const RUN_END: Micros = LIMITS.played;
+export const MAX_RUN_TIME: Micros = LIMITS.played;
 /**
  * The longest gap between animation frames that still advances playback. A longer gap means that
  * the tab was hidden or stalled.
  */
-export const GAP_MS = 500;
+export const MAX_FRAME_GAP_MS = 500;
 
 /** The length of the rewind animation before a replay. */
 export const REWIND_MS = 600;
@@ -32,7 +32,7 @@ const STEP: Micros = 18_000;
  * Returns the time to which one press moves the playhead in step-by-step playback. That is the next
  * event, but at least `STEP` ahead and never past `limit`.
  */
-export const hopTo = (next: Micros, playhead: Micros, limit: Micros): Micros =>
+export const nextHopTime = (next: Micros, playhead: Micros, limit: Micros): Micros =>
   Math.min(limit, Math.max(next, playhead + STEP));
 
 /** After a slow frame, playback makes up for at most this much lost real time. */
@@ -62,22 +62,22 @@ interface PlaybackPosition {
  * Converts elapsed real time into simulated time, at the speed that the user chose or that
  * `pace.ts` picks automatically.
  */
-export class Pacing {
-  private pace: Pace = STANDING;
-  private tempo: (Tempo & { readonly scenario: Scenario }) | null = null;
+export class PlaybackClock {
+  private pace: PlaybackPace = DEFAULT_PACE;
+  private tempo: (ScenarioPacing & { readonly scenario: Scenario }) | null = null;
   private unplayedMs = 0;
   private modeChangedAt: Micros | null = null;
   /** The real time spent on elections since the intervention at `change`, up to `playhead`. */
   private electionSlowdown = { change: null as Micros | null, playhead: 0, ms: 0 };
 
-  get speed(): Speed {
+  get speed(): PlaybackSpeed {
     return this.pace.speed;
   }
 
   setSpeed(multiplier: number | 'auto'): void {
     this.pace =
       multiplier === 'auto'
-        ? { ...STANDING, multiplier: this.pace.multiplier }
+        ? { ...DEFAULT_PACE, multiplier: this.pace.multiplier }
         : { speed: { auto: false, multiplier, reason: 'chosen' }, multiplier, fastForward: null };
   }
 
@@ -121,11 +121,11 @@ export class Pacing {
   /** Updates the speed, and returns the simulated time by which the playhead should advance. */
   advance(position: PlaybackPosition): Micros {
     const { playhead, scenario, interventions, lookahead, inLesson } = position;
-    const change = lastChange([...scenario.timeline, ...interventions], playhead);
+    const change = lastChangeTime([...scenario.timeline, ...interventions], playhead);
     const { modeChangedAt } = this;
     const latest = modeChangedAt === null ? change : Math.max(change ?? 0, modeChangedAt);
     // Cache the scenario's pacing, because this runs every frame and the scenario rarely changes.
-    if (this.tempo?.scenario !== scenario) this.tempo = { scenario, ...tempoOf(scenario) };
+    if (this.tempo?.scenario !== scenario) this.tempo = { scenario, ...scenarioPacingOf(scenario) };
     // Skip the usual slow motion after a cut, repair or mode change if there is background traffic: too few requests
     // would finish to show the effect. Lessons always keep the slow motion.
     const hasTraffic = this.tempo.hasBackgroundTraffic && scenario.crowd !== undefined;

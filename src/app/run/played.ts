@@ -1,4 +1,4 @@
-import { playedRun } from '../../engine/internal.ts';
+import { applyResolutionToRun } from '../../engine/internal.ts';
 import type { Run } from '../../engine/internal.ts';
 import type { State } from '../state/state.ts';
 
@@ -8,9 +8,9 @@ const cache = new WeakMap<Run, { readonly resolution: string; readonly played: R
  * Returns the displayed run, with each fault's host and time replaced by the host and time at which
  * the fault actually took effect. The same object is returned until those change.
  */
-export function playedRunOf({ run, summary }: Pick<State, 'run' | 'summary'>): Run {
+export function runAsPlayed({ run, summary }: Pick<State, 'run' | 'summary'>): Run {
   const resolution = JSON.stringify(summary.resolution ?? null);
   if (cache.get(run)?.resolution !== resolution)
-    cache.set(run, { resolution, played: playedRun(run, summary.resolution) });
+    cache.set(run, { resolution, played: applyResolutionToRun(run, summary.resolution) });
   return cache.get(run)!.played;
 }

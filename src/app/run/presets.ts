@@ -4,13 +4,13 @@
  */
 import type { Micros } from '../../engine/internal.ts';
 import type { SettingChange } from '../state/state.ts';
-import { changeOf, clientTimeoutChanges } from './tunable.ts';
-import type { ModeValues, TunableService } from './tunable.ts';
+import { tunableFieldChange, clientTimeoutChanges } from './tunable.ts';
+import type { QuorumSettings, TunableService } from './tunable.ts';
 import { modeFieldPath } from './tuning.ts';
 
 const REPLICAS = 5;
 
-export interface QuorumPreset extends Pick<ModeValues, 'read' | 'write'> {
+export interface QuorumPreset extends Pick<QuorumSettings, 'read' | 'write'> {
   readonly id: 'profiles' | 'feeds' | 'logs' | 'payments';
   readonly deadline: Micros;
 }
@@ -28,7 +28,7 @@ const PRESETS: readonly QuorumPreset[] = [
  * Returns the quorum presets that a service can use. Every preset needs five replicas per key, and
  * the `payments` preset also needs the SERIAL level.
  */
-export function presetsFor({
+export function availableQuorumPresets({
   quorumAnalysis: { replicationFactor: factor },
   levels,
 }: TunableService): QuorumPreset[] {
@@ -38,13 +38,13 @@ export function presetsFor({
 
 export const presetChanges = (tunable: TunableService, preset: QuorumPreset): SettingChange[] => [
   { path: modeFieldPath(tunable.serviceId, 'dynamo.n'), value: REPLICAS },
-  changeOf(tunable, 'read', preset.read),
-  changeOf(tunable, 'write', preset.write),
-  changeOf(tunable, 'quorum', 'strict'),
+  tunableFieldChange(tunable, 'read', preset.read),
+  tunableFieldChange(tunable, 'write', preset.write),
+  tunableFieldChange(tunable, 'quorum', 'strict'),
   ...clientTimeoutChanges(tunable, 'deadline', preset.deadline),
 ];
 
-export const isPresetInForce = (
+export const isPresetActive = (
   { mode, editedMode, values, quorumAnalysis, clientTimeouts }: TunableService,
   { read, write, deadline }: QuorumPreset,
 ): boolean =>

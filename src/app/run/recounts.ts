@@ -4,7 +4,7 @@
  */
 import { isServed } from '../../engine/internal.ts';
 import type { OperationRecord } from '../../engine/internal.ts';
-import { RunningCount } from './running-count.ts';
+import { IncrementalCounterCache } from './running-count.ts';
 
 type Operations = readonly OperationRecord[];
 
@@ -29,11 +29,11 @@ class Recount {
   }
 }
 
-const recounts = new RunningCount<Recount>();
+const recounts = new IncrementalCounterCache<Recount>();
 const recountOf = (operations: Operations): Recount =>
   recounts.counterFor(operations, () => new Recount());
 
-export const outcomesOf = (operations: Operations): ReplyCounts => ({
+export const countReplies = (operations: Operations): ReplyCounts => ({
   ...recountOf(operations).outcomes,
 });
 

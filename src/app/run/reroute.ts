@@ -1,6 +1,6 @@
 /** Builds the notice for a cut that reroutes traffic without causing a partition. */
 import type { Micros, Scenario } from '../../engine/internal.ts';
-import { groupsOf } from '../../worker/shared/groups.ts';
+import { partitionSidesFor } from '../../worker/shared/groups.ts';
 import { typicalLatency } from './pace.ts';
 import type { Notice } from '../state/state.ts';
 
@@ -63,7 +63,7 @@ export function rerouteNotice(
   fibres: readonly string[],
 ): Notice | null {
   const cut = new Set([...before, ...fibres]);
-  if (groupsOf(scenario, [...cut], 'cp').length > 1) return null;
+  if (partitionSidesFor(scenario, [...cut], 'cp').length > 1) return null;
   const last = scenario.fibres.find(({ id }) => id === fibres.at(-1));
   if (!last) return null;
   const was = quickestRoute(scenario, new Set(before), last.a, last.b);

@@ -1,11 +1,11 @@
 import type { Intervention, Scenario } from '../../engine/internal.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import { lastUndoGroup } from '../../worker/shared/undo-group.ts';
-import { doneNotice } from './intervention-notices.ts';
+import { interventionDoneNotice } from './intervention-notices.ts';
 import { rerouteNotice } from './reroute.ts';
 import type { Notice } from '../state/state.ts';
 
-export { changeUndone, undoneNotice } from './undone.ts';
+export { runChangeUndoneNotice, interventionsUndoneNotice } from './undone.ts';
 
 /** A submitted intervention (null for "repair all"), and the links that were already cut before it. */
 export interface SubmittedIntervention {
@@ -28,7 +28,7 @@ export function interventionNotice(
   // notice.
   const single = intervention ?? (applied.length === 1 ? applied[0]! : null);
   if (single === null) return { key: 'mended', parameters: storm, action: 'undo' };
-  if (single.kind !== 'cut') return doneNotice(single);
+  if (single.kind !== 'cut') return interventionDoneNotice(single);
   const notice = rerouteNotice(scenario, cuts, single.fibres);
   const isViaDown = scenario.hosts.some(
     ({ id, site }) => site === notice?.parameters['via'] && downHosts.includes(id),

@@ -7,15 +7,15 @@
  */
 import { EngineClient } from '../../worker/client/client.ts';
 import type { EngineListener } from '../../worker/client/listener.ts';
-import type { OpenChannel } from '../../worker/client/channel.ts';
+import type { OpenWorkerChannel } from '../../worker/client/channel.ts';
 import type { Micros, Run, Scenario } from '../../engine/internal.ts';
 import type { Frame } from '../../worker/shared/frame.ts';
 import type { Lookahead, RunCheckpoint } from '../../worker/shared/messages.ts';
 import type { RunSummary, State } from '../state/state.ts';
-import { Frames } from './frames.ts';
+import { FrameEmitter } from './frames.ts';
 import { PendingSeek } from './pending-seek.ts';
 
-export interface ViewPorts extends Pick<
+export interface RunViewCallbacks extends Pick<
   EngineListener,
   | 'onLoaded'
   | 'onIntervened'
@@ -57,7 +57,7 @@ export class RunView {
   private readonly listener: EngineListener;
   /** The previous run's checkpoint, kept after `switchTo` until the new run replaces it on screen. */
   private outgoingCheckpoint: RunCheckpoint | null = null;
-  readonly frames = new Frames();
+  readonly frames = new FrameEmitter();
   /** The worker's preview of upcoming events, or null while unknown. */
   lookahead: Lookahead | null = null;
   /**
@@ -73,9 +73,9 @@ export class RunView {
   /** The latest summary of the run's state received from the worker, even if it is not on screen yet. */
   latestSummary: SummaryOfRun | null = null;
   private pendingUpdates: Partial<State> | null = null;
-  private readonly ports: ViewPorts;
+  private readonly ports: RunViewCallbacks;
 
-  constructor(openChannel: OpenChannel, ports: ViewPorts) {
+  constructor(openChannel: OpenWorkerChannel, ports: RunViewCallbacks) {
     this.ports = ports;
     this.listener = {
       ...ports,

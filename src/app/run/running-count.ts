@@ -54,7 +54,7 @@ class CounterCursor<C extends HistoryCounter> {
   }
 }
 
-export class RunningCount<C extends HistoryCounter> {
+export class IncrementalCounterCache<C extends HistoryCounter> {
   /** One counter per run. A run is identified by its first operation object, which no other run shares. */
   private readonly cursorsByRun = new WeakMap<OperationRecord, CounterCursor<C>>();
 

@@ -19,10 +19,10 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { Micros, Run, Scenario, ProtocolProblem } from '../../engine/internal.ts';
 import { saveBranch } from '../../worker/shared/branches.ts';
 import type { EngineClient } from '../../worker/client/client.ts';
-import type { OpenChannel } from '../../worker/client/channel.ts';
+import type { OpenWorkerChannel } from '../../worker/client/channel.ts';
 import type { Frame } from '../../worker/shared/frame.ts';
 import { mainService } from '../../worker/shared/groups.ts';
-import { playgroundOf } from '../state/destinations.ts';
+import { currentPlayground } from '../state/destinations.ts';
 import { withFocus } from './focus.ts';
 import type {
   InterventionResult,
@@ -33,15 +33,15 @@ import type {
 } from '../../worker/shared/messages.ts';
 import type { Branch } from '../../worker/shared/summary-types.ts';
 import { InterventionRetry } from './pending-intervention.ts';
-import { backAt, forgetWithRun } from './moments.ts';
-import { Pacing, RUN_END, hopTo } from './pacing.ts';
+import { clearRewindIfCaughtUp, clearRewindOnRunChange } from './moments.ts';
+import { PlaybackClock, MAX_RUN_TIME, nextHopTime } from './pacing.ts';
 import { FallbackRuns } from './fallback-runs.ts';
 import { RunView } from './run-view.ts';
-import type { ViewPorts } from './run-view.ts';
+import type { RunViewCallbacks } from './run-view.ts';
 import type { PlaybackLimits, LoadOptions, SessionListener } from './session-ports.ts';
 import type { Notice, State } from '../state/state.ts';
 import { checkpointState } from './checkpoint-state.ts';
-import { closedBy, watchedBy } from './watched.ts';
+import { clearUnsubscribedData, panelSubscriptionsOf } from './watched.ts';
 import type { PendingSeek } from './pending-seek.ts';
 import { inLesson, isNarrated } from '../player/guided.ts';
 import { nextPaymentStop, playKindOf } from './stepping.ts';
@@ -59,7 +59,7 @@ export class RunSession {
   private readonly fallbacks: FallbackRuns;
   /** The playhead, including fractions of a microsecond. */
   private time = 0;
-  private readonly pacing = new Pacing();
+  private readonly pacing = new PlaybackClock();
   private rewindMs = 0;
   /**
    * The time that a pending `jumpToNextEvent` must not pass, while that jump waits for the worker.
@@ -76,7 +76,7 @@ export class RunSession {
    * Returns false to delay the end of a seek until the metrics have been measured.
    * `time-machine.ts` sets this callback once it is loaded.
    */
-  mayEndSeek: ViewPorts['mayEndSeek'];
+  mayEndSeek: RunViewCallbacks['mayEndSeek'];
   /** Switches to a worker that has already prefetched this run. Returns false if there is none. */
   switchToPrefetched: ((checkpoint: RunCheckpoint) => boolean) | null = null;
   /**
@@ -91,15 +91,15 @@ export class RunSession {
    */
   constructor(
     store: StoreApi<State>,
-    openChannel: OpenChannel,
+    openChannel: OpenWorkerChannel,
     listener: SessionListener,
     fresh: RunCheckpoint,
   ) {
     this.store = store;
     this.callbacks = listener;
     this.fallbacks = new FallbackRuns(fresh);
-    forgetWithRun(store);
-    const ports: ViewPorts = {
+    clearRewindOnRunChange(store);
+    const ports: RunViewCallbacks = {
       onLoaded: (scenario) => this.handleLoaded(scenario),
       onFrame: (frame, ended) => this.handleFrame(frame, ended),
       mayEndSeek: (seek, time) => this.mayEndSeek?.(seek, time) ?? true,
@@ -262,7 +262,7 @@ export class RunSession {
 
   /** Moves the playhead. The frame arrives asynchronously. */
   seek(time: Micros): void {
-    this.time = Math.min(Math.max(0, Math.floor(time)), RUN_END);
+    this.time = Math.min(Math.max(0, Math.floor(time)), MAX_RUN_TIME);
     this.view.startSeekInRun(this.playhead);
     this.commit({});
   }
@@ -279,7 +279,7 @@ export class RunSession {
       this.view.lastCompleteFrameAt = -1;
       return;
     }
-    this.seek(hopTo(next ?? limit, this.playhead, limit));
+    this.seek(nextHopTime(next ?? limit, this.playhead, limit));
   }
 
   /**
@@ -318,12 +318,12 @@ export class RunSession {
    * step-by-step playback changes.
    */
   setSubscriptions(state: State): void {
-    const watching = watchedBy(state);
+    const watching = panelSubscriptionsOf(state);
     this.client.setSubscriptions(watching);
     if (this.view.hasUpdates) this.commit({});
     // Request the current frame again, so that it includes the data for the newly opened panel.
     if (watching.eventLog || watching.inspector) this.view.lastCompleteFrameAt = -1;
-    const closed = closedBy(watching);
+    const closed = clearUnsubscribedData(watching);
     this.view.seek?.deferState(closed);
     const { eventLog, inspection } = this.store.getState();
     if ((eventLog && !watching.eventLog) || (inspection && !watching.inspector))
@@ -402,25 +402,25 @@ export class RunSession {
       lookahead: mergeLookahead?.(this.view.lookahead) ?? this.view.lookahead,
       isStepping: this.store.getState().steppedPaymentAt !== null,
       inLesson: inLesson(this.store.getState()),
-      inPlayground: playgroundOf(this.store.getState()) !== null,
+      inPlayground: currentPlayground(this.store.getState()) !== null,
     });
     const stop = nextPaymentStop(this.store, this.view.lookahead);
     // If the next pause of a stepped payment is not known yet, do not pass the time that the worker
     // has simulated. The pause could be anywhere after that time.
     const safeUntil = stop ?? Math.max(this.time, this.view.lookahead.until);
-    this.time = Math.min(stopAt, safeUntil, RUN_END, this.time + moved);
+    this.time = Math.min(stopAt, safeUntil, MAX_RUN_TIME, this.time + moved);
     if (this.time === stop) this.commit({ playing: false });
     // On reaching the time that a script's caption describes, seek to that time, so that the map,
     // the metrics and the caption update together.
     if (this.time === stopAt && isNarrated(this.store.getState())) this.seek(stopAt);
-    if (this.time < RUN_END) return;
+    if (this.time < MAX_RUN_TIME) return;
     this.store.setState({ playing: false });
     this.showFinishedNotice();
   }
 
   /** True at the maximum run length, where no further intervention can be scheduled. */
   get isAtTimeLimit(): boolean {
-    return this.playhead >= RUN_END;
+    return this.playhead >= MAX_RUN_TIME;
   }
 
   showFinishedNotice(): void {
@@ -474,7 +474,7 @@ export class RunSession {
       ...view.takeUpdates(),
       ...this.alsoCommitted?.(),
       ...more,
-      ...backAt(state, this.playhead),
+      ...clearRewindIfCaughtUp(state, this.playhead),
       playhead: this.playhead,
       isSeeking: view.seek !== null,
       speed: this.pacing.speed,

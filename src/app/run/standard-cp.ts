@@ -22,7 +22,7 @@ function withStandardRaft(scenario: Run['scenario']): Run['scenario'] {
   return { ...standard, timeline: standard.timeline.filter(isStandard) };
 }
 
-export const standardCp = (run: Run): Run => ({
+export const withStandardCp = (run: Run): Run => ({
   ...run,
   scenario: withStandardRaft(run.scenario),
   settings: run.settings.filter(({ path }) => !CHANGES_RAFT.test(path)),

@@ -4,4 +4,4 @@ import { BUILT_IN } from '../../entries/systems.ts';
 export const BUILT_IN_NAMES: readonly string[] = BUILT_IN.map(({ name }) => name);
 
 /** The names of the playground scenarios that have a scripted partition and heal. */
-export const SCRIPTED: readonly string[] = ['mumbai-island-cut', 'india-dc-cut'];
+export const SCRIPTED_SCENARIO_NAMES: readonly string[] = ['mumbai-island-cut', 'india-dc-cut'];

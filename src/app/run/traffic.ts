@@ -1,5 +1,10 @@
 /** Background traffic levels. The level is a run setting, so that share links and saved runs keep it. */
-import { TRAFFIC, TRAFFIC_CROWDS, isTrafficName, trafficOf } from '../../engine/internal.ts';
+import {
+  TRAFFIC_SETTING_PATH,
+  TRAFFIC_CROWDS,
+  isTrafficLevel,
+  trafficLevelOf,
+} from '../../engine/internal.ts';
 import type { Run, Scenario } from '../../engine/internal.ts';
 import { isPlayground } from '../state/destinations.ts';
 import type { SettingChange, TrafficLevel } from '../state/state.ts';
@@ -23,7 +28,10 @@ const HEAVY_BALANCE = 500_000;
 
 export function withLightTraffic(run: Run): Run {
   if (!isPlayground(run)) return run;
-  return { ...run, settings: [...run.settings, { path: TRAFFIC, value: NAMES.light }] };
+  return {
+    ...run,
+    settings: [...run.settings, { path: TRAFFIC_SETTING_PATH, value: NAMES.light }],
+  };
 }
 
 /**
@@ -34,7 +42,7 @@ export function withLightTraffic(run: Run): Run {
 export function trafficChanges(run: Run, level: TrafficLevel): SettingChange[] {
   const isShared = isPlayground(run) && level !== 'off';
   const changes = [
-    { path: TRAFFIC, value: isShared ? NAMES[level] : null },
+    { path: TRAFFIC_SETTING_PATH, value: isShared ? NAMES[level] : null },
     { path: SIZE, value: isShared ? null : CLIENTS[level] },
   ];
   if (typeof run.scenario !== 'string') return changes;
@@ -46,15 +54,15 @@ export function trafficChanges(run: Run, level: TrafficLevel): SettingChange[] {
  * Returns the run's number of background clients, or undefined if the run uses the scenario's
  * number.
  */
-export function crowdSize(run: Run): number | undefined {
+export function backgroundClientCount(run: Run): number | undefined {
   const value = run.settings.findLast(({ path }) => path === SIZE)?.value;
   if (typeof value === 'number') return value;
-  const level = trafficOf(run);
-  return isTrafficName(level) ? TRAFFIC_CROWDS[level].size : undefined;
+  const level = trafficLevelOf(run);
+  return isTrafficLevel(level) ? TRAFFIC_CROWDS[level].size : undefined;
 }
 
 /** Returns the traffic level that has `size` background clients, if any. */
-export const levelOfSize = (size: number): TrafficLevel | undefined =>
+export const trafficLevelOfSize = (size: number): TrafficLevel | undefined =>
   size === TRAFFIC_CROWDS.light.size
     ? 'light'
     : TRAFFIC_LEVELS.find((level) => CLIENTS[level] === size);
@@ -64,11 +72,11 @@ export const hasScriptedClients = ({ clients, crowd }: Scenario): boolean =>
   clients.filter(({ workload }) => workload !== undefined).length > (crowd?.size ?? 0);
 
 /** Returns the settings that give a new playground run the same level of traffic as `run`. */
-export function sameTraffic(run: Run): Run['settings'] {
-  const level = levelOfSize(crowdSize(run) ?? 0);
+export function trafficSettingsOf(run: Run): Run['settings'] {
+  const level = trafficLevelOfSize(backgroundClientCount(run) ?? 0);
   return level && level !== 'off'
-    ? [{ path: TRAFFIC, value: NAMES[level] }]
-    : run.settings.filter(({ path }) => [TRAFFIC, SIZE, BALANCE].includes(path));
+    ? [{ path: TRAFFIC_SETTING_PATH, value: NAMES[level] }]
+    : run.settings.filter(({ path }) => [TRAFFIC_SETTING_PATH, SIZE, BALANCE].includes(path));
 }
 
 export const hasTraffic = ({ scenario }: { readonly scenario: Scenario }): boolean =>

@@ -17,11 +17,11 @@ import type {
 } from '../../engine/internal.ts';
 import { withFocus } from './focus.ts';
 import { mainServiceOf } from './main-service.ts';
-import { REPLICA_COUNT_FIELDS, MODE_FIELDS, modeFieldPath, switched } from './tuning.ts';
+import { REPLICA_COUNT_FIELDS, MODE_FIELDS, modeFieldPath, switchRunMode } from './tuning.ts';
 import type { ReplicaCountField, ModeField } from './tuning.ts';
 import type { SettingChange } from '../state/state.ts';
 
-export interface ModeValues {
+export interface QuorumSettings {
   readonly read: ConsistencyLevelName | number;
   readonly write: ConsistencyLevelName | number;
   readonly quorum: 'strict' | 'sloppy';
@@ -47,9 +47,9 @@ export interface TunableService {
    */
   readonly mode: Mode;
   readonly editedMode: Mode;
-  readonly values: ModeValues;
+  readonly values: QuorumSettings;
   /** The displayed mode's default settings, before any overrides. */
-  readonly modeDefaults: ModeValues;
+  readonly modeDefaults: QuorumSettings;
   readonly origin: Readonly<Record<ModeField, SettingOrigin>>;
   readonly isReplicaCountSetByUser: boolean;
   readonly levels: readonly ConsistencyLevelName[];
@@ -72,13 +72,13 @@ interface ClientTimeouts {
  * Describes the quorum settings that the service in `focus` has under Tunable mode. Returns null if
  * the scenario is invalid, which never happens in the UI.
  */
-export function tunableOf(
+export function describeTunableService(
   run: Run,
   savedTunableSettings: Run['settings'],
   focus?: Scenario['shown'],
 ): TunableService | null {
   const now = resolveScenario(run);
-  const shown = switched(run, 'tunable', savedTunableSettings, focus).run;
+  const shown = switchRunMode(run, 'tunable', savedTunableSettings, focus).run;
   const asTunable = resolveScenario(shown);
   const asWritten = resolveScenario({ ...shown, settings: [] });
   if (!now.ok || !asTunable.ok || !asWritten.ok) return null;
@@ -127,7 +127,7 @@ function withService(
   return { ...scenario, services: { ...scenario.services, [id]: service } };
 }
 
-function valuesOf(scenario: Scenario, id: string): ModeValues {
+function valuesOf(scenario: Scenario, id: string): QuorumSettings {
   const service = resolveService(id, scenario.services[id]!);
   const { read, write, quorum, readRepair } = service;
   const { hintedHandoff, antiEntropyInterval, timestampSource } = dynamoConfig(
@@ -213,7 +213,10 @@ function clientTimeoutsOf(
  * Returns the setting changes that restore the defaults of the mode, the replica count and the
  * clients' timeouts.
  */
-export function resetOf({ serviceId, clientTimeouts }: TunableService): SettingChange[] {
+export function resetTunableChanges({
+  serviceId,
+  clientTimeouts,
+}: TunableService): SettingChange[] {
   return [
     ...[...MODE_FIELDS, ...REPLICA_COUNT_FIELDS].map((field) => modeFieldPath(serviceId, field)),
     ...clientTimeouts.clientIds.flatMap((id) => [
@@ -223,10 +226,10 @@ export function resetOf({ serviceId, clientTimeouts }: TunableService): SettingC
   ].map((path) => ({ path, value: null }));
 }
 
-export function changeOf<F extends ModeField>(
+export function tunableFieldChange<F extends ModeField>(
   { serviceId }: TunableService,
   field: F,
-  value: ModeValues[F],
+  value: QuorumSettings[F],
 ): SettingChange {
   return { path: modeFieldPath(serviceId, field), value };
 }
@@ -235,19 +238,22 @@ export function changeOf<F extends ModeField>(
  * Returns the setting changes needed to set the read or write level. Reads can use Paxos (SERIAL)
  * only if writes use the same level, and Paxos needs strict quorums.
  */
-export function levelChanges(
+export function consistencyLevelChanges(
   tunable: TunableService,
   field: 'read' | 'write',
-  level: ModeValues['read'],
+  level: QuorumSettings['read'],
 ): SettingChange[] {
   const { values } = tunable;
   const other = field === 'read' ? 'write' : 'read';
-  const changes = [changeOf(tunable, field, level)];
+  const changes = [tunableFieldChange(tunable, field, level)];
   if (isSerial(level)) {
-    if (field === 'read' || isSerial(values.read)) changes.push(changeOf(tunable, other, level));
-    if (values.quorum === 'sloppy') changes.push(changeOf(tunable, 'quorum', 'strict'));
+    if (field === 'read' || isSerial(values.read))
+      changes.push(tunableFieldChange(tunable, other, level));
+    if (values.quorum === 'sloppy') changes.push(tunableFieldChange(tunable, 'quorum', 'strict'));
   } else if (field === 'write' && isSerial(values.read)) {
-    changes.push(changeOf(tunable, other, values[other] === 'SERIAL' ? 'QUORUM' : 'LOCAL_QUORUM'));
+    changes.push(
+      tunableFieldChange(tunable, other, values[other] === 'SERIAL' ? 'QUORUM' : 'LOCAL_QUORUM'),
+    );
   }
   return changes;
 }

@@ -8,8 +8,8 @@ import { resolveScenario } from '../../engine/internal.ts';
 import type { Mode, Parsed, Run, Scenario } from '../../engine/internal.ts';
 import { enabledBugs } from './fault-status.ts';
 import { withFocus } from './focus.ts';
-import { isTuned, mainServiceOf, unswitched } from './main-service.ts';
-import type { SettingChange, Switched } from '../state/state.ts';
+import { isTunableMode, mainServiceOf, withoutModeSwitches } from './main-service.ts';
+import type { SettingChange, RunWithSavedSettings } from '../state/state.ts';
 
 type Settings = Run['settings'];
 
@@ -106,20 +106,20 @@ export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight
   return now.length === 0 ? 'putRight' : 'mistake';
 }
 
-/** Caches the resolved scenario, because `switched` is often called on the same run once for each mode. */
+/** Caches the resolved scenario, because `switchRunMode` is often called on the same run once for each mode. */
 let last: { readonly before: Run; readonly resolved: Parsed<Scenario> } | null = null;
 
 /**
  * Returns the run switched to `mode`. On leaving Tunable mode, moves the user's quorum settings to `savedTunableSettings`, so that
  * they do not override the new mode's own quorums.
  */
-export function switched(
+export function switchRunMode(
   before: Run,
   mode: Mode,
   savedTunableSettings: Settings,
   shown?: Scenario['shown'],
-): Switched {
-  const run = unswitched(before);
+): RunWithSavedSettings {
+  const run = withoutModeSwitches(before);
   if (last?.before !== before) last = { before, resolved: resolveScenario(run) };
   const { resolved } = last;
   if (!resolved.ok) return { run: { ...run, mode }, savedTunableSettings };
@@ -133,10 +133,10 @@ export function switched(
       savedTunableSettings,
     };
   }
-  if (isTuned(settings.mode) && !isTuned(mode) && settings.switchable === true) {
+  if (isTunableMode(settings.mode) && !isTunableMode(mode) && settings.switchable === true) {
     return { run: { ...run, mode, settings: rest }, savedTunableSettings: modeSettings };
   }
-  if (!isTuned(mode) || modeSettings.length > 0)
+  if (!isTunableMode(mode) || modeSettings.length > 0)
     return { run: { ...run, mode }, savedTunableSettings };
   return {
     run: { ...run, mode, settings: [...rest, ...savedTunableSettings] },
@@ -148,16 +148,16 @@ export function switched(
  * Returns the run with `changes` applied to its settings. If `mode` is given, first switches the
  * run to that mode.
  */
-export function tuned(
-  { run, savedTunableSettings }: Switched,
+export function applySettingChanges(
+  { run, savedTunableSettings }: RunWithSavedSettings,
   changes: readonly SettingChange[],
   mode?: Mode,
   shown?: Scenario['shown'],
-): Switched {
+): RunWithSavedSettings {
   const base =
     mode === undefined
       ? { run, savedTunableSettings }
-      : switched(run, mode, savedTunableSettings, shown);
+      : switchRunMode(run, mode, savedTunableSettings, shown);
   const settings = applyChanges(base.run.settings, changes);
   const scenario = withoutGuards(withoutBugs(base.run.scenario, changes), changes);
   return {

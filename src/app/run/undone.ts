@@ -5,7 +5,7 @@ import type { RunChange } from '../state/changes.ts';
 import { needsFaultNotice } from './intervention-notices.ts';
 import type { VisibleInterventionKind } from './intervention-notices.ts';
 import type { Notice } from '../state/state.ts';
-import { crowdSize } from './traffic.ts';
+import { backgroundClientCount } from './traffic.ts';
 import { bugChangeBetween } from './tuning.ts';
 
 const REPAIR_KINDS: ReadonlySet<Intervention['kind']> = new Set([
@@ -18,7 +18,7 @@ const REPAIR_KINDS: ReadonlySet<Intervention['kind']> = new Set([
   'set',
 ]);
 
-export function undoneNotice(interventions: readonly Intervention[]): Notice {
+export function interventionsUndoneNotice(interventions: readonly Intervention[]): Notice {
   const [intervention] = interventions;
   // Several interventions were undone together. Call them a repair (`mend`) only if every one was a repair.
   if (interventions.length !== 1 || !intervention) {
@@ -34,11 +34,12 @@ export function undoneNotice(interventions: readonly Intervention[]): Notice {
 }
 
 /** Returns the notice for undoing a change to the whole run, such as a new mode or seed. */
-export function changeUndone({ kind, before, after }: RunChange): Notice {
+export function runChangeUndoneNotice({ kind, before, after }: RunChange): Notice {
   const { mode, settings } = after.run;
   const modeSetting = settings.findLast(({ path }) => path.endsWith('.mode'))?.value ?? mode;
   const bugChange = kind === 'numbers' ? bugChangeBetween(before.run, after.run) : null;
-  const isTraffic = kind === 'numbers' && crowdSize(before.run) !== crowdSize(after.run);
+  const isTraffic =
+    kind === 'numbers' && backgroundClientCount(before.run) !== backgroundClientCount(after.run);
   const isLayout =
     kind === 'numbers' && replicasSettingOf(before.run) !== replicasSettingOf(after.run);
   const parameters = {

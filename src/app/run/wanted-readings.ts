@@ -6,7 +6,7 @@ import type { State, TimelineRequest } from '../state/state.ts';
 /** The minimum real time between metric requests to the worker during playback, in microseconds. */
 const MIN_QUERY_INTERVAL: Micros = 500_000;
 
-export class WantedReadings {
+export class ReadingSubscriptions {
   /** The metrics that the UI subscribes to. A metric is listed once per subscriber, as a reference count. */
   private readonly subscribed: string[] = [];
   private askedAt: Micros | null = null;

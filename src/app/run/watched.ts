@@ -12,13 +12,13 @@ interface PanelSubscriptions {
   readonly inspector: boolean;
 }
 
-export const watchedBy = (state: State): PanelSubscriptions => ({
+export const panelSubscriptionsOf = (state: State): PanelSubscriptions => ({
   eventLog: state.panel === 'feed' || isHopByHop(state),
   inspector: state.panel === 'inspector',
 });
 
 /** Returns a state update that clears the data of the panels that are not subscribed. */
-export const closedBy = ({
+export const clearUnsubscribedData = ({
   eventLog,
   inspector,
 }: PanelSubscriptions): Partial<Pick<State, 'eventLog' | 'inspection'>> => ({

@@ -2,10 +2,10 @@
 import { isSameRunPart } from '../../engine/internal.ts';
 import type { App } from '../state/app.ts';
 import type { RunSession } from '../run/session.ts';
-import { divergenceTime, listedBranches } from '../run/branch-tree.ts';
+import { divergenceTime, compactBranches } from '../run/branch-tree.ts';
 import type { Branch } from '../state/state.ts';
-import { alertOf, itemOfRun } from './run-items.ts';
-import { storedText } from './stored-run.ts';
+import { addWorkAlerts, workItemOfRun } from './run-items.ts';
+import { encodeForStorage } from './stored-run.ts';
 
 interface Parts extends Pick<App, 'store' | 'work'> {
   readonly session: Pick<RunSession, 'intervening' | 'setBranches'>;
@@ -22,7 +22,7 @@ export const LISTED_BRANCHES_MAX = 64;
 export function limitBranches({ store, session, work }: Parts): void {
   const { run, playedUntil, branches } = store.getState();
   if (branches.length < LISTED_BRANCHES_MAX || session.intervening) return;
-  const listed = [...listedBranches(run, playedUntil, branches)];
+  const listed = [...compactBranches(run, playedUntil, branches)];
   if (listed.length === branches.length && listed.length <= LISTED_BRANCHES_MAX) return;
   const hasSameActions = (a: Branch, b: Branch): boolean =>
     a !== b && isSameRunPart(a.run.interventions, b.run.interventions);
@@ -36,14 +36,14 @@ export function limitBranches({ store, session, work }: Parts): void {
     const dropped = repeat ?? others.find(({ name }) => name === null) ?? others[0] ?? listed[0]!;
     listed.splice(listed.indexOf(dropped), 1);
     if (repeat) continue;
-    const text = storedText({
+    const text = encodeForStorage({
       run: dropped.run,
       title: dropped.name,
       branches: [],
       comparedRuns: [],
     });
-    const item = itemOfRun({ id: 0, fragment: '', playhead: dropped.shownUntil, text });
-    alertOf(work, 'oldestBranch', [item]);
+    const item = workItemOfRun({ id: 0, fragment: '', playhead: dropped.shownUntil, text });
+    addWorkAlerts(work, 'oldestBranch', [item]);
   }
   session.setBranches(listed);
 }

@@ -1,9 +1,9 @@
 /**
  * Stores runs as items of My work, the user's library on this device, and limits how many are kept.
  */
-import { newItem } from '../my-work/library.ts';
+import { newWorkItem } from '../my-work/library.ts';
 import type { WorkAlert, WorkItem, WorkLibrary } from '../state/work.ts';
-import { openStored, runOfItem } from './stored-run.ts';
+import { decodeStoredRun, storedRunOfItem } from './stored-run.ts';
 import type { StoredRun } from './stored-run.ts';
 
 /**
@@ -13,14 +13,18 @@ import type { StoredRun } from './stored-run.ts';
 export const EARLIER_RUNS_MAX = 10;
 
 /** Returns the items of My work that are runs, newest first. */
-export const runItems = (work: WorkLibrary): WorkItem[] =>
+export const savedRunItems = (work: WorkLibrary): WorkItem[] =>
   work.list().filter(({ kind }) => kind === 'run');
 
-export const itemOfRun = ({ text, ...place }: StoredRun): WorkItem =>
-  newItem({ kind: 'run', title: '', text, place });
+export const workItemOfRun = ({ text, ...place }: StoredRun): WorkItem =>
+  newWorkItem({ kind: 'run', title: '', text, place });
 
 /** Adds an alert of this kind for each of `items`. */
-export function alertOf(work: WorkLibrary, kind: WorkAlert['kind'], items: readonly WorkItem[]) {
+export function addWorkAlerts(
+  work: WorkLibrary,
+  kind: WorkAlert['kind'],
+  items: readonly WorkItem[],
+) {
   if (items.length > 0)
     work.status.setState(({ alerts }) => ({
       alerts: [...alerts, ...items.map((item) => ({ kind, item }))],
@@ -32,10 +36,10 @@ export function alertOf(work: WorkLibrary, kind: WorkAlert['kind'], items: reado
  * another tab has changed that item, no item matches, so both versions are kept. Returns true if a
  * new item was added.
  */
-export function keepRun(work: WorkLibrary, run: StoredRun, earlierText?: string): boolean {
-  const items = runItems(work);
+export function saveRunItem(work: WorkLibrary, run: StoredRun, earlierText?: string): boolean {
+  const items = savedRunItems(work);
   const earlier = items.find(({ text }) => text === earlierText);
-  const item = itemOfRun(run);
+  const item = workItemOfRun(run);
   // Make the timestamp later than that of every other run, even if two saves fall in the same
   // millisecond or the clock was set back.
   const savedAt = Math.max(item.savedAt, (items[0]?.savedAt ?? 0) + 1);
@@ -44,14 +48,16 @@ export function keepRun(work: WorkLibrary, run: StoredRun, earlierText?: string)
 }
 
 const hasNamedBranch = (item: WorkItem): boolean =>
-  openStored(runOfItem(item))?.branches.some(({ name }) => name !== null) === true;
+  decodeStoredRun(storedRunOfItem(item))?.branches.some(({ name }) => name !== null) === true;
 
 /**
  * Removes duplicate runs, and the oldest unnamed runs beyond the limit. The user is alerted about
  * the oldest runs. Runs whose text is in `inUse` are neither counted nor removed.
  */
 export function dropOldestRuns(work: WorkLibrary, inUse: readonly (string | undefined)[]): void {
-  const earlier = runItems(work).filter(({ name, text }) => name === '' && !inUse.includes(text));
+  const earlier = savedRunItems(work).filter(
+    ({ name, text }) => name === '' && !inUse.includes(text),
+  );
   const distinct = earlier.filter(
     (item) => item === earlier.find(({ text }) => text === item.text),
   );
@@ -62,5 +68,5 @@ export function dropOldestRuns(work: WorkLibrary, inUse: readonly (string | unde
   const oldest = counted.slice(EARLIER_RUNS_MAX);
   for (const item of earlier)
     if (!distinct.includes(item) || oldest.includes(item)) work.remove(item.id);
-  alertOf(work, 'oldestRun', oldest);
+  addWorkAlerts(work, 'oldestRun', oldest);
 }

@@ -13,40 +13,51 @@
  * saved, and not by id. If another tab has changed the item, nothing matches, and both versions are
  * kept.
  */
-import { isAlike } from '../../formats/lesson/exercise-rules.ts';
-import { boardLinkOf } from '../state/board.ts';
-import { newItem } from '../my-work/library.ts';
+import { isEqualIgnoringKeyOrder } from '../../formats/lesson/exercise-rules.ts';
+import { boardLinkStoreOf } from '../state/board.ts';
+import { newWorkItem } from '../my-work/library.ts';
 import type { App } from '../state/app.ts';
 import type { RunSession } from '../run/session.ts';
 import type { PersistencePorts } from '../persistence/ports.ts';
-import type { ReceivedAddress } from '../received-address.ts';
-import type { Opener, RunOwnership } from '../roles.ts';
-import { OWN_RUN_KEY, UNFINISHED_KEY, readRunText, writeRunText } from '../persistence/saved.ts';
-import { offerOf } from '../persistence/sharing.ts';
-import { currentLessonPlace, inAnswer } from '../player/guided.ts';
+import type { ReceivedUrlGuard } from '../received-address.ts';
+import type { RunStarter, RunOwnership } from '../roles.ts';
+import {
+  OWN_RUN_KEY,
+  UNFINISHED_LESSON_KEY,
+  readStoredText,
+  writeStoredText,
+} from '../persistence/saved.ts';
+import { buildShareLink } from '../persistence/sharing.ts';
+import { currentLessonPlace, isPlayingAnswer } from '../player/guided.ts';
 import { perApp } from '../state/per-app.ts';
 import type { State } from '../state/state.ts';
 import type { Storage } from '../state/storage.ts';
 import { limitBranches } from './branch-limit.ts';
-import { importReleasedRuns } from './released-runs.ts';
-import { alertOf, dropOldestRuns, itemOfRun, keepRun, runItems } from './run-items.ts';
+import { importLegacyRuns } from './released-runs.ts';
 import {
-  changeableOf,
-  hasOwnActions,
-  hasWork,
+  addWorkAlerts,
+  dropOldestRuns,
+  workItemOfRun,
+  saveRunItem,
+  savedRunItems,
+} from './run-items.ts';
+import {
+  editableContentOf,
+  hasUserActions,
+  hasUserWork,
   isWorthKeeping,
-  momentsOf,
+  playbackPositionOf,
   readStoredRun,
-  runOfItem,
-  storedText,
+  storedRunOfItem,
+  encodeForStorage,
 } from './stored-run.ts';
 import type { StoredRun } from './stored-run.ts';
 
-export interface SavedRunsParts extends Pick<App, 'store' | 'player' | 'tabStorage' | 'work'> {
+export interface SavedRunsDeps extends Pick<App, 'store' | 'player' | 'tabStorage' | 'work'> {
   readonly session: RunSession;
   readonly ports: PersistencePorts;
-  readonly receivedAddress: ReceivedAddress;
-  readonly opener: Pick<Opener, 'hasRun'>;
+  readonly receivedAddress: ReceivedUrlGuard;
+  readonly opener: Pick<RunStarter, 'hasRun'>;
   readonly ownRun: Pick<RunOwnership, 'lastShown' | 'isVisitChanged'>;
 }
 
@@ -65,7 +76,7 @@ const STORED_FIELDS = [
 ] as const;
 
 class SavedRuns {
-  private readonly app: SavedRunsParts;
+  private readonly app: SavedRunsDeps;
   /** This tab's own run. A copy is kept in memory, since storage may be blocked or full. */
   private tabRun: StoredRun | null;
   /**
@@ -80,12 +91,12 @@ class SavedRuns {
   private openedId: number | null = null;
   private readonly encoded = new WeakMap<State['run'], { parts: unknown[]; text: string }>();
 
-  constructor(app: SavedRunsParts) {
+  constructor(app: SavedRunsDeps) {
     this.app = app;
     const { work, store, ports } = app;
     const { storage, tabStorage } = ports;
     const [inTab, shared] = [tabStorage, storage].map((place) =>
-      importReleasedRuns(work, place, storage),
+      importLegacyRuns(work, place, storage),
     );
     this.tabRun = this.readOwn(tabStorage) ?? inTab ?? (this.readOwn(storage) ? null : shared!);
     if (!ports.embedded) this.reportDamagedItems();
@@ -110,7 +121,7 @@ class SavedRuns {
   /** The most recently saved run of the user's, other than their current run. */
   get earlier(): StoredRun | undefined {
     const ownText = this.lastOwn?.text;
-    const runs = runItems(this.app.work).map(runOfItem);
+    const runs = savedRunItems(this.app.work).map(storedRunOfItem);
     return runs.find(({ id, text }) => id !== 0 && text !== ownText);
   }
 
@@ -122,9 +133,10 @@ class SavedRuns {
     const { own } = this;
     if (own?.id === ownRunId) return own;
     const visit = readStoredRun(this.app.tabStorage, VISIT_KEY);
-    const runs = [...(visit ? [visit] : []), ...runItems(this.app.work).map(runOfItem)].filter(
-      ({ id }) => id === (ownRunId ?? 0),
-    );
+    const runs = [
+      ...(visit ? [visit] : []),
+      ...savedRunItems(this.app.work).map(storedRunOfItem),
+    ].filter(({ id }) => id === (ownRunId ?? 0));
     const exact = runs.find((run) => run.fragment === fragment);
     return exact ?? (ownRunId === null ? undefined : runs[0]);
   }
@@ -143,7 +155,7 @@ class SavedRuns {
   }
 
   private get ownAddresses(): string[] {
-    return readRunText(this.app.tabStorage, ADDRESSES_KEY).split(' ');
+    return readStoredText(this.app.tabStorage, ADDRESSES_KEY).split(' ');
   }
 
   /** Records that the run on screen was opened from this stored run. */
@@ -157,11 +169,11 @@ class SavedRuns {
   /** Moves a run that cannot be read to My work, where it can be downloaded. */
   setAside(text: string): void {
     const { work } = this.app;
-    for (const item of runItems(work)) if (item.text === text) work.remove(item.id);
+    for (const item of savedRunItems(work)) if (item.text === text) work.remove(item.id);
     const isKnown = work.list().some((item) => item.text === text);
-    const item = newItem({ kind: 'damaged', title: '', text });
+    const item = newWorkItem({ kind: 'damaged', title: '', text });
     if (!isKnown) work.restore(item);
-    alertOf(work, 'damaged', isKnown ? [] : [item]);
+    addWorkAlerts(work, 'damaged', isKnown ? [] : [item]);
   }
 
   /**
@@ -172,7 +184,7 @@ class SavedRuns {
     if (this.tabRun?.text === stored.text) this.tabRun = null;
     for (const place of [storage, tabStorage])
       if (readStoredRun(place, OWN_RUN_KEY)?.text === stored.text)
-        writeRunText(place, '', OWN_RUN_KEY);
+        writeStoredText(place, '', OWN_RUN_KEY);
   }
 
   /** Saves what is on screen, in storage and in the address, so that a reload shows it again. */
@@ -180,11 +192,11 @@ class SavedRuns {
     const { store, session, ports, ownRun } = this.app;
     limitBranches(this.app);
     const shown = { ...store.getState(), playhead: session.playhead };
-    const { fragment } = offerOf(store.getState(), session.playhead, session.traceHash, {});
+    const { fragment } = buildShareLink(store.getState(), session.playhead, session.traceHash, {});
     if (shown.ownRunId === null) this.saveVisit(shown, fragment);
     else this.saveOwn((ownRun.lastShown = shown), fragment);
     if (this.app.receivedAddress.isKept) return;
-    ports.address.write(boardLinkOf(store).getState().fragment ?? fragment, shown.ownRunId);
+    ports.address.write(boardLinkStoreOf(store).getState().fragment ?? fragment, shown.ownRunId);
   }
 
   /**
@@ -195,7 +207,7 @@ class SavedRuns {
     if (!state) return;
     const { id, playhead, text } = this.tabRun ?? {};
     if (id !== state.ownRunId || playhead !== state.playhead || text !== this.textOf(state))
-      this.saveOwn(state, offerOf(state, state.playhead, null, {}).fragment);
+      this.saveOwn(state, buildShareLink(state, state.playhead, null, {}).fragment);
   }
 
   /**
@@ -204,20 +216,20 @@ class SavedRuns {
    */
   leaveVisit(state: State): void {
     if (this.isChangedVisit(state))
-      this.saveVisit(state, offerOf(state, state.playhead, null, {}).fragment);
+      this.saveVisit(state, buildShareLink(state, state.playhead, null, {}).fragment);
     this.texts.delete(0);
   }
 
   private isChangedVisit(state: State): boolean {
     const isFree = !state.guided && !state.codeEditor && !state.embedded;
-    return isFree && this.app.ownRun.isVisitChanged && hasOwnActions(state);
+    return isFree && this.app.ownRun.isVisitChanged && hasUserActions(state);
   }
 
   private textOf(state: State): string {
     const encoded = this.encoded.get(state.run);
     const parts = STORED_FIELDS.map((field) => state[field]);
     if (encoded?.parts.every((part, i) => part === parts[i])) return encoded.text;
-    const text = storedText(changeableOf(state));
+    const text = encodeForStorage(editableContentOf(state));
     this.encoded.set(state.run, { parts, text });
     return text;
   }
@@ -227,7 +239,7 @@ class SavedRuns {
     const run = {
       id: state.ownRunId!,
       fragment,
-      ...momentsOf(state),
+      ...playbackPositionOf(state),
       text: this.textOf(state),
     };
     const before = this.lastOwn;
@@ -238,16 +250,20 @@ class SavedRuns {
     if (isReplacing && this.openedId !== run.id && this.texts.has(run.id))
       this.texts.set(run.id, run.text);
     this.openedId = null;
-    if (isReplacing && before && isWorthKeeping(before)) keepRun(work, before, before.text);
-    const isAdded = this.saveItem(run, hasWork(state), state.playing);
+    if (isReplacing && before && isWorthKeeping(before)) saveRunItem(work, before, before.text);
+    const isAdded = this.saveItem(run, hasUserWork(state), state.playing);
     // Write to the shared storage only if the run is new or changed, or is already stored there.
     // Mere playback must not displace a run that another tab has changed.
     const isShared = isReplacing || isChanged || this.readOwn(ports.storage)?.text === run.text;
     const json = JSON.stringify(run);
     for (const place of isShared ? [ports.storage, ports.tabStorage] : [ports.tabStorage])
-      if (readRunText(place, OWN_RUN_KEY) !== json) writeRunText(place, json, OWN_RUN_KEY);
+      if (readStoredText(place, OWN_RUN_KEY) !== json) writeStoredText(place, json, OWN_RUN_KEY);
     const addresses = new Set([fragment, ...(isReplacing ? [] : this.ownAddresses)]);
-    writeRunText(ports.tabStorage, [...addresses].slice(0, ADDRESSES_MAX).join(' '), ADDRESSES_KEY);
+    writeStoredText(
+      ports.tabStorage,
+      [...addresses].slice(0, ADDRESSES_MAX).join(' '),
+      ADDRESSES_KEY,
+    );
     this.tabRun = run;
     if (work.status.getState().ownRunText !== run.text)
       work.status.setState({ ownRunText: run.text });
@@ -259,16 +275,25 @@ class SavedRuns {
     // A script, the code editor or an embed can be restored from the URL alone, so store nothing
     // for them unless the run is too large for the URL.
     const isUrlEnough = fragment !== '' && (state.guided || state.codeEditor || state.embedded);
-    const run = !isUrlEnough && { id: 0, fragment, ...momentsOf(state), text: this.textOf(state) };
-    if (run) writeRunText(tabStorage, JSON.stringify(run), VISIT_KEY);
+    const run = !isUrlEnough && {
+      id: 0,
+      fragment,
+      ...playbackPositionOf(state),
+      text: this.textOf(state),
+    };
+    if (run) writeStoredText(tabStorage, JSON.stringify(run), VISIT_KEY);
     if (run && this.isChangedVisit(state) && this.saveItem(run, true, state.playing))
       this.dropOldest();
     // Remember an unfinished lesson only if a learner is going through it. That excludes embeds,
     // answers to questions, and code that steps through a lesson to make slides.
-    const isStudied = !state.embedded && !inAnswer(state) && !this.app.player.isStepping;
+    const isStudied = !state.embedded && !isPlayingAnswer(state) && !this.app.player.isStepping;
     if (!isStudied || !currentLessonPlace(state)) return;
     const { index, script } = state.guided!;
-    writeRunText(storage, index < script.steps.length - 1 ? fragment : '', UNFINISHED_KEY);
+    writeStoredText(
+      storage,
+      index < script.steps.length - 1 ? fragment : '',
+      UNFINISHED_LESSON_KEY,
+    );
   }
 
   /**
@@ -281,14 +306,14 @@ class SavedRuns {
     this.texts.set(run.id, run.text);
     const isChanged = earlierText !== run.text;
     if (!isChanged && isPlaying) return false;
-    const item = runItems(work).find(({ text }) => text === earlierText);
+    const item = savedRunItems(work).find(({ text }) => text === earlierText);
     // Save a changed run if it is worth keeping or has a name. Also save an unchanged run that has
     // no item, which happens if storage was full or another tab has changed the item.
     if (isChanged ? isWanted || item?.name : isWanted && !item)
-      return keepRun(work, run, earlierText);
+      return saveRunItem(work, run, earlierText);
     if (item && isChanged) work.remove(item.id);
-    else if (item && !isAlike(runOfItem(item), run))
-      work.restore({ ...item, place: itemOfRun(run).place! });
+    else if (item && !isEqualIgnoringKeyOrder(storedRunOfItem(item), run))
+      work.restore({ ...item, place: workItemOfRun(run).place! });
     return false;
   }
 
@@ -302,10 +327,10 @@ class SavedRuns {
   }
 
   private readOwn(place: Storage): StoredRun | null {
-    const text = readRunText(place, OWN_RUN_KEY);
+    const text = readStoredText(place, OWN_RUN_KEY);
     const run = readStoredRun(place, OWN_RUN_KEY);
     if (text !== '' && !run) {
-      writeRunText(place, '', OWN_RUN_KEY);
+      writeStoredText(place, '', OWN_RUN_KEY);
       this.setAside(text);
     }
     return run;
@@ -313,15 +338,15 @@ class SavedRuns {
 
   private reportDamagedItems(): void {
     const { work, ports } = this.app;
-    const known = readRunText(ports.storage, DAMAGED_KEY).split(' ');
+    const known = readStoredText(ports.storage, DAMAGED_KEY).split(' ');
     // Look only at items with no timestamp. The items that `setAside` created have a timestamp, and
     // were already reported.
     const damaged = work.list().filter(({ kind, savedAt }) => kind === 'damaged' && savedAt === 0);
     const unknown = damaged.filter(({ id }) => !known.includes(id));
     if (unknown.length > 0)
-      writeRunText(ports.storage, damaged.map(({ id }) => id).join(' '), DAMAGED_KEY);
-    alertOf(work, 'damaged', unknown);
+      writeStoredText(ports.storage, damaged.map(({ id }) => id).join(' '), DAMAGED_KEY);
+    addWorkAlerts(work, 'damaged', unknown);
   }
 }
 
-export const savedRuns = perApp((app: SavedRunsParts) => new SavedRuns(app));
+export const savedRuns = perApp((app: SavedRunsDeps) => new SavedRuns(app));

@@ -1,19 +1,24 @@
 /** Converts a run to and from the form in which it is kept in browser storage. */
 import { LIMITS } from '../../engine/internal.ts';
-import { isAlike } from '../../formats/lesson/exercise-rules.ts';
+import { isEqualIgnoringKeyOrder } from '../../formats/lesson/exercise-rules.ts';
 import type { Micros, Run } from '../../engine/internal.ts';
-import { IN_STORAGE, encodeLink } from '../../formats/link/link.ts';
+import { STORAGE_LINK_LIMITS, encodeLink } from '../../formats/link/link.ts';
 import type { LinkContent } from '../../formats/link/link.ts';
-import { orNull } from '../my-work/library.ts';
-import { openFragment, openText, runFileText, upToLimits } from '../persistence/documents.ts';
-import { NO_STORAGE, count, readRunText } from '../persistence/saved.ts';
-import { listedBranches } from '../run/branch-tree.ts';
+import { tryOrNull } from '../my-work/library.ts';
+import {
+  decodeFragment,
+  parseRunFileText,
+  runFileText,
+  truncateToLimits,
+} from '../persistence/documents.ts';
+import { NO_STORAGE, toNonNegativeInteger, readStoredText } from '../persistence/saved.ts';
+import { compactBranches } from '../run/branch-tree.ts';
 import { trafficChanges } from '../run/traffic.ts';
 import { isPlayground } from '../state/destinations.ts';
 import type { State } from '../state/state.ts';
 import type { Storage } from '../state/storage.ts';
 import type { WorkItem } from '../state/work.ts';
-import { playgroundRun } from '../traffic-choice.ts';
+import { newPlaygroundRun } from '../traffic-choice.ts';
 
 export interface StoredRun {
   /**
@@ -39,35 +44,41 @@ export interface StoredRun {
 }
 
 /** Returns `data` as a stored run, or null if it lacks the required fields. */
-export function storedRunOf(data: unknown): StoredRun | null {
+export function parseStoredRun(data: unknown): StoredRun | null {
   const { id, fragment, playhead, playedUntil, text } = (data ?? {}) as Record<string, unknown>;
   if (typeof fragment !== 'string' || typeof text !== 'string') return null;
-  const moments = momentsOf({ playhead: count(playhead), playedUntil: count(playedUntil) });
-  return { id: count(id), fragment, ...moments, text: text || fragment };
+  const moments = playbackPositionOf({
+    playhead: toNonNegativeInteger(playhead),
+    playedUntil: toNonNegativeInteger(playedUntil),
+  });
+  return { id: toNonNegativeInteger(id), fragment, ...moments, text: text || fragment };
 }
 
 /** Returns the playhead, together with `playedUntil` if that is later. */
-export const momentsOf = ({ playhead, playedUntil }: Pick<State, 'playhead' | 'playedUntil'>) =>
+export const playbackPositionOf = ({
+  playhead,
+  playedUntil,
+}: Pick<State, 'playhead' | 'playedUntil'>) =>
   playedUntil > playhead ? { playhead, playedUntil } : { playhead };
 
 export const readStoredRun = (storage: Storage, key: string): StoredRun | null =>
-  storedRunOf(orNull((): unknown => JSON.parse(readRunText(storage, key))));
+  parseStoredRun(tryOrNull((): unknown => JSON.parse(readStoredText(storage, key))));
 
-export const runOfItem = ({ place, text }: WorkItem): StoredRun =>
-  storedRunOf({ fragment: '', ...place, text }) ?? { id: 0, fragment: '', playhead: 0, text };
+export const storedRunOfItem = ({ place, text }: WorkItem): StoredRun =>
+  parseStoredRun({ fragment: '', ...place, text }) ?? { id: 0, fragment: '', playhead: 0, text };
 
 type EditableContent = Pick<LinkContent, 'run' | 'branches' | 'comparedRuns' | 'title'> &
   Partial<Pick<LinkContent, 'savedTunableSettings' | 'lock'>>;
 
 /** Returns the parts of the state that the user can change and that are saved with the run. */
-export function changeableOf(state: State): EditableContent {
+export function editableContentOf(state: State): EditableContent {
   const { run, playedUntil, comparedRuns, title, lock, savedTunableSettings } = state;
-  const branches = listedBranches(run, playedUntil, state.branches);
+  const branches = compactBranches(run, playedUntil, state.branches);
   return { run, branches, comparedRuns, title, lock, savedTunableSettings };
 }
 
-export function storedText(content: EditableContent): string {
-  const link = encodeLink({ ...content, playhead: 0 }, IN_STORAGE);
+export function encodeForStorage(content: EditableContent): string {
+  const link = encodeLink({ ...content, playhead: 0 }, STORAGE_LINK_LIMITS);
   // If the run cannot be encoded as a link, store it as a run file, so that the user can still
   // download it.
   return link.ok ? link.value : runFileText(content.run);
@@ -75,15 +86,17 @@ export function storedText(content: EditableContent): string {
 
 function decodeStoredText(text: string): LinkContent | null {
   const file = text.startsWith('{')
-    ? orNull(() => JSON.parse(text) as { interventions: unknown[] })
+    ? tryOrNull(() => JSON.parse(text) as { interventions: unknown[] })
     : null;
-  const isCutShort = orNull(() => file!.interventions.splice(LIMITS.interventions).length > 0);
-  const opened = file ? openText(JSON.stringify(file)) : openFragment(text, IN_STORAGE);
+  const isCutShort = tryOrNull(() => file!.interventions.splice(LIMITS.interventions).length > 0);
+  const opened = file
+    ? parseRunFileText(JSON.stringify(file))
+    : decodeFragment(text, STORAGE_LINK_LIMITS);
   return opened.ok ? { ...opened.link, ...(isCutShort && { isCutShort }) } : null;
 }
 
 /** Decodes a stored run. Returns null if the run is damaged or no longer valid. */
-export function openStored({
+export function decodeStoredRun({
   fragment,
   text,
   playhead,
@@ -91,8 +104,9 @@ export function openStored({
 }: StoredRun): LinkContent | null {
   const whole = decodeStoredText(text);
   if (!whole) return null;
-  const address = fragment === '' ? null : openFragment(fragment);
-  if (!address?.ok) return upToLimits({ ...whole, ...momentsOf({ playhead, playedUntil }) });
+  const address = fragment === '' ? null : decodeFragment(fragment);
+  if (!address?.ok)
+    return truncateToLimits({ ...whole, ...playbackPositionOf({ playhead, playedUntil }) });
   const { branches, savedTunableSettings = [] } = whole;
   return { ...address.link, branches, savedTunableSettings };
 }
@@ -101,7 +115,7 @@ export function openStored({
  * Returns true if the user has intervened in the run or in one of its branches, or has named a
  * branch.
  */
-export const hasOwnActions = ({ run, branches }: EditableContent): boolean =>
+export const hasUserActions = ({ run, branches }: EditableContent): boolean =>
   run.interventions.length > 0 ||
   branches.some((branch) => branch.name !== null || branch.run.interventions.length > 0);
 
@@ -109,14 +123,14 @@ export const hasOwnActions = ({ run, branches }: EditableContent): boolean =>
  * Returns true if the run is worth saving. Returns false only for a playground run in which the
  * user has chosen nothing but a mode and a traffic level.
  */
-export function hasWork(content: EditableContent): boolean {
+export function hasUserWork(content: EditableContent): boolean {
   const { run, comparedRuns, savedTunableSettings = [] } = content;
-  if (!isPlayground(run) || hasOwnActions(content)) return true;
-  const fresh = playgroundRun(run.scenario as string, NO_STORAGE);
+  if (!isPlayground(run) || hasUserActions(content)) return true;
+  const fresh = newPlaygroundRun(run.scenario as string, NO_STORAGE);
   const traffic = trafficChanges(run, 'off').map(({ path }) => path);
   const isChosen = (setting: Run['settings'][number]): boolean =>
     !traffic.includes(setting.path) &&
-    !fresh.settings.some((standard) => isAlike(standard, setting));
+    !fresh.settings.some((standard) => isEqualIgnoringKeyOrder(standard, setting));
   return [run, ...comparedRuns].some(
     ({ seed, settings }) =>
       seed !== fresh.seed || [...settings, ...savedTunableSettings].some(isChosen),
@@ -128,6 +142,6 @@ export function hasWork(content: EditableContent): boolean {
  * counts, because it might contain work.
  */
 export function isWorthKeeping(stored: StoredRun): boolean {
-  const link = openStored(stored);
-  return !link || hasWork(link);
+  const link = decodeStoredRun(stored);
+  return !link || hasUserWork(link);
 }

@@ -1,5 +1,5 @@
 /** The app's interface to the UI: a store, its actions, and a frame stream that bypasses the store. */
-import type { OpenTaskWorker } from '../../engine/internal.ts';
+import type { TaskWorkerFactory } from '../../engine/internal.ts';
 import type { Frame } from '../../worker/shared/frame.ts';
 import type { ListableStorage, Storage } from './storage.ts';
 import type { StoreAndActions } from './state.ts';
@@ -25,7 +25,7 @@ export interface App extends StoreAndActions {
    * Opens a task worker that replays variants of the run inside this run's own worker, whose code
    * is already compiled.
    */
-  readonly openReplays: OpenTaskWorker;
+  readonly openReplays: TaskWorkerFactory;
   /** Makes the run's worker download the code that panels such as Inspect will need. */
   readonly preloadQueries: () => void;
   readonly start: () => void;

@@ -5,7 +5,7 @@ import type { Run } from '../../engine/internal.ts';
 import type { App } from './app.ts';
 import { perApp } from './per-app.ts';
 
-export const WHITEBOARD = 'whiteboard';
+export const WHITEBOARD_PANEL_ID = 'whiteboard';
 
 interface BoardLink {
   /**
@@ -20,11 +20,11 @@ interface BoardLink {
   readonly fragment: string | null;
 }
 
-export const boardLinkOf = perApp<StoreApi<BoardLink>, [], App['store']>(() =>
+export const boardLinkStoreOf = perApp<StoreApi<BoardLink>, [], App['store']>(() =>
   createStore<BoardLink>(() => ({ received: null, fragment: null })),
 );
 
-export function showOnBoard({ store }: Pick<App, 'store'>, run: Run): void {
-  boardLinkOf(store).setState({ received: run });
-  store.setState({ panel: WHITEBOARD });
+export function showOnWhiteboard({ store }: Pick<App, 'store'>, run: Run): void {
+  boardLinkStoreOf(store).setState({ received: run });
+  store.setState({ panel: WHITEBOARD_PANEL_ID });
 }

@@ -39,7 +39,7 @@ export interface RunChange {
 }
 
 /** Undo and redo stacks (newest last) for changes that replace the whole run, such as a new mode, settings or seed. */
-export interface RunChanges {
+export interface UndoHistory {
   readonly done: readonly RunChange[];
   readonly undone: readonly RunChange[];
 }
@@ -47,7 +47,7 @@ export interface RunChanges {
 export interface UndoStep {
   readonly change: RunChange;
   readonly targetVersion: RunVersion;
-  readonly changes: RunChanges;
+  readonly changes: UndoHistory;
 }
 
 const sameInterventions = (a: Run, b: Run): boolean =>
@@ -63,7 +63,7 @@ function versionToShow({ kind }: RunChange, to: RunVersion, now: RunVersion): Ru
 }
 
 /** Undoes the last change. Returns null if there is no change, or if a later intervention must be undone first. */
-export function stepBack({ done, undone }: RunChanges, now: RunVersion): UndoStep | null {
+export function undoRunChange({ done, undone }: UndoHistory, now: RunVersion): UndoStep | null {
   const last = done.at(-1);
   if (!last) return null;
   if (now.run.interventions.length > 0 && !sameInterventions(last.after.run, now.run)) return null;
@@ -76,7 +76,7 @@ export function stepBack({ done, undone }: RunChanges, now: RunVersion): UndoSte
  * Redoes the last undone change. Returns null if there is none, or if an intervention must be
  * redone first.
  */
-export function stepForth({ done, undone }: RunChanges, now: RunVersion): UndoStep | null {
+export function redoRunChange({ done, undone }: UndoHistory, now: RunVersion): UndoStep | null {
   const change = undone.at(-1);
   if (!change || !sameInterventions(change.before.run, now.run)) return null;
   const changes = { done: [...done, change], undone: undone.slice(0, -1) };
@@ -84,9 +84,9 @@ export function stepForth({ done, undone }: RunChanges, now: RunVersion): UndoSt
 }
 
 /** Undoes one change after another until the current run is `run`. Returns null if the undo stack runs out first. */
-export function stepBackTo(run: Run, changes: RunChanges, now: RunVersion): UndoStep | null {
-  const step = stepBack(changes, now);
+export function undoUntilRun(run: Run, changes: UndoHistory, now: RunVersion): UndoStep | null {
+  const step = undoRunChange(changes, now);
   return !step || step.targetVersion.run === run
     ? step
-    : stepBackTo(run, step.changes, step.targetVersion);
+    : undoUntilRun(run, step.changes, step.targetVersion);
 }

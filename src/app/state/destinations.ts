@@ -3,7 +3,7 @@
  * whether a run belongs to the playground.
  */
 
-import { descriptorOf, panelIds } from './panels.ts';
+import { panelDescriptorOf, panelIds } from './panels.ts';
 import type { PanelId, Playground, State } from './state.ts';
 import { inOpening, inLesson, isRecording } from '../player/guided.ts';
 import { LAYOUT_MAPS, protocolSourceOf } from '../../engine/internal.ts';
@@ -20,25 +20,26 @@ export const PLAYGROUNDS = {
  * Returns true if the panel is a full page. A page has its own URL query parameter, and gets an
  * entry in the browser's history.
  */
-export const isPage = (panel: PanelId | null): boolean => descriptorOf(panel).address !== undefined;
+export const isPage = (panel: PanelId | null): boolean =>
+  panelDescriptorOf(panel).address !== undefined;
 
 /** Returns the query parameter that opens `page`. */
-export const addressOf = (page: PanelId): string => descriptorOf(page).address ?? '';
+export const pageQueryParameter = (page: PanelId): string => panelDescriptorOf(page).address ?? '';
 
 const pageAddresses = (): Record<PanelId, string> =>
   Object.fromEntries(
     panelIds()
       .filter(isPage)
-      .map((page) => [page, addressOf(page)]),
+      .map((page) => [page, pageQueryParameter(page)]),
   );
 
 /**
  * Returns the page that is on screen after `panel` opens, given that `page` was on screen before.
  * Null means that the run is shown instead of a page.
  */
-export function pageBehind(panel: PanelId | null, page: PanelId | null): PanelId | null {
+export function pageAfterOpening(panel: PanelId | null, page: PanelId | null): PanelId | null {
   if (panel === null || isPage(panel)) return panel;
-  return descriptorOf(panel).overPage ? page : null;
+  return panelDescriptorOf(panel).overPage ? page : null;
 }
 
 function namedIn<Id extends string>(search: string, all: Readonly<Record<Id, string>>): Id | null {
@@ -46,8 +47,9 @@ function namedIn<Id extends string>(search: string, all: Readonly<Record<Id, str
   return (Object.keys(all) as Id[]).find((id) => query.has(all[id])) ?? null;
 }
 
-export const pageIn = (search: string): PanelId | null => namedIn(search, pageAddresses());
-export const playgroundIn = (search: string): Playground | null => namedIn(search, PLAYGROUNDS);
+export const pageInQuery = (search: string): PanelId | null => namedIn(search, pageAddresses());
+export const playgroundInQuery = (search: string): Playground | null =>
+  namedIn(search, PLAYGROUNDS);
 
 /** True if the run uses one of the built-in free-play scenarios (`PLAYGROUNDS`). */
 export const isPlayground = ({ scenario }: State['run']): boolean =>
@@ -57,7 +59,7 @@ export const isPlayground = ({ scenario }: State['run']): boolean =>
  * Returns true if the run can become the user's own run. A system, a run with a user's protocol and
  * a read-only link cannot, and are only ever shown temporarily.
  */
-export const isOwnable = ({ run, lock }: Pick<LinkContent, 'run' | 'lock'>): boolean =>
+export const canBeOwnRun = ({ run, lock }: Pick<LinkContent, 'run' | 'lock'>): boolean =>
   lock === 'none' &&
   (typeof run.scenario === 'string' ? isPlayground(run) : !run.scenario.system) &&
   protocolSourceOf(run) === undefined;
@@ -66,7 +68,7 @@ export const isOwnable = ({ run, lock }: Pick<LinkContent, 'run' | 'lock'>): boo
  * Returns true if the background traffic pays from the same wallet as the user's phones. That is
  * the case in the playground, and on a map from the topology editor (Build).
  */
-export const sharesWallet = (run: State['run']): boolean =>
+export const trafficSharesWallet = (run: State['run']): boolean =>
   typeof run.scenario === 'string'
     ? isPlayground(run)
     : !run.scenario.system && run.scenario.crowd?.key !== undefined;
@@ -75,7 +77,7 @@ export const sharesWallet = (run: State['run']): boolean =>
  * Returns the current free-play scenario. Returns null in the introduction, a lesson, the recorder,
  * the code editor, a system or a custom scenario.
  */
-export function playgroundOf({ run, guided, codeEditor }: State): Playground | null {
+export function currentPlayground({ run, guided, codeEditor }: State): Playground | null {
   return isPlayground(run) &&
     !codeEditor &&
     !inOpening({ guided }) &&
@@ -86,5 +88,5 @@ export function playgroundOf({ run, guided, codeEditor }: State): Playground | n
 }
 
 /** True if the user may give the run another layout of replicas. */
-export const offersLayouts = (state: State): boolean =>
+export const canChangeLayout = (state: State): boolean =>
   LAYOUT_MAPS.has(state.run.scenario) && !inOpening(state) && !inLesson(state) && !state.codeEditor;

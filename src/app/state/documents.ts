@@ -1,9 +1,9 @@
 import type { Micros, Run } from '../../engine/internal.ts';
-import type { Lock } from '../../formats/link/link.ts';
+import type { LinkLock } from '../../formats/link/link.ts';
 import type { PanelId } from './panels.ts';
 import type { WorkItem } from './work.ts';
 
-export type { LessonPlace } from '../../formats/link/link.ts';
+export type { LessonPosition } from '../../formats/link/link.ts';
 
 /** The subset of the browser's `File` that the app uses. `size` is in bytes. */
 export interface TextFile {
@@ -12,14 +12,14 @@ export interface TextFile {
 }
 
 /** Where a share link starts playback: shortly before the playhead, at the run's start, or at the playhead. */
-export type Start = 'earlier' | 'beginning' | 'here';
+export type LinkStartPoint = 'earlier' | 'beginning' | 'here';
 
 /** Options for a share link. By default it reflects the current state, does not autoplay and forces no language. */
 export interface ShareLinkOptions {
   readonly title?: string;
-  readonly start?: Start;
+  readonly start?: LinkStartPoint;
   readonly startsPlaying?: boolean;
-  readonly lock?: Lock;
+  readonly lock?: LinkLock;
   readonly language?: boolean;
   readonly includesBranches?: boolean;
 }
@@ -44,7 +44,7 @@ export interface DocumentState {
   readonly hasReplacedRun: boolean;
   /** The title that the sender of a share link gave the run. */
   readonly title: string | null;
-  readonly lock: Lock;
+  readonly lock: LinkLock;
   /** The run opened from a shared link, while its banner is showing. */
   readonly sharedRun?: Run | null;
   readonly embedded: boolean;

@@ -1,4 +1,4 @@
-import { WHITEBOARD } from './board.ts';
+import { WHITEBOARD_PANEL_ID } from './board.ts';
 import type { App } from './app.ts';
 import { setOpenedFromPage } from './origin.ts';
 import { openPageAt } from './page-place.ts';
@@ -8,10 +8,10 @@ import { perApp } from './per-app.ts';
  * Records whether the user has just chosen the puzzle. A newly chosen puzzle starts from the
  * beginning, whereas after a reload the last attempt continues.
  */
-export const puzzleVisit = perApp(() => ({ isNew: false }));
+export const puzzleOpenState = perApp(() => ({ isNew: false }));
 
 export function openPuzzle(app: App, id: string): void {
-  puzzleVisit(app).isNew = true;
-  openPageAt(app, WHITEBOARD, id);
+  puzzleOpenState(app).isNew = true;
+  openPageAt(app, WHITEBOARD_PANEL_ID, id);
   setOpenedFromPage(!app.store.getState().embedded);
 }

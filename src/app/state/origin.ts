@@ -4,20 +4,24 @@
  * visit begins.
  */
 import type { App } from './app.ts';
-import { addressOf } from './destinations.ts';
-import { setPlaceOn } from './page-place.ts';
-import type { Origin } from './page.ts';
+import { pageQueryParameter } from './destinations.ts';
+import { setPageLocationInUrl } from './page-place.ts';
+import type { VisitOrigin } from './page.ts';
 import type { PanelId } from './panels.ts';
-import { isOpenedFromPage, updateEntry } from '../routes/browser-history.ts';
+import { isOpenedFromPage, updateHistoryEntry } from '../routes/browser-history.ts';
 
-export const originAt = (page: PanelId | null): Origin => ({ page, panel: page, fragment: '' });
+export const originForPage = (page: PanelId | null): VisitOrigin => ({
+  page,
+  panel: page,
+  fragment: '',
+});
 
 /**
  * Records whether the current puzzle was opened from another page of the app. A puzzle is a page
  * and not a run, so it has no origin, and closing it goes to the previous history entry.
  */
 export const setOpenedFromPage = (isOpened: boolean): void =>
-  updateEntry({ isOpenedFromPage: isOpened });
+  updateHistoryEntry({ isOpenedFromPage: isOpened });
 
 /**
  * Goes back in the browser's history if the current page was opened from another page of the app.
@@ -32,13 +36,14 @@ export const returnToPageBefore = (otherwise: () => void): void =>
  * null.
  */
 export function returnToOrigin({ store, actions }: App, fallback: PanelId | null): void {
-  const { page, panel, place, fragment, outer } = store.getState().origin ?? originAt(fallback);
+  const { page, panel, place, fragment, outer } =
+    store.getState().origin ?? originForPage(fallback);
   if (page !== null) {
     // Leave the visit loaded behind the page, so that the browser's Back returns to the visit.
     actions.openPanel(page);
-    const value = new URLSearchParams(place?.search).get(addressOf(page));
-    if (value) setPlaceOn(page, value);
-    if (place) updateEntry({ view: place.view });
+    const value = new URLSearchParams(place?.search).get(pageQueryParameter(page));
+    if (value) setPageLocationInUrl(page, value);
+    if (place) updateHistoryEntry({ view: place.view });
     return;
   }
   if (fragment === '') actions.openPlayground();

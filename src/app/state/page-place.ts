@@ -3,19 +3,19 @@
  * of the page's query parameter, as in `?glossary=quorum`.
  */
 import type { App } from './app.ts';
-import { addressOf } from './destinations.ts';
+import { pageQueryParameter } from './destinations.ts';
 import type { PanelId } from './panels.ts';
 
-export const placeOn = (page: PanelId): string =>
-  new URLSearchParams(location.search).get(addressOf(page)) ?? '';
+export const pageLocationInUrl = (page: PanelId): string =>
+  new URLSearchParams(location.search).get(pageQueryParameter(page)) ?? '';
 
 /**
  * Sets the location within `page`. This rewrites the current history entry, so that a reload and
  * the browser's Back return to that location.
  */
-export function setPlaceOn(page: PanelId, place: string): void {
+export function setPageLocationInUrl(page: PanelId, place: string): void {
   const address = new URL(location.href);
-  address.searchParams.set(addressOf(page), place);
+  address.searchParams.set(pageQueryParameter(page), place);
   history.replaceState(history.state, '', address);
 }
 
@@ -24,5 +24,5 @@ export function setPlaceOn(page: PanelId, place: string): void {
  */
 export function openPageAt({ actions }: App, page: PanelId, place: string): void {
   actions.openPanel(page);
-  setPlaceOn(page, place);
+  setPageLocationInUrl(page, place);
 }

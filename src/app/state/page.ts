@@ -7,7 +7,7 @@ import type {
 } from '../../engine/internal.ts';
 import type { LinkContent } from '../../formats/link/link.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
-import type { Feed, ServiceInspection } from '../../worker/shared/summary-types.ts';
+import type { EventLog, ServiceInspection } from '../../worker/shared/summary-types.ts';
 import type { PanelId } from './panels.ts';
 
 export type { PanelId } from './panels.ts';
@@ -65,7 +65,7 @@ export interface ViolationMoment {
 export type ControlKey = readonly [label: string, index: number];
 
 /** The view state of a page when the user left it, which is restored when they return. */
-export interface PageView {
+export interface PageViewState {
   readonly page: PanelId;
   readonly scrollTop: number;
   readonly expanded: readonly ControlKey[];
@@ -80,18 +80,20 @@ export interface PageView {
  * The screen from which the user opened a visit (a temporary view, such as a lesson or a system).
  * Closing the visit returns to this screen.
  */
-export interface Origin {
+export interface VisitOrigin {
   readonly page: PanelId | null;
   readonly panel: PanelId | null;
   /** The URL's query and the page's view state at that time. */
-  readonly place?: { readonly search: string; readonly view: PageView | undefined } | undefined;
+  readonly place?:
+    | { readonly search: string; readonly view: PageViewState | undefined }
+    | undefined;
   /**
    * The URL fragment of the run that was on screen, if that run was itself a visit. The fragment is
    * empty for the user's own run.
    */
   readonly fragment: string;
   /** The origin of the visit in `fragment`. */
-  readonly outer?: Origin | null;
+  readonly outer?: VisitOrigin | null;
 }
 
 export interface PageState {
@@ -99,7 +101,7 @@ export interface PageState {
    * The screen to return to when the current visit is closed, or null if the visit was opened
    * directly by its URL.
    */
-  readonly origin: Origin | null;
+  readonly origin: VisitOrigin | null;
   /** The topmost page, sheet or tab. */
   readonly panel: PanelId | null;
   /**
@@ -108,7 +110,7 @@ export interface PageState {
    */
   readonly page: PanelId | null;
   /** Data for the event log (`eventLog`) and the inspector (`inspection`). Each is null while its panel is closed. */
-  readonly eventLog: Feed | null;
+  readonly eventLog: EventLog | null;
   readonly inspection: ServiceInspection | null;
   /** The past moment that the map is showing to explain a violation, or null if there is none. */
   readonly violationMoment: ViolationMoment | null;

@@ -51,20 +51,21 @@ export const panelIds = (): PanelId[] => [...panels.keys()];
  */
 export const hasPanel = (id: PanelId): boolean => panels.has(id);
 
-export const descriptorOf = (id: PanelId | null): PanelDescriptor =>
+export const panelDescriptorOf = (id: PanelId | null): PanelDescriptor =>
   (id !== null && panels.get(id)) || {};
 
 /**
  * Returns the panel that an id from the browser's history opens in this release, or null if there
  * is none.
  */
-export function successorOf(id: string): PanelId | null {
+export function resolveStoredPanelId(id: string): PanelId | null {
   if (hasPanel(id)) return id;
   return [...panels.values()].find(({ formerIds }) => formerIds?.includes(id))?.id ?? null;
 }
 
 /** Returns the panel that contains the tab `id`. If `id` is not a tab, returns `id` itself. */
-export const panelOf = (id: PanelId): PanelId => panels.get(id)?.id ?? id;
+export const panelContainingTab = (id: PanelId): PanelId => panels.get(id)?.id ?? id;
 
-export const isOfOneRun = (id: PanelId | null): boolean => descriptorOf(id).ofOneRun === true;
-export const isModeless = (id: PanelId | null): boolean => descriptorOf(id).modeless === true;
+export const isPerRunPanel = (id: PanelId | null): boolean =>
+  panelDescriptorOf(id).ofOneRun === true;
+export const isModeless = (id: PanelId | null): boolean => panelDescriptorOf(id).modeless === true;

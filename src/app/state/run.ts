@@ -2,7 +2,7 @@ import type { Change as Asked, Mode, Run, Scenario, Setting } from '../../engine
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 import type { RunSummary } from '../../worker/shared/summary-types.ts';
-import type { RunChanges } from './changes.ts';
+import type { UndoHistory } from './changes.ts';
 
 /** A change to one setting. A null value restores the scenario's or mode's default. */
 export interface SettingChange {
@@ -16,7 +16,7 @@ export type Playground = 'mumbai' | 'india-five-cities' | 'india';
 export type TrafficLevel = 'off' | 'light' | 'heavy';
 
 /** A run, together with the Tunable mode settings that are remembered for it. */
-export interface Switched {
+export interface RunWithSavedSettings {
   readonly run: Run;
   /** Tunable mode's settings, put aside while another mode is active. */
   readonly savedTunableSettings: Run['settings'];
@@ -44,7 +44,7 @@ export interface RunState {
   readonly replayProgress: { readonly scenario: Scenario; readonly metrics: Metrics } | null;
   /** Tunable mode's settings, put aside while another mode is active. */
   readonly savedTunableSettings: Run['settings'];
-  readonly undoHistory: RunChanges;
+  readonly undoHistory: UndoHistory;
   readonly canUndo: boolean;
   readonly canRedo: boolean;
   /** The runs compared side by side with the current one, in display order. */
@@ -79,7 +79,7 @@ export interface RunActions {
   /** Replays the run with Raft's standard settings, and without any forced leader takeovers. */
   readonly restoreStandardCp: () => void;
   /** Shows these runs side by side, sharing the playhead and interventions. `[]` ends the comparison. */
-  readonly compare: (systems: readonly Switched[]) => void;
+  readonly compare: (systems: readonly RunWithSavedSettings[]) => void;
   readonly undo: () => void;
   readonly redo: () => void;
   readonly restart: () => void;

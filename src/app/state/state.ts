@@ -16,13 +16,13 @@ export type * from './time.ts';
 
 export type * from '../../worker/shared/summary-types.ts';
 export type {
-  Comparison,
+  BranchComparison,
   UntimedIntervention,
   TimelineCounts,
   StepQueryResult,
   OperationDifference,
   ComparedOutcome,
-  StepKind,
+  TimelineEventKind,
 } from '../../worker/shared/messages.ts';
 export type { Metrics } from '../../worker/shared/metrics.ts';
 

@@ -1,16 +1,16 @@
 import type {
   Intervention,
   Micros,
-  CaseGroup,
+  MetricCaseGroup,
   MechanismSnapshot,
   RequestList,
   Scenario,
 } from '../../engine/internal.ts';
 import type {
-  Comparison,
+  BranchComparison,
   TimelineCounts,
   StepQueryResult,
-  Stride,
+  StepTarget,
 } from '../../worker/shared/messages.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 import type { Branch } from '../../worker/shared/summary-types.ts';
@@ -28,7 +28,7 @@ export type TimelineRequest =
       readonly isSubscribed: boolean;
     }
   /** Moves the playhead to the next or previous event of the kind `stride`. */
-  | { readonly kind: 'step'; readonly stride: Stride; readonly direction: 1 | -1 }
+  | { readonly kind: 'step'; readonly stride: StepTarget; readonly direction: 1 | -1 }
   /** Switches to a saved branch of the run. The playhead stays where it is if the branch was played that far. */
   | { readonly kind: 'open'; readonly branch: number }
   /** Renames a branch, or the current branch if `branch` is null. An empty `name` restores the default name. */
@@ -53,7 +53,7 @@ export interface TimelineResults {
   readonly lastStep: StepQueryResult | null;
   /** The id of the saved branch that the current run is being compared with, or null. */
   readonly comparedBranchId: number | null;
-  readonly comparison: Comparison | null;
+  readonly comparison: BranchComparison | null;
   /** The values of the subscribed metrics at the playhead, keyed by each metric's JSON. */
   readonly readings: Readonly<Record<string, number | null>> | null;
   /**
@@ -64,14 +64,14 @@ export interface TimelineResults {
    * The items behind each subscribed metric, such as the operations that it counted. Each key is the JSON of `{
    * casesOf: metric }`.
    */
-  readonly cases?: Readonly<Record<string, readonly CaseGroup[]>>;
+  readonly cases?: Readonly<Record<string, readonly MetricCaseGroup[]>>;
   /** The requests that a metric counts, keyed by the JSON of `{ requestsOf: query }`. */
   readonly requests?: Readonly<Record<string, RequestList>>;
   /** The data for the views of a protocol's internals, keyed by the JSON of a `MechanismQuery`. */
   readonly mechanisms?: Readonly<Record<string, MechanismSnapshot>>;
 }
 
-export interface Speed {
+export interface PlaybackSpeed {
   readonly auto: boolean;
   /** Simulated seconds per real second. While the speed is changing gradually, this is the target. */
   readonly multiplier: number;
@@ -85,7 +85,7 @@ export interface Speed {
 export interface TimeState {
   readonly playing: boolean;
   readonly playhead: Micros;
-  readonly speed: Speed;
+  readonly speed: PlaybackSpeed;
   /** True during the rewind animation of a mode change. */
   readonly rewinding: boolean;
   /**

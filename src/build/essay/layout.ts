@@ -5,7 +5,7 @@
  */
 import { extractInlineStyles } from '../first-frame.ts';
 import type { RenderedEssay, RenderedPage } from './render.ts';
-import { shrinkMarkup, stylesFor } from './shrink.ts';
+import { shrinkMarkup, removeUnusedStyles } from './shrink.ts';
 
 /** The files of the main app that the essay's page refers to. */
 export interface AppFiles {
@@ -94,7 +94,7 @@ export function essayHtml(page: RenderedPage, essay: RenderedEssay, app: AppFile
     ${alternates.join('\n    ')}
     <link rel="icon" href="../icon.svg" type="image/svg+xml" />
     ${app.inlinedStyles.map((file) => `<link disabled rel="stylesheet" href="../${file}" />`).join('')}
-    <style>${stylesFor(markup, essay.styles)}${rules}</style>
+    <style>${removeUnusedStyles(markup, essay.styles)}${rules}</style>
     <script>${THEME}</script>
     <script type="importmap">${app.importMap.replaceAll('"./', '"../')}</script>
     <script type="module">${loader(app.script)}</script>

@@ -11,7 +11,7 @@ import type { RenderedEssay } from './render.ts';
  */
 const withoutFonts = (css: string): string => css.replaceAll(/@font-face\{[^}]*\}/g, '');
 
-export function essay(): Plugin {
+export function essayPlugin(): Plugin {
   let config: ResolvedConfig;
   let rendering: Promise<RenderedEssay>;
   return {

@@ -10,7 +10,7 @@ import { Worker } from 'node:worker_threads';
 import react from '@vitejs/plugin-react';
 import { build } from 'vite';
 import type { ResolvedConfig, Rolldown } from 'vite';
-import { withoutWasmUrl } from '../quickjs.ts';
+import { removeWasmUrlPlugin } from '../quickjs.ts';
 
 export interface RenderedPage {
   readonly language: string;
@@ -32,7 +32,7 @@ export interface RenderedEssay {
 
 const RUN = `
 const { parentPort, workerData } = require('node:worker_threads');
-import(workerData).then((module) => module.essayPages()).then((pages) => parentPort.postMessage(pages));`;
+import(workerData).then((module) => module.renderEssayPages()).then((pages) => parentPort.postMessage(pages));`;
 
 async function run(root: string, code: string): Promise<RenderedPage[]> {
   // Write the bundle inside node_modules, so that it can resolve the packages that were not
@@ -63,7 +63,7 @@ export async function renderEssay({ root, css }: ResolvedConfig): Promise<Render
     publicDir: false,
     logLevel: 'error',
     css: { postcss: css.postcss! },
-    plugins: [react(), withoutWasmUrl()],
+    plugins: [react(), removeWasmUrlPlugin()],
     ssr: { noExternal: true, external: ['happy-dom'] },
     define: { 'process.env.NODE_ENV': '"production"' },
     build: {

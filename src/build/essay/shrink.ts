@@ -26,7 +26,7 @@ function simplified(points: readonly Point[]): readonly Point[] {
  * Shortens the `d` attribute of an SVG polyline by dropping points and using relative coordinates.
  * Any other kind of path is returned unchanged.
  */
-export function shortPath(d: string): string {
+export function shortenSvgPath(d: string): string {
   const [, list, closing] = /^M((?:-?[\d.]+ -?[\d.]+L?)+)(Z?)$/.exec(d) ?? [];
   if (!list) return d;
   const points = simplified(
@@ -60,7 +60,9 @@ export function shrinkMarkup(body: string): string {
           String(Number(Number(number).toPrecision(4))),
         ),
     );
-  const shared = paths.map((d, index) => `<path id="path-${index}" d="${shortPath(d)}"/>`).join('');
+  const shared = paths
+    .map((d, index) => `<path id="path-${index}" d="${shortenSvgPath(d)}"/>`)
+    .join('');
   return `${used}<svg class="essay-paths" aria-hidden="true"><defs>${shared}</defs></svg>`;
 }
 
@@ -82,7 +84,7 @@ function* rulesOf(css: string): Generator<readonly [head: string, body: string]>
  * Returns `css` without the rules that `markup` does not use. A rule is kept if its selector has no
  * class, or if any of its classes occurs in `markup`.
  */
-export function stylesFor(markup: string, css: string): string {
+export function removeUnusedStyles(markup: string, css: string): string {
   const present = new Set(
     [...markup.matchAll(/ class="([^"]*)"/g)].flatMap(([, names]) => names!.split(' ')),
   );

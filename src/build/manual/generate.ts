@@ -7,9 +7,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
-import type { Sources } from './files.ts';
+import type { ManualSources } from './files.ts';
 
-export async function generate(root: string): Promise<Sources['generated']> {
+export async function generateReference(root: string): Promise<ManualSources['generated']> {
   const folder = mkdtempSync(join(tmpdir(), 'cap-local-reference-'));
   try {
     await build({
@@ -25,7 +25,7 @@ export async function generate(root: string): Promise<Sources['generated']> {
       },
     });
     const { reference } = (await import(pathToFileURL(join(folder, 'index.mjs')).href)) as {
-      reference: () => Sources['generated'];
+      reference: () => ManualSources['generated'];
     };
     return reference();
   } finally {

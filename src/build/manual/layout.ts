@@ -4,27 +4,27 @@
  */
 import type { Article } from './markdown.ts';
 
-export interface Page extends Article {
+export interface ManualPage extends Article {
   readonly href: string;
 }
 
-export interface Section {
+export interface ManualSection {
   readonly title: string;
-  readonly pages: readonly Page[];
+  readonly pages: readonly ManualPage[];
 }
 
 const list = (items: readonly string[]): string =>
   `<ul>${items.map((item) => `<li>${item}</li>`).join('')}</ul>`;
 
-const link = ({ href, title }: Page, attributes = ''): string =>
+const link = ({ href, title }: ManualPage, attributes = ''): string =>
   `<a href="${href}"${attributes}>${title}</a>`;
 
-function contents(current: Page, sections: readonly Section[]): string {
-  const entry = (page: Page) => link(page, page === current ? ' aria-current="page"' : '');
+function contents(current: ManualPage, sections: readonly ManualSection[]): string {
+  const entry = (page: ManualPage) => link(page, page === current ? ' aria-current="page"' : '');
   return sections.map(({ title, pages }) => `<p>${title}</p>${list(pages.map(entry))}`).join('');
 }
 
-function withOutline({ html, headings }: Page): string {
+function withOutline({ html, headings }: ManualPage): string {
   const links = headings
     .filter(({ depth }) => depth === 2)
     .map((heading) => `<a href="#${heading.id}">${heading.html}</a>`);
@@ -33,7 +33,11 @@ function withOutline({ html, headings }: Page): string {
   return html.replace('</h1>', (end) => end + outline);
 }
 
-export function layout(page: Page, sections: readonly Section[], moved: string): string {
+export function renderManualPage(
+  page: ManualPage,
+  sections: readonly ManualSection[],
+  moved: string,
+): string {
   const order = sections.flatMap(({ pages }) => pages);
   const index = order.indexOf(page);
   const previous = order[index - 1];

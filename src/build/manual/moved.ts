@@ -8,13 +8,13 @@
  * if the whole page has moved.
  */
 type Anchors = Readonly<Record<string, string>>;
-export type Moves = Readonly<Record<string, Anchors>>;
+export type ManualRedirects = Readonly<Record<string, Anchors>>;
 
 /**
  * Returns a hidden link for each moved anchor, plus the script (follow-move.ts) that follows the
  * link matching the current URL.
  */
-export function movedLinks(anchors?: Anchors): string {
+export function renderRedirectLinks(anchors?: Anchors): string {
   if (!anchors) return '';
   const links = Object.entries(anchors).map(
     ([anchor, href]) => `<a hidden data-moved="${anchor}" href="${href}"></a>`,
@@ -22,7 +22,7 @@ export function movedLinks(anchors?: Anchors): string {
   return `${links.join('')}\n<script type="module" src="moved.js"></script>`;
 }
 
-export const movedPage = (anchors: Anchors): string => `<!doctype html>
+export const renderRedirectPage = (anchors: Anchors): string => `<!doctype html>
 <html lang="en">
   <head>
     <meta charset="utf-8" />
@@ -32,7 +32,7 @@ export const movedPage = (anchors: Anchors): string => `<!doctype html>
   </head>
   <body>
     <a href="${anchors['']}">This page has moved.</a>
-    ${movedLinks(anchors)}
+    ${renderRedirectLinks(anchors)}
   </body>
 </html>
 `;

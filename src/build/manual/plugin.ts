@@ -4,15 +4,20 @@ import { join } from 'node:path';
 import { build } from 'vite';
 import type { Plugin, Rolldown } from 'vite';
 import { contentTypeOf } from '../content-types.ts';
-import { DOCS, manualFiles } from './files.ts';
-import type { Sources } from './files.ts';
-import { generate } from './generate.ts';
+import { DOCS_FOLDER, manualFiles } from './files.ts';
+import type { ManualSources } from './files.ts';
+import { generateReference } from './generate.ts';
 
-export const sourcesIn = (root: string, generated: Sources['generated']): Sources => ({
-  pages: readdirSync(join(root, DOCS)).filter((name) => name.endsWith('.md')),
+export const readManualSources = (
+  root: string,
+  generated: ManualSources['generated'],
+): ManualSources => ({
+  pages: readdirSync(join(root, DOCS_FOLDER)).filter((name) => name.endsWith('.md')),
   read: (path) => readFileSync(join(root, path)),
   generated,
-  moves: JSON.parse(readFileSync(join(root, DOCS, 'moved.json'), 'utf8')) as Sources['moves'],
+  moves: JSON.parse(
+    readFileSync(join(root, DOCS_FOLDER, 'moved.json'), 'utf8'),
+  ) as ManualSources['moves'],
 });
 
 const SCRIPTS = new Map([
@@ -35,7 +40,7 @@ async function script(root: string, name: string): Promise<string> {
   return output[0].code;
 }
 
-export function manual(): Plugin {
+export function manualPlugin(): Plugin {
   let root = '';
   return {
     name: 'manual',
@@ -43,16 +48,16 @@ export function manual(): Plugin {
       root = config.root;
     },
     async generateBundle() {
-      const files = manualFiles(sourcesIn(root, await generate(root)));
+      const files = manualFiles(readManualSources(root, await generateReference(root)));
       for (const name of SCRIPTS.keys()) files.set(name, await script(root, name));
       for (const [name, source] of files)
         this.emitFile({ type: 'asset', fileName: `manual/${name}`, source });
     },
     configureServer: ({ middlewares }) => {
-      let generated: Sources['generated'] | undefined;
+      let generated: ManualSources['generated'] | undefined;
       async function fileCalled(name: string) {
-        generated ??= await generate(root);
-        return manualFiles(sourcesIn(root, generated)).get(name);
+        generated ??= await generateReference(root);
+        return manualFiles(readManualSources(root, generated)).get(name);
       }
       middlewares.use(({ url = '' }, response, next) => {
         const path = /^\/manual\/([^?]*)/.exec(url)?.[1];

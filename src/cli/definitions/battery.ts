@@ -1,4 +1,4 @@
-import { ASKED_OF_RUNS, BATTERY_TESTS } from '../../tools/model.ts';
+import { SIMULATED_CHECKLIST_ITEMS, BATTERY_TESTS } from '../../tools/model.ts';
 import {
   JSON_OPTION,
   RUN_OPTIONS,
@@ -9,7 +9,7 @@ import {
 } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
 
-export const BATTERY = {
+export const BATTERY_DEFINITION = {
   name: 'battery',
   argument: SCENARIO_ARGUMENT,
   details:
@@ -26,7 +26,7 @@ export const BATTERY = {
     require: {
       value: 'NAME,...',
       description: 'Fail if one of these tests or questions is missed or untested',
-      choices: [...BATTERY_TESTS, ...ASKED_OF_RUNS],
+      choices: [...BATTERY_TESTS, ...SIMULATED_CHECKLIST_ITEMS],
       list: true,
       multiple: true,
     },

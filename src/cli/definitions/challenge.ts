@@ -10,7 +10,7 @@ export const EFFORT_OPTION = {
   default: 1,
 } as const;
 
-export const CHALLENGE = {
+export const CHALLENGE_DEFINITION = {
   name: 'challenge',
   argument: { name: '<id>', description: `The challenge: ${CHALLENGE_IDS.join(', ')}` },
   secondArgument: { name: '<FILE.js>', description: 'Your protocol, or `-` for standard input' },

@@ -1,9 +1,9 @@
 import { ISOLATION_MODELS } from '../../engine/internal.ts';
 import { WEAKER_MODELS } from '../../tools/histories/formats/judged.ts';
-import { MODELS } from '../../tools/histories/formats/models.ts';
+import { DATA_MODELS } from '../../tools/histories/formats/models.ts';
 import type { CommandDefinition } from './types.ts';
 
-export const CHECK = {
+export const CHECK_DEFINITION = {
   name: 'check',
   argument: {
     name: '<file>',
@@ -25,7 +25,7 @@ export const CHECK = {
       value: 'MODEL',
       description:
         'The data type and consistency model; `auto` takes it from the file or its operations',
-      choices: ['auto', ...MODELS, ...WEAKER_MODELS],
+      choices: ['auto', ...DATA_MODELS, ...WEAKER_MODELS],
       default: 'auto',
     },
     'consistency-models': {

@@ -1,5 +1,5 @@
 import {
-  DECISION_DATA,
+  DECISION_DATA_KINDS,
   DECISION_LEVELS,
   DECISION_LIMITS,
   DECISION_RUNS,
@@ -8,7 +8,7 @@ import {
 import { JSON_OPTION, SURVIVE_OPTION } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
 
-export const DECIDE = {
+export const DECIDE_DEFINITION = {
   name: 'decide',
   argument: {
     name: '<file>',
@@ -27,7 +27,7 @@ export const DECIDE = {
     data: {
       value: 'KIND',
       description: 'What is stored, which sets the anomalies that rule a level out',
-      choices: DECISION_DATA,
+      choices: DECISION_DATA_KINDS,
       default: DEFAULT_DECISION.data,
     },
     levels: {

@@ -7,7 +7,7 @@ import {
 import { JSON_OPTION } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
 
-export const EXPLORE = {
+export const EXPLORE_DEFINITION = {
   name: 'explore',
   argument: {
     name: '<board-or-history>',

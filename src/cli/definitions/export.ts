@@ -1,7 +1,7 @@
 import { PUBLIC_URL_OPTION } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
 
-export const EXPORT = {
+export const EXPORT_DEFINITION = {
   name: 'export',
   argument: { name: '<folder>', description: 'Where to write the site; created if missing' },
   details:

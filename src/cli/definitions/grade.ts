@@ -1,7 +1,7 @@
 import { JSON_OPTION } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
 
-export const GRADE = {
+export const GRADE_DEFINITION = {
   name: 'grade',
   argument: {
     name: '<task>',

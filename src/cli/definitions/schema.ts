@@ -1,6 +1,6 @@
 import type { CommandDefinition } from './types.ts';
 
-export const SCHEMA = {
+export const SCHEMA_DEFINITION = {
   name: 'schema',
   details:
     'It describes every field. Name it under `$schema` in your file, and an editor completes and explains the fields.',

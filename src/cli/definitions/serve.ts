@@ -1,7 +1,7 @@
 import { PUBLIC_URL_OPTION } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
 
-export const SERVE = {
+export const SERVE_DEFINITION = {
   name: 'serve',
   details:
     '`cap-local` without a command does the same. Browsers keep saved work by address, so another port starts afresh.',

@@ -1,5 +1,5 @@
 import { MODES } from '../../engine/internal.ts';
-import { TARGETS, DEFAULT_GOAL, FAILURE_FAMILIES } from '../../tools/model.ts';
+import { KPI_TARGET_PRESETS, DEFAULT_SURVIVAL_GOAL, FAILURE_FAMILIES } from '../../tools/model.ts';
 import type { TargetPreset } from '../../tools/model.ts';
 import { LINK_LANGUAGES } from '../../formats/link/link.ts';
 import type { OptionDefinitions } from './types.ts';
@@ -28,7 +28,7 @@ export const SEED_OPTION = {
 export const RUNS_MAX = 100_000;
 export const SWARM_RUNS_MAX = 10_000_000;
 
-export const FROM_OPTION = {
+export const FIRST_SEED_OPTION = {
   value: 'SEED',
   description: 'The seed of the first run',
   default: 1,
@@ -38,7 +38,7 @@ export const FROM_OPTION = {
 export const TARGETS_OPTION = {
   value: 'NAME',
   description: 'The targets for availability and consistency to judge by',
-  choices: Object.keys(TARGETS) as TargetPreset[],
+  choices: Object.keys(KPI_TARGET_PRESETS) as TargetPreset[],
   default: 'fintech',
 } as const;
 
@@ -89,5 +89,5 @@ export const SURVIVE_OPTION = {
   value: 'FAILURE',
   description: 'What must be survived. If you give it, a miss sets the exit code',
   choices: FAILURE_FAMILIES,
-  default: DEFAULT_GOAL,
+  default: DEFAULT_SURVIVAL_GOAL,
 } as const;

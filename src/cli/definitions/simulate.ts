@@ -10,7 +10,7 @@ import type { CommandDefinition } from './types.ts';
 
 const SINGLE_RUN_OPTIONS = ['history', 'trace', 'incident'];
 
-export const SIMULATE = {
+export const SIMULATE_DEFINITION = {
   name: 'simulate',
   argument: { ...SCENARIO_ARGUMENT, name: '[scenario]' },
   details:

@@ -1,18 +1,26 @@
-import { SWARM_PROPERTIES, BREAK_RUNS, GOALS } from '../../tools/model.ts';
+import { SWARM_PROPERTIES, BREAK_RUNS, BREAK_GOALS } from '../../tools/model.ts';
 import { EFFORT_OPTION } from './challenge.ts';
-import { FROM_OPTION, JSON_OPTION, RUN_OPTIONS, SWARM_RUNS_MAX } from './shared.ts';
+import { FIRST_SEED_OPTION, JSON_OPTION, RUN_OPTIONS, SWARM_RUNS_MAX } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
 
-export const SWARM_RUNS = 1000;
+export const DEFAULT_SWARM_RUNS = 1000;
 /** Default number of seeds that `--table` runs with each bug, and again without it. */
-export const TABLE_RUNS = 2000;
+export const DEFAULT_BUG_TABLE_RUNS = 2000;
 
 export const SWARM_PROTOCOLS = [...new Set(SWARM_PROPERTIES.map(({ protocol }) => protocol))];
 
 /** The options that apply only to randomly generated systems. */
-export const DRAWING = ['serial', 'bug', 'sound', 'all', 'table', 'list-bugs', 'list-promises'];
+export const RANDOM_SYSTEM_OPTIONS = [
+  'serial',
+  'bug',
+  'sound',
+  'all',
+  'table',
+  'list-bugs',
+  'list-promises',
+];
 
-export const SWARM = {
+export const SWARM_DEFINITION = {
   name: 'swarm',
   details:
     'Each run is checked against what its settings guarantee. A failure prints its seed and a link with the fewest faults that still cause it. `--goal`, `--mode`, `--strategy`, `--set` and `--as-shipped` need `--scenario`.',
@@ -20,10 +28,10 @@ export const SWARM = {
     runs: {
       value: 'N',
       description: 'How many seeds to try',
-      default: `${SWARM_RUNS}; ${TABLE_RUNS} with \`--table\`; ${BREAK_RUNS} for each goal with \`--scenario\``,
+      default: `${DEFAULT_SWARM_RUNS}; ${DEFAULT_BUG_TABLE_RUNS} with \`--table\`; ${BREAK_RUNS} for each goal with \`--scenario\``,
       range: [1, SWARM_RUNS_MAX],
     },
-    from: FROM_OPTION,
+    from: FIRST_SEED_OPTION,
     serial: {
       description: 'Test only contended conditional writes (Paxos)',
       conflicts: ['protocol', 'bug', 'table'],
@@ -38,12 +46,12 @@ export const SWARM = {
       value: 'SCENARIO',
       description:
         'Search for the fewest faults that break this one system: a name, file, link or `-`, as for `simulate`',
-      conflicts: DRAWING,
+      conflicts: RANDOM_SYSTEM_OPTIONS,
     },
     goal: {
       value: 'GOAL',
       description: 'What to search for',
-      choices: GOALS,
+      choices: BREAK_GOALS,
       default: 'each in turn',
     },
     ...RUN_OPTIONS,

@@ -1,10 +1,10 @@
-import { FROM_OPTION, JSON_OPTION, RUNS_MAX } from './shared.ts';
+import { FIRST_SEED_OPTION, JSON_OPTION, RUNS_MAX } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
 
 /** The default number of seeds over which a system's claims about its metrics are measured. */
-export const CLAIM_RUNS = 20;
+export const DEFAULT_CLAIM_RUNS = 20;
 
-export const SYSTEMS = {
+export const SYSTEMS_DEFINITION = {
   name: 'systems',
   argument: {
     name: '[system]',
@@ -21,10 +21,10 @@ export const SYSTEMS = {
     runs: {
       value: 'N',
       description: 'How many seeds to measure',
-      default: `${CLAIM_RUNS}; 1 with \`--demos\``,
+      default: `${DEFAULT_CLAIM_RUNS}; 1 with \`--demos\``,
       range: [1, RUNS_MAX],
     },
-    from: FROM_OPTION,
+    from: FIRST_SEED_OPTION,
     demos: {
       description:
         'Play the demos, and print their steps and tables; ✗ marks a broken invariant, and ! a missed goal',

@@ -1,42 +1,42 @@
 import { en } from '../text/en.ts';
-import { BATTERY } from '../definitions/battery.ts';
-import { CHALLENGE } from '../definitions/challenge.ts';
-import { CHECK } from '../definitions/check.ts';
-import { DECIDE } from '../definitions/decide.ts';
-import { EXPLORE } from '../definitions/explore.ts';
-import { EXPORT } from '../definitions/export.ts';
-import { GRADE } from '../definitions/grade.ts';
-import { SCHEMA } from '../definitions/schema.ts';
-import { SERVE } from '../definitions/serve.ts';
-import { SIMULATE } from '../definitions/simulate.ts';
-import { SWARM } from '../definitions/swarm.ts';
-import { SYSTEMS } from '../definitions/systems.ts';
+import { BATTERY_DEFINITION } from '../definitions/battery.ts';
+import { CHALLENGE_DEFINITION } from '../definitions/challenge.ts';
+import { CHECK_DEFINITION } from '../definitions/check.ts';
+import { DECIDE_DEFINITION } from '../definitions/decide.ts';
+import { EXPLORE_DEFINITION } from '../definitions/explore.ts';
+import { EXPORT_DEFINITION } from '../definitions/export.ts';
+import { GRADE_DEFINITION } from '../definitions/grade.ts';
+import { SCHEMA_DEFINITION } from '../definitions/schema.ts';
+import { SERVE_DEFINITION } from '../definitions/serve.ts';
+import { SIMULATE_DEFINITION } from '../definitions/simulate.ts';
+import { SWARM_DEFINITION } from '../definitions/swarm.ts';
+import { SYSTEMS_DEFINITION } from '../definitions/systems.ts';
 import { HELP_OPTION, LANGUAGE_OPTION } from '../definitions/shared.ts';
 import type { CommandDefinition, OptionDefinitions } from '../definitions/types.ts';
-import { flagsOf, optionText } from '../help.ts';
+import { formatOptionFlags, optionText } from '../help.ts';
 
 /**
  * The commands that the manual documents. Only their definitions are imported, so that building the
  * manual does not bundle the implementations.
  */
 const DEFINITIONS = [
-  SERVE,
-  EXPORT,
-  SIMULATE,
-  CHECK,
-  SWARM,
-  EXPLORE,
-  CHALLENGE,
-  BATTERY,
-  SYSTEMS,
-  DECIDE,
-  GRADE,
-  SCHEMA,
+  SERVE_DEFINITION,
+  EXPORT_DEFINITION,
+  SIMULATE_DEFINITION,
+  CHECK_DEFINITION,
+  SWARM_DEFINITION,
+  EXPLORE_DEFINITION,
+  CHALLENGE_DEFINITION,
+  BATTERY_DEFINITION,
+  SYSTEMS_DEFINITION,
+  DECIDE_DEFINITION,
+  GRADE_DEFINITION,
+  SCHEMA_DEFINITION,
 ];
 
 const optionLines = (options: OptionDefinitions): string[] =>
   Object.entries(options).map(
-    ([name, option]) => `- \`${flagsOf(name, option)}\`: ${optionText(option)}.`,
+    ([name, option]) => `- \`${formatOptionFlags(name, option)}\`: ${optionText(option)}.`,
   );
 
 function section({

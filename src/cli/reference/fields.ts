@@ -6,11 +6,11 @@
  * The variants' fields are merged into one table, with a note on which variants have each field.
  */
 import type { SchemaNode } from '../schema-node.ts';
-import { code, table } from './markdown.ts';
-import { alternatives, valuesOf } from './values.ts';
-import type { Definitions } from './values.ts';
+import { inlineCode, markdownTable } from './markdown.ts';
+import { schemaAlternatives, describeAllowedValues } from './values.ts';
+import type { SchemaDefinitions } from './values.ts';
 
-export interface Outline {
+export interface FieldTableOutline {
   /**
    * Maps the path of each field that gets its own table to that table's heading. All other fields
    * are listed in the table of their nearest such ancestor.
@@ -71,13 +71,19 @@ function noteOn(name: string, owners: SchemaNode[], variants: SchemaNode[]): str
     Required: needing,
     Optional: names.filter((variantName) => !needing.includes(variantName)),
   })
-    .flatMap(([need, list]) => (list.length > 0 ? `${need} for ${list.map(code).join(', ')}.` : []))
+    .flatMap(([need, list]) =>
+      list.length > 0 ? `${need} for ${list.map(inlineCode).join(', ')}.` : [],
+    )
     .join(' ');
 }
 
-function fieldsIn(path: string, nodes: readonly SchemaNode[], definitions: Definitions): Field[] {
+function fieldsIn(
+  path: string,
+  nodes: readonly SchemaNode[],
+  definitions: SchemaDefinitions,
+): Field[] {
   if (nodes.length === 0) return [];
-  const options = nodes.flatMap((node) => alternatives(node, definitions));
+  const options = nodes.flatMap((node) => schemaAlternatives(node, definitions));
   const inner = (keyword: 'items' | 'additionalProperties') =>
     options.map((option) => option[keyword]).filter((child) => typeof child === 'object');
   const variants = options.filter((option) => option.properties);
@@ -119,23 +125,26 @@ function fieldsWith(value: string, { owners }: Field): string {
     .filter(
       ([name, node]) => !isOlderName(node) && owners.some((owner) => !owner.properties![name]),
     )
-    .map(([name]) => (requires(variant, name) ? code(name) : `optional ${code(name)}`));
+    .map(([name]) => (requires(variant, name) ? inlineCode(name) : `optional ${inlineCode(name)}`));
   return names.length > MAX_NAMED_FIELDS ? '' : ` Fields: ${names.join(', ') || 'none'}.`;
 }
 
 function valueTable(name: string, field: Field): string {
   const rows = explainedValues(field).map((line) => {
     const [value = '', meaning] = line.split(/: (.*)/);
-    return [code(value), meaning + fieldsWith(value, field)];
+    return [inlineCode(value), meaning + fieldsWith(value, field)];
   });
-  return table([name, 'Meaning'], rows);
+  return markdownTable([name, 'Meaning'], rows);
 }
 
-export const linkTo = (heading: string, page = ''): string =>
+export const headingLink = (heading: string, page = ''): string =>
   `[${heading}](${page}#${heading.toLowerCase().replaceAll(' ', '-')})`;
 
-export function fieldTables(schema: SchemaNode, { sections, repeats = {} }: Outline): string {
-  const definitions = (schema['$defs'] ?? {}) as Definitions;
+export function fieldTables(
+  schema: SchemaNode,
+  { sections, repeats = {} }: FieldTableOutline,
+): string {
+  const definitions = (schema['$defs'] ?? {}) as SchemaDefinitions;
   const below = ({ path, nodes }: Field): Field[] =>
     fieldsIn(path, nodes, definitions).flatMap((field) =>
       sections[field.path] || repeats[field.path] ? [field] : [field, ...below(field)],
@@ -144,29 +153,31 @@ export function fieldTables(schema: SchemaNode, { sections, repeats = {} }: Outl
   function meaning(field: Field): string {
     const heading = sections[field.path];
     const repeated = repeats[field.path];
-    if (heading) return `See ${linkTo(heading)}.`;
+    if (heading) return `See ${headingLink(heading)}.`;
     return meaningOf(field) + (repeated ? ` See ${repeated}.` : '');
   }
 
   function section(parent: Field): string[] {
     const fields = below(parent);
     const prefix = fields[0]!.path.replace(/[^.]*$/, '');
-    const nameOf = ({ path }: Field): string => code(path.slice(prefix.length));
+    const nameOf = ({ path }: Field): string => inlineCode(path.slice(prefix.length));
     const noteOf = ({ path, note }: Field): string => {
       const owner = /(.*)\./.exec(path.slice(prefix.length))?.[1];
-      return owner ? note.replace('Required.', `Required in ${code(owner)}.`) : note;
+      return owner ? note.replace('Required.', `Required in ${inlineCode(owner)}.`) : note;
     };
     const explained = fields.filter((field) => explainedValues(field).length > 0);
     return [
       `## ${sections[parent.path]}`,
-      meaningOf(parent) + (prefix && ` These fields are in ${code(prefix.slice(0, -1))}.`),
+      meaningOf(parent) + (prefix && ` These fields are in ${inlineCode(prefix.slice(0, -1))}.`),
       ...explained.map((field) => valueTable(nameOf(field), field)),
-      table(
+      markdownTable(
         ['Field', 'Meaning', 'Values'],
         fields.map((field) => [
           nameOf(field),
           `${meaning(field)} ${noteOf(field)}`,
-          explained.includes(field) ? 'Listed above' : valuesOf(field.nodes, definitions),
+          explained.includes(field)
+            ? 'Listed above'
+            : describeAllowedValues(field.nodes, definitions),
         ]),
       ),
 

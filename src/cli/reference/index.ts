@@ -3,10 +3,10 @@ import type { SchemaNode } from '../schema-node.ts';
 import { scenarioJsonSchema } from '../schema.ts';
 import { systemJsonSchema } from '../system-schema.ts';
 import { commandReference } from './commands.ts';
-import { fieldTables, linkTo } from './fields.ts';
-import type { Outline } from './fields.ts';
+import { fieldTables, headingLink } from './fields.ts';
+import type { FieldTableOutline } from './fields.ts';
 
-const SCENARIO: Outline = {
+const SCENARIO: FieldTableOutline = {
   sections: {
     '': 'The file',
     sites: 'Sites',
@@ -29,12 +29,12 @@ const SCENARIO: Outline = {
     invariants: 'Invariants',
     strategies: 'Strategies',
   },
-  repeats: { 'paths[].classes': linkTo('Fibres') },
+  repeats: { 'paths[].classes': headingLink('Fibres') },
 };
 
-const TIMELINE = linkTo('Timeline', 'scenario-fields.md');
+const TIMELINE = headingLink('Timeline', 'scenario-fields.md');
 
-const SYSTEM: Outline = {
+const SYSTEM: FieldTableOutline = {
   sections: {
     '': 'The file',
     sliders: 'Sliders',
@@ -50,18 +50,18 @@ const SYSTEM: Outline = {
   },
   repeats: {
     scenario: '[Scenario fields](scenario-fields.md)',
-    'views[].sliders': linkTo('Sliders'),
-    'views[].scoreboard': linkTo('Columns'),
-    'chapters[].columns': linkTo('Columns'),
-    'demos[].mechanism': linkTo('Mechanism views'),
-    'demos[].endings': linkTo('Endings'),
+    'views[].sliders': headingLink('Sliders'),
+    'views[].scoreboard': headingLink('Columns'),
+    'chapters[].columns': headingLink('Columns'),
+    'demos[].mechanism': headingLink('Mechanism views'),
+    'demos[].endings': headingLink('Endings'),
     'demos[].steps[].action': TIMELINE,
     'variants.*.timeline': TIMELINE,
-    'readings.*.of': linkTo('Readings'),
+    'readings.*.of': headingLink('Readings'),
   },
 };
 
-export function reference(): Record<string, string> {
+export function generateManualSections(): Record<string, string> {
   const scenario = JSON.parse(scenarioJsonSchema()) as SchemaNode & {
     $defs: { latency: SchemaNode };
   };

@@ -1,17 +1,17 @@
 /** Describes in a few words which values a JSON Schema allows, for the manual's tables. */
 import type { SchemaNode } from '../schema-node.ts';
-import { code } from './markdown.ts';
+import { inlineCode } from './markdown.ts';
 
-export type Definitions = Readonly<Record<string, SchemaNode>>;
+export type SchemaDefinitions = Readonly<Record<string, SchemaNode>>;
 
 /**
  * Returns a schema's alternatives, by flattening unions and resolving references. References to
  * times and latencies are left unresolved, because the manual explains those types in one place.
  */
-export function alternatives(node: SchemaNode, definitions: Definitions): SchemaNode[] {
+export function schemaAlternatives(node: SchemaNode, definitions: SchemaDefinitions): SchemaNode[] {
   const name = /^#\/\$defs\/(?!time|latency)(.*)/.exec(String(node['$ref']))?.[1];
   const options = name ? [definitions[name]!] : (node.oneOf ?? node.anyOf);
-  return options?.flatMap((option) => alternatives(option, definitions)) ?? [node];
+  return options?.flatMap((option) => schemaAlternatives(option, definitions)) ?? [node];
 }
 
 /**
@@ -43,17 +43,18 @@ function range(least: unknown, most: unknown, format = number): string {
 const isTime = (node: SchemaNode): boolean =>
   String(node['$ref']).endsWith('/time') || String(node['pattern']).includes('|ms|');
 
-function phrases(node: SchemaNode, definitions: Definitions): string[] {
-  const options = alternatives(node, definitions);
+function phrases(node: SchemaNode, definitions: SchemaDefinitions): string[] {
+  const options = schemaAlternatives(node, definitions);
   const holding = (what: string, size: string, item: SchemaNode['items']): string => {
-    const itemValues = typeof item === 'object' ? valuesOf([item], definitions) : 'object';
+    const itemValues =
+      typeof item === 'object' ? describeAllowedValues([item], definitions) : 'object';
     return `${what}${size && ` of ${size}`}${['object', 'text', 'list'].includes(itemValues) ? '' : ` (${itemValues})`}`;
   };
   return options.flatMap((option) => {
     if (isTime(option)) return [];
     if (option['$ref']) return '[latency](#latencies)';
-    if ('const' in option) return code(option['const']);
-    if (Array.isArray(option['enum'])) return option['enum'].map(code).join(', ');
+    if ('const' in option) return inlineCode(option['const']);
+    if (Array.isArray(option['enum'])) return option['enum'].map(inlineCode).join(', ');
     switch (option['type']) {
       case 'integer':
       case 'number':
@@ -62,7 +63,7 @@ function phrases(node: SchemaNode, definitions: Definitions): string[] {
           'number'
         );
       case 'boolean':
-        return [code(true), code(false)];
+        return [inlineCode(true), inlineCode(false)];
       case 'string':
         return Number(option['maxLength']) > SHORT_TEXT
           ? `text of ${range(null, option['maxLength'])} characters`
@@ -72,7 +73,7 @@ function phrases(node: SchemaNode, definitions: Definitions): string[] {
           ? 'list'
           : holding('list', range(option['minItems'] || null, option['maxItems']), option.items);
       case 'null':
-        return code(null);
+        return inlineCode(null);
       default:
         return typeof option.additionalProperties === 'object'
           ? holding('map', range(null, option['maxProperties']), option.additionalProperties)
@@ -81,5 +82,7 @@ function phrases(node: SchemaNode, definitions: Definitions): string[] {
   });
 }
 
-export const valuesOf = (nodes: readonly SchemaNode[], definitions: Definitions): string =>
-  [...new Set(nodes.flatMap((node) => phrases(node, definitions)))].join(' or ');
+export const describeAllowedValues = (
+  nodes: readonly SchemaNode[],
+  definitions: SchemaDefinitions,
+): string => [...new Set(nodes.flatMap((node) => phrases(node, definitions)))].join(' or ');

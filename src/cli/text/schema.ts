@@ -3,13 +3,13 @@
  * fallback, its name. In a path, `[]` is an array item and `*` a map value.
  */
 export const schemaTitle = 'CAP Local scenario, version 1';
-export const schemaMeans =
+export const scenarioSchemaDescription =
   'Places, cables, machines, services, clients and a timeline of faults. All times are whole microseconds, or texts with a unit such as "15 ms". References (which place, cable, machine, client) are checked when the file is opened.';
-export const schemaLatency =
+export const latencyDescription =
   'A constant time, such as "15 ms", or a distribution with these fields.';
-export const schemaTime = 'A number and its unit: us, µs, ms, s, min or h.';
+export const timeDescription = 'A number and its unit: us, µs, ms, s, min or h.';
 
-export const schemaField = {
+export const schemaKeywordField = {
   type: 'string',
   description: 'Where an editor finds this schema. It has no effect on the run.',
 };

@@ -2,8 +2,8 @@
  * English descriptions for the JSON Schema of system files. Timeline entries reuse the descriptions
  * in schema.ts.
  */
-export const systemTitle = 'CAP Local system, version 1';
-export const systemMeans =
+export const systemSchemaTitle = 'CAP Local system, version 1';
+export const systemSchemaDescription =
   'A scenario with its readings, claims, controls, demos and text. Only version and scenario are required. References are checked when the file is opened. Outside the scenario, names must be spelled exactly. A system may use 128 different combinations of variant, strategy, mode and settings.';
 
 /**

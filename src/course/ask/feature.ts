@@ -1,4 +1,4 @@
-import { pageIn } from '../../app/state/destinations.ts';
+import { pageInQuery } from '../../app/state/destinations.ts';
 import type { Feature } from '../../ui/kit/feature.ts';
 import { installedFeatures } from '../../ui/kit/registry.ts';
 
@@ -20,9 +20,11 @@ export const feature: Feature = {
       const { language } = store.getState();
       for (const { loadSearchEntries } of installedFeatures())
         loadSearchEntries?.(language).catch(() => undefined);
-      import('./library.ts').then(({ library }) => library.load(language)).catch(() => undefined);
+      import('./library.ts')
+        .then(({ searchLibrary }) => searchLibrary.load(language))
+        .catch(() => undefined);
     };
-    if (pageIn(location.search) === 'ask') return fetchEntries();
+    if (pageInQuery(location.search) === 'ask') return fetchEntries();
     const stop = store.subscribe(({ page }) => {
       if (page !== 'ask') return;
       stop();

@@ -10,8 +10,8 @@ import { LANGUAGE_CHOICES } from '../../ui/text/load.ts';
 import type { Language } from '../../ui/text/load.ts';
 import { allPages, installedFeatures } from '../../ui/kit/registry.ts';
 import type { SearchEntry } from '../../ui/kit/search-entry.ts';
-import { SearchIndex, keyOf } from './match/search-index.ts';
-import { loadWordings } from './wordings/load.ts';
+import { SearchIndex, searchEntryKey } from './match/search-index.ts';
+import { loadSearchWordings } from './wordings/load.ts';
 
 type Entries = ReadonlyMap<string, SearchEntry>;
 
@@ -70,12 +70,12 @@ class Library {
    */
   private async add(language: Language): Promise<Entries> {
     const entries = this.entriesIn(language);
-    const wordings = loadWordings(language);
+    const wordings = loadSearchWordings(language);
     const index = async (offered: readonly SearchEntry[] | Promise<readonly SearchEntry[]>) => {
       const [all, byKey] = await Promise.all([offered, wordings]);
       let taskEnd = performance.now() + TASK_MS;
       for (const entry of all) {
-        const key = keyOf(entry);
+        const key = searchEntryKey(entry);
         if (entries.has(key)) continue;
         entries.set(key, entry);
         this.index.add(entry, byKey[key]);
@@ -98,4 +98,4 @@ class Library {
   }
 }
 
-export const library = new Library();
+export const searchLibrary = new Library();

@@ -8,21 +8,21 @@ import { useStore } from 'zustand';
 import { LANGUAGE_CHOICES } from '../../ui/text/load.ts';
 import type { Language } from '../../ui/text/load.ts';
 import { useShell } from '../../ui/kit/context.ts';
-import { takeKeys } from '../../ui/kit/keys.ts';
+import { overrideShortcuts } from '../../ui/kit/keys.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { Page } from '../../ui/kit/page.tsx';
 import { panelTitle } from '../../ui/kit/registry.ts';
-import { library } from './library.ts';
-import { LONGEST_QUERY } from './match/search-index.ts';
-import { Result } from './result.tsx';
+import { searchLibrary } from './library.ts';
+import { MAX_QUERY_LENGTH } from './match/search-index.ts';
+import { SearchResultItem } from './result.tsx';
 import type { AskMessages } from './text/en.ts';
 import { loadAskText } from './text/load.ts';
-import { Topics } from './topics.tsx';
-import { useQuery } from './use-query.ts';
+import { SuggestedTopics } from './topics.tsx';
+import { useSearchQuery } from './use-query.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 import './ask.css';
 
-const loadEntries = (language: Language) => library.load(language);
+const loadEntries = (language: Language) => searchLibrary.load(language);
 
 export function AskPage() {
   const text = usePanelChunk(loadAskText);
@@ -51,11 +51,11 @@ function Heading(props: {
 /** Loads the search index, and searches it again whenever the query changes or the index grows. */
 function useSearch(query: string, language: Language) {
   const isLoaded = usePanelChunk(loadEntries) !== null;
-  const entries = library.entriesIn(language);
-  const progress = useStore(library.progress);
+  const entries = searchLibrary.entriesIn(language);
+  const progress = useStore(searchLibrary.progress);
   const languageCount = progress.languages;
   const found = useMemo(
-    () => (progress && query.trim() !== '' ? library.index.search(query) : null),
+    () => (progress && query.trim() !== '' ? searchLibrary.index.search(query) : null),
     [query, progress],
   );
   // To save bandwidth, download the other languages only once the user has typed something.
@@ -64,7 +64,7 @@ function useSearch(query: string, language: Language) {
   // "Loading".
   const [isSettled, setSettled] = useState(languageCount === LANGUAGE_CHOICES.length);
   useEffect(() => {
-    if (isSearching) void library.loadAll().then(() => setSettled(true));
+    if (isSearching) void searchLibrary.loadAll().then(() => setSettled(true));
   }, [isSearching]);
   return { found, entries, languageCount, isLoaded, isSettled };
 }
@@ -72,14 +72,14 @@ function useSearch(query: string, language: Language) {
 function Ask({ text }: { readonly text: AskMessages }) {
   const shell = useShell();
   const { app, screen, language } = shell;
-  const { query, setQuery, keepQuery } = useQuery();
+  const { query, setQuery, keepQuery } = useSearchQuery();
   const headingId = useId();
   const field = useRef<HTMLInputElement>(null);
   const list = useRef<HTMLOListElement>(null);
   const { found, entries, languageCount, isLoaded, isSettled } = useSearch(query, language);
   useEffect(() => {
     field.current?.focus();
-    return takeKeys(screen, { '/': () => field.current?.focus() });
+    return overrideShortcuts(screen, { '/': () => field.current?.focus() });
   }, [screen]);
 
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -107,7 +107,7 @@ function Ask({ text }: { readonly text: AskMessages }) {
           aria-label={text.prompt}
           placeholder={text.prompt}
           value={query}
-          maxLength={LONGEST_QUERY}
+          maxLength={MAX_QUERY_LENGTH}
           autoCapitalize="none"
           autoComplete="off"
           enterKeyHint="search"
@@ -131,7 +131,7 @@ function Ask({ text }: { readonly text: AskMessages }) {
               shown.open(shell);
             };
             return (
-              <Result
+              <SearchResultItem
                 key={key}
                 text={text}
                 entry={entry}
@@ -144,7 +144,7 @@ function Ask({ text }: { readonly text: AskMessages }) {
         </ol>
       )}
       {!hasAnswer && (isLoaded || query === '') && (
-        <Topics
+        <SuggestedTopics
           text={text}
           onChoose={(topic) => {
             setQuery(topic);

@@ -4,7 +4,7 @@ import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
 import type { SearchEntry, SearchPart } from '../../ui/kit/search-entry.ts';
 import type { AskMessages } from './text/en.ts';
 
-export function Result(props: {
+export function SearchResultItem(props: {
   readonly text: AskMessages;
   readonly entry: SearchEntry;
   readonly part: SearchPart;

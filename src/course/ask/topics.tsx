@@ -7,7 +7,7 @@ import type { AskMessages } from './text/en.ts';
 const PAGES = ['databases', 'interview', 'glossary'];
 
 /** Lists suggested topics as buttons. Choosing a topic searches for its label. */
-export function Topics(props: {
+export function SuggestedTopics(props: {
   readonly text: AskMessages;
   readonly onChoose: (topic: string) => void;
 }) {

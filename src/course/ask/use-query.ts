@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
-import { placeOn, setPlaceOn } from '../../app/state/page-place.ts';
+import { pageLocationInUrl, setPageLocationInUrl } from '../../app/state/page-place.ts';
 import { useShell } from '../../ui/kit/context.ts';
-import { LONGEST_QUERY } from './match/search-index.ts';
+import { MAX_QUERY_LENGTH } from './match/search-index.ts';
 
 /**
  * The debounce delay for writing the query to the URL. Safari throws if the URL is replaced more
@@ -13,12 +13,13 @@ const ADDRESS_DELAY_MS = 300;
  * Holds the search query, and mirrors it in the URL after a short delay. Call `keepQuery` before
  * navigating away to update the URL at once, so that the Back button restores the query.
  */
-export function useQuery() {
+export function useSearchQuery() {
   const { store } = useShell().app;
-  const [query, setQuery] = useState(() => placeOn('ask').slice(0, LONGEST_QUERY));
+  const [query, setQuery] = useState(() => pageLocationInUrl('ask').slice(0, MAX_QUERY_LENGTH));
   const keepQuery = (): void => {
     const { page, embedded } = store.getState();
-    if (page === 'ask' && !embedded && placeOn('ask') !== query) setPlaceOn('ask', query);
+    if (page === 'ask' && !embedded && pageLocationInUrl('ask') !== query)
+      setPageLocationInUrl('ask', query);
   };
   useEffect(() => {
     const timer = setTimeout(keepQuery, ADDRESS_DELAY_MS);

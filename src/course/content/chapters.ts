@@ -21,8 +21,8 @@ export const systemItem = (id: string): CourseItem => ({ kind: 'system', id });
 const linkTo = ({ system }: { readonly system: string }): CourseItem => systemItem(system);
 export const practiceItem = (id: string): CourseItem => ({ kind: 'practice', id });
 export const puzzleItem = (id: string): ChapterItem => ({ kind: 'puzzle', id });
-export const REAL_DATABASES: CourseItem = { kind: 'databases', id: 'settings' };
-export const INTERVIEW: CourseItem = { kind: 'interview', id: 'questions' };
+export const REAL_DATABASES_ITEM: CourseItem = { kind: 'databases', id: 'settings' };
+export const INTERVIEW_ITEM: CourseItem = { kind: 'interview', id: 'questions' };
 
 /** The ids of the interview questions, in the order of their page. */
 export const INTERVIEW_QUESTIONS = [
@@ -137,9 +137,9 @@ export const CHAPTERS = [
     items: [
       lesson('beat'),
       linkTo({ system: 'whatif' }),
-      REAL_DATABASES,
+      REAL_DATABASES_ITEM,
       practiceItem('theorem'),
-      INTERVIEW,
+      INTERVIEW_ITEM,
     ],
     optional: [puzzleItem('raft-read'), scene('proof')],
     questions: [
@@ -153,31 +153,35 @@ export const CHAPTERS = [
 export type CourseChapter = (typeof CHAPTERS)[number];
 
 /** All required items of the course, in order. */
-export const PATH: readonly CourseItem[] = CHAPTERS.flatMap(({ items }) => items);
+export const COURSE_PATH: readonly CourseItem[] = CHAPTERS.flatMap(({ items }) => items);
 
 /**
  * Returns the key under which progress on the item is stored. Lessons and scenes use their id
  * without a prefix, because users' browsers already store them that way.
  */
-export const nameOf = ({ kind, id }: ChapterItem): string =>
+export const courseItemKey = ({ kind, id }: ChapterItem): string =>
   kind === 'lesson' || kind === 'scene' ? id : `${kind}-${id}`;
 
-export const indexOnPath = (item: ChapterItem): number =>
-  PATH.findIndex((candidate) => nameOf(candidate) === nameOf(item));
+export const indexInCourse = (item: ChapterItem): number =>
+  COURSE_PATH.findIndex((candidate) => courseItemKey(candidate) === courseItemKey(item));
 
 /**
  * Returns the number of the item's chapter, counted from 1, or 0 if the item is not a required part
  * of the course.
  */
 export const chapterNumberOf = (item: CourseItem): number =>
-  CHAPTERS.findIndex(({ items }) => items.some((candidate) => nameOf(candidate) === nameOf(item))) +
-  1;
+  CHAPTERS.findIndex(({ items }) =>
+    items.some((candidate) => courseItemKey(candidate) === courseItemKey(item)),
+  ) + 1;
 
 /**
  * Returns the chapter that a query string such as `?learn=chapter-3` or `?practice=chapter-3`
  * names.
  */
-export function chapterIn(search: string, page: 'learn' | 'practice'): CourseChapter | undefined {
+export function chapterFromQuery(
+  search: string,
+  page: 'learn' | 'practice',
+): CourseChapter | undefined {
   const value = new URLSearchParams(search).get(page) ?? '';
   return CHAPTERS[Number(/^chapter-(\d)$/i.exec(value)?.[1]) - 1];
 }

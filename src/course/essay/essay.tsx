@@ -5,7 +5,7 @@ import { Fragment, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { essayFigures, systemFragment } from '../figure/run/essay-runs.ts';
 import type { EssayFigure } from '../figure/run/essay-runs.ts';
-import { Prose } from './prose.tsx';
+import { EssayParagraphs } from './prose.tsx';
 import type { EssayText } from './text/en.ts';
 import './essay.css';
 
@@ -37,7 +37,7 @@ export function Essay({ text, siteUrl, Heading, renderFigure }: EssayProps) {
   const { choice } = text;
   return (
     <article className="essay">
-      <Prose paragraphs={text.introduction} />
+      <EssayParagraphs paragraphs={text.introduction} />
       {ids.map((id, index) => {
         const { heading, before, picture, after } = text.sections[id];
         return (
@@ -45,11 +45,11 @@ export function Essay({ text, siteUrl, Heading, renderFigure }: EssayProps) {
             <Heading id={id} tabIndex={-1}>
               {heading}
             </Heading>
-            <Prose paragraphs={before} />
+            <EssayParagraphs paragraphs={before} />
             <figure aria-label={`${text.figure({ number: index + 1 })}. ${picture}`}>
               {renderFigure(figures[id], id)}
             </figure>
-            <Prose paragraphs={after} />
+            <EssayParagraphs paragraphs={after} />
           </section>
         );
       })}
@@ -57,9 +57,9 @@ export function Essay({ text, siteUrl, Heading, renderFigure }: EssayProps) {
         <Heading id="what-to-choose" tabIndex={-1}>
           {choice.heading}
         </Heading>
-        <Prose paragraphs={choice.before} />
+        <EssayParagraphs paragraphs={choice.before} />
         <Choices choice={choice} siteUrl={siteUrl} />
-        <Prose paragraphs={choice.after} />
+        <EssayParagraphs paragraphs={choice.after} />
         <p className="essay-onward">
           {Object.entries(text.onward).map(([page, label]) => (
             <a key={page} href={`${siteUrl}?${page}`}>
@@ -77,7 +77,7 @@ export function Essay({ text, siteUrl, Heading, renderFigure }: EssayProps) {
             </li>
           ))}
         </ul>
-        <Prose paragraphs={[text.credit]} />
+        <EssayParagraphs paragraphs={[text.credit]} />
       </section>
     </article>
   );

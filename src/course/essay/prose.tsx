@@ -1,12 +1,12 @@
 /** Renders the essay's paragraphs, whose lightweight markup is described in text/en.ts. */
 import { Fragment } from 'react';
 import type { ReactNode } from 'react';
-import { linkTerms } from '../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../ui/kit/terms.tsx';
 
 const MARKUP = /(\*\*[^*]+\*\*|\[[^\]]+\]\([^)]+\)|\{\w+\|[^}]+\})/;
 const PARAGRAPH = /^(?:([CAP]): |(> ))?(.*)$/;
 
-export const plainText = (paragraph: string): string =>
+export const stripEssayMarkup = (paragraph: string): string =>
   PARAGRAPH.exec(paragraph)![3]!.replaceAll(/\*\*|\{\w+\||\}|\[|\]\([^)]+\)/g, '');
 
 /**
@@ -44,13 +44,13 @@ function renderInlineMarkup(text: string): ReactNode[] {
  * Renders paragraphs of the essay. Inside the app, technical terms also become links to the
  * glossary.
  */
-export function Prose({ paragraphs }: { readonly paragraphs: readonly string[] }) {
+export function EssayParagraphs({ paragraphs }: { readonly paragraphs: readonly string[] }) {
   return paragraphs.map((paragraph) => {
     const [, letter, quote, text = ''] = PARAGRAPH.exec(paragraph)!;
     const className = letter ? 'essay-definition' : quote && 'essay-theorem';
     return (
       <Fragment key={paragraph}>
-        {linkTerms(
+        {linkGlossaryTerms(
           <p className={className} data-letter={letter}>
             {renderInlineMarkup(text)}
           </p>,

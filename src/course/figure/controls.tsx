@@ -5,14 +5,14 @@
 import type { ReactNode } from 'react';
 import type { Mode } from '../../engine/internal.ts';
 import type { FigureControl } from '../../app/routes/figure-address.ts';
-import { isAtRest } from './run/figure-run.ts';
+import { isRunSettled } from './run/figure-run.ts';
 import type { FigureRun } from './run/figure-run.ts';
-import { focusOf } from '../../app/run/focus.ts';
-import { currentMode, isTuned } from '../../app/run/main-service.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
+import { currentMode, isTunableMode } from '../../app/run/main-service.ts';
 import { rupees } from '../../ui/text/format.ts';
 import { personName } from '../../ui/text/names.ts';
 import { useApp, useShell } from '../../ui/kit/context.ts';
-import { isBroken } from '../../ui/bar/bar.tsx';
+import { hasAnyActiveFault } from '../../ui/bar/bar.tsx';
 import type { FigureMessages } from './text/en.ts';
 
 interface Props {
@@ -40,7 +40,7 @@ function Button(props: {
   );
 }
 
-export function StepControls({ figure, text }: Props) {
+export function FigureStepControls({ figure, text }: Props) {
   // The index of the current step, or null if the reader has left the lesson by changing the run.
   const position = useApp(({ guided }) => guided?.index ?? null);
   const steps = figure.stepIndexes.length;
@@ -63,7 +63,7 @@ export function StepControls({ figure, text }: Props) {
   );
 }
 
-export function RunControls(props: Props & { readonly controls: readonly FigureControl[] }) {
+export function FigureRunControls(props: Props & { readonly controls: readonly FigureControl[] }) {
   const { figure, text } = props;
   const { words } = useShell();
   const isLocked = useApp(({ lock }) => lock !== 'none');
@@ -91,9 +91,11 @@ export function RunControls(props: Props & { readonly controls: readonly FigureC
 function Modes({ figure }: Props) {
   const { words } = useShell();
   const mode = useApp(currentMode);
-  const canSwitch = useApp(({ scenario }) => focusOf(scenario).settings.switchable === true);
+  const canSwitch = useApp(
+    ({ scenario }) => displayedDataOf(scenario).settings.switchable === true,
+  );
   const shared = figure.link.run.mode;
-  const modes: readonly Mode[] = ['cp', shared && isTuned(shared) ? shared : 'ap'];
+  const modes: readonly Mode[] = ['cp', shared && isTunableMode(shared) ? shared : 'ap'];
   return (
     canSwitch && (
       <fieldset aria-label={words.mode.ask}>
@@ -117,7 +119,7 @@ function Reset({ figure, text }: Props) {
  */
 function Repair({ figure, text }: Props) {
   const { app, words } = useShell();
-  const canRepair = useApp(() => isBroken([app]));
+  const canRepair = useApp(() => hasAnyActiveFault([app]));
   return (
     <Button
       onPress={() => (canRepair ? figure.act(({ repairAll }) => repairAll()) : figure.reset())}
@@ -130,7 +132,7 @@ function Repair({ figure, text }: Props) {
 function Play({ figure, text }: Props) {
   const { app, words } = useShell();
   const isPlaying = useApp(({ playing }) => playing);
-  const canContinue = !useApp(isAtRest);
+  const canContinue = !useApp(isRunSettled);
   return (
     <Button onPress={() => (isPlaying ? app.actions.play(false) : figure.play())}>
       {isPlaying ? words.bar.pause : canContinue ? words.bar.play : text.replay}

@@ -9,36 +9,36 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { MAX_BUTTONS, parseFigureQuery } from '../../app/routes/figure-address.ts';
+import { MAX_FIGURE_BUTTONS, parseFigureQuery } from '../../app/routes/figure-address.ts';
 import type { FigureOptions } from '../../app/routes/figure-address.ts';
-import { createDialTables } from '../lesson/dial-tables.ts';
-import { FigureRun, readFigure } from './run/figure-run.ts';
+import { createDialTableLoader } from '../lesson/dial-tables.ts';
+import { FigureRun, parseFigureFragment } from './run/figure-run.ts';
 import { hasTraffic } from '../../app/run/traffic.ts';
 import type { FigureContent, FigurePorts } from './run/figure-run.ts';
-import { followVisibility } from '../../app/frames.ts';
-import { dialAt } from '../lesson/lesson-dials.ts';
+import { trackVisibility } from '../../app/frames.ts';
+import { dialForStep } from '../lesson/lesson-dials.ts';
 import { showsDiagram } from '../lesson/lesson-steps.ts';
 import type { Language } from '../../ui/text/load.ts';
 import { Shell, useApp, useShell } from '../../ui/kit/context.ts';
 import type { ShellContext } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { createScreen } from '../../ui/kit/screen.ts';
-import { drawnPlates } from '../../ui/map/components/lazy-parts.tsx';
+import { mapOverlaysModule } from '../../ui/map/components/lazy-parts.tsx';
 import { lessonTextOf } from '../lesson/views/lesson-text.ts';
-import { textLoaderOf } from './lesson-text.ts';
-import { useFocusedShell } from '../../ui/systems/about.ts';
-import { useWithSystem } from '../../ui/systems/with-system.ts';
-import { Guard } from '../../ui/kit/guard.tsx';
-import { RunControls, StepControls } from './controls.tsx';
+import { lessonTextLoaderFor } from './lesson-text.ts';
+import { useRewordedShell } from '../../ui/systems/about.ts';
+import { useShellWithSystem } from '../../ui/systems/with-system.ts';
+import { ErrorBoundary } from '../../ui/kit/guard.tsx';
+import { FigureRunControls, FigureStepControls } from './controls.tsx';
 import { DialFigure } from './dial/dial-figure.tsx';
 import { loadDialTexts } from './dial/host.ts';
 import type { DialHost } from './dial/host.ts';
-import { runLine, stepLine } from './line.ts';
-import { OpenLink } from './open-link.tsx';
-import { Picture } from './picture.tsx';
+import { figureRunCaption, figureStepCaption } from './line.ts';
+import { OpenInAppLink } from './open-link.tsx';
+import { FigurePicture } from './picture.tsx';
 import type { FigureMessages } from './text/en.ts';
-import { Verdicts } from './verdicts.tsx';
-import { ANNOUNCED, SILENT } from '../../ui/kit/announced.ts';
+import { FigureVerdicts } from './verdicts.tsx';
+import { ANNOUNCED, NOT_ANNOUNCED } from '../../ui/kit/announced.ts';
 import './figure.css';
 
 /** The texts and services that all figures in a document share. */
@@ -52,8 +52,8 @@ export async function loadFigureHost(
   ports: FigurePorts,
   siteUrl: string,
 ): Promise<FigureHost> {
-  const [texts] = await Promise.all([loadDialTexts(language), drawnPlates.load()]);
-  return { ...texts, language, ports, siteUrl, tables: createDialTables() };
+  const [texts] = await Promise.all([loadDialTexts(language), mapOverlaysModule.load()]);
+  return { ...texts, language, ports, siteUrl, tables: createDialTableLoader() };
 }
 
 interface FigureProps {
@@ -65,22 +65,22 @@ interface FigureProps {
 export function Figure({ host, address }: FigureProps) {
   const [query = '', fragment = ''] = address.split('#');
   const options = useMemo(() => parseFigureQuery(query), [query]);
-  const content = useMemo(() => readFigure(fragment), [fragment]);
+  const content = useMemo(() => parseFigureFragment(fragment), [fragment]);
   const { problems } = host.text;
-  const open = <OpenLink host={host} fragment={fragment} />;
+  const open = <OpenInAppLink host={host} fragment={fragment} />;
   if (typeof content === 'string') return <Problem open={open}>{problems[content]}</Problem>;
   if ('kind' in options)
     return (
       <Problem open={open}>
         {options.kind === 'unknown'
           ? problems.unknown(options)
-          : problems.tooMany({ most: MAX_BUTTONS })}
+          : problems.tooMany({ most: MAX_FIGURE_BUTTONS })}
       </Problem>
     );
   return (
-    <Guard key={address} fallback={<Problem open={open}>{problems.crashed}</Problem>}>
+    <ErrorBoundary key={address} fallback={<Problem open={open}>{problems.crashed}</Problem>}>
       <Running host={host} options={options} content={content} />
-    </Guard>
+    </ErrorBoundary>
   );
 }
 
@@ -104,7 +104,7 @@ function Running({ host, options, content }: RunningProps) {
   const [figure] = useState(() => new FigureRun(content, host.ports));
   useEffect(() => {
     figure.start();
-    const stopFollowing = followVisibility(figure.app.store, box.current!);
+    const stopFollowing = trackVisibility(figure.app.store, box.current!);
     return () => {
       stopFollowing();
       figure.stop();
@@ -115,7 +115,7 @@ function Running({ host, options, content }: RunningProps) {
     () => ({ app: figure.app, words, language, screen, isFigure: true }),
     [figure, words, language, screen],
   );
-  const shell = useFocusedShell(useWithSystem(plain));
+  const shell = useRewordedShell(useShellWithSystem(plain));
   return (
     <div className="run-figure" ref={box}>
       <Shell value={shell}>
@@ -128,20 +128,24 @@ function Running({ host, options, content }: RunningProps) {
 /** Returns the figure's caption, or null until both the run and its texts have loaded. */
 function useCaption(figure: FigureRun, text: FigureMessages, stepIndex: number): string | null {
   const { words, language, system, isTextLoading } = useShell();
-  const learn = useLazy(figure.lesson && textLoaderOf(figure.lesson));
+  const learn = useLazy(figure.lesson && lessonTextLoaderFor(figure.lesson));
   const result = useStore(figure.results, ({ steps }) => steps[stepIndex]);
   return useApp((state) => {
     const { guided, scenario, summary, title, run } = state;
     if (!figure.app.frame() || isTextLoading) return null;
     if (!guided) {
       const isAsShared = run === figure.link.run && summary.time === figure.link.playhead;
-      return (isAsShared && title) || runLine({ words, system }, text, state);
+      return (isAsShared && title) || figureRunCaption({ words, system }, text, state);
     }
     const step = figure.lesson!.steps[stepIndex]!;
     const isDone = guided.phase === 'done';
     return (
       learn &&
-      stepLine({ words, language, text: learn }, figure, step, { scenario, isDone, result })
+      figureStepCaption({ words, language, text: learn }, figure, step, {
+        scenario,
+        isDone,
+        result,
+      })
     );
   });
 }
@@ -176,7 +180,7 @@ function Content(props: {
     (options.view !== 'map' && figure.lesson !== null && showsDiagram(figure.lesson, stepIndex));
   const comparesRuns = options.view !== 'map' && figure.lesson?.steps[stepIndex]?.figure?.runs;
   const open = (
-    <OpenLink host={host} fragment={props.fragment} latest={() => actions.link({}).fragment} />
+    <OpenInAppLink host={host} fragment={props.fragment} latest={() => actions.link({}).fragment} />
   );
   if (hasCrashed) return <Problem open={open}>{text.problems.crashed}</Problem>;
   if (line === null) return null;
@@ -184,7 +188,7 @@ function Content(props: {
     return (
       <Problem open={open}>{text.problems.unknown({ text: unknownClientControl.client })}</Problem>
     );
-  const dial = options.view !== 'map' && figure.lesson && dialAt(figure.lesson, stepIndex);
+  const dial = options.view !== 'map' && figure.lesson && dialForStep(figure.lesson, stepIndex);
   // Leave out the verdicts for a diagram or a dial, which show their own, and for a comparison,
   // since one verdict cannot describe two runs.
   const hasVerdicts = !isDiagram && !comparesRuns && !dial;
@@ -195,9 +199,9 @@ function Content(props: {
       ) : (
         <>
           <div className="run-figure-picture">
-            <Picture figure={figure} view={options.view} stepIndex={stepIndex} text={text} />
+            <FigurePicture figure={figure} view={options.view} stepIndex={stepIndex} text={text} />
           </div>
-          <p className="run-figure-line" {...(isBusy ? SILENT : ANNOUNCED)}>
+          <p className="run-figure-line" {...(isBusy ? NOT_ANNOUNCED : ANNOUNCED)}>
             {line}
           </p>
         </>
@@ -206,12 +210,12 @@ function Content(props: {
       <div className="run-figure-foot">
         <div className="run-figure-controls">
           {figure.stepIndexes.length > 0 ? (
-            <StepControls figure={figure} text={text} />
+            <FigureStepControls figure={figure} text={text} />
           ) : (
-            <RunControls figure={figure} text={text} controls={options.controls} />
+            <FigureRunControls figure={figure} text={text} controls={options.controls} />
           )}
         </div>
-        {hasVerdicts && !isBusy && <Verdicts text={text} />}
+        {hasVerdicts && !isBusy && <FigureVerdicts text={text} />}
         <Credit lesson={figure.lesson} />
         {!dial && open}
       </div>
@@ -229,7 +233,7 @@ function LazyTrafficMeters({ hasTimeLine }: { readonly hasTimeLine: boolean }) {
   const loaded = useLazy(loadTrafficFigures);
   return (
     <div className="run-figure-meters">
-      {loaded && <loaded.TrafficFigures hasTimeLine={hasTimeLine} />}
+      {loaded && <loaded.FigureTrafficMeters hasTimeLine={hasTimeLine} />}
     </div>
   );
 }
@@ -237,7 +241,7 @@ function LazyTrafficMeters({ hasTimeLine }: { readonly hasTimeLine: boolean }) {
 /** Credits the paper or book on which the lesson is based, if there is one. */
 function Credit({ lesson }: Pick<FigureRun, 'lesson'>) {
   const { words, language } = useShell();
-  const text = useLazy(lesson && textLoaderOf(lesson));
+  const text = useLazy(lesson && lessonTextLoaderFor(lesson));
   const credit = lesson && text && lessonTextOf({ words, language, text }, lesson, 'credit');
   return (
     credit && (

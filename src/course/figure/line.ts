@@ -4,19 +4,19 @@ import type { LessonStep } from '../../formats/lesson/types.ts';
 import type { StepResult } from '../model.ts';
 import { hasTraffic } from '../../app/run/traffic.ts';
 import type { FigureRun } from './run/figure-run.ts';
-import { anyBroken } from '../../app/run/fault-status.ts';
+import { hasAnyFault } from '../../app/run/fault-status.ts';
 import { userOperations } from '../../app/run/recounts.ts';
 import type { State } from '../../app/state/state.ts';
 import type { Messages } from '../../ui/text/en.ts';
-import { rupees, shortTime } from '../../ui/text/format.ts';
+import { rupees, shortDuration } from '../../ui/text/format.ts';
 import { personName } from '../../ui/text/names.ts';
 import type { ShellContext } from '../../ui/kit/context.ts';
-import { lessonTextOf, stepText, titleOf } from '../lesson/views/lesson-text.ts';
+import { lessonTextOf, stepCaptionText, lessonTitle } from '../lesson/views/lesson-text.ts';
 import type { LessonTextContext } from '../lesson/views/lesson-text.ts';
 import { slowedCablesText } from '../../ui/wording/latency.ts';
 import { captionText } from '../../ui/wording/run-caption.ts';
-import { amountAsked } from '../../ui/wording/phone-text.ts';
-import { isWallet } from '../../ui/map/run/side-labels.ts';
+import { requestedAmountOf } from '../../ui/wording/phone-text.ts';
+import { isWalletScenario } from '../../ui/map/run/side-labels.ts';
 import type { FigureMessages } from './text/en.ts';
 
 export const isPayment = ({ op }: OperationRecord): boolean =>
@@ -42,15 +42,17 @@ export function missedPayment(read: OperationRecord, all: readonly OperationReco
  * Returns the requests that users made by hand. The list is empty if the scenario is not a wallet,
  * or also has background traffic.
  */
-export const walletRequests = (state: State): readonly OperationRecord[] =>
-  hasTraffic(state) || !isWallet(state.scenario) ? [] : userOperations(state.summary.operations);
+export const manualWalletRequests = (state: State): readonly OperationRecord[] =>
+  hasTraffic(state) || !isWalletScenario(state.scenario)
+    ? []
+    : userOperations(state.summary.operations);
 
 /**
  * Describes the latest event if it is a read of a wallet or a payment from it. Otherwise returns
  * null.
  */
 function requestLine(words: Messages, text: FigureMessages, state: State): string | null {
-  const all = walletRequests(state);
+  const all = manualWalletRequests(state);
   const last = all.at(-1);
   const isSuperseded = state.run.interventions.some(
     ({ kind, at }) => kind !== 'invoke' && at > (last?.invokedAt ?? 0) && at <= state.summary.time,
@@ -60,11 +62,11 @@ function requestLine(words: Messages, text: FigureMessages, state: State): strin
     personName(words, state.scenario.clients[client]!.id);
   const paymentOf = (payment: OperationRecord) => ({
     payer: nameOf(payment),
-    amount: rupees(amountAsked(payment)),
+    amount: rupees(requestedAmountOf(payment)),
   });
   const outcome = last.outcome ?? 'open';
   const slowed = slowedCablesText(words, state.scenario);
-  const wait = shortTime(last.finishedAt - last.invokedAt) + (slowed ? ` (${slowed})` : '');
+  const wait = shortDuration(last.finishedAt - last.invokedAt) + (slowed ? ` (${slowed})` : '');
   if (isPayment(last)) return text.paying[outcome]({ ...paymentOf(last), wait });
   if (last.op.f !== 'read' || outcome === 'declined') return null;
   const reader = nameOf(last);
@@ -82,12 +84,12 @@ function requestLine(words: Messages, text: FigureMessages, state: State): strin
  * if there is one. Otherwise it is the system's introduction while nothing is broken, or else the
  * playground's usual caption.
  */
-export function runLine(
+export function figureRunCaption(
   { words, system }: Pick<ShellContext, 'words' | 'system'>,
   text: FigureMessages,
   state: State,
 ): string {
-  const about = anyBroken(state.summary) ? undefined : system?.text['about'];
+  const about = hasAnyFault(state.summary) ? undefined : system?.text['about'];
   return requestLine(words, text, state) ?? about ?? captionText(words, state).main;
 }
 
@@ -96,7 +98,7 @@ export function runLine(
  * to predict, so a finished step that has a prediction question shows the explanation of the right
  * answer.
  */
-export function stepLine(
+export function figureStepCaption(
   context: LessonTextContext,
   { lesson }: FigureRun,
   step: LessonStep,
@@ -111,10 +113,10 @@ export function stepLine(
 ): string {
   const option = isDone && !step.result ? step.bet?.options[result?.right[0] ?? -1] : undefined;
   const reason = lessonTextOf(context, lesson!, option?.explanation);
-  const caption = stepText(
+  const caption = stepCaptionText(
     context,
     { lesson: lesson!, step, scenario, isDone },
     result?.readings ?? null,
   );
-  return reason ?? (caption || titleOf(context, lesson!));
+  return reason ?? (caption || lessonTitle(context, lesson!));
 }

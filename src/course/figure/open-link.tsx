@@ -1,7 +1,7 @@
 import type { FigureMessages } from './text/en.ts';
 
 /** A link that opens a figure's run in the full app, in a new tab. */
-export function OpenLink(props: {
+export function OpenInAppLink(props: {
   readonly host: { readonly siteUrl: string; readonly text: FigureMessages };
   readonly fragment: string;
   /**

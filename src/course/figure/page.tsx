@@ -3,21 +3,21 @@
  */
 import { createRoot } from 'react-dom/client';
 import { browserFigurePorts } from './run/browser-ports.ts';
-import { readFigure } from './run/figure-run.ts';
+import { parseFigureFragment } from './run/figure-run.ts';
 import { preferredLanguage } from '../../app/persistence/browser-language.ts';
-import { fontsLoaded } from '../../ui/kit/fonts.ts';
+import { waitForFonts } from '../../ui/kit/fonts.ts';
 import { Figure, loadFigureHost } from './figure.tsx';
 import { attachAnnouncer } from '../../ui/shell/access/announcer.ts';
 
 export async function showFigurePage(container: Element): Promise<void> {
   const { search, hash, href } = location;
-  const content = readFigure(hash.slice(1));
+  const content = parseFigureFragment(hash.slice(1));
   const link = typeof content === 'string' ? null : content.link;
   // Prefer the language given in the link, so that the figure matches the page that embeds it.
   const language = link?.language ?? preferredLanguage(navigator.languages) ?? 'en';
   const [host] = await Promise.all([
     loadFigureHost(language, browserFigurePorts(), href.replace(/[?#].*$/s, '')),
-    fontsLoaded(language),
+    waitForFonts(language),
   ]);
   const page = document.documentElement;
   page.lang = language;

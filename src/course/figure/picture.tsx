@@ -5,25 +5,25 @@
 import { useCallback, useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import type { FigureView } from '../../app/routes/figure-address.ts';
-import { isRequestOpen } from './run/figure-run.ts';
+import { hasPendingRequest } from './run/figure-run.ts';
 import type { FigureRun } from './run/figure-run.ts';
 import { mechanismAt } from '../lesson/lesson-steps.ts';
 import { useApp, useShell } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import type { MapStageProps } from '../../ui/map/components/map-stage.tsx';
-import { tagLayers } from '../../ui/map/components/map-tags.tsx';
+import { storyTagLayers } from '../../ui/map/components/map-tags.tsx';
 import type { FrameSource } from '../../ui/map/components/use-painter.ts';
-import type { ChipModel, MapModel, TagModel } from '../../ui/map/render/map-model.ts';
+import type { SideLabelModel, MapModel, TagModel } from '../../ui/map/render/map-model.ts';
 import { StepFigureView } from '../lesson/views/figure.tsx';
-import { textLoaderOf } from './lesson-text.ts';
-import { LazyMechanism } from '../../ui/mechanism/lazy-mechanism.tsx';
+import { lessonTextLoaderFor } from './lesson-text.ts';
+import { LazyMechanismView } from '../../ui/mechanism/lazy-mechanism.tsx';
 import { LiveMap } from '../../ui/map/run/map-wiring.tsx';
-import { showsWrites } from '../../ui/writes/shows-writes.ts';
-import { Writes } from '../../ui/writes/writes.tsx';
-import { pinTags } from './pin-tags.ts';
+import { isWritesGridAvailable } from '../../ui/writes/shows-writes.ts';
+import { ReplicaWritesView } from '../../ui/writes/writes.tsx';
+import { clientReplyTags } from './pin-tags.ts';
 import type { FigureMessages } from './text/en.ts';
 
-export function Picture(props: {
+export function FigurePicture(props: {
   readonly figure: FigureRun;
   readonly view: FigureView;
   readonly stepIndex: number;
@@ -32,12 +32,12 @@ export function Picture(props: {
   const { figure, view, stepIndex } = props;
   const { lesson } = figure;
   const { system, words, language } = useShell();
-  const text = useLazy(lesson && textLoaderOf(lesson));
-  const isPlayground = useApp(showsWrites);
+  const text = useLazy(lesson && lessonTextLoaderFor(lesson));
+  const isPlayground = useApp(isWritesGridAvailable);
   const isDone = useApp(({ guided }) => guided?.phase === 'done');
   const drawing = useStore(figure.results, ({ steps }) => steps[stepIndex]?.drawing);
   const own = (lesson && mechanismAt(lesson, stepIndex)) ?? undefined;
-  if (view === 'sequence') return <LazyMechanism isDiagram />;
+  if (view === 'sequence') return <LazyMechanismView isDiagram />;
   if (view !== 'map' && lesson && text && drawing && isDone)
     return (
       <StepFigureView
@@ -49,8 +49,8 @@ export function Picture(props: {
     );
   if (view === 'map' || (view === 'scene' && !own))
     return <FigureMap figure={figure} text={props.text} />;
-  if (!own && isPlayground) return <Writes />;
-  return <LazyMechanism mechanism={own ?? system?.record.mechanism} />;
+  if (!own && isPlayground) return <ReplicaWritesView />;
+  return <LazyMechanismView mechanism={own ?? system?.record.mechanism} />;
 }
 
 /**
@@ -58,7 +58,7 @@ export function Picture(props: {
  * show the side's state. After a repair the label stays complete, because it then counts the writes
  * that the side lost.
  */
-const nameOnly = (side: ChipModel): ChipModel =>
+const nameOnly = (side: SideLabelModel): SideLabelModel =>
   side.writesOutcome
     ? side
     : { ...side, replicaCountText: '', shortCountText: '', statement: null, widestStatement: null };
@@ -79,7 +79,7 @@ function FigureMap({
     () => screen.setState({ storyMap: { clients: clients.split(','), leaderName } }),
     [screen, clients, leaderName],
   );
-  const tags = useApp((state) => JSON.stringify(pinTags(words, text, state)));
+  const tags = useApp((state) => JSON.stringify(clientReplyTags(words, text, state)));
   const gestures = useCallback(
     ({
       frameSource,
@@ -92,13 +92,13 @@ function FigureMap({
       onView: undefined,
       kind: 'phone',
       role: 'group',
-      ...(tags !== '[]' && { highlights: tagLayers(JSON.parse(tags) as TagModel[]) }),
+      ...(tags !== '[]' && { highlights: storyTagLayers(JSON.parse(tags) as TagModel[]) }),
       canDraw: !isLocked,
       // Hide messages in flight while the figure is paused and no request is pending. Frozen
       // heartbeats would look like meaningless dots.
       frameSource: () => {
         const state = app.store.getState();
-        const isStill = !state.playing && !isRequestOpen(state);
+        const isStill = !state.playing && !hasPendingRequest(state);
         return isStill ? { dots: [], epoch: -1, isPaused: true } : frameSource();
       },
       onCable: (fibre) => {

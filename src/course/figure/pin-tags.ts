@@ -7,8 +7,12 @@ import type { State } from '../../app/state/state.ts';
 import type { Messages } from '../../ui/text/en.ts';
 import { rupees } from '../../ui/text/format.ts';
 import type { TagModel } from '../../ui/map/render/map-model.ts';
-import { amountAsked, isUnanswered, unansweredName } from '../../ui/wording/phone-text.ts';
-import { isPayment, missedPayment, walletRequests } from './line.ts';
+import {
+  requestedAmountOf,
+  isUnanswered,
+  unansweredOutcomeName,
+} from '../../ui/wording/phone-text.ts';
+import { isPayment, missedPayment, manualWalletRequests } from './line.ts';
 import type { FigureMessages } from './text/en.ts';
 
 function tagOf(
@@ -18,18 +22,19 @@ function tagOf(
   all: readonly OperationRecord[],
 ) {
   const { outcome, op, seen } = operation;
-  if (isUnanswered(operation)) return { text: unansweredName(words, operation), isBad: true };
+  if (isUnanswered(operation))
+    return { text: unansweredOutcomeName(words, operation), isBad: true };
   if (outcome === 'declined') return { text: tags.declined, isBad: false };
   if (outcome === null) return null;
   if (isPayment(operation))
-    return { text: tags.paid({ amount: rupees(amountAsked(operation)) }), isBad: false };
+    return { text: tags.paid({ amount: rupees(requestedAmountOf(operation)) }), isBad: false };
   if (op.f !== 'read' || typeof seen?.data !== 'number') return null;
   const isBad = missedPayment(operation, all) !== undefined;
   return { text: tags[isBad ? 'stale' : 'told']({ amount: rupees(seen.data) }), isBad };
 }
 
-export function pinTags(words: Messages, text: FigureMessages, state: State): TagModel[] {
-  const all = walletRequests(state);
+export function clientReplyTags(words: Messages, text: FigureMessages, state: State): TagModel[] {
+  const all = manualWalletRequests(state);
   return state.scenario.clients.flatMap(({ id }, index) => {
     const last = all.findLast(({ client }) => client === index);
     const tag = last && tagOf(words, text, last, all);

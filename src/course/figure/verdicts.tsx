@@ -2,17 +2,17 @@
  * Shows a figure's verdicts on availability and consistency. It replaces the meters for a run with
  * only a handful of requests, for which percentages would be meaningless.
  */
-import { focusOf } from '../../app/run/focus.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
 import { useApp, useMessages } from '../../ui/kit/context.ts';
 import { GradeMark } from '../../ui/meters/grade-mark.tsx';
 import { useVerdicts } from '../../ui/meters/use-verdict.ts';
 import { outcomeGrade } from '../../ui/wording/outcomes.ts';
 import type { GradedText } from '../../ui/wording/outcomes.ts';
-import { ageText, isUnanswered, unansweredName } from '../../ui/wording/phone-text.ts';
+import { ageText, isUnanswered, unansweredOutcomeName } from '../../ui/wording/phone-text.ts';
 import { metricsOf } from '../../worker/shared/metrics.ts';
 import type { FigureMessages } from './text/en.ts';
 
-export function Verdicts({ text }: { readonly text: FigureMessages }) {
+export function FigureVerdicts({ text }: { readonly text: FigureMessages }) {
   const scenario = useApp((state) => state.scenario);
   const metrics = useApp(({ summary }) => metricsOf(summary));
   const outcomes = metrics.wholeRun;
@@ -23,7 +23,7 @@ export function Verdicts({ text }: { readonly text: FigureMessages }) {
   const past = useApp(({ summary: { operations, time } }) => {
     const missed = operations.findLast(isUnanswered);
     return missed && missed !== operations.at(-1)
-      ? `${unansweredName(words, missed)}, ${ageText(words, missed, time)}`
+      ? `${unansweredOutcomeName(words, missed)}, ${ageText(words, missed, time)}`
       : null;
   });
   const grade = outcomeGrade(outcomes);
@@ -38,7 +38,7 @@ export function Verdicts({ text }: { readonly text: FigureMessages }) {
           text: past && !isRefusing ? `${text.earlier}: ${past}` : text.notAvailable,
         };
   const rows = [availability, consistency];
-  if (focusOf(scenario).merges)
+  if (displayedDataOf(scenario).merges)
     rows.splice(
       1,
       1,

@@ -2,7 +2,7 @@
  * Calls `then` once, when `element` comes within one viewport height of the visible area of `root`
  * (by default the window). Returns a function that stops observing.
  */
-export function whenNear(
+export function observeNearViewport(
   element: Element,
   then: () => void,
   root: Element | null = null,

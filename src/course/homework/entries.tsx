@@ -3,13 +3,13 @@ import { loadHomework } from './text/load.ts';
 import { Banner } from '../../ui/kit/banner.tsx';
 import { QuietButton } from '../../ui/kit/buttons.tsx';
 import { useShell } from '../../ui/kit/context.ts';
-import { endDetour } from '../../ui/kit/detour.tsx';
+import { hideReturnBanner } from '../../ui/kit/detour.tsx';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { PageSection } from '../../ui/kit/page.tsx';
 import { panelTitle } from '../../ui/kit/registry.ts';
 
 /** The section of the Teach page that introduces homework and opens the Homework page. */
-export function TeachSection() {
+export function HomeworkTeachSection() {
   const { app, language } = useShell();
   const text = useLazy(loadHomework);
   return (
@@ -26,7 +26,7 @@ export function TeachSection() {
  * The banner that leads back to the Homework page while the teacher solves their own task on the
  * map.
  */
-export function ReturnBanner() {
+export function BackToHomeworkBanner() {
   const { app } = useShell();
   const text = useLazy(loadHomework);
   return (
@@ -34,7 +34,7 @@ export function ReturnBanner() {
       <Banner
         message={text.form.onMap}
         action={{ label: text.form.back, run: () => app.actions.openPanel('homework') }}
-        onClose={() => endDetour(app)}
+        onClose={() => hideReturnBanner(app)}
       />
     )
   );

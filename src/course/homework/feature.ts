@@ -9,11 +9,11 @@ export const feature: Feature = {
       parent: 'teach',
       title: { en: 'Homework', 'hi-Latn': 'Homework', hi: 'होमवर्क' },
       load: async () => (await import('./page.tsx')).HomeworkPage,
-      loadShareContent: async () => (await import('./share-content.ts')).shareContent,
+      loadShareContent: async () => (await import('./share-content.ts')).homeworkShareContent,
     },
   ],
   slots: {
-    teachSection: lazyComponent(async () => (await import('./entries.tsx')).TeachSection),
+    teachSection: lazyComponent(async () => (await import('./entries.tsx')).HomeworkTeachSection),
   },
-  loadWorkForm: async () => (await import('./work-form.ts')).workForm,
+  loadWorkForm: async () => (await import('./work-form.ts')).homeworkWorkItemOpener,
 };

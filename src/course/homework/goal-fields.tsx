@@ -1,24 +1,24 @@
 import { LESSON_LIMITS } from '../../formats/lesson/types.ts';
-import { shortTime } from '../../ui/text/format.ts';
+import { shortDuration } from '../../ui/text/format.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
 import { Select } from '../../ui/kit/inputs.tsx';
 import { NumberField } from '../../ui/kit/number-field.tsx';
 import { readingName, readingValueText } from '../lesson/views/lesson-text.ts';
-import { goalFor, judgedSample, valuesOf } from './own-task.ts';
-import type { GoalDraft, Measurements } from './own-task.ts';
-import type { TextProps } from './props.ts';
+import { defaultGoalForReading, decidingSample, possibleReadingValues } from './own-task.ts';
+import type { GoalDraft, GoalMeasurements } from './own-task.ts';
+import type { HomeworkTextProps } from './props.ts';
 
 const COMPARISONS = ['>=', '<=', 'is'] as const;
 
-interface Props extends TextProps {
+interface Props extends HomeworkTextProps {
   readonly goals: readonly GoalDraft[];
-  readonly measured: Measurements;
+  readonly measured: GoalMeasurements;
   readonly onChange: (goals: readonly GoalDraft[]) => void;
 }
 
 export function GoalFields({ text: { form: text }, lessonText, goals, measured, onChange }: Props) {
   const { names } = measured;
-  const judged = judgedSample(measured, goals);
+  const judged = decidingSample(measured, goals);
   const unused = names.find((name) => goals.every(({ reading }) => reading !== name))!;
   return (
     <>
@@ -26,7 +26,7 @@ export function GoalFields({ text: { form: text }, lessonText, goals, measured, 
         const label = text.goal({ goalNumber: index + 1 });
         const change = (fields: Partial<GoalDraft>) =>
           onChange(goals.with(index, { ...goal, ...fields }));
-        const values = valuesOf(goal.reading);
+        const values = possibleReadingValues(goal.reading);
         return (
           <fieldset key={index} className="homework-fields" aria-label={label}>
             <label className="field">
@@ -34,7 +34,7 @@ export function GoalFields({ text: { form: text }, lessonText, goals, measured, 
               <Select
                 value={goal.reading}
                 options={names.map((name) => [name, readingName(lessonText, name)])}
-                onChange={(reading) => change(goalFor(reading, measured))}
+                onChange={(reading) => change(defaultGoalForReading(reading, measured))}
               />
             </label>
             <label className="field">
@@ -71,7 +71,7 @@ export function GoalFields({ text: { form: text }, lessonText, goals, measured, 
             )}
             <p className="second">
               {text.measured({
-                time: shortTime(judged.at),
+                time: shortDuration(judged.at),
                 measuredValue: readingValueText(
                   lessonText,
                   goal.reading,
@@ -88,7 +88,7 @@ export function GoalFields({ text: { form: text }, lessonText, goals, measured, 
         );
       })}
       {goals.length < LESSON_LIMITS.conditions && (
-        <LinkButton onClick={() => onChange([...goals, goalFor(unused, measured)])}>
+        <LinkButton onClick={() => onChange([...goals, defaultGoalForReading(unused, measured)])}>
           {text.addGoal}
         </LinkButton>
       )}

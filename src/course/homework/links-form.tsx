@@ -3,11 +3,11 @@ import { submissionsProblemText } from './formats/results.ts';
 import { Button, QuietButton } from '../../ui/kit/buttons.tsx';
 import { useShell } from '../../ui/kit/context.ts';
 import { FileButton } from '../../ui/kit/inputs.tsx';
-import type { TextProps } from './props.ts';
-import { homeworkOf } from './state.ts';
+import type { HomeworkTextProps } from './props.ts';
+import { getHomeworkController } from './state.ts';
 
-export function LinksForm({ text }: Pick<TextProps, 'text'>) {
-  const homework = homeworkOf(useShell().app);
+export function LinksForm({ text }: Pick<HomeworkTextProps, 'text'>) {
+  const homework = getHomeworkController(useShell().app);
   const { task, pasted, grading } = useStore(homework.store);
   const isRunning = grading.status === 'running';
   return (

@@ -5,18 +5,18 @@ import { LESSON_LIMITS } from '../../formats/lesson/types.ts';
 import { LINK_LENGTH_MAX } from '../../formats/link/link.ts';
 import { Button, LinkButton } from '../../ui/kit/buttons.tsx';
 import { useApp, useShell } from '../../ui/kit/context.ts';
-import { startDetour } from '../../ui/kit/detour.tsx';
+import { showReturnBanner } from '../../ui/kit/detour.tsx';
 import { Checkbox } from '../../ui/kit/inputs.tsx';
 import { NumberField } from '../../ui/kit/number-field.tsx';
 import { panelTitle } from '../../ui/kit/registry.ts';
-import { useLessons } from '../lesson/views/kit.ts';
+import { useLessonController } from '../lesson/views/kit.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import { GoalFields } from './goal-fields.tsx';
-import { ReturnBanner } from './entries.tsx';
-import { PERMISSIONS, makeOwnTask, measure, suggestedGoal } from './own-task.ts';
-import type { Measurements, OwnTaskProblem, TaskDraft, TeacherRun } from './own-task.ts';
-import type { TextProps } from './props.ts';
-import { homeworkOf } from './state.ts';
+import { BackToHomeworkBanner } from './entries.tsx';
+import { TASK_PERMISSIONS, makeOwnTask, measureTeacherRun, suggestedGoal } from './own-task.ts';
+import type { GoalMeasurements, OwnTaskProblem, TaskDraft, TeacherRun } from './own-task.ts';
+import type { HomeworkTextProps } from './props.ts';
+import { getHomeworkController } from './state.ts';
 import { describeTask } from './task-text.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 
@@ -24,7 +24,7 @@ import { ANNOUNCED } from '../../ui/kit/announced.ts';
  * The form in which a teacher turns their own run into a task. Until the teacher has acted on the
  * map, it asks them to do that first.
  */
-export function OwnTask(props: TextProps) {
+export function OwnTaskForm(props: HomeworkTextProps) {
   const { form: text } = props.text;
   const { app } = useShell();
   const run = useApp((state) => state.run);
@@ -34,7 +34,7 @@ export function OwnTask(props: TextProps) {
   const teacher = useMemo(() => ({ run, scenario, playhead }), [run, scenario, playhead]);
   const count = new Set(run.interventions.map(({ at }) => at)).size;
   const goToMap = (): void => {
-    startDetour(app, ReturnBanner);
+    showReturnBanner(app, BackToHomeworkBanner);
     if (isGuided) app.actions.openPlayground();
     else app.actions.openPanel(null);
   };
@@ -54,22 +54,22 @@ export function OwnTask(props: TextProps) {
 }
 
 function useTeacherReadings(teacher: TeacherRun) {
-  const { openWorker } = useLessons().grader;
+  const { openWorker } = useLessonController().grader;
   const [runner] = useState(() => createTaskRunner({ openWorker, maxWorkers: 1 }));
-  const [measured, setMeasured] = useState<Measurements | null>(null);
+  const [measured, setMeasured] = useState<GoalMeasurements | null>(null);
   const [status, setStatus] = useState<OwnTaskProblem | 'checking' | null>(null);
   useEffect(() => {
-    measure(runner, teacher).then(setMeasured, () => setStatus('failed'));
+    measureTeacherRun(runner, teacher).then(setMeasured, () => setStatus('failed'));
     return runner.stop;
   }, [runner, teacher]);
   return { runner, measured, status, setStatus };
 }
 
-function TaskForm(props: TextProps & { readonly teacher: TeacherRun }) {
+function TaskForm(props: HomeworkTextProps & { readonly teacher: TeacherRun }) {
   const { teacher } = props;
   const { form: text } = props.text;
   const { app, language } = useShell();
-  const homework = homeworkOf(app);
+  const homework = getHomeworkController(app);
   const draft = useStore(homework.store, (state) => state.draft);
   const { runner, measured, status, setStatus } = useTeacherReadings(teacher);
   const message =
@@ -154,20 +154,20 @@ function Permissions({
   text: { form: text },
   chosen,
   onChange,
-}: Pick<TextProps, 'text'> & {
+}: Pick<HomeworkTextProps, 'text'> & {
   readonly chosen: TaskDraft['permissions'];
   readonly onChange: (fields: Partial<TaskDraft>) => void;
 }) {
   return (
     <fieldset className="homework-permissions">
       <legend>{text.allowed}</legend>
-      {PERMISSIONS.map((permission) => (
+      {TASK_PERMISSIONS.map((permission) => (
         <Checkbox
           key={permission}
           checked={chosen.includes(permission)}
           onChange={(isOn) =>
             onChange({
-              permissions: PERMISSIONS.filter((candidate) =>
+              permissions: TASK_PERMISSIONS.filter((candidate) =>
                 candidate === permission ? isOn : chosen.includes(candidate),
               ),
             })

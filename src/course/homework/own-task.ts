@@ -6,13 +6,25 @@
  * of lost writes. The teacher's run must reach the goal, which proves that the task can be solved.
  * The same run without any actions (the idle run) must not reach it.
  */
-import { CURTAIN } from '../../app/run/first-run.ts';
-import { focusOf } from '../../app/run/focus.ts';
+import { PLAYBACK_START_TIME } from '../../app/run/first-run.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
 import type { State } from '../../app/state/state.ts';
 import { OUTCOMES } from '../../engine/internal.ts';
-import { LESSON_READINGS, isReached, parseLesson, readingOf, judgedMoments } from '../model.ts';
+import {
+  LESSON_READINGS,
+  isGoalReached,
+  parseLesson,
+  parseReadingName,
+  goalCheckTimes,
+} from '../model.ts';
 import { permissionFor } from '../../formats/lesson/exercise-rules.ts';
-import type { Condition, Micros, ReadingValue, Scenario, Language } from '../../engine/internal.ts';
+import type {
+  ReadingCondition,
+  Micros,
+  ReadingValue,
+  Scenario,
+  Language,
+} from '../../engine/internal.ts';
 import type { LessonReadings } from '../../formats/lesson/types.ts';
 import { taskAddress } from './formats/task.ts';
 import type { ExerciseTask } from './formats/task.ts';
@@ -20,8 +32,8 @@ import type { PageTaskRunner } from '../../worker/tasks/client.ts';
 
 export type TeacherRun = Pick<State, 'run' | 'scenario' | 'playhead'>;
 
-export const PERMISSIONS = ['phones', 'cuts', 'crashes', 'mode'] as const;
-type Permission = (typeof PERMISSIONS)[number];
+export const TASK_PERMISSIONS = ['phones', 'cuts', 'crashes', 'mode'] as const;
+type Permission = (typeof TASK_PERMISSIONS)[number];
 
 export interface GoalDraft {
   readonly reading: string;
@@ -40,7 +52,7 @@ export interface TaskDraft {
 
 export type OwnTaskProblem = 'unsolved' | 'trivial' | 'tooManyActions' | 'tooLong' | 'failed';
 
-export const EMPTY_DRAFT: TaskDraft = {
+export const EMPTY_TASK_DRAFT: TaskDraft = {
   instruction: '',
   hint: '',
   goals: null,
@@ -55,7 +67,7 @@ export const EMPTY_DRAFT: TaskDraft = {
 const IDLE_WAIT = 60_000_000;
 
 const phonesOf = (scenario: Scenario): string[] => {
-  const { service } = focusOf(scenario);
+  const { service } = displayedDataOf(scenario);
   return scenario.clients.flatMap((client) =>
     client.service === service && client.key !== undefined ? client.id : [],
   );
@@ -63,7 +75,7 @@ const phonesOf = (scenario: Scenario): string[] => {
 
 /** Returns the names of the readings that a goal can use in this scenario. */
 function goalReadings(scenario: Scenario): string[] {
-  const { settings, valueKind } = focusOf(scenario);
+  const { settings, valueKind } = displayedDataOf(scenario);
   const ofPhone = [
     'outcome',
     'lastRead',
@@ -83,19 +95,19 @@ function goalReadings(scenario: Scenario): string[] {
 }
 
 /** Returns all possible values of a reading, or null if the reading is numeric. */
-export function valuesOf(reading: string): readonly ReadingValue[] | null {
-  const { unit } = LESSON_READINGS[readingOf(reading)!.kind];
+export function possibleReadingValues(reading: string): readonly ReadingValue[] | null {
+  const { unit } = LESSON_READINGS[parseReadingName(reading)!.kind];
   if (unit === 'outcome') return OUTCOMES;
   return unit === 'truth' ? [true, false] : null;
 }
 
 const shownIn = (scenario: Scenario) => {
-  const { service, key } = focusOf(scenario);
+  const { service, key } = displayedDataOf(scenario);
   return { service, key };
 };
 
 const startOf = ({ run }: TeacherRun): Micros =>
-  Math.min(CURTAIN, ...run.interventions.map(({ at }) => at - 1));
+  Math.min(PLAYBACK_START_TIME, ...run.interventions.map(({ at }) => at - 1));
 
 const idleRun = ({ run, playhead }: TeacherRun) => ({
   run: { ...run, interventions: [] },
@@ -111,17 +123,20 @@ interface Sample {
  * The readings of the teacher's run (`own`) and of the run without actions (`idle`), sampled at
  * each time at which grading checks the goal.
  */
-export interface Measurements {
+export interface GoalMeasurements {
   readonly names: readonly string[];
   readonly own: readonly Sample[];
   readonly idle: readonly Sample[];
 }
 
-export async function measure(runner: PageTaskRunner, teacher: TeacherRun): Promise<Measurements> {
+export async function measureTeacherRun(
+  runner: PageTaskRunner,
+  teacher: TeacherRun,
+): Promise<GoalMeasurements> {
   const names = goalReadings(teacher.scenario);
   const shown = shownIn(teacher.scenario);
   const samplesOf = async ({ run, playhead }: Omit<TeacherRun, 'scenario'>): Promise<Sample[]> => {
-    const times = judgedMoments(startOf(teacher), run, playhead);
+    const times = goalCheckTimes(startOf(teacher), run, playhead);
     const inputs = times.map((at) => ({
       readingNames: [...names, 'waiting'],
       moment: { run, until: at + 1, shown },
@@ -134,23 +149,23 @@ export async function measure(runner: PageTaskRunner, teacher: TeacherRun): Prom
 }
 
 const conditionOf = ({ reading, comparison, value }: GoalDraft) =>
-  [reading, comparison, value] as Condition;
+  [reading, comparison, value] as ReadingCondition;
 
 const firstReaching = (samples: readonly Sample[], goals: readonly GoalDraft[]) =>
-  samples.find(({ readings }) => isReached(goals.map(conditionOf), readings));
+  samples.find(({ readings }) => isGoalReached(goals.map(conditionOf), readings));
 
 /**
  * Returns the sample of the teacher's run that decides the grade: the first sample in which the
  * goals hold, or else the last sample.
  */
-export const judgedSample = ({ own }: Measurements, goals: readonly GoalDraft[]): Sample =>
+export const decidingSample = ({ own }: GoalMeasurements, goals: readonly GoalDraft[]): Sample =>
   firstReaching(own, goals) ?? own.at(-1)!;
 
 /**
  * Returns a goal that requires the reading to be at least as good as the teacher's measured value.
  */
 function goalAt(reading: string, measured: LessonReadings): GoalDraft {
-  const value = measured[reading] ?? valuesOf(reading)?.[0] ?? 0;
+  const value = measured[reading] ?? possibleReadingValues(reading)?.[0] ?? 0;
   if (['lost', 'stale', 'violations'].includes(reading) && value !== 0)
     return { reading, comparison: '>=', value };
   return {
@@ -164,7 +179,7 @@ function goalAt(reading: string, measured: LessonReadings): GoalDraft {
  * Returns the goals on this reading that the teacher's run reaches and the idle run does not. Goals
  * from later samples come first.
  */
-const acceptedGoals = (reading: string, { own, idle }: Measurements): GoalDraft[] =>
+const acceptedGoals = (reading: string, { own, idle }: GoalMeasurements): GoalDraft[] =>
   own
     .filter(({ readings }) => readings[reading] !== null)
     .map(({ readings }) => goalAt(reading, readings))
@@ -175,21 +190,21 @@ const acceptedGoals = (reading: string, { own, idle }: Measurements): GoalDraft[
  * Returns the default goal for a reading. It prefers a goal that the teacher's run reaches and the
  * idle run does not.
  */
-export const goalFor = (reading: string, measured: Measurements): GoalDraft =>
+export const defaultGoalForReading = (reading: string, measured: GoalMeasurements): GoalDraft =>
   acceptedGoals(reading, measured)[0] ?? goalAt(reading, measured.own.at(-1)!.readings);
 
 /**
  * Returns the goal to suggest in the form. If possible, it is a goal that the teacher's run reaches
  * and the idle run does not, and preferably one about a failure in the teacher's run.
  */
-export function suggestedGoal(measured: Measurements): GoalDraft {
+export function suggestedGoal(measured: GoalMeasurements): GoalDraft {
   const goals = measured.names.flatMap((name) => acceptedGoals(name, measured));
   return (
     goals.find(({ value }) => value === 'failed' || value === 'unknown') ??
     goals.find(({ reading }) => reading === 'lost' || reading === 'largestSide') ??
     goals.find(({ value }) => value === 'ok') ??
     goals[0] ??
-    goalFor('lost', measured)
+    defaultGoalForReading('lost', measured)
   );
 }
 

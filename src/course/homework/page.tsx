@@ -3,16 +3,16 @@ import { useStore } from 'zustand';
 import { loadPuzzleText } from '../../whiteboard/model.ts';
 import { loadHomework } from './text/load.ts';
 import { useShell } from '../../ui/kit/context.ts';
-import { endDetour } from '../../ui/kit/detour.tsx';
+import { hideReturnBanner } from '../../ui/kit/detour.tsx';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { Page, PageSection } from '../../ui/kit/page.tsx';
 import { panelTitle } from '../../ui/kit/registry.ts';
 import { useLessonTextContext } from '../lesson/views/kit.ts';
 import { LinksForm } from './links-form.tsx';
-import { Results } from './results.tsx';
-import { homeworkOf } from './state.ts';
+import { HomeworkResults } from './results.tsx';
+import { getHomeworkController } from './state.ts';
 import { TaskCard } from './task-card.tsx';
-import { TaskChoice } from './task-choice.tsx';
+import { TaskPicker } from './task-choice.tsx';
 import '../../ui/kit/panel/inside.css';
 import './homework.css';
 
@@ -21,8 +21,8 @@ export function HomeworkPage() {
   const text = usePanelChunk(loadHomework);
   const lessonText = useLessonTextContext();
   const puzzleText = usePanelChunk(loadPuzzleText);
-  const { task, grading } = useStore(homeworkOf(app).store);
-  useEffect(() => endDetour(app), [app]);
+  const { task, grading } = useStore(getHomeworkController(app).store);
+  useEffect(() => hideReturnBanner(app), [app]);
   // Move the focus to the task's section when the task changes, because the focused button has just
   // been removed.
   const previousTask = useRef(task);
@@ -42,13 +42,13 @@ export function HomeworkPage() {
   return (
     <Page title={panelTitle('homework', language)} introduction={text.lead}>
       <PageSection id="homework-task" title={text.task.title}>
-        {task ? <TaskCard {...props} task={task} /> : <TaskChoice {...props} />}
+        {task ? <TaskCard {...props} task={task} /> : <TaskPicker {...props} />}
       </PageSection>
       <PageSection id="homework-links" title={text.links.title}>
         {!task && <p className="second">{text.links.needsTask}</p>}
         {(task || grading.status !== 'idle') && <LinksForm text={text} />}
       </PageSection>
-      {grading.status === 'done' && <Results {...props} {...grading} />}
+      {grading.status === 'done' && <HomeworkResults {...props} {...grading} />}
     </Page>
   );
 }
@@ -70,7 +70,7 @@ function useFileDrop(): void {
       event.stopImmediatePropagation();
       if (event.type !== 'drop' || !file) return;
       document.getElementById('homework-links')?.focus();
-      void homeworkOf(app).gradeFile(file);
+      void getHomeworkController(app).gradeFile(file);
     };
     const listening = new AbortController();
     for (const type of ['dragover', 'drop'] as const)

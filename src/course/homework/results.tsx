@@ -1,35 +1,35 @@
 import { useEffect, useState } from 'react';
 import {
   csvTooLargeText,
-  detailsText,
-  exemptionNote,
-  identicalText,
-  readingNotes,
+  gradeDetailsText,
+  sameLinkNote,
+  identicalSubmittersText,
+  listParsingNotes,
   resultsCsv,
   studentName,
-  verdictsFor,
+  verdictsToCount,
 } from './formats/results.ts';
-import type { DescribeMiss, GradedRow, HomeworkVerdict } from './formats/results.ts';
+import type { DescribeMissedCondition, GradedRow, HomeworkVerdict } from './formats/results.ts';
 import { count } from '../../ui/text/format.ts';
 import { QuietButton, ToggleButton } from '../../ui/kit/buttons.tsx';
 import { PageSection } from '../../ui/kit/page.tsx';
 import { saveFile } from '../../ui/kit/save-file.ts';
 import { readingText } from '../lesson/views/lesson-text.ts';
-import type { TextProps } from './props.ts';
-import type { Grading } from './state.ts';
+import type { HomeworkTextProps } from './props.ts';
+import type { GradingState } from './state.ts';
 
 type Filter = 'all' | HomeworkVerdict | 'identical';
 
 const passes = (filter: Filter) => (row: GradedRow) =>
   filter === 'identical' ? row.identical.length > 1 : filter === 'all' || filter === row.verdict;
 
-export function Results({
+export function HomeworkResults({
   text,
   lessonText,
   task,
   submissions,
   rows,
-}: TextProps & Extract<Grading, { status: 'done' }>) {
+}: HomeworkTextProps & Extract<GradingState, { status: 'done' }>) {
   const { results } = text;
   const [filter, setFilter] = useState<Filter>('all');
   const [isRefused, setRefused] = useState(false);
@@ -38,25 +38,25 @@ export function Results({
     heading?.focus();
     heading?.scrollIntoView();
   }, []);
-  const describe: DescribeMiss = ({ condition: [name], value }) =>
+  const describe: DescribeMissedCondition = ({ condition: [name], value }) =>
     readingText(lessonText, name, { [name]: value });
   const save = (): void => {
     const csv = resultsCsv(text, submissions, rows, describe);
     if (csv === null) setRefused(true);
     else saveFile('grades.csv', new Blob([csv], { type: 'text/csv' }));
   };
-  const exemption = exemptionNote(text, task, rows);
+  const exemption = sameLinkNote(text, task, rows);
   // Hide the "Identical 0" filter if it would contradict the note about equal links, or if the task
   // is a puzzle, whose solutions are never compared.
   const countsIdentical = rows.some(passes('identical')) || !(exemption || 'puzzle' in task);
-  const filters: Filter[] = ['all', ...verdictsFor(rows)];
+  const filters: Filter[] = ['all', ...verdictsToCount(rows)];
   if (countsIdentical) filters.push('identical');
   const filterNames = { ...text.verdicts, all: results.all, identical: results.identicalOnly };
   return (
     <PageSection
       id="homework-results"
       title={results.title}
-      hint={readingNotes(text, submissions).join(' ') || undefined}
+      hint={listParsingNotes(text, submissions).join(' ') || undefined}
     >
       <div className="panel-views homework-filters">
         {filters.map((option) => (
@@ -96,7 +96,10 @@ function ResultRow({
   text,
   row,
   describe,
-}: Pick<TextProps, 'text'> & { readonly row: GradedRow; readonly describe: DescribeMiss }) {
+}: Pick<HomeworkTextProps, 'text'> & {
+  readonly row: GradedRow;
+  readonly describe: DescribeMissedCondition;
+}) {
   const { open, identical } = text.results;
   const name = studentName(text, row);
   return (
@@ -104,9 +107,9 @@ function ResultRow({
       <th scope="row">{name}</th>
       <td data-verdict={row.verdict}>{text.verdicts[row.verdict]}</td>
       <td>
-        {detailsText(text, row, describe)}
+        {gradeDetailsText(text, row, describe)}
         {row.identical.length > 1 && (
-          <strong>{` ${identical}: ${identicalText(text, row)}`}</strong>
+          <strong>{` ${identical}: ${identicalSubmittersText(text, row)}`}</strong>
         )}
       </td>
       <td>

@@ -1,12 +1,12 @@
 import type { App } from '../../app/state/app.ts';
-import { addressOf } from '../../app/state/destinations.ts';
+import { pageQueryParameter } from '../../app/state/destinations.ts';
 import { taskAddress } from './formats/task.ts';
-import type { PageContent } from '../../ui/kit/feature.ts';
-import { homeworkOf } from './state.ts';
+import type { ShareablePageContent } from '../../ui/kit/feature.ts';
+import { getHomeworkController } from './state.ts';
 
-export function shareContent(app: App): PageContent {
-  const { task } = homeworkOf(app).store.getState();
+export function homeworkShareContent(app: App): ShareablePageContent {
+  const { task } = getHomeworkController(app).store.getState();
   const address = task && taskAddress(task);
-  const [query = '', fragment = ''] = (address ?? `?${addressOf('homework')}`).split('#');
+  const [query = '', fragment = ''] = (address ?? `?${pageQueryParameter('homework')}`).split('#');
   return { kind: address ? 'task' : 'plain', link: { query, fragment } };
 }

@@ -4,25 +4,25 @@
  * are never stored.
  */
 import { createStore } from 'zustand/vanilla';
-import { lessonsOf } from '../lesson/lessons.ts';
-import { resumedItem, setResumed } from '../../app/my-work/resume.ts';
+import { lessonControllerOf } from '../lesson/lessons.ts';
+import { lastOpenedItem, setLastOpenedItem } from '../../app/my-work/resume.ts';
 import type { App } from '../../app/state/app.ts';
 import { perApp } from '../../app/state/per-app.ts';
 import type { WorkItem } from '../../app/state/work.ts';
-import { batchesOf } from './formats/batches.ts';
+import { groupIntoBatches } from './formats/batches.ts';
 import type { Grade } from './formats/grade.ts';
 import { gradedRows } from './formats/results.ts';
 import type { GradedRow } from './formats/results.ts';
-import { SUBMISSION_LIMITS, listTextOf, readSubmissions } from './formats/submissions.ts';
+import { SUBMISSION_LIMITS, readClassListFile, readSubmissions } from './formats/submissions.ts';
 import type { Submissions, SubmissionsProblem } from './formats/submissions.ts';
 import { readTask, taskAddress, taskFileText } from './formats/task.ts';
 import type { HomeworkTask } from './formats/task.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import type { PageTaskRunner } from '../../worker/tasks/client.ts';
-import { EMPTY_DRAFT } from './own-task.ts';
+import { EMPTY_TASK_DRAFT } from './own-task.ts';
 import type { TaskDraft } from './own-task.ts';
 
-export type Grading =
+export type GradingState =
   | { readonly status: 'idle' | 'waiting' | 'unreadable' | 'failed' }
   | { readonly status: 'refused'; readonly problem: SubmissionsProblem; readonly list: string }
   | {
@@ -42,13 +42,13 @@ interface HomeworkState {
   readonly task: HomeworkTask | null;
   readonly draft: TaskDraft;
   readonly pasted: string;
-  readonly grading: Grading;
+  readonly grading: GradingState;
 }
 
 class Homework {
   readonly store = createStore<HomeworkState>(() => ({
     task: null,
-    draft: EMPTY_DRAFT,
+    draft: EMPTY_TASK_DRAFT,
     pasted: '',
     grading: { status: 'idle' },
   }));
@@ -62,8 +62,8 @@ class Homework {
 
   constructor(app: App) {
     this.app = app;
-    this.runner = createTaskRunner({ openWorker: lessonsOf(app).grader.openWorker });
-    this.open(resumedItem(app, 'task'));
+    this.runner = createTaskRunner({ openWorker: lessonControllerOf(app).grader.openWorker });
+    this.open(lastOpenedItem(app, 'task'));
   }
 
   /**
@@ -72,7 +72,7 @@ class Homework {
    */
   open(item?: WorkItem): void {
     const read = item && readTask(item.text);
-    setResumed(this.app.storage, 'task', item?.id ?? null);
+    setLastOpenedItem(this.app.storage, 'task', item?.id ?? null);
     this.stop();
     this.grades.clear();
     this.store.setState({ task: read?.ok ? read.task : null });
@@ -89,7 +89,7 @@ class Homework {
     return true;
   }
 
-  stop(grading: Grading = { status: 'idle' }): void {
+  stop(grading: GradingState = { status: 'idle' }): void {
     this.runner.stop();
     this.store.setState({ grading });
   }
@@ -99,7 +99,7 @@ class Homework {
       return this.stop({ status: 'refused', problem: { kind: 'tooLarge' }, list: '' });
     const list = await file
       .arrayBuffer()
-      .then((bytes) => listTextOf(new Uint8Array(bytes)))
+      .then((bytes) => readClassListFile(new Uint8Array(bytes)))
       .catch(() => null);
     if (list?.ok) this.grade(list.value);
     else
@@ -129,7 +129,7 @@ class Homework {
       });
     showProgress();
     const task = this.store.getState().task!;
-    this.runner.start('gradeBatch', batchesOf(task, remaining()), {
+    this.runner.start('gradeBatch', groupIntoBatches(task, remaining()), {
       onResult: ([answer, grade]) => {
         grades.set(answer, grade);
         showProgress();
@@ -146,4 +146,4 @@ class Homework {
   }
 }
 
-export const homeworkOf = perApp((app) => new Homework(app));
+export const getHomeworkController = perApp((app) => new Homework(app));

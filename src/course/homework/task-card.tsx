@@ -1,23 +1,23 @@
-import { leftOutOf, taskAddress } from './formats/task.ts';
+import { omittedTestPart, taskAddress } from './formats/task.ts';
 import type { HomeworkTask } from './formats/task.ts';
-import { loadShare } from '../../ui/share/text/load.ts';
+import { loadShareMessages } from '../../ui/share/text/load.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
 import { useShell } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { ShareLink } from '../../ui/share/share-link.tsx';
-import type { TextProps } from './props.ts';
-import { homeworkOf } from './state.ts';
+import type { HomeworkTextProps } from './props.ts';
+import { getHomeworkController } from './state.ts';
 import { describeTask } from './task-text.ts';
 import '../../ui/share/share.css';
 
-export function TaskCard(props: TextProps & { readonly task: HomeworkTask }) {
+export function TaskCard(props: HomeworkTextProps & { readonly task: HomeworkTask }) {
   const { text, task } = props;
   const { app } = useShell();
-  const shareText = useLazy(loadShare);
+  const shareText = useLazy(loadShareMessages);
   const { title, goal } = describeTask(props, task);
   const address = taskAddress(task) ?? '';
   const [query = '', fragment = ''] = address.split('#');
-  const leftOut = 'challenge' in task && leftOutOf(task);
+  const leftOut = 'challenge' in task && omittedTestPart(task);
   return (
     <div className="homework-task">
       <div className="page-card">
@@ -26,7 +26,9 @@ export function TaskCard(props: TextProps & { readonly task: HomeworkTask }) {
           <a className="link" href={location.pathname + address} target="_blank" rel="noreferrer">
             {text.task.preview}
           </a>
-          <LinkButton onClick={() => homeworkOf(app).open()}>{text.task.change}</LinkButton>
+          <LinkButton onClick={() => getHomeworkController(app).open()}>
+            {text.task.change}
+          </LinkButton>
         </div>
       </div>
       <div>
@@ -35,7 +37,9 @@ export function TaskCard(props: TextProps & { readonly task: HomeworkTask }) {
         {leftOut && (
           <p className="second">
             {text.task.without[leftOut]}{' '}
-            <LinkButton onClick={() => homeworkOf(app).setTask({ ...task, search: {} }, title)}>
+            <LinkButton
+              onClick={() => getHomeworkController(app).setTask({ ...task, search: {} }, title)}
+            >
               {text.task.add[leftOut]}
             </LinkButton>
           </p>

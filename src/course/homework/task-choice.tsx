@@ -1,25 +1,25 @@
 import { useState } from 'react';
-import { WHITEBOARD } from '../../app/state/board.ts';
-import { NUMBERED } from '../lesson/talks.ts';
-import { textOfFile } from '../../app/persistence/documents.ts';
+import { WHITEBOARD_PANEL_ID } from '../../app/state/board.ts';
+import { SELF_STUDY_LESSONS } from '../lesson/talks.ts';
+import { readFileText } from '../../app/persistence/documents.ts';
 import { hasPanel } from '../../app/state/panels.ts';
 import { taskProblemText } from './formats/results.ts';
-import { challengeTasks, exercisesIn, puzzleTasks, readTask } from './formats/task.ts';
+import { challengeTasks, exerciseTasksOfLesson, puzzleTasks, readTask } from './formats/task.ts';
 import { LINK_LENGTH_MAX } from '../../formats/link/link.ts';
-import { loadProblems } from '../../ui/text/problems/load.ts';
+import { loadProblemMessages } from '../../ui/text/problems/load.ts';
 import { Button, ToggleButton } from '../../ui/kit/buttons.tsx';
 import { useShell } from '../../ui/kit/context.ts';
 import { FileButton } from '../../ui/kit/inputs.tsx';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { CardButton } from '../../ui/kit/page.tsx';
-import { OwnTask } from './own-task-form.tsx';
-import type { TextProps } from './props.ts';
-import { homeworkOf } from './state.ts';
+import { OwnTaskForm } from './own-task-form.tsx';
+import type { HomeworkTextProps } from './props.ts';
+import { getHomeworkController } from './state.ts';
 import { describeTask } from './task-text.ts';
 
 const SOURCES = ['own', 'builtIn', 'earlier'] as const;
 
-export function TaskChoice(props: TextProps) {
+export function TaskPicker(props: HomeworkTextProps) {
   const [source, setSource] = useState<(typeof SOURCES)[number]>('own');
   return (
     <>
@@ -34,18 +34,18 @@ export function TaskChoice(props: TextProps) {
           </ToggleButton>
         ))}
       </div>
-      {source === 'own' && <OwnTask {...props} />}
+      {source === 'own' && <OwnTaskForm {...props} />}
       {source === 'builtIn' && <BuiltInTasks {...props} />}
       {source === 'earlier' && <EarlierTask {...props} />}
     </>
   );
 }
 
-function BuiltInTasks(props: TextProps) {
-  const homework = homeworkOf(useShell().app);
+function BuiltInTasks(props: HomeworkTextProps) {
+  const homework = getHomeworkController(useShell().app);
   const tasks = [
-    ...(hasPanel('learn') ? NUMBERED.flatMap(({ id }) => exercisesIn(id)) : []),
-    ...(hasPanel(WHITEBOARD) ? puzzleTasks() : []),
+    ...(hasPanel('learn') ? SELF_STUDY_LESSONS.flatMap(({ id }) => exerciseTasksOfLesson(id)) : []),
+    ...(hasPanel(WHITEBOARD_PANEL_ID) ? puzzleTasks() : []),
     ...(hasPanel('code') ? challengeTasks() : []),
   ];
   return (
@@ -72,11 +72,11 @@ function BuiltInTasks(props: TextProps) {
   );
 }
 
-function EarlierTask(props: TextProps) {
+function EarlierTask(props: HomeworkTextProps) {
   const { text } = props;
   const { app } = useShell();
-  const homework = homeworkOf(app);
-  const problems = useLazy(loadProblems);
+  const homework = getHomeworkController(app);
+  const problems = useLazy(loadProblemMessages);
   const [link, setLink] = useState('');
   const [error, setError] = useState('');
   if (!problems) return null;
@@ -112,7 +112,7 @@ function EarlierTask(props: TextProps) {
       </label>
       <div className="panel-buttons">
         <Button type="submit">{text.task.use}</Button>
-        <FileButton onFile={(file) => textOfFile(file).then(choose)}>{text.task.file}</FileButton>
+        <FileButton onFile={(file) => readFileText(file).then(choose)}>{text.task.file}</FileButton>
       </div>
       {error && <p role="alert">{error}</p>}
     </form>

@@ -1,13 +1,13 @@
-import { linksIn } from './formats/submissions.ts';
+import { findLinkFragments } from './formats/submissions.ts';
 import { readTask, readTaskFile } from './formats/task.ts';
 import type { WorkItemOpener } from '../../ui/kit/feature.ts';
-import { homeworkOf } from './state.ts';
+import { getHomeworkController } from './state.ts';
 
-export const workForm: WorkItemOpener = {
+export const homeworkWorkItemOpener: WorkItemOpener = {
   kinds: ['task'],
   open(app, item) {
     if (item && !readTask(item.text).ok) return 'unreadable';
-    homeworkOf(app).open(item);
+    getHomeworkController(app).open(item);
     app.actions.openPanel('homework');
     return null;
   },
@@ -17,9 +17,9 @@ export const workForm: WorkItemOpener = {
   },
   openInvalidFile: () => 'unreadable',
   openOtherFile(app, file, text) {
-    const isTableOfLinks = /\.[ct]sv$/i.test(file.name) && linksIn(text).length > 0;
+    const isTableOfLinks = /\.[ct]sv$/i.test(file.name) && findLinkFragments(text).length > 0;
     if (!isTableOfLinks && !/\.xlsx$/i.test(file.name)) return false;
-    void homeworkOf(app).gradeFile(file);
+    void getHomeworkController(app).gradeFile(file);
     app.actions.openPanel('homework');
     return true;
   },

@@ -4,7 +4,7 @@
  */
 import { useEffect, useRef, useState } from 'react';
 import { browserFigurePorts } from '../figure/run/browser-ports.ts';
-import { placeOn } from '../../app/state/page-place.ts';
+import { pageLocationInUrl } from '../../app/state/page-place.ts';
 import type { Language } from '../../ui/text/load.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { Essay } from '../essay/essay.tsx';
@@ -12,8 +12,8 @@ import { LiveFigure } from '../essay/live-figure.tsx';
 import type { LiveFigureProps } from '../essay/live-figure.tsx';
 import { loadEssayText } from '../essay/text/load.ts';
 import { loadFigureHost } from '../figure/figure.tsx';
-import { whenNear } from '../figure/when-near.ts';
-import { LearnPage } from './learn-page.tsx';
+import { observeNearViewport } from '../figure/when-near.ts';
+import { LearnPageLayout } from './learn-page.tsx';
 
 async function load(language: Language) {
   const [text, host] = await Promise.all([
@@ -23,24 +23,24 @@ async function load(language: Language) {
   return { text, host };
 }
 
-export function CapPage() {
+export function CapEssayPage() {
   const { text, host } = usePanelChunk(load) ?? {};
   const isShown = text !== undefined;
   useEffect(() => {
-    const heading = isShown ? document.getElementById(placeOn('cap')) : null;
+    const heading = isShown ? document.getElementById(pageLocationInUrl('cap')) : null;
     heading?.focus({ preventScroll: true });
     heading?.scrollIntoView();
   }, [isShown]);
   if (!text || !host) return null;
   return (
-    <LearnPage title={text.title} introduction={text.subtitle}>
+    <LearnPageLayout title={text.title} introduction={text.subtitle}>
       <Essay
         text={text}
         siteUrl={host.siteUrl}
         Heading="h3"
         renderFigure={(figure) => <LazyFigure host={host} figure={figure} />}
       />
-    </LearnPage>
+    </LearnPageLayout>
   );
 }
 
@@ -52,7 +52,7 @@ function LazyFigure(props: LiveFigureProps) {
   const place = useRef<HTMLDivElement>(null);
   const [isNear, setNear] = useState(false);
   useEffect(
-    () => whenNear(place.current!, () => setNear(true), place.current!.closest('main')),
+    () => observeNearViewport(place.current!, () => setNear(true), place.current!.closest('main')),
     [],
   );
   return isNear ? <LiveFigure {...props} /> : <div className="run-figure" ref={place} />;

@@ -1,6 +1,6 @@
 import type { App } from '../../app/state/app.ts';
-import type { PageContent } from '../../ui/kit/feature.ts';
-import { ESSAY_PAGES } from '../essay/files.ts';
+import type { ShareablePageContent } from '../../ui/kit/feature.ts';
+import { ESSAY_FILE_NAMES } from '../essay/files.ts';
 import { publicUrl } from '../../ui/share/public-url.ts';
 
 /**
@@ -8,8 +8,8 @@ import { publicUrl } from '../../ui/share/public-url.ts';
  * smaller than the app and has its own link preview. The single-file build has no such page, so
  * there the link opens the essay inside the app.
  */
-export function essayShareContent({ store }: App): PageContent {
+export function essayShareContent({ store }: App): ShareablePageContent {
   const isFile = publicUrl() ? /\.html?$/.test(publicUrl()) : import.meta.env.MODE === 'single';
-  const query = isFile ? '?cap' : `cap/${ESSAY_PAGES[store.getState().language]}`;
+  const query = isFile ? '?cap' : `cap/${ESSAY_FILE_NAMES[store.getState().language]}`;
   return { kind: 'plain', link: { query, fragment: '' } };
 }

@@ -1,6 +1,6 @@
-import { COURSE_MARK, readMark } from '../../app/persistence/marks.ts';
+import { COURSE_MARK, readProgressMark } from '../../app/persistence/marks.ts';
 import type { Feature } from '../../ui/kit/feature.ts';
-import { TermPlace } from './glossary/term-place.tsx';
+import { LazyTermDialog } from './glossary/term-place.tsx';
 
 export const feature: Feature = {
   pages: [
@@ -22,7 +22,8 @@ export const feature: Feature = {
       parent: 'learn',
       title: { en: 'Practice', 'hi-Latn': 'Practice', hi: 'प्रैक्टिस' },
       load: async () => (await import('./practice/practice-page.tsx')).PracticePage,
-      loadShareContent: async () => (await import('./practice/practice-page.tsx')).shareContent,
+      loadShareContent: async () =>
+        (await import('./practice/practice-page.tsx')).practiceShareContent,
     },
     {
       id: 'library',
@@ -36,7 +37,7 @@ export const feature: Feature = {
       address: 'cap',
       parent: 'learn',
       title: { en: 'The CAP essay', 'hi-Latn': 'CAP par lekh', hi: 'CAP पर लेख' },
-      load: async () => (await import('./cap-page.tsx')).CapPage,
+      load: async () => (await import('./cap-page.tsx')).CapEssayPage,
       loadShareContent: async () => (await import('./cap-share.ts')).essayShareContent,
       formerIds: ['card', 'theorem'],
     },
@@ -64,14 +65,14 @@ export const feature: Feature = {
   ],
   sheets: [
     { id: 'intro', load: async () => (await import('./sheets/all.ts')).IntroPanel },
-    { id: 'parts', load: async () => (await import('./sheets/all.ts')).PartsPanel },
+    { id: 'parts', load: async () => (await import('./sheets/all.ts')).LessonMenuPanel },
     { id: 'solution', load: async () => (await import('./sheets/all.ts')).SolutionPanel },
-    { id: 'cells', load: async () => (await import('./sheets/all.ts')).CellsPanel },
+    { id: 'cells', load: async () => (await import('./sheets/all.ts')).AllSettingsPanel },
   ],
-  slots: { dialog: TermPlace },
+  slots: { dialog: LazyTermDialog },
   provides: {
     offerNextStep(app) {
-      if (!readMark(app.storage, COURSE_MARK)) return;
+      if (!readProgressMark(app.storage, COURSE_MARK)) return;
       // Ignore a failed download. The learner can still reach the next item of the course from the
       // Learn page.
       import('./course/offer.ts')
@@ -79,13 +80,13 @@ export const feature: Feature = {
         .catch(() => undefined);
     },
     loadBoardStories: async (language) =>
-      (await import('./board-stories.ts')).boardStories(language),
-    loadLessonFinder: async () => (await import('../lesson/lessons.ts')).lessonAt,
+      (await import('./board-stories.ts')).loadBoardStoryItems(language),
+    loadLessonFinder: async () => (await import('../lesson/lessons.ts')).resolveLinkedLesson,
     loadLessonStage: () => import('./lesson/lesson-column.tsx'),
   },
-  loadWorkForm: async () => (await import('./work-form.ts')).workForm,
+  loadWorkForm: async () => (await import('./work-form.ts')).lessonFileOpener,
   loadLearnEntries: async (language) =>
-    (await import('./library/entries.ts')).learnEntries(language),
+    (await import('./library/entries.ts')).loadLibraryEntries(language),
   loadSearchEntries: async (language) =>
-    (await import('./search-entries.ts')).searchEntries(language),
+    (await import('./search-entries.ts')).loadLearnSearchEntries(language),
 };

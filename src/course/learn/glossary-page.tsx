@@ -1,13 +1,13 @@
 /** All glossary entries, collapsed. `?glossary=quorum` expands that entry. */
 import { useEffect, useRef, useState } from 'react';
-import { placeOn } from '../../app/state/page-place.ts';
+import { pageLocationInUrl } from '../../app/state/page-place.ts';
 import { GLOSSARY_TERMS } from '../../ui/text/glossary-terms.ts';
 import { loadGlossary } from './glossary/text/load.ts';
 import type { GlossaryMessages } from './glossary/text/en.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
-import { LearnPage } from './learn-page.tsx';
-import { GlossaryEntry, Name } from './glossary/entry.tsx';
+import { LearnPageLayout } from './learn-page.tsx';
+import { GlossaryEntry, GlossaryTermName } from './glossary/entry.tsx';
 import { panelTitle } from '../../ui/kit/registry.ts';
 
 export function GlossaryPage() {
@@ -17,24 +17,24 @@ export function GlossaryPage() {
 
 function Glossary({ text }: { readonly text: GlossaryMessages }) {
   const { language } = useShell();
-  const [addressed] = useState(() => placeOn('glossary'));
+  const [addressed] = useState(() => pageLocationInUrl('glossary'));
   const start = useRef<HTMLElement>(null);
   useEffect(() => {
     start.current?.focus();
     start.current?.scrollIntoView();
   }, []);
   return (
-    <LearnPage title={panelTitle('glossary', language)}>
+    <LearnPageLayout title={panelTitle('glossary', language)}>
       <div className="glossary-terms">
         {GLOSSARY_TERMS.map((term) => (
           <details key={term} className="panel-row glossary-fold" open={term === addressed}>
             <summary ref={term === addressed ? start : null}>
-              <Name text={text} term={term} />
+              <GlossaryTermName text={text} term={term} />
             </summary>
             <GlossaryEntry text={text} term={term} />
           </details>
         ))}
       </div>
-    </LearnPage>
+    </LearnPageLayout>
   );
 }

@@ -1,27 +1,30 @@
 import { useEffect, useRef, useState } from 'react';
 import { builtInLesson } from '../lesson/talks.ts';
 import { BUILT_IN_NAMES } from '../../app/run/systems.ts';
-import { placeOn } from '../../app/state/page-place.ts';
+import { pageLocationInUrl } from '../../app/state/page-place.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
-import { LearnPage } from './learn-page.tsx';
-import { linkTerms } from '../../ui/kit/terms.tsx';
+import { LearnPageLayout } from './learn-page.tsx';
+import { linkGlossaryTerms } from '../../ui/kit/terms.tsx';
 import { Button, QuietButton } from '../../ui/kit/buttons.tsx';
 import { openSystem } from '../systems/story/open-system.ts';
 import { SystemLinks } from './system-links.tsx';
-import { useLessonTextContext, useLessons } from '../lesson/views/kit.ts';
+import { useLessonTextContext, useLessonController } from '../lesson/views/kit.ts';
 import type { LessonTextProps } from '../lesson/views/kit.ts';
-import { INTERVIEW, INTERVIEW_QUESTIONS } from '../content/chapters.ts';
-import { markEnded, rehearsedMark } from '../path/marks.ts';
-import { readMark, writeMark } from '../../app/persistence/marks.ts';
-import { Tick } from '../lesson/views/tick.tsx';
+import { INTERVIEW_ITEM, INTERVIEW_QUESTIONS } from '../content/chapters.ts';
+import { markEnded, rehearsedStorageKey } from '../path/marks.ts';
+import { readProgressMark, writeProgressMark } from '../../app/persistence/marks.ts';
+import { GoalStatusIcon } from '../lesson/views/tick.tsx';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 
-export type QuestionId = (typeof INTERVIEW_QUESTIONS)[number];
+export type InterviewQuestionId = (typeof INTERVIEW_QUESTIONS)[number];
 
 /** For each interview question, the system or the lesson step that demonstrates its answer. */
 export const INTERVIEW_DEMOS: Readonly<
-  Record<QuestionId, readonly [lesson: string, caption: string] | { readonly system: string }>
+  Record<
+    InterviewQuestionId,
+    readonly [lesson: string, caption: string] | { readonly system: string }
+  >
 > = {
   example: ['boards', 'line'],
   shop: { system: 'flipkart' },
@@ -42,7 +45,7 @@ export const INTERVIEW_DEMOS: Readonly<
  * it.
  */
 export const INTERVIEW_SYSTEMS: Readonly<
-  Record<QuestionId, readonly { readonly system: string }[]>
+  Record<InterviewQuestionId, readonly { readonly system: string }[]>
 > = {
   example: [{ system: 'trains' }, { system: 'monsoon-2023' }],
   shop: [{ system: 'flipkart' }, { system: 'irctc' }, { system: 'big-billion-days' }],
@@ -79,22 +82,22 @@ const loadEnglish = async () => (await import('./text/card/en.ts')).en.interview
 export function InterviewPage() {
   const context = useLessonTextContext();
   const { storage } = useShell().app;
-  const [addressed] = useState(() => placeOn('interview'));
+  const [addressed] = useState(() => pageLocationInUrl('interview'));
   const readRehearsed = () =>
-    INTERVIEW_QUESTIONS.filter((id) => readMark(storage, rehearsedMark(id)));
+    INTERVIEW_QUESTIONS.filter((id) => readProgressMark(storage, rehearsedStorageKey(id)));
   const [rehearsed, setRehearsed] = useState(readRehearsed);
   if (!context) return null;
   const { interview: text } = context.text;
   const total = INTERVIEW_QUESTIONS.length;
-  const rehearse = (questionId: QuestionId): void => {
-    writeMark(storage, rehearsedMark(questionId));
+  const rehearse = (questionId: InterviewQuestionId): void => {
+    writeProgressMark(storage, rehearsedStorageKey(questionId));
     const all = readRehearsed();
-    markEnded(storage, INTERVIEW, all.length === total);
+    markEnded(storage, INTERVIEW_ITEM, all.length === total);
     setRehearsed(all);
   };
   const done = rehearsed.length;
   return (
-    <LearnPage
+    <LearnPageLayout
       title={text.title}
       introduction={done > 0 ? text.progress({ done, total }) : text.means}
     >
@@ -108,7 +111,7 @@ export function InterviewPage() {
           onRehearsed={() => rehearse(asked)}
         />
       ))}
-    </LearnPage>
+    </LearnPageLayout>
   );
 }
 
@@ -134,7 +137,7 @@ export function InterviewQuestion({
   isRehearsed = false,
   onRehearsed,
 }: LessonTextProps & {
-  readonly questionId: QuestionId;
+  readonly questionId: InterviewQuestionId;
   readonly isInChapter?: boolean;
   /** The id of the question that the page's address names, if any. */
   readonly addressed?: string | undefined;
@@ -167,12 +170,12 @@ export function InterviewQuestion({
     >
       <summary ref={summary}>
         {isInChapter && `${text.title}: `}
-        {isRehearsed && <Tick status="met" label={text.rehearsed} />} <b>{question}</b>
+        {isRehearsed && <GoalStatusIcon status="met" label={text.rehearsed} />} <b>{question}</b>
       </summary>
       <p role="timer" className="learn-clock">
         {left !== null && left > 0 && text.left({ secondsLeft: left })}
       </p>
-      <p {...ANNOUNCED}>{left === 0 && linkTerms(answer)}</p>
+      <p {...ANNOUNCED}>{left === 0 && linkGlossaryTerms(answer)}</p>
       <div {...ANNOUNCED} lang="en">
         {isEnglishShown && english && language !== 'en' && (
           <p>
@@ -212,9 +215,9 @@ export function InterviewQuestion({
   );
 }
 
-function DemoButton(props: { readonly questionId: QuestionId; readonly label: string }) {
+function DemoButton(props: { readonly questionId: InterviewQuestionId; readonly label: string }) {
   const { app } = useShell();
-  const lessons = useLessons();
+  const lessons = useLessonController();
   const demo = INTERVIEW_DEMOS[props.questionId];
   const [id, key] = 'system' in demo ? [demo.system] : demo;
   const lesson = builtInLesson(id);

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { Page } from '../../ui/kit/page.tsx';
-import { addressOf } from '../../app/state/destinations.ts';
+import { pageQueryParameter } from '../../app/state/destinations.ts';
 import { useActions, useApp, useShell } from '../../ui/kit/context.ts';
 import { NavigationLink } from '../../ui/navigation/link.tsx';
 import { pagesUnder, panelTitle } from '../../ui/kit/registry.ts';
@@ -13,7 +13,7 @@ const COURSE = { id: 'learn', title: { en: 'Course', 'hi-Latn': 'Course', hi: 'à
 const TAB_OF: Readonly<Record<string, string>> = { interview: 'practice', databases: 'library' };
 
 /** The common layout of the pages in the Learn section, with the tabs that link them. */
-export function LearnPage(props: {
+export function LearnPageLayout(props: {
   readonly title: string;
   readonly introduction?: string;
   readonly children: ReactNode;
@@ -27,7 +27,7 @@ export function LearnPage(props: {
       {tabs.map(({ id: page, title }) => (
         <NavigationLink
           key={page}
-          to={addressOf(page)}
+          to={pageQueryParameter(page)}
           current={page === current && 'page'}
           onNavigate={() => openPanel(page)}
         >

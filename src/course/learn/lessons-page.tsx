@@ -1,6 +1,6 @@
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
-import { Course } from './course/course.tsx';
-import { LearnPage } from './learn-page.tsx';
+import { CourseOverview } from './course/course.tsx';
+import { LearnPageLayout } from './learn-page.tsx';
 import { useLessonTextContext } from '../lesson/views/kit.ts';
 import { loadCourseText } from '../path/text/load.ts';
 
@@ -9,8 +9,8 @@ export function LessonsPage() {
   const text = usePanelChunk(loadCourseText);
   if (!textContext || !text) return null;
   return (
-    <LearnPage title={textContext.text.menu.title}>
-      <Course text={text} textContext={textContext} />
-    </LearnPage>
+    <LearnPageLayout title={textContext.text.menu.title}>
+      <CourseOverview text={text} textContext={textContext} />
+    </LearnPageLayout>
   );
 }

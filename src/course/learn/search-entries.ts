@@ -6,26 +6,26 @@ import { DATABASE_MODELS } from '../content/answers/database-models.ts';
 import { DATABASES, DATABASE_IDS } from '../content/answers/databases.ts';
 import { CLASSIC_SCENES } from '../content/classics/index.ts';
 import { LESSONS } from '../content/lessons/index.ts';
-import { LISTED_STORIES } from '../content/stories/index.ts';
+import { STANDALONE_STORIES } from '../content/stories/index.ts';
 import type { Lesson, LessonStep } from '../../formats/lesson/types.ts';
-import { lessonsOf } from '../lesson/lessons.ts';
+import { lessonControllerOf } from '../lesson/lessons.ts';
 import { openPageAt } from '../../app/state/page-place.ts';
-import { loadJudge } from '../../ui/consistency/text/load.ts';
+import { loadCheckerMessages } from '../../ui/consistency/text/load.ts';
 import { MODEL_TERMS } from '../../ui/consistency/text/terms.ts';
 import { GLOSSARY_TERMS } from '../../ui/text/glossary-terms.ts';
 import type { Language } from '../../ui/text/load.ts';
 import { firstSentence, withoutPlaceholders } from '../../ui/kit/search-entry.ts';
 import type { SearchEntry, SearchPart } from '../../ui/kit/search-entry.ts';
-import { plainText } from '../essay/prose.tsx';
+import { stripEssayMarkup } from '../essay/prose.tsx';
 import { loadEssayText } from '../essay/text/load.ts';
-import { loadLearn } from '../lesson/views/text/load.ts';
-import { puzzleEntries } from './library/puzzle-entries.ts';
-import { rowsOf } from './databases/rows.ts';
-import { labelOf } from './databases/sentences.ts';
+import { loadLessonText } from '../lesson/views/text/load.ts';
+import { loadPuzzleEntries } from './library/puzzle-entries.ts';
+import { settingRowsOf } from './databases/rows.ts';
+import { settingLabel } from './databases/sentences.ts';
 import { loadRecordingWords } from './databases/text/load.ts';
-import { WALLET } from './databases/wallet.tsx';
-import { ENTRIES } from './glossary/entries.ts';
-import { openExample } from './glossary/examples.ts';
+import { WALLET_VIEW_NAME } from './databases/wallet.tsx';
+import { GLOSSARY_ENTRIES } from './glossary/entries.ts';
+import { openGlossaryExample } from './glossary/examples.ts';
 import { loadGlossary } from './glossary/text/load.ts';
 
 type Texts = Readonly<Record<string, string>>;
@@ -65,7 +65,7 @@ function lessonEntry(
   const openAt =
     (stepIndex: number): SearchPart['open'] =>
     ({ app }) =>
-      lessonsOf(app).start({ lesson, stepIndex });
+      lessonControllerOf(app).start({ lesson, stepIndex });
   return {
     kind,
     id: lesson.id,
@@ -84,12 +84,12 @@ function lessonEntry(
 }
 
 async function lessonEntries(language: Language): Promise<SearchEntry[]> {
-  const { lessons, interview } = await loadLearn(language);
+  const { lessons, interview } = await loadLessonText(language);
   const texts: Readonly<Record<string, Texts>> = lessons;
   return [
     ...LESSONS.map((lesson) => lessonEntry('lesson', lesson, texts[lesson.id]!)),
     ...CLASSIC_SCENES.map((scene) => lessonEntry('scene', scene, texts[scene.id]!)),
-    ...LISTED_STORIES.map((story) => lessonEntry('story', story, texts[story.id]!)),
+    ...STANDALONE_STORIES.map((story) => lessonEntry('story', story, texts[story.id]!)),
     ...Object.entries(interview.questions).map(([id, [question, answer]]): SearchEntry => ({
       kind: 'interview',
       id,
@@ -104,10 +104,10 @@ async function lessonEntries(language: Language): Promise<SearchEntry[]> {
 async function termEntries(language: Language): Promise<SearchEntry[]> {
   const [{ entries }, { ladder }] = await Promise.all([
     loadGlossary(language),
-    loadJudge(language),
+    loadCheckerMessages(language),
   ]);
   const terms = GLOSSARY_TERMS.map((term): SearchEntry => {
-    const [title] = ENTRIES[term];
+    const [title] = GLOSSARY_ENTRIES[term];
     const [gloss, definition] = entries[term];
     return {
       kind: 'term',
@@ -130,7 +130,8 @@ async function termEntries(language: Language): Promise<SearchEntry[]> {
         title,
         summary: means,
         text: [name],
-        open: (shell) => openExample(shell, ENTRIES.models[2]!, `${title}: ${means}`),
+        open: (shell) =>
+          openGlossaryExample(shell, GLOSSARY_ENTRIES.models[2]!, `${title}: ${means}`),
       };
     });
   return [...terms, ...models];
@@ -141,7 +142,7 @@ async function essayEntries(language: Language): Promise<SearchEntry[]> {
   return Object.entries({ ...sections, 'what-to-choose': choice }).map(
     ([id, { heading, before, after }]) => {
       const open: SearchPart['open'] = ({ app }) => openPageAt(app, 'cap', id);
-      const [first, ...others] = [...before, ...after].map(plainText);
+      const [first, ...others] = [...before, ...after].map(stripEssayMarkup);
       return {
         kind: 'essay',
         id,
@@ -168,8 +169,8 @@ async function databaseEntries(language: Language): Promise<SearchEntry[]> {
       summary,
       text: [CAP_LABELS, modelled!],
       open: ({ app }) => openPageAt(app, 'databases', id),
-      parts: rowsOf(text, id).map(({ id: setting, name, effect, model: run }) => ({
-        aliases: [name, labelOf(recorded, { database: id, setting })],
+      parts: settingRowsOf(text, id).map(({ id: setting, name, effect, model: run }) => ({
+        aliases: [name, settingLabel(recorded, { database: id, setting })],
         summary: `${name}: ${effect}`,
         text: [DATABASES[id].name, run ? text.anomalies[DATABASE_MODELS[run].anomalies] : ''],
         open: ({ app }) => openPageAt(app, 'databases', `${id}-${setting}`),
@@ -187,17 +188,17 @@ async function databaseEntries(language: Language): Promise<SearchEntry[]> {
   };
   const wallet: SearchEntry = {
     kind: 'page',
-    id: WALLET,
+    id: WALLET_VIEW_NAME,
     title: recorded.wallet.title,
     summary: firstSentence(recorded.wallet.advice),
-    open: ({ app }) => openPageAt(app, 'databases', WALLET),
+    open: ({ app }) => openPageAt(app, 'databases', WALLET_VIEW_NAME),
   };
   return [page, wallet, ...databases];
 }
 
-export async function searchEntries(language: Language): Promise<SearchEntry[]> {
+export async function loadLearnSearchEntries(language: Language): Promise<SearchEntry[]> {
   const all = await Promise.all(
-    [termEntries, lessonEntries, essayEntries, databaseEntries, puzzleEntries].map((load) =>
+    [termEntries, lessonEntries, essayEntries, databaseEntries, loadPuzzleEntries].map((load) =>
       load(language),
     ),
   );

@@ -1,12 +1,12 @@
 import { useShell } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
-import type { Load } from '../../ui/kit/lazy.ts';
-import type { Texts } from '../../ui/systems/load-system.ts';
+import type { ChunkLoader } from '../../ui/kit/lazy.ts';
+import type { SystemTextsByName } from '../../ui/systems/load-system.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
 import { openSystem } from '../systems/story/open-system.ts';
 
-const loadTexts: Load<Texts> = async (language) =>
-  (await import('../../ui/systems/load-system.ts')).loadTexts(language);
+const loadTexts: ChunkLoader<SystemTextsByName> = async (language) =>
+  (await import('../../ui/systems/load-system.ts')).loadAllSystemTexts(language);
 
 /** Links to systems, labelled with their names. Ids that are not built in are skipped. */
 export function SystemLinks(props: { readonly label: string; readonly ids: readonly string[] }) {

@@ -1,4 +1,4 @@
-import { lessonsOf } from '../lesson/lessons.ts';
+import { lessonControllerOf } from '../lesson/lessons.ts';
 import { readLessonText } from '../lesson/links.ts';
 import type { WorkItemOpener } from '../../ui/kit/feature.ts';
 
@@ -6,13 +6,13 @@ import type { WorkItemOpener } from '../../ui/kit/feature.ts';
  * Lets the My work page open a lesson file like any other file. Lessons are not saved in My work,
  * so the other members do nothing.
  */
-export const workForm: WorkItemOpener = {
+export const lessonFileOpener: WorkItemOpener = {
   kinds: [],
   open: () => 'unreadable',
   readFile: () => null,
   openOtherFile(app, _file, text) {
     const lesson = readLessonText(text);
-    if (lesson.ok) lessonsOf(app).startFromFile(lesson.value);
+    if (lesson.ok) lessonControllerOf(app).startFromFile(lesson.value);
     return lesson.ok;
   },
 };

@@ -3,21 +3,23 @@
  * the simulated results for every slider position, so that moving the slider is only a lookup.
  */
 import type { DialId } from '../content/dials/dials.ts';
-import type { DialTable } from '../content/dials/runs.ts';
-import type { OpenTaskWorker } from '../../engine/internal.ts';
+import type { DialResultTable } from '../content/dials/runs.ts';
+import type { TaskWorkerFactory } from '../../engine/internal.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import { openTaskWorker } from '../../worker/tasks/open-worker.ts';
 
-export type DialTables = (id: DialId) => Promise<DialTable>;
+export type DialTableLoader = (id: DialId) => Promise<DialResultTable>;
 
 /**
  * Returns a function that loads a dial's table. One worker computes the tables in the order
  * requested, and is stopped when the queue is empty. A failure is not cached, so the table can be
  * requested again.
  */
-export function createDialTables(openWorker: OpenTaskWorker = openTaskWorker): DialTables {
+export function createDialTableLoader(
+  openWorker: TaskWorkerFactory = openTaskWorker,
+): DialTableLoader {
   const runner = createTaskRunner({ openWorker, keepAlive: true });
-  const tables = new Map<DialId, Promise<DialTable>>();
+  const tables = new Map<DialId, Promise<DialResultTable>>();
   let last: Promise<unknown> = Promise.resolve();
   return (id) => {
     const known = tables.get(id);

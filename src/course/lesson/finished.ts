@@ -1,21 +1,21 @@
 import type { Lesson, LessonStep } from '../../formats/lesson/types.ts';
 import type { Storage } from '../../app/state/storage.ts';
-import { answerIn, builtInLesson } from './talks.ts';
+import { answerPlayedBy, builtInLesson } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
 import {
   hasEnded,
   isFinished,
   markEnded,
   markFinished,
-  markPlace,
-  placeIn,
+  advanceResumeIndex,
+  readResumeIndex,
 } from '../path/marks.ts';
-import { OPENING_MARK, readMark, writeMark } from '../../app/persistence/marks.ts';
-import { alwaysLesson } from '../content/lessons/modes.ts';
+import { OPENING_MARK, readProgressMark, writeProgressMark } from '../../app/persistence/marks.ts';
+import { alwaysAnswerLesson } from '../content/lessons/modes.ts';
 import { itemOfLesson } from '../content/classics/guided.ts';
 
 /** Returns the storage key which records that the learner has completed a step of a lesson. */
-export const solvedMark = ({ lesson, stepIndex }: LessonStepRef): string =>
+export const solvedStepKey = ({ lesson, stepIndex }: LessonStepRef): string =>
   `solved-${lesson.id}-${stepIndex}`;
 
 /**
@@ -23,7 +23,7 @@ export const solvedMark = ({ lesson, stepIndex }: LessonStepRef): string =>
  * answer to a common question, or for a user's own lesson.
  */
 const isRecorded = (lesson: Lesson, talkMinutes: number): boolean =>
-  builtInLesson(lesson.id) === lesson && !answerIn(lesson) && talkMinutes === 0;
+  builtInLesson(lesson.id) === lesson && !answerPlayedBy(lesson) && talkMinutes === 0;
 
 const asksSomething = ({ bet, exercise }: LessonStep): boolean => (bet ?? exercise) !== undefined;
 
@@ -34,7 +34,7 @@ const asksSomething = ({ bet, exercise }: LessonStep): boolean => (bet ?? exerci
  * and solved every exercise without being shown the solution. A lesson with no questions or
  * exercises is finished when every step has been played.
  */
-export class FinishedLessons {
+export class LessonCompletionTracker {
   private readonly storage: Storage;
 
   constructor(storage: Storage) {
@@ -51,7 +51,12 @@ export class FinishedLessons {
     const item = itemOfLesson(lesson);
     if (!lesson.steps.some(asksSomething)) this.recordSolved(stop, talkMinutes);
     if (!lesson.steps[stepIndex + 1]) markEnded(this.storage, item, this.isSolved(lesson));
-    else markPlace(this.storage, item, stepIndex + (lesson.steps[stepIndex]!.exercise ? 0 : 1));
+    else
+      advanceResumeIndex(
+        this.storage,
+        item,
+        stepIndex + (lesson.steps[stepIndex]!.exercise ? 0 : 1),
+      );
   }
 
   /**
@@ -61,8 +66,8 @@ export class FinishedLessons {
   recordSolved(stop: LessonStepRef, talkMinutes: number): void {
     if (!isRecorded(stop.lesson, talkMinutes)) return;
     const item = itemOfLesson(stop.lesson);
-    writeMark(this.storage, solvedMark(stop));
-    markPlace(this.storage, item, stop.stepIndex + 1);
+    writeProgressMark(this.storage, solvedStepKey(stop));
+    advanceResumeIndex(this.storage, item, stop.stepIndex + 1);
     if (hasEnded(this.storage, item) && this.isSolved(stop.lesson))
       markFinished(this.storage, item);
   }
@@ -86,7 +91,7 @@ export class FinishedLessons {
   stepToResume(lesson: Lesson): number {
     const item = itemOfLesson(lesson);
     if (hasEnded(this.storage, item)) return Math.max(0, this.firstUnsolvedStep(lesson));
-    const place = Math.max(placeIn(this.storage, item), this.firstNewStep(lesson));
+    const place = Math.max(readResumeIndex(this.storage, item), this.firstNewStep(lesson));
     return Math.min(place, lesson.steps.length - 1);
   }
 
@@ -96,7 +101,8 @@ export class FinishedLessons {
    * its first exercise.
    */
   private firstNewStep(lesson: Lesson): number {
-    const isRepeat = lesson === alwaysLesson && readMark(this.storage, OPENING_MARK) !== null;
+    const isRepeat =
+      lesson === alwaysAnswerLesson && readProgressMark(this.storage, OPENING_MARK) !== null;
     return isRepeat ? lesson.steps.findIndex(({ exercise }) => exercise) : 0;
   }
 
@@ -111,7 +117,7 @@ export class FinishedLessons {
       (step, stepIndex) =>
         stepIndex >= from &&
         (needsEveryStep || asksSomething(step)) &&
-        readMark(this.storage, solvedMark({ lesson, stepIndex })) !== '1',
+        readProgressMark(this.storage, solvedStepKey({ lesson, stepIndex })) !== '1',
     );
   }
 }

@@ -8,23 +8,23 @@
  * are published in `store`.
  */
 import { createStore } from 'zustand/vanilla';
-import { isAlike } from '../../formats/lesson/exercise-rules.ts';
-import { isSound } from '../model.ts';
+import { isEqualIgnoringKeyOrder } from '../../formats/lesson/exercise-rules.ts';
+import { isConsistentAndAvailable } from '../model.ts';
 import { scenesOf, solutionScene } from '../../formats/lesson/scenes.ts';
-import type { Run, OpenTaskWorker } from '../../engine/internal.ts';
+import type { Run, TaskWorkerFactory } from '../../engine/internal.ts';
 import type { Lesson } from '../../formats/lesson/types.ts';
-import type { ProofWorld } from '../model.ts';
+import type { ProofExecution } from '../model.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import type { App } from '../../app/state/app.ts';
-import { CLOSED, UNTRIED, stepOf } from './progress.ts';
-import type { Grading, UnplayableReason } from './progress.ts';
-import { referee } from './referee.ts';
-import { isOffTrack, isTryOver, pauseAt } from './tries.ts';
+import { NO_LESSON_OPEN, EMPTY_STEP_ATTEMPT, currentLessonStep } from './progress.ts';
+import type { LessonGradingState, UnplayableReason } from './progress.ts';
+import { watchExerciseGoal } from './referee.ts';
+import { isOffTrack, hasAttemptFailed, exercisePauseAtPlayhead } from './tries.ts';
 import type { LessonStepRef } from './talks.ts';
 
-export class Grader {
-  readonly store = createStore<Grading>(() => CLOSED);
-  readonly openWorker: OpenTaskWorker;
+export class LessonGrader {
+  readonly store = createStore<LessonGradingState>(() => NO_LESSON_OPEN);
+  readonly openWorker: TaskWorkerFactory;
   /**
    * The run from a shared link that represents an answer to the CAP proof exercise. That answer is
    * played as soon as the step's results are available.
@@ -35,20 +35,20 @@ export class Grader {
   private stopLessonTask: (() => void) | null = null;
   private stopStepTasks: (() => void)[] = [];
 
-  constructor(app: App, openWorker: OpenTaskWorker, onUnplayable: () => void) {
+  constructor(app: App, openWorker: TaskWorkerFactory, onUnplayable: () => void) {
     this.app = app;
     this.openWorker = openWorker;
     this.onUnplayable = onUnplayable;
   }
 
-  private get state(): Grading {
+  private get state(): LessonGradingState {
     return this.store.getState();
   }
 
   beginAttempt({ lesson, stepIndex }: LessonStepRef, talkMinutes: number): void {
     this.endAttempt();
     if (lesson !== this.state.lesson || this.state.refusalReason) this.gradeSteps(lesson);
-    this.store.setState({ ...UNTRIED, stepIndex, talkMinutes });
+    this.store.setState({ ...EMPTY_STEP_ATTEMPT, stepIndex, talkMinutes });
   }
 
   /**
@@ -57,11 +57,11 @@ export class Grader {
    */
   judgeAttempt(): void {
     const { app, openWorker, store } = this;
-    const { exercise } = stepOf(this.state)!;
+    const { exercise } = currentLessonStep(this.state)!;
     if (!exercise || exercise.capProof) return this.tryOtherSeeds();
     const scene = this.state.scenes[this.state.stepIndex]!;
     this.stopStepTasks.push(
-      referee({
+      watchExerciseGoal({
         app,
         openWorker,
         exercise,
@@ -79,8 +79,9 @@ export class Grader {
    */
   beforeAction(): void {
     const { store } = this.app;
-    if (isTryOver(this.state)) this.startNewTry();
-    else if (pauseAt(this.state, store.getState())) store.setState({ playing: true });
+    if (hasAttemptFailed(this.state)) this.startNewTry();
+    else if (exercisePauseAtPlayhead(this.state, store.getState()))
+      store.setState({ playing: true });
   }
 
   /**
@@ -105,7 +106,7 @@ export class Grader {
    */
   showSolution(): boolean {
     const { scenes, stepIndex, stepResults, shownSolution, settingsOutcomes } = this.state;
-    const exercise = stepOf(this.state)?.exercise;
+    const exercise = currentLessonStep(this.state)?.exercise;
     if (!exercise || shownSolution) return false;
     const scene = solutionScene(exercise, scenes[stepIndex]!);
     const answers = stepResults[stepIndex]?.desk?.judged;
@@ -122,7 +123,7 @@ export class Grader {
       // The lesson has already shown that replying with the old balance fails. So play the answer
       // that fails only in the run without the payment.
       const guess = answers.findIndex(({ worlds }) =>
-        worlds.every((world) => isSound(world) === world.pays),
+        worlds.every((world) => isConsistentAndAvailable(world) === world.pays),
       );
       this.tryProofAnswer(Math.max(0, guess));
     } else if (exercise.settings && !settingsOutcomes) {
@@ -156,8 +157,8 @@ export class Grader {
     const { worlds } = stepResults[stepIndex]!.desk!.judged[position]!;
     const isMeant =
       pays === undefined
-        ? (world: ProofWorld) => !isSound(world)
-        : (world: ProofWorld) => world.pays === pays;
+        ? (world: ProofExecution) => !isConsistentAndAvailable(world)
+        : (world: ProofExecution) => world.pays === pays;
     const shownProofRun = worlds.find(isMeant) ?? worlds[0]!;
     this.store.setState({
       triedAnswerIndexes: [...triedAnswerIndexes.filter((index) => index !== position), position],
@@ -178,14 +179,14 @@ export class Grader {
 
   close(): void {
     this.stopTasks();
-    this.store.setState(CLOSED, true);
+    this.store.setState(NO_LESSON_OPEN, true);
   }
 
   private readonly onError = (): void => this.refuse({ kind: 'failed' });
 
   private gradeSteps(lesson: Lesson): void {
     this.stopTasks();
-    this.store.setState({ ...CLOSED, lesson, scenes: scenesOf(lesson) });
+    this.store.setState({ ...NO_LESSON_OPEN, lesson, scenes: scenesOf(lesson) });
     const runner = createTaskRunner({ openWorker: this.openWorker });
     this.stopLessonTask = runner.stop;
     runner.start('lessonSteps', [lesson], {
@@ -208,7 +209,7 @@ export class Grader {
     if (!answerFromLink || !judged) return;
     this.answerFromLink = null;
     for (const [position, { worlds }] of judged.entries()) {
-      const world = worlds.find(({ run }) => isAlike(run, answerFromLink));
+      const world = worlds.find(({ run }) => isEqualIgnoringKeyOrder(run, answerFromLink));
       if (world) return this.tryProofAnswer(position, world.pays);
     }
   }

@@ -15,7 +15,7 @@ const STEPS: Readonly<Record<string, DialId>> = {
   'sunny/afterwards': 'distance',
 };
 
-export const dialAt = (lesson: Lesson, stepIndex: number): DialId | undefined =>
+export const dialForStep = (lesson: Lesson, stepIndex: number): DialId | undefined =>
   builtInLesson(lesson.id) === lesson
     ? STEPS[`${lesson.id}/${lesson.steps[stepIndex]?.caption}`]
     : undefined;

@@ -1,20 +1,20 @@
 /**
- * Converts the steps of a lesson or a classroom talk into the `Step` objects that the app's player
+ * Converts the steps of a lesson or a classroom talk into the `ScriptStep` objects that the app's player
  * runs.
  */
 import { DIALS } from '../content/dials/dials.ts';
-import { isAlike } from '../../formats/lesson/exercise-rules.ts';
-import type { Action } from '../../engine/internal.ts';
+import { isEqualIgnoringKeyOrder } from '../../formats/lesson/exercise-rules.ts';
+import type { DemoAction } from '../../engine/internal.ts';
 import type { Lesson, LessonIntervention, LessonStep } from '../../formats/lesson/types.ts';
 import type { Scene } from '../../formats/lesson/scenes.ts';
-import type { Step } from '../../app/player/script.ts';
-import type { LessonPlace } from '../../app/state/state.ts';
-import { dialAt } from './lesson-dials.ts';
+import type { ScriptStep } from '../../app/player/script.ts';
+import type { LessonPosition } from '../../app/state/state.ts';
+import { dialForStep } from './lesson-dials.ts';
 import { RECORDINGS_LESSON } from '../content/lessons/recordings.ts';
-import { builtInLesson, isBrief, stopBeside } from './talks.ts';
+import { builtInLesson, isShortLesson, adjacentLessonStep } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
 
-export const lessonPlaceOf = (lesson: Lesson, step: number, talkMinutes = 0): LessonPlace => ({
+export const lessonPlaceOf = (lesson: Lesson, step: number, talkMinutes = 0): LessonPosition => ({
   source: builtInLesson(lesson.id) === lesson ? lesson.id : lesson,
   step,
   talkMinutes,
@@ -38,7 +38,7 @@ const DIAGRAMS: readonly (string | undefined)[] = ['tries', 'silence', 'leaders'
  */
 export const showsDiagram = (lesson: Lesson, stepIndex: number): boolean =>
   lesson === RECORDINGS_LESSON ||
-  dialAt(lesson, stepIndex) !== undefined ||
+  dialForStep(lesson, stepIndex) !== undefined ||
   DIAGRAMS.includes(lesson.steps[stepIndex]?.figure?.kind) ||
   ['sequence', 'terms'].includes(mechanismAt(lesson, stepIndex)?.view ?? '');
 
@@ -57,34 +57,34 @@ const startsAutomatically = (step: LessonStep): boolean =>
  * requested cables is accepted, because a single drag cannot always cross every cable of a
  * partition.
  */
-function isRequestedAction(asked: LessonIntervention, action: Action): boolean {
+function isRequestedAction(asked: LessonIntervention, action: DemoAction): boolean {
   if (action.kind === 'repair') return asked.kind === 'heal';
   if (action.kind !== asked.kind) return false;
   if ('fibres' in asked && 'fibres' in action)
     return action.fibres.every((fibre) => asked.fibres.includes(fibre));
   if (asked.kind === 'invoke' && action.kind === 'invoke')
     return action.client === asked.client && action.request.kind === asked.request.kind;
-  return isAlike({ ...action, after: 0 }, { ...asked, after: 0 });
+  return isEqualIgnoringKeyOrder({ ...action, after: 0 }, { ...asked, after: 0 });
 }
 
 /**
  * Returns the step options that let the learner trigger a step by performing its first action on
  * the map. The step then plays as scripted, so that its captions stay true.
  */
-const gateFor = (asked: LessonIntervention): Pick<Step, 'accept' | 'askedCables'> => ({
+const gateFor = (asked: LessonIntervention): Pick<ScriptStep, 'accept' | 'askedCables'> => ({
   accept: (action) => isRequestedAction(asked, action) || { key: 'locked', parameters: {} },
   ...(asked.kind === 'cut' && { askedCables: asked.fibres }),
 });
 
 /**
- * Builds the player's `Step` for one step of a lesson. The result has no actions of its own,
+ * Builds the player's `ScriptStep` for one step of a lesson. The result has no actions of its own,
  * because the run in the step's `Scene` already contains the step's interventions.
  */
 export function compileLessonStep(
   stop: LessonStepRef,
   { run, from, until, before, part }: Scene,
   talkMinutes: number,
-): Step {
+): ScriptStep {
   const { lesson, stepIndex: index } = stop;
   const {
     caption,
@@ -101,10 +101,10 @@ export function compileLessonStep(
   const isReplay = changes !== undefined && !restart && !exercise && until === from;
   const id = `${lesson.id}/${index}`;
   const isExercise = exercise !== undefined && !exercise.capProof;
-  const next = stopBeside(stop, talkMinutes, 1);
+  const next = adjacentLessonStep(stop, talkMinutes, 1);
   const following = lesson.steps[index + 1];
   const precedesBet = following?.bet && !following.restart;
-  const dial = dialAt(lesson, index);
+  const dial = dialForStep(lesson, index);
   const advancesAutomatically =
     gate &&
     !bet &&
@@ -112,12 +112,12 @@ export function compileLessonStep(
     next?.lesson === lesson &&
     // Do not advance automatically to a dial (an interactive figure), which would hide the map
     // before the learner has seen this step's result.
-    !dialAt(lesson, next.stepIndex) &&
+    !dialForStep(lesson, next.stepIndex) &&
     startsAutomatically(lesson.steps[next.stepIndex]!);
   return {
     id,
     lessonPlace: lessonPlaceOf(lesson, index, talkMinutes),
-    addsEntry: talkMinutes > 0 || !isBrief(lesson),
+    addsEntry: talkMinutes > 0 || !isShortLesson(lesson),
     start: { run, at: from },
     ...(gate && { prompt: 'next' }),
     ...(gate && interventions?.[0] && gateFor(interventions[0])),

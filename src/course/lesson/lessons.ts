@@ -1,56 +1,56 @@
 /**
  * The controller that opens and navigates lessons and classroom talks.
  *
- * It compiles the lesson's steps into a script for the app's player, and hooks the `Grader` and the
+ * It compiles the lesson's steps into a script for the app's player, and hooks the `LessonGrader` and the
  * saved progress into each step. It also adds browser history entries, decides where to go after
  * the last step, and opens a lesson that arrives in a link. While a scripted step plays, the run on
  * screen must stay the one that its caption describes.
  */
 import { isSameRun } from '../../engine/internal.ts';
-import { isAlike } from '../../formats/lesson/exercise-rules.ts';
+import { isEqualIgnoringKeyOrder } from '../../formats/lesson/exercise-rules.ts';
 import { parseLesson } from '../model.ts';
 import { scenesOf } from '../../formats/lesson/scenes.ts';
-import type { Parsed, OpenTaskWorker } from '../../engine/internal.ts';
+import type { Parsed, TaskWorkerFactory } from '../../engine/internal.ts';
 import type { Lesson, LessonStep } from '../../formats/lesson/types.ts';
 import { openTaskWorker } from '../../worker/tasks/open-worker.ts';
-import { followAnswers } from './answer-address.ts';
-import { createDialTables } from './dial-tables.ts';
-import type { DialTables } from './dial-tables.ts';
-import { openOrHoldCode } from '../../app/run/held-code.ts';
-import type { Script, ScriptState, Step } from '../../app/player/script.ts';
+import { syncAnswerUrl } from './answer-address.ts';
+import { createDialTableLoader } from './dial-tables.ts';
+import type { DialTableLoader } from './dial-tables.ts';
+import { openAfterCodeConsent } from '../../app/run/held-code.ts';
+import type { Script, ScriptState, ScriptStep } from '../../app/player/script.ts';
 import { returnToOrigin } from '../../app/state/origin.ts';
 import type { App } from '../../app/state/app.ts';
 import { perApp } from '../../app/state/per-app.ts';
-import type { LessonPlace } from '../../app/state/state.ts';
-import { FinishedLessons } from './finished.ts';
-import { Grader } from './grader.ts';
+import type { LessonPosition } from '../../app/state/state.ts';
+import { LessonCompletionTracker } from './finished.ts';
+import { LessonGrader } from './grader.ts';
 import { compileLessonStep, isRemark } from './lesson-steps.ts';
-import { isDone, isHomework, owesAnswer } from './progress.ts';
+import { isExerciseDone, isHomework, hasUnshownSolution } from './progress.ts';
 import {
-  TALK_END,
-  answerIn,
+  TALK_END_STEP_ID,
+  answerPlayedBy,
   builtInLesson,
-  endsOnTrying,
-  indexOfStop,
-  isBrief,
-  stopBeside,
-  stopsOf,
+  endsWithTryItYourself,
+  indexOfLessonStep,
+  isShortLesson,
+  adjacentLessonStep,
+  stepsOfTalk,
 } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
-import { pauseAt, pausesIn } from './tries.ts';
+import { exercisePauseAtPlayhead, exercisePausesIn } from './tries.ts';
 import { inLesson, currentLessonPlace } from '../../app/player/guided.ts';
 import { lessonPlaceholder } from '../../app/player/lesson-placeholder.ts';
 import type { CourseItem } from '../content/chapters.ts';
 import { continueCourseWith } from '../path/open-item.ts';
-import { guidedId, itemOfLesson } from '../content/classics/guided.ts';
-import { showOnBoard } from '../../app/state/board.ts';
-import { boardRunAt } from './stories.ts';
+import { guidedSceneId, itemOfLesson } from '../content/classics/guided.ts';
+import { showOnWhiteboard } from '../../app/state/board.ts';
+import { whiteboardRunForStep } from './stories.ts';
 
 /**
  * Resolves the lesson that a link refers to, which is either the id of a built-in lesson or a whole
  * lesson to be validated.
  */
-export function lessonAt({ source }: LessonPlace): Parsed<Lesson> {
+export function resolveLinkedLesson({ source }: LessonPosition): Parsed<Lesson> {
   if (typeof source !== 'string') return parseLesson(source);
   const value = builtInLesson(source);
   const parameters = { what: 'lesson', id: source.slice(0, 40) };
@@ -70,28 +70,28 @@ const needsTime = ({ exercise }: LessonStep): boolean =>
 function scriptStepsFor(stop: LessonStepRef, talkMinutes: number): readonly LessonStepRef[] {
   const { lesson } = stop;
   if (talkMinutes === 0) return lesson.steps.map((_, stepIndex) => ({ lesson, stepIndex }));
-  return indexOfStop(stopsOf(talkMinutes), stop) < 0 ? [stop] : stopsOf(talkMinutes);
+  return indexOfLessonStep(stepsOfTalk(talkMinutes), stop) < 0 ? [stop] : stepsOfTalk(talkMinutes);
 }
 
 class Lessons {
-  readonly grader: Grader;
-  readonly finished: FinishedLessons;
-  readonly dialTables: DialTables;
+  readonly grader: LessonGrader;
+  readonly finished: LessonCompletionTracker;
+  readonly dialTables: DialTableLoader;
   private readonly app: App;
   private script: Script | null = null;
   private afterPreview: (() => void) | null = null;
 
-  constructor(app: App, openWorker: OpenTaskWorker) {
+  constructor(app: App, openWorker: TaskWorkerFactory) {
     this.app = app;
-    this.grader = new Grader(app, openWorker, () => this.showRefusal());
-    this.dialTables = createDialTables(openWorker);
-    this.finished = new FinishedLessons(app.storage);
+    this.grader = new LessonGrader(app, openWorker, () => this.showRefusal());
+    this.dialTables = createDialTableLoader(openWorker);
+    this.finished = new LessonCompletionTracker(app.storage);
     this.grader.store.subscribe((grading) => {
       const { lesson, stepIndex, talkMinutes, wasAnswerShown } = grading;
-      if (lesson && !wasAnswerShown && isDone(grading))
+      if (lesson && !wasAnswerShown && isExerciseDone(grading))
         this.finished.recordSolved({ lesson, stepIndex }, talkMinutes);
     });
-    followAnswers(app);
+    syncAnswerUrl(app);
     // Defer to a microtask, because opening a link sets the lesson first and the run afterwards,
     // and both are needed.
     const follow = (): void => queueMicrotask(() => this.openLinkedLesson());
@@ -112,20 +112,21 @@ class Lessons {
     const isStep = isOpen || (state.page === null && (state.panel !== null || talkMinutes > 0));
     if (!inLesson(state)) actions.beginVisit();
     else if (!isStep) actions.pushHistoryEntry();
-    else if (!isOpen || talkMinutes > 0 || !isBrief(stop.lesson)) actions.pushHistoryEntry('step');
+    else if (!isOpen || talkMinutes > 0 || !isShortLesson(stop.lesson))
+      actions.pushHistoryEntry('step');
     actions.openPanel(null);
     this.open(stop, talkMinutes);
   }
 
   /** Opens an item of the course at the step where the learner left off. */
   resume(item: CourseItem): void {
-    const lesson = builtInLesson(guidedId(item.id)) ?? builtInLesson(item.id)!;
+    const lesson = builtInLesson(guidedSceneId(item.id)) ?? builtInLesson(item.id)!;
     this.start({ lesson, stepIndex: this.finished.stepToResume(lesson) });
   }
 
   startFromFile(lesson: Lesson): void {
     const content = { run: scenesOf(lesson)[0]!.run, steps: lesson.steps };
-    openOrHoldCode(this.app, content, () => this.start({ lesson, stepIndex: 0 }));
+    openAfterCodeConsent(this.app, content, () => this.start({ lesson, stepIndex: 0 }));
   }
 
   /**
@@ -145,7 +146,7 @@ class Lessons {
     const { lesson, talkMinutes } = this.grader.store.getState();
     const { isPresenterPaced, embedded } = this.app.store.getState();
     const isInCourse =
-      lesson !== null && builtInLesson(lesson.id) === lesson && !endsOnTrying(lesson);
+      lesson !== null && builtInLesson(lesson.id) === lesson && !endsWithTryItYourself(lesson);
     return isInCourse && talkMinutes === 0 && !isPresenterPaced && !embedded;
   }
 
@@ -169,7 +170,7 @@ class Lessons {
     const steps = stops.map((stepRef) => this.gradedStep(stepRef, talkMinutes));
     const isWholeTalk = talkMinutes > 0 && stops.length > 1;
     const end = {
-      id: TALK_END,
+      id: TALK_END_STEP_ID,
       addsEntry: true,
       pauseMs: Infinity,
       lessonPlace: steps.at(-1)!.lessonPlace!,
@@ -186,7 +187,7 @@ class Lessons {
       onExit: this.onExit,
     };
     if (this.app.store.getState().comparedRuns.length > 0) this.app.actions.compare([]);
-    this.app.player.play(this.script, indexOfStop(stops, stop), keepRun);
+    this.app.player.play(this.script, indexOfLessonStep(stops, stop), keepRun);
   }
 
   private readonly onExit = (successor: Script | null): void => {
@@ -195,7 +196,7 @@ class Lessons {
     this.grader.close();
   };
 
-  private gradedStep(stop: LessonStepRef, talkMinutes: number): Step {
+  private gradedStep(stop: LessonStepRef, talkMinutes: number): ScriptStep {
     const { store, actions } = this.app;
     const written = stop.lesson.steps[stop.stepIndex]!;
     const scene = scenesOf(stop.lesson)[stop.stepIndex]!;
@@ -207,7 +208,7 @@ class Lessons {
       beforeAction: () => this.grader.beforeAction(),
       nextPause: ({ run, playhead }) =>
         Math.min(
-          ...pausesIn(this.grader.store.getState(), run).flatMap(({ at }) =>
+          ...exercisePausesIn(this.grader.store.getState(), run).flatMap(({ at }) =>
             at > playhead ? at : [],
           ),
         ),
@@ -243,13 +244,14 @@ class Lessons {
     const { playhead, isPresenterPaced } = this.app.store.getState();
     const grading = this.grader.store.getState();
     const end = grading.shownSolution?.until ?? 0;
-    if (owesAnswer(grading)) {
+    if (hasUnshownSolution(grading)) {
       // Consume the click even if nothing can be shown yet. The worker may still be computing the
       // answers to the proof exercise, and the lesson must not skip them.
       this.grader.showSolution();
       return true;
     }
-    if (playhead >= end) return isPresenterPaced && !isDone(grading) && this.grader.showSolution();
+    if (playhead >= end)
+      return isPresenterPaced && !isExerciseDone(grading) && this.grader.showSolution();
     this.app.actions.seekAndPause(end);
     return true;
   }
@@ -269,8 +271,8 @@ class Lessons {
   /** Navigates past the last (`direction` 1) or first (-1) step of the script. */
   private goBeyond(edge: LessonStepRef, talkMinutes: number, direction: 1 | -1): void {
     const { actions, player } = this.app;
-    const next = stopBeside(edge, talkMinutes, direction);
-    const board = endsOnTrying(edge.lesson) && boardRunAt(edge);
+    const next = adjacentLessonStep(edge, talkMinutes, direction);
+    const board = endsWithTryItYourself(edge.lesson) && whiteboardRunForStep(edge);
     if (this.isSelfStudy()) {
       if (direction > 0) continueCourseWith(async () => this, this.app, itemOfLesson(edge.lesson));
       else this.leave();
@@ -279,8 +281,8 @@ class Lessons {
       this.open(next, talkMinutes, direction > 0 && this.commentsOnRun(next));
     } else if (direction < 0 && talkMinutes > 0) actions.openPanel('intro');
     else if (direction < 0) player.restartStep();
-    else if (board) showOnBoard(this.app, board);
-    else if (answerIn(edge.lesson)) {
+    else if (board) showOnWhiteboard(this.app, board);
+    else if (answerPlayedBy(edge.lesson)) {
       actions.pushHistoryEntry();
       actions.adoptRun();
     } else if (isHomework(edge.lesson)) actions.openPanel('solution');
@@ -297,7 +299,10 @@ class Lessons {
     const { step, stopAt, phase } = now.guided!;
     if (now.comparedRuns.length > 0 && now.comparedRuns !== before.comparedRuns)
       actions.compare([]);
-    if (now.playhead > before.playhead && pauseAt(this.grader.store.getState(), now))
+    if (
+      now.playhead > before.playhead &&
+      exercisePauseAtPlayhead(this.grader.store.getState(), now)
+    )
       this.app.store.setState({ playing: false });
     if (stopAt === null || !step.start) return;
     const start = (phase === 'waiting' && step.promptOver) || step.start;
@@ -312,13 +317,13 @@ class Lessons {
     const { guided, run, playhead } = this.app.store.getState();
     const place = guided?.step.lessonPlace;
     if (!place || guided.script === this.script) return;
-    const parsed = lessonAt(place);
+    const parsed = resolveLinkedLesson(place);
     if (!parsed.ok) return this.grader.refuse({ kind: 'unfit', problem: parsed.problem });
     const lesson = parsed.value;
     const stepIndex = Math.min(place.step, lesson.steps.length - 1);
     const scene = scenesOf(lesson)[stepIndex]!;
     const { exercise } = lesson.steps[stepIndex]!;
-    const isChanged = playhead > scene.until || !isAlike(run, scene.run);
+    const isChanged = playhead > scene.until || !isEqualIgnoringKeyOrder(run, scene.run);
     this.open(
       { lesson, stepIndex },
       place.talkMinutes,
@@ -340,6 +345,6 @@ class Lessons {
 }
 
 /** Returns the lesson controller of an app, creating it on first use. */
-export const lessonsOf = perApp(
-  (app, openWorker: OpenTaskWorker = openTaskWorker) => new Lessons(app, openWorker),
+export const lessonControllerOf = perApp(
+  (app, openWorker: TaskWorkerFactory = openTaskWorker) => new Lessons(app, openWorker),
 );

@@ -1,9 +1,9 @@
-import { migratedLesson } from '../../engine/internal.ts';
+import { migrateLesson } from '../../engine/internal.ts';
 import { parseLesson } from '../model.ts';
 import { scenesOf } from '../../formats/lesson/scenes.ts';
 import type { Parsed } from '../../engine/internal.ts';
 import type { Lesson } from '../../formats/lesson/types.ts';
-import { readMigrated } from '../../formats/scenario/migrated-json.ts';
+import { parseMigratedJson } from '../../formats/scenario/migrated-json.ts';
 import { encodeLink } from '../../formats/link/link.ts';
 import { lessonPlaceOf } from './lesson-steps.ts';
 import type { StepAttempt } from './progress.ts';
@@ -13,7 +13,7 @@ import type { LessonStepRef } from './talks.ts';
  * Returns the URL fragment that opens a lesson step, or the given attempt at its exercise. Returns
  * '' if the link would be too long.
  */
-export function fragmentOf(
+export function lessonStepFragment(
   { lesson, stepIndex }: LessonStepRef,
   tried: StepAttempt['solution'] = null,
 ): string {
@@ -27,5 +27,5 @@ export function fragmentOf(
 
 /** Parses a lesson file. Comments and trailing commas are allowed, as in scenario files. */
 export function readLessonText(text: string): Parsed<Lesson> {
-  return readMigrated(text, migratedLesson, parseLesson);
+  return parseMigratedJson(text, migrateLesson, parseLesson);
 }

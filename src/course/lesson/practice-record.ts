@@ -2,7 +2,7 @@
  * Stores which kinds of practice question the learner has answered wrongly, so that they can be
  * asked again.
  */
-import { orNull } from '../../app/my-work/library.ts';
+import { tryOrNull } from '../../app/my-work/library.ts';
 import type { Storage } from '../../app/state/storage.ts';
 
 const KEY = 'cap-local-practice';
@@ -30,8 +30,8 @@ function entriesOf(data: unknown) {
     });
 }
 
-export const practiceRecordIn = (storage: Storage): PracticeRecord =>
-  Object.fromEntries(entriesOf(orNull((): unknown => JSON.parse(storage.getItem(KEY) ?? ''))));
+export const readPracticeRecord = (storage: Storage): PracticeRecord =>
+  Object.fromEntries(entriesOf(tryOrNull((): unknown => JSON.parse(storage.getItem(KEY) ?? ''))));
 
 /**
  * Merges `data` into the stored record. The later timestamp always wins, so that neither another
@@ -40,16 +40,16 @@ export const practiceRecordIn = (storage: Storage): PracticeRecord =>
 export function mergePracticeRecord(storage: Storage, data: unknown): void {
   const added = entriesOf(data);
   if (added.length === 0) return;
-  const record = practiceRecordIn(storage);
+  const record = readPracticeRecord(storage);
   for (const [kind, entry] of added) {
     const own = record[kind] ?? entry;
     const solvedAt = Math.max(entry.solvedAt, own.solvedAt);
     record[kind] = { ...(entry.missedAt > own.missedAt ? entry : own), solvedAt };
   }
-  orNull(() => storage.setItem(KEY, JSON.stringify(record)));
+  tryOrNull(() => storage.setItem(KEY, JSON.stringify(record)));
 }
 
-export const recordAnswer = (
+export const recordPracticeAnswer = (
   storage: Storage,
   kind: string,
   isRight: boolean,
@@ -65,7 +65,7 @@ const dayOf = (time: number): number => new Date(time).setHours(0, 0, 0, 0);
  * answered correctly on a later day, because a right answer minutes after the explanation proves
  * little.
  */
-export const dueKinds = (storage: Storage): string[] =>
-  Object.entries(practiceRecordIn(storage))
+export const questionKindsDueForReview = (storage: Storage): string[] =>
+  Object.entries(readPracticeRecord(storage))
     .filter(([, { missedAt, solvedAt }]) => missedAt > 0 && dayOf(solvedAt) <= dayOf(missedAt))
     .map(([kind]) => kind);

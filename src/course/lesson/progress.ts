@@ -1,10 +1,10 @@
 import { settingCombinations } from '../../formats/lesson/exercise-rules.ts';
 import type { Micros, Problem, Run } from '../../engine/internal.ts';
-import type { SettingsOutcome, StepResult, ProofWorld } from '../model.ts';
-import type { ExerciseConduct } from '../../formats/lesson/exercise-rules.ts';
+import type { SettingsOutcome, StepResult, ProofExecution } from '../model.ts';
+import type { ExerciseRulesResult } from '../../formats/lesson/exercise-rules.ts';
 import type { Lesson, LessonStep, LessonReadings } from '../../formats/lesson/types.ts';
 import type { Scene } from '../../formats/lesson/scenes.ts';
-import type { Guided } from '../../app/player/script.ts';
+import type { GuidedState } from '../../app/player/script.ts';
 
 /**
  * The reason why a lesson cannot be played: it is invalid (`unfit`), a question is ambiguous
@@ -26,7 +26,7 @@ export interface StepAttempt {
   /** The latest metrics of the learner's run (`readings`), and whether it follows the exercise's rules (`conduct`). */
   readonly latestJudgement: {
     readonly readings: LessonReadings;
-    readonly conduct: ExerciseConduct;
+    readonly conduct: ExerciseRulesResult;
     /**
      * True if the learner has acted in this run, or has changed a mode or a setting, even if they
      * then changed it back.
@@ -43,7 +43,7 @@ export interface StepAttempt {
    * The execution that is on screen in the CAP proof exercise, which compares one execution with a
    * payment and one without.
    */
-  readonly shownProofRun: ProofWorld | null;
+  readonly shownProofRun: ProofExecution | null;
   /** The lesson's own solution, while it is on screen in place of the learner's run. */
   readonly shownSolution: Scene | null;
   /**
@@ -57,7 +57,7 @@ export interface StepAttempt {
  * The grading state of the open lesson: the simulated results of its steps, and the learner's
  * progress on the current step.
  */
-export interface Grading extends StepAttempt {
+export interface LessonGradingState extends StepAttempt {
   /** The open lesson, or null if no lesson is open or the opened lesson is invalid. */
   readonly lesson: Lesson | null;
   readonly scenes: readonly Scene[];
@@ -69,14 +69,18 @@ export interface Grading extends StepAttempt {
   readonly refusalReason: UnplayableReason | null;
 }
 
-export type LessonProgress = Grading & Pick<Guided, 'phase' | 'chosenOption' | 'stepGeneration'>;
+export type LessonProgress = LessonGradingState &
+  Pick<GuidedState, 'phase' | 'chosenOption' | 'stepGeneration'>;
 
-export function progressOf(grading: Grading, guided: Guided | null): LessonProgress {
+export function combineLessonProgress(
+  grading: LessonGradingState,
+  guided: GuidedState | null,
+): LessonProgress {
   const { phase = 'waiting', chosenOption = null, stepGeneration = 0 } = guided ?? {};
   return { ...grading, phase, chosenOption, stepGeneration };
 }
 
-export const UNTRIED: StepAttempt = {
+export const EMPTY_STEP_ATTEMPT: StepAttempt = {
   otherSeedResults: null,
   latestJudgement: null,
   solution: null,
@@ -87,8 +91,8 @@ export const UNTRIED: StepAttempt = {
   wasAnswerShown: false,
 };
 
-export const CLOSED: Grading = {
-  ...UNTRIED,
+export const NO_LESSON_OPEN: LessonGradingState = {
+  ...EMPTY_STEP_ATTEMPT,
   lesson: null,
   scenes: [],
   stepIndex: 0,
@@ -97,17 +101,20 @@ export const CLOSED: Grading = {
   refusalReason: null,
 };
 
-export const stepOf = ({ lesson, stepIndex }: Grading): LessonStep | undefined =>
-  lesson?.steps[stepIndex];
+export const currentLessonStep = ({
+  lesson,
+  stepIndex,
+}: LessonGradingState): LessonStep | undefined => lesson?.steps[stepIndex];
 
-export const isSpaceTried = (progress: Grading): boolean =>
+export const hasTriedAllSettings = (progress: LessonGradingState): boolean =>
   progress.settingsOutcomes?.length ===
-  settingCombinations(stepOf(progress)?.exercise?.settings ?? []).length;
+  settingCombinations(currentLessonStep(progress)?.exercise?.settings ?? []).length;
 
 /** True if the exercise is solved, or every option has been tried without a solution. */
-export function isDone(progress: Grading): boolean {
+export function isExerciseDone(progress: LessonGradingState): boolean {
   const { solution, settingsOutcomes, triedAnswerIndexes, stepResults, stepIndex } = progress;
-  const isHopeless = isSpaceTried(progress) && !settingsOutcomes?.some(({ solves }) => solves);
+  const isHopeless =
+    hasTriedAllSettings(progress) && !settingsOutcomes?.some(({ solves }) => solves);
   return (
     solution !== null ||
     isHopeless ||
@@ -126,10 +133,10 @@ export const isHomework = ({ steps }: Lesson): boolean =>
  * Returns true if the step's exercise is unsolved and has a solution that should be shown before
  * the lesson continues. Always false for homework, whose solution is never revealed.
  */
-export function owesAnswer(progress: Grading): boolean {
+export function hasUnshownSolution(progress: LessonGradingState): boolean {
   const { lesson, shownSolution, settingsOutcomes } = progress;
-  const exercise = stepOf(progress)?.exercise;
-  if (!exercise || shownSolution || isDone(progress) || isHomework(lesson!)) return false;
+  const exercise = currentLessonStep(progress)?.exercise;
+  if (!exercise || shownSolution || isExerciseDone(progress) || isHomework(lesson!)) return false;
   return !!(exercise.solution || exercise.capProof || (exercise.settings && !settingsOutcomes));
 }
 
@@ -137,5 +144,7 @@ export function owesAnswer(progress: Grading): boolean {
  * Returns the learner's own solution, or null if there is none or the lesson's model solution is on
  * screen.
  */
-export const ownSolution = ({ solution, shownSolution }: StepAttempt): StepAttempt['solution'] =>
-  shownSolution ? null : solution;
+export const learnerSolution = ({
+  solution,
+  shownSolution,
+}: StepAttempt): StepAttempt['solution'] => (shownSolution ? null : solution);

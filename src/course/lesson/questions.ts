@@ -1,11 +1,11 @@
-import type { OpenTaskWorker } from '../../engine/internal.ts';
+import type { TaskWorkerFactory } from '../../engine/internal.ts';
 import type { Lesson, LessonReadings } from '../../formats/lesson/types.ts';
 import type { StepResult } from '../model.ts';
 import type { RunMoment } from '../../formats/lesson/scenes.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 
 export async function gradeLessons(
-  openWorker: OpenTaskWorker,
+  openWorker: TaskWorkerFactory,
   lessons: readonly Lesson[],
 ): Promise<ReadonlyMap<Lesson, readonly StepResult[]>> {
   const runner = createTaskRunner({ openWorker, maxWorkers: 1 });
@@ -17,8 +17,8 @@ export async function gradeLessons(
  * Measures the named metrics at each of `moments` (a run and a time). A single worker does all of
  * them, so that it can continue a simulation from one moment to the next.
  */
-export async function readingsOf(
-  openWorker: OpenTaskWorker,
+export async function measureLessonReadings(
+  openWorker: TaskWorkerFactory,
   readingNames: readonly string[],
   moments: readonly RunMoment[],
 ): Promise<readonly LessonReadings[]> {

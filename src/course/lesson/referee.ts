@@ -1,17 +1,20 @@
-import { conductIn, isAlike } from '../../formats/lesson/exercise-rules.ts';
-import { isReached, readingsFor } from '../model.ts';
-import type { OpenTaskWorker } from '../../engine/internal.ts';
+import {
+  checkExerciseRules,
+  isEqualIgnoringKeyOrder,
+} from '../../formats/lesson/exercise-rules.ts';
+import { isGoalReached, readingNamesForExercise } from '../model.ts';
+import type { TaskWorkerFactory } from '../../engine/internal.ts';
 import type { Exercise } from '../../formats/lesson/types.ts';
 import type { Scene } from '../../formats/lesson/scenes.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import type { App } from '../../app/state/app.ts';
 import type { State } from '../../app/state/state.ts';
 import type { StepAttempt } from './progress.ts';
-import { withoutEarlyAnswer } from './tries.ts';
+import { ignoreResultBeforeLastCrash } from './tries.ts';
 
 interface RefereeOptions {
   readonly app: App;
-  readonly openWorker: OpenTaskWorker;
+  readonly openWorker: TaskWorkerFactory;
   readonly exercise: Exercise;
   readonly scene: Scene;
   readonly onJudged: (result: Pick<StepAttempt, 'latestJudgement' | 'solution'>) => void;
@@ -23,7 +26,7 @@ interface RefereeOptions {
  * reports each result to `onJudged`. Only one check runs at a time, on a worker, and the latest
  * state is checked when it finishes. Returns a function that stops checking.
  */
-export function referee({
+export function watchExerciseGoal({
   app: { store },
   openWorker,
   exercise,
@@ -35,7 +38,7 @@ export function referee({
   let isWaiting = false;
   let hasChosen = false;
   let solution: StepAttempt['solution'] = null;
-  const names = readingsFor(exercise);
+  const names = readingNamesForExercise(exercise);
   const runner = createTaskRunner({ openWorker, keepAlive: true });
   const checkGoal = (): void => {
     const { run, playhead } = store.getState();
@@ -52,14 +55,16 @@ export function referee({
           // Ignore a result for a run that is no longer shown. Otherwise it could wrongly end the
           // learner's next attempt.
           if (store.getState().run !== run) return;
-          const readings = withoutEarlyAnswer(exercise, run, measured);
-          const conduct = conductIn(exercise, scene.run, run);
+          const readings = ignoreResultBeforeLastCrash(exercise, run, measured);
+          const conduct = checkExerciseRules(exercise, scene.run, run);
           // The goal cannot count as reached until the step's scripted interventions have finished.
           const solves =
-            playhead >= scene.until && !conduct.foul && isReached(exercise.goal, readings);
+            playhead >= scene.until && !conduct.foul && isGoalReached(exercise.goal, readings);
           if (solution?.run !== run) solution = solves ? { run, playhead } : null;
           hasChosen ||=
-            !conduct.foul && conduct.interventionCount === 0 && !isAlike(run, scene.run);
+            !conduct.foul &&
+            conduct.interventionCount === 0 &&
+            !isEqualIgnoringKeyOrder(run, scene.run);
           const isTried = playhead >= scene.until && (hasChosen || conduct.interventionCount > 0);
           onJudged({ latestJudgement: { readings, conduct, isTried }, solution });
         },

@@ -4,23 +4,23 @@
  * situation, if there is one.
  */
 import { itemOfLesson } from '../content/classics/guided.ts';
-import { STORIES, STORY_OF_ANSWER, STORY_OF_SCENE } from '../content/stories/index.ts';
+import { WHITEBOARD_STORIES, STORY_OF_ANSWER, STORY_OF_SCENE } from '../content/stories/index.ts';
 import { scenesOf } from '../../formats/lesson/scenes.ts';
 import type { Run } from '../../engine/internal.ts';
-import { WHITEBOARD } from '../../app/state/board.ts';
+import { WHITEBOARD_PANEL_ID } from '../../app/state/board.ts';
 import { hasPanel } from '../../app/state/panels.ts';
-import { answerIn, builtInLesson } from './talks.ts';
+import { answerPlayedBy, builtInLesson } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
 
 /**
  * Returns the whiteboard run that "Try it yourself" opens from this step, or undefined if there is
  * none. A story has such a run at every step, and other lessons only at their last step.
  */
-export function boardRunAt({ lesson, stepIndex }: LessonStepRef): Run | undefined {
-  if (!hasPanel(WHITEBOARD) || builtInLesson(lesson.id) !== lesson) return undefined;
-  if (STORIES.includes(lesson)) return scenesOf(lesson)[stepIndex]!.run;
+export function whiteboardRunForStep({ lesson, stepIndex }: LessonStepRef): Run | undefined {
+  if (!hasPanel(WHITEBOARD_PANEL_ID) || builtInLesson(lesson.id) !== lesson) return undefined;
+  if (WHITEBOARD_STORIES.includes(lesson)) return scenesOf(lesson)[stepIndex]!.run;
   if (stepIndex < lesson.steps.length - 1) return undefined;
-  const answer = answerIn(lesson);
+  const answer = answerPlayedBy(lesson);
   // Only answers to questions lead to the whiteboard. After a demonstration of a safeguard or a
   // bug, the user stays in its run, where they can switch it on and off.
   const id = answer

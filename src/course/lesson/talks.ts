@@ -1,59 +1,63 @@
 /** Plans for classroom presentations: the built-in lesson steps that each one covers, in order. */
-import { answerOf, lessonOfAnswer } from '../content/answers/list.ts';
+import { findAnswerByLessonId, lessonOfAnswer } from '../content/answers/list.ts';
 import { CLASSIC_SCENES } from '../content/classics/index.ts';
 import { LESSONS } from '../content/lessons/index.ts';
 import type { Answer } from '../content/answers/list.ts';
 import type { Lesson } from '../../formats/lesson/types.ts';
-import { COURSE_SCENES } from '../content/classics/guided.ts';
+import { GUIDED_SCENES } from '../content/classics/guided.ts';
 import { RECORDINGS_LESSON } from '../content/lessons/recordings.ts';
-import { STORIES } from '../content/stories/index.ts';
+import { WHITEBOARD_STORIES } from '../content/stories/index.ts';
 
 /** The lengths of the available talks, in minutes. */
-export const TALKS = [10, 20, 45] as const;
+export const TALK_LENGTHS_MINUTES = [10, 20, 45] as const;
 
 /** The id of the step that closes every talk. */
-export const TALK_END = 'talk-end';
+export const TALK_END_STEP_ID = 'talk-end';
 
 export const builtInLesson = (id: string): Lesson | undefined => {
-  const answer = answerOf(id);
+  const answer = findAnswerByLessonId(id);
   if (answer) return lessonOfAnswer(answer);
-  return [...LESSONS, ...CLASSIC_SCENES, ...COURSE_SCENES, ...STORIES, RECORDINGS_LESSON].find(
-    (lesson) => lesson.id === id,
-  );
+  return [
+    ...LESSONS,
+    ...CLASSIC_SCENES,
+    ...GUIDED_SCENES,
+    ...WHITEBOARD_STORIES,
+    RECORDINGS_LESSON,
+  ].find((lesson) => lesson.id === id);
 };
 
 /**
  * Returns the `Answer` that the lesson plays, if the lesson is the built-in demonstration for a
  * common question, a safeguard, a bug or a database. Otherwise returns undefined.
  */
-export const answerIn = (lesson: Lesson): Answer | undefined =>
-  builtInLesson(lesson.id) === lesson ? answerOf(lesson.id) : undefined;
+export const answerPlayedBy = (lesson: Lesson): Answer | undefined =>
+  builtInLesson(lesson.id) === lesson ? findAnswerByLessonId(lesson.id) : undefined;
 
 /**
  * Returns true if the lesson ends with a "Try it yourself" button, as answers to questions and
  * whiteboard stories do.
  */
-export const endsOnTrying = (lesson: Lesson): boolean =>
-  answerIn(lesson) !== undefined || STORIES.includes(lesson);
+export const endsWithTryItYourself = (lesson: Lesson): boolean =>
+  answerPlayedBy(lesson) !== undefined || WHITEBOARD_STORIES.includes(lesson);
 
 /** The lessons listed for self-study. Excludes the lesson `story`, a copy of the opening for classroom use. */
-export const NUMBERED: readonly Lesson[] = LESSONS.filter(({ id }) => id !== 'story');
+export const SELF_STUDY_LESSONS: readonly Lesson[] = LESSONS.filter(({ id }) => id !== 'story');
 
 /**
  * Returns true for a built-in lesson that is not one of the main lessons, such as an answer to a
  * question or a whiteboard story. Its steps add no history entries, so the browser's Back button
  * leaves it at once.
  */
-export const isBrief = (lesson: Lesson): boolean =>
+export const isShortLesson = (lesson: Lesson): boolean =>
   builtInLesson(lesson.id) === lesson && !LESSONS.includes(lesson);
 
 /**
  * The teacher's plan for a talk, with one row per segment. `minutes` gives the segment's duration
- * in a talk of 10, 20 and 45 minutes (`TALKS`), where 0 means that the segment is skipped. If a
+ * in a talk of 10, 20 and 45 minutes (`TALK_LENGTHS_MINUTES`), where 0 means that the segment is skipped. If a
  * segment includes a step that concludes from an exercise, it must include that exercise too. The
  * presenter plays the exercise's solution with the remote.
  */
-export const SHEET = [
+export const TALK_PLAN = [
   { id: 'intro', lesson: null, steps: [], minutes: [1, 2, 2] },
   { id: 'cut', lesson: 'story', steps: [0, 1], minutes: [2, 2, 3] },
   { id: 'pay', lesson: 'story', steps: [2], minutes: [2, 2, 3] },
@@ -72,34 +76,34 @@ export const SHEET = [
   { id: 'card', lesson: null, steps: [], minutes: [1, 1, 2] },
 ] as const;
 
-export type SheetRow = (typeof SHEET)[number];
+export type TalkSegment = (typeof TALK_PLAN)[number];
 
 export interface LessonStepRef {
   readonly lesson: Lesson;
   readonly stepIndex: number;
 }
 
-export const minutesOf = (row: SheetRow, talkMinutes: number): number =>
-  row.minutes[TALKS.findIndex((talk) => talk === talkMinutes)] ?? 0;
+export const segmentMinutes = (row: TalkSegment, talkMinutes: number): number =>
+  row.minutes[TALK_LENGTHS_MINUTES.findIndex((talk) => talk === talkMinutes)] ?? 0;
 
-export const talkRows = (talkMinutes: number): readonly SheetRow[] =>
-  SHEET.filter((row) => minutesOf(row, talkMinutes) > 0);
+export const segmentsOfTalk = (talkMinutes: number): readonly TalkSegment[] =>
+  TALK_PLAN.filter((row) => segmentMinutes(row, talkMinutes) > 0);
 
-const stopsIn = ({ lesson, steps }: SheetRow): readonly LessonStepRef[] =>
+const stopsIn = ({ lesson, steps }: TalkSegment): readonly LessonStepRef[] =>
   steps.map((stepIndex) => ({ lesson: builtInLesson(lesson!)!, stepIndex }));
 
 /** True if the step is in a segment for which the class works in pairs. */
-export const isForPairs = (stop: LessonStepRef): boolean =>
-  SHEET.some((row) => row.id === 'levels' && indexOfStop(stopsIn(row), stop) >= 0);
+export const isPairWorkStep = (stop: LessonStepRef): boolean =>
+  TALK_PLAN.some((row) => row.id === 'levels' && indexOfLessonStep(stopsIn(row), stop) >= 0);
 
 /**
  * Returns the lesson steps of the talk that lasts `talkMinutes` minutes, or an empty list if there
  * is no such talk.
  */
-export const stopsOf = (talkMinutes: number): readonly LessonStepRef[] =>
-  talkRows(talkMinutes).flatMap(stopsIn);
+export const stepsOfTalk = (talkMinutes: number): readonly LessonStepRef[] =>
+  segmentsOfTalk(talkMinutes).flatMap(stopsIn);
 
-export const indexOfStop = (
+export const indexOfLessonStep = (
   stops: readonly LessonStepRef[],
   { lesson, stepIndex }: LessonStepRef,
 ): number => stops.findIndex((stop) => stop.lesson === lesson && stop.stepIndex === stepIndex);
@@ -108,17 +112,17 @@ export const indexOfStop = (
  * Returns the next (`direction` 1) or previous (-1) step, which may be in another lesson, or null
  * if there is none.
  */
-export function stopBeside(
+export function adjacentLessonStep(
   stop: LessonStepRef,
   talkMinutes: number,
   direction: 1 | -1,
 ): LessonStepRef | null {
   const { lesson, stepIndex } = stop;
-  const stops = stopsOf(talkMinutes);
-  const here = indexOfStop(stops, stop);
+  const stops = stepsOfTalk(talkMinutes);
+  const here = indexOfLessonStep(stops, stop);
   if (here >= 0) return stops[here + direction] ?? null;
   if (lesson.steps[stepIndex + direction]) return { lesson, stepIndex: stepIndex + direction };
-  const series = [NUMBERED, CLASSIC_SCENES].find((lessons) => lessons.includes(lesson));
+  const series = [SELF_STUDY_LESSONS, CLASSIC_SCENES].find((lessons) => lessons.includes(lesson));
   const next = direction > 0 && series?.[series.indexOf(lesson) + 1];
   return next ? { lesson: next, stepIndex: 0 } : null;
 }

@@ -1,4 +1,4 @@
-import { markStep, trySpace } from '../model.ts';
+import { evaluateLessonStep, trySettingCombinations } from '../model.ts';
 import { scenesOf, withSeed } from '../../formats/lesson/scenes.ts';
 import type { Lesson } from '../../formats/lesson/types.ts';
 import type { RunMoment } from '../../formats/lesson/scenes.ts';
@@ -24,7 +24,7 @@ interface StepInput {
 
 /** Yields the outcome of each combination of settings that the step's exercise allows. */
 export const tryAllSettings = ({ lesson, stepIndex }: StepInput) =>
-  trySpace(lesson.steps[stepIndex]!.exercise!, scenesOf(lesson)[stepIndex]!);
+  trySettingCombinations(lesson.steps[stepIndex]!.exercise!, scenesOf(lesson)[stepIndex]!);
 
 /** Counts the other seeds under which the step's prediction question has the same answer. */
 export function* tryOtherSeeds({
@@ -35,7 +35,7 @@ export function* tryOtherSeeds({
   const all = Math.min(SEEDS, Math.floor(SEEDS_BUDGET / scenesOf(lesson)[stepIndex]!.until));
   for (let runs = 1, same = 0; runs <= all; runs++) {
     const other = withSeed(lesson, runs < lesson.run.seed ? runs : runs + 1);
-    const { right } = markStep(lesson.steps[stepIndex]!, scenesOf(other)[stepIndex]!);
+    const { right } = evaluateLessonStep(lesson.steps[stepIndex]!, scenesOf(other)[stepIndex]!);
     if (right.length === 1 && right[0] === correctOption) same += 1;
     yield { same, runs };
   }

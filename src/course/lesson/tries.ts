@@ -2,11 +2,11 @@
  * Rules for a learner's attempt at an exercise: when playback pauses, which explanation of a
  * failure applies, and when the exercise must be reset.
  */
-import { allMet } from '../../engine/internal.ts';
+import { areAllConditionsMet } from '../../engine/internal.ts';
 import type { Micros, Run } from '../../engine/internal.ts';
 import type { Exercise, LessonReadings } from '../../formats/lesson/types.ts';
-import { stepOf } from './progress.ts';
-import type { Grading } from './progress.ts';
+import { currentLessonStep } from './progress.ts';
+import type { LessonGradingState } from './progress.ts';
 import { builtInLesson } from './talks.ts';
 
 /**
@@ -15,7 +15,7 @@ import { builtInLesson } from './talks.ts';
  * nothing. The rule is not part of the exercise's goal, because homework that has already been set
  * is graded by that goal.
  */
-export function withoutEarlyAnswer(
+export function ignoreResultBeforeLastCrash(
   exercise: Exercise,
   run: Run,
   readings: LessonReadings,
@@ -34,43 +34,49 @@ export function withoutEarlyAnswer(
  * Returns the exercise's explanation of why the run on screen misses the goal, or undefined if none
  * applies or a request is still pending.
  */
-export function missOf(grading: Grading) {
+export function failureExplanationOf(grading: LessonGradingState) {
   const { latestJudgement: judged, solution, shownSolution } = grading;
   if (!judged?.isTried || judged.conduct.foul || solution || shownSolution) return undefined;
   if (judged.readings['waiting'] !== 0) return undefined;
-  return stepOf(grading)?.exercise?.misses?.find((miss) => allMet(miss.if, judged.readings));
+  return currentLessonStep(grading)?.exercise?.misses?.find((miss) =>
+    areAllConditionsMet(miss.if, judged.readings),
+  );
 }
 
 /**
  * Returns the feedback for the run on screen: the explanation of a failure, or else the first of
  * the exercise's notes whose condition holds.
  */
-export function noteOf(grading: Grading) {
+export function exerciseFeedbackOf(grading: LessonGradingState) {
   const { latestJudgement: judged } = grading;
-  const notes = stepOf(grading)?.exercise?.notes;
-  return missOf(grading) ?? notes?.find((note) => judged && allMet(note.if, judged.readings));
+  const notes = currentLessonStep(grading)?.exercise?.notes;
+  return (
+    failureExplanationOf(grading) ??
+    notes?.find((note) => judged && areAllConditionsMet(note.if, judged.readings))
+  );
 }
 
-export const isTryOver = (grading: Grading): boolean => missOf(grading)?.ends === true;
+export const hasAttemptFailed = (grading: LessonGradingState): boolean =>
+  failureExplanationOf(grading)?.ends === true;
 
 /**
  * Returns true if the learner has broken a rule, has failed, or has reached a state for which the
  * exercise has no feedback. Hints assume the exercise's starting state, so they may not work from
  * there.
  */
-export function isOffTrack(grading: Grading): boolean {
+export function isOffTrack(grading: LessonGradingState): boolean {
   const conduct = grading.latestJudgement?.conduct;
-  if (!stepOf(grading)?.exercise?.misses || !conduct) return false;
+  if (!currentLessonStep(grading)?.exercise?.misses || !conduct) return false;
   return (
     conduct.foul !== null ||
-    isTryOver(grading) ||
-    (conduct.interventionCount > 0 && !noteOf(grading))
+    hasAttemptFailed(grading) ||
+    (conduct.interventionCount > 0 && !exerciseFeedbackOf(grading))
   );
 }
 
 /** Returns the times at which the exercise pauses playback in `run`, each with its caption. */
-export function pausesIn(grading: Grading, run: Run) {
-  const pauses = stepOf(grading)?.exercise?.pauses;
+export function exercisePausesIn(grading: LessonGradingState, run: Run) {
+  const pauses = currentLessonStep(grading)?.exercise?.pauses;
   if (!pauses || grading.shownSolution) return [];
   const { until } = grading.scenes[grading.stepIndex]!;
   const [first, second] = run.interventions.filter(
@@ -84,7 +90,7 @@ export function pausesIn(grading: Grading, run: Run) {
   );
 }
 
-export const pauseAt = (
-  grading: Grading,
+export const exercisePauseAtPlayhead = (
+  grading: LessonGradingState,
   { run, playhead }: { readonly run: Run; readonly playhead: Micros },
-) => pausesIn(grading, run).find(({ at }) => at === playhead);
+) => exercisePausesIn(grading, run).find(({ at }) => at === playhead);

@@ -6,46 +6,48 @@
  * the course then moves on to the next item. It is _finished_, and shown with a tick, only if the
  * learner also completed its questions and exercises.
  */
-import { practiceRecordIn } from '../lesson/practice-record.ts';
-import { COURSE_MARK, readMark, writeMark } from '../../app/persistence/marks.ts';
+import { readPracticeRecord } from '../lesson/practice-record.ts';
+import { COURSE_MARK, readProgressMark, writeProgressMark } from '../../app/persistence/marks.ts';
 import type { Storage } from '../../app/state/storage.ts';
-import { CHAPTERS, PATH, indexOnPath, nameOf } from '../content/chapters.ts';
+import { CHAPTERS, COURSE_PATH, indexInCourse, courseItemKey } from '../content/chapters.ts';
 import type { ChapterItem, CourseItem } from '../content/chapters.ts';
 
-export const finishedMark = (item: ChapterItem): string => `finished-${nameOf(item)}`;
-export const endedMark = (item: ChapterItem): string => `ended-${nameOf(item)}`;
+export const finishedStorageKey = (item: ChapterItem): string => `finished-${courseItemKey(item)}`;
+export const endedStorageKey = (item: ChapterItem): string => `ended-${courseItemKey(item)}`;
 /**
  * Returns the storage key that is set once the learner has answered one of a system's prediction
  * questions.
  */
-export const predictedMark = (item: ChapterItem): string => `predicted-${nameOf(item)}`;
+export const predictedStorageKey = (item: ChapterItem): string =>
+  `predicted-${courseItemKey(item)}`;
 /** Returns the storage key that is set once the learner has rehearsed an interview question. */
-export const rehearsedMark = (questionId: string): string => `rehearsed-${questionId}`;
-export const placeMark = (item: ChapterItem): string => `place-${nameOf(item)}`;
+export const rehearsedStorageKey = (questionId: string): string => `rehearsed-${questionId}`;
+export const resumeIndexStorageKey = (item: ChapterItem): string => `place-${courseItemKey(item)}`;
 
 /** Returns true if this is the item that the learner opened most recently from the course. */
-export const isLatest = (storage: Storage, item: CourseItem): boolean =>
-  readMark(storage, COURSE_MARK) === nameOf(item);
+export const isLastOpenedItem = (storage: Storage, item: CourseItem): boolean =>
+  readProgressMark(storage, COURSE_MARK) === courseItemKey(item);
 
 export const markFinished = (storage: Storage, item: ChapterItem): void =>
-  writeMark(storage, finishedMark(item));
+  writeProgressMark(storage, finishedStorageKey(item));
 
 /**
  * Records that the learner has reached the end of an item. With `isEarned`, the item is also marked
  * as finished.
  */
 export const markEnded = (storage: Storage, item: ChapterItem, isEarned: boolean): void =>
-  writeMark(storage, isEarned ? finishedMark(item) : endedMark(item));
+  writeProgressMark(storage, isEarned ? finishedStorageKey(item) : endedStorageKey(item));
 
 export const hasEnded = (storage: Storage, item: ChapterItem): boolean =>
-  readMark(storage, endedMark(item)) === '1' || isFinished(storage, item);
+  readProgressMark(storage, endedStorageKey(item)) === '1' || isFinished(storage, item);
 
 export function isFinished(storage: Storage, item: ChapterItem): boolean {
-  if (readMark(storage, finishedMark(item)) === '1') return true;
-  if (item.kind !== 'practice' || readMark(storage, placeMark(item))) return false;
+  if (readProgressMark(storage, finishedStorageKey(item)) === '1') return true;
+  if (item.kind !== 'practice' || readProgressMark(storage, resumeIndexStorageKey(item)))
+    return false;
   // A chapter's practice also counts as finished if the learner has answered all its kinds of
   // question correctly in the general practice sets.
-  const record = practiceRecordIn(storage);
+  const record = readPracticeRecord(storage);
   const { questions } = CHAPTERS.find(({ id }) => id === item.id)!;
   const isKnown = (kind: string): boolean =>
     record[kind] !== undefined && record[kind].solvedAt > record[kind].missedAt;
@@ -62,13 +64,14 @@ export function isFinished(storage: Storage, item: ChapterItem): boolean {
  * Returns the index of the lesson step or system demo at which to resume an item. Returns 0 if the
  * item has ended.
  */
-export function placeIn(storage: Storage, item: CourseItem): number {
-  const place = Number(readMark(storage, placeMark(item)));
+export function readResumeIndex(storage: Storage, item: CourseItem): number {
+  const place = Number(readProgressMark(storage, resumeIndexStorageKey(item)));
   return Number.isInteger(place) && place > 0 && !hasEnded(storage, item) ? place : 0;
 }
 
-export function markPlace(storage: Storage, item: CourseItem, place: number): void {
-  if (place > placeIn(storage, item)) writeMark(storage, placeMark(item), String(place));
+export function advanceResumeIndex(storage: Storage, item: CourseItem, place: number): void {
+  if (place > readResumeIndex(storage, item))
+    writeProgressMark(storage, resumeIndexStorageKey(item), String(place));
 }
 
 /**
@@ -77,16 +80,16 @@ export function markPlace(storage: Storage, item: CourseItem, place: number): vo
  * pick up skipped items. If all items have ended, returns undefined when `ending` is given, and
  * otherwise the first item that is not finished.
  */
-export function nextItem(storage: Storage, ending?: CourseItem): CourseItem | undefined {
-  const ended = ending ? indexOnPath(ending) : -1;
+export function nextCourseItem(storage: Storage, ending?: CourseItem): CourseItem | undefined {
+  const ended = ending ? indexInCourse(ending) : -1;
   const from =
     ended >= 0
       ? ended
       : Math.max(
           0,
-          PATH.findIndex((item) => isLatest(storage, item)),
+          COURSE_PATH.findIndex((item) => isLastOpenedItem(storage, item)),
         );
-  const ahead = [...PATH.slice(from), ...PATH.slice(0, from)];
-  const next = ahead.find((item) => item !== PATH[ended] && !hasEnded(storage, item));
+  const ahead = [...COURSE_PATH.slice(from), ...COURSE_PATH.slice(0, from)];
+  const next = ahead.find((item) => item !== COURSE_PATH[ended] && !hasEnded(storage, item));
   return next ?? (ending ? undefined : ahead.find((item) => !isFinished(storage, item)));
 }

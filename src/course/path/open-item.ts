@@ -6,12 +6,12 @@
 import { createStore } from 'zustand/vanilla';
 import { openPageAt } from '../../app/state/page-place.ts';
 import type { App } from '../../app/state/app.ts';
-import { originAt } from '../../app/state/origin.ts';
+import { originForPage } from '../../app/state/origin.ts';
 import { perApp } from '../../app/state/per-app.ts';
-import { chapterNumberOf, indexOnPath, nameOf } from '../content/chapters.ts';
+import { chapterNumberOf, indexInCourse, courseItemKey } from '../content/chapters.ts';
 import type { CourseItem } from '../content/chapters.ts';
-import { nextItem } from './marks.ts';
-import { COURSE_MARK, writeMark } from '../../app/persistence/marks.ts';
+import { nextCourseItem } from './marks.ts';
+import { COURSE_MARK, writeProgressMark } from '../../app/persistence/marks.ts';
 
 type LoadLessons = () => Promise<{ readonly resume: (item: CourseItem) => void }>;
 
@@ -19,19 +19,19 @@ type LoadLessons = () => Promise<{ readonly resume: (item: CourseItem) => void }
  * A store with the course item that was opened most recently. If the item is a system, the system's
  * controller clears the store once it has opened.
  */
-export const requestedItem = perApp(() => createStore<CourseItem | null>(() => null));
+export const requestedCourseItemStore = perApp(() => createStore<CourseItem | null>(() => null));
 
 /** Opens an item of the course at the point where the learner left off. */
-export function openItemWith(loadLessons: LoadLessons, app: App, item: CourseItem): void {
+export function openCourseItemWith(loadLessons: LoadLessons, app: App, item: CourseItem): void {
   const { actions, storage } = app;
   const { kind, id } = item;
-  if (indexOnPath(item) >= 0) writeMark(storage, COURSE_MARK, nameOf(item));
+  if (indexInCourse(item) >= 0) writeProgressMark(storage, COURSE_MARK, courseItemKey(item));
   const { page, origin } = app.store.getState();
   // Make Close return to the course page, even if this item was opened from the end of another
   // item.
   const keepOrigin = (): void => {
     if (page === 'learn') return;
-    app.store.setState({ origin: origin?.page === 'learn' ? origin : originAt('learn') });
+    app.store.setState({ origin: origin?.page === 'learn' ? origin : originForPage('learn') });
   };
   if (kind === 'interview' || kind === 'databases') actions.openPanel(kind);
   else if (kind === 'practice') openPageAt(app, 'practice', `chapter-${chapterNumberOf(item)}`);
@@ -43,11 +43,11 @@ export function openItemWith(loadLessons: LoadLessons, app: App, item: CourseIte
       lessons.resume(item);
       keepOrigin();
     }, actions.reportPanelLoadFailure);
-  requestedItem(app).setState({ ...item }, true);
+  requestedCourseItemStore(app).setState({ ...item }, true);
 }
 
 export function continueCourseWith(loadLessons: LoadLessons, app: App, ending?: CourseItem): void {
-  const next = nextItem(app.storage, ending);
-  if (next) openItemWith(loadLessons, app, next);
+  const next = nextCourseItem(app.storage, ending);
+  if (next) openCourseItemWith(loadLessons, app, next);
   else app.actions.openPanel('learn');
 }

@@ -1,6 +1,6 @@
 import { CHAPTERS, chapterNumberOf } from '../content/chapters.ts';
 import type { CourseItem } from '../content/chapters.ts';
-import { nextItem } from './marks.ts';
+import { nextCourseItem } from './marks.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { loadCourseText } from './text/load.ts';
@@ -9,12 +9,12 @@ import { loadCourseText } from './text/load.ts';
  * Returns a function that gives the label of the button that leads from the end of a course item to
  * the next item.
  */
-export function useOnwardLabel(): (ending: CourseItem) => string {
+export function useNextItemLabel(): (ending: CourseItem) => string {
   const { app, words } = useShell();
   const text = useLazy(loadCourseText);
   return (ending) => {
     if (!text) return words.buttons.next;
-    const next = nextItem(app.storage, ending);
+    const next = nextCourseItem(app.storage, ending);
     if (!next) return text.toCourse;
     const number = chapterNumberOf(next);
     const isSameChapter =

@@ -5,7 +5,7 @@ import type { QuestionId } from '../content/answers/questions.ts';
  * not translated, because technical terms are English in all three languages.
  */
 // prettier-ignore
-export const ALIASES: Readonly<Record<QuestionId, readonly string[]>> = {
+export const QUESTION_ALIASES: Readonly<Record<QuestionId, readonly string[]>> = {
   'partition-or-shard': ['sharding', 'causes of a network partition'],
   'during-partition': ['CP or AP in a partition', 'minority and majority side', 'consistency or availability'],
   'available-or-tolerant': ['A and P in CAP', 'minority side'],

@@ -1,12 +1,12 @@
-import { secondsOfAnswer } from '../content/answers/list.ts';
+import { answerDurationSeconds } from '../content/answers/list.ts';
 import { QUESTION_IDS } from '../content/answers/questions.ts';
 import type { QuestionId } from '../content/answers/questions.ts';
-import type { Label } from '../../ui/kit/feature.ts';
+import type { TranslatedLabel } from '../../ui/kit/feature.ts';
 import type { Language } from '../../ui/text/load.ts';
 import { loadQuestions } from '../content/answers/text/questions/load.ts';
 import type { LearnEntry, SearchEntry } from '../../ui/kit/search-entry.ts';
 import { openAnswer } from './open.ts';
-import { ALIASES } from './aliases.ts';
+import { QUESTION_ALIASES } from './aliases.ts';
 
 export async function searchEntries(language: Language): Promise<SearchEntry[]> {
   const texts = await loadQuestions(language);
@@ -15,8 +15,8 @@ export async function searchEntries(language: Language): Promise<SearchEntry[]> 
     id,
     title: texts[id].question,
     summary: texts[id].answer,
-    aliases: ALIASES[id],
-    runSeconds: () => secondsOfAnswer({ question: id }),
+    aliases: QUESTION_ALIASES[id],
+    runSeconds: () => answerDurationSeconds({ question: id }),
     open: (shell) => openAnswer(shell, { question: id }),
   }));
 }
@@ -25,7 +25,7 @@ export async function searchEntries(language: Language): Promise<SearchEntry[]> 
  * The heading of each topic, keyed by its first question. Questions are ordered by topic, so a
  * heading applies until the next one.
  */
-const TOPICS: Partial<Record<QuestionId, Label>> = {
+const TOPICS: Partial<Record<QuestionId, TranslatedLabel>> = {
   'partition-or-shard': {
     en: 'CAP and partitions',
     'hi-Latn': 'CAP aur partition',

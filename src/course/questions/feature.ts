@@ -1,4 +1,4 @@
-import { pageIn } from '../../app/state/destinations.ts';
+import { pageInQuery } from '../../app/state/destinations.ts';
 import type { Feature } from '../../ui/kit/feature.ts';
 
 export const feature: Feature = {
@@ -8,9 +8,9 @@ export const feature: Feature = {
     const id = new URLSearchParams(location.search).get('question');
     // If the URL also names a page, that page was opened on top of the answer, so do not open the
     // answer over it.
-    if (id === null || pageIn(location.search)) return;
+    if (id === null || pageInQuery(location.search)) return;
     import('./open.ts').then(
-      ({ openAddressedQuestion }) => openAddressedQuestion(app, id),
+      ({ openQuestionFromUrl }) => openQuestionFromUrl(app, id),
       app.actions.reportPanelLoadFailure,
     );
   },

@@ -3,19 +3,26 @@ import { useApp, useMessages } from '../../ui/kit/context.ts';
 import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
 import { Dropdown } from '../../ui/kit/popup/dropdown.tsx';
 import { useBreakpoint } from '../../ui/kit/use-breakpoint.ts';
-import { Bar, PlayTool, RepairTool, RunHash, SpeedChip, Tool } from '../../ui/bar/bar.tsx';
-import { TrafficChoice } from '../../ui/bar/traffic.tsx';
-import { BothPay } from '../../ui/phones/both-pay.tsx';
+import {
+  BottomBar,
+  PlayPauseButton,
+  RepairAllButton,
+  RunHash,
+  SpeedButton,
+  BarButton,
+} from '../../ui/bar/bar.tsx';
+import { TrafficLevelSelect } from '../../ui/bar/traffic.tsx';
+import { BothPayButton } from '../../ui/phones/both-pay.tsx';
 import { TimeLine } from '../../ui/time-line/time-line.tsx';
-import { preview } from './publish.ts';
+import { previewDemo } from './publish.ts';
 import { commonActionName } from './step-name.ts';
 import { EMPTY_STEP } from './steps.ts';
 import { useRecording } from './use-recording.ts';
 
 export const RecorderBar = () => (
-  <Bar>
+  <BottomBar>
     <Controls />
-  </Bar>
+  </BottomBar>
 );
 
 function Controls() {
@@ -31,31 +38,31 @@ function Controls() {
   const actions = (
     <>
       {fibres && (
-        <Tool
+        <BarButton
           icon="fault"
           label={commonActionName(recording, { kind: 'cut', fibres })!}
           disabled={fibres.every((fibre) => fibre in cutPositions)}
           onClick={() => app.actions.cut(fibres)}
         />
       )}
-      <BothPay />
+      <BothPayButton />
     </>
   );
   const history = (
     <>
-      <Tool
+      <BarButton
         icon="undo"
         label={bar.undo}
         disabled={past.length === 0}
         onClick={() => recorder.undo()}
       />
-      {isMidStep && <PlayTool />}
+      {isMidStep && <PlayPauseButton />}
     </>
   );
   return (
     <div className="record-bar">
       {!isCompact && actions}
-      <RepairTool />
+      <RepairAllButton />
       <Dropdown
         className="bar-menu"
         placement={{ preferredSides: ['top-start'], gap: 8 }}
@@ -68,10 +75,18 @@ function Controls() {
       >
         {isCompact && actions}
         {isCompact && history}
-        <Tool icon="onward" label={text.addRemark} onClick={() => recorder.insert(EMPTY_STEP)} />
-        <TrafficChoice />
-        {!isCompact && <SpeedChip />}
-        <Tool icon="inspect" label={bar.inspect} onClick={() => app.actions.openPanel('inspect')} />
+        <BarButton
+          icon="onward"
+          label={text.addRemark}
+          onClick={() => recorder.insert(EMPTY_STEP)}
+        />
+        <TrafficLevelSelect />
+        {!isCompact && <SpeedButton />}
+        <BarButton
+          icon="inspect"
+          label={bar.inspect}
+          onClick={() => app.actions.openPanel('inspect')}
+        />
       </Dropdown>
       {!isCompact && history}
       {!isCompact && !isSmallLaptop && (
@@ -79,7 +94,7 @@ function Controls() {
           <TimeLine variant="picture" />
         </div>
       )}
-      <QuietButton onClick={() => preview(recording)}>{text.preview}</QuietButton>
+      <QuietButton onClick={() => previewDemo(recording)}>{text.preview}</QuietButton>
       <Button onClick={() => app.actions.openPanel('share-demo')}>{text.share}</Button>
       <RunHash />
     </div>

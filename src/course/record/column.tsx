@@ -6,7 +6,7 @@ import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
 import { ModeRow } from '../../ui/mode/mode.tsx';
 import { Phones } from '../../ui/phones/phones.tsx';
 import { StoryMeters } from '../../ui/story/story-meters.tsx';
-import { lengthProblem, preview } from './publish.ts';
+import { tooManyStepsMessage, previewDemo } from './publish.ts';
 import { StepList } from './step-list.tsx';
 import { useRecording } from './use-recording.ts';
 import type { Recording, RecordingProps } from './use-recording.ts';
@@ -16,7 +16,7 @@ import '../../ui/story/steps.css';
 import './record.css';
 
 export { RecorderBar as Bar } from './bar.tsx';
-export { recordStory } from './from-story.ts';
+export { openStoryInRecorder } from './from-story.ts';
 
 /**
  * The side column that is shown while a demo is being recorded, with the step editor, phones and
@@ -51,7 +51,7 @@ export function Column() {
 function usePresenting(recording: Recording | null): void {
   const { screen } = useShell();
   const isPresenting = useScreen(({ isPresenterView }) => isPresenterView);
-  const present = useEffectEvent(() => recording && preview(recording));
+  const present = useEffectEvent(() => recording && previewDemo(recording));
   useEffect(() => screen.setState({ isPresenterView: false }), [screen]);
   useEffect(() => {
     if (isPresenting && screen.getState().isPresenterView) present();
@@ -60,7 +60,7 @@ function usePresenting(recording: Recording | null): void {
 
 function Editor({ recording }: RecordingProps) {
   const { text, recorder, demo, selected, warning } = recording;
-  const problem = lengthProblem(recording) ?? (warning && text.warnings[warning]);
+  const problem = tooManyStepsMessage(recording) ?? (warning && text.warnings[warning]);
   const isEmpty = demo.steps.length === 1;
   const next = isEmpty ? text.firstAction : text.nextAction({ step: selected + 2 });
   return (

@@ -4,14 +4,14 @@
  */
 import { SECOND } from '../../engine/internal.ts';
 import { LESSON_LIMITS } from '../../formats/lesson/types.ts';
-import { isAlike } from '../../formats/lesson/exercise-rules.ts';
+import { isEqualIgnoringKeyOrder } from '../../formats/lesson/exercise-rules.ts';
 import { isPlayableDemo } from '../model.ts';
 import type { Micros } from '../../engine/internal.ts';
 import type { RecordedDemo, RecordedStep } from '../model.ts';
 import type { App } from '../../app/state/app.ts';
 import type { CaptionedStory } from '../../ui/kit/feature.ts';
 import { recorderOf } from './recorder.ts';
-import { EMPTY_STEP, changedFields, stepOfInterventions } from './steps.ts';
+import { EMPTY_STEP, changedRunFields, stepOfInterventions } from './steps.ts';
 
 /**
  * The longest wait between a step's last action and its caption. A later caption gets its own step,
@@ -59,8 +59,8 @@ export function demoOfStory({
     }
     if (clock < until || steps.length === first) {
       const duration = Math.min(SECOND, until - clock);
-      const isReplayed = replay && isAlike(replay.interventions, interventions);
-      const fields = isReplayed ? changedFields(source, replay) : null;
+      const isReplayed = replay && isEqualIgnoringKeyOrder(replay.interventions, interventions);
+      const fields = isReplayed ? changedRunFields(source, replay) : null;
       const delay = until - clock - duration;
       steps.push({ ...EMPTY_STEP, delay, duration, ...(fields && { run: fields }) });
       clock = until;
@@ -74,7 +74,7 @@ export function demoOfStory({
   return { run, startsAt, ...(shown && { shown }), steps };
 }
 
-export function recordStory(app: App, story: CaptionedStory): 'tooLong' | null {
+export function openStoryInRecorder(app: App, story: CaptionedStory): 'tooLong' | null {
   const demo = demoOfStory(story);
   if (demo.steps.length > LESSON_LIMITS.steps || !isPlayableDemo(demo)) return 'tooLong';
   recorderOf(app).open(demo, undefined, 1);

@@ -1,12 +1,12 @@
 import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
-import type { ToolKind } from '../../ui/kit/icons/icons.tsx';
+import type { ToolIconKind } from '../../ui/kit/icons/icons.tsx';
 
 /**
  * A button with only an icon. It uses `aria-disabled` and so keeps the focus while disabled, which
  * lets a keyboard user move a step to the top of the list and back.
  */
 export function IconButton(props: {
-  readonly icon: ToolKind;
+  readonly icon: ToolIconKind;
   readonly label: string;
   readonly className?: string;
   readonly isDisabled?: boolean;

@@ -6,7 +6,7 @@ import { LESSON_LIMITS } from '../../formats/lesson/types.ts';
 import { parseLesson, lessonOfDemo } from '../model.ts';
 import type { Lesson } from '../../formats/lesson/types.ts';
 import type { DemoQuestion } from '../model.ts';
-import { lessonsOf } from '../lesson/lessons.ts';
+import { lessonControllerOf } from '../lesson/lessons.ts';
 import { problemText } from '../../ui/text/problems.ts';
 import { commonActionName, stepName } from './step-name.ts';
 import type { Recording } from './use-recording.ts';
@@ -21,13 +21,13 @@ function missingPart({ text, options, answer }: DemoQuestion) {
   return answer === null ? 'answer' : null;
 }
 
-export const lengthProblem = ({ demo, text }: Recording): string | null =>
+export const tooManyStepsMessage = ({ demo, text }: Recording): string | null =>
   demo.steps.length > LESSON_LIMITS.steps ? text.tooMany({ maxSteps: LESSON_LIMITS.steps }) : null;
 
 /** Returns the demo as a lesson, or a message that says why it cannot be shared yet. */
-export function publish(recording: Recording): Published {
+export function buildDemoLesson(recording: Recording): Published {
   const { demo, text, problems, lessonContext } = recording;
-  const problem = demo.steps.length === 1 ? text.noSteps : lengthProblem(recording);
+  const problem = demo.steps.length === 1 ? text.noSteps : tooManyStepsMessage(recording);
   if (problem !== null) return { lesson: null, problem };
   for (const [step, { question }] of demo.steps.entries()) {
     const part = question && missingPart(question);
@@ -59,9 +59,9 @@ export function publish(recording: Recording): Published {
  * Plays the demo as its viewers will see it. If it is incomplete, opens the share panel, which
  * explains what is missing.
  */
-export function preview(recording: Recording): void {
+export function previewDemo(recording: Recording): void {
   const { app, recorder } = recording;
-  const { lesson } = publish(recording);
-  if (lesson) lessonsOf(app).preview(lesson, () => recorder.show());
+  const { lesson } = buildDemoLesson(recording);
+  if (lesson) lessonControllerOf(app).preview(lesson, () => recorder.show());
   else app.actions.openPanel('share-demo');
 }

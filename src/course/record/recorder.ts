@@ -10,19 +10,19 @@
  * unplayable is rejected.
  */
 import { createStore } from 'zustand/vanilla';
-import { isAlike } from '../../formats/lesson/exercise-rules.ts';
+import { isEqualIgnoringKeyOrder } from '../../formats/lesson/exercise-rules.ts';
 import { MAX_DRAFT_STEPS, isPlayableDemo, scenesOfDemo } from '../model.ts';
 import type { Intervention, Micros, Run } from '../../engine/internal.ts';
 import type { Scene } from '../../formats/lesson/scenes.ts';
 import type { RecordedDemo, RecordedStep } from '../model.ts';
-import { resumedItem, setResumed } from '../../app/my-work/resume.ts';
+import { lastOpenedItem, setLastOpenedItem } from '../../app/my-work/resume.ts';
 import { UNSHARED_RUN_STATE } from '../../app/run/initial.ts';
 import type { App } from '../../app/state/app.ts';
 import { perApp } from '../../app/state/per-app.ts';
 import type { ScriptState } from '../../app/player/script.ts';
 import type { WorkDocument, WorkItem } from '../../app/state/work.ts';
-import { contentOf, readDemo } from './demo-file.ts';
-import { changedFields, joined, stepOfInterventions, withMoreCables } from './steps.ts';
+import { demoWorkContent, parseDemoFile } from './demo-file.ts';
+import { changedRunFields, mergeSteps, stepOfInterventions, mergeCableActions } from './steps.ts';
 import { setWasRecording, wasRecording } from './was-recording.ts';
 
 /** A snapshot of the editor for undo and redo: the demo and the index of the selected step. */
@@ -92,11 +92,14 @@ class Recorder {
       !wasRecording(this.app.storage)
     )
       return;
-    const item = resumedItem(this.app, 'demo');
-    const demo = item && readDemo(item.text);
+    const item = lastOpenedItem(this.app, 'demo');
+    const demo = item && parseDemoFile(item.text);
     if (!demo) return;
     const index = scenesOfDemo(demo).findLastIndex(
-      (scene) => isAlike(scene.run, run) && playhead >= scene.from && playhead <= scene.until,
+      (scene) =>
+        isEqualIgnoringKeyOrder(scene.run, run) &&
+        playhead >= scene.from &&
+        playhead <= scene.until,
     );
     if (index >= 0) this.load(demo, index, item);
   }
@@ -107,7 +110,7 @@ class Recorder {
     this.app.store.setState({ ...UNSHARED_RUN_STATE, sharedRun: null });
     this.app.actions.compare([]);
     setWasRecording(this.app.storage, true);
-    if (item) setResumed(this.app.storage, 'demo', item.id);
+    if (item) setLastOpenedItem(this.app.storage, 'demo', item.id);
     else if (demo.steps.length > 1) this.save();
     this.show();
   }
@@ -151,7 +154,7 @@ class Recorder {
 
   joinWithPrevious(): void {
     const { demo, selected } = this.state;
-    const step = joined(demo.steps[selected - 1]!, demo.steps[selected]!);
+    const step = mergeSteps(demo.steps[selected - 1]!, demo.steps[selected]!);
     if (step) this.splice(selected - 1, 2, [step], selected - 1);
   }
 
@@ -195,7 +198,7 @@ class Recorder {
       onStateChange: (state, before) => this.follow(state, before),
       editHistory: { undo: () => this.undo(), redo: () => this.redo() },
     });
-    if (!isAlike(now.run, run)) actions.showRun(run, plays ? from : until);
+    if (!isEqualIgnoringKeyOrder(now.run, run)) actions.showRun(run, plays ? from : until);
     else if (!plays) actions.seekAndPause(until);
     if (shown) actions.setFocus(shown);
     store.setState({ playing: plays, notice: null, playheadBeforeRewind: null });
@@ -212,9 +215,11 @@ class Recorder {
     const { demo, selected } = this.state;
     const { shown, services } = now.scenario;
     const isNewFocus =
-      services === before.scenario.services && !isAlike(shown, before.scenario.shown);
+      services === before.scenario.services &&
+      !isEqualIgnoringKeyOrder(shown, before.scenario.shown);
     const stopAt = now.guided!.stopAt!;
-    if (now.run !== before.run && !isAlike(now.run, this.scene.run)) this.record(now.run);
+    if (now.run !== before.run && !isEqualIgnoringKeyOrder(now.run, this.scene.run))
+      this.record(now.run);
     else if (shown && isNewFocus) this.commit({ demo: { ...demo, shown }, selected });
     else if (now.panel === 'share' && now.page === null) actions.openPanel('share-demo');
     else if (now.comparedRuns.length > before.comparedRuns.length) {
@@ -227,10 +232,10 @@ class Recorder {
 
   private record(run: Run): void {
     const known = this.scene.run;
-    const fields = changedFields(known, run);
+    const fields = changedRunFields(known, run);
     if (fields) return this.recordReplay(fields);
     const isNew = (intervention: Intervention) =>
-      !known.interventions.some((old) => isAlike(old, intervention));
+      !known.interventions.some((old) => isEqualIgnoringKeyOrder(old, intervention));
     const added = run.interventions.filter(isNew);
     const count = known.interventions.length + added.length;
     // Also accept an action in the middle of a step that has several actions, although it has
@@ -265,7 +270,7 @@ class Recorder {
     const step = stepOfInterventions(added);
     const [first] = added as [Intervention];
     const duration = first.at - 1 - this.scene.from;
-    const wider = duration < current.duration && withMoreCables(current, added);
+    const wider = duration < current.duration && mergeCableActions(current, added);
     const isTimed = first.at - 1 === this.pausedAt || 'message' in first;
     if (isTimed && duration > (current.interventions.at(-1)?.after ?? 0))
       this.splice(selected, 1, [{ ...current, duration }, step], selected + 1, true);
@@ -300,8 +305,8 @@ class Recorder {
   }
 
   private save(): void {
-    this.document.save(contentOf(this.state.demo));
-    setResumed(this.app.storage, 'demo', this.document.id());
+    this.document.save(demoWorkContent(this.state.demo));
+    setLastOpenedItem(this.app.storage, 'demo', this.document.id());
   }
 }
 
@@ -315,7 +320,7 @@ function outdatesText(before: RecordedDemo, after: RecordedDemo): boolean {
   return after.steps.some((step, index) => {
     const was = old[before.steps.indexOf(step)];
     if (index === 0 || !was || (step.caption === '' && !step.question)) return false;
-    return was.until !== now[index]!.until || !isAlike(was.run, now[index]!.run);
+    return was.until !== now[index]!.until || !isEqualIgnoringKeyOrder(was.run, now[index]!.run);
   });
 }
 

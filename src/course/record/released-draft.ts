@@ -3,22 +3,22 @@
  * the time of their action. Its questions name only a metric, so their options and right answers
  * are computed here by simulation.
  */
-import { MODES, OUTCOMES, isMet } from '../../engine/internal.ts';
-import { LESSON_READINGS, parseLessonDraft, readingOf, scenesOfDemo } from '../model.ts';
-import type { Condition, Micros, ReadingValue, Run } from '../../engine/internal.ts';
+import { MODES, OUTCOMES, isConditionMet } from '../../engine/internal.ts';
+import { LESSON_READINGS, parseLessonDraft, parseReadingName, scenesOfDemo } from '../model.ts';
+import type { ReadingCondition, Micros, ReadingValue, Run } from '../../engine/internal.ts';
 import type { LessonDraft, DemoQuestion, RecordedDemo, RecordedStep } from '../model.ts';
-import { scenarioOf } from '../lesson/form.ts';
-import { lessonsOf } from '../lesson/lessons.ts';
-import { readingsOf } from '../lesson/questions.ts';
-import { orNull } from '../../app/my-work/library.ts';
-import { openFragment, openText } from '../../app/persistence/documents.ts';
-import { focusOf } from '../../app/run/focus.ts';
-import { switched } from '../../app/run/tuning.ts';
+import { resolveScenarioOrThrow } from '../lesson/form.ts';
+import { lessonControllerOf } from '../lesson/lessons.ts';
+import { measureLessonReadings } from '../lesson/questions.ts';
+import { tryOrNull } from '../../app/my-work/library.ts';
+import { decodeFragment, parseRunFileText } from '../../app/persistence/documents.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
+import { switchRunMode } from '../../app/run/tuning.ts';
 import type { App } from '../../app/state/app.ts';
 import { loadWords } from '../../ui/text/load.ts';
-import { readingName, wantedText } from '../lesson/views/lesson-text.ts';
+import { readingName, requiredValueText } from '../lesson/views/lesson-text.ts';
 import type { LessonTextContext } from '../lesson/views/lesson-text.ts';
-import { loadLearn } from '../lesson/views/text/load.ts';
+import { loadLessonText } from '../lesson/views/text/load.ts';
 import { EMPTY_STEP, demoOfRun } from './steps.ts';
 
 interface Source {
@@ -34,20 +34,20 @@ const OPTIONS = 3;
  * Parses a version 1 draft, or returns null if it is invalid. The result's `source` is the run that
  * the draft belongs to, or null if that run is neither saved with the draft nor on screen.
  */
-export function readReleasedDraft(text: string, onScreen?: Source) {
+export function parseLegacyDraft(text: string, onScreen?: Source) {
   const {
     of,
     draft: written,
     run,
     playhead,
     fragment,
-  } = orNull(() => JSON.parse(text) as Record<string, unknown>) ?? {};
+  } = tryOrNull(() => JSON.parse(text) as Record<string, unknown>) ?? {};
   const draft = parseLessonDraft(written);
   if (typeof of !== 'string' || !draft) return null;
   const saved =
     typeof fragment === 'string'
-      ? openFragment(fragment)
-      : openText(JSON.stringify({ ...(run as object), playhead }));
+      ? decodeFragment(fragment)
+      : parseRunFileText(JSON.stringify({ ...(run as object), playhead }));
   const source = [saved.ok ? saved.link : undefined, onScreen].find(
     (candidate) =>
       candidate && `${candidate.run.seed} ${candidate.run.interventions[0]?.at}` === of,
@@ -60,10 +60,10 @@ export function readReleasedDraft(text: string, onScreen?: Source) {
  * predefined partition.
  */
 function variantsOf(run: Run): readonly Run[] {
-  const scenario = scenarioOf(run);
-  const isSwitchable = focusOf(scenario).settings.switchable === true;
+  const scenario = resolveScenarioOrThrow(run);
+  const isSwitchable = displayedDataOf(scenario).settings.switchable === true;
   const modeRuns = isSwitchable
-    ? MODES.map((mode) => switched(run, mode, [], scenario.shown).run)
+    ? MODES.map((mode) => switchRunMode(run, mode, [], scenario.shown).run)
     : [];
   const first = run.interventions.find(({ kind }) => kind === 'cut');
   const cuts = (first ? scenario.cuts : []).map(({ fibres }) => ({
@@ -81,9 +81,9 @@ function variantsOf(run: Run): readonly Run[] {
  * Builds a question's options from `values`, the first of which is the right answer. The resulting
  * conditions must never change, because saved drafts use them as the keys of their feedback.
  */
-function optionsOf(reading: string, values: readonly ReadingValue[]): readonly Condition[] {
+function optionsOf(reading: string, values: readonly ReadingValue[]): readonly ReadingCondition[] {
   const [own = null] = values;
-  const { unit } = LESSON_READINGS[readingOf(reading)!.kind];
+  const { unit } = LESSON_READINGS[parseReadingName(reading)!.kind];
   const choices = [
     ...(unit === 'outcome' ? OUTCOMES : []),
     ...(unit === 'truth' ? [true, false] : []),
@@ -91,7 +91,7 @@ function optionsOf(reading: string, values: readonly ReadingValue[]): readonly C
   const conditions = [...new Set([...values, ...choices])]
     .slice(0, OPTIONS)
     .toSorted((a, b) => String(a).localeCompare(String(b), 'en', { numeric: true }))
-    .map((value): Condition => [reading, 'is', value]);
+    .map((value): ReadingCondition => [reading, 'is', value]);
   if (conditions.length === 1) {
     if (typeof own === 'number' && own > 0) conditions.unshift([reading, '<=', own - 1]);
     conditions.push([reading, '>=', typeof own === 'number' ? own + 1 : 0]);
@@ -109,27 +109,33 @@ function questionOf(
     text: question.trim() || `${readingName(context, reading)}?`,
     options: conditions.map((condition) => {
       const feedback = feedbackByOption[condition.join()];
-      return { label: wantedText(context, condition), ...(feedback && { feedback }) };
+      return { label: requiredValueText(context, condition), ...(feedback && { feedback }) };
     }),
-    answer: conditions.findIndex((condition) => isMet(condition, { [reading]: values[0] ?? null })),
+    answer: conditions.findIndex((condition) =>
+      isConditionMet(condition, { [reading]: values[0] ?? null }),
+    ),
   };
 }
 
-export async function demoOfDraft(
+export async function convertLegacyDraft(
   app: App,
   { title, steps: written, task, closing }: LessonDraft,
   { run, playhead }: Source,
 ): Promise<RecordedDemo> {
   const { language } = app.store.getState();
-  const { service, key } = focusOf(scenarioOf(run));
+  const { service, key } = displayedDataOf(resolveScenarioOrThrow(run));
   const context = {
     language,
     words: await loadWords(language),
-    text: await loadLearn(language),
+    text: await loadLessonText(language),
   };
   const measure = async (reading: string, runs: readonly Run[], until: Micros) => {
     const moments = runs.map((variant) => ({ run: variant, until, shown: { service, key } }));
-    const results = await readingsOf(lessonsOf(app).grader.openWorker, [reading], moments);
+    const results = await measureLessonReadings(
+      lessonControllerOf(app).grader.openWorker,
+      [reading],
+      moments,
+    );
     return results.map((readings) => readings[reading] ?? null);
   };
   const demo = demoOfRun(run, undefined, (at) =>
@@ -142,7 +148,7 @@ export async function demoOfDraft(
       bet && questionOf(context, bet, await measure(bet.reading, variantsOf(run), until));
     steps.push({ ...demo.steps[steps.length]!, caption, ...(question && { question }) });
   }
-  const goal: Condition[] = [];
+  const goal: ReadingCondition[] = [];
   for (const { reading, is, to } of task?.goals ?? []) {
     const [value = null] = to === undefined ? await measure(reading, [run], playhead + 1) : [to];
     goal.push([reading, is, value]);

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { resumedItem } from '../../app/my-work/resume.ts';
+import { lastOpenedItem } from '../../app/my-work/resume.ts';
 import { inLesson, inOpening, isRecording } from '../../app/player/guided.ts';
 import { STANDARD_SETTINGS } from '../../app/run/initial.ts';
 import { isPlayground } from '../../app/state/destinations.ts';
@@ -27,7 +27,7 @@ export function RecordSection() {
   const [hasFailed, setFailed] = useState(false);
   // Offer recording only if the lessons feature is installed, because a demo is played as a lesson.
   if (!text || !hasPanel('learn')) return null;
-  const last = resumedItem(app, 'demo');
+  const last = lastOpenedItem(app, 'demo');
   const startOn = (map: Playground): void => {
     app.actions.beginVisit(map);
     // Turn off background traffic, so that a balance changes only through the recorded steps.

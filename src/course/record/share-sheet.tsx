@@ -1,24 +1,24 @@
 import { useEffect } from 'react';
 import { LESSON_LIMITS } from '../../formats/lesson/types.ts';
 import type { Lesson } from '../../formats/lesson/types.ts';
-import { fragmentOf } from '../lesson/links.ts';
+import { lessonStepFragment } from '../lesson/links.ts';
 import { isRecording } from '../../app/player/guided.ts';
-import { loadShare } from '../../ui/share/text/load.ts';
+import { loadShareMessages } from '../../ui/share/text/load.ts';
 import { Button, QuietButton } from '../../ui/kit/buttons.tsx';
 import { useActions, useApp, useShell } from '../../ui/kit/context.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { Panel } from '../../ui/kit/panel/panel.tsx';
-import { provided } from '../../ui/kit/registry.ts';
+import { findFeatureService } from '../../ui/kit/registry.ts';
 import { saveFile } from '../../ui/kit/save-file.ts';
-import { titleOf } from '../lesson/views/lesson-text.ts';
+import { lessonTitle } from '../lesson/views/lesson-text.ts';
 import { ShareEmbed } from '../../ui/share/share-embed.tsx';
 import { ShareLink } from '../../ui/share/share-link.tsx';
-import { preview, publish } from './publish.ts';
+import { previewDemo, buildDemoLesson } from './publish.ts';
 import { useRecording } from './use-recording.ts';
 import type { RecordingProps } from './use-recording.ts';
 import '../../ui/share/share.css';
 
-export function ShareSheet() {
+export function ShareDemoSheet() {
   const recording = useRecording();
   const { openPanel } = useActions();
   const isOpen = useApp(isRecording);
@@ -29,7 +29,7 @@ export function ShareSheet() {
   }, [isOpen, openPanel]);
   if (!recording) return null;
   const { text, recorder, selected } = recording;
-  const published = publish(recording);
+  const published = buildDemoLesson(recording);
   const edit = (step = selected): void => {
     recorder.select(step);
     openPanel(null);
@@ -53,15 +53,15 @@ export function ShareSheet() {
 function Ready({ recording, lesson }: RecordingProps & { readonly lesson: Lesson }) {
   const { text, demo, recorder, lessonContext } = recording;
   const shell = useShell();
-  const shareText = usePanelChunk(loadShare);
-  const present = provided('enterPresenterView');
-  const printSlides = provided('printSlides');
+  const shareText = usePanelChunk(loadShareMessages);
+  const present = findFeatureService('enterPresenterView');
+  const printSlides = findFeatureService('printSlides');
   const print = (): void => {
-    preview(recording);
+    previewDemo(recording);
     printSlides?.(shell);
   };
-  const fragment = fragmentOf({ lesson, stepIndex: 0 });
-  const title = titleOf(lessonContext, lesson);
+  const fragment = lessonStepFragment({ lesson, stepIndex: 0 });
+  const title = lessonTitle(lessonContext, lesson);
   const opening = demo.steps[0]!;
   const save = (): void =>
     saveFile(

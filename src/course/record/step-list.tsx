@@ -6,7 +6,7 @@ import { Select } from '../../ui/kit/inputs.tsx';
 import { IconButton } from './icon-button.tsx';
 import { QuestionFields } from './question-fields.tsx';
 import { stepName } from './step-name.ts';
-import { joined } from './steps.ts';
+import { mergeSteps } from './steps.ts';
 import { TextBox } from './text-box.tsx';
 import type { RecordingProps } from './use-recording.ts';
 
@@ -145,7 +145,7 @@ function StepOptions({ recording: { demo, text, recorder }, index, editAndFocus 
           {text.ask}
         </button>
       )}
-      {joined(demo.steps[index - 1]!, step) && (
+      {mergeSteps(demo.steps[index - 1]!, step) && (
         <button type="button" onClick={() => editAndFocus(() => recorder.joinWithPrevious())}>
           {text.join({ step: index })}
         </button>

@@ -4,9 +4,9 @@ import {
   lessonActionText,
   readingName,
   replayText,
-  wantedText,
+  requiredValueText,
 } from '../lesson/views/lesson-text.ts';
-import { capital } from '../../ui/wording/fault-text-context.ts';
+import { capitalize } from '../../ui/wording/fault-text-context.ts';
 import { interventionPhrase } from '../../ui/wording/time-phrases.ts';
 import type { Recording } from './use-recording.ts';
 
@@ -30,7 +30,8 @@ export function stepName(
   if (run) return replayText(context, run);
   if (goal) {
     const parts = goal.map(
-      (condition) => `${readingName(context, condition[0])}: ${wantedText(context, condition)}`,
+      (condition) =>
+        `${readingName(context, condition[0])}: ${requiredValueText(context, condition)}`,
     );
     return [text.task, ...parts].join(' · ');
   }
@@ -39,7 +40,7 @@ export function stepName(
     .map(
       (intervention) =>
         commonActionName(recording, intervention) ??
-        capital(interventionPhrase(recording, { ...intervention, at: 0 })),
+        capitalize(interventionPhrase(recording, { ...intervention, at: 0 })),
     )
     .join(' · ');
 }

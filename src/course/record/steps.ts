@@ -1,12 +1,12 @@
 /** Converts the interventions and setting changes of a run to the steps of a recorded demo. */
-import { withoutStop } from '../../engine/internal.ts';
+import { withoutPaymentTrigger } from '../../engine/internal.ts';
 import { LESSON_LIMITS } from '../../formats/lesson/types.ts';
-import { isAlike } from '../../formats/lesson/exercise-rules.ts';
+import { isEqualIgnoringKeyOrder } from '../../formats/lesson/exercise-rules.ts';
 import { MAX_DRAFT_STEPS } from '../model.ts';
 import type { Intervention, Micros, Run } from '../../engine/internal.ts';
 import type { RecordedDemo, RecordedStep } from '../model.ts';
-import { SCENARIO_OPENS_AT } from '../../app/run/first-run.ts';
-import { RUN_END } from '../../app/run/pacing.ts';
+import { SCENARIO_START_TIME } from '../../app/run/first-run.ts';
+import { MAX_RUN_TIME } from '../../app/run/pacing.ts';
 
 /**
  * The default length of a step that sends a request. It exceeds the client's timeout, so that the
@@ -25,7 +25,7 @@ export function stepOfInterventions(timed: readonly Intervention[]): RecordedSte
   // Remove any tie to a point in a payment's progress. It identifies the payment by an absolute
   // time, which would be wrong once the step is moved.
   const interventions = timed
-    .map(withoutStop)
+    .map(withoutPaymentTrigger)
     .map(({ at, ...rest }) => ({ after: at - timed[0]!.at, ...rest }));
   const { after, kind } = interventions.at(-1)!;
   const duration = after + (kind === 'invoke' ? REQUEST_DURATION : FAULT_DURATION);
@@ -45,10 +45,10 @@ export function demoOfRun(
   const times = [...new Set(interventions.map(({ at }) => at))]
     .filter((at, index) => index === 0 || startsStep(at))
     .slice(0, MAX_DRAFT_STEPS - 1);
-  const startsAt = times[0] === undefined ? SCENARIO_OPENS_AT : times[0] - 1;
+  const startsAt = times[0] === undefined ? SCENARIO_START_TIME : times[0] - 1;
   let clock = startsAt;
   const steps = times.map((first, index) => {
-    const next = times[index + 1] ?? RUN_END + 1;
+    const next = times[index + 1] ?? MAX_RUN_TIME + 1;
     const step = stepOfInterventions(interventions.filter(({ at }) => at >= first && at < next));
     const delay = first - 1 - clock;
     const duration = Math.min(step.duration, next - first);
@@ -62,9 +62,9 @@ export function demoOfRun(
  * Returns the fields, other than interventions, in which the run `now` differs from `before`, or
  * null if there are none.
  */
-export function changedFields(before: Run, now: Run): NonNullable<RecordedStep['run']> | null {
+export function changedRunFields(before: Run, now: Run): NonNullable<RecordedStep['run']> | null {
   const fields = (['scenario', 'mode', 'settings', 'seed'] as const).filter(
-    (field) => now[field] !== undefined && !isAlike(before[field], now[field]),
+    (field) => now[field] !== undefined && !isEqualIgnoringKeyOrder(before[field], now[field]),
   );
   return fields.length === 0
     ? null
@@ -75,7 +75,7 @@ export function changedFields(before: Run, now: Run): NonNullable<RecordedStep['
  * Merges two consecutive steps into one that produces the same run. Returns null if either step has
  * no action, if both have a question, or if the result would exceed a limit.
  */
-export function joined(first: RecordedStep, second: RecordedStep): RecordedStep | null {
+export function mergeSteps(first: RecordedStep, second: RecordedStep): RecordedStep | null {
   const offset = first.duration + (second.delay ?? 0);
   const caption = `${first.caption} ${second.caption}`.trim();
   const interventions = [
@@ -101,7 +101,7 @@ export function joined(first: RecordedStep, second: RecordedStep): RecordedStep 
  * Merges a new cut or repair into `step` if the step is a single action of the same kind, so that
  * cables tapped in quick succession become one action. Otherwise returns null.
  */
-export function withMoreCables(
+export function mergeCableActions(
   step: RecordedStep,
   added: readonly Intervention[],
 ): RecordedStep | null {

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { loadFaultMessages } from '../../ui/faults/text/load.ts';
-import { loadProblems } from '../../ui/text/problems/load.ts';
+import { loadProblemMessages } from '../../ui/text/problems/load.ts';
 import { useApp, useShell } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { useLessonTextContext } from '../lesson/views/kit.ts';
@@ -19,7 +19,7 @@ export function useRecording() {
   const scenario = useApp((now) => now.scenario);
   const text = useLazy(loadRecord);
   const faults = useLazy(loadFaultMessages);
-  const problems = useLazy(loadProblems);
+  const problems = useLazy(loadProblemMessages);
   const lessonContext = useLessonTextContext();
   if (!state || !text || !faults || !problems || !lessonContext) return null;
   const faultContext = faultTextContext(words, faults, scenario);

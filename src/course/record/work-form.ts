@@ -1,38 +1,38 @@
 import { protocolSourcesIn } from '../../engine/internal.ts';
 import { scenesOfDemo } from '../model.ts';
-import { openOrHoldCode } from '../../app/run/held-code.ts';
+import { openAfterCodeConsent } from '../../app/run/held-code.ts';
 import type { WorkItemOpener } from '../../ui/kit/feature.ts';
-import { contentOf, readDemo } from './demo-file.ts';
+import { demoWorkContent, parseDemoFile } from './demo-file.ts';
 import { recorderOf } from './recorder.ts';
-import { demoOfDraft, readReleasedDraft } from './released-draft.ts';
+import { convertLegacyDraft, parseLegacyDraft } from './released-draft.ts';
 
 /** Opens and imports recorded demos from the My work page. */
 export const workForm: WorkItemOpener = {
   kinds: ['demo'],
   open(app, item) {
     if (!item) return 'noRun';
-    const demo = readDemo(item.text);
+    const demo = parseDemoFile(item.text);
     if (demo) {
       const content = { run: scenesOfDemo(demo)[0]!.run, steps: demo.steps };
-      openOrHoldCode(app, content, () => recorderOf(app).open(demo, item));
+      openAfterCodeConsent(app, content, () => recorderOf(app).open(demo, item));
       return null;
     }
-    const released = readReleasedDraft(item.text, app.store.getState());
+    const released = parseLegacyDraft(item.text, app.store.getState());
     if (!released) return 'unreadable';
     if (!released.source) return 'noRun';
     // Reject an old draft that contains a user-written protocol. Genuine drafts predate that
     // feature, and the conversion would run the code without the user's consent.
     if (protocolSourcesIn(released.source.run).length > 0) return 'unreadable';
-    demoOfDraft(app, released.draft, released.source).then(
+    convertLegacyDraft(app, released.draft, released.source).then(
       (converted) => recorderOf(app).open(converted, item),
       app.actions.reportPanelLoadFailure,
     );
     return null;
   },
   readFile(text) {
-    const demo = readDemo(text);
-    if (demo) return contentOf(demo);
-    const released = readReleasedDraft(text);
+    const demo = parseDemoFile(text);
+    if (demo) return demoWorkContent(demo);
+    const released = parseLegacyDraft(text);
     return released && { kind: 'demo', title: released.draft.title, text };
   },
   openInvalidFile: () => 'unreadable',

@@ -3,7 +3,7 @@
  * demonstration.
  */
 import { isScriptedBug } from '../../engine/internal.ts';
-import { secondsOfAnswer } from '../content/answers/list.ts';
+import { answerDurationSeconds } from '../content/answers/list.ts';
 import type { SafeguardId } from '../../engine/internal.ts';
 import { loadBugMessages } from '../../ui/text/bugs/load.ts';
 import { upperFirst } from '../../ui/text/datatypes/record.ts';
@@ -26,7 +26,7 @@ export async function searchEntries(language: Language): Promise<SearchEntry[]> 
     title: upperFirst(SAFEGUARD_NAMES[id]),
     summary: text.does[id],
     text: captions[id],
-    runSeconds: () => secondsOfAnswer({ safeguard: id }),
+    runSeconds: () => answerDurationSeconds({ safeguard: id }),
     open: (shell) => openAnswer(shell, { safeguard: id }),
   }));
   const scripted = Object.keys(bugs.list)
@@ -37,7 +37,7 @@ export async function searchEntries(language: Language): Promise<SearchEntry[]> 
       title: bugs.list[id].name,
       summary: bugs.list[id].text,
       text: captions[id],
-      runSeconds: () => secondsOfAnswer({ bug: id }),
+      runSeconds: () => answerDurationSeconds({ bug: id }),
       open: (shell) => openAnswer(shell, { bug: id }),
     }));
   return [...safeguards, ...scripted];

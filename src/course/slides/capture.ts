@@ -5,17 +5,17 @@
  * the slide until nothing needs scrolling. It then redraws the DOM and its canvases as plain SVG,
  * with the fonts embedded.
  */
-import { lessonsOf } from '../lesson/lessons.ts';
+import { lessonControllerOf } from '../lesson/lessons.ts';
 import { inLesson } from '../../app/player/guided.ts';
 import type { App } from '../../app/state/app.ts';
 import type { ShellContext } from '../../ui/kit/context.ts';
 import { panelTitle } from '../../ui/kit/registry.ts';
-import { SvgContext, escaped } from '../../ui/map/render/svg-context.ts';
+import { SvgContext, escapeXml } from '../../ui/map/render/svg-context.ts';
 import type { SlideLayout } from './slide-layout.ts';
-import { drawElement } from './svg/draw-element.ts';
+import { drawElementAsSvg } from './svg/draw-element.ts';
 import { embeddedFontsStyle } from './svg/font.ts';
-import { tag } from './svg/markup.ts';
-import { nextFrame, until } from './wait.ts';
+import { svgTag } from './svg/markup.ts';
+import { nextFrame, waitUntil } from './wait.ts';
 
 export interface Slide {
   readonly svg: string;
@@ -28,7 +28,7 @@ export interface Slide {
   readonly description: string;
 }
 
-export interface Capture {
+export interface CaptureContext {
   readonly shell: ShellContext;
   readonly layout: SlideLayout;
   readonly signal: AbortSignal;
@@ -56,14 +56,14 @@ function isMeasured(app: App): boolean {
   const { otherMode, summary } = app.store.getState();
   if (otherMode && otherMode.metrics.time !== summary.time) return false;
   if (!inLesson(app.store.getState())) return true;
-  const { stepResults, stepIndex, refusalReason } = lessonsOf(app).grader.store.getState();
+  const { stepResults, stepIndex, refusalReason } = lessonControllerOf(app).grader.store.getState();
   return refusalReason !== null || stepIndex in stepResults;
 }
 
-async function waitUntilStable({ shell, layout, signal }: Capture): Promise<void> {
+async function waitUntilStable({ shell, layout, signal }: CaptureContext): Promise<void> {
   let seen = '';
   let quiet = { since: 0, frames: 0 };
-  await until(() => {
+  await waitUntil(() => {
     layout.fixNewStylesheets();
     for (const animation of layout.root.getAnimations({ subtree: true }))
       if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
@@ -90,7 +90,7 @@ async function recordCanvas(canvas: HTMLCanvasElement): Promise<[Element, string
   return [canvas, context.markup.replaceAll(/ font-family="[^"]*"/g, '')];
 }
 
-export async function captureSlide(capture: Capture, pageNumber?: number): Promise<Slide> {
+export async function captureSlide(capture: CaptureContext, pageNumber?: number): Promise<Slide> {
   const { shell, layout } = capture;
   const { root } = layout;
   for (const size of SIZES) {
@@ -123,7 +123,8 @@ export async function captureSlide(capture: Capture, pageNumber?: number): Promi
     'font-family': fontFamily.replace('sans-serif', INSTALLED_FONTS),
     'text-rendering': 'geometricPrecision',
   };
-  const content = tag('title', {}, escaped(subject ?? name)) + fonts + drawElement(root, canvases);
+  const content =
+    svgTag('title', {}, escapeXml(subject ?? name)) + fonts + drawElementAsSvg(root, canvases);
   const description = (root.querySelector<HTMLElement>('.slide-card, .side') ?? root).innerText;
-  return { svg: tag('svg', attributes, content), width: attributes.width, description };
+  return { svg: svgTag('svg', attributes, content), width: attributes.width, description };
 }

@@ -2,16 +2,16 @@
  * Makes a deck of slides from the lesson, talk or demo that is playing. It drives the player
  * through every step, captures each result, and finally restores the user's position.
  */
-import { lessonsOf } from '../lesson/lessons.ts';
-import { isDone } from '../lesson/progress.ts';
+import { lessonControllerOf } from '../lesson/lessons.ts';
+import { isExerciseDone } from '../lesson/progress.ts';
 import { setDialStop } from '../../app/player/dial-stops.ts';
 import type { Script } from '../../app/player/script.ts';
 import type { App } from '../../app/state/app.ts';
 import type { State } from '../../app/state/state.ts';
 import { captureSlide } from './capture.ts';
-import type { Capture, Slide } from './capture.ts';
+import type { CaptureContext, Slide } from './capture.ts';
 import { withTalkCards } from './talk-cards.tsx';
-import { until } from './wait.ts';
+import { waitUntil } from './wait.ts';
 
 /**
  * Returns the indexes of the steps that define their own starting run, and so can be shown
@@ -22,7 +22,7 @@ const printableSteps = ({ steps }: Script): number[] =>
 
 function finishStep({ store, player }: App, signal?: AbortSignal): Promise<void> {
   player.finish();
-  return until(() => {
+  return waitUntil(() => {
     const { guided, summary, playhead } = store.getState();
     if (!guided) throw new Error('the script has ended');
     return guided.phase === 'done' && summary.time === playhead;
@@ -34,12 +34,12 @@ function finishStep({ store, player }: App, signal?: AbortSignal): Promise<void>
  * solution to show.
  */
 async function showSolution(app: App, signal: AbortSignal): Promise<boolean> {
-  const { grader } = lessonsOf(app);
+  const { grader } = lessonControllerOf(app);
   if (!grader.showSolution()) return false;
   const { shownSolution, shownProofRun } = grader.store.getState();
   const shown = shownSolution ?? shownProofRun;
   if (shown) app.player.playExcerpt({ run: shown.run, at: shown.until }, shown.until);
-  await until(() => isDone(grader.store.getState()), signal);
+  await waitUntil(() => isExerciseDone(grader.store.getState()), signal);
   return true;
 }
 
@@ -66,7 +66,7 @@ async function restore(app: App, { guided, run, playhead }: State): Promise<void
 }
 
 export async function captureDeck(
-  capture: Capture,
+  capture: CaptureContext,
   onProgress: (share: number) => void,
 ): Promise<Slide[]> {
   const { shell, signal } = capture;
@@ -74,7 +74,10 @@ export async function captureDeck(
   const { store, player } = app;
   // Wait until the script has really started. A system's demo first shows a placeholder step
   // (`question`) while its run is being planned.
-  await until(() => ![undefined, 'question'].includes(store.getState().guided?.step.id), signal);
+  await waitUntil(
+    () => ![undefined, 'question'].includes(store.getState().guided?.step.id),
+    signal,
+  );
   const before = store.getState();
   const { script } = before.guided!;
   const steps = printableSteps(script);

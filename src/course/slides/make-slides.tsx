@@ -8,12 +8,12 @@ import { exactSeconds } from '../../ui/text/format.ts';
 import type { ShellContext } from '../../ui/kit/context.ts';
 import { saveFile } from '../../ui/kit/save-file.ts';
 import { captureSlide } from './capture.ts';
-import type { Capture } from './capture.ts';
+import type { CaptureContext } from './capture.ts';
 import { captureDeck } from './deck.ts';
-import { pngOf } from './png.ts';
+import { renderSlideToPng } from './png.ts';
 import { SlideLayout } from './slide-layout.ts';
 import { SlidesDialog } from './slides-dialog.tsx';
-import type { Status } from './slides-dialog.tsx';
+import type { SlidesStatus } from './slides-dialog.tsx';
 import { loadSlidesMessages } from './text/load.ts';
 import { nextFrame } from './wait.ts';
 import '../teach/presenter/presenter.css';
@@ -21,18 +21,18 @@ import '../teach/presenter/presenter-column.css';
 import './slide-layout.css';
 import './lesson-slide.css';
 
-export type Format = 'png' | 'svg' | 'print';
+export type SlideFormat = 'png' | 'svg' | 'print';
 
 let isWorking = false;
 
-async function savePicture(capture: Capture, format: Format): Promise<void> {
+async function savePicture(capture: CaptureContext, format: SlideFormat): Promise<void> {
   const slide = await captureSlide(capture);
   const { scenario, summary, page } = capture.shell.app.store.getState();
   const name = page ?? `${scenario.name}-at-${exactSeconds(summary.time)}s`;
   saveFile(
     `${name}.${format}`,
     format === 'png'
-      ? await pngOf(slide, capture.signal)
+      ? await renderSlideToPng(slide, capture.signal)
       : new Blob([slide.svg], { type: 'image/svg+xml' }),
   );
 }
@@ -43,7 +43,7 @@ async function savePicture(capture: Capture, format: Format): Promise<void> {
  */
 export async function makeSlides(
   shell: ShellContext,
-  format: Format,
+  format: SlideFormat,
   startScript?: () => void,
 ): Promise<void> {
   const text = await loadSlidesMessages(shell.language);
@@ -67,7 +67,7 @@ export async function makeSlides(
     host.remove();
     if (opener instanceof HTMLElement) opener.focus();
   };
-  const show = (status: Status): void => {
+  const show = (status: SlidesStatus): void => {
     if (!signal.aborted)
       flushSync(() => root.render(<SlidesDialog text={text} status={status} onClose={close} />));
   };
@@ -79,7 +79,7 @@ export async function makeSlides(
     if (store.getState().playing) store.setState({ playing: false });
   };
   const stopPausing = store.subscribe(pause);
-  let result: Status | null = null;
+  let result: SlidesStatus | null = null;
   try {
     show({ kind: 'working' });
     pause();

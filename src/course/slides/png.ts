@@ -1,6 +1,6 @@
 import type { Slide } from './capture.ts';
-import { tag } from './svg/markup.ts';
-import { until } from './wait.ts';
+import { svgTag } from './svg/markup.ts';
+import { waitUntil } from './wait.ts';
 
 const HEIGHT = 720;
 const DENSITY = 2;
@@ -8,7 +8,7 @@ const DENSITY = 2;
 const MAX_CANVAS = { width: 16_384, pixels: 16_000_000 };
 const CELL = 40;
 
-export const svgUrl = (svg: string): string =>
+export const svgDataUrl = (svg: string): string =>
   `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
 
 function contextOf(width: number, height: number): CanvasRenderingContext2D {
@@ -30,14 +30,14 @@ async function imageWithFonts(
   const letters = ['a', '₹', ...(/\p{Script=Devanagari}/u.test(svg) ? ['अ'] : [])];
   const font = { 'font-family': getComputedStyle(document.body).fontFamily, 'font-size': CELL / 2 };
   const strip = letters.map((letter, i) =>
-    tag('text', { x: (i + 0.25) * CELL, y: HEIGHT + 0.75 * CELL, ...font }, letter),
+    svgTag('text', { x: (i + 0.25) * CELL, y: HEIGHT + 0.75 * CELL, ...font }, letter),
   );
   const frame = { xmlns: 'http://www.w3.org/2000/svg', width, height: HEIGHT + CELL };
   const image = new Image();
-  image.src = svgUrl(tag('svg', frame, svg + strip.join('')));
+  image.src = svgDataUrl(svgTag('svg', frame, svg + strip.join('')));
   await image.decode();
   const probe = contextOf(letters.length * CELL, CELL);
-  await until(() => {
+  await waitUntil(() => {
     // Shift by 4 px more, so that the slide's lower edge is not mistaken for a letter.
     probe.drawImage(image, 0, -HEIGHT - 4);
     return letters.every((_, i) => probe.getImageData(i * CELL, 0, CELL, CELL).data.some(Boolean));
@@ -45,7 +45,7 @@ async function imageWithFonts(
   return image;
 }
 
-export async function pngOf(slide: Slide, signal: AbortSignal): Promise<Blob> {
+export async function renderSlideToPng(slide: Slide, signal: AbortSignal): Promise<Blob> {
   const image = await imageWithFonts(slide, signal);
   const { width } = slide;
   const density = Math.min(

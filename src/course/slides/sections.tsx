@@ -1,7 +1,7 @@
 /** The buttons that make slides, in the Share panel and on the Teach page. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { TALKS, builtInLesson, stopsOf } from '../lesson/talks.ts';
+import { TALK_LENGTHS_MINUTES, builtInLesson, stepsOfTalk } from '../lesson/talks.ts';
 import { inOpening } from '../../app/player/guided.ts';
 import { hasPanel } from '../../app/state/panels.ts';
 import { perApp } from '../../app/state/per-app.ts';
@@ -12,16 +12,20 @@ import { useApp, useShell } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { PageSection } from '../../ui/kit/page.tsx';
 import { useRunTitle } from '../../ui/choices/use-run-title.ts';
-import { useLessonTextContext, useLessons, useProgress } from '../lesson/views/kit.ts';
-import { titleOf } from '../lesson/views/lesson-text.ts';
-import { storyOf } from '../systems/story/story.ts';
+import {
+  useLessonTextContext,
+  useLessonController,
+  useLessonProgress,
+} from '../lesson/views/kit.ts';
+import { lessonTitle } from '../lesson/views/lesson-text.ts';
+import { storyControllerOf } from '../systems/story/story.ts';
 import { makeSlides } from './make-slides.tsx';
 import type { SlidesMessages } from './text/en.ts';
 import { loadSlidesMessages } from './text/load.ts';
 
 function CurrentButtons({ text }: { readonly text: SlidesMessages }) {
   const shell = useShell();
-  const story = storyOf(shell);
+  const story = storyControllerOf(shell);
   const isAtQuestion = useStore(story.store, (state) => state.isAtQuestion);
   const hasScript = useApp((state) => !inOpening(state) && !!state.guided?.script.steps[0]?.start);
   const isOfPage = useApp(({ page, panel }) => page !== null && panel === 'share');
@@ -67,8 +71,8 @@ export function TeachSlides() {
   const shell = useShell();
   const text = useLazy(loadSlidesMessages);
   const context = useLessonTextContext();
-  const lessons = useLessons();
-  const { lesson: open } = useProgress();
+  const lessons = useLessonController();
+  const { lesson: open } = useLessonProgress();
   const runTitle = useRunTitle();
   const choice = subjectOf(shell.app);
   const subject = useStore(choice);
@@ -76,11 +80,11 @@ export function TeachSlides() {
   const start = (): void => {
     const lesson = builtInLesson(subject);
     if (lesson) lessons.start({ lesson, stepIndex: 0 });
-    else lessons.start(stopsOf(Number(subject))[0]!, Number(subject));
+    else lessons.start(stepsOfTalk(Number(subject))[0]!, Number(subject));
   };
   const others = [
-    ...TALKS.map((minutes) => [String(minutes), text.talk({ minutes })]),
-    ...[...LESSONS, ...CLASSIC_SCENES].map((lesson) => [lesson.id, titleOf(context, lesson)]),
+    ...TALK_LENGTHS_MINUTES.map((minutes) => [String(minutes), text.talk({ minutes })]),
+    ...[...LESSONS, ...CLASSIC_SCENES].map((lesson) => [lesson.id, lessonTitle(context, lesson)]),
   ];
   return (
     <PageSection title={text.title} hint={text.hint}>
@@ -88,7 +92,7 @@ export function TeachSlides() {
         {text.subject}
         <select value={subject} onChange={({ target }) => choice.setState(target.value)}>
           <option value="">
-            {text.current({ title: open ? titleOf(context, open) : runTitle })}
+            {text.current({ title: open ? lessonTitle(context, open) : runTitle })}
           </option>
           {hasPanel('learn') &&
             others.map(([id, name]) => (

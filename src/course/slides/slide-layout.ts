@@ -7,7 +7,7 @@
  * its result, and viewport lengths are replaced by px. Every patch is recorded, so that `leave` can
  * undo it.
  */
-import { layoutWindow } from '../../ui/kit/use-breakpoint.ts';
+import { layoutWindowStore } from '../../ui/kit/use-breakpoint.ts';
 
 type Undo = () => void;
 
@@ -71,7 +71,7 @@ export class SlideLayout {
       this.undo.push(() => page.removeAttribute('data-room'));
     }
     this.fixNewStylesheets();
-    layoutWindow.setState({ view: this.frame.contentWindow });
+    layoutWindowStore.setState({ view: this.frame.contentWindow });
   }
 
   fixNewStylesheets(): void {
@@ -130,7 +130,7 @@ export class SlideLayout {
     delete document.documentElement.dataset['slide'];
     this.root.style.removeProperty('--slide-size');
     this.root.style.removeProperty('--slide-widening');
-    layoutWindow.setState({ view: null });
+    layoutWindowStore.setState({ view: null });
     this.frame.remove();
     this.footer.remove();
   }

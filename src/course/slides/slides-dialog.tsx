@@ -1,19 +1,19 @@
 import { useLayoutEffect, useRef } from 'react';
 import { Button, QuietButton } from '../../ui/kit/buttons.tsx';
 import type { Slide } from './capture.ts';
-import { svgUrl } from './png.ts';
+import { svgDataUrl } from './png.ts';
 import type { SlidesMessages } from './text/en.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 import './slides-dialog.css';
 
-export type Status =
+export type SlidesStatus =
   | { readonly kind: 'working'; readonly share?: number }
   | { readonly kind: 'failed' }
   | { readonly kind: 'deck'; readonly slides: readonly Slide[] };
 
 export function SlidesDialog(props: {
   readonly text: SlidesMessages;
-  readonly status: Status;
+  readonly status: SlidesStatus;
   readonly onClose: () => void;
 }) {
   const { text, status, onClose } = props;
@@ -54,7 +54,7 @@ export function SlidesDialog(props: {
       {status.kind === 'deck' && (
         <div className="slides-pages">
           {status.slides.map(({ svg, description }, index) => (
-            <img key={index} src={svgUrl(svg)} alt={description} />
+            <img key={index} src={svgDataUrl(svg)} alt={description} />
           ))}
         </div>
       )}

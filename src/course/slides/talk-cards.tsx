@@ -7,12 +7,12 @@ import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { Shell } from '../../ui/kit/context.ts';
 import { TalkIntro, TalkSummary } from '../lesson/views/definitions.tsx';
-import { loadLearn } from '../lesson/views/text/load.ts';
+import { loadLessonText } from '../lesson/views/text/load.ts';
 import { captureSlide } from './capture.ts';
-import type { Capture, Slide } from './capture.ts';
+import type { CaptureContext, Slide } from './capture.ts';
 
 async function captureCard(
-  capture: Capture,
+  capture: CaptureContext,
   pageNumber: number,
   title: string,
   content: ReactNode,
@@ -40,12 +40,12 @@ async function captureCard(
  * Adds the talk's opening and closing slides around `steps`, whose page numbers must start at 2.
  */
 export async function withTalkCards(
-  capture: Capture,
+  capture: CaptureContext,
   minutes: number,
   steps: readonly Slide[],
 ): Promise<Slide[]> {
   const { words, language } = capture.shell;
-  const text = await loadLearn(language);
+  const text = await loadLessonText(language);
   const textContext = { words, language, text };
   const summary = <TalkSummary textContext={textContext} minutes={minutes} />;
   return [

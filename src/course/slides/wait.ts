@@ -1,5 +1,5 @@
 /**
- * The timeout for `until`, about two minutes. It is counted in animation frames, so that time spent
+ * The timeout for `waitUntil`, about two minutes. It is counted in animation frames, so that time spent
  * in a background tab does not count.
  */
 const MAX_FRAMES = 7200;
@@ -10,7 +10,7 @@ export const nextFrame = (): Promise<number> => new Promise(requestAnimationFram
  * Polls `isReady` on every animation frame until it returns true. Rejects if `signal` is aborted or
  * the wait times out.
  */
-export async function until(isReady: () => boolean, signal?: AbortSignal): Promise<void> {
+export async function waitUntil(isReady: () => boolean, signal?: AbortSignal): Promise<void> {
   for (let frame = 0; frame < MAX_FRAMES; frame++) {
     await nextFrame();
     signal?.throwIfAborted();

@@ -7,7 +7,7 @@ type PlanListener = (plan: DemoPlan) => void;
  * Computes and caches the plans of one system's demos. A plan holds the simulated time and values
  * of each step. Plans are computed in a worker, one at a time, and kept until `clear` is called.
  */
-export class DemoPlans {
+export class DemoPlanCache {
   private readonly runner = createTaskRunner({ maxWorkers: 1 });
   private readonly plans = new Map<string, DemoPlan>();
   private readonly onError: () => void;

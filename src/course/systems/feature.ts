@@ -1,5 +1,5 @@
 import type { Feature } from '../../ui/kit/feature.ts';
-import { ScenarioLinksPlace } from './scenario-links-place.tsx';
+import { LazyScenarioLinks } from './scenario-links-place.tsx';
 import { loadSystemStage } from './story/load-stage.ts';
 
 export const feature: Feature = {
@@ -32,7 +32,7 @@ export const feature: Feature = {
       load: async () => (await import('./decisions/decisions-panel.tsx')).DecisionsPanel,
     },
   ],
-  slots: { belowMode: ScenarioLinksPlace },
+  slots: { belowMode: LazyScenarioLinks },
   provides: { loadSystemStage },
   loadSearchEntries: async (language) =>
     (await import('./search-entries.ts')).searchEntries(language),

@@ -1,5 +1,9 @@
-import { sharedRuns, simulationFor, valuesOf } from '../../engine/internal.ts';
-import type { Micros, Run, Simulation, OtherRuns, Readings } from '../../engine/internal.ts';
+import {
+  createCachedRerunProvider,
+  createSimulationForReadings,
+  evaluateReadings,
+} from '../../engine/internal.ts';
+import type { Micros, Run, Simulation, RerunProvider, Readings } from '../../engine/internal.ts';
 
 export interface LiveRowsInput {
   readonly runs: readonly Run[];
@@ -12,7 +16,7 @@ export interface LiveRowsInput {
  * simulations of its previous call, and continues them if the time has moved forward.
  */
 export function createRowMeasurer() {
-  let previous = new Map<string, { simulation: Simulation; otherRuns: OtherRuns }>();
+  let previous = new Map<string, { simulation: Simulation; otherRuns: RerunProvider }>();
   return ({ runs, readings, at }: LiveRowsInput): Record<string, number | null>[] => {
     const all = Object.values(readings);
     const rows = runs.map((run) => {
@@ -21,11 +25,16 @@ export function createRowMeasurer() {
       const row =
         known && known.simulation.now <= at
           ? known
-          : { simulation: simulationFor(run, all), otherRuns: sharedRuns(all) };
+          : {
+              simulation: createSimulationForReadings(run, all),
+              otherRuns: createCachedRerunProvider(all),
+            };
       row.simulation.runUntil(at);
       return [key, row] as const;
     });
     previous = new Map(rows);
-    return rows.map(([, { simulation, otherRuns }]) => valuesOf(readings, simulation, otherRuns));
+    return rows.map(([, { simulation, otherRuns }]) =>
+      evaluateReadings(readings, simulation, otherRuns),
+    );
   };
 }

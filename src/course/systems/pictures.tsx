@@ -25,7 +25,7 @@ interface Picture {
  * are fixed sketches of the system's problem and not simulation results, so they show no measured
  * numbers.
  */
-export const PICTURES: readonly Picture[] = [
+export const GALLERY_PICTURES: readonly Picture[] = [
   {
     system: 'trains',
     draw: (text) => (

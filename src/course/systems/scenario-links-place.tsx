@@ -4,7 +4,7 @@ import { useLazy } from '../../ui/kit/lazy.ts';
 
 const load = () => import('./scenario-links.tsx');
 
-export function ScenarioLinksPlace() {
+export function LazyScenarioLinks() {
   const isWanted = useApp(({ run }) => run.scenario !== OPENING_SCENARIO);
   const loaded = useLazy(isWanted ? load : null);
   return isWanted && loaded && <loaded.ScenarioLinks />;

@@ -1,11 +1,11 @@
-import { loadControls } from '../../ui/text/controls/load.ts';
-import { loadGallery } from '../../ui/systems/text/load.ts';
+import { loadControlMessages } from '../../ui/text/controls/load.ts';
+import { loadGalleryMessages } from '../../ui/systems/text/load.ts';
 import { formatReading } from '../../ui/text/readings.ts';
 import { useActions, useApp } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { useScoreboard } from '../../ui/systems/scoreboard.ts';
 import { useReadings } from '../../ui/systems/system.ts';
-import { useSubject } from '../../ui/kit/use-subject.ts';
+import { useScreenSubject } from '../../ui/kit/use-subject.ts';
 import { DecisionsLink } from './decisions/decisions-link.tsx';
 import '../../ui/mode/dials.css';
 
@@ -16,8 +16,8 @@ import '../../ui/mode/dials.css';
 export function ScenarioLinks() {
   const { openPanel } = useActions();
   const name = useApp(({ scenario }) => scenario.name);
-  useSubject(useLazy(loadGallery)?.scenarios[name]?.name ?? null);
-  const { rows, readings, labelOf } = useScoreboard(useLazy(loadControls)?.cases);
+  useScreenSubject(useLazy(loadGalleryMessages)?.scenarios[name]?.name ?? null);
+  const { rows, readings, labelOf } = useScoreboard(useLazy(loadControlMessages)?.cases);
   const values = useReadings(
     rows.map(({ reading }) => reading),
     readings,

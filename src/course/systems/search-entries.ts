@@ -3,12 +3,12 @@ import { BUILT_IN_SYSTEMS } from '../content/systems/index.ts';
 import type { Language } from '../../ui/text/load.ts';
 import { withoutPlaceholders } from '../../ui/kit/search-entry.ts';
 import type { SearchEntry } from '../../ui/kit/search-entry.ts';
-import { loadTexts } from '../../ui/systems/load-system.ts';
+import { loadAllSystemTexts } from '../../ui/systems/load-system.ts';
 import { openSystem } from './story/open-system.ts';
-import { storyOf } from './story/story.ts';
+import { storyControllerOf } from './story/story.ts';
 
 export async function searchEntries(language: Language): Promise<SearchEntry[]> {
-  const texts = await loadTexts(language);
+  const texts = await loadAllSystemTexts(language);
   return BUILT_IN_SYSTEMS.map(({ scenario: { name }, demos = [] }) => {
     const textOf = (key: string): string => withoutPlaceholders(texts[name]![key] ?? '');
     return {
@@ -21,7 +21,7 @@ export async function searchEntries(language: Language): Promise<SearchEntry[]> 
       parts: demos.map(({ id }) => ({
         summary: [textOf(`demo.${id}`), textOf(`demo.${id}.rule`)].filter(Boolean).join(': '),
         text: [textOf(`demo.${id}.gloss`)],
-        open: (shell) => storyOf(shell).openDemo(name, id),
+        open: (shell) => storyControllerOf(shell).openDemo(name, id),
       })),
     };
   });

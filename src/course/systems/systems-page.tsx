@@ -1,17 +1,17 @@
 import { useEffect } from 'react';
 import { BUILT_IN_SYSTEMS } from '../content/systems/index.ts';
-import { TOPICS, withoutVariant } from '../../engine/internal.ts';
+import { TOPICS, baseScenarioOf } from '../../engine/internal.ts';
 import type { Topic } from '../../engine/internal.ts';
-import { loadGallery } from '../../ui/systems/text/load.ts';
+import { loadGalleryMessages } from '../../ui/systems/text/load.ts';
 import type { GalleryMessages } from '../../ui/systems/text/en.ts';
 import { CardButton, Page, PageSection } from '../../ui/kit/page.tsx';
-import { SCRIPTED } from '../../app/run/systems.ts';
+import { SCRIPTED_SCENARIO_NAMES } from '../../app/run/systems.ts';
 import { useApp, useShell } from '../../ui/kit/context.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
-import { loadTexts } from '../../ui/systems/load-system.ts';
-import type { Texts } from '../../ui/systems/load-system.ts';
+import { loadAllSystemTexts } from '../../ui/systems/load-system.ts';
+import type { SystemTextsByName } from '../../ui/systems/load-system.ts';
 import { openSystem } from './story/open-system.ts';
-import { PICTURES } from './pictures.tsx';
+import { GALLERY_PICTURES } from './pictures.tsx';
 import { inOpening } from '../../app/player/guided.ts';
 import { systemItem } from '../content/chapters.ts';
 import { isFinished } from '../path/marks.ts';
@@ -35,12 +35,12 @@ function goTo(topic: Topic): void {
 
 export function SystemsPage() {
   const { app, language } = useShell();
-  const text = usePanelChunk(loadGallery);
-  const systems = usePanelChunk(loadTexts);
+  const text = usePanelChunk(loadGalleryMessages);
+  const systems = usePanelChunk(loadAllSystemTexts);
   // Preload the code of a system's page, since the user is likely to open a system next.
   useEffect(() => {
     void import('./story/fetch-system.ts')
-      .then(({ fetchSystem }) => fetchSystem(language))
+      .then(({ preloadSystemPage }) => preloadSystemPage(language))
       .catch(() => undefined);
   }, [language]);
   if (!text || !systems) return null;
@@ -77,7 +77,7 @@ export function SystemsPage() {
       ))}
       <PageSection title={text.scripted}>
         <div className="page-cards">
-          {SCRIPTED.map((name) => (
+          {SCRIPTED_SCENARIO_NAMES.map((name) => (
             <CardButton
               key={name}
               title={systems[name]!['name']}
@@ -94,13 +94,13 @@ export function SystemsPage() {
 function SystemCard(props: {
   readonly name: string;
   readonly text: GalleryMessages;
-  readonly systems: Texts;
+  readonly systems: SystemTextsByName;
 }) {
   const { name, text } = props;
   const { name: title, about } = props.systems[name]!;
   const { app } = useShell();
   const isOpen = useApp(
-    ({ guided, run }) => !inOpening({ guided }) && withoutVariant(run.scenario) === name,
+    ({ guided, run }) => !inOpening({ guided }) && baseScenarioOf(run.scenario) === name,
   );
   const isDone = (system: string): boolean => isFinished(app.storage, systemItem(system));
   const all = GROUPS.flatMap(({ names }) => names);
@@ -116,7 +116,7 @@ function SystemCard(props: {
       onClick={() => openSystem(app, name)}
     >
       <svg viewBox="0 0 336 94" aria-hidden="true">
-        {PICTURES.find(({ system }) => system === name)?.draw(text.pictures)}
+        {GALLERY_PICTURES.find(({ system }) => system === name)?.draw(text.pictures)}
       </svg>
       <span>
         <b>{title}</b> {note && <em>{note}</em>}

@@ -4,8 +4,8 @@
  * and this module tracks which options the user has tried.
  */
 import { createStore } from 'zustand/vanilla';
-import type { DemoInput, Trial } from '../../engine/internal.ts';
-import { focusOf } from '../../worker/shared/focus.ts';
+import type { DemoInput, ExerciseTrial } from '../../engine/internal.ts';
+import { displayedDataOf } from '../../worker/shared/focus.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 
 type Exercise = DemoInput['system']['exercise'];
@@ -13,7 +13,7 @@ type Exercise = DemoInput['system']['exercise'];
 interface TrialsState {
   readonly status: 'idle' | 'started' | 'failed';
   /** The trials computed so far, in the order of the exercise's options. */
-  readonly results: readonly Trial[];
+  readonly results: readonly ExerciseTrial[];
   readonly chosen: number;
   readonly tried: readonly number[];
   /** True once the user has asked for the answer. */
@@ -36,8 +36,8 @@ const UNTRIED: TrialsState = {
  * Returns the indexes of the options that meet the goal at the lowest cost. `price` is the name of
  * the metric that measures the cost.
  */
-export function answersAmong(results: readonly Trial[], price: string): number[] {
-  const priceOf = ({ values }: Trial): number => values[price] ?? Infinity;
+export function cheapestPassingOptions(results: readonly ExerciseTrial[], price: string): number[] {
+  const priceOf = ({ values }: ExerciseTrial): number => values[price] ?? Infinity;
   const least = Math.min(...results.filter(({ passes }) => passes).map(priceOf));
   return results.flatMap((result, at) => (result.passes && priceOf(result) === least ? at : []));
 }
@@ -47,16 +47,21 @@ export function answersAmong(results: readonly Trial[], price: string): number[]
  * measured. `isSettled` is true once the user has tried a best option or revealed the answer, or if
  * measuring failed.
  */
-export function verdictOn({ results, tried, isRevealed, status }: TrialsState, exercise: Exercise) {
+export function exerciseStatusOf(
+  { results, tried, isRevealed, status }: TrialsState,
+  exercise: Exercise,
+) {
   const answers =
-    results.length === exercise?.options.length ? answersAmong(results, exercise.price) : null;
+    results.length === exercise?.options.length
+      ? cheapestPassingOptions(results, exercise.price)
+      : null;
   return {
     answers,
     isSettled: isRevealed || status === 'failed' || tried.some((index) => answers?.includes(index)),
   };
 }
 
-export class Trials {
+export class ExerciseTrials {
   readonly store = createStore<TrialsState>(() => UNTRIED);
   private readonly runner = createTaskRunner({ maxWorkers: 1 });
 
@@ -65,7 +70,7 @@ export class Trials {
     const { exercise, scenario } = source.system;
     if (!exercise || store.getState().status === 'started') return;
     store.setState({ status: 'started', results: [] });
-    const { service, key } = focusOf(scenario);
+    const { service, key } = displayedDataOf(scenario);
     const inputs = exercise.options.map((option) => ({
       ...source,
       option,
@@ -90,7 +95,7 @@ export class Trials {
    * solved or revealed.
    */
   settle(exercise: Exercise): boolean {
-    const { answers, isSettled } = verdictOn(this.store.getState(), exercise);
+    const { answers, isSettled } = exerciseStatusOf(this.store.getState(), exercise);
     if (answers && !isSettled) this.reveal(answers[0] ?? 0);
     return !isSettled;
   }

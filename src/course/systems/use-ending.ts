@@ -1,5 +1,5 @@
-import { endingOf, readingsForEndings } from '../../engine/internal.ts';
-import { filled } from '../../ui/text/readings.ts';
+import { endingTextKeysOf, readingsForEndings } from '../../engine/internal.ts';
+import { fillMetricTemplate } from '../../ui/text/readings.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { useReadings } from '../../ui/systems/system.ts';
 
@@ -7,14 +7,14 @@ import { useReadings } from '../../ui/systems/system.ts';
  * Returns the open system's written summary of the run so far, or null until the metrics that it
  * quotes have been measured.
  */
-export function useEnding(): string | null {
+export function useRunSummaryText(): string | null {
   const { system, words } = useShell();
   const values = useReadings(
     system ? readingsForEndings(system.record, undefined, system.text) : [],
   );
   if (!system || !values) return null;
   const { record, text } = system;
-  return endingOf(record, undefined, values)
-    .map((key) => filled(words, text[key] ?? key, record.readings, values))
+  return endingTextKeysOf(record, undefined, values)
+    .map((key) => fillMetricTemplate(words, text[key] ?? key, record.readings, values))
     .join(' ');
 }

@@ -6,13 +6,13 @@ import { createStore } from 'zustand/vanilla';
 import { perApp } from '../../app/state/per-app.ts';
 import type { LessonTextContext } from '../lesson/views/lesson-text.ts';
 
-export type Subject = keyof LessonTextContext['text']['hall']['subjects'];
+export type PresentationSubject = keyof LessonTextContext['text']['hall']['subjects'];
 
 interface Choices {
-  readonly subject?: Subject;
+  readonly subject?: PresentationSubject;
   readonly minutes?: number;
   readonly lessonId?: string;
   readonly systemId?: string;
 }
 
-export const choicesOf = perApp(() => createStore<Choices>(() => ({})));
+export const teachChoicesStore = perApp(() => createStore<Choices>(() => ({})));

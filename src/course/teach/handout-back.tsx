@@ -1,6 +1,6 @@
 import { DATABASES, DATABASE_IDS } from '../content/answers/databases.ts';
 import type { DatabaseMessages } from '../learn/databases/text/settings/en.ts';
-import { CapLetters, TermList } from '../lesson/views/definitions.tsx';
+import { CapDefinitions, TermList } from '../lesson/views/definitions.tsx';
 import type { LessonTextProps } from '../lesson/views/kit.ts';
 
 /** The handout's reading list. Citations stay in English in every language. */
@@ -21,7 +21,7 @@ export function HandoutBack({
   return (
     <section className="learn-card">
       <h1>{text.back}</h1>
-      <CapLetters textContext={textContext} />
+      <CapDefinitions textContext={textContext} />
       <div className="handout-theorem">
         <TermList terms={[text.theorem, text.sketch]} />
       </div>

@@ -1,27 +1,27 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { readingsIn } from '../../engine/internal.ts';
+import { readingNamesIn } from '../../engine/internal.ts';
 import { scenesOf } from '../../formats/lesson/scenes.ts';
 import type { Lesson } from '../../formats/lesson/types.ts';
 import type { StepResult } from '../model.ts';
 import { shortFragmentOf } from '../../formats/link/short-address.ts';
-import { fragmentOf } from '../lesson/links.ts';
+import { lessonStepFragment } from '../lesson/links.ts';
 import { gradeLessons } from '../lesson/questions.ts';
-import { isForPairs, minutesOf, talkRows } from '../lesson/talks.ts';
+import { isPairWorkStep, segmentMinutes, segmentsOfTalk } from '../lesson/talks.ts';
 import type { LessonStepRef } from '../lesson/talks.ts';
 import {
   betQuestionText,
-  optionText,
+  betOptionText,
   readingText,
   lessonTextOf,
-  titleOf,
+  lessonTitle,
 } from '../lesson/views/lesson-text.ts';
 import { findPageAddress } from '../../ui/share/page-address.ts';
 import { QR_MAX_LENGTH, qrDataUrl } from '../../ui/share/share-qr.tsx';
 import { loadDatabases } from '../learn/databases/text/settings/load.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { HandoutBack } from './handout-back.tsx';
-import { useLessons } from '../lesson/views/kit.ts';
+import { useLessonController } from '../lesson/views/kit.ts';
 import type { LessonTextProps } from '../lesson/views/kit.ts';
 import { PaperMap } from './paper-map.tsx';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
@@ -41,7 +41,7 @@ function tasksOf(stops: readonly LessonStepRef[], talkMinutes: number): readonly
   const others = [...new Set(stops.map(({ lesson }) => lesson))]
     .flatMap((lesson) => lesson.steps.map((_, stepIndex) => ({ lesson, stepIndex })))
     .filter((candidate) => !stops.some((stop) => stepAt(stop) === stepAt(candidate)));
-  const first = talkMinutes > 0 ? stops.filter(isForPairs) : [];
+  const first = talkMinutes > 0 ? stops.filter(isPairWorkStep) : [];
   return [...new Set([...first, ...stops, ...others])]
     .filter((stop) => stepAt(stop).exercise)
     .slice(0, TASKS);
@@ -57,7 +57,7 @@ export function Handout(
 ) {
   const { textContext, talkMinutes, stops, printRequest } = props;
   const { handout: messages } = textContext.text;
-  const { openWorker } = useLessons().grader;
+  const { openWorker } = useLessonController().grader;
   const databases = usePanelChunk(loadDatabases);
   const hasDatabases = databases !== null;
   const [ready, setReady] = useState<{
@@ -89,7 +89,7 @@ export function Handout(
   const paper = createPortal(
     <div className="handout">
       <section>
-        <h1>{talkMinutes > 0 ? messages.title : titleOf(textContext, first.lesson)}</h1>
+        <h1>{talkMinutes > 0 ? messages.title : lessonTitle(textContext, first.lesson)}</h1>
         <div className="handout-front">
           <PaperMap textContext={textContext} scene={scenesOf(first.lesson)[first.stepIndex]!} />
           <div className="handout-tasks">
@@ -105,7 +105,7 @@ export function Handout(
       {ready?.printRequest.forTeacher && (
         <section>
           <h1>{messages.notes}</h1>
-          {talkMinutes > 0 && <Sheet textContext={textContext} talkMinutes={talkMinutes} />}
+          {talkMinutes > 0 && <TalkPlanTable textContext={textContext} talkMinutes={talkMinutes} />}
           <h2>{messages.answers}</h2>
           {ready.gradedResults ? (
             <Answers textContext={textContext} bets={bets} gradedResults={ready.gradedResults} />
@@ -137,7 +137,7 @@ function Task({
   pageUrl,
 }: LessonTextProps & { readonly stop: LessonStepRef; readonly pageUrl: string | undefined }) {
   const short = shortFragmentOf(stop.lesson, stop.stepIndex);
-  const fragment = short ?? fragmentOf(stop);
+  const fragment = short ?? lessonStepFragment(stop);
   const address = `${pageUrl}#${fragment}`;
   const text =
     lessonTextOf(textContext, stop.lesson, stepAt(stop).caption) ?? textContext.text.task.yours;
@@ -184,14 +184,14 @@ function Bets({
                 <b>{index + 1}.</b>{' '}
                 {index > 0 &&
                   bets[index - 1]!.lesson !== lesson &&
-                  `${titleOf(textContext, lesson)}: `}
+                  `${lessonTitle(textContext, lesson)}: `}
                 {lessonTextOf(textContext, lesson, caption)}{' '}
                 <b>{betQuestionText(textContext, lesson, bet!)}</b>
               </th>
               <td>
                 {bet!.options.map((option, position) => (
                   <p key={position}>
-                    <b>({position + 1})</b> {optionText(textContext, lesson, option)}
+                    <b>({position + 1})</b> {betOptionText(textContext, lesson, option)}
                   </p>
                 ))}
               </td>
@@ -223,7 +223,7 @@ function Answers({
             {betQuestionText(textContext, lesson, bet)}{' '}
             <b>
               {right
-                .map((optionIndex) => optionText(textContext, lesson, bet.options[optionIndex]!))
+                .map((optionIndex) => betOptionText(textContext, lesson, bet.options[optionIndex]!))
                 .join(' · ')}
             </b>{' '}
             <small>
@@ -232,7 +232,7 @@ function Answers({
             {option && (
               <p>
                 {lessonTextOf(textContext, lesson, option.explanation)}{' '}
-                {readingsIn(option.if)
+                {readingNamesIn(option.if)
                   .map((name) => readingText(textContext, name, readings))
                   .join(' · ')}
               </p>
@@ -244,7 +244,7 @@ function Answers({
   );
 }
 
-export function Sheet({
+export function TalkPlanTable({
   textContext,
   talkMinutes,
 }: LessonTextProps & { readonly talkMinutes: number }) {
@@ -259,9 +259,9 @@ export function Sheet({
         </tr>
       </thead>
       <tbody>
-        {talkRows(talkMinutes).map((row) => (
+        {segmentsOfTalk(talkMinutes).map((row) => (
           <tr key={row.id}>
-            {[String(minutesOf(row, talkMinutes)), ...rows[row.id]].map((cell, index) => (
+            {[String(segmentMinutes(row, talkMinutes)), ...rows[row.id]].map((cell, index) => (
               <td key={index} data-head={Object.values(columns)[index]}>
                 {cell}
               </td>

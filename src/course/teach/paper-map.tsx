@@ -1,7 +1,7 @@
 /** A printable map of a lesson's replicas and links. Links that end up cut are dashed. */
 import { playedInterventions } from '../../engine/internal.ts';
 import type { Scene } from '../../formats/lesson/scenes.ts';
-import { scenarioOf } from '../lesson/form.ts';
+import { resolveScenarioOrThrow } from '../lesson/form.ts';
 import { personName, placeName } from '../../ui/text/names.ts';
 import type { LessonTextProps } from '../lesson/views/kit.ts';
 
@@ -21,7 +21,7 @@ export function PaperMap({
   textContext: { words, text },
   scene,
 }: LessonTextProps & { readonly scene: Scene }) {
-  const scenario = scenarioOf(scene.run);
+  const scenario = resolveScenarioOrThrow(scene.run);
   const { sites, fibres, clients } = scenario;
   const x = spread(
     sites.map(({ lon }) => lon),

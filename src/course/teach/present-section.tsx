@@ -4,25 +4,25 @@ import { CLASSIC_SCENES } from '../content/classics/index.ts';
 import type { Lesson } from '../../formats/lesson/types.ts';
 import { PageSection } from '../../ui/kit/page.tsx';
 import { useRunTitle } from '../../ui/choices/use-run-title.ts';
-import { lessonsOf } from '../lesson/lessons.ts';
+import { lessonControllerOf } from '../lesson/lessons.ts';
 import type { ShellContext } from '../../ui/kit/context.ts';
-import { NUMBERED, TALKS, stopsOf } from '../lesson/talks.ts';
+import { SELF_STUDY_LESSONS, TALK_LENGTHS_MINUTES, stepsOfTalk } from '../lesson/talks.ts';
 import { Button, QuietButton } from '../../ui/kit/buttons.tsx';
 import { useApp, useScreen, useShell } from '../../ui/kit/context.ts';
 import { Radio, Select } from '../../ui/kit/inputs.tsx';
 import { useLazy } from '../../ui/kit/lazy.ts';
-import type { Load } from '../../ui/kit/lazy.ts';
-import { PLAYGROUNDS, playgroundOf } from '../../app/state/destinations.ts';
+import type { ChunkLoader } from '../../ui/kit/lazy.ts';
+import { PLAYGROUNDS, currentPlayground } from '../../app/state/destinations.ts';
 import { openSystem } from '../systems/story/open-system.ts';
-import { useLessonTextContext, useProgress } from '../lesson/views/kit.ts';
+import { useLessonTextContext, useLessonProgress } from '../lesson/views/kit.ts';
 import { enterPresenterView } from './presenter/presenter.ts';
 import { usePageAddress } from '../../ui/share/page-address.ts';
-import { ReachNote } from '../../ui/share/reach-note.tsx';
-import { titleOf } from '../lesson/views/lesson-text.ts';
+import { LinkReachabilityNote } from '../../ui/share/reach-note.tsx';
+import { lessonTitle } from '../lesson/views/lesson-text.ts';
 import type { LessonTextContext } from '../lesson/views/lesson-text.ts';
-import { choicesOf } from './choices.ts';
-import type { Subject } from './choices.ts';
-import { Handout, Sheet } from './handout.tsx';
+import { teachChoicesStore } from './choices.ts';
+import type { PresentationSubject } from './choices.ts';
+import { Handout, TalkPlanTable } from './handout.tsx';
 import { inOpening } from '../../app/player/guided.ts';
 import { hasPanel } from '../../app/state/panels.ts';
 import { systemItem } from '../content/chapters.ts';
@@ -34,13 +34,17 @@ import './teach.css';
 
 const USUAL_TALK = 20;
 
-const loadSystemNames: Load<readonly (readonly [id: string, name: string])[]> = async (language) =>
-  Object.entries(await (await import('../../ui/systems/load-system.ts')).loadTexts(language))
+const loadSystemNames: ChunkLoader<readonly (readonly [id: string, name: string])[]> = async (
+  language,
+) =>
+  Object.entries(
+    await (await import('../../ui/systems/load-system.ts')).loadAllSystemTexts(language),
+  )
     .filter(([id]) => !Object.hasOwn(PLAYGROUNDS, id))
     .map(([id, { name = id }]) => [id, name]);
 
 interface Choice {
-  readonly subject: Subject;
+  readonly subject: PresentationSubject;
   readonly minutes: number;
   readonly lesson: Lesson;
   readonly systemId: string;
@@ -51,16 +55,16 @@ function startPresenting(
   { subject, minutes, lesson, systemId }: Choice,
 ): void {
   const { actions, store } = shell.app;
-  const lessons = lessonsOf(shell.app);
+  const lessons = lessonControllerOf(shell.app);
   const isPlayground = store.getState().ownRunId !== null;
-  const start: Readonly<Record<Subject, () => void>> = {
+  const start: Readonly<Record<PresentationSubject, () => void>> = {
     current: () => actions.openPanel(null),
     playground: () => (isPlayground ? actions.openPanel(null) : actions.openPlayground()),
     opening: () => {
       actions.pushHistoryEntry();
       actions.startOpening();
     },
-    talk: () => lessons.start(stopsOf(minutes)[0]!, minutes),
+    talk: () => lessons.start(stepsOfTalk(minutes)[0]!, minutes),
     lesson: () => lessons.start({ lesson, stepIndex: 0 }),
     scene: () => lessons.start({ lesson, stepIndex: 0 }),
     system: () => openSystem(shell.app, systemId),
@@ -73,12 +77,12 @@ function startPresenting(
 export function PresentSection() {
   const context = useLessonTextContext();
   const shell = useShell();
-  const { lesson: openLesson, talkMinutes } = useProgress();
+  const { lesson: openLesson, talkMinutes } = useLessonProgress();
   const runTitle = useRunTitle();
   const isOpening = useApp(inOpening);
-  const isPlayground = useApp((state) => playgroundOf(state) !== null);
+  const isPlayground = useApp((state) => currentPlayground(state) !== null);
   const open = isOpening ? 'opening' : isPlayground ? 'playground' : 'current';
-  const choices = choicesOf(shell.app);
+  const choices = teachChoicesStore(shell.app);
   const chosen = useStore(choices);
   const { minutes = talkMinutes || USUAL_TALK, subject: wanted = talkMinutes > 0 ? 'talk' : open } =
     chosen;
@@ -88,13 +92,13 @@ export function PresentSection() {
   const systems = useLazy(subject === 'system' ? loadSystemNames : null) ?? [];
   if (!context) return null;
   const { hall: text } = context.text;
-  const series = subject === 'scene' ? CLASSIC_SCENES : NUMBERED;
+  const series = subject === 'scene' ? CLASSIC_SCENES : SELF_STUDY_LESSONS;
   const lesson = series.find(({ id }) => id === chosen.lessonId) ?? series[0]!;
   const isLesson = subject === 'lesson' || subject === 'scene';
   const systemId = chosen.systemId ?? systems[0]?.[0] ?? '';
   const present = (): void => startPresenting(shell, { subject, minutes, lesson, systemId });
   const tickOf = (item: CourseItem): string => (isFinished(shell.app.storage, item) ? ' ✓' : '');
-  const openTitle = openLesson ? titleOf(context, openLesson) : runTitle;
+  const openTitle = openLesson ? lessonTitle(context, openLesson) : runTitle;
   const handoutOf = isLesson ? lesson : (subject === 'current' && openLesson) || minutes;
   return (
     <PageSection title={text.present} hint={text.presentHint}>
@@ -109,7 +113,7 @@ export function PresentSection() {
           <Select<number>
             aria-label={text.which.talk}
             value={minutes}
-            options={TALKS.map((talk) => [talk, text.minutes({ minutes: talk })])}
+            options={TALK_LENGTHS_MINUTES.map((talk) => [talk, text.minutes({ minutes: talk })])}
             onChange={(selected) => choices.setState({ minutes: selected })}
           />
         )}
@@ -119,7 +123,7 @@ export function PresentSection() {
             value={lesson.id}
             options={series.map((option, index) => [
               option.id,
-              `${index + 1}. ${titleOf(context, option)}${tickOf(itemOfLesson(option))}`,
+              `${index + 1}. ${lessonTitle(context, option)}${tickOf(itemOfLesson(option))}`,
             ])}
             onChange={(selected) => choices.setState({ lessonId: selected })}
           />
@@ -154,17 +158,17 @@ export function PresentSection() {
 
 function Subjects(props: {
   readonly context: LessonTextContext;
-  readonly subject: Subject;
+  readonly subject: PresentationSubject;
   /**
    * The title of what is on screen, or null if that is the playground or the opening, which have
    * their own options.
    */
   readonly openTitle: string | null;
-  readonly choose: (subject: Subject) => void;
+  readonly choose: (subject: PresentationSubject) => void;
 }) {
   const { subject, openTitle, choose } = props;
   const { hall: text } = props.context.text;
-  const subjects: readonly Subject[] = [
+  const subjects: readonly PresentationSubject[] = [
     ...(openTitle === null ? [] : (['current'] as const)),
     'playground',
     'opening',
@@ -203,11 +207,11 @@ function Notes({
   const [printed, setPrinted] = useState<{ readonly forTeacher: boolean } | null>(null);
   const isTalk = typeof lessonOrTalk === 'number';
   const stops = isTalk
-    ? stopsOf(lessonOrTalk)
+    ? stepsOfTalk(lessonOrTalk)
     : lessonOrTalk.steps.map((_, stepIndex) => ({ lesson: lessonOrTalk, stepIndex }));
   const hint = isTalk
     ? `${text.talk}, ${text.minutes({ minutes: lessonOrTalk })}`
-    : titleOf(context, lessonOrTalk);
+    : lessonTitle(context, lessonOrTalk);
   return (
     <details className="teach-notes">
       <summary>{text.notes}</summary>
@@ -219,7 +223,7 @@ function Notes({
           </QuietButton>
         ))}
       </div>
-      <ReachNote address={address} />
+      <LinkReachabilityNote address={address} />
       {printed && (
         <Handout
           textContext={context}
@@ -236,7 +240,7 @@ function Notes({
       {isTalk && !isPresenting && (
         <details className="teach-notes">
           <summary>{text.plan}</summary>
-          <Sheet textContext={context} talkMinutes={lessonOrTalk} />
+          <TalkPlanTable textContext={context} talkMinutes={lessonOrTalk} />
         </details>
       )}
     </details>

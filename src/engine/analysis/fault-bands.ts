@@ -1,7 +1,7 @@
 /** Lists the faults of a run for the time line, which marks each fault with a band. */
-import { INSTANT } from '../measure/outcomes/types.ts';
+import { MOMENTARY_DURATION } from '../measure/outcomes/types.ts';
 import type { OutcomeWindow, Outcomes } from '../measure/outcomes/types.ts';
-import type { Side } from '../scenario/sides.ts';
+import type { HostSide } from '../scenario/sides.ts';
 import type { OutcomeCounter, OutcomeScope } from './outcomes.ts';
 
 /** The time span of a fault, with the availability and anomalies measured during it. */
@@ -11,7 +11,7 @@ export interface FaultBand {
    * The request counts for this time span. Only the latest faults have totals, because the totals
    * are counted again at every update.
    */
-  readonly totals?: Pick<Outcomes<Side>, 'availability' | 'sides' | 'anomalies' | 'down'>;
+  readonly totals?: Pick<Outcomes<HostSide>, 'availability' | 'sides' | 'anomalies' | 'down'>;
 }
 
 /** The maximum number of bands. With more, the user could not tell them apart on the time line. */
@@ -20,9 +20,9 @@ const MAX_BANDS_WITH_TOTALS = 8;
 
 /**
  * Returns a band for each of the run's latest faults, oldest first. Faults that lasted less than
- * `INSTANT` are skipped.
+ * `MOMENTARY_DURATION` are skipped.
  */
-export function bandsOf(counter: OutcomeCounter, scope: OutcomeScope): FaultBand[] {
+export function faultBandsOf(counter: OutcomeCounter, scope: OutcomeScope): FaultBand[] {
   const { now } = counter.judge.source;
   const bands: FaultBand[] = [];
   for (let end = now + 1; bands.length < MAX_BANDS;) {
@@ -30,7 +30,7 @@ export function bandsOf(counter: OutcomeCounter, scope: OutcomeScope): FaultBand
     if (!found) break;
     const window = { ...found, until: found.until ?? (end > now ? null : end) };
     end = window.since;
-    if ((window.until ?? Infinity) - window.since < INSTANT) continue;
+    if ((window.until ?? Infinity) - window.since < MOMENTARY_DURATION) continue;
     if (bands.length < MAX_BANDS_WITH_TOTALS) {
       const { availability, sides, anomalies, down } = counter.count(window);
       bands.unshift({ window, totals: { availability, sides, anomalies, down } });

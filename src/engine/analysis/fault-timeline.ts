@@ -7,10 +7,10 @@
  * faults. The queries of `FaultTimeline` combine periods into windows, the time spans over which
  * request outcomes are counted.
  */
-import type { SplitSpan } from '../measure/outcomes/judge.ts';
-import type { SideOf } from '../measure/outcomes/places.ts';
-import { INSTANT, WHOLE_RUN } from '../measure/outcomes/types.ts';
-import type { WindowFault, OutcomeWindow } from '../measure/outcomes/types.ts';
+import type { PartitionSpan } from '../measure/outcomes/judge.ts';
+import type { SideOfSite } from '../measure/outcomes/places.ts';
+import { MOMENTARY_DURATION, WHOLE_RUN_WINDOW } from '../measure/outcomes/types.ts';
+import type { WindowFaultKind, OutcomeWindow } from '../measure/outcomes/types.ts';
 import { siteComponents } from '../measure/world.ts';
 import type { World } from '../measure/world.ts';
 import type { Micros } from '../model.ts';
@@ -24,7 +24,7 @@ import { playedInterventions } from '../scenario/layout/absent.ts';
  * repaired.
  */
 interface FaultSpan {
-  readonly kind: WindowFault;
+  readonly kind: WindowFaultKind;
   /**
    * The id of the affected link or host, or the ids of a pair of hosts. It is empty for a storm.
    */
@@ -34,19 +34,19 @@ interface FaultSpan {
 }
 
 /** A span of simulated time. `until` is null if the span has not ended yet. */
-export type Stretch = Pick<OutcomeWindow, 'since' | 'until'>;
+export type TimeSpan = Pick<OutcomeWindow, 'since' | 'until'>;
 
 /** The sides of a network partition, and a function that returns the side of a site. */
 export interface Partition {
   readonly sides: ReturnType<typeof sidesWithIds>;
-  readonly sideOf: SideOf;
+  readonly sideOf: SideOfSite;
 }
 
 /** A time span during which the set of active faults does not change. The set may be empty. */
 interface FaultPeriod {
   readonly since: Micros;
   readonly until: Micros;
-  readonly faultKinds: readonly WindowFault[];
+  readonly faultKinds: readonly WindowFaultKind[];
   readonly partition: Partition | undefined;
   /**
    * A string that identifies who can reach whom: it lists the partition's sides, the hosts that are
@@ -66,7 +66,7 @@ const REPAIRS = {
   release: 'hold',
 } as const;
 
-type FaultChange = readonly [kind: WindowFault, targets: readonly string[], isOn: boolean];
+type FaultChange = readonly [kind: WindowFaultKind, targets: readonly string[], isOn: boolean];
 
 const isDowntime = ({ kind }: FaultSpan): boolean => kind === 'crash' || kind === 'pause';
 
@@ -108,7 +108,10 @@ function faultChangeOf(
 /**
  * Pairs each fault with its repair, and returns the resulting time spans in order of their start.
  */
-export function spansOf(scenario: Scenario, interventions: readonly Intervention[]): FaultSpan[] {
+export function faultSpansOf(
+  scenario: Scenario,
+  interventions: readonly Intervention[],
+): FaultSpan[] {
   const spans: FaultSpan[] = [];
   const open = new Map<string, FaultSpan>();
   const change = (at: Micros, [kind, targets, isOn]: FaultChange): void => {
@@ -159,11 +162,11 @@ export class FaultTimeline {
    * The time spans in which the network is partitioned. Consecutive periods with the same sides are
    * merged.
    */
-  private readonly splits: (SplitSpan & { readonly name: string })[] = [];
+  private readonly splits: (PartitionSpan & { readonly name: string })[] = [];
   private readonly downtimesByHost: readonly (readonly FaultSpan[])[];
 
   constructor(scenario: Scenario, world: World, run: Run) {
-    const spans = spansOf(scenario, playedInterventions(scenario, run));
+    const spans = faultSpansOf(scenario, playedInterventions(scenario, run));
     const edges = [...new Set(spans.flatMap(({ since, until }) => [since, until]))].sort(
       (a, b) => a - b,
     );
@@ -206,8 +209,8 @@ export class FaultTimeline {
    * Returns the time spans up to `now` in which at least one fault was active. Adjacent periods are
    * merged.
    */
-  faultyStretches(now: Micros): Stretch[] {
-    const stretches: Stretch[] = [];
+  faultyStretches(now: Micros): TimeSpan[] {
+    const stretches: TimeSpan[] = [];
     for (const { since, until, faultKinds } of this.faultPeriods) {
       if (since > now || faultKinds.length === 0) continue;
       const earlier = stretches.at(-1)?.until === since ? stretches.pop() : undefined;
@@ -244,7 +247,8 @@ export class FaultTimeline {
     const end = periods.findIndex((period, index) => index > at && differs(period));
     const window = windowOf(periods.slice(start, end < 0 ? undefined : end), now)!;
     const hasSameFault = ({ since, until, faultKinds }: FaultPeriod): boolean =>
-      until - since >= INSTANT && faultKinds.some((kind) => window.faults.includes(kind));
+      until - since >= MOMENTARY_DURATION &&
+      faultKinds.some((kind) => window.faults.includes(kind));
     // Mark the window as partial if it leaves out an earlier period with the same kind of fault.
     if (!periods.slice(0, start).some(hasSameFault)) return window;
     const [span, other] = periods[start]!.begun;
@@ -301,7 +305,7 @@ export class FaultTimeline {
     const period = this.faultPeriods.findLast(({ since }) => since <= at);
     if (period?.faultKinds.length) return windowOf([period], now)!;
     const until = period?.until ?? this.faultPeriods[0]?.since ?? Infinity;
-    return { ...WHOLE_RUN, since: period?.since ?? 0, until: until <= now ? until : null };
+    return { ...WHOLE_RUN_WINDOW, since: period?.since ?? 0, until: until <= now ? until : null };
   }
 
   /**
@@ -312,7 +316,7 @@ export class FaultTimeline {
     this.faultPeriods.find((period) => period.since >= at && canBeginWindow(period))?.since ??
     Infinity;
 
-  readonly partitionAt = (at: Micros): SplitSpan | undefined =>
+  readonly partitionAt = (at: Micros): PartitionSpan | undefined =>
     this.splits.findLast(({ since, until }) => since <= at && at < until);
 }
 
@@ -326,10 +330,12 @@ function windowOf(periods: readonly FaultPeriod[], now: Micros): OutcomeWindow |
 }
 
 /**
- * Drops the periods that have ended and were shorter than `INSTANT`, unless that would drop all of
+ * Drops the periods that have ended and were shorter than `MOMENTARY_DURATION`, unless that would drop all of
  * them.
  */
 function withoutBriefPeriods(periods: readonly FaultPeriod[], now: Micros): readonly FaultPeriod[] {
-  const long = periods.filter(({ since, until }) => until > now || until - since >= INSTANT);
+  const long = periods.filter(
+    ({ since, until }) => until > now || until - since >= MOMENTARY_DURATION,
+  );
   return long.length > 0 ? long : periods;
 }

@@ -1,6 +1,6 @@
 /** Lists the exports of this folder that ../internal.ts passes on to the rest of the app. */
-export { spansOf } from './fault-timeline.ts';
-export { countLive, type LiveOutcomes, type RecentOutcomes } from './live.ts';
+export { faultSpansOf } from './fault-timeline.ts';
+export { countLiveOutcomes, type LiveOutcomes, type RecentOutcomes } from './live.ts';
 export type { FaultBand } from './fault-bands.ts';
 export type { SideLane } from './side-lanes.ts';
 export { lostWritesIn } from './lost-writes.ts';
@@ -9,7 +9,7 @@ export {
   scenarioModelCard,
   type DelayRange,
   type ModelCard,
-  type ServiceModel,
+  type ServiceModelCard,
 } from './model-card.ts';
 export {
   countOutcomes,
@@ -21,15 +21,15 @@ export {
   type ReportedOutcomes,
   type RunOutcomes,
 } from './outcomes.ts';
-export { effectOf, type PaymentEffect } from './payment-effect.ts';
+export { paymentEffectOf, type PaymentEffect } from './payment-effect.ts';
 export { promisesLinearizability } from './promises-linearizability.ts';
 export {
   quorumAnalysisOf,
-  type CutAbility,
+  type PartitionAbility,
   type HostGroupAbility,
   type QuorumAnalysis,
   type QuorumReplica,
-  type SideAbility,
+  type PartitionSideAbility,
 } from './quorum-analysis.ts';
 export {
   listRequests,
@@ -37,6 +37,6 @@ export {
   type RequestList,
   type RequestQuery,
 } from './request-list.ts';
-export { convergenceStatusOf, domainOfRun, valueRulesIn } from './run-report.ts';
-export { skippedIn } from './skipped.ts';
-export { typicalOf } from './typical.ts';
+export { convergenceStatusOf, judgeDomainOfRun, valueRulesOfScenario } from './run-report.ts';
+export { skippedRequestsIn } from './skipped.ts';
+export { typicalLatencyOf } from './typical.ts';

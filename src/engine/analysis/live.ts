@@ -3,27 +3,27 @@
  * series for the time line, and the number of requests that each recent fault affected.
  */
 import type { AnyRequest } from '../measure/outcomes/judge.ts';
-import { countRecent } from '../measure/outcomes/recent.ts';
-import { countAnswers, countSample } from '../measure/outcomes/sample.ts';
-import { WHOLE_RUN } from '../measure/outcomes/types.ts';
+import { countRecentRequests } from '../measure/outcomes/recent.ts';
+import { countAnswers, summariseRequests } from '../measure/outcomes/sample.ts';
+import { WHOLE_RUN_WINDOW } from '../measure/outcomes/types.ts';
 import type {
   AnswerCounts,
-  OutcomeSecond,
+  OutcomesInSecond,
   OutcomeWindow,
   Outcomes,
   RecentCounts,
-  SampleCounts,
+  RequestSummary,
 } from '../measure/outcomes/types.ts';
 import { amountOf } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
-import type { Side } from '../scenario/sides.ts';
+import type { HostSide } from '../scenario/sides.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { bandsOf } from './fault-bands.ts';
+import { faultBandsOf } from './fault-bands.ts';
 import type { FaultBand } from './fault-bands.ts';
-import { lanesOf } from './side-lanes.ts';
+import { sideLanesOf } from './side-lanes.ts';
 import type { SideLane } from './side-lanes.ts';
-import { counterAt } from './outcomes.ts';
+import { outcomeCounterFor } from './outcomes.ts';
 import type { OutcomeCounter, OutcomeScope } from './outcomes.ts';
 
 /** The counts of the most recent requests, which the availability and consistency meters show. */
@@ -40,7 +40,7 @@ export interface RecentOutcomes extends RecentCounts {
    */
   readonly lanes: readonly (SideLane & RecentCounts & { readonly answers: AnswerCounts })[];
   /** The counts for each site, indexed by the site of the request's client. */
-  readonly byPlace: readonly SampleCounts[];
+  readonly byPlace: readonly RequestSummary[];
   /** The number of requests that were answered without a retry. */
   readonly firstTry: number;
 }
@@ -61,7 +61,7 @@ export interface LiveOutcomes {
    * The outcomes on which the consistency verdict is based. They cover the window that a lesson
    * step or system has named or, if there is none, the run since its last switch of mode.
    */
-  readonly judged: Outcomes<Side>;
+  readonly judged: Outcomes<HostSide>;
   readonly erased: ErasedWrites;
   /** The lanes of the time line, one for each side of the latest partition. */
   readonly lanes: readonly SideLane[];
@@ -84,13 +84,18 @@ function recentOutcomes(
   const window = isNamed ? named : faults.periodAt(seconds.latestDueAt ?? now, now);
   const { since } = window;
   const until = (window.until ?? now + 1) - 1;
-  const { lanes, laneByPlace } = lanesOf(simulation, counter, faults.latestPartition(window, now));
+  const { lanes, laneByPlace } = sideLanesOf(
+    simulation,
+    counter,
+    faults.latestPartition(window, now),
+  );
   const span = { since, until, isWhole: isNamed };
   const counted = lanes.map(({ id }) =>
-    countRecent(judge, seconds, span, ({ place }) => laneByPlace[place] === id),
+    countRecentRequests(judge, seconds, span, ({ place }) => laneByPlace[place] === id),
   );
   const all = counted.flatMap(({ requests }) => requests);
-  const overall = lanes.length > 1 ? countRecent(judge, seconds, span, () => true) : counted[0]!;
+  const overall =
+    lanes.length > 1 ? countRecentRequests(judge, seconds, span, () => true) : counted[0]!;
   // The consistency verdict is reset when the mode is switched, so leave out the answers from
   // before the switch.
   const answersOf = (requests: readonly AnyRequest[]): AnswerCounts =>
@@ -100,7 +105,7 @@ function recentOutcomes(
     );
   return {
     ...overall.counts,
-    ...countSample(judge, all),
+    ...summariseRequests(judge, all),
     window: isNamed || window.until !== null ? window : null,
     answers: answersOf(all),
     lanes: lanes.map((lane, at) => ({
@@ -109,12 +114,12 @@ function recentOutcomes(
       answers: answersOf(counted[at]!.requests),
     })),
     byPlace: simulation.scenario.sites.map((_, site) =>
-      countSample(
+      summariseRequests(
         judge,
         all.filter(({ place }) => place === site),
       ),
     ),
-    firstTry: countSample(
+    firstTry: summariseRequests(
       judge,
       all.filter((request) => !judge.isRetried(request)),
     ).answered,
@@ -147,21 +152,22 @@ function erasedWritesOf({ judge, includesRequest }: OutcomeCounter): ErasedWrite
 }
 
 /** Returns the per-second series for the time line, and the numbers for the live metrics. */
-export function countLive(
+export function countLiveOutcomes(
   simulation: Simulation,
   scope: OutcomeScope = {},
-): { readonly series: readonly OutcomeSecond[]; readonly live: LiveOutcomes } {
-  const counter = counterAt(simulation, scope.keySubset);
+): { readonly series: readonly OutcomesInSecond[]; readonly live: LiveOutcomes } {
+  const counter = outcomeCounterFor(simulation, scope.keySubset);
   const { judge, faults, includesRequest } = counter;
   const { now, scenario, played } = simulation;
-  const { lanes, laneByPlace } = lanesOf(simulation, counter, faults.latestSplit(now));
+  const { lanes, laneByPlace } = sideLanesOf(simulation, counter, faults.latestSplit(now));
   const series = counter.seconds.read(judge, includesRequest, laneByPlace, faults.faultChangeTimes);
   const named = counter.window(scope);
   const since = playedInterventions(scenario, played).reduce(
     (latest, { kind, at }) => (kind === 'switch' && at <= now ? Math.max(latest, at) : latest),
     0,
   );
-  const sinceSwitch: OutcomeWindow = since > 0 ? { ...WHOLE_RUN, kind: 'named', since } : WHOLE_RUN;
+  const sinceSwitch: OutcomeWindow =
+    since > 0 ? { ...WHOLE_RUN_WINDOW, kind: 'named', since } : WHOLE_RUN_WINDOW;
   const window = named.kind === 'named' ? named : sinceSwitch;
   return {
     series,
@@ -170,7 +176,7 @@ export function countLive(
       judged: counter.count(window),
       erased: erasedWritesOf(counter),
       lanes,
-      bands: bandsOf(counter, scope),
+      bands: faultBandsOf(counter, scope),
     },
   };
 }

@@ -1,8 +1,8 @@
 import type { OperationRecord } from '../history/history.ts';
-import { isDueIn, isLaterLoss } from '../measure/outcomes/membership.ts';
+import { isDueInWindow, isLossAfterRepair } from '../measure/outcomes/membership.ts';
 import type { OutcomeWindow } from '../measure/outcomes/types.ts';
 import type { KeySubset } from '../measure/subset.ts';
-import { counterAt } from './outcomes.ts';
+import { outcomeCounterFor } from './outcomes.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
 /**
@@ -14,10 +14,13 @@ export function lostWritesIn(
   window: OutcomeWindow,
   keySubset?: KeySubset,
 ): OperationRecord[] {
-  const { judge, includesRequest } = counterAt(simulation, keySubset);
+  const { judge, includesRequest } = outcomeCounterFor(simulation, keySubset);
   const requests = judge.source;
   return requests.lostWrites
     .flatMap(({ version }) => requests.history.operation(version) ?? [])
     .filter((write) => includesRequest(write) && judge.outcome(write) === 'lostWrite')
-    .filter((write) => isDueIn(window, judge.dueAt(write)) || isLaterLoss(judge, window, write));
+    .filter(
+      (write) =>
+        isDueInWindow(window, judge.dueAt(write)) || isLossAfterRepair(judge, window, write),
+    );
 }

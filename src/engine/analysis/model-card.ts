@@ -2,17 +2,17 @@
  * Builds the model card, which shows the user what is simulated: the full configuration of each
  * service, and the delays of the network.
  */
-import { expected } from '../kernel/delay.ts';
+import { expectedDelay } from '../kernel/delay.ts';
 import type { Micros } from '../model.ts';
 import { protocolSetup } from '../scenario/protocol-setup.ts';
 import { india } from '../scenario/library/india.ts';
 import { mumbai } from '../scenario/library/mumbai.ts';
 import { fullEngineParts } from '../simulation/parts.ts';
-import { protocolNamed } from '../simulation/plain-parts.ts';
+import { getProtocolRecord } from '../simulation/plain-parts.ts';
 import { resolveServices } from '../scenario/presets.ts';
 import type { LatencySpec, Mode, Scenario } from '../scenario/types.ts';
 
-export interface ServiceModel {
+export interface ServiceModelCard {
   readonly id: string;
   readonly mode: Mode;
   readonly replicaCount: number;
@@ -30,7 +30,7 @@ export interface DelayRange {
 }
 
 export interface ModelCard {
-  readonly services: readonly ServiceModel[];
+  readonly services: readonly ServiceModelCard[];
   /** The range of one-way delays over all pairs of sites that have hosts, using the shortest routes. */
   readonly pairs: DelayRange | null;
   readonly cables: DelayRange | null;
@@ -48,9 +48,9 @@ export interface ModelCard {
 }
 
 export function scenarioModelCard(scenario: Scenario): ModelCard {
-  const services = resolveServices(scenario).map((service): ServiceModel => {
+  const services = resolveServices(scenario).map((service): ServiceModelCard => {
     const { id, mode, protocol, hosts } = service;
-    const { configs, syncInterval } = protocolNamed(fullEngineParts, protocol).build(
+    const { configs, syncInterval } = getProtocolRecord(fullEngineParts, protocol).build(
       protocolSetup(service, scenario),
     );
     return { id, mode, replicaCount: hosts.length, protocol, config: configs[0]!, syncInterval };
@@ -125,7 +125,7 @@ function sitePairDelayRange({ sites, fibres, hosts }: Scenario): DelayRange | nu
   const routeOf = (a: string, b: string): RouteDelay | undefined =>
     routes.get(JSON.stringify([a, b]));
   for (const { a, b, latency } of fibres) {
-    const route = { ...delayRangeOf(latency), expectedLatency: expected(latency) };
+    const route = { ...delayRangeOf(latency), expectedLatency: expectedDelay(latency) };
     offer(a, b, route);
     offer(b, a, route);
   }

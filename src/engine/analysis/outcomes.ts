@@ -14,21 +14,21 @@ import type { KeySubset } from '../measure/subset.ts';
 import { BalanceTally } from '../measure/outcomes/balances.ts';
 import type { AmountRange } from '../measure/outcomes/balances.ts';
 import { RequestJudge } from '../measure/outcomes/judge.ts';
-import type { AnyRequest, JudgeSource } from '../measure/outcomes/judge.ts';
+import type { AnyRequest, RequestJudgeInput } from '../measure/outcomes/judge.ts';
 import { LastRequests } from '../measure/outcomes/last-requests.ts';
 import type { LastRequest } from '../measure/outcomes/last-requests.ts';
 import { SecondsTally } from '../measure/outcomes/seconds.ts';
 import { WindowTally } from '../measure/outcomes/tally.ts';
-import { WHOLE_RUN } from '../measure/outcomes/types.ts';
+import { WHOLE_RUN_WINDOW } from '../measure/outcomes/types.ts';
 import type { MedianLatencies, OutcomeWindow, Outcomes } from '../measure/outcomes/types.ts';
 import type { LostWrite } from '../measure/measures.ts';
 import type { World } from '../measure/world.ts';
 import { FaultTimeline } from './fault-timeline.ts';
-import type { Stretch } from './fault-timeline.ts';
-import { sameUntil } from '../scenario/same.ts';
-import type { Side } from '../scenario/sides.ts';
+import type { TimeSpan } from './fault-timeline.ts';
+import { interventionsAgreeUntil } from '../scenario/same.ts';
+import type { HostSide } from '../scenario/sides.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import type { NamedWindow, Run, ScenarioFocus } from '../scenario/types.ts';
+import type { StatisticsWindow, Run, ScenarioFocus } from '../scenario/types.ts';
 import type { Micros } from '../model.ts';
 import type { Availability } from '../measure/measures.ts';
 
@@ -43,12 +43,12 @@ export interface OutcomeScope {
    * A time span chosen by a lesson or system. Once this span has begun, it is counted instead of
    * the latest fault's window.
    */
-  readonly namedWindow?: NamedWindow | undefined;
+  readonly namedWindow?: StatisticsWindow | undefined;
   /** If true, a new fault window starts whenever the sides of the partition change. */
   readonly followsSides?: boolean;
 }
 
-export interface RunOutcomes<S = Side> {
+export interface RunOutcomes<S = HostSide> {
   /**
    * The outcomes in the named window if there is one, otherwise during the latest fault, otherwise
    * in the run so far.
@@ -62,7 +62,7 @@ export interface RunOutcomes<S = Side> {
   readonly wholeFault?: Omit<Outcomes, 'sides'>;
   readonly medians: Readonly<Record<'outcomes' | 'wholeRun', MedianLatencies>>;
   /** The time spans in which at least one fault was active. */
-  readonly faultyStretches: readonly Stretch[];
+  readonly faultyStretches: readonly TimeSpan[];
   /** The time of the latest fault or repair, or 0 if there has been none. */
   readonly faultsChangedAt: Micros;
   /**
@@ -125,8 +125,11 @@ export class OutcomeCounter {
     requests: Simulation['requests'],
     keySubset?: KeySubset,
   ): boolean {
-    const before: JudgeSource = this.judge.source;
-    const same = run === this.run ? Infinity : sameUntil(this.run.interventions, run.interventions);
+    const before: RequestJudgeInput = this.judge.source;
+    const same =
+      run === this.run
+        ? Infinity
+        : interventionsAgreeUntil(this.run.interventions, run.interventions);
     if (
       keySubset !== this.keySubset ||
       Math.min(now, same) < before.now ||
@@ -159,7 +162,7 @@ export class OutcomeCounter {
   window(scope: OutcomeScope): OutcomeWindow {
     const { now } = this.judge.source;
     const named = scope.namedWindow;
-    if (!named || now < named.since) return this.faultWindow(scope, now) ?? WHOLE_RUN;
+    if (!named || now < named.since) return this.faultWindow(scope, now) ?? WHOLE_RUN_WINDOW;
     const { since, until = Infinity } = named;
     return { kind: 'named', since, until: until <= now ? until : null, faults: [] };
   }
@@ -167,7 +170,7 @@ export class OutcomeCounter {
   read(scope: OutcomeScope = {}): RunOutcomes {
     const { now } = this.judge.source;
     const window = this.window(scope);
-    const wholeRun = this.count(WHOLE_RUN);
+    const wholeRun = this.count(WHOLE_RUN_WINDOW);
     const outcomes = window.kind === 'run' ? wholeRun : this.count(window);
     const tally = this.tallyOf(window);
     const whole = this.window({ ...scope, followsSides: false });
@@ -187,10 +190,10 @@ export class OutcomeCounter {
     };
   }
 
-  count(window: OutcomeWindow): Outcomes<Side> {
+  count(window: OutcomeWindow): Outcomes<HostSide> {
     const { sides = [], sideOf } = this.faults.latestPartition(window, this.judge.source.now) ?? {};
     const tally = this.tallyOf(window);
-    const counted = tally.read(window, this.wholeRun.anomaliesIn(WHOLE_RUN), sideOf);
+    const counted = tally.read(window, this.wholeRun.anomaliesIn(WHOLE_RUN_WINDOW), sideOf);
     const bySide = tally.places.bySide(sideOf);
     const asked = sides
       .filter(({ id }) => id in bySide)
@@ -229,7 +232,7 @@ const counters = new WeakMap<World, OutcomeCounter>();
  * Returns the run's cached counter, updated to the simulation's current state. Creates a new
  * counter if the cached counter cannot continue.
  */
-export function counterAt(simulation: Simulation, keySubset?: KeySubset): OutcomeCounter {
+export function outcomeCounterFor(simulation: Simulation, keySubset?: KeySubset): OutcomeCounter {
   const { requests } = simulation;
   const { world } = requests.measurer;
   if (!counters.get(world)?.advance(simulation, requests, keySubset))
@@ -238,14 +241,14 @@ export function counterAt(simulation: Simulation, keySubset?: KeySubset): Outcom
 }
 
 export const countOutcomes = (simulation: Simulation, scope: OutcomeScope = {}): RunOutcomes =>
-  counterAt(simulation, scope.keySubset).read(scope);
+  outcomeCounterFor(simulation, scope.keySubset).read(scope);
 
 /** Returns a request with its outcome and, if that is an anomaly, the evidence. */
 export const judgedRequestOf = (
   simulation: Simulation,
   request: OperationRecord,
   keySubset?: KeySubset,
-) => counterAt(simulation, keySubset).judge.describe(request);
+) => outcomeCounterFor(simulation, keySubset).judge.describe(request);
 
 /**
  * Returns the request that each client completed last, with its outcome. The result is indexed by
@@ -255,7 +258,7 @@ export function lastRequestsOf(
   simulation: Simulation,
   keySubset?: KeySubset,
 ): (LastRequest | null)[] {
-  const { lastRequests, judge, includesRequest } = counterAt(simulation, keySubset);
+  const { lastRequests, judge, includesRequest } = outcomeCounterFor(simulation, keySubset);
   return lastRequests.read(judge, includesRequest);
 }
 
@@ -268,7 +271,7 @@ export function expectedBalance(
   { service, key }: ScenarioFocus,
   keySubset?: KeySubset,
 ): AmountRange | null {
-  const { balances, judge } = counterAt(simulation, keySubset);
+  const { balances, judge } = outcomeCounterFor(simulation, keySubset);
   // A run with flows (operations that call other services) has no expected balance, because those
   // calls also change accounts but are not among the clients' requests.
   const change = simulation.flows ? null : balances.changeOf(judge.source, service, key);
@@ -277,13 +280,13 @@ export function expectedBalance(
 }
 
 export interface ReportedOutcomes {
-  readonly wholeRun: Outcomes<Side>;
-  readonly latestFault: Outcomes<Side> | null;
+  readonly wholeRun: Outcomes<HostSide>;
+  readonly latestFault: Outcomes<HostSide> | null;
   /**
    * The outcomes in the window that the scenario names. It is null if there is no such window, or
    * it has not begun.
    */
-  readonly namedWindow: Outcomes<Side> | null;
+  readonly namedWindow: Outcomes<HostSide> | null;
 }
 
 /** Returns the outcomes of all services together, for each of the windows that a report lists. */

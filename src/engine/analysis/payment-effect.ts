@@ -4,9 +4,9 @@
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
-import { branchOf } from '../measure/branches.ts';
-import { INITIAL } from '../model.ts';
-import { PaymentWatch } from '../simulation/payment-watch.ts';
+import { branchRankOf } from '../measure/branches.ts';
+import { INITIAL_VERSION_ID } from '../model.ts';
+import { PaymentTracker } from '../simulation/payment-watch.ts';
 import type { WatchedPayment } from '../simulation/payment-watch.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
@@ -53,14 +53,17 @@ const hostOf = ({ scenario, replicas }: Simulation, slot: number): string =>
  * example while the payment is still in flight, after a mode switch or a forced failover, or if a
  * bug is injected into Raft.
  */
-export function effectOf(simulation: Simulation, payment: OperationRecord): PaymentEffect | null {
+export function paymentEffectOf(
+  simulation: Simulation,
+  payment: OperationRecord,
+): PaymentEffect | null {
   const service = Object.keys(simulation.scenario.services).indexOf(payment.service);
   const replicas = simulation.replicas.filter((replica) => replica.service === service);
   const { marks } = simulation.writes.ofService(service);
   const isSwitched = marks.at(0)?.kind === 'switch' && marks.at(0)!.at >= payment.invokedAt;
   const hasBug = simulation.scenario.services[payment.service]!.raft?.bug !== undefined;
-  if (isSwitched || hasBug || replicas.some((replica) => branchOf(replica) > 0)) return null;
-  const watch = simulation.observer(PaymentWatch)!;
+  if (isSwitched || hasBug || replicas.some((replica) => branchRankOf(replica) > 0)) return null;
+  const watch = simulation.observer(PaymentTracker)!;
   const watched = watch.find(payment.id);
   if (!watched && watch.mayHaveArrived(payment.id)) return null;
   if (!watched?.holders.length) {
@@ -108,7 +111,7 @@ function effectInVersions(
   // A replica that is down cannot undo the payment when it returns, provided that it holds only an
   // older version.
   const isBehind = ({ slot, up }: ReplicaView): boolean => {
-    const latest = writes.ofReplica(slot).latest.get(payment.key) ?? INITIAL;
+    const latest = writes.ofReplica(slot).latest.get(payment.key) ?? INITIAL_VERSION_ID;
     const at = versions.positionOf(latest);
     return !up && (at === undefined || holding.some(({ id }) => versions.is('has', at, id)));
   };

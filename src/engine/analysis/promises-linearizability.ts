@@ -1,4 +1,4 @@
-import { branchOf } from '../measure/branches.ts';
+import { branchRankOf } from '../measure/branches.ts';
 import type { Key } from '../model.ts';
 import { modePreset, protocolSettingsOf, resolveServiceInMode } from '../scenario/presets.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -17,7 +17,7 @@ export function promisesLinearizability(
   const { agreesBy, protocol, isUserCode } = modePreset(mode);
   if (isUserCode || protocolSettingsOf(settings, protocol).bug !== undefined) return false;
   if (agreesBy === 'log') {
-    const isForked = simulation.replicas.some((replica) => branchOf(replica) > 0);
+    const isForked = simulation.replicas.some((replica) => branchRankOf(replica) > 0);
     const { slots, services } = simulation.requests.measurer.world;
     const own = services.find(({ name }) => name === service)!;
     const outrunsLease =

@@ -4,14 +4,14 @@
  */
 import type { Key } from '../model.ts';
 import { dynamoProtocol } from '../protocol/dynamo/dynamo.ts';
-import { requirement } from '../protocol/dynamo/levels.ts';
-import type { Requirement } from '../protocol/dynamo/levels.ts';
-import { regionOf } from '../protocol/dynamo/placement.ts';
+import { quorumRequirementFor } from '../protocol/dynamo/levels.ts';
+import type { QuorumRequirement } from '../protocol/dynamo/levels.ts';
+import { regionLookupFor } from '../protocol/dynamo/placement.ts';
 import {
-  fewestShared,
-  leastOverlap,
-  quorumAbilitiesOf,
-  walkUnder,
+  minQuorumOverlap,
+  leastOverlappingQuorums as leastOverlap,
+  canReachQuorums,
+  preferenceListForConfig,
 } from '../protocol/dynamo/quorum-math.ts';
 import type { PreferenceList } from '../protocol/dynamo/ring.ts';
 import type { DynamoConfig } from '../protocol/dynamo/types.ts';
@@ -19,7 +19,7 @@ import { resolveDynamoConfig } from '../protocol/dynamo/resolve-config.ts';
 import type { ReadWriteAbility } from '../protocol/record.ts';
 import { protocolSetup } from '../scenario/protocol-setup.ts';
 import { resolveService } from '../scenario/presets.ts';
-import { sidesOf } from '../scenario/sides.ts';
+import { partitionSidesOf } from '../scenario/sides.ts';
 import type { ConsistencyLevelName, Scenario } from '../scenario/types.ts';
 
 /** The number of replicas that a consistency level requires (`need`), and where they must be. */
@@ -46,7 +46,7 @@ export interface HostGroupAbility {
 }
 
 /** The operations that the hosts on one side of a partition can serve. */
-export interface SideAbility {
+export interface PartitionSideAbility {
   readonly name: string;
   /** The number of the key's replicas on this side of the partition. */
   readonly replicaCount: number;
@@ -59,13 +59,13 @@ export interface SideAbility {
 }
 
 /** The operations that each side can serve when one of the scenario's preset cuts is made. */
-export interface CutAbility {
+export interface PartitionAbility {
   readonly id: string;
   /**
    * The sides of the partition, starting with the side that has the fewest replicas. There is only
    * one side if the cut leaves all hosts connected.
    */
-  readonly sides: readonly SideAbility[];
+  readonly sides: readonly PartitionSideAbility[];
 }
 
 interface ReplicationFactor {
@@ -94,7 +94,7 @@ export interface QuorumAnalysis {
   readonly sharedAtHome: number;
   /** True if a sloppy quorum may count hosts that do not own the key. */
   readonly standIns: boolean;
-  readonly cuts: readonly CutAbility[];
+  readonly cuts: readonly PartitionAbility[];
 }
 
 export function quorumAnalysisOf(scenario: Scenario, id: string, key: Key): QuorumAnalysis {
@@ -102,7 +102,7 @@ export function quorumAnalysisOf(scenario: Scenario, id: string, key: Key): Quor
   const config = resolveDynamoConfig(
     protocolSetup(service, scenario, { protocol: dynamoProtocol.name }),
   );
-  const preferenceList = walkUnder(config, key);
+  const preferenceList = preferenceListForConfig(config, key);
   const { write, read, shared, sharedAtHome } = leastOverlappingQuorums(config, preferenceList);
   const placement = { config, preferenceList, hosts: service.hosts };
   return {
@@ -115,7 +115,7 @@ export function quorumAnalysisOf(scenario: Scenario, id: string, key: Key): Quor
     standIns: config.quorum === 'sloppy' && preferenceList.fallbacks.length > 0,
     cuts: scenario.cuts.map((cut) => ({
       id: cut.id,
-      sides: sidesOf(scenario, cut.fibres)
+      sides: partitionSidesOf(scenario, cut.fibres)
         .map((side) => sideAbility(placement, side.name, side.hosts))
         .filter(({ parts }) => parts.length > 0)
         .sort((a, b) => a.replicaCount - b.replicaCount),
@@ -134,7 +134,7 @@ function replicationFactorOf(config: DynamoConfig): ReplicationFactor {
   const members = config.members.filter((member) => !outside.includes(member));
   if (perRegion === null) return { count: n, most: members.length, where: 'anywhere' };
   const machines = new Map<string, number>();
-  for (const region of members.map(regionOf(config))) {
+  for (const region of members.map(regionLookupFor(config))) {
     machines.set(region, (machines.get(region) ?? 0) + 1);
   }
   return { count: perRegion, most: Math.min(...machines.values()), where: 'every-region' };
@@ -142,16 +142,16 @@ function replicationFactorOf(config: DynamoConfig): ReplicationFactor {
 
 /** Finds the write quorum and read quorum that overlap least, trying each region for the writer and for the reader. */
 function leastOverlappingQuorums(config: DynamoConfig, { owners }: PreferenceList) {
-  const region = regionOf(config);
+  const region = regionLookupFor(config);
   const regions = [...new Set(config.members.map(region))];
-  const asked = (level: ConsistencyLevelName | number): Requirement[] =>
-    regions.map((local) => requirement(level, owners, region, local));
+  const asked = (level: ConsistencyLevelName | number): QuorumRequirement[] =>
+    regions.map((local) => quorumRequirementFor(level, owners, region, local));
   const writes = asked(config.write);
   const reads = asked(config.read);
-  const sharing = (write: Requirement, read: Requirement) => ({
+  const sharing = (write: QuorumRequirement, read: QuorumRequirement) => ({
     write,
     read,
-    shared: fewestShared(write, read, owners.length),
+    shared: minQuorumOverlap(write, read, owners.length),
   });
   const least = writes
     .flatMap((write) => reads.map((read) => sharing(write, read)))
@@ -162,7 +162,7 @@ function leastOverlappingQuorums(config: DynamoConfig, { owners }: PreferenceLis
 
 function levelRequirementOf(
   level: ConsistencyLevelName | number,
-  required: Requirement,
+  required: QuorumRequirement,
 ): LevelRequirement {
   const need = required.reduce((sum, share) => sum + share.requiredCount, 0);
   if (level === 'EACH_QUORUM') return { need, where: 'every-region' };
@@ -172,10 +172,10 @@ function levelRequirementOf(
 
 function quorumReplicasOf(
   { config, preferenceList, hosts }: KeyPlacement,
-  write: Requirement,
-  read: Requirement,
+  write: QuorumRequirement,
+  read: QuorumRequirement,
 ) {
-  const region = regionOf(config);
+  const region = regionLookupFor(config);
   // Sort the owners in the order of the hosts, which is the order that users see, instead of their
   // order on the hash ring.
   const owners = [...preferenceList.owners].sort((a, b) => a - b);
@@ -192,11 +192,11 @@ function sideAbility(
   { config, preferenceList, hosts }: KeyPlacement,
   name: string,
   joined: readonly string[],
-): SideAbility {
+): PartitionSideAbility {
   const here = config.members.filter((member) => joined.includes(hosts[member]!));
   const parts: { hosts: string[]; powers: ReadWriteAbility }[] = [];
   for (const coordinator of here) {
-    const powers = quorumAbilitiesOf(config, preferenceList, coordinator, (replica) =>
+    const powers = canReachQuorums(config, preferenceList, coordinator, (replica) =>
       here.includes(replica),
     );
     const alike = parts.find(

@@ -1,10 +1,10 @@
 import { isSent } from '../measure/outcomes/judge.ts';
 import type { AnyRequest } from '../measure/outcomes/judge.ts';
-import { isOfWaiting, RequestSelection } from '../measure/outcomes/select.ts';
-import { WHOLE_RUN } from '../measure/outcomes/types.ts';
+import { isWaitingCount, RequestSelection } from '../measure/outcomes/select.ts';
+import { WHOLE_RUN_WINDOW } from '../measure/outcomes/types.ts';
 import type { JudgedRequest, OutcomeWindow, RequestFilter } from '../measure/outcomes/types.ts';
 import type { Micros, OperationId } from '../model.ts';
-import { counterAt } from './outcomes.ts';
+import { outcomeCounterFor } from './outcomes.ts';
 import type { OutcomeCounter, OutcomeScope } from './outcomes.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
@@ -70,10 +70,10 @@ export function listRequests(
   scope: OutcomeScope = {},
 ): RequestList {
   const { figure, side, place, client, wholeRun, ids, from = Infinity, limit = Infinity } = query;
-  const counter = counterAt(simulation, scope.keySubset);
+  const counter = outcomeCounterFor(simulation, scope.keySubset);
   const { judge, includesRequest, faults } = counter;
   const { history, measurer } = judge.source;
-  const window = wholeRun ? WHOLE_RUN : counter.window(scope);
+  const window = wholeRun ? WHOLE_RUN_WINDOW : counter.window(scope);
   const partition = faults.latestPartition(window, simulation.now);
   const sideOf = (request: AnyRequest) => partition?.sideOf(request.place);
   const matches = (request: AnyRequest): boolean =>
@@ -93,7 +93,7 @@ export function listRequests(
   const open = query.withWaiting ? selections.get(counter)!.waiting.read() : [];
   const byTime = (a: AnyRequest, b: AnyRequest) => judge.dueAt(a) - judge.dueAt(b);
   const found = open.length > 0 ? counted.concat(open).sort(byTime) : counted;
-  const waiting = new Set(isOfWaiting(figure) ? found : open);
+  const waiting = new Set(isWaitingCount(figure) ? found : open);
   const first = Math.max(0, Math.min(from, found.length - limit));
   return {
     window,

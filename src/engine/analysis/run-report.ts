@@ -4,33 +4,33 @@
  */
 
 import { judgeDomain } from '../checker/domain/judge.ts';
-import type { DomainJudged, Scope } from '../checker/domain/judge.ts';
+import type { DomainJudgements, OperationPredicate } from '../checker/domain/judge.ts';
 import { modelReportOf } from '../checker/model-report.ts';
 import type { ModelReport, ModelReportOptions } from '../checker/model-report.ts';
 import type { ReplicaConvergence } from '../checker/weak/agreement.ts';
-import { ByKey } from '../history/by-key.ts';
+import { ServiceKeyMap } from '../history/by-key.ts';
 import type { LostWrite, Measures } from '../measure/measures.ts';
 import type { Micros } from '../model.ts';
-import { isRegisterAt, mergesAt } from '../scenario/key-operations.ts';
+import { isRegisterKey, isCrdtKey } from '../scenario/key-operations.ts';
 import { settlingTime } from './settling.ts';
 import type { Faults, Simulation } from '../simulation/simulation.ts';
 import type { Mode, Scenario } from '../scenario/types.ts';
-import { kindsOf } from '../scenario/built-in-kinds.ts';
+import { dataKindLookupFor } from '../scenario/built-in-kinds.ts';
 import { resolveServices } from '../scenario/presets.ts';
 import { valueRulesOf } from '../simulation/value-rules.ts';
 
 /** Causes of lost writes that are the normal result of last-write-wins. */
 const CONFLICT_LOSSES: ReadonlySet<LostWrite['cause']> = new Set(['concurrent-lww', 'skew']);
 
-export const valueRulesIn = (scenario: Scenario) =>
-  valueRulesOf(resolveServices(scenario), { kindsOf });
+export const valueRulesOfScenario = (scenario: Scenario) =>
+  valueRulesOf(resolveServices(scenario), { kindsOf: dataKindLookupFor });
 
 export function modelReportOfRun(
   simulation: Simulation,
   options: ModelReportOptions = {},
 ): ModelReport {
   const convergence = convergenceStatusOf(simulation, simulation.measures());
-  const valueRules = valueRulesIn(simulation.scenario);
+  const valueRules = valueRulesOfScenario(simulation.scenario);
   return modelReportOf(simulation.history, { convergence, valueRules, ...options });
 }
 
@@ -38,13 +38,13 @@ export function modelReportOfRun(
  * Checks a run against the application's invariants: no double booking, no overselling and no
  * negative balance.
  */
-export function domainOfRun({
+export function judgeDomainOfRun({
   history,
   scenario,
-}: Pick<Simulation, 'history' | 'scenario'>): DomainJudged {
+}: Pick<Simulation, 'history' | 'scenario'>): DomainJudgements {
   const { services } = scenario;
-  const keysWhere = (holds: typeof isRegisterAt): Scope => {
-    const known = new ByKey<boolean>();
+  const keysWhere = (holds: typeof isRegisterKey): OperationPredicate => {
+    const known = new ServiceKeyMap<boolean>();
     return ({ service, op: { key } }) => {
       const found = known.get(service, key) ?? holds(services[service] ?? {}, key);
       known.set(service, key, found);
@@ -54,9 +54,11 @@ export function domainOfRun({
   return judgeDomain(history, (service, key) => services[service]?.initial[key] ?? 0, {
     // A double booking is two changes that are based on the same version. CRDTs allow that, so
     // check only registers.
-    doubleBooking: keysWhere(isRegisterAt),
+    doubleBooking: keysWhere(isRegisterKey),
     // Check only registers and CRDTs for overselling. Other data types, such as orders, have no quantity to oversell.
-    overselling: keysWhere((service, key) => isRegisterAt(service, key) || mergesAt(service, key)),
+    overselling: keysWhere(
+      (service, key) => isRegisterKey(service, key) || isCrdtKey(service, key),
+    ),
   });
 }
 

@@ -7,7 +7,7 @@ import { sampleDelay } from '../kernel/delay.ts';
 import type { Micros } from '../model.ts';
 import { protocolSetup } from '../scenario/protocol-setup.ts';
 import { fullEngineParts } from '../simulation/parts.ts';
-import { protocolNamed } from '../simulation/plain-parts.ts';
+import { getProtocolRecord } from '../simulation/plain-parts.ts';
 import { resolveServiceInMode } from '../scenario/presets.ts';
 import type { Mode, Scenario } from '../scenario/types.ts';
 
@@ -25,7 +25,7 @@ const SLOW_SYNC_QUANTILE = 0.999;
 export function settlingTime(scenario: Scenario, modeOf: (service: string) => Mode): Micros {
   const rounds = Object.entries(scenario.services).map(([id, settings]) => {
     const service = resolveServiceInMode(id, settings, modeOf(id));
-    return protocolNamed(fullEngineParts, service.protocol).settles(
+    return getProtocolRecord(fullEngineParts, service.protocol).settles(
       protocolSetup(service, scenario),
     );
   });

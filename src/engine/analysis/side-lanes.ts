@@ -1,8 +1,8 @@
 /**
  * Assigns the clients to the lanes (rows) of the time line, according to their side of a partition.
  */
-import { EVERYONE } from '../measure/outcomes/types.ts';
-import type { Side } from '../scenario/sides.ts';
+import { ALL_CLIENTS_LANE_ID } from '../measure/outcomes/types.ts';
+import type { HostSide } from '../scenario/sides.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { Partition } from './fault-timeline.ts';
 import type { OutcomeCounter } from './outcomes.ts';
@@ -14,7 +14,7 @@ import type { OutcomeCounter } from './outcomes.ts';
  */
 export interface SideLane {
   readonly id: number;
-  readonly sides: readonly Side[];
+  readonly sides: readonly HostSide[];
 }
 
 const MAX_LANES = 3;
@@ -23,7 +23,7 @@ const MAX_LANES = 3;
  * Returns the lanes for a partition, and the id of the lane of each site. The side with the most
  * hosts comes first. A side without clients gets no lane.
  */
-export function lanesOf(
+export function sideLanesOf(
   { scenario }: Simulation,
   counter: OutcomeCounter,
   partition?: Partition | null,
@@ -44,10 +44,10 @@ export function lanesOf(
   }));
   const laneByPlace = scenario.sites.map((_, place) => {
     const side = partition?.sideOf(place);
-    return (own.find(({ id }) => id === side) ?? own.at(-1))?.id ?? EVERYONE;
+    return (own.find(({ id }) => id === side) ?? own.at(-1))?.id ?? ALL_CLIENTS_LANE_ID;
   });
   return {
-    lanes: lanes.length > 0 ? lanes : [{ id: EVERYONE, sides: [] }],
+    lanes: lanes.length > 0 ? lanes : [{ id: ALL_CLIENTS_LANE_ID, sides: [] }],
     laneByPlace,
   };
 }

@@ -3,24 +3,24 @@ import type { Simulation } from '../simulation/simulation.ts';
 import type { Intervention } from '../scenario/types.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
 
-export type Skipped = Extract<Intervention, { kind: 'invoke' }>;
+export type SkippedRequest = Extract<Intervention, { kind: 'invoke' }>;
 
 /**
  * Returns, in time order, the requests of the script or the user that were skipped because their
  * client was still waiting for a reply.
  */
-export function skippedIn({
+export function skippedRequestsIn({
   scenario,
   played,
   manualOperations,
   now,
-}: Simulation): readonly Skipped[] {
+}: Simulation): readonly SkippedRequest[] {
   const sent = new Map<string, number>();
   for (const { client, invokedAt } of manualOperations) {
     const name = `${invokedAt} ${scenario.clients[client]!.id}`;
     sent.set(name, (sent.get(name) ?? 0) + 1);
   }
-  const skipped: Skipped[] = [];
+  const skipped: SkippedRequest[] = [];
   for (const intervention of playedInterventions(scenario, played)) {
     if (intervention.kind !== 'invoke' || intervention.at > now) continue;
     const name = `${intervention.at} ${intervention.client}`;

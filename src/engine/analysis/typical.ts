@@ -16,7 +16,7 @@ export interface TypicalLatency {
   readonly rare: Micros;
 }
 
-export function typicalOf(latency: LatencySpec): TypicalLatency {
+export function typicalLatencyOf(latency: LatencySpec): TypicalLatency {
   const delays = Array.from({ length: SAMPLE_COUNT }, (_, i) =>
     sampleDelay(latency, (i + 0.5) / SAMPLE_COUNT),
   ).sort((a, b) => a - b);

@@ -6,7 +6,7 @@ import type { DynamoBug } from '../protocol/dynamo/types.ts';
 import type { LedgerBug, RaftBug } from '../protocol/raft/bugs.ts';
 import type { TendermintBug } from '../protocol/tendermint/state.ts';
 import type { KeySettings } from '../scenario/types.ts';
-import type { FaultWeights, Profile } from './profile.ts';
+import type { FaultWeights, RandomRunProfile } from './profile.ts';
 
 export interface Bug {
   readonly name: RaftBug | LedgerBug | DynamoBug | TendermintBug;
@@ -19,26 +19,26 @@ export interface Bug {
    */
   readonly kind?: KeySettings['kind'];
   /** Constraints on the random runs that look for this bug. They never fix the seed or the fault schedule. */
-  readonly profile: Profile;
+  readonly profile: RandomRunProfile;
 }
 
 /**
- * The fields of a `Profile` (the constraints on random runs) that a bug may override to make itself
+ * The fields of a `RandomRunProfile` (the constraints on random runs) that a bug may override to make itself
  * easier to find. `modes` is excluded, because the bug's protocol determines it.
  */
-export type BugProfileOverrides = Omit<Partial<Profile>, 'modes'>;
+export type BugProfileOverrides = Omit<Partial<RandomRunProfile>, 'modes'>;
 
 /**
  * A disk latency, in microseconds, that is high enough to make a crash between a reply and its disk
  * sync likely.
  */
-export const SLOW_DISK = 60_000;
+export const SLOW_DISK_MICROS = 60_000;
 
 /**
  * Fault weights that disable every kind of fault. Spread this object, then enable only the faults
  * that are needed.
  */
-export const CALM = {
+export const NO_FAULT_WEIGHTS = {
   cut: 0,
   crash: 0,
   pause: 0,

@@ -27,7 +27,7 @@ export type FaultKind =
   | 'disk';
 
 /** The constraints on a randomly generated test run. */
-export interface Profile {
+export interface RandomRunProfile {
   readonly modes: readonly Mode[];
   /** Service settings that replace the randomly drawn ones. */
   readonly service: Partial<Pick<ServiceSettings, 'read' | 'write' | 'quorum' | 'readRepair'>>;
@@ -102,7 +102,7 @@ export interface Profile {
   readonly pace: Micros | null;
 }
 
-export const DEFAULT_PROFILE: Profile = {
+export const DEFAULT_PROFILE: RandomRunProfile = {
   modes: MODES,
   service: {},
   raft: {},
@@ -132,7 +132,7 @@ export const DEFAULT_PROFILE: Profile = {
   pace: null,
 };
 
-export function withoutBug(profile: Profile): Profile {
+export function withoutBug(profile: RandomRunProfile): RandomRunProfile {
   const { bug: _raft, ...raft } = profile.raft;
   const { bug: _dynamo, ...dynamo } = profile.dynamo;
   const { bug: _tendermint, ...tendermint } = profile.tendermint ?? {};

@@ -6,9 +6,9 @@
 import { hashIntegers, hashText32, mix32 } from './hash.ts';
 import type { Stamp } from './stamp.ts';
 
-export const BRANCHES = 4;
-export const LEAF_DEPTH = 3;
-const LEAVES = BRANCHES ** LEAF_DEPTH;
+export const MERKLE_FANOUT = 4;
+export const MERKLE_LEAF_DEPTH = 3;
+const LEAVES = MERKLE_FANOUT ** MERKLE_LEAF_DEPTH;
 
 /** The hashes of a Merkle tree's nodes: one array per depth, indexed by the node's position at that depth. */
 export type MerkleTree = readonly (readonly number[])[];
@@ -24,7 +24,7 @@ export interface MerkleEntry {
   readonly stamp: Stamp;
 }
 
-export function leafOf(key: string): number {
+export function merkleLeafOf(key: string): number {
   return hashText32(key) % LEAVES;
 }
 
@@ -43,12 +43,12 @@ export function merkleTree(entries: Iterable<MerkleEntry>): MerkleTree {
 }
 
 function levelAbove(below: readonly number[]): number[] {
-  const level = new Array<number>(below.length / BRANCHES);
+  const level = new Array<number>(below.length / MERKLE_FANOUT);
   for (let parent = 0; parent < level.length; parent += 1) {
-    const from = parent * BRANCHES;
+    const from = parent * MERKLE_FANOUT;
     let hash = 0;
     // Combine in order, so that swapping two children changes the hash.
-    for (let child = 0; child < BRANCHES; child += 1) {
+    for (let child = 0; child < MERKLE_FANOUT; child += 1) {
       hash = mix32(Math.imul(hash, 31) ^ below[from + child]!);
     }
     level[parent] = hash;
@@ -56,7 +56,7 @@ function levelAbove(below: readonly number[]): number[] {
   return level;
 }
 
-export function rootOf(tree: MerkleTree): readonly MerkleNode[] {
+export function merkleRootOf(tree: MerkleTree): readonly MerkleNode[] {
   return [{ index: 0, hash: tree[0]![0]! }];
 }
 
@@ -72,7 +72,7 @@ export function differingNodes(
   return nodes.filter(({ index, hash }) => tree[depth]![index] !== hash).map(({ index }) => index);
 }
 
-export function childrenOf(
+export function merkleChildrenOf(
   tree: MerkleTree,
   depth: number,
   indices: readonly number[],
@@ -80,8 +80,8 @@ export function childrenOf(
   const level = tree[depth + 1]!;
   const nodes: MerkleNode[] = [];
   for (const parent of indices) {
-    const end = (parent + 1) * BRANCHES;
-    for (let index = end - BRANCHES; index < end; index += 1) {
+    const end = (parent + 1) * MERKLE_FANOUT;
+    for (let index = end - MERKLE_FANOUT; index < end; index += 1) {
       nodes.push({ index, hash: level[index]! });
     }
   }

@@ -11,7 +11,7 @@ import type { HeldVersion, Key } from '../model.ts';
 export type Stamp = readonly [time: number, replica: number];
 
 /** The stamp of initial values, lower than any stamp that a clock produces. */
-export const FIRST_STAMP: Stamp = [0, -1];
+export const INITIAL_STAMP: Stamp = [0, -1];
 
 /**
  * Compares two stamps. The result is negative if `a` loses to `b`, 0 if they are equal, and
@@ -30,7 +30,7 @@ export function compareVersions(a: Stamped, b: Stamped): number {
   return compareStamps(a.stamp, b.stamp) || a.value.id - b.value.id;
 }
 
-export function newestOfEach(versions: readonly HeldVersion[]): HeldVersion[] {
+export function newestVersionPerKey(versions: readonly HeldVersion[]): HeldVersion[] {
   const newest = new Map<Key, HeldVersion>();
   for (const version of versions) {
     const known = newest.get(version.key);

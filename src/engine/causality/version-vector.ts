@@ -7,7 +7,7 @@ export type VersionVector = readonly number[];
 
 export type Causality = 'equal' | 'before' | 'after' | 'concurrent';
 
-export const NO_HISTORY: VersionVector = [];
+export const EMPTY_VERSION_VECTOR: VersionVector = [];
 
 /** Returns the element-wise maximum, which is the least vector that dominates both `a` and `b`. */
 export function joinVectors(a: VersionVector, b: VersionVector): VersionVector {
@@ -32,7 +32,7 @@ export function dominates(a: VersionVector, b: VersionVector): boolean {
  * Returns the causal order of `a` relative to `b`. For example, 'after' means that `a` descends
  * from `b`.
  */
-export function compare(a: VersionVector, b: VersionVector): Causality {
+export function compareVectors(a: VersionVector, b: VersionVector): Causality {
   const knowsB = dominates(a, b);
   const knownToB = dominates(b, a);
   if (knowsB && knownToB) return 'equal';

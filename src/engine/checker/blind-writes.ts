@@ -5,19 +5,19 @@
  * dependency cycle.
  *
  * This module shrinks such a history to a few transactions that still violate the isolation level.
- * It then picks the order of writes that satisfies the strongest weaker level in `ISOLATION`,
+ * It then picks the order of writes that satisfies the strongest weaker level in `ISOLATION_LEVELS`,
  * builds the dependency graph for that order, and names the anomaly after a cycle in that graph.
  */
-import { firstUnder } from '../history/recorded.ts';
-import { readsApartFromWrites, unitsOf } from './search/reads-from.ts';
+import { initialValueFor } from '../history/recorded.ts';
+import { splitIntoSnapshotsAndCommits, serialUnitsOf } from './search/reads-from.ts';
 import type { SerialUnit } from './search/reads-from.ts';
-import { SerialOrder, stepsFor } from './search/serial-order.ts';
-import { ISOLATION, rulesOut } from './serial/anomalies.ts';
-import type { Isolation } from './serial/anomalies.ts';
-import { KIND } from './serial/graph.ts';
+import { SerialOrderSearch, stepBudgetFor } from './search/serial-order.ts';
+import { ISOLATION_LEVELS, violatesLevel } from './serial/anomalies.ts';
+import type { IsolationLevel } from './serial/anomalies.ts';
+import { EDGE_KIND } from './serial/graph.ts';
 import type { DependencyGraph } from './serial/graph.ts';
-import { isolationOf } from './serial/judge.ts';
-import type { Anomaly } from './serial/judge.ts';
+import { classifyIsolation } from './serial/judge.ts';
+import type { IsolationAnomaly } from './serial/judge.ts';
 import type { MicroOperation, RecordedTransaction } from './steps.ts';
 
 type Transactions = readonly RecordedTransaction[];
@@ -45,7 +45,7 @@ function sourcesOf(transactions: Transactions, init: unknown): Sources {
   const sources = new Map<MicroOperation, RecordedTransaction | null>();
   for (const step of transactions.flatMap(({ microOperations }) => microOperations)) {
     const version = versionOf(step.key, step.value);
-    const isInitial = version === versionOf(step.key, firstUnder(init, step.key));
+    const isInitial = version === versionOf(step.key, initialValueFor(init, step.key));
     const all = [...(writers.get(version) ?? []), ...(isInitial ? [null] : [])];
     if (all.length === 1) sources.set(step, all[0] ?? null);
   }
@@ -59,7 +59,7 @@ function sourcesOf(transactions: Transactions, init: unknown): Sources {
 function unitsWithin(part: Transactions, sources: Sources, init: unknown): readonly SerialUnit[] {
   const members = new Set<unknown>([...part, null]);
   const isKnown = (step: MicroOperation) => step.f === 'w' || members.has(sources.get(step));
-  const units = unitsOf(
+  const units = serialUnitsOf(
     part.map((transaction) => ({
       ...transaction,
       microOperations: transaction.microOperations.filter(isKnown),
@@ -70,10 +70,11 @@ function unitsWithin(part: Transactions, sources: Sources, init: unknown): reado
 }
 
 /** Creates a search for an order that satisfies `level`. This may modify `units`. */
-function searchAt(level: Isolation, units: readonly SerialUnit[]): SerialOrder {
-  if (level === 'snapshot-isolation') return new SerialOrder(readsApartFromWrites(units), false);
+function searchAt(level: IsolationLevel, units: readonly SerialUnit[]): SerialOrderSearch {
+  if (level === 'snapshot-isolation')
+    return new SerialOrderSearch(splitIntoSnapshotsAndCommits(units), false);
   if (level === 'serializable') for (const unit of units) unit.sessionPredecessor = null;
-  return new SerialOrder(units, level === 'strict-serializable');
+  return new SerialOrderSearch(units, level === 'strict-serializable');
 }
 
 /**
@@ -103,7 +104,7 @@ function addDependencies(graph: DependencyGraph, units: readonly SerialUnit[]): 
   for (const [at, { writtenKeys }] of units.entries()) {
     for (const key of writtenKeys) {
       const before = latest.get(key) ?? -1;
-      if (before >= 0) graph.add(before, at, KIND.ww);
+      if (before >= 0) graph.add(before, at, EDGE_KIND.ww);
       next.set(`${before} ${key}`, at);
       latest.set(key, at);
     }
@@ -112,8 +113,8 @@ function addDependencies(graph: DependencyGraph, units: readonly SerialUnit[]): 
     for (const { key, from } of reads) {
       const writer = places.get(from) ?? -1;
       const overwriter = next.get(`${writer} ${key}`);
-      if (writer >= 0) graph.add(writer, at, KIND.wr);
-      if (overwriter !== undefined) graph.add(at, overwriter, KIND.rw);
+      if (writer >= 0) graph.add(writer, at, EDGE_KIND.wr);
+      if (overwriter !== undefined) graph.add(at, overwriter, EDGE_KIND.rw);
     }
   }
 }
@@ -125,7 +126,7 @@ function addDependencies(graph: DependencyGraph, units: readonly SerialUnit[]): 
  */
 function shrinkFailing(all: Transactions, fails: (part: Transactions) => boolean): Transactions {
   let part = all;
-  let budget = stepsFor(all.length);
+  let budget = stepBudgetFor(all.length);
   for (let piece = all.length; piece > 1;) {
     piece = Math.ceil(piece / 2);
     for (let at = 0; at < part.length && budget > 0;) {
@@ -146,19 +147,22 @@ function shrinkFailing(all: Transactions, fails: (part: Transactions) => boolean
 export function blindWriteAnomaly(
   all: Transactions,
   init: unknown,
-  level: Isolation,
-): Anomaly | null {
+  level: IsolationLevel,
+): IsolationAnomaly | null {
   const possible = all.filter(({ type }) => type !== 'fail');
   const sources = sourcesOf(possible, init);
   const fails = (part: Transactions): boolean =>
-    searchAt(level, unitsWithin(part, sources, init)).run(stepsFor(2 * part.length)) === false;
+    searchAt(level, unitsWithin(part, sources, init)).run(stepBudgetFor(2 * part.length)) === false;
   if (!fails(possible)) return null;
   const proof = shrinkFailing(possible, fails);
   const units = unitsWithin(proof, sources, init);
   const order =
-    ISOLATION.slice(ISOLATION.indexOf(level) + 1, ISOLATION.indexOf('read-committed'))
+    ISOLATION_LEVELS.slice(
+      ISOLATION_LEVELS.indexOf(level) + 1,
+      ISOLATION_LEVELS.indexOf('read-committed'),
+    )
       .map((lower) => searchAt(lower, units))
-      .find((search) => search.run(stepsFor(2 * units.length)))?.orderedInvokeIndexes ??
+      .find((search) => search.run(stepBudgetFor(2 * units.length)))?.orderedInvokeIndexes ??
     readOrder(units).map(({ invokeIndex }) => invokeIndex);
   // Under snapshot isolation, a transaction appears twice in the order: for its reads and for its
   // commit. The map keeps the later position, which is the commit.
@@ -167,12 +171,12 @@ export function blindWriteAnomaly(
     list
       .filter(({ invokeIndex }) => places.has(invokeIndex))
       .sort((a, b) => places.get(a.invokeIndex)! - places.get(b.invokeIndex)!);
-  const { anomalies } = isolationOf(inOrder(proof), {
+  const { anomalies } = classifyIsolation(inOrder(proof), {
     anomalies: [],
     isCommitted: new Uint8Array(units.length).fill(1),
     addDependencies: (graph) => addDependencies(graph, inOrder(units)),
   });
-  const cycle = anomalies.find(({ name }) => name !== 'lost-update' && rulesOut(name, level));
+  const cycle = anomalies.find(({ name }) => name !== 'lost-update' && violatesLevel(name, level));
   const operations = proof
     .toSorted((a, b) => a.completeIndex - b.completeIndex)
     .map(({ at }) => at);

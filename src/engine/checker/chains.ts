@@ -1,16 +1,16 @@
 /**
  * Stores the versions of one register for the live linearizability checker. Each version maps to
- * its `Cluster`, a summary of the operations that wrote and read the version. An update
+ * its `VersionCluster`, a summary of the operations that wrote and read the version. An update
  * (read-modify-write) links the version that it read to the version that it wrote, so the versions
- * form chains. A `Block` summarises one such chain.
+ * form chains. A `ChainBlock` summarises one such chain.
  */
 import type { VersionId } from '../model.ts';
 import type { EvidenceEdge } from './evidence.ts';
 import type { RetiredVersions } from './retired-versions.ts';
-import { BEFORE } from './zones.ts';
-import type { Block, Cluster } from './zones.ts';
+import { BEFORE_FIRST_EVENT } from './zones.ts';
+import type { ChainBlock, VersionCluster } from './zones.ts';
 
-export class VersionChains extends Map<VersionId, Cluster> {
+export class VersionChains extends Map<VersionId, VersionCluster> {
   /** Returns edges that prove `version` took effect: a chain of updates from it to a version that was read. */
   proofOfEffect(version: VersionId | null, retired: RetiredVersions): EvidenceEdge[] {
     const edges: EvidenceEdge[] = [];
@@ -27,7 +27,7 @@ export class VersionChains extends Map<VersionId, Cluster> {
   }
 
   /** Returns, as evidence edges, the updates that link `version` to the chain of versions in `block`. */
-  chainEdges(block: Block, version: VersionId): EvidenceEdge[] {
+  chainEdges(block: ChainBlock, version: VersionId): EvidenceEdge[] {
     const wanted = new Set([version, block.firstCompletedVersion, block.lastInvokedVersion]);
     const edges: EvidenceEdge[] = [];
     let inside = false;
@@ -43,11 +43,11 @@ export class VersionChains extends Map<VersionId, Cluster> {
    * Returns the newest version that was already known to exist before event index `call`. Ignores
    * versions whose write began before event index `since`.
    */
-  newestBefore(call: number, since: number): Cluster | null {
-    let newest: Cluster | null = null;
+  newestBefore(call: number, since: number): VersionCluster | null {
+    let newest: VersionCluster | null = null;
     for (const cluster of this.values()) {
       if (
-        cluster.firstCompletionIndex === BEFORE ||
+        cluster.firstCompletionIndex === BEFORE_FIRST_EVENT ||
         cluster.firstCompletionIndex >= call ||
         cluster.invokeIndex < since
       )
@@ -61,7 +61,7 @@ export class VersionChains extends Map<VersionId, Cluster> {
    * Returns the last version in the chain of `block` that some operation had returned before event
    * index `horizon`.
    */
-  lastCompletedBefore(block: Block, horizon: number): Cluster | undefined {
+  lastCompletedBefore(block: ChainBlock, horizon: number): VersionCluster | undefined {
     let earliest = this.get(block.tail);
     while (earliest && earliest.firstCompletionIndex >= horizon) {
       let before = this.predecessorOf(earliest);
@@ -72,11 +72,11 @@ export class VersionChains extends Map<VersionId, Cluster> {
     return earliest;
   }
 
-  predecessorOf(cluster: Cluster): Cluster | undefined {
+  predecessorOf(cluster: VersionCluster): VersionCluster | undefined {
     return cluster.previous === null ? undefined : this.get(cluster.previous);
   }
 
-  successorOf(cluster: Cluster): Cluster | undefined {
+  successorOf(cluster: VersionCluster): VersionCluster | undefined {
     return cluster.nextInChain === null ? undefined : this.get(cluster.nextInChain);
   }
 

@@ -4,23 +4,23 @@
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { RecordedOperation } from '../history/recorded.ts';
-import { INITIAL } from '../model.ts';
+import { INITIAL_VERSION_ID } from '../model.ts';
 import type { OperationId } from '../model.ts';
-import type { JudgedEdge } from './judgement.ts';
+import type { OrderingEdge } from './judgement.ts';
 import { orderingCycleOf } from './search/cycle.ts';
 import type { Violation } from './verdict.ts';
 
 /** A cycle of ordering constraints through two operations, A and B. */
 export interface OrderCycle {
   /** The reason why operation A must come after operation B, as a single edge from B to A. */
-  readonly after: readonly JudgedEdge[];
+  readonly after: readonly OrderingEdge[];
   /**
    * The reason why operation A must also come before operation B, as a path of edges from A to B.
    */
-  readonly before: readonly JudgedEdge[];
+  readonly before: readonly OrderingEdge[];
 }
 
-export interface Explained {
+export interface ViolationExplanation {
   /** The operations in the violation. If there is a cycle (`contradiction`), the first two both lie on it. */
   readonly operations: readonly OperationId[];
   /**
@@ -35,9 +35,9 @@ const MAX_OPERATIONS = 64;
 export function explainViolation(
   { kind, operations, blame }: Violation,
   operationOf: (id: OperationId) => OperationRecord | undefined,
-): Explained {
+): ViolationExplanation {
   let members = operations.flatMap((id) => operationOf(id) ?? []);
-  let found = kind === 'thin-air' ? null : explainAmong(members, blame);
+  let found = kind === 'thin-air' ? null : findContradictionAmong(members, blame);
   while (!found) {
     // No contradiction yet. Retry after adding the writes whose values these operations saw.
     const writers = members.flatMap(({ seen }) => (seen ? (operationOf(seen.id) ?? []) : []));
@@ -45,7 +45,7 @@ export function explainViolation(
     const isAll = more.length === members.length || more.length > MAX_OPERATIONS;
     if (kind === 'thin-air' || isAll) return { operations, contradiction: null };
     members = more;
-    found = explainAmong(members, blame);
+    found = findContradictionAmong(members, blame);
   }
   return found;
 }
@@ -54,15 +54,15 @@ export function explainViolation(
  * Looks for a cycle of ordering constraints among the given operations, preferably through the
  * operation `blame`. Returns null if there is none.
  */
-export function explainAmong(
+export function findContradictionAmong(
   members: readonly OperationRecord[],
   blame: OperationId,
-): (Explained & { readonly contradiction: OrderCycle }) | null {
-  const ids = new Set([INITIAL, ...members.map(({ id }) => id)]);
+): (ViolationExplanation & { readonly contradiction: OrderCycle }) | null {
+  const ids = new Set([INITIAL_VERSION_ID, ...members.map(({ id }) => id)]);
   const blamed = members.findIndex(({ id }) => id === blame);
   const recorded = members.map((member, index) => asRecorded(member, index, ids));
   const found = contradictionOf(
-    orderingCycleOf('update-register', INITIAL, recorded, blamed),
+    orderingCycleOf('update-register', INITIAL_VERSION_ID, recorded, blamed),
     blamed,
   );
   if (!found) return null;
@@ -82,7 +82,7 @@ export function explainAmong(
 
 /** Rewrites a cycle's operation indices for a new list, in which `order[i]` is item i's old index. */
 export function reindexCycle(order: readonly number[], { after, before }: OrderCycle): OrderCycle {
-  const placed = ({ from, to, why, reader, replaced }: JudgedEdge): JudgedEdge => ({
+  const placed = ({ from, to, why, reader, replaced }: OrderingEdge): OrderingEdge => ({
     from: order.indexOf(from),
     to: order.indexOf(to),
     why,
@@ -123,13 +123,13 @@ function asRecorded(
  * Finds a cycle in the ordering constraints `edges`, or returns null. Prefers a cycle through the operation `wanted`.
  * Any other cycle is rotated to start at a stale read, if it has one.
  */
-export function contradictionOf(edges: readonly JudgedEdge[], wanted: number): OrderCycle | null {
+export function contradictionOf(edges: readonly OrderingEdge[], wanted: number): OrderCycle | null {
   const own = cycleFrom(edges, wanted);
   if (own) return own;
   const found = firstOf(new Set(edges.map(({ from }) => from)), (start) => cycleFrom(edges, start));
   if (!found) return null;
   const cycle = [...found.before, ...found.after];
-  const isStaleRead = ({ why, reader }: JudgedEdge): boolean =>
+  const isStaleRead = ({ why, reader }: OrderingEdge): boolean =>
     why === 'overwrite' && reader === undefined;
   const rotations = cycle.map((_, at) => [...cycle.slice(at), ...cycle.slice(0, at)]);
   const fromStaleRead = rotations.filter((path) => isStaleRead(path[0]!));
@@ -150,8 +150,8 @@ function firstOf<T, Found>(items: Iterable<T>, find: (item: T) => Found | null):
  * Returns the shortest cycle through `start`, found by breadth-first search, or null if there is
  * none.
  */
-function cycleFrom(edges: readonly JudgedEdge[], start: number): OrderCycle | null {
-  let paths: readonly (readonly JudgedEdge[])[] = [[]];
+function cycleFrom(edges: readonly OrderingEdge[], start: number): OrderCycle | null {
+  let paths: readonly (readonly OrderingEdge[])[] = [[]];
   const seen = new Set<number>();
   while (paths.length > 0) {
     const longer = paths.flatMap((path) => {

@@ -4,13 +4,13 @@
  * sentences that explain a violation to the user are built in ui/wording/.
  */
 import type { HistoryEvent } from '../history/history.ts';
-import { INITIAL } from '../model.ts';
+import { INITIAL_VERSION_ID } from '../model.ts';
 import type { OperationId, VersionId } from '../model.ts';
 import type { RetiredVersion } from './retired-versions.ts';
-import type { EdgeWhy, Violation } from './verdict.ts';
-import type { Block, Cluster } from './zones.ts';
+import type { EdgeReason, Violation } from './verdict.ts';
+import type { ChainBlock, VersionCluster } from './zones.ts';
 
-export type EvidenceEdge = readonly [from: OperationId, to: OperationId, why: EdgeWhy];
+export type EvidenceEdge = readonly [from: OperationId, to: OperationId, why: EdgeReason];
 
 function violation(
   event: HistoryEvent,
@@ -21,7 +21,7 @@ function violation(
   // Drop self-edges and edges into id 0, which stands for the initial value or a discarded version.
   const real = edges.filter(([from, to]) => from !== to && to !== 0);
   const operations = new Set([...real.flatMap(([from, to]) => [from, to]), event.operation]);
-  operations.delete(INITIAL);
+  operations.delete(INITIAL_VERSION_ID);
   return {
     model: 'linearizability',
     kind,
@@ -40,7 +40,7 @@ function violation(
  * Builds the violation for reading a value whose write had failed or not yet begun. The edges in `shown` prove that the
  * value was read.
  */
-export function thinAir(
+export function thinAirViolation(
   event: HistoryEvent,
   version: VersionId,
   shown: readonly EvidenceEdge[] = [],
@@ -52,7 +52,7 @@ export function thinAir(
  * Builds the violation for two updates that both replaced the version `from`. The edges in `shown`
  * prove that both updates took effect.
  */
-export function fork(
+export function forkViolation(
   event: HistoryEvent,
   from: VersionId,
   first: VersionId,
@@ -76,10 +76,10 @@ export function fork(
  * Builds the violation for a stale read of `version`. `chain` lists the updates that had already superseded it, oldest
  * first.
  */
-export function staleInChain(
+export function staleInChainViolation(
   event: HistoryEvent,
   version: VersionId,
-  chain: readonly Cluster[],
+  chain: readonly VersionCluster[],
 ): Violation {
   const newer = chain.at(-1)!;
   const links = [version, ...chain.map((cluster) => cluster.version)];
@@ -100,11 +100,11 @@ export function staleInChain(
  * Builds the violation for two chains of updates, `u` and `v`, that must each come before the other. The offending
  * operation began at event index `call` and read `version` from `u`. `links` are the edges within the chains.
  */
-export function blockConflict(
+export function chainConflictViolation(
   event: HistoryEvent,
   version: VersionId,
   call: number,
-  [u, v]: readonly [Block, Block],
+  [u, v]: readonly [ChainBlock, ChainBlock],
   links: readonly EvidenceEdge[],
 ): Violation {
   const kind =
@@ -125,7 +125,7 @@ export function blockConflict(
 }
 
 /** Returns reads-from edges for the first operation in `block` to complete and the last one to begin. */
-function endsOf(block: Block): EvidenceEdge[] {
+function endsOf(block: ChainBlock): EvidenceEdge[] {
   return [
     [block.firstCompletedVersion, block.firstCompletedOp, 'reads-from'],
     [block.lastInvokedVersion, block.lastInvokedOp, 'reads-from'],
@@ -133,14 +133,14 @@ function endsOf(block: Block): EvidenceEdge[] {
 }
 
 /** Builds the violation for a read of an overwritten version. `shown` lists the edges that prove the overwrite. */
-export function readOfRetired(
+export function retiredReadViolation(
   event: HistoryEvent,
   version: VersionId,
   dead: RetiredVersion,
   shown: readonly EvidenceEdge[] = [],
 ): Violation {
   if (event.f === 'update' && dead.nextInChain !== null) {
-    return fork(event, version, dead.nextInChain, event.version ?? event.operation, shown);
+    return forkViolation(event, version, dead.nextInChain, event.version ?? event.operation, shown);
   }
   const { newerVersion, newerOp, newerByRead, newerStart, olderOp } = dead.proof;
   return violation(
@@ -161,7 +161,7 @@ export function readOfRetired(
  * Builds a violation of the catch-all kind `order`, for a conflict between `version` and `other`. The edges in `shown`
  * prove that `other` was written.
  */
-export function disorder(
+export function orderViolation(
   event: HistoryEvent,
   version: VersionId,
   other: VersionId,

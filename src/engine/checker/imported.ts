@@ -3,9 +3,9 @@
  * A read is matched to a write only if no other write could have supplied its value.
  */
 import type { OperationRecord } from '../history/history.ts';
-import { operationsOf, firstUnder } from '../history/recorded.ts';
+import { operationsOf, initialValueFor } from '../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../history/recorded.ts';
-import { INITIAL, operationId } from '../model.ts';
+import { INITIAL_VERSION_ID, operationId } from '../model.ts';
 import type { Operation, OperationId, VersionId } from '../model.ts';
 import { registerEffectOf } from './search/registers.ts';
 
@@ -26,14 +26,18 @@ const REGISTERS: ReadonlySet<RecordedModel> = new Set([
   'cas-strict',
 ]);
 
-export const isOfRegisters = (model: RecordedModel): boolean => REGISTERS.has(model);
+export const isRegisterModel = (model: RecordedModel): boolean => REGISTERS.has(model);
 
 /**
  * Converts an imported history to operation records. Returns null if the history is not a history
  * of registers.
  */
-export function imported({ model, init, events }: RecordedHistory): ImportedRecords | null {
-  if (!isOfRegisters(model)) return null;
+export function toOperationRecords({
+  model,
+  init,
+  events,
+}: RecordedHistory): ImportedRecords | null {
+  if (!isRegisterModel(model)) return null;
   const operations = operationsOf(events);
   const sessions = new Map<number | string, number>();
   const ordinals: number[] = [];
@@ -133,8 +137,11 @@ class Versions {
     if (!writers) {
       const isFirst =
         JSON.stringify(value ?? null) ===
-        JSON.stringify(firstUnder(this.initialState, key) ?? null);
-      this.writers.set(name, (writers = isFirst ? [{ id: INITIAL, invokeIndex: -1 }] : []));
+        JSON.stringify(initialValueFor(this.initialState, key) ?? null);
+      this.writers.set(
+        name,
+        (writers = isFirst ? [{ id: INITIAL_VERSION_ID, invokeIndex: -1 }] : []),
+      );
     }
     return writers;
   }

@@ -1,10 +1,10 @@
 /** Lists the exports of this folder that ../internal.ts passes on to the rest of the app. */
 export {
   contradictionOf,
-  explainAmong,
+  findContradictionAmong,
   explainViolation,
   reindexCycle,
-  type Explained,
+  type ViolationExplanation,
   type OrderCycle,
 } from './contradiction.ts';
 export {
@@ -13,31 +13,36 @@ export {
   type ConvergenceBreach,
   type ConvergenceJudgement,
 } from './domain/convergence.ts';
-export { judgeRecordedDomain, type DomainJudged } from './domain/judge.ts';
+export { judgeRecordedDomain, type DomainJudgements } from './domain/judge.ts';
 export { ISOLATION_MODELS, type IsolationModel } from './isolation-models.ts';
 export type * from './judgement.ts';
 export {
-  LANE_CELLS,
-  lanesOf,
-  type EventStamp,
+  LANE_CELL_COUNT,
+  laneChartOf,
+  type EventMetadata,
   type FaultSpan,
   type HistoryTiming,
   type Lane,
   type LanePair,
   type LaneState,
-  type Lanes,
+  type LaneChart,
 } from './lanes.ts';
-export { CONSISTENCY_MODELS, UNDER_CUT, WEAKER, type ConsistencyModel } from './lattice.ts';
-export { MARKS, marksOf, type AnomalyCounts, type Mark } from './marks.ts';
 export {
-  judgeRecorded,
+  CONSISTENCY_MODELS,
+  AVAILABILITY_UNDER_PARTITION,
+  IMPLIED_MODELS,
+  type ConsistencyModel,
+} from './lattice.ts';
+export { ANOMALY_MARKS, markAnomalies, type AnomalyCounts, type AnomalyMark } from './marks.ts';
+export {
+  judgeRecordedWeakModel,
   modelReportOf,
   modelReportOfRecorded,
   modelReportOfTransactions,
   type ModelReport,
   type ModelResult,
 } from './model-report.ts';
-export { judgePromised, needsRealTime, type PromisedJudgement } from './promised-models.ts';
+export { judgePromisedModels, needsRealTime, type PromisedJudgement } from './promised-models.ts';
 export { judgeLinearizable, type JudgeOptions } from './search/judge.ts';
 export type { AnomalyName, ReadAnomaly } from './serial/anomalies.ts';
 export { isTransactional, judgeIsolation, type IsolationJudgement } from './transactional.ts';

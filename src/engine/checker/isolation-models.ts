@@ -1,11 +1,11 @@
-import { ISOLATION } from './serial/anomalies.ts';
+import { ISOLATION_LEVELS } from './serial/anomalies.ts';
 
 /**
  * The consistency models against which transactions can be checked. The names are those that the
  * Elle checker uses.
  */
 export const ISOLATION_MODELS = [
-  ...ISOLATION,
+  ...ISOLATION_LEVELS,
   'repeatable-read',
   'strong-serializable',
   'strong-snapshot-isolation',

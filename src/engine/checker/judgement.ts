@@ -1,14 +1,14 @@
 import type { RecordedModel } from '../history/recorded.ts';
-import type { EdgeWhy, Verdict } from './verdict.ts';
+import type { EdgeReason, Verdict } from './verdict.ts';
 
 /**
  * An ordering constraint: the operation `from` must precede the operation `to`. Both are indices
  * into the history's operations.
  */
-export interface JudgedEdge {
+export interface OrderingEdge {
   readonly from: number;
   readonly to: number;
-  readonly why: EdgeWhy;
+  readonly why: EdgeReason;
   /**
    * For an edge between two writes: the read that proves their order. It ran after `from` but returned the value that
    * `to` wrote.
@@ -25,7 +25,7 @@ export interface JudgedEdge {
 export interface Witness {
   readonly operations: readonly number[];
   /** The ordering constraints that form a cycle among the operations. Empty if no cycle was found. */
-  readonly edges: readonly JudgedEdge[];
+  readonly edges: readonly OrderingEdge[];
   /** The index of the operation whose result breaks linearizability. */
   readonly blame: number;
   /** The results that would have been valid for the blamed operation. */

@@ -1,17 +1,17 @@
 /**
  * Lays out an imported history with timestamps as horizontal lanes for a chart. Each side of the
  * partition, or each node, gets one lane for its reads and one for its writes. The time axis is
- * divided into `LANE_CELLS` cells, and each cell shows the result of the requests that began in it.
+ * divided into `LANE_CELL_COUNT` cells, and each cell shows the result of the requests that began in it.
  *
  * The anomalies in the lanes come from marks.ts, which labels ("marks") operations as stale, dirty
  * or lost.
  */
 import type { RecordedOperation } from '../history/recorded.ts';
-import { MARKS } from './marks.ts';
-import type { Mark, Marks } from './marks.ts';
+import { ANOMALY_MARKS } from './marks.ts';
+import type { AnomalyMark, MarkedHistory } from './marks.ts';
 
 /** The details of an event in a history file that the chart needs and the checker does not. */
-export interface EventStamp {
+export interface EventMetadata {
   /** The time of the event, in whatever unit the file uses. */
   readonly time: number | null;
   readonly side: string | null;
@@ -33,12 +33,12 @@ export interface HistoryTiming {
    * The details of each event, by event index. An entry is null if the event is not in the file,
    * such as an invocation from before the start of an excerpt.
    */
-  readonly stamps: readonly (EventStamp | null)[];
+  readonly stamps: readonly (EventMetadata | null)[];
   readonly faults: readonly FaultSpan[];
 }
 
 /** The number of cells into which the time axis is divided, however long the history is. */
-export const LANE_CELLS = 300;
+export const LANE_CELL_COUNT = 300;
 
 /**
  * The states of a cell, from the lowest precedence to the highest. `silent` means unanswered,
@@ -52,7 +52,7 @@ export type LaneState = (typeof LANE_STATES)[number];
  * The reads or the writes of one side or node: the cells to draw, and the counts of requests and
  * anomalies.
  */
-export interface Lane extends Readonly<Record<Mark | 'violation', number>> {
+export interface Lane extends Readonly<Record<AnomalyMark | 'violation', number>> {
   /**
    * The lane's cells from left to right, run-length encoded as pairs of a state and a number of
    * cells.
@@ -81,7 +81,7 @@ export interface LanePair {
   readonly outageMs?: number;
 }
 
-export interface Lanes {
+export interface LaneChart {
   readonly pairs: readonly LanePair[];
   /** The time spans of the faults, measured in cells. */
   readonly faults: readonly FaultSpan[];
@@ -101,7 +101,7 @@ interface Request {
   readonly operation: RecordedOperation;
   readonly from: number;
   readonly to: number;
-  readonly stamps: readonly [call: EventStamp, end: EventStamp | null];
+  readonly stamps: readonly [call: EventMetadata, end: EventMetadata | null];
   readonly isAnswered: boolean;
   readonly state: LaneState;
 }
@@ -120,12 +120,12 @@ const NANOS_PER_MS = 1e6;
  * Final reads, which a test makes at its end, come after a long pause. They are left out unless
  * they show an anomaly.
  */
-export function lanesOf(
+export function laneChartOf(
   events: readonly { readonly process: number | string; readonly isFinal?: true }[],
   { stamps, faults }: HistoryTiming,
-  marks: Marks,
+  marks: MarkedHistory,
   firstBad: number | null,
-): Lanes | null {
+): LaneChart | null {
   const completions = completionsOf(events, marks.operations);
   const unexplained = unexplainedViolation(marks, completions, firstBad);
   const requests: Request[] = [];
@@ -151,7 +151,7 @@ export function lanesOf(
   if (!(start < end && Number.isFinite(end - start))) return null;
   requests.sort((a, b) => a.from - b.from);
   const cellAt = (time: number): number =>
-    Math.max(0, Math.min(LANE_CELLS, ((time - start) / (end - start)) * LANE_CELLS));
+    Math.max(0, Math.min(LANE_CELL_COUNT, ((time - start) / (end - start)) * LANE_CELL_COUNT));
   const hasUnit = areNanoseconds(requests, end - start);
   const [first] = faults;
   const pairs = [...groupBySideOrNode(requests)].map(([name, own]): LanePair => {
@@ -198,7 +198,7 @@ function completionsOf(
  * it.
  */
 function unexplainedViolation(
-  { operations, marked }: Marks,
+  { operations, marked }: MarkedHistory,
   completions: Int32Array,
   firstBad: number | null,
 ): number | null {
@@ -209,10 +209,10 @@ function unexplainedViolation(
   if (!bad) return null;
   const explains = (index: number): boolean =>
     operations[index]!.key === bad.key && operations[index]!.end <= firstBad;
-  return MARKS.some((mark) => [...marked[mark]].some(explains)) ? null : bad.index;
+  return ANOMALY_MARKS.some((mark) => [...marked[mark]].some(explains)) ? null : bad.index;
 }
 
-function markedState({ marked }: Marks, index: number, isAnswered: boolean): LaneState {
+function markedState({ marked }: MarkedHistory, index: number, isAnswered: boolean): LaneState {
   if (marked.lost.has(index)) return 'lost';
   if (marked.stale.has(index) || marked.dirty.has(index)) return 'wrong';
   return isAnswered ? 'answered' : 'silent';
@@ -297,7 +297,7 @@ function faultCells(faults: readonly FaultSpan[], cellAt: (time: number) => numb
 function laneOf(
   requests: readonly Request[],
   faults: readonly FaultSpan[],
-  { marked }: Marks,
+  { marked }: MarkedHistory,
   cellAt: (time: number) => number,
 ): Lane {
   let fault = 0;
@@ -306,7 +306,7 @@ function laneOf(
     const span = faults[fault];
     return span !== undefined && span.from <= from && !(isAnswered && to > span.to);
   });
-  const countOf = (mark: Mark): number =>
+  const countOf = (mark: AnomalyMark): number =>
     requests.filter(({ operation }) => marked[mark].has(operation.index)).length;
   return {
     stretches: stretchesOf(cellsOf(requests, cellAt)),
@@ -329,10 +329,10 @@ function laneOf(
  */
 function cellsOf(requests: readonly Request[], cellAt: (time: number) => number): LaneState[] {
   const gaps = requests.slice(1).map(({ from }, at) => cellAt(from) - cellAt(requests[at]!.from));
-  const reach = Math.min(3 * (median(gaps) ?? 1), LANE_CELLS / 20);
-  const begunIn = Array.from({ length: LANE_CELLS }, (): Request[] => []);
+  const reach = Math.min(3 * (median(gaps) ?? 1), LANE_CELL_COUNT / 20);
+  const begunIn = Array.from({ length: LANE_CELL_COUNT }, (): Request[] => []);
   for (const request of requests)
-    begunIn[Math.min(LANE_CELLS - 1, Math.floor(cellAt(request.from)))]!.push(request);
+    begunIn[Math.min(LANE_CELL_COUNT - 1, Math.floor(cellAt(request.from)))]!.push(request);
   // Clients take turns, so a lane's first request may come a little after the history's first
   // request. In that case, fill the cells before it too.
   const isPrompt = requests.length > 0 && cellAt(requests[0]!.from) <= reach;

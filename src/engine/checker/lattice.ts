@@ -2,7 +2,7 @@
  * Describes which consistency models imply which others, and which models can stay available during
  * a partition (Bailis et al., VLDB 2014).
  */
-import type { Guarantee } from './verdict.ts';
+import type { SessionGuarantee } from './verdict.ts';
 
 /** The consistency models, topologically sorted by implication, strongest first. */
 export const CONSISTENCY_MODELS = [
@@ -28,14 +28,14 @@ const SESSIONS = [
   'read-your-writes',
   'monotonic-reads',
   'monotonic-writes',
-] as const satisfies readonly Guarantee[];
+] as const satisfies readonly SessionGuarantee[];
 
 /**
  * Maps each model to the weaker models that it directly implies. Linearizability does not imply
  * eventual consistency, because majority reads can be linearizable even if the replicas never
  * converge.
  */
-export const WEAKER: Readonly<Record<ConsistencyModel, readonly ConsistencyModel[]>> = {
+export const IMPLIED_MODELS: Readonly<Record<ConsistencyModel, readonly ConsistencyModel[]>> = {
   linearizable: ['sequential', 'bounded-staleness'],
   sequential: ['causal', 'causal-convergence'],
   causal: ['pram', 'weak-causal'],
@@ -61,7 +61,9 @@ export const WEAKER: Readonly<Record<ConsistencyModel, readonly ConsistencyModel
  *   replica.
  * - `unavailable`: some requests must be refused.
  */
-export const UNDER_CUT: Readonly<Record<ConsistencyModel, 'total' | 'sticky' | 'unavailable'>> = {
+export const AVAILABILITY_UNDER_PARTITION: Readonly<
+  Record<ConsistencyModel, 'total' | 'sticky' | 'unavailable'>
+> = {
   linearizable: 'unavailable',
   sequential: 'unavailable',
   'bounded-staleness': 'unavailable',

@@ -6,8 +6,8 @@
  * Ancestor queries take logarithmic time, by using jump pointers (Myers 1983, "An applicative
  * random-access stack").
  */
-import { ByOperation } from '../history/by-operation.ts';
-import { INITIAL } from '../model.ts';
+import { OperationMap } from '../history/by-operation.ts';
+import { INITIAL_VERSION_ID } from '../model.ts';
 import type { VersionId } from '../model.ts';
 
 export type VersionRelation = 'same' | 'ancestor' | 'descendant' | 'none';
@@ -64,8 +64,8 @@ function jumpFrom(parent: VersionTreeNode): VersionTreeNode {
     : parent;
 }
 
-export class Lineage {
-  private nodes = new ByOperation<VersionTreeNode>();
+export class VersionLineage {
+  private nodes = new OperationMap<VersionTreeNode>();
   /** For each version whose parent is still unknown, its descendants. Parents are listed before their children. */
   private descendantsOfOrphans = new Map<VersionId, VersionId[]>();
 
@@ -74,7 +74,7 @@ export class Lineage {
     const waiting = this.descendantsOfOrphans.get(version);
     if (!waiting) {
       if (this.nodes.get(version)) return;
-      if (parent === INITIAL) this.addRoot(version);
+      if (parent === INITIAL_VERSION_ID) this.addRoot(version);
       else this.addChild(version, parent);
       return;
     }
@@ -82,7 +82,7 @@ export class Lineage {
     const kinship = this.relationOf(version, parent);
     if (kinship === 'ancestor' || kinship === 'same') return;
     this.descendantsOfOrphans.delete(version);
-    if (parent === INITIAL) return;
+    if (parent === INITIAL_VERSION_ID) return;
     const parents = waiting.map((descendant) => this.nodes.get(descendant)!.parent.version);
     this.addChild(version, parent);
     waiting.forEach((descendant, i) => this.addChild(descendant, parents[i]!));
@@ -94,8 +94,8 @@ export class Lineage {
    */
   relationOf(a: VersionId, b: VersionId): VersionRelation {
     if (a === b) return 'same';
-    if (a === INITIAL) return 'ancestor';
-    if (b === INITIAL) return 'descendant';
+    if (a === INITIAL_VERSION_ID) return 'ancestor';
+    if (b === INITIAL_VERSION_ID) return 'descendant';
     const nodeA = this.nodes.get(a);
     const nodeB = this.nodes.get(b);
     if (!nodeA || !nodeB || nodeA.root !== nodeB.root) return 'none';
@@ -103,8 +103,8 @@ export class Lineage {
     return nodeB.isAncestorOf(nodeA) ? 'descendant' : 'none';
   }
 
-  clone(): Lineage {
-    const copy = new Lineage();
+  clone(): VersionLineage {
+    const copy = new VersionLineage();
     copy.nodes = this.nodes.clone();
     for (const [root, others] of this.descendantsOfOrphans)
       copy.descendantsOfOrphans.set(root, others.slice());

@@ -3,14 +3,14 @@
  * key of each service has its own `RegisterChecker`. That is enough because linearizability is a
  * local property: a history is linearizable if the history of each key is (Herlihy & Wing 1990).
  */
-import { ByKey } from '../history/by-key.ts';
+import { ServiceKeyMap } from '../history/by-key.ts';
 import type { HistoryEvent } from '../history/history.ts';
 import { PreSwitchVersions } from './pre-switch-versions.ts';
 import { RegisterChecker } from './register.ts';
 import type { Verdict, Violation } from './verdict.ts';
 
 export class LinearizabilityChecker {
-  private registers = new ByKey<RegisterChecker>();
+  private registers = new ServiceKeyMap<RegisterChecker>();
   private violated = false;
   private readonly startsMidRun: boolean;
 

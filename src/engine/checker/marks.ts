@@ -8,7 +8,7 @@
  * every anomaly of that kind could be found.
  */
 import { bisectLeft } from 'd3-array';
-import { byKey, firstUnder, operationsOf } from '../history/recorded.ts';
+import { groupByKey, initialValueFor, operationsOf } from '../history/recorded.ts';
 import type { RecordedHistory, RecordedOperation } from '../history/recorded.ts';
 
 /**
@@ -29,22 +29,22 @@ export interface AnomalyCounts {
   readonly lost?: number;
 }
 
-export type Mark = keyof AnomalyCounts;
-export const MARKS: readonly Mark[] = ['stale', 'dirty', 'lost'];
+export type AnomalyMark = keyof AnomalyCounts;
+export const ANOMALY_MARKS: readonly AnomalyMark[] = ['stale', 'dirty', 'lost'];
 
-export interface Marks {
+export interface MarkedHistory {
   readonly operations: readonly RecordedOperation[];
   /**
    * For each kind of anomaly, the indices of the operations that certainly have it. These are
    * listed even if `counts` has no total for that kind.
    */
-  readonly marked: Readonly<Record<Mark, ReadonlySet<number>>>;
+  readonly marked: Readonly<Record<AnomalyMark, ReadonlySet<number>>>;
   readonly counts: AnomalyCounts;
   /** The indices of a set's final reads. */
   readonly finals: ReadonlySet<number>;
 }
 
-type Marked = Record<Mark, Set<number>>;
+type Marked = Record<AnomalyMark, Set<number>>;
 /**
  * A function that marks the anomalies among the operations of one key. It returns the kinds of
  * anomaly for which it has found every occurrence.
@@ -54,15 +54,15 @@ type Marker = (
   history: RecordedHistory,
   marked: Marked,
   finalIndices: Set<number>,
-) => readonly Mark[];
+) => readonly AnomalyMark[];
 
-export function marksOf(history: RecordedHistory): Marks {
+export function markAnomalies(history: RecordedHistory): MarkedHistory {
   const operations = operationsOf(history.events);
   const marked: Marked = { stale: new Set(), dirty: new Set(), lost: new Set() };
   const marker = history.isUntimed ? undefined : MARKERS[history.model];
   const finals = new Set<number>();
-  let complete = marker && operations.length > 0 ? MARKS : [];
-  for (const ofKey of marker ? byKey(operations).values() : []) {
+  let complete = marker && operations.length > 0 ? ANOMALY_MARKS : [];
+  for (const ofKey of marker ? groupByKey(operations).values() : []) {
     const found = marker!(ofKey, history, marked, finals);
     complete = complete.filter((mark) => found.includes(mark));
   }
@@ -140,7 +140,7 @@ const markSet: Marker = (operations, history, marked, finalIndices) => {
     if (end < finalCall && (answered as readonly unknown[]).some(isGone)) marked.dirty.add(index);
   for (const { index, asked, type, end } of additions)
     if (type === 'ok' && end < finalCall && isGone(asked)) marked.lost.add(index);
-  return MARKS;
+  return ANOMALY_MARKS;
 };
 
 /**
@@ -182,7 +182,7 @@ const markRegister: Marker = (operations, { model, init }, marked) => {
   if (operations.some(({ f }) => f === 'append')) return [];
   const isRead = ({ f }: RecordedOperation): boolean => f === 'read' || f === 'get';
   const writes = operations.filter((operation) => !isRead(operation) && operation.type !== 'fail');
-  const inPlaceBy = new Map([[nameOf(firstUnder(init, operations[0]!.key)), -1]]);
+  const inPlaceBy = new Map([[nameOf(initialValueFor(init, operations[0]!.key)), -1]]);
   for (const { f, asked, end } of writes) {
     const name = nameOf(f === 'cas' ? (asked as readonly unknown[])[1] : asked);
     if (inPlaceBy.has(name)) return [];

@@ -10,30 +10,30 @@
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
 import type { RecordedHistory } from '../history/recorded.ts';
 import { eventsOf } from '../history/recorder.ts';
-import { INITIAL, clientOf } from '../model.ts';
+import { INITIAL_VERSION_ID, clientOf } from '../model.ts';
 import type { OperationId, VersionId } from '../model.ts';
-import { imported } from './imported.ts';
+import { toOperationRecords } from './imported.ts';
 import type { Judgement } from './judgement.ts';
-import { CONSISTENCY_MODELS, WEAKER } from './lattice.ts';
+import { CONSISTENCY_MODELS, IMPLIED_MODELS } from './lattice.ts';
 import type { ConsistencyModel } from './lattice.ts';
 import { LinearizabilityChecker } from './linearizability.ts';
 import { judgeLinearizable } from './search/judge.ts';
 import { SESSION_GUARANTEES } from './session-state.ts';
 import { SessionChecker } from './sessions.ts';
 import type { Staleness } from './staleness.ts';
-import type { Guarantee, SessionViolation, Verdict } from './verdict.ts';
-import { convergenceOfReads, convergenceOfReplicas } from './weak/agreement.ts';
+import type { SessionGuarantee, SessionViolation, Verdict } from './verdict.ts';
+import { judgeConvergenceFromReads, judgeConvergenceFromReplicas } from './weak/agreement.ts';
 import type { ConvergenceResult, ReplicaConvergence } from './weak/agreement.ts';
 import type { ModelVerdict } from './weak/judged.ts';
-import { WEAK_MODELS, WeakModels } from './weak/models.ts';
+import { WEAK_MODELS, WeakModelChecker } from './weak/models.ts';
 import type { WeakModel } from './weak/models.ts';
 import { transactionsOfRecords } from './weak/of-records.ts';
 import type { ModelProof } from './weak/proof.ts';
-import { concurrentPairs, proofOfLag, recencyOf } from './weak/recency.ts';
-import type { Bounds } from './weak/recency.ts';
+import { countConcurrentPairs, proofOfStaleRead, checkBoundedStaleness } from './weak/recency.ts';
+import type { StalenessBounds } from './weak/recency.ts';
 import { judgeTransactions } from './weak/transactional.ts';
 import type { WeakModelTransaction } from './weak/transactions.ts';
-import type { ByKey } from '../history/by-key.ts';
+import type { ServiceKeyMap } from '../history/by-key.ts';
 import { checkValues } from './values.ts';
 import type { ValueRules } from './values.ts';
 
@@ -86,17 +86,17 @@ export interface ModelReportOptions {
    * The limits for bounded staleness. The default is 10 writes and 5 s, the tightest that Azure
    * Cosmos DB offers for one region.
    */
-  readonly bounds?: Bounds;
+  readonly bounds?: StalenessBounds;
   /** The most steps that the search for a sequential order may take. A step appends one operation to the order. */
   readonly budget?: number;
   /**
    * The rules for checking the amounts that each key returns. If they are omitted, only version ids
    * are compared.
    */
-  readonly valueRules?: ByKey<ValueRules>;
+  readonly valueRules?: ServiceKeyMap<ValueRules>;
 }
 
-const DEFAULT_BOUNDS: Bounds = { k: 10, t: 5_000_000 };
+const DEFAULT_BOUNDS: StalenessBounds = { k: 10, t: 5_000_000 };
 
 export function modelReportOf(
   records: readonly OperationRecord[],
@@ -114,7 +114,7 @@ export function modelReportOfRecorded(
   judgement: Judgement | null = null,
   options: ModelReportOptions = {},
 ): ModelReport | null {
-  const found = imported(history);
+  const found = toOperationRecords(history);
   if (!found) return null;
   const { records, ambiguousReadCount } = found;
   const searched = ambiguousReadCount > 0 ? (judgement ?? judgeLinearizable(history)) : null;
@@ -124,10 +124,13 @@ export function modelReportOfRecorded(
 }
 
 /** Checks an imported history against one weak consistency model, using only sessions and values, not real time. */
-export function judgeRecorded(history: RecordedHistory, model: WeakModel): ModelVerdict | null {
-  const found = imported(history);
+export function judgeRecordedWeakModel(
+  history: RecordedHistory,
+  model: WeakModel,
+): ModelVerdict | null {
+  const found = toOperationRecords(history);
   if (!found) return null;
-  const judged = new WeakModels(transactionsOfRecords(found.records)).judge(model);
+  const judged = new WeakModelChecker(transactionsOfRecords(found.records)).judge(model);
   const isSure = judged.verdict !== 'ok' || found.ambiguousReadCount === 0;
   return isSure ? judged : { verdict: 'unknown', why: 'undecided', proof: null };
 }
@@ -179,14 +182,14 @@ function buildReport(
     const open = { verdict: 'unknown', why: 'undecided' } as const;
     return { ...all, ...found, ...(exact || found.verdict !== 'ok' ? {} : open) };
   };
-  const models = new WeakModels(transactions, budget);
+  const models = new WeakModelChecker(transactions, budget);
   const results: Partial<Record<ConsistencyModel, ModelResult>> = {};
   results.linearizable = offline
     ? result(resultOfJudgement(offline), true)
     : result(replay.checkLinearizability(models));
   const holds = (model: ConsistencyModel): boolean =>
     results[model]?.verdict === 'ok' ||
-    CONSISTENCY_MODELS.some((other) => WEAKER[other].includes(model) && holds(other));
+    CONSISTENCY_MODELS.some((other) => IMPLIED_MODELS[other].includes(model) && holds(other));
   const { operations } = results.linearizable;
   for (const model of WEAK_MODELS) {
     results[model] = holds(model)
@@ -199,11 +202,11 @@ function buildReport(
     first,
     worstStaleness,
     readCount: measured,
-  } = recencyOf(replay.events, replay.lookup, bounds);
+  } = checkBoundedStaleness(replay.events, replay.lookup, bounds);
   results['bounded-staleness'] = result({
     verdict: first === null ? 'ok' : 'violated',
     checked: measured,
-    proof: first === null ? null : proofOfLag(records, replay.positionOf(first)),
+    proof: first === null ? null : proofOfStaleRead(records, replay.positionOf(first)),
   });
   const wrongValue = valueRules && replay.proofOfWrongValue(valueRules);
   // An impossible amount violates all of these models, because no order of the operations can
@@ -217,7 +220,7 @@ function buildReport(
     counts: {
       operations: records.length,
       reads,
-      concurrent: concurrentPairs(records),
+      concurrent: countConcurrentPairs(records),
       pending: records.filter(({ outcome }) => outcome === null || outcome === 'unknown').length,
     },
     worst: worstStaleness,
@@ -245,13 +248,13 @@ function convergenceResults(
     return { verdict, why, basis, checked: checkedCount, operations, proof: null };
   };
   if (replicas) {
-    const found = convergenceOfReplicas(records, replicas);
+    const found = judgeConvergenceFromReplicas(records, replicas);
     return {
       eventual: result(found.eventual),
       'strong-eventual': result(found['strong-eventual']),
     };
   }
-  const eventual = result(convergenceOfReads(records));
+  const eventual = result(judgeConvergenceFromReads(records));
   // Strong eventual consistency cannot be checked without replica state.
   const notApplicable = { ...eventual, verdict: 'unknown', why: 'other', checked: 0 } as const;
   return { eventual, 'strong-eventual': notApplicable };
@@ -265,12 +268,12 @@ function propagateVerdicts(
   results: Record<ConsistencyModel, ModelResult>,
 ): Record<ConsistencyModel, ModelResult> {
   for (const model of CONSISTENCY_MODELS.toReversed()) {
-    const broken = WEAKER[model].find((weaker) => results[weaker].verdict === 'violated');
+    const broken = IMPLIED_MODELS[model].find((weaker) => results[weaker].verdict === 'violated');
     if (broken && results[model].verdict === 'unknown') results[model] = results[broken];
   }
   for (const model of CONSISTENCY_MODELS) {
     if (results[model].verdict !== 'ok') continue;
-    for (const weaker of WEAKER[model]) {
+    for (const weaker of IMPLIED_MODELS[model]) {
       const { verdict, basis } = results[weaker];
       if (verdict !== 'unknown') continue;
       const checked = Math.max(results[weaker].checked, results[model].checked);
@@ -299,7 +302,7 @@ class HistoryReplay {
     return this.positionsById.get(id) ?? -1;
   }
 
-  proofOfWrongValue(valueRules: ByKey<ValueRules>): ModelProof | null {
+  proofOfWrongValue(valueRules: ServiceKeyMap<ValueRules>): ModelProof | null {
     for (const event of this.events) {
       if (!checkValues(event, valueRules, { operation: this.lookup })) continue;
       const blame = this.positionOf(event.operation);
@@ -308,7 +311,9 @@ class HistoryReplay {
     return null;
   }
 
-  checkLinearizability(models: WeakModels): Pick<ModelResult, 'verdict' | 'proof' | 'operations'> {
+  checkLinearizability(
+    models: WeakModelChecker,
+  ): Pick<ModelResult, 'verdict' | 'proof' | 'operations'> {
     const checker = new LinearizabilityChecker();
     for (const event of this.events) {
       const found = checker.push(event);
@@ -334,9 +339,9 @@ class HistoryReplay {
    * Checks the session guarantees. Set `hold` if they are already known to hold and only the read counts are needed.
    */
   checkSessions(
-    models: WeakModels,
+    models: WeakModelChecker,
     hold: boolean,
-  ): Record<Guarantee, Pick<ModelResult, 'verdict' | 'checked' | 'proof'>> {
+  ): Record<SessionGuarantee, Pick<ModelResult, 'verdict' | 'checked' | 'proof'>> {
     const checker = new SessionChecker(this.compareVersions, hold ? undefined : Infinity);
     for (const event of this.events) checker.push(event, this.lookup(event.operation)!);
     const clients = [...new Set(this.records.map(({ client }) => client))];
@@ -349,13 +354,13 @@ class HistoryReplay {
         const proof = first ? this.proofOf(first, models) : null;
         return [guarantee, { verdict: first ? 'violated' : 'ok', checked, proof }];
       }),
-    ) as Record<Guarantee, Pick<ModelResult, 'verdict' | 'checked' | 'proof'>>;
+    ) as Record<SessionGuarantee, Pick<ModelResult, 'verdict' | 'checked' | 'proof'>>;
   }
 
-  private proofOf({ blame, returned, expected }: SessionViolation, models: WeakModels) {
+  private proofOf({ blame, returned, expected }: SessionViolation, models: WeakModelChecker) {
     const from = this.positionOf(returned);
     // The read returned a value that nobody wrote, so it is invalid rather than stale.
-    if (from < 0 && returned !== INITIAL) return models.proofOfFlaw();
+    if (from < 0 && returned !== INITIAL_VERSION_ID) return models.proofOfFlaw();
     return models.proofOfOld(this.positionOf(blame), from, this.positionOf(expected));
   }
 

@@ -6,11 +6,11 @@ import { operationsOf } from '../history/recorded.ts';
 import type { RecordedHistory } from '../history/recorded.ts';
 import type { IsolationModel } from './isolation-models.ts';
 import type { JudgeOptions } from './search/judge.ts';
-import { readsApartFromWrites, unitsOf } from './search/reads-from.ts';
-import { SerialOrder, stepsFor } from './search/serial-order.ts';
-import { SEARCHES, rulesOut, weaker } from './serial/anomalies.ts';
-import type { AnomalyName, Counted, Isolation } from './serial/anomalies.ts';
-import { dependenciesOf } from './serial/judge.ts';
+import { splitIntoSnapshotsAndCommits, serialUnitsOf } from './search/reads-from.ts';
+import { SerialOrderSearch, stepBudgetFor } from './search/serial-order.ts';
+import { CYCLE_SEARCHES, violatesLevel, weakerLevel } from './serial/anomalies.ts';
+import type { AnomalyName, OrderSuffix, IsolationLevel } from './serial/anomalies.ts';
+import { buildDependencyGraph } from './serial/judge.ts';
 import { ListAppendAnalysis } from './serial/list-append.ts';
 import { transactionOf } from './steps.ts';
 import { judgeIsolation, witnessOf } from './transactional.ts';
@@ -21,7 +21,7 @@ import type { Verdict } from './verdict.ts';
  * Splits a model into an isolation level and the additional order (real time, session order or
  * none) that its snapshots must respect.
  */
-function definitionOf(model: IsolationModel): readonly [level: Isolation, order: Counted] {
+function definitionOf(model: IsolationModel): readonly [level: IsolationLevel, order: OrderSuffix] {
   if (model === 'strong-snapshot-isolation') return ['snapshot-isolation', '-realtime'];
   if (model === 'strong-session-snapshot-isolation') return ['snapshot-isolation', '-process'];
   if (model === 'strong-serializable') return ['strict-serializable', ''];
@@ -36,26 +36,32 @@ export const needsRealTime = (model: IsolationModel): boolean =>
 function forbids(model: IsolationModel, name: AnomalyName): boolean {
   const [level, order] = definitionOf(model);
   const isInOrder = order !== '' && (name.endsWith(order) || name.endsWith('-process'));
-  return rulesOut(name, level) || (isInOrder && !name.startsWith('G2-item'));
+  return violatesLevel(name, level) || (isInOrder && !name.startsWith('G2-item'));
 }
 
 /**
  * Checks snapshot isolation with the added rule that each snapshot must include all transactions
  * that precede its transaction in `order`.
  */
-function orderedSnapshots({ model, init, events }: RecordedHistory, order: Counted): Verdict {
+function orderedSnapshots({ model, init, events }: RecordedHistory, order: OrderSuffix): Verdict {
   const transactions = operationsOf(events).map(transactionOf);
   if (model === 'list-append') {
-    const { edgeFilter } = SEARCHES.find(
+    const { edgeFilter } = CYCLE_SEARCHES.find(
       ({ name, counted }) => name === 'G-nonadjacent' && counted === order,
     )!;
-    const graph = dependenciesOf(transactions, new ListAppendAnalysis(transactions, init), true);
+    const graph = buildDependencyGraph(
+      transactions,
+      new ListAppendAnalysis(transactions, init),
+      true,
+    );
     return graph.components(edgeFilter).cyclicComponents.length > 0 ? 'violated' : 'ok';
   }
-  const units = unitsOf(transactions, init);
+  const units = serialUnitsOf(transactions, init);
   if (typeof units === 'string') return 'unknown';
-  const parts = readsApartFromWrites(units, true);
-  const found = new SerialOrder(parts, order === '-realtime').run(stepsFor(parts.length));
+  const parts = splitIntoSnapshotsAndCommits(units, true);
+  const found = new SerialOrderSearch(parts, order === '-realtime').run(
+    stepBudgetFor(parts.length),
+  );
   return found === null ? 'unknown' : found ? 'ok' : 'violated';
 }
 
@@ -74,7 +80,7 @@ function verdictUnder(
   // Ignore the anomalies without edges. Such an anomaly is named after just one possible order of
   // the blind writes, and another order may satisfy `model`.
   const cycles = anomalies.filter(({ edges }) => edges.length > 0);
-  if (weaker(holds, level) !== level || cycles.some(({ name }) => forbids(model, name)))
+  if (weakerLevel(holds, level) !== level || cycles.some(({ name }) => forbids(model, name)))
     return 'violated';
   if (isUnproven) return 'unknown';
   return order === '' ? 'ok' : orderedSnapshots(history, order);
@@ -89,7 +95,7 @@ export interface PromisedJudgement extends IsolationJudgement {
  * Checks that every one of `models` holds. An anomaly is reported only if one of these models
  * forbids it.
  */
-export function judgePromised(
+export function judgePromisedModels(
   history: RecordedHistory,
   models: readonly IsolationModel[],
   options: JudgeOptions = {},
@@ -108,7 +114,7 @@ export function judgePromised(
   );
   const isAmbiguous =
     found.isUnproven &&
-    unitsOf(operationsOf(history.events).map(transactionOf), history.init) === 'ambiguous';
+    serialUnitsOf(operationsOf(history.events).map(transactionOf), history.init) === 'ambiguous';
   const witness = anomalies[0] ? witnessOf(anomalies[0]) : null;
   return {
     ...found,

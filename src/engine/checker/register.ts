@@ -2,8 +2,8 @@
  * Checks one register for linearizability online, event by event. It requires every written value
  * to be unique, and supports read-modify-write operations ("updates").
  *
- * Each version of the register has a `Cluster`, which summarises the operations that wrote and read
- * the version. Updates link versions into chains, and each chain has a `Block`. Every cluster and
+ * Each version of the register has a `VersionCluster`, which summarises the operations that wrote and read
+ * the version. Updates link versions into chains, and each chain has a `ChainBlock`. Every cluster and
  * block records its earliest completion and its latest invocation. Two blocks contradict each other
  * if each has an operation that completed before an operation of the other began. zones.ts explains
  * the theory.
@@ -13,30 +13,42 @@
  * versions that can no longer affect the verdict.
  */
 import type { HistoryEvent } from '../history/history.ts';
-import { INITIAL } from '../model.ts';
+import { INITIAL_VERSION_ID } from '../model.ts';
 import type { OperationId, VersionId } from '../model.ts';
 import { VersionChains } from './chains.ts';
-import { readOfRetired, blockConflict, disorder, fork, staleInChain, thinAir } from './evidence.ts';
+import {
+  retiredReadViolation,
+  chainConflictViolation,
+  orderViolation,
+  forkViolation,
+  staleInChainViolation,
+  thinAirViolation,
+} from './evidence.ts';
 import type { EvidenceEdge } from './evidence.ts';
-import { RetiredVersions, LONG_AGO, NO_PROOF, supersededBy } from './retired-versions.ts';
+import {
+  RetiredVersions,
+  FORGOTTEN_EPOCH,
+  EMPTY_RETIREMENT_PROOF,
+  proofOfOverwriteBy,
+} from './retired-versions.ts';
 import type { RetirementProof } from './retired-versions.ts';
 import type { PreSwitchVersions } from './pre-switch-versions.ts';
 import type { Violation } from './verdict.ts';
 import {
-  BEFORE,
-  NOT_YET,
+  BEFORE_FIRST_EVENT,
+  AFTER_LAST_EVENT,
   singletonBlock,
-  contradict,
+  doBlocksConflict,
   joinBlocks,
   initialCluster,
-  unseen,
-  widen,
+  unobservedCluster,
+  widenZone,
 } from './zones.ts';
-import type { Block, Cluster } from './zones.ts';
+import type { ChainBlock, VersionCluster } from './zones.ts';
 
 export class RegisterChecker {
   private clusters = new VersionChains();
-  private blocks = new Map<number, Block>();
+  private blocks = new Map<number, ChainBlock>();
   private blockCount = 0;
   /** The event index at which each pending read was invoked, oldest first. */
   private pendingReadIndexes = new Map<OperationId, number>();
@@ -46,9 +58,9 @@ export class RegisterChecker {
   /**
    * The register's version at the checker's last reset, or null if that version is not known yet.
    */
-  private initialVersion: VersionId | null = INITIAL;
+  private initialVersion: VersionId | null = INITIAL_VERSION_ID;
   /** The operation that revealed `initialVersion`. */
-  private initialObservedBy: OperationId = INITIAL;
+  private initialObservedBy: OperationId = INITIAL_VERSION_ID;
   /** The number of stored versions at which the old versions are next retired. */
   private sweepThreshold = 4;
   private readonly preSwitch: PreSwitchVersions | null;
@@ -56,7 +68,7 @@ export class RegisterChecker {
   /** Pass `preSwitch` if checking starts at a mode switch, where the initial value is unknown. */
   constructor(preSwitch: PreSwitchVersions | null = null) {
     this.preSwitch = preSwitch;
-    if (!preSwitch) this.setInitial(INITIAL);
+    if (!preSwitch) this.setInitial(INITIAL_VERSION_ID);
   }
 
   /** Processes the key's next event. Each violation is reported once, and checking then continues. */
@@ -103,12 +115,15 @@ export class RegisterChecker {
     }
     this.preSwitch?.recordWrite(event.version);
     const expects = event.f === 'cas' ? (event.seen ?? null) : null;
-    this.clusters.set(event.version, unseen(event.version, event.index, 'open', expects));
+    this.clusters.set(
+      event.version,
+      unobservedCluster(event.version, event.index, 'open', expects),
+    );
   }
 
   private onCompletion(
     event: HistoryEvent,
-    own: Cluster | undefined,
+    own: VersionCluster | undefined,
     call: number,
   ): Violation | null {
     if (event.type === 'fail') return own ? this.onFailedWrite(event, own) : null;
@@ -144,7 +159,11 @@ export class RegisterChecker {
    * Appends an update's version (`own`) to a chain. This is a fast path, which requires that the
    * update read the chain's last version (`front`) and that nothing has read `own` yet.
    */
-  private appendToChain(event: HistoryEvent, front: Cluster, own: Cluster): Violation | null {
+  private appendToChain(
+    event: HistoryEvent,
+    front: VersionCluster,
+    own: VersionCluster,
+  ): Violation | null {
     const block = this.blocks.get(front.chainId)!;
     own.firstCompletionIndex = event.index;
     own.firstCompletedOp = event.operation;
@@ -156,11 +175,12 @@ export class RegisterChecker {
   }
 
   /** Handles a write that did not take effect. It is a violation if its version was already observed. */
-  private onFailedWrite(event: HistoryEvent, own: Cluster): Violation | null {
+  private onFailedWrite(event: HistoryEvent, own: VersionCluster): Violation | null {
     own.writeOutcome = 'unknown';
-    if (own.chainId !== 0) return thinAir(event, own.version, this.effectEdges(own.version));
+    if (own.chainId !== 0)
+      return thinAirViolation(event, own.version, this.effectEdges(own.version));
     this.clusters.delete(own.version);
-    this.retireCluster(own, true, null, NO_PROOF);
+    this.retireCluster(own, true, null, EMPTY_RETIREMENT_PROOF);
     return null;
   }
 
@@ -173,29 +193,29 @@ export class RegisterChecker {
     if (violation) return violation;
     const block = this.blocks.get(cluster.chainId)!;
     const byRead = event.f === 'read';
-    if (cluster.firstCompletionIndex === NOT_YET) {
+    if (cluster.firstCompletionIndex === AFTER_LAST_EVENT) {
       cluster.firstCompletionIndex = event.index;
       cluster.firstCompletedOp = event.operation;
       cluster.isFirstCompletedRead = byRead;
     }
-    if (block.firstCompletionIndex === NOT_YET) {
+    if (block.firstCompletionIndex === AFTER_LAST_EVENT) {
       block.firstCompletionIndex = event.index;
       block.firstCompletedOp = event.operation;
       block.firstCompletedVersion = version;
       block.isFirstCompletedRead = byRead;
     }
-    if (widen(cluster, call, event.operation)) {
-      const chain: Cluster[] = [];
+    if (widenZone(cluster, call, event.operation)) {
+      const chain: VersionCluster[] = [];
       for (
         let after = this.clusters.successorOf(cluster);
         after;
         after = this.clusters.successorOf(after)
       ) {
         chain.push(after);
-        if (after.firstCompletionIndex < call) return staleInChain(event, version, chain);
+        if (after.firstCompletionIndex < call) return staleInChainViolation(event, version, chain);
       }
     }
-    if (widen(block, call, event.operation)) block.lastInvokedVersion = version;
+    if (widenZone(block, call, event.operation)) block.lastInvokedVersion = version;
     return this.findZoneConflict(event, version, call, block);
   }
 
@@ -203,7 +223,7 @@ export class RegisterChecker {
   private recordUpdate(
     event: HistoryEvent,
     seen: VersionId,
-    behind: Cluster,
+    behind: VersionCluster,
     call: number,
   ): Violation | null {
     const violation = this.joinChains(event, seen, behind, call);
@@ -213,7 +233,7 @@ export class RegisterChecker {
   private joinChains(
     event: HistoryEvent,
     seen: VersionId,
-    behind: Cluster,
+    behind: VersionCluster,
     call: number,
   ): Violation | null {
     const front = this.findObservedVersion(event, seen, call);
@@ -224,10 +244,10 @@ export class RegisterChecker {
     if (front.nextInChain === behind.version) return null;
     if (front.nextInChain !== null) {
       const shown = [...this.effectEdges(front.nextInChain), ...this.effectEdges(behind.version)];
-      return fork(event, seen, front.nextInChain, behind.version, shown);
+      return forkViolation(event, seen, front.nextInChain, behind.version, shown);
     }
     if (behind.previous !== null || front.chainId === behind.chainId) {
-      return disorder(event, behind.version, seen);
+      return orderViolation(event, behind.version, seen);
     }
     const u = this.blocks.get(front.chainId)!;
     const x = this.blocks.get(behind.chainId)!;
@@ -238,21 +258,26 @@ export class RegisterChecker {
         ...this.clusters.chainEdges(u, seen),
         ...this.clusters.chainEdges(x, behind.version),
       ];
-      return blockConflict(event, seen, call, [u, x], links);
+      return chainConflictViolation(event, seen, call, [u, x], links);
     }
     front.nextInChain = behind.version;
     behind.previous = seen;
-    for (let c: Cluster | undefined = behind; c; c = this.clusters.successorOf(c)) c.chainId = u.id;
+    for (let c: VersionCluster | undefined = behind; c; c = this.clusters.successorOf(c))
+      c.chainId = u.id;
     this.blocks.delete(x.id);
     joinBlocks(u, x);
     return null;
   }
 
   /**
-   * Starts a `Block` (a chain of consecutive versions) for a version that is observed for the first time. If a CAS
+   * Starts a `ChainBlock` (a chain of consecutive versions) for a version that is observed for the first time. If a CAS
    * wrote that version, chains it after the version that the CAS expected.
    */
-  private ensureBlock(event: HistoryEvent, cluster: Cluster, call: number): Violation | null {
+  private ensureBlock(
+    event: HistoryEvent,
+    cluster: VersionCluster,
+    call: number,
+  ): Violation | null {
     if (cluster.chainId !== 0) return null;
     cluster.chainId = ++this.blockCount;
     this.blocks.set(cluster.chainId, singletonBlock(cluster.chainId, cluster));
@@ -265,15 +290,15 @@ export class RegisterChecker {
     event: HistoryEvent,
     version: VersionId,
     call: number,
-    block: Block,
+    block: ChainBlock,
   ): Violation | null {
     for (const other of this.blocks.values()) {
-      if (other !== block && contradict(block, other)) {
+      if (other !== block && doBlocksConflict(block, other)) {
         const links = [
           ...this.clusters.chainEdges(block, version),
           ...this.clusters.chainEdges(other, other.firstCompletedVersion),
         ];
-        return blockConflict(event, version, call, [block, other], links);
+        return chainConflictViolation(event, version, call, [block, other], links);
       }
     }
     return null;
@@ -287,7 +312,7 @@ export class RegisterChecker {
     event: HistoryEvent,
     version: VersionId,
     call: number,
-  ): Cluster | Violation | null {
+  ): VersionCluster | Violation | null {
     const cluster = this.clusters.get(version);
     if (cluster) return cluster;
     if (this.preSwitch?.isFirstSighting(version)) {
@@ -295,7 +320,7 @@ export class RegisterChecker {
       if (newer) {
         // This version predates the mode switch and has been overwritten. Record that, so that reading it counts as a
         // stale read rather than a read of a value never written.
-        const proof = supersededBy(newer);
+        const proof = proofOfOverwriteBy(newer);
         const firstCompletedOp = event.operation;
         const retiredVersion = {
           version,
@@ -306,16 +331,16 @@ export class RegisterChecker {
           proof,
         };
         this.retired.retire(retiredVersion, true);
-        return readOfRetired(event, version, retiredVersion);
+        return retiredReadViolation(event, version, retiredVersion);
       }
-      const inherited = unseen(version, BEFORE, 'unknown', null);
+      const inherited = unobservedCluster(version, BEFORE_FIRST_EVENT, 'unknown', null);
       this.clusters.set(version, inherited);
       return inherited;
     }
     const retiredVersion = this.retired.find(version);
-    if (!retiredVersion || retiredVersion.writeFailed) return thinAir(event, version);
+    if (!retiredVersion || retiredVersion.writeFailed) return thinAirViolation(event, version);
     if (retiredVersion.epoch === this.epoch)
-      return readOfRetired(
+      return retiredReadViolation(
         event,
         version,
         retiredVersion,
@@ -327,20 +352,25 @@ export class RegisterChecker {
       return this.setInitial(version);
     }
     const newer =
-      retiredVersion.epoch === LONG_AGO ? this.clusters.newestBefore(call, BEFORE) : null;
+      retiredVersion.epoch === FORGOTTEN_EPOCH
+        ? this.clusters.newestBefore(call, BEFORE_FIRST_EVENT)
+        : null;
     if (!newer) {
-      return disorder(event, version, this.initialVersion, [
+      return orderViolation(event, version, this.initialVersion, [
         [this.initialVersion, this.initialObservedBy, 'reads-from'],
       ]);
     }
-    return readOfRetired(event, version, { ...retiredVersion, proof: supersededBy(newer) });
+    return retiredReadViolation(event, version, {
+      ...retiredVersion,
+      proof: proofOfOverwriteBy(newer),
+    });
   }
 
   private effectEdges(version: VersionId | null): EvidenceEdge[] {
     return this.clusters.proofOfEffect(version, this.retired);
   }
 
-  private setInitial(version: VersionId): Cluster {
+  private setInitial(version: VersionId): VersionCluster {
     const cluster = initialCluster(version, ++this.blockCount);
     this.initialVersion = version;
     this.clusters.set(version, cluster);
@@ -353,10 +383,13 @@ export class RegisterChecker {
     const pendingWrites = new VersionChains();
     for (const cluster of this.clusters.values()) {
       if (cluster.writeOutcome === 'ok') {
-        this.retireCluster(cluster, false, null, NO_PROOF);
+        this.retireCluster(cluster, false, null, EMPTY_RETIREMENT_PROOF);
       } else {
         const { version, invokeIndex, writeOutcome, expectedVersion } = cluster;
-        pendingWrites.set(version, unseen(version, invokeIndex, writeOutcome, expectedVersion));
+        pendingWrites.set(
+          version,
+          unobservedCluster(version, invokeIndex, writeOutcome, expectedVersion),
+        );
       }
     }
     this.clusters = pendingWrites;
@@ -378,8 +411,8 @@ export class RegisterChecker {
       horizon = Math.min(horizon, invokeIndex);
       break;
     }
-    let first: Block | null = null;
-    let second: Block | null = null;
+    let first: ChainBlock | null = null;
+    let second: ChainBlock | null = null;
     for (const block of this.blocks.values()) {
       if (block.firstCompletionIndex >= horizon) continue;
       if (!first || block.lastInvokeIndex > first.lastInvokeIndex) {
@@ -396,7 +429,7 @@ export class RegisterChecker {
     this.sweepThreshold = 2 * this.clusters.size + 4;
   }
 
-  private dropBlock(block: Block, newerBlock: Block): void {
+  private dropBlock(block: ChainBlock, newerBlock: ChainBlock): void {
     const proof = {
       newerVersion: newerBlock.firstCompletedVersion,
       newerOp: newerBlock.firstCompletedOp,
@@ -412,7 +445,7 @@ export class RegisterChecker {
   /**
    * Discards the versions in a chain (`block`) that are known to have been overwritten before event index `horizon`.
    */
-  private dropOverwrittenPrefix(block: Block, horizon: number): void {
+  private dropOverwrittenPrefix(block: ChainBlock, horizon: number): void {
     const earliest = this.clusters.lastCompletedBefore(block, horizon);
     if (!earliest) return;
     const { version, firstCompletedOp, isFirstCompletedRead } = earliest;
@@ -427,13 +460,13 @@ export class RegisterChecker {
       this.dropCluster(c, proof);
   }
 
-  private dropCluster(cluster: Cluster, proof: RetirementProof): void {
+  private dropCluster(cluster: VersionCluster, proof: RetirementProof): void {
     this.clusters.delete(cluster.version);
     this.retireCluster(cluster, false, cluster.nextInChain, proof);
   }
 
   private retireCluster(
-    cluster: Cluster,
+    cluster: VersionCluster,
     writeFailed: boolean,
     nextInChain: VersionId | null,
     proof: RetirementProof,
@@ -441,7 +474,7 @@ export class RegisterChecker {
     const { version, firstCompletedOp, invokeIndex } = cluster;
     this.retired.retire(
       { version, epoch: this.epoch, writeFailed, nextInChain, firstCompletedOp, proof },
-      invokeIndex === BEFORE,
+      invokeIndex === BEFORE_FIRST_EVENT,
     );
   }
 }

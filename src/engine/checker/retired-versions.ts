@@ -5,7 +5,7 @@
  */
 import { clientOf } from '../model.ts';
 import type { ClientId, OperationId, VersionId } from '../model.ts';
-import type { Cluster } from './zones.ts';
+import type { VersionCluster } from './zones.ts';
 
 export interface RetiredVersion {
   readonly version: VersionId;
@@ -37,7 +37,7 @@ export interface RetirementProof {
  * The empty proof, used when a version is dropped without being overwritten: its write failed, or the checker restarted
  * after a violation.
  */
-export const NO_PROOF: RetirementProof = {
+export const EMPTY_RETIREMENT_PROOF: RetirementProof = {
   newerVersion: 0,
   newerOp: 0,
   newerByRead: false,
@@ -45,7 +45,7 @@ export const NO_PROOF: RetirementProof = {
   olderOp: 0,
 };
 /** The `epoch` reported for a version overwritten so long ago that the checker has discarded its details. */
-export const LONG_AGO = -1;
+export const FORGOTTEN_EPOCH = -1;
 
 const BATCH_SIZE = 128;
 const MAX_FULL_BATCHES = 4;
@@ -54,12 +54,12 @@ const MAX_FULL_BATCHES = 4;
  * Builds the proof that `version` overwrote an older version. `firstCompletedOp` is the first operation that saw
  * `version`.
  */
-export const supersededBy = ({
+export const proofOfOverwriteBy = ({
   version,
   firstCompletedOp,
   isFirstCompletedRead,
-}: Cluster): RetirementProof => ({
-  ...NO_PROOF,
+}: VersionCluster): RetirementProof => ({
+  ...EMPTY_RETIREMENT_PROOF,
   newerVersion: version,
   newerOp: firstCompletedOp,
   newerByRead: isFirstCompletedRead,
@@ -111,11 +111,11 @@ export class RetiredVersions {
       return undefined;
     return {
       version,
-      epoch: LONG_AGO,
+      epoch: FORGOTTEN_EPOCH,
       writeFailed: false,
       nextInChain: null,
       firstCompletedOp: 0,
-      proof: NO_PROOF,
+      proof: EMPTY_RETIREMENT_PROOF,
     };
   }
 

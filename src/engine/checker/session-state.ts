@@ -4,7 +4,7 @@
  * A key has several floors if those versions are concurrent.
  */
 import type { VersionId } from '../model.ts';
-import type { Guarantee, SessionStatus, SessionViolation } from './verdict.ts';
+import type { SessionGuarantee, SessionStatus, SessionViolation } from './verdict.ts';
 
 /** A lower bound for a session's reads of one key: they must not return anything older than `version`. */
 export interface VersionFloor {
@@ -34,21 +34,21 @@ export const SESSION_GUARANTEES = [
   'monotonic-reads',
   'monotonic-writes',
   'writes-follow-reads',
-] as const satisfies readonly Guarantee[];
+] as const satisfies readonly SessionGuarantee[];
 
 export class GuaranteeState {
   readsChecked = 0;
   readsUndecided = 0;
   violations = 0;
   firstViolation: SessionViolation | null = null;
-  readonly guarantee: Guarantee;
+  readonly guarantee: SessionGuarantee;
   /**
    * For each key, the oldest version that this session may still read. The entries are immutable,
    * so clones can share them.
    */
   private floors: (VersionFloor | undefined)[] = [];
 
-  constructor(guarantee: Guarantee) {
+  constructor(guarantee: SessionGuarantee) {
     this.guarantee = guarantee;
   }
 
@@ -136,7 +136,7 @@ export class SessionState {
    * this session's causal past.
    */
   causalPast: number[] = [];
-  readonly guarantees: Readonly<Record<Guarantee, GuaranteeState>>;
+  readonly guarantees: Readonly<Record<SessionGuarantee, GuaranteeState>>;
   /** The per-guarantee states in `guarantees` as an array, because every read iterates over them. */
   readonly guaranteeList: readonly GuaranteeState[];
 
@@ -145,7 +145,7 @@ export class SessionState {
     this.guaranteeList = SESSION_GUARANTEES.map((guarantee) => guarantees[guarantee]);
   }
 
-  status(guarantee: Guarantee): SessionStatus[Guarantee] {
+  status(guarantee: SessionGuarantee): SessionStatus[SessionGuarantee] {
     const { readsChecked, readsUndecided, violations, firstViolation } = this.guarantees[guarantee];
     const isSure = readsChecked > 0 && readsUndecided === 0;
     const verdict = violations > 0 ? 'violated' : isSure ? 'ok' : 'unknown';
@@ -166,7 +166,9 @@ export class SessionState {
   }
 }
 
-export function perGuarantee<T>(make: (guarantee: Guarantee) => T): Record<Guarantee, T> {
+export function perGuarantee<T>(
+  make: (guarantee: SessionGuarantee) => T,
+): Record<SessionGuarantee, T> {
   return {
     'read-your-writes': make('read-your-writes'),
     'monotonic-reads': make('monotonic-reads'),

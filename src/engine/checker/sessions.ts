@@ -17,13 +17,13 @@
  * servers' version order decides (the basis is then "versions"). If neither applies, the read is
  * undecided. A concurrent version is not older.
  */
-import { ByKey } from '../history/by-key.ts';
-import { ByOperation } from '../history/by-operation.ts';
+import { ServiceKeyMap } from '../history/by-key.ts';
+import { OperationMap } from '../history/by-operation.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
-import { INITIAL, clientOf } from '../model.ts';
+import { INITIAL_VERSION_ID, clientOf } from '../model.ts';
 import type { ClientId, VersionId } from '../model.ts';
-import { Lineage } from './lineage.ts';
+import { VersionLineage } from './lineage.ts';
 import { SessionState, perGuarantee } from './session-state.ts';
 import type { CompareVersions, GuaranteeState } from './session-state.ts';
 import type { SessionStatus, SessionViolation } from './verdict.ts';
@@ -43,17 +43,17 @@ const MAX_TRACKED_READERS = 32;
 export class SessionChecker {
   private readonly order: VersionOrder;
   private readonly readers: number;
-  private lineage = new Lineage();
+  private lineage = new VersionLineage();
   private sessions: SessionState[] = [];
   /**
    * For each session, true if its state is not shared with a clone and can be changed in place
    * (copy-on-write).
    */
   private ownsSession: boolean[] = [];
-  private keyIndexes = new ByKey<number>();
+  private keyIndexes = new ServiceKeyMap<number>();
   private keyCount = 0;
   /** For each write, the number of earlier reads and writes in its session. These are its causal dependencies. */
-  private sessionPositionOfWrite = new ByOperation<number>();
+  private sessionPositionOfWrite = new OperationMap<number>();
   private foundViolations = new ChunkedList<SessionViolation>();
 
   constructor(order: VersionOrder = () => undefined, readers = MAX_TRACKED_READERS) {
@@ -161,7 +161,7 @@ export class SessionChecker {
    */
   private inheritCausalPast(session: SessionState, client: ClientId, write: VersionId): void {
     const author = clientOf(write);
-    if (write === INITIAL || author === client || client >= this.readers) return;
+    if (write === INITIAL_VERSION_ID || author === client || client >= this.readers) return;
     const until = this.sessionPositionOfWrite.get(write);
     if (until === undefined) return;
     const { accesses } = this.at(author) ?? EMPTY_SESSION;

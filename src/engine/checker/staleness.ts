@@ -3,12 +3,12 @@
  * comparable between protocols. A read is stale if another write began after the returned value was
  * written, and ended before the read began.
  */
-import { firstWhere } from '../bisect.ts';
-import { ByKey } from '../history/by-key.ts';
+import { binarySearchFirst } from '../bisect.ts';
+import { ServiceKeyMap } from '../history/by-key.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
-import type { Growing } from '../history/chunked-list.ts';
+import type { ReadonlyChunkedList } from '../history/chunked-list.ts';
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
-import { INITIAL } from '../model.ts';
+import { INITIAL_VERSION_ID } from '../model.ts';
 import type { Micros, OperationId } from '../model.ts';
 
 export interface Staleness {
@@ -21,7 +21,7 @@ export interface Staleness {
 type Lookup = (id: OperationId) => OperationRecord | undefined;
 
 export class StalenessMeter {
-  private writes = new ByKey<ChunkedList<OperationRecord>>();
+  private writes = new ServiceKeyMap<ChunkedList<OperationRecord>>();
 
   /** Returns the staleness of a successful read or declined update, and null for any other event. */
   push(event: HistoryEvent, record: OperationRecord, lookup: Lookup): Staleness | null {
@@ -41,7 +41,10 @@ export class StalenessMeter {
    * Returns the confirmed writes to the same key as the given operation, in the order of their
    * confirmation.
    */
-  confirmedWrites({ service, op }: OperationRecord): Growing<OperationRecord> | undefined {
+  confirmedWrites({
+    service,
+    op,
+  }: OperationRecord): ReadonlyChunkedList<OperationRecord> | undefined {
     return this.writes.get(service, op.key);
   }
 
@@ -50,7 +53,7 @@ export class StalenessMeter {
     const writes = this.writes.get(read.service, read.op.key);
     if (!writes || !read.seen) return undefined;
     // Writes are listed in order of completion. Find how many had ended when the read began.
-    let ended = firstWhere(
+    let ended = binarySearchFirst(
       0,
       writes.length,
       (at) => writes.at(at)!.finishedIndex >= read.invokedIndex,
@@ -72,7 +75,7 @@ export class StalenessMeter {
  * never was.
  */
 function finishOf(version: OperationId, lookup: Lookup): number {
-  if (version === INITIAL) return -Infinity;
+  if (version === INITIAL_VERSION_ID) return -Infinity;
   const write = lookup(version);
   return write?.outcome === 'ok' ? write.finishedIndex : Infinity;
 }

@@ -61,7 +61,10 @@ export const valueKeyOf = (value: unknown): unknown =>
  * Returns the versions that a transaction read and then overwrote or appended to, each as the JSON
  * of [key, value].
  */
-export function updatesOf({ type, microOperations }: RecordedTransaction): readonly string[] {
+export function versionsUpdatedBy({
+  type,
+  microOperations,
+}: RecordedTransaction): readonly string[] {
   if (type !== 'ok') return [];
   const seen = new Map<string, unknown>();
   const touched = new Set<string>();

@@ -8,7 +8,7 @@
  * transactions (search/).
  */
 
-import { firstWhere } from '../bisect.ts';
+import { binarySearchFirst } from '../bisect.ts';
 import { operationsOf } from '../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../history/recorded.ts';
 import { blindWriteAnomaly } from './blind-writes.ts';
@@ -16,14 +16,19 @@ import type { Judgement, Witness } from './judgement.ts';
 import { judgeLinearizable } from './search/judge.ts';
 import type { JudgeOptions } from './search/judge.ts';
 import { operationsUntil } from './search/objects.ts';
-import { SerialOrder, stepsFor } from './search/serial-order.ts';
-import { ISOLATION, rulesOut, strongestDespite, weaker } from './serial/anomalies.ts';
-import type { Isolation } from './serial/anomalies.ts';
-import { hasAnomaly, isolationOf } from './serial/judge.ts';
-import type { Anomaly } from './serial/judge.ts';
+import { SerialOrderSearch, stepBudgetFor } from './search/serial-order.ts';
+import {
+  ISOLATION_LEVELS,
+  violatesLevel,
+  strongestLevelPermitting,
+  weakerLevel,
+} from './serial/anomalies.ts';
+import type { IsolationLevel } from './serial/anomalies.ts';
+import { hasAnomaly, classifyIsolation } from './serial/judge.ts';
+import type { IsolationAnomaly } from './serial/judge.ts';
 import { ListAppendAnalysis } from './serial/list-append.ts';
-import { readsApartFromWrites, unitsOf } from './search/reads-from.ts';
-import { RwRegisters } from './serial/rw-register.ts';
+import { splitIntoSnapshotsAndCommits, serialUnitsOf } from './search/reads-from.ts';
+import { RwRegisterAnalysis } from './serial/rw-register.ts';
 import { transactionOf } from './steps.ts';
 import type { RecordedTransaction } from './steps.ts';
 
@@ -33,12 +38,12 @@ export interface IsolationJudgement extends Judgement {
    * the search ran out of budget.
    */
   readonly why?: 'undecided';
-  readonly anomalies: readonly Anomaly[];
+  readonly anomalies: readonly IsolationAnomaly[];
   /**
    * The strongest isolation level that is not ruled out, or null if all levels are. It is absent if
    * the verdict is unknown.
    */
-  readonly holds?: Isolation | null;
+  readonly holds?: IsolationLevel | null;
   /** Set if the isolation level in `holds` was neither ruled out nor confirmed by finding a valid order. */
   readonly isUnproven?: true;
 }
@@ -61,7 +66,7 @@ const analysisOf = (
 ) =>
   model === 'list-append'
     ? new ListAppendAnalysis(transactions, init)
-    : new RwRegisters(transactions, init);
+    : new RwRegisterAnalysis(transactions, init);
 
 /** Checks strict serializability, as Jepsen does, and reports the strongest isolation level not ruled out. */
 export function judgeIsolation(
@@ -77,8 +82,8 @@ export function judgeIsolation(
     options.explained === false
   )
     return found;
-  const violated = ISOLATION[ISOLATION.indexOf(holds) - 1]!;
-  if (anomalies.some(({ name }) => rulesOut(name, violated))) return found;
+  const violated = ISOLATION_LEVELS[ISOLATION_LEVELS.indexOf(holds) - 1]!;
+  if (anomalies.some(({ name }) => violatesLevel(name, violated))) return found;
   const anomaly = blindWriteAnomaly(
     operationsOf(history.events).map(transactionOf),
     history.init,
@@ -88,7 +93,7 @@ export function judgeIsolation(
   return {
     ...found,
     anomalies: [...anomalies, anomaly],
-    holds: weaker(holds, strongestDespite(anomaly.name)),
+    holds: weakerLevel(holds, strongestLevelPermitting(anomaly.name)),
     witness: witness ?? witnessOf(anomaly),
   };
 }
@@ -106,11 +111,11 @@ function judgeByGraphAndSearch(
   if (records instanceof ListAppendAnalysis && !records.hasUniqueAppends) {
     return { ...judged, verdict: 'unknown', why: 'undecided', anomalies: [] };
   }
-  const { anomalies, holds } = isolationOf(transactions, records, !isUntimed);
+  const { anomalies, holds } = classifyIsolation(transactions, records, !isUntimed);
   // If the order of every key's versions is known, then so is every dependency. An acyclic graph
   // then proves that a valid order exists, and no search is needed.
   const isUnambiguous = records instanceof ListAppendAnalysis || records.hasTotalOrder;
-  const strongestLevel = (most: Isolation | null) =>
+  const strongestLevel = (most: IsolationLevel | null) =>
     isUnambiguous ? { holds: most } : strongestSatisfied(transactions, init, most);
   const [simplest] = anomalies;
   if (simplest) {
@@ -135,25 +140,28 @@ function judgeByGraphAndSearch(
   }
   const searched = { ...judgeLinearizable(history, options), anomalies };
   if (searched.verdict === 'unknown') return searched;
-  return { ...searched, ...(searched.verdict === 'ok' ? { holds } : strongestLevel(ISOLATION[1])) };
+  return {
+    ...searched,
+    ...(searched.verdict === 'ok' ? { holds } : strongestLevel(ISOLATION_LEVELS[1])),
+  };
 }
 
 /** Finds the strongest isolation level, up to `most`, that the history satisfies under some order of its writes. */
 function strongestSatisfied(
   transactions: readonly RecordedTransaction[],
   init: unknown,
-  most: Isolation | null,
-): { readonly holds: Isolation | null; readonly isUnproven?: true } {
-  const units = unitsOf(transactions, init);
+  most: IsolationLevel | null,
+): { readonly holds: IsolationLevel | null; readonly isUnproven?: true } {
+  const units = serialUnitsOf(transactions, init);
   if (most === null) return { holds: null };
   if (units === 'ambiguous') return { holds: most, isUnproven: true };
-  for (const holds of ISOLATION.slice(ISOLATION.indexOf(most))) {
+  for (const holds of ISOLATION_LEVELS.slice(ISOLATION_LEVELS.indexOf(most))) {
     // These two levels need no search for a serial order: they only forbid cycles among known dependencies.
     if (holds === 'read-committed' || holds === 'read-uncommitted') return { holds };
     if (units === 'impossible') continue;
     if (holds === 'serializable') for (const unit of units) unit.sessionPredecessor = null;
-    const parts = holds === 'snapshot-isolation' ? readsApartFromWrites(units) : units;
-    const found = new SerialOrder(parts, false).run(stepsFor(parts.length));
+    const parts = holds === 'snapshot-isolation' ? splitIntoSnapshotsAndCommits(units) : units;
+    const found = new SerialOrderSearch(parts, false).run(stepBudgetFor(parts.length));
     if (found !== false) return found ? { holds } : { holds, isUnproven: true };
   }
   return { holds: null };
@@ -166,7 +174,7 @@ function firstBadOf(
 ): number | null {
   const { events, isUntimed } = history;
   if (isUntimed || operations.length > MAX_OPERATIONS_TO_LOCATE) return null;
-  const firstBad = firstWhere(0, events.length - 1, (until) => {
+  const firstBad = binarySearchFirst(0, events.length - 1, (until) => {
     const known = operationsUntil(operations, until).map(transactionOf);
     return hasAnomaly(known, analysisOf(history, known));
   });
@@ -177,7 +185,7 @@ function firstBadOf(
   return judgeLinearizable(before, options).firstBad ?? firstBad;
 }
 
-export function witnessOf({ operations, edges }: Anomaly): Witness | null {
+export function witnessOf({ operations, edges }: IsolationAnomaly): Witness | null {
   if (edges.length === 0 && operations.length > MAX_TRANSACTIONS_TO_SHOW) return null;
   return {
     operations: operations.toSorted((a, b) => a - b),

@@ -3,12 +3,12 @@
  * linearizability checker compares only version ids. On its own, it would accept a payment that
  * increases the balance, or a service that declines everything.
  */
-import type { ByKey } from '../history/by-key.ts';
+import type { ServiceKeyMap } from '../history/by-key.ts';
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
-import { INITIAL } from '../model.ts';
+import { INITIAL_VERSION_ID } from '../model.ts';
 import type { Change, Content, Value } from '../model.ts';
-import { thinAir } from './evidence.ts';
+import { thinAirViolation } from './evidence.ts';
 import type { Violation, WrongValue } from './verdict.ts';
 
 /** The sequential specification of one key. */
@@ -32,7 +32,7 @@ const compare = (
  */
 export function checkValues(
   event: HistoryEvent,
-  rulesByKey: ByKey<ValueRules> | undefined,
+  rulesByKey: ServiceKeyMap<ValueRules> | undefined,
   history: Pick<History, 'operation'>,
 ): Violation | null {
   const rules = event.type === 'ok' && rulesByKey?.get(event.service, event.key);
@@ -40,7 +40,7 @@ export function checkValues(
   const record = history.operation(event.operation)!;
   const { seen, id } = record;
   const wrongValue = (seen && checkSeen(seen, rules, history)) ?? checkResult(record, rules);
-  return wrongValue && { ...thinAir(event, seen?.id ?? id), wrongValue };
+  return wrongValue && { ...thinAirViolation(event, seen?.id ?? id), wrongValue };
 }
 
 function checkSeen(
@@ -48,7 +48,7 @@ function checkSeen(
   rules: ValueRules,
   history: Pick<History, 'operation'>,
 ): WrongValue | null {
-  if (seen.id === INITIAL) return compare('invented', rules.initial, seen.data);
+  if (seen.id === INITIAL_VERSION_ID) return compare('invented', rules.initial, seen.data);
   const op = history.operation(seen.id)?.op;
   // Skip a version that nobody wrote, because the linearizability checker reports it.
   if (!op || op.f === 'read') return null;

@@ -4,7 +4,7 @@ import type { ClientId, Key, Micros, OperationId, VersionId } from '../model.ts'
 export type Verdict = 'ok' | 'violated' | 'unknown';
 
 /** The reason why one operation must come before another. */
-export type EdgeWhy = 'real-time' | 'reads-from' | 'session' | 'overwrite' | 'update';
+export type EdgeReason = 'real-time' | 'reads-from' | 'session' | 'overwrite' | 'update';
 
 export interface Violation {
   readonly model: 'linearizability';
@@ -31,7 +31,7 @@ export interface Violation {
   readonly edges: readonly {
     readonly from: OperationId;
     readonly to: OperationId;
-    readonly why: EdgeWhy;
+    readonly why: EdgeReason;
   }[];
   readonly basis: 'values' | 'versions' | 'state';
   /**
@@ -53,14 +53,14 @@ export interface WrongValue {
   readonly actual: number | null;
 }
 
-export type Guarantee =
+export type SessionGuarantee =
   | 'read-your-writes'
   | 'monotonic-reads'
   | 'monotonic-writes'
   | 'writes-follow-reads';
 
 export interface SessionViolation {
-  readonly guarantee: Guarantee;
+  readonly guarantee: SessionGuarantee;
   readonly client: ClientId;
   readonly service: string;
   readonly key: Key;
@@ -88,7 +88,7 @@ export interface SessionViolation {
  */
 export type SessionStatus = Readonly<
   Record<
-    Guarantee,
+    SessionGuarantee,
     {
       readonly verdict: Verdict;
       /**

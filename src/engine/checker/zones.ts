@@ -17,19 +17,19 @@
 import type { OperationId, VersionId } from '../model.ts';
 
 /**
- * `BEFORE` and `NOT_YET` are event indices that lie before and after every real event. They are
+ * `BEFORE_FIRST_EVENT` and `AFTER_LAST_EVENT` are event indices that lie before and after every real event. They are
  * small integers instead of infinities, so that JavaScript engines store them unboxed.
  */
-export const BEFORE = -1;
-export const NOT_YET = 2 ** 30 - 1;
+export const BEFORE_FIRST_EVENT = -1;
+export const AFTER_LAST_EVENT = 2 ** 30 - 1;
 
 /**
  * One version of a register, with the write that created it and the reads that returned it. It refers to other versions
  * by id, not by pointer, so that the checker is easy to clone.
  */
-export interface Cluster {
+export interface VersionCluster {
   readonly version: VersionId;
-  /** The index of the event that invoked the write, or `BEFORE` for an initial value. */
+  /** The index of the event that invoked the write, or `BEFORE_FIRST_EVENT` for an initial value. */
   readonly invokeIndex: number;
   /** The write's outcome. An `unknown` write may take effect at any later time, or never. */
   writeOutcome: 'open' | 'ok' | 'unknown';
@@ -38,7 +38,7 @@ export interface Cluster {
   /** If a compare-and-set wrote this version, the version that it expected to replace. */
   readonly expectedVersion: VersionId | null;
   /**
-   * The id of this version's `Block` (a chain of successive updates). It is 0 if no operation has
+   * The id of this version's `ChainBlock` (a chain of successive updates). It is 0 if no operation has
    * observed the version, in which case its write may not have taken effect.
    */
   chainId: number;
@@ -53,7 +53,7 @@ export interface Cluster {
  * A chain of versions that are linked by updates, with the earliest completion and the latest
  * invocation among their operations.
  */
-export interface Block {
+export interface ChainBlock {
   readonly id: number;
   tail: VersionId;
   firstCompletionIndex: number;
@@ -69,28 +69,28 @@ export interface Block {
   lastInvokedVersion: VersionId;
 }
 
-export const initialCluster = (version: VersionId, chainId: number): Cluster => ({
+export const initialCluster = (version: VersionId, chainId: number): VersionCluster => ({
   version,
-  invokeIndex: BEFORE,
+  invokeIndex: BEFORE_FIRST_EVENT,
   writeOutcome: 'ok',
   previous: null,
   nextInChain: null,
   expectedVersion: null,
   chainId,
-  firstCompletionIndex: BEFORE,
+  firstCompletionIndex: BEFORE_FIRST_EVENT,
   firstCompletedOp: version,
   isFirstCompletedRead: false,
-  lastInvokeIndex: BEFORE,
+  lastInvokeIndex: BEFORE_FIRST_EVENT,
   lastInvokedOp: version,
 });
 
-/** Creates the record (`Cluster`) of a write that no operation has observed yet. */
-export function unseen(
+/** Creates the record (`VersionCluster`) of a write that no operation has observed yet. */
+export function unobservedCluster(
   version: VersionId,
   invokeIndex: number,
-  writeOutcome: Cluster['writeOutcome'],
+  writeOutcome: VersionCluster['writeOutcome'],
   expectedVersion: VersionId | null,
-): Cluster {
+): VersionCluster {
   return {
     version,
     invokeIndex,
@@ -99,7 +99,7 @@ export function unseen(
     nextInChain: null,
     expectedVersion,
     chainId: 0,
-    firstCompletionIndex: NOT_YET,
+    firstCompletionIndex: AFTER_LAST_EVENT,
     firstCompletedOp: 0,
     isFirstCompletedRead: false,
     lastInvokeIndex: invokeIndex,
@@ -107,19 +107,23 @@ export function unseen(
   };
 }
 
-export function contradict(u: Block, v: Block): boolean {
+export function doBlocksConflict(u: ChainBlock, v: ChainBlock): boolean {
   return u.firstCompletionIndex < v.lastInvokeIndex && v.firstCompletionIndex < u.lastInvokeIndex;
 }
 
 /** Extends `zone` to cover an operation invoked at event index `call`. Returns true if the zone changed. */
-export function widen(zone: Cluster | Block, call: number, op: OperationId): boolean {
+export function widenZone(
+  zone: VersionCluster | ChainBlock,
+  call: number,
+  op: OperationId,
+): boolean {
   if (call <= zone.lastInvokeIndex) return false;
   zone.lastInvokeIndex = call;
   zone.lastInvokedOp = op;
   return true;
 }
 
-export function singletonBlock(id: number, cluster: Cluster): Block {
+export function singletonBlock(id: number, cluster: VersionCluster): ChainBlock {
   return {
     id,
     tail: cluster.version,
@@ -133,7 +137,7 @@ export function singletonBlock(id: number, cluster: Cluster): Block {
   };
 }
 
-export function joinBlocks(front: Block, behind: Block): void {
+export function joinBlocks(front: ChainBlock, behind: ChainBlock): void {
   if (behind.firstCompletionIndex < front.firstCompletionIndex) {
     front.firstCompletionIndex = behind.firstCompletionIndex;
     front.firstCompletedOp = behind.firstCompletedOp;

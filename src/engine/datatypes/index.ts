@@ -1,30 +1,37 @@
-import { account } from './account/record.ts';
-import { board } from './board/record.ts';
-import { clearing } from './clearing/record.ts';
-import { counter } from './counter/record.ts';
-import { rights, shares } from './counter/shares.ts';
-import { flow, orders, payments, saga, terminal, twoPhase } from './flow/record.ts';
-import { ledgerWith } from './ledger/record.ts';
-import { set } from './set/record.ts';
+import { accountKind } from './account/record.ts';
+import { noticeBoardKind } from './board/record.ts';
+import { clearingKind } from './clearing/record.ts';
+import { counterKind } from './counter/record.ts';
+import { transferableSharesKind, fixedSharesKind } from './counter/shares.ts';
+import {
+  customFlowKind,
+  orderOutboxKind,
+  upiPaymentsKind,
+  sagaKind,
+  cardTerminalKind,
+  twoPhaseCommitKind,
+} from './flow/record.ts';
+import { createLedgerKind } from './ledger/record.ts';
+import { setKind } from './set/record.ts';
 import { textKind } from './text/record.ts';
-import { wallet } from './wallet/record.ts';
+import { walletKind } from './wallet/record.ts';
 
 /** The data types that a key can have, by the name that scenarios use. */
-export const KINDS = {
-  wallet,
-  counter,
-  set,
+export const DATA_KINDS = {
+  wallet: walletKind,
+  counter: counterKind,
+  set: setKind,
   text: textKind,
-  shares,
-  board,
-  account,
-  payments,
-  saga,
-  'two-phase': twoPhase,
-  ledger: ledgerWith(rights),
-  terminal,
-  orders,
-  clearing,
-  flow,
+  shares: fixedSharesKind,
+  board: noticeBoardKind,
+  account: accountKind,
+  payments: upiPaymentsKind,
+  saga: sagaKind,
+  'two-phase': twoPhaseCommitKind,
+  ledger: createLedgerKind(transferableSharesKind),
+  terminal: cardTerminalKind,
+  orders: orderOutboxKind,
+  clearing: clearingKind,
+  flow: customFlowKind,
 };
-export type KindName = keyof typeof KINDS;
+export type KindName = keyof typeof DATA_KINDS;

@@ -1,6 +1,12 @@
-import { CALLERS, STEPS, clientOf, operationId, ordinalOf } from '../model.ts';
+import {
+  FIRST_SERVICE_CLIENT_ID,
+  CALL_IDS_PER_OPERATION,
+  clientOf,
+  operationId,
+  ordinalOf,
+} from '../model.ts';
 import type {
-  AgreesBy,
+  AgreementMethod,
   Change,
   ClientId,
   Content,
@@ -27,10 +33,10 @@ export type DisplayValue =
 export interface ActionSpec {
   readonly name: string;
   /** The action's input fields, in the order in which the user fills them in. */
-  readonly fields: readonly ActField[];
+  readonly fields: readonly ActionField[];
 }
 
-export interface ActField {
+export interface ActionField {
   readonly name: string;
   /**
    * The field's type. A `place` is a zero-based character index in a text, and a `key` is another
@@ -86,7 +92,7 @@ export interface ModeSwitchContext {
    */
   readonly since: Micros;
   /** After the switch, replicas either share a replicated `log` or apply changes independently (`versions`). */
-  readonly to: AgreesBy;
+  readonly to: AgreementMethod;
 }
 
 /**
@@ -102,7 +108,7 @@ export interface RequestedChange {
 }
 
 /** A request to another service. The result is delivered to the calling key as an action named `returned`. */
-export interface Call {
+export interface ServiceCall {
   /**
    * The call's idempotency key. It stays the same across retries, even if another replica sends the
    * retry.
@@ -131,8 +137,11 @@ export interface Call {
 /**
  * Returns the operation id of one step of a payment, as seen by the bank that performs the step.
  */
-export const stepId = (payment: OperationId, step: number): OperationId =>
-  operationId(CALLERS + clientOf(payment), STEPS * ordinalOf(payment) + step);
+export const paymentStepId = (payment: OperationId, step: number): OperationId =>
+  operationId(
+    FIRST_SERVICE_CLIENT_ID + clientOf(payment),
+    CALL_IDS_PER_OPERATION * ordinalOf(payment) + step,
+  );
 
 /** Returns the service part of an account address, which has the form `service:name`. */
 export const bankOf = (address: Key): string => address.slice(0, address.indexOf(':'));
@@ -149,24 +158,24 @@ export type ChangeResult =
  * The limit that blocked a change. An operation that hits a limit ends as `failed`, whereas an
  * operation that lacks funds ends as `declined`.
  */
-export type Limited =
+export type ExceededLimit =
   | { readonly why: 'partition-limit' | 'share-limit' }
   | { readonly why: 'size-limit'; readonly limit: number };
 
-export const sizeLimit = (limit: number): Limited => ({ why: 'size-limit', limit });
+export const sizeLimitExceeded = (limit: number): ExceededLimit => ({ why: 'size-limit', limit });
 
 /**
  * The result of a call to another service: accepted (`yes`), declined (`no`) or timed out
  * (`silent`).
  */
-export type Returned = 'yes' | 'no' | 'silent';
+export type CallResult = 'yes' | 'no' | 'silent';
 
 /**
  * A data type that a key can have, such as a wallet, a counter or a set. It defines how requests
  * change the key's content and, for a CRDT, how concurrent contents merge. The replication
  * protocols use data types only through this interface.
  */
-export interface Kind {
+export interface DataKind {
   readonly name: string;
   /** The unit of the key's value, if the scenario specifies one. An account or a ledger with no unit holds rupees. */
   readonly unit?: string;
@@ -177,8 +186,8 @@ export interface Kind {
   readonly acts?: readonly ActionSpec[];
   /** If set, clients may send only these kinds of change, and cannot overwrite the value. */
   readonly only?: readonly ('pay' | 'add')[];
-  /** Adapts this data type to a scenario's options, by returning the `Kind` properties to override. */
-  readonly under?: (options: KindOptions) => Partial<Kind>;
+  /** Adapts this data type to a scenario's options, by returning the `DataKind` properties to override. */
+  readonly under?: (options: KindOptions) => Partial<DataKind>;
   /**
    * True if `change` needs the other replicas' last known contents to decide whether to accept a
    * request.
@@ -210,7 +219,7 @@ export interface Kind {
   /** Applies a change and returns the new content, or null to refuse it. Must be deterministic. */
   readonly change: (seen: Content, change: Change, at: ChangeContext) => Content | null;
   /** Explains why `change` was refused: returns the limit that it hit, or null for insufficient funds. */
-  readonly limited?: (seen: Content, change: Change) => Limited | null;
+  readonly limited?: (seen: Content, change: Change) => ExceededLimit | null;
   /**
    * Merges concurrent contents. The merge must be commutative, associative and idempotent. If it is
    * absent, or the scenario does not enable it, the last write wins.
@@ -219,9 +228,9 @@ export interface Kind {
   /** Converts a CRDT's content when the consistency mode switches. If absent, the content is kept as is. */
   readonly move?: (content: Content, moving: ModeSwitchContext) => Content;
   /** A variant of this data type that keeps concurrent versions as siblings until the next write replaces them. */
-  readonly siblings?: Siblings;
+  readonly siblings?: MergeVariant;
   /** A variant of this data type that resolves two concurrent versions by keeping the greater number. */
-  readonly greatest?: Siblings;
+  readonly greatest?: MergeVariant;
   /**
    * True if this CRDT accepts plain writes. Each write is merged in as an `add` and does not
    * replace the content.
@@ -266,12 +275,12 @@ export interface Kind {
     id: OperationId,
   ) => readonly string[];
   /** Returns the calls to other services that this key's pending requests are waiting for. */
-  readonly calls?: (content: Content, key: Key) => readonly Call[];
+  readonly calls?: (content: Content, key: Key) => readonly ServiceCall[];
   /**
    * The bugs that can be injected into this data type, by name. Each bug overrides some of the
    * type's properties.
    */
-  readonly mistakes?: Readonly<Record<string, Partial<Kind>>>;
+  readonly mistakes?: Readonly<Record<string, Partial<DataKind>>>;
   /** Formats the content for display. If absent, the content is shown as an amount in rupees. */
   readonly show?: (content: Content) => DisplayValue;
 }
@@ -279,37 +288,42 @@ export interface Kind {
 /** The unique id of a change, which consists of its replica and that replica's sequence number. */
 export type ChangeTag = readonly [replica: ReplicaId, count: number];
 
-export const byTag = (a: ChangeTag, b: ChangeTag): number => a[0] - b[0] || a[1] - b[1];
-export const isTag = (a: ChangeTag, b: ChangeTag): boolean => a[0] === b[0] && a[1] === b[1];
+export const compareTags = (a: ChangeTag, b: ChangeTag): number => a[0] - b[0] || a[1] - b[1];
+export const isSameTag = (a: ChangeTag, b: ChangeTag): boolean => a[0] === b[0] && a[1] === b[1];
 
 /**
  * A count for each replica, sorted by replica id. The ids can be sparse, since a Raft leader uses a
  * new id in each term.
  */
-export type Counts = readonly (readonly [replica: ReplicaId, count: number])[];
+export type ReplicaCounts = readonly (readonly [replica: ReplicaId, count: number])[];
 
-export const countOf = (counts: Counts, replica: ReplicaId): number =>
+export const countForReplica = (counts: ReplicaCounts, replica: ReplicaId): number =>
   counts.find(([id]) => id === replica)?.[1] ?? 0;
 
-export const sumOf = (counts: Counts): number => counts.reduce((sum, [, count]) => sum + count, 0);
+export const totalOfCounts = (counts: ReplicaCounts): number =>
+  counts.reduce((sum, [, count]) => sum + count, 0);
 
-function combined(a: Counts, b: Counts, combine: (a: number, b: number) => number): Counts {
+function combined(
+  a: ReplicaCounts,
+  b: ReplicaCounts,
+  combine: (a: number, b: number) => number,
+): ReplicaCounts {
   const counts = new Map(a);
   for (const [replica, count] of b) counts.set(replica, combine(counts.get(replica) ?? 0, count));
   return [...counts].sort(([id], [otherId]) => id - otherId);
 }
 
 /** Merges two sets of per-replica counts by taking each maximum. Counts only grow, so the greater is the newer. */
-export const greater = (a: Counts, b: Counts): Counts =>
+export const maxCounts = (a: ReplicaCounts, b: ReplicaCounts): ReplicaCounts =>
   combined(a, b, (count, other) => Math.max(count, other));
 
-export const sums = (a: Counts, b: Counts): Counts =>
+export const addCounts = (a: ReplicaCounts, b: ReplicaCounts): ReplicaCounts =>
   combined(a, b, (count, other) => count + other);
 
 /**
  * Returns the amount that a change subtracts, which is nonzero for a payment or a negative `add`.
  */
-export function takenBy(change: Change): number {
+export function amountSubtractedBy(change: Change): number {
   if (change.kind === 'act') return 0;
   return change.kind === 'pay' ? change.amount : Math.max(0, -change.amount);
 }
@@ -322,6 +336,6 @@ export const actionFieldsOf = (change: Change, name: string): ChangeFields | nul
  * An alternative way for a data type to resolve concurrent writes: a merge function (`join`) and any other overrides. A
  * scenario selects one with its `join` option.
  */
-export type Siblings = Partial<Kind> & Required<Pick<Kind, 'join'>>;
+export type MergeVariant = Partial<DataKind> & Required<Pick<DataKind, 'join'>>;
 
-export type KindOf = (key: Key) => Kind;
+export type DataKindLookup = (key: Key) => DataKind;

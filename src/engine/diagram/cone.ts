@@ -23,17 +23,21 @@ export interface CausalHop {
  * An event's causal past or future, stored as one boundary event per process: the last one in the past, or the first
  * one in the future.
  */
-export type Cone = ReadonlyMap<Endpoint, EventPosition>;
+export type CausalCone = ReadonlyMap<Endpoint, EventPosition>;
 
 /** Returns the causal past of the event at position `event` on the process `endpoint`. */
-export function pastOf(hops: readonly CausalHop[], endpoint: Endpoint, event: EventPosition): Cone {
+export function causalPastOf(
+  hops: readonly CausalHop[],
+  endpoint: Endpoint,
+  event: EventPosition,
+): CausalCone {
   const cone = new Map([[endpoint, event]]);
   const arrived = hops
     .filter(({ delivered }) => delivered !== null && delivered.eventIndex <= event.eventIndex)
     .toSorted((a, b) => b.delivered!.eventIndex - a.delivered!.eventIndex);
   // Go from the latest delivery to the earliest, so that one pass follows every chain of messages backwards.
   for (const hop of arrived) {
-    if (!inPast(cone, hop)) continue;
+    if (!isInCausalPast(cone, hop)) continue;
     const known = cone.get(hop.from);
     if (!known || known.eventIndex < hop.sent.eventIndex) cone.set(hop.from, hop.sent);
   }
@@ -41,14 +45,14 @@ export function pastOf(hops: readonly CausalHop[], endpoint: Endpoint, event: Ev
 }
 
 /** Returns the causal future of the event at position `event` on the process `endpoint`. */
-export function futureOf(
+export function causalFutureOf(
   hops: readonly CausalHop[],
   endpoint: Endpoint,
   event: EventPosition,
-): Cone {
+): CausalCone {
   const cone = new Map([[endpoint, event]]);
   for (const hop of hops.toSorted((a, b) => a.sent.eventIndex - b.sent.eventIndex)) {
-    if (!hop.delivered || !inFuture(cone, hop)) continue;
+    if (!hop.delivered || !isInCausalFuture(cone, hop)) continue;
     const known = cone.get(hop.to);
     if (!known || known.eventIndex > hop.delivered.eventIndex) cone.set(hop.to, hop.delivered);
   }
@@ -59,9 +63,9 @@ export function futureOf(
  * Returns true if the message could have influenced an event, because it was delivered in that
  * event's causal past (`cone`).
  */
-export const inPast = (cone: Cone, { to, delivered }: CausalHop): boolean =>
+export const isInCausalPast = (cone: CausalCone, { to, delivered }: CausalHop): boolean =>
   delivered !== null && delivered.eventIndex <= (cone.get(to)?.eventIndex ?? -1);
 
 /** Returns true if the message was sent within `cone`, the causal future of an event. */
-export const inFuture = (cone: Cone, { from, sent }: CausalHop): boolean =>
+export const isInCausalFuture = (cone: CausalCone, { from, sent }: CausalHop): boolean =>
   sent.eventIndex >= (cone.get(from)?.eventIndex ?? Infinity);

@@ -3,27 +3,27 @@
  * diagram: its contents, its causes and its effects.
  */
 import type { OperationRecord } from '../history/history.ts';
-import { beginningOf } from '../kernel/chains.ts';
+import { decodeChainOrigin } from '../kernel/chains.ts';
 import type { ChainOrigin } from '../kernel/chains.ts';
 import type { ReplyMessage } from '../kernel/envelopes.ts';
 import type { Flight } from '../kernel/ports.ts';
 import { contentInReply } from '../model.ts';
 import type { Micros, OperationId, Request } from '../model.ts';
-import { stageIn } from '../money/flow-state.ts';
-import type { Trail } from '../money/flows-seen.ts';
+import { paymentStageIn } from '../money/flow-state.ts';
+import type { PaymentSnapshot } from '../money/flows-seen.ts';
 import type { CustomMessage } from '../protocol/custom/types.ts';
-import { hedgeTimersOf } from '../protocol/dynamo/hedging.ts';
+import { hedgeTimerNames } from '../protocol/dynamo/hedging.ts';
 import type { DynamoMessage, DynamoTimer } from '../protocol/dynamo/types.ts';
 import type { NakamotoMessage, NakamotoTimer } from '../protocol/nakamoto/messages.ts';
 import type { HealthCheck, PolicyTimer } from '../protocol/policy/notes.ts';
 import type { CallNote, RaftMessage, RaftTimer } from '../protocol/raft/messages.ts';
 import type { TendermintMessage, TendermintTimer } from '../protocol/tendermint/messages.ts';
-import { kindsOf } from '../scenario/built-in-kinds.ts';
-import { futureOf, inFuture, inPast, pastOf } from './cone.ts';
+import { dataKindLookupFor } from '../scenario/built-in-kinds.ts';
+import { causalFutureOf, isInCausalFuture, isInCausalPast, causalPastOf } from './cone.ts';
 import type { CausalHop } from './cone.ts';
-import { reached } from './run-log.ts';
+import { hasReachedReceiver } from './run-log.ts';
 import type { LoggedMessage } from './run-log.ts';
-import type { Trace } from './trace.ts';
+import type { DiagramTrace } from './trace.ts';
 import type { Diagram, DiagramPart } from './types.ts';
 
 type Payload =
@@ -81,10 +81,10 @@ export interface MessageDetails {
    * What the client learns about its payment from this message. It is present only for the reply to
    * a status check.
    */
-  readonly status?: Pick<Trail, 'heard' | 'lateReply'>;
+  readonly status?: Pick<PaymentSnapshot, 'heard' | 'lateReply'>;
 }
 
-export type PartDetails = (
+export type DiagramPartDetails = (
   | MessageDetails
   | { readonly kind: 'request'; readonly record: OperationRecord }
 ) & {
@@ -130,7 +130,7 @@ function toTracedMessage({ flight, endedAt }: LoggedMessage): TracedMessage {
 }
 
 /** Returns the chain of logged messages that caused the given message, oldest first. */
-function chainTo({ messages }: Trace, { causedBy }: LoggedMessage): LoggedMessage[] {
+function chainTo({ messages }: DiagramTrace, { causedBy }: LoggedMessage): LoggedMessage[] {
   const chain: LoggedMessage[] = [];
   for (let cause = messages.get(causedBy ?? -1); cause; cause = messages.get(cause.causedBy ?? -1))
     chain.push(cause);
@@ -142,7 +142,11 @@ function chainTo({ messages }: Trace, { causedBy }: LoggedMessage): LoggedMessag
  * annotation, as in the event log. That annotation may be earlier than the message, because the
  * call is sent only once the caller's disk has synced.
  */
-function isRepeatedCall({ notes }: Trace, { from, sentAt }: Flight, { id }: Request): boolean {
+function isRepeatedCall(
+  { notes }: DiagramTrace,
+  { from, sentAt }: Flight,
+  { id }: Request,
+): boolean {
   const attempts = notes.flatMap(({ slot, time, note: anyNote }) => {
     const note = anyNote as CallNote;
     return note.kind === 'called' && note.call === id && slot === from && time <= sentAt
@@ -152,31 +156,35 @@ function isRepeatedCall({ notes }: Trace, { from, sentAt }: Flight, { id }: Requ
   return attempts.at(-1)?.again ?? false;
 }
 
-function statusIn({ simulation }: Trace, { serves, dueAt }: Flight, { reply }: ReplyMessage) {
+function statusIn(
+  { simulation }: DiagramTrace,
+  { serves, dueAt }: Flight,
+  { reply }: ReplyMessage,
+) {
   const { service, op } = simulation.operation(serves)!;
   const content = contentInReply(reply);
   if (!content || op.f !== 'update') return {};
-  const { storedResult } = kindsOf(simulation.scenario.services[service]!)(op.key);
+  const { storedResult } = dataKindLookupFor(simulation.scenario.services[service]!)(op.key);
   // If the client has already learned the payment's outcome, report that earlier time instead of
   // this reply's arrival time.
   const inquiry = simulation.flows?.inquiry(serves);
   const at = Math.min(dueAt, inquiry?.outcome ? inquiry.seen!.at : Infinity);
   const lateReply = storedResult?.(content, serves, op.change) ?? null;
-  return { status: { heard: { stage: stageIn(content, serves), at }, lateReply } };
+  return { status: { heard: { stage: paymentStageIn(content, serves), at }, lateReply } };
 }
 
 /**
  * Returns the extra details of a message that belongs to one step of a payment: a call to another
  * service, or the reply to a status check.
  */
-function stepDetailsOf(trace: Trace, flight: Flight, payload: Payload) {
+function stepDetailsOf(trace: DiagramTrace, flight: Flight, payload: Payload) {
   if ('client' in payload && flight.from >= 0)
     return { isRepeatedCall: isRepeatedCall(trace, flight, payload) };
   const isStatus = 'reply' in payload && flight.to < 0 && payload.id !== flight.serves;
   return isStatus ? statusIn(trace, flight, payload) : {};
 }
 
-export function messageDetailsOf(trace: Trace, message: LoggedMessage): MessageDetails {
+export function messageDetailsOf(trace: DiagramTrace, message: LoggedMessage): MessageDetails {
   const { simulation, messages } = trace;
   const { id, cause, serves, depth } = message.flight;
   const chain = chainTo(trace, message).slice(-MAX_LISTED);
@@ -189,10 +197,10 @@ export function messageDetailsOf(trace: Trace, message: LoggedMessage): MessageD
     ...Object.keys(TIMERS),
     `operation/${serves}`,
     `operation/${serves}/more`,
-    ...hedgeTimersOf(serves),
+    ...hedgeTimerNames(serves),
     `paxos/back-off/${serves}`,
   ];
-  const origin = beginningOf(cause, timers, simulation.replicas.length);
+  const origin = decodeChainOrigin(cause, timers, simulation.replicas.length);
   const ids = new Set([
     ...(origin?.kind === 'attempt' ? [origin.id] : []),
     ...[...chain, message, ...effects].map(({ flight }) => flight.serves),
@@ -217,7 +225,9 @@ const hopOf = (message: LoggedMessage): CausalHop => ({
   from: message.flight.from,
   to: message.flight.to,
   sent: { eventIndex: message.sendOrder, at: message.flight.sentAt },
-  delivered: reached(message) ? { eventIndex: message.endOrder, at: message.endedAt } : null,
+  delivered: hasReachedReceiver(message)
+    ? { eventIndex: message.endOrder, at: message.endedAt }
+    : null,
 });
 
 /**
@@ -226,7 +236,7 @@ const hopOf = (message: LoggedMessage): CausalHop => ({
  * of the last message in `own`.
  */
 function relatedTo(
-  trace: Trace,
+  trace: DiagramTrace,
   diagram: Diagram,
   own: readonly LoggedMessage[],
   first?: LoggedMessage,
@@ -234,16 +244,16 @@ function relatedTo(
   const hops = [...trace.messages.values()].map(hopOf);
   const start = first && hopOf(first);
   const end = own.at(-1) && hopOf(own.at(-1)!);
-  const past = start ? pastOf(hops, start.from, start.sent) : new Map();
-  const future = end?.delivered ? futureOf(hops, end.to, end.delivered) : new Map();
+  const past = start ? causalPastOf(hops, start.from, start.sent) : new Map();
+  const future = end?.delivered ? causalFutureOf(hops, end.to, end.delivered) : new Map();
   const related: Record<number, 'own' | 'past' | 'future'> = {};
   for (const message of diagram.messages.flatMap(({ id }) => trace.messages.get(id) ?? [])) {
     const hop = hopOf(message);
     const relation = own.includes(message)
       ? 'own'
-      : inPast(past, hop)
+      : isInCausalPast(past, hop)
         ? 'past'
-        : inFuture(future, hop) && 'future';
+        : isInCausalFuture(future, hop) && 'future';
     if (relation) related[message.flight.id] = relation;
   }
   return related;
@@ -252,11 +262,11 @@ function relatedTo(
 /**
  * Returns the details of the selected message or request, or null if the trace does not contain it.
  */
-export function detailsOf(
-  trace: Trace,
+export function diagramPartDetailsOf(
+  trace: DiagramTrace,
   diagram: Diagram,
   { kind, id }: DiagramPart,
-): PartDetails | null {
+): DiagramPartDetails | null {
   const message = kind === 'message' && trace.messages.get(id);
   if (message) {
     const related = relatedTo(trace, diagram, [...chainTo(trace, message), message], message);

@@ -1,40 +1,46 @@
 /**
  * Builds the space-time diagram of a run, as plain data that the page lays out and draws.
  *
- * The work has three steps. `subjectOf` chooses the requests or the election to show. `traceOf`
+ * The work has three steps. `chooseDiagramSubject` chooses the requests or the election to show. `recordTraceOfSubject`
  * replays the relevant time spans and records their messages and replica changes. `DiagramBuilder`
  * then selects the messages that are worth drawing, gives each client, replica or service a lane
  * (its timeline), and adds marks (the labels on a lane) and faults. Messages that are not drawn are
  * only counted.
  */
 import type { Micros, OperationId } from '../model.ts';
-import { electionMarks, ignoredMarks, messageMarks, noteMarks } from './event-marks.ts';
-import { faultsOf, faultMarks } from './faults.ts';
-import { inOrder, partiesOf, standingOf } from './lanes.ts';
-import type { Party, PartyOf } from './lanes.ts';
-import { arrowOf, candidaciesOf, ofRequests, requestsOfMessages, unsentIn } from './messages.ts';
-import type { Arrow } from './messages.ts';
+import { electionMarks, ignoredWriteMarks, messageMarks, annotationMarks } from './event-marks.ts';
+import { diagramFaultsOf, faultMarks } from './faults.ts';
+import { orderLanes, createParticipantLookup, electionStatusOf } from './lanes.ts';
+import type { DiagramParticipant, ParticipantLookup } from './lanes.ts';
+import {
+  arrowOf,
+  candidaciesOf,
+  selectRequestMessages,
+  requestsOfMessages,
+  unsentWriteArrows,
+} from './messages.ts';
+import type { MessageArrow } from './messages.ts';
 import { ReplicaMarks } from './replica-marks.ts';
-import type { PartyMark } from './replica-marks.ts';
-import { requestOf } from './requests.ts';
+import type { ParticipantMark } from './replica-marks.ts';
+import { toDiagramRequest } from './requests.ts';
 import type { LoggedMessage } from './run-log.ts';
-import { subjectOf } from './subject.ts';
-import { traceOf } from './trace.ts';
-import type { DiagramSource, Trace } from './trace.ts';
+import { chooseDiagramSubject } from './subject.ts';
+import { recordTraceOfSubject } from './trace.ts';
+import type { DiagramSource, DiagramTrace } from './trace.ts';
 import type { Diagram, DiagramMark, DiagramQuery } from './types.ts';
 
 const MAX_MESSAGES = 1000;
 
 class DiagramBuilder {
-  private readonly trace: Trace;
-  private readonly partyOf: PartyOf;
-  private readonly replicas = new Map<Party, ReplicaMarks>();
+  private readonly trace: DiagramTrace;
+  private readonly partyOf: ParticipantLookup;
+  private readonly replicas = new Map<DiagramParticipant, ReplicaMarks>();
   /** For each message id, the drawn request that the message serves. */
   private readonly served: ReadonlyMap<number, OperationId>;
 
-  constructor(trace: Trace) {
+  constructor(trace: DiagramTrace) {
     this.trace = trace;
-    this.partyOf = partiesOf(trace);
+    this.partyOf = createParticipantLookup(trace);
     this.served = requestsOfMessages(trace);
     for (const { slot, service } of trace.simulation.replicas) {
       const party = this.partyOf(slot);
@@ -60,13 +66,13 @@ class DiagramBuilder {
     );
     const arrows = [
       ...drawn.map((message) => arrowOf(trace, partyOf, message, served.get(message.flight.id))),
-      ...unsentIn(trace, partyOf),
+      ...unsentWriteArrows(trace, partyOf),
     ];
     const events = [
       ...messageMarks(partyOf, drawn),
-      ...noteMarks(trace, partyOf),
+      ...annotationMarks(trace, partyOf),
       ...electionMarks(trace, partyOf, candidacies),
-      ...ignoredMarks(
+      ...ignoredWriteMarks(
         trace,
         partyOf,
         drawn.filter(({ flight }) => served.has(flight.id)),
@@ -77,8 +83,8 @@ class DiagramBuilder {
     for (const replica of replicas.values())
       replica.markEnd(until, !events.some(({ is }) => is === 'stands'));
 
-    const parties = inOrder(trace, partyOf, this.takingPart(arrows));
-    const faults = faultsOf(trace, parties, until);
+    const parties = orderLanes(trace, partyOf, this.takingPart(arrows));
+    const faults = diagramFaultsOf(trace, parties, until);
     const messages = arrows
       .map((arrow) => ({
         ...arrow,
@@ -94,12 +100,14 @@ class DiagramBuilder {
       from,
       until,
       lanes: parties.map((party) => {
-        const standing = shows.has('heartbeats') && standingOf(trace, party);
+        const standing = shows.has('heartbeats') && electionStatusOf(trace, party);
         const states = replicas.get(party)?.states.filter(({ at }) => at <= until) ?? [];
         return { id: party.id, kind: party.kind, states, ...(standing && { standing }) };
       }),
       requests: requests
-        .map((request) => requestOf(trace, request, parties.indexOf(partyOf(-1 - request.client))))
+        .map((request) =>
+          toDiagramRequest(trace, request, parties.indexOf(partyOf(-1 - request.client))),
+        )
         .filter(({ lane }) => lane >= 0),
       messages,
       marks: marks.filter(({ lane, at }) => lane >= 0 && at <= until).sort((a, b) => a.at - b.at),
@@ -111,7 +119,7 @@ class DiagramBuilder {
     };
   }
 
-  private get replicaMarks(): PartyMark[] {
+  private get replicaMarks(): ParticipantMark[] {
     return [...this.replicas.values()].flatMap(({ marks }) => marks);
   }
 
@@ -123,7 +131,7 @@ class DiagramBuilder {
     const { trace } = this;
     const { shows, query } = trace;
     const wanted = new Set([
-      ...ofRequests(trace, this.served),
+      ...selectRequestMessages(trace, this.served),
       ...ofElections.map(({ flight }) => flight.id),
       ...(query.keeps ?? []),
       ...[...this.replicas.values()].flatMap(({ causes }) => causes),
@@ -134,7 +142,7 @@ class DiagramBuilder {
   }
 
   /** Returns the clients, replicas and services that get a lane. */
-  private takingPart(arrows: readonly Arrow[]): Party[] {
+  private takingPart(arrows: readonly MessageArrow[]): DiagramParticipant[] {
     const { simulation, requests, query } = this.trace;
     const [first] = requests;
     const owners = simulation.replicaHosts(
@@ -154,7 +162,7 @@ class DiagramBuilder {
     ];
   }
 
-  private lastEventOf(arrows: readonly Arrow[], events: readonly PartyMark[]): Micros {
+  private lastEventOf(arrows: readonly MessageArrow[], events: readonly ParticipantMark[]): Micros {
     const { requests, judge, from, until } = this.trace;
     const times = [
       ...requests.map((request) => judge.endOf(request)),
@@ -186,7 +194,10 @@ class DiagramBuilder {
     else if (from < 0 && status === 'delivered') receiver?.repeat(endedAt, false, op.key);
   }
 
-  private marksOn(parties: readonly Party[], events: readonly PartyMark[]): DiagramMark[] {
+  private marksOn(
+    parties: readonly DiagramParticipant[],
+    events: readonly ParticipantMark[],
+  ): DiagramMark[] {
     const marks = [...this.replicaMarks, ...events].map(({ party, ...mark }): DiagramMark => ({
       ...mark,
       lane: parties.indexOf(party),
@@ -201,10 +212,10 @@ class DiagramBuilder {
   }
 }
 
-export const recordTrace = (source: DiagramSource, query: DiagramQuery): Trace =>
-  traceOf(source, query, subjectOf(source.simulation, query));
+export const recordDiagramTrace = (source: DiagramSource, query: DiagramQuery): DiagramTrace =>
+  recordTraceOfSubject(source, query, chooseDiagramSubject(source.simulation, query));
 
-export const diagramOfTrace = (trace: Trace): Diagram => new DiagramBuilder(trace).build();
+export const diagramOfTrace = (trace: DiagramTrace): Diagram => new DiagramBuilder(trace).build();
 
 export const diagramOf = (source: DiagramSource, query: DiagramQuery): Diagram =>
-  diagramOfTrace(recordTrace(source, query));
+  diagramOfTrace(recordDiagramTrace(source, query));

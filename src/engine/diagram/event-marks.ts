@@ -6,12 +6,12 @@ import type { HeldVersion, Micros, OperationId, ReplicaId, Reply, Request } from
 import type { DynamoNote } from '../protocol/dynamo/notes.ts';
 import type { RaftNote } from '../protocol/raft/messages.ts';
 import { typeOfMessage } from '../simulation/message-type.ts';
-import type { Party, PartyOf } from './lanes.ts';
+import type { DiagramParticipant, ParticipantLookup } from './lanes.ts';
 import { isReply } from './messages.ts';
 import type { Candidacy } from './messages.ts';
-import type { PartyMark } from './replica-marks.ts';
+import type { ParticipantMark } from './replica-marks.ts';
 import type { LoggedMessage } from './run-log.ts';
-import type { Trace } from './trace.ts';
+import type { DiagramTrace } from './trace.ts';
 import type { MarkContent } from './types.ts';
 
 /**
@@ -20,7 +20,7 @@ import type { MarkContent } from './types.ts';
  */
 const LABELLED_KINDS = /^(paxos-(prepare|propose|commit)|read-repair|handoff|merkle-versions)$/;
 
-const markAt = (party: Party, at: Micros, content: MarkContent): PartyMark => ({
+const markAt = (party: DiagramParticipant, at: Micros, content: MarkContent): ParticipantMark => ({
   ...content,
   party,
   at,
@@ -30,8 +30,8 @@ const markAt = (party: Party, at: Micros, content: MarkContent): PartyMark => ({
  * Returns the marks that label drawn messages: calls between services, declined calls, failures to
  * reach a quorum, and special kinds of message.
  */
-export function messageMarks(partyOf: PartyOf, drawn: readonly LoggedMessage[]) {
-  return drawn.flatMap(({ flight, endedAt }): PartyMark | PartyMark[] => {
+export function messageMarks(partyOf: ParticipantLookup, drawn: readonly LoggedMessage[]) {
+  return drawn.flatMap(({ flight, endedAt }): ParticipantMark | ParticipantMark[] => {
     const { from, to, kind, sentAt, payload, status } = flight;
     const { id = 0, reply } = payload as { readonly id?: OperationId; readonly reply?: Reply };
     if (kind === 'request' && from >= 0) {
@@ -72,7 +72,11 @@ export function messageMarks(partyOf: PartyOf, drawn: readonly LoggedMessage[]) 
  * Returns a mark for each replicated write that arrived but was ignored, because it lost to the
  * replica's current version under last-write-wins.
  */
-export function ignoredMarks(trace: Trace, partyOf: PartyOf, drawn: readonly LoggedMessage[]) {
+export function ignoredWriteMarks(
+  trace: DiagramTrace,
+  partyOf: ParticipantLookup,
+  drawn: readonly LoggedMessage[],
+) {
   const { changes, simulation, writeOf } = trace;
   return drawn.flatMap(({ flight: { kind, status, payload, to }, endedAt }) => {
     if (kind !== 'copy' || status !== 'delivered') return [];
@@ -91,7 +95,10 @@ export function ignoredMarks(trace: Trace, partyOf: PartyOf, drawn: readonly Log
  * Returns the marks for protocol annotations: refused log entries, stored hints, leadership
  * transfers and membership changes.
  */
-export function noteMarks({ notes, requests, shows }: Trace, partyOf: PartyOf): PartyMark[] {
+export function annotationMarks(
+  { notes, requests, shows }: DiagramTrace,
+  partyOf: ParticipantLookup,
+): ParticipantMark[] {
   const isDrawn = (version: OperationId): boolean => requests.some(({ id }) => id === version);
   return notes.flatMap(({ time, slot, note: any }) => {
     const note = any as RaftNote | DynamoNote;
@@ -113,7 +120,11 @@ export function noteMarks({ notes, requests, shows }: Trace, partyOf: PartyOf): 
  * Returns the marks for elections: each drawn candidacy, the votes that it was refused, and a count
  * of each replica's failed candidacies that are not drawn.
  */
-export function electionMarks(trace: Trace, partyOf: PartyOf, all: readonly Candidacy[]) {
+export function electionMarks(
+  trace: DiagramTrace,
+  partyOf: ParticipantLookup,
+  all: readonly Candidacy[],
+) {
   const { notes, changes, shows } = trace;
   const termAt = (slot: number, time: Micros): number =>
     changes.findLast((change) => change.slot === slot && change.at <= time)?.term ?? 0;

@@ -2,14 +2,18 @@
  * Finds the faults that were active during a space-time diagram, and assigns each to a lane (the
  * timeline of a client, replica or service) or to the gap between two lanes.
  */
-import { spansOf } from '../analysis/fault-timeline.ts';
+import { faultSpansOf } from '../analysis/fault-timeline.ts';
 import type { Micros } from '../model.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
-import type { Party } from './lanes.ts';
-import type { Trace } from './trace.ts';
+import type { DiagramParticipant } from './lanes.ts';
+import type { DiagramTrace } from './trace.ts';
 import type { DiagramFault, DiagramMark } from './types.ts';
 
-export function faultsOf(trace: Trace, parties: readonly Party[], until: Micros): DiagramFault[] {
+export function diagramFaultsOf(
+  trace: DiagramTrace,
+  parties: readonly DiagramParticipant[],
+  until: Micros,
+): DiagramFault[] {
   const { simulation, timeline, from } = trace;
   const { scenario, replicas, played } = simulation;
   const interventions = playedInterventions(scenario, played);
@@ -34,7 +38,7 @@ export function faultsOf(trace: Trace, parties: readonly Party[], until: Micros)
     // A client's lane is at the edge of the diagram, whichever side of the partition the client is
     // on. So draw a partition line next to a client only if the client is cut off from every
     // server, or the query asks for `sides`.
-    const counts = ({ kind, site }: Party) =>
+    const counts = ({ kind, site }: DiagramParticipant) =>
       kind !== 'client' || trace.shows.has('sides') || !sides.includes(sideOf(site));
     parties.slice(1).forEach((next, lane) => {
       const party = parties[lane]!;
@@ -43,8 +47,8 @@ export function faultsOf(trace: Trace, parties: readonly Party[], until: Micros)
     });
   }
 
-  const spans = spansOf(scenario, interventions);
-  const hostsOf = ({ slots, kind }: Party): string[] =>
+  const spans = faultSpansOf(scenario, interventions);
+  const hostsOf = ({ slots, kind }: DiagramParticipant): string[] =>
     kind === 'client' ? [] : slots.map((slot) => scenario.hosts[replicas[slot]!.host]!.id);
   for (const { kind, target, since, until: end } of spans) {
     const [host, peer] = target.split(' ').toReversed() as [string, string?];

@@ -5,14 +5,14 @@
 import type { Endpoint, Slot } from '../kernel/ports.ts';
 import type { ReplicaId } from '../model.ts';
 import { majorityOf } from '../quorum.ts';
-import type { Trace } from './trace.ts';
-import type { DiagramLane, Standing } from './types.ts';
+import type { DiagramTrace } from './trace.ts';
+import type { DiagramLane, ElectionStatus } from './types.ts';
 
 /**
  * A participant in the diagram: a client, a replica or a whole service. It becomes a lane once it
  * has been given a position.
  */
-export interface Party extends Pick<DiagramLane, 'id' | 'kind'> {
+export interface DiagramParticipant extends Pick<DiagramLane, 'id' | 'kind'> {
   /**
    * The replicas that the lane represents. A client has none, unless it coordinates its own
    * requests.
@@ -23,13 +23,17 @@ export interface Party extends Pick<DiagramLane, 'id' | 'kind'> {
 }
 
 /** Returns the participant that a message's sender or receiver belongs to. */
-export type PartyOf = (end: Endpoint) => Party;
+export type ParticipantLookup = (end: Endpoint) => DiagramParticipant;
 
 /**
  * Creates the lookup from message endpoints to participants. If the requests involve several
  * services, all the replicas of a service share one participant.
  */
-export function partiesOf({ simulation, keys, requests }: Trace): PartyOf {
+export function createParticipantLookup({
+  simulation,
+  keys,
+  requests,
+}: DiagramTrace): ParticipantLookup {
   const { scenario, replicas } = simulation;
   const services = Object.entries(scenario.services);
   const siteOf = (id: string): number => scenario.sites.findIndex((site) => site.id === id);
@@ -40,8 +44,8 @@ export function partiesOf({ simulation, keys, requests }: Trace): PartyOf {
     site: requests.findLast((request) => request.client === client)?.place ?? siteOf(site),
   }));
   const isAcrossServices = keys.filter(Boolean).length > 1;
-  const byService = new Map<number, Party>();
-  const bySlot = replicas.map(({ slot, service, host }): Party => {
+  const byService = new Map<number, DiagramParticipant>();
+  const bySlot = replicas.map(({ slot, service, host }): DiagramParticipant => {
     const [name, settings] = services[service]!;
     const { id, site } = scenario.hosts[host]!;
     const own = { id, kind: 'replica', slots: [slot], site: siteOf(site) } as const;
@@ -70,7 +74,11 @@ export function partiesOf({ simulation, keys, requests }: Trace): PartyOf {
  * north to south, with each side of a partition kept together. Each client goes before or after all
  * the replicas, whichever end is nearer to the replica that it contacted.
  */
-export function inOrder(trace: Trace, partyOf: PartyOf, participants: readonly Party[]) {
+export function orderLanes(
+  trace: DiagramTrace,
+  partyOf: ParticipantLookup,
+  participants: readonly DiagramParticipant[],
+) {
   const { simulation, timeline, requests, query, from, until } = trace;
   const { scenario, replicas } = simulation;
   if (query.lanes) {
@@ -89,14 +97,14 @@ export function inOrder(trace: Trace, partyOf: PartyOf, participants: readonly P
   const splits = [from, ...timeline.faultChangeTimes.filter((at) => from < at && at <= until)]
     .flatMap((at) => timeline.partitionAt(at) ?? [])
     .toReversed();
-  const latitudeOf = ({ site }: Party): number => scenario.sites[site]!.lat;
+  const latitudeOf = ({ site }: DiagramParticipant): number => scenario.sites[site]!.lat;
   const byLatitude = servers.toSorted((a, b) => latitudeOf(b) - latitudeOf(a));
   const ordered = splits.reduce((parties, { sideOf }) => {
-    const rankOf = (party: Party) =>
+    const rankOf = (party: DiagramParticipant) =>
       parties.findIndex(({ site }) => sideOf(site) === sideOf(party.site));
     return parties.toSorted((a, b) => rankOf(a) - rankOf(b));
   }, byLatitude);
-  const placeOf = (client: Party): number => {
+  const placeOf = (client: DiagramParticipant): number => {
     const { service, replica } =
       requests.find((request) => partyOf(-1 - request.client) === client) ?? {};
     const host = service && scenario.services[service]!.hosts[replica!];
@@ -122,10 +130,10 @@ const isVoter = (state: object): state is Voter => 'votedFor' in state;
  * Returns a replica's state in the latest election, or undefined if the participant is not a
  * running Raft replica.
  */
-export function standingOf(
-  { last, query }: Trace,
-  { id, kind, slots: [slot] }: Party,
-): Standing | undefined {
+export function electionStatusOf(
+  { last, query }: DiagramTrace,
+  { id, kind, slots: [slot] }: DiagramParticipant,
+): ElectionStatus | undefined {
   const state = kind === 'replica' && last.inside(slot!);
   if (!state || !isVoter(state)) return undefined;
   const { hosts } = last.scenario.services[query.service]!;

@@ -4,13 +4,13 @@
  */
 import { clientOf } from '../model.ts';
 import type { Micros, OperationId } from '../model.ts';
-import { isClientLeg } from '../kernel/envelopes.ts';
+import { isRequestOrReply } from '../kernel/envelopes.ts';
 import type { Flight } from '../kernel/ports.ts';
 import { MAX_TIMED_ATTEMPTS } from '../measure/call-paths.ts';
 import type { DynamoNote } from '../protocol/dynamo/notes.ts';
-import type { Party, PartyOf } from './lanes.ts';
+import type { DiagramParticipant, ParticipantLookup } from './lanes.ts';
 import type { LoggedMessage } from './run-log.ts';
-import type { Trace } from './trace.ts';
+import type { DiagramTrace } from './trace.ts';
 import type { DiagramMessage } from './types.ts';
 
 /**
@@ -25,9 +25,9 @@ const MAX_DEFEATS = 2;
  * A message to draw. Its ends refer to participants, because the lanes (the participants'
  * timelines) have no positions yet.
  */
-export type Arrow = Omit<DiagramMessage, 'from' | 'to'> & {
-  readonly from: Party;
-  readonly to: Party;
+export type MessageArrow = Omit<DiagramMessage, 'from' | 'to'> & {
+  readonly from: DiagramParticipant;
+  readonly to: DiagramParticipant;
 };
 
 export const isReply = ({ messageClass, kind }: Flight): boolean =>
@@ -37,7 +37,7 @@ const endOf = ({ flight: { death, status } }: LoggedMessage): DiagramMessage['en
   death?.why ?? (status === 'delivered' ? 'arrived' : status === 'waiting' ? status : 'flying');
 
 /** Maps each message id to the drawn request that the message serves, carries or answers. */
-export function requestsOfMessages({ messages, requests }: Trace): Map<number, OperationId> {
+export function requestsOfMessages({ messages, requests }: DiagramTrace): Map<number, OperationId> {
   const ids = new Set(requests.map(({ id }) => id));
   const served = new Map<number, OperationId>();
   for (const [id, { flight, causedBy }] of messages) {
@@ -56,7 +56,7 @@ export function requestsOfMessages({ messages, requests }: Trace): Map<number, O
   return served;
 }
 
-function kindOf(trace: Trace, flight: Flight, request: OperationId): DiagramMessage['kind'] {
+function kindOf(trace: DiagramTrace, flight: Flight, request: OperationId): DiagramMessage['kind'] {
   const { messageClass, payload, carries, from } = flight;
   const { granted, refused } = payload as {
     readonly granted?: boolean;
@@ -78,11 +78,11 @@ function kindOf(trace: Trace, flight: Flight, request: OperationId): DiagramMess
 }
 
 export function arrowOf(
-  trace: Trace,
-  partyOf: PartyOf,
+  trace: DiagramTrace,
+  partyOf: ParticipantLookup,
   message: LoggedMessage,
   request = 0,
-): Arrow {
+): MessageArrow {
   const { flight, endedAt } = message;
   return {
     id: flight.id,
@@ -100,7 +100,10 @@ export function arrowOf(
  * Returns an arrow for each write that a Dynamo coordinator did not send to a replica, because it
  * considered that replica unreachable.
  */
-export function unsentIn({ notes, requests, simulation }: Trace, partyOf: PartyOf): Arrow[] {
+export function unsentWriteArrows(
+  { notes, requests, simulation }: DiagramTrace,
+  partyOf: ParticipantLookup,
+): MessageArrow[] {
   const { replicas, scenario } = simulation;
   // Cache each key's owners, because every call of `replicaHosts` rebuilds the service's hash ring.
   const known = new Map<string, readonly string[]>();
@@ -137,7 +140,10 @@ export function unsentIn({ notes, requests, simulation }: Trace, partyOf: PartyO
  * answer or were lost on the way, and the messages that replicate a write. Repeats of a message are
  * capped.
  */
-export function ofRequests(trace: Trace, served: ReadonlyMap<number, OperationId>): Set<number> {
+export function selectRequestMessages(
+  trace: DiagramTrace,
+  served: ReadonlyMap<number, OperationId>,
+): Set<number> {
   const { messages, requests } = trace;
   const own = [...served.keys()].map((id) => messages.get(id)!);
   const answers = new Map(
@@ -186,7 +192,7 @@ export function ofRequests(trace: Trace, served: ReadonlyMap<number, OperationId
     const alike = [from, to, kind, served.get(id), end, (payload as { id?: number }).id].join();
     counts.set(alike, 1 + (counts.get(alike) ?? 0));
     const isResent = kind === 'append-entries' && message.flight.carries.length > 0;
-    const isOfCall = isClientLeg(message.flight) && from >= 0 && to >= 0;
+    const isOfCall = isRequestOrReply(message.flight) && from >= 0 && to >= 0;
     const usualLimit = end === 'arrived' && !isResent ? MAX_SIMILAR_MESSAGES : 1;
     if (counts.get(alike)! > (isOfCall ? MAX_TIMED_ATTEMPTS : usualLimit)) wanted.delete(id);
   }
@@ -208,7 +214,7 @@ export interface Candidacy {
  * Groups the trace's vote messages into candidacies, and decides which candidacies to draw. A
  * candidacy is the chain of messages that one election timeout starts.
  */
-export function candidaciesOf(trace: Trace): Candidacy[] {
+export function candidaciesOf(trace: DiagramTrace): Candidacy[] {
   const { messages, changes, shows, timeline, keys } = trace;
   const chains = new Map<string, LoggedMessage[]>();
   for (const message of messages.values()) {

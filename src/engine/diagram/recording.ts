@@ -8,7 +8,7 @@ import { createSimulation } from '../run/create.ts';
 import type { Run } from '../scenario/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { RunLog } from './run-log.ts';
-import type { Role } from './types.ts';
+import type { ReplicaRole } from './types.ts';
 
 /** Gives access to earlier points in time of a run. */
 export interface Replay {
@@ -21,7 +21,7 @@ export interface Replay {
  * Creates a `Replay` that always simulates from the start. It suits a short run, which needs no
  * saved snapshots.
  */
-export const replayOf = (run: Run): Replay => ({
+export const replayFromStart = (run: Run): Replay => ({
   simulationAt(time) {
     const simulation = createSimulation(run);
     simulation.runUntil(time);
@@ -39,7 +39,7 @@ export type WatchedKeys = readonly (readonly Key[] | undefined)[];
 export interface ReplicaChange {
   readonly at: Micros;
   readonly slot: Slot;
-  readonly role: Role;
+  readonly role: ReplicaRole;
   readonly term: number;
   /** The replica's value for each watched key. The list is empty while the replica is down. */
   readonly held: readonly Value[];
@@ -57,7 +57,7 @@ const isSame = (a: ReplicaChange, b: ReplicaChange): boolean =>
   a.log?.entries === b.log?.entries &&
   a.held.every(({ id, mark }, at) => id === b.held[at]?.id && mark === b.held[at]?.mark);
 
-export class Recording extends RunLog {
+export class SpanRecording extends RunLog {
   readonly simulation: Simulation;
   readonly changes: ReplicaChange[] = [];
   private readonly keys: WatchedKeys;

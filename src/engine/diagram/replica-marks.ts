@@ -7,14 +7,14 @@ import type { Slot } from '../kernel/ports.ts';
 import { parentOperation } from '../model.ts';
 import type { Micros, OperationId, ReplicaLog } from '../model.ts';
 import type { ReplicaChange } from './recording.ts';
-import type { Party } from './lanes.ts';
-import type { Trace } from './trace.ts';
-import type { HeldValue, LaneRole, MarkContent } from './types.ts';
-import { shownValue } from './values.ts';
+import type { DiagramParticipant } from './lanes.ts';
+import type { DiagramTrace } from './trace.ts';
+import type { ValueMark, LaneRole, MarkContent } from './types.ts';
+import { toShownValue } from './values.ts';
 
 /** A mark that refers to its participant, because the lanes have no positions yet. */
-export type PartyMark = MarkContent & {
-  readonly party: Party;
+export type ParticipantMark = MarkContent & {
+  readonly party: DiagramParticipant;
   readonly at: Micros;
 };
 
@@ -29,19 +29,19 @@ const entryAt = ({ entries, first, length }: ReplicaLog, index: number) =>
   index < length ? entries[index - first] : undefined;
 
 export class ReplicaMarks {
-  readonly marks: PartyMark[] = [];
+  readonly marks: ParticipantMark[] = [];
   readonly states: LaneRole[] = [];
   /** The ids of the messages that caused the marks. */
   readonly causes: number[] = [];
-  private readonly trace: Trace;
-  private readonly party: Party;
+  private readonly trace: DiagramTrace;
+  private readonly party: DiagramParticipant;
   private readonly changes: readonly ReplicaChange[];
   /** The replica's values after each change, in the order of the watched keys. */
-  private readonly values = new Map<ReplicaChange, HeldValue[]>();
+  private readonly values = new Map<ReplicaChange, ValueMark[]>();
   /** The log index of each drawn write that is in the replica's log. */
   private readonly stored = new Map<OperationId, number>();
 
-  constructor(trace: Trace, party: Party) {
+  constructor(trace: DiagramTrace, party: DiagramParticipant) {
     this.trace = trace;
     this.party = party;
     this.changes = trace.changes.filter(({ slot }) => party.slots.includes(slot));
@@ -116,18 +116,18 @@ export class ReplicaMarks {
     const index = simulation.replicas[slot]!.service;
     const service = Object.keys(simulation.scenario.services)[index]!;
     const earlier = before && this.values.get(before);
-    const values = change.held.map((held, place): HeldValue => {
+    const values = change.held.map((held, place): ValueMark => {
       const key = keys[index]![place]!;
       const last = earlier?.[place];
       if (last && before!.held[place] === held) return last;
       const write = this.trace.writeOf(held.id) ?? last?.write ?? 0;
-      const value = shownValue(simulation, service, key, held);
+      const value = toShownValue(simulation, service, key, held);
       return { is: 'value', slot, service, key, version: held.id, value, write, isRepeat: false };
     });
     this.values.set(change, values);
     values.forEach((value, place) => {
       const last = earlier?.[place];
-      const isSame = (other?: HeldValue) =>
+      const isSame = (other?: ValueMark) =>
         other?.version === value.version && other.value.data === value.value.data;
       if (this.party.kind === 'service') {
         // In a lane for a whole service, mark a value only at the first replica that applies the
@@ -150,7 +150,7 @@ export class ReplicaMarks {
    * Returns true if the message that let a follower apply a log entry is not worth drawing. That
    * message matters only if a read reached the follower before the entry was applied.
    */
-  private isRoutine({ version, slot }: HeldValue, at: Micros): boolean {
+  private isRoutine({ version, slot }: ValueMark, at: Micros): boolean {
     const { requests, simulation, judge } = this.trace;
     const write = requests.find(({ id }) => id === version);
     const isEarly = (read: OperationRecord): boolean =>

@@ -2,20 +2,24 @@
 import type { OperationRecord } from '../history/history.ts';
 import { ANOMALY_OUTCOMES } from '../measure/outcomes/types.ts';
 import type { HeldVersion, Micros } from '../model.ts';
-import type { Trace } from './trace.ts';
+import type { DiagramTrace } from './trace.ts';
 import type { DiagramRequest } from './types.ts';
-import { shownValue } from './values.ts';
+import { toShownValue } from './values.ts';
 
 /**
  * Returns a write's timestamp. It is read from the replication messages, because a write that loses
  * to an earlier write is never stored.
  */
-const stampOf = ({ messages }: Trace, { id }: OperationRecord): Micros | null =>
+const stampOf = ({ messages }: DiagramTrace, { id }: OperationRecord): Micros | null =>
   [...messages.values()]
     .map(({ flight }) => (flight.payload as { readonly version?: HeldVersion }).version)
     .find((version) => version?.value?.id === id)?.stamp[0] ?? null;
 
-export function requestOf(trace: Trace, record: OperationRecord, lane: number): DiagramRequest {
+export function toDiagramRequest(
+  trace: DiagramTrace,
+  record: OperationRecord,
+  lane: number,
+): DiagramRequest {
   const { simulation, judge, requests, shows, writeOf } = trace;
   const { id, service, op, seen, outcome, invokedAt } = record;
   const missed = op.f !== 'read' && !judge.losses.has(id) && judge.writeMissedBy(record);
@@ -38,7 +42,7 @@ export function requestOf(trace: Trace, record: OperationRecord, lane: number): 
     isExplained:
       !missed ||
       (requests.some((request) => request.id === missed.id) && !judge.losses.has(missed.id)),
-    seen: seen ? shownValue(simulation, service, op.key, seen) : null,
+    seen: seen ? toShownValue(simulation, service, op.key, seen) : null,
     write: writeOf(op.f === 'read' ? (seen?.id ?? 0) : id) ?? 0,
     stamp: shows.has('stamps') ? stampOf(trace, record) : null,
     after: after?.id ?? null,

@@ -1,5 +1,5 @@
 /** A simulation observer that logs protocol events and messages, in order, for a chosen time window. */
-import { followedBy, madeBy } from '../kernel/chains.ts';
+import { receivingStepId, sendingStepId } from '../kernel/chains.ts';
 import type { Flight, RunObserver } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';
 import type { NoteRecord, Simulation } from '../simulation/simulation.ts';
@@ -38,7 +38,7 @@ type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
  * Returns true if the message reached its receiver, even if the receiver was down or overloaded and
  * rejected it.
  */
-export const reached = ({ flight: { status, death } }: LoggedMessage): boolean =>
+export const hasReachedReceiver = ({ flight: { status, death } }: LoggedMessage): boolean =>
   status === 'delivered' || death?.why === 'down' || death?.why === 'overload';
 
 /**
@@ -72,7 +72,7 @@ export class RunLog implements RunObserver {
   }
 
   sent(flight: Flight): void {
-    const causedBy = this.triggerOfStep.get(madeBy(flight)) ?? null;
+    const causedBy = this.triggerOfStep.get(sendingStepId(flight)) ?? null;
     this.messagesById.set(flight.id, {
       flight,
       sendOrder: this.nextOrder++,
@@ -142,7 +142,8 @@ export class RunLog implements RunObserver {
     if (!loggedMessage) return null;
     loggedMessage.endOrder = this.nextOrder++;
     loggedMessage.endedAt = at;
-    if (reached(loggedMessage)) this.triggerOfStep.set(followedBy(flight), flight.id);
+    if (hasReachedReceiver(loggedMessage))
+      this.triggerOfStep.set(receivingStepId(flight), flight.id);
     return loggedMessage;
   }
 }

@@ -3,7 +3,7 @@
  * spans of the run must be replayed to show them.
  */
 import type { FaultTimeline } from '../analysis/fault-timeline.ts';
-import { judgeOf } from '../analysis/judge-of.ts';
+import { createRequestJudge } from '../analysis/judge-of.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { isAnomaly } from '../measure/outcomes/judge.ts';
 import type { RequestJudge } from '../measure/outcomes/judge.ts';
@@ -12,11 +12,11 @@ import type { Micros, OperationId } from '../model.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { DiagramQuery } from './types.ts';
-import { ancestryOf } from './values.ts';
+import { createAncestorWriteLookup } from './values.ts';
 
 type TimeSpan = readonly [from: Micros, until: Micros];
 
-export interface Subject {
+export interface DiagramSubject {
   /** The requests to draw, in the order in which they were invoked. */
   readonly requests: readonly OperationRecord[];
   /** The time spans to replay, in order and without overlaps. */
@@ -63,7 +63,7 @@ function ownWriteMissedBy(simulation: Simulation, read: OperationRecord) {
       write.service === read.service &&
       write.op.key === read.op.key &&
       write.finishedAt < read.invokedAt &&
-      ancestryOf(simulation, [write])(read.seen!.id) === 0,
+      createAncestorWriteLookup(simulation, [write])(read.seen!.id) === 0,
   );
 }
 
@@ -150,15 +150,15 @@ function latestElectionSpan(simulation: Simulation, service: string): TimeSpan |
   return [Math.max((fault?.at ?? 0) - 1, end - MAX_ELECTION), end + MARGIN / 2];
 }
 
-export function subjectOf(simulation: Simulation, query: DiagramQuery): Subject {
+export function chooseDiagramSubject(simulation: Simulation, query: DiagramQuery): DiagramSubject {
   const { now, manualOperations, moments } = simulation;
-  const { judge, timeline } = judgeOf(simulation);
+  const { judge, timeline } = createRequestJudge(simulation);
   const { from, until = now, about, service, shows = [] } = query;
   const subject = (
     requests: readonly OperationRecord[],
     stretches: readonly TimeSpan[],
     ...more: string[]
-  ): Subject => ({
+  ): DiagramSubject => ({
     requests: requests.toSorted((a, b) => a.invokedIndex - b.invokedIndex),
     stretches: mergeSpans(stretches.length > 0 ? stretches : [[now, now]], now),
     shows: new Set([...shows, ...more]),

@@ -5,12 +5,12 @@
 import type { Key, Micros } from '../model.ts';
 import { flowStateOf } from '../money/flow-state.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { Recording } from './recording.ts';
+import { SpanRecording } from './recording.ts';
 import type { Replay, ReplicaChange, WatchedKeys } from './recording.ts';
 import type { LoggedMessage, LoggedNote } from './run-log.ts';
-import type { Subject } from './subject.ts';
+import type { DiagramSubject } from './subject.ts';
 import type { DiagramQuery } from './types.ts';
-import { ancestryOf } from './values.ts';
+import { createAncestorWriteLookup } from './values.ts';
 
 export interface DiagramSource {
   /**
@@ -26,7 +26,7 @@ export interface DiagramSource {
   readonly cached?: <T>(name: string, compute: () => T) => T;
 }
 
-export interface Trace extends Subject {
+export interface DiagramTrace extends DiagramSubject {
   readonly simulation: Simulation;
   readonly query: DiagramQuery;
   readonly from: Micros;
@@ -35,9 +35,9 @@ export interface Trace extends Subject {
   readonly last: Simulation;
   readonly keys: WatchedKeys;
   /**
-   * Returns the latest drawn write that a version is built on, counted from 1. See `ancestryOf`.
+   * Returns the latest drawn write that a version is built on, counted from 1. See `createAncestorWriteLookup`.
    */
-  readonly writeOf: ReturnType<typeof ancestryOf>;
+  readonly writeOf: ReturnType<typeof createAncestorWriteLookup>;
   /** The recorded messages by id, in the order in which they were sent. */
   readonly messages: ReadonlyMap<number, LoggedMessage>;
   readonly notes: readonly LoggedNote[];
@@ -50,7 +50,11 @@ export interface Trace extends Subject {
  */
 const MAX_EVENTS_PER_RECORDING = 2 ** 32;
 
-export function traceOf(source: DiagramSource, query: DiagramQuery, subject: Subject): Trace {
+export function recordTraceOfSubject(
+  source: DiagramSource,
+  query: DiagramQuery,
+  subject: DiagramSubject,
+): DiagramTrace {
   const { simulation, replay, cached = (_, compute) => compute() } = source;
   const { requests, stretches } = subject;
   const flows = simulation.flows && flowStateOf(simulation);
@@ -67,7 +71,7 @@ export function traceOf(source: DiagramSource, query: DiagramQuery, subject: Sub
       : undefined;
   });
   const recordings = stretches.map(([from, until]) => {
-    const begin = () => new Recording(replay.simulationAt(from), keys);
+    const begin = () => new SpanRecording(replay.simulationAt(from), keys);
     const entry = cached(`recording ${from} ${JSON.stringify(keys)}`, () => ({ kept: begin() }));
     if (entry.kept.simulation.now > until) entry.kept = begin();
     replay.advance(entry.kept.simulation, until);
@@ -95,7 +99,7 @@ export function traceOf(source: DiagramSource, query: DiagramQuery, subject: Sub
     until: last.now,
     last,
     keys,
-    writeOf: ancestryOf(
+    writeOf: createAncestorWriteLookup(
       simulation,
       requests.filter(({ op }) => op.f !== 'read'),
     ),

@@ -5,7 +5,7 @@
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { LossReason } from '../kernel/ports.ts';
-import type { WindowFault } from '../measure/outcomes/types.ts';
+import type { WindowFaultKind } from '../measure/outcomes/types.ts';
 import type { Key, Micros, OperationId, Reply, VersionId } from '../model.ts';
 import type { RaftNote } from '../protocol/raft/messages.ts';
 import type { ShownValue } from './values.ts';
@@ -47,12 +47,12 @@ export interface DiagramQuery {
   readonly shows?: readonly string[];
 }
 
-export type Role = 'leader' | 'candidate' | 'follower' | 'replica' | 'down';
+export type ReplicaRole = 'leader' | 'candidate' | 'follower' | 'replica' | 'down';
 
 /** A replica's role and term, from time `at` until the lane's next state. */
 export interface LaneRole {
   readonly at: Micros;
-  readonly role: Role;
+  readonly role: ReplicaRole;
   readonly term: number;
   readonly write: WriteNumber;
 }
@@ -64,7 +64,7 @@ export interface LaneRole {
 type WriteNumber = number;
 
 /** A Raft replica's state in the latest election. */
-export interface Standing {
+export interface ElectionStatus {
   readonly votedFor: string | null;
   readonly votes: number;
   readonly majority: number;
@@ -79,7 +79,7 @@ export interface DiagramLane {
   readonly id: string;
   readonly kind: 'client' | 'replica' | 'service';
   readonly states: readonly LaneRole[];
-  readonly standing?: Standing;
+  readonly standing?: ElectionStatus;
 }
 
 export interface DiagramRequest {
@@ -145,7 +145,7 @@ export interface DiagramMessage {
 
 type NoteWhy<Kind> = Extract<RaftNote, { kind: Kind; why: string }>['why'];
 
-export interface HeldValue {
+export interface ValueMark {
   readonly is: 'value';
   readonly slot: number;
   readonly service: string;
@@ -158,12 +158,12 @@ export interface HeldValue {
 }
 
 export type MarkContent =
-  | HeldValue
+  | ValueMark
   /**
    * A write is in the replica's log, but no read would return it yet. `value` is null if no replica
    * has applied the write.
    */
-  | { readonly is: 'stored'; readonly request: OperationId; readonly value: HeldValue | null }
+  | { readonly is: 'stored'; readonly request: OperationId; readonly value: ValueMark | null }
   | { readonly is: 'log'; readonly terms: readonly number[]; readonly isCut: boolean }
   | { readonly is: 'stands'; readonly term: number; readonly isPreVote: boolean }
   /**
@@ -230,7 +230,7 @@ export type MarkContent =
 export type DiagramMark = MarkContent & { readonly lane: number; readonly at: Micros };
 
 export interface DiagramFault {
-  readonly kind: WindowFault;
+  readonly kind: WindowFaultKind;
   readonly from: Micros;
   /** When the fault ended, or null if it is still active at the end of the diagram. */
   readonly until: Micros | null;

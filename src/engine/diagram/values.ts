@@ -12,7 +12,7 @@ export interface ShownValue {
   readonly display: DisplayValue | null;
 }
 
-export const shownValue = (
+export const toShownValue = (
   simulation: Simulation,
   service: string,
   key: Key,
@@ -28,7 +28,10 @@ export const shownValue = (
  * write. It returns null if the chain contains an update whose reply did not report the version
  * that it read.
  */
-export function ancestryOf(simulation: Simulation, writes: readonly OperationRecord[]) {
+export function createAncestorWriteLookup(
+  simulation: Simulation,
+  writes: readonly OperationRecord[],
+) {
   const known = new Map<VersionId, number | null>(writes.map(({ id }, at) => [id, at + 1]));
   const earliest = Math.min(...writes.map(({ invokedAt }) => invokedAt));
   return (version: VersionId): number | null => {

@@ -3,9 +3,9 @@
  * protocol reports no events, so they are derived from the state that it declares.
  */
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
-import { RaftSafety } from '../measure/raft-safety.ts';
+import { RaftSafetyChecker } from '../measure/raft-safety.ts';
 import type { Micros } from '../model.ts';
-import { Moments } from './moments.ts';
+import { ProtocolEventTimes } from './moments.ts';
 
 /**
  * How many entries at the start of a log are checked. A violation among them is also a violation of
@@ -13,10 +13,10 @@ import { Moments } from './moments.ts';
  */
 const ENTRIES_CHECKED = 200;
 
-export class DeclaredMoments extends Moments {
+export class CustomProtocolEventTimes extends ProtocolEventTimes {
   private views: readonly ReplicaView[] = [];
   /** The checker of Raft's safety properties for each service, indexed by service. */
-  private safeties: RaftSafety[] = [];
+  private safeties: RaftSafetyChecker[] = [];
   /**
    * The log that each replica last declared, indexed by replica slot. A log is a new object
    * whenever its replica's state has changed.
@@ -34,7 +34,7 @@ export class DeclaredMoments extends Moments {
     const declared = protocol.log?.(state);
     if (!declared || declared === this.logs[slot]) return;
     this.logs[slot] = declared;
-    const safety = (this.safeties[service] ??= new RaftSafety(
+    const safety = (this.safeties[service] ??= new RaftSafetyChecker(
       this.views.filter((other) => other.service === service).length,
     ));
     const { role, term, commitIndex } = protocol.facts(state);
@@ -51,8 +51,8 @@ export class DeclaredMoments extends Moments {
     if (safety.violations.length > known) this.unsafe = [...this.unsafe, now];
   }
 
-  override clone(): Moments {
-    const copy = new DeclaredMoments();
+  override clone(): ProtocolEventTimes {
+    const copy = new CustomProtocolEventTimes();
     copy.safeties = this.safeties.map((safety) => safety.clone());
     copy.logs = this.logs.slice();
     return super.clone(copy);

@@ -6,16 +6,22 @@
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
-import type { Flight, Observer, ReplicaView, Slot, InterceptAction } from '../kernel/ports.ts';
+import type {
+  Flight,
+  CloneableObserver,
+  ReplicaView,
+  Slot,
+  InterceptAction,
+} from '../kernel/ports.ts';
 import type { Micros, OperationId } from '../model.ts';
-import { logPolicyOf } from './happenings.ts';
-import type { LogEvent, Happening, LogPolicy } from './happenings.ts';
+import { eventLogRulesOf } from './happenings.ts';
+import type { EventLogLine, RunEvent, EventLogRules } from './happenings.ts';
 import type { Measurer } from '../measure/measurer.ts';
 import type { World } from '../measure/world.ts';
-import { logEndsOf, stillUndecided } from './undecided-entries.ts';
+import { logEndsOf, logsWithUncommittedEntries } from './undecided-entries.ts';
 import type { LogEnd } from './undecided-entries.ts';
 
-export const EVENT_LOG_LINES = 600;
+export const MAX_EVENT_LOG_LINES = 600;
 /** A repeat of an event joins the earlier event's log line only if the two are at most this far apart. */
 const MERGE_WINDOW: Micros = 3_000_000;
 /**
@@ -43,20 +49,20 @@ interface EventLogEntry {
   readonly slot: Slot;
   lastAt: Micros;
   repeatCount: number;
-  readonly policy: LogPolicy;
+  readonly policy: EventLogRules;
   /**
    * The ids of this entry's operations, with 0 in place of each background operation. The list is
    * empty if the user issued none of them.
    */
   readonly manualOperations: readonly OperationId[];
   /** The latest of the events that were merged into this entry. */
-  event: Happening;
+  event: RunEvent;
   /** The length of the operation history when `event` occurred. */
   historyLength: number;
   /** The operation's record, for `invoked` and `answered` events. */
   record: OperationRecord | undefined;
   listedIds: readonly number[];
-  line: LogEvent | null;
+  line: EventLogLine | null;
 }
 
 /**
@@ -72,7 +78,7 @@ interface Attached {
   readonly replicas: readonly ReplicaView[];
 }
 
-export class EventLog implements Observer {
+export class EventLog implements CloneableObserver {
   private readonly world: World;
   private attached: Attached | null = null;
   private entries: EventLogEntry[] = [];
@@ -115,8 +121,8 @@ export class EventLog implements Observer {
     const copy = new EventLog(this.world);
     this.ownerToken = {};
     // Copy only the newest entries; older ones are never shown.
-    copy.entries = this.entries.slice(-EVENT_LOG_LINES);
-    copy.packedEntryKeys = this.packedEntryKeys.slice(-EVENT_LOG_LINES);
+    copy.entries = this.entries.slice(-MAX_EVENT_LOG_LINES);
+    copy.packedEntryKeys = this.packedEntryKeys.slice(-MAX_EVENT_LOG_LINES);
     copy.entriesCreated = this.entriesCreated;
     copy.loggedViolations = this.loggedViolations;
     copy.loggedLostWrites = this.loggedLostWrites;
@@ -125,8 +131,10 @@ export class EventLog implements Observer {
     return copy;
   }
 
-  get lines(): readonly LogEvent[] {
-    return this.entries.slice(-EVENT_LOG_LINES).map((entry) => (entry.line ??= this.lineOf(entry)));
+  get lines(): readonly EventLogLine[] {
+    return this.entries
+      .slice(-MAX_EVENT_LOG_LINES)
+      .map((entry) => (entry.line ??= this.lineOf(entry)));
   }
 
   noted(now: Micros, slot: Slot, note: { readonly kind: string }): void {
@@ -141,7 +149,7 @@ export class EventLog implements Observer {
       this.entriesCreated--;
     }
     // The cast is safe: every note comes from a protocol, although the kernel's type for it is opaque.
-    this.add(now, slot, note as Happening);
+    this.add(now, slot, note as RunEvent);
     if (isAfterConvergence) this.add(now, NOWHERE, last.event);
   }
 
@@ -229,7 +237,7 @@ export class EventLog implements Observer {
    * an entry that will be overwritten.
    */
   private reportConvergence(now: Micros, logs: readonly LogEnd[]): void {
-    this.undecidedLogs = stillUndecided(logs, this.attached!.replicas);
+    this.undecidedLogs = logsWithUncommittedEntries(logs, this.attached!.replicas);
     if (this.undecidedLogs.length > 0) return;
     this.undecidedLogs = null;
     this.add(now, NOWHERE, { kind: 'reunited' });
@@ -254,8 +262,8 @@ export class EventLog implements Observer {
     }
   }
 
-  private add(now: Micros, actor: Slot, event: Happening, record?: OperationRecord): void {
-    const policy = logPolicyOf(event);
+  private add(now: Micros, actor: Slot, event: RunEvent, record?: OperationRecord): void {
+    const policy = eventLogRulesOf(event);
     const { chorus, lists } = policy;
     const slot = chorus ? NOWHERE : actor;
     const listed = chorus ? [actor] : (lists?.(event) ?? NOTHING);
@@ -294,13 +302,13 @@ export class EventLog implements Observer {
       line: null,
     });
     // Trim in batches, so that most additions copy nothing.
-    if (this.entries.length > 2 * EVENT_LOG_LINES) {
-      this.entries = this.entries.slice(-EVENT_LOG_LINES);
-      this.packedEntryKeys = this.packedEntryKeys.slice(-EVENT_LOG_LINES);
+    if (this.entries.length > 2 * MAX_EVENT_LOG_LINES) {
+      this.entries = this.entries.slice(-MAX_EVENT_LOG_LINES);
+      this.packedEntryKeys = this.packedEntryKeys.slice(-MAX_EVENT_LOG_LINES);
     }
   }
 
-  private manualIdsIn(policy: LogPolicy, event: Happening): readonly OperationId[] {
+  private manualIdsIn(policy: EventLogRules, event: RunEvent): readonly OperationId[] {
     const history = this.attached?.history;
     if (!history?.hasManualOperations || !policy.names) return NOTHING;
     const names = policy.names(event);
@@ -313,8 +321,8 @@ export class EventLog implements Observer {
   private findRepeatedEntry(
     now: Micros,
     topic: number,
-    policy: LogPolicy,
-    event: Happening,
+    policy: EventLogRules,
+    event: RunEvent,
     manualIds: readonly OperationId[],
     record: OperationRecord | undefined,
   ): EventLogEntry | null {
@@ -346,7 +354,7 @@ export class EventLog implements Observer {
    * quorum rounds normally get a line each. Under background traffic they are merged too, or they
    * would flood the log.
    */
-  private canMerge(event: Happening): boolean {
+  private canMerge(event: RunEvent): boolean {
     const { kind } = event;
     if (kind === 'gathering') return event.have > 1 || this.hasGeneratedTraffic;
     return kind !== 'committed' || this.hasGeneratedTraffic;
@@ -357,7 +365,7 @@ export class EventLog implements Observer {
     return history?.at(history.length - 1)?.byHand === false;
   }
 
-  private lineOf(entry: EventLogEntry): LogEvent {
+  private lineOf(entry: EventLogEntry): EventLogLine {
     const {
       sequenceNumber,
       firstAt,

@@ -49,19 +49,19 @@ type RunFinding =
   | { readonly kind: 'write-lost'; readonly write: LostWrite }
   | { readonly kind: 'reunited' };
 
-export type BlockNote = NakamotoNote | TendermintNote;
+export type BlockchainNote = NakamotoNote | TendermintNote;
 
-export type Happening =
+export type RunEvent =
   | RaftNote
   | CallNote
   | DynamoNote
   | PolicyNote
-  | BlockNote
+  | BlockchainNote
   | KernelFact
   | RunFinding;
 
 /** One line of the event log, which may stand for several repeats of an event. */
-export interface LogEvent {
+export interface EventLogLine {
   readonly serial: number;
   readonly first: Micros;
   readonly last: Micros;
@@ -72,7 +72,7 @@ export interface LogEvent {
    * several, which are then listed in `all`.
    */
   readonly slot: Slot;
-  readonly event: Happening;
+  readonly event: RunEvent;
   /** If this log line merges several events, the indices of all the links or replicas involved. */
   readonly all: readonly number[];
   /** The operations that this log entry mentions, as they were when it was logged. */
@@ -82,7 +82,7 @@ export interface LogEvent {
 type OwnRecord = OperationRecord | undefined;
 
 /** The rules for how one kind of event is merged and described in the event log. */
-export interface LogPolicy<H = Happening> {
+export interface EventLogRules<H = RunEvent> {
   /**
    * Decides whether to merge a repeat of this event at the same replica into the earlier log line.
    * If absent, repeats are merged. Events caused by the user's operations are never merged with
@@ -135,7 +135,7 @@ function isSimilarOperation(_a: unknown, _b: unknown, was: OwnRecord, is: OwnRec
 }
 
 const LOG_POLICIES: {
-  readonly [K in Happening['kind']]: LogPolicy<Extract<Happening, { kind: K }>>;
+  readonly [K in RunEvent['kind']]: EventLogRules<Extract<RunEvent, { kind: K }>>;
 } = {
   'became-pre-candidate': { chorus: true },
   'became-candidate': { joins: term },
@@ -226,18 +226,18 @@ const LOG_POLICIES: {
   reunited: { atOnce: true },
 };
 
-export type NumberedLogPolicy = LogPolicy & { readonly number: number };
+export type NumberedEventLogRules = EventLogRules & { readonly number: number };
 
 /** Each event kind's rules for the event log. All entries share one object shape, for fast access in V8. */
 const BY_KIND = /* @__PURE__ */ byKind();
 
-function byKind(): ReadonlyMap<string, NumberedLogPolicy> {
+function byKind(): ReadonlyMap<string, NumberedEventLogRules> {
   return new Map(
-    Object.entries(LOG_POLICIES as Record<string, LogPolicy>).map(([kind, policy], number) => {
+    Object.entries(LOG_POLICIES as Record<string, EventLogRules>).map(([kind, policy], number) => {
       const { joins, names, lists, chorus, atOnce } = policy;
-      return [kind, { joins, names, lists, chorus, atOnce, number } as NumberedLogPolicy];
+      return [kind, { joins, names, lists, chorus, atOnce, number } as NumberedEventLogRules];
     }),
   );
 }
 
-export const logPolicyOf = ({ kind }: Happening): NumberedLogPolicy => BY_KIND.get(kind)!;
+export const eventLogRulesOf = ({ kind }: RunEvent): NumberedEventLogRules => BY_KIND.get(kind)!;

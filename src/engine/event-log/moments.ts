@@ -3,7 +3,7 @@
  * are kept, because a long run has millions of events.
  */
 import { ChunkedList } from '../history/chunked-list.ts';
-import type { Observer, Slot } from '../kernel/ports.ts';
+import type { CloneableObserver, Slot } from '../kernel/ports.ts';
 import type { Micros, ReplicaId } from '../model.ts';
 
 interface Vote {
@@ -11,7 +11,7 @@ interface Vote {
   readonly to: ReplicaId;
 }
 
-export class Moments implements Observer {
+export class ProtocolEventTimes implements CloneableObserver {
   /** The distinct times at which any replica reported a protocol event, in ascending order. */
   times = new ChunkedList<Micros>();
   /** The times at which a replica became leader or stepped down, in ascending order. */
@@ -32,7 +32,7 @@ export class Moments implements Observer {
   /** The last leader that stepped down because it could not reach a majority. */
   lostMajority: { readonly at: Micros; readonly slot: Slot } | null = null;
   /** The last leader that stepped down because it saw a higher term. */
-  deposed: Moments['lostMajority'] = null;
+  deposed: ProtocolEventTimes['lostMajority'] = null;
   /**
    * The latest case of a replica voting for two candidates in one term. It is recorded here because
    * the replica itself has forgotten its first vote by then.
@@ -62,7 +62,7 @@ export class Moments implements Observer {
     this.votes = { ...this.votes, [slot]: second };
   }
 
-  clone(copy = new Moments()): Moments {
+  clone(copy = new ProtocolEventTimes()): ProtocolEventTimes {
     copy.unsafe = this.unsafe;
     copy.times = this.times.clone();
     copy.lastAt = this.lastAt;

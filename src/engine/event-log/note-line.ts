@@ -1,23 +1,23 @@
 import type { OperationRecord } from '../history/history.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { Micros, OperationId } from '../model.ts';
-import { logPolicyOf } from './happenings.ts';
-import type { LogEvent, Happening } from './happenings.ts';
+import { eventLogRulesOf } from './happenings.ts';
+import type { EventLogLine, RunEvent } from './happenings.ts';
 
 /**
  * Returns the ids of the operations that a protocol event mentions. They may include 0, which means
  * "no operation".
  */
 const operationsIn = (note: { readonly kind: string }): readonly OperationId[] =>
-  logPolicyOf(note as Happening).names?.(note as Happening) ?? [];
+  eventLogRulesOf(note as RunEvent).names?.(note as RunEvent) ?? [];
 
 /** Converts a single protocol event into a line of the event log. */
-export function lineOfNote(
+export function noteToEventLogLine(
   { time, slot, note }: { time: Micros; slot: Slot; note: { readonly kind: string } },
   recordOf: (id: OperationId) => OperationRecord | undefined,
-): LogEvent {
-  const event = note as Happening;
-  const { chorus, lists } = logPolicyOf(event);
+): EventLogLine {
+  const event = note as RunEvent;
+  const { chorus, lists } = eventLogRulesOf(event);
   const ids = new Set(operationsIn(note));
   return {
     serial: 0,

@@ -1,6 +1,6 @@
 /** Records every change of a replica's active policy rule, since the event log keeps only recent lines. */
 import { ChunkedList } from '../history/chunked-list.ts';
-import type { Observer, Slot } from '../kernel/ports.ts';
+import type { CloneableObserver, Slot } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';
 import type { PolicyNote } from '../protocol/policy/notes.ts';
 
@@ -11,7 +11,7 @@ export interface PolicyChange extends Pick<PolicyNote, 'rule'> {
   readonly seen: PolicyNote['seen'] | null;
 }
 
-export class PolicyLog implements Observer {
+export class PolicyLog implements CloneableObserver {
   private recordedChanges = new ChunkedList<PolicyChange>();
   private replicasWithActiveRule = new Set<Slot>();
 

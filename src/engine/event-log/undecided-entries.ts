@@ -20,7 +20,7 @@ export const logEndsOf = (replicas: readonly ReplicaView[]): readonly LogEnd[] =
  * Returns the logs among `ends` that still have an uncommitted entry at or before the recorded
  * index.
  */
-export const stillUndecided = (
+export const logsWithUncommittedEntries = (
   ends: readonly LogEnd[],
   replicas: readonly ReplicaView[],
 ): readonly LogEnd[] =>

@@ -1,6 +1,6 @@
-import { ByOperation } from '../history/by-operation.ts';
+import { OperationMap } from '../history/by-operation.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
-import { INITIAL } from '../model.ts';
+import { INITIAL_VERSION_ID } from '../model.ts';
 import type { Micros, ReplicaId, VersionId } from '../model.ts';
 
 /** The position that stands for the initial value, and for any version that is not in the table. */
@@ -30,7 +30,7 @@ export class VersionTable {
   /** The maximum number of replicas. A bit mask of replicas must fit in a small integer. */
   static readonly MAX_REPLICAS = 30;
   private readonly columns = newColumns();
-  private positions = new ByOperation<number>();
+  private positions = new OperationMap<number>();
   /** The number of versions that existed at the latest fault or repair. */
   private marked = 0;
 
@@ -86,7 +86,7 @@ export class VersionTable {
 
   /** Adds a version unless it is already in the table, and returns its position. */
   add(id: VersionId, now: Micros): number {
-    const known = id === INITIAL ? ROOT : this.positions.get(id);
+    const known = id === INITIAL_VERSION_ID ? ROOT : this.positions.get(id);
     if (known !== undefined) return known;
     const { columns, length } = this;
     this.positions.set(id, length);

@@ -5,11 +5,11 @@
  * The page uses this record to draw the replicas' logs.
  */
 import { ChunkedList } from '../history/chunked-list.ts';
-import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
-import { branchOf } from '../measure/branches.ts';
-import { versionsOn } from '../measure/world.ts';
+import type { CloneableObserver, ReplicaView, Slot } from '../kernel/ports.ts';
+import { branchRankOf } from '../measure/branches.ts';
+import { versionLookupFor } from '../measure/world.ts';
 import type { World } from '../measure/world.ts';
-import { CALLERS, INITIAL, clientOf } from '../model.ts';
+import { FIRST_SERVICE_CLIENT_ID, INITIAL_VERSION_ID, clientOf } from '../model.ts';
 import type {
   Input,
   Key,
@@ -25,7 +25,7 @@ import type { RaftNote } from '../protocol/raft/messages.ts';
 import { VersionTable } from './version-table.ts';
 
 /** A fault, a repair or a change of protocol, with its position among a service's writes. */
-export interface WriteMark {
+export interface FaultMark {
   readonly kind: 'cut' | 'repair' | 'crash' | 'restart' | 'switch';
   readonly at: Micros;
   /**
@@ -50,7 +50,7 @@ interface Truncation {
 
 /** The record of one service's writes since the service last changed its protocol. */
 interface ServiceWrites {
-  readonly marks: ChunkedList<WriteMark>;
+  readonly marks: ChunkedList<FaultMark>;
   readonly truncations: ChunkedList<Truncation>;
   readonly versions: VersionTable;
 }
@@ -66,7 +66,7 @@ interface ReplicaWrites {
 
 const NO_LOG: ReplicaLog = { entries: [], first: 0, length: 0 };
 
-const isOfClient = (id: VersionId): boolean => clientOf(id) < CALLERS;
+const isOfClient = (id: VersionId): boolean => clientOf(id) < FIRST_SERVICE_CLIENT_ID;
 
 const newService = (): ServiceWrites => ({
   marks: new ChunkedList(),
@@ -81,7 +81,7 @@ const newReplica = (): ReplicaWrites => ({
   latest: new Map(),
 });
 
-export class WriteRecorder implements Observer {
+export class WriteRecorder implements CloneableObserver {
   private readonly world: World;
   private views: readonly ReplicaView[] = [];
   private readonly services: ServiceWrites[];
@@ -125,7 +125,7 @@ export class WriteRecorder implements Observer {
   }
 
   /** Returns the latest marks, oldest first. Only these marks still have their logs. */
-  latestMarks(service: number): WriteMark[] {
+  latestMarks(service: number): FaultMark[] {
     const { marks } = this.services[service]!;
     const length = Math.min(marks.length, MAX_MARKS);
     return Array.from({ length }, (_, offset) => marks.at(marks.length - length + offset)!);
@@ -192,7 +192,7 @@ export class WriteRecorder implements Observer {
     this.services[service]!.marks.push({ kind: 'switch', at: now, position: 0, logs: [] });
   }
 
-  private mark(at: Micros, service: number, kind: WriteMark['kind']): void {
+  private mark(at: Micros, service: number, kind: FaultMark['kind']): void {
     const { marks, versions } = this.services[service]!;
     const own = this.world.services[service]!.slots.map((slot) => this.replicas[slot]!);
     const logs = own.map(({ log }) => log);
@@ -216,7 +216,7 @@ export class WriteRecorder implements Observer {
     if (old.entries === entries && old.length < length) return;
     // If the log has moved to another branch, compare by operation id. A forced failover replaces
     // the log with a snapshot, which lists only its operations.
-    const branch = branchOf(view);
+    const branch = branchRankOf(view);
     const retained =
       branch !== replica.branch && new Set(view.protocol.branches!.operations(view, 0));
     replica.branch = branch;
@@ -240,9 +240,9 @@ export class WriteRecorder implements Observer {
   private compareVersion(now: Micros, view: ReplicaView, key: Key): void {
     const { latest } = this.replicas[view.slot]!;
     const { versions } = this.services[view.service]!;
-    const held = versionsOn(view)(key);
-    const before = latest.get(key) ?? INITIAL;
-    const id = held?.value.id ?? INITIAL;
+    const held = versionLookupFor(view)(key);
+    const before = latest.get(key) ?? INITIAL_VERSION_ID;
+    const id = held?.value.id ?? INITIAL_VERSION_ID;
     if (id === before || !isOfClient(id)) return;
     latest.set(key, id);
     // A write that read no version counts as built on whatever the first replica to store it held

@@ -6,6 +6,6 @@ import type { OperationRecord } from './history.ts';
  * reply has no `age`. The age is subtracted from the time of the invocation, so that network delay
  * cannot make the data look fresher than it is.
  */
-export function asOf({ invokedAt, reply }: OperationRecord): Micros | undefined {
+export function dataFreshAt({ invokedAt, reply }: OperationRecord): Micros | undefined {
   return reply?.age === undefined ? undefined : invokedAt - reply.age;
 }

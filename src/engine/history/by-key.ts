@@ -4,7 +4,7 @@
  */
 import type { Key } from '../model.ts';
 
-export class ByKey<T> {
+export class ServiceKeyMap<T> {
   private readonly services = new Map<string, Map<Key, T>>();
   /** A cache of the service that was looked up last. Most runs have only one service. */
   private lastLookup: { readonly service: string; readonly keys: Map<Key, T> } | null = null;
@@ -24,8 +24,8 @@ export class ByKey<T> {
     keys.set(key, item);
   }
 
-  clone<Copy = T>(copied: (item: T) => Copy): ByKey<Copy> {
-    const copy = new ByKey<Copy>();
+  clone<Copy = T>(copied: (item: T) => Copy): ServiceKeyMap<Copy> {
+    const copy = new ServiceKeyMap<Copy>();
     for (const [service, keys] of this.services) {
       for (const [key, item] of keys) copy.set(service, key, copied(item));
     }

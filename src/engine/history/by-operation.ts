@@ -22,7 +22,7 @@ interface Tile<T> {
 const placeOf = (client: number, ordinal: number): number =>
   ((ordinal & ((1 << ORDINAL_BITS) - 1)) << CLIENT_BITS) | (client & ((1 << CLIENT_BITS) - 1));
 
-export class ByOperation<T> {
+export class OperationMap<T> {
   /**
    * The entries, in a 2D grid of tiles indexed by client id + 1 and operation number. The + 1 makes room for the
    * initial version, whose client id is -1.
@@ -56,8 +56,8 @@ export class ByOperation<T> {
     tile.items[placeOf(client, ordinal)] = item;
   }
 
-  clone(): ByOperation<T> {
-    const copy = new ByOperation<T>();
+  clone(): OperationMap<T> {
+    const copy = new OperationMap<T>();
     copy.tiles = this.tiles.map((row) => row.slice());
     this.ownerToken = {};
     return copy;

@@ -3,7 +3,7 @@ const CHUNK_BITS = 8;
 const CHUNK_SIZE = 1 << CHUNK_BITS;
 
 /** A read-only view of a `ChunkedList`, to which the owner may still append. */
-export type Growing<T> = Pick<ChunkedList<T>, 'length' | 'at' | 'items'>;
+export type ReadonlyChunkedList<T> = Pick<ChunkedList<T>, 'length' | 'at' | 'items'>;
 
 /**
  * A list that is cheap to clone, for data that is mostly appended to. The items are stored in

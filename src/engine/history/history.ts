@@ -13,7 +13,7 @@ import type {
   Reply,
   Value,
   VersionId,
-  Why,
+  OutcomeReason,
 } from '../model.ts';
 
 /**
@@ -44,7 +44,7 @@ export interface OperationRecord {
   /** The replica that the request was first sent to, as an index within its service. */
   readonly replica: number;
   readonly outcome: Outcome | null;
-  readonly why?: Why | undefined;
+  readonly why?: OutcomeReason | undefined;
   readonly finishedIndex: number;
   readonly finishedAt: Micros;
   /** The version of the key that the operation read. Set for reads and for updates, including declined ones. */
@@ -74,7 +74,7 @@ export interface HistoryEvent {
   readonly version?: VersionId | undefined;
   /** The version that a successful update read, or that a CAS expects (on its `invoke` and `ok` events). */
   readonly seen?: VersionId | undefined;
-  readonly why?: Why | undefined;
+  readonly why?: OutcomeReason | undefined;
 }
 
 /** Returns true if the operation got an answer, which includes being declined. */

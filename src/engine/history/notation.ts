@@ -8,12 +8,13 @@
  * Wraps the EDN text of a value that JSON cannot distinguish from another value, such as the
  * keyword `:a` and the string `"a"`.
  */
-export const asEdn = (text: string): unknown => ({ '#edn': text });
+export const wrapEdnText = (text: string): unknown => ({ '#edn': text });
 
 const AS_EDN = /\{"#edn":("(?:[^"\\]|\\.)*")\}/g;
 
-/** Replaces each value that `asEdn` wrapped with its EDN text, within a JSON string. */
-export const withEdnShown = (json: string): string =>
+/** Replaces each value that `wrapEdnText` wrapped with its EDN text, within a JSON string. */
+export const unwrapEdnInJson = (json: string): string =>
   json.replace(AS_EDN, (_, text: string) => JSON.parse(text) as string);
 
-export const notation = (value: unknown): string => withEdnShown(JSON.stringify(value) ?? 'null');
+export const formatHistoryValue = (value: unknown): string =>
+  unwrapEdnInJson(JSON.stringify(value) ?? 'null');

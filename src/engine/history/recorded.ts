@@ -78,7 +78,7 @@ function tableOf(value: unknown): Table | null {
  * Returns the initial value of `key`. `init` is either an object with a value for each key, or a
  * single value for all keys.
  */
-export function firstUnder(init: unknown, key: string | null): unknown {
+export function initialValueFor(init: unknown, key: string | null): unknown {
   const table = key === null ? null : tableOf(init);
   return table ? (table[key!] ?? null) : init;
 }
@@ -130,7 +130,7 @@ export function operationsOf(events: readonly RecordedEvent[]): RecordedOperatio
   return operations;
 }
 
-export function byKey<Item extends { readonly key: string | null }>(
+export function groupByKey<Item extends { readonly key: string | null }>(
   items: readonly Item[],
 ): Map<string | null, Item[]> {
   const groups = new Map<string | null, Item[]>();

@@ -5,7 +5,7 @@
  */
 import { clientOf } from '../model.ts';
 import type { ClientId, Micros, OperationId, Reply } from '../model.ts';
-import { ByOperation } from './by-operation.ts';
+import { OperationMap } from './by-operation.ts';
 import { ChunkedList } from './chunked-list.ts';
 import type { HistoryEvent, OperationRecord } from './history.ts';
 
@@ -18,7 +18,7 @@ export type HistoryListener = (event: HistoryEvent, record: OperationRecord) => 
 
 export class History {
   private operations = new ChunkedList<OperationRecord>();
-  private positions = new ByOperation<number>();
+  private positions = new OperationMap<number>();
   private manualPositions: readonly number[] = [];
   private manualClients: readonly ClientId[] = [];
   private eventCount = 0;

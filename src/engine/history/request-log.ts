@@ -1,5 +1,5 @@
 import type { ClientId, Micros, Operation, ReplicaId } from '../model.ts';
-import { ByOperation } from './by-operation.ts';
+import { OperationMap } from './by-operation.ts';
 import { ChunkedList } from './chunked-list.ts';
 
 /** A request that is not in the history, because it was skipped or is still queued. */
@@ -27,16 +27,16 @@ export class RequestLog {
    * For each operation that was queued in the waiting room before being sent, the time at which it
    * entered that queue.
    */
-  readonly queuedAt: ByOperation<Micros>;
+  readonly queuedAt: OperationMap<Micros>;
   /**
    * The operations that were sent more than once, or that repeat an earlier operation under a new
    * id.
    */
-  readonly retried: ByOperation<true>;
+  readonly retried: OperationMap<true>;
 
   constructor(original?: RequestLog) {
     this.skipped = original?.skipped.clone() ?? new ChunkedList();
-    this.queuedAt = original?.queuedAt.clone() ?? new ByOperation();
-    this.retried = original?.retried.clone() ?? new ByOperation();
+    this.queuedAt = original?.queuedAt.clone() ?? new OperationMap();
+    this.retried = original?.retried.clone() ?? new OperationMap();
   }
 }

@@ -2,27 +2,27 @@
  * Builds the messages for calls between services. A call's destination, delay and loss do not depend on other traffic,
  * so they are the same in every consistency mode.
  */
-import { STEPS, ordinalOf, parentOperation } from '../model.ts';
+import { CALL_IDS_PER_OPERATION, ordinalOf, parentOperation } from '../model.ts';
 import type { Request } from '../model.ts';
-import { attemptCause, hashText, mixHash } from './random.ts';
-import { requestTo } from './envelopes.ts';
+import { attemptCauseId, hashText, mixHash } from './random.ts';
+import { createRequestTransit } from './envelopes.ts';
 import type { Replica } from './replica.ts';
 import type { Slot } from './ports.ts';
-import type { Transit } from './transit.ts';
+import type { TransitMessage } from './transit.ts';
 
 /**
  * A function that builds the message for one attempt of a call to another service. `attempt` counts
  * from 0, and `era` is the caller's Raft term.
  */
-export type Calls = (
+export type CallBuilder = (
   from: Replica,
   service: string,
   request: Request,
   attempt: number,
   era: number,
-) => Transit;
-/** Creates a `Calls` function for one kernel, given all of that kernel's replicas. */
-export type CallsFor = (all: readonly Replica[]) => Calls;
+) => TransitMessage;
+/** Creates a `CallBuilder` function for one kernel, given all of that kernel's replicas. */
+export type CallBuilderFactory = (all: readonly Replica[]) => CallBuilder;
 
 const CALL = hashText('call');
 
@@ -30,14 +30,17 @@ const CALL = hashText('call');
  * Returns a factory for the function that builds requests from one service to another.
  * `replicasFrom` lists the called service's replicas, in the order in which the caller tries them.
  */
-export const callsBy =
-  (replicasFrom: (from: Slot, service: string) => readonly Slot[]): CallsFor =>
+export const createCallBuilderFactory =
+  (replicasFrom: (from: Slot, service: string) => readonly Slot[]): CallBuilderFactory =>
   (all) =>
   (from, service, request, attempt, era) => {
     const replicas = replicasFrom(from.slot, service);
     const to = all[replicas[attempt % replicas.length]!]!;
     const parent = parentOperation(request.id);
-    const index = mixHash(mixHash(mixHash(CALL, ordinalOf(request.id) % STEPS), era), attempt);
-    const reason = { cause: attemptCause(parent, 0), depth: 0, index };
-    return requestTo(to, from.slot, request, reason, from.gate);
+    const index = mixHash(
+      mixHash(mixHash(CALL, ordinalOf(request.id) % CALL_IDS_PER_OPERATION), era),
+      attempt,
+    );
+    const reason = { cause: attemptCauseId(parent, 0), depth: 0, index };
+    return createRequestTransit(to, from.slot, request, reason, from.gate);
   };

@@ -6,16 +6,16 @@
 import type { OperationId } from '../model.ts';
 import { hashText, mixHash } from './random.ts';
 import type { Endpoint, Flight, Slot } from './ports.ts';
-import type { Transit } from './transit.ts';
+import type { TransitMessage } from './transit.ts';
 
 /** Builds the id of one step, which is one replica's handling of one input. The id is unique within the run. */
 const stepId = (at: Endpoint, cause: number, depth: number, index: number): string =>
   `${at} ${cause} ${depth} ${index}`;
 
 /** Returns the id of the step (a replica's handling of one input) that sent this message. */
-export function madeBy(flight: Flight): string {
-  // Every `Flight` that the kernel creates is a `Transit`.
-  const { from, reason } = flight as Transit;
+export function sendingStepId(flight: Flight): string {
+  // Every `Flight` that the kernel creates is a `TransitMessage`.
+  const { from, reason } = flight as TransitMessage;
   const { cause, depth, index } = reason;
   return stepId(from, cause, depth, index);
 }
@@ -24,8 +24,8 @@ export function madeBy(flight: Flight): string {
  * Returns the id of the step (a replica's handling of one input) that this message triggers at its
  * receiver.
  */
-export function followedBy(flight: Flight): string {
-  const { from, to, cause, depth, index, classIndex, status } = flight as Transit;
+export function receivingStepId(flight: Flight): string {
+  const { from, to, cause, depth, index, classIndex, status } = flight as TransitMessage;
   const stepIndex = status === 'died' ? index : mixHash(mixHash(index, from), classIndex);
   return stepId(to, cause, depth + 1, stepIndex);
 }
@@ -42,7 +42,7 @@ const BOOT = 'boot';
  * Decodes a message's `cause` id into the origin of its causal chain: a client request, a timer or a replica's boot.
  * The id stores only a hash of a timer's name, so `timers` lists the possible names.
  */
-export function beginningOf(
+export function decodeChainOrigin(
   cause: number,
   timers: readonly string[],
   slots: number,

@@ -1,6 +1,6 @@
-import { unboxed, SECOND } from '../model.ts';
+import { asSmallInteger, SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
-import type { Core } from './core.ts';
+import type { KernelCore } from './core.ts';
 import type { Replica } from './replica.ts';
 import type { HostSpec } from './spec.ts';
 
@@ -11,7 +11,7 @@ type ClockOwner = Pick<Replica, 'host' | 'clockOffset'>;
  * skew and drift.
  */
 export class Clocks {
-  private readonly core: Core;
+  private readonly core: KernelCore;
   private readonly hosts: readonly HostSpec[];
   /**
    * True if no host starts with a clock offset or drift, in which case the drift calculations are
@@ -19,7 +19,7 @@ export class Clocks {
    */
   private readonly hasNoSkew: boolean;
 
-  constructor(core: Core, hosts: readonly HostSpec[]) {
+  constructor(core: KernelCore, hosts: readonly HostSpec[]) {
     this.core = core;
     this.hosts = hosts;
     this.hasNoSkew = hosts.every(({ clockOffset, clockDrift }) => !clockOffset && !clockDrift);
@@ -27,7 +27,7 @@ export class Clocks {
 
   wallClock(replica: ClockOwner): Micros {
     const gained = this.hasNoSkew ? 0 : this.accumulatedDrift(replica);
-    return unboxed(this.core.now + replica.clockOffset + gained);
+    return asSmallInteger(this.core.now + replica.clockOffset + gained);
   }
 
   /**
@@ -36,7 +36,7 @@ export class Clocks {
    */
   monotonicClock(replica: ClockOwner): Micros {
     if (this.hasNoSkew) return this.core.now;
-    return unboxed(
+    return asSmallInteger(
       this.core.now + this.hosts[replica.host]!.clockOffset + this.accumulatedDrift(replica),
     );
   }

@@ -5,15 +5,15 @@ import type { ObserversByHook } from './observers.ts';
 import type { KeyedRandom } from './random.ts';
 import { EventQueue } from './event-queue.ts';
 import type { Flight, RunObserver, Slot } from './ports.ts';
-import type { Trace } from './trace.ts';
-import type { Transit } from './transit.ts';
+import type { TraceHasher } from './trace.ts';
+import type { TransitMessage } from './transit.ts';
 
 /**
  * The numeric code of each kind of event. The event queue stores an event as one integer, with this
  * code in the low bits and the index of the event's subject (such as a message, a timer or a host)
  * in the other bits.
  */
-export const EVENT = {
+export const EVENT_KINDS = {
   transit: 0,
   timer: 1,
   sync: 2,
@@ -31,12 +31,12 @@ export const eventIndexOf = (value: number): number => value >> KIND_BITS;
  * The state that all parts of the kernel share: the simulated time, the event queue, the random
  * source, the trace hash and the observers.
  */
-export class Core {
+export class KernelCore {
   readonly draws: KeyedRandom;
   observers: readonly RunObserver[];
   subscribers: ObserversByHook;
   readonly queue: EventQueue;
-  readonly trace: Trace;
+  readonly trace: TraceHasher;
   now: Micros = 0;
   /** The number of events processed so far. */
   processed = 0;
@@ -44,8 +44,8 @@ export class Core {
   constructor(
     draws: KeyedRandom,
     observers: readonly RunObserver[],
-    trace: Trace,
-    original?: Core,
+    trace: TraceHasher,
+    original?: KernelCore,
   ) {
     this.draws = draws;
     this.observers = observers;
@@ -73,7 +73,7 @@ export class Core {
   }
 
   /** Counts the delivery or loss of a message and adds it to the trace hash. */
-  ended(kind: number, transit: Transit, numbers: readonly number[] | null): void {
+  ended(kind: number, transit: TransitMessage, numbers: readonly number[] | null): void {
     this.processed++;
     this.trace.message(this.now, kind, transit, numbers);
   }
@@ -120,7 +120,7 @@ export class Core {
     observers: readonly RunObserver[] = this.observers.flatMap(
       (observer) => observer.clone?.() ?? (observer.isShared ? observer : []),
     ),
-  ): Core {
-    return new Core(this.draws, observers, this.trace.clone(), this);
+  ): KernelCore {
+    return new KernelCore(this.draws, observers, this.trace.clone(), this);
   }
 }

@@ -3,7 +3,7 @@ import { uniformInteger } from './random.ts';
 import { ln, power } from './exact-math.ts';
 
 /** A latency distribution, structurally identical to a scenario's latency type. */
-export type Delay =
+export type DelayDistribution =
   | { readonly kind: 'constant'; readonly micros: Micros }
   | { readonly kind: 'uniform'; readonly min: Micros; readonly max: Micros }
   /** `min` plus an exponentially distributed delay with mean `mean`. */
@@ -12,7 +12,7 @@ export type Delay =
   | { readonly kind: 'pareto'; readonly scale: Micros; readonly alpha: number }
   | {
       readonly kind: 'mixture';
-      readonly parts: readonly { readonly weight: number; readonly of: Delay }[];
+      readonly parts: readonly { readonly weight: number; readonly of: DelayDistribution }[];
     };
 
 /** Heavy-tailed samples are capped at one hour, which is effectively forever. */
@@ -20,7 +20,7 @@ const DELAY_MAX: Micros = 3_600_000_000;
 const roundAndCap = (micros: number): Micros => Math.min(Math.round(micros), DELAY_MAX);
 
 /** Maps a uniform draw in [0, 1) to a delay. Monotonic in `draw` (within each part of a mixture). */
-export function sampleDelay(delay: Delay, draw: number): Micros {
+export function sampleDelay(delay: DelayDistribution, draw: number): Micros {
   return delay.kind === 'uniform'
     ? uniformInteger(delay.min, delay.max, draw)
     : sampleOther(delay, draw);
@@ -30,7 +30,7 @@ export function sampleDelay(delay: Delay, draw: number): Micros {
  * Samples any distribution except the uniform one. It is separate so that `sampleDelay`, which
  * handles the common uniform case, stays small enough to inline.
  */
-function sampleOther(delay: Exclude<Delay, { kind: 'uniform' }>, draw: number): Micros {
+function sampleOther(delay: Exclude<DelayDistribution, { kind: 'uniform' }>, draw: number): Micros {
   switch (delay.kind) {
     case 'constant':
       return delay.micros;
@@ -45,7 +45,7 @@ function sampleOther(delay: Exclude<Delay, { kind: 'uniform' }>, draw: number): 
 
 /** Samples a weighted mixture. `draw` is used twice: to pick a part and then, rescaled, to sample it. */
 function sampleMixture(
-  parts: readonly { readonly weight: number; readonly of: Delay }[],
+  parts: readonly { readonly weight: number; readonly of: DelayDistribution }[],
   draw: number,
 ): Micros {
   let left = draw * parts.reduce((sum, part) => sum + part.weight, 0);
@@ -63,7 +63,7 @@ function sampleMixture(
  * Returns the typical delay of a distribution, which routing uses as a link's cost. This is the
  * mean, or the median if the mean is infinite.
  */
-export function expected(delay: Delay): Micros {
+export function expectedDelay(delay: DelayDistribution): Micros {
   switch (delay.kind) {
     case 'constant':
       return delay.micros;
@@ -78,5 +78,5 @@ export function expected(delay: Delay): Micros {
     case 'mixture':
   }
   const weight = delay.parts.reduce((sum, part) => sum + part.weight, 0);
-  return delay.parts.reduce((sum, part) => sum + part.weight * expected(part.of), 0) / weight;
+  return delay.parts.reduce((sum, part) => sum + part.weight * expectedDelay(part.of), 0) / weight;
 }

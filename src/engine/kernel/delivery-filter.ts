@@ -3,12 +3,12 @@
  * Simplification: a paused host has a single bounded buffer, not one per connection.
  */
 import type { Micros } from '../model.ts';
-import type { Core } from './core.ts';
+import type { KernelCore } from './core.ts';
 import type { Transport } from './transport.ts';
 import { HostPairFaults } from './pairs.ts';
 import type { HostPair } from './pairs.ts';
 import type { Replica } from './replica.ts';
-import { Transit } from './transit.ts';
+import { TransitMessage } from './transit.ts';
 
 /**
  * The maximum number of inputs that can be queued for a paused host. For scale, a minute of
@@ -25,24 +25,24 @@ export interface DueTimer {
   readonly deadline: Micros;
 }
 /** The messages and timers that a paused host processes on resume, in order. */
-export type Backlog = readonly (Transit | DueTimer)[];
+export type PausedHostBacklog = readonly (TransitMessage | DueTimer)[];
 
 export class DeliveryFilter {
   readonly pairs: HostPairFaults;
-  private readonly core: Core;
+  private readonly core: KernelCore;
   private readonly transport: Transport;
   /** Messages queued by a `hold` fault between two hosts, in arrival order. */
-  private held: Transit[];
-  private readonly pausedBacklogs: (Transit | DueTimer)[][];
+  private held: TransitMessage[];
+  private readonly pausedBacklogs: (TransitMessage | DueTimer)[][];
 
-  constructor(core: Core, transport: Transport, hosts: number, original?: DeliveryFilter) {
+  constructor(core: KernelCore, transport: Transport, hosts: number, original?: DeliveryFilter) {
     this.core = core;
     this.transport = transport;
     this.pairs = original?.pairs.clone() ?? new HostPairFaults(hosts);
     this.held = original?.held.map((transit) => transit.clone()) ?? [];
     this.pausedBacklogs =
       original?.pausedBacklogs.map((backlog) =>
-        backlog.map((item) => (item instanceof Transit ? item.clone() : item)),
+        backlog.map((item) => (item instanceof TransitMessage ? item.clone() : item)),
       ) ?? Array.from({ length: hosts }, () => []);
   }
 
@@ -51,7 +51,7 @@ export class DeliveryFilter {
    * message, as the active fault requires, and returns false. `from` is the index of the sending
    * host, or -1 to ignore faults between pairs of hosts.
    */
-  admits(transit: Transit, from: number, replica: Replica): boolean {
+  admits(transit: TransitMessage, from: number, replica: Replica): boolean {
     const { pairs } = this;
     if (from >= 0 && pairs.any) {
       if (pairs.has('block', from, replica.host)) {
@@ -74,7 +74,7 @@ export class DeliveryFilter {
   }
 
   /** Removes and returns the messages that are no longer held, in arrival order. */
-  release(hostOf: (transit: Transit) => HostPair): readonly Transit[] {
+  release(hostOf: (transit: TransitMessage) => HostPair): readonly TransitMessage[] {
     if (this.held.length === 0) return this.held;
     const free = this.held.filter((transit) => !this.pairs.has('hold', ...hostOf(transit)));
     if (free.length > 0) this.held = this.held.filter((transit) => !free.includes(transit));
@@ -82,33 +82,36 @@ export class DeliveryFilter {
   }
 
   /** Takes a message out of the waiting queues, because the user has chosen to drop or hold that message. */
-  withdraw(transit: Transit): void {
+  withdraw(transit: TransitMessage): void {
     for (const list of [this.held, ...this.pausedBacklogs]) {
       const place = list.indexOf(transit);
       if (place >= 0) list.splice(place, 1);
     }
   }
 
-  drain(host: number): Backlog {
+  drain(host: number): PausedHostBacklog {
     return this.pausedBacklogs[host]!.splice(0);
   }
 
   waitingAt(host: number): number {
-    return this.pausedBacklogs[host]!.reduce((n, item) => n + (item instanceof Transit ? 1 : 0), 0);
+    return this.pausedBacklogs[host]!.reduce(
+      (n, item) => n + (item instanceof TransitMessage ? 1 : 0),
+      0,
+    );
   }
 
-  get waiting(): readonly Transit[] {
+  get waiting(): readonly TransitMessage[] {
     const queued = this.pausedBacklogs.flatMap((backlog) =>
-      backlog.filter((item): item is Transit => item instanceof Transit),
+      backlog.filter((item): item is TransitMessage => item instanceof TransitMessage),
     );
     return queued.length === 0 ? this.held : [...this.held, ...queued];
   }
 
-  clone(core: Core, transport: Transport): DeliveryFilter {
+  clone(core: KernelCore, transport: Transport): DeliveryFilter {
     return new DeliveryFilter(core, transport, this.pausedBacklogs.length, this);
   }
 
-  private queue(transit: Transit, host: number): void {
+  private queue(transit: TransitMessage, host: number): void {
     if (this.pausedBacklogs[host]!.length >= BACKLOG_MAX) this.drop(transit, 'overload');
     else {
       this.wait(transit, 'paused');
@@ -116,14 +119,14 @@ export class DeliveryFilter {
     }
   }
 
-  private wait(transit: Transit, why: 'held' | 'paused'): void {
+  private wait(transit: TransitMessage, why: 'held' | 'paused'): void {
     transit.status = 'waiting';
     for (const observer of this.core.subscribers.waiting) {
       observer.waiting(this.core.now, transit, why);
     }
   }
 
-  private drop(transit: Transit, why: 'block' | 'overload'): void {
+  private drop(transit: TransitMessage, why: 'block' | 'overload'): void {
     this.transport.die(transit, { at: this.core.now, why, fibre: -1, where: -1 });
   }
 }

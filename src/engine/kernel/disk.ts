@@ -4,16 +4,16 @@
  */
 import type { Micros } from '../model.ts';
 import { sampleDelay } from './delay.ts';
-import type { Delay } from './delay.ts';
-import { purpose } from './random.ts';
+import type { DelayDistribution } from './delay.ts';
+import { randomPurpose } from './random.ts';
 import type { KeyedRandom } from './random.ts';
 import type { Replica } from './replica.ts';
 
-const DISK = purpose('disk');
+const DISK = randomPurpose('disk');
 
 export class Disk {
   private readonly host: number;
-  private readonly syncLatency: Delay | null;
+  private readonly syncLatency: DelayDistribution | null;
   private readonly isInstant: boolean;
   private syncEndsAt: Micros = Infinity;
   private syncCount = 0;
@@ -25,7 +25,7 @@ export class Disk {
    */
   private recordsInSync: number[] = [];
 
-  constructor(host: number, syncLatency: Delay | null) {
+  constructor(host: number, syncLatency: DelayDistribution | null) {
     this.host = host;
     this.syncLatency = syncLatency;
     this.isInstant =

@@ -6,29 +6,29 @@ import type {
   MessageClass,
   Micros,
   OperationId,
-  Out,
+  StepEffects,
   ProtocolTypes,
   ReplicaId,
   Reply,
   Request,
 } from '../model.ts';
-import type { Calls } from './calls.ts';
-import { answerTo, messageTo } from './envelopes.ts';
+import type { CallBuilder } from './calls.ts';
+import { createReplyTransit, createProtocolTransit } from './envelopes.ts';
 import type { Replica } from './replica.ts';
-import { Transit } from './transit.ts';
-import type { Reason } from './transit.ts';
+import { TransitMessage } from './transit.ts';
+import type { CausalContext } from './transit.ts';
 
 /** An event that a protocol reports to explain what it did, such as starting an election. */
 export type Note = ProtocolTypes['Note'];
 
-/** The services that `Effects` needs from a replica's host: timers and the disk. */
+/** The services that `EffectCollector` needs from a replica's host: timers and the disk. */
 export interface HostPort {
   setTimer(
     replica: Replica,
     name: string,
     min: Micros,
     max: Micros,
-    reason: Reason,
+    reason: CausalContext,
     mean?: Micros,
   ): void;
   cancelTimer(replica: Replica, name: string): void;
@@ -41,22 +41,22 @@ export interface HostPort {
  */
 const AFTER_SYNC = 2 ** 16;
 
-export class Effects implements Out<ProtocolTypes> {
+export class EffectCollector implements StepEffects<ProtocolTypes> {
   /**
    * The messages and notes of the current step. The array is reused between steps, so only its
    * first `bufferedCount` items are valid.
    */
-  readonly buffer: (Transit | Note)[] = [];
+  readonly buffer: (TransitMessage | Note)[] = [];
   bufferedCount = 0;
   private readonly host: HostPort;
   /**
    * Builds the messages for calls between services. It is undefined if this build of the engine
    * does not support such calls.
    */
-  private readonly calls: Calls | undefined;
+  private readonly calls: CallBuilder | undefined;
   private readonly recordsNotes: boolean;
   private replica: Replica | null = null;
-  private reason: Reason = { cause: 0, depth: 0, index: 0 };
+  private reason: CausalContext = { cause: 0, depth: 0, index: 0 };
   private firstOrdinal = 0;
   /**
    * A bit mask of the replicas that were sent a message during the current step. Replica i uses bit
@@ -64,7 +64,7 @@ export class Effects implements Out<ProtocolTypes> {
    */
   private recipientMask = 0;
 
-  constructor(host: HostPort, recordsNotes: boolean, calls: Calls | undefined) {
+  constructor(host: HostPort, recordsNotes: boolean, calls: CallBuilder | undefined) {
     this.host = host;
     this.calls = calls;
     this.recordsNotes = recordsNotes;
@@ -73,7 +73,7 @@ export class Effects implements Out<ProtocolTypes> {
   /**
    * Starts collecting the effects of one input to `replica`. `afterSync` is true if that input is a finished disk sync.
    */
-  begin(replica: Replica, reason: Reason, afterSync: boolean): void {
+  begin(replica: Replica, reason: CausalContext, afterSync: boolean): void {
     this.bufferedCount = 0;
     this.recipientMask = 0;
     this.replica = replica;
@@ -88,7 +88,7 @@ export class Effects implements Out<ProtocolTypes> {
     const ordinal = this.markRecipient(slot)
       ? this.nextOrdinal(slot, messageClass)
       : this.firstOrdinal;
-    this.buffer[this.bufferedCount++] = messageTo(
+    this.buffer[this.bufferedCount++] = createProtocolTransit(
       to,
       replica,
       message,
@@ -112,7 +112,13 @@ export class Effects implements Out<ProtocolTypes> {
     if (requester === undefined) return;
     replica.open.delete(id);
     if (requester >= 0) this.markRecipient(requester);
-    this.buffer[this.bufferedCount++] = answerTo(requester, replica, id, reply, this.reason);
+    this.buffer[this.bufferedCount++] = createReplyTransit(
+      requester,
+      replica,
+      id,
+      reply,
+      this.reason,
+    );
   }
 
   persist(record: ProtocolTypes['Record'], wait = true): void {
@@ -156,7 +162,11 @@ export class Effects implements Out<ProtocolTypes> {
     let count = this.firstOrdinal;
     for (let i = 0; i < this.bufferedCount; i++) {
       const effect = this.buffer[i]!;
-      if (effect instanceof Transit && effect.to === to && effect.messageClass === messageClass) {
+      if (
+        effect instanceof TransitMessage &&
+        effect.to === to &&
+        effect.messageClass === messageClass
+      ) {
         count++;
       }
     }

@@ -1,5 +1,5 @@
 /**
- * Functions that wrap a payload (a protocol message, a request or a reply) in a `Transit`, the
+ * Functions that wrap a payload (a protocol message, a request or a reply) in a `TransitMessage`, the
  * kernel's record of a message on the network.
  */
 
@@ -15,8 +15,8 @@ import type {
 import { mixHash } from './random.ts';
 import type { Endpoint, Flight, ReplicaView } from './ports.ts';
 import type { Replica } from './replica.ts';
-import { Transit } from './transit.ts';
-import type { Reason } from './transit.ts';
+import { TransitMessage } from './transit.ts';
+import type { CausalContext } from './transit.ts';
 
 export interface ReplyMessage {
   readonly id: OperationId;
@@ -26,16 +26,16 @@ export interface ReplyMessage {
 const NO_VERSIONS: readonly number[] = [];
 
 /** Builds a protocol message. `ordinal` distinguishes messages with the same cause, receiver and class. */
-export function messageTo(
+export function createProtocolTransit(
   to: ReplicaId,
   replica: Replica,
   message: ProtocolTypes['Message'],
   messageClass: MessageClass,
-  reason: Reason,
+  reason: CausalContext,
   ordinal: number,
-): Transit {
+): TransitMessage {
   const { protocol, slot } = replica;
-  return new Transit(
+  return new TransitMessage(
     replica.service,
     slot,
     replica.slotOf(to),
@@ -51,14 +51,14 @@ export function messageTo(
 }
 
 /** Builds a request message. It is not sent until the sender's journal is synced up to position `after`. */
-export function requestTo(
+export function createRequestTransit(
   to: Replica,
   from: Endpoint,
   request: Request,
-  reason: Reason,
+  reason: CausalContext,
   after: number,
-): Transit {
-  return new Transit(
+): TransitMessage {
+  return new TransitMessage(
     to.service,
     from,
     to.slot,
@@ -74,14 +74,14 @@ export function requestTo(
 }
 
 /** Builds the message that carries `reply` from `replica` back to the sender of a request. */
-export function answerTo(
+export function createReplyTransit(
   to: Endpoint,
   replica: Replica,
   id: OperationId,
   reply: Reply,
-  reason: Reason,
-): Transit {
-  return new Transit(
+  reason: CausalContext,
+): TransitMessage {
+  return new TransitMessage(
     replica.service,
     replica.slot,
     to,
@@ -99,7 +99,7 @@ export function answerTo(
 /**
  * Returns true if the message is a request or a reply, and not a protocol message between replicas.
  */
-export const isClientLeg = ({ kind }: Pick<Flight, 'kind'>): boolean =>
+export const isRequestOrReply = ({ kind }: Pick<Flight, 'kind'>): boolean =>
   kind === 'request' || kind === 'reply';
 
 /**

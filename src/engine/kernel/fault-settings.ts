@@ -1,8 +1,8 @@
 /** Helpers for the interventions that change a setting or toggle a fault between two hosts. */
-import type { Core } from './core.ts';
+import type { KernelCore } from './core.ts';
 import type { HostPair, HostPairFaults } from './pairs.ts';
 import type { ResolvedIntervention } from './spec.ts';
-import { TRACED } from './trace.ts';
+import { TRACE_EVENT_CODES } from './trace.ts';
 
 export type SetIntervention = Extract<ResolvedIntervention, { kind: 'set' }>;
 
@@ -14,8 +14,8 @@ const SETTINGS: readonly SetIntervention['what'][] = ['loss', 'extra', 'disk', '
 const MILLION = 1_000_000;
 
 /** Adds a `set` intervention to the run's trace hash. */
-export function traceSetting(core: Core, { what, index, value }: SetIntervention): void {
-  core.traced(TRACED.set, index);
+export function traceSetting(core: KernelCore, { what, index, value }: SetIntervention): void {
+  core.traced(TRACE_EVENT_CODES.set, index);
   core.trace.integer(SETTINGS.indexOf(what));
   // The trace hashes only integers, so scale up the value, which may be a fraction.
   core.trace.whole(Math.round(value * MILLION));
@@ -23,12 +23,12 @@ export function traceSetting(core: Core, { what, index, value }: SetIntervention
 
 /** Starts or ends a fault between two hosts, and notifies the observers if anything changed. */
 export function setPairFault(
-  core: Core,
+  core: KernelCore,
   faults: HostPairFaults,
   kind: 'block' | 'unblock' | 'hold' | 'release',
   pair: HostPair,
 ): void {
-  core.traced(TRACED[kind], pair[0]);
+  core.traced(TRACE_EVENT_CODES[kind], pair[0]);
   core.trace.integer(pair[1]);
   const fault = kind === 'block' || kind === 'unblock' ? 'block' : 'hold';
   const on = kind === 'block' || kind === 'hold';

@@ -5,12 +5,12 @@
  * votes bypass the queue. Unlike a real server, the host processes only one input at a time.
  */
 import type { Micros } from '../model.ts';
-import { workAt } from './offered-work.ts';
+import { offeredWorkAt } from './offered-work.ts';
 import type { OfferedWork, WorkKind } from './offered-work.ts';
-import type { Transit } from './transit.ts';
+import type { TransitMessage } from './transit.ts';
 
 interface QueuedInput {
-  readonly transit: Transit;
+  readonly transit: TransitMessage;
   readonly serviceTime: Micros;
   readonly isRequest: boolean;
 }
@@ -19,12 +19,12 @@ interface QueuedInput {
  * How many client requests a host has rejected because its queue was full, and when it last
  * rejected a request.
  */
-export interface Rejections {
+export interface QueueRejections {
   readonly count: number;
   readonly lastAt: Micros;
 }
 
-export const NO_REJECTIONS: Rejections = { count: 0, lastAt: 0 };
+export const NO_REJECTIONS: QueueRejections = { count: 0, lastAt: 0 };
 
 /** The limit on all queued inputs when the configured limit (`capacity`) applies only to client requests. */
 const INPUTS_MAX = 10_000;
@@ -55,8 +55,8 @@ export class HostQueue {
    * Enqueues an input. Returns its finish time if processing starts now, Infinity if it must wait, or null if the queue
    * is full.
    */
-  offer(now: Micros, transit: Transit, serviceTime: Micros, kind: WorkKind): Micros | null {
-    this.offered = workAt(now, this.offered);
+  offer(now: Micros, transit: TransitMessage, serviceTime: Micros, kind: WorkKind): Micros | null {
+    this.offered = offeredWorkAt(now, this.offered);
     this.offered[kind] += serviceTime;
     const isRequest = kind === 'reads' || kind === 'writes';
     const { length } = this.waiting;
@@ -77,14 +77,14 @@ export class HostQueue {
    * Dequeues the input whose processing finishes at `now`, and returns it with `nextAt`, the time
    * at which the next input will finish. Returns null if no input finishes at `now`.
    */
-  finishCurrent(now: Micros): { readonly done: Transit; readonly nextAt: Micros } | null {
+  finishCurrent(now: Micros): { readonly done: TransitMessage; readonly nextAt: Micros } | null {
     const [first] = this.waiting;
     if (this.busyUntil !== now || !first) return null;
     this.waiting.shift();
     return { done: first.transit, nextAt: this.startNext(now) };
   }
 
-  clear(): readonly Transit[] {
+  clear(): readonly TransitMessage[] {
     const transits = this.waiting.map(({ transit }) => transit);
     this.waiting = [];
     this.waitingRequestCount = 0;

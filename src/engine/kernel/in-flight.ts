@@ -1,6 +1,6 @@
 import type { Micros } from '../model.ts';
 import type { Flight } from './ports.ts';
-import type { Transit } from './transit.ts';
+import type { TransitMessage } from './transit.ts';
 
 /**
  * How long a lost message is remembered. It can be short, because the map shows a lost message only
@@ -10,18 +10,18 @@ const LOSS_RETENTION_MICROS: Micros = 2_000_000;
 const LOSSES_PER_BATCH = 256;
 
 /** The messages that are on the network, and those that were lost recently. */
-export class InFlight {
+export class InFlightMessages {
   /**
    * The messages in flight, as a sparse array. Queued events refer to a message by its index here,
    * so a lost or delivered message stays in the array until no queued event refers to it.
    */
-  places: (Transit | undefined)[] = [];
+  places: (TransitMessage | undefined)[] = [];
   private freeIndexes: number[] = [];
   /** The newest batch of lost messages. Full batches move to `lossBatches` and never change, so clones share them. */
-  private recentLosses: Transit[] = [];
-  private lossBatches: readonly (readonly Transit[])[] = [];
+  private recentLosses: TransitMessage[] = [];
+  private lossBatches: readonly (readonly TransitMessage[])[] = [];
 
-  add(transit: Transit): number {
+  add(transit: TransitMessage): number {
     const place = this.freeIndexes.pop() ?? this.places.length;
     this.places[place] = transit;
     return place;
@@ -32,7 +32,7 @@ export class InFlight {
     this.freeIndexes.push(place);
   }
 
-  died(transit: Transit, now: Micros): void {
+  died(transit: TransitMessage, now: Micros): void {
     this.recentLosses.push(transit);
     if (this.recentLosses.length < LOSSES_PER_BATCH) return;
     const remembered = this.lossBatches.filter(
@@ -43,8 +43,8 @@ export class InFlight {
   }
 
   /** Lists, in send order, the messages that are in flight, are waiting, or were lost in the last `recent` µs. */
-  list(now: Micros, recent: Micros, waiting: readonly Transit[]): readonly Flight[] {
-    const flights: Transit[] = [...waiting];
+  list(now: Micros, recent: Micros, waiting: readonly TransitMessage[]): readonly Flight[] {
+    const flights: TransitMessage[] = [...waiting];
     for (const transit of this.places) if (transit?.status === 'flying') flights.push(transit);
     const since = now - recent;
     for (const batch of [...this.lossBatches, this.recentLosses]) {
@@ -55,8 +55,8 @@ export class InFlight {
     return flights.sort((a, b) => a.id - b.id);
   }
 
-  clone(): InFlight {
-    const copy = new InFlight();
+  clone(): InFlightMessages {
+    const copy = new InFlightMessages();
     copy.places = this.places.map((transit) => transit?.clone());
     copy.freeIndexes = this.freeIndexes.slice();
     copy.recentLosses = this.recentLosses.slice();

@@ -16,42 +16,42 @@
  * the first copy to arrive is delivered.
  */
 import type { Micros } from '../model.ts';
-import type { Core } from './core.ts';
+import type { KernelCore } from './core.ts';
 import { mixHash } from './random.ts';
 import type { DeliveryFilter } from './delivery-filter.ts';
 import { isRelayed } from './envelopes.ts';
 import type { Transport } from './transport.ts';
-import type { ClientOut, ClientPort, Flight, Leg } from './ports.ts';
+import type { ClientActions, ClientPort, Flight, RouteLeg } from './ports.ts';
 import type { Replica } from './replica.ts';
-import type { Replicas } from './replicas.ts';
+import type { ReplicaRunner } from './replicas.ts';
 import type {
   KernelSpec,
   ResolvedAnswerIntervention,
   ResolvedMessageIntervention,
   ResolvedTimerIntervention,
 } from './spec.ts';
-import { ManualReply } from './manual-reply.ts';
-import { fire, wouldFire } from './manual-timers.ts';
-import { TRACED } from './trace.ts';
-import { deathOn, linkUnder, Transit } from './transit.ts';
+import { ManualReplier } from './manual-reply.ts';
+import { applyTimerIntervention, canApplyTimerIntervention } from './manual-timers.ts';
+import { TRACE_EVENT_CODES } from './trace.ts';
+import { lossOnLeg, routeLegAt, TransitMessage } from './transit.ts';
 
-/** The parts of the kernel that `Interception` uses. */
+/** The parts of the kernel that `MessageInterceptor` uses. */
 export interface InterceptionPort {
-  readonly core: Core;
+  readonly core: KernelCore;
   readonly mail: Transport;
   readonly gate: DeliveryFilter;
   readonly clients: ClientPort;
   readonly replicas: readonly Replica[];
-  readonly replicaSet: Replicas;
-  readonly out: ClientOut;
+  readonly replicaSet: ReplicaRunner;
+  readonly out: ClientActions;
   /** Delivers a message to its receiver now. */
-  arrive(transit: Transit): void;
+  arrive(transit: TransitMessage): void;
   /** Schedules an intervention for a later time. */
   plan(act: ResolvedMessageIntervention): void;
 }
 
-/** Creates the `Interception` of one kernel. */
-export type InterceptionFor = (port: InterceptionPort, spec: KernelSpec) => Interception;
+/** Creates the `MessageInterceptor` of one kernel. */
+export type InterceptionFactory = (port: InterceptionPort, spec: KernelSpec) => MessageInterceptor;
 
 type InterceptedIntervention =
   | ResolvedMessageIntervention
@@ -71,13 +71,13 @@ const MESSAGE_ACTIONS: readonly ResolvedMessageIntervention['action'][] = [
 /** Salt that gives a duplicate different random draws from the original. */
 const DUPLICATE_SALT = 0x51;
 
-export class Interception {
+export class MessageInterceptor {
   private readonly port: InterceptionPort;
   private readonly manualFrom: Micros;
-  private readonly manualReply: ManualReply;
+  private readonly manualReply: ManualReplier;
   /** Maps the id of each message that is held, or will be held on arrival, to the time of its release. */
   private releaseTimes: ReadonlyMap<number, Micros>;
-  private held: readonly Transit[];
+  private held: readonly TransitMessage[];
   /** The interventions whose target message has not been sent yet. */
   private awaitingTarget: readonly ResolvedMessageIntervention[];
   /** The times of the interventions whose target message does not exist. */
@@ -88,10 +88,10 @@ export class Interception {
   /** Ids of duplicated messages that were already delivered once. Later copies have no effect. */
   private readonly deliveredDuplicateIds: Set<number>;
 
-  constructor(port: InterceptionPort, manualFrom = Infinity, original?: Interception) {
+  constructor(port: InterceptionPort, manualFrom = Infinity, original?: MessageInterceptor) {
     this.port = port;
     this.manualFrom = manualFrom;
-    this.manualReply = new ManualReply(port, original?.manualReply);
+    this.manualReply = new ManualReplier(port, original?.manualReply);
     this.releaseTimes = original?.releaseTimes ?? new Map();
     this.held = original?.held.map((transit) => transit.clone()) ?? [];
     this.awaitingTarget = original?.awaitingTarget ?? [];
@@ -101,15 +101,15 @@ export class Interception {
     this.deliveredDuplicateIds = new Set(original?.deliveredDuplicateIds);
   }
 
-  clone(port: InterceptionPort): Interception {
-    return new Interception(port, this.manualFrom, this);
+  clone(port: InterceptionPort): MessageInterceptor {
+    return new MessageInterceptor(port, this.manualFrom, this);
   }
 
   get isManual(): boolean {
     return this.port.core.now >= this.manualFrom;
   }
 
-  get waiting(): readonly Transit[] {
+  get waiting(): readonly TransitMessage[] {
     return this.held;
   }
 
@@ -144,7 +144,7 @@ export class Interception {
   /** Returns true if applying the intervention now would have any effect. */
   changes(act: InterceptedIntervention): boolean {
     if (act.kind === 'answer') return this.manualReply.wouldChange(act);
-    if (act.kind !== 'message') return wouldFire(this.port, act);
+    if (act.kind !== 'message') return canApplyTimerIntervention(this.port, act);
     const transit = this.find(act);
     if (!transit) return false;
     if (act.action === 'hold') return !this.holds(transit);
@@ -153,10 +153,10 @@ export class Interception {
 
   apply(act: InterceptedIntervention): void {
     if (act.kind === 'answer') return this.manualReply.apply(act);
-    if (act.kind !== 'message') return fire(this.port, act);
+    if (act.kind !== 'message') return applyTimerIntervention(this.port, act);
     const { core, clients } = this.port;
     const transit = this.find(act);
-    core.traced(TRACED.message, transit?.id ?? -1);
+    core.traced(TRACE_EVENT_CODES.message, transit?.id ?? -1);
     core.trace.integer(MESSAGE_ACTIONS.indexOf(act.action));
     if (transit) return this.handle(act, transit);
     // `isOwn` marks the automatic release at the end of a timed hold. Its message no longer exists,
@@ -173,11 +173,11 @@ export class Interception {
   }
 
   /** Called when a message arrives. Returns true if the message must be dropped or held back instead of delivered. */
-  intercepts(transit: Transit): boolean {
+  intercepts(transit: TransitMessage): boolean {
     return this.holdsOnArrival(transit) || this.manualReply.tryAnswer(transit);
   }
 
-  private holdsOnArrival(transit: Transit): boolean {
+  private holdsOnArrival(transit: TransitMessage): boolean {
     const waits =
       this.isManual && transit.from >= 0 && transit.to >= 0 && transit.from !== transit.to;
     if (
@@ -196,7 +196,7 @@ export class Interception {
     return true;
   }
 
-  private handle(act: ResolvedMessageIntervention, transit: Transit): void {
+  private handle(act: ResolvedMessageIntervention, transit: TransitMessage): void {
     const { core } = this.port;
     for (const observer of core.subscribers.touched)
       observer.touched(core.now, act.action, transit);
@@ -212,20 +212,20 @@ export class Interception {
     }
   }
 
-  private drop(transit: Transit): void {
+  private drop(transit: TransitMessage): void {
     const { core, mail } = this.port;
     const { now } = core;
     const isHere = this.removeFromHeld(transit);
-    const leg = !isHere && linkUnder(transit, now);
+    const leg = !isHere && routeLegAt(transit, now);
     const end = { at: now, why: 'loss', fibre: -1, where: -1 } as const;
-    mail.die(transit, leg ? deathOn(leg, now, 'loss') : end);
+    mail.die(transit, leg ? lossOnLeg(leg, now, 'loss') : end);
     const place = mail.inFlight.places.indexOf(transit);
     // A message that is blocked behind an earlier, lost message has no queued delivery event that
     // would remove it from `inFlight`, so remove it here.
     if (place >= 0 && transit.queued === 0) mail.inFlight.remove(place);
   }
 
-  private duplicate(transit: Transit): void {
+  private duplicate(transit: TransitMessage): void {
     const { mail, clients, replicas } = this.port;
     // A message from before a mode switch is unreadable to the new protocol, so do not duplicate it.
     if (transit.id < (replicas[transit.to]?.since ?? 0)) return;
@@ -237,7 +237,7 @@ export class Interception {
     this.originalIdOf.set(transit.id, first).set(twin.id, first);
   }
 
-  private hold(act: ResolvedMessageIntervention, transit: Transit): void {
+  private hold(act: ResolvedMessageIntervention, transit: TransitMessage): void {
     const until = this.port.core.now + act.duration;
     this.releaseTimes = new Map([...this.releaseTimes, [transit.id, until]]);
     if (until < Infinity) {
@@ -247,7 +247,7 @@ export class Interception {
     if (this.removeFromHeld(transit)) this.wait(transit);
   }
 
-  private release({ at, isOwn }: ResolvedMessageIntervention, transit: Transit): void {
+  private release({ at, isOwn }: ResolvedMessageIntervention, transit: TransitMessage): void {
     // `isOwn` marks the automatic release at the end of a timed hold. Ignore that release if the
     // message has since been held again.
     if (isOwn && this.releaseTimes.get(transit.id) !== at) return;
@@ -264,7 +264,7 @@ export class Interception {
    * Returns true if the user is stepping the run by hand and a link on the message's route is cut.
    * A message that waits for manual delivery counts as still on its way, so a later cut blocks it.
    */
-  private isBehindCut({ route }: Transit): boolean {
+  private isBehindCut({ route }: TransitMessage): boolean {
     return this.isManual && crossesCut(route, this.port.mail.network.cuts);
   }
 
@@ -272,7 +272,7 @@ export class Interception {
    * If another copy of this message has already been delivered, records this copy as delivered
    * without passing it to the receiver, and returns true.
    */
-  private discardIfDuplicate(transit: Transit): boolean {
+  private discardIfDuplicate(transit: TransitMessage): boolean {
     const first = this.originalIdOf.get(transit.id);
     if (first === undefined) return false;
     if (!this.deliveredDuplicateIds.has(first)) {
@@ -283,24 +283,24 @@ export class Interception {
     return true;
   }
 
-  private wait(transit: Transit): void {
+  private wait(transit: TransitMessage): void {
     const { core } = this.port;
     transit.status = 'waiting';
     this.held = [...this.held, transit];
     for (const observer of core.subscribers.waiting) observer.waiting(core.now, transit, 'held');
   }
 
-  private removeFromHeld(transit: Transit): boolean {
+  private removeFromHeld(transit: TransitMessage): boolean {
     if (transit.status !== 'waiting') return false;
     this.held = this.held.filter((other) => other !== transit);
     this.port.gate.withdraw(transit);
     return true;
   }
 
-  private find(act: ResolvedMessageIntervention): Transit | undefined {
+  private find(act: ResolvedMessageIntervention): TransitMessage | undefined {
     const { core, mail, gate } = this.port;
     const flying = mail.inFlight.places.filter(
-      (place): place is Transit => place?.status === 'flying' && place.sentAt <= core.now,
+      (place): place is TransitMessage => place?.status === 'flying' && place.sentAt <= core.now,
     );
     const all = [...flying, ...gate.waiting, ...this.held];
     if (act.isOwn) return all.find(({ id }) => id === act.nth);
@@ -309,7 +309,7 @@ export class Interception {
     ];
   }
 
-  private isTarget(act: ResolvedMessageIntervention, transit: Transit): boolean {
+  private isTarget(act: ResolvedMessageIntervention, transit: TransitMessage): boolean {
     const { hosts } = act;
     if (transit.serves !== act.serves || transit.messageClass !== act.messageClass) return false;
     const { from, to } = transit;
@@ -324,7 +324,7 @@ export class Interception {
  * Returns true if any link on `route` is cut. `cuts` has an entry for each link, which is -1 if the
  * link is intact.
  */
-export const crossesCut = (route: readonly Leg[], cuts: readonly number[]): boolean =>
+export const crossesCut = (route: readonly RouteLeg[], cuts: readonly number[]): boolean =>
   route.some(({ fibre }) => fibre >= 0 && cuts[fibre]! >= 0);
 
 const hasSameTarget = (a: ResolvedMessageIntervention, b: ResolvedMessageIntervention): boolean =>

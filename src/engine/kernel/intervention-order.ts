@@ -9,5 +9,5 @@ const endsTimedHold = (intervention: ResolvedIntervention): boolean =>
  * order anyway, because it schedules all of the user's interventions in advance, and a live run
  * must match its replay.
  */
-export const runsAfter = (a: ResolvedIntervention, b: ResolvedIntervention): boolean =>
+export const isAppliedAfter = (a: ResolvedIntervention, b: ResolvedIntervention): boolean =>
   a.at > b.at || (a.at === b.at && endsTimedHold(a) && !endsTimedHold(b));

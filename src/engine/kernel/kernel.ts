@@ -4,7 +4,7 @@
  * `runUntil` repeatedly takes the earliest pending item, moves the clock to its time and processes
  * it. An item is either an intervention (a fault, repair or request that the user or a script
  * added) or a queued event (such as a message arriving, a timer firing or a disk sync finishing).
- * `Transport` moves the messages, `Replicas` runs the protocols, and the clients sit behind
+ * `Transport` moves the messages, `ReplicaRunner` runs the protocols, and the clients sit behind
  * `ClientPort`.
  *
  * A run must be exactly reproducible, which depends on these rules:
@@ -14,29 +14,29 @@
  *   behaviour.
  * - `clone` copies all mutable state, so a clone continues exactly as the original would.
  */
-import { unboxed } from '../model.ts';
+import { asSmallInteger } from '../model.ts';
 import type { ClientId, Micros, Request } from '../model.ts';
 import { kernelAssertions } from './assertions.ts';
-import { Core, EVENT, eventKindOf, eventIndexOf } from './core.ts';
-import { attemptCause, KeyedRandom } from './random.ts';
+import { KernelCore, EVENT_KINDS, eventKindOf, eventIndexOf } from './core.ts';
+import { attemptCauseId, KeyedRandom } from './random.ts';
 import { DeliveryFilter } from './delivery-filter.ts';
 import { NO_REJECTIONS } from './host-queue.ts';
-import { runsAfter } from './intervention-order.ts';
-import type { Interception, InterceptionPort } from './interception.ts';
+import { isAppliedAfter } from './intervention-order.ts';
+import type { MessageInterceptor, InterceptionPort } from './interception.ts';
 import { Transport } from './transport.ts';
 import type { HostPair, PairFault } from './pairs.ts';
 import { clientEndpoint } from './ports.ts';
-import type { ClientOut, ClientPort, Flight, RunObserver, ReplicaView, Slot } from './ports.ts';
-import { Replicas } from './replicas.ts';
-import { requestTo } from './envelopes.ts';
+import type { ClientActions, ClientPort, Flight, RunObserver, ReplicaView, Slot } from './ports.ts';
+import { ReplicaRunner } from './replicas.ts';
+import { createRequestTransit } from './envelopes.ts';
 import type { ReplyMessage } from './envelopes.ts';
 import type { FibreCondition, KernelSpec, ResolvedIntervention } from './spec.ts';
 import { setPairFault, traceSetting } from './fault-settings.ts';
 import type { SetIntervention } from './fault-settings.ts';
 import { switchMode } from './switch-mode.ts';
 import type { RunningTimer } from './timers.ts';
-import { Trace, TRACED } from './trace.ts';
-import type { Transit } from './transit.ts';
+import { TraceHasher, TRACE_EVENT_CODES } from './trace.ts';
+import type { TransitMessage } from './transit.ts';
 
 /** By default, a link is cut at its midpoint. The unit is thousandths of the link's length. */
 const DEFAULT_CUT_POSITION = 500;
@@ -47,14 +47,14 @@ interface Alarm {
   readonly token: number;
 }
 
-export class Kernel implements ClientOut {
+export class Kernel implements ClientActions {
   readonly clients: ClientPort;
   private readonly spec: KernelSpec;
-  private readonly core: Core;
+  private readonly core: KernelCore;
   private readonly transport: Transport;
   private readonly deliveryFilter: DeliveryFilter;
-  private readonly replicaSet: Replicas;
-  private readonly interception: Interception | null;
+  private readonly replicaSet: ReplicaRunner;
+  private readonly interception: MessageInterceptor | null;
   private readonly alarms: (Alarm | undefined)[];
   private readonly freeAlarms: number[];
   /** Pending interventions, sorted by time. Those at the same time keep the order in which they were listed. */
@@ -67,10 +67,10 @@ export class Kernel implements ClientOut {
     this.clients = original?.clients.clone() ?? spec.clients;
     this.core =
       original?.core.clone(observers) ??
-      new Core(
+      new KernelCore(
         new KeyedRandom(spec.seed, spec.onRandomDraw),
         spec.observers,
-        spec.trace ?? new Trace(),
+        spec.trace ?? new TraceHasher(),
       );
     const sites = spec.services.flatMap(({ replicas }) =>
       replicas.map(({ host }) => spec.hosts[host]!.site),
@@ -81,7 +81,7 @@ export class Kernel implements ClientOut {
     this.deliveryFilter =
       original?.deliveryFilter.clone(this.core, this.transport) ??
       new DeliveryFilter(this.core, this.transport, spec.hosts.length);
-    this.replicaSet = new Replicas(
+    this.replicaSet = new ReplicaRunner(
       this.core,
       this.transport,
       this.deliveryFilter,
@@ -254,27 +254,27 @@ export class Kernel implements ClientOut {
         if (intervention.at > t) break;
         this.pendingInterventions = this.pendingInterventions.slice(1);
         kernelAssertions.active?.advancing(core.now, intervention.at);
-        core.now = unboxed(intervention.at);
+        core.now = asSmallInteger(intervention.at);
         this.apply(intervention);
       } else {
         if (eventAt > t || eventAt === Infinity) break;
         kernelAssertions.active?.advancing(core.now, eventAt);
-        core.now = unboxed(eventAt);
+        core.now = asSmallInteger(eventAt);
         this.processEvent(core.queue.pop());
       }
     }
-    if (t > core.now && t < Infinity) core.now = unboxed(t);
+    if (t > core.now && t < Infinity) core.now = asSmallInteger(t);
   }
 
   /**
-   * Schedules an intervention. Interventions that `runsAfter` does not order are applied in the
+   * Schedules an intervention. Interventions that `isAppliedAfter` does not order are applied in the
    * order in which they were added. Throws a RangeError unless the intervention's time is in the
    * future.
    */
   intervene(intervention: ResolvedIntervention): void {
     if (!(intervention.at > this.core.now)) throw new RangeError('an intervention in the past');
     const later = this.pendingInterventions.findIndex((pending) =>
-      runsAfter(pending, intervention),
+      isAppliedAfter(pending, intervention),
     );
     this.pendingInterventions = this.pendingInterventions.toSpliced(
       later < 0 ? this.pendingInterventions.length : later,
@@ -286,14 +286,14 @@ export class Kernel implements ClientOut {
   request(client: ClientId, slot: Slot, request: Request, attempt: number): void {
     const to = this.replicaSet.all[slot];
     if (!to) throw new RangeError(`no replica ${slot}`);
-    const reason = { cause: attemptCause(request.id, attempt), depth: 0, index: 0 };
-    this.transport.post(requestTo(to, clientEndpoint(client), request, reason, 0));
+    const reason = { cause: attemptCauseId(request.id, attempt), depth: 0, index: 0 };
+    this.transport.post(createRequestTransit(to, clientEndpoint(client), request, reason, 0));
   }
 
   setAlarm(client: ClientId, at: Micros, token: number): void {
     const place = this.freeAlarms.pop() ?? this.alarms.length;
     this.alarms[place] = { client, token };
-    this.core.schedule(Math.max(at, this.core.now), EVENT.alarm, place);
+    this.core.schedule(Math.max(at, this.core.now), EVENT_KINDS.alarm, place);
   }
 
   draw(purpose: string, client: ClientId, ordinal: number): number {
@@ -303,7 +303,7 @@ export class Kernel implements ClientOut {
   /**
    * The handler of interventions on single messages, or null if this build of the engine has none.
    */
-  get touched(): Interception | null {
+  get touched(): MessageInterceptor | null {
     return this.interception;
   }
 
@@ -325,17 +325,17 @@ export class Kernel implements ClientOut {
   private processEvent(value: number): void {
     const subject = eventIndexOf(value);
     switch (eventKindOf(value)) {
-      case EVENT.transit:
+      case EVENT_KINDS.transit:
         return this.onArrivalEvent(subject);
-      case EVENT.timer:
+      case EVENT_KINDS.timer:
         return this.interception?.isManual ? undefined : this.replicaSet.onTimerEvent(subject);
-      case EVENT.sync:
+      case EVENT_KINDS.sync:
         return this.replicaSet.onSyncDone(subject);
-      case EVENT.alarm:
+      case EVENT_KINDS.alarm:
         return this.interception?.isManual ? undefined : this.fireAlarm(subject);
-      case EVENT.lazySync:
+      case EVENT_KINDS.lazySync:
         return this.replicaSet.lazySyncEvent(subject);
-      case EVENT.served:
+      case EVENT_KINDS.served:
         return this.replicaSet.onServiceDone(subject);
       default:
         return this.transport.updateTables();
@@ -347,7 +347,7 @@ export class Kernel implements ClientOut {
     if (transit && !this.interception?.intercepts(transit)) this.arrive(transit);
   }
 
-  private arrive(transit: Transit): void {
+  private arrive(transit: TransitMessage): void {
     if (transit.to >= 0) return this.replicaSet.receive(transit);
     this.transport.deliver(transit);
     const { id, reply } = transit.payload as ReplyMessage;
@@ -359,7 +359,7 @@ export class Kernel implements ClientOut {
     const { client, token } = this.alarms[place]!;
     this.alarms[place] = undefined;
     this.freeAlarms.push(place);
-    core.traced(TRACED.alarm, client);
+    core.traced(TRACE_EVENT_CODES.alarm, client);
     core.trace.whole(token);
     this.clients.alarm(core.now, client, token, this);
   }
@@ -406,18 +406,18 @@ export class Kernel implements ClientOut {
           transport.storm(fibre, intervention.duration),
         );
       case 'move':
-        core.traced(TRACED.move, intervention.client);
+        core.traced(TRACE_EVENT_CODES.move, intervention.client);
         core.trace.integer(intervention.slot);
         transport.moveClient(intervention.client, intervention.place);
         this.clients.move(intervention.client, intervention);
         return this.rerouteClients('network');
       case 'members':
-        core.traced(TRACED.members, intervention.service);
+        core.traced(TRACE_EVENT_CODES.members, intervention.service);
         intervention.members.forEach((id) => core.trace.integer(id));
         return replicaSet.deliverOperatorRequest(intervention);
       case 'takeover':
       case 'transfer':
-        core.traced(TRACED[intervention.kind], intervention.service);
+        core.traced(TRACE_EVENT_CODES[intervention.kind], intervention.service);
         core.trace.integer(intervention.to);
         return replicaSet.deliverOperatorRequest(intervention);
       case 'switch':
@@ -429,7 +429,7 @@ export class Kernel implements ClientOut {
       case 'resend':
         return this.interception?.apply(intervention);
       case 'invoke':
-        core.traced(TRACED.invoke, intervention.client);
+        core.traced(TRACE_EVENT_CODES.invoke, intervention.client);
         core.trace.deeply(intervention.request);
         return this.clients.act(core.now, intervention.client, intervention.request, this);
     }

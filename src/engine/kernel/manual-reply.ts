@@ -4,17 +4,17 @@
  */
 import type { ClientId, Key, OperationId, Reply, Request, Value } from '../model.ts';
 import type { InterceptionPort } from './interception.ts';
-import { answerTo } from './envelopes.ts';
+import { createReplyTransit } from './envelopes.ts';
 import type { Replica } from './replica.ts';
 import type { ResolvedAnswerIntervention } from './spec.ts';
-import { TRACED } from './trace.ts';
-import type { Transit } from './transit.ts';
+import { TRACE_EVENT_CODES } from './trace.ts';
+import type { TransitMessage } from './transit.ts';
 
-export class ManualReply {
+export class ManualReplier {
   private readonly port: InterceptionPort;
   private pendingReplies: ReadonlyMap<ClientId, ResolvedAnswerIntervention>;
 
-  constructor(port: InterceptionPort, original?: ManualReply) {
+  constructor(port: InterceptionPort, original?: ManualReplier) {
     this.port = port;
     this.pendingReplies = original?.pendingReplies ?? new Map();
   }
@@ -25,13 +25,13 @@ export class ManualReply {
 
   apply(act: ResolvedAnswerIntervention): void {
     const { core } = this.port;
-    core.traced(TRACED.answer, act.client);
+    core.traced(TRACE_EVENT_CODES.answer, act.client);
     core.trace.deeply([act.replyValue]);
     this.pendingReplies = new Map([...this.pendingReplies, [act.client, act]]);
   }
 
   /** Answers an arriving request with the reply that the user chose for it, if any. Returns true if it did. */
-  tryAnswer(transit: Transit): boolean {
+  tryAnswer(transit: TransitMessage): boolean {
     if (this.pendingReplies.size === 0 || transit.from >= 0) return false;
     const { core, mail, replicas } = this.port;
     const request = transit.payload as Request;
@@ -50,7 +50,7 @@ export class ManualReply {
     for (const observer of hooks.invoked) observer.invoked(now, replica.slot, request);
     for (const observer of hooks.responded)
       observer.responded(now, replica.slot, request.id, reply);
-    mail.post(answerTo(transit.from, replica, request.id, reply, reason));
+    mail.post(createReplyTransit(transit.from, replica, request.id, reply, reason));
     return true;
   }
 

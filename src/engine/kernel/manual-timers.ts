@@ -4,7 +4,7 @@
  */
 import type { InterceptionPort } from './interception.ts';
 import type { ResolvedTimerIntervention } from './spec.ts';
-import { TRACED } from './trace.ts';
+import { TRACE_EVENT_CODES } from './trace.ts';
 
 /**
  * Returns the running timers that a `timeout` intervention refers to. There is at most one for each
@@ -25,18 +25,24 @@ function timersOf(
  * Returns true if the intervention would have an effect, because the timer is running or the client
  * has a request open.
  */
-export const wouldFire = (port: InterceptionPort, act: ResolvedTimerIntervention): boolean =>
+export const canApplyTimerIntervention = (
+  port: InterceptionPort,
+  act: ResolvedTimerIntervention,
+): boolean =>
   act.kind === 'timeout'
     ? timersOf(port, act).length > 0
     : Boolean(port.clients.openOperation?.(act.client));
 
-export function fire(port: InterceptionPort, act: ResolvedTimerIntervention): void {
+export function applyTimerIntervention(
+  port: InterceptionPort,
+  act: ResolvedTimerIntervention,
+): void {
   const { core, clients, replicaSet, out } = port;
   if (act.kind === 'timeout') {
     for (const due of timersOf(port, act)) replicaSet.fireDeferredTimer(due);
     return;
   }
-  core.traced(TRACED.alarm, act.client);
+  core.traced(TRACE_EVENT_CODES.alarm, act.client);
   core.trace.text(act.kind);
   clients.stopWaiting?.(core.now, act.client, act.kind === 'resend', out);
 }

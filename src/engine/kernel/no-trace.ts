@@ -1,11 +1,11 @@
-import { Trace } from './trace.ts';
+import { TraceHasher } from './trace.ts';
 
 /** A trace that hashes nothing. It saves time in runs whose trace hash is never read. */
-export class NoTrace extends Trace {
+export class NoopTrace extends TraceHasher {
   override event(): void {}
   override message(): void {}
   protected override foldIntoHash(): void {}
-  override clone(): Trace {
+  override clone(): TraceHasher {
     return this;
   }
 }

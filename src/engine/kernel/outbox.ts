@@ -1,28 +1,28 @@
 import type { ProtocolTypes, Reply, Request } from '../model.ts';
-import type { Core } from './core.ts';
-import { answerTo, messageTo } from './envelopes.ts';
+import type { KernelCore } from './core.ts';
+import { createReplyTransit, createProtocolTransit } from './envelopes.ts';
 import type { ReplyMessage } from './envelopes.ts';
 import type { Transport } from './transport.ts';
 import type { Replica } from './replica.ts';
-import type { Reason, Transit } from './transit.ts';
+import type { CausalContext, TransitMessage } from './transit.ts';
 
 /**
  * Sends the messages and replies of replicas. It has no state of its own, so each clone of the
  * kernel creates a new `Outbox`.
  */
 export class Outbox {
-  private readonly core: Core;
+  private readonly core: KernelCore;
   private readonly transport: Transport;
   private readonly replicas: readonly Replica[];
 
-  constructor(core: Core, transport: Transport, replicas: readonly Replica[]) {
+  constructor(core: KernelCore, transport: Transport, replicas: readonly Replica[]) {
     this.core = core;
     this.transport = transport;
     this.replicas = replicas;
   }
 
   /** Sends a message or reply. The journal records it depends on must already be synced. */
-  send({ protocol, slot }: Replica, transit: Transit): void {
+  send({ protocol, slot }: Replica, transit: TransitMessage): void {
     const { core, transport } = this;
     if (transit.kind === 'reply') {
       const { id, reply } = transit.payload as ReplyMessage;
@@ -41,7 +41,7 @@ export class Outbox {
    * gets a failure reply. Another replica gets a reply only on overload, and only if the protocol
    * defines one with `refusal`.
    */
-  refuse(replica: Replica, transit: Transit, why: 'down' | 'overload'): void {
+  refuse(replica: Replica, transit: TransitMessage, why: 'down' | 'overload'): void {
     const { core } = this;
     const { kind, from, cause, depth, index } = transit;
     this.transport.die(transit, { at: core.now, why, fibre: -1, where: -1 });
@@ -58,17 +58,21 @@ export class Outbox {
     }
     const failure = why === 'down' ? 'replica-down' : 'overload';
     const reply: Reply = { outcome: 'failed', why: failure, answeredBy: [] };
-    this.send(replica, answerTo(from, replica, request.id, reply, reason));
+    this.send(replica, createReplyTransit(from, replica, request.id, reply, reason));
   }
 
-  private bounceToSender(replica: Replica, { from, payload }: Transit, reason: Reason): void {
+  private bounceToSender(
+    replica: Replica,
+    { from, payload }: TransitMessage,
+    reason: CausalContext,
+  ): void {
     const { protocol } = replica;
     const message = protocol.refusal?.(payload as ProtocolTypes['Message']);
     if (!message) return;
     const messageClass = protocol.messageClass(message);
     this.send(
       replica,
-      messageTo(this.replicas[from]!.id, replica, message, messageClass, reason, 0),
+      createProtocolTransit(this.replicas[from]!.id, replica, message, messageClass, reason, 0),
     );
   }
 }

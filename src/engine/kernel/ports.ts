@@ -33,7 +33,7 @@ export const clientEndpoint = (client: ClientId): Endpoint => -(client + 1);
  * One hop of a message's route. `fibre` is the index of the network link, or -1 for the link
  * between a client and its site.
  */
-export interface Leg {
+export interface RouteLeg {
   readonly fibre: number;
   /** True when travelling from the link's end a to its end b. */
   readonly forward: boolean;
@@ -65,7 +65,7 @@ export interface Flight {
   readonly cause: number;
   readonly depth: number;
   readonly sentAt: Micros;
-  readonly route: readonly Leg[];
+  readonly route: readonly RouteLeg[];
   dueAt: Micros;
   /** `waiting` means that the message has arrived but is held by a fault, or the receiving host is paused. */
   status: 'flying' | 'waiting' | 'delivered' | 'died';
@@ -109,10 +109,10 @@ export interface ClientPort {
     } & { readonly [Field in 'seen' | 'data']?: Reply[Field] | undefined })[];
   };
   clone(): ClientPort;
-  start(now: Micros, out: ClientOut): void;
-  alarm(now: Micros, client: ClientId, token: number, out: ClientOut): void;
+  start(now: Micros, out: ClientActions): void;
+  alarm(now: Micros, client: ClientId, token: number, out: ClientActions): void;
   /** Called when a reply reaches a client, possibly after the operation has closed. */
-  reply(now: Micros, client: ClientId, id: OperationId, reply: Reply, out: ClientOut): void;
+  reply(now: Micros, client: ClientId, id: OperationId, reply: Reply, out: ClientActions): void;
   /**
    * Called when the network duplicates a request. A refusal of one copy is then not final, because the other copy may
    * succeed.
@@ -123,18 +123,18 @@ export interface ClientPort {
    * never began.
    */
   isOver(id: OperationId): boolean;
-  act(now: Micros, client: ClientId, act: unknown, out: ClientOut): void;
+  act(now: Micros, client: ClientId, act: unknown, out: ClientActions): void;
   openOperation?(client: ClientId): OperationId | null;
   /**
    * Makes the client stop waiting for its open request. If `resends` is true, the client sends the
    * request again. Otherwise it ends the operation with an unknown outcome.
    */
-  stopWaiting?(now: Micros, client: ClientId, resends: boolean, out: ClientOut): void;
+  stopWaiting?(now: Micros, client: ClientId, resends: boolean, out: ClientActions): void;
   /**
    * Sets how many client requests per second the waiting room (an admission queue in front of the
    * service) lets through. A rate of 0 means no limit.
    */
-  setAdmissionRate(now: Micros, rate: number, out: ClientOut): void;
+  setAdmissionRate(now: Micros, rate: number, out: ClientActions): void;
   /** Applies a `move` intervention: the client moves to site `to.place` and sends its requests to `to.replica`. */
   move(
     client: ClientId,
@@ -149,7 +149,7 @@ export interface ClientPort {
 }
 
 /** The actions that the kernel offers to the simulated clients. */
-export interface ClientOut {
+export interface ClientActions {
   request(client: ClientId, slot: Slot, request: Request, attempt: number): void;
   setAlarm(client: ClientId, at: Micros, token: number): void;
   /** Returns a uniform random number in [0, 1). Within a run, the same arguments give the same number. */
@@ -157,8 +157,8 @@ export interface ClientOut {
 }
 
 /** An observer that can be cloned, so that each clone of the simulation gets its own copy. */
-export interface Observer extends RunObserver {
-  clone(): Observer;
+export interface CloneableObserver extends RunObserver {
+  clone(): CloneableObserver;
 }
 
 /**
@@ -167,7 +167,7 @@ export interface Observer extends RunObserver {
  * and any other observer stays with the original only.
  */
 export interface RunObserver {
-  clone?(): Observer;
+  clone?(): CloneableObserver;
   readonly isShared?: true;
   sent?(flight: Flight): void;
   delivered?(flight: Flight): void;

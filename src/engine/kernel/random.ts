@@ -8,7 +8,7 @@ import type { OperationId } from '../model.ts';
  * A label for one use of randomness, such as disk latency. Draws with different labels are
  * independent.
  */
-export interface Purpose {
+export interface RandomPurpose {
   readonly name: string;
   readonly hash: number;
 }
@@ -37,18 +37,18 @@ export function hashText(text: string): number {
   return h;
 }
 
-export function purpose(name: string): Purpose {
+export function randomPurpose(name: string): RandomPurpose {
   return { name, hash: hashText(name) };
 }
 
 /** Returns the bits of an integer above its lowest 32. */
-export const upper = (x: number): number => Math.floor(x * 2 ** -32) | 0;
+export const upper32Bits = (x: number): number => Math.floor(x * 2 ** -32) | 0;
 
 /**
  * Returns a non-negative id for one attempt of a client operation. Every message that results from
  * the attempt carries this id as its `cause`.
  */
-export function attemptCause(id: OperationId, attempt: number): number {
+export function attemptCauseId(id: OperationId, attempt: number): number {
   return id * 128 + (attempt % 128);
 }
 
@@ -56,7 +56,7 @@ export function attemptCause(id: OperationId, attempt: number): number {
  * Returns the id that all messages caused by a timer's `ordinal`-th firing carry as their `cause`.
  * The id is negative, so that it cannot collide with the id of a client's attempt.
  */
-export function timerCause(slot: number, timerHash: number, ordinal: number): number {
+export function timerCauseId(slot: number, timerHash: number, ordinal: number): number {
   return -1 - ((mixHash(timerHash, slot) >>> 0) * 2 ** 20 + (ordinal % 2 ** 20));
 }
 
@@ -67,16 +67,16 @@ export function timerCause(slot: number, timerHash: number, ordinal: number): nu
 const key = new Int32Array(6);
 
 /** Sets the inputs that `keyedDraw` hashes into a random number. Any call to `KeyedRandom.uniform` overwrites them. */
-export function setKey(a: number, b: number, c: number, cause: number, index: number): void {
+export function setDrawKey(a: number, b: number, c: number, cause: number, index: number): void {
   key[0] = a;
   key[1] = b;
   key[2] = c;
   key[3] = cause;
-  key[4] = upper(cause);
+  key[4] = upper32Bits(cause);
   key[5] = index;
 }
 
-/** Hashes the inputs given to `setKey` into a random number. `prefix` comes from `KeyedRandom.prefix`. */
+/** Hashes the inputs given to `setDrawKey` into a random number. `prefix` comes from `KeyedRandom.prefix`. */
 export function keyedDraw(prefix: number): number {
   let h = prefix;
   for (let i = 0; i < 6; i++) h = mixHash(h, key[i]!);
@@ -86,10 +86,10 @@ export function keyedDraw(prefix: number): number {
 export class KeyedRandom {
   readonly seed: number;
   private readonly recorder: ((drawn: RecordedDraw) => void) | null;
-  private readonly purposes = new Map<string, Purpose>();
+  private readonly purposes = new Map<string, RandomPurpose>();
 
   constructor(seed: number, recorder: ((drawn: RecordedDraw) => void) | null = null) {
-    this.seed = mixHash(seed | 0, upper(seed));
+    this.seed = mixHash(seed | 0, upper32Bits(seed));
     this.recorder = recorder;
   }
 
@@ -98,7 +98,7 @@ export class KeyedRandom {
    * 0 for unused arguments. `cause` may be any integer; the other numbers must fit in 32 bits.
    */
   uniform(
-    purpose: Purpose,
+    purpose: RandomPurpose,
     entity: number,
     a: number,
     b: number,
@@ -106,7 +106,7 @@ export class KeyedRandom {
     cause: number,
     index: number,
   ): number {
-    setKey(a, b, c, cause, index);
+    setDrawKey(a, b, c, cause, index);
     const value = keyedDraw(this.prefix(purpose, entity));
     this.recorder?.({ purpose: purpose.name, key: [entity, a, b, c, cause, index], value });
     return value;
@@ -116,7 +116,7 @@ export class KeyedRandom {
    * Hashes the seed, `purpose` and `entity` into a prefix for `keyedDraw`. Drawing with a saved
    * prefix is faster than calling `uniform`, but such draws are not reported to `recorder`.
    */
-  prefix(purpose: Purpose, entity: number): number {
+  prefix(purpose: RandomPurpose, entity: number): number {
     return mixHash(mixHash(this.seed, purpose.hash), entity);
   }
 
@@ -127,7 +127,7 @@ export class KeyedRandom {
   client(name: string, client: number, ordinal: number): number {
     let named = this.purposes.get(name);
     if (!named) {
-      named = purpose(`client/${name}`);
+      named = randomPurpose(`client/${name}`);
       this.purposes.set(name, named);
     }
     return this.uniform(named, client, 0, 0, 0, ordinal, 0);

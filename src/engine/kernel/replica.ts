@@ -7,7 +7,7 @@ import type {
   Input,
   Micros,
   OperationId,
-  Out,
+  StepEffects,
   Protocol,
   ProtocolTypes,
   ReplicaId,
@@ -17,7 +17,7 @@ import { Journal } from './journal.ts';
 import type { JournalRecord } from './journal.ts';
 import type { Endpoint, ReplicaView, Slot } from './ports.ts';
 import type { KernelSpec, ModeTransition } from './spec.ts';
-import type { Reason, Transit } from './transit.ts';
+import type { CausalContext, TransitMessage } from './transit.ts';
 
 /** A journal record awaiting a disk sync. Once it is on disk, the protocol is notified with a `synced` input. */
 interface SyncToReport {
@@ -25,7 +25,7 @@ interface SyncToReport {
   /** The record's position among all records ever appended, so truncating the journal does not change it. */
   readonly number: number;
   /** The client attempt or timer that caused the record to be appended. */
-  readonly reason: Reason;
+  readonly reason: CausalContext;
 }
 
 export class Replica implements ReplicaView {
@@ -53,7 +53,7 @@ export class Replica implements ReplicaView {
   /** The sender of each request that has not been answered yet, by operation id. */
   open = new Map<OperationId, Endpoint>();
   /** Outgoing messages and replies that wait for a disk sync, in order. */
-  held: Transit[] = [];
+  held: TransitMessage[] = [];
   /** Outgoing messages wait until this many journal records, including truncated ones, are on disk. */
   gate = 0;
   private syncsToReport: readonly SyncToReport[] = [];
@@ -141,7 +141,7 @@ export class Replica implements ReplicaView {
     return true;
   }
 
-  step(input: Input<ProtocolTypes>, out: Out<ProtocolTypes>): void {
+  step(input: Input<ProtocolTypes>, out: StepEffects<ProtocolTypes>): void {
     if (!this.state) throw new Error(`replica ${this.slot} is down`);
     this.protocol.step(this.state, input, this.config, out);
   }
@@ -155,7 +155,7 @@ export class Replica implements ReplicaView {
    * Arranges for the protocol to get a `synced` input once `record`, which was just appended, is on
    * disk.
    */
-  announce(record: JournalRecord, reason: Reason): void {
+  announce(record: JournalRecord, reason: CausalContext): void {
     this.syncsToReport = [...this.syncsToReport, { record, number: this.appended, reason }];
   }
 
@@ -200,7 +200,7 @@ export class Replica implements ReplicaView {
   }
 
   /** Removes and returns the outgoing messages whose journal records are now on disk. */
-  release(): readonly Transit[] {
+  release(): readonly TransitMessage[] {
     const waiting = this.held.findIndex(({ after }) => after > this.onDisk);
     return this.held.splice(0, waiting < 0 ? this.held.length : waiting);
   }
@@ -277,7 +277,7 @@ export class Replica implements ReplicaView {
 }
 
 /** Creates the replicas of all services, in the order of their run-wide indices. */
-export function replicasOf(spec: KernelSpec): readonly Replica[] {
+export function createReplicas(spec: KernelSpec): readonly Replica[] {
   const replicas: Replica[] = [];
   spec.services.forEach(({ protocol, replicas: members }, service) =>
     members.forEach(({ host, config, syncInterval }, id) =>

@@ -13,41 +13,41 @@
 import type { Input, Micros, ProtocolTypes, Request } from '../model.ts';
 import { kernelAssertions } from './assertions.ts';
 import { Clocks } from './clocks.ts';
-import { EVENT } from './core.ts';
-import type { Core } from './core.ts';
+import { EVENT_KINDS } from './core.ts';
+import type { KernelCore } from './core.ts';
 import { Disk } from './disk.ts';
-import { hashText, mixHash, purpose, timerCause } from './random.ts';
-import { Effects } from './effects.ts';
+import { hashText, mixHash, randomPurpose, timerCauseId } from './random.ts';
+import { EffectCollector } from './effects.ts';
 import type { HostPort, Note } from './effects.ts';
 import type { DueTimer, DeliveryFilter } from './delivery-filter.ts';
 import { HostQueue } from './host-queue.ts';
-import { isClientLeg } from './envelopes.ts';
+import { isRequestOrReply } from './envelopes.ts';
 import type { ReplyMessage } from './envelopes.ts';
 import type { Transport } from './transport.ts';
 import { highestEpoch, operatorInput } from './operator.ts';
 import type { OperatorRequest } from './operator.ts';
 import { Outbox } from './outbox.ts';
-import { replicasOf } from './replica.ts';
+import { createReplicas } from './replica.ts';
 import type { Replica } from './replica.ts';
 import { serviceTimeOf, workKindOf } from './service-time.ts';
 import type { HostSpec, KernelSpec, ResolvedIntervention } from './spec.ts';
-import { Timers, timerDelay } from './timers.ts';
+import { Timers, sampleTimerDelay } from './timers.ts';
 import type { FiredTimer } from './timers.ts';
-import { TRACED } from './trace.ts';
-import { Transit } from './transit.ts';
-import type { Reason } from './transit.ts';
+import { TRACE_EVENT_CODES } from './trace.ts';
+import { TransitMessage } from './transit.ts';
+import type { CausalContext } from './transit.ts';
 
-const TIMEOUT = purpose('timeout');
+const TIMEOUT = randomPurpose('timeout');
 const BOOT = hashText('boot');
 const SWITCH = hashText('switch');
 const DEFAULT_QUEUE_CAPACITY = 32;
 
 type SwitchIntervention = Extract<ResolvedIntervention, { kind: 'switch' }>;
 
-export class Replicas implements HostPort {
+export class ReplicaRunner implements HostPort {
   readonly all: readonly Replica[];
   readonly byHost: readonly (readonly Replica[])[];
-  private readonly core: Core;
+  private readonly core: KernelCore;
   private readonly transport: Transport;
   readonly clocks: Clocks;
   private readonly outbox: Outbox;
@@ -61,21 +61,21 @@ export class Replicas implements HostPort {
   /** The name of each service's current protocol. Replicas that are down or paused may not have switched yet. */
   private readonly protocolNames: string[];
   private readonly deliveryFilter: DeliveryFilter;
-  private readonly effects: Effects;
+  private readonly effects: EffectCollector;
   private readonly queueTimer: (at: Micros, timer: number) => void;
 
   constructor(
-    core: Core,
+    core: KernelCore,
     transport: Transport,
     deliveryFilter: DeliveryFilter,
     spec: KernelSpec,
-    original?: Replicas,
+    original?: ReplicaRunner,
   ) {
     this.core = core;
     this.transport = transport;
     this.deliveryFilter = deliveryFilter;
     this.clocks = new Clocks(core, spec.hosts);
-    this.all = original?.all.map((replica) => replica.clone()) ?? replicasOf(spec);
+    this.all = original?.all.map((replica) => replica.clone()) ?? createReplicas(spec);
     this.byHost = spec.hosts.map((_, host) => this.all.filter((replica) => replica.host === host));
     this.outbox = new Outbox(core, transport, this.all);
     this.disks =
@@ -90,18 +90,22 @@ export class Replicas implements HostPort {
     this.timers = original?.timers.clone() ?? new Timers();
     this.protocolNames =
       original?.protocolNames.slice() ?? spec.services.map((service) => service.protocol.name);
-    this.effects = new Effects(this, core.subscribers.noted.length > 0, spec.calls?.(this.all));
-    this.queueTimer = (at, timer) => core.schedule(at, EVENT.timer, timer);
+    this.effects = new EffectCollector(
+      this,
+      core.subscribers.noted.length > 0,
+      spec.calls?.(this.all),
+    );
+    this.queueTimer = (at, timer) => core.schedule(at, EVENT_KINDS.timer, timer);
   }
 
   boot(replica: Replica): void {
     const { core } = this;
     const isRestart = replica.boots > 0;
     replica.boot();
-    core.traced(TRACED.started, replica.slot);
+    core.traced(TRACE_EVENT_CODES.started, replica.slot);
     const restartObservers = isRestart ? core.subscribers.restarted : [];
     for (const observer of restartObservers) observer.restarted(core.now, replica.slot);
-    this.begin(replica, timerCause(replica.slot, BOOT, replica.boots));
+    this.begin(replica, timerCauseId(replica.slot, BOOT, replica.boots));
   }
 
   private begin(replica: Replica, cause: number): void {
@@ -110,7 +114,7 @@ export class Replicas implements HostPort {
     this.step(replica, { kind: 'started', now, steady }, { cause, depth: 0, index: 0 });
   }
 
-  receive(transit: Transit): void {
+  receive(transit: TransitMessage): void {
     const replica = this.all[transit.to]!;
     const { from } = transit;
     if (!this.deliveryFilter.admits(transit, from < 0 ? -1 : this.all[from]!.host, replica)) return;
@@ -120,18 +124,18 @@ export class Replicas implements HostPort {
     if (!hostQueue || micros === 0) return this.handleMessage(replica, transit);
     const endsAt = hostQueue.offer(this.core.now, transit, micros, workKindOf(replica, transit));
     if (endsAt === null) this.outbox.refuse(replica, transit, 'overload');
-    else if (endsAt < Infinity) this.core.schedule(endsAt, EVENT.served, replica.host);
+    else if (endsAt < Infinity) this.core.schedule(endsAt, EVENT_KINDS.served, replica.host);
   }
 
   onServiceDone(host: number): void {
     const { core } = this;
     const served = this.hostQueues[host]?.finishCurrent(core.now);
     if (!served) return;
-    if (served.nextAt < Infinity) core.schedule(served.nextAt, EVENT.served, host);
+    if (served.nextAt < Infinity) core.schedule(served.nextAt, EVENT_KINDS.served, host);
     this.handleMessage(this.all[served.done.to]!, served.done);
   }
 
-  private handleMessage(replica: Replica, transit: Transit): void {
+  private handleMessage(replica: Replica, transit: TransitMessage): void {
     const { core, transport } = this;
     const { from, to, cause } = transit;
     if (transit.id < replica.since) {
@@ -139,7 +143,10 @@ export class Replicas implements HostPort {
       return transport.die(transit, { at: core.now, why: 'switch', fibre: -1, where: -1 });
     }
     const message = transit.payload as ProtocolTypes['Message'];
-    transport.deliver(transit, isClientLeg(transit) ? null : replica.protocol.numbers?.(message));
+    transport.deliver(
+      transit,
+      isRequestOrReply(transit) ? null : replica.protocol.numbers?.(message),
+    );
     const now = this.clocks.wallClock(replica);
     const steady = this.clocks.monotonicClock(replica);
     const index = mixHash(mixHash(transit.index, from), transit.classIndex);
@@ -177,10 +184,10 @@ export class Replicas implements HostPort {
 
   private timeout(replica: Replica, timer: FiredTimer): void {
     const { core } = this;
-    core.traced(TRACED.timeout, replica.slot);
+    core.traced(TRACE_EVENT_CODES.timeout, replica.slot);
     const hash = hashText(timer.name);
     core.trace.integer(hash);
-    const cause = timerCause(replica.slot, hash, timer.firingCount);
+    const cause = timerCauseId(replica.slot, hash, timer.firingCount);
     const now = this.clocks.wallClock(replica);
     const steady = this.clocks.monotonicClock(replica);
     const input = { kind: 'timeout', now, steady, timer: timer.name } as const;
@@ -191,7 +198,7 @@ export class Replicas implements HostPort {
     const { core } = this;
     const replicas = this.byHost[host]!;
     if (!this.disks[host]!.finishSync(core.now, replicas)) return;
-    core.traced(TRACED.synced, host);
+    core.traced(TRACE_EVENT_CODES.synced, host);
     for (const replica of replicas) this.flushSynced(replica);
     this.beginSync(host);
     // Flush again: on a disk with zero latency, the sync that `beginSync` just started has already completed.
@@ -200,7 +207,7 @@ export class Replicas implements HostPort {
 
   crash(host: number, losesMessages = false): void {
     const { core } = this;
-    core.traced(TRACED.crash, host);
+    core.traced(TRACE_EVENT_CODES.crash, host);
     this.disks[host]!.crash();
     for (const replica of this.byHost[host]!) {
       if (!replica.up) continue;
@@ -212,20 +219,20 @@ export class Replicas implements HostPort {
     }
     // Pass on the messages queued while the host was paused, so that they fail like any sent to a crashed host.
     for (const item of this.deliveryFilter.drain(host))
-      if (item instanceof Transit) this.receiveDeferred(item);
+      if (item instanceof TransitMessage) this.receiveDeferred(item);
     for (const transit of this.hostQueues[host]?.clear() ?? []) {
       this.outbox.refuse(this.all[transit.to]!, transit, 'down');
     }
   }
 
   restart(host: number): void {
-    this.core.traced(TRACED.restart, host);
+    this.core.traced(TRACE_EVENT_CODES.restart, host);
     for (const replica of this.byHost[host]!) if (!replica.up) this.boot(replica);
   }
 
   pause(host: number): void {
     const { core } = this;
-    core.traced(TRACED.pause, host);
+    core.traced(TRACE_EVENT_CODES.pause, host);
     for (const replica of this.byHost[host]!) {
       if (!replica.up || replica.paused) continue;
       replica.paused = true;
@@ -243,7 +250,7 @@ export class Replicas implements HostPort {
    */
   resume(host: number): void {
     const { core } = this;
-    core.traced(TRACED.resume, host);
+    core.traced(TRACE_EVENT_CODES.resume, host);
     for (const replica of this.byHost[host]!) {
       if (!replica.paused) continue;
       replica.paused = false;
@@ -252,7 +259,7 @@ export class Replicas implements HostPort {
       this.flushSynced(replica);
     }
     for (const item of this.deliveryFilter.drain(host)) {
-      if (item instanceof Transit) this.receiveDeferred(item);
+      if (item instanceof TransitMessage) this.receiveDeferred(item);
       else this.fireDeferredTimer(item);
     }
   }
@@ -273,7 +280,7 @@ export class Replicas implements HostPort {
       };
       const input = operatorInput(request, replica.id, times, epoch);
       if (!input) continue;
-      const cause = timerCause(replica.slot, hashText(input.kind), order);
+      const cause = timerCauseId(replica.slot, hashText(input.kind), order);
       this.step(replica, input, { cause, depth: 0, index: 0 });
     }
   }
@@ -303,11 +310,11 @@ export class Replicas implements HostPort {
   private applyPendingSwitches(replica: Replica): void {
     if (replica.paused || !replica.catchUp()) return;
     this.timers.cancelAll(replica);
-    this.begin(replica, timerCause(replica.slot, SWITCH, this.core.now));
+    this.begin(replica, timerCauseId(replica.slot, SWITCH, this.core.now));
   }
 
   skew(host: number, offset: Micros): void {
-    this.core.traced(TRACED.skew, host);
+    this.core.traced(TRACE_EVENT_CODES.skew, host);
     this.core.trace.whole(offset);
     for (const replica of this.byHost[host]!) replica.clockOffset = offset;
   }
@@ -328,7 +335,7 @@ export class Replicas implements HostPort {
     for (const transit of free) this.receiveDeferred(transit);
   }
 
-  private receiveDeferred(transit: Transit): void {
+  private receiveDeferred(transit: TransitMessage): void {
     transit.status = 'flying';
     transit.dueAt = this.core.now;
     this.receive(transit);
@@ -348,7 +355,7 @@ export class Replicas implements HostPort {
     name: string,
     min: Micros,
     max: Micros,
-    reason: Reason,
+    reason: CausalContext,
     mean = 0,
   ): void {
     const { core, timers } = this;
@@ -365,7 +372,7 @@ export class Replicas implements HostPort {
         cause,
         index,
       );
-      wait = timerDelay(min, max, mean, u);
+      wait = sampleTimerDelay(min, max, mean, u);
     }
     const deadline = core.now + this.clocks.toSimulatedDuration(replica, wait);
     timers.set(timer, core.now, deadline, this.queueTimer);
@@ -393,7 +400,7 @@ export class Replicas implements HostPort {
     this.step(replica, { kind: 'synced', now, steady, record }, reason);
   }
 
-  private step(replica: Replica, input: Input<ProtocolTypes>, reason: Reason): void {
+  private step(replica: Replica, input: Input<ProtocolTypes>, reason: CausalContext): void {
     const { core, effects } = this;
     kernelAssertions.active?.stepping(replica);
     effects.begin(replica, reason, input.kind === 'synced');
@@ -403,9 +410,9 @@ export class Replicas implements HostPort {
     for (let i = 0; i < effects.bufferedCount; i++) this.applyEffect(replica, effects.buffer[i]!);
   }
 
-  private applyEffect(replica: Replica, effect: Transit | Note): void {
+  private applyEffect(replica: Replica, effect: TransitMessage | Note): void {
     const { core } = this;
-    if (!(effect instanceof Transit)) {
+    if (!(effect instanceof TransitMessage)) {
       core.noted(replica.slot, effect);
     } else if (effect.after > replica.onDisk) {
       replica.held.push(effect);
@@ -417,7 +424,7 @@ export class Replicas implements HostPort {
   private requestSync(replica: Replica): void {
     if (replica.wantsSync) return this.beginSync(replica.host);
     const at = replica.planLazySync(this.core.now);
-    if (at !== null) this.core.schedule(at, EVENT.lazySync, replica.slot);
+    if (at !== null) this.core.schedule(at, EVENT_KINDS.lazySync, replica.slot);
   }
 
   lazySyncEvent(slot: number): void {
@@ -428,6 +435,6 @@ export class Replicas implements HostPort {
   private beginSync(host: number): void {
     const { core } = this;
     const endsAt = this.disks[host]!.beginSync(core.now, this.byHost[host]!, core.draws);
-    if (endsAt < Infinity) core.schedule(endsAt, EVENT.sync, host);
+    if (endsAt < Infinity) core.schedule(endsAt, EVENT_KINDS.sync, host);
   }
 }

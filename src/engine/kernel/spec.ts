@@ -9,15 +9,15 @@ import type {
   ProtocolTypes,
   ReplicaId,
 } from '../model.ts';
-import type { Delay } from './delay.ts';
+import type { DelayDistribution } from './delay.ts';
 import type { RecordedDraw, KeyedRandom } from './random.ts';
-import type { CallsFor } from './calls.ts';
-import type { InterceptionFor } from './interception.ts';
+import type { CallBuilderFactory } from './calls.ts';
+import type { InterceptionFactory } from './interception.ts';
 import type { HostPair } from './pairs.ts';
 import type { ClientPort, RunObserver, ReplicaView, Slot, InterceptAction } from './ports.ts';
-import type { StreamsFor } from './streams.ts';
-import type { Trace } from './trace.ts';
-import type { Transit } from './transit.ts';
+import type { TcpStreamsFactory } from './streams.ts';
+import type { TraceHasher } from './trace.ts';
+import type { TransitMessage } from './transit.ts';
 
 export interface ReplicaSpec {
   /** Index of the replica's host. A host runs at most one replica of each service. */
@@ -44,7 +44,7 @@ export interface ServiceSpec {
 export interface HostSpec {
   readonly site: number;
   /** How long the disk takes to sync one batch of writes (a group commit). If null, syncs are instant. */
-  readonly disk: Delay | null;
+  readonly disk: DelayDistribution | null;
   readonly clockOffset: Micros;
   /**
    * The microseconds that the host's clock gains per true second. It is negative for a slow clock,
@@ -57,13 +57,13 @@ export interface HostSpec {
 }
 
 /** The link between a client and the site at which it is located. */
-export interface AccessSpec {
+export interface ClientAccessLinkSpec {
   readonly site: number;
-  readonly delay: Delay;
+  readonly delay: DelayDistribution;
 }
 
 /** The protocol, configuration and journal that a replica has after its service switches mode. */
-export interface Successor {
+export interface ReplicaAfterSwitch {
   readonly protocol: Protocol<ProtocolTypes>;
   readonly config: object;
   readonly syncInterval: Micros;
@@ -72,7 +72,7 @@ export interface Successor {
 }
 
 /** Returns the protocol and configuration that a running replica uses after a mode switch, or null if unchanged. */
-export type ModeTransition = (replica: ReplicaView) => Successor | null;
+export type ModeTransition = (replica: ReplicaView) => ReplicaAfterSwitch | null;
 
 /** A scripted or user intervention, with the names of hosts and links resolved to indices. */
 export type ResolvedIntervention =
@@ -213,39 +213,43 @@ export interface Network {
   readonly detectionDelay: Micros;
   /** Where each link is cut, in thousandths of its length from end `a`; -1 if it is intact. */
   readonly cuts: readonly number[];
-  send(now: Micros, transit: Transit, draws: KeyedRandom): void;
-  duplicates(transit: Transit, draws: KeyedRandom): boolean;
+  send(now: Micros, transit: TransitMessage, draws: KeyedRandom): void;
+  duplicates(transit: TransitMessage, draws: KeyedRandom): boolean;
   /** Cuts a link, dropping the messages on it. Returns false if it was already cut. */
   cut(
     now: Micros,
     fibre: number,
     where: number,
-    flying: readonly (Transit | undefined)[],
+    flying: readonly (TransitMessage | undefined)[],
     draws: KeyedRandom,
   ): boolean;
   /** Heals a link. Returns false if it was not cut. */
   heal(
     now: Micros,
     fibre: number,
-    flying: readonly (Transit | undefined)[],
+    flying: readonly (TransitMessage | undefined)[],
     draws: KeyedRandom,
   ): boolean;
   /** Updates the routing tables. Called `detectionDelay` after each cut or heal. */
-  updateTables(now: Micros, flying: readonly (Transit | undefined)[], draws: KeyedRandom): void;
+  updateTables(
+    now: Micros,
+    flying: readonly (TransitMessage | undefined)[],
+    draws: KeyedRandom,
+  ): void;
   /** Sets a link's loss probability (`loss`) or extra latency in microseconds (`extra`). */
   set(
     now: Micros,
     fibre: number,
     what: 'loss' | 'extra',
     value: number,
-    flying: readonly (Transit | undefined)[],
+    flying: readonly (TransitMessage | undefined)[],
     draws: KeyedRandom,
   ): void;
   storm(
     now: Micros,
     fibre: number,
     until: Micros,
-    flying: readonly (Transit | undefined)[],
+    flying: readonly (TransitMessage | undefined)[],
     draws: KeyedRandom,
   ): void;
   condition(now: Micros, fibre: number): FibreCondition;
@@ -261,16 +265,16 @@ export interface KernelSpec {
    * Creates the layer that retransmits randomly lost messages, as TCP does. If it is absent, a lost
    * message stays lost.
    */
-  readonly streams?: StreamsFor;
+  readonly streams?: TcpStreamsFactory;
   /**
    * Creates the handler of interventions on single messages. It is required if the run has such
    * interventions.
    */
-  readonly interception?: InterceptionFor;
+  readonly interception?: InterceptionFactory;
   /** Builds the messages for calls between services. Required if services call each other. */
-  readonly calls?: CallsFor;
+  readonly calls?: CallBuilderFactory;
   readonly clients: ClientPort;
-  readonly accessLinks: readonly AccessSpec[];
+  readonly accessLinks: readonly ClientAccessLinkSpec[];
   readonly observers: readonly RunObserver[];
   /**
    * The interventions that are known in advance, each with `at` > 0. Interventions with the same
@@ -278,9 +282,9 @@ export interface KernelSpec {
    */
   readonly interventions: readonly ResolvedIntervention[];
   readonly onRandomDraw?: (drawn: RecordedDraw) => void;
-  readonly trace?: Trace;
+  readonly trace?: TraceHasher;
   /**
-   * The scenario that this spec was built from. `Interception` reads its `manualFrom`, the time
+   * The scenario that this spec was built from. `MessageInterceptor` reads its `manualFrom`, the time
    * from which the user steps the run by hand. The kernel's assertions use the scenario to decide
    * whether to skip their checks.
    */

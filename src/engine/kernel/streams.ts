@@ -16,11 +16,11 @@
  * the timeout (RFC 8985, 7.2).
  */
 import type { Micros } from '../model.ts';
-import type { Core } from './core.ts';
+import type { KernelCore } from './core.ts';
 import { mixHash } from './random.ts';
-import type { InFlight } from './in-flight.ts';
+import type { InFlightMessages } from './in-flight.ts';
 import type { Network } from './spec.ts';
-import type { Transit } from './transit.ts';
+import type { TransitMessage } from './transit.ts';
 
 /** Time added to the round trip to get the retransmission timeout. The value is Linux's TCP_RTO_MIN. */
 const MIN_RTO_MARGIN: Micros = 200_000;
@@ -29,11 +29,11 @@ const CONNECTION_TIMEOUT: Micros = 5_000_000;
 /** Salt that gives each retransmission different random draws. */
 const RESEND_SALT = 0x7c;
 
-export interface StreamPort {
+export interface TcpStreamsPort {
   readonly network: Network;
-  readonly inFlight: InFlight;
-  enqueue(transit: Transit, place: number): void;
-  lose(packet: Transit, message: Transit): void;
+  readonly inFlight: InFlightMessages;
+  enqueue(transit: TransitMessage, place: number): void;
+  lose(packet: TransitMessage, message: TransitMessage): void;
 }
 
 /**
@@ -51,28 +51,28 @@ const NO_GAPS: Gaps = { missingMessages: [], blockedMessages: [] };
  * Upper bound on the number of clients plus replicas, so that a sender and a receiver can be packed into one number.
  */
 const MAX_ENDPOINTS = 2 ** 20;
-const connectionOf = ({ from, to }: Transit): number => from * MAX_ENDPOINTS + to;
+const connectionOf = ({ from, to }: TransitMessage): number => from * MAX_ENDPOINTS + to;
 
-export type StreamsFor = (core: Core, port: StreamPort) => Streams;
+export type TcpStreamsFactory = (core: KernelCore, port: TcpStreamsPort) => TcpStreams;
 
-export class Streams {
-  private readonly core: Core;
-  private readonly port: StreamPort;
+export class TcpStreams {
+  private readonly core: KernelCore;
+  private readonly port: TcpStreamsPort;
   /** Out-of-order messages by connection. Only connections with a missing message have an entry. */
   private readonly gapsByConnection: Map<number, Gaps>;
 
-  constructor(core: Core, port: StreamPort, gaps?: ReadonlyMap<number, Gaps>) {
+  constructor(core: KernelCore, port: TcpStreamsPort, gaps?: ReadonlyMap<number, Gaps>) {
     this.core = core;
     this.port = port;
     this.gapsByConnection = new Map(gaps);
   }
 
-  clone(core: Core, port: StreamPort): Streams {
-    return new Streams(core, port, this.gapsByConnection);
+  clone(core: KernelCore, port: TcpStreamsPort): TcpStreams {
+    return new TcpStreams(core, port, this.gapsByConnection);
   }
 
   /** Returns true if delivery must wait: the message was lost and will be resent, or is out of order. */
-  defers(transit: Transit, place: number): boolean {
+  defers(transit: TransitMessage, place: number): boolean {
     if (transit.doom !== null) {
       return transit.doom.why === 'loss' && this.retransmit(transit, place);
     }
@@ -91,7 +91,7 @@ export class Streams {
   }
 
   /** Called when a message is delivered or lost for good. Releases later messages that it was blocking. */
-  close(transit: Transit): void {
+  close(transit: TransitMessage): void {
     const connection = connectionOf(transit);
     const gaps = this.gapsByConnection.get(connection);
     if (!gaps) return;
@@ -113,13 +113,13 @@ export class Streams {
     else this.gapsByConnection.set(connection, left);
   }
 
-  private deliver(transit: Transit, place: number): void {
+  private deliver(transit: TransitMessage, place: number): void {
     transit.waits = false;
     transit.dueAt = this.core.now;
     this.port.enqueue(transit, place);
   }
 
-  private retransmit(transit: Transit, place: number): boolean {
+  private retransmit(transit: TransitMessage, place: number): boolean {
     const { sentAt, dueAt, resent, abandoned } = transit;
     if (abandoned) return false;
     const { losses, since } = resent ?? { losses: 0, since: sentAt };
@@ -154,7 +154,7 @@ export class Streams {
    * Returns true if a message sent before `transit` is still missing. It may also trigger a fast
    * retransmit of the missing message.
    */
-  private isBlockedByGap(transit: Transit, { missingMessages }: Gaps): boolean {
+  private isBlockedByGap(transit: TransitMessage, { missingMessages }: Gaps): boolean {
     const { places } = this.port.inFlight;
     const earlier = missingMessages.filter((place) => places[place]!.id < transit.id);
     for (const place of earlier) this.fastRetransmit(places[place]!, place, transit);
@@ -165,7 +165,7 @@ export class Streams {
    * Fast retransmit: resends `lost` once the sender learns that `later` has arrived. To allow for reordering, it waits
    * at least 1.25 round trips after the last send (RFC 8985, 6.2).
    */
-  private fastRetransmit(lost: Transit, place: number, later: Transit): void {
+  private fastRetransmit(lost: TransitMessage, place: number, later: TransitMessage): void {
     if (!lost.resent || later.sentAt < lost.resent.lastLeft) return;
     const { lastLeft } = lost.resent;
     const oneWayDelay = later.dueAt - later.sentAt;
@@ -173,7 +173,7 @@ export class Streams {
     if (resendAt < lost.sentAt) this.scheduleResend(lost, place, resendAt);
   }
 
-  private scheduleResend(transit: Transit, place: number, at: Micros): void {
+  private scheduleResend(transit: TransitMessage, place: number, at: Micros): void {
     transit.sentAt = at;
     this.port.network.send(at, transit, this.core.draws);
     this.port.enqueue(transit, place);

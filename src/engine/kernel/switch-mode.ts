@@ -1,20 +1,20 @@
-import type { Core } from './core.ts';
+import type { KernelCore } from './core.ts';
 import type { ClientPort, ReplicaView, Slot } from './ports.ts';
-import type { Replicas } from './replicas.ts';
+import type { ReplicaRunner } from './replicas.ts';
 import type { ResolvedIntervention } from './spec.ts';
-import { TRACED } from './trace.ts';
+import { TRACE_EVENT_CODES } from './trace.ts';
 
 /**
  * Switches a service's replicas to another consistency mode, and notifies the clients and the
  * observers.
  */
 export function switchMode(
-  core: Core,
-  replicaSet: Replicas,
+  core: KernelCore,
+  replicaSet: ReplicaRunner,
   clients: ClientPort,
   intervention: Extract<ResolvedIntervention, { kind: 'switch' }>,
 ): void {
-  core.traced(TRACED.switch, intervention.service);
+  core.traced(TRACE_EVENT_CODES.switch, intervention.service);
   core.trace.text(intervention.mode);
   const changesProtocol = ({ service, protocol }: ReplicaView): boolean =>
     service === intervention.service && protocol.name !== intervention.protocol.name;

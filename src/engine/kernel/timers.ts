@@ -37,13 +37,13 @@ interface Timer {
 export type FiredTimer = Readonly<Pick<Timer, 'replica' | 'name' | 'firingCount'>>;
 export type RunningTimer = Readonly<Pick<Timer, 'setAt' | 'deadline'>>;
 /** A callback that adds an event for the timer with index `timer` to the event queue. */
-export type QueueTimer = (at: Micros, timer: number) => void;
+export type ScheduleTimerEvent = (at: Micros, timer: number) => void;
 
 /**
  * Maps a random number in [0, 1) to a delay between `min` and `max`: uniform if `mean` is 0, otherwise `min` plus an
  * exponential delay with that mean.
  */
-export const timerDelay = (min: Micros, max: Micros, mean: Micros, draw: number): Micros =>
+export const sampleTimerDelay = (min: Micros, max: Micros, mean: Micros, draw: number): Micros =>
   mean === 0
     ? uniformInteger(min, max, draw)
     : Math.min(max, min + Math.round(-mean * ln(1 - draw)));
@@ -66,7 +66,7 @@ export class Timers {
    * Sets a timer's deadline. A new event is queued only if the timer has no queued event at or
    * before that deadline.
    */
-  set(index: number, now: Micros, deadline: Micros, queue: QueueTimer): void {
+  set(index: number, now: Micros, deadline: Micros, queue: ScheduleTimerEvent): void {
     const timer = this.timers[index]!;
     timer.setAt = now;
     timer.deadline = deadline;
@@ -98,7 +98,7 @@ export class Timers {
     now: Micros,
     index: number,
     replicas: readonly Replica[],
-    queue: QueueTimer,
+    queue: ScheduleTimerEvent,
   ): FiredTimer | null {
     const timer = this.timers[index]!;
     timer.queuedEventCount--;
@@ -136,7 +136,7 @@ export class Timers {
     this.forgetIdle(replica, index);
   }
 
-  private queue(timer: Timer, index: number, queue: QueueTimer): void {
+  private queue(timer: Timer, index: number, queue: ScheduleTimerEvent): void {
     timer.queuedAt = timer.deadline;
     timer.queuedEventCount++;
     queue(timer.deadline, index);

@@ -7,15 +7,15 @@
  * affects the hash, and so does a new numeric field, even if it is 0.
  */
 import type { Micros } from '../model.ts';
-import { hashText, mixHash, upper } from './random.ts';
-import { isClientLeg } from './envelopes.ts';
-import type { Transit } from './transit.ts';
+import { hashText, mixHash, upper32Bits } from './random.ts';
+import { isRequestOrReply } from './envelopes.ts';
+import type { TransitMessage } from './transit.ts';
 
 /**
  * The code of each kind of event in the trace hash. Only append to this list, because the hashes
  * stored in tests depend on these codes.
  */
-export const TRACED = {
+export const TRACE_EVENT_CODES = {
   started: 1,
   delivered: 2,
   died: 3,
@@ -62,11 +62,11 @@ const words = new Int32Array(WORDS);
 function put(at: number, x: number): number {
   words[at] = x;
   if ((x | 0) === x) return at + 1;
-  words[at + 1] = upper(x);
+  words[at + 1] = upper32Bits(x);
   return at + 2;
 }
 
-export class Trace {
+export class TraceHasher {
   /** The hash's low and high halves. A typed array keeps them as integers, which is faster than floats. */
   private readonly hashHalves = Int32Array.of(0x243f6a88, 0x85a308d3);
   private readonly stringHashCache: Map<string, number>;
@@ -87,7 +87,12 @@ export class Trace {
    * Adds a message's delivery or loss to the hash. `numbers` holds the payload's numeric fields, or
    * is null if they must be read from the payload.
    */
-  message(time: Micros, kind: number, transit: Transit, numbers: readonly number[] | null): void {
+  message(
+    time: Micros,
+    kind: number,
+    transit: TransitMessage,
+    numbers: readonly number[] | null,
+  ): void {
     const { carries, payload } = transit;
     words[0] = kind;
     let end = put(1, time);
@@ -100,7 +105,7 @@ export class Trace {
     if (carries.length > 0) end = this.putAll(end, carries);
     // Hash a client message's whole payload, but only the top-level numbers of a message between replicas.
     if (numbers) end = this.putAll(end, numbers);
-    else if (isClientLeg(transit)) end = this.putDeeply(end, payload);
+    else if (isRequestOrReply(transit)) end = this.putDeeply(end, payload);
     else end = this.hashNumericFields(end, payload as Fields);
     this.foldIntoHash(end);
   }
@@ -159,7 +164,7 @@ export class Trace {
    * Returns the hash of a message's kind. Consecutive messages of one class usually have the same
    * kind, so each class caches its latest kind, which saves a map lookup per message.
    */
-  private hashOfKind({ classIndex, kind }: Transit): number {
+  private hashOfKind({ classIndex, kind }: TransitMessage): number {
     const latest = (this.kindHashCache[classIndex] ??= { kind, hash: this.hashOf(kind) });
     if (latest.kind !== kind) {
       latest.kind = kind;
@@ -217,8 +222,8 @@ export class Trace {
     return hex(this.prefixHash()) + hex(second);
   }
 
-  clone(): Trace {
-    const copy = new Trace(this.stringHashCache);
+  clone(): TraceHasher {
+    const copy = new TraceHasher(this.stringHashCache);
     copy.hashHalves.set(this.hashHalves);
     return copy;
   }

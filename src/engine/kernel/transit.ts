@@ -1,11 +1,11 @@
 import type { MessageClass, Micros, OperationId, VersionId } from '../model.ts';
-import type { LossReason, Endpoint, Flight, Leg } from './ports.ts';
+import type { LossReason, Endpoint, Flight, RouteLeg } from './ports.ts';
 
 /**
  * When, why and where a message was lost. `fibre` is the index of the network link, or -1 at an
  * endpoint. `where` is the position along the link, from 0 to 1000.
  */
-export interface DeathRecord {
+export interface MessageLoss {
   readonly at: Micros;
   readonly why: LossReason;
   readonly fibre: number;
@@ -16,8 +16,8 @@ export interface DeathRecord {
  * The position of a step or message in its causal chain. Random draws are keyed by it, so they do
  * not depend on unrelated traffic.
  */
-export interface Reason {
-  /** The client attempt (`attemptCause`) or timer (`timerCause`) that started this chain of messages. */
+export interface CausalContext {
+  /** The client attempt (`attemptCauseId`) or timer (`timerCauseId`) that started this chain of messages. */
   readonly cause: number;
   readonly depth: number;
   /**
@@ -28,7 +28,7 @@ export interface Reason {
 }
 
 /** The retransmission state of a message that has been lost at least once. */
-export interface Resent {
+export interface RetransmissionState {
   /**
    * The number of transmissions that were lost. `since` is the send time of the first lost
    * transmission, and `lastLeft` is that of the latest.
@@ -47,7 +47,7 @@ export interface Resent {
 }
 
 export interface RouteResolver {
-  routeOf(transit: Transit): readonly Leg[];
+  routeOf(transit: TransitMessage): readonly RouteLeg[];
 }
 
 const EMPTY_ROUTE: RouteResolver = { routeOf: () => [] };
@@ -77,14 +77,14 @@ function messageClassCode(messageClass: MessageClass): number {
  * Returns the hop between two sites that the message is on at time `at`, or undefined if it is not
  * between sites at that time.
  */
-export const linkUnder = ({ route }: Flight, at: Micros): Leg | undefined =>
+export const routeLegAt = ({ route }: Flight, at: Micros): RouteLeg | undefined =>
   route.find(({ enter, exit, fibre }) => enter <= at && at < exit && fibre >= 0);
 
 /**
  * Returns the record of a message's loss on hop `leg` at time `at`. The record's `where` is in
  * thousandths of the link's length.
  */
-export function deathOn(leg: Leg, at: Micros, why: 'cut' | 'loss'): DeathRecord {
+export function lossOnLeg(leg: RouteLeg, at: Micros, why: 'cut' | 'loss'): MessageLoss {
   const done = Math.floor((1000 * (at - leg.enter)) / (leg.exit - leg.enter));
   return { at, why, fibre: leg.fibre, where: leg.forward ? done : 1000 - done };
 }
@@ -93,7 +93,7 @@ export function deathOn(leg: Leg, at: Micros, why: 'cut' | 'loss'): DeathRecord 
  * The kernel's record of a message on the network. One object is used from send to delivery, to
  * keep allocations down.
  */
-export class Transit implements Flight {
+export class TransitMessage implements Flight {
   readonly service: number;
   readonly from: Endpoint;
   readonly to: Endpoint;
@@ -102,7 +102,7 @@ export class Transit implements Flight {
   readonly kind: string;
   readonly serves: OperationId;
   readonly carries: readonly VersionId[];
-  readonly reason: Reason;
+  readonly reason: CausalContext;
   /** Distinguishes messages of one causal chain with the same sender, receiver and class. */
   readonly index: number;
   readonly payload: object;
@@ -124,13 +124,13 @@ export class Transit implements Flight {
   accessBefore: Micros = 0;
   accessAfter: Micros = 0;
   /** The message's route, or an object that computes the route when it is first needed. */
-  course: readonly Leg[] | RouteResolver = EMPTY_ROUTE;
+  course: readonly RouteLeg[] | RouteResolver = EMPTY_ROUTE;
   /** The time at which the message will arrive if it is not dropped. */
   dueAt: Micros = 0;
   /** How the message will be lost if the network stays as it is; null if it will arrive. */
-  doom: DeathRecord | null = null;
+  doom: MessageLoss | null = null;
   status: Flight['status'] = 'flying';
-  death: DeathRecord | null = null;
+  death: MessageLoss | null = null;
   /**
    * The time of this message's current delivery event. Queued events with any other time are left over from
    * rescheduling, and are ignored.
@@ -145,7 +145,7 @@ export class Transit implements Flight {
    */
   arrivalEvents = 0;
   /** Retransmission state; null unless the message was lost and is still undelivered. */
-  resent: Resent | null = null;
+  resent: RetransmissionState | null = null;
   /**
    * True if the message has arrived but must wait for an earlier message, because delivery is in
    * order.
@@ -163,7 +163,7 @@ export class Transit implements Flight {
     kind: string,
     serves: OperationId,
     carries: readonly VersionId[],
-    reason: Reason,
+    reason: CausalContext,
     index: number,
     payload: object,
     after: number,
@@ -182,7 +182,7 @@ export class Transit implements Flight {
     this.after = after;
   }
 
-  get route(): readonly Leg[] {
+  get route(): readonly RouteLeg[] {
     if ('routeOf' in this.course) this.course = this.course.routeOf(this);
     return this.course;
   }
@@ -204,9 +204,9 @@ export class Transit implements Flight {
   }
 
   /** Returns a new, unsent message with the same content and the given `index`. */
-  twin(index: number): Transit {
+  twin(index: number): TransitMessage {
     const { service, from, to, messageClass, kind, serves, carries, reason, payload, after } = this;
-    return new Transit(
+    return new TransitMessage(
       service,
       from,
       to,
@@ -221,7 +221,7 @@ export class Transit implements Flight {
     );
   }
 
-  clone(): Transit {
+  clone(): TransitMessage {
     const copy = this.twin(this.index);
     copy.id = this.id;
     copy.sentAt = this.sentAt;

@@ -6,54 +6,54 @@
  * however long its route is. When a link changes, the affected messages get new events, and their
  * old events are ignored when they fire.
  */
-import { unboxed } from '../model.ts';
+import { asSmallInteger } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { kernelAssertions } from './assertions.ts';
-import { EVENT } from './core.ts';
-import type { Core } from './core.ts';
+import { EVENT_KINDS } from './core.ts';
+import type { KernelCore } from './core.ts';
 import { sampleDelay } from './delay.ts';
-import { mixHash, purpose } from './random.ts';
-import { InFlight } from './in-flight.ts';
+import { mixHash, randomPurpose } from './random.ts';
+import { InFlightMessages } from './in-flight.ts';
 import type { Endpoint, Slot } from './ports.ts';
-import type { AccessSpec, Network } from './spec.ts';
-import type { Streams, StreamsFor, StreamPort } from './streams.ts';
-import { TRACED } from './trace.ts';
-import type { DeathRecord, Transit } from './transit.ts';
-import { deathOn, linkUnder } from './transit.ts';
+import type { ClientAccessLinkSpec, Network } from './spec.ts';
+import type { TcpStreams, TcpStreamsFactory, TcpStreamsPort } from './streams.ts';
+import { TRACE_EVENT_CODES } from './trace.ts';
+import type { MessageLoss, TransitMessage } from './transit.ts';
+import { lossOnLeg, routeLegAt } from './transit.ts';
 
-const ACCESS = purpose('access');
+const ACCESS = randomPurpose('access');
 /** Salt that gives a duplicate different random draws from the original. */
 const DUPLICATE_SALT = 0x2d;
 
-export class Transport implements StreamPort {
+export class Transport implements TcpStreamsPort {
   readonly network: Network;
-  readonly inFlight: InFlight;
+  readonly inFlight: InFlightMessages;
   sent = 0;
   delivered = 0;
   lost = 0;
-  private readonly core: Core;
-  private readonly accessLinks: readonly AccessSpec[];
+  private readonly core: KernelCore;
+  private readonly accessLinks: readonly ClientAccessLinkSpec[];
   private readonly replicaSites: readonly number[];
   /** Current site of each client; initially the site of its access link. */
   private readonly clientSites: number[];
   /**
    * The layer that retransmits lost messages as TCP does. If it is null, a lost message stays lost.
    */
-  private readonly streams: Streams | null;
+  private readonly streams: TcpStreams | null;
 
   constructor(
-    core: Core,
-    accessLinks: readonly AccessSpec[],
+    core: KernelCore,
+    accessLinks: readonly ClientAccessLinkSpec[],
     replicaSites: readonly number[],
     network: Network,
-    streams: StreamsFor | null,
+    streams: TcpStreamsFactory | null,
     original?: Transport,
   ) {
     this.core = core;
     this.accessLinks = accessLinks;
     this.replicaSites = replicaSites;
     this.network = network;
-    this.inFlight = original?.inFlight.clone() ?? new InFlight();
+    this.inFlight = original?.inFlight.clone() ?? new InFlightMessages();
     this.clientSites = original?.clientSites.slice() ?? accessLinks.map(({ site }) => site);
     this.streams = original?.streams?.clone(core, this) ?? streams?.(core, this) ?? null;
     if (!original) return;
@@ -62,7 +62,7 @@ export class Transport implements StreamPort {
     this.lost = original.lost;
   }
 
-  clone(core: Core): Transport {
+  clone(core: KernelCore): Transport {
     return new Transport(
       core,
       this.accessLinks,
@@ -73,7 +73,7 @@ export class Transport implements StreamPort {
     );
   }
 
-  post(transit: Transit): void {
+  post(transit: TransitMessage): void {
     const { from, to } = transit;
     const { core } = this;
     transit.id = this.sent++;
@@ -89,11 +89,11 @@ export class Transport implements StreamPort {
   }
 
   /** Returns true if the network randomly duplicates this message. */
-  doubles(transit: Transit): boolean {
+  doubles(transit: TransitMessage): boolean {
     return this.network.duplicates(transit, this.core.draws);
   }
 
-  duplicate(transit: Transit): Transit {
+  duplicate(transit: TransitMessage): TransitMessage {
     return transit.twin(mixHash(transit.index, DUPLICATE_SALT));
   }
 
@@ -101,7 +101,7 @@ export class Transport implements StreamPort {
    * Handles the delivery event of the in-flight message at index `place`. Returns the message, or null if it does not
    * arrive now.
    */
-  ring(place: number): Transit | null {
+  ring(place: number): TransitMessage | null {
     const transit = this.inFlight.places[place]!;
     transit.queued--;
     const isDue = transit.status === 'flying' && transit.queuedAt === this.core.now;
@@ -114,15 +114,15 @@ export class Transport implements StreamPort {
   }
 
   /** Marks a message as delivered. `numbers` are the message's fields to include in the trace hash. */
-  deliver(transit: Transit, numbers: readonly number[] | null = null): void {
+  deliver(transit: TransitMessage, numbers: readonly number[] | null = null): void {
     kernelAssertions.active?.delivering(transit);
     transit.status = 'delivered';
     this.delivered++;
-    this.core.ended(TRACED.delivered, transit, numbers);
+    this.core.ended(TRACE_EVENT_CODES.delivered, transit, numbers);
     this.core.delivered(transit);
   }
 
-  die(transit: Transit, death: DeathRecord): void {
+  die(transit: TransitMessage, death: MessageLoss): void {
     this.recordLoss(transit, death);
     for (const observer of this.core.subscribers.died) observer.died(transit);
     this.streams?.close(transit);
@@ -132,7 +132,7 @@ export class Transport implements StreamPort {
    * Records the loss of `packet`, which was one transmission of `message`, and notifies the
    * observers. `message` itself will be retransmitted.
    */
-  lose(packet: Transit, message: Transit): void {
+  lose(packet: TransitMessage, message: TransitMessage): void {
     packet.id = this.sent++;
     this.recordLoss(packet, { ...packet.doom!, why: 'resent' });
     for (const observer of this.core.subscribers.resent) observer.resent(packet, message);
@@ -156,9 +156,9 @@ export class Transport implements StreamPort {
     for (const place of gone) {
       const transit = places[place]!;
       const why = transit.from === slot ? 'loss' : 'down';
-      const leg = losesMessages && why === 'loss' && linkUnder(transit, now);
+      const leg = losesMessages && why === 'loss' && routeLegAt(transit, now);
       transit.sentAt = Math.min(transit.sentAt, now);
-      this.die(transit, leg ? deathOn(leg, now, 'loss') : { at: now, fibre: -1, where: -1, why });
+      this.die(transit, leg ? lossOnLeg(leg, now, 'loss') : { at: now, fibre: -1, where: -1, why });
       if (transit.queued === 0) this.inFlight.remove(place);
     }
   }
@@ -169,7 +169,7 @@ export class Transport implements StreamPort {
 
   cut(fibre: number, where: number): void {
     const { core, inFlight, network } = this;
-    core.traced(TRACED.cut, fibre);
+    core.traced(TRACE_EVENT_CODES.cut, fibre);
     core.trace.integer(where);
     if (network.cut(core.now, fibre, where, inFlight.places, core.draws))
       this.onLinkChanged(fibre, true);
@@ -177,7 +177,7 @@ export class Transport implements StreamPort {
 
   heal(fibre: number): void {
     const { core, inFlight, network } = this;
-    core.traced(TRACED.heal, fibre);
+    core.traced(TRACE_EVENT_CODES.heal, fibre);
     if (network.heal(core.now, fibre, inFlight.places, core.draws))
       this.onLinkChanged(fibre, false);
   }
@@ -190,7 +190,7 @@ export class Transport implements StreamPort {
 
   storm(fibre: number, duration: Micros): void {
     const { core, inFlight, network } = this;
-    core.traced(TRACED.storm, fibre);
+    core.traced(TRACE_EVENT_CODES.storm, fibre);
     core.trace.whole(duration);
     network.storm(core.now, fibre, core.now + duration, inFlight.places, core.draws);
     this.updateInFlight();
@@ -198,14 +198,14 @@ export class Transport implements StreamPort {
 
   updateTables(): void {
     const { core, inFlight, network } = this;
-    core.traced(TRACED.tables, 0);
+    core.traced(TRACE_EVENT_CODES.tables, 0);
     network.updateTables(core.now, inFlight.places, core.draws);
     this.updateInFlight();
   }
 
   private onLinkChanged(fibre: number, cut: boolean): void {
     const { core, network } = this;
-    core.schedule(core.now + network.detectionDelay, EVENT.tables, 0);
+    core.schedule(core.now + network.detectionDelay, EVENT_KINDS.tables, 0);
     for (const observer of core.subscribers.cutChanged) observer.cutChanged(core.now, fibre, cut);
     this.updateInFlight();
   }
@@ -222,10 +222,10 @@ export class Transport implements StreamPort {
     });
   }
 
-  enqueue(transit: Transit, place: number): void {
+  enqueue(transit: TransitMessage, place: number): void {
     transit.queuedAt = transit.endsAt;
     transit.queued++;
-    this.core.schedule(transit.queuedAt, EVENT.transit, place);
+    this.core.schedule(transit.queuedAt, EVENT_KINDS.transit, place);
   }
 
   private siteOf(end: Endpoint): number {
@@ -236,17 +236,17 @@ export class Transport implements StreamPort {
    * Samples the latency of the link between a client and its site. The result is at least 1
    * microsecond.
    */
-  private accessLatency(end: Endpoint, { from, to, cause, index }: Transit): Micros {
+  private accessLatency(end: Endpoint, { from, to, cause, index }: TransitMessage): Micros {
     const client = -1 - end;
     const drawn = this.core.draws.uniform(ACCESS, client, from, to, 0, cause, index);
-    return unboxed(Math.max(1, sampleDelay(this.accessLinks[client]!.delay, drawn)));
+    return asSmallInteger(Math.max(1, sampleDelay(this.accessLinks[client]!.delay, drawn)));
   }
 
-  private recordLoss(transit: Transit, death: DeathRecord): void {
+  private recordLoss(transit: TransitMessage, death: MessageLoss): void {
     transit.status = 'died';
     transit.death = death;
     this.lost++;
-    this.core.ended(TRACED.died, transit, null);
+    this.core.ended(TRACE_EVENT_CODES.died, transit, null);
     this.core.trace.integer(death.fibre);
     this.core.trace.integer(death.where);
     this.inFlight.died(transit, this.core.now);

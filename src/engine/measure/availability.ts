@@ -10,7 +10,7 @@ import { isServed } from '../history/history.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { clientOf } from '../model.ts';
 import type { OperationId } from '../model.ts';
-import { MARK } from './measures.ts';
+import { OPERATION_FLAG } from './measures.ts';
 import type { Availability, Measures } from './measures.ts';
 
 type AvailabilityDefinition = 'total' | 'sticky' | 'majority';
@@ -31,7 +31,7 @@ export class AvailabilityMeter {
   };
   /**
    * Both arrays are indexed by client. `pendingByClient` holds the client's pending operation. `marksByClient` has one
-   * bit (`MARK`) for each availability metric that counts that operation.
+   * bit (`OPERATION_FLAG`) for each availability metric that counts that operation.
    */
   private pendingByClient: OperationId[] = [];
   private marksByClient: number[] = [];
@@ -45,7 +45,7 @@ export class AvailabilityMeter {
       this.marksByClient.push(0);
     }
     this.pendingByClient[client] = id;
-    this.marksByClient[client] = ownReplicaLive ? MARK.sticky : 0;
+    this.marksByClient[client] = ownReplicaLive ? OPERATION_FLAG.sticky : 0;
   }
 
   /**
@@ -56,10 +56,10 @@ export class AvailabilityMeter {
     const client = clientOf(id);
     // Ignore a request that its client is no longer waiting for, such as one that arrives after the client timed out.
     if (this.pendingByClient[client] !== id) return;
-    this.marksByClient[client]! |= MARK.total | (majority ? MARK.majority : 0);
+    this.marksByClient[client]! |= OPERATION_FLAG.total | (majority ? OPERATION_FLAG.majority : 0);
   }
 
-  /** Counts a finished operation. Returns which availability metrics it counts towards, as `MARK` bits. */
+  /** Counts a finished operation. Returns which availability metrics it counts towards, as `OPERATION_FLAG` bits. */
   countFinished(record: OperationRecord): number {
     if (record.outcome === null) throw new Error(`operation ${record.id} is still open`);
     this.pendingCount--;
@@ -68,12 +68,12 @@ export class AvailabilityMeter {
     add(this.bySite, record.place, yes);
     const all = this.marksByClient[record.client]!;
     // Exclude a request that reached no live replica from all availability metrics: no system could have served it.
-    const marks = (all & MARK.total) === 0 ? 0 : all;
+    const marks = (all & OPERATION_FLAG.total) === 0 ? 0 : all;
     this.pendingByClient[record.client] = NO_OPERATION;
     const { total, sticky, majority } = this.byDefinition;
-    if (marks & MARK.total) close(total, yes);
-    if (marks & MARK.sticky) close(sticky, yes);
-    if (marks & MARK.majority) close(majority, yes);
+    if (marks & OPERATION_FLAG.total) close(total, yes);
+    if (marks & OPERATION_FLAG.sticky) close(sticky, yes);
+    if (marks & OPERATION_FLAG.majority) close(majority, yes);
     return marks;
   }
 
@@ -122,7 +122,7 @@ function close(count: RequestCount, yes: boolean): void {
 /**
  * Returns the site with the lowest share of answered requests, or null if no request has finished.
  */
-export function worstPlace(
+export function leastAvailableSite(
   byPlace: readonly Availability[],
 ): { readonly place: number; readonly share: number } | null {
   let worst: { place: number; share: number } | null = null;

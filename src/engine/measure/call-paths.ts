@@ -3,8 +3,8 @@
  * diagram can show them.
  */
 
-import { ByOperation } from '../history/by-operation.ts';
-import type { Observer, Slot } from '../kernel/ports.ts';
+import { OperationMap } from '../history/by-operation.ts';
+import type { CloneableObserver, Slot } from '../kernel/ports.ts';
 import type { Micros, OperationId } from '../model.ts';
 
 /**
@@ -38,8 +38,8 @@ interface CallNote {
   readonly answer?: string;
 }
 
-export class CallPaths implements Observer {
-  private hops = new ByOperation<readonly ServiceCallHop[]>();
+export class ServiceCallTracker implements CloneableObserver {
+  private hops = new OperationMap<readonly ServiceCallHop[]>();
 
   of(operation: OperationId): readonly ServiceCallHop[] {
     return this.hops.get(operation) ?? [];
@@ -64,8 +64,8 @@ export class CallPaths implements Observer {
     this.hops.set(id, place < 0 ? [...path, hop] : path.with(place, hop));
   }
 
-  clone(): CallPaths {
-    const copy = new CallPaths();
+  clone(): ServiceCallTracker {
+    const copy = new ServiceCallTracker();
     copy.hops = this.hops.clone();
     return copy;
   }

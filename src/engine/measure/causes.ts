@@ -12,21 +12,21 @@
  * Replicas are identified by their "slot", an index over the replicas of all services.
  */
 import type { Violation } from '../checker/verdict.ts';
-import { ByOperation } from '../history/by-operation.ts';
+import { OperationMap } from '../history/by-operation.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
 import type { HostPair, PairFault } from '../kernel/pairs.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { Micros, OperationId, ReplicaId, VersionId } from '../model.ts';
-import type { Propagation, CarrierMessage } from './propagation.ts';
+import type { PropagationTracker, CarrierMessage } from './propagation.ts';
 import { CutIntervals } from './cut-intervals.ts';
 import { FaultIntervals } from './fault-intervals.ts';
 import type { FaultInterval } from './fault-intervals.ts';
-import { Leases } from './leases.ts';
+import { LeaseReadTracker } from './leases.ts';
 import { LocalReads } from './local-reads.ts';
 import type { ViolationCause } from './measures.ts';
-import { readerOf } from './violation-subject.ts';
-import type { OrderOf } from './violation-subject.ts';
+import { subjectOfViolation } from './violation-subject.ts';
+import type { VersionComparator } from './violation-subject.ts';
 import type { World } from './world.ts';
 
 /** A write's coordinator and start time. `storesKey` is true if the coordinator also stores the key. */
@@ -71,29 +71,29 @@ interface MissedWrite {
   readonly reader: OperationRecord;
   readonly write: OperationRecord;
   readonly history: History;
-  readonly propagation: Propagation;
-  readonly orderOf: OrderOf;
+  readonly propagation: PropagationTracker;
+  readonly orderOf: VersionComparator;
   readonly depth: number;
 }
 
 export class ViolationCauseTracker {
   private readonly world: World;
-  private origins = new ByOperation<RequestOrigin>();
-  private answerTimes = new ByOperation<Micros>();
+  private origins = new OperationMap<RequestOrigin>();
+  private answerTimes = new OperationMap<Micros>();
   /**
    * The time at which each version was first stored on a replica. That replica is always the
    * write's coordinator.
    */
-  private firstStoredTimes = new ByOperation<Micros>();
+  private firstStoredTimes = new OperationMap<Micros>();
   private outages: Outage[][];
   /**
    * For each write, the replicas for which hinted handoff stored no hint, because they had been
    * down too long.
    */
-  private notHintedFor = new ByOperation<readonly Slot[]>();
+  private notHintedFor = new OperationMap<readonly Slot[]>();
   readonly cutIntervals: CutIntervals;
   private readonly faultIntervals: FaultIntervals;
-  readonly leases: Leases;
+  readonly leases: LeaseReadTracker;
   localReads = new LocalReads();
   /**
    * The names of the services that reply without consensus (not through Raft), now or earlier in
@@ -105,7 +105,7 @@ export class ViolationCauseTracker {
     world: World,
     cutIntervals = new CutIntervals(world),
     faultIntervals = new FaultIntervals(),
-    leases = new Leases(world),
+    leases = new LeaseReadTracker(world),
   ) {
     this.world = world;
     this.cutIntervals = cutIntervals;
@@ -198,10 +198,10 @@ export class ViolationCauseTracker {
   causeOf(
     violation: Violation,
     history: History,
-    propagation: Propagation,
-    orderOf: OrderOf,
+    propagation: PropagationTracker,
+    orderOf: VersionComparator,
   ): ViolationCause {
-    const { reader, missedVersion } = readerOf(violation, history, orderOf);
+    const { reader, missedVersion } = subjectOfViolation(violation, history, orderOf);
     const write = missedVersion === undefined ? undefined : history.operation(missedVersion);
     if (violation.kind === 'thin-air') return { kind: 'bug' };
     // A local Raft read may be stale by design, so a violation that involves one is not a bug.

@@ -7,12 +7,12 @@
  * something newer, so later writes do not delay convergence. If there is no repair, timing starts
  * 10 s before the run ends. Timing never starts while a link is cut or blocked.
  */
-import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
+import { EMPTY_VERSION_VECTOR, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { VersionVector } from '../causality/version-vector.ts';
 import type { Flight, ReplicaView, Slot } from '../kernel/ports.ts';
 import type { HeldVersion, Key, MessageClass, Micros, Value } from '../model.ts';
-import { branchOf, onSurvivingBranch } from './branches.ts';
-import { versionsOn } from './world.ts';
+import { branchRankOf, replicasOnSurvivingBranch } from './branches.ts';
+import { versionLookupFor } from './world.ts';
 import type { LiveRunState, World } from './world.ts';
 
 type Stamp = readonly [number, number];
@@ -52,7 +52,7 @@ function older(a: Stamp, b: Stamp): boolean {
 const isSameValue = (a: Value, b: Value): boolean =>
   a.id === b.id && a.data === b.data && a.mark === b.mark;
 
-export class Convergence {
+export class ConvergenceMeter {
   private readonly world: World;
   private targets: readonly ConvergenceTarget[] = [];
   /**
@@ -95,8 +95,8 @@ export class Convergence {
     return this.hasHealed;
   }
 
-  clone(): Convergence {
-    const copy = new Convergence(this.world);
+  clone(): ConvergenceMeter {
+    const copy = new ConvergenceMeter(this.world);
     copy.targets = this.targets;
     copy.missingByReplica = this.missingByReplica && new Map(this.missingByReplica);
     copy.lastActivityAt = this.lastActivityAt;
@@ -215,13 +215,13 @@ export class Convergence {
     const { logFork, logIndex, newestVersions, mergedVectors } = this.targets[service]!;
     if (!state || outdated) return Infinity;
     if (protocol.agreesBy === 'log') {
-      const own = branchOf(replica);
+      const own = branchRankOf(replica);
       if (own !== logFork) return own > logFork ? 0 : Infinity;
       // Count the unapplied log entries. After a switch to Raft, also count old data that is not in the log yet.
       const { lastApplied } = protocol.facts(state);
       return Math.max(0, logIndex - lastApplied) + protocol.hintsFor(state).length;
     }
-    const held = versionsOn(replica);
+    const held = versionLookupFor(replica);
     let lacks = 0;
     for (const [key, { stamp, value }] of newestVersions) {
       const own = held(key);
@@ -236,7 +236,7 @@ export class Convergence {
     }
     for (const [key, changes] of mergedVectors) {
       if (!protocol.responsible(state, key)) continue;
-      if (!dominates(held(key)?.merged ?? NO_HISTORY, changes)) lacks++;
+      if (!dominates(held(key)?.merged ?? EMPTY_VERSION_VECTOR, changes)) lacks++;
     }
     return lacks;
   }
@@ -253,7 +253,9 @@ function targetOf(replicas: readonly ReplicaView[]): ConvergenceTarget {
   const mergedVectors = new Map<Key, VersionVector>();
   let logIndex = 0;
   // Skip a replica that missed a mode switch: its timestamps are not comparable with the others'.
-  const sources = onSurvivingBranch(replicas.filter(({ state, outdated }) => state && !outdated));
+  const sources = replicasOnSurvivingBranch(
+    replicas.filter(({ state, outdated }) => state && !outdated),
+  );
   for (const { state, protocol } of sources) {
     if (!state) continue;
     if (protocol.agreesBy === 'log') {
@@ -264,7 +266,10 @@ function targetOf(replicas: readonly ReplicaView[]): ConvergenceTarget {
     for (const version of [...protocol.versions(state), ...hints]) {
       const { key, stamp, merged: changes } = version;
       if (changes) {
-        mergedVectors.set(key, joinVectors(mergedVectors.get(key) ?? NO_HISTORY, changes));
+        mergedVectors.set(
+          key,
+          joinVectors(mergedVectors.get(key) ?? EMPTY_VERSION_VECTOR, changes),
+        );
         continue;
       }
       const known = newestVersions.get(key);
@@ -272,7 +277,7 @@ function targetOf(replicas: readonly ReplicaView[]): ConvergenceTarget {
     }
   }
   return {
-    logFork: sources[0] ? branchOf(sources[0]) : 0,
+    logFork: sources[0] ? branchRankOf(sources[0]) : 0,
     logIndex,
     newestVersions,
     mergedVectors,
@@ -283,7 +288,7 @@ function targetOf(replicas: readonly ReplicaView[]): ConvergenceTarget {
  * Returns true if, for every key, all live replicas that are responsible for the key hold the same
  * value.
  */
-export function agree(world: World, { replicas }: LiveRunState): boolean {
+export function doReplicasAgree(world: World, { replicas }: LiveRunState): boolean {
   return world.services.every(({ slots, keys }) => {
     const live = slots.map((slot) => replicas[slot]!).filter(isLive);
     return keys.every((key) => {

@@ -3,12 +3,12 @@
  * replicas. A live replica lags if it lacks the newest version of a key (under Raft, the version
  * with the highest applied index). Each call costs O(replicas x keys).
  */
-import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
+import { EMPTY_VERSION_VECTOR, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
 import type { HeldVersion, Key, Value } from '../model.ts';
-import { onSurvivingBranch } from './branches.ts';
-import type { ReplicaDivergence, HintsWaiting } from './measures.ts';
-import { versionsOn } from './world.ts';
+import { replicasOnSurvivingBranch } from './branches.ts';
+import type { ReplicaDivergence, PendingHints } from './measures.ts';
+import { versionLookupFor } from './world.ts';
 import type { LiveRunState, World } from './world.ts';
 
 const MAX_LISTED_KEYS = 16;
@@ -16,7 +16,7 @@ const MAX_LISTED_KEYS = 16;
 const newer = (a: HeldVersion, b: HeldVersion): boolean =>
   a.stamp[0] > b.stamp[0] || (a.stamp[0] === b.stamp[0] && a.stamp[1] > b.stamp[1]);
 
-export function divergence(
+export function measureDivergence(
   world: Pick<World, 'services'>,
   { replicas }: Pick<LiveRunState, 'replicas'>,
 ): ReplicaDivergence {
@@ -65,18 +65,18 @@ function agreeOn(live: readonly ReplicaView[], key: Key): boolean {
 interface Holder {
   readonly slot: Slot;
   readonly view: ReplicaView;
-  readonly versionOf: ReturnType<typeof versionsOn>;
+  readonly versionOf: ReturnType<typeof versionLookupFor>;
   readonly hasComparableStamps: boolean;
 }
 
 function holdersOf(live: readonly ReplicaView[]): readonly Holder[] {
-  const surviving = onSurvivingBranch(live.filter(({ outdated }) => !outdated));
+  const surviving = replicasOnSurvivingBranch(live.filter(({ outdated }) => !outdated));
   return live.map((view) => {
     const { slot, protocol, state } = view;
     const hasComparableStamps =
       surviving.includes(view) &&
       (protocol.agreesBy === 'versions' || protocol.hintsFor(state!).length === 0);
-    return { slot, view, versionOf: versionsOn(view), hasComparableStamps };
+    return { slot, view, versionOf: versionLookupFor(view), hasComparableStamps };
   });
 }
 
@@ -97,16 +97,16 @@ function lacking(
   holders: readonly Holder[],
   held: readonly (HeldVersion | undefined)[],
 ): readonly Slot[] {
-  const merged = held.map((version) => version?.merged ?? NO_HISTORY);
+  const merged = held.map((version) => version?.merged ?? EMPTY_VERSION_VECTOR);
   const all = merged.reduce(joinVectors);
   return holders.flatMap(({ slot }, at) => (dominates(merged[at]!, all) ? [] : [slot]));
 }
 
-export function hintsWaiting(
+export function countPendingHints(
   world: World,
   { replicas }: LiveRunState,
   isCounted?: (service: string, key: Key) => boolean,
-): readonly HintsWaiting[] {
+): readonly PendingHints[] {
   return replicas.flatMap(({ slot, service, state, protocol }) => {
     if (!state) return [];
     const counts = new Map<Slot, number>();
@@ -125,7 +125,7 @@ export function hintsWaiting(
  */
 export function divergenceSample({ services }: World, watched: LiveRunState) {
   const parts = services.map((service) => {
-    const { replicas, keys } = divergence({ services: [service] }, watched);
+    const { replicas, keys } = measureDivergence({ services: [service] }, watched);
     return { name: service.name, replicas, keys };
   });
   return {

@@ -26,7 +26,7 @@ type Counted = Pick<Measures, 'violations' | 'convergedAt' | 'lostWrites' | 'unl
  * - `older` returns the number of replies that are staler than their stated bound.
  * - `made` returns the amount, in rupees, that banks have created or lost.
  */
-export function breaches(
+export function countInvariantBreaches(
   name: InvariantName,
   { violations, convergedAt, lostWrites, unlike, belowZero = 0 }: Counted,
   due: boolean,

@@ -5,15 +5,15 @@
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros, OperationId } from '../model.ts';
 import { isServed } from '../history/history.ts';
-import { agree } from './convergence.ts';
-import { divergence, hintsWaiting } from './divergence.ts';
+import { doReplicasAgree } from './convergence.ts';
+import { measureDivergence, countPendingHints } from './divergence.ts';
 import { MAX_LISTED_STALE_READS } from './traffic-meter.ts';
 import { FRESHNESS_WINDOW } from './freshness.ts';
 import { nearestRankQuantile } from './latency.ts';
-import { MARK } from './measures.ts';
+import { OPERATION_FLAG } from './measures.ts';
 import type { Availability, LatencySummary, Measures } from './measures.ts';
 import type { Measurer } from './measurer.ts';
-import { subsetSeries } from './series.ts';
+import { recountPeriods } from './series.ts';
 import type { World } from './world.ts';
 import { isInSubset } from './subset.ts';
 import type { KeySubset } from './subset.ts';
@@ -40,8 +40,8 @@ export function measureKeySubset(measurer: Measurer, now: Micros, subset: KeySub
     if (isOwn) marks.push(all.marks[at]!);
     return isOwn;
   });
-  const has = (mark: keyof typeof MARK) => (_: unknown, at: number) =>
-    (marks[at]! & MARK[mark]) > 0;
+  const has = (mark: keyof typeof OPERATION_FLAG) => (_: unknown, at: number) =>
+    (marks[at]! & OPERATION_FLAG[mark]) > 0;
   const closed = own.filter(({ outcome }) => outcome !== null);
   const stale = own
     .filter(has('stale'))
@@ -75,7 +75,7 @@ export function measureKeySubset(measurer: Measurer, now: Micros, subset: KeySub
     byPlace: all.byPlace.map((_, place) =>
       countOf(closed.filter((record) => record.place === place)),
     ),
-    ...subsetSeries(measurer.world, all.periods, closed),
+    ...recountPeriods(measurer.world, all.periods, closed),
     formal: {
       total: countOf(own.filter(has('total'))),
       sticky: countOf(own.filter(has('sticky'))),
@@ -100,13 +100,13 @@ export function measureKeySubset(measurer: Measurer, now: Micros, subset: KeySub
       fresh: recentReads.filter(({ id }) => measurer.staleness(id) === undefined).length,
       reads: recentReads.length,
     },
-    divergence: divergence(world, watched),
-    hints: hintsWaiting(
+    divergence: measureDivergence(world, watched),
+    hints: countPendingHints(
       world,
       watched,
       (service, key) => service === subset.service && subset.has(key),
     ),
-    agree: agree(world, watched),
+    agree: doReplicasAgree(world, watched),
     lostWrites: all.lostWrites.filter(({ version }) => concerns(version)),
     ...measurer.merged((service, key) => service === subset.service && subset.has(key)),
     marks: Uint8Array.from(marks),

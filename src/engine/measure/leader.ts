@@ -1,5 +1,5 @@
 import type { ReplicaView } from '../kernel/ports.ts';
-import { branchOf } from './branches.ts';
+import { branchRankOf } from './branches.ts';
 
 const termOf = ({ protocol, state }: ReplicaView): number => protocol.facts(state!).term;
 
@@ -16,4 +16,4 @@ export const leadersAmong = (replicas: readonly ReplicaView[], service?: number)
         replica.state !== undefined &&
         replica.protocol.facts(replica.state).role === 'leader',
     )
-    .sort((a, b) => branchOf(b) - branchOf(a) || termOf(b) - termOf(a));
+    .sort((a, b) => branchRankOf(b) - branchRankOf(a) || termOf(b) - termOf(a));

@@ -9,7 +9,7 @@ import { formsMajority } from './voters.ts';
 import { ReplicaReachability } from './reachability.ts';
 import type { World } from './world.ts';
 
-export interface Leaders {
+export interface LeadershipSummary {
   readonly service: string;
   /** The number of elections won, not counting the first election. */
   readonly changes: number;
@@ -118,7 +118,7 @@ export class LeadershipMeter implements RunObserver {
       : { duration, endedAt: gapEndedAt };
   }
 
-  until(now: Micros): readonly Leaders[] {
+  until(now: Micros): readonly LeadershipSummary[] {
     return this.tallies.flatMap(
       ({ hadLog, electionCount, leaderlessSince, leaderlessDurations }, service) => {
         if (!hadLog) return [];

@@ -3,22 +3,22 @@
  * (Ongaro's Raft dissertation, §6.4.1). A stale result from such a read is not a bug in Raft.
  */
 import { SECOND } from '../model.ts';
-import { ByOperation } from '../history/by-operation.ts';
+import { OperationMap } from '../history/by-operation.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { OperationId, ReplicaId } from '../model.ts';
 import type { LiveRunState, World } from './world.ts';
 
-export class Leases {
+export class LeaseReadTracker {
   private readonly world: World;
   /** For each read served under an expired lease, the leader that served it. */
-  private leaderByExpiredRead = new ByOperation<ReplicaId>();
+  private leaderByExpiredRead = new OperationMap<ReplicaId>();
 
   constructor(world: World) {
     this.world = world;
   }
 
-  clone(): Leases {
-    const copy = new Leases(this.world);
+  clone(): LeaseReadTracker {
+    const copy = new LeaseReadTracker(this.world);
     copy.leaderByExpiredRead = this.leaderByExpiredRead.clone();
     return copy;
   }

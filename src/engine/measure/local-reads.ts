@@ -2,7 +2,7 @@
  * Tracks the reads that a Raft replica served from its local state, without consulting the leader.
  * Such reads may be stale by design.
  */
-import { ByOperation } from '../history/by-operation.ts';
+import { OperationMap } from '../history/by-operation.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { Micros, OperationId } from '../model.ts';
@@ -21,7 +21,7 @@ interface Faults {
 const CATCH_UP_DURATION: Micros = 1_000_000;
 
 export class LocalReads {
-  private reads = new ByOperation<{ readonly slot: Slot; readonly at: Micros }>();
+  private reads = new OperationMap<{ readonly slot: Slot; readonly at: Micros }>();
 
   clone(): LocalReads {
     const copy = new LocalReads();

@@ -13,10 +13,10 @@ import type { Staleness } from '../checker/staleness.ts';
 import { checkValues } from '../checker/values.ts';
 import type { SessionStatus } from '../checker/verdict.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
-import type { Growing } from '../history/chunked-list.ts';
+import type { ReadonlyChunkedList } from '../history/chunked-list.ts';
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
 import type { HostPair, PairFault } from '../kernel/pairs.ts';
-import type { Flight, Observer, ReplicaView, Slot } from '../kernel/ports.ts';
+import type { Flight, CloneableObserver, ReplicaView, Slot } from '../kernel/ports.ts';
 import type {
   ProtocolInfo,
   ClientId,
@@ -29,14 +29,14 @@ import type {
   VersionId,
 } from '../model.ts';
 import { AvailabilityMeter } from './availability.ts';
-import { agree, Convergence } from './convergence.ts';
+import { doReplicasAgree, ConvergenceMeter } from './convergence.ts';
 import { formsMajority } from './voters.ts';
-import { divergence, divergenceSample, hintsWaiting } from './divergence.ts';
+import { measureDivergence, divergenceSample, countPendingHints } from './divergence.ts';
 import { TrafficMeter } from './traffic-meter.ts';
 import { FreshnessMeter } from './freshness.ts';
 import type { CrdtConsistencyMeter } from './crdt-consistency.ts';
 import { OperationMarks } from './marks.ts';
-import { MARK } from './measures.ts';
+import { OPERATION_FLAG } from './measures.ts';
 import type {
   FoundViolation,
   LackedWrites,
@@ -44,12 +44,12 @@ import type {
   Measures,
   ViolationCause,
 } from './measures.ts';
-import type { MissedWrites, VersionNote } from './missed-writes.ts';
+import type { MissedWriteTracker, VersionNote } from './missed-writes.ts';
 import { ReplicaReachability } from './reachability.ts';
 import { Sampler } from './sampler.ts';
-import { SeriesMeter } from './series.ts';
-import { SessionRounds } from './session-rounds.ts';
-import { StaleReads } from './stale-reads.ts';
+import { PeriodMeter } from './series.ts';
+import { BatchedSessionChecker } from './session-rounds.ts';
+import { StaleReadTracker } from './stale-reads.ts';
 import type { LiveRunState, World } from './world.ts';
 
 const LATEST_SESSIONS = 20;
@@ -60,28 +60,28 @@ const NONE_LOST = new ChunkedList<LostWrite>();
  */
 const BUG: ViolationCause = { kind: 'bug' };
 
-export class Measurer implements Observer {
+export class Measurer implements CloneableObserver {
   readonly world: World;
   private readonly replicasByService: ReadonlyMap<string, readonly Slot[]>;
   private runState: LiveRunState | null = null;
   private checker = new LinearizabilityChecker();
-  private sessions: SessionRounds;
+  private sessions: BatchedSessionChecker;
   private trafficMeter = new TrafficMeter();
   private availability = new AvailabilityMeter();
   /** The tracker of stale reads and lost writes. It is null if no service can have any. */
-  private readonly missedWrites: MissedWrites | null;
+  private readonly missedWrites: MissedWriteTracker | null;
   /**
    * Equals `missedWrites` once stale reads or lost writes become possible (e.g. after a switch away from Raft). It is
    * null until then, to avoid the cost of tracking.
    */
-  private activeMissedWrites: MissedWrites | null;
+  private activeMissedWrites: MissedWriteTracker | null;
   private readonly crdtMeter: CrdtConsistencyMeter | null;
-  private convergence: Convergence;
+  private convergence: ConvergenceMeter;
   private sampler = new Sampler();
-  private series: SeriesMeter;
+  private series: PeriodMeter;
   private marks = new OperationMarks();
   private violations = new ChunkedList<FoundViolation>();
-  private staleReads = new StaleReads();
+  private staleReads = new StaleReadTracker();
   private freshness = new FreshnessMeter();
   private reachability: ReplicaReachability;
   private epoch: Measures['epoch'] = { since: 0, switched: false, verdict: 'ok', violations: 0 };
@@ -93,7 +93,7 @@ export class Measurer implements Observer {
 
   constructor(
     world: World,
-    missedWrites: MissedWrites | null,
+    missedWrites: MissedWriteTracker | null,
     crdtMeter: CrdtConsistencyMeter | null = null,
   ) {
     this.world = world;
@@ -102,9 +102,9 @@ export class Measurer implements Observer {
     this.activeMissedWrites = missedWrites?.isConcerned ? missedWrites : null;
     this.crdtMeter = crdtMeter;
     this.sessions = this.batched(new SessionChecker((a, b) => this.compareVersions(a, b)));
-    this.convergence = new Convergence(world);
+    this.convergence = new ConvergenceMeter(world);
     this.reachability = new ReplicaReachability(world);
-    this.series = new SeriesMeter(world);
+    this.series = new PeriodMeter(world);
   }
 
   /**
@@ -200,11 +200,11 @@ export class Measurer implements Observer {
     });
   }
 
-  get foundViolations(): Growing<FoundViolation> {
+  get foundViolations(): ReadonlyChunkedList<FoundViolation> {
     return this.violations;
   }
 
-  get foundLostWrites(): Growing<LostWrite> {
+  get foundLostWrites(): ReadonlyChunkedList<LostWrite> {
     return this.missedWrites?.losses.found ?? NONE_LOST;
   }
 
@@ -234,13 +234,13 @@ export class Measurer implements Observer {
         violations: sessions.violationCount,
         latest: sessions.latestViolations(LATEST_SESSIONS),
       },
-      divergence: divergence(this.world, watched),
-      hints: hintsWaiting(this.world, watched),
+      divergence: measureDivergence(this.world, watched),
+      hints: countPendingHints(this.world, watched),
       freshness: this.freshness.measure(now),
       lostWrites: this.lostWrites,
       marks: this.marks.flagsSnapshot,
       samples: this.sampler.samples,
-      agree: agree(this.world, watched),
+      agree: doReplicasAgree(this.world, watched),
       convergedAt: this.convergence.convergedAt,
       stuckSince: this.convergence.stuckSince,
       ...this.missedWrites?.measures(),
@@ -409,7 +409,7 @@ export class Measurer implements Observer {
     if (staleness) this.freshness.recordRead(event.time, staleness.k === 0);
     if (!staleness || staleness.k === 0) return;
     this.trafficMeter.recordStaleRead({ read: record.id, ...staleness });
-    this.mark(record, MARK.stale);
+    this.mark(record, OPERATION_FLAG.stale);
   }
 
   /** Passes the event to the checkers. Returns true if it reveals a violation. */
@@ -443,9 +443,9 @@ export class Measurer implements Observer {
     this.marks.add(this.attached().history.positionOf(id)!, marks);
   }
 
-  private batched(checker: SessionChecker): SessionRounds {
-    return new SessionRounds(checker, this.missedWrites?.stamps, (record) =>
-      this.mark(record, MARK.session),
+  private batched(checker: SessionChecker): BatchedSessionChecker {
+    return new BatchedSessionChecker(checker, this.missedWrites?.stamps, (record) =>
+      this.mark(record, OPERATION_FLAG.session),
     );
   }
 

@@ -8,7 +8,7 @@ import type { HostPair } from '../kernel/pairs.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { Key, Micros, OperationId, ReplicaId, VersionId } from '../model.ts';
 import type { CrdtMeasures } from './crdt-consistency.ts';
-import type { SplitBrains } from './split-brain.ts';
+import type { SplitBrainDurations } from './split-brain.ts';
 
 export type CauseKind =
   | 'cut'
@@ -118,7 +118,7 @@ export interface Availability {
 }
 
 /** A period of the run during which reachability between sites does not change. */
-export interface Period {
+export interface ReachabilityPeriod {
   readonly since: Micros;
   readonly until: Micros | null;
   /** Indices of the links that were cut when the period began. */
@@ -136,7 +136,7 @@ export interface Period {
  * operation counts towards that availability metric. `stale` marks a stale read, and `session`
  * marks a violation of a session guarantee.
  */
-export const MARK = { total: 1, sticky: 2, majority: 4, stale: 8, session: 16 } as const;
+export const OPERATION_FLAG = { total: 1, sticky: 2, majority: 4, stale: 8, session: 16 } as const;
 
 /** Cumulative message counts and replica divergence at one moment. */
 export interface MeterSample {
@@ -216,7 +216,7 @@ export interface ReplicaDivergence {
 }
 
 /** The number of hinted writes that replica `holder` is storing for the unreachable replica `owner`. */
-export interface HintsWaiting {
+export interface PendingHints {
   readonly holder: Slot;
   readonly owner: Slot;
   readonly count: number;
@@ -236,7 +236,7 @@ export interface Measures extends Partial<CrdtMeasures> {
    * The run so far, split into periods in which the same sites can reach each other. The last item
    * is the current period.
    */
-  readonly periods: readonly Period[];
+  readonly periods: readonly ReachabilityPeriod[];
   /**
    * Availability under three definitions:
    * - `total` counts the requests that reached a live replica.
@@ -269,7 +269,7 @@ export interface Measures extends Partial<CrdtMeasures> {
    */
   readonly sessions: { readonly violations: number; readonly latest: readonly SessionViolation[] };
   readonly divergence: ReplicaDivergence;
-  readonly hints: readonly HintsWaiting[];
+  readonly hints: readonly PendingHints[];
   /**
    * The number of successful reads in the last 10 simulated seconds, and how many of them were
    * fresh.
@@ -280,7 +280,7 @@ export interface Measures extends Partial<CrdtMeasures> {
    * The time spent in split brain (several primaries at once). It is absent until a replica has
    * forced a takeover.
    */
-  readonly splitBrains?: SplitBrains;
+  readonly splitBrains?: SplitBrainDurations;
   readonly marks: Uint8Array;
   readonly samples: MeterSamples;
   /** True if all live replicas currently hold the same version of every key. */

@@ -1,19 +1,19 @@
 /**
  * Tracks the writes that reads have missed, the writes that were lost, and the causes of both. It
  * receives the kernel's events from the `Measurer`, and passes them on to three parts:
- * `Propagation` follows the messages that carry each write, `ViolationCauseTracker` explains
- * violations, and `LostWrites` counts lost writes.
+ * `PropagationTracker` follows the messages that carry each write, `ViolationCauseTracker` explains
+ * violations, and `LostWriteMeter` counts lost writes.
  *
  * This applies to services that run Dynamo or have switched their mode. It is not loaded for runs
  * that use only Raft, because Raft has its own invariant checks.
  */
 import type { Violation } from '../checker/verdict.ts';
-import type { Growing } from '../history/chunked-list.ts';
+import type { ReadonlyChunkedList } from '../history/chunked-list.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { HostPair, PairFault } from '../kernel/pairs.ts';
 import type { Flight, ReplicaView, Slot } from '../kernel/ports.ts';
 import type {
-  AgreesBy,
+  AgreementMethod,
   Input,
   Key,
   Micros,
@@ -22,15 +22,15 @@ import type {
   Request,
   VersionId,
 } from '../model.ts';
-import { Propagation } from './propagation.ts';
+import { PropagationTracker } from './propagation.ts';
 import { ViolationCauseTracker } from './causes.ts';
 import type { LossList } from './lost-writes/loss-list.ts';
-import { LostWrites } from './lost-writes/meter.ts';
+import { LostWriteMeter } from './lost-writes/meter.ts';
 import { hasForked } from './lost-writes/rollbacks.ts';
 import type { LackedWrites, LostWrite, Measures, ViolationCause } from './measures.ts';
-import { PRIMARY_NOTES, reviewed } from './split-brain.ts';
-import type { SplitBrains } from './split-brain.ts';
-import type { Stamps } from './stamps.ts';
+import { LEADER_CHANGE_NOTE_KINDS, recordSplitBrains } from './split-brain.ts';
+import type { SplitBrainDurations } from './split-brain.ts';
+import type { VersionTimestamps } from './stamps.ts';
 import type { LiveRunState, World } from './world.ts';
 
 /** An annotation that a protocol has emitted, reduced to the fields that this module reads. */
@@ -42,11 +42,11 @@ export interface VersionNote {
   readonly versions?: unknown;
 }
 
-export class MissedWrites {
+export class MissedWriteTracker {
   private readonly world: World;
-  private propagation = new Propagation();
+  private propagation = new PropagationTracker();
   private causes: ViolationCauseTracker;
-  private lostWrites: LostWrites;
+  private lostWrites: LostWriteMeter;
   /** A message that carries written values and has been delivered to a replica, but not yet processed. */
   private unprocessedMessage: Flight | null = null;
   private switchedServices: ReadonlySet<number> = new Set();
@@ -54,16 +54,16 @@ export class MissedWrites {
    * For each service, the time spent with several primaries at once. It is null until a replica has
    * forced a takeover.
    */
-  splitBrains: SplitBrains | null = null;
+  splitBrains: SplitBrainDurations | null = null;
 
   constructor(world: World) {
     this.world = world;
     this.causes = new ViolationCauseTracker(world);
-    this.lostWrites = new LostWrites(world);
+    this.lostWrites = new LostWriteMeter(world);
   }
 
-  clone(): MissedWrites {
-    const copy = new MissedWrites(this.world);
+  clone(): MissedWriteTracker {
+    const copy = new MissedWriteTracker(this.world);
     copy.propagation = this.propagation.clone();
     copy.causes = this.causes.clone();
     copy.lostWrites = this.lostWrites.clone();
@@ -99,13 +99,13 @@ export class MissedWrites {
 
   lackedBy(
     answer: OperationRecord,
-    confirmed: Growing<OperationRecord>,
+    confirmed: ReadonlyChunkedList<OperationRecord>,
     { history }: LiveRunState,
   ): LackedWrites | null {
     return this.lostWrites.lackedBy(answer, confirmed, history);
   }
 
-  get stamps(): Stamps {
+  get stamps(): VersionTimestamps {
     return this.lostWrites.stamps;
   }
 
@@ -212,7 +212,7 @@ export class MissedWrites {
   noted(now: Micros, slot: Slot, note: VersionNote, watched: LiveRunState): void {
     const { kind } = note;
     if (kind === 'took-over') this.splitBrains ??= {};
-    if (this.splitBrains && PRIMARY_NOTES.has(kind)) this.countPrimaries(now, watched);
+    if (this.splitBrains && LEADER_CHANGE_NOTE_KINDS.has(kind)) this.countPrimaries(now, watched);
     if (kind === 'leased-read')
       this.causes.leases.recordLeaseRead(slot, note.id as OperationId, watched);
     if (kind === 'local-read' || kind === 'block-read')
@@ -252,7 +252,7 @@ export class MissedWrites {
    * Handles a mode switch, and decides whether each acknowledged write was carried over, superseded
    * or lost.
    */
-  switched(now: Micros, service: number, agreesBy: AgreesBy, watched: LiveRunState): void {
+  switched(now: Micros, service: number, agreesBy: AgreementMethod, watched: LiveRunState): void {
     this.switchedServices = new Set([...this.switchedServices, service]);
     this.causes.onProtocolSwitch(service);
     this.countPrimaries(now, watched);
@@ -282,7 +282,7 @@ export class MissedWrites {
   }
 
   private countPrimaries(now: Micros, watched: LiveRunState): void {
-    this.splitBrains &&= reviewed(this.splitBrains, now, this.world, watched);
+    this.splitBrains &&= recordSplitBrains(this.splitBrains, now, this.world, watched);
   }
 
   private mayMiss(service: number): boolean {

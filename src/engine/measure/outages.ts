@@ -51,7 +51,7 @@ function outagesIn<R extends Timed>(requests: readonly R[], isFailed: IsFailed<R
  * Returns a key that identifies a request's stream: all reads, or all writes, from one site to one
  * replica.
  */
-export const streamOf = ({ place, service, replica, op }: Routed): string =>
+export const requestStreamKey = ({ place, service, replica, op }: Routed): string =>
   `${place} ${service} ${replica} ${op.f === 'read'}`;
 
 /** Returns the longest outage in any stream. `requests` must be in order of invocation. */
@@ -61,7 +61,7 @@ export function longestOutageAmong<R extends Timed>(
 ): Outage<R> {
   const streams = new Map<string, R[]>();
   for (const request of requests) {
-    const name = streamOf(request);
+    const name = requestStreamKey(request);
     if (!streams.has(name)) streams.set(name, []);
     streams.get(name)!.push(request);
   }

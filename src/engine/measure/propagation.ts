@@ -6,9 +6,9 @@
  * To limit memory, only a few carriers are kept per version and receiver, and a version's records
  * are packed into integers once all its carriers have arrived on time.
  */
-import { ByOperation } from '../history/by-operation.ts';
+import { OperationMap } from '../history/by-operation.ts';
 import type { LossReason, Flight, Slot } from '../kernel/ports.ts';
-import { clientOf, operationId, ordinalOf, unboxed } from '../model.ts';
+import { clientOf, operationId, ordinalOf, asSmallInteger } from '../model.ts';
 import type { Micros, VersionId } from '../model.ts';
 
 /**
@@ -45,7 +45,7 @@ export interface CarrierMessage {
 /** The messages that carry one version between replicas. */
 interface VersionCarriers {
   /**
-   * A token that identifies the owner of this record, for copy-on-write. Any other `Propagation`
+   * A token that identifies the owner of this record, for copy-on-write. Any other `PropagationTracker`
    * must copy the record before changing it.
    */
   readonly ownerToken: object;
@@ -86,10 +86,13 @@ function pack(carriers: readonly CarrierMessage[]): Packed {
     const flags = (isApart ? HAS_ID_AND_TIME : 0) + (supersededBy === null ? 0 : BEATEN);
     // Keep every element a small integer, because in V8 a single float would double the array's
     // size.
-    numbers.push(unboxed((from * SLOT_LIMIT + to) * FLAGS + flags), unboxed(scheduledArrival));
-    if (isApart) numbers.push(unboxed(messageId), unboxed(sentAt));
+    numbers.push(
+      asSmallInteger((from * SLOT_LIMIT + to) * FLAGS + flags),
+      asSmallInteger(scheduledArrival),
+    );
+    if (isApart) numbers.push(asSmallInteger(messageId), asSmallInteger(sentAt));
     if (supersededBy !== null)
-      numbers.push(unboxed(clientOf(supersededBy)), unboxed(ordinalOf(supersededBy)));
+      numbers.push(asSmallInteger(clientOf(supersededBy)), asSmallInteger(ordinalOf(supersededBy)));
     last = carrier;
   }
   // Copy to drop the spare capacity that `push` leaves.
@@ -129,8 +132,8 @@ function unpack(numbers: Packed): CarrierMessage[] {
  */
 const MAX_CARRIERS_PER_RECEIVER = 3;
 
-export class Propagation {
-  private carriers = new ByOperation<VersionCarriers | Packed>();
+export class PropagationTracker {
+  private carriers = new OperationMap<VersionCarriers | Packed>();
   private ownerToken = {};
   /** The time of the latest random packet loss between two replicas, keyed by "from/to". */
   private lastPacketLossAt = new Map<string, Micros>();
@@ -185,8 +188,8 @@ export class Propagation {
     }
   }
 
-  clone(): Propagation {
-    const copy = new Propagation();
+  clone(): PropagationTracker {
+    const copy = new PropagationTracker();
     copy.carriers = this.carriers.clone();
     this.ownerToken = {};
     copy.lastPacketLossAt = new Map(this.lastPacketLossAt);

@@ -2,7 +2,7 @@
  * Computes exact quantiles of a growing list of numbers. The list is sorted lazily: each query
  * merges in the values that were added since the previous query.
  */
-import { firstWhere } from '../bisect.ts';
+import { binarySearchFirst } from '../bisect.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
 import { nearestRank, nearestRankQuantile } from './latency.ts';
 
@@ -35,7 +35,7 @@ export class ExactQuantiles {
     // Find, by binary search, how many of the `rank` smallest values come from this list.
     const least = Math.max(0, rank - others.length);
     const most = Math.min(rank, own.length);
-    const low = firstWhere(least, most, (at) => own[at]! >= others[rank - at - 1]!);
+    const low = binarySearchFirst(least, most, (at) => own[at]! >= others[rank - at - 1]!);
     return Math.max(own[low - 1] ?? -Infinity, others[rank - low - 1] ?? -Infinity);
   }
 

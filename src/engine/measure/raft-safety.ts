@@ -32,7 +32,7 @@ export interface RaftView {
 }
 
 /** The state of a replica after one of its steps. */
-export interface Witness extends RaftView {
+export interface RaftStateSnapshot extends RaftView {
   readonly replica: ReplicaId;
   readonly at: Micros;
 }
@@ -46,20 +46,23 @@ export interface RaftViolation {
    * Two states that cannot both occur in a correct Raft. For Leader Completeness, the first is the
    * replica that committed the entry, and the second is the leader that lacks it.
    */
-  readonly witnesses: readonly [Witness, Witness];
+  readonly witnesses: readonly [RaftStateSnapshot, RaftStateSnapshot];
 }
 
 const isSameEntry = (a?: DeclaredEntry, b?: DeclaredEntry): boolean =>
   a?.term === b?.term && a?.request === b?.request;
 
 /** Returns the number of entries at the start of the two logs that are the same in both. */
-export function commonLength(a: readonly DeclaredEntry[], b: readonly DeclaredEntry[]): number {
+export function sharedPrefixLength(
+  a: readonly DeclaredEntry[],
+  b: readonly DeclaredEntry[],
+): number {
   let length = 0;
   while (length < a.length && isSameEntry(a[length], b[length])) length++;
   return length;
 }
 
-export class RaftSafety {
+export class RaftSafetyChecker {
   /** The first violation of each property, in the order in which they were found. */
   violations: readonly RaftViolation[] = [];
   /**
@@ -71,16 +74,16 @@ export class RaftSafety {
    * The latest observed state of each replica. A replica that is down keeps its last state until it
    * reports a new state.
    */
-  latest: (Witness | undefined)[] = [];
+  latest: (RaftStateSnapshot | undefined)[] = [];
   /** For each term, the state of its leader at the time of the election. */
-  leaderOfTerm = new Map<number, Witness>();
+  leaderOfTerm = new Map<number, RaftStateSnapshot>();
   /** For each log position and term, the first observed state whose log held such an entry. */
-  private firstHolder = new Map<string, Witness>();
+  private firstHolder = new Map<string, RaftStateSnapshot>();
   /**
    * For each log position, the state of the replica that committed that position in the lowest
    * term.
    */
-  private committedBy: Witness[] = [];
+  private committedBy: RaftStateSnapshot[] = [];
 
   /** For each log position and term, the replicas that have ever held that entry. */
   private holders = new Map<string, readonly ReplicaId[]>();
@@ -90,8 +93,8 @@ export class RaftSafety {
     this.replicaCount = replicaCount;
   }
 
-  clone(): RaftSafety {
-    const copy = new RaftSafety(this.replicaCount);
+  clone(): RaftSafetyChecker {
+    const copy = new RaftSafetyChecker(this.replicaCount);
     copy.hasLostReplication = this.hasLostReplication;
     copy.holders = new Map(this.holders);
     copy.violations = this.violations;
@@ -113,7 +116,7 @@ export class RaftSafety {
     const { role, term, log, commitIndex } = view;
     const now = { replica, at, role, term, log, commitIndex };
     const before = this.latest[replica];
-    const unchanged = before ? commonLength(before.log, log) : 0;
+    const unchanged = before ? sharedPrefixLength(before.log, log) : 0;
     this.latest[replica] = now;
     const dropped = before?.log[unchanged];
     if (dropped && (isRestart || isSameEntry(dropped, this.leaderLog(term)[unchanged])))
@@ -133,13 +136,22 @@ export class RaftSafety {
     return (latest?.term === term ? latest : elected)?.log ?? [];
   }
 
-  private report(property: RaftProperty, index: number, first: Witness, second: Witness): void {
+  private report(
+    property: RaftProperty,
+    index: number,
+    first: RaftStateSnapshot,
+    second: RaftStateSnapshot,
+  ): void {
     if (this.violations.some((violation) => violation.property === property)) return;
     const at = Math.max(first.at, second.at);
     this.violations = [...this.violations, { property, at, index, witnesses: [first, second] }];
   }
 
-  private checkLeader(now: Witness, before: Witness | undefined, unchanged: number): void {
+  private checkLeader(
+    now: RaftStateSnapshot,
+    before: RaftStateSnapshot | undefined,
+    unchanged: number,
+  ): void {
     if (before?.role === 'leader' && before.term === now.term) {
       if (unchanged < before.log.length)
         this.report('leader-append-only', unchanged + 1, before, now);
@@ -151,7 +163,7 @@ export class RaftSafety {
     for (const position of this.committedBy.keys()) this.checkComplete(now, position);
   }
 
-  private checkComplete(leader: Witness, position: number): void {
+  private checkComplete(leader: RaftStateSnapshot, position: number): void {
     const committer = this.committedBy[position]!;
     // Check only leaders of later terms. A delayed vote may legitimately elect a leader of an
     // earlier term that does not have the entry.
@@ -160,14 +172,14 @@ export class RaftSafety {
       this.report('leader-completeness', position + 1, committer, leader);
   }
 
-  private checkNewEntries(now: Witness, from: number): void {
+  private checkNewEntries(now: RaftStateSnapshot, from: number): void {
     for (let position = from; position < now.log.length; position++) {
       const key = `${position} ${now.log[position]!.term}`;
       const holders = this.holders.get(key) ?? [];
       if (!holders.includes(now.replica)) this.holders.set(key, [...holders, now.replica]);
       const first = this.firstHolder.get(key);
       if (!first) this.firstHolder.set(key, now);
-      else if (commonLength(first.log, now.log) <= position)
+      else if (sharedPrefixLength(first.log, now.log) <= position)
         this.report('log-matching', position + 1, first, now);
     }
   }
@@ -177,7 +189,7 @@ export class RaftSafety {
    * commit index may decrease, as it does in the paper after a restart, but an entry that was once
    * committed must never change.
    */
-  private checkCommitted(now: Witness, from: number): void {
+  private checkCommitted(now: RaftStateSnapshot, from: number): void {
     for (let position = from; position < now.commitIndex; position++) {
       const first = this.committedBy[position];
       if (first && !isSameEntry(first.log[position], now.log[position]))

@@ -1,11 +1,11 @@
 import { StalenessMeter } from '../checker/staleness.ts';
 import type { Staleness } from '../checker/staleness.ts';
-import { asOf } from '../history/as-of.ts';
+import { dataFreshAt } from '../history/as-of.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { eventsOf } from '../history/recorder.ts';
 import type { ClientId, Micros, OperationId } from '../model.ts';
 
-export function stalenessOf(
+export function stalenessByRead(
   records: readonly OperationRecord[],
 ): ReadonlyMap<OperationId, Staleness> {
   const operations = new Map(records.map((record) => [record.id, record]));
@@ -21,9 +21,9 @@ export function stalenessOf(
 
 /** Counts the stale reads whose data was older than the age that their reply stated. */
 export function countOlderThanStated(records: readonly OperationRecord[]): number {
-  const behind = stalenessOf(records);
+  const behind = stalenessByRead(records);
   return records.filter((record) => {
-    const freshAt = asOf(record);
+    const freshAt = dataFreshAt(record);
     const { k, t } = behind.get(record.id) ?? { k: 0, t: 0 };
     return freshAt !== undefined && k > 0 && t > record.invokedAt - freshAt;
   }).length;
@@ -34,12 +34,12 @@ export function countOlderThanStated(records: readonly OperationRecord[]): numbe
  * waiting time to the number of acknowledged writes that each read missed. `afterOf` gives a
  * client's waiting time.
  */
-export function readBack(
+export function missedWritesByReadDelay(
   records: readonly OperationRecord[],
   afterOf: (client: ClientId) => Micros | undefined,
 ): ReadonlyMap<Micros, readonly number[]> {
   const byDelay = new Map<Micros, number[]>();
-  const behind = stalenessOf(records);
+  const behind = stalenessByRead(records);
   for (const { id, client } of records) {
     const after = afterOf(client);
     const misses = behind.get(id)?.k;

@@ -3,7 +3,7 @@ import type { OperationRecord } from '../history/history.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
 import { parentOperation } from '../model.ts';
 import type { Micros, OperationId } from '../model.ts';
-import { branchOf } from './branches.ts';
+import { branchRankOf } from './branches.ts';
 
 export interface ReplicationLag {
   /** The number of committed entries that the follower has not applied. */
@@ -26,7 +26,7 @@ const leads = ({ state, protocol }: ReplicaView): boolean =>
  */
 export function rivalPrimaries(replicas: readonly ReplicaView[]): readonly ReplicaView[] {
   const leaders = replicas.filter((replica) => leads(replica) && !replica.paused);
-  return new Set(leaders.map(branchOf)).size > 1 ? leaders : [];
+  return new Set(leaders.map(branchRankOf)).size > 1 ? leaders : [];
 }
 
 /**
@@ -34,14 +34,14 @@ export function rivalPrimaries(replicas: readonly ReplicaView[]): readonly Repli
  * brain, it uses the leader on the replica's own fork of the log. Returns null if the replica is
  * down or has no leader.
  */
-export function lagOf(
+export function replicationLagOf(
   replica: ReplicaView,
   replicas: readonly ReplicaView[],
   run: ObservedReplicas,
 ): ReplicationLag | null {
   const commitOf = ({ protocol, state }: ReplicaView): number => protocol.facts(state!).commitIndex;
   const [primary] = replicas
-    .filter((other) => leads(other) && branchOf(other) === branchOf(replica))
+    .filter((other) => leads(other) && branchRankOf(other) === branchRankOf(replica))
     .toSorted((a, b) => commitOf(b) - commitOf(a));
   if (!replica.state || !primary?.protocol.branches) return null;
   const { lastApplied } = replica.protocol.facts(replica.state);

@@ -7,7 +7,7 @@ import { ChunkedList } from '../history/chunked-list.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
 import { isServed } from '../history/history.ts';
-import type { Measures, Period } from './measures.ts';
+import type { Measures, ReachabilityPeriod } from './measures.ts';
 import { siteComponents } from './world.ts';
 import type { World } from './world.ts';
 
@@ -36,7 +36,7 @@ const shallowCopies = <T extends object>(list: readonly T[]): T[] =>
 function closedPeriod(
   { since, cutFibres, sideOf, byPlace }: OpenPeriod,
   until: Micros | null,
-): Period {
+): ReachabilityPeriod {
   const sides = [...new Set(sideOf)].map((id) => {
     const own = byPlace.filter((_, site) => sideOf[site] === id);
     // Sum by hand, because importing d3-array here would pull everything that any worker uses from
@@ -53,20 +53,20 @@ function openPeriod(since: Micros, cutFibres: number[], sideOf: readonly number[
   return { since, cutFibres, sideOf, byPlace, hasRequests: false };
 }
 
-export class SeriesMeter {
+export class PeriodMeter {
   private readonly world: World;
-  private readonly periods: ChunkedList<Period>;
+  private readonly periods: ChunkedList<ReachabilityPeriod>;
   private period: OpenPeriod;
 
-  constructor(world: World, original?: SeriesMeter) {
+  constructor(world: World, original?: PeriodMeter) {
     this.world = world;
     this.periods = original?.periods.clone() ?? new ChunkedList();
     const period = original?.period ?? openPeriod(0, [], siteComponents(world, new Set()));
     this.period = { ...period, byPlace: shallowCopies(period.byPlace) };
   }
 
-  clone(): SeriesMeter {
-    return new SeriesMeter(this.world, this);
+  clone(): PeriodMeter {
+    return new PeriodMeter(this.world, this);
   }
 
   /** Starts a new period if the cut or heal changed which sites are connected. */
@@ -94,12 +94,12 @@ export class SeriesMeter {
 }
 
 /** Recomputes the counts of each period for a subset of the operations. */
-export function subsetSeries(
+export function recountPeriods(
   world: World,
-  periods: readonly Period[],
+  periods: readonly ReachabilityPeriod[],
   closed: readonly OperationRecord[],
 ): Pick<Measures, 'periods'> {
-  const meter = new SeriesMeter(world);
+  const meter = new PeriodMeter(world);
   let next = 0;
   const beginUntil = (time: Micros): void => {
     for (; next < periods.length && periods[next]!.since <= time; next++)

@@ -6,16 +6,16 @@
 import type { SessionChecker } from '../checker/sessions.ts';
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
 import { completionEvent } from '../history/recorder.ts';
-import type { Stamps } from './stamps.ts';
+import type { VersionTimestamps } from './stamps.ts';
 
 /**
  * The maximum number of history events in a batch. A full batch takes a few milliseconds to check.
  */
 const BATCH_SIZE = 4096;
 
-export class SessionRounds {
+export class BatchedSessionChecker {
   private readonly checker: SessionChecker;
-  private readonly stamps: Stamps | undefined;
+  private readonly stamps: VersionTimestamps | undefined;
   private readonly onViolation: (record: OperationRecord) => void;
   /**
    * The operations to check in the next batch. They are held as records instead of history events,
@@ -26,7 +26,7 @@ export class SessionRounds {
   /** `onViolation` is called for each operation that violates a session guarantee. */
   constructor(
     checker: SessionChecker,
-    stamps: Stamps | undefined,
+    stamps: VersionTimestamps | undefined,
     onViolation: (record: OperationRecord) => void,
   ) {
     this.checker = checker;

@@ -7,12 +7,12 @@ import type { LiveRunState, World } from './world.ts';
  * For each service name, the total length of its past split-brain periods (`past`), and the start
  * of the current period (`since`), which is null if there is none.
  */
-export type SplitBrains = Readonly<
+export type SplitBrainDurations = Readonly<
   Record<string, { readonly past: Micros; readonly since: Micros | null }>
 >;
 
 /** The kinds of event after which the number of replicas that act as leader may have changed. */
-export const PRIMARY_NOTES: ReadonlySet<string> = new Set([
+export const LEADER_CHANGE_NOTE_KINDS: ReadonlySet<string> = new Set([
   'became-leader',
   'stepped-down',
   'took-over',
@@ -22,12 +22,12 @@ export const PRIMARY_NOTES: ReadonlySet<string> = new Set([
  * Returns `known` updated to the current state of the replicas, starting or ending a split-brain
  * period for each service where necessary.
  */
-export function reviewed(
-  known: SplitBrains,
+export function recordSplitBrains(
+  known: SplitBrainDurations,
   now: Micros,
   { services }: World,
   { replicas }: LiveRunState,
-): SplitBrains {
+): SplitBrainDurations {
   return services.reduce((all, { name, slots }) => {
     const { past, since } = Object.hasOwn(all, name) ? all[name]! : { past: 0, since: null };
     const isSplit = rivalPrimaries(slots.map((slot) => replicas[slot]!)).length > 0;

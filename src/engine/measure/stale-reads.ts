@@ -8,21 +8,21 @@
  */
 import { StalenessMeter } from '../checker/staleness.ts';
 import type { Staleness } from '../checker/staleness.ts';
-import { ByOperation } from '../history/by-operation.ts';
+import { OperationMap } from '../history/by-operation.ts';
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
 import type { LackedWrites } from './measures.ts';
-import type { MissedWrites } from './missed-writes.ts';
+import type { MissedWriteTracker } from './missed-writes.ts';
 import type { LiveRunState } from './world.ts';
 
-export class StaleReads {
-  staleness = new ByOperation<Staleness>();
+export class StaleReadTracker {
+  staleness = new OperationMap<Staleness>();
   /** The stale reads that returned a value older than a confirmed write. */
-  missedNewer = new ByOperation<true>();
-  lacked = new ByOperation<LackedWrites>();
+  missedNewer = new OperationMap<true>();
+  lacked = new OperationMap<LackedWrites>();
   private meter = new StalenessMeter();
 
-  clone(): StaleReads {
-    const copy = new StaleReads();
+  clone(): StaleReadTracker {
+    const copy = new StaleReadTracker();
     copy.staleness = this.staleness.clone();
     copy.missedNewer = this.missedNewer.clone();
     copy.lacked = this.lacked.clone();
@@ -42,7 +42,7 @@ export class StaleReads {
     event: HistoryEvent,
     record: OperationRecord,
     isBlamed: boolean,
-    missedWrites: MissedWrites | null,
+    missedWrites: MissedWriteTracker | null,
     watched: LiveRunState,
   ): Staleness | null {
     const hasRead = record.seen !== undefined && record.op.f !== 'write';

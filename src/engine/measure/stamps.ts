@@ -2,8 +2,8 @@
  * Stores the last-write-wins timestamp of every version that was seen on a replica. The timestamps
  * are adjusted so that they stay comparable across protocol switches.
  */
-import { ByOperation } from '../history/by-operation.ts';
-import { INITIAL } from '../model.ts';
+import { OperationMap } from '../history/by-operation.ts';
+import { INITIAL_VERSION_ID } from '../model.ts';
 import type { HeldVersion, VersionId } from '../model.ts';
 
 type Stamp = HeldVersion['stamp'];
@@ -14,11 +14,11 @@ type Stamp = HeldVersion['stamp'];
  */
 const SWITCH_OFFSET = 2 ** 45;
 
-export const byStamp = (a: Stamp, b: Stamp): number => a[0] - b[0] || a[1] - b[1];
+export const compareTimestamps = (a: Stamp, b: Stamp): number => a[0] - b[0] || a[1] - b[1];
 
-export class Stamps {
+export class VersionTimestamps {
   /** Each version's timestamp. Null is a placeholder, set by `relyOn`, for a version that has no timestamp yet. */
-  private stamps: ByOperation<Stamp | null>;
+  private stamps: OperationMap<Stamp | null>;
   /** A callback that runs before a recorded timestamp changes. It is not copied to clones. */
   beforeChange: (() => void) | null = null;
   /**
@@ -27,7 +27,7 @@ export class Stamps {
    */
   private protocolSwitchCount: number;
 
-  constructor(stamps = new ByOperation<Stamp | null>(), switchCount = 0) {
+  constructor(stamps = new OperationMap<Stamp | null>(), switchCount = 0) {
     this.stamps = stamps;
     this.protocolSwitchCount = switchCount;
   }
@@ -64,7 +64,7 @@ export class Stamps {
   beats(held: VersionId, version: VersionId): boolean {
     const a = this.get(held);
     const b = this.get(version);
-    return a !== undefined && b !== undefined && byStamp(a, b) > 0;
+    return a !== undefined && b !== undefined && compareTimestamps(a, b) > 0;
   }
 
   /**
@@ -72,10 +72,10 @@ export class Stamps {
    * to any other version.
    */
   newestOf(versions: readonly VersionId[]): VersionId {
-    return versions.reduce((a, b) => (a === INITIAL || this.beats(b, a) ? b : a));
+    return versions.reduce((a, b) => (a === INITIAL_VERSION_ID || this.beats(b, a) ? b : a));
   }
 
-  clone(): Stamps {
-    return new Stamps(this.stamps.clone(), this.protocolSwitchCount);
+  clone(): VersionTimestamps {
+    return new VersionTimestamps(this.stamps.clone(), this.protocolSwitchCount);
   }
 }

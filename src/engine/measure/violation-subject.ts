@@ -1,7 +1,7 @@
 import type { Violation } from '../checker/verdict.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
-import { INITIAL } from '../model.ts';
+import { INITIAL_VERSION_ID } from '../model.ts';
 import type { VersionId } from '../model.ts';
 
 interface ViolationSubject {
@@ -13,16 +13,16 @@ interface ViolationSubject {
  * Compares two versions by timestamp. The result is negative if `a` is older, and undefined if
  * either timestamp is unknown.
  */
-export type OrderOf = (a: VersionId, b: VersionId) => number | undefined;
+export type VersionComparator = (a: VersionId, b: VersionId) => number | undefined;
 
 /**
  * Returns the operation that saw outdated data in a violation, and the version that this operation
  * missed.
  */
-export function readerOf(
+export function subjectOfViolation(
   violation: Violation,
   history: History,
-  orderOf: OrderOf,
+  orderOf: VersionComparator,
 ): ViolationSubject {
   const [first, second] = violation.versions;
   if (violation.kind === 'fork') {
@@ -33,11 +33,13 @@ export function readerOf(
       ? { reader: b, missedVersion: a.id }
       : { reader: a, missedVersion: b.id };
   }
-  const orders = violation.edges.filter(({ why, from }) => why === 'real-time' && from !== INITIAL);
+  const orders = violation.edges.filter(
+    ({ why, from }) => why === 'real-time' && from !== INITIAL_VERSION_ID,
+  );
   if (violation.kind === 'order' && orders.length === 0) {
     return subjectOfOrderConflict(violation, history, orderOf);
   }
-  if (second === INITIAL) {
+  if (second === INITIAL_VERSION_ID) {
     // Find the stale reader: the operation that read the initial value after version `first` had been observed.
     const staleEdge = orders.find(({ to }) => to !== violation.blame) ?? orders[0];
     return { reader: history.operation(staleEdge?.to ?? violation.blame), missedVersion: first };
@@ -56,7 +58,7 @@ export function readerOf(
 function subjectOfOrderConflict(
   { versions: [first, second], edges, blame }: Violation,
   history: History,
-  orderOf: OrderOf,
+  orderOf: VersionComparator,
 ): ViolationSubject {
   const a = history.operation(first!);
   const b = history.operation(second!);

@@ -1,9 +1,9 @@
 import type { ValueRules } from '../checker/values.ts';
-import type { ByKey } from '../history/by-key.ts';
+import type { ServiceKeyMap } from '../history/by-key.ts';
 import type { History } from '../history/recorder.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
-import type { AgreesBy, Content, HeldVersion, Key, Micros } from '../model.ts';
-import type { CallPaths } from './call-paths.ts';
+import type { AgreementMethod, Content, HeldVersion, Key, Micros } from '../model.ts';
+import type { ServiceCallTracker } from './call-paths.ts';
 
 /**
  * The parts of a scenario that stay constant during a run, in the indexed form that the meters use.
@@ -23,7 +23,7 @@ export interface World {
   readonly services: readonly {
     readonly name: string;
     /** How the service's replicas reach agreement (such as by a replicated log) at the start of the run. */
-    readonly agreesBy: AgreesBy;
+    readonly agreesBy: AgreementMethod;
     readonly slots: readonly Slot[];
     readonly keys: readonly Key[];
     /** The clock drift that leases tolerate, in microseconds per second. */
@@ -38,7 +38,7 @@ export interface World {
   readonly merges: ((service: string, key: Key) => boolean) | null;
   /** Returns the displayed value of a CRDT. The field is absent if the scenario has no CRDT. */
   readonly shows?: (service: string, key: Key, content: Content) => string;
-  readonly valueRules?: ByKey<ValueRules>;
+  readonly valueRules?: ServiceKeyMap<ValueRules>;
   /** True if any client makes blind writes, which overwrite a key without reading it. */
   readonly overwrites: boolean;
   /** The simulated length of the run. */
@@ -50,14 +50,14 @@ export interface LiveRunState {
   readonly replicas: readonly ReplicaView[];
   readonly history: History;
   /** The calls between services made for each operation. Absent if the scenario has no multi-step payments. */
-  readonly calls?: CallPaths | undefined;
+  readonly calls?: ServiceCallTracker | undefined;
 }
 
 /**
  * Returns a function that finds a running replica's version of a key. That function is valid only
  * until the replica handles its next input.
  */
-export function versionsOn({
+export function versionLookupFor({
   protocol,
   state,
 }: ReplicaView): (key: Key) => HeldVersion | undefined {

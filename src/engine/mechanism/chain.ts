@@ -5,7 +5,7 @@
 import type { Faults } from '../simulation/simulation.ts';
 import { blockTreeOf } from './block-tree.ts';
 import type { BlockTree } from './block-tree.ts';
-import { latestPartitionOf, select, shownRequest } from './source.ts';
+import { latestPartitionOf, selectRequests, toShownRequest } from './source.ts';
 import type { MechanismSource, ShownRequest } from './source.ts';
 
 export interface ChainSnapshot {
@@ -24,7 +24,7 @@ export interface ChainSnapshot {
 }
 
 /** Returns the blockchain view's data, or null if no running replica has blocks. */
-export function chainOf(source: MechanismSource): ChainSnapshot | null {
+export function chainSnapshotOf(source: MechanismSource): ChainSnapshot | null {
   const { simulation, service } = source;
   const { blockTree: tree } = blockTreeOf(simulation, service);
   if (!tree) return null;
@@ -32,14 +32,17 @@ export function chainOf(source: MechanismSource): ChainSnapshot | null {
   const sides =
     partition?.until === null ? partition.sides : [simulation.scenario.services[service]!];
   const latest = new Map(
-    select(source, { manual: true, operation: 'write' }).map((write) => [write.client, write]),
+    selectRequests(source, { manual: true, operation: 'write' }).map((write) => [
+      write.client,
+      write,
+    ]),
   );
   return {
     view: 'chain',
     tree,
     groups: sides.map(({ hosts }) => ({ hosts })),
     faults: { blocked: simulation.faults.blocked },
-    writes: [...latest.values()].map((write) => shownRequest(simulation, write)),
+    writes: [...latest.values()].map((write) => toShownRequest(simulation, write)),
     partition: partition && (partition.until === null ? 'cut' : 'repaired'),
     lostWrites: simulation.requests.lostWrites.length,
   };

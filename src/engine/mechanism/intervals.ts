@@ -3,9 +3,14 @@
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
-import { resultsOf } from '../reading/results.ts';
+import { requestResultsOf } from '../reading/results.ts';
 import type { ResultCounts } from '../reading/results.ts';
-import { answererOf, cutOffAt, hostOf, isUnanswered } from './source.ts';
+import {
+  answeringHostOf,
+  createMinoritySideTest,
+  contactedHostOf,
+  isUnanswered,
+} from './source.ts';
 import type { MechanismSource } from './source.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
 
@@ -26,13 +31,13 @@ const INTERVALS = 20;
  * Divides the time from `since` until now into equal intervals, and summarises the requests in
  * each.
  */
-export function intervalsOf(
+export function laneIntervalsOf(
   { simulation }: MechanismSource,
   requests: readonly OperationRecord[],
   since: Micros,
 ): LaneInterval[] {
-  const { count } = resultsOf(simulation);
-  const isCutOff = cutOffAt(simulation);
+  const { count } = requestResultsOf(simulation);
+  const isCutOff = createMinoritySideTest(simulation);
   const length = (simulation.now + 1 - since) / INTERVALS;
   const groups = Array.from({ length: INTERVALS }, (): OperationRecord[] => []);
   for (const request of requests)
@@ -50,10 +55,10 @@ export function intervalsOf(
   let host: string | null = null;
   return groups.map((own, at) => {
     for (const request of own) {
-      if (request.outcome === 'ok' || hostOf(simulation, request) !== asked)
-        host = answererOf(simulation, request);
+      if (request.outcome === 'ok' || contactedHostOf(simulation, request) !== asked)
+        host = answeringHostOf(simulation, request);
       else if (request.op.f !== 'read' && isUnanswered(request)) host = voterFor(request) ?? host;
-      asked = hostOf(simulation, request);
+      asked = contactedHostOf(simulation, request);
     }
     return {
       counts: count(own),

@@ -2,16 +2,23 @@
  * Computes the data of the `lanes` view, in which each row (lane) summarises a group of requests.
  */
 import type { OperationRecord } from '../history/history.ts';
-import { resultsOf } from '../reading/results.ts';
+import { requestResultsOf } from '../reading/results.ts';
 import type { ResultCounts } from '../reading/results.ts';
 import { latencyOf } from '../reading/select.ts';
-import { intervalsOf } from './intervals.ts';
+import { laneIntervalsOf } from './intervals.ts';
 import type { LaneInterval } from './intervals.ts';
-import { shownValue } from '../diagram/values.ts';
-import { cutOffAt, blamedIn, hostOf, regionOf, select, shownRequest } from './source.ts';
+import { toShownValue } from '../diagram/values.ts';
+import {
+  createMinoritySideTest,
+  violatingOperationIds,
+  contactedHostOf,
+  regionOfHost,
+  selectRequests,
+  toShownRequest,
+} from './source.ts';
 import type { ShownValue } from '../diagram/values.ts';
 import type { ShownRequest, MechanismSource } from './source.ts';
-import { MAX_ROWS } from './types.ts';
+import { MAX_VIEW_ROWS } from './types.ts';
 import type { LanesMechanism } from './types.ts';
 
 export interface RequestLane {
@@ -49,15 +56,18 @@ type Group = readonly [name: string, requests: readonly OperationRecord[]];
 function groupsOf(source: MechanismSource, mechanism: LanesMechanism): Group[] {
   const { simulation } = source;
   if (mechanism.lanes)
-    return mechanism.lanes.map((lane) => [lane.id, select(source, { ...mechanism, ...lane })]);
-  const requests = select(source, mechanism);
+    return mechanism.lanes.map((lane) => [
+      lane.id,
+      selectRequests(source, { ...mechanism, ...lane }),
+    ]);
+  const requests = selectRequests(source, mechanism);
   const regions = new Map(
-    simulation.scenario.hosts.map(({ id }) => [id, regionOf(simulation, id)]),
+    simulation.scenario.hosts.map(({ id }) => [id, regionOfHost(simulation, id)]),
   );
   return [...new Set(regions.values())]
     .map((region): Group => [
       region,
-      requests.filter((request) => regions.get(hostOf(simulation, request)) === region),
+      requests.filter((request) => regions.get(contactedHostOf(simulation, request)) === region),
     ])
     .filter(([, own]) => own.length > 0);
 }
@@ -75,33 +85,33 @@ function missedBy({ simulation }: MechanismSource, read?: OperationRecord): Requ
   const write = read && simulation.requests.measurer.newestMissed(read)?.op;
   if (!read || write?.f !== 'write') return null;
   return {
-    read: shownRequest(simulation, read),
-    newest: shownValue(simulation, read.service, write.key, write),
+    read: toShownRequest(simulation, read),
+    newest: toShownValue(simulation, read.service, write.key, write),
   };
 }
 
-export function lanesOf(source: MechanismSource, mechanism: LanesMechanism): LanesSnapshot {
+export function lanesSnapshotOf(source: MechanismSource, mechanism: LanesMechanism): LanesSnapshot {
   const { simulation } = source;
-  const blamed = blamedIn(simulation);
-  const { count, resultOf } = resultsOf(simulation);
-  const isCutOff = cutOffAt(simulation);
-  const groups = groupsOf(source, mechanism).slice(0, MAX_ROWS);
+  const blamed = violatingOperationIds(simulation);
+  const { count, resultOf } = requestResultsOf(simulation);
+  const isCutOff = createMinoritySideTest(simulation);
+  const groups = groupsOf(source, mechanism).slice(0, MAX_VIEW_ROWS);
   const since = Math.min(...groups.map(([, [first]]) => first?.invokedAt ?? simulation.now));
   const lanes = groups.map(([name, requests]): RequestLane => {
     const shown = medianOf(requests) ?? requests.findLast(({ outcome }) => outcome) ?? requests[0];
     return {
       name,
-      request: shown ? shownRequest(simulation, shown) : null,
+      request: shown ? toShownRequest(simulation, shown) : null,
       counts: count(requests),
       anomalies: requests.filter(
         (request) => blamed.has(request.id) && resultOf(request) !== 'stale',
       ).length,
-      isCutOff: !!shown && isCutOff(hostOf(simulation, shown), simulation.now),
+      isCutOff: !!shown && isCutOff(contactedHostOf(simulation, shown), simulation.now),
       missed: missedBy(
         source,
         requests.findLast((request) => resultOf(request) === 'stale'),
       ),
-      intervals: mechanism.by === 'median' ? [] : intervalsOf(source, requests, since),
+      intervals: mechanism.by === 'median' ? [] : laneIntervalsOf(source, requests, since),
     };
   });
   return { view: 'lanes', lanes };

@@ -5,19 +5,26 @@
 import type { OperationRecord } from '../history/history.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
-import { resultsOf } from '../reading/results.ts';
+import { requestResultsOf } from '../reading/results.ts';
 import type { RequestResult } from '../reading/results.ts';
-import { matches, timeOf } from '../reading/select.ts';
-import { hostOf, lastAsked, latestPartitionOf, regionOf, replicasOf, select } from './source.ts';
+import { matchesNamePattern, timeOfMoment } from '../reading/select.ts';
+import {
+  contactedHostOf,
+  hostsBehindLatestAnswer,
+  latestPartitionOf,
+  regionOfHost,
+  replicasByHost,
+  selectRequests,
+} from './source.ts';
 import type { MechanismSource } from './source.ts';
-import { MAX_ROWS } from './types.ts';
+import { MAX_VIEW_ROWS } from './types.ts';
 import type { LoadMechanism } from './types.ts';
 
 /**
  * A machine's load by kind of work, each as processing time divided by elapsed time. A sum above 1
  * means that the machine is overloaded.
  */
-export type Load = Record<'requests' | 'replication' | 'checks', number>;
+export type MachineLoad = Record<'requests' | 'replication' | 'checks', number>;
 
 export type LoadResult =
   | Exclude<RequestResult, 'declined' | 'atRisk' | 'lost'>
@@ -50,7 +57,7 @@ export interface LoadSnapshot {
     readonly of: number;
   }[];
   /** The load in each time column, taken from the machine that was busiest during that column. */
-  readonly columns: readonly Load[];
+  readonly columns: readonly MachineLoad[];
   readonly events: readonly { readonly kind: 'cut' | 'repair' | 'policy'; readonly at: Micros }[];
   /**
    * The results of each group of requests, counted by the time column in which the requests were
@@ -75,7 +82,7 @@ const MIN_SPAN = 10 * SECOND;
 const MIN_ELAPSED_FRACTION = 0.3;
 
 function axisOf({ simulation }: MechanismSource, mechanism: LoadMechanism): Axis {
-  const wanted = timeOf(mechanism.from ?? 0, simulation);
+  const wanted = timeOfMoment(mechanism.from ?? 0, simulation);
   const from = wanted > simulation.now ? 0 : wanted - (wanted % SECOND);
   let span = Math.max(SECOND, mechanism.span ?? MIN_SPAN);
   while (from + span < simulation.now) span *= 2;
@@ -89,10 +96,10 @@ function machinesOf(
 ) {
   const { scenario, congestion, now } = simulation;
   const length = Math.max(0, Math.ceil((now - from) / step - MIN_ELAPSED_FRACTION));
-  const services = Object.keys(scenario.services).filter((id) => matches(service, id));
+  const services = Object.keys(scenario.services).filter((id) => matchesNamePattern(service, id));
   return services.flatMap((id) =>
-    [...replicasOf(simulation, id)].map(([host, replica]) => {
-      const columns = Array.from({ length }, (): Load => ({
+    [...replicasByHost(simulation, id)].map(([host, replica]) => {
+      const columns = Array.from({ length }, (): MachineLoad => ({
         requests: 0,
         replication: 0,
         checks: 0,
@@ -115,7 +122,7 @@ function machinesOf(
 
 function lanesOf(source: MechanismSource, mechanism: LoadMechanism, { from, step }: Axis) {
   const { flows, now } = source.simulation;
-  const { resultOf } = resultsOf(source.simulation);
+  const { resultOf } = requestResultsOf(source.simulation);
   const statusOf = (request: OperationRecord): LoadResult => {
     const result = resultOf(request);
     if (result === 'declined' || result === 'atRisk' || result === 'lost') return 'ok';
@@ -128,7 +135,7 @@ function lanesOf(source: MechanismSource, mechanism: LoadMechanism, { from, step
   return (mechanism.lanes ?? [null]).map((lane) => {
     const columns = Array.from({ length: 1 + Math.floor((now - from) / step) }, (): Counts => ({}));
     const counts: Counts = {};
-    for (const request of select(source, { ...mechanism, from, ...lane })) {
+    for (const request of selectRequests(source, { ...mechanism, from, ...lane })) {
       const column = columns[Math.floor((request.invokedAt - from) / step)];
       if (!column || taken.has(request.id)) continue;
       taken.add(request.id);
@@ -142,20 +149,23 @@ function lanesOf(source: MechanismSource, mechanism: LoadMechanism, { from, step
 function levelsOf(source: MechanismSource, mechanism: LoadMechanism): LoadSnapshot['levels'] {
   const { simulation, service } = source;
   const { policy, hosts } = simulation.scenario.services[service]!;
-  if (!policy || !matches(mechanism.service ?? service, service)) return [];
-  const regions = new Map(hosts.map((host) => [host, regionOf(simulation, host)]));
-  const requests = select(source, { ...mechanism, service });
-  return [...new Set(regions.values())].slice(0, MAX_ROWS).map((place) => {
-    const own = requests.filter((request) => regions.get(hostOf(simulation, request)) === place);
-    return { place, asked: lastAsked(simulation, own).length, of: hosts.length };
+  if (!policy || !matchesNamePattern(mechanism.service ?? service, service)) return [];
+  const regions = new Map(hosts.map((host) => [host, regionOfHost(simulation, host)]));
+  const requests = selectRequests(source, { ...mechanism, service });
+  return [...new Set(regions.values())].slice(0, MAX_VIEW_ROWS).map((place) => {
+    const own = requests.filter(
+      (request) => regions.get(contactedHostOf(simulation, request)) === place,
+    );
+    return { place, asked: hostsBehindLatestAnswer(simulation, own).length, of: hosts.length };
   });
 }
 
-export function loadOf(source: MechanismSource, mechanism: LoadMechanism): LoadSnapshot {
+export function loadSnapshotOf(source: MechanismSource, mechanism: LoadMechanism): LoadSnapshot {
   const { simulation } = source;
   const axis = axisOf(source, mechanism);
   const machines = machinesOf(source, mechanism, axis);
-  const totalOf = ({ requests, replication, checks }: Load) => requests + replication + checks;
+  const totalOf = ({ requests, replication, checks }: MachineLoad) =>
+    requests + replication + checks;
   const columns = (machines[0]?.columns ?? []).map((_, at) =>
     machines
       .map((machine) => machine.columns[at]!)
@@ -179,7 +189,7 @@ export function loadOf(source: MechanismSource, mechanism: LoadMechanism): LoadS
     ...axis,
     now: simulation.now,
     ceiling: mechanism.ceiling ?? USUAL_CEILING,
-    adaptedIn: change ? regionOf(simulation, hostAt.get(change.slot)!) : null,
+    adaptedIn: change ? regionOfHost(simulation, hostAt.get(change.slot)!) : null,
     levels: levelsOf(source, mechanism),
     columns,
     events: events.filter(({ at }) => at >= axis.from),

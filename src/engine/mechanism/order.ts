@@ -5,7 +5,7 @@
 import { amountOf } from '../model.ts';
 import { roundTripsOf } from './round-trips.ts';
 import type { RoundTrips } from './round-trips.ts';
-import { regionOf, select, shownRequest } from './source.ts';
+import { regionOfHost, selectRequests, toShownRequest } from './source.ts';
 import type { MechanismSource, ShownRequest } from './source.ts';
 
 export interface OrderSnapshot {
@@ -29,22 +29,22 @@ export interface OrderSnapshot {
   readonly balance: number | null;
 }
 
-export function orderOf(source: MechanismSource): OrderSnapshot {
+export function orderSnapshotOf(source: MechanismSource): OrderSnapshot {
   const { simulation, service, key } = source;
-  const writes = select(source, { key, operation: 'write', manual: true })
+  const writes = selectRequests(source, { key, operation: 'write', manual: true })
     .slice(-2)
     .toSorted((a, b) => a.client - b.client);
   const amounts = writes.map(({ op }) =>
     op.f === 'update' && op.change.kind === 'pay' ? amountOf(op.change) : null,
   );
   const writers = writes.map((write, at) => {
-    const request = shownRequest(simulation, write);
+    const request = toShownRequest(simulation, write);
     const paid = write.outcome === 'ok' ? (amounts[at] ?? 0) : 0;
     return {
       ...roundTripsOf(source, write),
       request,
       paid,
-      place: regionOf(simulation, request.host),
+      place: regionOfHost(simulation, request.host),
     };
   });
   const orderedBy = (): OrderSnapshot['orderedBy'] => {

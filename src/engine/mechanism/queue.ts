@@ -6,11 +6,11 @@ import type { OperationRecord } from '../history/history.ts';
 import type { UnsentRequest } from '../history/request-log.ts';
 import { SECOND, amountOf } from '../model.ts';
 import type { Micros } from '../model.ts';
-import { evaluate } from '../reading/evaluate.ts';
-import { resultsOf } from '../reading/results.ts';
-import { matches, timeOf } from '../reading/select.ts';
+import { evaluateReading } from '../reading/evaluate.ts';
+import { requestResultsOf } from '../reading/results.ts';
+import { matchesNamePattern, timeOfMoment } from '../reading/select.ts';
 import { valueKindOfKey } from '../scenario/value-kind.ts';
-import { isUnanswered, select } from './source.ts';
+import { isUnanswered, selectRequests } from './source.ts';
 import type { MechanismSource } from './source.ts';
 import type { QueueMechanism } from './types.ts';
 
@@ -29,12 +29,12 @@ const NO_REQUESTS = {
   stale: 0,
   declined: 0,
 };
-export type QueuePlace = keyof typeof NO_REQUESTS;
+export type QueueRequestState = keyof typeof NO_REQUESTS;
 
 export interface QueueSnapshot {
   readonly view: 'queue';
   /** The number of requests in each state. Each request is counted exactly once. */
-  readonly counts: Readonly<Record<QueuePlace, number>>;
+  readonly counts: Readonly<Record<QueueRequestState, number>>;
   readonly isFull: boolean;
   /** How many requests per second the waiting room admits, or 0 if it sets no limit. */
   readonly admissionRate: number;
@@ -70,9 +70,9 @@ function stockOf(source: MechanismSource, { service = source.service }: QueueMec
   return Object.entries(simulation.scenario.services).flatMap(([id, settings]) => {
     const initial = settings.initial[key];
     const isStock = ['seats', 'pieces'].includes(valueKindOfKey(settings, key));
-    if (!initial || !isStock || !matches(service, id)) return [];
+    if (!initial || !isStock || !matchesNamePattern(service, id)) return [];
     const moved = { pay: 0, add: 0, act: 0 };
-    for (const { op, outcome } of select(source, { service: id, key }))
+    for (const { op, outcome } of selectRequests(source, { service: id, key }))
       if (outcome === 'ok' && op.f === 'update') moved[op.change.kind] += amountOf(op.change);
     return { host: settings.hosts[0]!, size: initial + moved.add, sold: moved.pay };
   });
@@ -100,12 +100,12 @@ function loadOf({ simulation }: MechanismSource, requests: readonly OperationRec
   };
 }
 
-export function queueOf(source: MechanismSource, mechanism: QueueMechanism): QueueSnapshot {
+export function queueSnapshotOf(source: MechanismSource, mechanism: QueueMechanism): QueueSnapshot {
   const { simulation } = source;
   const { scenario, congestion, flows, now } = simulation;
   const { service = source.service, operation } = mechanism;
-  const requests = select(source, mechanism);
-  const from = timeOf(mechanism.from ?? 0, simulation);
+  const requests = selectRequests(source, mechanism);
+  const from = timeOfMoment(mechanism.from ?? 0, simulation);
   const retrying = new Set(congestion.retrying);
   // Find the latest request of each retrying client. A client that retries under a new id has no
   // open request between its attempts.
@@ -114,8 +114,8 @@ export function queueOf(source: MechanismSource, mechanism: QueueMechanism): Que
       .filter(({ client }) => retrying.has(client))
       .map((request) => [request.client, request]),
   );
-  const { resultOf } = resultsOf(simulation);
-  const placeOf = (request: OperationRecord): QueuePlace => {
+  const { resultOf } = requestResultsOf(simulation);
+  const placeOf = (request: OperationRecord): QueueRequestState => {
     if (latest.get(request.client) === request && (!request.outcome || isUnanswered(request)))
       return 'retrying';
     if (request.outcome === null) return 'waiting';
@@ -127,16 +127,16 @@ export function queueOf(source: MechanismSource, mechanism: QueueMechanism): Que
   };
   const isSelected = scenario.clients.map(
     (client) =>
-      matches(service, client.service) &&
-      matches(mechanism.site, client.site) &&
-      matches(mechanism.client, client.id) &&
+      matchesNamePattern(service, client.service) &&
+      matchesNamePattern(mechanism.site, client.site) &&
+      matchesNamePattern(mechanism.client, client.id) &&
       mechanism.manual !== Boolean(client.workload),
   );
   const isShown = ({ client, op, dueAt }: UnsentRequest) =>
     isSelected[client] &&
     dueAt >= from &&
-    matches(mechanism.key, op.key) &&
-    matches(operation, op.f === 'read' ? 'read' : 'write');
+    matchesNamePattern(mechanism.key, op.key) &&
+    matchesNamePattern(operation, op.f === 'read' ? 'read' : 'write');
   const queued = simulation.requests.queued.filter(isShown);
   const crowd = scenario.clients.flatMap(({ workload }, client) =>
     workload && isSelected[client] ? { ...workload, client } : [],
@@ -164,12 +164,16 @@ export function queueOf(source: MechanismSource, mechanism: QueueMechanism): Que
     counts,
     isFull: simulation.replicas.some((replica) => {
       const { count = 0, lastAt = 0 } = congestion.rejections[replica.host] ?? {};
-      return matches(service, services[replica.service]) && count > 0 && now - lastAt < FULL_FOR;
+      return (
+        matchesNamePattern(service, services[replica.service]) &&
+        count > 0 &&
+        now - lastAt < FULL_FOR
+      );
     }),
     admissionRate: congestion.rate,
     retried: requests.filter(({ id }) => simulation.firstTry(id) === id).length,
     repeatedDebits: mechanism.repeatedDebits
-      ? evaluate({ ...mechanism, service, measure: 'repeatedDebits' }, simulation).value
+      ? evaluateReading({ ...mechanism, service, measure: 'repeatedDebits' }, simulation).value
       : null,
     load: asksOnce ? null : loadOf(source, requests),
     stock: stockOf(source, mechanism),

@@ -6,32 +6,32 @@
 
 import type { Key } from '../model.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { chainOf } from './chain.ts';
+import { chainSnapshotOf } from './chain.ts';
 import type { ChainSnapshot } from './chain.ts';
-import { loadOf } from './load.ts';
+import { loadSnapshotOf } from './load.ts';
 import type { LoadSnapshot } from './load.ts';
-import { orderOf } from './order.ts';
+import { orderSnapshotOf } from './order.ts';
 import type { OrderSnapshot } from './order.ts';
-import { spreadOf } from './spread.ts';
+import { spreadSnapshotOf } from './spread.ts';
 import type { SpreadSnapshot } from './spread.ts';
-import { waitsOf } from './waits.ts';
+import { waitsSnapshotOf } from './waits.ts';
 import type { WaitsSnapshot } from './waits.ts';
-import { lanesOf } from './lanes.ts';
+import { lanesSnapshotOf } from './lanes.ts';
 import type { LanesSnapshot } from './lanes.ts';
-import { countOf } from './log/count.ts';
-import type { CountSnapshot } from './log/count.ts';
-import { termsOf } from './log/terms.ts';
+import { writeCountSnapshotOf } from './log/count.ts';
+import type { WriteCountSnapshot } from './log/count.ts';
+import { termsSnapshotOf } from './log/terms.ts';
 import type { TermsSnapshot } from './log/terms.ts';
-import { writesOf } from './log/writes.ts';
+import { writesSnapshotOf } from './log/writes.ts';
 import type { WritesSnapshot } from './log/writes.ts';
-import { queueOf } from './queue.ts';
+import { queueSnapshotOf } from './queue.ts';
 import type { QueueSnapshot } from './queue.ts';
-import { diagramViewOf, followedIn, sequenceOf } from './sequence.ts';
+import { diagramSnapshotOf, diagramForLanesView, sequenceSnapshotOf } from './sequence.ts';
 import type { DiagramSnapshot, DiagramView } from './sequence.ts';
 import type { Replay } from '../diagram/recording.ts';
 import type { MechanismSource } from './source.ts';
 import type { Mechanism } from './types.ts';
-import { valuesOf } from './values.ts';
+import { valuesSnapshotOf } from './values.ts';
 import type { ValuesSnapshot } from './values.ts';
 
 /** The data that a view draws at one point in time. Its size does not grow with the run. */
@@ -42,7 +42,7 @@ export type MechanismSnapshot =
   | SpreadSnapshot
   | WaitsSnapshot
   | QueueSnapshot
-  | CountSnapshot
+  | WriteCountSnapshot
   | WritesSnapshot
   | LanesSnapshot
   | ValuesSnapshot
@@ -83,21 +83,21 @@ export class MechanismReader {
       return value;
     };
     const source: MechanismSource = { simulation, service, key, replay: this.replay, cached };
-    if (mechanism.view === 'queue') return queueOf(source, mechanism);
+    if (mechanism.view === 'queue') return queueSnapshotOf(source, mechanism);
     if (mechanism.view === 'log')
       return (
-        chainOf(source) ??
-        (mechanism.by === 'write' ? writesOf(source, mechanism, columns) : null) ??
-        countOf(source, mechanism)
+        chainSnapshotOf(source) ??
+        (mechanism.by === 'write' ? writesSnapshotOf(source, mechanism, columns) : null) ??
+        writeCountSnapshotOf(source, mechanism)
       );
-    if (mechanism.view === 'load') return loadOf(source, mechanism);
-    if (mechanism.view === 'order') return orderOf(source);
-    if (mechanism.view === 'spread') return spreadOf(source, mechanism);
-    if (mechanism.view === 'waits') return waitsOf(source, mechanism);
-    if (mechanism.view === 'values') return valuesOf(source, mechanism);
-    if (mechanism.view === 'sequence') return sequenceOf(source, mechanism);
-    if (mechanism.view === 'diagram') return diagramViewOf(source, mechanism);
-    if (mechanism.view === 'terms') return termsOf(source, mechanism);
-    return followedIn(source, mechanism) ?? lanesOf(source, mechanism);
+    if (mechanism.view === 'load') return loadSnapshotOf(source, mechanism);
+    if (mechanism.view === 'order') return orderSnapshotOf(source);
+    if (mechanism.view === 'spread') return spreadSnapshotOf(source, mechanism);
+    if (mechanism.view === 'waits') return waitsSnapshotOf(source, mechanism);
+    if (mechanism.view === 'values') return valuesSnapshotOf(source, mechanism);
+    if (mechanism.view === 'sequence') return sequenceSnapshotOf(source, mechanism);
+    if (mechanism.view === 'diagram') return diagramSnapshotOf(source, mechanism);
+    if (mechanism.view === 'terms') return termsSnapshotOf(source, mechanism);
+    return diagramForLanesView(source, mechanism) ?? lanesSnapshotOf(source, mechanism);
   }
 }

@@ -7,7 +7,7 @@ import type { Flight } from '../kernel/ports.ts';
 import { isReply } from '../diagram/messages.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
-import { replicasOf, hostOf } from './source.ts';
+import { replicasByHost, contactedHostOf } from './source.ts';
 import type { MechanismSource } from './source.ts';
 
 export interface RoundTrips {
@@ -66,8 +66,8 @@ export function roundTripsOf(source: MechanismSource, record: OperationRecord): 
   const { now } = simulation;
   const { service, outcome } = record;
   const messages = messagesOf(source, record);
-  const replicas = replicasOf(simulation, service);
-  const entry = hostOf(simulation, record);
+  const replicas = replicasByHost(simulation, service);
+  const entry = contactedHostOf(simulation, record);
   const coordinator =
     messages.findLast((message) => isForward(message) && !message.death)?.to ??
     replicas.get(entry)!.slot;

@@ -1,24 +1,32 @@
 import * as v from 'valibot';
-import { checkNames, filter } from '../reading/schema.ts';
-import type { idsIn } from '../reading/schema.ts';
-import { unknown } from '../validation/checks.ts';
-import { refused } from '../validation/problem.ts';
-import { fieldsOf, id, listSchema, micros, number, timer, word } from '../validation/fields.ts';
+import { checkFilterNames, filterFieldSchemas } from '../reading/schema.ts';
+import type { validIdsByFilterField } from '../reading/schema.ts';
+import { unknownReference } from '../validation/checks.ts';
+import { validationFailure } from '../validation/problem.ts';
+import {
+  strictObjectOf,
+  idSchema,
+  listSchema,
+  microsInRange,
+  numberInRange,
+  timerSchema,
+  identifierSchema,
+} from '../validation/fields.ts';
 import { LIMITS } from '../validation/limits.ts';
 import { SECOND } from '../model.ts';
-import { MAX_ROWS } from './types.ts';
+import { MAX_VIEW_ROWS } from './types.ts';
 import type { LaneFilter, Mechanism, SequenceMechanism } from './types.ts';
 
 const optional = v.exactOptional;
-const { service, key, site, client, payee, operation, manual, from } = filter;
+const { service, key, site, client, payee, operation, manual, from } = filterFieldSchemas;
 const requests = { service, key, site, client, payee, operation, manual, from };
-const named = { id: optional(word), large: optional(v.boolean()) };
-const hosts = optional(listSchema(id, MAX_ROWS, 1));
+const named = { id: optional(identifierSchema), large: optional(v.boolean()) };
+const hosts = optional(listSchema(idSchema, MAX_VIEW_ROWS, 1));
 const laneFilters = optional(
-  listSchema(fieldsOf<LaneFilter>({ id: word, ...requests }), MAX_ROWS, 1),
+  listSchema(strictObjectOf<LaneFilter>({ id: identifierSchema, ...requests }), MAX_VIEW_ROWS, 1),
 );
-const span = optional(timer);
-const moment = micros(0, LIMITS.played);
+const span = optional(timerSchema);
+const moment = microsInRange(0, LIMITS.played);
 
 export const mechanismSchema: v.GenericSchema<unknown, Mechanism> = v.variant('view', [
   v.strictObject({
@@ -26,7 +34,7 @@ export const mechanismSchema: v.GenericSchema<unknown, Mechanism> = v.variant('v
     ...named,
     ...requests,
     repeatedDebits: optional(v.boolean()),
-    total: optional(number(1, 1_000_000)),
+    total: optional(numberInRange(1, 1_000_000)),
   }),
   v.strictObject({
     view: v.literal('log'),
@@ -50,9 +58,9 @@ export const mechanismSchema: v.GenericSchema<unknown, Mechanism> = v.variant('v
     ...named,
     by: optional(v.picklist(['request', 'vote'])),
     from: moment,
-    span: micros(1000, 5 * SECOND),
-    rows: listSchema(id, 7, 2),
-    without: optional(id),
+    span: microsInRange(1000, 5 * SECOND),
+    rows: listSchema(idSchema, 7, 2),
+    without: optional(idSchema),
   }),
   v.strictObject({
     view: v.literal('terms'),
@@ -66,14 +74,14 @@ export const mechanismSchema: v.GenericSchema<unknown, Mechanism> = v.variant('v
     ...requests,
     lanes: laneFilters,
     span,
-    ceiling: optional(number(1, 100)),
+    ceiling: optional(numberInRange(1, 100)),
   }),
   v.strictObject({ view: v.literal('waits'), ...named, ...requests, span }),
   v.strictObject({ view: v.literal('spread'), ...named, site, hosts }),
   v.strictObject({ view: v.literal('order'), ...named, span }),
 ]);
 
-type Ids = ReturnType<typeof idsIn>;
+type Ids = ReturnType<typeof validIdsByFilterField>;
 interface Bound {
   readonly mechanism?: Mechanism | null;
 }
@@ -81,27 +89,30 @@ interface Bound {
 function* sequenceProblems({ rows, without }: SequenceMechanism, ids: Ids, path: string) {
   const clients = ids.get('client')!;
   if (without !== undefined && !clients.includes(without))
-    yield unknown('client', without, `${path}.without`);
+    yield unknownReference('client', without, `${path}.without`);
   for (const [at, row] of rows.entries()) {
     if (![...clients, ...ids.get('host')!].includes(row))
-      yield unknown('host', row, `${path}.rows.${at}`);
-    if (rows.indexOf(row) < at) yield refused('duplicate', `${path}.rows.${at}`, { id: row });
+      yield unknownReference('host', row, `${path}.rows.${at}`);
+    if (rows.indexOf(row) < at)
+      yield validationFailure('duplicate', `${path}.rows.${at}`, { id: row });
   }
 }
 
 function* problemsOf({ mechanism }: Bound, ids: Ids, path: string) {
   if (!mechanism) return;
-  yield checkNames(mechanism, ids, path);
+  yield checkFilterNames(mechanism, ids, path);
   if (mechanism.view === 'sequence') yield* sequenceProblems(mechanism, ids, path);
   const { hosts: rows, lanes } = { hosts: [] as string[], lanes: [], ...mechanism };
   for (const [at, host] of rows.entries()) {
-    if (!ids.get('host')!.includes(host)) yield unknown('host', host, `${path}.hosts.${at}`);
-    if (rows.indexOf(host) < at) yield refused('duplicate', `${path}.hosts.${at}`, { id: host });
+    if (!ids.get('host')!.includes(host))
+      yield unknownReference('host', host, `${path}.hosts.${at}`);
+    if (rows.indexOf(host) < at)
+      yield validationFailure('duplicate', `${path}.hosts.${at}`, { id: host });
   }
   for (const [at, lane] of lanes.entries()) {
-    yield checkNames(lane, ids, `${path}.lanes.${at}`);
+    yield checkFilterNames(lane, ids, `${path}.lanes.${at}`);
     if (lanes.findIndex((other) => other.id === lane.id) < at)
-      yield refused('duplicate', `${path}.lanes.${at}.id`, { id: lane.id });
+      yield validationFailure('duplicate', `${path}.lanes.${at}.id`, { id: lane.id });
   }
 }
 

@@ -1,12 +1,12 @@
 /** Computes the data of the views that are drawn as space-time diagrams. */
-import { detailsOf } from '../diagram/details.ts';
-import type { PartDetails } from '../diagram/details.ts';
-import { diagramOf, diagramOfTrace, recordTrace } from '../diagram/diagram.ts';
-import { replayOf } from '../diagram/recording.ts';
+import { diagramPartDetailsOf } from '../diagram/details.ts';
+import type { DiagramPartDetails } from '../diagram/details.ts';
+import { diagramOf, diagramOfTrace, recordDiagramTrace } from '../diagram/diagram.ts';
+import { replayFromStart } from '../diagram/recording.ts';
 import type { Diagram, DiagramPart, DiagramQuery } from '../diagram/types.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
-import { select } from './source.ts';
+import { selectRequests } from './source.ts';
 import type { MechanismSource } from './source.ts';
 import type { LanesMechanism, SequenceMechanism } from './types.ts';
 
@@ -34,14 +34,14 @@ export interface DiagramSnapshot {
    * diagrams.
    */
   readonly alike?: readonly string[];
-  readonly details?: PartDetails | null;
+  readonly details?: DiagramPartDetails | null;
 }
 
-export function diagramViewOf(source: MechanismSource, view: DiagramView): DiagramSnapshot {
+export function diagramSnapshotOf(source: MechanismSource, view: DiagramView): DiagramSnapshot {
   const { service, key } = source;
-  const trace = recordTrace(source, { ...view, service, key });
+  const trace = recordDiagramTrace(source, { ...view, service, key });
   const diagram = diagramOfTrace(trace);
-  const details = view.selected ? detailsOf(trace, diagram, view.selected) : null;
+  const details = view.selected ? diagramPartDetailsOf(trace, diagram, view.selected) : null;
   return { view: 'diagram', diagrams: [diagram], details };
 }
 
@@ -52,13 +52,13 @@ const MAX_FOLLOWED = 5;
  * user's own requests or follows single requests to their replicas. Returns null if the view should
  * be drawn as summary rows.
  */
-export function followedIn(
+export function diagramForLanesView(
   source: MechanismSource,
   mechanism: LanesMechanism,
 ): DiagramSnapshot | null {
   const { by = 'request', lanes } = mechanism;
   if (by === 'median' || by === 'time' || (lanes && by !== 'replica')) return null;
-  const groups = (lanes ?? [{}]).map((lane) => select(source, { ...mechanism, ...lane }));
+  const groups = (lanes ?? [{}]).map((lane) => selectRequests(source, { ...mechanism, ...lane }));
   const manual = groups.flat().filter(({ byHand }) => byHand);
   // For background traffic, choose a request that ended before the latest whole second, so that the
   // diagram changes only once a second and can be read.
@@ -71,7 +71,7 @@ export function followedIn(
       : [];
   const about = (manual.length > 0 ? manual : others).slice(-MAX_FOLLOWED).map(({ id }) => id);
   const isEmpty = groups.every(({ length }) => length === 0);
-  return about.length > 0 || isEmpty ? diagramViewOf(source, { view: 'diagram', about }) : null;
+  return about.length > 0 || isEmpty ? diagramSnapshotOf(source, { view: 'diagram', about }) : null;
 }
 
 /**
@@ -84,7 +84,10 @@ const inputsOf = ({ messages }: Diagram, lane: number): string =>
     .map(({ from, kind, endsAt }) => [from, kind, endsAt].join(' '))
     .join();
 
-export function sequenceOf(source: MechanismSource, mechanism: SequenceMechanism): DiagramSnapshot {
+export function sequenceSnapshotOf(
+  source: MechanismSource,
+  mechanism: SequenceMechanism,
+): DiagramSnapshot {
   const { simulation, service, key } = source;
   const { from, span, by, rows, without } = mechanism;
   const shows = by === 'vote' ? ['heartbeats'] : ['verdict'];
@@ -95,7 +98,7 @@ export function sequenceOf(source: MechanismSource, mechanism: SequenceMechanism
   const interventions = simulation.run.interventions.filter(
     (intervention) => intervention.kind !== 'invoke' || intervention.client !== without,
   );
-  const replay = replayOf({ ...simulation.run, interventions });
+  const replay = replayFromStart({ ...simulation.run, interventions });
   const twin = replay.simulationAt(Math.min(simulation.now, query.until));
   const other = diagramOf({ simulation: twin, replay }, query);
   const alike = own.lanes.flatMap(({ id, kind }, lane) => {

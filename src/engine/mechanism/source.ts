@@ -3,17 +3,17 @@
  * a run.
  */
 import type { Replay } from '../diagram/recording.ts';
-import { shownValue } from '../diagram/values.ts';
+import { toShownValue } from '../diagram/values.ts';
 import type { ShownValue } from '../diagram/values.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
-import type { Key, Micros, Operation, OperationId, Why } from '../model.ts';
-import { resultsOf } from '../reading/results.ts';
+import type { Key, Micros, Operation, OperationId, OutcomeReason } from '../model.ts';
+import { requestResultsOf } from '../reading/results.ts';
 import type { RequestResult } from '../reading/results.ts';
 import { selectOperations } from '../reading/select.ts';
 import { FaultTimeline } from '../analysis/fault-timeline.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { MAX_ROWS } from './types.ts';
+import { MAX_VIEW_ROWS } from './types.ts';
 import type { MechanismFilter } from './types.ts';
 
 export interface MechanismSource {
@@ -38,7 +38,7 @@ export interface ShownRequest {
   readonly answeredBy: string;
   readonly op: Operation;
   readonly result: RequestResult;
-  readonly why: Why | undefined;
+  readonly why: OutcomeReason | undefined;
   /** The time from the request to its answer, or to now if there is no answer yet. */
   readonly latency: Micros;
   readonly seen: ShownValue | null;
@@ -48,7 +48,7 @@ export interface ShownRequest {
  * Returns the requests that match `filter`. By default, these are the requests to the service that
  * the page is showing.
  */
-export const select = ({ simulation, service }: MechanismSource, filter: MechanismFilter) =>
+export const selectRequests = ({ simulation, service }: MechanismSource, filter: MechanismFilter) =>
   selectOperations(simulation, { service, ...filter });
 
 export const isUnanswered = ({ outcome }: OperationRecord): boolean =>
@@ -57,57 +57,65 @@ export const isUnanswered = ({ outcome }: OperationRecord): boolean =>
 export const isConfirmedWrite = ({ op, outcome }: OperationRecord): boolean =>
   op.f !== 'read' && outcome === 'ok';
 
-export const hostOf = ({ scenario }: Simulation, { service, replica }: OperationRecord): string =>
-  scenario.services[service]!.hosts[replica]!;
+export const contactedHostOf = (
+  { scenario }: Simulation,
+  { service, replica }: OperationRecord,
+): string => scenario.services[service]!.hosts[replica]!;
 
 /**
  * Returns the id of the user-controlled client that sent a request, or null if the request is
  * background traffic.
  */
-export function phoneOf({ scenario }: Simulation, { byHand, client }: OperationRecord) {
+export function manualClientOf({ scenario }: Simulation, { byHand, client }: OperationRecord) {
   const { id, workload } = scenario.clients[client]!;
   return byHand && !workload ? id : null;
 }
 
 /** Returns the host that answered a request. If the request was forwarded, this is the leader. */
-export function answererOf(simulation: Simulation, record: OperationRecord): string {
+export function answeringHostOf(simulation: Simulation, record: OperationRecord): string {
   const [only, ...others] = record.reply?.answeredBy ?? [];
-  return hostOf(
+  return contactedHostOf(
     simulation,
     only === undefined || others.length > 0 ? record : { ...record, replica: only },
   );
 }
 
 /** Returns the hosts that took part in answering the latest successful request among `requests`. */
-export function lastAsked(simulation: Simulation, requests: readonly OperationRecord[]): string[] {
+export function hostsBehindLatestAnswer(
+  simulation: Simulation,
+  requests: readonly OperationRecord[],
+): string[] {
   const last = requests.findLast(({ outcome }) => outcome === 'ok');
-  return last?.reply?.answeredBy.map((replica) => hostOf(simulation, { ...last, replica })) ?? [];
+  return (
+    last?.reply?.answeredBy.map((replica) => contactedHostOf(simulation, { ...last, replica })) ??
+    []
+  );
 }
 
 /** Returns the ids of the operations that the checker has so far found to violate consistency. */
-export function blamedIn({ requests }: Simulation): ReadonlySet<OperationId> {
+export function violatingOperationIds({ requests }: Simulation): ReadonlySet<OperationId> {
   const found = requests.measurer.foundViolations;
   return new Set(Array.from({ length: found.length }, (_, at) => found.at(at)!.blame));
 }
 
-export function shownRequest(simulation: Simulation, record: OperationRecord): ShownRequest {
+export function toShownRequest(simulation: Simulation, record: OperationRecord): ShownRequest {
   const { id, service, op, outcome, why, seen, invokedAt, finishedAt } = record;
   return {
     id,
     client: simulation.scenario.clients[record.client]!.id,
     service,
-    host: hostOf(simulation, record),
-    answeredBy: answererOf(simulation, record),
+    host: contactedHostOf(simulation, record),
+    answeredBy: answeringHostOf(simulation, record),
     op,
-    result: resultsOf(simulation).resultOf(record),
+    result: requestResultsOf(simulation).resultOf(record),
     why,
     latency: (outcome ? finishedAt : simulation.now) - invokedAt,
-    seen: seen ? shownValue(simulation, service, op.key, seen) : null,
+    seen: seen ? toShownValue(simulation, service, op.key, seen) : null,
   };
 }
 
 /** Returns a service's replicas, keyed by host id. */
-export function replicasOf({ scenario, replicas }: Simulation, service: string) {
+export function replicasByHost({ scenario, replicas }: Simulation, service: string) {
   const index = Object.keys(scenario.services).indexOf(service);
   return new Map<string, ReplicaView>(
     replicas
@@ -116,7 +124,7 @@ export function replicasOf({ scenario, replicas }: Simulation, service: string) 
   );
 }
 
-export function regionOf({ scenario: { hosts, sites } }: Simulation, host: string): string {
+export function regionOfHost({ scenario: { hosts, sites } }: Simulation, host: string): string {
   const { site } = hosts.find(({ id }) => id === host)!;
   return sites.find(({ id }) => id === site)!.region ?? site;
 }
@@ -133,9 +141,12 @@ export function hostsToShow(
 ): readonly string[] {
   const chosen = wanted.filter((host) => hosts.includes(host));
   if (chosen.length > 0) return chosen;
-  const regions = hosts.map((host) => regionOf(simulation, host));
+  const regions = hosts.map((host) => regionOfHost(simulation, host));
   const firsts = hosts.filter((_, at) => regions.indexOf(regions[at]!) === at);
-  return (hosts.length > MAX_ROWS && firsts.length > 1 ? firsts : hosts).slice(0, MAX_ROWS);
+  return (hosts.length > MAX_VIEW_ROWS && firsts.length > 1 ? firsts : hosts).slice(
+    0,
+    MAX_VIEW_ROWS,
+  );
 }
 
 const faultsOf = ({ scenario, requests, played }: Simulation) =>
@@ -149,7 +160,9 @@ export function latestPartitionOf(simulation: Simulation, at = simulation.now) {
  * Creates a function that tests whether, at a given time, a host was on a side of a partition that
  * lacked a majority of the hosts in use.
  */
-export function cutOffAt(simulation: Simulation): (host: string, time: Micros) => boolean {
+export function createMinoritySideTest(
+  simulation: Simulation,
+): (host: string, time: Micros) => boolean {
   const faults = faultsOf(simulation);
   const inUse = new Set(Object.values(simulation.scenario.services).flatMap(({ hosts }) => hosts));
   return (host, time) => {

@@ -2,19 +2,26 @@
  * Computes the data of the `spread` view: which replicas had a write when that write ended, and
  * which replicas each site's reads contact.
  */
-import { typicalOf } from '../analysis/typical.ts';
+import { typicalLatencyOf } from '../analysis/typical.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
-import { resultsOf } from '../reading/results.ts';
+import { requestResultsOf } from '../reading/results.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { shownValue } from '../diagram/values.ts';
-import { hostOf, hostsToShow, lastAsked, replicasOf, select, shownRequest } from './source.ts';
+import { toShownValue } from '../diagram/values.ts';
+import {
+  contactedHostOf,
+  hostsToShow,
+  hostsBehindLatestAnswer,
+  replicasByHost,
+  selectRequests,
+  toShownRequest,
+} from './source.ts';
 import type { ShownValue } from '../diagram/values.ts';
 import type { MechanismSource, ShownRequest } from './source.ts';
 import type { SpreadMechanism } from './types.ts';
 import { medianWait } from './waits.ts';
-import type { Wait } from './waits.ts';
+import type { WaitSummary } from './waits.ts';
 
 export interface SpreadSnapshot {
   readonly view: 'spread';
@@ -32,7 +39,7 @@ export interface SpreadSnapshot {
      */
     readonly value: ShownValue | null;
     readonly isNew: boolean;
-    readonly reads: Wait;
+    readonly reads: WaitSummary;
     /** The hosts that took part in answering this host's latest successful read. */
     readonly asked: readonly string[];
   }[];
@@ -50,7 +57,10 @@ function cableBetween({ simulation, cached }: MechanismSource, hosts: readonly s
   if (at < 0) return null;
   const { latency, reverse = latency } = scenario.fibres[at]!;
   return {
-    roundTrip: cached(`cable ${at}`, () => typicalOf(latency).median + typicalOf(reverse).median),
+    roundTrip: cached(
+      `cable ${at}`,
+      () => typicalLatencyOf(latency).median + typicalLatencyOf(reverse).median,
+    ),
     isCut: cuts[at]! >= 0,
   };
 }
@@ -63,26 +73,31 @@ function writeToShow(
   const { now, requests } = source.simulation;
   const writes = { key: source.key, operation: 'write' } as const;
   return (
-    select(source, { ...writes, manual: true }).findLast(
+    selectRequests(source, { ...writes, manual: true }).findLast(
       (write) => now - write.invokedAt < MANUAL_STAYS,
     ) ??
     (staleRead && requests.measurer.newestMissed(staleRead)) ??
     (staleRead && requests.measurer.lackedBy(staleRead.id)?.example) ??
-    select(source, { ...writes, ...(site && { site }) }).findLast(({ outcome }) => outcome) ??
-    select(source, writes).at(-1)
+    selectRequests(source, { ...writes, ...(site && { site }) }).findLast(
+      ({ outcome }) => outcome,
+    ) ??
+    selectRequests(source, writes).at(-1)
   );
 }
 
-export function spreadOf(source: MechanismSource, mechanism: SpreadMechanism): SpreadSnapshot {
+export function spreadSnapshotOf(
+  source: MechanismSource,
+  mechanism: SpreadMechanism,
+): SpreadSnapshot {
   const { simulation, service, key, replay, cached } = source;
-  const { count, resultOf } = resultsOf(simulation);
-  const replicas = replicasOf(simulation, service);
+  const { count, resultOf } = requestResultsOf(simulation);
+  const replicas = replicasByHost(simulation, service);
   const hosts = hostsToShow(simulation, [...replicas.keys()], mechanism.hosts);
-  const reads = select(source, { key, operation: 'read' });
+  const reads = selectRequests(source, { key, operation: 'read' });
   const places = hosts.map((host) => {
-    const own = reads.filter((read) => hostOf(simulation, read) === host);
+    const own = reads.filter((read) => contactedHostOf(simulation, read) === host);
     const stale = own.filter((read) => resultOf(read) === 'stale');
-    return { host, own, stale, asked: lastAsked(simulation, own) };
+    return { host, own, stale, asked: hostsBehindLatestAnswer(simulation, own) };
   });
   // Explain the stale read that contacted the most replicas, since it is the most surprising.
   const [worst] = places
@@ -97,17 +112,17 @@ export function spreadOf(source: MechanismSource, mechanism: SpreadMechanism): S
       )
     : heldIn(simulation);
   const since = write
-    ? select(source, { key, operation: 'write' }).filter(
+    ? selectRequests(source, { key, operation: 'write' }).filter(
         (other) => other.invokedAt >= write.invokedAt,
       )
     : [];
   return {
     view: 'spread',
-    write: write ? shownRequest(simulation, write) : null,
+    write: write ? toShownRequest(simulation, write) : null,
     rows: places.map(({ host, own, asked }, row) => ({
       host,
       cable: cableBetween(source, hosts.slice(row, row + 2)),
-      value: held[row] ? shownValue(simulation, service, key, held[row]) : null,
+      value: held[row] ? toShownValue(simulation, service, key, held[row]) : null,
       isNew: since.some(({ id }) => id === held[row]?.id),
       reads: { median: medianWait(own), counts: count(own) },
       asked,

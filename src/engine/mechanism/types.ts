@@ -4,14 +4,14 @@
  * is described in docs/system-fields.md.
  */
 import type { Micros } from '../model.ts';
-import type { Filter } from '../reading/types.ts';
+import type { OperationFilter } from '../reading/types.ts';
 
 /**
  * Selects the requests that a view draws. If `service` is absent, it defaults to the service that
  * the page is showing.
  */
 export type MechanismFilter = Pick<
-  Filter,
+  OperationFilter,
   'service' | 'key' | 'site' | 'client' | 'payee' | 'operation' | 'manual' | 'from'
 >;
 
@@ -155,4 +155,4 @@ export type Mechanism =
   | TermsMechanism;
 
 /** The maximum number of rows (replicas, lanes or partition sides) that fit on a phone screen. */
-export const MAX_ROWS = 5;
+export const MAX_VIEW_ROWS = 5;

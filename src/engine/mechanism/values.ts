@@ -3,31 +3,31 @@
  * of that partition, and after the repair.
  */
 import { calleeOf } from '../datatypes/flow/record.ts';
-import { KINDS } from '../datatypes/index.ts';
-import { kindsAmong } from '../scenario/kinds.ts';
+import { DATA_KINDS } from '../datatypes/index.ts';
+import { createKindLookupFactory } from '../scenario/kinds.ts';
 import { flowStateOf, payeeOf } from '../money/flow-state.ts';
 import { reconcile } from '../money/reconciliation.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { amountOf } from '../model.ts';
 import type { Micros, Value } from '../model.ts';
-import { resultsOf } from '../reading/results.ts';
+import { requestResultsOf } from '../reading/results.ts';
 import type { ResultCounts } from '../reading/results.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { shownValue } from '../diagram/values.ts';
+import { toShownValue } from '../diagram/values.ts';
 import {
-  hostOf,
+  contactedHostOf,
   hostsToShow,
   isConfirmedWrite,
   isUnanswered,
   latestPartitionOf,
-  replicasOf,
-  shownRequest,
+  replicasByHost,
+  toShownRequest,
 } from './source.ts';
 import type { ShownValue } from '../diagram/values.ts';
 import type { ShownRequest, MechanismSource } from './source.ts';
 import type { ValuesMechanism } from './types.ts';
 
-export interface ValueSide {
+export interface PartitionSideValue {
   readonly name: string;
   readonly hosts: readonly string[];
   /**
@@ -66,7 +66,7 @@ export interface ValuesSnapshot {
     readonly until: Micros | null;
     readonly before: ShownValue | null;
     readonly totalBefore: number;
-    readonly sides: readonly ValueSide[];
+    readonly sides: readonly PartitionSideValue[];
     /** The current value, or null until the sides have merged their data. */
     readonly merged: ShownValue | null;
     /** True if `merged` was written after the repair. */
@@ -94,9 +94,11 @@ type Held = ReadonlyMap<string, HeldValue>;
 
 function heldIn(simulation: Simulation, { service, key }: MechanismSource): Held {
   const owners = simulation.replicaHosts(service, key);
-  const { shareOf, join } = kindsAmong(KINDS)(simulation.scenario.services[service]!)(key);
+  const { shareOf, join } = createKindLookupFactory(DATA_KINDS)(
+    simulation.scenario.services[service]!,
+  )(key);
   return new Map(
-    [...replicasOf(simulation, service)].flatMap(
+    [...replicasByHost(simulation, service)].flatMap(
       ([host, { id, slot, protocol, state, clockOffset }]) => {
         const value = owners.includes(host) && simulation.held(slot, key);
         if (!value) return [];
@@ -112,7 +114,7 @@ function heldIn(simulation: Simulation, { service, key }: MechanismSource): Held
 }
 
 const show = ({ simulation, service, key }: MechanismSource, value: Value | undefined) =>
-  value ? shownValue(simulation, service, key, value) : null;
+  value ? toShownValue(simulation, service, key, value) : null;
 
 const areEqual = (source: MechanismSource, values: Iterable<Value>): boolean =>
   new Set([...values].map((value) => JSON.stringify(show(source, value)))).size <= 1;
@@ -160,7 +162,7 @@ function partitionOf(
   const during = requests.filter(
     ({ invokedAt }) => invokedAt >= since && invokedAt < (until ?? Infinity),
   );
-  const { count } = resultsOf(simulation);
+  const { count } = requestResultsOf(simulation);
   const isThroughFlow = during.some((request) => request.byHand && request.service !== service);
   const declined = (isThroughFlow ? reconcile(simulation).conflicts : []).flatMap(
     ({ kind, payments }) => (kind === 'declined' ? payments : []),
@@ -176,7 +178,7 @@ function partitionOf(
     merged: isMerged ? newest(now) : null,
     hasMovedOn: isMerged && [...now.values()].some((value) => writtenAt(value) >= until),
     sides: sides.map(({ name, hosts }) => {
-      const own = during.filter((request) => hosts.includes(hostOf(simulation, request)));
+      const own = during.filter((request) => hosts.includes(contactedHostOf(simulation, request)));
       const recent = own.filter(({ outcome }) => outcome).slice(-RECENT);
       const latest = own.findLast(({ byHand }) => byHand);
       const lastWrite = own.findLast(isConfirmedWrite);
@@ -185,7 +187,8 @@ function partitionOf(
         hosts,
         value: newest(apart, hosts),
         shares: hosts.flatMap((host) => apart.get(host)?.share ?? []),
-        clockOffset: (lastWrite && apart.get(hostOf(simulation, lastWrite))?.clockOffset) ?? 0,
+        clockOffset:
+          (lastWrite && apart.get(contactedHostOf(simulation, lastWrite))?.clockOffset) ?? 0,
         isOverwritten:
           isMerged &&
           !!lastWrite &&
@@ -196,7 +199,7 @@ function partitionOf(
         counts: count(own),
         isUnavailable: recent.length > 0 && recent.every(isUnanswered),
         isDeclinedLater: declined.some(({ id }) => id === latest?.id),
-        request: latest ? { ...shownRequest(simulation, latest), service } : null,
+        request: latest ? { ...toShownRequest(simulation, latest), service } : null,
       };
     }),
   };
@@ -224,7 +227,10 @@ function requestsOn({ simulation, service, key }: MechanismSource): OperationRec
   });
 }
 
-export function valuesOf(source: MechanismSource, { hosts }: ValuesMechanism): ValuesSnapshot {
+export function valuesSnapshotOf(
+  source: MechanismSource,
+  { hosts }: ValuesMechanism,
+): ValuesSnapshot {
   const { simulation, service, key } = source;
   const requests = requestsOn(source);
   const now = heldIn(simulation, source);

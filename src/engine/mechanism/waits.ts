@@ -4,15 +4,22 @@
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
-import { resultsOf } from '../reading/results.ts';
+import { requestResultsOf } from '../reading/results.ts';
 import type { ResultCounts } from '../reading/results.ts';
-import { latencyOf, timeOf } from '../reading/select.ts';
-import { cutOffAt, hostOf, isUnanswered, latestPartitionOf, regionOf, select } from './source.ts';
+import { latencyOf, timeOfMoment } from '../reading/select.ts';
+import {
+  createMinoritySideTest,
+  contactedHostOf,
+  isUnanswered,
+  latestPartitionOf,
+  regionOfHost,
+  selectRequests,
+} from './source.ts';
 import type { MechanismSource } from './source.ts';
-import { MAX_ROWS } from './types.ts';
+import { MAX_VIEW_ROWS } from './types.ts';
 import type { WaitsMechanism } from './types.ts';
 
-export interface Wait {
+export interface WaitSummary {
   /**
    * The median latency. It is `never` if most requests got no answer, and null if no request has
    * ended.
@@ -30,7 +37,10 @@ export interface WaitsSnapshot {
   readonly deadline: Micros | null;
   readonly periods: readonly {
     readonly kind: 'whole' | 'cut' | 'repaired';
-    readonly rows: readonly (Wait & { readonly place: string; readonly isCutOff: boolean })[];
+    readonly rows: readonly (WaitSummary & {
+      readonly place: string;
+      readonly isCutOff: boolean;
+    })[];
   }[];
 }
 
@@ -38,34 +48,34 @@ export interface WaitsSnapshot {
  * Returns the median latency. An unanswered request counts as the longest wait, so that refusing
  * requests cannot look fast.
  */
-export function medianWait(requests: readonly OperationRecord[]): Wait['median'] {
+export function medianWait(requests: readonly OperationRecord[]): WaitSummary['median'] {
   const ended = requests.filter(({ outcome }) => outcome !== null);
   const waits = ended.filter((request) => !isUnanswered(request)).map(latencyOf);
   if (ended.length === 0) return null;
   return waits.toSorted((a, b) => a - b)[Math.ceil(ended.length / 2) - 1] ?? 'never';
 }
 
-export function waitsOf(
+export function waitsSnapshotOf(
   source: MechanismSource,
   { operation, ...filter }: WaitsMechanism,
 ): WaitsSnapshot {
   const { simulation } = source;
   const { scenario, now, cuts } = simulation;
-  const { count } = resultsOf(simulation);
-  const isCutOff = cutOffAt(simulation);
-  const requests = select(source, filter);
-  const regions = new Map(scenario.hosts.map(({ id }) => [id, regionOf(simulation, id)]));
-  const placeOf = (request: OperationRecord) => regions.get(hostOf(simulation, request))!;
+  const { count } = requestResultsOf(simulation);
+  const isCutOff = createMinoritySideTest(simulation);
+  const requests = selectRequests(source, filter);
+  const regions = new Map(scenario.hosts.map(({ id }) => [id, regionOfHost(simulation, id)]));
+  const placeOf = (request: OperationRecord) => regions.get(contactedHostOf(simulation, request))!;
   const asking = new Set(requests.map(placeOf));
   const places = [...new Set(regions.values())]
     .filter((region) => asking.has(region))
-    .slice(0, MAX_ROWS);
+    .slice(0, MAX_VIEW_ROWS);
   const partition = latestPartitionOf(simulation);
   // Also count a cut that leaves a detour. It causes no partition, but may still change the waiting
   // times.
   const cutAt =
     partition?.since ??
-    (cuts.some((where) => where >= 0) ? timeOf('partition', simulation) : Infinity);
+    (cuts.some((where) => where >= 0) ? timeOfMoment('partition', simulation) : Infinity);
   const repairedAt = partition?.until ?? Infinity;
   const periodOf = (request: OperationRecord) => {
     if (request.invokedAt >= repairedAt) return 'repaired';
@@ -92,7 +102,8 @@ export function waitsOf(
       const last = own.at(-1);
       return {
         place,
-        isCutOff: kind === 'cut' && !!last && isCutOff(hostOf(simulation, last), last.invokedAt),
+        isCutOff:
+          kind === 'cut' && !!last && isCutOff(contactedHostOf(simulation, last), last.invokedAt),
         median: medianWait(timed),
         counts: count(own),
       };

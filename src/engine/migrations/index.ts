@@ -3,22 +3,29 @@
  * outside this folder knows the old names. A migration leaves current data unchanged, so it is safe
  * to run a migration twice.
  */
-import { DECISION, DEMO, LESSON, RUN, SCENARIO, SYSTEM } from './old-names.ts';
-import { renamed } from './rename.ts';
-import type { Renames, Renaming } from './rename.ts';
+import {
+  DECISION_RENAMES,
+  DEMO_RENAMES,
+  LESSON_RENAMES,
+  RUN_RENAMES,
+  SCENARIO_RENAMES,
+  SYSTEM_RENAMES,
+} from './old-names.ts';
+import { applyRenames } from './rename.ts';
+import type { RenameTable, AppliedRename } from './rename.ts';
 import { lessonWithMergedShares, runWithMergedShares, scenarioWithMergedShares } from './shares.ts';
 
-export type { Renaming };
-export type Migration = <T>(written: T, report?: (renaming: Renaming) => void) => T;
+export type { AppliedRename };
+export type Migration = <T>(written: T, report?: (renaming: AppliedRename) => void) => T;
 
 const migration =
-  (table: Renames, then = <T>(data: T): T => data): Migration =>
+  (table: RenameTable, then = <T>(data: T): T => data): Migration =>
   (written, report) =>
-    then(renamed(written, table, report));
+    then(applyRenames(written, table, report));
 
-export const migratedScenario = migration(SCENARIO, scenarioWithMergedShares);
-export const migratedRun = migration(RUN, runWithMergedShares);
-export const migratedSystem = migration(SYSTEM);
-export const migratedLesson = migration(LESSON, lessonWithMergedShares);
-export const migratedDemo = migration(DEMO);
-export const migratedDecision = migration(DECISION);
+export const migrateScenario = migration(SCENARIO_RENAMES, scenarioWithMergedShares);
+export const migrateRun = migration(RUN_RENAMES, runWithMergedShares);
+export const migrateSystem = migration(SYSTEM_RENAMES);
+export const migrateLesson = migration(LESSON_RENAMES, lessonWithMergedShares);
+export const migrateDemo = migration(DEMO_RENAMES);
+export const migrateDecision = migration(DECISION_RENAMES);

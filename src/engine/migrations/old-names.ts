@@ -2,21 +2,21 @@
  * Tables that map the field names of files and links from before version 1.0.0 to the current
  * names. The changelog lists them for users.
  */
-import { matcher } from '../validation/spelling.ts';
-import { renamedPath } from './rename.ts';
-import type { Renames } from './rename.ts';
+import { createLenientMatcher } from '../validation/spelling.ts';
+import { applyRenamesToPath } from './rename.ts';
+import type { RenameTable } from './rename.ts';
 
-type Fields = NonNullable<Renames['fields']>;
+type Fields = NonNullable<RenameTable['fields']>;
 
-const eachItem = (fields: Fields, to?: string): Renames => ({
+const eachItem = (fields: Fields, to?: string): RenameTable => ({
   each: { fields },
   ...(to && { to }),
 });
-const value = (old: string, to: string): Renames => ({
+const value = (old: string, to: string): RenameTable => ({
   text: (text) => (text === old ? to : text),
 });
 
-const path: Renames = { text: (text) => renamedPath(SCENARIO, text) };
+const path: RenameTable = { text: (text) => applyRenamesToPath(SCENARIO_RENAMES, text) };
 const settings = eachItem({ path });
 const intervention = { act: 'request', deed: 'action', tells: 'replyValue' };
 const timeline = eachItem(intervention);
@@ -29,9 +29,9 @@ const demoKey = (key: string): string => key.replace(/^try\./, 'demo.');
  */
 const demoKeyBesideOwn = (key: string): string => demoKey(key.replace(/^(own\.)*demo\./, 'own.$&'));
 
-const system = (more: Fields): Renames => ({
+const system = (more: Fields): RenameTable => ({
   choose(data) {
-    const field = matcher(Object.keys(data));
+    const field = createLenientMatcher(Object.keys(data));
     const key = field('tries') ? demoKeyBesideOwn : field('demos') ? demoKey : String;
     const captioned = { say: { to: 'caption', text: key } };
     const options = eachItem(captioned);
@@ -55,7 +55,7 @@ const system = (more: Fields): Renames => ({
   },
 });
 
-const scenario = (inSystem: Fields): Renames => ({
+const scenario = (inSystem: Fields): RenameTable => ({
   fields: {
     remoteExtra: 'crossRegionDelay',
     services: eachItem({
@@ -77,11 +77,13 @@ const scenario = (inSystem: Fields): Renames => ({
   },
 });
 
-export const SCENARIO = scenario({ variantOf: scenario({}) });
-export const RUN: Renames = { fields: { scenario: SCENARIO, settings, interventions: timeline } };
-export const SYSTEM = system({ scenario: SCENARIO });
+export const SCENARIO_RENAMES = scenario({ variantOf: scenario({}) });
+export const RUN_RENAMES: RenameTable = {
+  fields: { scenario: SCENARIO_RENAMES, settings, interventions: timeline },
+};
+export const SYSTEM_RENAMES = system({ scenario: SCENARIO_RENAMES });
 
-export const DECISION: Renames = {
+export const DECISION_RENAMES: RenameTable = {
   fields: {
     hours: { fields: { off: 'siteIsolated', apart: 'pairPartitioned', lost: 'siteLost' } },
   },
@@ -105,28 +107,30 @@ const READINGS = new Map([
  * own it is just a word.
  */
 const READING = /(?<=\.)\w+$|^(deciding|contradictions|dearerMs|faultless)$/;
-export const renamedReading = (name: string): string =>
+export const migrateReadingName = (name: string): string =>
   name.replace(READING, (old) => READINGS.get(old) ?? old);
-export const reading: Renames = { text: renamedReading };
+export const READING_NAME_RENAMES: RenameTable = { text: migrateReadingName };
 
 /**
  * The renames for a list of conditions. Both operands are renamed, because a condition may compare
  * two measurements.
  */
-const conditions = eachItem({ 0: reading, 2: reading });
+const conditions = eachItem({ 0: READING_NAME_RENAMES, 2: READING_NAME_RENAMES });
 const captionedIf = eachItem({ if: conditions, say: 'caption' });
 const acts = { to: 'interventions', ...timeline };
-const sentence: Renames = { text: (text) => text.replace(/(?<=\{)[\w.-]+(?=\})/g, renamedReading) };
+const sentence: RenameTable = {
+  text: (text) => text.replace(/(?<=\{)[\w.-]+(?=\})/g, migrateReadingName),
+};
 
-export const LESSON: Renames = {
+export const LESSON_RENAMES: RenameTable = {
   fields: {
-    run: RUN,
+    run: RUN_RENAMES,
     starts: 'startsAt',
     words: { to: 'text', each: { each: sentence } },
     steps: eachItem({
       say: 'caption',
       again: 'restart',
-      run: RUN,
+      run: RUN_RENAMES,
       starts: 'startsAt',
       gate: value('hand', 'press'),
       acts,
@@ -166,6 +170,9 @@ export const LESSON: Renames = {
  * The renames for a recorded demo, in the format in which the user's saved items (_My work_) store
  * it.
  */
-export const DEMO: Renames = {
-  fields: { run: RUN, steps: eachItem({ run: RUN, interventions: timeline, goal: conditions }) },
+export const DEMO_RENAMES: RenameTable = {
+  fields: {
+    run: RUN_RENAMES,
+    steps: eachItem({ run: RUN_RENAMES, interventions: timeline, goal: conditions }),
+  },
 };

@@ -1,26 +1,26 @@
 /** Renames fields in unvalidated data, guided by a table that has the same shape as the data. */
-import { folded, isOverlong } from '../validation/spelling.ts';
+import { normalizeForMatching, hasTooManyItems } from '../validation/spelling.ts';
 
 /** Describes what to rename at one place in a file, and in everything nested below that place. */
-export interface Renames {
+export interface RenameTable {
   /** The field's current name. */
   readonly to?: string;
   /** The renames for an object's fields, keyed by old name. A string is short for `{ to }`. */
-  readonly fields?: Readonly<Record<string, Renames | string>>;
+  readonly fields?: Readonly<Record<string, RenameTable | string>>;
   /**
    * The renames for each item of a list, or for each value of a record whose keys the user chooses.
    */
-  readonly each?: Renames;
+  readonly each?: RenameTable;
   /** Renames each key of a record whose keys the user chooses. */
   readonly key?: (key: string) => string;
   /** Rewrites a string value that names something, such as a setting's path. */
   readonly text?: (text: string) => string;
   /** Chooses the table for an object whose renames depend on its contents. */
-  readonly choose?: (data: object) => Renames;
+  readonly choose?: (data: object) => RenameTable;
 }
 
 /** A report of one name that was changed. */
-export interface Renaming {
+export interface AppliedRename {
   /** The path of the renamed item in the result. */
   readonly path: string;
   /** The path of the renamed item in the input. */
@@ -33,9 +33,9 @@ export interface Renaming {
  * Returns a field's current name, and the table for its value. Names match in any letter case. A
  * name that is already current is returned as it was written.
  */
-function lookUp({ fields = {}, each, key }: Renames, written: string): [string, Renames?] {
+function lookUp({ fields = {}, each, key }: RenameTable, written: string): [string, RenameTable?] {
   if (each) return [key?.(written) ?? written, each];
-  const typed = folded(written);
+  const typed = normalizeForMatching(written);
   for (const [old, field] of Object.entries(fields)) {
     const inner = typeof field === 'string' ? { to: field } : field;
     if (typed === old.toLowerCase()) return [inner.to ?? written, inner];
@@ -44,7 +44,7 @@ function lookUp({ fields = {}, each, key }: Renames, written: string): [string, 
   return [written];
 }
 
-export function renamedPath(root: Renames, path: string): string {
+export function applyRenamesToPath(root: RenameTable, path: string): string {
   let table = root;
   const names = path.split('.').map((written) => {
     const [name, inner = {}] = lookUp(table, written);
@@ -59,14 +59,18 @@ export function renamedPath(root: Renames, path: string): string {
  * of fields is kept, because a run's hash depends on it. If an object has a field under both its
  * old and its new name, the old name is kept, so that validation rejects it.
  */
-export function renamed<T>(data: T, root: Renames, report?: (renaming: Renaming) => void): T {
-  function visit(value: unknown, given: Renames, path: string, writtenPath: string): unknown {
+export function applyRenames<T>(
+  data: T,
+  root: RenameTable,
+  report?: (renaming: AppliedRename) => void,
+): T {
+  function visit(value: unknown, given: RenameTable, path: string, writtenPath: string): unknown {
     if (typeof value === 'string') {
       const to = given.text?.(value) ?? value;
       if (to !== value) report?.({ path, writtenPath, from: value, to });
       return to;
     }
-    if (typeof value !== 'object' || value === null || isOverlong(value)) return value;
+    if (typeof value !== 'object' || value === null || hasTooManyItems(value)) return value;
     const table = given.choose?.(value) ?? given;
     let isChanged = false;
     const entries = Object.entries(value).map(([from, item]) => {
@@ -85,7 +89,7 @@ export function renamed<T>(data: T, root: Renames, report?: (renaming: Renaming)
   return visit(data, root, '', '') as T;
 }
 
-const isTaken = (data: object, table: Renames, name: string): boolean =>
+const isTaken = (data: object, table: RenameTable, name: string): boolean =>
   Object.hasOwn(data, name) && lookUp(table, name)[0] === name;
 
 const joinPath = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);

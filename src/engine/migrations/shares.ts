@@ -3,8 +3,8 @@
  * last-write-wins to CRDT merging. Since engine revision 5, such keys may not use last-write-wins.
  */
 import { builtIn } from '../run/built-in.ts';
-import { STRATEGY } from '../scenario/strategy-path.ts';
-import { isFields, fieldsIn } from '../validation/spelling.ts';
+import { STRATEGY_SETTING_PATH } from '../scenario/strategy-path.ts';
+import { isRecordObject, asRecordObject } from '../validation/spelling.ts';
 import type { UnknownFields } from '../validation/spelling.ts';
 
 const SHARES_MERGE_SINCE = 5;
@@ -18,14 +18,16 @@ type Groups = ReadonlyMap<string, Fields>;
 
 /** Migrates a run from before revision 5. Returns the same object if nothing changes. */
 export function runWithMergedShares<Written>(written: Written): Written {
-  const { engineRevision, scenario: given, settings } = fieldsIn(written);
+  const { engineRevision, scenario: given, settings } = asRecordObject(written);
   if (typeof engineRevision !== 'number' || engineRevision >= SHARES_MERGE_SINCE) return written;
   if (!Array.isArray(settings)) return written;
-  const old = fieldsIn(typeof given === 'string' ? builtIn(given) : given);
+  const old = asRecordObject(typeof given === 'string' ? builtIn(given) : given);
   const scenario = scenarioWithMergedShares(old);
-  const chosen = settings.map(fieldsIn).findLast(({ path }) => path === STRATEGY)?.['value'];
+  const chosen = settings
+    .map(asRecordObject)
+    .findLast(({ path }) => path === STRATEGY_SETTING_PATH)?.['value'];
   const before = (of: Fields): Groups =>
-    applySettings(groupsOf(of), fieldsIn(of['strategies'])[String(chosen)]);
+    applySettings(groupsOf(of), asRecordObject(of['strategies'])[String(chosen)]);
   const all = withJoins(settings, before(old), before(scenario));
   if (scenario === old && all === settings) return written;
   return { ...written, scenario: scenario === old ? given : scenario, settings: all };
@@ -36,19 +38,24 @@ export function runWithMergedShares<Written>(written: Written): Written {
  * treated as old. A step's run inherits the lesson's scenario.
  */
 export function lessonWithMergedShares<Written>(written: Written): Written {
-  const { run, steps } = fieldsIn(written);
+  const { run, steps } = asRecordObject(written);
   if (!Array.isArray(steps)) return written;
   const migrate = (part: unknown): unknown => {
-    const own = fieldsIn(part)['run'];
-    if (!isFields(own)) return part;
-    const old = { scenario: fieldsIn(run)['scenario'], settings: [], ...own, engineRevision: 1 };
+    const own = asRecordObject(part)['run'];
+    if (!isRecordObject(own)) return part;
+    const old = {
+      scenario: asRecordObject(run)['scenario'],
+      settings: [],
+      ...own,
+      engineRevision: 1,
+    };
     const { scenario, settings } = runWithMergedShares(old);
     const changes = {
       ...('scenario' in own && scenario !== old.scenario && { scenario }),
       ...(settings !== old.settings && { settings }),
     };
     return Object.keys(changes).length > 0
-      ? { ...fieldsIn(part), run: { ...own, ...changes } }
+      ? { ...asRecordObject(part), run: { ...own, ...changes } }
       : part;
   };
   return { ...(migrate(written) as Written), steps: steps.map(migrate) };
@@ -59,13 +66,13 @@ export function lessonWithMergedShares<Written>(written: Written): Written {
  * scenario that is currently valid.
  */
 export function scenarioWithMergedShares<Written>(written: Written): Written {
-  const old = fieldsIn(written);
+  const old = asRecordObject(written);
   const services = mapValues(old['services'], (service) => {
-    const { keys } = fieldsIn(service);
+    const { keys } = asRecordObject(service);
     const merged = mapValues(keys, (group) =>
-      isUnmerged(fieldsIn(group)) ? { ...fieldsIn(group), join: 'merge' } : group,
+      isUnmerged(asRecordObject(group)) ? { ...asRecordObject(group), join: 'merge' } : group,
     );
-    return merged === keys ? service : { ...fieldsIn(service), keys: merged };
+    return merged === keys ? service : { ...asRecordObject(service), keys: merged };
   });
   const was = groupsOf(old);
   const is = groupsOf({ services });
@@ -76,7 +83,7 @@ export function scenarioWithMergedShares<Written>(written: Written): Written {
 
 /** Maps an object's values. Returns the same object if none changes. */
 function mapValues(fields: unknown, change: (value: unknown) => unknown): unknown {
-  if (!isFields(fields)) return fields;
+  if (!isRecordObject(fields)) return fields;
   const entries = Object.entries(fields).map(([name, value]) => [name, change(value)] as const);
   const isSame = entries.every(([name, value]) => value === fields[name]);
   return isSame ? fields : Object.fromEntries(entries);
@@ -102,16 +109,16 @@ function withJoins(settings: unknown, was: Groups, is: Groups): unknown {
 
 const groupsOf = ({ services }: Fields): Groups =>
   new Map(
-    Object.entries(fieldsIn(services)).flatMap(([id, service]) =>
-      Object.entries(fieldsIn(fieldsIn(service)['keys'])).map(
-        ([name, group]) => [`services.${id}.keys.${name}`, fieldsIn(group)] as const,
+    Object.entries(asRecordObject(services)).flatMap(([id, service]) =>
+      Object.entries(asRecordObject(asRecordObject(service)['keys'])).map(
+        ([name, group]) => [`services.${id}.keys.${name}`, asRecordObject(group)] as const,
       ),
     ),
   );
 
 function applySettings(groups: Groups, settings: unknown): Groups {
   const result = new Map(groups);
-  for (const { path, value } of Array.isArray(settings) ? settings.map(fieldsIn) : []) {
+  for (const { path, value } of Array.isArray(settings) ? settings.map(asRecordObject) : []) {
     if (typeof path !== 'string') continue;
     const [, group, field] = /^(services\.[^.]+\.keys\.[^.]+)\.(kind|join)$/.exec(path) ?? [];
     if (group && field) result.set(group, { ...result.get(group), [field]: value });

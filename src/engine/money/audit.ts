@@ -3,16 +3,16 @@
  * it also works while a bank has no leader.
  */
 import type { RunObserver, ReplicaView, Slot } from '../kernel/ports.ts';
-import { branchOf } from '../measure/branches.ts';
+import { branchRankOf } from '../measure/branches.ts';
 import type { Key, Micros } from '../model.ts';
-import { accountsAt, lastAppliedOf, moneyBy } from './money.ts';
-import type { LedgerReplica, Money } from './money.ts';
+import { accountKeysOf, lastAppliedOf, moneyTotalsFromReplicas } from './money.ts';
+import type { LedgerReplica, MoneyTotals } from './money.ts';
 import type { Scenario } from '../scenario/types.ts';
 
 export const hasAccounts = ({ services }: Pick<Scenario, 'services'>): boolean =>
-  Object.values(services).some((service) => accountsAt(service).length > 0);
+  Object.values(services).some((service) => accountKeysOf(service).length > 0);
 
-export class Audit implements RunObserver {
+export class BalanceAudit implements RunObserver {
   private readonly scenario: Scenario;
   private readonly replicas: () => readonly ReplicaView[];
   private readonly accountsByService: readonly (readonly Key[])[];
@@ -29,7 +29,7 @@ export class Audit implements RunObserver {
   constructor(scenario: Scenario, replicas: () => readonly ReplicaView[]) {
     this.scenario = scenario;
     this.replicas = replicas;
-    this.accountsByService = Object.values(scenario.services).map(accountsAt);
+    this.accountsByService = Object.values(scenario.services).map(accountKeysOf);
   }
 
   stepped(_now: Micros, slot: Slot): void {
@@ -37,7 +37,7 @@ export class Audit implements RunObserver {
     const { service, protocol, state } = replica;
     if (!state) return;
     const index = lastAppliedOf({ protocol, state });
-    const branch = branchOf(replica);
+    const branch = branchRankOf(replica);
     const known = this.mostAdvancedReplicas[service];
     if (known && (branch - known.branch || index - known.index) <= 0) return;
     this.mostAdvancedReplicas[service] = { protocol, state, branch, index };
@@ -48,8 +48,8 @@ export class Audit implements RunObserver {
     }
   }
 
-  money(): Money | null {
-    return moneyBy(this.scenario, (service) => this.mostAdvancedReplicas[service]);
+  money(): MoneyTotals | null {
+    return moneyTotalsFromReplicas(this.scenario, (service) => this.mostAdvancedReplicas[service]);
   }
 
   /** The sum of the worst overdraft of each account, in rupees. */

@@ -4,18 +4,18 @@
  * two can be reconciled.
  */
 
-import { clearingOf } from '../datatypes/clearing/record.ts';
+import { clearingAccountOf } from '../datatypes/clearing/record.ts';
 import { ledgerOf } from '../datatypes/ledger/record.ts';
 import { accountOf } from '../datatypes/account/record.ts';
 import { bankOf } from '../datatypes/record.ts';
-import type { Kind } from '../datatypes/record.ts';
+import type { DataKind } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
-import { onSurvivingBranch } from '../measure/branches.ts';
+import { replicasOnSurvivingBranch } from '../measure/branches.ts';
 import { parentOperation } from '../model.ts';
 import type { Content, HeldVersion, Key, Micros, OperationId } from '../model.ts';
 import { isOnDisk } from './on-disk.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { kindsOf } from '../scenario/built-in-kinds.ts';
+import { dataKindLookupFor } from '../scenario/built-in-kinds.ts';
 
 export type PaymentMethod = 'wallet' | 'card' | 'neft';
 
@@ -58,8 +58,8 @@ export interface AccountBook {
 export type LedgerSource = Pick<Simulation, 'scenario' | 'history' | 'replicas'>;
 
 function withoutAbandoned(replicas: LedgerSource['replicas']): LedgerSource['replicas'] {
-  const running = onSurvivingBranch(replicas.filter(({ state }) => state));
-  const surviving = onSurvivingBranch(replicas);
+  const running = replicasOnSurvivingBranch(replicas.filter(({ state }) => state));
+  const surviving = replicasOnSurvivingBranch(replicas);
   return replicas.filter((replica) => (replica.state ? running : surviving).includes(replica));
 }
 
@@ -85,7 +85,7 @@ function replicasByService({ scenario, replicas }: LedgerSource) {
  */
 export function convergedContent(
   versions: readonly HeldVersion[],
-  { join }: Kind,
+  { join }: DataKind,
   first: Content,
 ): Content {
   if (join) return versions.reduce((all, { value }) => join(all, value), first);
@@ -96,7 +96,7 @@ export function convergedContent(
 function bookedIn(method: PaymentMethod, content: Content): AccountBook['postings'] {
   if (method === 'wallet')
     return new Map(ledgerOf(content).entries.map(({ id }) => [id, { status: 'taken' }]));
-  const { postings } = method === 'card' ? accountOf(content) : clearingOf(content);
+  const { postings } = method === 'card' ? accountOf(content) : clearingAccountOf(content);
   return new Map(
     postings.map(({ id, status, ...more }): [OperationId, PostingState] => [
       parentOperation(id),
@@ -105,10 +105,10 @@ function bookedIn(method: PaymentMethod, content: Content): AccountBook['posting
   );
 }
 
-export function booksIn(run: LedgerSource): readonly AccountBook[] {
+export function accountBooksOf(run: LedgerSource): readonly AccountBook[] {
   const { scenario, history } = run;
   const kinds = new Map(
-    Object.entries(scenario.services).map(([id, settings]) => [id, kindsOf(settings)]),
+    Object.entries(scenario.services).map(([id, settings]) => [id, dataKindLookupFor(settings)]),
   );
   const accounts = new Map<
     string,

@@ -5,18 +5,18 @@
  */
 import { accountOf } from '../datatypes/account/record.ts';
 import { calleeOf, paymentsOf } from '../datatypes/flow/record.ts';
-import { hasEnded } from '../datatypes/flow/table.ts';
+import { isFinalStage } from '../datatypes/flow/table.ts';
 import type { FlowTable } from '../datatypes/flow/table.ts';
-import { KINDS } from '../datatypes/index.ts';
+import { DATA_KINDS } from '../datatypes/index.ts';
 import { ledgerOf } from '../datatypes/ledger/record.ts';
-import { actionFieldsOf, stepId } from '../datatypes/record.ts';
+import { actionFieldsOf, paymentStepId } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
-import { onSurvivingBranch } from '../measure/branches.ts';
-import { STEPS, ordinalOf } from '../model.ts';
+import { replicasOnSurvivingBranch } from '../measure/branches.ts';
+import { CALL_IDS_PER_OPERATION, ordinalOf } from '../model.ts';
 import type { Content, HeldVersion, Key, OperationId } from '../model.ts';
 import { convergedContent } from './balances.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { kindsOf } from '../scenario/built-in-kinds.ts';
+import { dataKindLookupFor } from '../scenario/built-in-kinds.ts';
 
 export interface CallEffect {
   /**
@@ -34,12 +34,12 @@ export interface CallEffect {
 export const payeeOf = ({ op }: OperationRecord): string | undefined =>
   op.f === 'update' ? actionFieldsOf(op.change, 'pay-to')?.['to']?.toString() : undefined;
 
-export const stageIn = (content: Content | null, id: OperationId): string | null =>
+export const paymentStageIn = (content: Content | null, id: OperationId): string | null =>
   (content && paymentsOf(content).find((payment) => payment.id === id)?.stage) ?? null;
 
 /** Returns the name that a flow's table gives to the call with this id. */
 export const nameOfCall = ({ calls }: FlowTable, call: OperationId): string | undefined =>
-  Object.keys(calls)[ordinalOf(call) % STEPS];
+  Object.keys(calls)[ordinalOf(call) % CALL_IDS_PER_OPERATION];
 
 function effectInLedger(content: Content, call: OperationId): CallEffect {
   const { entries } = ledgerOf(content);
@@ -63,7 +63,7 @@ function effectInAccount(content: Content, call: OperationId): CallEffect {
  */
 export function flowStateOf({ scenario, replicas }: Pick<Simulation, 'scenario' | 'replicas'>) {
   const ids = Object.keys(scenario.services);
-  const kinds = new Map(ids.map((id) => [id, kindsOf(scenario.services[id]!)]));
+  const kinds = new Map(ids.map((id) => [id, dataKindLookupFor(scenario.services[id]!)]));
   const bySlot = new Map<number, ReadonlyMap<Key, HeldVersion>>();
   const heldAt = (slot: number): ReadonlyMap<Key, HeldVersion> => {
     const { state, protocol } = replicas[slot]!;
@@ -78,7 +78,7 @@ export function flowStateOf({ scenario, replicas }: Pick<Simulation, 'scenario' 
    */
   const newest = (service: string, key: Key): Content | null => {
     const running = replicas.filter((replica) => ids[replica.service] === service && replica.state);
-    const up = onSurvivingBranch(running);
+    const up = replicasOnSurvivingBranch(running);
     if (up.length === 0) return null;
     const name = `${service}/${key}`;
     if (!byKey.has(name)) {
@@ -96,10 +96,10 @@ export function flowStateOf({ scenario, replicas }: Pick<Simulation, 'scenario' 
    * running replica has it.
    */
   const stageOf = ({ id, service, op }: OperationRecord): string | null =>
-    tableOf(service, op.key) ? stageIn(newest(service, op.key), id) : null;
+    tableOf(service, op.key) ? paymentStageIn(newest(service, op.key), id) : null;
   const isOpen = (payment: OperationRecord): boolean => {
     const stage = stageOf(payment);
-    return stage !== null && !hasEnded(tableOf(payment.service, payment.op.key)!, stage);
+    return stage !== null && !isFinalStage(tableOf(payment.service, payment.op.key)!, stage);
   };
   /**
    * Returns what the called service did with the payment's call named `name`, or null if the
@@ -113,8 +113,8 @@ export function flowStateOf({ scenario, replicas }: Pick<Simulation, 'scenario' 
     const { service, key } = calleeOf(calls[name]!, payment.op.key, payeeOf(payment));
     const content = newest(service, key);
     if (!content) return { effect: 'unknown' };
-    const isLedger = kinds.get(service)!(key).name === KINDS.ledger.name;
-    return (isLedger ? effectInLedger : effectInAccount)(content, stepId(payment.id, step));
+    const isLedger = kinds.get(service)!(key).name === DATA_KINDS.ledger.name;
+    return (isLedger ? effectInLedger : effectInAccount)(content, paymentStepId(payment.id, step));
   };
   /** Returns the service and the account that each of a payment's possible calls goes to. */
   const callsOf = (payment: OperationRecord) => {

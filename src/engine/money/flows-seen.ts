@@ -4,23 +4,23 @@
  */
 import { accountOf } from '../datatypes/account/record.ts';
 import { calleeOf, paymentsOf } from '../datatypes/flow/record.ts';
-import { hasEnded } from '../datatypes/flow/table.ts';
+import { isFinalStage } from '../datatypes/flow/table.ts';
 import type { FlowCall, FlowTable } from '../datatypes/flow/table.ts';
-import { stepId } from '../datatypes/record.ts';
+import { paymentStepId } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { ServiceCallHop } from '../measure/call-paths.ts';
 import { parentOperation, SECOND } from '../model.ts';
 import type { ClientId, Key, Micros } from '../model.ts';
-import type { AwaitedCalls } from '../protocol/record.ts';
-import { flowStateOf, stageIn } from './flow-state.ts';
+import type { PendingServiceCalls } from '../protocol/record.ts';
+import { flowStateOf, paymentStageIn } from './flow-state.ts';
 import type { CallEffect, FlowState } from './flow-state.ts';
-import type { Flows } from '../simulation/flows.ts';
+import type { ServiceCallQueries } from '../simulation/flows.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
 /**
  * One call that a multi-step payment has made to another service, with its attempts and its effect.
  */
-export interface TrailCall
+export interface PaymentCall
   extends Omit<ServiceCallHop, 'act'>, Pick<FlowCall, 'act' | 'of'>, CallEffect {
   /** The call's name in the payment's state machine (`FlowTable`). */
   readonly name: string;
@@ -32,7 +32,7 @@ export interface TrailCall
 }
 
 /** The progress of one multi-step payment, both as its client knows it and as it really is. */
-export interface Trail {
+export interface PaymentSnapshot {
   readonly operation: OperationRecord;
   readonly table: FlowTable;
   readonly to: Key | undefined;
@@ -49,7 +49,7 @@ export interface Trail {
    * payment.
    */
   readonly stage: string | null;
-  readonly calls: readonly TrailCall[];
+  readonly calls: readonly PaymentCall[];
 }
 
 /** The status of the calls that one service makes to another during multi-step payments. */
@@ -62,15 +62,15 @@ interface Link {
    * The state of the calling service's circuit breaker. It is null if that service has no breaker
    * or no leader.
    */
-  readonly breaker: AwaitedCalls['breaker'] | null;
+  readonly breaker: PendingServiceCalls['breaker'] | null;
 }
 
-export interface FlowsSeen {
+export interface FlowsSnapshot {
   /**
    * The progress of the latest operation of each user-controlled client, by client id. A client
    * that has sent no operation has no entry.
    */
-  readonly trails: Readonly<Record<string, Trail>>;
+  readonly trails: Readonly<Record<string, PaymentSnapshot>>;
   readonly links: readonly Link[];
   /**
    * For each replica, the number of unfinished multi-step payments. An item is null if the replica
@@ -101,10 +101,10 @@ export interface FlowsSeen {
 }
 
 function trailOf(
-  flows: Flows,
+  flows: ServiceCallQueries,
   read: FlowState,
   operation: OperationRecord,
-): Omit<Trail, 'earlier'> {
+): Omit<PaymentSnapshot, 'earlier'> {
   const { id, op, service, reply, finishedAt } = operation;
   const table = read.tableOf(service, op.key)!;
   const change = op.f === 'update' ? op.change : null;
@@ -115,9 +115,9 @@ function trailOf(
   const stage = read.stageOf(operation);
   const made = flows.way(id).map((hop) => ({
     hop,
-    name: names.find((_, step) => stepId(id, step) === hop.call)!,
+    name: names.find((_, step) => paymentStepId(id, step) === hop.call)!,
   }));
-  const calls = made.map(({ hop, name }): TrailCall => {
+  const calls = made.map(({ hop, name }): PaymentCall => {
     const call = table.calls[name]!;
     // Detect a declined call from its reply, because the callee's ledger does not record declines.
     const isRefused = hop.answer?.yes === false && call.of === undefined;
@@ -144,7 +144,7 @@ function trailOf(
     table,
     to,
     amount,
-    heard: answer ? { stage: stageIn(answer.content, id), at: answer.at } : null,
+    heard: answer ? { stage: paymentStageIn(answer.content, id), at: answer.at } : null,
     lateReply: inquiry?.outcome ?? null,
     nextCheckAt: inquiry?.nextAt ?? null,
     stage,
@@ -154,7 +154,7 @@ function trailOf(
 
 function linksOf(
   simulation: Simulation,
-  flows: Flows,
+  flows: ServiceCallQueries,
   read: FlowState,
   callers: readonly string[],
 ) {
@@ -166,7 +166,7 @@ function linksOf(
         (call) => calleeOf(call, key).service,
       ),
     );
-    const isOverdue = ({ call }: AwaitedCalls['calls'][number]): boolean =>
+    const isOverdue = ({ call }: PendingServiceCalls['calls'][number]): boolean =>
       flows
         .way(parentOperation(call))
         .some((hop) => hop.call === call && now - hop.askedAt >= SECOND);
@@ -185,7 +185,7 @@ function inFlightOf(
   { scenario }: Simulation,
   read: FlowState,
   links: readonly Link[],
-): Pick<FlowsSeen, 'inFlight' | 'onHold'> {
+): Pick<FlowsSnapshot, 'inFlight' | 'onHold'> {
   let sum = 0;
   let held = 0;
   for (const callee of new Set(links.map((link) => link.callee))) {
@@ -203,7 +203,11 @@ function inFlightOf(
 }
 
 /** Builds a snapshot of the multi-step payments that involve `service`, as coordinator or as participant. */
-export function flowsSeen(simulation: Simulation, flows: Flows, service: string): FlowsSeen {
+export function flowsSnapshotOf(
+  simulation: Simulation,
+  flows: ServiceCallQueries,
+  service: string,
+): FlowsSnapshot {
   const { scenario, history, replicas, now } = simulation;
   const read = flowStateOf(simulation);
   const tablesAt = (id: string): FlowTable[] =>
@@ -229,8 +233,8 @@ export function flowsSeen(simulation: Simulation, flows: Flows, service: string)
   );
   const ends = late.flatMap(({ id, service: caller, op }) => {
     const table = read.tableOf(caller, op.key)!;
-    const stage = stageIn(read.newest(caller, op.key), id);
-    return stage !== null && hasEnded(table, stage) ? [table.stages[stage]!.reply] : [];
+    const stage = paymentStageIn(read.newest(caller, op.key), id);
+    return stage !== null && isFinalStage(table, stage) ? [table.stages[stage]!.reply] : [];
   });
   const ok = ends.filter((reply) => reply === 'ok').length;
   const isTransfer = tablesAt(service).some(({ request }) => request === 'pay-to');
@@ -249,7 +253,7 @@ export function flowsSeen(simulation: Simulation, flows: Flows, service: string)
       if (!state || !all.some(({ caller }) => caller === id)) return null;
       return [...read.heldAt(slot).values()].flatMap(({ key, value }) => {
         const table = read.tableOf(id, key);
-        return table ? paymentsOf(value).filter(({ stage }) => !hasEnded(table, stage)) : [];
+        return table ? paymentsOf(value).filter(({ stage }) => !isFinalStage(table, stage)) : [];
       }).length;
     }),
     requests: asked.filter(({ invokedAt }) => now - invokedAt < SECOND).map(({ client }) => client),

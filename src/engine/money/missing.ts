@@ -3,17 +3,17 @@
  */
 
 import { sum } from 'd3-array';
-import type { RequestedChange, Kind } from '../datatypes/record.ts';
-import { onSurvivingBranch } from '../measure/branches.ts';
+import type { RequestedChange, DataKind } from '../datatypes/record.ts';
+import { replicasOnSurvivingBranch } from '../measure/branches.ts';
 import type { Measurer } from '../measure/measurer.ts';
 import type { Measures } from '../measure/measures.ts';
 import { measureKeySubset } from '../measure/key-subset.ts';
 import type { KeySubset } from '../measure/subset.ts';
 import type { Content } from '../model.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { kindsOf } from '../scenario/built-in-kinds.ts';
+import { dataKindLookupFor } from '../scenario/built-in-kinds.ts';
 
-type Join = NonNullable<Kind['join']>;
+type Join = NonNullable<DataKind['join']>;
 
 type RunSource = Pick<Simulation, 'scenario' | 'history' | 'replicas' | 'held' | 'initialContent'>;
 
@@ -34,8 +34,8 @@ function countMissingPerKey(
   const { scenario, history, replicas } = simulation;
   const services = Object.entries(scenario.services);
   return services.flatMap(([service, { initial, ...settings }], at) => {
-    const kindOf = kindsOf(settings);
-    const slots = onSurvivingBranch(
+    const kindOf = dataKindLookupFor(settings);
+    const slots = replicasOnSurvivingBranch(
       replicas.filter((replica) => replica.service === at && replica.up),
     );
     return Object.keys(initial).map((key) => {
@@ -59,11 +59,11 @@ function countMissingPerKey(
  * Counts the acknowledged CRDT updates missing from replicas. For each key, only the replica that misses the most is
  * counted.
  */
-export const missingIn = (simulation: RunSource): number =>
+export const countMissingCrdtUpdates = (simulation: RunSource): number =>
   sum(countMissingPerKey(simulation, (held, _, missing) => Math.max(0, ...held.map(missing))));
 
 /** Counts the acknowledged CRDT updates that are lost because no replica has them. `part` selects the keys. */
-export const lostIn = (simulation: RunSource, part?: KeySubset): number =>
+export const countLostCrdtUpdates = (simulation: RunSource, part?: KeySubset): number =>
   sum(
     countMissingPerKey(
       simulation,
@@ -76,14 +76,14 @@ export const lostIn = (simulation: RunSource, part?: KeySubset): number =>
  * Returns the run's measures for a subset of keys. If the scenario has CRDTs, they include the
  * number of lost CRDT updates.
  */
-export const measuresIn = (
+export const measuresOfSubset = (
   simulation: RunSource & Pick<Simulation, 'now'>,
   measurer: Measurer,
   part: KeySubset,
 ): Measures => {
   const measures = measureKeySubset(measurer, simulation.now, part);
   const { services } = simulation.scenario;
-  const kindOf = kindsOf(services[part.service]!);
+  const kindOf = dataKindLookupFor(services[part.service]!);
   // Linearizability is not checked for CRDTs (`join`) or for data types that deduplicate operations (`storedResult`).
   const isUnchecked =
     part.hasFrontServices &&
@@ -94,7 +94,7 @@ export const measuresIn = (
   const merges = measures.unlike !== undefined;
   return {
     ...measures,
-    ...(merges && { lost: lostIn(simulation, part) }),
+    ...(merges && { lost: countLostCrdtUpdates(simulation, part) }),
     ...(isUnchecked && { verdict: 'unknown' as const }),
   };
 };

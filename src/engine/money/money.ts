@@ -8,38 +8,40 @@
  * outside party or been lost.
  */
 import { greatest } from 'd3-array';
-import { KINDS } from '../datatypes/index.ts';
-import { accountOf, spentOfCancelled } from '../datatypes/account/record.ts';
+import { DATA_KINDS } from '../datatypes/index.ts';
+import { accountOf, overdraftFromCancelledCredits } from '../datatypes/account/record.ts';
 import type { Posting } from '../datatypes/account/record.ts';
 import { calleeOf, paymentsOf } from '../datatypes/flow/record.ts';
 import type { Payment } from '../datatypes/flow/record.ts';
-import { hasEnded } from '../datatypes/flow/table.ts';
-import { isOver } from '../datatypes/flow/tables.ts';
-import type { SwitchStage } from '../datatypes/flow/tables.ts';
-import { stepId } from '../datatypes/record.ts';
-import type { Kind } from '../datatypes/record.ts';
+import { isFinalStage } from '../datatypes/flow/table.ts';
+import { isFinalInterbankStage } from '../datatypes/flow/tables.ts';
+import type { InterbankStage } from '../datatypes/flow/tables.ts';
+import { paymentStepId } from '../datatypes/record.ts';
+import type { DataKind } from '../datatypes/record.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
-import { onSurvivingBranch } from '../measure/branches.ts';
+import { replicasOnSurvivingBranch } from '../measure/branches.ts';
 import { parentOperation } from '../model.ts';
 import type { Key, OperationId } from '../model.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { Scenario, ServiceSettings } from '../scenario/types.ts';
-import { kindsOf } from '../scenario/built-in-kinds.ts';
+import { dataKindLookupFor } from '../scenario/built-in-kinds.ts';
 
 type Running = Pick<Simulation, 'scenario' | 'replicas'>;
 
-const COORDINATOR_KINDS: readonly string[] = [KINDS.payments, KINDS.saga, KINDS['two-phase']].map(
-  ({ name }) => name,
-);
+const COORDINATOR_KINDS: readonly string[] = [
+  DATA_KINDS.payments,
+  DATA_KINDS.saga,
+  DATA_KINDS['two-phase'],
+].map(({ name }) => name);
 
-function keysWhere(service: ServiceSettings, is: (kind: Kind) => boolean): readonly Key[] {
-  const kindOf = kindsOf(service);
+function keysWhere(service: ServiceSettings, is: (kind: DataKind) => boolean): readonly Key[] {
+  const kindOf = dataKindLookupFor(service);
   return Object.keys(service.initial).filter((key) => is(kindOf(key)));
 }
 
 /** Returns the keys of a service that are bank accounts. */
-export const accountsAt = (service: ServiceSettings): readonly Key[] =>
-  keysWhere(service, ({ name, unit }) => name === KINDS.account.name && !unit);
+export const accountKeysOf = (service: ServiceSettings): readonly Key[] =>
+  keysWhere(service, ({ name, unit }) => name === DATA_KINDS.account.name && !unit);
 const payersAt = (service: ServiceSettings): readonly Key[] =>
   keysWhere(service, ({ name }) => COORDINATOR_KINDS.includes(name));
 
@@ -51,13 +53,13 @@ interface PaymentPostings {
   readonly ready: readonly string[];
 }
 
-export interface SpentCredit {
+export interface SpentCancelledCredit {
   readonly account: Key;
   readonly rupees: number;
   readonly balance: number;
 }
 
-export interface Money {
+export interface MoneyTotals {
   /** The total rupees in all accounts: now (`onAccounts`) and at the start of the run (`atFirst`). */
   readonly onAccounts: number;
   readonly atFirst: number;
@@ -73,7 +75,7 @@ export interface Money {
    * was lost.
    */
   readonly made: number;
-  readonly spentCredits: readonly SpentCredit[];
+  readonly spentCredits: readonly SpentCancelledCredit[];
   readonly posted: (payment: OperationId) => PaymentPostings;
   readonly change: (account: Key) => number | undefined;
 }
@@ -84,7 +86,9 @@ export const lastAppliedOf = ({ protocol, state }: LedgerReplica): number =>
   protocol.facts(state!).lastApplied;
 
 const running = (replicas: readonly ReplicaView[], service: number): readonly ReplicaView[] =>
-  onSurvivingBranch(replicas.filter((replica) => replica.service === service && replica.state));
+  replicasOnSurvivingBranch(
+    replicas.filter((replica) => replica.service === service && replica.state),
+  );
 
 /**
  * Returns the service's replica with the highest applied log index, or undefined if all its
@@ -127,7 +131,7 @@ function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
   for (const [index, service] of Object.values(services).entries()) {
     const source = replicaOf(index);
     if (!source) continue;
-    const kindOf = kindsOf(service);
+    const kindOf = dataKindLookupFor(service);
     for (const key of Object.keys(service.initial)) {
       const { flow } = kindOf(key);
       if (!flow) continue;
@@ -136,12 +140,12 @@ function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
       const paysOut = Object.values(flow.calls).every((call) => {
         if (!call.act.endsWith('give')) return true;
         const callee = calleeOf(call, key);
-        return kindsOf(services[callee.service] ?? {})(callee.key).unit !== undefined;
+        return dataKindLookupFor(services[callee.service] ?? {})(callee.key).unit !== undefined;
       });
       for (const { id, stage } of paymentsOf(source.protocol.held(source.state!, key))) {
         const { reply, atRisk } = flow.stages[stage]!;
         const isPaidOut = paysOut && reply === 'ok' && !atRisk;
-        if (hasEnded(flow, stage)) known.set(id, isPaidOut ? 'paidOut' : 'gone');
+        if (isFinalStage(flow, stage)) known.set(id, isPaidOut ? 'paidOut' : 'gone');
       }
     }
   }
@@ -149,8 +153,8 @@ function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
 }
 
 /** Totals the money from the bank leaders' ledgers. Returns null if a bank has no leader. */
-export const moneyIn = ({ scenario, replicas }: Running): Money | null =>
-  moneyBy(
+export const moneyTotalsOf = ({ scenario, replicas }: Running): MoneyTotals | null =>
+  moneyTotalsFromReplicas(
     scenario,
     (service) => upToDateLeader(replicas, service),
     (service) => furthestReplica(replicas, service),
@@ -160,12 +164,12 @@ export const moneyIn = ({ scenario, replicas }: Running): Money | null =>
  * Totals the money in all banks. `bankerOf` picks the replica to read for each bank, and `callerOf` does so for each
  * payment service.
  */
-export function moneyBy(
+export function moneyTotalsFromReplicas(
   scenario: Scenario,
   bankerOf: LedgerReplicaOf,
   callerOf = bankerOf,
-): Money | null {
-  const spentCredits: SpentCredit[] = [];
+): MoneyTotals | null {
+  const spentCredits: SpentCancelledCredit[] = [];
   const postings = new Map<OperationId, Posting>();
   /** Maps the id of each posting (a debit or credit) that is on hold to the bank that holds the amount. */
   const holders = new Map<OperationId, string>();
@@ -173,7 +177,7 @@ export function moneyBy(
   let onAccounts = 0;
   let atFirst = 0;
   for (const [index, [bank, service]] of Object.entries(scenario.services).entries()) {
-    const accounts = accountsAt(service);
+    const accounts = accountKeysOf(service);
     if (accounts.length === 0) continue;
     const source = bankerOf(index);
     if (!source) return null;
@@ -182,7 +186,7 @@ export function moneyBy(
       atFirst += service.initial[key]!;
       onAccounts += account.balance;
       changes.set(key, account.balance - service.initial[key]!);
-      const rupees = spentOfCancelled(account, service.initial[key]!);
+      const rupees = overdraftFromCancelledCredits(account, service.initial[key]!);
       if (rupees > 0) spentCredits.push({ account: key, rupees, balance: account.balance });
       for (const posting of account.postings) {
         postings.set(posting.id, posting);
@@ -191,9 +195,9 @@ export function moneyBy(
     }
   }
   const posted = (payment: OperationId): PaymentPostings => ({
-    taken: isDoneOrHeld(postings.get(stepId(payment, 0))),
-    given: postings.get(stepId(payment, 1))?.status === 'done',
-    ready: [0, 1].flatMap((step) => holders.get(stepId(payment, step)) ?? []),
+    taken: isDoneOrHeld(postings.get(paymentStepId(payment, 0))),
+    given: postings.get(paymentStepId(payment, 1))?.status === 'done',
+    ready: [0, 1].flatMap((step) => holders.get(paymentStepId(payment, step)) ?? []),
   });
   const destinationOf = destinations(scenario, callerOf);
   const away = { onTheWay: 0, paidOut: 0, gone: 0 };
@@ -207,27 +211,30 @@ export function moneyBy(
   for (const [payment, rupees] of owed) away[destinationOf(payment)] += Math.max(0, rupees);
   const { onTheWay, paidOut } = away;
   const made = onAccounts + onTheWay + paidOut - atFirst;
-  const change: Money['change'] = (key) => changes.get(key);
+  const change: MoneyTotals['change'] = (key) => changes.get(key);
   return { onAccounts, atFirst, onTheWay, paidOut, made, spentCredits, posted, change };
 }
 
 function paymentsAt(
   { protocol, state }: LedgerReplica,
   payers: readonly Key[],
-): readonly Payment<SwitchStage>[] {
+): readonly Payment<InterbankStage>[] {
   // Use a plain loop, because `flatMap` is several times slower and the UI calls this function
   // often.
-  const all: Payment<SwitchStage>[] = [];
-  for (const key of payers) all.push(...paymentsOf<SwitchStage>(protocol.held(state!, key)));
+  const all: Payment<InterbankStage>[] = [];
+  for (const key of payers) all.push(...paymentsOf<InterbankStage>(protocol.held(state!, key)));
   return all;
 }
 
-export function paymentsIn({ scenario, replicas }: Running): readonly Payment<SwitchStage>[] {
+export function coordinatedPaymentsIn({
+  scenario,
+  replicas,
+}: Running): readonly Payment<InterbankStage>[] {
   return Object.values(scenario.services).flatMap((service, index) => {
     const source = furthestReplica(replicas, index);
     return source ? paymentsAt(source, payersAt(service)) : [];
   });
 }
 
-export const openIn = (run: Running): readonly Payment<SwitchStage>[] =>
-  paymentsIn(run).filter(({ stage }) => !isOver(stage));
+export const openPaymentsIn = (run: Running): readonly Payment<InterbankStage>[] =>
+  coordinatedPaymentsIn(run).filter(({ stage }) => !isFinalInterbankStage(stage));

@@ -8,7 +8,7 @@ import { paymentsOf } from '../datatypes/flow/record.ts';
 import { ledgerOf } from '../datatypes/ledger/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Key, Micros, OperationId } from '../model.ts';
-import { booksIn } from './balances.ts';
+import { accountBooksOf } from './balances.ts';
 import type { AccountBook, LedgerSource, PaymentMethod } from './balances.ts';
 
 const CONFLICT_KINDS = [
@@ -30,7 +30,7 @@ interface ConflictingPayment {
   readonly amount: number;
 }
 
-export interface Conflict {
+export interface PaymentConflict {
   readonly kind: ConflictKind;
   readonly way: PaymentMethod;
   readonly key: Key;
@@ -45,7 +45,7 @@ export interface Conflict {
 }
 
 export interface Reconciliation {
-  readonly conflicts: readonly Conflict[];
+  readonly conflicts: readonly PaymentConflict[];
   /** The total of the acknowledged payments, in rupees. */
   readonly confirmed: number;
   /** The total of the debits in rupees, excluding any amount by which an account was overdrawn. */
@@ -63,7 +63,7 @@ export function paymentAmountOf({ op }: OperationRecord): number {
   return op.change.kind === 'pay' ? op.change.amount : -op.change.amount;
 }
 
-type Discrepancy = Omit<Conflict, 'way' | 'key' | 'payments'> & {
+type Discrepancy = Omit<PaymentConflict, 'way' | 'key' | 'payments'> & {
   operations: readonly OperationRecord[];
 };
 
@@ -110,7 +110,7 @@ function belowZero({ clientUpdates, postings, initialBalance }: AccountBook): Di
 /** Reconciles the accounts in `books` with the replies to clients. Discrepancies are sorted by kind. */
 export function reconcile(
   run: LedgerSource,
-  books: readonly AccountBook[] = booksIn(run),
+  books: readonly AccountBook[] = accountBooksOf(run),
 ): Reconciliation {
   const { clients, sites } = run.scenario;
   const paid = (payment: OperationRecord): ConflictingPayment => ({
@@ -123,11 +123,11 @@ export function reconcile(
   const conflicts = books.flatMap((book) =>
     [belowZero(book), ...book.clientUpdates.map((update) => discrepancyOf(update, book))]
       .filter((found) => found !== null)
-      .map(({ operations, ...found }): Conflict => {
+      .map(({ operations, ...found }): PaymentConflict => {
         return { ...found, way: book.paymentMethod, key: book.key, payments: operations.map(paid) };
       }),
   );
-  const rank = ({ kind }: Conflict): number => CONFLICT_KINDS.indexOf(kind);
+  const rank = ({ kind }: PaymentConflict): number => CONFLICT_KINDS.indexOf(kind);
   const answered = books.flatMap(({ clientUpdates }) =>
     clientUpdates.filter(({ outcome }) => outcome === 'ok'),
   );
@@ -143,14 +143,14 @@ export function reconcile(
   };
 }
 
-export const rupeesOf = (conflicts: readonly Conflict[]): number =>
+export const totalRupeesOf = (conflicts: readonly PaymentConflict[]): number =>
   sum(conflicts.map(({ rupees }) => rupees));
 
 /**
  * Returns true if, according to its reply, the payment terminal approved this sale while it was
  * offline.
  */
-export const wasOffline = ({ id, reply }: OperationRecord): boolean =>
+export const wasApprovedOffline = ({ id, reply }: OperationRecord): boolean =>
   paymentsOf({ data: null, is: reply?.is ?? [] }).some(
     (sale) => sale.id === id && sale.stage === 'offline',
   );

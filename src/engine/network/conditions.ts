@@ -3,18 +3,18 @@
  * the time at which a message enters the link, so replanning a route gives the same result, and a
  * storm needs no end event.
  *
- * A storm is a temporary fault that multiplies delay by `STORM_SLOWER` and capacity by
- * `STORM_BANDWIDTH`, and adds `STORM_LOSS` to the loss rate. The link also flaps: time is divided
+ * A storm is a temporary fault that multiplies delay by `STORM_DELAY_FACTOR` and capacity by
+ * `STORM_BANDWIDTH`, and adds `STORM_EXTRA_LOSS_RATE` to the loss rate. The link also flaps: time is divided
  * into slots of length `FLAP_WINDOW`, and the link drops everything in a random fraction
  * `FLAP_SHARE` of them. Flaps are too short for routing tables to notice.
  */
-import { purpose } from '../kernel/random.ts';
+import { randomPurpose } from '../kernel/random.ts';
 import type { KeyedRandom } from '../kernel/random.ts';
 import type { FibreCondition } from '../kernel/spec.ts';
 import type { Micros } from '../model.ts';
 
-export const STORM_SLOWER = 3;
-export const STORM_LOSS = 0.05;
+export const STORM_DELAY_FACTOR = 3;
+export const STORM_EXTRA_LOSS_RATE = 0.05;
 const STORM_BANDWIDTH = 0.6;
 /**
  * The length of the time slots in which a flapping link is up or down. Fixed slots give all protocols the same outages.
@@ -22,7 +22,7 @@ const STORM_BANDWIDTH = 0.6;
 export const FLAP_WINDOW: Micros = 200_000;
 const FLAP_SHARE = 0.1;
 
-const FLAP = purpose('flap');
+const FLAP = randomPurpose('flap');
 
 interface FibreSetting {
   readonly since: Micros;
@@ -34,7 +34,7 @@ interface Storm {
   readonly until: Micros;
 }
 
-export class Conditions {
+export class LinkConditions {
   private readonly initialSettings: readonly FibreSetting[];
   /**
    * The history of each link's loss and delay settings. The inner lists are immutable, so clones
@@ -45,7 +45,7 @@ export class Conditions {
   /** For each link, true if it is lossless and was never changed, which allows a fast path. */
   private readonly isUnimpairedByLink: boolean[];
 
-  constructor(fibres: readonly { readonly loss: number }[], original?: Conditions) {
+  constructor(fibres: readonly { readonly loss: number }[], original?: LinkConditions) {
     this.initialSettings =
       original?.initialSettings ?? fibres.map(({ loss }) => ({ since: 0, loss, extra: 0 }));
     this.settingsByFibre = original?.settingsByFibre.slice() ?? fibres.map(() => []);
@@ -90,12 +90,12 @@ export class Conditions {
     if (this.isUnimpaired(fibre)) return usual + onTheWire;
     const { extra } = this.settingAt(fibre, enter);
     if (!this.isStormy(fibre, enter)) return usual + onTheWire + extra;
-    return usual * STORM_SLOWER + Math.ceil(onTheWire / STORM_BANDWIDTH) + extra;
+    return usual * STORM_DELAY_FACTOR + Math.ceil(onTheWire / STORM_BANDWIDTH) + extra;
   }
 
   lossProbability(fibre: number, enter: Micros): number {
     const { loss } = this.settingAt(fibre, enter);
-    return this.isStormy(fibre, enter) ? Math.min(1, loss + STORM_LOSS) : loss;
+    return this.isStormy(fibre, enter) ? Math.min(1, loss + STORM_EXTRA_LOSS_RATE) : loss;
   }
 
   flaps(fibre: number, enter: Micros, draws: KeyedRandom): boolean {
@@ -104,8 +104,8 @@ export class Conditions {
     return draws.uniform(FLAP, fibre, 0, 0, 0, window, 0) < FLAP_SHARE;
   }
 
-  clone(): Conditions {
-    return new Conditions([], this);
+  clone(): LinkConditions {
+    return new LinkConditions([], this);
   }
 
   private settingAt(fibre: number, at: Micros): FibreSetting {

@@ -4,17 +4,17 @@
  * the same random draws.
  */
 import { sampleDelay } from '../kernel/delay.ts';
-import type { Delay } from '../kernel/delay.ts';
-import { keyedDraw, setKey } from '../kernel/random.ts';
-import type { Leg } from '../kernel/ports.ts';
-import type { RouteResolver, Transit } from '../kernel/transit.ts';
-import { unboxed } from '../model.ts';
+import type { DelayDistribution } from '../kernel/delay.ts';
+import { keyedDraw, setDrawKey } from '../kernel/random.ts';
+import type { RouteLeg } from '../kernel/ports.ts';
+import type { RouteResolver, TransitMessage } from '../kernel/transit.ts';
+import { asSmallInteger } from '../model.ts';
 import type { Micros } from '../model.ts';
 
 export interface FastPathHop {
   readonly fibre: number;
   readonly forward: boolean;
-  readonly delay: Delay;
+  readonly delay: DelayDistribution;
   readonly crossRegionDelay: Micros;
   /**
    * The precomputed hash of this link. Combined with a message's identity, it determines that message's random delay.
@@ -22,12 +22,12 @@ export interface FastPathHop {
   readonly linkHash: number;
 }
 
-const drawFor = ({ from, to, classIndex, reason, index }: Transit): void =>
-  setKey(from, to, classIndex, reason.cause, index);
+const drawFor = ({ from, to, classIndex, reason, index }: TransitMessage): void =>
+  setDrawKey(from, to, classIndex, reason.cause, index);
 
 /** Draws a message's random delay on one link. Call `drawFor` with the message first. */
 const drawCrossingTime = ({ delay, crossRegionDelay, linkHash }: FastPathHop): Micros =>
-  unboxed(Math.max(1, sampleDelay(delay, keyedDraw(linkHash))) + crossRegionDelay);
+  asSmallInteger(Math.max(1, sampleDelay(delay, keyedDraw(linkHash))) + crossRegionDelay);
 
 export class FastPath implements RouteResolver {
   private readonly hops: readonly FastPathHop[];
@@ -36,7 +36,7 @@ export class FastPath implements RouteResolver {
     this.hops = hops;
   }
 
-  duration(transit: Transit): Micros {
+  duration(transit: TransitMessage): Micros {
     const { hops } = this;
     let time = transit.accessBefore + transit.accessAfter;
     drawFor(transit);
@@ -44,8 +44,8 @@ export class FastPath implements RouteResolver {
     return time;
   }
 
-  routeOf(transit: Transit): readonly Leg[] {
-    const route: Leg[] = [];
+  routeOf(transit: TransitMessage): readonly RouteLeg[] {
+    const route: RouteLeg[] = [];
     let exit = transit.sentAt;
     const add = (fibre: number, forward: boolean, micros: Micros): void => {
       if (micros > 0) route.push({ fibre, forward, enter: exit, exit: (exit += micros) });

@@ -12,15 +12,15 @@
  * Retransmission, blocks, holds, duplicates and host queues are implemented in kernel/. As a
  * simplification, a link's capacity adds transmission time, but messages do not queue for the link.
  */
-import { purpose } from '../kernel/random.ts';
+import { randomPurpose } from '../kernel/random.ts';
 import type { KeyedRandom } from '../kernel/random.ts';
-import type { Leg } from '../kernel/ports.ts';
+import type { RouteLeg } from '../kernel/ports.ts';
 import type { FibreCondition, Network } from '../kernel/spec.ts';
-import { deathOn } from '../kernel/transit.ts';
-import type { DeathRecord, Transit } from '../kernel/transit.ts';
-import { unboxed } from '../model.ts';
+import { lossOnLeg } from '../kernel/transit.ts';
+import type { MessageLoss, TransitMessage } from '../kernel/transit.ts';
+import { asSmallInteger } from '../model.ts';
 import type { Micros } from '../model.ts';
-import { Conditions } from './conditions.ts';
+import { LinkConditions } from './conditions.ts';
 import { LinkLatencies } from './latency.ts';
 import type { PathSpec } from './latency.ts';
 import { FastPath } from './fast-path.ts';
@@ -34,19 +34,19 @@ export interface NetworkSpec {
   /** How long routing tables take to learn of a cut or heal. */
   readonly detectionDelay: Micros;
   /** Returns a message's size in bytes. It is needed only if a link has a capacity. */
-  readonly bytes?: (transit: Transit) => number;
+  readonly bytes?: (transit: TransitMessage) => number;
 }
 
 /** The delay of a message between two replicas at the same site. */
 const SAME_SITE_DELAY: Micros = 50;
 const NOT_CUT = -1;
-const LOSS = purpose('loss');
-const DUPLICATE = purpose('duplicate');
+const LOSS = randomPurpose('loss');
+const DUPLICATE = randomPurpose('duplicate');
 
-const NOWHERE: readonly Leg[] = [];
+const NOWHERE: readonly RouteLeg[] = [];
 
-type LinkPath = readonly Pick<Leg, 'fibre' | 'forward'>[];
-type Flying = readonly (Transit | undefined)[];
+type LinkPath = readonly Pick<RouteLeg, 'fibre' | 'forward'>[];
+type Flying = readonly (TransitMessage | undefined)[];
 
 export class FibreNetwork implements Network {
   private readonly spec: NetworkSpec;
@@ -71,7 +71,7 @@ export class FibreNetwork implements Network {
    * if its route does not qualify. The cache is cleared when a link changes.
    */
   private fastPaths: (FastPath | null | undefined)[];
-  private readonly conditions: Conditions;
+  private readonly conditions: LinkConditions;
   private readonly hasDuplication: boolean;
 
   constructor(spec: NetworkSpec, original?: FibreNetwork) {
@@ -88,7 +88,7 @@ export class FibreNetwork implements Network {
       original?.cutPositions.slice() ?? new Int16Array(spec.fibres.length).fill(NOT_CUT);
     this.changedAt = original?.changedAt.slice() ?? new Float64Array(spec.fibres.length);
     this.isKnownCut = original?.isKnownCut.slice() ?? new Uint8Array(spec.fibres.length);
-    this.conditions = original?.conditions.clone() ?? new Conditions(spec.fibres);
+    this.conditions = original?.conditions.clone() ?? new LinkConditions(spec.fibres);
   }
 
   get detectionDelay(): Micros {
@@ -103,7 +103,7 @@ export class FibreNetwork implements Network {
     return new FibreNetwork(this.spec, this);
   }
 
-  send(now: Micros, transit: Transit, draws: KeyedRandom): void {
+  send(now: Micros, transit: TransitMessage, draws: KeyedRandom): void {
     const { fromSite, toSite, resent } = transit;
     const place = toSite * this.spec.sites + fromSite;
     let path = this.fastPaths[place];
@@ -126,7 +126,7 @@ export class FibreNetwork implements Network {
     this.fastPaths = new Array<FastPath>(this.table.length);
   }
 
-  private planRoute(now: Micros, transit: Transit, draws: KeyedRandom): void {
+  private planRoute(now: Micros, transit: TransitMessage, draws: KeyedRandom): void {
     const at = now + transit.accessBefore;
     const access = at > now ? [{ fibre: -1, forward: true, enter: now, exit: at }] : NOWHERE;
     this.completeRoute(transit, access, transit.fromSite, at, draws);
@@ -134,7 +134,7 @@ export class FibreNetwork implements Network {
     this.predictDrop(transit, now, draws);
   }
 
-  duplicates(transit: Transit, draws: KeyedRandom): boolean {
+  duplicates(transit: TransitMessage, draws: KeyedRandom): boolean {
     if (!this.hasDuplication) return false;
     const { route, from, to, classIndex, cause, index } = transit;
     const fibre = route.length > 0 ? route[0]!.fibre : -1;
@@ -155,7 +155,7 @@ export class FibreNetwork implements Network {
         (candidate) => candidate.fibre === fibre && now < candidate.exit,
       );
       if (!leg) continue;
-      if (leg.enter <= now) transit.doom = deathOn(leg, now, 'cut');
+      if (leg.enter <= now) transit.doom = lossOnLeg(leg, now, 'cut');
       else this.predictDrop(transit, now, draws);
     }
     return true;
@@ -222,7 +222,7 @@ export class FibreNetwork implements Network {
   }
 
   /** Reroutes a message from its next site if its route uses a link now known to be cut. */
-  private reroute(transit: Transit, now: Micros, draws: KeyedRandom): void {
+  private reroute(transit: TransitMessage, now: Micros, draws: KeyedRandom): void {
     const { route } = transit;
     const next = route.findIndex((leg) => leg.fibre >= 0 && leg.enter >= now);
     if (next < 0) return;
@@ -236,15 +236,15 @@ export class FibreNetwork implements Network {
   }
 
   private completeRoute(
-    transit: Transit,
-    before: readonly Leg[],
+    transit: TransitMessage,
+    before: readonly RouteLeg[],
     from: number,
     at: Micros,
     draws: KeyedRandom,
   ): void {
     const path = this.pathBetween(from, transit.toSite);
     const { accessAfter } = transit;
-    const route = new Array<Leg>(before.length + path.length + (accessAfter > 0 ? 1 : 0));
+    const route = new Array<RouteLeg>(before.length + path.length + (accessAfter > 0 ? 1 : 0));
     let legs = 0;
     let time = at;
     for (const leg of before) route[legs++] = leg;
@@ -303,18 +303,18 @@ export class FibreNetwork implements Network {
     fibre: number,
     forward: boolean,
     enter: Micros,
-    transit: Transit,
+    transit: TransitMessage,
     draws: KeyedRandom,
   ): Micros {
     const usual = this.latencies.crossingTime(fibre, forward, transit, draws);
     const { capacity } = this.spec.fibres[fibre]!;
     const bytes = capacity === undefined ? 0 : (this.spec.bytes?.(transit) ?? 0);
     const onTheWire = bytes === 0 ? 0 : Math.ceil((bytes * 1_000_000) / capacity!);
-    return unboxed(this.conditions.crossingTime(fibre, enter, usual, onTheWire));
+    return asSmallInteger(this.conditions.crossingTime(fibre, enter, usual, onTheWire));
   }
 
   /** Records in `transit.doom` the first random loss or cut that lies ahead of the message, if any. */
-  private predictDrop(transit: Transit, now: Micros, draws: KeyedRandom): void {
+  private predictDrop(transit: TransitMessage, now: Micros, draws: KeyedRandom): void {
     transit.doom = null;
     for (const leg of transit.route) {
       if (leg.fibre < 0 || leg.exit < now) continue;
@@ -325,9 +325,14 @@ export class FibreNetwork implements Network {
     }
   }
 
-  private dropOn(leg: Leg, transit: Transit, now: Micros, draws: KeyedRandom): DeathRecord | null {
+  private dropOn(
+    leg: RouteLeg,
+    transit: TransitMessage,
+    now: Micros,
+    draws: KeyedRandom,
+  ): MessageLoss | null {
     const { fibre, forward, enter, exit } = leg;
-    if (this.conditions.flaps(fibre, enter, draws)) return deathOn(leg, enter, 'loss');
+    if (this.conditions.flaps(fibre, enter, draws)) return lossOnLeg(leg, enter, 'loss');
     const loss = this.conditions.lossProbability(fibre, enter);
     const length = exit - enter;
     let lostAt = Infinity;
@@ -343,11 +348,11 @@ export class FibreNetwork implements Network {
       const cutAt = enter + Math.floor((length * share) / 1000);
       if (cutAt >= now && cutAt <= lostAt) return { at: cutAt, why: 'cut', fibre, where };
     }
-    return lostAt === Infinity ? null : deathOn(leg, lostAt, 'loss');
+    return lostAt === Infinity ? null : lossOnLeg(leg, lostAt, 'loss');
   }
 }
 
-function lossDraw(draws: KeyedRandom, fibre: number, transit: Transit): number {
+function lossDraw(draws: KeyedRandom, fibre: number, transit: TransitMessage): number {
   const { from, to, classIndex, cause, weather } = transit;
   return draws.uniform(LOSS, fibre, from, to, classIndex, cause, weather);
 }

@@ -1,16 +1,16 @@
-import type { Delay } from '../kernel/delay.ts';
-import { expected, sampleDelay } from '../kernel/delay.ts';
-import { purpose } from '../kernel/random.ts';
+import type { DelayDistribution } from '../kernel/delay.ts';
+import { expectedDelay, sampleDelay } from '../kernel/delay.ts';
+import { randomPurpose } from '../kernel/random.ts';
 import type { KeyedRandom } from '../kernel/random.ts';
-import type { Transit } from '../kernel/transit.ts';
+import type { TransitMessage } from '../kernel/transit.ts';
 import type { MessageClass, Micros } from '../model.ts';
 import type { FastPathHop } from './fast-path.ts';
-import { distances } from './routing.ts';
+import { distancesToSite } from './routing.ts';
 import type { FibreSpec } from './routing.ts';
 
 /** The message classes that can each have their own link latency, including separate classes for replies. */
 type LinkLatencyClass = MessageClass | 'vote-reply' | 'beat-reply' | 'repair-reply' | 'copy-reply';
-export type ClassDelays = Partial<Readonly<Record<LinkLatencyClass, Delay>>>;
+export type ClassDelays = Partial<Readonly<Record<LinkLatencyClass, DelayDistribution>>>;
 
 /**
  * The end-to-end latency between two sites, which overrides the latencies of the links on the
@@ -19,7 +19,7 @@ export type ClassDelays = Partial<Readonly<Record<LinkLatencyClass, Delay>>>;
 export interface PathSpec {
   readonly from: number;
   readonly to: number;
-  readonly latency: Delay;
+  readonly latency: DelayDistribution;
   readonly classes?: ClassDelays;
 }
 
@@ -33,7 +33,7 @@ interface Path extends PathSpec {
   readonly randomKey: number;
 }
 
-const LATENCY = purpose('latency');
+const LATENCY = randomPurpose('latency');
 /** Matches the kinds of reply messages, which by convention end in -reply or -ack. */
 const ANSWERS = /-(?:reply|ack)$/;
 const COPY_ANSWERS: ReadonlySet<string> = new Set([
@@ -43,13 +43,16 @@ const COPY_ANSWERS: ReadonlySet<string> = new Set([
   'paxos-commit-ack',
 ]);
 
-function classOf({ messageClass, kind }: Transit): LinkLatencyClass {
+function classOf({ messageClass, kind }: TransitMessage): LinkLatencyClass {
   const tellsApart =
     messageClass === 'vote' || messageClass === 'beat' || messageClass === 'repair';
   return tellsApart && ANSWERS.test(kind) ? `${messageClass}-reply` : messageClass;
 }
 
-function delayOf(classes: ClassDelays | undefined, transit: Transit): Delay | undefined {
+function delayOf(
+  classes: ClassDelays | undefined,
+  transit: TransitMessage,
+): DelayDistribution | undefined {
   if (!classes) return undefined;
   const own = classes['copy-reply'];
   if (own && transit.messageClass === 'answer' && COPY_ANSWERS.has(transit.kind)) return own;
@@ -68,7 +71,7 @@ export class LinkLatencies {
     this.paths = new Map(
       paths.map((path) => {
         const place = path.from * siteCount + path.to;
-        const expectedLatency = distances(siteCount, open, path.to)[path.from]!;
+        const expectedLatency = distancesToSite(siteCount, open, path.to)[path.from]!;
         return [place, { ...path, expectedLatency, randomKey: -1 - place }];
       }),
     );
@@ -83,7 +86,12 @@ export class LinkLatencies {
   }
 
   /** Samples the time that a message takes to cross one link (at least 1 µs). */
-  crossingTime(fibre: number, forward: boolean, transit: Transit, draws: KeyedRandom): Micros {
+  crossingTime(
+    fibre: number,
+    forward: boolean,
+    transit: TransitMessage,
+    draws: KeyedRandom,
+  ): Micros {
     const spec = this.fibres[fibre]!;
     const remote = spec.remote ?? 0;
     const path =
@@ -101,9 +109,9 @@ export class LinkLatencies {
   }
 }
 
-const costOf = ({ latency }: FibreSpec): number => Math.max(1, expected(latency));
+const costOf = ({ latency }: FibreSpec): number => Math.max(1, expectedDelay(latency));
 
-function draw(draws: KeyedRandom, entity: number, transit: Transit): number {
+function draw(draws: KeyedRandom, entity: number, transit: TransitMessage): number {
   const { from, to, classIndex, cause, weather } = transit;
   return draws.uniform(LATENCY, entity, from, to, classIndex, cause, weather);
 }

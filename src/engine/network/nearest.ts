@@ -1,5 +1,5 @@
-import { expected } from '../kernel/delay.ts';
-import { distances } from './routing.ts';
+import { expectedDelay } from '../kernel/delay.ts';
+import { distancesToSite } from './routing.ts';
 import type { FibreSpec } from './routing.ts';
 
 /**
@@ -12,8 +12,8 @@ export function nearestSites(
   from: number,
   targets: readonly number[],
 ): number[] {
-  const open = fibres.map(({ a, b, latency }) => ({ a, b, cost: expected(latency) }));
-  const distance = distances(siteCount, open, from);
+  const open = fibres.map(({ a, b, latency }) => ({ a, b, cost: expectedDelay(latency) }));
+  const distance = distancesToSite(siteCount, open, from);
   const least = Math.min(...targets.map((site) => distance[site]!));
   return targets.flatMap((site, i) => (least < Infinity && distance[site] === least ? i : []));
 }

@@ -2,8 +2,8 @@
  * Computes shortest-path routing tables by expected latency. Ties go to the lower link index, so
  * that routing is deterministic.
  */
-import { expected } from '../kernel/delay.ts';
-import type { Delay } from '../kernel/delay.ts';
+import { expectedDelay } from '../kernel/delay.ts';
+import type { DelayDistribution } from '../kernel/delay.ts';
 import type { Micros } from '../model.ts';
 import type { ClassDelays } from './latency.ts';
 
@@ -11,9 +11,9 @@ export interface FibreSpec {
   /** The site index of one end of the link. `b` is the other end. */
   readonly a: number;
   readonly b: number;
-  readonly latency: Delay;
+  readonly latency: DelayDistribution;
   /** The latency from `b` to `a`, if it differs from `latency`. Routing uses only `latency`. */
-  readonly reverse?: Delay;
+  readonly reverse?: DelayDistribution;
   /** Latencies by message class, which override `latency` and `reverse`. */
   readonly classes?: ClassDelays;
   /** The extra delay of a link between regions. */
@@ -42,10 +42,10 @@ export function routingTable(
 ): RoutingTable {
   const table = new Int16Array(sites * sites).fill(-1);
   const open = fibres
-    .map(({ a, b, latency }, index) => ({ a, b, index, cost: Math.max(1, expected(latency)) }))
+    .map(({ a, b, latency }, index) => ({ a, b, index, cost: Math.max(1, expectedDelay(latency)) }))
     .filter(({ index }) => !isDown(index));
   for (let destination = 0; destination < sites; destination++) {
-    const distance = distances(sites, open, destination);
+    const distance = distancesToSite(sites, open, destination);
     const next = table.subarray(destination * sites, (destination + 1) * sites);
     const best = new Float64Array(sites).fill(Infinity);
     for (const { a, b, index, cost } of open) {
@@ -68,7 +68,7 @@ export function routingTable(
  * Computes each site's distance to `destination`. Bellman-Ford is fast enough, as topologies are small and routes
  * change only after cuts.
  */
-export function distances(
+export function distancesToSite(
   sites: number,
   open: readonly { readonly a: number; readonly b: number; readonly cost: number }[],
   destination: number,

@@ -1,11 +1,11 @@
 /**
- * Returns an `Out` (the object through which a protocol sends messages and sets timers) that
+ * Returns an `StepEffects` (the object through which a protocol sends messages and sets timers) that
  * forwards every call to `out`. Callers spread the result into a new object and override a few
  * methods.
  */
-import type { Out, ProtocolTypes } from '../model.ts';
+import type { StepEffects, ProtocolTypes } from '../model.ts';
 
-export const delegateOut = <T extends ProtocolTypes>(out: Out<T>): Out<T> => ({
+export const delegateEffects = <T extends ProtocolTypes>(out: StepEffects<T>): StepEffects<T> => ({
   send: (to, message) => out.send(to, message),
   respond: (id, reply) => out.respond(id, reply),
   setTimer: (timer, min, max, mean) => out.setTimer(timer, min, max, mean),

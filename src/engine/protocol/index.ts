@@ -1,13 +1,19 @@
 /** The registry of all protocols. The app lazy-loads it when a run needs more than the basic Raft code. */
 import type * as v from 'valibot';
-import { custom } from './custom/record.ts';
-import { dynamo } from './dynamo/record.ts';
-import { nakamoto } from './nakamoto/record.ts';
-import { raft } from './raft/record.ts';
+import { customProtocolRecord } from './custom/record.ts';
+import { dynamoProtocolRecord } from './dynamo/record.ts';
+import { nakamotoProtocolRecord } from './nakamoto/record.ts';
+import { raftProtocolRecord } from './raft/record.ts';
 import type { ProtocolRecord } from './record.ts';
-import { tendermint } from './tendermint/record.ts';
+import { tendermintProtocolRecord } from './tendermint/record.ts';
 
-export const PROTOCOLS = { raft, dynamo, nakamoto, tendermint, custom };
+export const PROTOCOLS = {
+  raft: raftProtocolRecord,
+  dynamo: dynamoProtocolRecord,
+  nakamoto: nakamotoProtocolRecord,
+  tendermint: tendermintProtocolRecord,
+  custom: customProtocolRecord,
+};
 
 /**
  * The same protocols, for looking one up by the name in a mode's preset.

@@ -22,4 +22,4 @@ export type SwitchableMode = keyof typeof SWITCHABLE;
 /** The modes that a run can choose or switch to, in display order. */
 export const MODES = Object.keys(SWITCHABLE) as readonly Mode[];
 /** All modes, including those that a service can start in but not switch to. */
-export const SERVICE_MODES = Object.keys(MODE_PRESETS) as readonly Mode[];
+export const ALL_MODES = Object.keys(MODE_PRESETS) as readonly Mode[];

@@ -4,11 +4,11 @@
  * a protocol sees only the settings of its own service.
  */
 import type * as v from 'valibot';
-import type { KindOf } from '../datatypes/record.ts';
+import type { DataKindLookup } from '../datatypes/record.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 import type { ConsistencyLevelName } from '../validation/level.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
-import type { Successor } from '../kernel/spec.ts';
+import type { ReplicaAfterSwitch } from '../kernel/spec.ts';
 import type {
   ProtocolInfo,
   ClientId,
@@ -22,7 +22,7 @@ import type {
 } from '../model.ts';
 import type { ReplicaBlocks } from './blocks.ts';
 
-export interface Levels {
+export interface ConsistencySettings {
   readonly read: ConsistencyLevelName | number;
   readonly write: ConsistencyLevelName | number;
   readonly quorum: 'strict' | 'sloppy';
@@ -30,7 +30,7 @@ export interface Levels {
 }
 
 /** The protocol and consistency levels that a mode selects. Modes are listed in modes.ts. */
-export interface ModePreset extends Levels, Pick<ProtocolInfo, 'agreesBy'> {
+export interface ModePreset extends ConsistencySettings, Pick<ProtocolInfo, 'agreesBy'> {
   readonly protocol: string;
   /**
    * Where the mode's quorum sizes come from: it has none (`none`), they are preset (`fixed`), or the user sets them
@@ -44,11 +44,11 @@ export interface ModePreset extends Levels, Pick<ProtocolInfo, 'agreesBy'> {
 }
 
 /** The service configuration that a protocol needs to build its replicas. */
-export interface ProtocolSetup<Settings extends object = object> extends Levels {
+export interface ProtocolSetup<Settings extends object = object> extends ConsistencySettings {
   /** The host id of each replica, so that settings can refer to hosts. */
   readonly hosts: readonly string[];
   readonly initial: Readonly<Record<Key, number>>;
-  readonly kindOf: KindOf;
+  readonly kindOf: DataKindLookup;
   readonly settings: Settings;
   /** Returns the region of each replica's site. The default region is ''. */
   regions(): readonly string[];
@@ -107,26 +107,26 @@ export interface UpstreamDefault {
    * The settings that reproduce the real system's default. It is null if no setting can, in which
    * case the difference is only documented.
    */
-  readonly sets: UpstreamFields | ((setup: ProtocolSetup) => UpstreamFields) | null;
+  readonly sets: UpstreamSettings | ((setup: ProtocolSetup) => UpstreamSettings) | null;
 }
 
 /**
  * The settings that reproduce a real system's default. `own` holds the settings that are specific
  * to the protocol.
  */
-export interface UpstreamFields extends Partial<Pick<Levels, 'read' | 'write'>> {
+export interface UpstreamSettings extends Partial<Pick<ConsistencySettings, 'read' | 'write'>> {
   readonly own?: object;
 }
 
 /** A leader's pending calls to another service, and the state of its circuit breaker for that service. */
-export interface AwaitedCalls {
+export interface PendingServiceCalls {
   /** Unanswered calls, each with the time of its next retry. */
   readonly calls: readonly { readonly call: OperationId; readonly nextAt: Micros }[];
   readonly breaker: 'closed' | 'open' | 'half-open';
 }
 
 /** The part of a `ProtocolRecord` needed to run a service that never switches mode. */
-export interface RunningRecord {
+export interface BasicProtocolRecord {
   readonly name: string;
   readonly build: (setup: ProtocolSetup) => BuiltProtocol;
   /** Returns a replica's internal state in a form for display. */
@@ -162,7 +162,7 @@ export interface RunningRecord {
    * Returns a replica's pending calls to `service`. Only a leader makes calls, so the result is
    * null for any other replica.
    */
-  readonly awaited?: (state: object, service: string, steady: Micros) => AwaitedCalls | null;
+  readonly awaited?: (state: object, service: string, steady: Micros) => PendingServiceCalls | null;
   /**
    * Returns the maximum clock drift, in µs per second, that the protocol's guarantees tolerate. It
    * is absent if clocks do not matter.
@@ -176,9 +176,9 @@ interface Entering {
    * The new setup for a replica that already runs this protocol, and so keeps its state. It is null
    * if nothing changes.
    */
-  readonly again: Successor | null;
+  readonly again: ReplicaAfterSwitch | null;
   /** Builds the setup for a replica that switches from another protocol. `versions` is the replica's data. */
-  readonly from: (replica: ReplicaId, versions: readonly HeldVersion[]) => Successor;
+  readonly from: (replica: ReplicaId, versions: readonly HeldVersion[]) => ReplicaAfterSwitch;
 }
 
 interface ProtocolTraffic {
@@ -187,7 +187,7 @@ interface ProtocolTraffic {
 }
 
 export interface ProtocolRecord<Settings extends object = object>
-  extends RunningRecord, ProtocolInfo {
+  extends BasicProtocolRecord, ProtocolInfo {
   /** The modes that this protocol implements. The first is its default. */
   readonly modes: Readonly<Record<string, ModePreset>>;
   /** `settings` is the schema of the protocol's settings. `check` validates them for the service at `path`. */
@@ -210,7 +210,10 @@ export interface ProtocolRecord<Settings extends object = object>
    * Returns a copy of `config` with new read and write consistency levels. This function is absent
    * if the protocol has no such levels.
    */
-  readonly withLevels?: (config: object, levels: Partial<Pick<Levels, 'read' | 'write'>>) => object;
+  readonly withLevels?: (
+    config: object,
+    levels: Partial<Pick<ConsistencySettings, 'read' | 'write'>>,
+  ) => object;
   /** True if the protocol has a set of voters that can change during a run. */
   readonly hasVoters?: true;
   /** Returns the versions that a replica passes to the next protocol at a mode switch. */
@@ -223,7 +226,7 @@ export interface ProtocolRecord<Settings extends object = object>
  * Returns the ids of the replicas on `hosts`, in ascending order. `all` lists all of the service's
  * hosts.
  */
-export const replicasOn = (all: readonly string[], hosts: readonly string[]): ReplicaId[] =>
+export const replicaIdsOnHosts = (all: readonly string[], hosts: readonly string[]): ReplicaId[] =>
   all.flatMap((host, replica) => (hosts.includes(host) ? [replica] : []));
 
 export const hostIdsOf = ({ hosts }: ProtocolSetup, replicas: readonly ReplicaId[]): string[] =>

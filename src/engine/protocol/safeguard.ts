@@ -1,4 +1,4 @@
-import type { Levels } from './record.ts';
+import type { ConsistencySettings } from './record.ts';
 
 /**
  * Changes to a service's settings, as a map from each setting's path to its new value. A value of
@@ -13,7 +13,7 @@ type SafeguardFields = Readonly<Record<string, string | number | boolean | null>
 export interface Safeguard<Settings = never> {
   readonly id: string;
   /** Returns whether the safeguard is on, or null if it does not apply under these settings. */
-  readonly isOn: (settings: Settings, levels: Levels) => boolean | null;
+  readonly isOn: (settings: Settings, levels: ConsistencySettings) => boolean | null;
   readonly on: (settings: Settings) => SafeguardFields;
   readonly off: (settings: Settings) => SafeguardFields;
   /** The bug that `off` injects, for a safeguard that no ordinary setting can switch off. */

@@ -9,7 +9,7 @@
 import type { Micros } from '../model.ts';
 
 /** The helpers and options that the search passes to the functions of a `SearchView`. */
-export interface ViewContext {
+export interface SearchViewContext {
   /**
    * Converts a time to its rank among the other times. Use it for a time that is only ever compared
    * with other times.
@@ -29,7 +29,7 @@ export interface ViewContext {
  * Returns the part of a field's value that matters when states are compared, or undefined if the
  * field can be ignored.
  */
-type FieldView = (value: never, context: ViewContext) => unknown;
+type FieldView = (value: never, context: SearchViewContext) => unknown;
 
 export interface SearchView {
   /**
@@ -50,12 +50,12 @@ export interface SearchView {
 }
 
 /** Returns entries for `SearchView.fields` that make the search ignore the named fields. */
-export const ignored = (...names: readonly string[]): SearchView['fields'] =>
+export const ignoreFields = (...names: readonly string[]): SearchView['fields'] =>
   Object.fromEntries(names.map((name) => [name, () => undefined]));
 
 /**
  * Returns a collection's items as sorted text, so that their order does not matter when states are
  * compared.
  */
-export const unordered = (items: Iterable<unknown>, { text }: ViewContext): string[] =>
+export const ignoreOrder = (items: Iterable<unknown>, { text }: SearchViewContext): string[] =>
   Array.from(items, text).sort();

@@ -6,7 +6,7 @@ import type { Intervention } from '../scenario/types.ts';
  * Yields one simulation per list of interventions in `branches`, each run up to `until`. `start` must be at time 0. The
  * time before the earliest intervention is simulated only once, on `start` itself, which is then cloned.
  */
-export function* branchesOf(
+export function* simulateBranches(
   start: Simulation,
   branches: readonly (readonly Intervention[])[],
   until: Micros,

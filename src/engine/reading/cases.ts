@@ -8,11 +8,11 @@ import type { OperationRecord } from '../history/history.ts';
 import { isServed } from '../history/history.ts';
 import type { Key, Micros, Outcome } from '../model.ts';
 import { paymentAmountOf } from '../money/reconciliation.ts';
-import { moneyIn, openIn } from '../money/money.ts';
+import { moneyTotalsOf, openPaymentsIn } from '../money/money.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { evaluate } from './evaluate.ts';
-import { isOfOtherRun, measurementsIn } from './definitions.ts';
-import { CONFLICTS, discrepancies, storedAt } from './measures.ts';
+import { evaluateReading } from './evaluate.ts';
+import { needsRerun, measurementsIn } from './definitions.ts';
+import { CONFLICT_KIND_BY_DISCREPANCY, findDiscrepancies, convergedValuesOf } from './measures.ts';
 import { selectOperations } from './select.ts';
 import type { DiscrepancyFilter, Reading } from './types.ts';
 
@@ -20,7 +20,7 @@ import type { DiscrepancyFilter, Reading } from './types.ts';
  * The maximum number of cases of each kind (such as overdrafts) that a metric's breakdown lists. It
  * also limits the operations that are listed per case.
  */
-export const CASES_MAX = 50;
+export const MAX_LISTED_CASES = 50;
 
 interface CaseOperation {
   readonly operationId: number;
@@ -34,7 +34,7 @@ interface CaseOperation {
   readonly amount: number;
 }
 
-export interface Case {
+export interface MetricCase {
   readonly service: string;
   readonly key: Key;
   /**
@@ -52,18 +52,18 @@ export interface Case {
   readonly postedAt?: Micros | undefined;
 }
 
-export interface CaseGroup {
+export interface MetricCaseGroup {
   readonly kind: NonNullable<DiscrepancyFilter['kind']> | 'unanswered' | null;
   /** The number of cases in the group, including those that are left out of `listedCases`. */
   readonly count: number;
   /** The total amount of all the cases in the group, including those that are not listed. */
   readonly amount: number;
   /** The cases to display, in time order, except that those with a manual or scripted request come first. */
-  readonly listedCases: readonly Case[];
+  readonly listedCases: readonly MetricCase[];
 }
 
-interface Found extends Omit<Case, 'operations'> {
-  readonly kind: CaseGroup['kind'];
+interface Found extends Omit<MetricCase, 'operations'> {
+  readonly kind: MetricCaseGroup['kind'];
   readonly operations: readonly OperationRecord[];
 }
 
@@ -92,9 +92,9 @@ const ofAccount = (service: string, key: Key, amount: number): Found => ({
  * Returns the payments that were credited without a debit, or that ended with a debit and no
  * credit.
  */
-export function unbalanced(run: Simulation): Found[] {
-  const money = moneyIn(run);
-  const open = new Set(openIn(run).map(({ id }) => id));
+export function unbalancedPayments(run: Simulation): Found[] {
+  const money = moneyTotalsOf(run);
+  const open = new Set(openPaymentsIn(run).map(({ id }) => id));
   return run.history.flatMap((record) => {
     const { taken = false, given = false } = money?.posted(record.id) ?? {};
     if (taken === given || (taken && open.has(record.id))) return [];
@@ -102,19 +102,21 @@ export function unbalanced(run: Simulation): Found[] {
   });
 }
 
-const DISCREPANCIES = Object.keys(CONFLICTS) as (keyof typeof CONFLICTS)[];
+const DISCREPANCIES = Object.keys(
+  CONFLICT_KIND_BY_DISCREPANCY,
+) as (keyof typeof CONFLICT_KIND_BY_DISCREPANCY)[];
 
 function find(reading: Reading, run: Simulation): Found[] {
   const record = (id: number): OperationRecord => run.operation(id)!;
   // If the metric is measured on a rerun with other settings, there are no operations to list from this run.
-  if (measurementsIn(reading).some(isOfOtherRun)) return [];
+  if (measurementsIn(reading).some(needsRerun)) return [];
   const measured = 'op' in reading ? undefined : reading;
   // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- any other measure's cases are its operations
   switch (measured?.measure) {
     case 'discrepancies':
     case 'discrepancyAmount':
-      return discrepancies(run, measured).found.map((conflict) => ({
-        kind: DISCREPANCIES.find((kind) => CONFLICTS[kind] === conflict.kind)!,
+      return findDiscrepancies(run, measured).found.map((conflict) => ({
+        kind: DISCREPANCIES.find((kind) => CONFLICT_KIND_BY_DISCREPANCY[kind] === conflict.kind)!,
         service: record(conflict.payments[0]?.id ?? -1)?.service ?? '',
         key: conflict.key,
         operations: conflict.payments.map(({ id }) => record(id)),
@@ -128,31 +130,31 @@ function find(reading: Reading, run: Simulation): Found[] {
         .map((request) => ofOperation(request, 'unanswered'));
     case 'stored':
       return (
-        storedAt(run, measured)?.map((stored) =>
+        convergedValuesOf(run, measured)?.map((stored) =>
           ofAccount(stored.service, stored.key, stored.value),
         ) ?? []
       );
     case 'moneyCreated':
-      return unbalanced(run);
+      return unbalancedPayments(run);
     case 'moneyInTransit': {
-      const money = moneyIn(run);
-      return openIn(run)
+      const money = moneyTotalsOf(run);
+      return openPaymentsIn(run)
         .filter(({ id }) => money?.posted(id).taken === true && !money.posted(id).given)
         .map(({ id }) => ofOperation(record(id)));
     }
     case 'cancelledCreditSpent':
-      return (moneyIn(run)?.spentCredits ?? []).map(({ account, rupees }) =>
+      return (moneyTotalsOf(run)?.spentCredits ?? []).map(({ account, rupees }) =>
         ofAccount(account.split(':')[0]!, account, rupees),
       );
     default:
       // The `stored` measure reads replica state, so its value cannot be traced to individual operations.
       if (measurementsIn(reading).some(({ measure }) => measure === 'stored')) return [];
-      return evaluate(reading, run).operations.map((id) => ofOperation(record(id)));
+      return evaluateReading(reading, run).operations.map((id) => ofOperation(record(id)));
   }
 }
 
 /** Lists, in groups, the operations or accounts that make up a metric. Does not modify the simulation. */
-export function casesOf(reading: Reading, run: Simulation): CaseGroup[] {
+export function metricCasesOf(reading: Reading, run: Simulation): MetricCaseGroup[] {
   const { clients, sites } = run.scenario;
   const described = (record: OperationRecord): CaseOperation => ({
     operationId: record.id,
@@ -169,14 +171,14 @@ export function casesOf(reading: Reading, run: Simulation): CaseGroup[] {
   return [...new Set(found.map(({ kind }) => kind))].map((kind) => {
     const all = found.filter((item) => item.kind === kind);
     const listedCases = [...all.filter(isOwn), ...all.filter((item) => !isOwn(item))]
-      .slice(0, CASES_MAX)
+      .slice(0, MAX_LISTED_CASES)
       .map(({ service, key, amount, balanceBefore, postedAt, operations }) => ({
         service,
         key,
         amount,
         balanceBefore,
         postedAt,
-        operations: operations.slice(0, CASES_MAX).map(described),
+        operations: operations.slice(0, MAX_LISTED_CASES).map(described),
       }));
     return { kind, count: all.length, amount: sum(all.map(({ amount }) => amount)), listedCases };
   });

@@ -9,29 +9,31 @@ export type ReadingValues = Readonly<Record<string, ReadingValue>>;
  * A comparison of a metric (a "reading") with the value `to`. A string `to` names another metric,
  * unless it is one of `OUTCOMES`.
  */
-export type Condition =
+export type ReadingCondition =
   | readonly [reading: string, is: 'is' | '>=' | '<=', to: ReadingValue]
   | readonly [reading: string, is: 'in', among: readonly ReadingValue[]];
 
 export const OUTCOMES: readonly string[] = ['ok', 'declined', 'failed', 'unknown'];
 
 /** Returns true if a condition's right-hand side is the name of a metric rather than a literal. */
-export const isNamed = (value: unknown): value is string =>
+export const isReadingName = (value: unknown): value is string =>
   typeof value === 'string' && !OUTCOMES.includes(value);
 
-export const readingsIn = (conditions: readonly Condition[]): readonly string[] => [
-  ...new Set(conditions.flatMap(([name, , to]) => (isNamed(to) ? [name, to] : [name]))),
+export const readingNamesIn = (conditions: readonly ReadingCondition[]): readonly string[] => [
+  ...new Set(conditions.flatMap(([name, , to]) => (isReadingName(to) ? [name, to] : [name]))),
 ];
 
 /** Evaluates a condition. `>=` and `<=` are false unless both sides are numbers. */
-export function isMet([name, is, to]: Condition, readings: ReadingValues): boolean {
+export function isConditionMet([name, is, to]: ReadingCondition, readings: ReadingValues): boolean {
   const value = readings[name] ?? null;
   if (is === 'in') return to.includes(value);
-  const other: ReadingValue = isNamed(to) ? (readings[to] ?? null) : to;
+  const other: ReadingValue = isReadingName(to) ? (readings[to] ?? null) : to;
   if (is === 'is') return value === other;
   if (typeof value !== 'number' || typeof other !== 'number') return false;
   return is === '>=' ? value >= other : value <= other;
 }
 
-export const allMet = (conditions: readonly Condition[], readings: ReadingValues): boolean =>
-  conditions.every((condition) => isMet(condition, readings));
+export const areAllConditionsMet = (
+  conditions: readonly ReadingCondition[],
+  readings: ReadingValues,
+): boolean => conditions.every((condition) => isConditionMet(condition, readings));

@@ -3,7 +3,7 @@
  * initial version.
  */
 import type { OperationRecord } from '../history/history.ts';
-import { INITIAL, amountOf } from '../model.ts';
+import { INITIAL_VERSION_ID, amountOf } from '../model.ts';
 import type { Value } from '../model.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { ScenarioFocus } from '../scenario/types.ts';
@@ -16,13 +16,13 @@ import { selectOperations } from './select.ts';
  */
 const MAX_SEARCH_STEPS = 20_000;
 
-export const paidBy = ({ op }: OperationRecord): number =>
+export const walletPaymentAmount = ({ op }: OperationRecord): number =>
   op.f === 'update' && op.change.kind === 'pay' ? op.change.amount : 0;
 
 const changeBy = (record: OperationRecord): number =>
   record.op.f === 'update' && record.op.change.kind === 'add'
     ? amountOf(record.op.change)
-    : -paidBy(record);
+    : -walletPaymentAmount(record);
 
 /**
  * Returns the rupees that `client` had debited from a wallet, or null if the history is ambiguous.
@@ -42,16 +42,16 @@ function takenFrom(
     if (steps > MAX_SEARCH_STEPS) return null;
     const { id, balance, taken, guessed } = open.pop()!;
     const writer = byId.get(id);
-    if (id === INITIAL && balance === first) found.add(taken);
+    if (id === INITIAL_VERSION_ID && balance === first) found.add(taken);
     if (!writer || (writer.data !== undefined && writer.data !== balance)) continue;
     const back = {
       balance: balance - changeBy(writer),
-      taken: taken + (writer.client === client ? paidBy(writer) : 0),
+      taken: taken + (writer.client === client ? walletPaymentAmount(writer) : 0),
     };
     if (writer.seen) open.push({ ...back, id: writer.seen.id, guessed });
     else {
       const used = [...guessed, id];
-      const parents = [INITIAL, ...possible.map((candidate) => candidate.id)];
+      const parents = [INITIAL_VERSION_ID, ...possible.map((candidate) => candidate.id)];
       for (const parent of parents.filter((candidate) => !used.includes(candidate)))
         open.push({ ...back, id: parent, guessed: used });
     }
@@ -63,7 +63,7 @@ function takenFrom(
  * Returns how many rupees this client's payments took from the key, judged by the newest version on
  * any running replica.
  */
-export function debited(
+export function amountDebitedByClient(
   run: Simulation,
   { service, key, client }: ScenarioFocus & { client: string },
 ) {
@@ -77,6 +77,6 @@ export function debited(
     run.scenario.clients.findIndex(({ id }) => id === client),
     selectOperations(run, { service, key }).filter(({ op }) => op.f === 'update'),
     first.data ?? 0,
-    newest?.value ?? { ...first, id: INITIAL },
+    newest?.value ?? { ...first, id: INITIAL_VERSION_ID },
   );
 }

@@ -2,7 +2,7 @@
  * The predefined metrics ("readings"), and helpers that inspect a metric's definition. Nothing here
  * needs a simulation, so importing this file does not load the simulator.
  */
-import type { Measurement, Operand, OtherRun, Readings } from './types.ts';
+import type { Measurement, ReadingOperand, RerunOptions, Readings } from './types.ts';
 
 /** The named metrics that are available in every scenario. */
 export const COMMON_READINGS: Readings = {
@@ -22,13 +22,13 @@ export const FAILOVER_READINGS: Readings = {
   splitBrainTime: { measure: 'splitBrainTime', unit: 'ms' },
 };
 
-export const measurementsIn = (reading: Operand): readonly Measurement[] => {
+export const measurementsIn = (reading: ReadingOperand): readonly Measurement[] => {
   if (typeof reading === 'number') return [];
   return 'op' in reading ? reading.of.flatMap(measurementsIn) : [reading];
 };
 
 /** Returns true if a measurement is taken on a rerun with another mode or strategy. */
-export const isOfOtherRun = ({ strategy, mode }: OtherRun): boolean =>
+export const needsRerun = ({ strategy, mode }: RerunOptions): boolean =>
   strategy !== undefined || mode !== undefined;
 
 export const pickReadings = (readings: Readings, names: readonly string[]): Readings =>

@@ -5,23 +5,37 @@ import type { Micros } from '../model.ts';
 import { createSimulation } from '../run/create.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { Run } from '../scenario/types.ts';
-import { MEASURES, OBSERVED } from './measures.ts';
-import type { Measurement, Operand, OtherRun, Reading, Readings, ReadingResult } from './types.ts';
-import { isOfOtherRun, measurementsIn } from './definitions.ts';
-import { otherRun } from './other-run.ts';
+import { MEASURES, MEASURES_NEEDING_OBSERVERS } from './measures.ts';
+import type {
+  Measurement,
+  ReadingOperand,
+  RerunOptions,
+  Reading,
+  Readings,
+  ReadingResult,
+} from './types.ts';
+import { needsRerun, measurementsIn } from './definitions.ts';
+import { runWithModeOrStrategy } from './other-run.ts';
 
 /**
  * Returns true if any of these metrics needs the simulation's observers, which the `measured`
  * option turns on.
  */
-export const isObserved = (readings: readonly Reading[]): boolean =>
+export const needsObservers = (readings: readonly Reading[]): boolean =>
   readings
     .flatMap(measurementsIn)
-    .some((measurement) => !isOfOtherRun(measurement) && OBSERVED.includes(measurement.measure));
+    .some(
+      (measurement) =>
+        !needsRerun(measurement) && MEASURES_NEEDING_OBSERVERS.includes(measurement.measure),
+    );
 
 /** Creates a simulation with only the observers that these metrics need. `end` overrides its duration. */
-export function simulationFor(run: Run, readings: readonly Reading[], end?: Micros): Simulation {
-  const measured = isObserved(readings);
+export function createSimulationForReadings(
+  run: Run,
+  readings: readonly Reading[],
+  end?: Micros,
+): Simulation {
+  const measured = needsObservers(readings);
   return createSimulation(run, { measured, chronicle: false, ...(end !== undefined && { end }) });
 }
 
@@ -29,11 +43,13 @@ export function simulationFor(run: Run, readings: readonly Reading[], end?: Micr
  * A function that reruns `simulation` up to its current time, in the mode or strategy that
  * `measurement` names.
  */
-export type OtherRuns = (measurement: Measurement, simulation: Simulation) => Simulation;
+export type RerunProvider = (measurement: Measurement, simulation: Simulation) => Simulation;
 
-const fromTheStart: OtherRuns = (measurement, simulation) => {
+const fromTheStart: RerunProvider = (measurement, simulation) => {
   const { strategy: _, mode: __, ...own } = measurement;
-  const other = simulationFor(otherRun(measurement, simulation), [own as Measurement]);
+  const other = createSimulationForReadings(runWithModeOrStrategy(measurement, simulation), [
+    own as Measurement,
+  ]);
   other.runUntil(simulation.now);
   return other;
 };
@@ -42,20 +58,20 @@ const fromTheStart: OtherRuns = (measurement, simulation) => {
  * Evaluates a metric without changing the simulation. Throws if the metric refers to a strategy that the scenario
  * lacks.
  */
-export function evaluate(
-  reading: Operand,
+export function evaluateReading(
+  reading: ReadingOperand,
   simulation: Simulation,
   under = fromTheStart,
 ): ReadingResult {
   if (typeof reading === 'number') return { value: reading, operations: [] };
   if (!('op' in reading)) {
-    const run = isOfOtherRun(reading) ? under(reading, simulation) : simulation;
+    const run = needsRerun(reading) ? under(reading, simulation) : simulation;
     // Return no value if the payments' stages cannot be read. A count of 0 would wrongly claim that
     // no payment is in that stage.
     if ('stage' in reading && isStageUnknown(run, reading)) return { value: null, operations: [] };
     return MEASURES[reading.measure](run, reading as never, simulation);
   }
-  const parts = reading.of.map((part) => evaluate(part, simulation, under));
+  const parts = reading.of.map((part) => evaluateReading(part, simulation, under));
   const values = parts.flatMap(({ value }) => value ?? []);
   const [first, ...others] = values;
   if (first === undefined || values.length < parts.length) return { value: null, operations: [] };
@@ -84,15 +100,16 @@ export function evaluate(
  * are cached, so metrics that ask for the same settings share a rerun. Use the function for a
  * single run, and call it at non-decreasing times.
  */
-export function sharedRuns(readings: readonly Reading[]): OtherRuns {
+export function createCachedRerunProvider(readings: readonly Reading[]): RerunProvider {
   const runs = new Map<string, Simulation>();
-  const keyOf = ({ strategy, mode }: OtherRun): string => JSON.stringify([strategy, mode]);
+  const keyOf = ({ strategy, mode }: RerunOptions): string => JSON.stringify([strategy, mode]);
   const measurements = readings.flatMap(measurementsIn);
   return (measurement, simulation) => {
     const key = keyOf(measurement);
     if (!runs.has(key)) {
       const sharing = measurements.filter((candidate) => keyOf(candidate) === key);
-      const neediest = sharing.find(({ measure }) => OBSERVED.includes(measure)) ?? measurement;
+      const neediest =
+        sharing.find(({ measure }) => MEASURES_NEEDING_OBSERVERS.includes(measure)) ?? measurement;
       runs.set(key, fromTheStart(neediest, simulation));
     }
     const other = runs.get(key)!;
@@ -101,15 +118,15 @@ export function sharedRuns(readings: readonly Reading[]): OtherRuns {
   };
 }
 
-export function valuesOf(
+export function evaluateReadings(
   readings: Readings,
   simulation: Simulation,
-  under = sharedRuns(Object.values(readings)),
+  under = createCachedRerunProvider(Object.values(readings)),
 ): Record<string, number | null> {
   return Object.fromEntries(
     Object.entries(readings).map(([name, reading]) => [
       name,
-      evaluate(reading, simulation, under).value,
+      evaluateReading(reading, simulation, under).value,
     ]),
   );
 }

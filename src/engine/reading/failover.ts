@@ -1,14 +1,14 @@
 /** The measures of a failover: recovery point, recovery time, split brain and replication lag. */
 import { isServed } from '../history/history.ts';
 import { longestOutageOf } from '../measure/outages.ts';
-import { lagOf } from '../measure/replication.ts';
+import { replicationLagOf } from '../measure/replication.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { runningReplicas } from './replica-view.ts';
-import { matches, selectOperations, timeOf } from './select.ts';
-import type { Filter, MeasureParameters, ReadingResult } from './types.ts';
+import { matchesNamePattern, selectOperations, timeOfMoment } from './select.ts';
+import type { OperationFilter, MeasureParameters, ReadingResult } from './types.ts';
 
 export const FAILOVER_MEASURES = {
-  recoveryPoint(run: Simulation, filter: Filter): ReadingResult {
+  recoveryPoint(run: Simulation, filter: OperationFilter): ReadingResult {
     const ids = new Set(run.measures().lostWrites.map(({ version }) => version));
     const lost = selectOperations(run, filter).filter(({ id }) => ids.has(id));
     const first = lost.reduce((at, { invokedAt }) => Math.min(at, invokedAt), Infinity);
@@ -16,7 +16,7 @@ export const FAILOVER_MEASURES = {
     return { value: Math.max(0, last - first) / 1000, operations: lost.map(({ id }) => id) };
   },
 
-  longestOutage(run: Simulation, filter: Filter): ReadingResult {
+  longestOutage(run: Simulation, filter: OperationFilter): ReadingResult {
     // Count a request that is still being retried after its deadline as failed.
     const requests = selectOperations(run, filter).map((record) =>
       record.outcome === null && run.now > record.deadline
@@ -26,11 +26,11 @@ export const FAILOVER_MEASURES = {
     const { duration, unanswered } = longestOutageOf(requests);
     // Report no value until a request that was sent since the fault has been answered, because an
     // outage may have begun without being visible yet.
-    const faultAt = Math.min(timeOf('partition', run), timeOf('crash', run));
+    const faultAt = Math.min(timeOfMoment('partition', run), timeOfMoment('crash', run));
     const isUntested =
       duration === 0 &&
       faultAt <= run.now &&
-      faultAt < timeOf(filter.to ?? Infinity, run) &&
+      faultAt < timeOfMoment(filter.to ?? Infinity, run) &&
       !requests.some((request) => request.invokedAt >= faultAt && isServed(request));
     const value = requests.length === 0 || isUntested ? null : duration / 1000;
     return { value, operations: unanswered.map(({ id }) => id) };
@@ -38,7 +38,7 @@ export const FAILOVER_MEASURES = {
 
   splitBrainTime(run: Simulation, { service }: MeasureParameters['splitBrainTime']): ReadingResult {
     const times = Object.entries(run.measures().splitBrains ?? {})
-      .filter(([id]) => matches(service, id))
+      .filter(([id]) => matchesNamePattern(service, id))
       .map(([, { past, since }]) => past + run.now - (since ?? run.now));
     return { value: Math.max(0, ...times) / 1000, operations: [] };
   },
@@ -50,7 +50,8 @@ export const FAILOVER_MEASURES = {
     const running = runningReplicas(run, service);
     const all = running.map(({ replica }) => replica);
     const lags = running.flatMap(
-      (entry) => (matches(host, entry.host) && lagOf(entry.replica, all, run)) || [],
+      (entry) =>
+        (matchesNamePattern(host, entry.host) && replicationLagOf(entry.replica, all, run)) || [],
     );
     const value = lags.length === 0 ? null : Math.max(...lags.map(({ time }) => time)) / 1000;
     return { value, operations: [] };

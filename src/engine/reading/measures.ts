@@ -6,38 +6,55 @@
  */
 
 import { sum } from 'd3-array';
-import { KINDS } from '../datatypes/index.ts';
-import { asOf } from '../history/as-of.ts';
+import { DATA_KINDS } from '../datatypes/index.ts';
+import { dataFreshAt } from '../history/as-of.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { isServed } from '../history/history.ts';
-import { onSurvivingBranch } from '../measure/branches.ts';
+import { replicasOnSurvivingBranch } from '../measure/branches.ts';
 import { nearestRankQuantile } from '../measure/latency.ts';
-import { stalenessOf } from '../measure/read-back.ts';
+import { stalenessByRead } from '../measure/read-back.ts';
 import type { Micros } from '../model.ts';
-import { isRegisterAt } from '../scenario/key-operations.ts';
-import { paymentAmountOf, reconcile, rupeesOf } from '../money/reconciliation.ts';
-import { convergedContent, booksIn } from '../money/balances.ts';
-import { invariantsOf } from '../run/invariants.ts';
-import { kindsAmong } from '../scenario/kinds.ts';
+import { isRegisterKey } from '../scenario/key-operations.ts';
+import { paymentAmountOf, reconcile, totalRupeesOf } from '../money/reconciliation.ts';
+import { convergedContent, accountBooksOf } from '../money/balances.ts';
+import { evaluateInvariants } from '../run/invariants.ts';
+import { createKindLookupFactory } from '../scenario/kinds.ts';
 import { flowStateOf } from '../money/flow-state.ts';
-import { moneyIn } from '../money/money.ts';
+import { moneyTotalsOf } from '../money/money.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { countBlocks } from './blocks.ts';
-import { debited } from './debits.ts';
+import { amountDebitedByClient } from './debits.ts';
 import { FAILOVER_MEASURES } from './failover.ts';
 import { partitionTime } from './minority.ts';
-import { changesByReplica, countOscillations, countVerdicts, decided } from './policy-verdicts.ts';
-import { displayedAt, runningReplicas, sidesNow } from './replica-view.ts';
+import {
+  policyChangesByReplica,
+  countOscillations,
+  countPolicyVerdicts,
+  deliberatePolicyChanges,
+} from './policy-verdicts.ts';
+import { displayedValueAt, runningReplicas, partitionSidesOfSimulation } from './replica-view.ts';
 import { READ_VALUE_MEASURES } from './read-values.ts';
-import { resultsOf } from './results.ts';
+import { requestResultsOf } from './results.ts';
 import type { RequestResult } from './results.ts';
-import { keysOf, latencyOf, matches, selectOperations, timeOf } from './select.ts';
-import type { DiscrepancyFilter, Filter, KeyFilter, Measure, Moment } from './types.ts';
+import {
+  selectKeysWithReplicas,
+  latencyOf,
+  matchesNamePattern,
+  selectOperations,
+  timeOfMoment,
+} from './select.ts';
+import type {
+  DiscrepancyFilter,
+  OperationFilter,
+  KeyFilter,
+  MeasureName,
+  Moment,
+} from './types.ts';
 import type { MeasureParameters, ReplicaFilter, ReadingResult } from './types.ts';
 
 type Operations = readonly OperationRecord[];
 
-const kindsOf = kindsAmong(KINDS);
+const kindsOf = createKindLookupFactory(DATA_KINDS);
 
 const result = (value: number | null, operations: Operations = []): ReadingResult => ({
   value,
@@ -52,15 +69,15 @@ function longest(all: Operations, timeOfOne: (record: OperationRecord) => Micros
 }
 
 function msSince(run: Simulation, since: Moment, time: Micros | null): number | null {
-  const start = timeOf(since, run);
+  const start = timeOfMoment(since, run);
   return time === null || start > run.now ? null : (time - start) / 1000;
 }
 
-const finished = (run: Simulation, filter: Filter): Operations =>
+const finished = (run: Simulation, filter: OperationFilter): Operations =>
   selectOperations(run, filter).filter(({ outcome }) => outcome !== null);
 
 /** Returns the stale register reads, and a function `by` that gives how out of date each one was. */
-function stale(run: Simulation, filter: Filter) {
+function stale(run: Simulation, filter: OperationFilter) {
   const { measurer } = run.requests;
   const reads = selectOperations(run, filter).filter(({ id }) => measurer.staleness(id));
   return { reads, by: ({ id }: OperationRecord): Micros => measurer.staleness(id)!.t };
@@ -72,24 +89,26 @@ function stale(run: Simulation, filter: Filter) {
  * checked.
  */
 const ifChecked =
-  (measure: (run: Simulation, filter: Filter) => ReadingResult) =>
-  (run: Simulation, filter: Filter) => {
+  (measure: (run: Simulation, filter: OperationFilter) => ReadingResult) =>
+  (run: Simulation, filter: OperationFilter) => {
     const all = selectOperations(run, filter);
     const isChecked = all.some(({ service, op }) =>
-      isRegisterAt(run.scenario.services[service]!, op.key),
+      isRegisterKey(run.scenario.services[service]!, op.key),
     );
     return isChecked || all.length === 0 ? measure(run, filter) : result(null);
   };
 
-const ageOf = (read: OperationRecord): Micros => read.invokedAt - (asOf(read) ?? NaN);
+const ageOf = (read: OperationRecord): Micros => read.invokedAt - (dataFreshAt(read) ?? NaN);
 
-const among = (run: Simulation, filter: Filter, ids: readonly number[]): Operations => {
+const among = (run: Simulation, filter: OperationFilter, ids: readonly number[]): Operations => {
   const wanted = new Set(ids);
   return selectOperations(run, filter).filter(({ id }) => wanted.has(id));
 };
 
 function lostWrites(run: Simulation, filter: MeasureParameters['lostWrites']): Operations {
-  const lost = run.requests.lostWrites.filter(({ cause }) => matches(filter.cause, cause));
+  const lost = run.requests.lostWrites.filter(({ cause }) =>
+    matchesNamePattern(filter.cause, cause),
+  );
   return among(
     run,
     filter,
@@ -98,12 +117,12 @@ function lostWrites(run: Simulation, filter: MeasureParameters['lostWrites']): O
 }
 
 function withResult(run: Simulation, all: Operations, wanted: RequestResult): Operations {
-  const { resultOf } = resultsOf(run);
+  const { resultOf } = requestResultsOf(run);
   return all.filter((record) => resultOf(record) === wanted);
 }
 
 const contents = (run: Simulation, filter: ReplicaFilter) =>
-  keysOf(run, filter).flatMap(({ service, key, replicas }) =>
+  selectKeysWithReplicas(run, filter).flatMap(({ service, key, replicas }) =>
     replicas.map(({ slot }) => {
       const held = run.held(slot, key);
       return { data: held?.data, shown: held && run.show(service, key, held) };
@@ -114,11 +133,11 @@ const contents = (run: Simulation, filter: ReplicaFilter) =>
  * Returns the value that each selected key would converge to. Returns null if no key is selected,
  * or if any key has no running replica.
  */
-export function storedAt(run: Simulation, filter: ReplicaFilter) {
-  const keys = keysOf(run, filter);
+export function convergedValuesOf(run: Simulation, filter: ReplicaFilter) {
+  const keys = selectKeysWithReplicas(run, filter);
   if (keys.length === 0 || keys.some(({ replicas }) => replicas.length === 0)) return null;
   return keys.map(({ service, key, replicas }) => {
-    const versions = onSurvivingBranch(replicas).flatMap(({ protocol, state }) =>
+    const versions = replicasOnSurvivingBranch(replicas).flatMap(({ protocol, state }) =>
       protocol.versions(state!).filter((version) => version.key === key),
     );
     const kind = kindsOf(run.scenario.services[service]!)(key);
@@ -134,7 +153,7 @@ export function storedAt(run: Simulation, filter: ReplicaFilter) {
  * Maps each kind of discrepancy that a metric can filter on to the kind of conflict that
  * reconciliation reports.
  */
-export const CONFLICTS = {
+export const CONFLICT_KIND_BY_DISCREPANCY = {
   overdraft: 'below-zero',
   lost: 'forgotten',
   declined: 'declined',
@@ -144,27 +163,30 @@ export const CONFLICTS = {
 } as const;
 
 const accounts = (run: Simulation, { service, key }: KeyFilter) =>
-  booksIn(run).filter((book) => matches(service, book.homeService) && matches(key, book.key));
+  accountBooksOf(run).filter(
+    (book) => matchesNamePattern(service, book.homeService) && matchesNamePattern(key, book.key),
+  );
 
-export function discrepancies(
+export function findDiscrepancies(
   run: Simulation,
   { kind, above = -Infinity, ...keys }: DiscrepancyFilter,
 ) {
   const found = reconcile(run, accounts(run, keys)).conflicts.filter(
-    (conflict) => (!kind || conflict.kind === CONFLICTS[kind]) && conflict.rupees > above,
+    (conflict) =>
+      (!kind || conflict.kind === CONFLICT_KIND_BY_DISCREPANCY[kind]) && conflict.rupees > above,
   );
   return { found, operations: found.flatMap(({ payments }) => payments.map(({ id }) => id)) };
 }
 
-function posted(run: Simulation, filter: Filter): Operations {
-  const taken = booksIn(run).flatMap(({ postings }) =>
+function posted(run: Simulation, filter: OperationFilter): Operations {
+  const taken = accountBooksOf(run).flatMap(({ postings }) =>
     [...postings].flatMap(([id, { status }]) => (status === 'taken' ? [id] : [])),
   );
   return among(run, filter, taken);
 }
 
 /** The measures that work only if the simulation was created with the `measured` option. */
-export const OBSERVED: readonly Measure[] = [
+export const MEASURES_NEEDING_OBSERVERS: readonly MeasureName[] = [
   'violations',
   'staleReads',
   'staleness',
@@ -188,7 +210,7 @@ export const OBSERVED: readonly Measure[] = [
  * if the metric asks about another mode or configuration.
  */
 export const MEASURES: {
-  readonly [M in Measure]: (
+  readonly [M in MeasureName]: (
     run: Simulation,
     given: MeasureParameters[M],
     own: Simulation,
@@ -224,7 +246,7 @@ export const MEASURES: {
   },
   age: (run, filter) =>
     longest(
-      finished(run, filter).filter((record) => asOf(record) !== undefined),
+      finished(run, filter).filter((record) => dataFreshAt(record) !== undefined),
       ageOf,
     ),
 
@@ -236,10 +258,10 @@ export const MEASURES: {
   ageViolations(run, filter) {
     // A reply's stated age bounds only how long ago a newer write was confirmed, so reads that merely lack a
     // concurrent payment do not count.
-    const behind = stalenessOf(run.history);
+    const behind = stalenessByRead(run.history);
     const isOlder = (read: OperationRecord): boolean => {
       const { k = 0, t = 0 } = behind.get(read.id) ?? {};
-      const isChecked = isRegisterAt(run.scenario.services[read.service]!, read.op.key);
+      const isChecked = isRegisterKey(run.scenario.services[read.service]!, read.op.key);
       return isChecked && k > 0 && t > ageOf(read);
     };
     return counted(selectOperations(run, filter).filter(isOlder));
@@ -288,14 +310,14 @@ export const MEASURES: {
     return longest(last?.outcome ? [last] : [], latencyOf);
   },
 
-  displayed: (run, at) => result(displayedAt(run, at, at.host)?.data ?? null),
+  displayed: (run, at) => result(displayedValueAt(run, at, at.host)?.data ?? null),
   missedWrites(run, { service, key, host }) {
-    const shown = displayedAt(run, { service, key }, host);
+    const shown = displayedValueAt(run, { service, key }, host);
     const writes = selectOperations(run, { service, key, operation: 'write' });
     if (!shown) return result(null);
     return counted(writes.slice(writes.findIndex(({ id }) => id === shown.id) + 1));
   },
-  debited: (run, account) => result(debited(run, account)),
+  debited: (run, account) => result(amountDebitedByClient(run, account)),
   readable(run, { service, key }) {
     const running = runningReplicas(run, service);
     const statuses = running.length > 0 ? run.readStatuses(service, key) : [];
@@ -304,7 +326,9 @@ export const MEASURES: {
   blocks: (run, { service, forked }) => result(countBlocks(run, service, forked)),
   largestSide(run, { service }) {
     const running = runningReplicas(run, service).map(({ host }) => host);
-    const sides = sidesNow(run).map(({ hosts }) => hosts.filter((id) => running.includes(id)));
+    const sides = partitionSidesOfSimulation(run).map(({ hosts }) =>
+      hosts.filter((id) => running.includes(id)),
+    );
     return result(Math.max(...sides.map(({ length }) => length)));
   },
 
@@ -329,10 +353,10 @@ export const MEASURES: {
     });
   },
   prepared(run, filter) {
-    const money = moneyIn(run);
+    const money = moneyTotalsOf(run);
     if (!money) return result(null);
     const votes = ({ id }: OperationRecord): number =>
-      money.posted(id).ready.filter((bank) => matches(filter.participant, bank)).length;
+      money.posted(id).ready.filter((bank) => matchesNamePattern(filter.participant, bank)).length;
     const inDoubt = selectOperations(run, filter).filter(votes);
     return result(sum(inDoubt.map(votes)), inDoubt);
   },
@@ -352,7 +376,7 @@ export const MEASURES: {
   },
 
   stored(run, filter) {
-    const keys = storedAt(run, filter);
+    const keys = convergedValuesOf(run, filter);
     return result(keys && sum(keys.map(({ value }) => value)));
   },
   siblings(run, filter) {
@@ -381,42 +405,54 @@ export const MEASURES: {
   },
   waiting(run, { service }) {
     if (service === undefined) return result(run.congestion.waiting);
-    const isSelected = run.scenario.clients.map((client) => matches(service, client.service));
+    const isSelected = run.scenario.clients.map((client) =>
+      matchesNamePattern(service, client.service),
+    );
     return result(run.requests.queued.filter(({ client }) => isSelected[client]).length);
   },
   discrepancies(run, filter) {
-    const { found, operations } = discrepancies(run, filter);
+    const { found, operations } = findDiscrepancies(run, filter);
     return { value: found.length, operations };
   },
   discrepancyAmount(run, filter) {
-    const { found, operations } = discrepancies(run, filter);
-    return { value: rupeesOf(found), operations };
+    const { found, operations } = findDiscrepancies(run, filter);
+    return { value: totalRupeesOf(found), operations };
   },
   covered: (run, filter) => result(reconcile(run, accounts(run, filter)).covered),
   postingDelay(run, filter) {
-    const { found, operations } = discrepancies(run, { ...filter, kind: 'late' });
+    const { found, operations } = findDiscrepancies(run, { ...filter, kind: 'late' });
     const delays = found.map(({ paidAt, payments }) => (paidAt! - payments[0]!.at) / 1000);
     return {
       value: found.length === 0 ? null : delays.reduce((a, b) => Math.max(a, b)),
       operations,
     };
   },
-  moneyCreated: (run) => result(moneyIn(run)?.made ?? null),
-  moneyInTransit: (run) => result(moneyIn(run)?.onTheWay ?? null),
+  moneyCreated: (run) => result(moneyTotalsOf(run)?.made ?? null),
+  moneyInTransit: (run) => result(moneyTotalsOf(run)?.onTheWay ?? null),
   cancelledCreditSpent(run) {
-    const money = moneyIn(run);
+    const money = moneyTotalsOf(run);
     return result(money && sum(money.spentCredits.map(({ rupees }) => rupees)));
   },
   breaches(run, { invariant }) {
-    const found = invariantsOf(run, run.measures(), null).find(({ name }) => name === invariant);
+    const found = evaluateInvariants(run, run.measures(), null).find(
+      ({ name }) => name === invariant,
+    );
     return result(found?.breaches ?? null);
   },
 
   policyChanges: (run, filter) =>
-    result(sum(changesByReplica(run, filter).map(({ changes }) => decided(changes).length))),
+    result(
+      sum(
+        policyChangesByReplica(run, filter).map(
+          ({ changes }) => deliberatePolicyChanges(changes).length,
+        ),
+      ),
+    ),
   policyOscillations: (run, filter) =>
-    result(sum(changesByReplica(run, filter).map(({ changes }) => countOscillations(changes)))),
-  policyVerdicts: (companion, given, own) => result(countVerdicts(own, companion, given)),
+    result(
+      sum(policyChangesByReplica(run, filter).map(({ changes }) => countOscillations(changes))),
+    ),
+  policyVerdicts: (companion, given, own) => result(countPolicyVerdicts(own, companion, given)),
 
   convergenceTime: (run, { since }) => result(msSince(run, since, run.measures().convergedAt)),
   partitionTime: (run) => result(partitionTime(run) / 1000),

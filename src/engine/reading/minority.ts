@@ -1,7 +1,7 @@
 /** Finds when hosts were on a minority side of a partition. */
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
-import { sidesOf } from '../scenario/sides.ts';
+import { partitionSidesOf } from '../scenario/sides.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
 import { isMajority } from '../quorum.ts';
@@ -22,14 +22,16 @@ function spansOf({ played: run, scenario, now }: Simulation): readonly MinorityP
         if (kind === 'cut') cut.add(fibre);
         else cut.delete(fibre);
       }
-      const sides = sidesOf(scenario, [...cut]);
+      const sides = partitionSidesOf(scenario, [...cut]);
       const small = sides.filter(({ hosts }) => !isMajority(hosts.length, scenario.hosts.length));
       return { from: at, hosts: new Set(small.flatMap(({ hosts }) => hosts)) };
     });
 }
 
 /** Returns a test of whether an operation's host was on a minority side when the operation was invoked. */
-export function minorityIn(simulation: Simulation): (operation: OperationRecord) => boolean {
+export function createMinorityRequestTest(
+  simulation: Simulation,
+): (operation: OperationRecord) => boolean {
   const spans = spansOf(simulation);
   return ({ service, replica, invokedAt }) => {
     const host = simulation.scenario.services[service]!.hosts[replica]!;

@@ -7,7 +7,7 @@ import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { hasPolicy } from '../scenario/references/policies.ts';
 import type { PolicyChange, Simulation } from '../simulation/simulation.ts';
-import { matches } from './select.ts';
+import { matchesNamePattern } from './select.ts';
 import type { MeasureParameters, PolicyFilter } from './types.ts';
 
 /**
@@ -26,11 +26,15 @@ const OSCILLATING_WITHIN = 10 * SECOND;
  * Returns the policy changes of each selected replica, with the replica's service and its index in
  * that service.
  */
-export function changesByReplica(run: Simulation, filter: PolicyFilter) {
+export function policyChangesByReplica(run: Simulation, filter: PolicyFilter) {
   const { services, hosts } = run.scenario;
   return run.replicas.flatMap(({ slot, host, service: index, id: replica }) => {
     const service = Object.keys(services)[index]!;
-    if (!matches(filter.service, service) || !matches(filter.host, hosts[host]!.id)) return [];
+    if (
+      !matchesNamePattern(filter.service, service) ||
+      !matchesNamePattern(filter.host, hosts[host]!.id)
+    )
+      return [];
     return [
       { service, replica, changes: run.policyChanges.filter((change) => change.slot === slot) },
     ];
@@ -38,11 +42,12 @@ export function changesByReplica(run: Simulation, filter: PolicyFilter) {
 }
 
 /** Keeps only the rule changes that the policy chose. Drops those caused by a crash or mode switch (`seen` is null). */
-export const decided = (changes: readonly PolicyChange[]): readonly PolicyChange[] =>
-  changes.filter(({ seen }) => seen !== null);
+export const deliberatePolicyChanges = (
+  changes: readonly PolicyChange[],
+): readonly PolicyChange[] => changes.filter(({ seen }) => seen !== null);
 
 export const countOscillations = (changes: readonly PolicyChange[]): number =>
-  decided(changes).filter(
+  deliberatePolicyChanges(changes).filter(
     ({ time }, index, all) => time - (all[index - 2]?.time ?? -Infinity) < OSCILLATING_WITHIN,
   ).length;
 
@@ -68,14 +73,14 @@ function outagesOf(failures: readonly Micros[]): { from: Micros; to: Micros }[] 
   return outages;
 }
 
-export function countVerdicts(
+export function countPolicyVerdicts(
   run: Simulation,
   companion: Simulation,
   { verdict, ...filter }: MeasureParameters['policyVerdicts'],
 ): number | null {
   if (!Object.values(run.scenario.services).some(hasPolicy)) return null;
   let count = 0;
-  for (const { service, replica, changes } of changesByReplica(run, filter)) {
+  for (const { service, replica, changes } of policyChangesByReplica(run, filter)) {
     const without = failuresAt(companion, service, replica);
     const own = outagesOf(failuresAt(run, service, replica));
     // The times at which requests fail both with and without the policy.

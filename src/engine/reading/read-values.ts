@@ -3,11 +3,11 @@ import type { OperationRecord } from '../history/history.ts';
 import { nearestRankQuantile } from '../measure/latency.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { selectOperations } from './select.ts';
-import type { Filter, MeasureParameters, ReadingResult } from './types.ts';
+import type { OperationFilter, MeasureParameters, ReadingResult } from './types.ts';
 
 const valueOf = ({ seen }: OperationRecord): number => seen!.data!;
 
-const readsOf = (run: Simulation, filter: Filter): OperationRecord[] =>
+const readsOf = (run: Simulation, filter: OperationFilter): OperationRecord[] =>
   selectOperations(run, filter).filter(
     ({ op, outcome, seen }) =>
       op.f === 'read' && outcome === 'ok' && typeof seen?.data === 'number',
@@ -19,7 +19,7 @@ const readsOf = (run: Simulation, filter: Filter): OperationRecord[] =>
  */
 const largest =
   (size: (read: OperationRecord, since: OperationRecord) => number) =>
-  (run: Simulation, filter: Filter): ReadingResult => {
+  (run: Simulation, filter: OperationFilter): ReadingResult => {
     const firsts = new Map<string, OperationRecord>();
     let found: ReadingResult = { value: 0, operations: [] };
     for (const read of readsOf(run, filter)) {

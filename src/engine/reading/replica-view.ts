@@ -1,5 +1,5 @@
 import type { Value } from '../model.ts';
-import { sidesOf } from '../scenario/sides.ts';
+import { partitionSidesOf } from '../scenario/sides.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { ScenarioFocus } from '../scenario/types.ts';
 
@@ -14,7 +14,7 @@ export function runningReplicas({ scenario: { services }, replicas }: Simulation
  * Returns the value that the map shows for a host. Returns null if the host is down, or if the key
  * is a notice board (`board`) and the host would refuse to read it.
  */
-export function displayedAt(
+export function displayedValueAt(
   run: Simulation,
   { service, key }: ScenarioFocus,
   host: string,
@@ -26,7 +26,7 @@ export function displayedAt(
   return isDark ? null : (run.held(slot, key) ?? null);
 }
 
-export function sidesNow({ scenario, cuts }: Simulation) {
+export function partitionSidesOfSimulation({ scenario, cuts }: Simulation) {
   const cut = scenario.fibres.filter((_, index) => cuts[index]! >= 0).map(({ id }) => id);
-  return sidesOf(scenario, cut);
+  return partitionSidesOf(scenario, cut);
 }

@@ -4,7 +4,7 @@
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import type { NamedReading, Operand, Reading, Readings } from './types.ts';
+import type { NamedReading, ReadingOperand, Reading, Readings } from './types.ts';
 
 const NO_RESULTS = {
   waiting: 0,
@@ -44,7 +44,7 @@ const cachedResults = new WeakMap<
  * Returns functions that classify and count requests by result. They are valid until the simulation
  * advances.
  */
-export function resultsOf(simulation: Simulation) {
+export function requestResultsOf(simulation: Simulation) {
   const moment = `${simulation.now} ${simulation.events}`;
   if (cachedResults.get(simulation)?.moment !== moment)
     cachedResults.set(simulation, { moment, results: resultsNow(simulation) });
@@ -104,7 +104,7 @@ const OF_MEASURE: Partial<Record<string, readonly Counted[]>> = {
   lostWrites: ['lost', 'atRisk'],
 };
 
-function partOf(reading: Operand, result: Counted): Operand {
+function partOf(reading: ReadingOperand, result: Counted): ReadingOperand {
   if (typeof reading === 'number' || !resultsCountedBy(reading).includes(result)) return 0;
   if ('op' in reading)
     return { op: 'plus', of: reading.of.map((operand) => partOf(operand, result)) };

@@ -1,30 +1,30 @@
 import * as v from 'valibot';
-import { unknown } from '../validation/checks.ts';
+import { unknownReference } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 import {
-  id,
-  integer,
-  key,
+  idSchema,
+  integerInRange,
+  keySchema,
   listSchema,
-  micros,
-  number,
+  microsInRange,
+  numberInRange,
   shortTextSchema,
-  word,
+  identifierSchema,
 } from '../validation/fields.ts';
-import type { Entries } from '../validation/fields.ts';
+import type { SchemaEntries } from '../validation/fields.ts';
 import { LIMITS } from '../validation/limits.ts';
-import { isFields } from '../validation/spelling.ts';
-import type { Why } from '../model.ts';
-import { mode } from '../scenario/schema.ts';
+import { isRecordObject } from '../validation/spelling.ts';
+import type { OutcomeReason } from '../model.ts';
+import { modeSchema } from '../scenario/schema.ts';
 import type { Scenario } from '../scenario/types.ts';
-import { matches } from './select.ts';
+import { matchesNamePattern } from './select.ts';
 import { READING_UNITS, COUNTED_INVARIANTS, OPERATION_MEASURES, POLICY_VERDICTS } from './types.ts';
-import type { Measure, OtherRun, MeasureParameters, Reading, Readings } from './types.ts';
+import type { MeasureName, RerunOptions, MeasureParameters, Reading, Readings } from './types.ts';
 
 /** The maximum number of measurements that one metric may combine, for example in a sum. */
-export const MEASURES_MAX = 32;
+export const MAX_MEASUREMENTS_PER_READING = 32;
 
-const REASONS: readonly Why[] = [
+const REASONS: readonly OutcomeReason[] = [
   'no-leader',
   'stepped-down',
   'no-quorum',
@@ -45,23 +45,23 @@ const REASONS: readonly Why[] = [
 ];
 
 const optional = v.exactOptional;
-const time = micros(0, LIMITS.duration);
+const time = microsInRange(0, LIMITS.duration);
 const moment = v.union([v.picklist(['partition', 'heal', 'crash']), time], 'time');
-const amount = integer(-LIMITS.money, LIMITS.money);
-export const names = optional(
+const amount = integerInRange(-LIMITS.money, LIMITS.money);
+export const namePatternsSchema = optional(
   v.lazy((data) =>
     Array.isArray(data) ? listSchema(shortTextSchema, LIMITS.clients, 1) : shortTextSchema,
   ),
 );
 
-const keys = { service: names, key: names };
-const replicas = { ...keys, host: names };
-const calls = optional(listSchema(word, LIMITS.settings, 1));
-export const filter = {
+const keys = { service: namePatternsSchema, key: namePatternsSchema };
+const replicas = { ...keys, host: namePatternsSchema };
+const calls = optional(listSchema(identifierSchema, LIMITS.settings, 1));
+export const filterFieldSchemas = {
   ...replicas,
-  site: names,
-  client: names,
-  payee: names,
+  site: namePatternsSchema,
+  client: namePatternsSchema,
+  payee: namePatternsSchema,
   operation: optional(v.picklist(['read', 'write'])),
   change: optional(v.picklist(['pay', 'add', 'act'])),
   manual: optional(v.boolean()),
@@ -72,7 +72,7 @@ export const filter = {
   last: optional(time),
   within: optional(time),
   above: optional(amount),
-  stage: names,
+  stage: namePatternsSchema,
   calls,
   applied: calls,
   notApplied: calls,
@@ -85,8 +85,8 @@ const kind = optional(
   v.picklist(['overdraft', 'lost', 'declined', 'unposted', 'unacknowledged', 'late']),
 );
 
-const oneKey = { service: word, key };
-const policyHosts = { service: names, host: names };
+const oneKey = { service: identifierSchema, key: keySchema };
+const policyHosts = { service: namePatternsSchema, host: namePatternsSchema };
 const discrepancy = { ...keys, kind, above: optional(amount) };
 const CAUSES = ['concurrent-lww', 'skew', 'mode-switch', 'crash', 'rollback'] as const;
 
@@ -94,17 +94,16 @@ const CAUSES = ['concurrent-lww', 'skew', 'mode-switch', 'crash', 'rollback'] as
  * The schema of each measure's parameters. Its type ensures that omitting a measure or a field does
  * not compile.
  */
-const PARAMETER_SCHEMAS: { readonly [M in Measure]: Entries<MeasureParameters[M]> } = {
-  ...(Object.fromEntries(OPERATION_MEASURES.map((measure) => [measure, filter])) as Record<
-    (typeof OPERATION_MEASURES)[number],
-    typeof filter
-  >),
-  latency: { ...filter, percentile: number(0, 100) },
-  valueAge: { ...filter, percentile: number(0, 100) },
-  lostWrites: { ...filter, cause: optional(v.picklist(CAUSES)) },
-  erased: { ...filter, cause: optional(v.picklist(CAUSES)) },
-  prepared: { ...filter, participant: names },
-  completionTime: { ...filter, since: optional(moment) },
+const PARAMETER_SCHEMAS: { readonly [M in MeasureName]: SchemaEntries<MeasureParameters[M]> } = {
+  ...(Object.fromEntries(
+    OPERATION_MEASURES.map((measure) => [measure, filterFieldSchemas]),
+  ) as Record<(typeof OPERATION_MEASURES)[number], typeof filterFieldSchemas>),
+  latency: { ...filterFieldSchemas, percentile: numberInRange(0, 100) },
+  valueAge: { ...filterFieldSchemas, percentile: numberInRange(0, 100) },
+  lostWrites: { ...filterFieldSchemas, cause: optional(v.picklist(CAUSES)) },
+  erased: { ...filterFieldSchemas, cause: optional(v.picklist(CAUSES)) },
+  prepared: { ...filterFieldSchemas, participant: namePatternsSchema },
+  completionTime: { ...filterFieldSchemas, since: optional(moment) },
   stored: replicas,
   siblings: replicas,
   replicas: {
@@ -112,22 +111,26 @@ const PARAMETER_SCHEMAS: { readonly [M in Measure]: Entries<MeasureParameters[M]
     holding: optional(v.union([amount, listSchema(shortTextSchema, LIMITS.keys)])),
     containing: optional(listSchema(shortTextSchema, LIMITS.keys, 1)),
   },
-  lostMerges: { service: word },
-  splitBrainTime: { service: optional(word) },
-  replicationLag: { service: word, host: names },
-  blocks: { service: word, forked: optional(v.boolean()) },
-  largestSide: { service: word },
+  lostMerges: { service: identifierSchema },
+  splitBrainTime: { service: optional(identifierSchema) },
+  replicationLag: { service: identifierSchema, host: namePatternsSchema },
+  blocks: { service: identifierSchema, forked: optional(v.boolean()) },
+  largestSide: { service: identifierSchema },
   readable: oneKey,
-  displayed: { ...oneKey, host: id },
-  missedWrites: { ...oneKey, host: id },
-  debited: { ...oneKey, client: id },
+  displayed: { ...oneKey, host: idSchema },
+  missedWrites: { ...oneKey, host: idSchema },
+  debited: { ...oneKey, client: idSchema },
   discrepancies: discrepancy,
   discrepancyAmount: discrepancy,
   covered: keys,
   postingDelay: keys,
   policyChanges: policyHosts,
   policyOscillations: policyHosts,
-  policyVerdicts: { ...policyHosts, verdict: v.picklist(POLICY_VERDICTS), strategy: word },
+  policyVerdicts: {
+    ...policyHosts,
+    verdict: v.picklist(POLICY_VERDICTS),
+    strategy: identifierSchema,
+  },
   moneyCreated: {},
   moneyInTransit: {},
   cancelledCreditSpent: {},
@@ -139,7 +142,10 @@ const PARAMETER_SCHEMAS: { readonly [M in Measure]: Entries<MeasureParameters[M]
 };
 
 function readingWith(more: v.ObjectEntries) {
-  const otherRun: Entries<OtherRun> = { strategy: optional(word), mode: optional(mode) };
+  const otherRun: SchemaEntries<RerunOptions> = {
+    strategy: optional(identifierSchema),
+    mode: optional(modeSchema),
+  };
   const measurement = v.variant(
     'measure',
     Object.entries(PARAMETER_SCHEMAS).map(([measure, entries]) =>
@@ -157,26 +163,28 @@ function readingWith(more: v.ObjectEntries) {
     ['plus', 'minus', 'times', 'min', 'max', 'ratio'].map((op) =>
       v.strictObject({
         op: v.literal(op),
-        of: parts(op === 'ratio' ? 2 : MEASURES_MAX),
-        ...(op === 'times' && { priceOf: optional(word) }),
+        of: parts(op === 'ratio' ? 2 : MAX_MEASUREMENTS_PER_READING),
+        ...(op === 'times' && { priceOf: optional(identifierSchema) }),
         ...more,
       }),
     ) as v.VariantOptions<'op'>,
   );
-  return v.lazy((data) => (isFields(data) && 'op' in data ? operation : measurement));
+  return v.lazy((data) => (isRecordObject(data) && 'op' in data ? operation : measurement));
 }
 
 const part: v.GenericSchema = readingWith({});
-export const namedReading = readingWith({
+export const namedReadingSchema = readingWith({
   unit: v.picklist(READING_UNITS),
-  price: optional(number(0, LIMITS.money)),
+  price: optional(numberInRange(0, LIMITS.money)),
 }) as v.GenericSchema as v.GenericSchema<unknown, Readings[string]>;
 
 /**
  * Returns the ids in these scenarios that are valid for each of a metric's filter fields, such as
  * `service` or `key`.
  */
-export function idsIn(scenarios: readonly Scenario[]): ReadonlyMap<string, readonly string[]> {
+export function validIdsByFilterField(
+  scenarios: readonly Scenario[],
+): ReadonlyMap<string, readonly string[]> {
   const all = (of: (scenario: Scenario) => string[]) => [...new Set(scenarios.flatMap(of))];
   const service = all(({ services }) => Object.keys(services));
   const ofKeys = all(({ services }) =>
@@ -197,18 +205,18 @@ export function idsIn(scenarios: readonly Scenario[]): ReadonlyMap<string, reado
 }
 
 /** Rejects a metric that filters on an unknown name, since a typo would otherwise silently give 0. */
-export function checkNames(
+export function checkFilterNames(
   fields: Reading | object,
-  ids: ReturnType<typeof idsIn>,
+  ids: ReturnType<typeof validIdsByFilterField>,
   path: string,
 ): ValidationFailure | null {
   for (const [field, value] of Object.entries(fields)) {
     const known = ids.get(field);
     for (const [index, item] of [value as string].flat().entries()) {
-      if (known && !known.some((id) => matches(item, id)))
-        return unknown(field, item, `${path}.${field}`);
+      if (known && !known.some((id) => matchesNamePattern(item, id)))
+        return unknownReference(field, item, `${path}.${field}`);
       const inner =
-        field === 'of' && checkNames(item as unknown as Reading, ids, `${path}.of.${index}`);
+        field === 'of' && checkFilterNames(item as unknown as Reading, ids, `${path}.of.${index}`);
       if (inner) return inner;
     }
   }

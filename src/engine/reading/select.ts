@@ -1,11 +1,11 @@
 import { max, min } from 'd3-array';
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
-import { paymentAmountOf, wasOffline } from '../money/reconciliation.ts';
+import { paymentAmountOf, wasApprovedOffline } from '../money/reconciliation.ts';
 import { flowStateOf, payeeOf } from '../money/flow-state.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { minorityIn } from './minority.ts';
-import type { Filter, Moment, Names, ReplicaFilter } from './types.ts';
+import { createMinorityRequestTest } from './minority.ts';
+import type { OperationFilter, Moment, NamePatterns, ReplicaFilter } from './types.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
 
 const fits = (name: string, id: string): boolean =>
@@ -15,7 +15,10 @@ const fits = (name: string, id: string): boolean =>
  * Returns true if `id` matches one of `names`, where a trailing `*` matches any suffix. If `names`
  * is undefined, every id matches.
  */
-export const matches = (names: Names | undefined, id: string | undefined): boolean =>
+export const matchesNamePattern = (
+  names: NamePatterns | undefined,
+  id: string | undefined,
+): boolean =>
   names === undefined ||
   (id !== undefined &&
     (typeof names === 'string' ? fits(names, id) : names.some((name) => fits(name, id))));
@@ -26,7 +29,7 @@ const INTERVENTIONS = { partition: ['cut', 'block'], heal: ['heal', 'unblock'], 
  * Converts a time that may be symbolic, such as `partition`, to microseconds. Returns Infinity if
  * the run has no such event.
  */
-export function timeOf(moment: Moment, { scenario, played: run, now }: Simulation): Micros {
+export function timeOfMoment(moment: Moment, { scenario, played: run, now }: Simulation): Micros {
   if (typeof moment === 'number') return moment;
   const timesOf = (of: typeof moment) =>
     playedInterventions(scenario, run)
@@ -39,14 +42,19 @@ export function timeOf(moment: Moment, { scenario, played: run, now }: Simulatio
 }
 
 /** Builds a predicate that tests a multi-step payment's stage and calls against `filter`. */
-function flowTest(simulation: Simulation, filter: Filter): (record: OperationRecord) => boolean {
+function flowTest(
+  simulation: Simulation,
+  filter: OperationFilter,
+): (record: OperationRecord) => boolean {
   const { stage, applied = [], notApplied = [], duplicated } = filter;
   if (!(stage ?? filter.applied ?? filter.notApplied ?? duplicated)) return () => true;
   const { stageOf, effectOf } = flowStateOf(simulation);
   return (record) =>
-    matches(stage, stageOf(record) ?? undefined) &&
+    matchesNamePattern(stage, stageOf(record) ?? undefined) &&
     applied.every((call) => effectOf(record, call)?.effect === 'done') &&
-    notApplied.every((call) => matches(WITHOUT_EFFECT, effectOf(record, call)?.effect)) &&
+    notApplied.every((call) =>
+      matchesNamePattern(WITHOUT_EFFECT, effectOf(record, call)?.effect),
+    ) &&
     (duplicated?.some((call) => effectOf(record, call)?.repeats) ?? true);
 }
 
@@ -55,11 +63,14 @@ function flowTest(simulation: Simulation, filter: Filter): (record: OperationRec
  * service is down. Only those replicas store the stage, so it cannot be read until a replica
  * restarts.
  */
-export function isStageUnknown({ scenario, replicas }: Simulation, filter: Filter): boolean {
+export function isStageUnknown(
+  { scenario, replicas }: Simulation,
+  filter: OperationFilter,
+): boolean {
   if (filter.stage === undefined) return false;
   return Object.entries(scenario.services).some(
     ([id, { keys = {} }], index) =>
-      matches(filter.service, id) &&
+      matchesNamePattern(filter.service, id) &&
       Object.values(keys).some(({ kind }) => kind === 'flow') &&
       !replicas.some(({ service, state }) => service === index && state),
   );
@@ -71,28 +82,31 @@ const WITHOUT_EFFECT = ['none', 'refused', 'undone'];
  * Returns the operations that match `filter` in invocation order, including those that have not
  * finished.
  */
-export function selectOperations(simulation: Simulation, filter: Filter): OperationRecord[] {
+export function selectOperations(
+  simulation: Simulation,
+  filter: OperationFilter,
+): OperationRecord[] {
   const { scenario, flows } = simulation;
   const { operation, outcome, reason, within, above, calls, offline, minority } = filter;
   const from = Math.max(
-    timeOf(filter.from ?? 0, simulation),
+    timeOfMoment(filter.from ?? 0, simulation),
     simulation.now - (filter.last ?? Infinity),
   );
-  const to = timeOf(filter.to ?? Infinity, simulation);
+  const to = timeOfMoment(filter.to ?? Infinity, simulation);
   const fitsFlow = flowTest(simulation, filter);
   const succeeded = ({ id }: OperationRecord, call: string): boolean =>
     flows?.way(id).some(({ act, answer }) => act === call && answer?.yes) ?? false;
-  const isCutOff = minority === undefined ? null : minorityIn(simulation);
+  const isCutOff = minority === undefined ? null : createMinorityRequestTest(simulation);
   return simulation.history.filter(
     (record) =>
       record.invokedAt >= from &&
       record.invokedAt < to &&
-      matches(filter.service, record.service) &&
-      matches(filter.key, record.op.key) &&
-      matches(filter.host, scenario.services[record.service]!.hosts[record.replica]) &&
-      matches(filter.site, scenario.sites[record.place]!.id) &&
-      matches(filter.client, scenario.clients[record.client]!.id) &&
-      matches(filter.payee, payeeOf(record)) &&
+      matchesNamePattern(filter.service, record.service) &&
+      matchesNamePattern(filter.key, record.op.key) &&
+      matchesNamePattern(filter.host, scenario.services[record.service]!.hosts[record.replica]) &&
+      matchesNamePattern(filter.site, scenario.sites[record.place]!.id) &&
+      matchesNamePattern(filter.client, scenario.clients[record.client]!.id) &&
+      matchesNamePattern(filter.payee, payeeOf(record)) &&
       (!operation || (record.op.f === 'read') === (operation === 'read')) &&
       (!filter.change || (record.op.f === 'update' && record.op.change.kind === filter.change)) &&
       (filter.manual === undefined || record.byHand === filter.manual) &&
@@ -103,7 +117,7 @@ export function selectOperations(simulation: Simulation, filter: Filter): Operat
       (within === undefined || (record.outcome !== null && latencyOf(record) <= within)) &&
       (above === undefined || paymentAmountOf(record) > above) &&
       (!calls || calls.every((call) => succeeded(record, call))) &&
-      (offline === undefined || wasOffline(record) === offline) &&
+      (offline === undefined || wasApprovedOffline(record) === offline) &&
       fitsFlow(record) &&
       (!isCutOff || isCutOff(record) === minority),
   );
@@ -112,17 +126,17 @@ export function selectOperations(simulation: Simulation, filter: Filter): Operat
 export const latencyOf = (record: OperationRecord): Micros => record.finishedAt - record.invokedAt;
 
 /** Lists the keys that match `filter`, each with the matching replicas that are up and responsible for it. */
-export function keysOf({ scenario, replicas }: Simulation, filter: ReplicaFilter) {
+export function selectKeysWithReplicas({ scenario, replicas }: Simulation, filter: ReplicaFilter) {
   return Object.entries(scenario.services).flatMap(([service, { initial }], index) => {
-    if (!matches(filter.service, service)) return [];
+    if (!matchesNamePattern(filter.service, service)) return [];
     const up = replicas.filter(
       (replica) =>
         replica.service === index &&
         replica.state &&
-        matches(filter.host, scenario.hosts[replica.host]!.id),
+        matchesNamePattern(filter.host, scenario.hosts[replica.host]!.id),
     );
     return Object.keys(initial)
-      .filter((key) => matches(filter.key, key))
+      .filter((key) => matchesNamePattern(filter.key, key))
       .map((key) => ({
         service,
         key,

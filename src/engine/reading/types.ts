@@ -1,10 +1,10 @@
 /** A `Reading` defines a metric of a run, as plain JSON. docs/system-fields.md describes each measure and filter. */
 import type { LostWrite } from '../measure/measures.ts';
-import type { Micros, OperationId, Outcome, Why } from '../model.ts';
+import type { Micros, OperationId, Outcome, OutcomeReason } from '../model.ts';
 import type { ScenarioFocus, Mode } from '../scenario/types.ts';
 
 /** One id, or a list of alternative ids. A trailing `*` matches all ids with that prefix. */
-export type Names = string | readonly string[];
+export type NamePatterns = string | readonly string[];
 
 /**
  * A time in microseconds, or a symbolic time: the run's first cut (`partition`), its last repair
@@ -13,25 +13,25 @@ export type Names = string | readonly string[];
 export type Moment = Micros | 'partition' | 'heal' | 'crash';
 
 export interface KeyFilter {
-  readonly service?: Names;
-  readonly key?: Names;
+  readonly service?: NamePatterns;
+  readonly key?: NamePatterns;
 }
 
 export interface ReplicaFilter extends KeyFilter {
-  readonly host?: Names;
+  readonly host?: NamePatterns;
 }
 
 /** Selects the operations that match every field. */
-export interface Filter extends ReplicaFilter {
-  readonly site?: Names;
-  readonly client?: Names;
-  readonly payee?: Names;
+export interface OperationFilter extends ReplicaFilter {
+  readonly site?: NamePatterns;
+  readonly client?: NamePatterns;
+  readonly payee?: NamePatterns;
   readonly operation?: 'read' | 'write';
   readonly change?: 'pay' | 'add' | 'act';
   /** Matches operations invoked by the user or a script, rather than by a generated workload. */
   readonly manual?: boolean;
   readonly outcome?: Outcome;
-  readonly reason?: Why;
+  readonly reason?: OutcomeReason;
   /** Matches operations invoked at `from` or later, and before `to`. */
   readonly from?: Moment;
   readonly to?: Moment;
@@ -42,7 +42,7 @@ export interface Filter extends ReplicaFilter {
   /** Matches payments of more than this amount. */
   readonly above?: number;
   /** Matches multi-step payments that are currently in one of these stages. */
-  readonly stage?: Names;
+  readonly stage?: NamePatterns;
   /** Matches multi-step payments in which all these named calls succeeded. */
   readonly calls?: readonly string[];
   /** Matches multi-step payments in which all these named calls took effect and were not undone. */
@@ -59,7 +59,7 @@ export interface Filter extends ReplicaFilter {
   readonly retried?: boolean;
 }
 
-/** The metrics whose only parameter is a `Filter` that selects operations. */
+/** The metrics whose only parameter is a `OperationFilter` that selects operations. */
 export const OPERATION_MEASURES = [
   'requests',
   'ok',
@@ -103,22 +103,25 @@ export interface DiscrepancyFilter extends KeyFilter {
 export type PolicyFilter = Pick<ReplicaFilter, 'service' | 'host'>;
 export const POLICY_VERDICTS = ['needless', 'late', 'blind'] as const;
 
-export interface MeasureParameters extends Record<(typeof OPERATION_MEASURES)[number], Filter> {
-  latency: Filter & { readonly percentile: number };
-  valueAge: Filter & { readonly percentile: number };
-  lostWrites: Filter & { readonly cause?: LostWrite['cause'] };
+export interface MeasureParameters extends Record<
+  (typeof OPERATION_MEASURES)[number],
+  OperationFilter
+> {
+  latency: OperationFilter & { readonly percentile: number };
+  valueAge: OperationFilter & { readonly percentile: number };
+  lostWrites: OperationFilter & { readonly cause?: LostWrite['cause'] };
   erased: MeasureParameters['lostWrites'];
   lostMerges: { readonly service: string };
   splitBrainTime: { readonly service?: string };
-  replicationLag: { readonly service: string; readonly host?: Names };
+  replicationLag: { readonly service: string; readonly host?: NamePatterns };
   blocks: { readonly service: string; readonly forked?: boolean };
   largestSide: { readonly service: string };
   readable: ScenarioFocus;
   displayed: ScenarioFocus & { readonly host: string };
   missedWrites: ScenarioFocus & { readonly host: string };
   debited: ScenarioFocus & { readonly client: string };
-  prepared: Filter & { readonly participant?: Names };
-  completionTime: Filter & { readonly since?: Moment };
+  prepared: OperationFilter & { readonly participant?: NamePatterns };
+  completionTime: OperationFilter & { readonly since?: Moment };
   stored: ReplicaFilter;
   siblings: ReplicaFilter;
   replicas: ReplicaFilter & {
@@ -140,7 +143,7 @@ export interface MeasureParameters extends Record<(typeof OPERATION_MEASURES)[nu
     readonly strategy: string;
   };
   partitionTime: unknown;
-  waiting: Pick<Filter, 'service'>;
+  waiting: Pick<OperationFilter, 'service'>;
   moneyCreated: unknown;
   moneyInTransit: unknown;
   cancelledCreditSpent: unknown;
@@ -149,35 +152,35 @@ export interface MeasureParameters extends Record<(typeof OPERATION_MEASURES)[nu
   elapsed: { readonly since: Moment };
 }
 
-export type Measure = keyof MeasureParameters;
+export type MeasureName = keyof MeasureParameters;
 
 /**
  * Options for measuring a metric on a rerun with another mode or strategy, but the same seed and
  * interventions.
  */
-export interface OtherRun {
+export interface RerunOptions {
   readonly strategy?: string;
   readonly mode?: Mode;
 }
 
 export type Measurement = {
-  [M in Measure]: { readonly measure: M } & OtherRun & MeasureParameters[M];
-}[Measure];
+  [M in MeasureName]: { readonly measure: M } & RerunOptions & MeasureParameters[M];
+}[MeasureName];
 
 export type Reading =
   | Measurement
   | {
       readonly op: 'plus' | 'minus' | 'times' | 'min' | 'max';
-      readonly of: readonly Operand[];
+      readonly of: readonly ReadingOperand[];
       /**
        * The name of the metric that defines the price, for a `times` operation whose last operand
        * is a price. If the user edits that metric's price, the operand changes too.
        */
       readonly priceOf?: string;
     }
-  | { readonly op: 'ratio'; readonly of: readonly [Operand, Operand] };
+  | { readonly op: 'ratio'; readonly of: readonly [ReadingOperand, ReadingOperand] };
 
-export type Operand = Reading | number;
+export type ReadingOperand = Reading | number;
 
 export const READING_UNITS = ['count', 'share', 'ms', 'rupees', 'metres'] as const;
 

@@ -1,21 +1,21 @@
 /** Decides whether a run still guarantees an invariant under its consistency modes and settings. */
 import { undoesCredit } from '../datatypes/flow/table.ts';
-import { KINDS } from '../datatypes/index.ts';
+import { DATA_KINDS } from '../datatypes/index.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
-import { branchOf } from '../measure/branches.ts';
+import { branchRankOf } from '../measure/branches.ts';
 import type { InvariantName } from '../measure/invariants.ts';
 import type { Micros } from '../model.ts';
 import { activeRules } from '../protocol/policy/config.ts';
-import { valueAt } from '../scenario/assign.ts';
+import { valueAtPath } from '../scenario/assign.ts';
 import { protocolSetup } from '../scenario/protocol-setup.ts';
 import { builtIn } from './built-in.ts';
 import { fullEngineParts } from '../simulation/parts.ts';
-import { protocolNamed } from '../simulation/plain-parts.ts';
+import { getProtocolRecord } from '../simulation/plain-parts.ts';
 import { modeAt, modeOf, resolveService, modePreset } from '../scenario/presets.ts';
 import { isSameRunPart } from '../scenario/same.ts';
-import { writtenScenario } from './resolve.ts';
+import { scenarioAsSaved } from './resolve.ts';
 import { strategyOf } from '../scenario/strategies.ts';
-import { STRATEGY } from '../scenario/strategy-path.ts';
+import { STRATEGY_SETTING_PATH } from '../scenario/strategy-path.ts';
 import type {
   ScenarioInvariant,
   KeySettings,
@@ -52,12 +52,15 @@ function modesOfService({ run, scenario, now }: RunSoFar, service: string): read
 function isInForce(played: RunSoFar, written: Scenario, strategy: string): boolean {
   const { run, scenario } = played;
   const { mode: _, ...modeless } = run;
-  const alone = writtenScenario({ ...modeless, settings: [{ path: STRATEGY, value: strategy }] });
+  const alone = scenarioAsSaved({
+    ...modeless,
+    settings: [{ path: STRATEGY_SETTING_PATH, value: strategy }],
+  });
   const meant = alone.ok ? alone.value : written;
   const paths = written.strategies![strategy]!.map(({ path }) => path);
-  const set = writtenScenario(run);
+  const set = scenarioAsSaved(run);
   const isUnchanged = (path: string): boolean =>
-    set.ok && isSameRunPart(valueAt(set.value, path), valueAt(meant, path));
+    set.ok && isSameRunPart(valueAtPath(set.value, path), valueAtPath(meant, path));
   const keepsMode = (id: string): boolean =>
     !paths.includes(`services.${id}.mode`) ||
     modesOfService(played, id).every((mode) => mode === meant.services[id]!.mode);
@@ -67,7 +70,7 @@ function isInForce(played: RunSoFar, written: Scenario, strategy: string): boole
 const merges = ({ join = 'last-writer' }: KeySettings): boolean => join !== 'last-writer';
 const isBounded = (keys: KeySettings): boolean =>
   merges(keys) && (keys.kind === 'shares' || keys.limit === 'share');
-const isIsolated = ({ kind, flow = KINDS[kind].flow }: KeySettings): boolean =>
+const isIsolated = ({ kind, flow = DATA_KINDS[kind].flow }: KeySettings): boolean =>
   !flow || !undoesCredit(flow);
 
 const losesProperty = (
@@ -81,7 +84,7 @@ const losesProperty = (
 
 function readsAlone(scenario: Scenario, id: string, mode: Mode): boolean {
   const service = resolveService(id, { ...scenario.services[id]!, mode });
-  const record = protocolNamed(fullEngineParts, service.protocol);
+  const record = getProtocolRecord(fullEngineParts, service.protocol);
   return record.readsAlone?.(protocolSetup(service, scenario)) === true;
 }
 
@@ -132,25 +135,31 @@ const SURVIVE_ROLLBACK: ReadonlySet<InvariantName> = new Set([
  * Returns true if a forced failover (by the user, the scenario's timeline or a policy) has forked
  * any Raft replica's log.
  */
-export const wasTakenOver = ({ replicas = [] }: Pick<RunSoFar, 'replicas'>): boolean =>
-  replicas.some((replica) => replica.protocol.wanted && branchOf(replica) > 0);
+export const hasForcedFailover = ({ replicas = [] }: Pick<RunSoFar, 'replicas'>): boolean =>
+  replicas.some((replica) => replica.protocol.wanted && branchRankOf(replica) > 0);
 
 /**
  * Returns true if the run so far still guarantees the invariant. That requires a mode or strategy
  * that the invariant lists in `guaranteedIn`, and no change of settings that undermines it.
  */
-export function isPromised({ name, guaranteedIn }: ScenarioInvariant, played: RunSoFar): boolean {
+export function isInvariantGuaranteed(
+  { name, guaranteedIn }: ScenarioInvariant,
+  played: RunSoFar,
+): boolean {
   const { run, scenario } = played;
   const written = typeof run.scenario === 'string' ? builtIn(run.scenario)! : run.scenario;
   const ids = Object.keys(scenario.services);
   const strategy = String(strategyOf(run));
-  const isVoid = !SURVIVE_ROLLBACK.has(name) && wasTakenOver(played);
+  const isVoid = !SURVIVE_ROLLBACK.has(name) && hasForcedFailover(played);
   // A forced failover voids the guarantee if the user triggered it, but not if the scenario scripted it.
   if (isVoid && run.interventions.some(({ kind, at }) => kind === 'takeover' && at <= played.now))
     return false;
   const byStrategy = strategyOf(run) !== null && guaranteedIn.includes(strategy);
   if (byStrategy && isInForce(played, written, strategy)) {
-    const chosen = writtenScenario({ ...run, settings: [{ path: STRATEGY, value: strategy }] });
+    const chosen = scenarioAsSaved({
+      ...run,
+      settings: [{ path: STRATEGY_SETTING_PATH, value: strategy }],
+    });
     if (chosen.ok && !ids.some((id) => isUndermined(name, chosen.value, played, id))) return true;
   }
   const changed = ids.flatMap((id) => {

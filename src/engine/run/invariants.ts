@@ -1,15 +1,15 @@
 import { undoesCredit } from '../datatypes/flow/table.ts';
-import { KINDS } from '../datatypes/index.ts';
-import { breaches } from '../measure/invariants.ts';
+import { DATA_KINDS } from '../datatypes/index.ts';
+import { countInvariantBreaches } from '../measure/invariants.ts';
 import type { InvariantName } from '../measure/invariants.ts';
 import type { Measures } from '../measure/measures.ts';
 import { countOlderThanStated } from '../measure/read-back.ts';
-import type { Audit } from '../money/audit.ts';
+import type { BalanceAudit } from '../money/audit.ts';
 import { convergenceStatusOf } from '../analysis/run-report.ts';
-import { missingIn } from '../money/missing.ts';
-import { isPromised, wasTakenOver } from './guarantees.ts';
+import { countMissingCrdtUpdates } from '../money/missing.ts';
+import { isInvariantGuaranteed, hasForcedFailover } from './guarantees.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { kindsOf } from '../scenario/built-in-kinds.ts';
+import { dataKindLookupFor } from '../scenario/built-in-kinds.ts';
 
 export interface InvariantResult {
   readonly name: InvariantName;
@@ -28,17 +28,17 @@ function registersBelowZero({ history, scenario }: Simulation): number {
       name: kind,
       join,
       storedResult: recordedOutcome,
-    } = kindsOf(scenario.services[service]!)(op.key);
-    if (!join && !recordedOutcome && kind !== KINDS.board.name) lowest.set(name, value);
+    } = dataKindLookupFor(scenario.services[service]!)(op.key);
+    if (!join && !recordedOutcome && kind !== DATA_KINDS.board.name) lowest.set(name, value);
   }
   return [...lowest.values()].reduce((sum, value) => sum - value, 0);
 }
 
 /** Evaluates the scenario's invariants. With an `audit`, also checks for lost money and negative bank balances. */
-export function invariantsOf(
+export function evaluateInvariants(
   simulation: Simulation,
   measures: Measures,
-  audit: Audit | null,
+  audit: BalanceAudit | null,
 ): readonly InvariantResult[] {
   const { invariants: listed = [], services } = simulation.scenario;
   const { due } = convergenceStatusOf(simulation, measures, simulation.now);
@@ -46,27 +46,29 @@ export function invariantsOf(
   // twice.
   const belowZero = (measures.belowZero ?? audit?.belowZero ?? 0) + registersBelowZero(simulation);
   const count = (name: InvariantName): number =>
-    breaches(
+    countInvariantBreaches(
       name,
       { ...measures, belowZero },
       due,
-      () => missingIn(simulation),
+      () => countMissingCrdtUpdates(simulation),
       () => countOlderThanStated(simulation.history),
       () => audit?.money()?.made ?? 0,
     );
   const own = listed.map((invariant) => ({
     name: invariant.name,
-    promised: isPromised(invariant, simulation),
+    promised: isInvariantGuaranteed(invariant, simulation),
     breaches: count(invariant.name),
   }));
   if (!audit) return own;
   const hasSaga = Object.values(services).some(({ keys = {} }) =>
-    Object.values(keys).some(({ kind, flow = KINDS[kind].flow }) => flow && undoesCredit(flow)),
+    Object.values(keys).some(
+      ({ kind, flow = DATA_KINDS[kind].flow }) => flow && undoesCredit(flow),
+    ),
   );
   const ofBanks: readonly InvariantResult[] = [
     {
       name: 'money-conserved',
-      promised: !wasTakenOver(simulation),
+      promised: !hasForcedFailover(simulation),
       breaches: count('money-conserved'),
     },
     { name: 'not-below-zero', promised: !hasSaga, breaches: audit.belowZero },

@@ -2,10 +2,10 @@
  * Wrappers of engine functions for the public library. Inside the app, these functions receive only
  * data that has already been migrated and normalised, but the library's callers may pass raw data.
  */
-import { migratedRun } from '../migrations/index.ts';
+import { migrateRun } from '../migrations/index.ts';
 import * as strict from '../scenario/schema.ts';
 import type { Parsed } from '../validation/problem.ts';
-import { respelledRun, respelledScenario } from './respell.ts';
+import { normalizeRunSpelling, respelledScenario } from './respell.ts';
 import type { Run } from '../scenario/types.ts';
 import type { SimulationOptions } from '../simulation/options.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -25,7 +25,7 @@ const lenient =
  * with current or old field names.
  */
 export const parseScenario = lenient(strict.parseScenario, respelledScenario);
-export const parseRun = lenient(strict.parseRun, (data) => respelledRun(migratedRun(data)));
+export const parseRun = lenient(strict.parseRun, (data) => normalizeRunSpelling(migrateRun(data)));
 
 /**
  * Creates a simulation at time 0. Throws if the run is invalid, so validate it first with `parseRun` and
@@ -34,7 +34,7 @@ export const parseRun = lenient(strict.parseRun, (data) => respelledRun(migrated
 export function createSimulation(run: Run, options?: SimulationOptions): Simulation {
   // Throw if the run has an old field name. The field would otherwise be ignored, and the results
   // would silently differ.
-  migratedRun(run, ({ writtenPath, from, to }) => {
+  migrateRun(run, ({ writtenPath, from, to }) => {
     throw new Error(`${writtenPath}: ${from} is now called ${to}. parseRun renames it.`);
   });
   return create(run, options);

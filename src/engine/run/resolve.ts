@@ -1,28 +1,46 @@
 /** Builds and validates a run's scenario: applies the run's strategy, then its mode, then its settings. */
-import { passed, refused } from '../validation/problem.ts';
+import { validationSuccess, validationFailure } from '../validation/problem.ts';
 import type { Parsed } from '../validation/problem.ts';
-import { microsOf } from '../validation/time-text.ts';
+import { parseMicros } from '../validation/time-text.ts';
 import { PROTOCOLS } from '../protocol/index.ts';
 import type { ProtocolSettings } from '../protocol/index.ts';
-import { withUpstreamDefaults, ownNumbers } from '../scenario/as-shipped.ts';
-import type { OwnNumber } from '../scenario/as-shipped.ts';
-import { assign, valueAt } from '../scenario/assign.ts';
+import { withUpstreamDefaults, overriddenUpstreamDefaults } from '../scenario/as-shipped.ts';
+import type { OverriddenUpstreamDefault } from '../scenario/as-shipped.ts';
+import { assignAtPath, valueAtPath } from '../scenario/assign.ts';
 import { crowdService, expandCrowd } from '../scenario/crowd.ts';
 import { expandPayees } from '../scenario/payees.ts';
 import { builtIn } from './built-in.ts';
 import { applyMode, deepCopy, withMode } from '../simulation/plain.ts';
-import { AS_SHIPPED, HEDGED_REQUESTS, isAsShipped, modePreset } from '../scenario/presets.ts';
+import {
+  AS_SHIPPED_SETTING_PATH,
+  HEDGED_REQUESTS_SETTING_PATH,
+  usesUpstreamDefaults,
+  modePreset,
+} from '../scenario/presets.ts';
 import { checkRunReferences } from '../scenario/references/check.ts';
-import { parseChosen } from '../scenario/schema.ts';
-import { dropStrandedMoves, settingsOfStrategy } from '../scenario/strategies.ts';
-import { STRATEGY } from '../scenario/strategy-path.ts';
-import { TRAFFIC, TRAFFIC_CROWDS, isTrafficName, trafficOf } from '../scenario/traffic.ts';
+import { parseScenarioIgnoringStrategies } from '../scenario/schema.ts';
+import { dropMovesToOtherServices, settingsOfStrategy } from '../scenario/strategies.ts';
+import { STRATEGY_SETTING_PATH } from '../scenario/strategy-path.ts';
+import {
+  TRAFFIC_SETTING_PATH,
+  TRAFFIC_CROWDS,
+  isTrafficLevel,
+  trafficLevelOf,
+} from '../scenario/traffic.ts';
 import type { Crowd, Run, Scenario, Setting, ServiceSettings } from '../scenario/types.ts';
-import { PROTOCOL, applyProtocol, protocolSourceOf } from '../scenario/custom-protocol.ts';
+import {
+  PROTOCOL_SETTING_PATH,
+  applyCustomProtocol,
+  protocolSourceOf,
+} from '../scenario/custom-protocol.ts';
 import { applyLayout } from '../scenario/layout/apply.ts';
-import { isUsualLayout, replicaLayoutOf } from '../scenario/layout/counts.ts';
-import { FIRST_LEADER, REPLICAS, replicasSettingOf } from '../scenario/layout/maps.ts';
-import { settingsOnLayout } from '../scenario/layout/settings.ts';
+import { isDefaultLayout, replicaLayoutOf } from '../scenario/layout/counts.ts';
+import {
+  FIRST_LEADER_SETTING_PATH,
+  REPLICAS_SETTING_PATH,
+  replicasSettingOf,
+} from '../scenario/layout/maps.ts';
+import { settingValuesForLayout } from '../scenario/layout/settings.ts';
 import { applyHedgedRequests } from '../scenario/hedged-requests.ts';
 import { applyFirstLeader } from '../scenario/first-leader.ts';
 
@@ -31,14 +49,14 @@ import { applyFirstLeader } from '../scenario/first-leader.ts';
  * disabled timeline entries.
  */
 export function resolveScenario(run: Run): Parsed<Scenario> {
-  const scenario = writtenScenario(run);
+  const scenario = scenarioAsSaved(run);
   if (!scenario.ok) return scenario;
   const timeline = scenario.value.timeline.filter(({ off }) => !off);
   const services = Object.fromEntries(
     Object.entries(scenario.value.services).map(([id, service]) => [id, withModeSettings(service)]),
   );
   const expanded = expandPayees(expandCrowd({ ...scenario.value, services, timeline }));
-  return checkRunReferences(run, expanded) ?? passed(expanded);
+  return checkRunReferences(run, expanded) ?? validationSuccess(expanded);
 }
 
 /**
@@ -55,17 +73,17 @@ function withModeSettings(service: ServiceSettings): ServiceSettings {
  * Returns the run's scenario as it would be saved to a file: with its disabled timeline entries,
  * and without generated background clients.
  */
-export function writtenScenario(run: Run): Parsed<Scenario> {
-  const explicit = scenarioWithSettings(run, isAsShipped(run));
-  return explicit.ok && isAsShipped(run)
-    ? parseChosen(withUpstreamDefaults(explicit.value))
+export function scenarioAsSaved(run: Run): Parsed<Scenario> {
+  const explicit = scenarioWithSettings(run, usesUpstreamDefaults(run));
+  return explicit.ok && usesUpstreamDefaults(run)
+    ? parseScenarioIgnoringStrategies(withUpstreamDefaults(explicit.value))
     : explicit;
 }
 
 /** Lists the run's explicit settings that take precedence over real databases' defaults (the `asShipped` option). */
-export function asShippedExceptions(run: Run): readonly OwnNumber[] {
+export function settingsOverridingUpstreamDefaults(run: Run): readonly OverriddenUpstreamDefault[] {
   const explicit = scenarioWithSettings(run, true);
-  return explicit.ok ? ownNumbers(explicit.value) : [];
+  return explicit.ok ? overriddenUpstreamDefaults(explicit.value) : [];
 }
 
 /**
@@ -87,32 +105,41 @@ function scenarioWithSettings(run: Run, bare: boolean): Parsed<Scenario> {
     applyReplicas(draft, run) ?? applyTraffic(draft, run) ?? applyFirstLeader(draft, run);
   if (failure) return failure;
   applyHedgedRequests(draft, run);
-  const values = settingsOnLayout(draft, run);
+  const values = settingValuesForLayout(draft, run);
   for (const { path, value } of strategy.value) {
-    const problem = assign(draft, path, value);
+    const problem = assignAtPath(draft, path, value);
     if (problem) return problem;
   }
-  applyProtocol(draft, protocolSourceOf(run));
+  applyCustomProtocol(draft, protocolSourceOf(run));
   applyMode(draft, run.mode);
   for (const [at, value] of values.entries()) {
     const { path } = run.settings[at]!;
-    if (value === null || [STRATEGY, TRAFFIC, PROTOCOL, REPLICAS, FIRST_LEADER].includes(path))
+    if (
+      value === null ||
+      [
+        STRATEGY_SETTING_PATH,
+        TRAFFIC_SETTING_PATH,
+        PROTOCOL_SETTING_PATH,
+        REPLICAS_SETTING_PATH,
+        FIRST_LEADER_SETTING_PATH,
+      ].includes(path)
+    )
       continue;
     const problem =
-      path === AS_SHIPPED || path === HEDGED_REQUESTS
+      path === AS_SHIPPED_SETTING_PATH || path === HEDGED_REQUESTS_SETTING_PATH
         ? notYesOrNo(path, value)
-        : assign(draft, path, value);
+        : assignAtPath(draft, path, value);
     if (problem) return problem;
   }
-  dropStrandedMoves(base.value, draft);
-  return parseChosen(draft);
+  dropMovesToOtherServices(base.value, draft);
+  return parseScenarioIgnoringStrategies(draft);
 }
 
-function applyReplicas(draft: Scenario, run: Run): ReturnType<typeof refused> | null {
+function applyReplicas(draft: Scenario, run: Run): ReturnType<typeof validationFailure> | null {
   if (replicasSettingOf(run) === undefined) return null;
   const layout = replicaLayoutOf(run);
   if (!layout.ok) return layout;
-  if (!isUsualLayout(layout.value)) applyLayout(draft, layout.value);
+  if (!isDefaultLayout(layout.value)) applyLayout(draft, layout.value);
   return null;
 }
 
@@ -120,14 +147,17 @@ function applyReplicas(draft: Scenario, run: Run): ReturnType<typeof refused> | 
  * Applies the run's level of traffic to `draft`, if the run sets one. The scenario must have a
  * `crowd` (its background clients), which supplies the defaults.
  */
-function applyTraffic(draft: Scenario, run: Run): ReturnType<typeof refused> | null {
-  const level = trafficOf(run);
+function applyTraffic(draft: Scenario, run: Run): ReturnType<typeof validationFailure> | null {
+  const level = trafficLevelOf(run);
   if (level === undefined) return null;
-  if (!isTrafficName(level)) {
+  if (!isTrafficLevel(level)) {
     const received = JSON.stringify(level);
-    return refused('wrong-type', TRAFFIC, { expected: '("light" | "round" | "heavy")', received });
+    return validationFailure('wrong-type', TRAFFIC_SETTING_PATH, {
+      expected: '("light" | "round" | "heavy")',
+      received,
+    });
   }
-  if (!draft.crowd) return refused('missing', 'crowd');
+  if (!draft.crowd) return validationFailure('missing', 'crowd');
   const crowd: Crowd = { ...draft.crowd, ...(deepCopy(TRAFFIC_CROWDS[level]) as Partial<Crowd>) };
   const service = crowdService(draft, crowd);
   const key = draft.clients.find(
@@ -138,19 +168,22 @@ function applyTraffic(draft: Scenario, run: Run): ReturnType<typeof refused> | n
   return null;
 }
 
-const notYesOrNo = (path: string, value: unknown): ReturnType<typeof refused> | null =>
+const notYesOrNo = (path: string, value: unknown): ReturnType<typeof validationFailure> | null =>
   typeof value === 'boolean'
     ? null
-    : refused('wrong-type', path, { expected: 'boolean', received: JSON.stringify(value) });
+    : validationFailure('wrong-type', path, {
+        expected: 'boolean',
+        received: JSON.stringify(value),
+      });
 /** Converts time settings such as "250 ms" to microseconds. */
-export function withPlainTimes(run: Run): Run {
-  const asMicros = ({ value }: Setting) => (typeof value === 'string' ? microsOf(value) : null);
+export function withTimeSettingsInMicros(run: Run): Run {
+  const asMicros = ({ value }: Setting) => (typeof value === 'string' ? parseMicros(value) : null);
   if (run.settings.every((setting) => asMicros(setting) === null)) return run;
-  const written = writtenScenario(run);
+  const written = scenarioAsSaved(run);
   if (!written.ok) return run;
   const settings = run.settings.map((setting) => {
     const micros = asMicros(setting);
-    const isTime = micros !== null && typeof valueAt(written.value, setting.path) === 'number';
+    const isTime = micros !== null && typeof valueAtPath(written.value, setting.path) === 'number';
     return isTime ? { ...setting, value: micros } : setting;
   });
   return { ...run, settings };
@@ -160,9 +193,9 @@ export function withPlainTimes(run: Run): Run {
  * Returns the index of the entry in `run.settings` that makes the scenario invalid, or null if the
  * scenario is valid.
  */
-export function unfitSetting(run: Run): number | null {
+export function indexOfInvalidSetting(run: Run): number | null {
   const fits = (count: number): boolean =>
-    writtenScenario({ ...run, settings: run.settings.slice(0, count) }).ok;
+    scenarioAsSaved({ ...run, settings: run.settings.slice(0, count) }).ok;
   if (fits(run.settings.length)) return null;
   return run.settings.map((_, position) => position).findLast(fits) ?? null;
 }
@@ -170,9 +203,9 @@ export function unfitSetting(run: Run): number | null {
 function baseOf(run: Run): Parsed<Scenario> {
   if (typeof run.scenario !== 'string') {
     const { system: _, ...scenario } = run.scenario;
-    return passed(scenario);
+    return validationSuccess(scenario);
   }
   const scenario = builtIn(run.scenario);
-  if (scenario !== undefined) return passed(scenario);
-  return refused('unknown-reference', 'scenario', { what: 'scenario', id: run.scenario });
+  if (scenario !== undefined) return validationSuccess(scenario);
+  return validationFailure('unknown-reference', 'scenario', { what: 'scenario', id: run.scenario });
 }

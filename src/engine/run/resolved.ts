@@ -1,4 +1,4 @@
-import { NoTrace } from '../kernel/no-trace.ts';
+import { NoopTrace } from '../kernel/no-trace.ts';
 import type { Run } from '../scenario/types.ts';
 import { createSimulation } from './create.ts';
 
@@ -7,9 +7,9 @@ import { createSimulation } from './create.ts';
  * be symbolic (`meant`), such as "crash the leader", so the run is simulated until all of them have
  * been resolved.
  */
-export function resolvedRun(run: Run): Run {
+export function runWithResolvedInterventions(run: Run): Run {
   if (!run.interventions.some(({ meant }) => meant)) return run;
-  const simulation = createSimulation(run, { measured: false, trace: new NoTrace() });
+  const simulation = createSimulation(run, { measured: false, trace: new NoopTrace() });
   const isResolved = () =>
     simulation.played.interventions.length - simulation.resolution.transfers.length ===
     run.interventions.length;

@@ -1,27 +1,27 @@
 /** Normalizes the spelling of hand-typed scenarios and runs, since validators accept only the canonical form. */
 import * as v from 'valibot';
-import { KINDS } from '../datatypes/index.ts';
-import type { Kind } from '../datatypes/record.ts';
-import { migratedScenario } from '../migrations/index.ts';
+import { DATA_KINDS } from '../datatypes/index.ts';
+import type { DataKind } from '../datatypes/record.ts';
+import { migrateScenario } from '../migrations/index.ts';
 import { LIMITS } from '../validation/limits.ts';
 import {
-  isFields,
-  isOverlong,
+  isRecordObject,
+  hasTooManyItems,
   mapFields,
-  matcher,
-  respelled,
-  respelledAt,
-  fieldsIn,
+  createLenientMatcher,
+  normalizeSpelling,
+  normalizeSpellingAtPath,
+  asRecordObject,
 } from '../validation/spelling.ts';
 import type { UnknownFields } from '../validation/spelling.ts';
-import { SERVICE_MODES } from '../protocol/modes.ts';
+import { ALL_MODES } from '../protocol/modes.ts';
 import { builtIn, builtInScenarios } from './built-in.ts';
-import { withDefaults } from '../scenario/defaults.ts';
-import { AS_SHIPPED, HEDGED_REQUESTS } from '../scenario/presets.ts';
-import { TRAFFIC } from '../scenario/traffic.ts';
+import { withScenarioDefaults } from '../scenario/defaults.ts';
+import { AS_SHIPPED_SETTING_PATH, HEDGED_REQUESTS_SETTING_PATH } from '../scenario/presets.ts';
+import { TRAFFIC_SETTING_PATH } from '../scenario/traffic.ts';
 import { runSchema, scenarioSchema } from '../scenario/schema.ts';
-import { STRATEGY } from '../scenario/strategy-path.ts';
-import { REPLICAS } from '../scenario/layout/maps.ts';
+import { STRATEGY_SETTING_PATH } from '../scenario/strategy-path.ts';
+import { REPLICAS_SETTING_PATH } from '../scenario/layout/maps.ts';
 
 /** Maps a field name to a function that corrects the spelling of a hand-typed id in that field. */
 type References = ReadonlyMap<string, (text: string) => string | undefined>;
@@ -31,30 +31,30 @@ const idsOf = (list: unknown): string[] =>
     ? list.flatMap((item) => (typeof item?.id === 'string' ? [item.id] : []))
     : [];
 
-const namesIn = (value: unknown): string[] => Object.keys(fieldsIn(value));
+const namesIn = (value: unknown): string[] => Object.keys(asRecordObject(value));
 
 function referencesOf(scenario: UnknownFields): References {
-  const services = Object.values(fieldsIn(scenario['services']));
+  const services = Object.values(asRecordObject(scenario['services']));
   const flows = services
-    .flatMap((service) => Object.values(fieldsIn(fieldsIn(service)['keys'])))
-    .map((group) => fieldsIn(fieldsIn(group)['flow']));
+    .flatMap((service) => Object.values(asRecordObject(asRecordObject(service)['keys'])))
+    .map((group) => asRecordObject(asRecordObject(group)['flow']));
   const declared: readonly (readonly [fields: readonly string[], names: readonly string[]])[] = [
     [['site', 'a', 'b', 'from', 'to'], idsOf(scenario['sites'])],
     [['fibres'], idsOf(scenario['fibres'])],
     [['host', 'hosts', 'members', 'silent', 'pairs', 'between'], idsOf(scenario['hosts'])],
     [['client'], idsOf(scenario['clients'])],
     [['service'], namesIn(scenario['services'])],
-    [['key', 'keys'], services.flatMap((service) => namesIn(fieldsIn(service)['initial']))],
+    [['key', 'keys'], services.flatMap((service) => namesIn(asRecordObject(service)['initial']))],
     [['call', 'of'], flows.flatMap((flow) => namesIn(flow['calls']))],
     [
       ['start', 'onOk', 'onDeclined', 'onOverload', 'onTimeout', 'onExceeded', 'onCancel'],
       flows.flatMap((flow) => namesIn(flow['stages'])),
     ],
-    [['guaranteedIn'], [...SERVICE_MODES, ...namesIn(scenario['strategies'])]],
+    [['guaranteedIn'], [...ALL_MODES, ...namesIn(scenario['strategies'])]],
   ];
   return new Map(
     declared.flatMap(([fields, names]) => {
-      const match = matcher(names);
+      const match = createLenientMatcher(names);
       return fields.map((field) => [field, match]);
     }),
   );
@@ -66,9 +66,9 @@ function referencesOf(scenario: UnknownFields): References {
  */
 function withReferences(data: unknown, references: References, field = ''): unknown {
   if (typeof data === 'string') return references.get(field)?.(data) ?? data;
-  if (typeof data !== 'object' || data === null || isOverlong(data)) return data;
+  if (typeof data !== 'object' || data === null || hasTooManyItems(data)) return data;
   if (Array.isArray(data)) return data.map((item) => withReferences(item, references, field));
-  if (!isFields(data) || field === 'system') return data;
+  if (!isRecordObject(data) || field === 'system') return data;
   if (data['kind'] === 'act') return respelledAct(data, references);
   return mapFields(
     data,
@@ -79,19 +79,21 @@ function withReferences(data: unknown, references: References, field = ''): unkn
 
 /** Corrects the spelling of an `act` operation's name and fields, which the schema does not cover. */
 function respelledAct(act: UnknownFields, references: References): UnknownFields {
-  const forms = Object.values<Kind>(KINDS).flatMap(({ acts = [] }) => acts);
-  const name = matcher(forms.map((form) => form.name))(String(act['name']));
-  if (name === undefined || !isFields(act['fields'])) return act;
+  const forms = Object.values<DataKind>(DATA_KINDS).flatMap(({ acts = [] }) => acts);
+  const name = createLenientMatcher(forms.map((form) => form.name))(String(act['name']));
+  if (name === undefined || !isRecordObject(act['fields'])) return act;
   const known = forms.flatMap((form) => (form.name === name ? form.fields : []));
   const fields = mapFields(
     act['fields'],
-    matcher(known.map((field) => field.name)),
+    createLenientMatcher(known.map((field) => field.name)),
     (value, field) => {
       const [is, ...others] = new Set(
         known.flatMap((candidate) => (candidate.name === field ? [candidate.is] : [])),
       );
       if (is === undefined || is === 'text' || others.length > 0) return value;
-      return is === 'key' ? withReferences(value, references, 'key') : respelled(v.number(), value);
+      return is === 'key'
+        ? withReferences(value, references, 'key')
+        : normalizeSpelling(v.number(), value);
     },
   );
   return { ...act, name, fields };
@@ -102,17 +104,27 @@ function respelledSetting(
   scenario: UnknownFields,
   references: References,
 ): unknown {
-  if (!isFields(setting) || typeof setting['path'] !== 'string' || !('value' in setting))
+  if (!isRecordObject(setting) || typeof setting['path'] !== 'string' || !('value' in setting))
     return setting;
-  const ofRun = matcher([STRATEGY, AS_SHIPPED, HEDGED_REQUESTS, TRAFFIC, REPLICAS])(
-    setting['path'],
-  );
-  if (ofRun === REPLICAS) return { ...setting, path: ofRun };
+  const ofRun = createLenientMatcher([
+    STRATEGY_SETTING_PATH,
+    AS_SHIPPED_SETTING_PATH,
+    HEDGED_REQUESTS_SETTING_PATH,
+    TRAFFIC_SETTING_PATH,
+    REPLICAS_SETTING_PATH,
+  ])(setting['path']);
+  if (ofRun === REPLICAS_SETTING_PATH) return { ...setting, path: ofRun };
   if (ofRun !== undefined) {
-    const choices = ofRun === STRATEGY ? v.picklist(namesIn(scenario['strategies'])) : v.boolean();
-    return { ...setting, path: ofRun, value: respelled(choices, setting['value']) };
+    const choices =
+      ofRun === STRATEGY_SETTING_PATH ? v.picklist(namesIn(scenario['strategies'])) : v.boolean();
+    return { ...setting, path: ofRun, value: normalizeSpelling(choices, setting['value']) };
   }
-  const { path, value } = respelledAt(scenarioSchema, scenario, setting['path'], setting['value']);
+  const { path, value } = normalizeSpellingAtPath(
+    scenarioSchema,
+    scenario,
+    setting['path'],
+    setting['value'],
+  );
   const field = path.split('.').findLast((name) => !/^\d+$/.test(name));
   return { ...setting, path, value: withReferences(value, references, field) };
 }
@@ -131,17 +143,19 @@ const respelledSettings = (
  * not nest deeper than `LIMITS.depth`.
  */
 export const respelledScenario = (data: unknown): unknown =>
-  normaliseScenario(migratedScenario(data));
+  normaliseScenario(migrateScenario(data));
 
 function normaliseScenario(data: unknown): unknown {
-  const shaped = respelled(scenarioSchema, data);
-  if (!isFields(shaped)) return shaped;
+  const shaped = normalizeSpelling(scenarioSchema, data);
+  if (!isRecordObject(shaped)) return shaped;
   // Correct the references both before and after filling in the defaults. The defaults depend on
   // references, and they add ids that other references may name.
-  const complete = withDefaults(withReferences(shaped, referencesOf(shaped)) as UnknownFields);
+  const complete = withScenarioDefaults(
+    withReferences(shaped, referencesOf(shaped)) as UnknownFields,
+  );
   const references = referencesOf(complete);
   const scenario = withReferences(complete, references) as UnknownFields;
-  if (!isFields(scenario['strategies'])) return scenario;
+  if (!isRecordObject(scenario['strategies'])) return scenario;
   const strategies = mapFields(
     scenario['strategies'],
     (name) => name,
@@ -150,22 +164,22 @@ function normaliseScenario(data: unknown): unknown {
   return { ...scenario, strategies };
 }
 
-export function respelledRun(data: unknown): unknown {
-  if (!isFields(data)) return data;
+export function normalizeRunSpelling(data: unknown): unknown {
+  if (!isRecordObject(data)) return data;
   const { scenario: written, ...rest } = data;
-  const name = typeof written === 'string' ? builtInName(written) : undefined;
-  const scenario = fieldsIn(name === undefined ? normaliseScenario(written) : builtIn(name));
+  const name = typeof written === 'string' ? matchBuiltInScenarioName(written) : undefined;
+  const scenario = asRecordObject(name === undefined ? normaliseScenario(written) : builtIn(name));
   const references = referencesOf(scenario);
   const run = mapFields(
-    respelled(runSchema, rest) as UnknownFields,
+    normalizeSpelling(runSchema, rest) as UnknownFields,
     (field) => field,
     (value, field) =>
       field === 'settings'
         ? respelledSettings(value, scenario, references)
         : withReferences(value, references),
   );
-  return { scenario: name ?? (isFields(written) ? scenario : written), ...run };
+  return { scenario: name ?? (isRecordObject(written) ? scenario : written), ...run };
 }
 
-export const builtInName = (text: string): string | undefined =>
-  matcher(builtInScenarios().map(({ name }) => name))(text);
+export const matchBuiltInScenarioName = (text: string): string | undefined =>
+  createLenientMatcher(builtInScenarios().map(({ name }) => name))(text);

@@ -1,4 +1,4 @@
-import { isSandboxLoadedFor, loadSandbox, loadedSandbox } from '../protocol/custom/load.ts';
+import { isSandboxLoadedFor, loadSandbox, getLoadedSandbox } from '../protocol/custom/load.ts';
 import { protocolSourcesIn } from '../scenario/custom-protocol.ts';
 
 /**
@@ -12,6 +12,6 @@ export const needsSandbox = (data: unknown): boolean =>
 export async function loadSandboxFor(data: unknown): Promise<void> {
   for (const source of protocolSourcesIn(data)) {
     await loadSandbox();
-    await loadedSandbox().loadParserFor(source);
+    await getLoadedSandbox().loadParserFor(source);
   }
 }

@@ -18,7 +18,7 @@ export type SafeguardHarm = (typeof HARMS)[number];
 
 const MIN_HARMFUL_DELAY: Micros = 300_000;
 
-export interface OutcomePair {
+export interface SafeguardOutcomePair {
   readonly on: SafeguardOutcome;
   readonly off: SafeguardOutcome;
 }
@@ -27,7 +27,7 @@ export interface OutcomePair {
  * Returns how much more of a harm occurs without the safeguard. This is a count, except for
  * `behind`, where it is the extra time for which the worst replica lagged.
  */
-export function excessOf(harm: SafeguardHarm, { on, off }: OutcomePair): number {
+export function excessHarmOf(harm: SafeguardHarm, { on, off }: SafeguardOutcomePair): number {
   if (harm === 'behind') return Math.max(...off.behind.map((time, at) => time - on.behind[at]!));
   if (harm !== 'unanswered') return off[harm] - on[harm];
   // Leave out requests that are still open in the run without the safeguard, since they may yet be
@@ -45,10 +45,10 @@ function marginOf(harm: SafeguardHarm, on: SafeguardOutcome): number {
   return Math.max(1, Math.min(5, on.requests / 20), Math.sqrt(on.requests - on.answered));
 }
 
-export const harmsOf = (pair: OutcomePair): SafeguardHarm[] =>
-  HARMS.filter((harm) => excessOf(harm, pair) >= marginOf(harm, pair.on));
+export const significantHarmsOf = (pair: SafeguardOutcomePair): SafeguardHarm[] =>
+  HARMS.filter((harm) => excessHarmOf(harm, pair) >= marginOf(harm, pair.on));
 
-type Judged = OutcomePair & {
+type Judged = SafeguardOutcomePair & {
   readonly harms: readonly SafeguardHarm[];
   readonly alsoOff: readonly string[];
 };
@@ -57,13 +57,13 @@ type Judged = OutcomePair & {
  * Compares two safeguards for sorting, so that the one that prevented the worst harm comes first. A
  * safeguard that mattered on its own comes before a safeguard whose effect was hidden by another.
  */
-export function worstFirst(a: Judged, b: Judged): number {
+export function compareByHarmPrevented(a: Judged, b: Judged): number {
   const [ofA] = a.harms;
   const [ofB] = b.harms;
   if (!ofA || !ofB) return b.harms.length - a.harms.length;
   return (
     a.alsoOff.length - b.alsoOff.length ||
     HARMS.indexOf(ofA) - HARMS.indexOf(ofB) ||
-    excessOf(ofB, b) - excessOf(ofA, a)
+    excessHarmOf(ofB, b) - excessHarmOf(ofA, a)
   );
 }

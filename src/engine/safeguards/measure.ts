@@ -9,12 +9,12 @@ import { resolveScenario } from '../run/resolve.ts';
 import type { Intervention, Run } from '../scenario/types.ts';
 import type { ReplayUpdate } from '../what-if/replay.ts';
 import type { SafeguardId, SafeguardScope } from './list.ts';
-import { measureOutcome } from './outcome.ts';
-import { TRANSFER_TIME } from '../scenario/meaning.ts';
+import { measureSafeguardOutcome } from './outcome.ts';
+import { LEADERSHIP_TRANSFER_MICROS } from '../scenario/meaning.ts';
 import { Replayer } from '../what-if/replay.ts';
-import { harmsOf } from './harm.ts';
-import type { OutcomePair, SafeguardHarm } from './harm.ts';
-import type { SafeguardOutcome, Sliced } from './outcome.ts';
+import { significantHarmsOf } from './harm.ts';
+import type { SafeguardOutcomePair, SafeguardHarm } from './harm.ts';
+import type { SafeguardOutcome, Suspendable } from './outcome.ts';
 import { safeguardsOfRun, withSafeguards } from './switch.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
 
@@ -23,7 +23,7 @@ export interface SafeguardsInput extends SafeguardScope {
   readonly until: Micros;
 }
 
-export interface SafeguardRow extends OutcomePair {
+export interface SafeguardRow extends SafeguardOutcomePair {
   readonly id: SafeguardId;
   /** The outcome of the run with its current settings. */
   readonly now: SafeguardOutcome;
@@ -67,7 +67,7 @@ function interventionsOf(run: Run): Intervention[] {
  * follower". A fault that targets the leader symbolically (`meant`) needs no transfer, but the
  * faults in a scenario's timeline are never symbolic.
  */
-export function leaderTransfers(
+export function transfersToKeepLeaders(
   run: Run,
   service: string,
   { elections }: SafeguardOutcome,
@@ -81,11 +81,20 @@ export function leaderTransfers(
       ({ at, meant }) => at === next && (meant?.ledBy ?? meant?.leaderOf),
     );
     if (isMeant || next >= (elections[index + 1]?.at ?? Infinity)) return [];
-    return { kind: 'transfer', at: Math.max(since, next - TRANSFER_TIME), service, host };
+    return {
+      kind: 'transfer',
+      at: Math.max(since, next - LEADERSHIP_TRANSFER_MICROS),
+      service,
+      host,
+    };
   });
 }
 
-export const reseeded = (run: Run, offset: number, transfers: readonly Intervention[]): Run => ({
+export const withSeedOffset = (
+  run: Run,
+  offset: number,
+  transfers: readonly Intervention[],
+): Run => ({
   ...run,
   seed: (run.seed + offset) >>> 0,
   interventions: [...transfers, ...run.interventions].sort((a, b) => a.at - b.at),
@@ -94,7 +103,7 @@ export const reseeded = (run: Run, offset: number, transfers: readonly Intervent
 const keyOf = (run: Run): string =>
   JSON.stringify({ ...run, settings: run.settings.toSorted((a, b) => (a.path < b.path ? -1 : 1)) });
 
-type Measure = (run: Run, end: Micros) => Sliced<SafeguardOutcome>;
+type Measure = (run: Run, end: Micros) => Suspendable<SafeguardOutcome>;
 
 /**
  * Creates the background task of the Safeguards tab. While a run plays, each call of the task
@@ -114,7 +123,7 @@ export function createSafeguardMeasurer(replayer = new Replayer()) {
       const outcome =
         outcomes.get(name) ??
         earlier.get(name) ??
-        (yield* measureOutcome(replayer, { run, until, service }, isRetained));
+        (yield* measureSafeguardOutcome(replayer, { run, until, service }, isRetained));
       outcomes.set(name, outcome);
       return outcome;
     });
@@ -135,22 +144,27 @@ function* measureRows(
   const seedCount =
     OTHER_SEEDS[interventionsOf(run).some(isRandomLoss) ? 'withRandomLoss' : 'usual'];
   const soon = Math.min(until, lastAt + AFTERMATH);
-  const transfers = leaderTransfers(run, scope.service, now);
+  const transfers = transfersToKeepLeaders(run, scope.service, now);
 
-  function* rowOf(id: SafeguardId, alsoOff: readonly SafeguardId[]): Sliced<SafeguardRow> {
+  function* rowOf(id: SafeguardId, alsoOff: readonly SafeguardId[]): Suspendable<SafeguardRow> {
     const base = withSafeguards(run, scope, alsoOff, false);
     const on = withSafeguards(base, scope, [id], true);
     const off = withSafeguards(base, scope, [id], false);
-    function* pairAt(end: Micros, vary = (unchanged: Run) => unchanged): Sliced<OutcomePair> {
+    function* pairAt(
+      end: Micros,
+      vary = (unchanged: Run) => unchanged,
+    ): Suspendable<SafeguardOutcomePair> {
       return { on: yield* measure(vary(on), end), off: yield* measure(vary(off), end) };
     }
     const pair = yield* pairAt(until);
-    const seen = harmsOf(pair);
-    const early = seen.length > 0 ? harmsOf(yield* pairAt(soon)) : [];
+    const seen = significantHarmsOf(pair);
+    const early = seen.length > 0 ? significantHarmsOf(yield* pairAt(soon)) : [];
     const end = seen.every((harm) => early.includes(harm)) ? soon : until;
     let harms = seen;
     for (let offset = 1; offset <= seedCount && harms.length > 0; offset++) {
-      const again = harmsOf(yield* pairAt(end, (variant) => reseeded(variant, offset, transfers)));
+      const again = significantHarmsOf(
+        yield* pairAt(end, (variant) => withSeedOffset(variant, offset, transfers)),
+      );
       harms = harms.filter((harm) => again.includes(harm));
     }
     return {

@@ -4,16 +4,16 @@
  */
 import { countOutcomes } from '../analysis/outcomes.ts';
 import type { RunObserver } from '../kernel/ports.ts';
-import { divergence } from '../measure/divergence.ts';
+import { measureDivergence } from '../measure/divergence.ts';
 import type { ANOMALY_OUTCOMES } from '../measure/outcomes/types.ts';
 import type { Micros } from '../model.ts';
-import { TRANSFER_TIME } from '../scenario/meaning.ts';
+import { LEADERSHIP_TRANSFER_MICROS } from '../scenario/meaning.ts';
 import type { Run } from '../scenario/types.ts';
-import { REPLAY_STEP, during } from '../what-if/replay.ts';
+import { REPLAY_STEP_MICROS, runWithProgress } from '../what-if/replay.ts';
 import type { ReplayWatch, Replayer } from '../what-if/replay.ts';
 
 /** A computation that yields wherever it can be suspended. */
-export type Sliced<Result> = Generator<undefined, Result, undefined>;
+export type Suspendable<Result> = Generator<undefined, Result, undefined>;
 
 export interface SafeguardOutcome extends Readonly<
   Record<(typeof ANOMALY_OUTCOMES)[number], number>
@@ -47,21 +47,21 @@ const WATCH: ReplayWatch<Sampled> = {
       const services = requests.measurer.world.services.filter(
         ({ slots }) => replicas[slots[0]!]!.protocol.agreesBy === 'versions',
       );
-      const { differing } = divergence({ services }, { replicas });
+      const { differing } = measureDivergence({ services }, { replicas });
       for (const slot of new Set(differing.flatMap(({ slots }) => slots)))
-        behind[slot] = (behind[slot] ?? 0) + REPLAY_STEP;
+        behind[slot] = (behind[slot] ?? 0) + REPLAY_STEP_MICROS;
     };
     return { won, behind, observer: { noted }, sample };
   },
 };
 
-export function* measureOutcome(
+export function* measureSafeguardOutcome(
   replayer: Replayer,
   { run, until, service }: { readonly run: Run; readonly until: Micros; readonly service: string },
   isRetained: boolean,
-): Sliced<SafeguardOutcome> {
+): Suspendable<SafeguardOutcome> {
   const replay = replayer.replay(run, until, WATCH, isRetained);
-  const { simulation, seen } = yield* during(replay, () => undefined);
+  const { simulation, seen } = yield* runWithProgress(replay, () => undefined);
   const { scenario, played } = simulation;
   const own = simulation.requests.measurer.world.services.find(({ name }) => name === service)!;
   const elections = seen.won.flatMap(({ at, slot }) => {
@@ -74,7 +74,9 @@ export function* measureOutcome(
   const isAskedFor = ({ at, host }: (typeof elections)[number]): boolean =>
     transfers.some(
       (transfer) =>
-        transfer.host === host && transfer.at <= at && at <= transfer.at + TRANSFER_TIME,
+        transfer.host === host &&
+        transfer.at <= at &&
+        at <= transfer.at + LEADERSHIP_TRANSFER_MICROS,
     );
   const { requests, refused, timedOut, notSent, staleRead, lostWrite, otherAnomaly } =
     countOutcomes(simulation).wholeRun;

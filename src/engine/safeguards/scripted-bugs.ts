@@ -16,4 +16,5 @@ export type ScriptedBug = keyof typeof HIDDEN_BY;
 
 export const isScriptedBug = (name: string): name is ScriptedBug => Object.hasOwn(HIDDEN_BY, name);
 
-export const safeguardsOffFor = (bug: ScriptedBug): readonly SafeguardId[] => HIDDEN_BY[bug];
+export const safeguardsToDisableForBug = (bug: ScriptedBug): readonly SafeguardId[] =>
+  HIDDEN_BY[bug];

@@ -3,7 +3,7 @@
  * settings.
  */
 import { resolveScenario } from '../run/resolve.ts';
-import { valueAt } from '../scenario/assign.ts';
+import { valueAtPath } from '../scenario/assign.ts';
 import type { Run } from '../scenario/types.ts';
 import { deepCopy } from '../simulation/plain.ts';
 import { safeguardsOf } from './list.ts';
@@ -26,7 +26,8 @@ function applyChanges(run: Run, changes: Changes): Run {
   // A setting has no value that means "no bug". So if the scenario itself specifies the bug, delete
   // it from a copy of the scenario.
   const scenario = deepCopy(run.scenario) as typeof run.scenario;
-  delete (valueAt(scenario, bug.path.replace(/\.bug$/, '')) as { bug?: string } | undefined)?.bug;
+  delete (valueAtPath(scenario, bug.path.replace(/\.bug$/, '')) as { bug?: string } | undefined)
+    ?.bug;
   return { ...run, scenario, settings };
 }
 

@@ -4,7 +4,7 @@
  * results of runs, so it needs a new engine revision.
  */
 import { PROTOCOLS } from '../protocol/index.ts';
-import type { UpstreamDefault, UpstreamFields, ProtocolRecord } from '../protocol/record.ts';
+import type { UpstreamDefault, UpstreamSettings, ProtocolRecord } from '../protocol/record.ts';
 import { protocolSetup } from './protocol-setup.ts';
 import { resolveService, protocolSettingsOf } from './presets.ts';
 import type { Mode, Scenario, ServiceSettings } from './types.ts';
@@ -27,7 +27,7 @@ export const UPSTREAM_DEFAULTS = Object.values(PROTOCOLS).flatMap(
 /** Lists the given settings as paths within a service: `read`, `write` and `<protocol>.<name>`. */
 const pathsOf = (
   protocol: string,
-  { read, write, own = {} }: UpstreamFields,
+  { read, write, own = {} }: UpstreamSettings,
 ): readonly string[] => [
   ...(read === undefined ? [] : ['read']),
   ...(write === undefined ? [] : ['write']),
@@ -50,7 +50,7 @@ function reachableModes(mode: Mode): readonly string[] {
 interface UpstreamDefaults {
   readonly id: UpstreamDefaultId;
   readonly protocol: string;
-  readonly fields: UpstreamFields;
+  readonly fields: UpstreamSettings;
 }
 
 function upstreamDefaultsFor(
@@ -97,13 +97,15 @@ export function withUpstreamDefaults(scenario: Scenario): Scenario {
 }
 
 /** A setting that the scenario sets explicitly, which `withUpstreamDefaults` therefore leaves unchanged. */
-export interface OwnNumber {
+export interface OverriddenUpstreamDefault {
   readonly service: string;
   readonly original: UpstreamDefaultId;
   readonly path: string;
 }
 
-export function ownNumbers(scenario: Scenario): readonly OwnNumber[] {
+export function overriddenUpstreamDefaults(
+  scenario: Scenario,
+): readonly OverriddenUpstreamDefault[] {
   return Object.entries(scenario.services).flatMap(([service, settings]) => {
     const explicit = explicitPaths(settings);
     return upstreamDefaultsFor([settings.mode], scenario, service).flatMap(

@@ -1,4 +1,4 @@
-import { refused } from '../validation/problem.ts';
+import { validationFailure } from '../validation/problem.ts';
 import type { Setting } from './types.ts';
 
 /** The singular noun for each scenario list, for error messages. */
@@ -17,26 +17,28 @@ const ITEM_NOUNS: Partial<Record<string, string>> = {
  * `fibres.harbour.loss`) or an id prefix that ends in `*`. Returns a failure if the path is
  * invalid, and null otherwise.
  */
-export function assign(
+export function assignAtPath(
   root: object,
   path: string,
   value: Setting['value'],
-): ReturnType<typeof refused> | null {
+): ReturnType<typeof validationFailure> | null {
   const segments = path.split('.');
   let at = root as Record<string, unknown>;
   for (const [depth, segment] of segments.entries()) {
     const group = Array.isArray(at) ? idsByPrefix(at, segment) : [];
     if (group.length > 0) {
-      const problems = group.map((id) => assign(root, segments.with(depth, id).join('.'), value));
+      const problems = group.map((id) =>
+        assignAtPath(root, segments.with(depth, id).join('.'), value),
+      );
       return problems.find((problem) => problem !== null) ?? null;
     }
     const name = Array.isArray(at) ? indexIn(at, segment) : segment;
     const what = depth === 1 ? ITEM_NOUNS[segments[0]!] : undefined;
     if (what !== undefined && (name === null || !Object.hasOwn(at, name))) {
-      return refused('unknown-reference', path, { what, id: segment });
+      return validationFailure('unknown-reference', path, { what, id: segment });
     }
     if (name === null || name === '' || name in Object.prototype) {
-      return refused('unknown-field', path);
+      return validationFailure('unknown-field', path);
     }
     if (depth === segments.length - 1) {
       // Copy the array, because a later setting may mutate one of its items.
@@ -45,17 +47,17 @@ export function assign(
     }
     if (!Object.hasOwn(at, name)) at[name] = {};
     const next = at[name];
-    if (typeof next !== 'object' || next === null) return refused('unknown-field', path);
+    if (typeof next !== 'object' || next === null) return validationFailure('unknown-field', path);
     at = next as Record<string, unknown>;
   }
-  return refused('unknown-field', path);
+  return validationFailure('unknown-field', path);
 }
 
 /**
  * Returns the value at a setting path. For a path with `*`, returns the value in the first matching
  * item.
  */
-export function valueAt(root: object, path: string): unknown {
+export function valueAtPath(root: object, path: string): unknown {
   let at: unknown = root;
   for (const segment of path.split('.')) {
     const name = Array.isArray(at) ? indexIn(at, segment) : segment;

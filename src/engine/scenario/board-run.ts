@@ -5,15 +5,15 @@
 import type { Micros } from '../model.ts';
 import type { Run } from './types.ts';
 
-export const BOARD_NAME = 'whiteboard';
+export const BOARD_SCENARIO_NAME = 'whiteboard';
 
 /**
  * The time at which manual stepping begins. Until then the run is simulated normally, so that Raft
  * elects its first leader.
  */
-export const BOARD_START: Micros = 1000;
+export const BOARD_START_MICROS: Micros = 1000;
 
 export const isBoardRun = ({ scenario }: Pick<Run, 'scenario'>): boolean =>
   typeof scenario === 'object' &&
-  scenario.name === BOARD_NAME &&
-  scenario.manualFrom === BOARD_START;
+  scenario.name === BOARD_SCENARIO_NAME &&
+  scenario.manualFrom === BOARD_START_MICROS;

@@ -31,17 +31,19 @@ const CITIES: readonly (readonly [name: string, lon: number, lat: number, others
 
 export const CITY_NAMES: readonly string[] = CITIES.map(([name]) => name);
 
-export const foldedName = (name: string): string =>
+export const normalizeName = (name: string): string =>
   name
     .normalize('NFKC')
     .toLowerCase()
     .replace(/[\s_\u200b\u2010-\u2015-]/g, '');
 
 /** Looks up a city by name or cloud region, such as `Mumbai`, `ap-south-1` or `Asia Pacific (Mumbai)`. */
-export function cityNamed(name: string): City | undefined {
-  const parts = [...name.split(/[(),/]/), ...name.split(/[(),/\s]/)].map(foldedName);
+export function findCityByName(name: string): City | undefined {
+  const parts = [...name.split(/[(),/]/), ...name.split(/[(),/\s]/)].map(normalizeName);
   const found = CITIES.find(([own, , , others = '']) =>
-    [own, ...others.split(',')].some((alias) => alias !== '' && parts.includes(foldedName(alias))),
+    [own, ...others.split(',')].some(
+      (alias) => alias !== '' && parts.includes(normalizeName(alias)),
+    ),
   );
   return found && { name: found[0], lon: found[1], lat: found[2] };
 }

@@ -3,19 +3,25 @@ import type { Crowd, Fibre, ScenarioInvariant } from './types.ts';
 
 export const ms = (count: number): Micros => count * 1000;
 
-export function cable(id: string, a: string, b: string, min: Micros, max: Micros): Fibre {
+export function uniformLatencyFibre(
+  id: string,
+  a: string,
+  b: string,
+  min: Micros,
+  max: Micros,
+): Fibre {
   return { id, a, b, latency: { kind: 'uniform', min, max } };
 }
 
 /** The latency between a client's phone and its host within the same city. */
-export const CITY_ACCESS = { kind: 'uniform', min: ms(1), max: ms(2) } as const;
+export const CITY_ACCESS_LATENCY = { kind: 'uniform', min: ms(1), max: ms(2) } as const;
 
 /** The default background clients (`Crowd`). There are none until `crowd.size` is set. */
 export const NO_CROWD: Crowd = {
   size: 0,
   skew: 1,
   balance: 50_000,
-  access: CITY_ACCESS,
+  access: CITY_ACCESS_LATENCY,
   // The deadline is shorter than the smallest gap between requests (`gapMin`), so each client has
   // at most one pending operation.
   deadline: ms(250),

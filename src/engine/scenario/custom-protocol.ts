@@ -5,11 +5,13 @@
  */
 import type { Run, Scenario } from './types.ts';
 
-export const PROTOCOL = 'protocol';
+export const PROTOCOL_SETTING_PATH = 'protocol';
 
 export function protocolSourceOf({ settings }: Pick<Run, 'settings'>): string | undefined {
   // The cast is safe, because the scenario's schema rejects any value that is not a string.
-  return settings.findLast(({ path }) => path === PROTOCOL)?.value as string | undefined;
+  return settings.findLast(({ path }) => path === PROTOCOL_SETTING_PATH)?.value as
+    | string
+    | undefined;
 }
 
 /**
@@ -17,15 +19,15 @@ export function protocolSourceOf({ settings }: Pick<Run, 'settings'>): string | 
  */
 export function withProtocol(original: Run, source: string): Run {
   const { mode: _, ...run } = original;
-  const others = run.settings.filter(({ path }) => path !== PROTOCOL);
-  return { ...run, settings: [...others, { path: PROTOCOL, value: source }] };
+  const others = run.settings.filter(({ path }) => path !== PROTOCOL_SETTING_PATH);
+  return { ...run, settings: [...others, { path: PROTOCOL_SETTING_PATH, value: source }] };
 }
 
 /**
  * Makes the switchable services run the user-written protocol. If no service is switchable, the
  * first service runs it.
  */
-export function applyProtocol(draft: Scenario, source: string | undefined): void {
+export function applyCustomProtocol(draft: Scenario, source: string | undefined): void {
   if (source === undefined) return;
   const all = Object.values(draft.services);
   const switchable = all.filter((service) => service.switchable);
@@ -49,7 +51,8 @@ export function protocolSourcesIn(data: unknown): string[] {
       custom?: { source?: unknown };
     };
     const isSetting =
-      path === PROTOCOL || (typeof path === 'string' && path.endsWith('.custom.source'));
+      path === PROTOCOL_SETTING_PATH ||
+      (typeof path === 'string' && path.endsWith('.custom.source'));
     const source = isSetting ? value : custom?.source;
     if (typeof source === 'string') sources.add(source);
     for (const part of Object.values(object))

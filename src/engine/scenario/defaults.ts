@@ -1,11 +1,11 @@
 /** Fills in the fields that a scenario file may leave out. Links and saved runs always carry the values. */
 import { SECOND } from '../model.ts';
-import { SERVICE_MODES } from '../protocol/modes.ts';
-import { fillEach, filled, fillOne } from '../validation/defaults.ts';
+import { ALL_MODES } from '../protocol/modes.ts';
+import { fillEachItem, withMissingFields, fillIfObject } from '../validation/defaults.ts';
 import { LIMITS } from '../validation/limits.ts';
-import { fieldsIn } from '../validation/spelling.ts';
+import { asRecordObject } from '../validation/spelling.ts';
 import type { UnknownFields } from '../validation/spelling.ts';
-import { agreesOnBlocks } from './presets.ts';
+import { isBlockchainMode } from './presets.ts';
 
 const SCHEDULE = ['start', 'gapMin', 'gapMax', 'readShare', 'payMin', 'payMax'];
 
@@ -33,7 +33,7 @@ const itemsOf = (list: unknown): unknown[] =>
  * confirmations on a longest chain take 12 s on average.
  */
 const hasBlocks = ({ mode }: UnknownFields): boolean =>
-  SERVICE_MODES.some((known) => known === mode && agreesOnBlocks(known));
+  ALL_MODES.some((known) => known === mode && isBlockchainMode(known));
 
 /**
  * Returns the defaults of a workload's schedule. If only one end of a range is given, the other end
@@ -69,59 +69,64 @@ function filledClient(
 ): UnknownFields {
   const names = Object.keys(services);
   const name = client['service'] ?? (names.length === 1 ? names[0] : undefined);
-  const service = fieldsIn(typeof name === 'string' ? services[name] : undefined);
+  const service = asRecordObject(typeof name === 'string' ? services[name] : undefined);
   const host = itemsOf(service['hosts']).find((id) => siteOf.get(id) === client['site']);
   // If the host is unknown, use any site, so that validation reports the unknown host rather than a
   // missing site.
   const site =
     'host' in client ? (siteOf.get(client['host']) ?? [...siteOf.values()][0]) : undefined;
-  const workload = fillOne(client['workload'], (given) => {
-    const keys = 'key' in client ? [client['key']] : Object.keys(fieldsIn(service['initial']));
-    return filled(given, { kind: 'open-loop', keys, ...scheduleDefaults(given, service) });
+  const workload = fillIfObject(client['workload'], (given) => {
+    const keys =
+      'key' in client ? [client['key']] : Object.keys(asRecordObject(service['initial']));
+    return withMissingFields(given, {
+      kind: 'open-loop',
+      keys,
+      ...scheduleDefaults(given, service),
+    });
   });
-  return filled(
+  return withMissingFields(
     client,
     { service: name, site, host, ...connectionDefaults(service) },
     { workload },
   );
 }
 
-export function withDefaults(scenario: UnknownFields): UnknownFields {
-  const sites = itemsOf(scenario['sites']).map((site) => fieldsIn(site)['id']);
-  const hosts = fillEach(scenario['hosts'], (host) =>
-    filled(host, { site: sites.find((id) => id === host['id']) }),
+export function withScenarioDefaults(scenario: UnknownFields): UnknownFields {
+  const sites = itemsOf(scenario['sites']).map((site) => asRecordObject(site)['id']);
+  const hosts = fillEachItem(scenario['hosts'], (host) =>
+    withMissingFields(host, { site: sites.find((id) => id === host['id']) }),
   );
   const siteOf = new Map(
     itemsOf(hosts)
-      .map(fieldsIn)
+      .map(asRecordObject)
       .map(({ id, site }) => [id, site]),
   );
-  const services = fillEach(scenario['services'], (service) =>
-    filled(service, { hosts: [...siteOf.keys()] }),
+  const services = fillEachItem(scenario['services'], (service) =>
+    withMissingFields(service, { hosts: [...siteOf.keys()] }),
   );
-  const byName = fieldsIn(services);
-  return filled(
+  const byName = asRecordObject(services);
+  return withMissingFields(
     scenario,
     { detectionDelay: '200 ms' },
     {
       hosts,
       services,
-      fibres: fillEach(scenario['fibres'], (fibre) => {
+      fibres: fillEachItem(scenario['fibres'], (fibre) => {
         const { a, b } = fibre;
-        return filled(fibre, {
+        return withMissingFields(fibre, {
           id: typeof a === 'string' && typeof b === 'string' ? `${a}-${b}` : undefined,
         });
       }),
-      clients: fillEach(scenario['clients'], (client) => filledClient(client, byName, siteOf)),
-      crowd: fillOne(scenario['crowd'], (crowd) => {
+      clients: fillEachItem(scenario['clients'], (client) => filledClient(client, byName, siteOf)),
+      crowd: fillIfObject(scenario['crowd'], (crowd) => {
         const { service: name } = crowd;
         const service = typeof name === 'string' ? byName[name] : Object.values(byName)[0];
-        return filled(crowd, {
-          ...connectionDefaults(fieldsIn(service)),
-          ...scheduleDefaults(crowd, fieldsIn(service)),
+        return withMissingFields(crowd, {
+          ...connectionDefaults(asRecordObject(service)),
+          ...scheduleDefaults(crowd, asRecordObject(service)),
         });
       }),
-      cuts: fillEach(scenario['cuts'], (cut) => filled(cut, { groups: [] })),
+      cuts: fillEachItem(scenario['cuts'], (cut) => withMissingFields(cut, { groups: [] })),
     },
   );
 }

@@ -15,7 +15,7 @@ export interface FailureSpan {
 }
 
 /** Groups sites into data centres: one per region if the hosts span several regions, else one per site. */
-export function domainsIn({ sites, hosts }: Scenario): FailureDomain[] {
+export function failureDomainsOf({ sites, hosts }: Scenario): FailureDomain[] {
   const used = sites.filter(({ id }) => hosts.some(({ site }) => site === id));
   // If all the hosts' sites are racks at the same coordinates as the hub site that their region is
   // named after, treat them as one data centre.
@@ -34,14 +34,14 @@ export function domainsIn({ sites, hosts }: Scenario): FailureDomain[] {
 }
 
 /** Returns the data centres that have hosts. */
-export const placesIn = (scenario: Scenario): FailureDomain[] =>
-  domainsIn(scenario).filter(({ hosts }) => hosts.length > 0);
+export const failureDomainsWithHosts = (scenario: Scenario): FailureDomain[] =>
+  failureDomainsOf(scenario).filter(({ hosts }) => hosts.length > 0);
 
 const leaves = ({ sites }: FailureDomain, { a, b }: Fibre): boolean =>
   sites.includes(a) !== sites.includes(b);
 
 /** Returns the interventions that cut `places` off from all other sites for the given time span. */
-export function cutOff(
+export function isolateDataCentres(
   { fibres: all }: Scenario,
   places: readonly FailureDomain[],
   { from, to }: FailureSpan,
@@ -59,7 +59,7 @@ export function cutOff(
  * Returns the interventions that block all traffic between two data centres. Unlike a cut link, a
  * block cannot be routed around.
  */
-export function apart(
+export function blockBetweenDataCentres(
   source: FailureDomain,
   other: FailureDomain,
   { from, to }: FailureSpan,
@@ -74,8 +74,8 @@ export function apart(
 }
 
 /** Returns the ids of the links between data centres. */
-export function longLinksOf(scenario: Scenario): string[] {
-  const places = placesIn(scenario);
+export function interDataCentreLinkIds(scenario: Scenario): string[] {
+  const places = failureDomainsWithHosts(scenario);
   return scenario.fibres
     .filter((fibre) => places.some((place) => leaves(place, fibre)))
     .map(({ id }) => id);
@@ -85,7 +85,10 @@ export function longLinksOf(scenario: Scenario): string[] {
  * Returns the intervention that puts a storm (extra delay and loss) on every link between data
  * centres.
  */
-export function stormOver(scenario: Scenario, { from, to }: FailureSpan): Intervention[] {
-  const fibres = longLinksOf(scenario);
+export function stormOnInterDataCentreLinks(
+  scenario: Scenario,
+  { from, to }: FailureSpan,
+): Intervention[] {
+  const fibres = interDataCentreLinkIds(scenario);
   return fibres.length === 0 ? [] : [{ kind: 'storm', at: from, fibres, duration: to - from }];
 }

@@ -2,19 +2,19 @@
  * Applies the run setting `leader`, which makes one host's election timer fire first, so that this
  * host wins the first election.
  */
-import { unknown } from '../validation/checks.ts';
+import { unknownReference } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 import { LIMITS } from '../validation/limits.ts';
-import { absentFrom } from './layout/absent.ts';
-import { FIRST_LEADER } from './layout/maps.ts';
+import { idsAbsentFromLayout } from './layout/absent.ts';
+import { FIRST_LEADER_SETTING_PATH } from './layout/maps.ts';
 import type { Run, Scenario } from './types.ts';
 
 export function applyFirstLeader(draft: Scenario, run: Run): ValidationFailure | null {
-  const value = run.settings.findLast(({ path }) => path === FIRST_LEADER)?.value;
+  const value = run.settings.findLast(({ path }) => path === FIRST_LEADER_SETTING_PATH)?.value;
   const host = String(value);
-  if (value === undefined || absentFrom(draft, run).includes(host)) return null;
+  if (value === undefined || idsAbsentFromLayout(draft, run).includes(host)) return null;
   const services = Object.values(draft.services).filter(({ hosts }) => hosts.includes(host));
-  if (services.length === 0) return unknown('host', host, FIRST_LEADER);
+  if (services.length === 0) return unknownReference('host', host, FIRST_LEADER_SETTING_PATH);
   for (const service of services) {
     const start = { ...service.raft?.start };
     start[host] = { ...start[host], elapsed: LIMITS.timer };

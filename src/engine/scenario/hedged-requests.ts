@@ -1,6 +1,6 @@
 /** Applies the run setting `hedgedRequests`. */
-import { HEDGE_AFTER } from '../protocol/dynamo/config.ts';
-import { HEDGED_REQUESTS, isAsShipped } from './presets.ts';
+import { HEDGE_DELAY_MICROS } from '../protocol/dynamo/config.ts';
+import { HEDGED_REQUESTS_SETTING_PATH, usesUpstreamDefaults } from './presets.ts';
 import type { Run, Scenario } from './types.ts';
 
 /**
@@ -12,12 +12,13 @@ import type { Run, Scenario } from './types.ts';
 const SUSPECT_AFTER = 500_000;
 
 export function applyHedgedRequests(draft: Scenario, run: Run): void {
-  if (run.settings.findLast(({ path }) => path === HEDGED_REQUESTS)?.value !== true) return;
+  if (run.settings.findLast(({ path }) => path === HEDGED_REQUESTS_SETTING_PATH)?.value !== true)
+    return;
   // With the real systems' defaults, turn hedging off, because Cassandra asks only one extra
   // replica.
-  const own = isAsShipped(run)
+  const own = usesUpstreamDefaults(run)
     ? { hedgeAfter: 0 }
-    : { hedgeAfter: HEDGE_AFTER, suspectAfter: SUSPECT_AFTER };
+    : { hedgeAfter: HEDGE_DELAY_MICROS, suspectAfter: SUSPECT_AFTER };
   for (const service of Object.values(draft.services))
     service.dynamo = { ...own, ...service.dynamo };
 }

@@ -4,95 +4,101 @@ export {
   type NamedUpstreamDefault,
   type UpstreamDefaultId,
 } from './as-shipped.ts';
-export { valueAt } from './assign.ts';
+export { valueAtPath } from './assign.ts';
 export { expandCrowd } from './crowd.ts';
 export { protocolSourceOf, protocolSourcesIn, withProtocol } from './custom-protocol.ts';
 export { DEFAULTED_FIELDS } from './defaults.ts';
 export {
   checkChange,
-  isRegisterAt,
-  keyActForms,
-  needsLog,
+  isRegisterKey,
+  actionSpecsOfKey,
+  needsReplicatedLog,
   readResultOf,
 } from './key-operations.ts';
-export { absentFrom, playedInterventions, withoutAbsent } from './layout/absent.ts';
+export { idsAbsentFromLayout, playedInterventions, withoutAbsentTargets } from './layout/absent.ts';
 export {
   growingLayouts,
   isAllowedLayout,
-  isUsualLayout,
+  isDefaultLayout,
   layoutName,
-  layoutValue,
+  layoutSettingValue,
   replicaLayoutOf,
   replicaTotal,
   type ReplicaLayout,
 } from './layout/counts.ts';
 export {
-  FIRST_LEADER,
+  FIRST_LEADER_SETTING_PATH,
   LAYOUT_LIMITS,
   LAYOUT_MAPS,
-  REPLICAS,
+  REPLICAS_SETTING_PATH,
   replicasSettingOf,
 } from './layout/maps.ts';
 export { isReplicationFactor, settingsChangedByLayout } from './layout/settings.ts';
 export { mumbai } from './library/mumbai.ts';
 export {
-  AS_LISTED,
+  EMPTY_RESOLUTION,
   PAYMENT_STOPS,
-  asPlayed,
-  latestMiss,
-  playedRun,
-  simulatedAlikeUntil,
-  withoutStop,
-  type MissedMeaning,
-  type Resolution,
+  interventionAsPlayed,
+  latestMissedIntervention,
+  applyResolutionToRun,
+  simulationsIdenticalUntil,
+  withoutPaymentTrigger,
+  type MissedIntervention,
+  type InterventionResolution,
 } from './meaning.ts';
 export { oneWayCutBlock } from './one-way.ts';
 export {
-  AS_SHIPPED,
-  HEDGED_REQUESTS,
-  agreesOnBlocks,
-  isAsShipped,
+  AS_SHIPPED_SETTING_PATH,
+  HEDGED_REQUESTS_SETTING_PATH,
+  isBlockchainMode,
+  usesUpstreamDefaults,
   modeAt,
   modeOf,
   modePreset,
-  modesOf,
+  modesOfProtocol,
   protocolSettingsOf,
   resolveService,
   resolveServiceInMode,
   runsUserCode,
 } from './presets.ts';
 export { checkRunReferences } from './references/check.ts';
-export { canSwitchMidRun, fitsPolicy, hasPolicy } from './references/policies.ts';
+export { canSwitchMidRun, isModeCompatibleWithPolicy, hasPolicy } from './references/policies.ts';
 export {
   cachedJson,
   isSameExceptInterventions,
   isSameRun,
   isSameRunPart,
-  sameUntil,
+  interventionsAgreeUntil,
 } from './same.ts';
 export {
   CONSISTENCY_LEVEL_NAMES,
   nameProblem,
   parseRun,
-  parseRunOf,
+  parseRunWithValidScenario,
   parseScenario,
   scenarioProblems,
   scenarioSchema,
-  unfinishedScenario,
+  parseDraftScenario,
 } from './schema.ts';
 export { allowsSerial, serialLevelIn } from './serial.ts';
-export { SHARES, parseSetPath, setPath, type SetTarget, type SetWhat } from './set-path.ts';
+export {
+  LOSS_PROBABILITY_SCALE,
+  parseSetPath,
+  formatSetPath,
+  type SetTarget,
+  type SettableProperty,
+} from './set-path.ts';
 export {
   latestPartition,
-  namedPeriods,
-  sideAt,
-  sidesOf,
-  type NamedPeriod,
-  type NamedSide,
-  type Side,
+  withNamedSides,
+  partitionSideAtSite,
+  partitionSidesOf,
+  type PeriodWithNamedSides,
+  type SideWithAvailability,
+  type HostSide,
 } from './sides.ts';
 export { strategyOf } from './strategies.ts';
-export { STRATEGY } from './strategy-path.ts';
-export { TRAFFIC, TRAFFIC_CROWDS, isTrafficName, trafficOf } from './traffic.ts';
+export { STRATEGY_SETTING_PATH } from './strategy-path.ts';
+export { TRAFFIC_SETTING_PATH, TRAFFIC_CROWDS, isTrafficLevel, trafficLevelOf } from './traffic.ts';
 export * from './types.ts';
-export { keyGroupOf, valueKindOfKey, type StoredValueKind } from './value-kind.ts';
+export { keySettingsOf, valueKindOfKey, type StoredValueKind } from './value-kind.ts';

@@ -1,45 +1,45 @@
-import type { ActField, ActionSpec } from '../datatypes/record.ts';
-import { unknown } from '../validation/checks.ts';
+import type { ActionField, ActionSpec } from '../datatypes/record.ts';
+import { unknownReference } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
-import { refused } from '../validation/problem.ts';
-import type { Change, Content, ChangeFields, Key, Replacement } from '../model.ts';
-import { fitsPolicy } from './references/policies.ts';
+import { validationFailure } from '../validation/problem.ts';
+import type { Change, Content, ChangeFields, Key, OverwriteRequest } from '../model.ts';
+import { isModeCompatibleWithPolicy } from './references/policies.ts';
 import type { Intervention, Scenario, ServiceSettings, Workload } from './types.ts';
-import { kindsOf } from './built-in-kinds.ts';
+import { dataKindLookupFor } from './built-in-kinds.ts';
 
 /**
  * Returns the actions that are specific to the key's data type. The list is empty if the key takes
  * only `pay` and `add`.
  */
-export const keyActForms = (
+export const actionSpecsOfKey = (
   service: Pick<ServiceSettings, 'keys'>,
   key: Key,
-): readonly ActionSpec[] => kindsOf(service)(key).acts ?? [];
+): readonly ActionSpec[] => dataKindLookupFor(service)(key).acts ?? [];
 
 /** Returns true if the key is a CRDT. */
-export const mergesAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
-  kindsOf(service)(key).join !== undefined;
+export const isCrdtKey = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
+  dataKindLookupFor(service)(key).join !== undefined;
 
 /**
  * Returns true if the key refuses blind writes. Most CRDTs do, since overwriting a CRDT would drop
  * concurrent changes.
  */
 const refusesWrites = (service: ServiceSettings, key: Key): boolean =>
-  mergesAt(service, key) && !kindsOf(service)(key).mergesWrites;
+  isCrdtKey(service, key) && !dataKindLookupFor(service)(key).mergesWrites;
 
 /**
  * Returns true if the key is checked for linearizability as a register. That is so if it is not a
  * CRDT, and its data type does not deduplicate operations itself.
  */
-export const isRegisterAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
-  !mergesAt(service, key) && kindsOf(service)(key).storedResult === undefined;
+export const isRegisterKey = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
+  !isCrdtKey(service, key) && dataKindLookupFor(service)(key).storedResult === undefined;
 
 export function readResultOf(
   service: Pick<ServiceSettings, 'keys'>,
   key: Key,
   content: Content,
 ): number | null | readonly string[] {
-  const { show } = kindsOf(service)(key);
+  const { show } = dataKindLookupFor(service)(key);
   return content.data === null || !show ? content.data : show(content).items;
 }
 
@@ -48,7 +48,7 @@ export function readResultOf(
  * calls other services.
  */
 export function payeesOf(service: ServiceSettings): readonly Key[] {
-  const kindOf = kindsOf(service);
+  const kindOf = dataKindLookupFor(service);
   return Object.keys(service.initial).filter((key) => kindOf(key).calls !== undefined);
 }
 
@@ -56,8 +56,10 @@ export function payeesOf(service: ServiceSettings): readonly Key[] {
  * Returns true if any key's data type stores the result of each operation, which requires a
  * replicated log such as Raft's.
  */
-export const needsLog = (service: ServiceSettings): boolean =>
-  Object.keys(service.initial).some((key) => kindsOf(service)(key).storedResult !== undefined);
+export const needsReplicatedLog = (service: ServiceSettings): boolean =>
+  Object.keys(service.initial).some(
+    (key) => dataKindLookupFor(service)(key).storedResult !== undefined,
+  );
 
 /**
  * Returns true if all keys hold plain numbers, which is so when the service declares no data types
@@ -70,11 +72,11 @@ export const holdsOnlyNumbers = ({ keys = {} }: Pick<ServiceSettings, 'keys'>): 
 export function checkChange(
   service: ServiceSettings,
   key: Key,
-  change: Change | Replacement,
+  change: Change | OverwriteRequest,
   path: string,
 ): ValidationFailure | null {
-  const acts = keyActForms(service, key);
-  const { only } = kindsOf(service)(key);
+  const acts = actionSpecsOfKey(service, key);
+  const { only } = dataKindLookupFor(service)(key);
   if (only?.some((kind) => kind === change.kind)) return null;
   const names = acts.length > 0 ? acts.map(({ name }) => name) : (only ?? ['pay', 'add']);
   const isAct = change.kind === 'act';
@@ -85,21 +87,24 @@ export function checkChange(
   }
   const replaces = only !== undefined || (change.kind === 'set' && refusesWrites(service, key));
   // True for a data type that only other services may change, not clients.
-  const isClosed = acts.length === 0 && !only && kindsOf(service)(key).storedResult !== undefined;
+  const isClosed =
+    acts.length === 0 && !only && dataKindLookupFor(service)(key).storedResult !== undefined;
   if (!isAct && acts.length === 0 && !replaces && !isClosed) return null;
   const received = isAct ? change.name : change.kind;
   const parameters = { expected: isClosed ? 'check' : names.join(' | '), received };
-  return refused('out-of-range', `${path}.${isAct ? 'name' : 'kind'}`, parameters);
+  return validationFailure('out-of-range', `${path}.${isAct ? 'name' : 'kind'}`, parameters);
 }
 
 /** Returns the key or service that does not support the intervention, or null if the intervention is supported. */
-export function refusedBy(
+export function findUnsupportedTarget(
   { clients, services }: Pick<Scenario, 'clients' | 'services'>,
   asked: Intervention,
 ): string | null {
   if (asked.kind === 'switch') {
     const switched = services[asked.service]!;
-    return needsLog(switched) || !fitsPolicy(switched, asked.mode) ? asked.service : null;
+    return needsReplicatedLog(switched) || !isModeCompatibleWithPolicy(switched, asked.mode)
+      ? asked.service
+      : null;
   }
   if (asked.kind !== 'invoke' && asked.kind !== 'answer') return null;
   const name = clients.find(({ id }) => id === asked.client)?.service ?? '';
@@ -122,18 +127,19 @@ function checkFields(
   const unknownField = Object.keys(fields).find(
     (name) => !known.some((field) => field.name === name),
   );
-  if (unknownField !== undefined) return refused('unknown-field', `${path}.${unknownField}`);
+  if (unknownField !== undefined)
+    return validationFailure('unknown-field', `${path}.${unknownField}`);
   for (const field of known) {
     const at = `${path}.${field.name}`;
-    if (!Object.hasOwn(fields, field.name)) return refused('missing', at);
+    if (!Object.hasOwn(fields, field.name)) return validationFailure('missing', at);
     const received = fields[field.name]!;
     if (field.is === 'key' && typeof received === 'string') {
       if (keys.includes(received)) continue;
-      return unknown('key', received, at);
+      return unknownReference('key', received, at);
     }
     const expected = unmetExpectation(field, received);
     if (expected === null) continue;
-    return refused(typeof received === 'number' ? 'out-of-range' : 'wrong-type', at, {
+    return validationFailure(typeof received === 'number' ? 'out-of-range' : 'wrong-type', at, {
       expected,
       received: typeof received === 'number' ? received : JSON.stringify(received),
     });
@@ -142,7 +148,7 @@ function checkFields(
 }
 
 /** Returns null if `value` is valid. Otherwise returns what was expected, such as `string` or `>=1`. */
-function unmetExpectation({ is }: ActField, value: string | number): string | null {
+function unmetExpectation({ is }: ActionField, value: string | number): string | null {
   if (is === 'text' || is === 'key')
     return typeof value === 'string' && value !== '' ? null : 'string';
   if (typeof value === 'string') return 'whole';
@@ -158,20 +164,27 @@ export function checkWorkload(
 ): ValidationFailure | null {
   const { keys, readShare, blind = false, payees, change = 'pay', payMax, writesTime } = workload;
   if (writesTime && !blind)
-    return refused('out-of-range', `${path}.blind`, { expected: 'true', received: 'false' });
+    return validationFailure('out-of-range', `${path}.blind`, {
+      expected: 'true',
+      received: 'false',
+    });
   if (writesTime && payMax !== 0)
-    return refused('out-of-range', `${path}.payMax`, { expected: '0', received: payMax });
+    return validationFailure('out-of-range', `${path}.payMax`, { expected: '0', received: payMax });
   if (readShare === 1) return null;
   const takes = ({ name }: ActionSpec): boolean => payees !== undefined && name === 'pay-to';
   const bars = (forms: readonly ActionSpec[]): boolean => forms.length > 0 && !forms.some(takes);
-  if (keys.some((key) => bars(keyActForms(service, key))))
-    return refused('out-of-range', `${path}.readShare`, { expected: '1', received: readShare });
-  const only = keys.flatMap((key) => kindsOf(service)(key).only?.join(' | ') ?? []);
+  if (keys.some((key) => bars(actionSpecsOfKey(service, key))))
+    return validationFailure('out-of-range', `${path}.readShare`, {
+      expected: '1',
+      received: readShare,
+    });
+  const only = keys.flatMap((key) => dataKindLookupFor(service)(key).only?.join(' | ') ?? []);
   const expected = only.find((kinds) => !kinds.includes(change));
-  if (expected) return refused('out-of-range', `${path}.change`, { expected, received: change });
+  if (expected)
+    return validationFailure('out-of-range', `${path}.change`, { expected, received: change });
   const forbidsBlind = payees !== undefined || only.length > 0;
-  const refuses = workload.removeShare ? mergesAt : refusesWrites;
+  const refuses = workload.removeShare ? isCrdtKey : refusesWrites;
   return blind && (forbidsBlind || keys.some((key) => refuses(service, key)))
-    ? refused('out-of-range', `${path}.blind`, { expected: 'false', received: 'true' })
+    ? validationFailure('out-of-range', `${path}.blind`, { expected: 'false', received: 'true' })
     : null;
 }

@@ -3,11 +3,18 @@ import * as v from 'valibot';
 import { VALUE_UNITS } from '../datatypes/board/units.ts';
 import type { ValueUnit } from '../datatypes/board/units.ts';
 import type { FlowTable } from '../datatypes/flow/table.ts';
-import { KINDS } from '../datatypes/index.ts';
+import { DATA_KINDS } from '../datatypes/index.ts';
 import type { KindName } from '../datatypes/index.ts';
-import { integer, key, listSchema, micros, timer, word } from '../validation/fields.ts';
+import {
+  integerInRange,
+  keySchema,
+  listSchema,
+  microsInRange,
+  timerSchema,
+  identifierSchema,
+} from '../validation/fields.ts';
 import { LIMITS } from '../validation/limits.ts';
-import { STEPS } from '../model.ts';
+import { CALL_IDS_PER_OPERATION } from '../model.ts';
 import type { Micros } from '../model.ts';
 
 export interface KeySettings {
@@ -39,23 +46,23 @@ export interface KeySettings {
 
 const call = v.strictObject({
   act: v.picklist(['take', 'give', 'hold-to-take', 'hold-to-give', 'settle', 'undo', 'order']),
-  of: v.exactOptional(word),
+  of: v.exactOptional(identifierSchema),
   party: v.exactOptional(v.picklist(['payer', 'payee'])),
-  key: v.exactOptional(key),
-  service: v.exactOptional(word),
-  amount: v.exactOptional(integer(1, LIMITS.money)),
+  key: v.exactOptional(keySchema),
+  service: v.exactOptional(identifierSchema),
+  amount: v.exactOptional(integerInRange(1, LIMITS.money)),
 });
 
 const stage = v.strictObject({
-  call: v.exactOptional(listSchema(word, STEPS, 1)),
-  onOk: v.exactOptional(word),
-  onDeclined: v.exactOptional(word),
-  onOverload: v.exactOptional(word),
-  onTimeout: v.exactOptional(word),
-  delay: v.exactOptional(timer),
-  timeout: v.exactOptional(timer),
+  call: v.exactOptional(listSchema(identifierSchema, CALL_IDS_PER_OPERATION, 1)),
+  onOk: v.exactOptional(identifierSchema),
+  onDeclined: v.exactOptional(identifierSchema),
+  onOverload: v.exactOptional(identifierSchema),
+  onTimeout: v.exactOptional(identifierSchema),
+  delay: v.exactOptional(timerSchema),
+  timeout: v.exactOptional(timerSchema),
   backoff: v.exactOptional(
-    listSchema(micros(LIMITS.checkPauseMin, LIMITS.timer), LIMITS.backoff, 1),
+    listSchema(microsInRange(LIMITS.checkPauseMin, LIMITS.timer), LIMITS.backoff, 1),
   ),
   reply: v.exactOptional(
     v.picklist(['ok', 'insufficient', 'returned', 'partition-limit', 'timed-out']),
@@ -63,25 +70,27 @@ const stage = v.strictObject({
   atRisk: v.exactOptional(v.boolean()),
 });
 
-const amount = v.exactOptional(integer(0, LIMITS.money));
+const amount = v.exactOptional(integerInRange(0, LIMITS.money));
 
 const flowTable = v.strictObject({
   request: v.picklist(['pay', 'pay-to']),
   // Limit the number of calls, because each call's index must fit in its idempotency key.
-  calls: v.pipe(v.record(word, call), v.maxEntries(STEPS)),
-  start: word,
-  stages: v.pipe(v.record(word, stage), v.maxEntries(LIMITS.stages)),
-  limit: v.exactOptional(v.strictObject({ each: amount, total: amount, onExceeded: word })),
-  onCancel: v.exactOptional(word),
+  calls: v.pipe(v.record(identifierSchema, call), v.maxEntries(CALL_IDS_PER_OPERATION)),
+  start: identifierSchema,
+  stages: v.pipe(v.record(identifierSchema, stage), v.maxEntries(LIMITS.stages)),
+  limit: v.exactOptional(
+    v.strictObject({ each: amount, total: amount, onExceeded: identifierSchema }),
+  ),
+  onCancel: v.exactOptional(identifierSchema),
   failover: v.exactOptional(v.boolean()),
 });
 
-export const keySettings = v.strictObject({
-  kind: v.picklist(Object.keys(KINDS) as KindName[]),
+export const keySettingsSchema = v.strictObject({
+  kind: v.picklist(Object.keys(DATA_KINDS) as KindName[]),
   join: v.exactOptional(v.picklist(['last-writer', 'merge', 'siblings', 'greatest'])),
   unit: v.exactOptional(v.picklist(VALUE_UNITS)),
-  limit: v.exactOptional(v.union([integer(0, LIMITS.money), v.literal('share')])),
-  every: v.exactOptional(timer),
+  limit: v.exactOptional(v.union([integerInRange(0, LIMITS.money), v.literal('share')])),
+  every: v.exactOptional(timerSchema),
   idempotent: v.exactOptional(v.boolean()),
   flow: v.exactOptional(flowTable),
 });

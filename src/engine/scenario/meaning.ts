@@ -4,7 +4,7 @@
  * An intervention may have a meaning (its `meant` field), such as "crash whoever is the leader" or
  * "strike when this payment reaches its second replica". Its actual host and time are then chosen
  * during the run, by `simulation/meaning-resolver.ts`, and may differ from the host and time that
- * the run lists. Those choices are recorded in a `Resolution`.
+ * the run lists. Those choices are recorded in a `InterventionResolution`.
  */
 import type { Micros } from '../model.ts';
 import { isSameRunPart } from './same.ts';
@@ -19,13 +19,13 @@ export const PAYMENT_STOPS = [
 ] as const satisfies readonly PaymentStop[];
 
 /** The longest time that a leadership transfer takes. */
-export const TRANSFER_TIME: Micros = 400_000;
+export const LEADERSHIP_TRANSFER_MICROS: Micros = 400_000;
 
 /**
  * The reason why an intervention could not be applied as it was meant: there was no leader, another
  * replica was the leader, or the payment never reached the chosen point.
  */
-export type Miss = 'no-leader' | 'other-leader' | 'no-stop';
+export type MissedTargetReason = 'no-leader' | 'other-leader' | 'no-stop';
 
 /**
  * An intervention that ran on another host or at another time than the run lists, or whose intended
@@ -36,7 +36,7 @@ interface RetargetedIntervention {
   readonly index: number;
   readonly at: Micros;
   readonly host?: string;
-  readonly misses: readonly Miss[];
+  readonly misses: readonly MissedTargetReason[];
   /**
    * The host that was the leader instead, if `misses` includes `other-leader`. It is absent if
    * there was no leader.
@@ -45,7 +45,7 @@ interface RetargetedIntervention {
 }
 
 /** The hosts and times that a simulation has so far chosen for its symbolic interventions. */
-export interface Resolution {
+export interface InterventionResolution {
   readonly hits: readonly RetargetedIntervention[];
   /**
    * The leadership transfers that were added so that each fault meets the same leader as when the
@@ -55,9 +55,9 @@ export interface Resolution {
 }
 
 /** The resolution in which every intervention runs exactly as it is listed. */
-export const AS_LISTED: Resolution = { hits: [], transfers: [] };
+export const EMPTY_RESOLUTION: InterventionResolution = { hits: [], transfers: [] };
 
-export function withoutMeaning(intervention: Intervention): PlainIntervention {
+export function toPlainIntervention(intervention: Intervention): PlainIntervention {
   const { meant: _, ...plain } = intervention;
   return plain;
 }
@@ -66,19 +66,19 @@ export function withoutMeaning(intervention: Intervention): PlainIntervention {
  * Returns the intervention without its tie to a point in a payment's progress. Use this when the
  * intervention is given an explicit time instead.
  */
-export function withoutStop(intervention: Intervention): Intervention {
+export function withoutPaymentTrigger(intervention: Intervention): Intervention {
   const { stop: _, ...meant } = intervention.meant ?? {};
-  return { ...withoutMeaning(intervention), ...(Object.keys(meant).length > 0 && { meant }) };
+  return { ...toPlainIntervention(intervention), ...(Object.keys(meant).length > 0 && { meant }) };
 }
 
 /**
  * Returns the intervention at `index` of a run, with the time and the host at which it actually
  * ran.
  */
-export function asPlayed(
+export function interventionAsPlayed(
   intervention: Intervention,
   index: number,
-  { hits }: Resolution,
+  { hits }: InterventionResolution,
 ): Intervention {
   const hit = hits.find((candidate) => candidate.index === index);
   return hit
@@ -94,11 +94,17 @@ export function asPlayed(
  * Returns the run as it actually happened: its first `count` interventions get their actual times
  * and hosts, and lose their symbolic meanings.
  */
-export function playedRun(run: Run, resolution: Resolution = AS_LISTED, count = Infinity): Run {
+export function applyResolutionToRun(
+  run: Run,
+  resolution: InterventionResolution = EMPTY_RESOLUTION,
+  count = Infinity,
+): Run {
   if (!run.interventions.some(({ meant }) => meant)) return run;
   const own = run.interventions
     .slice(0, count)
-    .map((intervention, i) => withoutMeaning(asPlayed(intervention, i, resolution)));
+    .map((intervention, i) =>
+      toPlainIntervention(interventionAsPlayed(intervention, i, resolution)),
+    );
   return { ...run, interventions: [...own, ...resolution.transfers].sort((a, b) => a.at - b.at) };
 }
 
@@ -106,9 +112,9 @@ export function playedRun(run: Run, resolution: Resolution = AS_LISTED, count = 
  * Returns the earliest time at which an intervention can affect a run. The intervention must be
  * added to a simulation before that time.
  */
-export function startOf({ at, meant }: Intervention): Micros {
+export function earliestEffectTimeOf({ at, meant }: Intervention): Micros {
   const own = Math.min(at, (meant?.stop?.paidAt ?? at) + 1);
-  return meant?.ledBy ? Math.max(1, own - TRANSFER_TIME) : own;
+  return meant?.ledBy ? Math.max(1, own - LEADERSHIP_TRANSFER_MICROS) : own;
 }
 
 /**
@@ -116,29 +122,37 @@ export function startOf({ at, meant }: Intervention): Micros {
  * Interventions with the same time are applied together, so earlier list entries with the same time
  * are included.
  */
-export function earliestStartOf(interventions: readonly Intervention[], from: number): Micros {
+export function earliestEffectTimeFrom(
+  interventions: readonly Intervention[],
+  from: number,
+): Micros {
   let first = from;
   while (first > 0 && interventions[first]?.at === interventions[first - 1]!.at) first--;
   return interventions
     .slice(first)
-    .reduce((earliest, intervention) => Math.min(earliest, startOf(intervention)), Infinity);
+    .reduce(
+      (earliest, intervention) => Math.min(earliest, earliestEffectTimeOf(intervention)),
+      Infinity,
+    );
 }
 
 /**
  * Returns the latest time up to which two lists of interventions give identical simulations.
  * Returns Infinity if the lists are equal.
  */
-export function simulatedAlikeUntil(
+export function simulationsIdenticalUntil(
   a: readonly Intervention[],
   b: readonly Intervention[],
 ): Micros {
   const longer = a.length > b.length ? a : b;
   const first = longer.findIndex((_, i) => !isSameRunPart(a[i], b[i]));
-  return first < 0 ? Infinity : Math.min(earliestStartOf(a, first), earliestStartOf(b, first)) - 1;
+  return first < 0
+    ? Infinity
+    : Math.min(earliestEffectTimeFrom(a, first), earliestEffectTimeFrom(b, first)) - 1;
 }
 
 /** An intervention that could not be applied as it was meant, with the reasons. */
-export interface MissedMeaning extends Pick<RetargetedIntervention, 'misses' | 'leader'> {
+export interface MissedIntervention extends Pick<RetargetedIntervention, 'misses' | 'leader'> {
   readonly intervention: Intervention;
 }
 
@@ -146,11 +160,11 @@ export interface MissedMeaning extends Pick<RetargetedIntervention, 'misses' | '
  * Returns the latest intervention, at or after time `since`, that could not be applied as it was
  * meant. Returns null if there is none.
  */
-export function latestMiss(
+export function latestMissedIntervention(
   { interventions }: Run,
-  { hits }: Resolution,
+  { hits }: InterventionResolution,
   since: Micros,
-): MissedMeaning | null {
+): MissedIntervention | null {
   const hit = hits.findLast(({ at, misses }) => at >= since && misses.length > 0);
   const intervention = hit && interventions[hit.index];
   return intervention ? { ...hit, intervention } : null;

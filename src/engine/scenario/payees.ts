@@ -3,10 +3,10 @@ import { payeesOf } from './key-operations.ts';
 import type { Scenario } from './types.ts';
 
 /** Finds a service's payee keys: the exact match for `payee` if there is one, or else all keys with that prefix. */
-export type PayeesNamed = (service: string, payee: Key) => readonly Key[];
+export type PayeeLookup = (service: string, payee: Key) => readonly Key[];
 
 /** Returns a function that looks up payees. It caches results, since many clients share a few payees. */
-export function payeesIn({ services }: Scenario): PayeesNamed {
+export function createPayeeLookup({ services }: Scenario): PayeeLookup {
   const known = new Map<string, readonly Key[]>();
   const once = (name: string, find: () => readonly Key[]): readonly Key[] =>
     known.get(name) ?? known.set(name, find()).get(name)!;
@@ -20,7 +20,7 @@ export function payeesIn({ services }: Scenario): PayeesNamed {
 /** Expands each key prefix in a workload's `payees` into the keys that match it. */
 export function expandPayees(scenario: Scenario): Scenario {
   if (scenario.clients.every(({ workload }) => !workload?.payees)) return scenario;
-  const named = payeesIn(scenario);
+  const named = createPayeeLookup(scenario);
   const lists = new Map<string, Key[]>();
   const clients = scenario.clients.map((client) => {
     const { service, workload } = client;

@@ -3,12 +3,12 @@
  * can load before the schema.
  */
 import type { Micros } from '../model.ts';
-import { MODE_PRESETS, SERVICE_MODES } from '../protocol/modes.ts';
-import type { Levels, ModePreset } from '../protocol/record.ts';
+import { MODE_PRESETS, ALL_MODES } from '../protocol/modes.ts';
+import type { ConsistencySettings, ModePreset } from '../protocol/record.ts';
 import { isSerial } from '../validation/level.ts';
 import type { Intervention, Mode, Run, Scenario, ServiceSettings } from './types.ts';
 
-export interface ResolvedService extends Levels {
+export interface ResolvedService extends ConsistencySettings {
   readonly id: string;
   readonly mode: Mode;
   readonly protocol: string;
@@ -22,12 +22,12 @@ export type ModePresets = Readonly<Record<string, ModePreset>>;
 
 export const modePreset = (mode: Mode): ModePreset => MODE_PRESETS[mode];
 
-export const agreesOnBlocks = (mode: Mode): boolean => MODE_PRESETS[mode].agreesBy === 'blocks';
+export const isBlockchainMode = (mode: Mode): boolean => MODE_PRESETS[mode].agreesBy === 'blocks';
 
 export const runsUserCode = (mode: Mode): boolean => modePreset(mode).isUserCode === true;
 
-export const modesOf = (protocol: string): readonly Mode[] =>
-  SERVICE_MODES.filter((mode) => MODE_PRESETS[mode].protocol === protocol);
+export const modesOfProtocol = (protocol: string): readonly Mode[] =>
+  ALL_MODES.filter((mode) => MODE_PRESETS[mode].protocol === protocol);
 
 export function protocolSettingsOf(
   settings: ServiceSettings,
@@ -116,14 +116,14 @@ export function modeAt(
 }
 
 /** The path of the run setting that applies the real systems' defaults (see as-shipped.ts). */
-export const AS_SHIPPED = 'asShipped';
+export const AS_SHIPPED_SETTING_PATH = 'asShipped';
 
 /**
  * The path of the run setting that turns on hedged requests in every service. New playground runs
  * have this setting. It is not a scenario default, because that would change the results of
  * released runs.
  */
-export const HEDGED_REQUESTS = 'hedgedRequests';
+export const HEDGED_REQUESTS_SETTING_PATH = 'hedgedRequests';
 
-export const isAsShipped = ({ settings }: Pick<Run, 'settings'>): boolean =>
-  settings.findLast(({ path }) => path === AS_SHIPPED)?.value === true;
+export const usesUpstreamDefaults = ({ settings }: Pick<Run, 'settings'>): boolean =>
+  settings.findLast(({ path }) => path === AS_SHIPPED_SETTING_PATH)?.value === true;

@@ -1,7 +1,7 @@
-import type { KindOf } from '../datatypes/record.ts';
-import { allWallets } from '../datatypes/wallet/record.ts';
+import type { DataKindLookup } from '../datatypes/record.ts';
+import { walletKindForEveryKey } from '../datatypes/wallet/record.ts';
 import type { ReplicaId } from '../model.ts';
-import { replicasOn } from '../protocol/record.ts';
+import { replicaIdsOnHosts } from '../protocol/record.ts';
 import type { ProtocolSetup } from '../protocol/record.ts';
 import { protocolSettingsOf } from './presets.ts';
 import type { ResolvedService } from './presets.ts';
@@ -13,7 +13,11 @@ const nothingRuns = (): number => 0;
 export function protocolSetup(
   service: ResolvedService,
   { sites, hosts, clients }: Pick<Scenario, 'sites' | 'hosts' | 'clients'>,
-  { protocol = service.protocol, draw = nothingRuns, kindOf = allWallets }: Partial<Options> = {},
+  {
+    protocol = service.protocol,
+    draw = nothingRuns,
+    kindOf = walletKindForEveryKey,
+  }: Partial<Options> = {},
 ): ProtocolSetup {
   const { id, settings, initial, read, write, quorum, readRepair } = service;
   return {
@@ -31,7 +35,7 @@ export function protocolSetup(
       return service.hosts.map((host) => regionOf.get(siteOf.get(host) ?? '') ?? '');
     },
     asked: (): ReplicaId[] =>
-      replicasOn(
+      replicaIdsOnHosts(
         service.hosts,
         clients.flatMap((client) => (client.service === id ? [client.host] : [])),
       ),
@@ -43,5 +47,5 @@ export function protocolSetup(
 interface Options {
   readonly protocol: string;
   readonly draw: ProtocolSetup['draw'];
-  readonly kindOf: KindOf;
+  readonly kindOf: DataKindLookup;
 }

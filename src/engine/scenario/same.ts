@@ -39,7 +39,10 @@ export const isSameRun = (a: Run, b: Run): boolean =>
  * Returns the latest time up to which two sorted lists of interventions agree, or Infinity if they
  * are equal.
  */
-export function sameUntil(a: readonly Intervention[], b: readonly Intervention[]): Micros {
+export function interventionsAgreeUntil(
+  a: readonly Intervention[],
+  b: readonly Intervention[],
+): Micros {
   const longer = a.length > b.length ? a : b;
   const first = longer.findIndex((_, i) => !isSameRunPart(a[i], b[i]));
   return first < 0 ? Infinity : Math.min(a[first]?.at ?? Infinity, b[first]?.at ?? Infinity) - 1;

@@ -1,6 +1,6 @@
 import { isSerial } from '../validation/level.ts';
 import type { SerialLevel } from '../validation/level.ts';
-import { mergesAny } from './kinds.ts';
+import { hasCrdtKeys } from './kinds.ts';
 import { modePreset, resolveServiceInMode } from './presets.ts';
 import type { Mode, ServiceSettings } from './types.ts';
 
@@ -21,6 +21,6 @@ export function serialLevelIn(
  * CRDTs nor staleness bounds.
  */
 export const allowsSerial = (service: ServiceSettings): boolean =>
-  !mergesAny(service) &&
+  !hasCrdtKeys(service) &&
   service.dynamo?.reportsStaleness !== true &&
   service.dynamo?.maxAge === undefined;

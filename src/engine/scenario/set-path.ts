@@ -2,9 +2,9 @@
  * What a `set` intervention changes: a link's `loss` probability or `extra` latency (µs), a host's `disk` delay (µs),
  * or the waiting room's `rate` (requests/s).
  */
-export type SetWhat = 'loss' | 'extra' | 'disk' | 'rate';
+export type SettableProperty = 'loss' | 'extra' | 'disk' | 'rate';
 export interface SetTarget {
-  readonly what: SetWhat;
+  readonly what: SettableProperty;
   /**
    * The id of the link to change, or of the host if `what` is `disk`. It is empty if `what` is
    * `rate`.
@@ -15,7 +15,7 @@ export interface SetTarget {
 /**
  * The scale factor for encoding a loss probability in a share link, which can store only integers.
  */
-export const SHARES = 1_000_000;
+export const LOSS_PROBABILITY_SCALE = 1_000_000;
 
 const RATE = 'waitingRoom.rate';
 
@@ -27,7 +27,7 @@ export function parseSetPath(path: string): SetTarget | null {
   return host === undefined ? null : { what: 'disk', id: host };
 }
 
-export function setPath({ what, id }: SetTarget): string {
+export function formatSetPath({ what, id }: SetTarget): string {
   if (what === 'rate') return RATE;
   return what === 'disk' ? `hosts.${id}.disk` : `fibres.${id}.${what}`;
 }

@@ -3,10 +3,10 @@
  * other, and gives each side a name to display.
  */
 
-import type { Availability, Period } from '../measure/measures.ts';
+import type { Availability, ReachabilityPeriod } from '../measure/measures.ts';
 import type { Scenario, Site } from './types.ts';
 
-export interface Side {
+export interface HostSide {
   /** The side's name from the scenario, such as "north", or else its regions and sites joined by '+'. */
   readonly name: string;
   readonly hosts: readonly string[];
@@ -16,7 +16,10 @@ export interface Side {
  * Finds the connected components of the network without the `cut` links. Maps each site to the site
  * that represents its component.
  */
-export function componentsOf(scenario: Scenario, cut: ReadonlySet<string>): Map<string, string> {
+export function connectedComponentsOf(
+  scenario: Scenario,
+  cut: ReadonlySet<string>,
+): Map<string, string> {
   const root = new Map(scenario.sites.map((site) => [site.id, site.id]));
   for (const fibre of scenario.fibres) {
     if (cut.has(fibre.id)) continue;
@@ -93,8 +96,8 @@ function placesOf({ sites, hosts: all }: Scenario, hosts: readonly string[]): re
 }
 
 /** Returns the partition's sides in host order. There is a single side if nothing is cut off. */
-export function sidesOf(scenario: Scenario, cut: readonly string[]): Side[] {
-  const component = componentsOf(scenario, new Set(cut));
+export function partitionSidesOf(scenario: Scenario, cut: readonly string[]): HostSide[] {
+  const component = connectedComponentsOf(scenario, new Set(cut));
   const members = new Map<string, string[]>();
   for (const host of scenario.hosts) {
     const key = component.get(host.site) ?? host.site;
@@ -110,36 +113,45 @@ export function sidesOf(scenario: Scenario, cut: readonly string[]): Side[] {
  * Returns the side that a site is on, or undefined if the site can reach no host. A client is on
  * its site's side, whichever replica it contacts.
  */
-export function sideAt<S extends Side>(
+export function partitionSideAtSite<S extends HostSide>(
   scenario: Scenario,
   cut: readonly string[],
   sides: readonly S[],
   site: string,
 ): S | undefined {
-  const component = componentsOf(scenario, new Set(cut));
+  const component = connectedComponentsOf(scenario, new Set(cut));
   const near = scenario.hosts.find((host) => component.get(host.site) === component.get(site));
   return near && sides.find(({ hosts }) => hosts.includes(near.id));
 }
 
 /** A partition side with its request counts. A side with no hosts holds only cut-off clients. */
-export interface NamedSide extends Side, Availability {
+export interface SideWithAvailability extends HostSide, Availability {
   readonly id: number;
 }
 
-export interface NamedPeriod extends Pick<Period, 'since' | 'until' | 'byPlace'> {
-  readonly sides: readonly NamedSide[];
+export interface PeriodWithNamedSides extends Pick<
+  ReachabilityPeriod,
+  'since' | 'until' | 'byPlace'
+> {
+  readonly sides: readonly SideWithAvailability[];
 }
 
 /** Caches each partition's sides. The key is the array of cut links, which the clones of a run share. */
-const named = new WeakMap<Period['cut'], readonly (Side & { readonly id: number })[]>();
+const named = new WeakMap<
+  ReachabilityPeriod['cut'],
+  readonly (HostSide & { readonly id: number })[]
+>();
 
 /** Returns the partition's sides: first those with hosts, in host order, then those with only clients. */
-export function sidesWithIds(scenario: Scenario, fibres: Period['cut']): (Side & { id: number })[] {
+export function sidesWithIds(
+  scenario: Scenario,
+  fibres: ReachabilityPeriod['cut'],
+): (HostSide & { id: number })[] {
   const cut = fibres.map((fibre) => scenario.fibres[fibre]!.id);
-  const component = componentsOf(scenario, new Set(cut));
+  const component = connectedComponentsOf(scenario, new Set(cut));
   const idOf = (site: string): number =>
     scenario.sites.findIndex(({ id }) => component.get(id) === component.get(site));
-  const sides = sidesOf(scenario, cut).map((side) => {
+  const sides = partitionSidesOf(scenario, cut).map((side) => {
     const { site } = scenario.hosts.find(({ id }) => id === side.hosts[0])!;
     return { ...side, id: idOf(site) };
   });
@@ -151,7 +163,10 @@ export function sidesWithIds(scenario: Scenario, fibres: Period['cut']): (Side &
   return [...sides, ...stranded.map((id) => ({ id, name: nameOfPlaces(id), hosts: [] }))];
 }
 
-export function namedPeriods(scenario: Scenario, periods: readonly Period[]): NamedPeriod[] {
+export function withNamedSides(
+  scenario: Scenario,
+  periods: readonly ReachabilityPeriod[],
+): PeriodWithNamedSides[] {
   return periods.map(({ since, until, cut, sides: counts, byPlace }) => {
     let sides = named.get(cut);
     if (!sides) named.set(cut, (sides = sidesWithIds(scenario, cut)));
@@ -164,5 +179,6 @@ export function namedPeriods(scenario: Scenario, periods: readonly Period[]): Na
  * Returns the current partition, or else the most recent partition. Returns undefined if there has
  * been none.
  */
-export const latestPartition = <P extends NamedPeriod>(periods: readonly P[]): P | undefined =>
-  periods.findLast(({ sides }) => sides.length > 1);
+export const latestPartition = <P extends PeriodWithNamedSides>(
+  periods: readonly P[],
+): P | undefined => periods.findLast(({ sides }) => sides.length > 1);

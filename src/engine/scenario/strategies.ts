@@ -1,16 +1,16 @@
 /** Strategies are named sets of settings in a scenario. A run selects one with its `strategy` setting. */
-import { STRATEGY } from './strategy-path.ts';
+import { STRATEGY_SETTING_PATH } from './strategy-path.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
-import { passed, refused } from '../validation/problem.ts';
+import { validationSuccess, validationFailure } from '../validation/problem.ts';
 import type { Parsed, Problem } from '../validation/problem.ts';
-import { assign, valueAt } from './assign.ts';
+import { assignAtPath, valueAtPath } from './assign.ts';
 import { isSameRunPart } from './same.ts';
 import type { Run, Scenario, Setting, TimelineEntry } from './types.ts';
 
 const NONE: readonly Setting[] = [];
 
 export const strategyOf = ({ settings }: Pick<Run, 'settings'>): Setting['value'] | null =>
-  settings.findLast(({ path }) => path === STRATEGY)?.value ?? null;
+  settings.findLast(({ path }) => path === STRATEGY_SETTING_PATH)?.value ?? null;
 
 /** Returns the settings of the run's strategy. They are applied before the run's mode and its other settings. */
 export function settingsOfStrategy(
@@ -18,25 +18,25 @@ export function settingsOfStrategy(
   run: Run,
 ): Parsed<readonly Setting[]> {
   const name = strategyOf(run);
-  if (name === null) return passed(NONE);
+  if (name === null) return validationSuccess(NONE);
   const id = String(name);
   return Object.hasOwn(strategies, id)
-    ? passed(strategies[id]!)
-    : refused('unknown-reference', STRATEGY, {
-        what: STRATEGY,
+    ? validationSuccess(strategies[id]!)
+    : validationFailure('unknown-reference', STRATEGY_SETTING_PATH, {
+        what: STRATEGY_SETTING_PATH,
         id,
         choices: Object.keys(strategies).join(', '),
       });
 }
 
 /** If a client's service has changed, removes the client's `move` events to hosts outside its new service. */
-export function dropStrandedMoves(before: Scenario, draft: Scenario): void {
+export function dropMovesToOtherServices(before: Scenario, draft: Scenario): void {
   const isStranded = (entry: TimelineEntry): boolean => {
     if (entry.kind !== 'move') return false;
     const [was, is] = [before, draft].map((scenario) =>
-      valueAt(scenario, `clients.${entry.client}.service`),
+      valueAtPath(scenario, `clients.${entry.client}.service`),
     );
-    const hosts = valueAt(draft, `services.${String(is)}.hosts`);
+    const hosts = valueAtPath(draft, `services.${String(is)}.hosts`);
     return was !== is && Array.isArray(hosts) && !hosts.includes(entry.host);
   };
   // `draft` is not validated yet, so its timeline may not be an array.
@@ -72,10 +72,10 @@ export function checkStrategies(
     const wrongWith = (count: number): (Problem & { in: 'path' | 'value' }) | null => {
       const draft = JSON.parse(JSON.stringify(withoutStrategies(scenario))) as Scenario;
       for (const { path, value } of settings.slice(0, count)) {
-        const refusal = assign(draft, path, value);
+        const refusal = assignAtPath(draft, path, value);
         if (refusal) return { ...refusal.problem, in: 'path' };
       }
-      dropStrandedMoves(scenario, draft);
+      dropMovesToOtherServices(scenario, draft);
       const result = validate(draft);
       if (result.ok) return null;
       return { ...result.problem, in: result.problem.kind === 'unknown-field' ? 'path' : 'value' };
@@ -86,7 +86,7 @@ export function checkStrategies(
     // valid, and take the first setting that produces this problem.
     const valid = settings.findLastIndex((_, before) => !wrongWith(before));
     const at = settings.findIndex((_, i) => i >= valid && isSameRunPart(wrongWith(i + 1), wrong));
-    return refused(wrong.kind, `strategies.${name}.${at}.${wrong.in}`, wrong.parameters);
+    return validationFailure(wrong.kind, `strategies.${name}.${at}.${wrong.in}`, wrong.parameters);
   }
   return null;
 }

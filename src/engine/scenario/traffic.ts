@@ -5,7 +5,7 @@
  */
 import type { Crowd, Run } from './types.ts';
 
-export const TRAFFIC = 'traffic';
+export const TRAFFIC_SETTING_PATH = 'traffic';
 
 const LIGHT = {
   size: 15,
@@ -39,8 +39,8 @@ export const TRAFFIC_CROWDS = {
   heavy: { size: 200, balance: 90_000, payMin: 1, payMax: 4 },
 } satisfies Record<string, Partial<Crowd>>;
 
-export const isTrafficName = (value: unknown): value is keyof typeof TRAFFIC_CROWDS =>
+export const isTrafficLevel = (value: unknown): value is keyof typeof TRAFFIC_CROWDS =>
   typeof value === 'string' && Object.hasOwn(TRAFFIC_CROWDS, value);
 
-export const trafficOf = ({ settings }: Pick<Run, 'settings'>) =>
-  settings.findLast(({ path }) => path === TRAFFIC)?.value;
+export const trafficLevelOf = ({ settings }: Pick<Run, 'settings'>) =>
+  settings.findLast(({ path }) => path === TRAFFIC_SETTING_PATH)?.value;

@@ -5,7 +5,7 @@
 import type { LatencySpec } from '../validation/latency.ts';
 import type { ConsistencyLevelName } from '../validation/level.ts';
 import type { InvariantName } from '../measure/invariants.ts';
-import type { Change, Key, MessageClass, Micros, Replacement } from '../model.ts';
+import type { Change, Key, MessageClass, Micros, OverwriteRequest } from '../model.ts';
 import type { ProtocolSettings } from '../protocol/index.ts';
 import type { Mode } from '../protocol/modes.ts';
 import type { RetryPolicy } from '../workload/retry.ts';
@@ -121,7 +121,7 @@ export interface ServiceSettings extends ProtocolSettings {
   /** The data types of the keys that are not wallets, by key name or key prefix. */
   keys?: Record<Key, KeySettings>;
   /** How clients poll for the status of a pending payment. If absent, they poll only when the user asks. */
-  checks?: Checks;
+  checks?: StatusPollSchedule;
   /** How the service's clients retry after a refusal or timeout. Each attempt has its own deadline. */
   retry?: RetryPolicy;
   /** `read`, `write`, `quorum` and `readRepair` override the mode's preset. */
@@ -136,7 +136,7 @@ export interface ServiceSettings extends ProtocolSettings {
  * The schedule on which a client polls for the status of a pending payment. A poll does not wait
  * for the previous poll's reply.
  */
-export interface Checks {
+export interface StatusPollSchedule {
   /** The delay before the first status poll. */
   first: Micros;
   /** The delay between the first and the second status poll. */
@@ -378,14 +378,14 @@ export interface ScenarioInvariant {
  * A fault, repair or request applied to a run at time `at` > 0. Interventions precede other events at the same time,
  * and run in list order, scripted ones first.
  */
-export type Intervention = PlainIntervention & { meant?: Meaning };
+export type Intervention = PlainIntervention & { meant?: InterventionIntent };
 
 /**
  * The symbolic target of an intervention: what the user intended, beyond its concrete host and
  * time. A replay under other settings follows this intent. If that is impossible, the concrete host
  * and time are used.
  */
-export interface Meaning {
+export interface InterventionIntent {
   /** The service whose current leader a crash or a pause should hit. */
   leaderOf?: string;
   /**
@@ -489,7 +489,7 @@ export type PlainIntervention =
       kind: 'message';
       at: Micros;
       action: MessageAction;
-      message: MessageName;
+      message: MessageSelector;
       /** How long a `hold` lasts. If absent, it lasts until the message is released. */
       duration?: Micros;
     };
@@ -506,7 +506,7 @@ export type MessageAction = 'drop' | 'double' | 'hold' | 'release';
  * Identifies a network message by its class, hosts and operation rather than by id. Ids change when the run is replayed
  * in another consistency mode, but this description still finds the message.
  */
-export interface MessageName {
+export interface MessageSelector {
   class: MessageClass;
   /**
    * The sending and the receiving host. If absent, the message is a request or reply between a
@@ -527,7 +527,7 @@ export interface MessageName {
 /** A request made by the user or a script: `check` is a read, `change` is a write. */
 export type ClientRequest =
   | { kind: 'check'; key: Key }
-  | { kind: 'change'; key: Key; change: Change | Replacement };
+  | { kind: 'change'; key: Key; change: Change | OverwriteRequest };
 
 export interface Run {
   scenario: string | Scenario;
@@ -547,7 +547,7 @@ export interface Run {
  * A time window for statistics. A request belongs to the window if it was due to be sent within it.
  * If `until` is absent, the window lasts to the end of the run.
  */
-export interface NamedWindow {
+export interface StatisticsWindow {
   since: Micros;
   until?: Micros;
 }
@@ -557,7 +557,7 @@ export interface ShownData extends ScenarioFocus {
    * The time window that the displayed statistics cover, once that window has begun. The default is
    * the window of the latest fault.
    */
-  window?: NamedWindow;
+  window?: StatisticsWindow;
 }
 
 /** A run, and the time up to which it is simulated. */

@@ -14,7 +14,7 @@ const DEFAULT_VALUE_KINDS: Readonly<Record<string, StoredValueKind>> = {
 };
 
 /** Returns a key's settings by longest prefix match in `keys`. */
-export function keyGroupOf(
+export function keySettingsOf(
   { keys }: Pick<ServiceSettings, 'keys'>,
   key: Key,
 ): KeySettings | undefined {
@@ -25,6 +25,6 @@ export function keyGroupOf(
 }
 
 export function valueKindOfKey(settings: Pick<ServiceSettings, 'keys'>, key: Key): StoredValueKind {
-  const group = keyGroupOf(settings, key);
+  const group = keySettingsOf(settings, key);
   return group?.unit ?? DEFAULT_VALUE_KINDS[group?.kind ?? ''] ?? 'rupees';
 }

@@ -1,5 +1,5 @@
 import type { Micros } from '../model.ts';
-import { earliestStartOf } from '../scenario/meaning.ts';
+import { earliestEffectTimeFrom } from '../scenario/meaning.ts';
 import type { Intervention } from '../scenario/types.ts';
 import type { Simulation } from './simulation.ts';
 
@@ -14,7 +14,7 @@ export function advanceSimulation(
   target: Micros,
 ): void {
   for (let next = simulation.run.interventions.length; next < interventions.length; next++) {
-    const start = earliestStartOf(interventions, next);
+    const start = earliestEffectTimeFrom(interventions, next);
     if (start > target) break;
     if (start - 1 > simulation.now) simulation.runUntil(start - 1);
     simulation.replay(interventions[next]!);

@@ -1,4 +1,4 @@
-import { protocolNamed } from './plain-parts.ts';
+import { getProtocolRecord } from './plain-parts.ts';
 import type { EngineParts } from './plain-parts.ts';
 import type { Simulation } from './simulation.ts';
 
@@ -10,7 +10,7 @@ export function blocksByHost(
   const index = Object.keys(services).indexOf(id);
   return new Map(
     replicas.flatMap(({ service, host, protocol, state }) => {
-      const { blocks } = protocolNamed(parts, protocol.name);
+      const { blocks } = getProtocolRecord(parts, protocol.name);
       return service === index && state && blocks ? [[hosts[host]!.id, blocks(state)]] : [];
     }),
   );

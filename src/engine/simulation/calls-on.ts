@@ -2,34 +2,38 @@
  * Routes calls between services. A call goes first to the called service's replica on the caller's
  * own host, and then to the other replicas in order of distance.
  */
-import { callsBy } from '../kernel/calls.ts';
-import type { CallsFor } from '../kernel/calls.ts';
-import { expected } from '../kernel/delay.ts';
+import { createCallBuilderFactory } from '../kernel/calls.ts';
+import type { CallBuilderFactory } from '../kernel/calls.ts';
+import { expectedDelay } from '../kernel/delay.ts';
 import type { Slot } from '../kernel/ports.ts';
-import { distances } from '../network/routing.ts';
+import { distancesToSite } from '../network/routing.ts';
 import type { Topology } from './topology.ts';
 
-export function callsOn({
+export function createCallRouter({
   services,
   hosts,
   network,
-}: Pick<Topology, 'services' | 'hosts' | 'network'>): CallsFor {
+}: Pick<Topology, 'services' | 'hosts' | 'network'>): CallBuilderFactory {
   const { sites, fibres } = network;
-  const open = fibres.map(({ a, b, latency }) => ({ a, b, cost: Math.max(1, expected(latency)) }));
+  const open = fibres.map(({ a, b, latency }) => ({
+    a,
+    b,
+    cost: Math.max(1, expectedDelay(latency)),
+  }));
   const slots = services.flatMap(({ id, replicas }) =>
     replicas.map(({ host }) => ({ service: id, host, site: hosts[host]!.site })),
   );
   const known = new Map<string, readonly Slot[]>();
   const replicasByDistance = (from: Slot, service: string): readonly Slot[] => {
     const { host, site } = slots[from]!;
-    const away = distances(sites, open, site);
+    const away = distancesToSite(sites, open, site);
     const distanceTo = (slot: Slot): number =>
       slots[slot]!.host === host ? -1 : away[slots[slot]!.site]!;
     return slots
       .flatMap((candidate, slot) => (candidate.service === service ? [slot] : []))
       .toSorted((a, b) => distanceTo(a) - distanceTo(b) || a - b);
   };
-  return callsBy((from, service) => {
+  return createCallBuilderFactory((from, service) => {
     const name = `${from}/${service}`;
     const replicas = known.get(name) ?? replicasByDistance(from, service);
     known.set(name, replicas);

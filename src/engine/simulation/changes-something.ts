@@ -7,7 +7,7 @@ import type { Mode } from '../scenario/types.ts';
 
 type Of<K extends ResolvedIntervention['kind']> = Extract<ResolvedIntervention, { kind: K }>;
 
-export function changesSomething(
+export function wouldHaveEffect(
   intervention: ResolvedIntervention,
   kernel: Kernel,
   clients: SimulatedClients,

@@ -1,23 +1,23 @@
 /** The composition root: builds a simulation from the kernel, network, protocols, clients and metrics. */
 import { EventLog } from '../event-log/event-log.ts';
-import { DeclaredMoments } from '../event-log/declared-moments.ts';
-import { Moments } from '../event-log/moments.ts';
+import { CustomProtocolEventTimes } from '../event-log/declared-moments.ts';
+import { ProtocolEventTimes } from '../event-log/moments.ts';
 import { WriteRecorder } from '../event-log/write-recorder.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { Measurer } from '../measure/measurer.ts';
 import { FibreNetwork } from '../network/fibre-network.ts';
 import { SimulatedClients } from '../workload/clients.ts';
-import { Notes } from './notes.ts';
+import { NoteRecorder } from './notes.ts';
 import type { EngineParts } from './plain-parts.ts';
 import { runsUserCode } from '../scenario/presets.ts';
-import { resolveOrThrow } from './resolve-intervention.ts';
+import { resolveInterventionOrThrow } from './resolve-intervention.ts';
 import type { Simulation } from './simulation.ts';
 import type { SimulationOptions } from './options.ts';
-import { switchingOf } from './switching.ts';
+import { createModeSwitchResolver } from './switching.ts';
 import { buildTopology } from './topology.ts';
 import type { Run, Scenario } from '../scenario/types.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
-import { PaymentWatch } from './payment-watch.ts';
+import { PaymentTracker } from './payment-watch.ts';
 
 import { ComposedSimulation } from './composed-simulation.ts';
 
@@ -29,11 +29,11 @@ export function composeSimulation(
   options: SimulationOptions = {},
 ): Simulation {
   const topology = buildTopology(scenario, run.seed, parts);
-  const switching = switchingOf(scenario, run.seed, parts);
+  const switching = createModeSwitchResolver(scenario, run.seed, parts);
   const listed = run.interventions;
   const start = listed.some(({ meant }) => meant) ? { ...run, interventions: [] } : run;
   const interventions = playedInterventions(scenario, start).map((intervention) =>
-    resolveOrThrow(scenario, intervention, switching),
+    resolveInterventionOrThrow(scenario, intervention, switching),
   );
   const world = { ...topology.world, duration: options.end ?? scenario.duration };
   const timeline = interventions.slice(0, scenario.timeline.length);
@@ -57,16 +57,16 @@ export function composeSimulation(
       ...(measured && options.chronicle !== false
         ? [
             new EventLog(world),
-            hasUserCode ? new DeclaredMoments() : new Moments(),
+            hasUserCode ? new CustomProtocolEventTimes() : new ProtocolEventTimes(),
             new WriteRecorder(world),
             ...(parts.Leadership ? [new parts.Leadership(world, () => kernel.replicas)] : []),
           ]
         : []),
-      new PaymentWatch(),
+      new PaymentTracker(),
       ...(flowing?.observers ?? []),
       ...(parts.policies?.observers(scenario) ?? []),
       ...(parts.Monitor ? [new parts.Monitor({ scenario, world, timeline })] : []),
-      ...(options.notes === true ? [new Notes()] : []),
+      ...(options.notes === true ? [new NoteRecorder()] : []),
       ...(options.observers?.(() => kernel.replicas, { scenario, world }) ?? []),
     ],
     interventions,

@@ -7,12 +7,12 @@
  * intervention. It also pauses to take metric samples. Neither kind of pause changes the order of
  * events.
  */
-import type { Kind, DisplayValue } from '../datatypes/record.ts';
+import type { DataKind, DisplayValue } from '../datatypes/record.ts';
 import type { SessionStatus } from '../checker/verdict.ts';
 import { EventLog } from '../event-log/event-log.ts';
-import type { LogEvent } from '../event-log/happenings.ts';
-import { DeclaredMoments } from '../event-log/declared-moments.ts';
-import { Moments } from '../event-log/moments.ts';
+import type { EventLogLine } from '../event-log/happenings.ts';
+import { CustomProtocolEventTimes } from '../event-log/declared-moments.ts';
+import { ProtocolEventTimes } from '../event-log/moments.ts';
 import type { LeaderlessGap } from '../measure/leadership.ts';
 import { WriteRecorder } from '../event-log/write-recorder.ts';
 import type { OperationRecord } from '../history/history.ts';
@@ -23,36 +23,44 @@ import { votersAmong } from '../measure/voters.ts';
 import { Measurer } from '../measure/measurer.ts';
 import type { Measures } from '../measure/measures.ts';
 import type { KeySubset } from '../measure/subset.ts';
-import type { Content, ClientId, Key, Micros, OperationId, ReplicaFacts, Value } from '../model.ts';
-import { hostIdsOf, replicasOn } from '../protocol/record.ts';
+import type {
+  Content,
+  ClientId,
+  Key,
+  Micros,
+  OperationId,
+  ReplicaStatusFacts,
+  Value,
+} from '../model.ts';
+import { hostIdsOf, replicaIdsOnHosts } from '../protocol/record.ts';
 import type {
   ProtocolSetup,
   ReplicaInspection,
   ReadWriteAbility,
-  RunningRecord,
+  BasicProtocolRecord,
 } from '../protocol/record.ts';
 import { SimulatedClients } from '../workload/clients.ts';
 import { blocksByHost } from './blocks-by-host.ts';
 import { activeFaultsOf } from './faults.ts';
-import type { Flows } from './flows.ts';
+import type { ServiceCallQueries } from './flows.ts';
 import { protocolSetup } from '../scenario/protocol-setup.ts';
-import { changesSomething } from './changes-something.ts';
+import { wouldHaveEffect } from './changes-something.ts';
 import type { ReplicaReadStatus } from './read-availability.ts';
-import { Notes } from './notes.ts';
-import { hasFullEngine, protocolNamed } from './plain-parts.ts';
+import { NoteRecorder } from './notes.ts';
+import { hasFullEngine, getProtocolRecord } from './plain-parts.ts';
 import type { EngineParts } from './plain-parts.ts';
 import { modeAt, resolveServiceInMode } from '../scenario/presets.ts';
-import { resolveIntervention, resolveOrThrow } from './resolve-intervention.ts';
-import type { Switching } from './resolve-intervention.ts';
+import { resolveIntervention, resolveInterventionOrThrow } from './resolve-intervention.ts';
+import type { ModeSwitchResolver } from './resolve-intervention.ts';
 import type { Faults, NoteRecord, InterventionRefusal, Simulation } from './simulation.ts';
-import { switchingOf } from './switching.ts';
+import { createModeSwitchResolver } from './switching.ts';
 import type { Intervention, Mode, Run, Scenario } from '../scenario/types.ts';
-import { absentFrom, withoutAbsent } from '../scenario/layout/absent.ts';
-import { AS_LISTED, playedRun } from '../scenario/meaning.ts';
-import type { Resolution } from '../scenario/meaning.ts';
+import { idsAbsentFromLayout, withoutAbsentTargets } from '../scenario/layout/absent.ts';
+import { EMPTY_RESOLUTION, applyResolutionToRun } from '../scenario/meaning.ts';
+import type { InterventionResolution } from '../scenario/meaning.ts';
 import { MeaningResolver } from './meaning-resolver.ts';
 import type { ResolverPort } from './meaning-resolver.ts';
-import { PaymentWatch } from './payment-watch.ts';
+import { PaymentTracker } from './payment-watch.ts';
 
 export class ComposedSimulation implements Simulation {
   readonly scenario: Scenario;
@@ -75,8 +83,8 @@ export class ComposedSimulation implements Simulation {
     this.measurer?.attach({ replicas: this.replicas, history, calls: parts.flows?.calls(kernel) });
     this.observer(EventLog)?.attach(history, this.measurer, this.replicas);
     this.observer(WriteRecorder)?.attach(this.replicas);
-    this.observer(PaymentWatch)?.attach(this.replicas, history);
-    this.observer(DeclaredMoments)?.attach(this.replicas);
+    this.observer(PaymentTracker)?.attach(this.replicas, history);
+    this.observer(CustomProtocolEventTimes)?.attach(this.replicas);
     if (parts.Leadership) this.observer(parts.Leadership)?.attach(this.replicas);
     if (parts.Monitor) this.observer(parts.Monitor)?.attach(kernel);
   }
@@ -84,13 +92,17 @@ export class ComposedSimulation implements Simulation {
   get run(): Run {
     return this.currentRun;
   }
-  get resolution(): Resolution {
-    return this.resolver?.resolution ?? AS_LISTED;
+  get resolution(): InterventionResolution {
+    return this.resolver?.resolution ?? EMPTY_RESOLUTION;
   }
   get played(): Run {
     const { resolver, run } = this;
     if (!resolver) return run;
-    return (this.knownPlayed ??= playedRun(run, resolver.resolution, resolver.scheduledCount));
+    return (this.knownPlayed ??= applyResolutionToRun(
+      run,
+      resolver.resolution,
+      resolver.scheduledCount,
+    ));
   }
   get now(): Micros {
     return this.kernel.now;
@@ -111,7 +123,7 @@ export class ComposedSimulation implements Simulation {
     return this.clients.history.manualOperations;
   }
   get notes(): readonly NoteRecord[] {
-    return this.observer(Notes)?.records.toArray() ?? [];
+    return this.observer(NoteRecorder)?.records.toArray() ?? [];
   }
   leaderlessGap(service: string): LeaderlessGap | undefined {
     const { Leadership } = this.parts;
@@ -119,8 +131,8 @@ export class ComposedSimulation implements Simulation {
     return Leadership ? this.observer(Leadership)?.latestGap(index, this.now) : undefined;
   }
 
-  get moments(): Moments {
-    return this.observer(Moments) ?? new Moments();
+  get moments(): ProtocolEventTimes {
+    return this.observer(ProtocolEventTimes) ?? new ProtocolEventTimes();
   }
   get writes(): WriteRecorder {
     const recorder = this.observer(WriteRecorder);
@@ -135,7 +147,7 @@ export class ComposedSimulation implements Simulation {
     const { Monitor } = this.parts;
     return (Monitor && this.observer(Monitor)?.warnings) ?? [];
   }
-  get chronicle(): readonly LogEvent[] {
+  get chronicle(): readonly EventLogLine[] {
     return this.observer(EventLog)?.lines ?? [];
   }
   get replicas(): readonly ReplicaView[] {
@@ -168,7 +180,7 @@ export class ComposedSimulation implements Simulation {
     return { ...faults, ...parts.messageFaults?.(scenario, kernel) };
   }
 
-  get flows(): Flows | null {
+  get flows(): ServiceCallQueries | null {
     return this.parts.flows?.of(this, this.kernel) ?? null;
   }
 
@@ -225,7 +237,7 @@ export class ComposedSimulation implements Simulation {
     return this.requireMeasurer().session(client);
   }
 
-  facts(slot: number): ReplicaFacts | undefined {
+  facts(slot: number): ReplicaStatusFacts | undefined {
     const replica = this.replicas[slot];
     return replica?.state && replica.protocol.facts(replica.state);
   }
@@ -265,7 +277,7 @@ export class ComposedSimulation implements Simulation {
 
   abilities(id: string, key: Key, joined: readonly string[]): readonly ReadWriteAbility[] | null {
     const { record, ground: setup } = this.activeProtocol(id);
-    return record.abilities?.(setup, key, replicasOn(setup.hosts, joined)) ?? null;
+    return record.abilities?.(setup, key, replicaIdsOnHosts(setup.hosts, joined)) ?? null;
   }
 
   deciders(id: string, key: Key, among: readonly string[]): readonly (readonly string[])[] {
@@ -297,14 +309,14 @@ export class ComposedSimulation implements Simulation {
     return join !== undefined && displayed(join(content, other)) !== displayed(content);
   }
 
-  private kindOf(id: string, key: Key): Kind {
+  private kindOf(id: string, key: Key): DataKind {
     return this.parts.kindsOf(this.scenario.services[id]!)(key);
   }
 
   inside(slot: number): ReplicaInspection | undefined {
     const replica = this.replicas[slot];
     if (!replica?.state) return undefined;
-    return protocolNamed(this.parts, replica.protocol.name).inside(replica.state);
+    return getProtocolRecord(this.parts, replica.protocol.name).inside(replica.state);
   }
 
   blocks(id: string): ReturnType<Simulation['blocks']> {
@@ -312,12 +324,12 @@ export class ComposedSimulation implements Simulation {
   }
 
   private activeProtocol(id: string): {
-    readonly record: RunningRecord;
+    readonly record: BasicProtocolRecord;
     readonly ground: ProtocolSetup;
   } {
     const { scenario, parts } = this;
     const service = resolveServiceInMode(id, scenario.services[id]!, this.mode(id), parts.rules);
-    const record = protocolNamed(parts, service.protocol);
+    const record = getProtocolRecord(parts, service.protocol);
     const own = this.replicas.filter(
       (replica) => Object.keys(scenario.services)[replica.service] === id,
     );
@@ -331,7 +343,7 @@ export class ComposedSimulation implements Simulation {
     const host =
       intervention.meant && this.meaningResolver.hostFor(intervention, this.resolverPort);
     const aimed = { ...intervention, ...(host && { host }) };
-    const played = withoutAbsent(aimed, absentFrom(scenario, this.run));
+    const played = withoutAbsentTargets(aimed, idsAbsentFromLayout(scenario, this.run));
     if (!played) return { kind: 'changes-nothing' };
     const resolved = resolveIntervention(scenario, played, this.modeSwitching);
     if ('unknownId' in resolved) return { kind: 'unknown-entity', what: resolved.unknownId };
@@ -339,7 +351,7 @@ export class ComposedSimulation implements Simulation {
     const refusedBy = this.parts.refusedBy?.(scenario, played) ?? null;
     if (refusedBy !== null) return { kind: 'unknown-entity', what: refusedBy };
     const modeOf = (service: number): Mode => this.mode(Object.keys(scenario.services)[service]!);
-    if (!changesSomething(resolved, kernel, clients, modeOf)) return { kind: 'changes-nothing' };
+    if (!wouldHaveEffect(resolved, kernel, clients, modeOf)) return { kind: 'changes-nothing' };
     this.replay(intervention);
     return null;
   }
@@ -355,8 +367,9 @@ export class ComposedSimulation implements Simulation {
   }
 
   private schedule(intervention: Intervention): void {
-    const played = withoutAbsent(intervention, absentFrom(this.scenario, this.run));
-    if (played) this.kernel.intervene(resolveOrThrow(this.scenario, played, this.modeSwitching));
+    const played = withoutAbsentTargets(intervention, idsAbsentFromLayout(this.scenario, this.run));
+    if (played)
+      this.kernel.intervene(resolveInterventionOrThrow(this.scenario, played, this.modeSwitching));
   }
 
   private get meaningResolver(): MeaningResolver {
@@ -390,8 +403,8 @@ export class ComposedSimulation implements Simulation {
     return modeAt(this.scenario, this.played.interventions, service, this.now);
   }
 
-  private get modeSwitching(): Switching {
-    return switchingOf(this.scenario, this.currentRun.seed, this.parts);
+  private get modeSwitching(): ModeSwitchResolver {
+    return createModeSwitchResolver(this.scenario, this.currentRun.seed, this.parts);
   }
 
   private requireMeasurer(): Measurer {

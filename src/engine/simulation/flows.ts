@@ -1,49 +1,49 @@
 import type { Kernel } from '../kernel/kernel.ts';
-import type { Observer } from '../kernel/ports.ts';
-import { CallPaths } from '../measure/call-paths.ts';
+import type { CloneableObserver } from '../kernel/ports.ts';
+import { ServiceCallTracker } from '../measure/call-paths.ts';
 import type { ServiceCallHop } from '../measure/call-paths.ts';
 import type { ClientId, OperationId } from '../model.ts';
 import { PROTOCOLS } from '../protocol/index.ts';
-import type { AwaitedCalls, RunningRecord } from '../protocol/record.ts';
-import { CheckingClients } from '../workload/checks.ts';
-import type { PollingPolicy, Inquiry } from '../workload/checks.ts';
+import type { PendingServiceCalls, BasicProtocolRecord } from '../protocol/record.ts';
+import { PollingClients } from '../workload/checks.ts';
+import type { PollingPolicy, PendingWriteStatus } from '../workload/checks.ts';
 import type { ClientConfig } from '../workload/client-config.ts';
 import type { SimulatedClients } from '../workload/clients.ts';
 import { payeesOf } from '../scenario/key-operations.ts';
-import { flowsSeen } from '../money/flows-seen.ts';
-import type { FlowsSeen } from '../money/flows-seen.ts';
+import { flowsSnapshotOf } from '../money/flows-seen.ts';
+import type { FlowsSnapshot } from '../money/flows-seen.ts';
 import type { Simulation } from './simulation.ts';
 import type { Scenario, ServiceSettings } from '../scenario/types.ts';
-import { kindsOf } from '../scenario/built-in-kinds.ts';
+import { dataKindLookupFor } from '../scenario/built-in-kinds.ts';
 
 /**
  * Queries about client operations that cause calls between services, such as a payment from one
  * bank to another.
  */
-export interface Flows {
+export interface ServiceCallQueries {
   readonly way: (operation: OperationId) => readonly ServiceCallHop[];
   /**
    * Returns what the client has learned about a pending operation, or undefined if the operation
    * was never pending.
    */
-  readonly inquiry: (operation: OperationId) => Inquiry | undefined;
+  readonly inquiry: (operation: OperationId) => PendingWriteStatus | undefined;
   /**
    * Returns the calls that service `caller` has pending with `callee`, as its newest leader sees
    * them. Returns null if `caller` has no leader.
    */
-  readonly awaited: (caller: string, callee: string) => AwaitedCalls | null;
+  readonly awaited: (caller: string, callee: string) => PendingServiceCalls | null;
   /**
    * Returns the clients that sent a status check in the last second. A client is listed once for
    * each check.
    */
   readonly checking: () => readonly ClientId[];
-  readonly seen: (service: string) => FlowsSeen;
+  readonly seen: (service: string) => FlowsSnapshot;
 }
 
-const RECORDS: Readonly<Record<string, RunningRecord>> = PROTOCOLS;
+const RECORDS: Readonly<Record<string, BasicProtocolRecord>> = PROTOCOLS;
 
 function pollingPolicyOf(service: ServiceSettings): PollingPolicy {
-  const kindOf = kindsOf(service);
+  const kindOf = dataKindLookupFor(service);
   return {
     schedule: service.checks,
     recordsWriteIds: (key) => kindOf(key).calls !== undefined,
@@ -57,26 +57,29 @@ function pollingPolicyOf(service: ServiceSettings): PollingPolicy {
  * Creates the clients and observers for a run in which services call each other. Returns null if
  * the run has no such calls.
  */
-export function flowing(
+export function createServiceCallClients(
   { services }: Scenario,
   configs: readonly ClientConfig[],
-): { readonly clients: SimulatedClients; readonly observers: readonly Observer[] } | null {
+): { readonly clients: SimulatedClients; readonly observers: readonly CloneableObserver[] } | null {
   if (Object.values(services).every((service) => payeesOf(service).length === 0)) return null;
   const pollingPolicies = new Map(
     Object.entries(services).map(([id, service]) => [id, pollingPolicyOf(service)]),
   );
   const own = configs.map(({ service }) => pollingPolicies.get(service)!);
-  return { clients: new CheckingClients(configs, own), observers: [new CallPaths()] };
+  return { clients: new PollingClients(configs, own), observers: [new ServiceCallTracker()] };
 }
 
-export const callPathsOf = ({ observers }: Kernel): CallPaths | undefined =>
-  observers.find((observer) => observer instanceof CallPaths);
+export const callPathsOf = ({ observers }: Kernel): ServiceCallTracker | undefined =>
+  observers.find((observer) => observer instanceof ServiceCallTracker);
 
-export function flowsOf(simulation: Simulation, kernel: Kernel): Flows | null {
+export function serviceCallQueriesOf(
+  simulation: Simulation,
+  kernel: Kernel,
+): ServiceCallQueries | null {
   const { clients, replicas } = kernel;
   const callPaths = callPathsOf(kernel);
-  if (!callPaths || !(clients instanceof CheckingClients)) return null;
-  const flows: Flows = {
+  if (!callPaths || !(clients instanceof PollingClients)) return null;
+  const flows: ServiceCallQueries = {
     way: (operation) => callPaths.of(operation),
     inquiry: (operation) => clients.inquiry(operation),
     awaited: (caller, callee) => {
@@ -92,7 +95,7 @@ export function flowsOf(simulation: Simulation, kernel: Kernel): Flows | null {
       return newest ?? null;
     },
     checking: () => clients.recentlyPollingClients(simulation.now),
-    seen: (service) => flowsSeen(simulation, flows, service),
+    seen: (service) => flowsSnapshotOf(simulation, flows, service),
   };
   return flows;
 }

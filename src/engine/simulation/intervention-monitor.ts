@@ -4,16 +4,22 @@
  * it.
  */
 import type { Kernel } from '../kernel/kernel.ts';
-import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
+import type { CloneableObserver, ReplicaView, Slot } from '../kernel/ports.ts';
 import type { ResolvedIntervention } from '../kernel/spec.ts';
 import type { World } from '../measure/world.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import type { SimulatedClients } from '../workload/clients.ts';
-import { changesSomething } from './changes-something.ts';
-import type { InterventionCause, InterventionWarning } from './intervention-warning.ts';
+import { wouldHaveEffect } from './changes-something.ts';
+import type { InterventionWarningCause, InterventionWarning } from './intervention-warning.ts';
 import type { Mode, Scenario } from '../scenario/types.ts';
-import { isFinished, isLeader, missingVoters, replicasOf, votersOf } from './voter-change.ts';
+import {
+  isVoterChangeFinished,
+  isLeader,
+  unreachableVotersAfterChange,
+  replicasOfService,
+  votersOf,
+} from './voter-change.ts';
 import type { VoterChange } from './voter-change.ts';
 
 /**
@@ -32,13 +38,13 @@ const REPAIRS: ReadonlySet<ResolvedIntervention['kind']> = new Set([
 ]);
 
 /** The cause of a warning, and the indexes of the hosts that the warning is about. */
-type Diagnosis = readonly [cause: InterventionCause, hosts?: readonly number[]];
+type Diagnosis = readonly [cause: InterventionWarningCause, hosts?: readonly number[]];
 
 const hostsOf = (replicas: readonly ReplicaView[]): number[] => replicas.map(({ host }) => host);
 
 function whyIneffective(intervention: ResolvedIntervention, kernel: Kernel): Diagnosis {
   if ('service' in intervention && intervention.kind !== 'switch') {
-    const replicas = replicasOf(kernel, intervention.service);
+    const replicas = replicasOfService(kernel, intervention.service);
     if (!replicas.some(({ protocol, outdated }) => protocol.wanted && !outdated))
       return ['not-raft'];
     if (intervention.kind === 'takeover') return ['not-running', [replicas[intervention.to]!.host]];
@@ -74,7 +80,7 @@ export interface MonitoredRun {
   readonly timeline: readonly ResolvedIntervention[];
 }
 
-export class InterventionMonitor implements Observer {
+export class InterventionMonitor implements CloneableObserver {
   private readonly run: MonitoredRun;
   private kernel!: Kernel;
   private readonly finalizedWarnings: InterventionWarning[];
@@ -130,7 +136,7 @@ export class InterventionMonitor implements Observer {
     if (empty.length > 0)
       this.finalizedWarnings.push(this.warning(intervention, ['no-replica', empty]));
     else if (
-      changesSomething(
+      wouldHaveEffect(
         intervention,
         kernel,
         kernel.clients as SimulatedClients,
@@ -152,10 +158,10 @@ export class InterventionMonitor implements Observer {
     const change = this.pendingVoterChanges.get(service);
     if (!change) return;
     const { request } = change;
-    if (note.kind === 'committed' && isFinished(change, this.kernel))
+    if (note.kind === 'committed' && isVoterChangeFinished(change, this.kernel))
       this.pendingVoterChanges.delete(service);
     if (note.kind !== 'transfer' || note.step !== 'aborted' || request.kind !== 'transfer') return;
-    const { host } = replicasOf(this.kernel, service)[request.to]!;
+    const { host } = replicasOfService(this.kernel, service)[request.to]!;
     this.finalizedWarnings.push(
       this.quorumLost(change) ?? this.warning(request, ['aborted', [host]]),
     );
@@ -173,7 +179,7 @@ export class InterventionMonitor implements Observer {
     else if (intervention.kind !== 'takeover')
       this.pendingVoterChanges.set(intervention.service, {
         request: intervention,
-        previousVoters: votersOf(replicasOf(this.kernel, intervention.service)),
+        previousVoters: votersOf(replicasOfService(this.kernel, intervention.service)),
       });
   }
 
@@ -186,12 +192,13 @@ export class InterventionMonitor implements Observer {
     for (const [service, change] of this.pendingVoterChanges) {
       const warning = this.quorumLost(change);
       if (warning) this.finalizedWarnings.push(warning);
-      if (warning || isFinished(change, this.kernel)) this.pendingVoterChanges.delete(service);
+      if (warning || isVoterChangeFinished(change, this.kernel))
+        this.pendingVoterChanges.delete(service);
     }
   }
 
   private quorumLost(change: VoterChange): InterventionWarning | null {
-    const missing = missingVoters(change, this.kernel, this.run.world);
+    const missing = unreachableVotersAfterChange(change, this.kernel, this.run.world);
     return missing.length > 0
       ? this.warning(change.request, ['quorum-lost', hostsOf(missing)])
       : null;
@@ -200,7 +207,7 @@ export class InterventionMonitor implements Observer {
   private overdue(change: VoterChange): InterventionWarning | null {
     const { kernel } = this;
     const isOverdue =
-      kernel.now - change.request.at >= OVERDUE_AFTER && !isFinished(change, kernel);
+      kernel.now - change.request.at >= OVERDUE_AFTER && !isVoterChangeFinished(change, kernel);
     return isOverdue ? this.warning(change.request, ['unfinished']) : null;
   }
 

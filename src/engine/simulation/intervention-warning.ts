@@ -5,7 +5,7 @@ import type { Intervention } from '../scenario/types.ts';
  * The reason why an intervention had no effect or went wrong. `hosts` below refers to that field of
  * `InterventionWarning`.
  */
-export type InterventionCause =
+export type InterventionWarningCause =
   /** The requested state already holds, as when cutting a link that is already cut. */
   | 'already-so'
   /** The fault to be repaired does not exist, as when restarting a running host. */
@@ -37,6 +37,6 @@ export interface InterventionWarning {
    * intervention.
    */
   readonly entry?: number;
-  readonly cause: InterventionCause;
+  readonly cause: InterventionWarningCause;
   readonly hosts: readonly string[];
 }

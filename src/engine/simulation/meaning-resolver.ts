@@ -13,13 +13,22 @@
  */
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Micros } from '../model.ts';
-import { AS_LISTED, startOf, withoutMeaning } from '../scenario/meaning.ts';
-import type { Miss, Resolution } from '../scenario/meaning.ts';
+import {
+  EMPTY_RESOLUTION,
+  earliestEffectTimeOf,
+  toPlainIntervention,
+} from '../scenario/meaning.ts';
+import type { MissedTargetReason, InterventionResolution } from '../scenario/meaning.ts';
 import { isSameRunPart } from '../scenario/same.ts';
-import type { Intervention, Meaning, PlainIntervention, Scenario } from '../scenario/types.ts';
+import type {
+  Intervention,
+  InterventionIntent,
+  PlainIntervention,
+  Scenario,
+} from '../scenario/types.ts';
 import type { SimulatedClients } from '../workload/clients.ts';
 import { leaderOf } from './leader.ts';
-import { PaymentWatch } from './payment-watch.ts';
+import { PaymentTracker } from './payment-watch.ts';
 
 export interface ResolverPort {
   readonly scenario: Scenario;
@@ -58,7 +67,7 @@ const LOOK_AHEAD_STEP: Micros = 10_000;
 const LONGEST_WAIT: Micros = 60_000_000;
 
 export class MeaningResolver {
-  resolution: Resolution = AS_LISTED;
+  resolution: InterventionResolution = EMPTY_RESOLUTION;
   /** For each fault so far that was aimed at the leader, the host that it was applied to. */
   private leadersHit: readonly string[] = [];
   private listed: readonly Intervention[] = [];
@@ -103,7 +112,7 @@ export class MeaningResolver {
   get decidesAt(): Micros {
     const { next, phase } = this;
     if (!next) return Infinity;
-    if (phase === 'leader') return startOf(next) - 1;
+    if (phase === 'leader') return earliestEffectTimeOf(next) - 1;
     if (phase === 'machine') return this.timing!.at - 1;
     const stop = next.meant?.stop;
     return stop && !this.sharedTiming
@@ -183,11 +192,11 @@ export class MeaningResolver {
    * undefined if it does not reach the stop by its deadline.
    */
   private timeOfStop(
-    { client, paidAt, name }: NonNullable<Meaning['stop']>,
+    { client, paidAt, name }: NonNullable<InterventionIntent['stop']>,
     { scenario, kernel }: ResolverPort,
   ): Micros | undefined {
     const sentAt = this.timings[this.listed.findIndex(({ at }) => at === paidAt)]?.at ?? paidAt;
-    const watch = kernel.observers.find((observer) => observer instanceof PaymentWatch)!.clone();
+    const watch = kernel.observers.find((observer) => observer instanceof PaymentTracker)!.clone();
     const ahead = kernel.clone([watch]);
     const { history } = ahead.clients as SimulatedClients;
     watch.attach(ahead.replicas, history);
@@ -212,7 +221,7 @@ export class MeaningResolver {
    */
   private arrangeLeader(
     { at }: Intervention,
-    ledBy: NonNullable<Meaning['ledBy']>,
+    ledBy: NonNullable<InterventionIntent['ledBy']>,
     port: ResolverPort,
   ): void {
     const { service, host } = ledBy;
@@ -252,7 +261,7 @@ export class MeaningResolver {
       service !== undefined && port.scenario.hosts.every(({ id }) => id !== ledBy?.host);
     const isMeant = ledBy && !isByRole && !isUnused(ledBy, port.scenario);
     const other = isMeant ? otherLeader(ledBy, port) : undefined;
-    const misses: Miss[] = [];
+    const misses: MissedTargetReason[] = [];
     if (meant.stop && !timing.isAtStop) misses.push('no-stop');
     if (service !== undefined && found === undefined && hasLeaders(service, port))
       misses.push('no-leader');
@@ -266,13 +275,13 @@ export class MeaningResolver {
     this.timings = [...this.timings, timing];
     this.hasLeader = false;
     this.timing = undefined;
-    port.schedule({ ...withoutMeaning(next), ...played });
+    port.schedule({ ...toPlainIntervention(next), ...played });
   }
 }
 
 /** Returns true if the host exists in this scenario but does not run the service. */
 const isUnused = (
-  { service, host }: NonNullable<Meaning['ledBy']>,
+  { service, host }: NonNullable<InterventionIntent['ledBy']>,
   { services, hosts }: Scenario,
 ) => hosts.some(({ id }) => id === host) && !services[service]!.hosts.includes(host);
 
@@ -281,7 +290,7 @@ const isUnused = (
  * now. Returns undefined if `host` leads, or if the service's mode has no leaders.
  */
 function otherLeader(
-  { service, host }: NonNullable<Meaning['ledBy']>,
+  { service, host }: NonNullable<InterventionIntent['ledBy']>,
   port: ResolverPort,
 ): { leader?: string } | undefined {
   const leader = leaderOf({ scenario: port.scenario, replicas: port.kernel.replicas }, service);

@@ -3,7 +3,7 @@ import { isRelayed } from '../kernel/envelopes.ts';
 import type { Flight, ReplicaView } from '../kernel/ports.ts';
 import { clientOf, ordinalOf } from '../model.ts';
 import type { Faults } from './simulation.ts';
-import type { MessageName, Scenario } from '../scenario/types.ts';
+import type { MessageSelector, Scenario } from '../scenario/types.ts';
 
 export interface InFlightMessage extends Pick<
   Flight,
@@ -28,10 +28,10 @@ export const messagesInFlight = (running: Running): readonly InFlightMessage[] =
     });
 
 /** Describes a message so that an intervention can target it. Several messages may fit one description. */
-export function kindOfMessage(
+export function describeMessageTarget(
   { services, clients }: Pick<Scenario, 'services' | 'clients'>,
   { from, to, messageClass, relayed, serves }: Omit<InFlightMessage, 'id'>,
-): MessageName {
+): MessageSelector {
   const hosts = Object.values(services).flatMap((service) => service.hosts);
   const client = serves === 0 ? undefined : clients[clientOf(serves)]?.id;
   return {
@@ -46,17 +46,17 @@ export function kindOfMessage(
  * Builds an identifier by which an intervention can target a message. An index (`nth`) is added if
  * earlier messages in `all` have the same description.
  */
-export function nameOfMessage(
+export function identifyMessage(
   scenario: Pick<Scenario, 'services' | 'clients'>,
   message: InFlightMessage,
   all: readonly InFlightMessage[],
-): MessageName {
-  const name = kindOfMessage(scenario, message);
+): MessageSelector {
+  const name = describeMessageTarget(scenario, message);
   const written = JSON.stringify(name);
   const isAlike = (other: InFlightMessage): boolean =>
     other.serves === message.serves &&
     other.messageClass === message.messageClass &&
-    JSON.stringify(kindOfMessage(scenario, other)) === written;
+    JSON.stringify(describeMessageTarget(scenario, other)) === written;
   const nth = all.filter((other) => other.id < message.id && isAlike(other)).length;
   return nth > 0 ? { ...name, nth } : name;
 }
@@ -67,7 +67,7 @@ export function messageFaults(scenario: Scenario, kernel: Kernel): Pick<Faults, 
   const { inVain } = touched;
   const flights = messagesInFlight(kernel);
   const held = flights.filter((flight) => touched.holds(flight));
-  const named = held.map((flight) => [flight.id, nameOfMessage(scenario, flight, flights)]);
+  const named = held.map((flight) => [flight.id, identifyMessage(scenario, flight, flights)]);
   if (held.length + inVain.length === 0) return {};
   return { messages: { held: Object.fromEntries(named), inVain } };
 }

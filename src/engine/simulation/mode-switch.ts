@@ -1,10 +1,10 @@
 import type { ModeSwitchContext } from '../datatypes/record.ts';
-import type { ModeTransition, Successor } from '../kernel/spec.ts';
-import { INITIAL } from '../model.ts';
+import type { ModeTransition, ReplicaAfterSwitch } from '../kernel/spec.ts';
+import { INITIAL_VERSION_ID } from '../model.ts';
 import type { HeldVersion, Micros } from '../model.ts';
 import type { ProtocolSetup } from '../protocol/record.ts';
 import { protocolSetup } from '../scenario/protocol-setup.ts';
-import { protocolNamed } from './plain-parts.ts';
+import { getProtocolRecord } from './plain-parts.ts';
 import type { FullEngineParts } from './plain-parts.ts';
 import type { ResolvedService } from '../scenario/presets.ts';
 import type { Scenario } from '../scenario/types.ts';
@@ -21,7 +21,7 @@ function migrateVersions(
   const own = keys.map((key): HeldVersion => {
     const kind = kindOf(key);
     const held = versions.find((version) => version.key === key);
-    const value = held?.value ?? { id: INITIAL, ...kind.initial(initial[key]!) };
+    const value = held?.value ?? { id: INITIAL_VERSION_ID, ...kind.initial(initial[key]!) };
     // A key that was never written gets a placeholder timestamp, which CRDTs ignore.
     const version = held ?? { key, stamp: [0, 0] as const };
     return { ...version, value: { ...value, ...kind.move!(value, moving) } };
@@ -33,7 +33,7 @@ function migrateVersions(
  * Builds the function that moves a replica to a new consistency mode at time `at`. `service` must
  * already be resolved for the new mode.
  */
-export type ModeSwitch = (
+export type ModeTransitionFactory = (
   parts: FullEngineParts,
   service: ResolvedService,
   scenario: Scenario,
@@ -41,13 +41,13 @@ export type ModeSwitch = (
   at: Micros,
 ) => ModeTransition;
 
-export const modeSwitch: ModeSwitch = (parts, service, scenario, draw, at) => {
+export const createModeTransition: ModeTransitionFactory = (parts, service, scenario, draw, at) => {
   const kindOf = parts.kindsOf(service.settings);
   const now = protocolSetup(service, scenario, { draw, kindOf });
-  const { enter, agreesBy: to } = protocolNamed(parts, service.protocol);
+  const { enter, agreesBy: to } = getProtocolRecord(parts, service.protocol);
   // The non-null assertion is safe: scenario validation allows a mode switch only to a protocol that defines `enter`.
   const entering = enter!(now, at);
-  const withPolicy = (next: Successor): Successor => ({
+  const withPolicy = (next: ReplicaAfterSwitch): ReplicaAfterSwitch => ({
     ...next,
     protocol: parts.policies.wrap(next.protocol, service.settings),
   });
@@ -55,7 +55,7 @@ export const modeSwitch: ModeSwitch = (parts, service, scenario, draw, at) => {
     const before = was.protocol.name;
     if (before === service.protocol) return entering.again && withPolicy(entering.again);
     const previousSetup = protocolSetup(service, scenario, { protocol: before, draw, kindOf });
-    const versions = protocolNamed(parts, before).leave(was, previousSetup);
+    const versions = getProtocolRecord(parts, before).leave(was, previousSetup);
     const moving = { replica: was.id, replicaCount: now.hosts.length, since: at, to };
     return withPolicy(entering.from(was.id, migrateVersions(versions, now, moving)));
   };

@@ -1,5 +1,5 @@
 import { ChunkedList } from '../history/chunked-list.ts';
-import type { Observer } from '../kernel/ports.ts';
+import type { CloneableObserver } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';
 import type { NoteRecord } from './simulation.ts';
 
@@ -7,7 +7,7 @@ import type { NoteRecord } from './simulation.ts';
  * An observer that records every note, which is an event that a protocol reports to explain what it
  * did.
  */
-export class Notes implements Observer {
+export class NoteRecorder implements CloneableObserver {
   readonly records: ChunkedList<NoteRecord>;
 
   constructor(records = new ChunkedList<NoteRecord>()) {
@@ -18,7 +18,7 @@ export class Notes implements Observer {
     this.records.push({ time, slot, note });
   }
 
-  clone(): Notes {
-    return new Notes(this.records.clone());
+  clone(): NoteRecorder {
+    return new NoteRecorder(this.records.clone());
   }
 }

@@ -1,6 +1,6 @@
 import type { RunObserver, ReplicaView } from '../kernel/ports.ts';
 import type { RecordedDraw } from '../kernel/random.ts';
-import type { Trace } from '../kernel/trace.ts';
+import type { TraceHasher } from '../kernel/trace.ts';
 import type { World } from '../measure/world.ts';
 import type { Micros } from '../model.ts';
 import type { Scenario } from '../scenario/types.ts';
@@ -28,10 +28,10 @@ export interface SimulationOptions {
    */
   readonly measured?: boolean;
   /**
-   * A replacement for the object that computes the trace hash. Pass a `NoTrace` to save the cost of
+   * A replacement for the object that computes the trace hash. Pass a `NoopTrace` to save the cost of
    * hashing.
    */
-  readonly trace?: Trace;
+  readonly trace?: TraceHasher;
   /** If false, the event log is disabled. Batch runs do not need it. */
   readonly chronicle?: boolean;
   /** If true, keeps every event that the protocols report, without limit. */

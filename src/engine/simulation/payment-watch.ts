@@ -8,7 +8,7 @@
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
-import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
+import type { CloneableObserver, ReplicaView, Slot } from '../kernel/ports.ts';
 import { clientOf } from '../model.ts';
 import type {
   ClientId,
@@ -64,7 +64,7 @@ export interface WatchedPayment {
  */
 const MOST_WATCHED = 4;
 
-export class PaymentWatch implements Observer {
+export class PaymentTracker implements CloneableObserver {
   private payments: WatchedPayment[] = [];
   /**
    * For each client, its latest payment that has reached a replica, even if that payment is no
@@ -74,8 +74,8 @@ export class PaymentWatch implements Observer {
   private replicas: readonly ReplicaView[] = [];
   private history: History | undefined;
 
-  clone(): PaymentWatch {
-    const copy = new PaymentWatch();
+  clone(): PaymentTracker {
+    const copy = new PaymentTracker();
     copy.payments = this.payments.map((payment) => ({ ...payment }));
     copy.latest = this.latest;
     return copy;

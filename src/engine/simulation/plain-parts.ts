@@ -2,35 +2,35 @@
  * Lists the components from which a simulation is built. The page starts with only the components
  * that Raft needs, and lazy-loads the rest.
  */
-import type { KindOf } from '../datatypes/record.ts';
-import { allWallets } from '../datatypes/wallet/record.ts';
-import type { CallsFor } from '../kernel/calls.ts';
-import type { InterceptionFor } from '../kernel/interception.ts';
+import type { DataKindLookup } from '../datatypes/record.ts';
+import { walletKindForEveryKey } from '../datatypes/wallet/record.ts';
+import type { CallBuilderFactory } from '../kernel/calls.ts';
+import type { InterceptionFactory } from '../kernel/interception.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import type { StreamsFor } from '../kernel/streams.ts';
+import type { TcpStreamsFactory } from '../kernel/streams.ts';
 import type { CrdtConsistencyMeter } from '../measure/crdt-consistency.ts';
-import type { MissedWrites } from '../measure/missed-writes.ts';
+import type { MissedWriteTracker } from '../measure/missed-writes.ts';
 import type { World } from '../measure/world.ts';
 import { MODE_PRESETS } from '../protocol/modes.ts';
-import { runningRaft } from '../protocol/raft/plain.ts';
-import type { ProtocolRecord, RunningRecord } from '../protocol/record.ts';
+import { createBasicRaftRecord } from '../protocol/raft/plain.ts';
+import type { ProtocolRecord, BasicProtocolRecord } from '../protocol/record.ts';
 import type { LeadershipMeter } from '../measure/leadership.ts';
 import type { InterventionMonitor } from './intervention-monitor.ts';
-import type { refusedBy } from '../scenario/key-operations.ts';
-import type { callPathsOf, flowing, flowsOf } from './flows.ts';
-import type { readStatusAt } from './read-availability.ts';
-import type { measuresIn } from '../money/missing.ts';
-import type { policies } from './policies.ts';
+import type { findUnsupportedTarget } from '../scenario/key-operations.ts';
+import type { callPathsOf, createServiceCallClients, serviceCallQueriesOf } from './flows.ts';
+import type { createReadStatusPredictor } from './read-availability.ts';
+import type { measuresOfSubset } from '../money/missing.ts';
+import type { policySupport } from './policies.ts';
 import type { ModePresets } from '../scenario/presets.ts';
 import type { Faults } from './simulation.ts';
 import type { Topology } from './topology.ts';
-import type { ModeSwitch } from './mode-switch.ts';
+import type { ModeTransitionFactory } from './mode-switch.ts';
 import type { Scenario, ServiceSettings } from '../scenario/types.ts';
 
-interface PartsOf<P extends RunningRecord> {
+interface PartsOf<P extends BasicProtocolRecord> {
   readonly protocols: Readonly<Record<string, P>>;
   readonly rules: ModePresets;
-  readonly kindsOf: (service: ServiceSettings) => KindOf;
+  readonly kindsOf: (service: ServiceSettings) => DataKindLookup;
 }
 
 /**
@@ -38,20 +38,20 @@ interface PartsOf<P extends RunningRecord> {
  * retransmission and interventions on single messages.
  */
 export interface FullEngineParts extends PartsOf<ProtocolRecord> {
-  readonly refusedBy: typeof refusedBy;
-  readonly missed: (world: World) => MissedWrites;
+  readonly refusedBy: typeof findUnsupportedTarget;
+  readonly missed: (world: World) => MissedWriteTracker;
   readonly knowledge: (world: World) => CrdtConsistencyMeter | null;
-  readonly streams: StreamsFor;
-  readonly interception: InterceptionFor;
-  readonly calls: (stage: Pick<Topology, 'services' | 'hosts' | 'network'>) => CallsFor;
+  readonly streams: TcpStreamsFactory;
+  readonly interception: InterceptionFactory;
+  readonly calls: (stage: Pick<Topology, 'services' | 'hosts' | 'network'>) => CallBuilderFactory;
   readonly flows: {
-    readonly flowing: typeof flowing;
-    readonly of: typeof flowsOf;
+    readonly flowing: typeof createServiceCallClients;
+    readonly of: typeof serviceCallQueriesOf;
     readonly calls: typeof callPathsOf;
   };
   readonly messageFaults: (scenario: Scenario, kernel: Kernel) => Pick<Faults, 'messages'>;
-  readonly succession: ModeSwitch;
-  readonly policies: typeof policies;
+  readonly succession: ModeTransitionFactory;
+  readonly policies: typeof policySupport;
   readonly Monitor: typeof InterventionMonitor;
   readonly Leadership: typeof LeadershipMeter;
   /**
@@ -59,12 +59,12 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
    * read.
    */
   readonly partly: {
-    readonly measuresIn: typeof measuresIn;
-    readonly looksAt: typeof readStatusAt;
+    readonly measuresIn: typeof measuresOfSubset;
+    readonly looksAt: typeof createReadStatusPredictor;
   };
 }
 
-export interface PlainParts extends PartsOf<RunningRecord> {
+export interface RaftOnlyEngineParts extends PartsOf<BasicProtocolRecord> {
   /**
    * This is null because the Raft-only engine has just one data type (wallets), and so need not
    * check requests against types.
@@ -83,15 +83,15 @@ export interface PlainParts extends PartsOf<RunningRecord> {
   readonly Leadership: null;
 }
 
-export type EngineParts = FullEngineParts | PlainParts;
+export type EngineParts = FullEngineParts | RaftOnlyEngineParts;
 
 export const hasFullEngine = (parts: EngineParts): parts is FullEngineParts =>
   parts.streams !== null;
 
-export const plainParts: PlainParts = {
-  protocols: { raft: runningRaft(null) },
+export const raftOnlyEngineParts: RaftOnlyEngineParts = {
+  protocols: { raft: createBasicRaftRecord(null) },
   rules: MODE_PRESETS,
-  kindsOf: () => allWallets,
+  kindsOf: () => walletKindForEveryKey,
   refusedBy: null,
   missed: null,
   knowledge: null,
@@ -106,7 +106,10 @@ export const plainParts: PlainParts = {
   Leadership: null,
 };
 
-export function protocolNamed<P extends RunningRecord>({ protocols }: PartsOf<P>, name: string): P {
+export function getProtocolRecord<P extends BasicProtocolRecord>(
+  { protocols }: PartsOf<P>,
+  name: string,
+): P {
   const found = protocols[name];
   if (!found) throw new Error(`${name} is not loaded`);
   return found;

@@ -3,14 +3,14 @@
  * the validator has loaded.
  */
 import { mumbai } from '../scenario/library/mumbai.ts';
-import { plainParts } from './plain-parts.ts';
+import { raftOnlyEngineParts } from './plain-parts.ts';
 import type { Intervention, Mode, Run, Scenario } from '../scenario/types.ts';
 
 /**
  * Returns the scenario of a run that uses the unmodified `mumbai` scenario. Returns null for any
  * other run, which needs `resolveScenario`.
  */
-export function plainScenario(run: Run): Scenario | null {
+export function resolveDefaultScenario(run: Run): Scenario | null {
   if (run.scenario !== mumbai.name || run.settings.length > 0) return null;
   return withMode(mumbai, run.mode);
 }
@@ -40,10 +40,10 @@ export const interventionNeedsFullEngine = ({
   FULL_ENGINE_INTERVENTIONS.has(kind) || meant?.ledBy !== undefined;
 
 /** Returns the run's resolved scenario if the small, Raft-only engine can simulate it. Otherwise returns null. */
-export function plainRaft(run: Run): Scenario | null {
+export function scenarioForRaftOnlyEngine(run: Run): Scenario | null {
   if (run.interventions.some(interventionNeedsFullEngine)) return null;
-  const scenario = plainScenario(run);
-  const { rules, protocols } = plainParts;
+  const scenario = resolveDefaultScenario(run);
+  const { rules, protocols } = raftOnlyEngineParts;
   const isPlain = Object.values(scenario?.services ?? {}).every(
     ({ mode }) => rules[mode]!.protocol in protocols,
   );

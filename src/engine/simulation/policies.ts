@@ -6,13 +6,13 @@ import { PolicyLog } from '../event-log/policy-log.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
 import type { Protocol, ProtocolTypes } from '../model.ts';
 import { PROTOCOL_RECORDS } from '../protocol/index.ts';
-import { ruleOf } from '../protocol/policy/notes.ts';
+import { activePolicyRuleOf } from '../protocol/policy/notes.ts';
 import { createPolicyWrapper } from '../protocol/policy/policy.ts';
-import type { RunningRecord } from '../protocol/record.ts';
+import type { BasicProtocolRecord } from '../protocol/record.ts';
 import { hasPolicy } from '../scenario/references/policies.ts';
 import type { Scenario, ServiceSettings } from '../scenario/types.ts';
 
-export const policies = {
+export const policySupport = {
   wrap: (protocol: Protocol<ProtocolTypes>, service: ServiceSettings): Protocol<ProtocolTypes> =>
     hasPolicy(service)
       ? createPolicyWrapper(
@@ -29,9 +29,9 @@ export const policies = {
   Log: PolicyLog,
 
   /** Wraps the protocol's `abilities` function (which replicas can read and write) to apply the active policy rules. */
-  inForce(record: RunningRecord, replicas: readonly ReplicaView[]): RunningRecord {
+  inForce(record: BasicProtocolRecord, replicas: readonly ReplicaView[]): BasicProtocolRecord {
     const { abilities } = record;
-    const rules = replicas.map(({ state }) => ruleOf(state));
+    const rules = replicas.map(({ state }) => activePolicyRuleOf(state));
     if (!abilities || rules.every((rule) => rule === null)) return record;
     return {
       ...record,

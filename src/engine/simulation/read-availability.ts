@@ -1,8 +1,8 @@
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
 import { formsMajority } from '../measure/voters.ts';
 import type { Key, Micros } from '../model.ts';
-import { ruleOf } from '../protocol/policy/notes.ts';
-import type { ProtocolSetup, RunningRecord } from '../protocol/record.ts';
+import { activePolicyRuleOf } from '../protocol/policy/notes.ts';
+import type { ProtocolSetup, BasicProtocolRecord } from '../protocol/record.ts';
 
 /**
  * The status of a replica that can serve a read now. `age` is the staleness bound that its reply
@@ -13,7 +13,7 @@ export interface ReplicaReadStatus {
 }
 
 interface ActiveProtocol {
-  readonly record: RunningRecord;
+  readonly record: BasicProtocolRecord;
   readonly ground: ProtocolSetup;
 }
 
@@ -26,7 +26,7 @@ interface LiveQueries {
  * Returns a function that predicts a replica's reply to a read of `key` now. The prediction is null if the replica
  * would refuse.
  */
-export function readStatusAt(
+export function createReadStatusPredictor(
   { record, ground: setup }: ActiveProtocol,
   key: Key,
   { reachedFrom, steady }: LiveQueries,
@@ -49,7 +49,8 @@ export function readStatusAt(
     const { slot, state } = replica;
     const reached = reachedFrom(slot);
     const at = reached.indexOf(replica);
-    if (!state || at < 0 || ruleOf(state)?.refuse || !canReadAmong(reached)[at]) return null;
+    if (!state || at < 0 || activePolicyRuleOf(state)?.refuse || !canReadAmong(reached)[at])
+      return null;
     const age = record.age?.(setup, state, steady(slot));
     if (age === null) return null;
     return age === undefined ? {} : { age };

@@ -3,15 +3,15 @@
  * host was the leader at that time. A replay in another mode can then apply the intervention in the
  * equivalent situation. meaning-resolver.ts does that.
  */
-import { asPlayed } from '../scenario/meaning.ts';
-import type { Intervention, Meaning } from '../scenario/types.ts';
+import { interventionAsPlayed } from '../scenario/meaning.ts';
+import type { Intervention, InterventionIntent } from '../scenario/types.ts';
 import { leaderOf } from './leader.ts';
-import { PaymentWatch } from './payment-watch.ts';
-import { repairInterventions } from './repair-all.ts';
+import { PaymentTracker } from './payment-watch.ts';
+import { repairsForActiveFaults } from './repair-all.ts';
 import type { Simulation } from './simulation.ts';
 
 /** What the user is looking at when making an intervention. */
-export interface MeaningScope {
+export interface InterventionViewContext {
   /** The id of the service that the page is showing. */
   readonly service: string;
   /** True while the user is stepping through the progress of a payment. */
@@ -19,7 +19,7 @@ export interface MeaningScope {
 }
 
 /** The kind of intervention that repairs each kind of host fault. */
-export const REPAIR_OF = { crash: 'restart', pause: 'resume' } as const;
+export const REPAIR_KIND_BY_FAULT = { crash: 'restart', pause: 'resume' } as const;
 
 const FAULTS: ReadonlySet<Intervention['kind']> = new Set([
   'cut',
@@ -36,16 +36,16 @@ const FAULTS: ReadonlySet<Intervention['kind']> = new Set([
  * Returns the intervention with its intent recorded in `meant`. Without a `scope`, as in a lesson,
  * only a restart or a resume gets a new intent, which links it to the fault that it repairs.
  */
-export function withMeaning(
+export function withRecordedIntent(
   simulation: Simulation,
   intervention: Intervention,
-  scope?: MeaningScope,
+  scope?: InterventionViewContext,
 ): Intervention {
   const { leaderOf: service } = intervention.meant ?? {};
   // Look up the leader in the simulation, because the leader that the page showed may be slightly
   // out of date.
   const host = service === undefined ? null : leaderOf(simulation, service);
-  const meant: Meaning = {
+  const meant: InterventionIntent = {
     ...intervention.meant,
     ...faultFollowed(simulation, intervention),
     ...(scope && leaderMet(simulation, intervention, service ?? scope.service)),
@@ -57,19 +57,21 @@ export function withMeaning(
 }
 
 const played = ({ run, resolution }: Simulation): Intervention[] =>
-  run.interventions.map((intervention, index) => asPlayed(intervention, index, resolution));
+  run.interventions.map((intervention, index) =>
+    interventionAsPlayed(intervention, index, resolution),
+  );
 
 /**
  * If the intervention repairs a fault that was aimed at the leader, returns a reference to that
  * fault, so that a replay repairs the same host.
  */
-function faultFollowed(simulation: Simulation, repair: Intervention): Meaning {
+function faultFollowed(simulation: Simulation, repair: Intervention): InterventionIntent {
   if (repair.kind !== 'restart' && repair.kind !== 'resume') return {};
   const all = played(simulation);
   const fault = all.findLast(
     (candidate) =>
       (candidate.kind === 'crash' || candidate.kind === 'pause') &&
-      REPAIR_OF[candidate.kind] === repair.kind &&
+      REPAIR_KIND_BY_FAULT[candidate.kind] === repair.kind &&
       candidate.host === repair.host,
   );
   const follows = all.filter(({ meant }) => meant?.leaderOf !== undefined).indexOf(fault!);
@@ -80,7 +82,11 @@ function faultFollowed(simulation: Simulation, repair: Intervention): Meaning {
  * Records the current leader in a fault's meaning, if the leader's identity matters. It matters if
  * the fault hits the leader, or if the system has no other fault.
  */
-function leaderMet(simulation: Simulation, fault: Intervention, service: string): Meaning {
+function leaderMet(
+  simulation: Simulation,
+  fault: Intervention,
+  service: string,
+): InterventionIntent {
   // Record no leader if the scenario chooses the voters. The leader is then part of the design
   // under test, and transferring the leadership back in a replay would promote a standby.
   if (simulation.scenario.services[service]?.raft?.members) return {};
@@ -89,7 +95,7 @@ function leaderMet(simulation: Simulation, fault: Intervention, service: string)
   const matters =
     fault.meant?.leaderOf !== undefined ||
     ('host' in fault && fault.host === host) ||
-    repairInterventions(simulation).length === 0;
+    repairsForActiveFaults(simulation).length === 0;
   return matters ? { ledBy: { service, host } } : {};
 }
 
@@ -98,13 +104,13 @@ function leaderMet(simulation: Simulation, fault: Intervention, service: string)
  * returns that stop as the intervention's meaning. An intervention that directly follows another
  * inherits that intervention's stop.
  */
-function stopReached(simulation: Simulation): Meaning {
+function stopReached(simulation: Simulation): InterventionIntent {
   const { now, run, scenario } = simulation;
   const all = played(simulation);
   const last = all.at(-1);
   if (last && last.at >= now) return last.meant?.stop ? { stop: last.meant.stop } : {};
   const payment = simulation.manualOperations.at(-1);
-  const stops = payment ? simulation.observer(PaymentWatch)!.stopsOf(payment) : [];
+  const stops = payment ? simulation.observer(PaymentTracker)!.stopsOf(payment) : [];
   const [name] = stops.find(([, at]) => at === now) ?? [];
   const sent = run.interventions[all.findIndex(({ at }) => at === payment?.invokedAt)];
   if (!name || !sent) return {};

@@ -2,13 +2,13 @@
  * Computes the interventions that repair all active faults. A storm (a timed period of delay and
  * loss on a link) is left to end by itself.
  */
-import { setPath } from '../scenario/set-path.ts';
-import type { SetWhat } from '../scenario/set-path.ts';
+import { formatSetPath } from '../scenario/set-path.ts';
+import type { SettableProperty } from '../scenario/set-path.ts';
 import type { Intervention, Scenario } from '../scenario/types.ts';
 import type { Simulation } from './simulation.ts';
 
-export type Untimed<T> = T extends Intervention ? Omit<T, 'at'> : never;
-type UntimedIntervention = Untimed<Intervention>;
+export type WithoutTime<T> = T extends Intervention ? Omit<T, 'at'> : never;
+type UntimedIntervention = WithoutTime<Intervention>;
 
 export function hostsDown(
   { services }: Scenario,
@@ -18,13 +18,13 @@ export function hostsDown(
   return [...new Set(hosts.filter((_, slot) => replicas[slot]?.up === false))];
 }
 
-const set = (what: SetWhat, id: string, value: number): UntimedIntervention => ({
+const set = (what: SettableProperty, id: string, value: number): UntimedIntervention => ({
   kind: 'set',
-  path: setPath({ what, id }),
+  path: formatSetPath({ what, id }),
   value,
 });
 
-export function repairInterventions(
+export function repairsForActiveFaults(
   simulation: Pick<Simulation, 'scenario' | 'faults' | 'cuts' | 'replicas'>,
 ): UntimedIntervention[] {
   const { scenario, faults } = simulation;

@@ -7,7 +7,7 @@ import type { HostPair } from '../kernel/pairs.ts';
 import type { ResolvedIntervention, ModeTransition } from '../kernel/spec.ts';
 import { operationId } from '../model.ts';
 import type { ProtocolInfo, Micros } from '../model.ts';
-import { replicasOn } from '../protocol/record.ts';
+import { replicaIdsOnHosts } from '../protocol/record.ts';
 import { parseSetPath } from '../scenario/set-path.ts';
 import type { Intervention, Mode, Scenario } from '../scenario/types.ts';
 
@@ -31,7 +31,7 @@ function position(items: readonly { readonly id: string }[], id: string): number
 }
 
 /** Returns a service's protocol after a mode switch, and the function that converts its replicas. */
-export type Switching = (
+export type ModeSwitchResolver = (
   service: string,
   mode: Mode,
   at: Micros,
@@ -40,7 +40,7 @@ export type Switching = (
 export function resolveIntervention(
   scenario: Scenario,
   intervention: Intervention,
-  switching: Switching,
+  switching: ModeSwitchResolver,
 ): ResolvedIntervention | Unknown {
   try {
     return resolve(scenario, intervention, switching);
@@ -61,7 +61,7 @@ function serviceWith({ services }: Scenario, id: string, named: readonly string[
 function resolve(
   scenario: Scenario,
   intervention: Intervention,
-  switching: Switching,
+  switching: ModeSwitchResolver,
 ): ResolvedIntervention {
   const { at } = intervention;
   const fibre = (id: string): number => position(scenario.fibres, id);
@@ -128,7 +128,7 @@ function resolve(
       return resolveNewLeader(scenario, intervention);
     case 'members': {
       const { service, all } = serviceWith(scenario, intervention.service, intervention.hosts);
-      return { kind: 'members', at, service, members: replicasOn(all, intervention.hosts) };
+      return { kind: 'members', at, service, members: replicaIdsOnHosts(all, intervention.hosts) };
     }
     case 'switch': {
       const { service } = serviceWith(scenario, intervention.service);
@@ -144,7 +144,7 @@ function resolveNewLeader(
 ): ResolvedIntervention {
   const voters = [intervention.host, ...(intervention.hosts ?? [])];
   const { service, all } = serviceWith(scenario, intervention.service, voters);
-  const members = intervention.hosts ? replicasOn(all, voters) : null;
+  const members = intervention.hosts ? replicaIdsOnHosts(all, voters) : null;
   const delay = (intervention.kind === 'takeover' && intervention.delay) || 0;
   return {
     kind: intervention.kind,
@@ -209,10 +209,10 @@ function resolveMove(
   throw new UnknownName(host);
 }
 
-export function resolveOrThrow(
+export function resolveInterventionOrThrow(
   scenario: Scenario,
   intervention: Intervention,
-  switching: Switching,
+  switching: ModeSwitchResolver,
 ): ResolvedIntervention {
   const resolved = resolveIntervention(scenario, intervention, switching);
   if ('unknownId' in resolved) throw new Error(`nothing is called ${resolved.unknownId}`);

@@ -1,30 +1,38 @@
 /** The engine's public interface: a simulation of one run. Create one with `createSimulation` (create.ts). */
 import type { LeaderlessGap } from '../measure/leadership.ts';
 import type { SessionStatus } from '../checker/verdict.ts';
-import type { LogEvent } from '../event-log/happenings.ts';
-import type { Moments } from '../event-log/moments.ts';
+import type { EventLogLine } from '../event-log/happenings.ts';
+import type { ProtocolEventTimes } from '../event-log/moments.ts';
 import type { PolicyChange } from '../event-log/policy-log.ts';
-import type { WriteMark, WriteRecorder } from '../event-log/write-recorder.ts';
+import type { FaultMark, WriteRecorder } from '../event-log/write-recorder.ts';
 import type { DisplayValue } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
-import type { Rejections } from '../kernel/host-queue.ts';
+import type { QueueRejections } from '../kernel/host-queue.ts';
 import type { Flight, ReplicaView, RunObserver } from '../kernel/ports.ts';
 import type { OfferedWork } from '../kernel/offered-work.ts';
 import type { Measures } from '../measure/measures.ts';
 import type { RequestSource } from '../measure/outcomes/judge.ts';
 import type { KeySubset } from '../measure/subset.ts';
-import type { Content, ClientId, Key, Micros, OperationId, ReplicaFacts, Value } from '../model.ts';
+import type {
+  Content,
+  ClientId,
+  Key,
+  Micros,
+  OperationId,
+  ReplicaStatusFacts,
+  Value,
+} from '../model.ts';
 import type { ReplicaBlocks } from '../protocol/blocks.ts';
 import type { ReplicaInspection, ReadWriteAbility } from '../protocol/record.ts';
 import type { InterventionWarning } from './intervention-warning.ts';
-import type { Flows } from './flows.ts';
+import type { ServiceCallQueries } from './flows.ts';
 import type { ReplicaReadStatus } from './read-availability.ts';
-import type { Intervention, MessageName, Mode, Run, Scenario } from '../scenario/types.ts';
-import type { Resolution } from '../scenario/meaning.ts';
+import type { Intervention, MessageSelector, Mode, Run, Scenario } from '../scenario/types.ts';
+import type { InterventionResolution } from '../scenario/meaning.ts';
 
 export type * from '../measure/measures.ts';
-export type { PolicyChange, ReplicaBlocks, WriteMark };
+export type { PolicyChange, ReplicaBlocks, FaultMark };
 export type { ReplicaReadStatus } from './read-availability.ts';
 
 /** Why an intervention was rejected instead of recorded. */
@@ -64,7 +72,7 @@ export interface Faults {
 
 interface MessageFaults {
   /** Messages held by an intervention, keyed by message id. */
-  readonly held: Readonly<Record<number, MessageName>>;
+  readonly held: Readonly<Record<number, MessageSelector>>;
   /** Times of interventions whose target message does not exist in this run. */
   readonly inVain: readonly Micros[];
 }
@@ -94,7 +102,7 @@ export interface HostFault {
 /** The state of request queueing: which requests are waiting, refused or being retried. */
 interface Congestion {
   /** For each host, the requests that its full queue has refused. */
-  readonly rejections: readonly Rejections[];
+  readonly rejections: readonly QueueRejections[];
   /**
    * For each host, the work that arrived in the latest second in which it had any, with a link to
    * earlier seconds. The data is valid only until the simulation advances.
@@ -122,7 +130,7 @@ export interface Simulation {
    * whose target was not found. This happens when an intervention names its target by role, such as
    * "the leader".
    */
-  readonly resolution: Resolution;
+  readonly resolution: InterventionResolution;
   /**
    * The run with each intervention's host and time replaced by those that were actually used.
    * Interventions whose target has not been chosen yet are left out.
@@ -171,7 +179,7 @@ export interface Simulation {
   leaderlessGap(service: string): LeaderlessGap | undefined;
   /** The times of protocol events and of leader changes. It is empty if the event log is off. */
   readonly moments: Pick<
-    Moments,
+    ProtocolEventTimes,
     | 'times'
     | 'led'
     | 'unsafe'
@@ -193,7 +201,7 @@ export interface Simulation {
   /** The interventions so far that had no effect, or that cost a service its quorum. */
   readonly interventionWarnings: readonly InterventionWarning[];
   /** The most recent events of the bounded event log, oldest first. */
-  readonly chronicle: readonly LogEvent[];
+  readonly chronicle: readonly EventLogLine[];
   /**
    * Returns the run's metrics, limited to the keys in `part` if it is given. Message counts,
    * samples and convergence always cover all keys.
@@ -203,7 +211,7 @@ export interface Simulation {
 
   /** The replicas of all services, by run-wide index (`Slot`). */
   readonly replicas: readonly ReplicaView[];
-  facts(slot: number): ReplicaFacts | undefined;
+  facts(slot: number): ReplicaStatusFacts | undefined;
   held(slot: number, key: Key): Value | undefined;
   /** Returns what a key holds before its first write. */
   initialContent(service: string, key: Key): Content;
@@ -286,5 +294,5 @@ export interface Simulation {
   /** Active faults other than link cuts and crashes. */
   readonly faults: Faults;
   /** Calls between services, or null if no service calls another. */
-  readonly flows: Flows | null;
+  readonly flows: ServiceCallQueries | null;
 }

@@ -1,16 +1,16 @@
 /** Resolves a validated scenario's ids to indexes, for the kernel, clients and metrics. */
-import type { Kind } from '../datatypes/record.ts';
-import { KeyedRandom, purpose } from '../kernel/random.ts';
-import { isClientLeg } from '../kernel/envelopes.ts';
-import type { AccessSpec, HostSpec, ReplicaSpec, ServiceSpec } from '../kernel/spec.ts';
-import type { Transit } from '../kernel/transit.ts';
+import type { DataKind } from '../datatypes/record.ts';
+import { KeyedRandom, randomPurpose } from '../kernel/random.ts';
+import { isRequestOrReply } from '../kernel/envelopes.ts';
+import type { ClientAccessLinkSpec, HostSpec, ReplicaSpec, ServiceSpec } from '../kernel/spec.ts';
+import type { TransitMessage } from '../kernel/transit.ts';
 import type { World } from '../measure/world.ts';
 import type { ProtocolTypes } from '../model.ts';
 import type { NetworkSpec } from '../network/fibre-network.ts';
 import type { ProtocolSetup } from '../protocol/record.ts';
 import type { ClientConfig } from '../workload/client-config.ts';
 import { protocolSetup } from '../scenario/protocol-setup.ts';
-import { protocolNamed } from './plain-parts.ts';
+import { getProtocolRecord } from './plain-parts.ts';
 import type { EngineParts } from './plain-parts.ts';
 import { resolveServices } from '../scenario/presets.ts';
 import type { ResolvedService } from '../scenario/presets.ts';
@@ -23,7 +23,7 @@ export interface Topology {
   readonly hosts: readonly HostSpec[];
   readonly network: NetworkSpec;
   readonly clients: readonly ClientConfig[];
-  readonly access: readonly AccessSpec[];
+  readonly access: readonly ClientAccessLinkSpec[];
   readonly world: World;
 }
 
@@ -42,7 +42,7 @@ function mergingIn(
 ): Pick<World, 'merges' | 'shows'> {
   if (!services.some(({ settings }) => settings.keys)) return { merges: null };
   const kinds = new Map(services.map(({ id, settings }) => [id, parts.kindsOf(settings)]));
-  const keysWhere = (holds: (kind: Kind) => boolean): ReadonlySet<string> =>
+  const keysWhere = (holds: (kind: DataKind) => boolean): ReadonlySet<string> =>
     new Set(
       services.flatMap(({ id, initial }) =>
         Object.keys(initial).flatMap((key) => (holds(kinds.get(id)!(key)) ? [`${id}/${key}`] : [])),
@@ -62,9 +62,9 @@ function mergingIn(
 }
 
 /** Returns a function that maps a label (`what`) to a random number, fixed for this seed and service. */
-export const drawsOf = (seed: number, service: number): ProtocolSetup['draw'] => {
+export const createServiceRandomSource = (seed: number, service: number): ProtocolSetup['draw'] => {
   const draws = new KeyedRandom(seed);
-  return (what) => draws.uniform(purpose(what), service, 0, 0, 0, 0, 0);
+  return (what) => draws.uniform(randomPurpose(what), service, 0, 0, 0, 0, 0);
 };
 
 function serviceSpec(
@@ -75,9 +75,9 @@ function serviceSpec(
   parts: EngineParts,
 ): ServiceSpec {
   const hostIndex = indexOf(scenario.hosts);
-  const record = protocolNamed(parts, service.protocol);
+  const record = getProtocolRecord(parts, service.protocol);
   const setup = protocolSetup(service, scenario, {
-    draw: drawsOf(seed, index),
+    draw: createServiceRandomSource(seed, index),
     kindOf: parts.kindsOf(service.settings),
   });
   const { protocol, configs, syncInterval } = record.build(setup);
@@ -132,8 +132,8 @@ function networkOf(
   }));
   // Simplification: message sizes always come from the protocol that the service started with. After a switch to
   // another protocol, each message counts as just a header.
-  const bytes = (transit: Transit): number =>
-    isClientLeg(transit)
+  const bytes = (transit: TransitMessage): number =>
+    isRequestOrReply(transit)
       ? CLIENT_BYTES
       : services[transit.service]!.protocol.bytes(transit.payload as ProtocolTypes['Message']);
   return { sites: sites.length, fibres, paths, detectionDelay, bytes };

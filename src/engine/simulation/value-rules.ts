@@ -1,5 +1,5 @@
 import type { ValueRules } from '../checker/values.ts';
-import { ByKey } from '../history/by-key.ts';
+import { ServiceKeyMap } from '../history/by-key.ts';
 import type { ResolvedService } from '../scenario/presets.ts';
 import type { EngineParts } from './plain-parts.ts';
 
@@ -10,8 +10,8 @@ import type { EngineParts } from './plain-parts.ts';
 export function valueRulesOf(
   services: readonly ResolvedService[],
   parts: Pick<EngineParts, 'kindsOf'>,
-): ByKey<ValueRules> {
-  const rules = new ByKey<ValueRules>();
+): ServiceKeyMap<ValueRules> {
+  const rules = new ServiceKeyMap<ValueRules>();
   for (const { id, settings, initial: balances } of services) {
     const kindOf = parts.kindsOf(settings);
     for (const [key, initial] of Object.entries(balances)) {

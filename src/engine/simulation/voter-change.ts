@@ -18,7 +18,7 @@ export interface VoterChange {
   readonly previousVoters: Groups;
 }
 
-export const replicasOf = ({ replicas }: Kernel, service: number): readonly ReplicaView[] =>
+export const replicasOfService = ({ replicas }: Kernel, service: number): readonly ReplicaView[] =>
   replicas.filter((replica) => replica.service === service);
 
 export const votersOf = (replicas: readonly ReplicaView[]): Groups =>
@@ -31,8 +31,8 @@ export const isLeader = ({ state, paused, protocol }: ReplicaView): boolean =>
  * Returns true if the requested replica has become leader, or if a leader has committed the
  * requested voters.
  */
-export function isFinished({ request }: VoterChange, kernel: Kernel): boolean {
-  return replicasOf(kernel, request.service)
+export function isVoterChangeFinished({ request }: VoterChange, kernel: Kernel): boolean {
+  return replicasOfService(kernel, request.service)
     .filter(isLeader)
     .some(({ id, protocol, state }) => {
       if (request.kind !== 'members') return id === request.to;
@@ -55,7 +55,7 @@ const hasQuorum = (side: readonly ReplicaView[], groups: Groups): boolean =>
  * unreachable. Returns an empty list if it still has a quorum, or if the previous voters would have
  * had none either.
  */
-export function missingVoters(
+export function unreachableVotersAfterChange(
   { request, previousVoters }: VoterChange,
   kernel: Kernel,
   world: World,
@@ -64,7 +64,7 @@ export function missingVoters(
   for (const [fibre, where] of kernel.cuts.entries()) if (where >= 0) reach.cutChanged(fibre, true);
   for (const fault of ['block', 'hold'] as const)
     for (const pair of kernel.pairs(fault)) reach.pairChanged(fault, pair, true);
-  const replicas = replicasOf(kernel, request.service);
+  const replicas = replicasOfService(kernel, request.service);
   const sides = replicas
     .filter(({ up, paused }) => up && !paused)
     .map(({ slot }) => reach.reachableFrom(slot, kernel.replicas));

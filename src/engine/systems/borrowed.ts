@@ -3,9 +3,9 @@ import { MODES } from '../protocol/modes.ts';
 import { resolveScenario } from '../run/resolve.ts';
 import type { Scenario, ServiceSettings } from '../scenario/types.ts';
 import { systemOf } from './carried.ts';
-import type { Carried } from './carried.ts';
+import type { EmbeddedSystem } from './carried.ts';
 import { builtInSystems } from '../run/built-in.ts';
-import { runOf } from './runs.ts';
+import { runOfSystem } from './runs.ts';
 import type { SystemRecord } from './system.ts';
 
 const keyGroupsOf = (service: ServiceSettings | undefined): string =>
@@ -27,7 +27,7 @@ function distance(a: Scenario, b: Scenario): number {
 
 /** Adds the system's strategies (named sets of settings) to `scenario`, skipping any that are invalid there. */
 function withStrategies(known: SystemRecord, scenario: Scenario): Scenario {
-  const plain = runOf({ ...known, scenario }, {}, 1);
+  const plain = runOfSystem({ ...known, scenario }, {}, 1);
   const fitting = Object.entries(known.scenario.strategies ?? {}).filter(
     ([, settings]) => resolveScenario({ ...plain, settings: [...settings] }).ok,
   );
@@ -38,9 +38,9 @@ function withStrategies(known: SystemRecord, scenario: Scenario): Scenario {
  * Finds the built-in system most similar to a custom scenario, so that its controls can be reused. `hasStory` is true
  * if the system's demos also work with this scenario.
  */
-export function borrowedSystem(
+export function closestBuiltInSystem(
   scenario: Scenario,
-): (Carried & { readonly hasStory: boolean }) | undefined {
+): (EmbeddedSystem & { readonly hasStory: boolean }) | undefined {
   const [known] = builtInSystems()
     .filter((system) => shareService(system.scenario, scenario))
     .toSorted((a, b) => distance(a.scenario, scenario) - distance(b.scenario, scenario));

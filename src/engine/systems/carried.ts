@@ -6,12 +6,12 @@
  * parts are dropped and reported, and the rest is kept.
  */
 import type { Problem } from '../validation/problem.ts';
-import { isFields } from '../validation/spelling.ts';
+import { isRecordObject } from '../validation/spelling.ts';
 import type { UnknownFields } from '../validation/spelling.ts';
 import type { Run, Scenario } from '../scenario/types.ts';
 import { parseScenario } from '../scenario/schema.ts';
 import { builtInSystem } from '../run/built-in.ts';
-import { judgeSystem } from './schema.ts';
+import { validateSystem } from './schema.ts';
 import { SetupResolver } from './setup-resolver.ts';
 import { startingScenario } from './system.ts';
 import type { SystemRecord } from './system.ts';
@@ -20,13 +20,13 @@ function restOf({ scenario, ...rest }: SystemRecord): UnknownFields {
   return rest.freePlay ? { ...rest, timeline: scenario.timeline } : rest;
 }
 
-export const scenarioCarrying = (system: SystemRecord): Scenario => ({
+export const scenarioWithEmbeddedSystem = (system: SystemRecord): Scenario => ({
   ...startingScenario(system),
   system: restOf(system),
 });
 
 /** Rebuilds a system file from its scenario (`carrying`) and its other fields (`rest`). Does not validate. */
-export function fileOf(carrying: Scenario, rest: UnknownFields): UnknownFields {
+export function toSystemFile(carrying: Scenario, rest: UnknownFields): UnknownFields {
   const { system: _, ...scenario } = carrying;
   const { freePlay, timeline = [], ...others } = rest;
   if (freePlay === undefined || scenario.timeline.length > 0)
@@ -61,7 +61,7 @@ function without(data: unknown, parts: readonly (readonly string[])[]): unknown 
  */
 const ROUNDS = 8;
 
-export interface Carried {
+export interface EmbeddedSystem {
   readonly record: SystemRecord;
   /** The name of the built-in system to take the UI text from, if `record` has no text of its own. */
   readonly builtIn?: string;
@@ -70,9 +70,9 @@ export interface Carried {
 }
 
 /** Returns the base scenario if this one is a variant (`system.variantOf`), or else the scenario itself. */
-export function withoutVariant(scenario: Run['scenario']): Run['scenario'] {
+export function baseScenarioOf(scenario: Run['scenario']): Run['scenario'] {
   const system = typeof scenario === 'string' ? undefined : scenario.system;
-  const base = isFields(system) ? system['variantOf'] : undefined;
+  const base = isRecordObject(system) ? system['variantOf'] : undefined;
   if (base === undefined || typeof base === 'string') return base ?? scenario;
   const parsed = parseScenario(base);
   return parsed.ok ? parsed.value : scenario;
@@ -80,7 +80,7 @@ export function withoutVariant(scenario: Run['scenario']): Run['scenario'] {
 
 /** Returns the scenario's system, either as the name of a built-in one or as an inline definition. */
 export function systemFieldOf(scenario: Run['scenario']): Scenario['system'] {
-  const base = withoutVariant(scenario);
+  const base = baseScenarioOf(scenario);
   return typeof base === 'string' ? base : base.system;
 }
 
@@ -88,11 +88,11 @@ export function systemFieldOf(scenario: Run['scenario']): Scenario['system'] {
  * Returns the system of a run's scenario, without any parts that no longer fit the scenario after
  * editing.
  */
-export const systemOf = (scenario: Run['scenario']): Carried | undefined =>
-  readCarriedSystem(scenario).carried;
+export const systemOf = (scenario: Run['scenario']): EmbeddedSystem | undefined =>
+  readEmbeddedSystem(scenario).carried;
 
-export interface CarriedSystemReport {
-  readonly carried: Carried | undefined;
+export interface EmbeddedSystemReport {
+  readonly carried: EmbeddedSystem | undefined;
   /** The first validation problem that caused all or part of the system to be dropped. */
   readonly problem: Problem | undefined;
   /**
@@ -110,14 +110,14 @@ function partName(rest: UnknownFields, part: readonly string[]): string {
   const [field = '', index] = part;
   const list = rest[field];
   const item: unknown = Array.isArray(list) ? list[Number(index)] : undefined;
-  const id = isFields(item) ? item['id'] : undefined;
+  const id = isRecordObject(item) ? item['id'] : undefined;
   return typeof id === 'string' ? `${field}.${id.slice(0, 40)}` : part.join('.');
 }
 
 /** Returns a problem if `scenario.system` names an unknown system, or is a variant of an invalid scenario. */
 function baseProblem({ system }: Scenario): Problem | undefined {
-  const base = isFields(system) ? system['variantOf'] : system;
-  const path = isFields(system) ? 'variantOf' : 'system';
+  const base = isRecordObject(system) ? system['variantOf'] : system;
+  const path = isRecordObject(system) ? 'variantOf' : 'system';
   if (base === undefined) return undefined;
   if (typeof base === 'string') {
     const parameters = { what: 'system', id: base.slice(0, 40) };
@@ -130,7 +130,7 @@ function baseProblem({ system }: Scenario): Problem | undefined {
 }
 
 /** Reads the system attached to a scenario. Invalid parts are dropped and reported. */
-export function readCarriedSystem(scenario: Run['scenario']): CarriedSystemReport {
+export function readEmbeddedSystem(scenario: Run['scenario']): EmbeddedSystemReport {
   const name = systemFieldOf(scenario);
   const known = typeof name === 'string' ? builtInSystem(name) : undefined;
   const builtIn = known && { builtIn: known.scenario.name };
@@ -144,8 +144,8 @@ export function readCarriedSystem(scenario: Run['scenario']): CarriedSystemRepor
   const reduced = new Set<string>();
   const omitted = new Set<string>();
   const resolver = new SetupResolver();
-  for (let round = 0; isFields(rest) && round < ROUNDS; round++) {
-    const { system, problems } = judgeSystem(fileOf(scenario, rest), !known, resolver);
+  for (let round = 0; isRecordObject(rest) && round < ROUNDS; round++) {
+    const { system, problems } = validateSystem(toSystemFile(scenario, rest), !known, resolver);
     if (system) {
       const carried = { record: system, ...builtIn, reduced: [...reduced] };
       return { carried, problem, omitted: [...omitted] };
@@ -175,7 +175,7 @@ const FIELDS = {
 };
 
 /** Returns the scenario with an id renamed throughout its embedded system. */
-export function withRenamedInSystem(
+export function withIdRenamedInSystem(
   scenario: Scenario,
   what: keyof typeof FIELDS,
   from: string,
@@ -184,13 +184,13 @@ export function withRenamedInSystem(
   const fields: readonly string[] = FIELDS[what];
   const renamed = (data: unknown, field: string): unknown => {
     if (Array.isArray(data)) return data.map((item) => renamed(item, field));
-    if (!isFields(data)) return data === from && fields.includes(field) ? to : data;
+    if (!isRecordObject(data)) return data === from && fields.includes(field) ? to : data;
     return Object.fromEntries(
       Object.entries(data).map(([name, value]) => [name, renamed(value, name)]),
     );
   };
   const { system } = scenario;
-  return isFields(system)
+  return isRecordObject(system)
     ? { ...scenario, system: renamed(system, '') as UnknownFields }
     : scenario;
 }

@@ -2,10 +2,10 @@
  * Works out the results table of a system. Each chapter has its own table, whose rows are demos and
  * whose columns are metrics ("readings").
  */
-import { isMet, readingsIn } from '../reading/conditions.ts';
-import type { Condition, ReadingValues } from '../reading/conditions.ts';
+import { isConditionMet, readingNamesIn } from '../reading/conditions.ts';
+import type { ReadingCondition, ReadingValues } from '../reading/conditions.ts';
 import type { ScenarioFocus } from '../scenario/types.ts';
-import type { ScoreboardRow, View } from './controls.ts';
+import type { ScoreboardRow, SystemView } from './controls.ts';
 import type { Chapter, Demo, Prediction } from './story.ts';
 import type { SystemRecord } from './system.ts';
 
@@ -14,16 +14,16 @@ export interface ChapterWithDemos extends Chapter {
   readonly demos: readonly Demo[];
 }
 
-export function viewOf(
+export function systemViewFor(
   { views = [] }: SystemRecord,
   { service, key }: ScenarioFocus,
-): View | undefined {
+): SystemView | undefined {
   const own = views.filter((view) => view.service === service);
   return own.find((view) => view.key === key) ?? own[0];
 }
 
 /** Returns the columns of a results table that belongs to no chapter. */
-export const defaultColumns = (system: SystemRecord, view?: View): readonly ScoreboardRow[] =>
+export const defaultColumns = (system: SystemRecord, view?: SystemView): readonly ScoreboardRow[] =>
   view?.scoreboard ??
   system.scoreboard ??
   system.chapters?.[0]?.columns ??
@@ -44,7 +44,7 @@ export function chaptersOf(system: SystemRecord): ChapterWithDemos[] {
         demos: tries.filter((demo) => (demo.chapter ?? chapters[0]!.id) === chapter.id),
       }))
       .filter(({ demos }) => demos.length > 0);
-  const viewFor = ({ view }: Demo) => (view ? viewOf(system, view) : views[0]);
+  const viewFor = ({ view }: Demo) => (view ? systemViewFor(system, view) : views[0]);
   return [...new Set(tries.map((demo) => viewFor(demo)?.scoreboard))].map((scoreboard) => {
     const demos = tries.filter((demo) => viewFor(demo)?.scoreboard === scoreboard);
     const view = viewFor(demos[0]!);
@@ -86,11 +86,13 @@ export function mainDemos(system: SystemRecord): Demo[] {
   );
 }
 
-const conditionsOf = ({ must, goal }: ScoreboardRow): Condition[] =>
+const conditionsOf = ({ must, goal }: ScoreboardRow): ReadingCondition[] =>
   [must, goal].filter((condition) => condition !== undefined);
 
 export const readingsOfColumns = (columns: readonly ScoreboardRow[]): string[] => [
-  ...new Set(columns.flatMap((column) => [column.reading, ...readingsIn(conditionsOf(column))])),
+  ...new Set(
+    columns.flatMap((column) => [column.reading, ...readingNamesIn(conditionsOf(column))]),
+  ),
 ];
 
 /**
@@ -102,10 +104,12 @@ export function unmetCondition(
   values: ReadingValues,
 ): 'must' | 'goal' | undefined {
   if ((values[column.reading] ?? null) === null) return undefined;
-  return (['must', 'goal'] as const).find((kind) => column[kind] && !isMet(column[kind], values));
+  return (['must', 'goal'] as const).find(
+    (kind) => column[kind] && !isConditionMet(column[kind], values),
+  );
 }
 
-export const allColumns = ({
+export const allScoreboardColumns = ({
   chapters = [],
   views = [],
   scoreboard = [],
@@ -121,7 +125,7 @@ export const allColumns = ({
  */
 export const invariantRowsOf = (system: SystemRecord): ScoreboardRow[] => [
   ...new Map(
-    allColumns(system)
+    allScoreboardColumns(system)
       .filter(({ must }) => must)
       .map((column) => [column.reading, column]),
   ).values(),

@@ -1,5 +1,5 @@
 import type { Micros } from '../model.ts';
-import type { Condition } from '../reading/conditions.ts';
+import type { ReadingCondition } from '../reading/conditions.ts';
 import type { Setting } from '../scenario/types.ts';
 
 /** The option in a system's `choices` that selects the unmodified scenario. */
@@ -22,17 +22,17 @@ export interface ScoreboardRow {
    * An invariant on the metric. While it is false, the value is highlighted, and no verdict is
    * shown as a success.
    */
-  readonly must?: Condition;
+  readonly must?: ReadingCondition;
   /**
    * A desirable condition on the metric, such as no refusals. While it is false, the value is
    * highlighted as a cost of the chosen strategy.
    */
-  readonly goal?: Condition;
+  readonly goal?: ReadingCondition;
   /** Further metrics to show in this row's details. */
   readonly related?: readonly string[];
 }
 
-/** A system's UI controls. Each `View` (a service and key to display) can override them. */
+/** A system's UI controls. Each `SystemView` (a service and key to display) can override them. */
 interface ViewControls {
   /**
    * The modes or strategies that the user can pick, where `default` means no strategy. If absent,
@@ -44,15 +44,15 @@ interface ViewControls {
   readonly scoreboard?: readonly ScoreboardRow[];
 }
 
-export interface View extends ViewControls {
+export interface SystemView extends ViewControls {
   readonly service: string;
   readonly key: string;
   /** The amounts that clients' phone screens offer to pay, add or set. Defaults depend on the data type. */
   readonly amounts?: readonly number[];
 }
 
-export interface Controls extends ViewControls {
-  readonly views?: readonly View[];
+export interface SystemControls extends ViewControls {
+  readonly views?: readonly SystemView[];
   /**
    * A grid of strategies (`rows`) and variants (`columns`). The variants are offered when the user
    * explores the system freely. `cell` lists the metrics to show if there is no scoreboard.
@@ -89,7 +89,7 @@ export const ideallyZero = (reading: string): ScoreboardRow => ({
  * Creates a slider with two steps: `off`, which changes nothing, and `on`, which applies
  * `settings`.
  */
-export const toggle = (id: string, settings: readonly Setting[]): Slider => ({
+export const onOffSlider = (id: string, settings: readonly Setting[]): Slider => ({
   id,
   steps: [
     { id: 'off', settings: [] },

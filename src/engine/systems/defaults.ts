@@ -1,13 +1,13 @@
 /** Fills in the fields that a system's file may leave out, apart from those of its scenario. */
-import type { Measure, Readings } from '../reading/types.ts';
-import { fillEach, filled } from '../validation/defaults.ts';
-import { isFields } from '../validation/spelling.ts';
+import type { MeasureName, Readings } from '../reading/types.ts';
+import { fillEachItem, withMissingFields } from '../validation/defaults.ts';
+import { isRecordObject } from '../validation/spelling.ts';
 import type { UnknownFields } from '../validation/spelling.ts';
 
 type Unit = Readings[string]['unit'];
 
 /** The default unit of each measure that is not a count. */
-const UNITS: readonly (readonly [Unit, readonly Measure[]])[] = [
+const UNITS: readonly (readonly [Unit, readonly MeasureName[]])[] = [
   ['share', ['availability']],
   [
     'rupees',
@@ -55,21 +55,21 @@ function unitOf({ measure, op, of }: UnknownFields): Unit | undefined {
       UNITS.find(([, measures]) => measures.some((candidate) => candidate === measure))?.[0] ??
       'count'
     );
-  const first: unknown = Array.isArray(of) && of.find(isFields);
-  return op !== 'times' && op !== 'ratio' && isFields(first) ? unitOf(first) : undefined;
+  const first: unknown = Array.isArray(of) && of.find(isRecordObject);
+  return op !== 'times' && op !== 'ratio' && isRecordObject(first) ? unitOf(first) : undefined;
 }
 
 export const withSystemDefaults = (system: UnknownFields): UnknownFields =>
-  filled(
+  withMissingFields(
     system,
     {},
     {
-      scenario: isFields(system['scenario'])
-        ? filled(system['scenario'], { version: system['version'] })
+      scenario: isRecordObject(system['scenario'])
+        ? withMissingFields(system['scenario'], { version: system['version'] })
         : undefined,
-      readings: fillEach(system['readings'], (reading) =>
-        filled(reading, { unit: unitOf(reading) }),
+      readings: fillEachItem(system['readings'], (reading) =>
+        withMissingFields(reading, { unit: unitOf(reading) }),
       ),
-      demos: fillEach(system['demos'], (demo) => filled(demo, { from: '2 s' })),
+      demos: fillEachItem(system['demos'], (demo) => withMissingFields(demo, { from: '2 s' })),
     },
   );

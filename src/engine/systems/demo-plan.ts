@@ -5,19 +5,23 @@
  */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
-import { allMet, readingsIn } from '../reading/conditions.ts';
-import type { Condition } from '../reading/conditions.ts';
-import { sharedRuns, simulationFor, valuesOf } from '../reading/evaluate.ts';
+import { areAllConditionsMet, readingNamesIn } from '../reading/conditions.ts';
+import type { ReadingCondition } from '../reading/conditions.ts';
+import {
+  createCachedRerunProvider,
+  createSimulationForReadings,
+  evaluateReadings,
+} from '../reading/evaluate.ts';
 import { pickReadings } from '../reading/definitions.ts';
 import { withResultParts } from '../reading/results.ts';
 import type { Run } from '../scenario/types.ts';
-import { repairInterventions } from '../simulation/repair-all.ts';
+import { repairsForActiveFaults } from '../simulation/repair-all.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { LIMITS } from '../validation/limits.ts';
 import { chapterOf, predictionAnsweredBy, readingsOfColumns } from './chapters.ts';
-import { playableRun, replayedWith } from './playable-run.ts';
-import { endingOf, readingsForEndings } from './story.ts';
-import type { Action, Demo, DemoStep } from './story.ts';
+import { playableRun, applyDemoActionToRun } from './playable-run.ts';
+import { endingTextKeysOf, readingsForEndings } from './story.ts';
+import type { DemoAction, Demo, DemoStep } from './story.ts';
 import type { SystemRecord } from './system.ts';
 import { readingsInTemplate } from './text.ts';
 import type { SystemText } from './text.ts';
@@ -102,7 +106,10 @@ class DemoPlanner {
     this.markCaptions();
     while (this.due.length > 0 && this.now < LIMITS.played) this.advance(this.now + POLL.least);
     const last = this.moment([], this.endingReadings);
-    const end = { ...last, textKeys: missed < 0 ? endingOf(system, demo, last.values) : [] };
+    const end = {
+      ...last,
+      textKeys: missed < 0 ? endingTextKeysOf(system, demo, last.values) : [],
+    };
     const { interventions } = this.simulation.run;
     const runs = new Map([...this.moments, end].map(({ run }) => [run, { ...run, interventions }]));
     const complete = (moment: DemoMoment) => ({ ...moment, run: runs.get(moment.run)! });
@@ -121,11 +128,14 @@ class DemoPlanner {
         ...this.endingReadings,
         ...this.quotedBy(`demo.${demo.id}.see`),
         ...demo.steps.flatMap(({ when = [], caption = '' }) => [
-          ...readingsIn(when),
+          ...readingNamesIn(when),
           ...this.quotedBy(caption),
         ]),
       ];
-      this.current = simulationFor(this.setup, Object.values(pickReadings(system.readings, names)));
+      this.current = createSimulationForReadings(
+        this.setup,
+        Object.values(pickReadings(system.readings, names)),
+      );
     }
     this.current.runUntil(this.now);
     return this.current;
@@ -141,7 +151,7 @@ class DemoPlanner {
       ...readingsForEndings(fallback, demo, text),
       ...this.quotedBy(`demo.${demo.id}.rule`),
       ...this.quotedBy('answer'),
-      ...readingsIn(options.flatMap((option) => option.if)),
+      ...readingNamesIn(options.flatMap((option) => option.if)),
     ];
   }
 
@@ -171,12 +181,14 @@ class DemoPlanner {
     return true;
   }
 
-  private waitFor(conditions: readonly Condition[]): boolean {
-    const readings = pickReadings(this.input.system.readings, readingsIn(conditions));
-    const otherRuns = sharedRuns(Object.values(readings));
+  private waitFor(conditions: readonly ReadingCondition[]): boolean {
+    const readings = pickReadings(this.input.system.readings, readingNamesIn(conditions));
+    const otherRuns = createCachedRerunProvider(Object.values(readings));
     const since = this.now;
     const limit = Math.min(LIMITS.played, this.simulation.scenario.duration);
-    while (!allMet(conditions, valuesOf(readings, this.simulation, otherRuns))) {
+    while (
+      !areAllConditionsMet(conditions, evaluateReadings(readings, this.simulation, otherRuns))
+    ) {
       if (this.now >= limit) return false;
       const polls = Math.max(1, Math.floor(((this.now - since) * POLL.share) / POLL.least));
       this.advance(this.now + Math.min(POLL.most, polls * POLL.least));
@@ -217,20 +229,21 @@ class DemoPlanner {
 
   private moment(textKeys: readonly string[], quoted: readonly string[]): DemoMoment {
     const readings = pickReadings(this.input.system.readings, [...quoted, ...this.columns]);
-    const values = valuesOf(withResultParts(readings), this.simulation);
+    const values = evaluateReadings(withResultParts(readings), this.simulation);
     return { at: this.now, run: this.setup, textKeys, values, speed: this.playedSpeed };
   }
 
-  private perform(action: Action): void {
+  private perform(action: DemoAction): void {
     const { system, demo } = this.input;
     if (action.kind === 'compare') return;
     if (action.kind === 'speed') this.speed = action.factor;
     else if (action.kind === 'strategy' || action.kind === 'settings' || action.kind === 'mode') {
-      this.setup = replayedWith(system, demo, this.current?.run ?? this.setup, action);
+      this.setup = applyDemoActionToRun(system, demo, this.current?.run ?? this.setup, action);
       this.current = null;
     } else {
       const { simulation } = this;
-      const interventions = action.kind === 'repair' ? repairInterventions(simulation) : [action];
+      const interventions =
+        action.kind === 'repair' ? repairsForActiveFaults(simulation) : [action];
       for (const intervention of interventions)
         simulation.intervene({ ...intervention, at: this.now + 1 });
     }

@@ -1,8 +1,8 @@
 import { checkRunReferences } from '../scenario/references/check.ts';
 import { fieldConflict } from '../validation/checks.ts';
-import { among, at, idsOf, unique } from './reference-checks.ts';
-import type { Found } from './reference-checks.ts';
-import { runOf } from './runs.ts';
+import { checkIdAmong, failureAtPath, idsOf, checkUniqueIds } from './reference-checks.ts';
+import type { CheckResults } from './reference-checks.ts';
+import { runOfSystem } from './runs.ts';
 import type { SetupResolver } from './setup-resolver.ts';
 import type { SystemRecord } from './system.ts';
 
@@ -14,14 +14,14 @@ export function* exerciseProblems(
   system: SystemRecord,
   resolver: SetupResolver,
   variants: readonly string[],
-): Found {
+): CheckResults {
   const { exercise, demos = [], readings } = system;
   if (!exercise) return;
   const { options, price, timeline = [] } = exercise;
   const strategies = Object.keys(system.scenario.strategies ?? {});
   yield demos.length === 0 && fieldConflict('exercise', 'together', 'demos');
-  yield among('reading', price, Object.keys(readings), 'exercise.price');
-  yield* unique(idsOf(options), (i) => `exercise.options.${i}.id`);
+  yield checkIdAmong('reading', price, Object.keys(readings), 'exercise.price');
+  yield* checkUniqueIds(idsOf(options), (i) => `exercise.options.${i}.id`);
   for (const [i, intervention] of timeline.entries())
     yield (
       intervention.at > exercise.at &&
@@ -30,20 +30,23 @@ export function* exerciseProblems(
   for (const [i, option] of options.entries()) {
     const path = `exercise.options.${i}`;
     const unknown =
-      among('variant', option.variant, variants, `${path}.variant`) ||
-      among('strategy', option.strategy, strategies, `${path}.strategy`);
+      checkIdAmong('variant', option.variant, variants, `${path}.variant`) ||
+      checkIdAmong('strategy', option.strategy, strategies, `${path}.strategy`);
     yield unknown;
     if (unknown) continue;
-    const run = runOf(system, option, 1);
+    const run = runOfSystem(system, option, 1);
     const settings = [...run.settings, ...(option.settings ?? [])];
     const scenario = resolver.resolve(system, { settings }, option.variant);
-    yield at(`${path}.settings`, scenario);
+    yield failureAtPath(`${path}.settings`, scenario);
     if (!scenario.ok) continue;
     yield (
       exercise.at > scenario.value.duration &&
       fieldConflict('exercise.at', 'above', 'scenario.duration')
     );
     const found = checkRunReferences({ ...run, interventions: [...timeline] }, scenario.value);
-    yield found && at(found.problem.path.replace('interventions', 'exercise.timeline'), found);
+    yield (
+      found &&
+      failureAtPath(found.problem.path.replace('interventions', 'exercise.timeline'), found)
+    );
   }
 }

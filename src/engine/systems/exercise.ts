@@ -6,8 +6,8 @@ import { MechanismReader } from '../mechanism/reader.ts';
 import type { MechanismSnapshot } from '../mechanism/reader.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
-import { isMet, readingsIn } from '../reading/conditions.ts';
-import { valuesOf } from '../reading/evaluate.ts';
+import { isConditionMet, readingNamesIn } from '../reading/conditions.ts';
+import { evaluateReadings } from '../reading/evaluate.ts';
 import { pickReadings } from '../reading/definitions.ts';
 import { withResultParts } from '../reading/results.ts';
 import { createSimulation } from '../run/create.ts';
@@ -17,13 +17,13 @@ import { playableRun } from './playable-run.ts';
 import type { ExerciseOption } from './story.ts';
 import { readingsInTemplate } from './text.ts';
 
-export interface TrialInput extends Omit<DemoInput, 'demo'> {
+export interface ExerciseTrialInput extends Omit<DemoInput, 'demo'> {
   readonly option: ExerciseOption;
   /** The service and key that the exercise's view shows. */
   readonly focus: ScenarioFocus;
 }
 
-export interface Trial {
+export interface ExerciseTrial {
   readonly run: Run;
   readonly scenario: Scenario;
   readonly at: Micros;
@@ -33,7 +33,13 @@ export interface Trial {
   readonly snapshot: MechanismSnapshot;
 }
 
-export function measureTrial({ system, option, focus, text, ...base }: TrialInput): Trial {
+export function runExerciseTrial({
+  system,
+  option,
+  focus,
+  text,
+  ...base
+}: ExerciseTrialInput): ExerciseTrial {
   const { timeline = [], at, goal, price, mechanism } = system.exercise!;
   const setup = playableRun(system, base, option);
   const own = option.settings ?? [];
@@ -59,8 +65,8 @@ export function measureTrial({ system, option, focus, text, ...base }: TrialInpu
   const quoted = Object.entries(text)
     .filter(([key]) => /^(exercise|mechanism)\./.test(key))
     .flatMap(([, template]) => readingsInTemplate(template));
-  const readings = pickReadings(system.readings, [...readingsIn([goal]), price, ...quoted]);
-  const values = valuesOf(withResultParts(readings), simulation);
+  const readings = pickReadings(system.readings, [...readingNamesIn([goal]), price, ...quoted]);
+  const values = evaluateReadings(withResultParts(readings), simulation);
   const reader = new MechanismReader({
     simulationAt,
     advance: (past, time) => past.runUntil(time),
@@ -69,7 +75,7 @@ export function measureTrial({ system, option, focus, text, ...base }: TrialInpu
     run,
     scenario: { ...simulation.scenario, shown: focus },
     at: simulation.now,
-    passes: isMet(goal, values),
+    passes: isConditionMet(goal, values),
     values,
     snapshot: reader.read(simulation, { mechanism, ...focus }),
   };

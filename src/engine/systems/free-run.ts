@@ -2,12 +2,12 @@
  * Builds the run that the user can explore after a demo. It has the demo's strategy, but not its
  * scripted faults and requests.
  */
-import { writtenScenario } from '../run/resolve.ts';
+import { scenarioAsSaved } from '../run/resolve.ts';
 import { oneWayCutBlock } from '../scenario/one-way.ts';
 import type { Intervention, Run, Scenario } from '../scenario/types.ts';
-import type { Untimed } from '../simulation/repair-all.ts';
-import { playableRun, replayedWith } from './playable-run.ts';
-import { runOf } from './runs.ts';
+import type { WithoutTime } from '../simulation/repair-all.ts';
+import { playableRun, applyDemoActionToRun } from './playable-run.ts';
+import { runOfSystem } from './runs.ts';
 import type { Demo } from './story.ts';
 import type { SystemRecord } from './system.ts';
 
@@ -35,18 +35,18 @@ const SCRIPTED = new Set([
  */
 const MOST_SETTINGS = 16;
 
-export interface FreeRun {
+export interface FreePlayRun {
   readonly run: Run;
   /**
    * A fault that the user can trigger: the demo's first fault, or else the scenario's first named
    * cut.
    */
-  readonly fault: Untimed<Intervention> | undefined;
+  readonly fault: WithoutTime<Intervention> | undefined;
 }
 
-function faultOf({ steps }: Demo, scenario: Scenario): FreeRun['fault'] {
+function faultOf({ steps }: Demo, scenario: Scenario): FreePlayRun['fault'] {
   const own = steps.find(({ action }) => action && FAULTS.includes(action.kind));
-  if (own) return own.action as Untimed<Intervention>;
+  if (own) return own.action as WithoutTime<Intervention>;
   const faults = scenario.timeline.filter(({ kind, off }) => !off && FAULTS.includes(kind));
   const [first] = faults.toSorted((a, b) => a.at - b.at);
   if (first) {
@@ -60,16 +60,16 @@ function faultOf({ steps }: Demo, scenario: Scenario): FreeRun['fault'] {
   return cut && (cut.oneWay ? oneWayCutBlock(scenario, cut) : { kind: 'cut', fibres: cut.fibres });
 }
 
-export function freeRunOf(
+export function freePlayRunOf(
   system: SystemRecord,
   base: Pick<Run, 'scenario' | 'seed'>,
   demo: Demo,
-): FreeRun {
+): FreePlayRun {
   const run = demo.steps.reduce(
-    (before, { action }) => (action ? replayedWith(system, demo, before, action) : before),
+    (before, { action }) => (action ? applyDemoActionToRun(system, demo, before, action) : before),
     playableRun(system, base, demo),
   );
-  const written = writtenScenario(run);
+  const written = scenarioAsSaved(run);
   if (!written.ok) return { run, fault: undefined };
   const fault = faultOf(demo, written.value);
   const held = written.value.timeline.flatMap(({ kind, off }, at) =>
@@ -77,7 +77,7 @@ export function freeRunOf(
   );
   if (held.length <= MOST_SETTINGS)
     return { run: { ...run, settings: [...run.settings, ...held] }, fault };
-  const scenario = runOf(system, demo, base.seed).scenario as Scenario;
+  const scenario = runOfSystem(system, demo, base.seed).scenario as Scenario;
   const timeline = scenario.timeline.map((entry) =>
     SCRIPTED.has(entry.kind) ? { ...entry, off: true } : entry,
   );

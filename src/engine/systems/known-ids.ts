@@ -1,16 +1,16 @@
 /** Collects the ids that a system may refer to, by kind of entity. */
-import { KINDS } from '../datatypes/index.ts';
-import { idsIn } from '../reading/schema.ts';
+import { DATA_KINDS } from '../datatypes/index.ts';
+import { validIdsByFilterField } from '../reading/schema.ts';
 import type { Scenario } from '../scenario/types.ts';
 import { idsOf } from './reference-checks.ts';
 
-type Ids = ReturnType<typeof idsIn>;
+type Ids = ReturnType<typeof validIdsByFilterField>;
 
-export function allIds(scenarios: readonly Scenario[]): Ids {
+export function knownIdsByKind(scenarios: readonly Scenario[]): Ids {
   const flows = scenarios
     .flatMap(({ services }) => Object.values(services))
     .flatMap(({ keys = {} }) => Object.values(keys))
-    .flatMap(({ kind, flow = KINDS[kind].flow }) => flow ?? []);
+    .flatMap(({ kind, flow = DATA_KINDS[kind].flow }) => flow ?? []);
   const calls = flows.flatMap((flow) => Object.keys(flow.calls));
   const more = {
     applied: calls,
@@ -21,5 +21,5 @@ export function allIds(scenarios: readonly Scenario[]): Ids {
     calls: flows.flatMap(({ calls }) => Object.values(calls).map(({ act }) => act)),
   };
   const distinct = Object.entries(more).map(([what, ids]) => [what, [...new Set(ids)]] as const);
-  return new Map([...idsIn(scenarios), ...distinct]);
+  return new Map([...validIdsByFilterField(scenarios), ...distinct]);
 }

@@ -1,9 +1,9 @@
 import { MODES } from '../protocol/modes.ts';
-import { STRATEGY } from '../scenario/strategy-path.ts';
+import { STRATEGY_SETTING_PATH } from '../scenario/strategy-path.ts';
 import type { Run, Scenario, Setting } from '../scenario/types.ts';
-import { runOf } from './runs.ts';
-import type { Action, Demo } from './story.ts';
-import type { Setup, SystemRecord } from './system.ts';
+import { runOfSystem } from './runs.ts';
+import type { DemoAction, Demo } from './story.ts';
+import type { SystemSetup, SystemRecord } from './system.ts';
 
 /**
  * Builds the run of a strategy and a variant for the page. Where possible it keeps `base`'s scenario and only adds
@@ -12,11 +12,11 @@ import type { Setup, SystemRecord } from './system.ts';
 export function playableRun(
   record: SystemRecord,
   base: Pick<Run, 'scenario' | 'seed'>,
-  setup: Setup,
+  setup: SystemSetup,
 ): Run {
   const { strategies = {}, services } = record.scenario;
   const { strategy, variant } = setup;
-  const whole = runOf(record, setup, base.seed);
+  const whole = runOfSystem(record, setup, base.seed);
   if (variant === undefined) return { ...whole, scenario: base.scenario };
   const { settings = [], only, timeline } = record.variants[variant]!;
   if (only || timeline || record.freePlay) {
@@ -44,11 +44,11 @@ export function playableRun(
  * Returns the run after a demo's action has changed its mode, strategy or settings. Other actions
  * leave the run unchanged.
  */
-export function replayedWith(
+export function applyDemoActionToRun(
   { scenario }: SystemRecord,
   demo: Demo,
   run: Run,
-  action: Action,
+  action: DemoAction,
 ): Run {
   const changed = (changes: readonly Setting[]): Run => ({
     ...run,
@@ -57,7 +57,8 @@ export function replayedWith(
       ...changes,
     ],
   });
-  if (action.kind === 'strategy') return changed([{ path: STRATEGY, value: action.name }]);
+  if (action.kind === 'strategy')
+    return changed([{ path: STRATEGY_SETTING_PATH, value: action.name }]);
   if (action.kind === 'settings') return changed(action.settings);
   if (action.kind !== 'mode') return run;
   const [first, ...others] = Object.keys(scenario.services);

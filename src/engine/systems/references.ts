@@ -1,31 +1,42 @@
 /** Checks that everything a system refers to exists, and that every run it can request has a valid scenario. */
-import { fieldConflict, unknown } from '../validation/checks.ts';
+import { fieldConflict, unknownReference } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
-import { refused } from '../validation/problem.ts';
+import { validationFailure } from '../validation/problem.ts';
 import type { Parsed, Problem } from '../validation/problem.ts';
 import { mechanismProblems } from '../mechanism/schema.ts';
 import { MODES } from '../protocol/modes.ts';
 import { OUTCOMES } from '../reading/conditions.ts';
-import type { Condition } from '../reading/conditions.ts';
-import { isOfOtherRun, measurementsIn } from '../reading/definitions.ts';
-import { MEASURES_MAX, checkNames, idsIn } from '../reading/schema.ts';
-import { assign } from '../scenario/assign.ts';
+import type { ReadingCondition } from '../reading/conditions.ts';
+import { needsRerun, measurementsIn } from '../reading/definitions.ts';
+import {
+  MAX_MEASUREMENTS_PER_READING,
+  checkFilterNames,
+  validIdsByFilterField,
+} from '../reading/schema.ts';
+import { assignAtPath } from '../scenario/assign.ts';
 import { checkRunReferences } from '../scenario/references/check.ts';
-import { parseChosen, scenarioProblems } from '../scenario/schema.ts';
-import { STRATEGY } from '../scenario/strategy-path.ts';
+import { parseScenarioIgnoringStrategies, scenarioProblems } from '../scenario/schema.ts';
+import { STRATEGY_SETTING_PATH } from '../scenario/strategy-path.ts';
 import type { ScenarioFocus, Run, Scenario, Setting } from '../scenario/types.ts';
 import { DEFAULT_CHOICE } from './controls.ts';
-import type { Controls, ScoreboardRow } from './controls.ts';
+import type { SystemControls, ScoreboardRow } from './controls.ts';
 import { exerciseProblems } from './exercise-references.ts';
 import { builtInSystems } from '../run/built-in.ts';
-import { allIds } from './known-ids.ts';
-import { among, at, below, idsOf, listed, unique } from './reference-checks.ts';
-import type { Found } from './reference-checks.ts';
-import { runOf } from './runs.ts';
-import { SETUPS_MAX, TooManySetups } from './setup-resolver.ts';
+import { knownIdsByKind } from './known-ids.ts';
+import {
+  checkIdAmong,
+  failureAtPath,
+  withPathPrefix,
+  idsOf,
+  formatChoices,
+  checkUniqueIds,
+} from './reference-checks.ts';
+import type { CheckResults } from './reference-checks.ts';
+import { runOfSystem } from './runs.ts';
+import { MAX_SETUPS, TooManySetupsError } from './setup-resolver.ts';
 import type { SetupResolver } from './setup-resolver.ts';
-import type { Action, Ending, Demo } from './story.ts';
-import type { Poll, Setup, SystemRecord, Variant } from './system.ts';
+import type { DemoAction, Ending, Demo } from './story.ts';
+import type { PolledCondition, SystemSetup, SystemRecord, SystemVariant } from './system.ts';
 import { readingsInTemplate } from './text.ts';
 import { trackProblems } from './track-references.ts';
 
@@ -47,15 +58,15 @@ class ReferenceChecker {
     try {
       return [...this.checkAll()].filter((failure) => !!failure);
     } catch (error) {
-      if (!(error instanceof TooManySetups)) throw error;
-      return [refused('too-large', '', { limit: SETUPS_MAX, of: 'setups' })];
+      if (!(error instanceof TooManySetupsError)) throw error;
+      return [validationFailure('too-large', '', { limit: MAX_SETUPS, of: 'setups' })];
     }
   }
 
-  private *checkAll(): Found {
+  private *checkAll(): CheckResults {
     const { scenario, variants, preview, endings, exercise, text = {} } = this.system;
     const plain = this.resolve({});
-    if (!plain.ok) return yield below('scenario', plain);
+    if (!plain.ok) return yield withPathPrefix('scenario', plain);
     this.scenarios.push(plain.value);
     for (const strategy of Object.keys(scenario.strategies ?? {})) {
       const resolved = this.resolve({ strategy });
@@ -74,11 +85,11 @@ class ReferenceChecker {
     yield exercise && this.checkCondition(exercise.goal, 'exercise.goal');
     if (this.unsound.size === 0)
       yield* exerciseProblems(this.system, this.resolver, this.playableVariants);
-    yield among('system', this.system.nextSystem, builtInNames(), 'nextSystem');
+    yield checkIdAmong('system', this.system.nextSystem, builtInNames(), 'nextSystem');
     yield* this.checkReadings();
     yield* this.checkGrid();
     yield* this.checkMap(this.system, '');
-    yield* mechanismProblems(this.system, idsIn(this.scenarios), exercise);
+    yield* mechanismProblems(this.system, validIdsByFilterField(this.scenarios), exercise);
     if (this.system.track) yield* trackProblems(this.system.track, plain.value);
     if (preview) yield this.checkSetup(preview, 'preview');
     yield* this.checkClaims();
@@ -90,13 +101,13 @@ class ReferenceChecker {
     }
   }
 
-  private resolve({ variant, strategy }: Setup): Parsed<Scenario> {
-    const settings = strategy ? [{ path: STRATEGY, value: strategy }] : [];
+  private resolve({ variant, strategy }: SystemSetup): Parsed<Scenario> {
+    const settings = strategy ? [{ path: STRATEGY_SETTING_PATH, value: strategy }] : [];
     return this.resolver.resolve(this.system, { settings }, variant);
   }
 
   private checkReading(name: string, path: string) {
-    return among('reading', name, Object.keys(this.system.readings), path);
+    return checkIdAmong('reading', name, Object.keys(this.system.readings), path);
   }
 
   private get strategies(): string[] {
@@ -107,30 +118,33 @@ class ReferenceChecker {
    * Checks that the variant and strategy in `setup` exist and give a valid scenario. Errors already reported for the
    * variant are not repeated.
    */
-  private checkSetup(setup: Setup, path: string) {
+  private checkSetup(setup: SystemSetup, path: string) {
     const { variant, strategy } = setup;
     const problem =
-      among('variant', variant, Object.keys(this.system.variants), `${path}.variant`) ||
-      among('strategy', strategy, this.strategies, `${path}.strategy`);
+      checkIdAmong('variant', variant, Object.keys(this.system.variants), `${path}.variant`) ||
+      checkIdAmong('strategy', strategy, this.strategies, `${path}.strategy`);
     if (problem || this.unsound.has(variant)) return problem;
     const run = this.resolve(setup);
-    return !run.ok && below(path, run);
+    return !run.ok && withPathPrefix(path, run);
   }
 
   private checkView({ service, key }: ScenarioFocus, path: string) {
     const { services } = this.scenarios[0]!;
     return (
-      among('service', service, Object.keys(services), `${path}.service`) ||
-      among('key', key, Object.keys(services[service]!.initial), `${path}.key`)
+      checkIdAmong('service', service, Object.keys(services), `${path}.service`) ||
+      checkIdAmong('key', key, Object.keys(services[service]!.initial), `${path}.key`)
     );
   }
 
-  private checkCondition([name, , to]: Condition, path: string) {
+  private checkCondition([name, , to]: ReadingCondition, path: string) {
     const problem = this.checkReading(name, `${path}.0`);
     if (problem || typeof to !== 'string') return problem;
     // A string operand must name a metric. Reject outcome names such as `ok`, which would be ambiguous here.
     if (OUTCOMES.includes(to))
-      return refused('out-of-range', `${path}.2`, { expected: 'operand', received: `"${to}"` });
+      return validationFailure('out-of-range', `${path}.2`, {
+        expected: 'operand',
+        received: `"${to}"`,
+      });
     return this.checkReading(to, `${path}.2`);
   }
 
@@ -138,31 +152,36 @@ class ReferenceChecker {
     const keys = Object.values(this.system.text ?? {}).flatMap((text) => Object.keys(text));
     if (key === undefined || keys.includes(key)) return null;
     const alike = keys.filter((candidate) => candidate.split('.')[0] === key.split('.')[0]);
-    return among('text', key, [...new Set(alike.length > 0 ? alike : keys)], `${path}.caption`);
+    return checkIdAmong(
+      'text',
+      key,
+      [...new Set(alike.length > 0 ? alike : keys)],
+      `${path}.caption`,
+    );
   }
 
-  private *checkControls(controls: Controls, path = ''): Found {
+  private *checkControls(controls: SystemControls, path = ''): CheckResults {
     const { choices = [], scoreboard = [], views = [], sliders = [] } = controls;
     const offered = [...this.strategies, ...MODES, DEFAULT_CHOICE];
-    yield* unique(choices, (i) => `${path}choices.${i}`);
+    yield* checkUniqueIds(choices, (i) => `${path}choices.${i}`);
     for (const [i, choice] of choices.entries())
-      yield among('strategy', choice, offered, `${path}choices.${i}`);
+      yield checkIdAmong('strategy', choice, offered, `${path}choices.${i}`);
     yield* this.checkColumns(scoreboard, `${path}scoreboard`);
     for (const [i, view] of views.entries()) {
       yield this.checkView(view, `views.${i}`);
       yield* this.checkControls(view, `views.${i}.`);
     }
-    yield* unique(idsOf(sliders), (i) => `${path}sliders.${i}.id`);
+    yield* checkUniqueIds(idsOf(sliders), (i) => `${path}sliders.${i}.id`);
     for (const [i, { steps }] of sliders.entries()) {
-      yield* unique(idsOf(steps), (j) => `${path}sliders.${i}.steps.${j}.id`);
+      yield* checkUniqueIds(idsOf(steps), (j) => `${path}sliders.${i}.steps.${j}.id`);
       for (const [j, { settings }] of steps.entries()) {
         const run = this.resolver.resolve(this.system, { settings: [...settings] });
-        yield at(`${path}sliders.${i}.steps.${j}.settings`, run);
+        yield failureAtPath(`${path}sliders.${i}.steps.${j}.settings`, run);
       }
     }
   }
 
-  private *checkEndings(endings: readonly Ending[] | undefined, path: string): Found {
+  private *checkEndings(endings: readonly Ending[] | undefined, path: string): CheckResults {
     for (const [i, ending] of (endings ?? []).entries()) {
       for (const [j, condition] of (ending.if ?? []).entries())
         yield this.checkCondition(condition, `${path}.${i}.if.${j}`);
@@ -170,32 +189,32 @@ class ReferenceChecker {
     }
   }
 
-  private *checkFurther(): Found {
+  private *checkFurther(): CheckResults {
     const { further, chapters = [], demos = [] } = this.system;
     for (const [i, id] of (further?.chapters ?? []).entries())
-      yield among('chapter', id, idsOf(chapters), `further.chapters.${i}`);
+      yield checkIdAmong('chapter', id, idsOf(chapters), `further.chapters.${i}`);
     for (const [i, id] of (further?.demos ?? []).entries())
-      yield among('demo', id, idsOf(demos), `further.demos.${i}`);
+      yield checkIdAmong('demo', id, idsOf(demos), `further.demos.${i}`);
   }
 
-  private *checkPrediction(): Found {
+  private *checkPrediction(): CheckResults {
     const { prediction, predictions = [], demos = [] } = this.system;
-    yield* unique(
+    yield* checkUniqueIds(
       predictions.map(({ demo }) => demo),
       (i) => `predictions.${i}.demo`,
     );
     for (const [i, { demo, options }] of predictions.entries()) {
-      yield among('demo', demo, idsOf(demos), `predictions.${i}.demo`);
+      yield checkIdAmong('demo', demo, idsOf(demos), `predictions.${i}.demo`);
       yield* this.checkEndings(options, `predictions.${i}.options`);
     }
     if (!prediction) return;
     yield demos.length === 0
       ? fieldConflict('prediction', 'together', 'demos')
-      : among('demo', prediction.demo, idsOf(demos), 'prediction.demo');
+      : checkIdAmong('demo', prediction.demo, idsOf(demos), 'prediction.demo');
     yield* this.checkEndings(prediction.options, 'prediction.options');
   }
 
-  private *checkColumns(columns: readonly ScoreboardRow[], path: string): Found {
+  private *checkColumns(columns: readonly ScoreboardRow[], path: string): CheckResults {
     for (const [i, { reading, must, goal, related = [] }] of columns.entries()) {
       const column = `${path}.${i}`;
       yield (
@@ -207,20 +226,20 @@ class ReferenceChecker {
     }
   }
 
-  private *checkDemos(): Found {
+  private *checkDemos(): CheckResults {
     const { demos = [], chapters = [] } = this.system;
-    yield* unique(idsOf(chapters), (i) => `chapters.${i}.id`);
+    yield* checkUniqueIds(idsOf(chapters), (i) => `chapters.${i}.id`);
     for (const [i, { columns }] of chapters.entries())
       yield* this.checkColumns(columns, `chapters.${i}.columns`);
-    yield* unique(idsOf(demos), (i) => `demos.${i}.id`);
+    yield* checkUniqueIds(idsOf(demos), (i) => `demos.${i}.id`);
     for (const [i, demo] of demos.entries()) {
       const { view, host, chapter, variant, endings } = demo;
       yield view && this.checkView(view, `demos.${i}.view`);
-      yield among('host', host, idsOf(this.scenarios[0]!.hosts), `demos.${i}.host`);
+      yield checkIdAmong('host', host, idsOf(this.scenarios[0]!.hosts), `demos.${i}.host`);
       yield* this.checkMap(demo, `demos.${i}.`);
-      yield among('chapter', chapter, idsOf(chapters), `demos.${i}.chapter`);
+      yield checkIdAmong('chapter', chapter, idsOf(chapters), `demos.${i}.chapter`);
       const problem =
-        among('variant', variant, this.playableVariants, `demos.${i}.variant`) ||
+        checkIdAmong('variant', variant, this.playableVariants, `demos.${i}.variant`) ||
         this.checkSetup(demo, `demos.${i}`);
       yield problem;
       if (!problem && !this.unsound.has(variant)) yield* this.checkSteps(demo, `demos.${i}.steps`);
@@ -228,11 +247,11 @@ class ReferenceChecker {
     }
   }
 
-  private *checkSteps(demo: Demo, path: string): Found {
+  private *checkSteps(demo: Demo, path: string): CheckResults {
     const { steps, variant } = demo;
     const scenario = this.resolve(demo);
     if (!scenario.ok) return;
-    const state = { run: runOf(this.system, demo, 1), scenario: scenario.value, variant };
+    const state = { run: runOfSystem(this.system, demo, 1), scenario: scenario.value, variant };
     for (const [i, { after = Infinity, when = [], action, caption }] of steps.entries()) {
       const step = `${path}.${i}`;
       if (after < (steps[i - 1]?.after ?? 0))
@@ -256,7 +275,7 @@ class ReferenceChecker {
 
   /** Validates one action of a demo. If it changes the mode or settings, `state` is updated. */
   private checkAction(
-    action: Action,
+    action: DemoAction,
     state: { run: Run; scenario: Scenario; variant: string | undefined },
     path: string,
   ) {
@@ -264,80 +283,88 @@ class ReferenceChecker {
       const run = { ...state.run, ...more };
       const scenario = this.resolver.resolve(this.system, run, state.variant);
       if (scenario.ok) Object.assign(state, { run, scenario: scenario.value });
-      return at(`${path}.${field}`, scenario);
+      return failureAtPath(`${path}.${field}`, scenario);
     };
     const set = (settings: readonly Setting[], field: string) =>
       change({ settings: [...state.run.settings, ...settings] }, field);
     if (action.kind === 'repair' || action.kind === 'speed') return null;
     if (action.kind === 'compare')
-      return among('strategy', action.strategy, this.strategies, `${path}.strategy`);
+      return checkIdAmong('strategy', action.strategy, this.strategies, `${path}.strategy`);
     if (action.kind === 'mode') return change({ mode: action.mode }, 'mode');
     if (action.kind === 'strategy') return set([{ path: 'strategy', value: action.name }], 'name');
     if (action.kind === 'settings') return set(action.settings, 'settings');
     const interventions = [{ ...action, at: 1 }];
     const found = checkRunReferences({ ...state.run, interventions }, state.scenario);
-    return found && at(found.problem.path.replace('interventions.0', path), found);
+    return found && failureAtPath(found.problem.path.replace('interventions.0', path), found);
   }
 
   /**
    * Validates a step that waits by polling a metric. The metric may not come from another mode or strategy, because
    * each poll would then simulate a second run.
    */
-  private checkPoll({ reading }: Poll, path: string) {
+  private checkPoll({ reading }: PolledCondition, path: string) {
     const problem = this.checkReading(reading, `${path}.reading`);
     if (problem) return problem;
-    const other = measurementsIn(this.system.readings[reading]!).find(isOfOtherRun);
+    const other = measurementsIn(this.system.readings[reading]!).find(needsRerun);
     const field = other?.strategy === undefined ? 'mode' : 'strategy';
     return other && fieldConflict(path, 'either', `readings.${reading}.${field}`);
   }
 
-  private checkVariant(name: string, { only = {}, settings = [], crashLeader }: Variant) {
+  private checkVariant(name: string, { only = {}, settings = [], crashLeader }: SystemVariant) {
     const path = `variants.${name}`;
     const draft = JSON.parse(JSON.stringify(this.system.scenario)) as Scenario;
     for (const [index, setting] of settings.entries()) {
-      const found = assign(draft, setting.path, setting.value as Setting['value']);
-      if (found) return at(`${path}.settings.${index}.path`, found);
+      const found = assignAtPath(draft, setting.path, setting.value as Setting['value']);
+      if (found) return failureAtPath(`${path}.settings.${index}.path`, found);
     }
-    const changed = parseChosen(draft);
-    if (!changed.ok) return below(`${path}.settings`, changed);
+    const changed = parseScenarioIgnoringStrategies(draft);
+    if (!changed.ok) return withPathPrefix(`${path}.settings`, changed);
     const problem =
-      checkNames(only, idsIn([this.system.scenario]), `${path}.only`) ||
+      checkFilterNames(only, validIdsByFilterField([this.system.scenario]), `${path}.only`) ||
       (crashLeader && this.checkPoll(crashLeader.when, `${path}.crashLeader.when`));
     if (problem) return problem;
     const run = this.resolve({ variant: name });
-    if (!run.ok) return below(path, run);
+    if (!run.ok) return withPathPrefix(path, run);
     if (crashLeader && !Object.hasOwn(run.value.services, crashLeader.service))
-      return unknown('service', crashLeader.service, `${path}.crashLeader.service`);
+      return unknownReference('service', crashLeader.service, `${path}.crashLeader.service`);
     this.scenarios.push(run.value);
     return null;
   }
 
-  private *checkReadings(): Found {
+  private *checkReadings(): CheckResults {
     const all = Object.entries(this.system.readings);
     const priced = all.flatMap(([name, { price }]) => (price === undefined ? [] : name));
-    const ids = new Map([...allIds(this.scenarios), ['priceOf', priced]]);
+    const ids = new Map([...knownIdsByKind(this.scenarios), ['priceOf', priced]]);
     for (const [name, reading] of all) {
-      yield measurementsIn(reading).length > MEASURES_MAX
-        ? refused('too-large', `readings.${name}`, { limit: MEASURES_MAX, of: 'items' })
-        : checkNames(reading, ids, `readings.${name}`);
+      yield measurementsIn(reading).length > MAX_MEASUREMENTS_PER_READING
+        ? validationFailure('too-large', `readings.${name}`, {
+            limit: MAX_MEASUREMENTS_PER_READING,
+            of: 'items',
+          })
+        : checkFilterNames(reading, ids, `readings.${name}`);
     }
   }
 
   private *checkMap({ boards = [], omit = [] }: Pick<Demo, 'boards' | 'omit'>, prefix: string) {
     const { hosts, sites, fibres } = this.scenarios[0]!;
     for (const [i, id] of boards.entries())
-      yield among('host', id, [...new Set(idsOf([...hosts, ...sites]))], `${prefix}boards.${i}`);
+      yield checkIdAmong(
+        'host',
+        id,
+        [...new Set(idsOf([...hosts, ...sites]))],
+        `${prefix}boards.${i}`,
+      );
     for (const [i, id] of omit.entries())
-      yield among('site', id, idsOf([...sites, ...fibres]), `${prefix}omit.${i}`);
+      yield checkIdAmong('site', id, idsOf([...sites, ...fibres]), `${prefix}omit.${i}`);
   }
 
-  private *checkGrid(): Found {
+  private *checkGrid(): CheckResults {
     const { grid } = this.system;
     if (!grid) return;
     const columns = this.playableVariants;
     const wrong = [
-      ...grid.rows.map((id, i) => among('strategy', id, this.strategies, `grid.rows.${i}`)),
-      ...grid.columns.map((id, i) => among('variant', id, columns, `grid.columns.${i}`)),
+      ...grid.rows.map((id, i) => checkIdAmong('strategy', id, this.strategies, `grid.rows.${i}`)),
+      ...grid.columns.map((id, i) => checkIdAmong('variant', id, columns, `grid.columns.${i}`)),
       ...grid.cell.map((id, i) => this.checkReading(id, `grid.cell.${i}`)),
     ];
     yield* wrong;
@@ -352,9 +379,9 @@ class ReferenceChecker {
       }
   }
 
-  private *checkClaims(): Found {
+  private *checkClaims(): CheckResults {
     const { claims, readings } = this.system;
-    yield* unique(idsOf(claims), (i) => `claims.${i}.id`);
+    yield* checkUniqueIds(idsOf(claims), (i) => `claims.${i}.id`);
     for (const [index, claim] of claims.entries()) {
       const path = `claims.${index}`;
       const reversed = (['range', 'mean'] as const).find(
@@ -372,7 +399,7 @@ class ReferenceChecker {
         .map((other) => ({ ...claim, ...other }));
       for (const setup of [claim, ...others]) {
         const run = this.resolve(setup);
-        if (!run.ok) yield below(path, run);
+        if (!run.ok) yield withPathPrefix(path, run);
         else if (typeof claim.at === 'number' && claim.at > run.value.duration)
           yield fieldConflict(`${path}.at`, 'above', 'scenario.duration');
       }
@@ -392,14 +419,16 @@ export function referenceProblems(
   const own = scenarioProblems(system.scenario);
   const found =
     own.length > 0
-      ? own.map((problem) => below('scenario', { ok: false, problem }))
+      ? own.map((problem) => withPathPrefix('scenario', { ok: false, problem }))
       : checker.failures();
   if (found.length === 0) return [];
-  const ids = allIds([system.scenario, ...checker.scenarios]);
+  const ids = knownIdsByKind([system.scenario, ...checker.scenarios]);
   const withChoices = found.map(({ problem }) => {
     const { kind, parameters } = problem;
     const known = kind === 'unknown-reference' && ids.get(String(parameters['what']));
-    return known ? { ...problem, parameters: { choices: listed(known), ...parameters } } : problem;
+    return known
+      ? { ...problem, parameters: { choices: formatChoices(known), ...parameters } }
+      : problem;
   });
   return [...new Map(withChoices.map((problem) => [problem.path, problem])).values()];
 }

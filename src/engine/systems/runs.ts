@@ -1,15 +1,16 @@
-import { matches } from '../reading/select.ts';
-import { assign } from '../scenario/assign.ts';
+import { matchesNamePattern } from '../reading/select.ts';
+import { assignAtPath } from '../scenario/assign.ts';
 import { expandCrowd } from '../scenario/crowd.ts';
-import { STRATEGY } from '../scenario/strategy-path.ts';
+import { STRATEGY_SETTING_PATH } from '../scenario/strategy-path.ts';
 import { ENGINE_REVISION } from '../scenario/types.ts';
 import type { Run, Scenario, Setting } from '../scenario/types.ts';
-import type { Setup, SystemRecord, Variant } from './system.ts';
+import type { SystemSetup, SystemRecord, SystemVariant } from './system.ts';
 
-function scenarioUnder(base: Scenario, { only, settings, timeline }: Variant): Scenario {
+function scenarioUnder(base: Scenario, { only, settings, timeline }: SystemVariant): Scenario {
   let scenario = settings ? (JSON.parse(JSON.stringify(base)) as Scenario) : base;
   for (const { path, value } of settings ?? []) {
-    if (assign(scenario, path, value as Setting['value'])) throw new Error(`no field ${path}`);
+    if (assignAtPath(scenario, path, value as Setting['value']))
+      throw new Error(`no field ${path}`);
   }
   if (only) {
     // Generate the background clients (`crowd`) first, so that the `only` filter can keep or drop each of them.
@@ -17,12 +18,12 @@ function scenarioUnder(base: Scenario, { only, settings, timeline }: Variant): S
     scenario = listed;
   }
   const isKept = ({ service, site }: Scenario['clients'][number]): boolean =>
-    matches(only?.service, service) && matches(only?.site, site);
+    matchesNamePattern(only?.service, service) && matchesNamePattern(only?.site, site);
   const gone = new Set(scenario.clients.filter((client) => !isKept(client)).map(({ id }) => id));
   return {
     ...scenario,
     services: Object.fromEntries(
-      Object.entries(scenario.services).filter(([id]) => matches(only?.service, id)),
+      Object.entries(scenario.services).filter(([id]) => matchesNamePattern(only?.service, id)),
     ),
     clients: scenario.clients.filter(isKept),
     timeline: (timeline ?? scenario.timeline).filter(
@@ -31,16 +32,17 @@ function scenarioUnder(base: Scenario, { only, settings, timeline }: Variant): S
   };
 }
 
-export const variantOf = ({ variants }: SystemRecord, { variant }: Setup): Variant =>
+export const variantOf = ({ variants }: SystemRecord, { variant }: SystemSetup): SystemVariant =>
   variant === undefined ? {} : variants[variant]!;
 
-export const runOf = (system: SystemRecord, setup: Setup, seed: number): Run => ({
+export const runOfSystem = (system: SystemRecord, setup: SystemSetup, seed: number): Run => ({
   scenario: scenarioUnder(system.scenario, variantOf(system, setup)),
-  settings: setup.strategy === undefined ? [] : [{ path: STRATEGY, value: setup.strategy }],
+  settings:
+    setup.strategy === undefined ? [] : [{ path: STRATEGY_SETTING_PATH, value: setup.strategy }],
   seed,
   interventions: [],
   engineRevision: ENGINE_REVISION,
 });
 
-export const runName = ({ variant, strategy }: Setup): string =>
+export const setupName = ({ variant, strategy }: SystemSetup): string =>
   [variant, strategy].filter(Boolean).join('-') || 'default';

@@ -4,32 +4,38 @@
  */
 import * as v from 'valibot';
 import {
-  fieldsOf,
-  id,
-  key,
+  strictObjectOf,
+  idSchema,
+  keySchema,
   listSchema,
-  micros,
-  number,
-  timer,
-  word,
+  microsInRange,
+  numberInRange,
+  timerSchema,
+  identifierSchema,
 } from '../validation/fields.ts';
 import { LIMITS } from '../validation/limits.ts';
 import type { Problem } from '../validation/problem.ts';
-import { judgeShape } from '../validation/shape.ts';
-import { isFields, matcher, respelled } from '../validation/spelling.ts';
-import { withUnits } from '../validation/units.ts';
+import { reportShapeProblems } from '../validation/shape.ts';
+import { isRecordObject, createLenientMatcher, normalizeSpelling } from '../validation/spelling.ts';
+import { withTimeUnits } from '../validation/units.ts';
 import { mechanismSchema } from '../mechanism/schema.ts';
-import type { Condition } from '../reading/conditions.ts';
-import { namedReading, names } from '../reading/schema.ts';
+import type { ReadingCondition } from '../reading/conditions.ts';
+import { namedReadingSchema, namePatternsSchema } from '../reading/schema.ts';
 import { respelledScenario } from '../run/respell.ts';
-import { interventions, mode, scenarioSchema, setting, timelineEntry } from '../scenario/schema.ts';
+import {
+  plainInterventionSchema,
+  modeSchema,
+  scenarioSchema,
+  settingSchema,
+  timelineEntrySchema,
+} from '../scenario/schema.ts';
 import type { ScenarioFocus } from '../scenario/types.ts';
-import type { Controls, ScoreboardRow, Slider, View } from './controls.ts';
+import type { SystemControls, ScoreboardRow, Slider, SystemView } from './controls.ts';
 import { withSystemDefaults } from './defaults.ts';
 import { referenceProblems } from './references.ts';
 import { SetupResolver } from './setup-resolver.ts';
 import type {
-  Action,
+  DemoAction,
   Chapter,
   Ending,
   Exercise,
@@ -39,7 +45,14 @@ import type {
   Prediction,
 } from './story.ts';
 import { TOPICS } from './system.ts';
-import type { Claim, Poll, Range, Setup, SystemRecord, Variant } from './system.ts';
+import type {
+  Claim,
+  PolledCondition,
+  InclusiveRange,
+  SystemSetup,
+  SystemRecord,
+  SystemVariant,
+} from './system.ts';
 import type { TrackSettings } from './track.ts';
 
 const MAX = {
@@ -67,50 +80,61 @@ const MAX = {
 
 const optional = v.exactOptional;
 const yes = optional(v.literal(true));
-const time = micros(0, LIMITS.duration);
+const time = microsInRange(0, LIMITS.duration);
 const finite = v.pipe(v.number(), v.finite('number'));
-const range = v.pipe(v.array(finite), v.length(2)) as v.GenericSchema as Of<Range>;
+const range = v.pipe(v.array(finite), v.length(2)) as v.GenericSchema as Of<InclusiveRange>;
 const named = <T extends v.GenericSchema>(item: T, most: number) =>
-  v.pipe(v.record(word, item), v.maxEntries(most));
+  v.pipe(v.record(identifierSchema, item), v.maxEntries(most));
 type Of<T> = v.GenericSchema<unknown, T>;
 
-const poll = fieldsOf<Poll>({ reading: word, equals: finite, every: timer });
-const setup = { variant: optional(word), strategy: optional(word) };
+const poll = strictObjectOf<PolledCondition>({
+  reading: identifierSchema,
+  equals: finite,
+  every: timerSchema,
+});
+const setup = { variant: optional(identifierSchema), strategy: optional(identifierSchema) };
 
-const variant = fieldsOf<Variant>({
-  only: optional(fieldsOf<Required<Variant>['only']>({ service: names, site: names })),
-  settings: optional(listSchema(setting, LIMITS.settings) as Of<Required<Variant>['settings']>),
-  timeline: optional(listSchema(timelineEntry, LIMITS.timeline)),
+const variant = strictObjectOf<SystemVariant>({
+  only: optional(
+    strictObjectOf<Required<SystemVariant>['only']>({
+      service: namePatternsSchema,
+      site: namePatternsSchema,
+    }),
+  ),
+  settings: optional(
+    listSchema(settingSchema, LIMITS.settings) as Of<Required<SystemVariant>['settings']>,
+  ),
+  timeline: optional(listSchema(timelineEntrySchema, LIMITS.timeline)),
   crashLeader: optional(
-    fieldsOf<Required<Variant>['crashLeader']>({
-      service: word,
+    strictObjectOf<Required<SystemVariant>['crashLeader']>({
+      service: identifierSchema,
       from: time,
       when: poll,
-      restartAfter: timer,
+      restartAfter: timerSchema,
     }),
   ),
 });
 
-const claim = fieldsOf<Claim>({
-  id: word,
+const claim = strictObjectOf<Claim>({
+  id: identifierSchema,
   ...setup,
-  reading: word,
+  reading: identifierSchema,
   range,
-  at: optional(v.lazy((data) => (isFields(data) ? poll : time))),
+  at: optional(v.lazy((data) => (isRecordObject(data) ? poll : time))),
   mean: optional(range),
 });
 
 const among = v.strictTuple([
-  word,
+  identifierSchema,
   v.literal('in'),
   listSchema(v.nullable(finite), MAX.conditions, 1),
 ]);
 const compared = v.strictTuple([
-  word,
+  identifierSchema,
   v.picklist(['is', '>=', '<=']),
-  v.union([finite, word, v.null()]),
+  v.union([finite, identifierSchema, v.null()]),
 ]);
-const condition: Of<Condition> = v.lazy((data) =>
+const condition: Of<ReadingCondition> = v.lazy((data) =>
   Array.isArray(data) && data[1] === 'in' ? among : compared,
 );
 
@@ -130,7 +154,7 @@ const sentences = optional(
 
 const endings = optional(
   listSchema(
-    fieldsOf<Ending>({
+    strictObjectOf<Ending>({
       if: optional(listSchema(condition, MAX.conditions)),
       caption: textKey,
       continues: yes,
@@ -139,38 +163,41 @@ const endings = optional(
   ),
 );
 
-const option = fieldsOf<Prediction['options'][number]>({
+const option = strictObjectOf<Prediction['options'][number]>({
   if: listSchema(condition, MAX.conditions, 1),
   caption: textKey,
 });
-const prediction = fieldsOf<Prediction>({
-  demo: optional(word),
+const prediction = strictObjectOf<Prediction>({
+  demo: optional(identifierSchema),
   options: listSchema(option, MAX.options, 2),
 });
 
-type PageAction = Exclude<Action, { kind: v.InferOutput<typeof interventions>['kind'] }>;
+type PageAction = Exclude<
+  DemoAction,
+  { kind: v.InferOutput<typeof plainInterventionSchema>['kind'] }
+>;
 const pageActions: { [A in PageAction as A['kind']]: Of<A> } = {
   repair: v.strictObject({ kind: v.literal('repair') }),
-  mode: v.strictObject({ kind: v.literal('mode'), mode }),
-  strategy: v.strictObject({ kind: v.literal('strategy'), name: word }),
+  mode: v.strictObject({ kind: v.literal('mode'), mode: modeSchema }),
+  strategy: v.strictObject({ kind: v.literal('strategy'), name: identifierSchema }),
   settings: v.strictObject({
     kind: v.literal('settings'),
-    settings: listSchema(setting, LIMITS.settings, 1),
+    settings: listSchema(settingSchema, LIMITS.settings, 1),
   }),
-  compare: v.strictObject({ kind: v.literal('compare'), strategy: word }),
-  speed: v.strictObject({ kind: v.literal('speed'), factor: number(0.001, 100) }),
+  compare: v.strictObject({ kind: v.literal('compare'), strategy: identifierSchema }),
+  speed: v.strictObject({ kind: v.literal('speed'), factor: numberInRange(0.001, 100) }),
 };
 const action = v.variant('kind', [
-  ...interventions.options.map(({ entries }) => {
+  ...plainInterventionSchema.options.map(({ entries }) => {
     const { at: _, ...untimed } = entries;
     return v.strictObject(untimed);
   }),
   ...Object.values(pageActions),
-] as v.VariantOptions<'kind'>) as v.GenericSchema as Of<Action>;
+] as v.VariantOptions<'kind'>) as v.GenericSchema as Of<DemoAction>;
 
 /** The schema of a time up to `LIMITS.played`, which is the longest that the app plays a run. */
-const played = micros(0, LIMITS.played);
-const step = fieldsOf<DemoStep>({
+const played = microsInRange(0, LIMITS.played);
+const step = strictObjectOf<DemoStep>({
   after: optional(played),
   wait: optional(played),
   when: optional(listSchema(condition, MAX.conditions, 1)),
@@ -178,15 +205,15 @@ const step = fieldsOf<DemoStep>({
   caption: optional(textKey),
   pause: yes,
 });
-const mapIds = optional(listSchema(id, LIMITS.hosts));
+const mapIds = optional(listSchema(idSchema, LIMITS.hosts));
 
-const demoSchema = fieldsOf<Demo>({
-  id: word,
-  chapter: optional(word),
+const demoSchema = strictObjectOf<Demo>({
+  id: identifierSchema,
+  chapter: optional(identifierSchema),
   ...setup,
   from: played,
-  view: optional(fieldsOf<ScenarioFocus>({ service: word, key })),
-  host: optional(id),
+  view: optional(strictObjectOf<ScenarioFocus>({ service: identifierSchema, key: keySchema })),
+  host: optional(idSchema),
   mechanism: optional(mechanismSchema),
   boards: mapIds,
   omit: mapIds,
@@ -194,75 +221,80 @@ const demoSchema = fieldsOf<Demo>({
   endings,
 });
 
-const exerciseOption = fieldsOf<ExerciseOption>({
-  id: word,
+const exerciseOption = strictObjectOf<ExerciseOption>({
+  id: identifierSchema,
   ...setup,
-  settings: optional(listSchema(setting, LIMITS.settings)),
+  settings: optional(listSchema(settingSchema, LIMITS.settings)),
 });
-const exercise = fieldsOf<Exercise>({
+const exercise = strictObjectOf<Exercise>({
   options: listSchema(exerciseOption, MAX.trials, 2),
-  timeline: optional(listSchema(interventions, MAX.steps)),
+  timeline: optional(listSchema(plainInterventionSchema, MAX.steps)),
   at: played,
   goal: condition,
-  price: word,
+  price: identifierSchema,
   mechanism: mechanismSchema,
 });
 
-const row = fieldsOf<ScoreboardRow>({
-  reading: word,
+const row = strictObjectOf<ScoreboardRow>({
+  reading: identifierSchema,
   must: optional(condition),
   goal: optional(condition),
-  related: optional(listSchema(word, MAX.related)),
+  related: optional(listSchema(identifierSchema, MAX.related)),
 });
-const chapter = fieldsOf<Chapter>({
-  id: word,
+const chapter = strictObjectOf<Chapter>({
+  id: identifierSchema,
   columns: listSchema(row, MAX.columns, 1),
   dashboard: yes,
 });
-const sliderStep = fieldsOf<Slider['steps'][number]>({
-  id: word,
-  settings: listSchema(setting, LIMITS.settings),
+const sliderStep = strictObjectOf<Slider['steps'][number]>({
+  id: identifierSchema,
+  settings: listSchema(settingSchema, LIMITS.settings),
 });
-const slider = fieldsOf<Slider>({
-  id: word,
+const slider = strictObjectOf<Slider>({
+  id: identifierSchema,
   ordered: yes,
   steps: listSchema(sliderStep, MAX.sliderSteps, 1),
 });
 const ofView = {
-  choices: optional(listSchema(word, MAX.choices)),
+  choices: optional(listSchema(identifierSchema, MAX.choices)),
   sliders: optional(listSchema(slider, MAX.sliders)),
   scoreboard: optional(listSchema(row, MAX.scoreboard)),
 };
-const amounts = optional(listSchema(v.pipe(number(0, LIMITS.money), v.integer()), MAX.amounts, 1));
-const grid = fieldsOf<Required<Controls>['grid']>({
-  rows: listSchema(word, LIMITS.strategies, 1),
-  columns: listSchema(word, MAX.variants, 1),
-  cell: listSchema(word, MAX.scoreboard, 1),
+const amounts = optional(
+  listSchema(v.pipe(numberInRange(0, LIMITS.money), v.integer()), MAX.amounts, 1),
+);
+const grid = strictObjectOf<Required<SystemControls>['grid']>({
+  rows: listSchema(identifierSchema, LIMITS.strategies, 1),
+  columns: listSchema(identifierSchema, MAX.variants, 1),
+  cell: listSchema(identifierSchema, MAX.scoreboard, 1),
   at: optional(time),
 });
 
-const track = fieldsOf<TrackSettings>({
-  client: id,
-  watcher: id,
-  fromSite: id,
-  toSite: id,
-  speed: number(1, 1000),
-  start: optional(number(0, 40_000_000)),
+const track = strictObjectOf<TrackSettings>({
+  client: idSchema,
+  watcher: idSchema,
+  fromSite: idSchema,
+  toSite: idSchema,
+  speed: numberInRange(1, 1000),
+  start: optional(numberInRange(0, 40_000_000)),
 });
 
-export const ownScenario = v.omit(scenarioSchema, ['system']);
+export const systemScenarioSchema = v.omit(scenarioSchema, ['system']);
 
 /** The schema of a system file. Files list their fields in this order, most often edited first. */
-export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
+export const systemSchema = strictObjectOf<SystemRecord & { version: 1 }>({
   version: v.literal(1),
-  scenario: ownScenario,
+  scenario: systemScenarioSchema,
   freePlay: yes,
   ...ofView,
   views: optional(
-    listSchema(fieldsOf<View>({ service: word, key, amounts, ...ofView }), MAX.views),
+    listSchema(
+      strictObjectOf<SystemView>({ service: identifierSchema, key: keySchema, amounts, ...ofView }),
+      MAX.views,
+    ),
   ),
   clock: optional(
-    fieldsOf<Required<SystemRecord>['clock']>({ hour: micros(1000, LIMITS.duration) }),
+    strictObjectOf<Required<SystemRecord>['clock']>({ hour: microsInRange(1000, LIMITS.duration) }),
   ),
   track: optional(track),
   chapters: optional(listSchema(chapter, MAX.chapters)),
@@ -274,26 +306,29 @@ export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   prediction: optional(prediction),
   predictions: optional(
     listSchema(
-      fieldsOf<Required<Prediction>>({ demo: word, options: listSchema(option, MAX.options, 2) }),
+      strictObjectOf<Required<Prediction>>({
+        demo: identifierSchema,
+        options: listSchema(option, MAX.options, 2),
+      }),
       MAX.demos,
     ),
   ),
   exercise: optional(exercise),
   further: optional(
-    fieldsOf<Required<SystemRecord>['further']>({
-      chapters: optional(listSchema(word, MAX.demos)),
-      demos: optional(listSchema(word, MAX.demos)),
+    strictObjectOf<Required<SystemRecord>['further']>({
+      chapters: optional(listSchema(identifierSchema, MAX.demos)),
+      demos: optional(listSchema(identifierSchema, MAX.demos)),
     }),
   ),
-  nextSystem: optional(word),
-  readings: optional(named(namedReading, MAX.readings), {}),
+  nextSystem: optional(identifierSchema),
+  readings: optional(named(namedReadingSchema, MAX.readings), {}),
   variants: optional(named(variant, MAX.variants), {}),
   grid: optional(grid),
   topic: optional(v.picklist(TOPICS)),
-  preview: optional(fieldsOf<Setup>(setup)),
+  preview: optional(strictObjectOf<SystemSetup>(setup)),
   claims: optional(listSchema(claim, MAX.claims), []),
   text: optional(
-    fieldsOf<Required<SystemRecord>['text']>({
+    strictObjectOf<Required<SystemRecord>['text']>({
       en: sentences,
       'hi-Latn': sentences,
       hi: sentences,
@@ -305,16 +340,17 @@ export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
  * Returns true if the data looks like a system file rather than a scenario or a saved run. Does not
  * validate the data.
  */
-export function isSystem(data: unknown): boolean {
-  if (!isFields(data)) return false;
-  const has = (field: string): boolean => matcher(Object.keys(data))(field) !== undefined;
+export function looksLikeSystemFile(data: unknown): boolean {
+  if (!isRecordObject(data)) return false;
+  const has = (field: string): boolean =>
+    createLenientMatcher(Object.keys(data))(field) !== undefined;
   return has('scenario') && (has('readings') || (has('version') && !has('seed')));
 }
 
 /** Normalizes letter case, spaces and quoted numbers in a hand-typed system file, and fills in its defaults. */
-export function respelledSystem(data: unknown): unknown {
-  const shaped = respelled(systemSchema, data);
-  if (!isFields(shaped) || !('scenario' in shaped)) return shaped;
+export function normalizeSystemSpelling(data: unknown): unknown {
+  const shaped = normalizeSpelling(systemSchema, data);
+  if (!isRecordObject(shaped) || !('scenario' in shaped)) return shaped;
   return withSystemDefaults({ ...shaped, scenario: respelledScenario(shaped['scenario']) });
 }
 
@@ -322,10 +358,10 @@ export function respelledSystem(data: unknown): unknown {
 const RESERVED_NAMES = ['constructor', 'prototype', '__proto__'];
 
 function reservedNameProblems(data: unknown): Problem[] {
-  if (!isFields(data)) return [];
+  if (!isRecordObject(data)) return [];
   const { readings, variants } = data;
   return Object.entries({ readings, variants }).flatMap(([path, record]) =>
-    RESERVED_NAMES.filter((name) => isFields(record) && Object.hasOwn(record, name)).map(
+    RESERVED_NAMES.filter((name) => isRecordObject(record) && Object.hasOwn(record, name)).map(
       (name) => ({
         kind: 'out-of-range' as const,
         path: `${path}.${name}`,
@@ -339,7 +375,7 @@ function reservedNameProblems(data: unknown): Problem[] {
  * Validates a system in three stages: its structure, its scenario, then its references. Returns the problems of the
  * first stage that fails. Pass `hasText` as false for built-in systems, whose text is loaded separately.
  */
-export function judgeSystem(
+export function validateSystem(
   data: unknown,
   hasText = true,
   resolver = new SetupResolver(),
@@ -347,7 +383,7 @@ export function judgeSystem(
   readonly system: SystemRecord | null;
   readonly problems: readonly Problem[];
 } {
-  const shape = judgeShape(systemSchema, data);
+  const shape = reportShapeProblems(systemSchema, data);
   const misshapen = [...shape.problems, ...reservedNameProblems(data)];
   if (misshapen.length > 0) return { system: null, problems: misshapen };
   const { version: _, ...system } = shape.value as v.InferOutput<typeof systemSchema>;
@@ -358,5 +394,5 @@ export function judgeSystem(
 }
 
 /** Converts a system to its file form: with a version, fields in schema order, and times with units. */
-export const writtenSystem = (system: SystemRecord): unknown =>
-  withUnits(systemSchema, { version: 1, ...system });
+export const serializeSystem = (system: SystemRecord): unknown =>
+  withTimeUnits(systemSchema, { version: 1, ...system });

@@ -5,13 +5,13 @@
 import type { Parsed } from '../validation/problem.ts';
 import { resolveScenario } from '../run/resolve.ts';
 import type { Run, Scenario } from '../scenario/types.ts';
-import { runOf } from './runs.ts';
+import { runOfSystem } from './runs.ts';
 import type { SystemRecord } from './system.ts';
 
 /** The maximum number of distinct combinations of variant, mode and settings in one system. */
-export const SETUPS_MAX = 128;
+export const MAX_SETUPS = 128;
 
-export class TooManySetups extends Error {}
+export class TooManySetupsError extends Error {}
 
 type RunChoices = Pick<Run, 'mode' | 'settings'>;
 
@@ -19,7 +19,7 @@ type RunChoices = Pick<Run, 'mode' | 'settings'>;
 export class SetupResolver {
   private readonly resolved = new Map<string, Parsed<Scenario>>();
 
-  /** Resolves a run's scenario. Throws `TooManySetups` if the cache would exceed `SETUPS_MAX` entries. */
+  /** Resolves a run's scenario. Throws `TooManySetupsError` if the cache would exceed `MAX_SETUPS` entries. */
   resolve(
     system: SystemRecord,
     { mode, settings }: RunChoices,
@@ -30,8 +30,8 @@ export class SetupResolver {
     const key = JSON.stringify([system.scenario.timeline.length, variant, mode, settings]);
     let found = this.resolved.get(key);
     if (!found) {
-      if (this.resolved.size === SETUPS_MAX) throw new TooManySetups();
-      const run = runOf(system, variant ? { variant } : {}, 1);
+      if (this.resolved.size === MAX_SETUPS) throw new TooManySetupsError();
+      const run = runOfSystem(system, variant ? { variant } : {}, 1);
       found = resolveScenario({ ...run, ...(mode && { mode }), settings });
       this.resolved.set(key, found);
     }

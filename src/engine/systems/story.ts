@@ -4,19 +4,22 @@
  * writing them.
  */
 
-import { allMet, readingsIn as readingsOfConditions } from '../reading/conditions.ts';
-import type { Condition } from '../reading/conditions.ts';
+import {
+  areAllConditionsMet,
+  readingNamesIn as readingsOfConditions,
+} from '../reading/conditions.ts';
+import type { ReadingCondition } from '../reading/conditions.ts';
 import type { Mechanism } from '../mechanism/types.ts';
 import type { Micros } from '../model.ts';
 import type { Intervention, Mode, Scenario, Setting } from '../scenario/types.ts';
-import type { Untimed } from '../simulation/repair-all.ts';
+import type { WithoutTime } from '../simulation/repair-all.ts';
 import type { ScoreboardRow } from './controls.ts';
 import { readingsInTemplate } from './text.ts';
 import type { SystemText } from './text.ts';
 
 /** A user action that a demo can perform. */
-export type Action =
-  | Untimed<Intervention>
+export type DemoAction =
+  | WithoutTime<Intervention>
   | { readonly kind: 'repair' }
   /** Replays the same interventions with another mode, strategy or list of settings. */
   | { readonly kind: 'mode'; readonly mode: Mode }
@@ -36,12 +39,12 @@ export interface DemoStep {
    * Conditions that must all hold before the step fires. They are checked only after the delays
    * `after` and `wait` have passed.
    */
-  readonly when?: readonly Condition[];
+  readonly when?: readonly ReadingCondition[];
   /**
    * What this demo step does. It is absent if the step only narrates an event that the scenario
    * itself schedules.
    */
-  readonly action?: Action;
+  readonly action?: DemoAction;
   /** The text key of the caption that is shown once this step has taken effect. */
   readonly caption?: string;
   /**
@@ -53,7 +56,7 @@ export interface DemoStep {
 
 /** A sentence of a run's closing summary, shown if all the conditions hold. `caption` is its text key. */
 export interface Ending {
-  readonly if?: readonly Condition[];
+  readonly if?: readonly ReadingCondition[];
   readonly caption: string;
   /** If set, the summary continues after this sentence with the next `Ending` whose conditions hold. */
   readonly continues?: true;
@@ -110,7 +113,10 @@ export interface Prediction {
    * The possible answers. An answer is correct if its conditions hold at the end of the demo.
    * `caption` is the answer's text key.
    */
-  readonly options: readonly { readonly if: readonly Condition[]; readonly caption: string }[];
+  readonly options: readonly {
+    readonly if: readonly ReadingCondition[];
+    readonly caption: string;
+  }[];
 }
 
 /** One option of an exercise's control. Its label has the text key `exercise.option.ID`. */
@@ -134,7 +140,7 @@ export interface Exercise {
    * for a reply, the run continues until it no longer is.
    */
   readonly at: Micros;
-  readonly goal: Condition;
+  readonly goal: ReadingCondition;
   /** The name of the metric that measures the cost of meeting the goal. */
   readonly price: string;
   readonly mechanism: Mechanism;
@@ -176,13 +182,16 @@ export interface SystemStory {
 }
 
 /** Creates a demo step that shows a caption once all the conditions hold. */
-export const on = (caption: string, ...when: Condition[]): DemoStep => ({ when, caption });
+export const captionWhen = (caption: string, ...when: ReadingCondition[]): DemoStep => ({
+  when,
+  caption,
+});
 
 /**
  * Creates a prediction question with one answer per list of conditions. The answers have the text
  * keys `prediction.1`, `prediction.2` and so on.
  */
-export const predict = (demo: string, ...options: Condition[][]): Prediction => ({
+export const predictionFor = (demo: string, ...options: ReadingCondition[][]): Prediction => ({
   demo,
   options: options.map((conditions, index) => ({
     if: conditions,
@@ -194,16 +203,19 @@ export const predict = (demo: string, ...options: Condition[][]): Prediction => 
  * Creates a prediction question that is asked just before `demo`. The answers have the text keys
  * `demo.DEMO.prediction.1` and so on.
  */
-export const askBefore = (demo: string, ...options: Condition[][]): Required<Prediction> => ({
+export const predictionBeforeDemo = (
+  demo: string,
+  ...options: ReadingCondition[][]
+): Required<Prediction> => ({
   demo,
-  options: predict(demo, ...options).options.map((option) => ({
+  options: predictionFor(demo, ...options).options.map((option) => ({
     ...option,
     caption: `demo.${demo}.${option.caption}`,
   })),
 });
 
 /** Returns the steps with the last step delayed until `duration` after the demo's start. */
-export const lasting = (duration: Micros, steps: readonly DemoStep[]): DemoStep[] => [
+export const withLastStepAt = (duration: Micros, steps: readonly DemoStep[]): DemoStep[] => [
   ...steps.slice(0, -1),
   { ...steps.at(-1), after: duration },
 ];
@@ -212,13 +224,13 @@ export const lasting = (duration: Micros, steps: readonly DemoStep[]): DemoStep[
  * Chooses the sentences that sum up a system's run from its metric `values`, and returns their translation keys. The
  * sentences of the demo just played (`demo`) take priority.
  */
-export function endingOf(
+export function endingTextKeysOf(
   story: SystemStory,
   demo: Demo | undefined,
   values: Readonly<Record<string, number | null>>,
 ): string[] {
   const holding = [demo?.endings, story.endings]
-    .map((endings = []) => endings.filter((ending) => allMet(ending.if ?? [], values)))
+    .map((endings = []) => endings.filter((ending) => areAllConditionsMet(ending.if ?? [], values)))
     .find((endings) => endings.length > 0);
   const last = holding?.findIndex(({ continues }) => !continues) ?? -1;
   return holding?.slice(0, last < 0 ? undefined : last + 1).map(({ caption }) => caption) ?? [];
@@ -228,11 +240,13 @@ export function endingOf(
  * Returns the index of the answer whose conditions hold for `values`, or null unless there is
  * exactly one such answer.
  */
-export function rightOption(
+export function correctOptionIndex(
   { options }: Prediction,
   values: Readonly<Record<string, number | null>>,
 ): number | null {
-  const right = options.flatMap((option, index) => (allMet(option.if, values) ? index : []));
+  const right = options.flatMap((option, index) =>
+    areAllConditionsMet(option.if, values) ? index : [],
+  );
   return right.length === 1 ? right[0]! : null;
 }
 

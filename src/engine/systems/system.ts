@@ -4,27 +4,27 @@
  */
 import type { Mechanism } from '../mechanism/types.ts';
 import type { Micros } from '../model.ts';
-import type { Filter, Readings } from '../reading/types.ts';
+import type { OperationFilter, Readings } from '../reading/types.ts';
 import type { Scenario, Setting, TimelineEntry } from '../scenario/types.ts';
-import type { Controls } from './controls.ts';
+import type { SystemControls } from './controls.ts';
 import type { SystemStory } from './story.ts';
 import type { Language, SystemText } from './text.ts';
 import type { TrackSettings } from './track.ts';
 
 /** A range of numbers that includes both ends. */
-export type Range = readonly [least: number, most: number];
+export type InclusiveRange = readonly [least: number, most: number];
 
 /** The first moment at which the metric `reading` has the value `equals`, polled at intervals of `every`. */
-export interface Poll {
+export interface PolledCondition {
   readonly reading: string;
   readonly equals: number;
   readonly every: Micros;
 }
 
 /** How a run differs from the system's base scenario. */
-export interface Variant {
+export interface SystemVariant {
   /** Restricts the scenario to the given services, and to their clients at the given sites. */
-  readonly only?: Pick<Filter, 'service' | 'site'>;
+  readonly only?: Pick<OperationFilter, 'service' | 'site'>;
   /**
    * Overrides of the scenario's settings. The selected strategy is applied on top of these
    * overrides.
@@ -39,7 +39,7 @@ export interface Variant {
   readonly crashLeader?: {
     readonly service: string;
     readonly from: Micros;
-    readonly when: Poll;
+    readonly when: PolledCondition;
     readonly restartAfter: Micros;
   };
 }
@@ -48,37 +48,37 @@ export interface Variant {
  * Selects a variant and a strategy of a system. If either is omitted, the base scenario is not
  * changed in that respect.
  */
-export interface Setup {
+export interface SystemSetup {
   readonly variant?: string;
   readonly strategy?: string;
 }
 
-export interface Claim extends Setup {
+export interface Claim extends SystemSetup {
   /** The id of this expected result, which is also the text key of its description. */
   readonly id: string;
   readonly reading: string;
   /** When the metric is measured. If absent, it is measured at the end of the run. */
-  readonly at?: Micros | Poll;
+  readonly at?: Micros | PolledCondition;
   /**
    * The expected range of the metric. The mean over all runs must lie in it, and so must at least 97% of the individual
    * runs. If the range is a single value, every run must have that value.
    */
-  readonly range: Range;
+  readonly range: InclusiveRange;
   /** A range for the mean over all runs, checked only if there are at least 100 runs. Useful for rare events. */
-  readonly mean?: Range;
+  readonly mean?: InclusiveRange;
 }
 
 /**
  * Returns a function that builds a `Claim`: the expected range of one metric in the run that `setup` describes. If
  * `range` is a single number, the metric must have exactly that value.
  */
-export const claimsOn =
+export const claimBuilderFor =
   // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the caller names it
-  <R extends Readings>(setup: Setup) =>
+  <R extends Readings>(setup: SystemSetup) =>
     (
       id: string,
       reading: keyof R & string,
-      range: number | Range,
+      range: number | InclusiveRange,
       more?: Pick<Claim, 'at' | 'mean'>,
     ): Claim => ({
       id,
@@ -101,10 +101,10 @@ export const TOPICS = [
 export type Topic = (typeof TOPICS)[number];
 
 /** A system, as plain JSON so that it can be printed, edited and opened again. docs/system-fields.md describes each field. */
-export interface SystemRecord extends SystemStory, Controls {
+export interface SystemRecord extends SystemStory, SystemControls {
   readonly scenario: Scenario;
   readonly topic?: Topic;
-  readonly variants: Readonly<Record<string, Variant>>;
+  readonly variants: Readonly<Record<string, SystemVariant>>;
   readonly readings: Readings;
   readonly claims: readonly Claim[];
   /**
@@ -113,12 +113,12 @@ export interface SystemRecord extends SystemStory, Controls {
    */
   readonly freePlay?: true;
   /** An unused field, which is accepted only because system files may contain it. */
-  readonly preview?: Setup;
+  readonly preview?: SystemSetup;
   /** The view to show under the map. If absent, a view is chosen from the scenario. */
   readonly mechanism?: Mechanism;
   readonly track?: TrackSettings;
   /**
-   * The system's text, by language. It is absent for a built-in system, whose text `loadText` loads
+   * The system's text, by language. It is absent for a built-in system, whose text `loadSystemText` loads
    * separately.
    */
   readonly text?: Partial<Record<Language, SystemText>>;

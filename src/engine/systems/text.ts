@@ -16,16 +16,16 @@ export type SystemText = Readonly<Record<string, string>>;
  * - `{metric|one|other}` adds a singular or plural noun to the value.
  * - `{metric|named}` adds the names of the request results that the metric counts.
  */
-export const PLACEHOLDER = /\{([^{}|]+)(?:\|([^{}|]*)\|([^{}|]*)|\|(named))?\}/g;
+export const PLACEHOLDER_PATTERN = /\{([^{}|]+)(?:\|([^{}|]*)\|([^{}|]*)|\|(named))?\}/g;
 
 export const readingsInTemplate = (template: string): string[] =>
-  [...template.matchAll(PLACEHOLDER)].map(([, name]) => name!);
+  [...template.matchAll(PLACEHOLDER_PATTERN)].map(([, name]) => name!);
 
 /** The order in which other languages are tried if a translation is missing. */
 const FALLBACKS: readonly Language[] = ['en', 'hi-Latn', 'hi'];
 
 /** Returns a system file's text in `language`. Missing sentences fall back to other languages. */
-export function textIn(
+export function systemTextInLanguage(
   texts: Partial<Record<Language, SystemText>> | undefined,
   language: Language,
 ): SystemText {

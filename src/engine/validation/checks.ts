@@ -1,10 +1,10 @@
-import { refused } from './problem.ts';
+import { validationFailure } from './problem.ts';
 import type { FieldConflictKind } from './problem.ts';
 
-export type ValidationFailure = ReturnType<typeof refused>;
+export type ValidationFailure = ReturnType<typeof validationFailure>;
 
-export function unknown(what: string, id: string, path: string): ValidationFailure {
-  return refused('unknown-reference', path, { what, id });
+export function unknownReference(what: string, id: string, path: string): ValidationFailure {
+  return validationFailure('unknown-reference', path, { what, id });
 }
 
 export function checkIds(
@@ -15,8 +15,8 @@ export function checkIds(
 ): ValidationFailure | null {
   const seen = new Set<string>();
   for (const [index, id] of ids.entries()) {
-    if (!known.has(id)) return unknown(what, id, `${path}.${index}`);
-    if (seen.has(id)) return refused('duplicate', `${path}.${index}`, { id });
+    if (!known.has(id)) return unknownReference(what, id, `${path}.${index}`);
+    if (seen.has(id)) return validationFailure('duplicate', `${path}.${index}`, { id });
     seen.add(id);
   }
   return null;
@@ -27,10 +27,10 @@ export function fieldConflict(
   how: FieldConflictKind,
   other: string,
 ): ValidationFailure {
-  return refused('contradicts', path, { how, with: other });
+  return validationFailure('contradicts', path, { how, with: other });
 }
 
-export function ordered(
+export function checkMinNotAboveMax(
   min: number | undefined,
   max: number | undefined,
   path: string,

@@ -2,7 +2,7 @@
  * Helpers that fill in the omitted fields of unvalidated data. Data of the wrong shape is left
  * unchanged, for validation to reject.
  */
-import { isFields, isOverlong } from './spelling.ts';
+import { isRecordObject, hasTooManyItems } from './spelling.ts';
 import type { UnknownFields } from './spelling.ts';
 
 const defined = (fields: UnknownFields): [string, unknown][] =>
@@ -12,7 +12,7 @@ const defined = (fields: UnknownFields): [string, unknown][] =>
  * Returns `data` with the `defaults` that it lacks, and with the fields in `parts` replaced.
  * Undefined values in `defaults` and `parts` are ignored.
  */
-export const filled = (
+export const withMissingFields = (
   data: UnknownFields,
   defaults: UnknownFields,
   parts: UnknownFields = {},
@@ -24,13 +24,14 @@ export const filled = (
 
 type Fill = (item: UnknownFields) => UnknownFields;
 
-export const fillOne = (data: unknown, fill: Fill): unknown => (isFields(data) ? fill(data) : data);
+export const fillIfObject = (data: unknown, fill: Fill): unknown =>
+  isRecordObject(data) ? fill(data) : data;
 
 /** Applies `fill` to each item of a list, or to each value of a record. */
-export function fillEach(data: unknown, fill: Fill): unknown {
-  if (typeof data !== 'object' || data === null || isOverlong(data)) return data;
-  if (Array.isArray(data)) return data.map((item) => fillOne(item, fill));
+export function fillEachItem(data: unknown, fill: Fill): unknown {
+  if (typeof data !== 'object' || data === null || hasTooManyItems(data)) return data;
+  if (Array.isArray(data)) return data.map((item) => fillIfObject(item, fill));
   return Object.fromEntries(
-    Object.entries(data).map(([name, item]) => [name, fillOne(item, fill)]),
+    Object.entries(data).map(([name, item]) => [name, fillIfObject(item, fill)]),
   );
 }

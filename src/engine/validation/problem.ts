@@ -83,11 +83,11 @@ export type Parsed<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly problem: Problem };
 
-export function passed<T>(value: T): Parsed<T> {
+export function validationSuccess<T>(value: T): Parsed<T> {
   return { ok: true, value };
 }
 
-export function refused(
+export function validationFailure(
   kind: ProblemKind,
   path: string,
   parameters: Problem['parameters'] = {},

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { LIMITS } from './limits.ts';
-import { passed, refused } from './problem.ts';
+import { validationSuccess, validationFailure } from './problem.ts';
 import type { Parsed, Problem } from './problem.ts';
 
 const PATH_LENGTH = 200;
@@ -17,7 +17,7 @@ export function parseShape<T extends v.GenericSchema<unknown, unknown>>(
   const deep = firstTooDeep(data);
   if (deep !== null) return tooDeep(deep);
   const result = v.safeParse(schema, data, { abortEarly: true, message });
-  return result.success ? passed(result.output) : fromIssue(result.issues[0]);
+  return result.success ? validationSuccess(result.output) : fromIssue(result.issues[0]);
 }
 
 export interface ShapeReport {
@@ -29,7 +29,10 @@ export interface ShapeReport {
   readonly hasValidStructure: boolean;
 }
 
-export function judgeShape(schema: v.GenericSchema<unknown, unknown>, data: unknown): ShapeReport {
+export function reportShapeProblems(
+  schema: v.GenericSchema<unknown, unknown>,
+  data: unknown,
+): ShapeReport {
   const deep = firstTooDeep(data);
   if (deep !== null)
     return { value: data, problems: [tooDeep(deep).problem], hasValidStructure: false };
@@ -49,8 +52,8 @@ export function judgeShape(schema: v.GenericSchema<unknown, unknown>, data: unkn
   return { value: output, problems: [...problems.values()], hasValidStructure };
 }
 
-const tooDeep = (path: string): ReturnType<typeof refused> =>
-  refused('too-large', path, { limit: LIMITS.depth, of: 'levels' });
+const tooDeep = (path: string): ReturnType<typeof validationFailure> =>
+  validationFailure('too-large', path, { limit: LIMITS.depth, of: 'levels' });
 
 /**
  * Returns the path of a container that is nested too deeply, or null if there is none. Avoids
@@ -72,17 +75,21 @@ function firstTooDeep(data: unknown): string | null {
   return null;
 }
 
-function fromIssue(issue: v.BaseIssue<unknown>): ReturnType<typeof refused> {
+function fromIssue(issue: v.BaseIssue<unknown>): ReturnType<typeof validationFailure> {
   const path = (v.getDotPath(issue) ?? '').slice(0, PATH_LENGTH);
-  if (issue.expected === 'never') return refused('unknown-field', path);
+  if (issue.expected === 'never') return validationFailure('unknown-field', path);
   // Valibot reports a missing field either as an invalid key or as an undefined value.
-  if (issue.received === 'undefined') return refused('missing', path);
+  if (issue.received === 'undefined') return validationFailure('missing', path);
   if (issue.type === 'max_length' || issue.type === 'max_entries') {
     const of = typeof issue.input === 'string' ? 'characters' : 'items';
-    return refused('too-large', path, { limit: Number(issue.requirement ?? 0), of });
+    return validationFailure('too-large', path, { limit: Number(issue.requirement ?? 0), of });
   }
   const parameters = { expected: issue.message, received: truncated(issue.received) };
-  return refused(issue.kind === 'schema' ? 'wrong-type' : 'out-of-range', path, parameters);
+  return validationFailure(
+    issue.kind === 'schema' ? 'wrong-type' : 'out-of-range',
+    path,
+    parameters,
+  );
 }
 
 const truncated = (received: string): string =>

@@ -1,15 +1,15 @@
 import * as v from 'valibot';
-import { id, key, micros } from './fields.ts';
+import { idSchema, keySchema, microsInRange } from './fields.ts';
 import { LIMITS } from './limits.ts';
 
-const moment = micros(0, LIMITS.duration);
+const moment = microsInRange(0, LIMITS.duration);
 
 /**
  * The schema of the service, key and time window that a scenario or a lesson's step shows on
  * screen.
  */
-export const shownData = v.strictObject({
-  service: id,
-  key,
+export const shownDataSchema = v.strictObject({
+  service: idSchema,
+  key: keySchema,
   window: v.exactOptional(v.strictObject({ since: moment, until: v.exactOptional(moment) })),
 });

@@ -16,7 +16,7 @@ const MICROS_PER: Readonly<Record<string, Micros>> = {
 };
 
 /** Matches a number and a unit. Rejects "1,500 s", which could mean 1.5 s or 1500 s. */
-export const TIME_TEXT =
+export const TIME_TEXT_PATTERN =
   /^\s*(-?(?:\d+(?:\.\d+)?|0,\d+|\d+,(?:\d{1,2}|\d{4,})))\s*(us|µs|μs|ms|s|min|h)\s*$/;
 
 /** The tolerance for floating-point error, so that 1.1 s gives exactly 1,100,000 microseconds. */
@@ -26,8 +26,8 @@ const ROUNDING_TOLERANCE = 0.001;
  * Parses a time into microseconds. Returns null if the text is invalid. The result may be
  * fractional, as for "1.5 us".
  */
-export function microsOf(text: string): number | null {
-  const [, number = '', unit = ''] = TIME_TEXT.exec(text) ?? [];
+export function parseMicros(text: string): number | null {
+  const [, number = '', unit = ''] = TIME_TEXT_PATTERN.exec(text) ?? [];
   if (unit === '') return null;
   const micros = Number(number.replace(',', '.')) * MICROS_PER[unit]!;
   const whole = Math.round(micros);

@@ -2,9 +2,9 @@
  * Finds the faults that miss a layout (an arrangement of replicas) merely because it has different
  * machines. In a comparison, such a layout would look better only by luck.
  */
-import { spansOf } from '../analysis/fault-timeline.ts';
+import { faultSpansOf } from '../analysis/fault-timeline.ts';
 import type { Micros } from '../model.ts';
-import { absentFrom } from '../scenario/layout/absent.ts';
+import { idsAbsentFromLayout } from '../scenario/layout/absent.ts';
 import { rackLinkOf } from '../scenario/layout/maps.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
@@ -22,15 +22,15 @@ export interface EscapedFault {
  * some time after `since`. Returns null if there is none. `seenHosts` lists the hosts of the layout
  * that is on screen.
  */
-export function escapedFault(
+export function findEscapedFault(
   { scenario, played: run, now }: Pick<Simulation, 'scenario' | 'played' | 'now'>,
   since: Micros,
   seenHosts: readonly string[],
 ): EscapedFault | null {
-  const absent = absentFrom(scenario, run);
+  const absent = idsAbsentFromLayout(scenario, run);
   const absentIn = (ids: readonly string[]) =>
     absent.find((host) => ids.includes(host) || ids.includes(rackLinkOf(host)));
-  const spans = spansOf(scenario, run.interventions)
+  const spans = faultSpansOf(scenario, run.interventions)
     .filter((span) => span.since <= now && span.until > since)
     .map((span) => ({ ...span, ids: span.target.split(' ') }));
   for (const span of spans) {

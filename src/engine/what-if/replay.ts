@@ -3,13 +3,13 @@
  * cached, so that when playback advances they continue from where they stopped instead of starting
  * again. A replay is a generator that yields regularly, so it does not block its worker.
  */
-import { NoTrace } from '../kernel/no-trace.ts';
+import { NoopTrace } from '../kernel/no-trace.ts';
 import type { Micros } from '../model.ts';
 import { createSimulation } from '../run/create.ts';
 import { isSameRun } from '../scenario/same.ts';
 import type { Intervention, Run } from '../scenario/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { earliestStartOf } from '../scenario/meaning.ts';
+import { earliestEffectTimeFrom } from '../scenario/meaning.ts';
 import type { RunObserver } from '../kernel/ports.ts';
 
 /**
@@ -30,13 +30,13 @@ export interface ReplayWatch<Seen> {
   readonly needsChronicle?: true;
   create(simulation: () => Simulation): Seen & {
     readonly observer: RunObserver;
-    /** Called at every multiple of `REPLAY_STEP`. */
+    /** Called at every multiple of `REPLAY_STEP_MICROS`. */
     sample?(): void;
   };
   countSoFar(simulation: Simulation): unknown;
 }
 
-export interface Replay<Seen> {
+export interface WatchedReplay<Seen> {
   readonly simulation: Simulation;
   readonly watch: ReplayWatch<Seen>;
   readonly seen: ReturnType<ReplayWatch<Seen>['create']>;
@@ -57,7 +57,7 @@ const MAX_CACHED_OPERATIONS = 600_000;
  * The simulated time after which a replay yields, so that its worker can answer requests for
  * frames.
  */
-export const REPLAY_STEP: Micros = 100_000;
+export const REPLAY_STEP_MICROS: Micros = 100_000;
 /**
  * The number of new operations after which the outcomes are counted again. Counting is incremental,
  * because counting a long run only at its end would delay the frames.
@@ -75,15 +75,15 @@ export function interventionsToAdd(simulation: Simulation, run: Run): Interventi
     ...run,
     interventions: run.interventions.slice(0, length),
   });
-  const canAdd = isSame && earliestStartOf(run.interventions, length) > simulation.now;
+  const canAdd = isSame && earliestEffectTimeFrom(run.interventions, length) > simulation.now;
   return canAdd ? run.interventions.slice(length) : null;
 }
 
-function startReplay<Seen>(run: Run, watch: ReplayWatch<Seen>): Replay<Seen> {
+function startReplay<Seen>(run: Run, watch: ReplayWatch<Seen>): WatchedReplay<Seen> {
   const seen = watch.create(() => simulation);
   const simulation: Simulation = createSimulation(run, {
     chronicle: watch.needsChronicle ?? false,
-    trace: new NoTrace(),
+    trace: new NoopTrace(),
     observers: () => [seen.observer],
   });
   return { simulation, watch, seen };
@@ -91,7 +91,7 @@ function startReplay<Seen>(run: Run, watch: ReplayWatch<Seen>): Replay<Seen> {
 
 export class Replayer {
   /** The cached replays, the most recently used first. */
-  private retained: Replay<unknown>[] = [];
+  private retained: WatchedReplay<unknown>[] = [];
 
   /**
    * Replays `run` up to `until`, and yields the fraction that is done. If `isRetained` is false,
@@ -102,12 +102,12 @@ export class Replayer {
     until: Micros,
     watch: ReplayWatch<Seen>,
     isRetained = true,
-  ): Generator<number, Replay<Seen>, undefined> {
+  ): Generator<number, WatchedReplay<Seen>, undefined> {
     const replay = isRetained ? this.resumed(run, until, watch) : startReplay(run, watch);
     const { simulation, seen } = replay;
     let counted = simulation.operations.length;
     while (simulation.now < until) {
-      const next = REPLAY_STEP * (1 + Math.floor(simulation.now / REPLAY_STEP));
+      const next = REPLAY_STEP_MICROS * (1 + Math.floor(simulation.now / REPLAY_STEP_MICROS));
       simulation.runUntil(Math.min(until, next));
       if (simulation.now === next) seen.sample?.();
       if (simulation.operations.length - counted > OPERATIONS_BETWEEN_COUNTS) {
@@ -119,10 +119,10 @@ export class Replayer {
     return replay;
   }
 
-  private resumed<Seen>(run: Run, until: Micros, watch: ReplayWatch<Seen>): Replay<Seen> {
+  private resumed<Seen>(run: Run, until: Micros, watch: ReplayWatch<Seen>): WatchedReplay<Seen> {
     const replay =
       this.retained.find(
-        (candidate): candidate is Replay<Seen> =>
+        (candidate): candidate is WatchedReplay<Seen> =>
           candidate.watch === watch &&
           candidate.simulation.now <= until &&
           interventionsToAdd(candidate.simulation, run) !== null,
@@ -144,7 +144,7 @@ export class Replayer {
  * Runs a replay inside another generator. Each time the replay pauses, this yields `update(share)`,
  * where `share` is the fraction that is done.
  */
-export function* during<Result, Update>(
+export function* runWithProgress<Result, Update>(
   replay: Generator<number, Result, undefined>,
   update: (share: number) => Update,
 ): Generator<Update, Result, undefined> {

@@ -2,17 +2,17 @@
 import type { Micros } from '../model.ts';
 import type { Run } from '../scenario/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { during } from './replay.ts';
-import type { Replay, ReplayUpdate, ReplayWatch, Replayer } from './replay.ts';
+import { runWithProgress } from './replay.ts';
+import type { WatchedReplay, ReplayUpdate, ReplayWatch, Replayer } from './replay.ts';
 
 export function* replayRows<Seen, Row>(
   replayer: Replayer,
   { runs, until }: { readonly runs: readonly Run[]; readonly until: Micros },
   watch: ReplayWatch<Seen>,
-  rowOf: (replay: Replay<Seen>) => Row,
+  rowOf: (replay: WatchedReplay<Seen>) => Row,
 ): Generator<ReplayUpdate<Row>> {
   for (const [index, run] of runs.entries()) {
-    const replay = yield* during(replayer.replay(run, until, watch), (share) => ({
+    const replay = yield* runWithProgress(replayer.replay(run, until, watch), (share) => ({
       progress: (index + share) / runs.length,
     }));
     yield { progress: (index + 1) / runs.length, measured: [index, rowOf(replay)] };
@@ -23,7 +23,7 @@ export function* replayRows<Seen, Row>(
  * Creates a replay watcher that calls `observe` just before each fault and repair. The results are
  * keyed by the time of the fault or repair.
  */
-export const beforeFaults = <Seen>(
+export const watchBeforeFaults = <Seen>(
   observe: (simulation: Simulation) => Seen,
   countSoFar: (simulation: Simulation) => unknown,
 ): ReplayWatch<{ readonly before: ReadonlyMap<Micros, Seen> }> => ({

@@ -4,10 +4,10 @@
  * overlap, and are not recorded in the history.
  */
 import { History } from '../history/recorder.ts';
-import type { ClientOut } from '../kernel/ports.ts';
+import type { ClientActions } from '../kernel/ports.ts';
 import {
-  CALLERS,
-  STEPS,
+  FIRST_SERVICE_CLIENT_ID,
+  CALL_IDS_PER_OPERATION,
   clientOf,
   contentInReply,
   operationId,
@@ -66,7 +66,7 @@ export interface PollingPolicy {
 /**
  * The polling state of a write whose outcome was unknown. The page shows such a write as Pending.
  */
-export interface Inquiry {
+export interface PendingWriteStatus {
   readonly id: OperationId;
   /** The number of status polls sent so far. */
   readonly checks: number;
@@ -82,8 +82,8 @@ export interface Inquiry {
  * The offset that is added to the client number in a status poll's operation id, so that poll ids
  * cannot clash with other ids.
  */
-const CHECKERS = 7 * CALLERS;
-const CALL_OFF = STEPS - 1;
+const CHECKERS = 7 * FIRST_SERVICE_CLIENT_ID;
+const CALL_OFF = CALL_IDS_PER_OPERATION - 1;
 /**
  * The maximum number of pending writes that a client polls at once. The newest writes have
  * priority, and a reply can also resolve older writes to the same key.
@@ -91,18 +91,18 @@ const CALL_OFF = STEPS - 1;
 const MAX_POLLED_WRITES = 4;
 
 const idOf = (parent: OperationId, step: number): OperationId =>
-  operationId(CHECKERS + clientOf(parent), STEPS * ordinalOf(parent) + step);
+  operationId(CHECKERS + clientOf(parent), CALL_IDS_PER_OPERATION * ordinalOf(parent) + step);
 
 const recent = (times: readonly Micros[], now: Micros): Micros[] =>
   times.filter((at) => now - at < 1_000_000);
 
-export class CheckingClients extends SimulatedClients {
+export class PollingClients extends SimulatedClients {
   private readonly pollingPolicies: readonly PollingPolicy[];
   /**
    * For each client, its writes that ended with an unknown outcome, oldest first, including those resolved since. The
    * lists are immutable.
    */
-  private readonly unknownWritesByClient: (readonly Inquiry[])[];
+  private readonly unknownWritesByClient: (readonly PendingWriteStatus[])[];
 
   private readonly recentPollTimes: (readonly Micros[])[];
 
@@ -111,7 +111,7 @@ export class CheckingClients extends SimulatedClients {
     configs: readonly ClientConfig[],
     policies: readonly PollingPolicy[],
     history = new History(),
-    original?: CheckingClients,
+    original?: PollingClients,
   ) {
     super(configs, history, original);
     this.pollingPolicies = policies;
@@ -119,11 +119,11 @@ export class CheckingClients extends SimulatedClients {
     this.recentPollTimes = original?.recentPollTimes.slice() ?? configs.map(() => []);
   }
 
-  override clone(): CheckingClients {
-    return new CheckingClients(this.configs, this.pollingPolicies, this.history.clone(), this);
+  override clone(): PollingClients {
+    return new PollingClients(this.configs, this.pollingPolicies, this.history.clone(), this);
   }
 
-  inquiry(id: OperationId): Inquiry | undefined {
+  inquiry(id: OperationId): PendingWriteStatus | undefined {
     return this.unknownWritesByClient[clientOf(id)]?.findLast((inquiry) => inquiry.id === id);
   }
 
@@ -136,7 +136,7 @@ export class CheckingClients extends SimulatedClients {
   }
 
   /** Handles a client's timer. A negative `token` means a status check is due; other timers go to the base class. */
-  override alarm(now: Micros, client: ClientId, token: number, out: ClientOut): void {
+  override alarm(now: Micros, client: ClientId, token: number, out: ClientActions): void {
     if (token < 0) return this.pollStatus(now, operationId(client, -token - 1), out);
     const open = this.openOperation(client);
     super.alarm(now, client, token, out);
@@ -148,7 +148,7 @@ export class CheckingClients extends SimulatedClients {
     client: ClientId,
     id: OperationId,
     reply: Reply,
-    out: ClientOut,
+    out: ClientActions,
   ): void {
     if (clientOf(id) >= CHECKERS) return this.onStatusReply(now, parentOperation(id), reply, out);
     const open = this.openOperation(client);
@@ -160,7 +160,7 @@ export class CheckingClients extends SimulatedClients {
    * Follows up on a reply. If an update's outcome is unknown, schedules status checks for it. If the outcome is known,
    * uses the reply to resolve the client's earlier pending writes where possible.
    */
-  private followUpReply(now: Micros, id: OperationId | null, out: ClientOut): void {
+  private followUpReply(now: Micros, id: OperationId | null, out: ClientActions): void {
     if (id === null) return;
     const { client, op, outcome, reply } = this.history.operation(id)!;
     const { schedule, recordsWriteIds } = this.pollingPolicies[client]!;
@@ -178,7 +178,7 @@ export class CheckingClients extends SimulatedClients {
     if (nextAt !== null) out.setAlarm(client, nextAt, -ordinalOf(id) - 1);
   }
 
-  private pollStatus(now: Micros, id: OperationId, out: ClientOut): void {
+  private pollStatus(now: Micros, id: OperationId, out: ClientActions): void {
     const inquiry = this.inquiry(id)!;
     if (inquiry.nextAt !== now) return;
     const { client, op } = this.history.operation(id)!;
@@ -192,7 +192,7 @@ export class CheckingClients extends SimulatedClients {
     if (nextAt !== null) out.setAlarm(client, nextAt, -ordinalOf(id) - 1);
   }
 
-  private onStatusReply(now: Micros, about: OperationId, reply: Reply, out: ClientOut): void {
+  private onStatusReply(now: Micros, about: OperationId, reply: Reply, out: ClientActions): void {
     const content = contentInReply(reply);
     if (!content) return;
     const { client, op: asked } = this.history.operation(about)!;
@@ -223,7 +223,7 @@ export class CheckingClients extends SimulatedClients {
     now: Micros,
     client: ClientId,
     { pause, maxChecks }: CheckSchedule,
-    out: ClientOut,
+    out: ClientActions,
   ): void {
     const pending = this.unknownWritesByClient[client]!.filter(
       ({ outcome: recordedOutcome }) => recordedOutcome === null,
@@ -235,12 +235,17 @@ export class CheckingClients extends SimulatedClients {
     out.setAlarm(client, now + pause, -ordinalOf(resting.id) - 1);
   }
 
-  private sendPoll(id: OperationId, op: Operation, inquiry: Inquiry, out: ClientOut): void {
+  private sendPoll(
+    id: OperationId,
+    op: Operation,
+    inquiry: PendingWriteStatus,
+    out: ClientActions,
+  ): void {
     const client = clientOf(inquiry.id);
     out.request(client, this.slotOf(client), { id, client: clientOf(id), op }, inquiry.checks);
   }
 
-  private replace(inquiry: Inquiry): void {
+  private replace(inquiry: PendingWriteStatus): void {
     const client = clientOf(inquiry.id);
     const all = this.unknownWritesByClient[client]!;
     this.unknownWritesByClient[client] = all.with(

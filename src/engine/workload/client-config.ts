@@ -1,7 +1,7 @@
 import type { Slot } from '../kernel/ports.ts';
 import type { ClientId, Key, Micros, ReplicaId } from '../model.ts';
 import type { RetryPolicy } from './retry.ts';
-import type { OpenLoop } from './schedule.ts';
+import type { OpenLoopWorkload } from './schedule.ts';
 
 /** A client's settings, with ids resolved to indexes. */
 export interface ClientConfig {
@@ -33,7 +33,7 @@ export interface ClientConfig {
    */
   readonly retryAfter?: Micros;
   readonly retry?: RetryPolicy;
-  readonly workload?: OpenLoop;
+  readonly workload?: OpenLoopWorkload;
   readonly linearizableReads?: true;
   /** Keys whose writes are sent as CRDT `add` operations, so that concurrent writes merge. */
   readonly mergedWrites?: ReadonlySet<Key>;

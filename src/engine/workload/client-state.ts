@@ -1,6 +1,6 @@
 import { ordinalOf } from '../model.ts';
 import type { Slot } from '../kernel/ports.ts';
-import { isBefore } from '../model.ts';
+import { isLogPositionBefore } from '../model.ts';
 import type {
   Content,
   Key,
@@ -71,18 +71,18 @@ export interface ClientState {
 }
 
 type Alarm = 'arrival' | 'deadline' | 'retry';
-export const ALARMS: readonly Alarm[] = ['arrival', 'deadline', 'retry'];
-export const tokenOf = (alarm: Alarm, ordinal: number): number =>
-  ordinal * 3 + ALARMS.indexOf(alarm);
+export const CLIENT_ALARM_KINDS: readonly Alarm[] = ['arrival', 'deadline', 'retry'];
+export const alarmTokenOf = (alarm: Alarm, ordinal: number): number =>
+  ordinal * 3 + CLIENT_ALARM_KINDS.indexOf(alarm);
 /**
  * The id of the timer that admits queued clients from the waiting room. It is scheduled as a timer
  * of client 0, so the id is large to avoid clashing with that client's own timers.
  */
-export const ADMIT = tokenOf('arrival', 2 ** 24);
+export const ADMISSION_ALARM_TOKEN = alarmTokenOf('arrival', 2 ** 24);
 
 export function advanceSession(state: ClientState, reply: Reply | null | undefined): void {
   if (!reply?.position) return;
-  if (!state.highestLogPosition || isBefore(state.highestLogPosition, reply.position))
+  if (!state.highestLogPosition || isLogPositionBefore(state.highestLogPosition, reply.position))
     state.highestLogPosition = reply.position;
 }
 
@@ -90,7 +90,7 @@ export function advanceSession(state: ClientState, reply: Reply | null | undefin
  * Prepares a read request. A linearizable read gets the `linearizable` flag. Any other read carries the latest log
  * position that the client has seen, so that it is not served older data.
  */
-export function asRead(
+export function prepareReadRequest(
   request: Request,
   { highestLogPosition }: ClientState,
   linearizable = false,

@@ -2,29 +2,29 @@
  * Simulated clients, which send requests and record the history. They retry definite failures up to a retry limit or
  * deadline, by default under the same operation id.
  */
-import type { ClientOut, ClientPort, RoutingChange, Slot } from '../kernel/ports.ts';
-import { clientOf, operationId, ordinalOf, unboxed } from '../model.ts';
+import type { ClientActions, ClientPort, RoutingChange, Slot } from '../kernel/ports.ts';
+import { clientOf, operationId, ordinalOf, asSmallInteger } from '../model.ts';
 import type { ClientId, Micros, Operation, OperationId, Reply } from '../model.ts';
-import { ByOperation } from '../history/by-operation.ts';
+import { OperationMap } from '../history/by-operation.ts';
 import { History } from '../history/recorder.ts';
 import { RequestLog } from '../history/request-log.ts';
 import type { UnsentRequest } from '../history/request-log.ts';
 import type { ClientConfig } from './client-config.ts';
 import {
-  ADMIT,
-  ALARMS,
+  ADMISSION_ALARM_TOKEN,
+  CLIENT_ALARM_KINDS,
   advanceSession,
-  asRead,
+  prepareReadRequest,
   initialClientState,
-  tokenOf,
+  alarmTokenOf,
   unsentOperation,
 } from './client-state.ts';
 import type { ClientState, OpenOperation, QueuedRequest } from './client-state.ts';
-import { contentIn, manualOperation, sentAs } from './operations.ts';
+import { structuredContentInReply, manualOperation, toSentOperation } from './operations.ts';
 import type { ManualRequest } from './operations.ts';
 import { resendDelay, withJitter } from './retry.ts';
 import { drawOperation, firstArrival, nextArrival } from './schedule.ts';
-import type { OpenLoop } from './schedule.ts';
+import type { OpenLoopWorkload } from './schedule.ts';
 import { WaitingRoom } from './waiting-room.ts';
 
 const TIMED_OUT: Reply = { outcome: 'unknown', why: 'timed-out', answeredBy: [] };
@@ -40,7 +40,7 @@ export class SimulatedClients implements ClientPort {
   readonly log: RequestLog;
   readonly waitingRoom: WaitingRoom<QueuedRequest>;
   /** Maps the operation id of each attempt at a retried request to the id of the first attempt. */
-  readonly firstTries: ByOperation<OperationId>;
+  readonly firstTries: OperationMap<OperationId>;
   /**
    * The number of workload requests that were skipped because their client was still retrying an
    * earlier request.
@@ -60,7 +60,7 @@ export class SimulatedClients implements ClientPort {
     this.log = new RequestLog(original?.log);
     this.waitingRoom = original?.waitingRoom.clone() ?? new WaitingRoom();
     this.skipped = original?.skipped ?? 0;
-    this.firstTries = original?.firstTries.clone() ?? new ByOperation();
+    this.firstTries = original?.firstTries.clone() ?? new OperationMap();
     this.followers =
       original?.followers ?? configs.flatMap(({ follows }, client) => (follows ? [client] : []));
     this.states =
@@ -84,12 +84,12 @@ export class SimulatedClients implements ClientPort {
     );
   }
 
-  setAdmissionRate(now: Micros, rate: number, out: ClientOut): void {
+  setAdmissionRate(now: Micros, rate: number, out: ClientActions): void {
     this.waitingRoom.rate = rate;
     this.admit(now, out);
   }
 
-  start(_now: Micros, out: ClientOut): void {
+  start(_now: Micros, out: ClientActions): void {
     this.configs.forEach(({ workload }, client) => {
       if (!workload) return;
       this.state(client).nextArrivalAt = firstArrival(workload, client, (p, c, i) =>
@@ -99,11 +99,11 @@ export class SimulatedClients implements ClientPort {
     });
   }
 
-  alarm(now: Micros, client: ClientId, token: number, out: ClientOut): void {
-    if (token === ADMIT) return this.admit(now, out);
+  alarm(now: Micros, client: ClientId, token: number, out: ClientActions): void {
+    if (token === ADMISSION_ALARM_TOKEN) return this.admit(now, out);
     const state = this.state(client);
     const ordinal = Math.floor(token / 3);
-    const alarm = ALARMS[token % 3];
+    const alarm = CLIENT_ALARM_KINDS[token % 3];
     if (alarm === 'arrival') {
       const { follows } = this.config(client);
       if (follows) this.scheduleReadBack(now, client, operationId(follows.client, ordinal), out);
@@ -131,7 +131,7 @@ export class SimulatedClients implements ClientPort {
     }
   }
 
-  reply(now: Micros, client: ClientId, id: OperationId, reply: Reply, out: ClientOut): void {
+  reply(now: Micros, client: ClientId, id: OperationId, reply: Reply, out: ClientActions): void {
     const { pendingOperation } = this.state(client);
     // Ignore duplicate replies, and late ones whose operation has already ended as "unknown".
     if (
@@ -159,7 +159,7 @@ export class SimulatedClients implements ClientPort {
     client: ClientId,
     open: OpenOperation,
     reply: Reply,
-    out: ClientOut,
+    out: ClientActions,
   ): void {
     const { retry } = this.config(client);
     const isAnswered = reply.outcome === 'ok' || reply.outcome === 'declined';
@@ -173,7 +173,7 @@ export class SimulatedClients implements ClientPort {
     const draw = out.draw('retry', client, open.ordinal * 64 + open.retryCount);
     Object.assign(open, { deadline: Infinity, attempts: 0, refusedAttempts: 0 });
     open.nextAttemptAt = now + withJitter(pause, draw);
-    out.setAlarm(client, open.nextAttemptAt, tokenOf('retry', open.ordinal));
+    out.setAlarm(client, open.nextAttemptAt, alarmTokenOf('retry', open.ordinal));
     if (retry!.id === 'same') {
       open.isInDoubt ||= reply.outcome === 'unknown';
     } else {
@@ -187,14 +187,14 @@ export class SimulatedClients implements ClientPort {
     now: Micros,
     client: ClientId,
     open: OpenOperation,
-    out: ClientOut,
+    out: ClientActions,
   ): boolean {
     if (open.attempts > this.config(client).retries) return false;
     const draw = out.draw('backoff', client, open.ordinal * 64 + open.attempts);
     const againAt = now + resendDelay(draw);
     if (againAt >= open.deadline) return false;
     open.nextAttemptAt = againAt;
-    out.setAlarm(client, againAt, tokenOf('retry', open.ordinal));
+    out.setAlarm(client, againAt, alarmTokenOf('retry', open.ordinal));
     return true;
   }
 
@@ -202,12 +202,12 @@ export class SimulatedClients implements ClientPort {
     now: Micros,
     client: ClientId,
     { ordinal }: OpenOperation,
-    out: ClientOut,
+    out: ClientActions,
   ): void {
     for (const follower of this.followers) {
       const { follows } = this.config(follower);
       if (follows?.client !== client) continue;
-      out.setAlarm(follower, now + follows.after, tokenOf('arrival', ordinal));
+      out.setAlarm(follower, now + follows.after, alarmTokenOf('arrival', ordinal));
     }
   }
 
@@ -215,7 +215,7 @@ export class SimulatedClients implements ClientPort {
     now: Micros,
     client: ClientId,
     written: OperationId,
-    out: ClientOut,
+    out: ClientActions,
   ): void {
     const { op, reply, service } = this.history.operation(written)!;
     const { key } = op;
@@ -228,7 +228,7 @@ export class SimulatedClients implements ClientPort {
    * Sends a request from the user or a script, or drops it if the client is busy. A dropped request still uses up a
    * sequence number, so that later requests are numbered the same in every consistency mode.
    */
-  act(now: Micros, client: ClientId, act: unknown, out: ClientOut): void {
+  act(now: Micros, client: ClientId, act: unknown, out: ClientActions): void {
     if (!this.acceptsRequest(client)) {
       this.state(client).nextOrdinal++;
       this.log.skipped.push(this.unsent(now, client, manualOperation(act as ManualRequest)));
@@ -240,7 +240,7 @@ export class SimulatedClients implements ClientPort {
     this.admit(now, out);
   }
 
-  stopWaiting(now: Micros, client: ClientId, resends: boolean, out: ClientOut): void {
+  stopWaiting(now: Micros, client: ClientId, resends: boolean, out: ClientActions): void {
     const open = this.state(client).pendingOperation;
     if (!open) return;
     if (resends) this.send(now, client, open, out);
@@ -265,7 +265,7 @@ export class SimulatedClients implements ClientPort {
    * room, a busy client abandons its pending request to send the new request, unless it has a
    * `retry` policy, in which case it skips the new request.
    */
-  private request(now: Micros, client: ClientId, op: Operation, out: ClientOut): void {
+  private request(now: Micros, client: ClientId, op: Operation, out: ClientActions): void {
     if (this.waitingRoom.isInUse) {
       this.waitingRoom.enter(client, this.unsent(now, client, op));
       return this.admit(now, out);
@@ -286,7 +286,7 @@ export class SimulatedClients implements ClientPort {
     return { client, service, op, place: site, replica, dueAt, deadline: dueAt + deadline };
   }
 
-  private admit(now: Micros, out: ClientOut): void {
+  private admit(now: Micros, out: ClientActions): void {
     const at = this.waitingRoom.admit(
       now,
       (client, ticket) => typeof ticket === 'number' || !this.isBusy(client),
@@ -301,7 +301,7 @@ export class SimulatedClients implements ClientPort {
         if (pendingOperation?.id === ticket) this.startAttempt(now, client, pendingOperation, out);
       },
     );
-    if (at !== null) out.setAlarm(0, at, ADMIT);
+    if (at !== null) out.setAlarm(0, at, ADMISSION_ALARM_TOKEN);
   }
 
   sentAgain(id: OperationId): void {
@@ -357,7 +357,7 @@ export class SimulatedClients implements ClientPort {
     return this.state(client).coordinator;
   }
 
-  private onArrival(now: Micros, client: ClientId, out: ClientOut): void {
+  private onArrival(now: Micros, client: ClientId, out: ClientActions): void {
     const state = this.state(client);
     const { workload } = this.config(client);
     if (!workload) throw new Error(`client ${client} has no workload`);
@@ -368,10 +368,10 @@ export class SimulatedClients implements ClientPort {
     this.scheduleArrival(client, workload, out);
   }
 
-  private scheduleArrival(client: ClientId, workload: OpenLoop, out: ClientOut): void {
+  private scheduleArrival(client: ClientId, workload: OpenLoopWorkload, out: ClientActions): void {
     const { nextArrivalAt } = this.state(client);
     if (workload.end === undefined || nextArrivalAt <= workload.end) {
-      out.setAlarm(client, nextArrivalAt, tokenOf('arrival', 0));
+      out.setAlarm(client, nextArrivalAt, alarmTokenOf('arrival', 0));
     }
   }
 
@@ -384,9 +384,9 @@ export class SimulatedClients implements ClientPort {
   ): OpenOperation {
     const state = this.state(client);
     const config = this.config(client);
-    const op = sentAs(asked, config.mergedWrites);
+    const op = toSentOperation(asked, config.mergedWrites);
     const id = operationId(client, state.nextOrdinal++);
-    const deadline = unboxed(now + config.deadline);
+    const deadline = asSmallInteger(now + config.deadline);
     this.history.invoke({
       id,
       client,
@@ -402,13 +402,18 @@ export class SimulatedClients implements ClientPort {
     return (state.pendingOperation = unsentOperation(state, id, op, now));
   }
 
-  private startAttempt(now: Micros, client: ClientId, open: OpenOperation, out: ClientOut): void {
+  private startAttempt(
+    now: Micros,
+    client: ClientId,
+    open: OpenOperation,
+    out: ClientActions,
+  ): void {
     open.deadline = now + this.config(client).deadline;
-    out.setAlarm(client, open.deadline, tokenOf('deadline', open.ordinal));
+    out.setAlarm(client, open.deadline, alarmTokenOf('deadline', open.ordinal));
     this.send(now, client, open, out);
   }
 
-  private send(now: Micros, client: ClientId, open: OpenOperation, out: ClientOut): void {
+  private send(now: Micros, client: ClientId, open: OpenOperation, out: ClientActions): void {
     const state = this.state(client);
     const { retries, retryAfter, linearizableReads } = this.config(client);
     const attempt = open.attempts++;
@@ -419,15 +424,15 @@ export class SimulatedClients implements ClientPort {
     const request = lastSeenContent
       ? { id, client, op, shown: lastSeenContent }
       : { id, client, op };
-    const sent = op.f === 'read' ? asRead(request, state, linearizableReads) : request;
+    const sent = op.f === 'read' ? prepareReadRequest(request, state, linearizableReads) : request;
     out.request(client, state.coordinator, sent, open.retryCount * ATTEMPTS + attempt);
-    if (againAt < open.deadline) out.setAlarm(client, againAt, tokenOf('retry', open.ordinal));
+    if (againAt < open.deadline) out.setAlarm(client, againAt, alarmTokenOf('retry', open.ordinal));
   }
 
   private complete(now: Micros, client: ClientId, open: OpenOperation, reply: Reply): void {
     const state = this.state(client);
     state.pendingOperation = null;
-    const shown = contentIn(reply);
+    const shown = structuredContentInReply(reply);
     if (shown) state.lastSeenContent = { ...state.lastSeenContent, [open.op.key]: shown };
     advanceSession(state, reply);
     if (reply.outcome === 'unknown') state.process += this.configs.length;

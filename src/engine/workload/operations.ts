@@ -1,4 +1,4 @@
-import type { Change, Content, Key, Operation, Replacement, Reply } from '../model.ts';
+import type { Change, Content, Key, Operation, OverwriteRequest, Reply } from '../model.ts';
 
 /**
  * A request that an intervention makes. The type is structurally identical to the scenario's
@@ -6,7 +6,7 @@ import type { Change, Content, Key, Operation, Replacement, Reply } from '../mod
  */
 export type ManualRequest =
   | { readonly kind: 'check'; readonly key: Key }
-  | { readonly kind: 'change'; readonly key: Key; readonly change: Change | Replacement };
+  | { readonly kind: 'change'; readonly key: Key; readonly change: Change | OverwriteRequest };
 
 export function manualOperation(manual: ManualRequest): Operation {
   const { key } = manual;
@@ -21,7 +21,7 @@ export function manualOperation(manual: ManualRequest): Operation {
  * Returns the operation to send. A write to a key in `mergedWrites` is turned into a CRDT `add`,
  * and any other operation is unchanged.
  */
-export const sentAs = (asked: Operation, mergedWrites?: ReadonlySet<Key>): Operation =>
+export const toSentOperation = (asked: Operation, mergedWrites?: ReadonlySet<Key>): Operation =>
   asked.f === 'write' && mergedWrites?.has(asked.key)
     ? { f: 'update', key: asked.key, change: { kind: 'add', amount: asked.data! } }
     : asked;
@@ -30,7 +30,7 @@ export const sentAs = (asked: Operation, mergedWrites?: ReadonlySet<Key>): Opera
  * Returns the structured content in a reply (the value that was written or read), or null if the
  * value is a plain number.
  */
-export const contentIn = ({ seen, data, is }: Reply): Content | null => {
+export const structuredContentInReply = ({ seen, data, is }: Reply): Content | null => {
   if (is !== undefined) return { data: data ?? null, is };
   return seen?.is === undefined ? null : { data: seen.data, is: seen.is };
 };

@@ -2,12 +2,12 @@
  * Generates the requests of open-loop workloads. A client's i-th operation depends only on the
  * client and on i, so every consistency mode gets the same workload.
  */
-import { firstWhere } from '../bisect.ts';
+import { binarySearchFirst } from '../bisect.ts';
 import { uniformInteger } from '../kernel/random.ts';
 import type { ClientId, Key, Micros, Operation } from '../model.ts';
 
 /** An open-loop workload, which sends requests regardless of replies. Its fields match the scenario's `Workload`. */
-export interface OpenLoop {
+export interface OpenLoopWorkload {
   readonly gapMin: Micros;
   readonly gapMax: Micros;
   readonly start: Micros;
@@ -34,13 +34,17 @@ export interface OpenLoop {
   readonly rush?: { readonly start: Micros; readonly end: Micros; readonly times: number };
 }
 
-export type Draw = (purpose: string, client: ClientId, ordinal: number) => number;
+export type WorkloadRandomDraw = (purpose: string, client: ClientId, ordinal: number) => number;
 
 /**
  * Returns the time of a client's first operation. Without a `phase`, it is a random time within
  * `gapMax` of the start, to stagger the clients.
  */
-export function firstArrival(workload: OpenLoop, client: ClientId, draw: Draw): Micros {
+export function firstArrival(
+  workload: OpenLoopWorkload,
+  client: ClientId,
+  draw: WorkloadRandomDraw,
+): Micros {
   return after(
     workload,
     workload.start,
@@ -53,11 +57,11 @@ export function firstArrival(workload: OpenLoop, client: ClientId, draw: Draw): 
  * depends only on the client and on `i`.
  */
 export function nextArrival(
-  workload: OpenLoop,
+  workload: OpenLoopWorkload,
   client: ClientId,
   i: number,
   at: Micros,
-  draw: Draw,
+  draw: WorkloadRandomDraw,
 ): Micros {
   return after(
     workload,
@@ -66,7 +70,7 @@ export function nextArrival(
   );
 }
 
-const after = ({ rush }: OpenLoop, at: Micros, gap: Micros): Micros =>
+const after = ({ rush }: OpenLoopWorkload, at: Micros, gap: Micros): Micros =>
   rush ? rushed(rush, at, gap) : at + gap;
 
 /**
@@ -74,7 +78,7 @@ const after = ({ rush }: OpenLoop, at: Micros, gap: Micros): Micros =>
  * `times`.
  */
 function rushed(
-  { start, end, times }: NonNullable<OpenLoop['rush']>,
+  { start, end, times }: NonNullable<OpenLoopWorkload['rush']>,
   at: Micros,
   gap: Micros,
 ): Micros {
@@ -87,14 +91,14 @@ function rushed(
 }
 
 /** Maps a random number in [0, 1) to a key index. Integer weights keep this exact on every platform. */
-function pick({ keys, weights }: OpenLoop, draw: number): number {
+function pick({ keys, weights }: OpenLoopWorkload, draw: number): number {
   if (weights === undefined) return uniformInteger(0, keys.length - 1, draw);
   let sums = cumulativeWeights.get(weights);
   let total = 0;
   if (!sums) cumulativeWeights.set(weights, (sums = weights.map((weight) => (total += weight))));
   const drawn = Math.floor(draw * sums[sums.length - 1]!);
   // The search can leave out the last sum, because that sum is always above `drawn`.
-  return firstWhere(0, sums.length - 1, (at) => sums[at]! > drawn);
+  return binarySearchFirst(0, sums.length - 1, (at) => sums[at]! > drawn);
 }
 
 const cumulativeWeights = new WeakMap<readonly number[], readonly number[]>();
@@ -121,11 +125,11 @@ function plainOperation(key: Key, amount: number | null): Operation {
 }
 
 export function drawOperation(
-  workload: OpenLoop,
+  workload: OpenLoopWorkload,
   client: ClientId,
   i: number,
   now: Micros,
-  draw: Draw,
+  draw: WorkloadRandomDraw,
 ): Operation {
   const { keys } = workload;
   const position = keys.length === 1 ? 0 : pick(workload, draw('key', client, i));

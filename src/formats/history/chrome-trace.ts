@@ -2,7 +2,7 @@
  * Exports a run as a Chrome trace for ui.perfetto.dev, in simulated microseconds. Events on one thread must not partly
  * overlap, so messages are async events and each fault has its own thread.
  */
-import { playedInterventions, resolvedRun } from '../../engine/internal.ts';
+import { playedInterventions, runWithResolvedInterventions } from '../../engine/internal.ts';
 import type {
   Flight,
   Intervention,
@@ -60,9 +60,10 @@ export class ChromeTrace {
 
   /** Runs to `end`, pausing at each fault change to record the active faults. Pausing does not affect the run. */
   record(simulation: Simulation, end: Micros): void {
-    const turns = playedInterventions(simulation.scenario, resolvedRun(simulation.run)).flatMap(
-      faultChangeTimes,
-    );
+    const turns = playedInterventions(
+      simulation.scenario,
+      runWithResolvedInterventions(simulation.run),
+    ).flatMap(faultChangeTimes);
     for (const at of [...new Set(turns)].toSorted((a, b) => a - b)) {
       if (at > end) break;
       simulation.runUntil(at);

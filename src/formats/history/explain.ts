@@ -7,7 +7,7 @@
 import { contradictionOf, reindexCycle } from '../../engine/internal.ts';
 import type {
   AnomalyName,
-  JudgedEdge,
+  OrderingEdge,
   OrderCycle,
   ConvergenceBreach,
   ReadAnomaly,
@@ -225,9 +225,9 @@ export function explainTransactions(
  * after and before the write that it missed.
  */
 function asReaderCycle(
-  cycle: readonly JudgedEdge[],
-  support: readonly JudgedEdge[],
-): readonly JudgedEdge[] {
+  cycle: readonly OrderingEdge[],
+  support: readonly OrderingEdge[],
+): readonly OrderingEdge[] {
   const [old, ...others] = cycle.filter(({ reader }) => reader !== undefined);
   if (old === undefined || others.length > 0) return cycle;
   const { from, to, reader } = old;
@@ -238,7 +238,7 @@ function asReaderCycle(
 
 function buildExplanation(
   members: readonly number[],
-  edges: readonly JudgedEdge[],
+  edges: readonly OrderingEdge[],
   blame: number,
   validResults: readonly unknown[],
   flaw: Explanation['flaw'],

@@ -3,7 +3,12 @@
  * read, version written]`. A declined update becomes a read. Keys that are not registers get a separate `unchecked`
  * history.
  */
-import { INITIAL, isRegisterAt, readResultOf, recordedEventsOf } from '../../engine/internal.ts';
+import {
+  INITIAL_VERSION_ID,
+  isRegisterKey,
+  readResultOf,
+  recordedEventsOf,
+} from '../../engine/internal.ts';
 import type {
   Micros,
   OperationRecord,
@@ -12,7 +17,7 @@ import type {
   Simulation,
 } from '../../engine/internal.ts';
 import { writeHistories } from './write.ts';
-import type { TimedHistory, WrittenFormat } from './write.ts';
+import type { TimedHistory, HistoryFileFormat } from './write.ts';
 
 interface TimedEvent {
   readonly event: RecordedEvent;
@@ -23,7 +28,11 @@ interface TimedEvent {
  * Serializes the run's histories. In EDN, operations are written as Jepsen transactions unless
  * `updates` is set.
  */
-export function runText(seen: ObservedRun, format: WrittenFormat, updates = false): string {
+export function serializeRunHistories(
+  seen: ObservedRun,
+  format: HistoryFileFormat,
+  updates = false,
+): string {
   const histories = runHistories(seen);
   return writeHistories(
     format === 'edn' && !updates ? histories.map(forJepsen) : histories,
@@ -44,7 +53,7 @@ function asTransactions(history: TimedHistory): TimedHistory {
 }
 
 function stepsOf({ type, f, key, value }: RecordedEvent): readonly unknown[] {
-  const read = (seen: unknown): unknown => ['r', key, seen === INITIAL ? null : seen];
+  const read = (seen: unknown): unknown => ['r', key, seen === INITIAL_VERSION_ID ? null : seen];
   const write = (made: unknown): unknown => ['w', key, made];
   if (f === 'read') return [read(type === 'ok' ? value : null)];
   if (f === 'write') return [write(value)];
@@ -80,7 +89,7 @@ function historiesOf(
   const { scenario, run } = seen;
   const own = seen.history.filter((record) => record.service === service);
   const keys = [...new Set(own.map(({ op }) => op.key))];
-  const registers = new Set(keys.filter((key) => isRegisterAt(settings, key)));
+  const registers = new Set(keys.filter((key) => isRegisterKey(settings, key)));
   const part = (checked: boolean): ObservedRun => {
     return { scenario, run, history: own.filter(({ op }) => registers.has(op.key) === checked) };
   };
@@ -109,7 +118,7 @@ function historyOf(
   return {
     id: `${scenario.name}/${scenario.services[service]?.mode ?? ''}/${run.seed}/${service}`,
     model: 'update-register',
-    init: INITIAL,
+    init: INITIAL_VERSION_ID,
     events: own.map(({ event }) => event),
     times: own.map(({ time }) => time),
   };

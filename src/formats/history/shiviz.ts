@@ -1,6 +1,6 @@
 /** Exports a run's messages and protocol events, with vector clocks, for the space-time visualizer ShiViz. */
 import type { Simulation } from '../../engine/internal.ts';
-import { reached } from '../../engine/internal.ts';
+import { hasReachedReceiver } from '../../engine/internal.ts';
 import type { RunLog } from '../../engine/internal.ts';
 
 /**
@@ -76,7 +76,7 @@ function eventsOf(log: RunLog, nameOf: (line: number) => string): readonly Logge
       const text = `${kind} to ${nameOf(to)}${death ? `, died: ${death.why}` : ''}`;
       events.push({ order: loggedMessage.sendOrder, line: from, text, sentMessageId: id });
     }
-    if (!reached(loggedMessage) || loggedMessage.endedAt === Infinity) continue;
+    if (!hasReachedReceiver(loggedMessage) || loggedMessage.endedAt === Infinity) continue;
     events.push({
       order: loggedMessage.endOrder,
       line: to,

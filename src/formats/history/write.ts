@@ -6,9 +6,12 @@ export interface TimedHistory extends RecordedHistory {
   readonly times?: readonly Micros[];
 }
 
-export type WrittenFormat = 'jsonl' | 'edn';
+export type HistoryFileFormat = 'jsonl' | 'edn';
 
-export function writeHistories(histories: readonly TimedHistory[], format: WrittenFormat): string {
+export function writeHistories(
+  histories: readonly TimedHistory[],
+  format: HistoryFileFormat,
+): string {
   if (format === 'jsonl') return histories.map((history) => `${jsonLine(history)}\n`).join('');
   const single = histories.length === 1;
   return histories

@@ -2,24 +2,32 @@
 
 import { ms } from '../../engine/scenario/common.ts';
 import type { Setting } from '../../engine/scenario/types.ts';
-import type { Condition, TimedLessonIntervention, LessonIntervention, LessonRun } from './types.ts';
+import type {
+  ReadingCondition,
+  TimedLessonIntervention,
+  LessonIntervention,
+  LessonRun,
+} from './types.ts';
 
 /**
  * The default seed of lessons. With this seed, the replica at BKC (a site in Mumbai) is the Raft
  * leader when a lesson begins.
  */
-export const SEED = 7;
+export const LESSON_SEED = 7;
 /** The default simulated time at which a lesson starts. A leader has been elected by then. */
-export const STARTS = ms(1000);
+export const LESSON_START_TIME = ms(1000);
 
 /**
  * The fibres (network links) to cut in order to partition the Mumbai scenario's island city from
  * the rest.
  */
-export const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
+export const ISLAND_FIBRES = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
 
 /** Schedules an intervention `millis` milliseconds after the start of its lesson step. */
-export const at = (millis: number, intervention: LessonIntervention): TimedLessonIntervention => ({
+export const afterMs = (
+  millis: number,
+  intervention: LessonIntervention,
+): TimedLessonIntervention => ({
   after: ms(millis),
   ...intervention,
 });
@@ -34,23 +42,27 @@ export const lessonRead = (client: string, key = 'wallet'): LessonIntervention =
   client,
   request: { kind: 'check', key },
 });
-export const cut = (fibres: string[]): LessonIntervention => ({ kind: 'cut', fibres });
-export const heal = (fibres: string[]): LessonIntervention => ({ kind: 'heal', fibres });
+export const cutFibres = (fibres: string[]): LessonIntervention => ({ kind: 'cut', fibres });
+export const healFibres = (fibres: string[]): LessonIntervention => ({ kind: 'heal', fibres });
 
-export const inMumbai = (mode: NonNullable<LessonRun['mode']>, ...settings: Setting[]) => ({
+export const mumbaiLessonRun = (mode: NonNullable<LessonRun['mode']>, ...settings: Setting[]) => ({
   scenario: 'mumbai',
   mode,
   settings,
-  seed: SEED,
+  seed: LESSON_SEED,
 });
 
 /** Returns the condition that the client's last write succeeded. */
-export const paid = (client: string): Condition => [`${client}.outcome`, 'is', 'ok'];
+export const lastWriteSucceeded = (client: string): ReadingCondition => [
+  `${client}.outcome`,
+  'is',
+  'ok',
+];
 /**
  * Returns the condition that the client's last write failed or has an unknown outcome. For a read,
  * use `lastRead`.
  */
-export const unanswered = (client: string): Condition => [
+export const lastWriteUnanswered = (client: string): ReadingCondition => [
   `${client}.outcome`,
   'in',
   ['failed', 'unknown'],
@@ -60,5 +72,5 @@ export const unanswered = (client: string): Condition => [
  * The view that shows the replicas' values. It has its own id so that a lesson that runs on a
  * real-world system's scenario does not show that system's titles.
  */
-export const VALUES = { view: 'values', id: 'lesson' } as const;
-export const LANES = { view: 'lanes', manual: true } as const;
+export const VALUES_VIEW = { view: 'values', id: 'lesson' } as const;
+export const LANES_VIEW = { view: 'lanes', manual: true } as const;

@@ -1,12 +1,12 @@
 /** Checks, without simulating, that a learner's run changes only what an exercise allows. */
 import { isSameRunPart } from '../../engine/scenario/same.ts';
 import type { Run, Setting } from '../../engine/scenario/types.ts';
-import type { Dimension, Exercise, LessonIntervention } from './types.ts';
+import type { ExerciseSetting, Exercise, LessonIntervention } from './types.ts';
 
 /** How a learner broke an exercise's rules: by a forbidden change (`not-free`) or by too many actions. */
 type Foul = 'not-free' | 'too-many';
 
-export interface ExerciseConduct {
+export interface ExerciseRulesResult {
   /**
    * The number of the learner's interventions (requests and faults). Simultaneous interventions
    * count as one.
@@ -36,7 +36,7 @@ export const canonicalJson = (part: unknown): string =>
  * Returns whether two values are deeply equal. The order of fields is ignored, because decoding a
  * share link may reorder them.
  */
-export const isAlike = (a: unknown, b: unknown): boolean =>
+export const isEqualIgnoringKeyOrder = (a: unknown, b: unknown): boolean =>
   isSameRunPart(a, b) || canonicalJson(a) === canonicalJson(b);
 
 /**
@@ -50,11 +50,11 @@ const valuesOf = (settings: readonly Setting[]) =>
   new Map(settings.map(({ path, value }) => [path, value]));
 
 /** Checks that the learner's `run` changes only what the exercise allows. `set` is the exercise's starting run. */
-export function conductIn(
+export function checkExerciseRules(
   { allowed, maxInterventions, settings = [] }: Exercise,
   set: Run,
   run: Run,
-): ExerciseConduct {
+): ExerciseRulesResult {
   const isFree = (what: string): boolean => allowed?.includes(what) ?? true;
   const given = new Set(set.interventions.map(canonicalJson));
   const own = run.interventions.filter((intervention) => !given.has(canonicalJson(intervention)));
@@ -66,10 +66,10 @@ export function conductIn(
       (setting) => setting.path === path && setting.values.some((value) => value === is.get(path)),
     );
   const isAllowed =
-    isAlike(set.scenario, run.scenario) &&
+    isEqualIgnoringKeyOrder(set.scenario, run.scenario) &&
     set.seed === run.seed &&
     (set.mode === run.mode || isFree('changeMode')) &&
-    isAlike(scripted.toSorted(), set.interventions.map(canonicalJson).toSorted()) &&
+    isEqualIgnoringKeyOrder(scripted.toSorted(), set.interventions.map(canonicalJson).toSorted()) &&
     own.every((intervention) => isFree(permissionFor(intervention))) &&
     [...was.keys(), ...is.keys()].every(
       (path) =>
@@ -86,7 +86,9 @@ export function conductIn(
  * Returns every combination of the values of the settings in `space`. The last setting varies
  * fastest.
  */
-export const settingCombinations = (space: readonly Dimension[]): readonly (readonly Setting[])[] =>
+export const settingCombinations = (
+  space: readonly ExerciseSetting[],
+): readonly (readonly Setting[])[] =>
   space.reduce<readonly (readonly Setting[])[]>(
     (cells, { path, values }) =>
       cells.flatMap((cell) => values.map((value) => [...cell, { path, value }])),

@@ -50,7 +50,7 @@ function runOf(written: LessonRun, acts: readonly Intervention[]): Run {
  * Converts interventions whose times are relative to `from` into interventions with absolute times.
  * It adds 1 µs, because an intervention must be later than the simulation's current time.
  */
-export const scheduled = (
+export const scheduleInterventions = (
   from: Micros,
   interventions: readonly TimedLessonIntervention[] = [],
 ): Intervention[] =>
@@ -75,7 +75,7 @@ export function scenesOf(lesson: Lesson): readonly Scene[] {
     const from = step.startsAt ?? (step.restart || !last ? lesson.startsAt : last.until);
     interventions = [
       ...(step.restart ? [] : interventions),
-      ...scheduled(from, step.interventions),
+      ...scheduleInterventions(from, step.interventions),
     ];
     written = { ...written, ...step.run };
     const other = scenes[step.comparesWith ?? index - 1];
@@ -104,7 +104,7 @@ export function solutionScene({ solution }: Exercise, scene: Scene): Scene | nul
   const changed = { ...withSettings(scene.run, settings ?? []), ...(mode && { mode }) };
   return {
     ...scene,
-    run: runOf(changed, scheduled(scene.until, interventions)),
+    run: runOf(changed, scheduleInterventions(scene.until, interventions)),
     from: mode || settings ? scene.from : scene.until,
     until: scene.until + duration,
   };

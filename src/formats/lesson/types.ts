@@ -7,10 +7,14 @@
  */
 import type { Mechanism } from '../../engine/mechanism/types.ts';
 import type { Micros } from '../../engine/model.ts';
-import type { Condition, ReadingValue, ReadingValues } from '../../engine/reading/conditions.ts';
+import type {
+  ReadingCondition,
+  ReadingValue,
+  ReadingValues,
+} from '../../engine/reading/conditions.ts';
 import type { Intervention, ShownData, Run } from '../../engine/scenario/types.ts';
 
-export type { Condition, ReadingValue };
+export type { ReadingCondition, ReadingValue };
 
 export type LessonReadings = ReadingValues;
 
@@ -23,7 +27,7 @@ export interface BetOption {
   /** Translation key of the option's label. If absent, a label is generated from the first condition. */
   readonly label?: string;
   /** The option is correct if all these conditions hold at the end of the step. Empty if the bet has an `answer`. */
-  readonly if: readonly Condition[];
+  readonly if: readonly ReadingCondition[];
   /** Translation key of the feedback shown if the learner picks this option and it is wrong. */
   readonly feedback?: string;
   /**
@@ -46,7 +50,7 @@ export interface Bet {
 }
 
 /** A setting whose value the learner chooses in an exercise. The app can also try all values automatically. */
-export interface Dimension {
+export interface ExerciseSetting {
   readonly label: string;
   readonly path: string;
   readonly values: readonly (string | number)[];
@@ -66,7 +70,7 @@ interface ExerciseSolution extends Partial<Pick<Run, 'mode' | 'settings'>> {
  * contain placeholders for the metrics in its conditions.
  */
 interface Miss {
-  readonly if: readonly Condition[];
+  readonly if: readonly ReadingCondition[];
   readonly caption: string;
   /**
    * True if the goal can no longer be reached. The learner's next action then starts again from the
@@ -86,7 +90,7 @@ interface Pause {
 }
 
 export interface Exercise {
-  readonly goal: readonly Condition[];
+  readonly goal: readonly ReadingCondition[];
   /**
    * What the learner may use in the exercise. Each item is an intervention kind, a client id, or 'changeMode', which allows
    * changing the consistency mode. If absent, everything is allowed.
@@ -100,7 +104,10 @@ export interface Exercise {
    * Alternative captions for the step. The first caption whose conditions hold in the learner's run
    * is shown.
    */
-  readonly notes?: readonly { readonly if: readonly Condition[]; readonly caption: string }[];
+  readonly notes?: readonly {
+    readonly if: readonly ReadingCondition[];
+    readonly caption: string;
+  }[];
   /**
    * Feedback on failed attempts. It is chosen like `notes`, but only after the learner has tried
    * something and no request is pending.
@@ -109,7 +116,7 @@ export interface Exercise {
   readonly pauses?: readonly Pause[];
   /** Interventions for which the exercise shows a button, so that the learner can apply them with one click. */
   readonly buttons?: readonly LessonIntervention[];
-  readonly settings?: readonly Dimension[];
+  readonly settings?: readonly ExerciseSetting[];
   /**
    * True for the CAP proof exercise, where the learner picks the replies of two partitioned replicas (cap-proof.ts).
    */
@@ -123,7 +130,7 @@ export interface Exercise {
 export type LessonRun = Pick<Run, 'scenario' | 'mode' | 'seed'> &
   Partial<Pick<Run, 'settings' | 'interventions'>>;
 
-export const FIGURES = [
+export const FIGURE_KINDS = [
   'reach',
   'quorums',
   'writes',
@@ -137,7 +144,7 @@ export const FIGURES = [
   'levels',
   'events',
 ] as const;
-export type FigureKind = (typeof FIGURES)[number];
+export type FigureKind = (typeof FIGURE_KINDS)[number];
 
 /** The details that an `events` figure can show in addition to the clients' requests. */
 export const EVENT_DETAILS = [
@@ -198,7 +205,7 @@ export interface LessonStep {
   /** True if the step ends at the key moment of the lesson. */
   readonly decisive?: true;
   /** Conditions that must hold at the end of the step for its caption to be true. */
-  readonly assertions?: readonly Condition[];
+  readonly assertions?: readonly ReadingCondition[];
   readonly figure?: LessonFigure;
   /**
    * The view of the protocol's internals to show under the map, from this step on, or null to

@@ -32,12 +32,17 @@
  * In code 20, the hosts and the client are 1-based, and 0 means none. In codes 22 and 27, a string
  * is written as its length followed by its UTF-16 code units.
  */
-import { keyActForms, parseSetPath, setPath, SHARES } from '../../engine/internal.ts';
+import {
+  actionSpecsOfKey,
+  parseSetPath,
+  formatSetPath,
+  LOSS_PROBABILITY_SCALE,
+} from '../../engine/internal.ts';
 import type {
   ClientRequest,
   ActionSpec,
   Intervention,
-  MessageName,
+  MessageSelector,
   Scenario,
 } from '../../engine/internal.ts';
 import { PackedNumberReader } from './number-reader.ts';
@@ -137,7 +142,7 @@ function packSet(
   const { what, id } = target;
   if (what === 'rate') return [15, SET_KINDS.indexOf(what), value];
   const index = what === 'disk' ? hostAt(id) : fibreAt(id);
-  const whole = what === 'loss' ? Math.round(value * SHARES) : value;
+  const whole = what === 'loss' ? Math.round(value * LOSS_PROBABILITY_SCALE) : value;
   return [15, SET_KINDS.indexOf(what), index, whole];
 }
 
@@ -186,7 +191,7 @@ const packField = (value: string | number): number[] =>
 
 function actsAt(scenario: Scenario, client: number, key: string): readonly ActionSpec[] {
   const service = scenario.services[scenario.clients[client]?.service ?? ''];
-  return service ? keyActForms(service, key) : [];
+  return service ? actionSpecsOfKey(service, key) : [];
 }
 
 function keysOf(scenario: Scenario, client: number): string[] {
@@ -258,8 +263,8 @@ function unpack(
       const what = SET_KINDS[reader.next()];
       if (what === undefined) return null;
       const id = what === 'rate' ? '' : reader.idOf(what === 'disk' ? hosts : fibres);
-      const value = what === 'loss' ? reader.next() / SHARES : reader.next();
-      return { kind: 'set', at, path: setPath({ what, id }), value };
+      const value = what === 'loss' ? reader.next() / LOSS_PROBABILITY_SCALE : reader.next();
+      return { kind: 'set', at, path: formatSetPath({ what, id }), value };
     }
     case 16:
       return { kind: 'storm', at, fibres: reader.idsOf(fibres), duration: reader.next() };
@@ -334,7 +339,7 @@ function unpackMessage(
   const isBetween = ends.some((place) => place !== 0);
   if (!action || !messageClass || (isBetween && between.length < 2)) return null;
   if (client !== 0 && whose === undefined) return null;
-  const message: MessageName = {
+  const message: MessageSelector = {
     class: messageClass,
     ...(isBetween && { between: [between[0]!, between[1]!] }),
     ...(relayed && { relayed }),

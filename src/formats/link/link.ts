@@ -15,24 +15,30 @@ import { fragmentIn } from './address.ts';
 import { compress, decompress, fromBase64Url, toBase64Url } from './bytes.ts';
 import { DICTIONARY_1 } from './dictionary.ts';
 import { packLesson, readLesson } from './lesson.ts';
-import type { LessonPlace } from './lesson.ts';
-import { BRANCHES_MAX, packBranches, packCompared, readBranches, readCompared } from './others.ts';
+import type { LessonPosition } from './lesson.ts';
+import {
+  BRANCHES_MAX,
+  packBranches,
+  packComparedRuns,
+  readBranches,
+  readComparedRuns,
+} from './others.ts';
 import type { LinkBranch } from './others.ts';
 import { linkFailure } from './problem.ts';
 import type { LinkResult } from './problem.ts';
 import { focusableKeys, packRun, packSettings, readRun, readSavedSettings } from './runs.ts';
-import type { RunReport } from './runs.ts';
+import type { RunDecodeContext } from './runs.ts';
 import { LINK_LANGUAGES } from './tables.ts';
 import { readNumber, readText } from './values.ts';
 
-export type { LessonPlace } from './lesson.ts';
+export type { LessonPosition } from './lesson.ts';
 export type { LinkBranch } from './others.ts';
 export type { LinkProblem } from './problem.ts';
 export { LINK_LANGUAGES };
 
 /** Restrictions on a share link's recipient: `none`, or `play` (may only play and compare runs). */
 const LOCKS = ['none', 'play'] as const;
-export type Lock = (typeof LOCKS)[number];
+export type LinkLock = (typeof LOCKS)[number];
 
 export interface LinkContent {
   readonly run: Run;
@@ -54,10 +60,10 @@ export interface LinkContent {
   readonly comparedRuns: readonly Run[];
   readonly title: string | null;
   readonly playing: boolean;
-  readonly lock: Lock;
+  readonly lock: LinkLock;
   /** The service and key to display. Null means the run's default. */
   readonly shown: NonNullable<Scenario['shown']> | null;
-  readonly lesson: LessonPlace | null;
+  readonly lesson: LessonPosition | null;
   /** The id of the coding challenge that the run's custom protocol was written for. */
   readonly challenge?: string;
   /**
@@ -85,8 +91,8 @@ export const LINK_DEFAULTS: Omit<LinkContent, 'run' | 'playhead'> = {
   lesson: null,
 };
 
-export type Decoded = LinkResult<LinkContent>;
-export type Encoded = LinkResult<string>;
+export type DecodeLinkResult = LinkResult<LinkContent>;
+export type EncodeLinkResult = LinkResult<string>;
 
 /** Maximum length of a share link, in characters. A larger scenario is offered as a file instead. */
 export const LINK_LENGTH_MAX = 16_000;
@@ -108,7 +114,11 @@ const URL_LINK_LIMITS: LinkLimits = {
  * The limits for a run that is saved in browser storage. It uses the same format as a link, but
  * keeps all its branches and may be as large as the storage allows.
  */
-export const IN_STORAGE: LinkLimits = { length: 5_000_000, inflated: 100_000_000, branches: 1000 };
+export const STORAGE_LINK_LIMITS: LinkLimits = {
+  length: 5_000_000,
+  inflated: 100_000_000,
+  branches: 1000,
+};
 
 interface ReadOptions {
   readonly limits?: LinkLimits | undefined;
@@ -152,14 +162,14 @@ const AT = {
 export function encodeLink(
   given: Pick<LinkContent, 'run' | 'playhead'> & Partial<LinkContent>,
   limits = URL_LINK_LIMITS,
-): Encoded {
+): EncodeLinkResult {
   const link: LinkContent = { ...LINK_DEFAULTS, ...given };
   const run = packRun(link.run);
   if (!run.ok) return run;
   const first = { run: link.run, packed: run.value };
   const branches = packBranches(link.branches, first, limits.branches);
   if (!branches.ok) return branches;
-  const compare = packCompared(link.comparedRuns, first);
+  const compare = packComparedRuns(link.comparedRuns, first);
   if (!compare.ok) return compare;
   const title = readText('title', link.title ?? 0);
   if (!title.ok) return title;
@@ -200,7 +210,7 @@ export function encodeLink(
 }
 
 /** Decodes a share link, given as a whole URL or as its fragment with or without the `#`. */
-export function decodeLink(text: string, options: ReadOptions = {}): Decoded {
+export function decodeLink(text: string, options: ReadOptions = {}): DecodeLinkResult {
   const { limits = URL_LINK_LIMITS, cutsShort = false } = options;
   const tooLong = linkFailure('too-large', '', { limit: limits.length });
   if (text.length > limits.length + 2_000) return tooLong;
@@ -226,7 +236,11 @@ export function decodeLink(text: string, options: ReadOptions = {}): Decoded {
   return fromTuple(tuple, limits, cutsShort);
 }
 
-function fromTuple(tuple: readonly unknown[], limits: LinkLimits, cutsShort: boolean): Decoded {
+function fromTuple(
+  tuple: readonly unknown[],
+  limits: LinkLimits,
+  cutsShort: boolean,
+): DecodeLinkResult {
   const field = (name: keyof typeof AT): unknown => tuple[AT[name]] ?? 0;
   const packed = {
     scenario: tuple[AT.scenario],
@@ -241,13 +255,13 @@ function fromTuple(tuple: readonly unknown[], limits: LinkLimits, cutsShort: boo
   if (!numbers.ok) return numbers;
   const title = readText('title', field('title'));
   if (!title.ok) return title;
-  const report: RunReport = { cutsShort, found: {} };
+  const report: RunDecodeContext = { cutsShort, found: {} };
   const run = readRun(packed, report);
   if (!run.ok) return run;
   const first = { run: run.value, packed, report };
   const branches = readBranches(field('branches'), first, limits.branches);
   if (!branches.ok) return branches;
-  const compare = readCompared(field('compare'), first);
+  const compare = readComparedRuns(field('compare'), first);
   if (!compare.ok) return compare;
   const keys = focusableKeys(run.value);
   const shown = readNumber('shown', field('shown'), keys.length);

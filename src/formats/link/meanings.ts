@@ -9,11 +9,11 @@
  * - 2 ledBy: service, host
  * - 3 stop: client, time from the payment to the intervention, stop
  */
-import type { Intervention, Scenario, Meaning } from '../../engine/internal.ts';
+import type { Intervention, Scenario, InterventionIntent } from '../../engine/internal.ts';
 import { PackedNumberReader } from './number-reader.ts';
-import { LINK_STOPS } from './tables.ts';
+import { LINK_PAYMENT_STOPS } from './tables.ts';
 
-export function packMeanings(
+export function packIntents(
   interventions: readonly Intervention[],
   { services, hosts, clients }: Scenario,
 ): number[] {
@@ -27,7 +27,7 @@ export function packMeanings(
         3,
         clients.findIndex(({ id }) => id === stop.client),
         at - stop.paidAt,
-        LINK_STOPS.indexOf(stop.name),
+        LINK_PAYMENT_STOPS.indexOf(stop.name),
       ],
     ].flatMap((numbers) => (numbers ? [index, ...numbers] : [])),
   );
@@ -37,7 +37,7 @@ export function packMeanings(
  * Decodes `numbers` and returns the interventions with their `meant` fields filled in. Returns null
  * if the list is truncated or has an invalid code or index.
  */
-export function withMeanings(
+export function unpackIntents(
   interventions: readonly Intervention[],
   numbers: readonly number[],
   scenario: Scenario,
@@ -58,7 +58,7 @@ function unpack(
   { at }: Intervention,
   reader: PackedNumberReader,
   { hosts, clients, ...scenario }: Scenario,
-): Meaning | null {
+): InterventionIntent | null {
   const services = Object.keys(scenario.services).map((id) => ({ id }));
   switch (reader.next()) {
     case 0:
@@ -70,7 +70,7 @@ function unpack(
     case 3: {
       const client = reader.idOf(clients);
       const paidAt = at - reader.next();
-      const name = LINK_STOPS[reader.next()];
+      const name = LINK_PAYMENT_STOPS[reader.next()];
       return name ? { stop: { client, paidAt, name } } : null;
     }
     default:

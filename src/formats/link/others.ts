@@ -11,7 +11,7 @@ import type { Micros, Run } from '../../engine/internal.ts';
 import { linkFailure, prefixField } from './problem.ts';
 import type { LinkResult } from './problem.ts';
 import { packRun, readRun } from './runs.ts';
-import type { PackedRun, RunReport } from './runs.ts';
+import type { PackedRun, RunDecodeContext } from './runs.ts';
 import { readNumber, readText } from './values.ts';
 
 export interface LinkBranch {
@@ -32,10 +32,10 @@ export interface BaseRun {
 }
 
 interface DecodedBaseRun extends BaseRun {
-  readonly report: RunReport;
+  readonly report: RunDecodeContext;
 }
 
-export const COMPARED_MAX = 2;
+export const MAX_COMPARED_RUNS = 2;
 export const BRANCHES_MAX = 16;
 
 const trimmed = (fields: readonly unknown[]): readonly unknown[] =>
@@ -91,12 +91,15 @@ function readOther(fields: readonly unknown[], first: DecodedBaseRun): LinkResul
 }
 
 /** Encodes the side-by-side runs by how they differ from the main run. An empty list is encoded as 0. */
-export function packCompared(runs: readonly Run[], first: BaseRun): LinkResult<unknown> {
-  return packAll('compare', runs, COMPARED_MAX, (run) => packOther(run, first));
+export function packComparedRuns(runs: readonly Run[], first: BaseRun): LinkResult<unknown> {
+  return packAll('compare', runs, MAX_COMPARED_RUNS, (run) => packOther(run, first));
 }
 
-export function readCompared(field: unknown, first: DecodedBaseRun): LinkResult<readonly Run[]> {
-  return readAll('compare', field, COMPARED_MAX, (fields) => readOther(fields, first));
+export function readComparedRuns(
+  field: unknown,
+  first: DecodedBaseRun,
+): LinkResult<readonly Run[]> {
+  return readAll('compare', field, MAX_COMPARED_RUNS, (fields) => readOther(fields, first));
 }
 
 /** Encodes the saved branches as deltas from the main run; an empty list becomes 0. */

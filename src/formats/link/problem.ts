@@ -26,7 +26,7 @@ export function linkFailure(
   return { ok: false, problem: { kind, field, parameters } };
 }
 
-export function refusedRun({ kind, path, parameters }: Problem): LinkFailure {
+export function invalidRunFailure({ kind, path, parameters }: Problem): LinkFailure {
   return linkFailure(kind, path, parameters);
 }
 

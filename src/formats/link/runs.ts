@@ -2,21 +2,21 @@ import { BUILT_IN } from '../../entries/systems.ts';
 import {
   LIMITS,
   checkRunReferences,
-  migratedRun,
+  migrateRun,
   parseRun,
-  parseRunOf,
+  parseRunWithValidScenario,
   resolveScenario,
   cachedJson,
-  HEDGED_REQUESTS,
-  absentFrom,
+  HEDGED_REQUESTS_SETTING_PATH,
+  idsAbsentFromLayout,
   replicasSettingOf,
 } from '../../engine/internal.ts';
 import type { Intervention, Run, Scenario } from '../../engine/internal.ts';
 import { packInterventions, unpackInterventions } from './interventions.ts';
 import { LINK_MODES } from './tables.ts';
-import { linkFailure, refusedRun } from './problem.ts';
+import { linkFailure, invalidRunFailure } from './problem.ts';
 import type { LinkResult } from './problem.ts';
-import { packMeanings, withMeanings } from './meanings.ts';
+import { packIntents, unpackIntents } from './meanings.ts';
 
 /** A run as encoded in a share link. The fields are typed `unknown` because decoded input is untrusted. */
 export interface PackedRun {
@@ -47,7 +47,7 @@ export interface PackedRun {
  * State that is shared while the runs of one link are decoded. `cutsShort` allows dropping
  * interventions beyond the limit, and `found.isCutShort` records that some were dropped.
  */
-export interface RunReport {
+export interface RunDecodeContext {
   readonly cutsShort: boolean;
   readonly found: { isCutShort?: true };
 }
@@ -64,13 +64,13 @@ function scenarioOf(run: Run): LinkResult<Scenario> {
   let value = resolved.get(system);
   if (!value) {
     const anew = resolveScenario({ ...run, interventions: [] });
-    if (!anew.ok) return refusedRun(anew.problem);
+    if (!anew.ok) return invalidRunFailure(anew.problem);
     ({ value } = anew);
     if (resolved.size >= RESOLVED_MAX) resolved.clear();
     resolved.set(system, value);
   }
   const unknown = checkRunReferences(run, value);
-  return unknown ? refusedRun(unknown.problem) : { ok: true, value };
+  return unknown ? invalidRunFailure(unknown.problem) : { ok: true, value };
 }
 
 /**
@@ -83,7 +83,7 @@ function withAllMachines(scenario: Scenario, run: Run): Scenario {
     replicasSettingOf(run) === undefined
       ? scenario
       : BUILT_IN.find(({ name }) => name === run.scenario)!;
-  const others = absentFrom(usual, run).map((id) => ({ id, site: id }));
+  const others = idsAbsentFromLayout(usual, run).map((id) => ({ id, site: id }));
   return { ...scenario, hosts: [...usual.hosts, ...others], fibres: usual.fibres };
 }
 
@@ -107,9 +107,9 @@ export function packRun(run: Run, skip = 0): LinkResult<PackedRun> {
   if (!scenario.ok) return scenario;
   const names = withAllMachines(scenario.value, run);
   const interventions = packInterventions(own, names);
-  const meanings = packMeanings(own, names);
+  const meanings = packIntents(own, names);
   const [first] = run.settings;
-  const isHedged = first?.path === HEDGED_REQUESTS && first.value === true;
+  const isHedged = first?.path === HEDGED_REQUESTS_SETTING_PATH && first.value === true;
   const settings = run.settings.slice(isHedged ? 1 : 0);
   const mode = run.mode === undefined ? 0 : LINK_MODES.indexOf(run.mode) + 1;
   const value: PackedRun = {
@@ -133,9 +133,9 @@ export const packSettings = (settings: Run['settings']): unknown =>
 export function readSavedSettings(field: unknown, run: Run): LinkResult<Run['settings']> {
   if (field === 0) return { ok: true, value: [] };
   const { scenario, ...rest } = run;
-  const { settings } = migratedRun({ settings: readSettings(field) });
-  const read = parseRunOf(scenario, { ...rest, interventions: [], settings });
-  return read.ok ? { ok: true, value: read.value.settings } : refusedRun(read.problem);
+  const { settings } = migrateRun({ settings: readSettings(field) });
+  const read = parseRunWithValidScenario(scenario, { ...rest, interventions: [], settings });
+  return read.ok ? { ok: true, value: read.value.settings } : invalidRunFailure(read.problem);
 }
 
 /** Encodes a built-in scenario as its index. A custom scenario is stored inline. */
@@ -147,7 +147,7 @@ function scenarioField(scenario: Run['scenario']): number | Scenario {
 /** Decodes a run and prepends `prefix` to its interventions. `validated` is the run's scenario, if already parsed. */
 export function readRun(
   packed: PackedRun,
-  report: RunReport,
+  report: RunDecodeContext,
   prefix: readonly Intervention[] = [],
   validated?: Run['scenario'],
 ): LinkResult<Run> {
@@ -164,7 +164,7 @@ export function readRun(
   const plain = unpackInterventions(numbers === 0 ? [] : numbers, names);
   if (plain === null) return linkFailure('damaged', 'interventions');
   const meanings = packed.meanings === 0 ? [] : packed.meanings;
-  const interventions = areIntegers(meanings) && withMeanings(plain, meanings, names);
+  const interventions = areIntegers(meanings) && unpackIntents(plain, meanings, names);
   if (!interventions) return linkFailure('damaged', 'interventions');
   const all = [...prefix, ...interventions];
   if (report.cutsShort && all.splice(LIMITS.interventions).length > 0)
@@ -176,8 +176,8 @@ const areIntegers = (value: unknown): value is readonly number[] =>
   Array.isArray(value) && value.every((number) => Number.isSafeInteger(number));
 
 function checked({ scenario, ...rest }: Run): LinkResult<Run> {
-  const run = parseRunOf(scenario, rest);
-  if (!run.ok) return refusedRun(run.problem);
+  const run = parseRunWithValidScenario(scenario, rest);
+  if (!run.ok) return invalidRunFailure(run.problem);
   const resolves = scenarioOf(run.value);
   return resolves.ok ? run : resolves;
 }
@@ -199,7 +199,7 @@ function readBare(packed: PackedRun, validated?: Run['scenario']): LinkResult<Ru
   const settings = readSettings(packed.settings);
   if (settings === null) return linkFailure('wrong-type', 'settings', { expected: 'Array' });
   const isHedged = typeof packed.mode === 'number' && packed.mode <= -2;
-  if (isHedged) settings.unshift({ path: HEDGED_REQUESTS, value: true });
+  if (isHedged) settings.unshift({ path: HEDGED_REQUESTS_SETTING_PATH, value: true });
   const code = isHedged ? -2 - packed.mode : packed.mode;
   const mode = typeof code === 'number' && code !== 0 ? LINK_MODES[code - 1] : undefined;
   if (code !== 0 && mode === undefined)
@@ -212,10 +212,11 @@ function readBare(packed: PackedRun, validated?: Run['scenario']): LinkResult<Ru
     interventions: [],
     engineRevision: packed.engineRevision,
   };
-  const whole = migratedRun(written);
+  const whole = migrateRun(written);
   const { scenario: _, ...rest } = whole;
-  const run = validated === undefined ? parseRun(whole) : parseRunOf(validated, rest);
-  return run.ok ? run : refusedRun(run.problem);
+  const run =
+    validated === undefined ? parseRun(whole) : parseRunWithValidScenario(validated, rest);
+  return run.ok ? run : invalidRunFailure(run.problem);
 }
 
 function readSettings(field: unknown): { path: unknown; value: unknown }[] | null {

@@ -1,17 +1,17 @@
 /** Short, typeable URL fragments for built-in lesson steps, such as `pending-4`. Steps count from 1. */
 import { scenesOf } from '../lesson/scenes.ts';
 import type { Lesson } from '../lesson/types.ts';
-import { ADDRESSED_LESSONS } from '../../entries/lessons.ts';
+import { LESSONS_WITH_SHORT_URLS } from '../../entries/lessons.ts';
 import { fragmentIn } from './address.ts';
 import { LINK_DEFAULTS } from './link.ts';
 import type { LinkContent } from './link.ts';
 
 export const shortFragmentOf = (lesson: Lesson, step: number): string | null =>
-  ADDRESSED_LESSONS.includes(lesson) ? `${lesson.id}-${step + 1}` : null;
+  LESSONS_WITH_SHORT_URLS.includes(lesson) ? `${lesson.id}-${step + 1}` : null;
 
 export function readShortFragment(address: string): LinkContent | null {
   const [, id, number] = /^([a-z][a-z\d-]*)-(\d+)$/.exec(fragmentIn(address).toLowerCase()) ?? [];
-  const lesson = ADDRESSED_LESSONS.find((candidate) => candidate.id === id);
+  const lesson = LESSONS_WITH_SHORT_URLS.find((candidate) => candidate.id === id);
   const step = Number(number) - 1;
   const scene = lesson && scenesOf(lesson)[step];
   if (!scene) return null;

@@ -10,7 +10,7 @@ import type {
   MessageClass,
   Mode,
   PaymentStop,
-  SetWhat,
+  SettableProperty,
   SwitchableMode,
 } from '../../engine/internal.ts';
 
@@ -25,7 +25,7 @@ export const LINK_MODES: readonly Mode[] = table<SwitchableMode>({ cp: 0, ap: 1,
 
 export const LINK_LANGUAGES = table<Language>({ en: 0, 'hi-Latn': 1, hi: 2 });
 
-export const SET_KINDS = table<SetWhat>({ loss: 0, extra: 1, disk: 2, rate: 3 });
+export const SET_KINDS = table<SettableProperty>({ loss: 0, extra: 1, disk: 2, rate: 3 });
 
 export const MESSAGE_ACTIONS = table<MessageAction>({ drop: 0, double: 1, hold: 2, release: 3 });
 
@@ -38,4 +38,9 @@ export const MESSAGE_CLASSES = table<MessageClass>({
   repair: 5,
 });
 
-export const LINK_STOPS = table<PaymentStop>({ first: 0, second: 1, committed: 2, told: 3 });
+export const LINK_PAYMENT_STOPS = table<PaymentStop>({
+  first: 0,
+  second: 1,
+  committed: 2,
+  told: 3,
+});

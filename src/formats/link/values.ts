@@ -1,7 +1,7 @@
 import { linkFailure } from './problem.ts';
 import type { LinkResult } from './problem.ts';
 
-export const TEXT_MAX = 80;
+export const MAX_LINK_TEXT_LENGTH = 80;
 
 export function readNumber(
   field: string,
@@ -19,6 +19,7 @@ export function readNumber(
 export function readText(field: string, value: unknown): LinkResult<string | null> {
   if (value === 0) return { ok: true, value: null };
   if (typeof value !== 'string') return linkFailure('wrong-type', field, { expected: 'string' });
-  if (value.length > TEXT_MAX) return linkFailure('too-large', field, { limit: TEXT_MAX });
+  if (value.length > MAX_LINK_TEXT_LENGTH)
+    return linkFailure('too-large', field, { limit: MAX_LINK_TEXT_LENGTH });
   return { ok: true, value: value === '' ? null : value };
 }

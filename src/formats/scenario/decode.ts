@@ -12,7 +12,7 @@ const ENCODINGS = ['UTF-8', 'UTF-16LE', 'UTF-16BE', 'ASCII'];
  * Detects the encoding of a file's bytes and decodes them. A binary file yields garbage, which the
  * parsers then reject.
  */
-export async function decoded(bytes: Uint8Array): Promise<string> {
+export async function decodeFileText(bytes: Uint8Array): Promise<string> {
   const { analyse } = await import('chardet');
   const likeliest = analyse(bytes).find(({ name }) => ENCODINGS.includes(name));
   return legacyHookDecode(bytes, likeliest?.name);
@@ -22,7 +22,7 @@ export async function decoded(bytes: Uint8Array): Promise<string> {
  * Decodes a stream of bytes to text. Encoding detection would need the whole input, so the stream
  * is read as UTF-8 unless it starts with a byte order mark.
  */
-export async function* decodedStream(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
+export async function* decodeTextStream(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
   for await (const bytes of pieces) {
     decoder ??= new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8');

@@ -7,7 +7,7 @@
  */
 import { getLocation, getNodeValue, parseTree } from 'jsonc-parser';
 import type { Node, ParseError } from 'jsonc-parser';
-import { LIMITS, matcher } from '../../engine/internal.ts';
+import { LIMITS, createLenientMatcher } from '../../engine/internal.ts';
 import type { Parsed, Problem } from '../../engine/internal.ts';
 import { firstSyntaxError } from './syntax-error.ts';
 
@@ -22,7 +22,7 @@ export interface ParsedJson {
   readonly duplicatePaths: readonly string[];
 }
 
-export const TOO_LONG: Problem = {
+export const FILE_TOO_LONG_PROBLEM: Problem = {
   kind: 'too-large',
   path: '',
   parameters: { limit: LIMITS.text, of: 'characters' },
@@ -113,7 +113,7 @@ function offsetOf(root: Node, path: string): number {
     const step = names.includes(rest) ? rest : first;
     // Fall back to a loose match, because the path uses canonical field names and the text may
     // spell them differently.
-    const name = names.includes(step) ? step : matcher(names)(step);
+    const name = names.includes(step) ? step : createLenientMatcher(names)(step);
     const part = node.children?.[names.lastIndexOf(name ?? step)];
     if (!part) break;
     ({ offset } = part);

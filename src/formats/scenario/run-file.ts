@@ -4,28 +4,28 @@ import { builtInSystems } from '../../engine/internal.ts';
 import {
   ENGINE_REVISION,
   LIMITS,
-  migratedRun,
-  migratedScenario,
-  migratedSystem,
+  migrateRun,
+  migrateScenario,
+  migrateSystem,
   parseRun,
   parseScenario,
   resolveScenario,
-  respelledRun,
+  normalizeRunSpelling,
   respelledScenario,
   scenarioProblems,
-  unfitSetting,
-  withPlainTimes,
+  indexOfInvalidSetting,
+  withTimeSettingsInMicros,
   builtInSystem,
-  fileOf,
-  isSystem,
-  judgeSystem,
-  respelledSystem,
-  scenarioCarrying,
-  withoutVariant,
+  toSystemFile,
+  looksLikeSystemFile,
+  validateSystem,
+  normalizeSystemSpelling,
+  scenarioWithEmbeddedSystem,
+  baseScenarioOf,
 } from '../../engine/internal.ts';
 import type { Micros, Migration, Problem, Run } from '../../engine/internal.ts';
-import { migratedJson, withLine } from './migrated-json.ts';
-import { readJson, TOO_LONG } from './json.ts';
+import { migrateParsedJson, withLineNumber } from './migrated-json.ts';
+import { readJson, FILE_TOO_LONG_PROBLEM } from './json.ts';
 import type { ParsedJson } from './json.ts';
 import { isBareNumber } from './warnings.ts';
 
@@ -39,7 +39,7 @@ export interface RunFile {
   readonly lacksUnit: (path: string) => boolean;
 }
 
-export type ReadRunFile =
+export type ReadRunFileResult =
   | { readonly ok: true; readonly file: RunFile }
   /**
    * The result for an invalid file. `data` is the parsed content, or undefined if the file is not
@@ -56,18 +56,19 @@ export type ReadRunFile =
  * The maximum file size in bytes. It allows the longest permitted text in UTF-16, plus a byte order
  * mark.
  */
-export const BYTES_MAX = 2 * LIMITS.text + 2;
+export const MAX_RUN_FILE_BYTES = 2 * LIMITS.text + 2;
 
-export function readRunFile(text: string): ReadRunFile {
-  if (text.length > LIMITS.text) return { ok: false, problem: TOO_LONG };
+export function readRunFile(text: string): ReadRunFileResult {
+  if (text.length > LIMITS.text) return { ok: false, problem: FILE_TOO_LONG_PROBLEM };
   const written = readJson(text);
   if (!written.ok) return written;
-  const read = migratedJson(written.value, migrationOf(written.value));
+  const read = migrateParsedJson(written.value, migrationOf(written.value));
   // Drop `$schema`, which only code editors use.
   const whole = without('$schema', read.value);
   const lacksUnit = (path: string): boolean =>
     isBareNumber(whole, path) || isBareNumber(whole, `scenario.${path}`);
-  if (isSystem(whole)) return readSystem({ ...read, value: respelledSystem(whole) }, lacksUnit);
+  if (looksLikeSystemFile(whole))
+    return readSystem({ ...read, value: normalizeSystemSpelling(whole) }, lacksUnit);
   const playhead = playheadOf(whole);
   const { json, run } = parseLeniently({
     ...read,
@@ -76,7 +77,7 @@ export function readRunFile(text: string): ReadRunFile {
   if (run.ok) {
     const carried = carriedProblems(run.value, isRun(json) ? 'scenario.system' : 'system');
     if (carried.length > 0) return refusal(json, carried);
-    const file: RunFile = { run: withPlainTimes(run.value), playhead, json, lacksUnit };
+    const file: RunFile = { run: withTimeSettingsInMicros(run.value), playhead, json, lacksUnit };
     return { ok: true, file };
   }
   const others = problemsIn(json).filter(({ path }) => path !== run.problem.path);
@@ -84,31 +85,31 @@ export function readRunFile(text: string): ReadRunFile {
 }
 
 function migrationOf(json: ParsedJson): Migration {
-  if (isSystem(json.value)) return migratedSystem;
-  return isRun(json) ? migratedRun : migratedScenario;
+  if (looksLikeSystemFile(json.value)) return migrateSystem;
+  return isRun(json) ? migrateRun : migrateScenario;
 }
 
-function refusal(json: ParsedJson, problems: readonly Problem[]): ReadRunFile {
-  const [problem, ...otherProblems] = problems.map((found) => withLine(json, found));
+function refusal(json: ParsedJson, problems: readonly Problem[]): ReadRunFileResult {
+  const [problem, ...otherProblems] = problems.map((found) => withLineNumber(json, found));
   return { ok: false, problem: problem!, otherProblems, data: json.value };
 }
 
-function readSystem(json: ParsedJson, lacksUnit: RunFile['lacksUnit']): ReadRunFile {
-  const { system, problems } = judgeSystem(json.value);
+function readSystem(json: ParsedJson, lacksUnit: RunFile['lacksUnit']): ReadRunFileResult {
+  const { system, problems } = validateSystem(json.value);
   if (!system) return refusal(json, problems);
   return {
     ok: true,
-    file: { run: firstRun(scenarioCarrying(system)), playhead: null, json, lacksUnit },
+    file: { run: newRunOf(scenarioWithEmbeddedSystem(system)), playhead: null, json, lacksUnit },
   };
 }
 
 /** Validates the system embedded in the run's scenario, reporting problems under `path`. */
 function carriedProblems(run: Run, path: string): readonly Problem[] {
-  const scenario = withoutVariant(run.scenario);
+  const scenario = baseScenarioOf(run.scenario);
   if (typeof scenario === 'string' || scenario.system === undefined) return [];
   const { system } = scenario;
   if (typeof system === 'object') {
-    const { problems } = judgeSystem(fileOf(scenario, system));
+    const { problems } = validateSystem(toSystemFile(scenario, system));
     return problems.map((problem) => ({
       ...problem,
       path: [path, problem.path.replace(/^scenario\./, '')].filter(Boolean).join('.'),
@@ -122,7 +123,7 @@ function carriedProblems(run: Run, path: string): readonly Problem[] {
 }
 
 /** Returns a new run of the scenario, with seed 1 and no settings or interventions. */
-export const firstRun = (scenario: Run['scenario']): Run => ({
+export const newRunOf = (scenario: Run['scenario']): Run => ({
   scenario,
   settings: [],
   seed: 1,
@@ -135,7 +136,7 @@ function parseLeniently(written: ParsedJson) {
   const parse = (json: ParsedJson) => (isRun(json) ? parseRun(json.value) : freshRun(json));
   const run = parse(written);
   if (run.ok && isResolvable(run.value)) return { json: written, run };
-  const value = (isRun(written) ? respelledRun : respelledScenario)(written.value);
+  const value = (isRun(written) ? normalizeRunSpelling : respelledScenario)(written.value);
   if (JSON.stringify(value) === JSON.stringify(written.value)) return { json: written, run };
   const json = { ...written, value };
   return { json, run: parse(json) };
@@ -182,7 +183,7 @@ const isRun = ({ value }: ParsedJson): boolean =>
 
 function freshRun({ value }: ParsedJson): ReturnType<typeof parseRun> {
   const scenario = parseScenario(value);
-  return scenario.ok ? { ok: true, value: firstRun(scenario.value) } : scenario;
+  return scenario.ok ? { ok: true, value: newRunOf(scenario.value) } : scenario;
 }
 
 /**
@@ -190,7 +191,7 @@ function freshRun({ value }: ParsedJson): ReturnType<typeof parseRun> {
  * did not come from the file.
  */
 export function lineOfField({ run: own, json }: RunFile, run: Run, path: string): number | null {
-  const setting = unfitSetting(run);
+  const setting = indexOfInvalidSetting(run);
   if (setting !== null) {
     return setting < own.settings.length ? json.lineOf(`settings.${setting}`) : null;
   }

@@ -3,7 +3,7 @@
  * editing by hand.
  */
 
-import { LIMITS, writtenSystem } from '../../engine/internal.ts';
+import { LIMITS, serializeSystem } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
 
 const WIDTH = 100;
@@ -37,8 +37,8 @@ function laidOut(value: unknown, indent: string, width: number): string {
   return `${open}\n${items.join(',\n')}\n${indent}${close}`;
 }
 
-export function systemText(system: SystemRecord): string {
-  const file = writtenSystem(system);
+export function serializeSystemFile(system: SystemRecord): string {
+  const file = serializeSystem(system);
   const text = `${laidOut(file, '', WIDTH)}\n`;
   // Drop the indentation if it would push the file over the size limit for reading.
   return text.length <= LIMITS.text ? text : `${JSON.stringify(file)}\n`;

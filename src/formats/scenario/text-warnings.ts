@@ -4,9 +4,9 @@
  */
 import {
   MODES,
-  KINDS,
+  DATA_KINDS,
   expandCrowd,
-  isSystem,
+  looksLikeSystemFile,
   mechanismTextKeys,
   systemOf,
   valueKindOfKey,
@@ -40,7 +40,7 @@ function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
   // Collect the state machines (`flow`) of the services' keys. Add those of every built-in data type, since a strategy
   // may select any of them.
   const groups = Object.values(services).flatMap(({ keys = {} }) => Object.values(keys));
-  const flows = [...groups, ...Object.values(KINDS)].flatMap(({ flow }) => flow ?? []);
+  const flows = [...groups, ...Object.values(DATA_KINDS)].flatMap(({ flow }) => flow ?? []);
   const rules = Object.values(services).flatMap(({ policy }) => policy?.rules ?? []);
   const entries: Scenario['timeline'] = [scenario, ...Object.values(variants)].flatMap(
     ({ timeline = [] }) => timeline,
@@ -154,8 +154,11 @@ function namesFor(key: string): readonly string[] {
 }
 
 /** Warns of unused translations and unknown placeholders in a system file. Other files get no warnings. */
-export function textWarnings({ scenario }: Run, json: ParsedJson): readonly ScenarioWarning[] {
-  const record = isSystem(json.value) ? systemOf(scenario)?.record : undefined;
+export function systemTextWarnings(
+  { scenario }: Run,
+  json: ParsedJson,
+): readonly ScenarioWarning[] {
+  const record = looksLikeSystemFile(json.value) ? systemOf(scenario)?.record : undefined;
   if (!record) return [];
   const used = new Set([...keysOfScenario(record), ...keysOfRecord(record)]);
   const money = new Set(moneyKeys(record));

@@ -3,13 +3,13 @@
  * settings.
  */
 import {
-  AS_SHIPPED,
+  AS_SHIPPED_SETTING_PATH,
   MODES,
   modePreset,
-  writtenScenario,
-  HEDGED_REQUESTS,
+  scenarioAsSaved,
+  HEDGED_REQUESTS_SETTING_PATH,
   isSerial,
-  SERVICE_MODES,
+  ALL_MODES,
   systemOf,
   playedInterventions,
 } from '../../engine/internal.ts';
@@ -50,8 +50,8 @@ function protocolRules(id: string, service: Service, interventions: Run['interve
     intervention.kind === 'switch' && intervention.service === id ? intervention.mode : [],
   );
   const reachable = [service.mode, ...(service.switchable ? MODES : []), ...switches];
-  return [...new Set(SERVICE_MODES.map((mode) => modePreset(mode).protocol))].map((protocol) => {
-    const modes = SERVICE_MODES.filter((mode) => modePreset(mode).protocol === protocol);
+  return [...new Set(ALL_MODES.map((mode) => modePreset(mode).protocol))].map((protocol) => {
+    const modes = ALL_MODES.filter((mode) => modePreset(mode).protocol === protocol);
     const hasLevels = modes.some((mode) => modePreset(mode).numbers !== 'none');
     const fields = [protocol, ...(hasLevels ? ['read', 'write', 'quorum', 'readRepair'] : [])];
     return [
@@ -227,9 +227,11 @@ export function adjustableFields(data: unknown, found = new Set<string>()): Read
 export function unusedFieldWarnings(run: Run): readonly ScenarioWarning[] {
   // Ignore `asShipped` and `hedgedRequests`, because they fill in settings that the user never
   // wrote.
-  const written = writtenScenario({
+  const written = scenarioAsSaved({
     ...run,
-    settings: run.settings.filter(({ path }) => path !== AS_SHIPPED && path !== HEDGED_REQUESTS),
+    settings: run.settings.filter(
+      ({ path }) => path !== AS_SHIPPED_SETTING_PATH && path !== HEDGED_REQUESTS_SETTING_PATH,
+    ),
   });
   if (!written.ok) return [];
   const scenario = written.value;

@@ -3,7 +3,7 @@ import { divergenceTime } from '../../app/run/branch-tree.ts';
 import type { State } from '../../app/state/state.ts';
 import type { ComparedDifferences, CompareMessages } from '../../ui/compare/text/en.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
-import { loadCatalogues, useCreateTimelineText } from '../../ui/wording/time-kit.ts';
+import { loadTimelineCatalogues, useCreateTimelineText } from '../../ui/wording/time-kit.ts';
 import type { TimelineCatalogues } from '../../ui/wording/time-kit.ts';
 import { branchDisplayName } from '../../ui/wording/time-phrases.ts';
 
@@ -34,7 +34,7 @@ interface BranchNameProps {
  */
 export function BranchName(props: BranchNameProps) {
   const { text, run, onScreen, branches } = props;
-  const catalogues = useLazy(loadCatalogues);
+  const catalogues = useLazy(loadTimelineCatalogues);
   const given = branches.findLast(
     (branch) => branch.name !== null && divergenceTime(branch.run, run) === Infinity,
   )?.name;

@@ -1,22 +1,22 @@
 import { useId } from 'react';
 import type { ReactNode } from 'react';
-import { isAsShipped } from '../../engine/internal.ts';
-import { overridden, currentMode } from '../../app/run/main-service.ts';
-import type { Phone } from '../../app/state/state.ts';
+import { usesUpstreamDefaults } from '../../engine/internal.ts';
+import { overriddenQuorumFields, currentMode } from '../../app/run/main-service.ts';
+import type { PhoneState } from '../../app/state/state.ts';
 import type { CompareMessages } from '../../ui/compare/text/en.ts';
 import { personInitial, personName } from '../../ui/text/names.ts';
 import { OutcomeMark, ToolIcon } from '../../ui/kit/icons/icons.tsx';
 import { LiveMap } from '../../ui/map/run/map-wiring.tsx';
 import {
   ClientBadge,
-  TicketMark,
+  PhoneResultIcon,
   useDisplayedPhone,
-  useLoss,
+  useLostPaymentText,
   usePhoneAnswer,
-  useTicket,
+  useLastResultText,
 } from '../../ui/phones/phone-parts.tsx';
-import { useMoment } from '../../ui/proof/use-moment.ts';
-import { Replaying } from '../../ui/kit/replaying.tsx';
+import { useViolationMoment } from '../../ui/proof/use-moment.ts';
+import { SeekProgress } from '../../ui/kit/replaying.tsx';
 import { useActions, useApp, useScreen, useMessages } from '../../ui/kit/context.ts';
 import { useRunName, useSpokenRunName } from '../../ui/choices/controls.ts';
 import { shownPhones } from '../../ui/kit/screen.ts';
@@ -26,14 +26,14 @@ import { useLazy } from '../../ui/kit/lazy.ts';
 import { loadFlowPhone } from '../../ui/phones/phone-buttons.tsx';
 import { hasPlainWallets } from '../../ui/wording/plain-wallets.ts';
 import { hasFlows } from '../../ui/wording/has-flows.ts';
-import { Trouble } from '../../ui/shell/trouble.tsx';
+import { FatalErrorMessage } from '../../ui/shell/trouble.tsx';
 import { Tabs } from '../../ui/kit/tabs.tsx';
-import { useWritesTab } from '../../ui/writes/shows-writes.ts';
-import { Writes } from '../../ui/writes/writes.tsx';
+import { useIsWritesGridInTab } from '../../ui/writes/shows-writes.ts';
+import { ReplicaWritesView } from '../../ui/writes/writes.tsx';
 import { ComparisonResult } from './result.tsx';
 import { ComparisonModeSelect } from './mode-select.tsx';
 import { ComparedModeName, modeDetail } from './mode-name.tsx';
-import { offersQuorumGrid, settingsTabFor } from '../../ui/mode/mode.tsx';
+import { isQuorumGridAvailable, settingsTabFor } from '../../ui/mode/mode.tsx';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 
 interface ColumnProps {
@@ -56,12 +56,12 @@ export function ComparisonColumn(
 ) {
   const { text, index, columnCount, showsResult, showsMap, tab, onTab } = props;
   const panelId = useId();
-  const hasTabs = useWritesTab();
+  const hasTabs = useIsWritesGridInTab();
   const tabNames = [text.tabs.map, text.tabs.writes];
   const showsWrites = hasTabs && tab === 1;
   const blank = useApp(({ seekStatus }) => seekStatus === 'blank');
   const isCompact = useBreakpoint('compact');
-  const shown = useMoment();
+  const shown = useViolationMoment();
   const hasCrashed = useApp(({ fatalError }) => index > 0 && fatalError !== null);
   return (
     <section
@@ -95,15 +95,15 @@ export function ComparisonColumn(
       >
         {showsWrites && (
           <div className="lane-writes">
-            <Writes />
+            <ReplicaWritesView />
           </div>
         )}
         {showsMap && !showsWrites && (
           <LiveMap runName={text.system({ systemNumber: index + 1, systemCount: columnCount })} />
         )}
-        {index === 0 && <Trouble />}
+        {index === 0 && <FatalErrorMessage />}
         <div className="lane-said">
-          {!blank && <Replaying />}
+          {!blank && <SeekProgress />}
           {/*
            * Labels the past consistency violation that the map is showing. The first run needs no
            * label here, because the toast area shows its label.
@@ -123,9 +123,9 @@ function Head(props: ColumnProps & { readonly children: ReactNode }) {
   const actions = useActions();
   const mode = useApp(currentMode);
   const scenario = useApp((state) => state.scenario);
-  const hasGrid = useApp(offersQuorumGrid);
-  const shipped = useApp(({ run }) => isAsShipped(run));
-  const overrides = overridden(scenario).length > 0;
+  const hasGrid = useApp(isQuorumGridAvailable);
+  const shipped = useApp(({ run }) => usesUpstreamDefaults(run));
+  const overrides = overriddenQuorumFields(scenario).length > 0;
   const settingsSummary = modeDetail(words, scenario, mode);
   const { name } = useRunName();
   const systemNumber = index + 1;
@@ -177,12 +177,12 @@ function Phones() {
   );
 }
 
-function PhoneLine({ phone }: { readonly phone: Phone }) {
+function PhoneLine({ phone }: { readonly phone: PhoneState }) {
   const words = useMessages();
   const run = useSpokenRunName();
   const { client, balance, displayValue } = useDisplayedPhone(phone);
-  const answer = useTicket(phone);
-  const loss = useLoss(phone);
+  const answer = useLastResultText(phone);
+  const loss = useLostPaymentText(phone);
   const ticket = loss ?? answer;
   const judged = usePhoneAnswer(phone);
   const name = personName(words, client);
@@ -205,7 +205,7 @@ function PhoneLine({ phone }: { readonly phone: Phone }) {
         {name}
       </span>
       {isFlow
-        ? flow && <flow.FlowResult client={client} />
+        ? flow && <flow.PaymentFlowResult client={client} />
         : showsBalance && (
             <b className="lane-balance">
               {balance === null ? '—' : displayValueText(words, displayValue, balance)}
@@ -216,7 +216,7 @@ function PhoneLine({ phone }: { readonly phone: Phone }) {
           <span className="sr-only">{`${run}, ${name}: `}</span>
           {!isDoubtful &&
             (showsBalance ? (
-              <TicketMark phone={phone} mark={ticket.mark} />
+              <PhoneResultIcon phone={phone} mark={ticket.mark} />
             ) : (
               <OutcomeMark kind={ticket.mark} />
             ))}

@@ -11,14 +11,14 @@ import { PanelHost } from '../../ui/panel-host.tsx';
 import { Shell, useApp, useShell } from '../../ui/kit/context.ts';
 import { useBreakpoint } from '../../ui/kit/use-breakpoint.ts';
 import { useAcrossRuns } from '../../ui/compare/compared-apps.ts';
-import { useChoiceKey, useComparedChoices } from '../../ui/choices/controls.ts';
+import { useControlShortcuts, useComparedChoices } from '../../ui/choices/controls.ts';
 import { ComparisonResult } from './result.tsx';
 import { ComparisonHeader } from './head.tsx';
 import { BranchName, runDifferences } from './branches.tsx';
 import { ComparisonColumn } from './column.tsx';
 import { SystemTabs } from './system-tabs.tsx';
-import { useComparisonBack } from './use-comparison-back.ts';
-import { useArrival } from './use-arrival.ts';
+import { useBackClosesComparison } from './use-comparison-back.ts';
+import { useStaggeredMount } from './use-arrival.ts';
 import { isFocusLost } from '../../ui/kit/focus.ts';
 import './comparison-view.css';
 import './result.css';
@@ -29,8 +29,8 @@ import './comparison-view-presenter.css';
 export { SharedRequests } from './shared-controls.tsx';
 
 export function ComparisonView({ text }: { readonly text: CompareMessages }) {
-  useComparisonBack();
-  useChoiceKey(useComparedChoices());
+  useBackClosesComparison();
+  useControlShortcuts(useComparedChoices());
   const outer = useShell();
   const { app } = outer;
   const shell = { ...outer, mainApp: app };
@@ -43,7 +43,7 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
   const runs = [run, ...comparedRuns];
   const differ = runDifferences(runs);
   const apps: readonly App[] = [app, ...app.comparedApps()];
-  const { turn, hasArrived } = useArrival(apps.length);
+  const { turn, hasArrived } = useStaggeredMount(apps.length);
   const hasPanel = useAcrossRuns((all) =>
     all.some(({ store }) => isModeless(store.getState().panel)),
   );

@@ -3,22 +3,22 @@
  * of the side-by-side view compares these summaries.
  */
 import type { Micros, OperationRecord } from '../../engine/internal.ts';
-import { focusOf } from '../../app/run/focus.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
 import { userOperations } from '../../app/run/recounts.ts';
 import type { State } from '../../app/state/state.ts';
-import { UNANSWERED } from '../../ui/text/scoreboard.ts';
+import { UNANSWERED_RESULTS } from '../../ui/text/scoreboard.ts';
 import type { NamedResult } from '../../ui/text/scoreboard.ts';
-import { LEAST_FOR_OUTAGE } from '../../ui/wording/caption-facts.ts';
+import { MIN_REQUESTS_FOR_OUTAGE } from '../../ui/wording/caption-facts.ts';
 import { hasPlainWallets } from '../../ui/wording/plain-wallets.ts';
 import { sideOfSite } from '../../ui/wording/client-location.ts';
-import { amountAsked, changeVerb } from '../../ui/wording/phone-text.ts';
-import { outcomesIn } from '../../worker/shared/metrics.ts';
+import { requestedAmountOf, changeVerb } from '../../ui/wording/phone-text.ts';
+import { selectedOutcomes } from '../../worker/shared/metrics.ts';
 import type { ShownOutcomes } from '../../worker/shared/metrics.ts';
 
 /** The parts of the app's state from which a run's summary is computed. */
 export type MeasuredRun = Pick<State, 'scenario' | 'summary' | 'showWholeRun'>;
 
-type Unserved = (typeof UNANSWERED)[number] | 'waiting';
+type Unserved = (typeof UNANSWERED_RESULTS)[number] | 'waiting';
 
 /**
  * The outcome of the payments that the user made. `clients` are indices into the scenario's
@@ -49,7 +49,7 @@ const clientsOf = (payments: readonly OperationRecord[]): number[] =>
   [...new Set(payments.map(({ client }) => client))].toSorted((a, b) => a - b);
 
 const sumOf = (payments: readonly OperationRecord[]): number =>
-  payments.reduce((sum, payment) => sum + amountAsked(payment), 0);
+  payments.reduce((sum, payment) => sum + requestedAmountOf(payment), 0);
 
 const overlap = (a: OperationRecord, b: OperationRecord): boolean =>
   a.invokedIndex < b.finishedIndex && b.invokedIndex < a.finishedIndex;
@@ -67,7 +67,7 @@ function areOnDifferentSides(run: MeasuredRun, payments: readonly OperationRecor
  */
 export function paymentsResult(run: MeasuredRun): PaymentsResult | null {
   const { scenario, summary } = run;
-  if (!hasPlainWallets(scenario) || focusOf(scenario).valueKind !== 'rupees') return null;
+  if (!hasPlainWallets(scenario) || displayedDataOf(scenario).valueKind !== 'rupees') return null;
   const { window } = summary.outcomes;
   const own = userOperations(summary.operations).filter(isPayment);
   const isAfterRepair = own.some(({ invokedAt }) => invokedAt >= (window.until ?? Infinity));
@@ -149,7 +149,7 @@ export interface RequestsResult {
  */
 export function requestsResult(run: MeasuredRun): RequestsResult | null {
   const { scenario, summary, showWholeRun } = run;
-  const outcomes = outcomesIn(summary, showWholeRun);
+  const outcomes = selectedOutcomes(summary, showWholeRun);
   const { requests, overdue, down, sides, anomalies, latency, availability } = outcomes;
   if (requests + overdue === 0) return null;
   // Count a request that was never sent as waiting, because it was queued behind another request.
@@ -159,7 +159,7 @@ export function requestsResult(run: MeasuredRun): RequestsResult | null {
   // With background traffic, wait for more requests before reporting an outage. The first requests
   // to finish are quick refusals or those made during an election, so they are not representative.
   const hasTraffic = scenario.clients.some(({ workload }) => workload);
-  if (isOutage && hasTraffic && requests + overdue < LEAST_FOR_OUTAGE) return null;
+  if (isOutage && hasTraffic && requests + overdue < MIN_REQUESTS_FOR_OUTAGE) return null;
   const side =
     sidesWithFailures.length === 1 && !isOutage && !outcomes.hasWaitingSide && overdue + down === 0
       ? sidesWithFailures[0]
@@ -169,7 +169,7 @@ export function requestsResult(run: MeasuredRun): RequestsResult | null {
   const hasUnanswered = availability.answered < availability.closed || isOutage;
   return {
     unserved: [
-      ...UNANSWERED.filter((result) => hasUnanswered && outcomes[result] > 0),
+      ...UNANSWERED_RESULTS.filter((result) => hasUnanswered && outcomes[result] > 0),
       ...(isWaiting ? (['waiting'] as const) : []),
     ],
     side,

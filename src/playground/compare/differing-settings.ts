@@ -1,4 +1,4 @@
-import { currentMode, isTuned, isVoted } from '../../app/run/main-service.ts';
+import { currentMode, isTunableMode, isConsensusMode } from '../../app/run/main-service.ts';
 import type { State } from '../../app/state/state.ts';
 import { raftTiming } from '../../engine/internal.ts';
 import { duration } from '../../ui/text/format.ts';
@@ -11,7 +11,7 @@ import { mainService } from '../../worker/shared/groups.ts';
 function settingsOf(state: State): Readonly<Record<string, string>> {
   const { raft, quorum = 'strict' } = mainService(state.scenario);
   const mode = currentMode(state);
-  if (!isVoted(mode)) return isTuned(mode) ? { quorum } : {};
+  if (!isConsensusMode(mode)) return isTunableMode(mode) ? { quorum } : {};
   const { electionTimeoutMin, heartbeat } = raftTiming(raft);
   return { 'election timeout': duration(electionTimeoutMin), heartbeat: duration(heartbeat) };
 }

@@ -1,17 +1,17 @@
 import { useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { recomputedOn } from '../../ui/kit/recomputed-on.ts';
-import { optionInForce } from '../../app/run/choices.ts';
+import { memoizedSelector } from '../../ui/kit/recomputed-on.ts';
+import { selectedOption } from '../../app/run/choices.ts';
 import type { App } from '../../app/state/app.ts';
 import type { ComparedDifferences, CompareMessages } from '../../ui/compare/text/en.ts';
 import { useActions, useApp, useScreen, useShell } from '../../ui/kit/context.ts';
-import { runUnder } from '../../ui/compare/compare-modes.ts';
-import { systemNames, useComparedChoices } from '../../ui/choices/controls.ts';
+import { runWithOption } from '../../ui/compare/compare-modes.ts';
+import { comparedRunNames, useComparedChoices } from '../../ui/choices/controls.ts';
 import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
 import { useAcrossRuns } from '../../ui/compare/compared-apps.ts';
-import { headlineOf, headlineInputs } from './headline.ts';
+import { comparisonHeadline, headlineInputs } from './headline.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
-import { RESULT } from '../../ui/kit/focus.ts';
+import { FOCUS_RESULT } from '../../ui/kit/focus.ts';
 
 /** Maximum number of side-by-side runs, including the main one. */
 const MAX_SYSTEMS = 3;
@@ -31,16 +31,16 @@ export function ComparisonHeader(props: {
   const comparedRuns = useApp((state) => state.comparedRuns);
   const stepCaption = useScreen((state) => state.captionOverride);
   // Captions describe the first compared run only, so they are prefixed with its name.
-  const first = useAcrossRuns((apps) => stepCaption && systemNames(shell, statesOf(apps))[0]);
+  const first = useAcrossRuns((apps) => stepCaption && comparedRunNames(shell, statesOf(apps))[0]);
   // The headline attributes differences in outcome to the modes, which is valid only if the runs
   // have the same interventions and seed.
   const comparable = differences.systems && !differences.interventions && !differences.seeds;
   const headline = useAcrossRuns(
     useMemo(
       () =>
-        recomputedOn(
+        memoizedSelector(
           (apps) => statesOf(apps).flatMap(headlineInputs),
-          (apps) => (comparable ? headlineOf(shell, text, statesOf(apps)) : null),
+          (apps) => (comparable ? comparisonHeadline(shell, text, statesOf(apps)) : null),
         ),
       [shell, text, comparable],
     ),
@@ -48,10 +48,10 @@ export function ComparisonHeader(props: {
   const add = () => {
     const here = app.store.getState();
     const beside = statesOf(app.comparedApps());
-    const shown = [here, ...beside].map((state) => optionInForce(choices, state));
+    const shown = [here, ...beside].map((state) => selectedOption(choices, state));
     const option =
       choices.options.find((candidate) => !shown.includes(candidate)) ?? choices.options.at(-1)!;
-    actions.compare([...beside, runUnder(here, choices, option)]);
+    actions.compare([...beside, runWithOption(here, choices, option)]);
   };
   const isHeadline = stepCaption === null && headline !== null;
   const caption = stepCaption === null ? stepCaption : `${first}: ${stepCaption}`;
@@ -61,7 +61,7 @@ export function ComparisonHeader(props: {
       <p
         className="lanes-lead"
         {...ANNOUNCED}
-        {...RESULT}
+        {...FOCUS_RESULT}
         data-headline={isHeadline ? '' : undefined}
       >
         {caption ?? headline ?? text.means(differences)}

@@ -8,16 +8,16 @@
 import { isSafeguardBug } from '../../engine/internal.ts';
 import { enabledBugs } from '../../app/run/fault-status.ts';
 import type { State } from '../../app/state/state.ts';
-import { list, rupees, shortTime, count } from '../../ui/text/format.ts';
+import { list, rupees, shortDuration, count } from '../../ui/text/format.ts';
 import type { CompareMessages } from '../../ui/compare/text/en.ts';
 import { personName } from '../../ui/text/names.ts';
 import type { ShellContext } from '../../ui/kit/context.ts';
-import { systemNames } from '../../ui/choices/controls.ts';
+import { comparedRunNames } from '../../ui/choices/controls.ts';
 import { sideId, sideName } from '../../ui/wording/sides.ts';
 import { paymentsResult, requestsResult } from './customers.ts';
 import type { MeasuredRun } from './customers.ts';
-import { outcomesIn } from '../../worker/shared/metrics.ts';
-import { missOnScreen } from '../../ui/wording/miss-text.ts';
+import { selectedOutcomes } from '../../worker/shared/metrics.ts';
+import { latestMissedTargetText } from '../../ui/wording/miss-text.ts';
 import { latencyNote } from '../../ui/wording/latency.ts';
 
 type ComparedRun = MeasuredRun & Pick<State, 'run' | 'mode' | 'seekStatus' | 'fatalError'>;
@@ -54,7 +54,7 @@ function requestsClause(
   const { unserved, side, isOutage, hasDown, hasAnomalies, p50 } = result;
   const { scenario } = run;
   if (unserved.length === 0) {
-    const time = showsLatency && p50 !== null ? shortTime(p50) : null;
+    const time = showsLatency && p50 !== null ? shortDuration(p50) : null;
     return text.answered({ time, hasAnomalies, hasDown });
   }
   if (isOutage) return text.none;
@@ -83,7 +83,7 @@ function countClauses(
   runs: readonly ComparedRun[],
 ): string[] | null {
   const counts = runs.map(({ summary, showWholeRun }) => {
-    const { availability, down } = outcomesIn(summary, showWholeRun);
+    const { availability, down } = selectedOutcomes(summary, showWholeRun);
     return [availability.answered, availability.closed + down, down] as const;
   });
   const shares = counts.map(([answered, sent]) => answered / sent);
@@ -128,7 +128,7 @@ function latencyNotes(
   names: readonly string[],
 ): string[] {
   const notes = runs.map(({ scenario, summary, showWholeRun }) => {
-    const note = latencyNote(words, scenario, outcomesIn(summary, showWholeRun));
+    const note = latencyNote(words, scenario, selectedOutcomes(summary, showWholeRun));
     return note && words.latencyNotes.noted({ note });
   });
   if (new Set(notes).size === 1) return notes[0] ? [notes[0]] : [];
@@ -139,7 +139,7 @@ function latencyNotes(
  * Returns the headline. It describes the user's own payments if their outcomes differ between the
  * runs, and otherwise all requests. Returns null until every run has a request to describe.
  */
-export function headlineOf(
+export function comparisonHeadline(
   shell: Pick<ShellContext, 'system' | 'words'>,
   text: CompareMessages,
   runs: readonly ComparedRun[],
@@ -152,11 +152,11 @@ export function headlineOf(
   const all = runs.map((run) => requestsClause(words, text, run, showsLatency));
   const clauses: (string | null)[] =
     [own, all].find(differ) ?? (all.includes(null) ? null : countClauses(text, runs)) ?? all;
-  const names = systemNames(shell, runs);
+  const names = comparedRunNames(shell, runs);
   // Mention first any fault that missed its target in a run, because the runs then differ in more
   // than their mode.
   const misses = runs.flatMap((run, index) => {
-    const miss = missOnScreen(words, run);
+    const miss = latestMissedTargetText(words, run);
     return miss === null ? [] : `${names[index]}: ${miss}`;
   });
   if (clauses.includes(null)) return misses.join(' ') || null;

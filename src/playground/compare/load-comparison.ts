@@ -1,10 +1,10 @@
 import { loadCompareMessages } from '../../ui/compare/text/load.ts';
 import type { CompareMessages } from '../../ui/compare/text/en.ts';
-import type { Load } from '../../ui/kit/lazy.ts';
+import type { ChunkLoader } from '../../ui/kit/lazy.ts';
 
 type ComparisonModule = { readonly text: CompareMessages } & typeof import('./comparison-view.tsx');
 
-export const loadComparisonView: Load<ComparisonModule> = async (language) => {
+export const loadComparisonView: ChunkLoader<ComparisonModule> = async (language) => {
   const [text, parts] = await Promise.all([
     loadCompareMessages(language),
     import('./comparison-view.tsx'),

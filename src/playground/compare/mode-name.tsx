@@ -1,18 +1,18 @@
 import { runsUserCode } from '../../engine/internal.ts';
 import type { Mode, Scenario } from '../../engine/internal.ts';
-import { levelsOf } from '../../worker/shared/groups.ts';
-import { isVoted, currentMode } from '../../app/run/main-service.ts';
+import { quorumSizesOf } from '../../worker/shared/groups.ts';
+import { isConsensusMode, currentMode } from '../../app/run/main-service.ts';
 import type { Messages } from '../../ui/text/en.ts';
 import { useApp, useShell } from '../../ui/kit/context.ts';
 import { useRunName } from '../../ui/choices/controls.ts';
 import { useAcrossRuns } from '../../ui/compare/compared-apps.ts';
 import { differingSettings } from './differing-settings.ts';
-import { switchedOff } from '../../ui/wording/safeguards.ts';
+import { safeguardsSwitchedOff } from '../../ui/wording/safeguards.ts';
 
 /** Returns the text shown beside a mode's name: its protocol ("Raft"), quorum sizes or consistency levels. */
 export function modeDetail(words: Messages, scenario: Scenario, mode: Mode): string {
-  if (isVoted(mode) || runsUserCode(mode)) return words.rules[mode].protocolName;
-  const { read, write } = levelsOf(scenario, mode);
+  if (isConsensusMode(mode) || runsUserCode(mode)) return words.rules[mode].protocolName;
+  const { read, write } = quorumSizesOf(scenario, mode);
   return read.where === 'anywhere' && write.where === 'anywhere'
     ? `N\u00a0${write.total}, R\u00a0${read.need}, W\u00a0${write.need}`
     : words.mode.levels({ writes: write, reads: read });
@@ -30,7 +30,7 @@ export function ComparedModeName() {
   const mode = useApp(currentMode);
   const scenario = useApp((state) => state.scenario);
   const isLong = useAcrossRuns((apps) =>
-    apps.some(({ store }) => switchedOff(store.getState()).length > 0),
+    apps.some(({ store }) => safeguardsSwitchedOff(store.getState()).length > 0),
   );
   return (
     <b className="lane-name" data-long={isLong || undefined}>

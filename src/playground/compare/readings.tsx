@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { readingsOfColumns } from '../../engine/internal.ts';
-import { loadControls } from '../../ui/text/controls/load.ts';
+import { loadControlMessages } from '../../ui/text/controls/load.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { useScoreboard } from '../../ui/systems/scoreboard.ts';
 import { useReadings } from '../../ui/systems/system.ts';
-import { ColumnValue, useColumns } from '../../ui/systems/columns.tsx';
+import { ColumnValue, useSystemColumns } from '../../ui/systems/columns.tsx';
 import './readings.css';
 
 /**
@@ -14,10 +14,10 @@ import './readings.css';
  */
 export function RunReadings({ runName }: { readonly runName: string }) {
   const { app, screen } = useShell();
-  const words = useLazy(loadControls);
+  const words = useLazy(loadControlMessages);
   const text = words?.readings;
   const { rows: usual, readings, labelOf } = useScoreboard(words?.cases);
-  const columns = useColumns().filter(({ reading }) => Object.hasOwn(readings, reading));
+  const columns = useSystemColumns().filter(({ reading }) => Object.hasOwn(readings, reading));
   const rows = columns.length > 0 ? columns : usual;
   const measured = useReadings(readingsOfColumns(rows), readings);
   // During a seek, keep showing the last measured values, dimmed.

@@ -2,9 +2,9 @@ import type { CompareMessages } from '../../ui/compare/text/en.ts';
 import { useApp, useMessages } from '../../ui/kit/context.ts';
 import { LatencyLine } from '../../ui/meters/latency-line.tsx';
 import { LoadedMeters } from '../../ui/meters/meters.tsx';
-import { useView } from '../../ui/meters/view.ts';
+import { useDashboardView } from '../../ui/meters/view.ts';
 import { useRunName } from '../../ui/choices/controls.ts';
-import { outcomesIn } from '../../worker/shared/metrics.ts';
+import { selectedOutcomes } from '../../worker/shared/metrics.ts';
 import { RunReadings } from './readings.tsx';
 import { ComparisonProgress } from './progress.tsx';
 import { TimeLine } from '../../ui/time-line/time-line.tsx';
@@ -21,9 +21,11 @@ export function ComparisonResult({ text, index, showsRunName = false }: Comparis
   const words = useMessages();
   const { name } = useRunName();
   const runName = `${index + 1}, ${name}`;
-  const view = useView(text.rows);
+  const view = useDashboardView(text.rows);
   const isLoading = useApp(({ seekStatus }) => seekStatus === 'blank');
-  const overwritten = useApp((state) => outcomesIn(state.summary, state.showWholeRun).overwritten);
+  const overwritten = useApp(
+    (state) => selectedOutcomes(state.summary, state.showWholeRun).overwritten,
+  );
   return (
     <div className="lane-result">
       {isLoading ? (

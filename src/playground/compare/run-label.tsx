@@ -1,4 +1,4 @@
-import { isOfOneRun } from '../../app/state/panels.ts';
+import { isPerRunPanel } from '../../app/state/panels.ts';
 import { loadCompareMessages } from '../../ui/compare/text/load.ts';
 import { useApp, useShell } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
@@ -7,7 +7,7 @@ import { useRunName } from '../../ui/choices/controls.ts';
 /** In the side-by-side view, shows which run a panel belongs to, by number and name. */
 export function RunLabel() {
   const isComparing = useApp(
-    ({ comparedRuns, panel }) => comparedRuns.length > 0 && isOfOneRun(panel),
+    ({ comparedRuns, panel }) => comparedRuns.length > 0 && isPerRunPanel(panel),
   );
   const { runIndex = 1 } = useShell();
   const systemCount = useApp(({ comparedRuns }) => comparedRuns.length + 1);

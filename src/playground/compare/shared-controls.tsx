@@ -2,11 +2,11 @@
 import { isPlayground } from '../../app/state/destinations.ts';
 import { Button } from '../../ui/kit/buttons.tsx';
 import { useApp, useScreen, useShell } from '../../ui/kit/context.ts';
-import { offeredAmount, pressBoth } from '../../ui/kit/offered.ts';
+import { offeredAmount, payFromBothPhones } from '../../ui/kit/offered.ts';
 import { shownPhones } from '../../ui/kit/screen.ts';
 import { PhoneButtons } from '../../ui/phones/phone-buttons.tsx';
 import { ClientBadge } from '../../ui/phones/phone-parts.tsx';
-import { Owner } from '../../ui/phones/phone-row.tsx';
+import { PhoneOwnerSelect } from '../../ui/phones/phone-row.tsx';
 import { hasFlows } from '../../ui/wording/has-flows.ts';
 import { personName } from '../../ui/text/names.ts';
 import type { CompareMessages } from '../../ui/compare/text/en.ts';
@@ -55,7 +55,7 @@ function Payments({ label, clients }: RequestsProps) {
           {words.phone.payLabel({ clientName: personName(words, client), amount: amounts[index]! })}
         </Button>
       ))}
-      <Button className="both-pay" onClick={() => pressBoth(app, screen.getState())}>
+      <Button className="both-pay" onClick={() => payFromBothPhones(app, screen.getState())}>
         {words.bar.bothPay}
       </Button>
     </section>
@@ -72,7 +72,7 @@ function AllRequests({ label, clients }: RequestsProps) {
         return (
           <div key={client}>
             <ClientBadge client={client} />
-            {isFlow && <Owner client={client} name={name} index={index} />}
+            {isFlow && <PhoneOwnerSelect client={client} name={name} index={index} />}
             <PhoneButtons client={client} index={index} name={name} />
           </div>
         );

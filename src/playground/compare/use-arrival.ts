@@ -8,7 +8,7 @@ import { useAcrossRuns } from '../../ui/compare/compared-apps.ts';
  * `turn` increases by one with each React commit, and each step mounts one run's metrics or map.
  * `hasArrived` becomes true once all runs are mounted and loaded, and then stays true.
  */
-export function useArrival(runCount: number) {
+export function useStaggeredMount(runCount: number) {
   const last = 2 * runCount;
   const [turn, setTurn] = useState(0);
   useEffect(() => {

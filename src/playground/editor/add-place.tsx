@@ -5,9 +5,9 @@ import { LinkButton } from '../../ui/kit/buttons.tsx';
 import { Select } from '../../ui/kit/inputs.tsx';
 import { useEditor } from './context.ts';
 import { knownPlaces } from './draft/draft.ts';
-import { ownPlace, suggestedPlace, withPlace } from './draft/places.ts';
-import { readAlike } from './draft/same-name.ts';
-import { useOptions } from './fields.tsx';
+import { newCustomSite, suggestedPlace, withPlace } from './draft/places.ts';
+import { areConfusableIds } from './draft/same-name.ts';
+import { useEntityOptions } from './fields.tsx';
 import { AddButton } from './folds.tsx';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 
@@ -20,14 +20,15 @@ const CUSTOM_PLACE = '';
 export function AddPlace() {
   const words = useMessages();
   const { editor, draft, text } = useEditor();
-  const options = useOptions();
+  const options = useEntityOptions();
   const [picked, setPicked] = useState<string | null>(null);
   const [added, setAdded] = useState('');
-  const isHere = (id: string) => draft.sites.some((site) => readAlike(site.id, id, words.places));
+  const isHere = (id: string) =>
+    draft.sites.some((site) => areConfusableIds(site.id, id, words.places));
   const known = useMemo(() => knownPlaces(), []).filter(({ id }) => !isHere(id));
   const chosen = picked ?? suggestedPlace(draft) ?? CUSTOM_PLACE;
   const add = () => {
-    const site = known.find(({ id }) => id === chosen) ?? ownPlace(draft);
+    const site = known.find(({ id }) => id === chosen) ?? newCustomSite(draft);
     editor.edit(null, (now) => withPlace(now, site));
     if (editor.store.getState().refusedEdit) return;
     setAdded(text.map.added({ place: placeName(words, site.id) }));

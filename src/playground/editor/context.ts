@@ -2,9 +2,9 @@ import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { Scenario, Problem } from '../../engine/internal.ts';
 import type { ScenarioWarning } from '../../formats/scenario/warnings.ts';
-import type { Editing, Editor } from './state/editing.ts';
+import type { EditorState, Editor } from './state/editing.ts';
 import type { EditorMessages } from '../../ui/text/editor/en.ts';
-import { wordsAt } from '../../ui/wording/words-at.ts';
+import { editorMessagesAt } from '../../ui/wording/words-at.ts';
 import type { ProblemTextContext } from '../../ui/wording/problem-text.ts';
 
 export interface EditorContextValue {
@@ -33,9 +33,9 @@ export function useEditor(): EditorContextValue {
  */
 export function useMessagesAt(path: string): EditorMessages {
   const { text, draft } = useEditor();
-  return wordsAt(text, draft, path);
+  return editorMessagesAt(text, draft, path);
 }
 
-export function useEditing<T>(select: (editing: Editing) => T): T {
+export function useEditorState<T>(select: (editing: EditorState) => T): T {
   return useStore(useEditor().editor.store, select);
 }

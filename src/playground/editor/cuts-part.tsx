@@ -6,18 +6,24 @@ import { list } from '../../ui/text/format.ts';
 import { cutName, fibreName, placeName } from '../../ui/text/names.ts';
 import { useMessages } from '../../ui/kit/context.ts';
 import { useEditor } from './context.ts';
-import { InputField, NameField, PicksField, useOptions, useSet } from './fields.tsx';
+import {
+  InputField,
+  NameField,
+  MultiChoiceField,
+  useEntityOptions,
+  useSetDraftValue,
+} from './fields.tsx';
 import { AddButton, CollapsibleItem, CollapsibleSection } from './folds.tsx';
-import { useAppend } from './topology-sections.tsx';
+import { useAppendItem } from './topology-sections.tsx';
 
 /** The scenario's first nine named partitions can be triggered with the keys 1 to 9. */
 const SHORTCUT_COUNT = 9;
 
 /** Shows the editor's section for the scenario's predefined network partitions. */
-export function NamedCuts() {
+export function NamedCutsSection() {
   const words = useMessages();
   const { draft, text } = useEditor();
-  const append = useAppend();
+  const append = useAppendItem();
   const next = newCut(draft);
   return (
     <CollapsibleSection name="cuts" itemCount={draft.cuts.length}>
@@ -54,15 +60,15 @@ export function CablesField(props: {
 }) {
   const { path, cut } = props;
   const { draft, text } = useEditor();
-  const set = useSet();
+  const set = useSetDraftValue();
   const choose = (fibres: readonly string[]) => {
     // `where` holds each link's cut position, in thousandths of its length. A newly chosen link is cut in the middle.
     const where = cut.where && fibres.map((id) => cut.where?.[cut.fibres.indexOf(id)] ?? 500);
     set(path, { ...cut, fibres, ...(where && { where }) });
   };
-  const options = useOptions(fibreName)(draft.fibres);
+  const options = useEntityOptions(fibreName)(draft.fibres);
   return (
-    <PicksField
+    <MultiChoiceField
       path={`${path}.fibres`}
       label={text.fields.fibres}
       options={options}

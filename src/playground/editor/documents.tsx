@@ -1,12 +1,12 @@
 import { useMemo } from 'react';
 import { draftText } from '../../app/my-work/draft.ts';
-import { readDraft, reducedIn } from './draft/draft.ts';
+import { readDraft, prunedSystemFields } from './draft/draft.ts';
 import { saveFile } from '../../ui/kit/save-file.ts';
 import { useEditor } from './context.ts';
-import { refusalText } from '../../ui/wording/problem-text.ts';
+import { rejectedInputText } from '../../ui/wording/problem-text.ts';
 import { QuietButton } from '../../ui/kit/buttons.tsx';
 import { FileButton } from '../../ui/kit/inputs.tsx';
-import { scenarioContent } from '../../app/my-work/scenario-content.ts';
+import { scenarioToWorkContent } from '../../app/my-work/scenario-content.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 
@@ -17,17 +17,22 @@ const fileName = (name: unknown): string =>
  * Shows the buttons that save the draft as a JSON file and open a file, with a link to the file's
  * schema.
  */
-export function Documents() {
+export function DraftFileControls() {
   const { editor, draft, text, textContext, problems, setOpenError } = useEditor();
   const { work } = useShell().app;
-  const reduced = useMemo(() => (problems.length > 0 ? [] : reducedIn(draft)), [draft, problems]);
+  const reduced = useMemo(
+    () => (problems.length > 0 ? [] : prunedSystemFields(draft)),
+    [draft, problems],
+  );
   const save = () => {
     saveFile(fileName(draft.name), new Blob([draftText(draft)], { type: 'application/json' }));
   };
   const open = async (file: File) => {
     const read = await readDraft(file);
-    if (read.ok) editor.replace(read.draft, work.open(work.add(scenarioContent(read.draft))));
-    setOpenError(read.ok ? null : text.refused({ reason: refusalText(textContext, read.notice) }));
+    if (read.ok) editor.replace(read.draft, work.open(work.add(scenarioToWorkContent(read.draft))));
+    setOpenError(
+      read.ok ? null : text.refused({ reason: rejectedInputText(textContext, read.notice) }),
+    );
   };
   return (
     <div className="edit-documents">

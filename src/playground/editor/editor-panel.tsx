@@ -13,8 +13,8 @@ import { sectionOf } from './state/unfolded.ts';
 import { editorOf, editorProblems } from './state/editing.ts';
 import type { Editor } from './state/editing.ts';
 import { list } from '../../ui/text/format.ts';
-import { loadEditor } from '../../ui/text/editor/load.ts';
-import { loadProblems } from '../../ui/text/problems/load.ts';
+import { loadEditorMessages } from '../../ui/text/editor/load.ts';
+import { loadProblemMessages } from '../../ui/text/problems/load.ts';
 import type { EditorMessages } from '../../ui/text/editor/en.ts';
 import type { ProblemMessages } from '../../ui/text/problems/en.ts';
 import { Panel } from '../../ui/kit/panel/panel.tsx';
@@ -23,27 +23,27 @@ import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { AddPlace } from './add-place.tsx';
 import { SiteMap } from './site-map.tsx';
 import { DraftTemplatePicker, StartButtons } from './template-picker.tsx';
-import { NamedCuts } from './cuts-part.tsx';
-import { EditorContext, useEditor, useEditing } from './context.ts';
+import { NamedCutsSection } from './cuts-part.tsx';
+import { EditorContext, useEditor, useEditorState } from './context.ts';
 import type { EditorContextValue } from './context.ts';
-import { Documents } from './documents.tsx';
+import { DraftFileControls } from './documents.tsx';
 import { EditorNumberField, EditorTextField, fieldId } from './fields.tsx';
 import { CollapsibleSection } from './folds.tsx';
-import { OtherValues } from './other-values.tsx';
+import { OtherValuesSection } from './other-values.tsx';
 import { ClientsSection } from './phones-part.tsx';
 import { scenarioWarningText, draftProblemText } from '../../ui/wording/problem-text.ts';
 import { Button, LinkButton, QuietButton } from '../../ui/kit/buttons.tsx';
-import { Services } from './service-part.tsx';
-import { Fibres, Hosts, Sites } from './topology-sections.tsx';
-import { Timeline } from './timeline-part.tsx';
+import { ServicesSection } from './service-part.tsx';
+import { FibresSection, HostsSection, SitesSection } from './topology-sections.tsx';
+import { TimelineSection } from './timeline-part.tsx';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 import './editor.css';
 
 const MAX_LISTED_PROBLEMS = 8;
 
 export function EditorPanel() {
-  const strings = usePanelChunk(loadEditor);
-  const problems = usePanelChunk(loadProblems);
+  const strings = usePanelChunk(loadEditorMessages);
+  const problems = usePanelChunk(loadProblemMessages);
   return strings && problems && <LoadedEditor text={strings} problemText={problems} />;
 }
 
@@ -85,17 +85,17 @@ function LoadedEditor({
           <div className="edit-form">
             <StartButtons />
             <AddPlace />
-            <Sites />
-            <Fibres />
-            <Hosts />
-            <Services />
+            <SitesSection />
+            <FibresSection />
+            <HostsSection />
+            <ServicesSection />
             <ClientsSection />
-            <Timeline />
-            <NamedCuts />
+            <TimelineSection />
+            <NamedCutsSection />
             <GeneralSection />
-            <OtherValues />
+            <OtherValuesSection />
             <DraftTemplatePicker />
-            <Documents />
+            <DraftFileControls />
             <p className="second">{text.lead}</p>
           </div>
         </div>
@@ -154,13 +154,13 @@ function Footer({ openError }: { readonly openError: string | null }) {
   );
   const isEmpty = draft.sites.length === 0;
   const state = wrong.length === 0 ? strings.runs : strings.runsNot({ problemCount: wrong.length });
-  const limit = useEditing(({ refusedEdit }) => refusedEdit);
+  const limit = useEditorState(({ refusedEdit }) => refusedEdit);
   const refusal = limit
     ? strings.notChanged({ reason: draftProblemText(textContext, draft, limit) })
     : openError;
-  const canUndo = useEditing(({ undoStack }) => undoStack.length > 0);
-  const canRedo = useEditing(({ redoStack }) => redoStack.length > 0);
-  const removedDependents = useEditing((editing) => editing.removedDependents);
+  const canUndo = useEditorState(({ undoStack }) => undoStack.length > 0);
+  const canRedo = useEditorState(({ redoStack }) => redoStack.length > 0);
+  const removedDependents = useEditorState((editing) => editing.removedDependents);
   const alsoRemoved = Object.entries(removedDependents).map(([what, count]) =>
     strings.counts[what as keyof typeof removedDependents]({ count }),
   );
@@ -215,7 +215,7 @@ function Footer({ openError }: { readonly openError: string | null }) {
 /** Focuses the requested field, or its nearest rendered ancestor, once its section is expanded. */
 function FocusRequestedField() {
   const { editor } = useEditor();
-  const pathToFocus = useEditing((editing) => editing.pathToFocus);
+  const pathToFocus = useEditorState((editing) => editing.pathToFocus);
   useEffect(() => {
     if (pathToFocus === null) return;
     const steps = pathToFocus.split('.');

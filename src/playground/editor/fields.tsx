@@ -5,11 +5,11 @@ import { namePath, isSameEntity } from './state/names.ts';
 import type { DraftEntity } from './state/names.ts';
 import { placeName } from '../../ui/text/names.ts';
 import { useMessages, useShell } from '../../ui/kit/context.ts';
-import { useEditor, useEditing } from './context.ts';
+import { useEditor, useEditorState } from './context.ts';
 import { scenarioWarningText, draftProblemText } from '../../ui/wording/problem-text.ts';
-import { shownIn, type DisplayUnit } from '../../ui/wording/units.ts';
-import { Checkbox, Select, type Option } from '../../ui/kit/inputs.tsx';
-import { fromUnit } from '../../ui/wording/units.ts';
+import { formatInUnit, type DisplayUnit } from '../../ui/wording/units.ts';
+import { Checkbox, Select, type SelectOption } from '../../ui/kit/inputs.tsx';
+import { fromDisplayUnit } from '../../ui/wording/units.ts';
 import { NumberField } from '../../ui/kit/number-field.tsx';
 
 export const fieldId = (path: string): string => `edit-${path}`;
@@ -19,7 +19,7 @@ const stepsOf = (path: string): (string | number)[] =>
   path.split('.').map((step) => (/^\d+$/.test(step) ? Number(step) : step));
 
 /** Returns the draft's value at a dotted path such as `hosts.0.site`. */
-export function useValue(path: string): unknown {
+export function useDraftValue(path: string): unknown {
   const { draft } = useEditor();
   return stepsOf(path).reduce<unknown>(
     (at, step) => (at as Record<string | number, unknown> | undefined)?.[step],
@@ -31,7 +31,7 @@ export function useValue(path: string): unknown {
  * Returns a function that sets the draft's value at a path. A value of `undefined` removes the
  * field. Consecutive edits with `typing` set are undone together.
  */
-export function useSet(): (path: string, value: unknown, typing?: boolean) => void {
+export function useSetDraftValue(): (path: string, value: unknown, typing?: boolean) => void {
   const { editor } = useEditor();
   return (path, value, typing = false) =>
     editor.edit(typing ? path : null, (draft) => withValue(draft, stepsOf(path), value));
@@ -121,19 +121,19 @@ export function EditorNumberField({
   readonly fallback?: number;
 }) {
   const { editor } = useEditor();
-  const set = useSet();
-  const value = useValue(path);
+  const set = useSetDraftValue();
+  const value = useDraftValue(path);
   const { aria, note } = useFieldValidation(path);
   return (
     <FieldFrame path={path} label={label} note={note}>
       <NumberField
         id={fieldId(path)}
         required={!optional}
-        placeholder={fallback === undefined ? undefined : shownIn(unit, fallback)}
+        placeholder={fallback === undefined ? undefined : formatInUnit(unit, fallback)}
         unit={unit}
         hasOwnError
-        value={Number.isFinite(value) ? Number(shownIn(unit, Number(value))) : null}
-        onChange={(number) => set(path, fromUnit(unit, number), true)}
+        value={Number.isFinite(value) ? Number(formatInUnit(unit, Number(value))) : null}
+        onChange={(number) => set(path, fromDisplayUnit(unit, number), true)}
         // Store NaN for an empty or invalid input, so that the draft's validation reports it with
         // the other problems.
         onEmpty={() => set(path, optional ? undefined : Number.NaN, true)}
@@ -146,8 +146,8 @@ export function EditorNumberField({
 }
 
 export function EditorTextField({ path, label, optional }: FieldProps) {
-  const set = useSet();
-  const value = useValue(path);
+  const set = useSetDraftValue();
+  const value = useDraftValue(path);
   return (
     <InputField
       path={path}
@@ -180,7 +180,7 @@ export function NameField({
     wallet: {},
   }[entity.kind];
   const path = namePath(draft, entity);
-  const stray = useEditing(({ invalidNames }) =>
+  const stray = useEditorState(({ invalidNames }) =>
     invalidNames.find((name) => isSameEntity(name.entity, entity)),
   );
   const [typed, setTyped] = useState<string | null>(null);
@@ -208,13 +208,13 @@ export function NameField({
   );
 }
 
-export const plainOptions = (names: readonly string[]): Option[] =>
+export const plainOptions = (names: readonly string[]): SelectOption[] =>
   names.map((name) => [name, name]);
 
 /** Returns a function that turns sites, hosts, links or clients into select options with display names. */
-export function useOptions(nameOf = placeName) {
+export function useEntityOptions(nameOf = placeName) {
   const words = useMessages();
-  return (items: readonly (string | { readonly id: string })[]): Option[] =>
+  return (items: readonly (string | { readonly id: string })[]): SelectOption[] =>
     items
       .map((item) => (typeof item === 'string' ? item : item.id))
       .map((id) => [id, nameOf(words, id)]);
@@ -227,20 +227,22 @@ export function useOptions(nameOf = placeName) {
 export function ChoiceField(props: {
   readonly path: string;
   readonly label: string;
-  readonly options: readonly Option[];
+  readonly options: readonly SelectOption[];
   /** Parses an option's value. It is not called for '', which removes the field. */
   readonly parse?: (value: string) => unknown;
   readonly onChoose?: (value: string) => void;
   readonly value?: string;
   readonly wide?: boolean;
 }) {
-  const set = useSet();
-  const here = useValue(props.path);
+  const set = useSetDraftValue();
+  const here = useDraftValue(props.path);
   const { aria, note } = useFieldValidation(props.path);
   const value =
     props.value ?? (typeof here === 'string' || typeof here === 'number' ? String(here) : '');
   const known = props.options.some(([optionValue]) => optionValue === value);
-  const options: readonly Option[] = known ? props.options : [[value, value], ...props.options];
+  const options: readonly SelectOption[] = known
+    ? props.options
+    : [[value, value], ...props.options];
   const choose = (chosen: string) => {
     if (props.onChoose) props.onChoose(chosen);
     else set(props.path, chosen === '' ? undefined : (props.parse?.(chosen) ?? chosen));
@@ -258,9 +260,9 @@ export function ChoiceField(props: {
   );
 }
 
-export function CheckField({ path, label }: { readonly path: string; readonly label: string }) {
-  const set = useSet();
-  const value = useValue(path);
+export function CheckboxField({ path, label }: { readonly path: string; readonly label: string }) {
+  const set = useSetDraftValue();
+  const value = useDraftValue(path);
   return (
     <Checkbox
       className="edit-choice"
@@ -273,10 +275,10 @@ export function CheckField({ path, label }: { readonly path: string; readonly la
   );
 }
 
-export function PicksField(props: {
+export function MultiChoiceField(props: {
   readonly path: string;
   readonly label: string;
-  readonly options: readonly Option[];
+  readonly options: readonly SelectOption[];
   readonly chosen: readonly string[];
   readonly onChoose: (chosen: readonly string[]) => void;
 }) {
@@ -303,7 +305,10 @@ export function PicksField(props: {
 
 /** Toggles `value` in the selection, keeping the selection in the order of `options`. */
 function toggleSelection(
-  { options, chosen }: { readonly options: readonly Option[]; readonly chosen: readonly string[] },
+  {
+    options,
+    chosen,
+  }: { readonly options: readonly SelectOption[]; readonly chosen: readonly string[] },
   value: string,
 ): readonly string[] {
   if (chosen.includes(value)) return chosen.filter((selected) => selected !== value);

@@ -4,9 +4,9 @@ import type { Scenario } from '../../engine/internal.ts';
 import { count } from '../../ui/text/format.ts';
 import type { EditorMessages } from '../../ui/text/editor/en.ts';
 import { useMessages } from '../../ui/kit/context.ts';
-import { useEditor, useEditing } from './context.ts';
+import { useEditor, useEditorState } from './context.ts';
 import { fieldId } from './fields.tsx';
-import { thingName } from '../../ui/wording/problem-text.ts';
+import { scenarioItemName } from '../../ui/wording/problem-text.ts';
 import { QuietButton } from '../../ui/kit/buttons.tsx';
 
 type SectionName = keyof EditorMessages['sections'];
@@ -30,7 +30,7 @@ function ErrorCount({ count }: { readonly count: number }) {
 /** Props for a `<details>` element whose open state is stored in the editor under `path`. */
 function useFold(path: string) {
   const { editor } = useEditor();
-  const open = useEditing(({ expandedPaths }) => expandedPaths.has(path));
+  const open = useEditorState(({ expandedPaths }) => expandedPaths.has(path));
   const onToggle = ({ target, currentTarget }: SyntheticEvent<HTMLDetailsElement>) => {
     if (target === currentTarget) editor.setExpanded(path, currentTarget.open);
   };
@@ -77,7 +77,7 @@ export function CollapsibleItem(props: {
   const { editor, draft, text } = useEditor();
   const fold = useFold(props.path);
   const wrong = useErrorCount([props.path]);
-  const thing = thingName(words, text, draft, `${props.path}.`);
+  const thing = scenarioItemName(words, text, draft, `${props.path}.`);
   const remove = (event: MouseEvent<HTMLElement>) => {
     // The button is removed with its item, so move the focus to the section's heading.
     const section = event.currentTarget.closest('.edit-section')?.querySelector('summary');

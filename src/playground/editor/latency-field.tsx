@@ -1,12 +1,12 @@
 import { useMemo } from 'react';
-import { typicalOf } from '../../engine/internal.ts';
+import { typicalLatencyOf } from '../../engine/internal.ts';
 import type { LatencySpec } from '../../engine/internal.ts';
-import { LATENCY_KINDS, latencyAs } from './state/latency.ts';
+import { LATENCY_KINDS, convertLatency } from './state/latency.ts';
 import { count } from '../../ui/text/format.ts';
 import { useEditor } from './context.ts';
-import { ChoiceField, EditorNumberField, useSet, useValue } from './fields.tsx';
+import { ChoiceField, EditorNumberField, useSetDraftValue, useDraftValue } from './fields.tsx';
 import { AddButton } from './folds.tsx';
-import { shortTimes } from '../../ui/wording/units.ts';
+import { distinctShortTimes } from '../../ui/wording/units.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
 import { Checkbox } from '../../ui/kit/inputs.tsx';
 
@@ -22,8 +22,8 @@ const DEFAULT_LATENCY: LatencySpec = { kind: 'constant', micros: 16_000 };
 
 export function LatencyField({ path, label }: { readonly path: string; readonly label: string }) {
   const { text } = useEditor();
-  const set = useSet();
-  const latency = (useValue(path) as LatencySpec | undefined) ?? DEFAULT_LATENCY;
+  const set = useSetDraftValue();
+  const latency = (useDraftValue(path) as LatencySpec | undefined) ?? DEFAULT_LATENCY;
   const isMixturePart = path.includes('.parts.');
   // Do not offer a mixture distribution as a part of another mixture, since a single flat mixture is equivalent.
   const kinds = LATENCY_KINDS.filter(
@@ -37,7 +37,7 @@ export function LatencyField({ path, label }: { readonly path: string; readonly 
         path={`${path}.kind`}
         label={text.fields.kind}
         options={kinds.map((value) => [value, text.latencies[value]])}
-        onChoose={(kind) => set(path, latencyAs(kind as LatencySpec['kind'], latency))}
+        onChoose={(kind) => set(path, convertLatency(kind as LatencySpec['kind'], latency))}
       />
       {PARAMETERS_BY_KIND[latency.kind].map((name) => (
         <EditorNumberField
@@ -58,7 +58,7 @@ type Mixed = Extract<LatencySpec, { kind: 'mixture' }>['parts'];
 
 function MixtureFields({ path, parts }: { readonly path: string; readonly parts: Mixed }) {
   const { text } = useEditor();
-  const set = useSet();
+  const set = useSetDraftValue();
   const all = parts.reduce((sum, { weight }) => sum + weight, 0);
   return (
     <>
@@ -105,9 +105,9 @@ function LatencySummary({
 }) {
   const { text, problems } = useEditor();
   const sound = !problems.some((problem) => problem.path.startsWith(`${path}.`));
-  const typical = useMemo(() => (sound ? typicalOf(latency) : null), [sound, latency]);
+  const typical = useMemo(() => (sound ? typicalLatencyOf(latency) : null), [sound, latency]);
   if (!typical || latency.kind === 'constant') return null;
-  const [p50, p99] = shortTimes(typical.median, typical.rare);
+  const [p50, p99] = distinctShortTimes(typical.median, typical.rare);
   return <p className="second">{text.comesTo({ p50, p99 })}</p>;
 }
 
@@ -118,8 +118,8 @@ export function OptionalLatency(props: {
   readonly checkboxLabel: string;
   readonly defaultLatency: LatencySpec;
 }) {
-  const set = useSet();
-  const on = useValue(props.path) !== undefined;
+  const set = useSetDraftValue();
+  const on = useDraftValue(props.path) !== undefined;
   return (
     <>
       <Checkbox

@@ -9,13 +9,13 @@ export interface GeoBounds {
 }
 
 /** Size of the map in SVG units. */
-export const MAP = { width: 320, height: 220 } as const;
+export const MAP_SIZE = { width: 320, height: 220 } as const;
 /** Half of the map's minimum extent, in degrees. */
 const MIN_HALF_EXTENT = 0.03;
 /** The margin around the sites, as a fraction of their extent. */
 const PADDING = 0.3;
 
-export interface Place {
+export interface Coordinates {
   readonly lon: number;
   readonly lat: number;
 }
@@ -24,10 +24,10 @@ export const sitesWithCoordinates = ({ sites }: Scenario): Scenario['sites'] =>
   sites.filter(({ lon, lat }) => Number.isFinite(lon) && Number.isFinite(lat));
 
 /** Returns bounds that contain all places with padding, and that have the map's aspect ratio. */
-export function frameAround(places: readonly Place[]): GeoBounds {
+export function boundsAround(places: readonly Coordinates[]): GeoBounds {
   const lons = places.map(({ lon }) => lon);
   const lats = places.map(({ lat }) => lat);
-  if (places.length === 0) return frameAround(mumbai.sites);
+  if (places.length === 0) return boundsAround(mumbai.sites);
   const west = Math.min(...lons);
   const east = Math.max(...lons);
   const south = Math.min(...lats);
@@ -36,7 +36,7 @@ export function frameAround(places: readonly Place[]): GeoBounds {
   const lon = Math.max(MIN_HALF_EXTENT, ((east - west) / 2) * (1 + PADDING));
   const lat = Math.max(MIN_HALF_EXTENT, ((north - south) / 2) * (1 + PADDING));
   // Correct for degrees of longitude getting shorter away from the equator.
-  const ratio = MAP.width / MAP.height / longitudeScale(middle);
+  const ratio = MAP_SIZE.width / MAP_SIZE.height / longitudeScale(middle);
   const wide = Math.max(lon, lat * ratio);
   const high = wide / ratio;
   return {
@@ -53,16 +53,18 @@ const longitudeScale = (lat: number): number => Math.max(0.05, Math.cos((lat * M
  * Returns the approximate distance between two places, in degrees of latitude. It treats the earth
  * as flat, which is accurate enough to find the nearer of two places.
  */
-export const distance = (a: Place, b: Place): number =>
+export const distance = (a: Coordinates, b: Coordinates): number =>
   Math.hypot((a.lon - b.lon) * longitudeScale((a.lat + b.lat) / 2), a.lat - b.lat);
 
-export const shows = ({ west, south, east, north }: GeoBounds, { lon, lat }: Place): boolean =>
-  lon > west && lon < east && lat > south && lat < north;
+export const isWithinBounds = (
+  { west, south, east, north }: GeoBounds,
+  { lon, lat }: Coordinates,
+): boolean => lon > west && lon < east && lat > south && lat < north;
 
-export function pointOf(frame: GeoBounds, { lon, lat }: Place): { x: number; y: number } {
+export function toMapPoint(frame: GeoBounds, { lon, lat }: Coordinates): { x: number; y: number } {
   return {
-    x: ((lon - frame.west) / (frame.east - frame.west)) * MAP.width,
-    y: ((frame.north - lat) / (frame.north - frame.south)) * MAP.height,
+    x: ((lon - frame.west) / (frame.east - frame.west)) * MAP_SIZE.width,
+    y: ((frame.north - lat) / (frame.north - frame.south)) * MAP_SIZE.height,
   };
 }
 
@@ -72,9 +74,9 @@ const rounded = (degrees: number): number => Math.round(degrees * 10_000) / 10_0
  * Returns the coordinates of a point on the map, clamped to the globe and rounded to four decimals
  * (about ten metres).
  */
-export function placeAt(frame: GeoBounds, x: number, y: number): Place {
-  const lon = frame.west + (x / MAP.width) * (frame.east - frame.west);
-  const lat = frame.north - (y / MAP.height) * (frame.north - frame.south);
+export function coordinatesAt(frame: GeoBounds, x: number, y: number): Coordinates {
+  const lon = frame.west + (x / MAP_SIZE.width) * (frame.east - frame.west);
+  const lat = frame.north - (y / MAP_SIZE.height) * (frame.north - frame.south);
   return {
     lon: rounded(Math.min(180, Math.max(-180, lon))),
     lat: rounded(Math.min(90, Math.max(-90, lat))),
@@ -99,7 +101,7 @@ export function landPath(
     })
     .map((ring) => {
       const points = ring.map(([lon, lat]) => {
-        const { x, y } = pointOf(frame, { lon, lat });
+        const { x, y } = toMapPoint(frame, { lon, lat });
         return `${x.toFixed(1)} ${y.toFixed(1)}`;
       });
       return `M${points.join('L')}Z`;

@@ -1,7 +1,7 @@
-import { needsLog, setPath, modePreset } from '../../engine/internal.ts';
+import { needsReplicatedLog, formatSetPath, modePreset } from '../../engine/internal.ts';
 import type { Intervention, Scenario } from '../../engine/internal.ts';
 import { datatypeActions } from './state/services.ts';
-import { CHANGES, valueKindOfKey } from '../../app/run/focus.ts';
+import { WRITE_KIND_BY_VALUE_KIND, valueKindOfKey } from '../../app/run/focus.ts';
 
 export const EDITOR_INTERVENTION_KINDS = [
   'cut',
@@ -101,7 +101,7 @@ export function defaultIntervention(
       return { kind, at, pairs: [[host, other]] };
     case 'set':
       if (fibre === undefined) return null;
-      return { kind, at, path: setPath({ what: 'loss', id: fibre }), value: 0.05 };
+      return { kind, at, path: formatSetPath({ what: 'loss', id: fibre }), value: 0.05 };
     case 'members': {
       const [service] = Object.keys(draft.services);
       if (service === undefined) return null;
@@ -117,7 +117,7 @@ export function defaultIntervention(
       // Find a service that can switch mode mid-run, i.e. one whose data and policy do not depend on Raft.
       const service = Object.entries(draft.services).find(
         ([, settings]) =>
-          !needsLog(settings) &&
+          !needsReplicatedLog(settings) &&
           !settings.policy?.rules.some((rule) => rule.takeover ?? rule.members),
       );
       if (!service) return null;
@@ -159,7 +159,8 @@ function defaultClientIntervention(
   if (key === undefined) return null;
   // Default to a write, or to a read if the key is read-only or has custom operations.
   const change =
-    datatypeActions(service, key).length === 0 && CHANGES[valueKindOfKey(service, key)];
+    datatypeActions(service, key).length === 0 &&
+    WRITE_KIND_BY_VALUE_KIND[valueKindOfKey(service, key)];
   const intervention = change
     ? { kind: 'change' as const, key, change: { kind: change, amount: 100 } }
     : { kind: 'check' as const, key };

@@ -59,7 +59,7 @@ function Values() {
   );
 }
 
-export const OtherValues = () => (
+export const OtherValuesSection = () => (
   <CollapsibleSection name="others">
     <Values />
   </CollapsibleSection>

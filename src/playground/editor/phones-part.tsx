@@ -1,6 +1,6 @@
 import type { ClientSettings, Workload } from '../../engine/internal.ts';
 import { freshId, removeEntity } from './draft/edits.ts';
-import { withServiceOf } from './state/services.ts';
+import { withClientService } from './state/services.ts';
 import { personName, placeName } from '../../ui/text/names.ts';
 import { useMessages } from '../../ui/kit/context.ts';
 import { Checkbox } from '../../ui/kit/inputs.tsx';
@@ -9,19 +9,19 @@ import {
   ChoiceField,
   NameField,
   EditorNumberField,
-  PicksField,
+  MultiChoiceField,
   plainOptions,
-  useOptions,
-  useSet,
+  useEntityOptions,
+  useSetDraftValue,
 } from './fields.tsx';
 import { AddButton, CollapsibleItem, CollapsibleSection } from './folds.tsx';
 import { LatencyField } from './latency-field.tsx';
-import { useAppend } from './topology-sections.tsx';
+import { useAppendItem } from './topology-sections.tsx';
 
 export function ClientsSection() {
   const words = useMessages();
   const { draft, text } = useEditor();
-  const append = useAppend();
+  const append = useAppendItem();
   const [service] = Object.entries(draft.services);
   const host = service?.[1].hosts[0];
   const add = () => {
@@ -80,7 +80,7 @@ function CrowdFields() {
 
 function Client({ index, client }: { readonly index: number; readonly client: ClientSettings }) {
   const { editor, draft } = useEditor();
-  const places = useOptions();
+  const places = useEntityOptions();
   const path = `clients.${index}`;
   const text = useMessagesAt(path);
   const service = draft.services[client.service];
@@ -95,7 +95,7 @@ function Client({ index, client }: { readonly index: number; readonly client: Cl
           path={`${path}.service`}
           label={text.fields.service}
           options={plainOptions(services)}
-          onChoose={(next) => editor.edit(null, (now) => withServiceOf(now, client.id, next))}
+          onChoose={(next) => editor.edit(null, (now) => withClientService(now, client.id, next))}
         />
       )}
       <ChoiceField
@@ -144,7 +144,7 @@ function WorkloadFields(props: {
   readonly keys: readonly string[];
 }) {
   const text = useMessagesAt(props.path);
-  const set = useSet();
+  const set = useSetDraftValue();
   const { client, keys } = props;
   const path = `${props.path}.workload`;
   const { key, workload } = client;
@@ -170,7 +170,7 @@ function WorkloadFields(props: {
       {keys.length === 0 && <p className="second">{text.lacks.wallet}</p>}
       {workload && (
         <>
-          <PicksField
+          <MultiChoiceField
             path={`${path}.keys`}
             label={text.fields.key}
             options={plainOptions(keys)}

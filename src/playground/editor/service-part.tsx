@@ -1,29 +1,29 @@
 import {
   CONSISTENCY_LEVEL_NAMES,
   modePreset,
-  SERVICE_MODES,
+  ALL_MODES,
   raftTiming,
 } from '../../engine/internal.ts';
 import type { ServiceSettings } from '../../engine/internal.ts';
 import { newService } from './draft/defaults.ts';
 import { freshId, withValue } from './draft/edits.ts';
-import { withHosts, withoutService, withoutWallet } from './state/services.ts';
-import { hasLevels } from '../../app/run/main-service.ts';
+import { withServiceHosts, withoutService, withoutWallet } from './state/services.ts';
+import { hasConsistencyLevels } from '../../app/run/main-service.ts';
 import { useMessages } from '../../ui/kit/context.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
-import type { Option } from '../../ui/kit/inputs.tsx';
+import type { SelectOption } from '../../ui/kit/inputs.tsx';
 import { useEditor, useMessagesAt } from './context.ts';
 import {
-  CheckField,
+  CheckboxField,
   ChoiceField,
   NameField,
   EditorNumberField,
-  PicksField,
-  useOptions,
+  MultiChoiceField,
+  useEntityOptions,
 } from './fields.tsx';
 import { AddButton, CollapsibleItem, CollapsibleSection } from './folds.tsx';
 
-export function Services() {
+export function ServicesSection() {
   const { editor, draft, text } = useEditor();
   const all = Object.entries(draft.services);
   const add = () => {
@@ -62,11 +62,11 @@ export function Services() {
 function Service({ id, settings }: { readonly id: string; readonly settings: ServiceSettings }) {
   const words = useMessages();
   const { editor, draft, text } = useEditor();
-  const places = useOptions();
+  const places = useEntityOptions();
   const path = `services.${id}`;
   // Offer the `custom` mode only if the service already uses it or has code for it, because this
   // form has no field for a protocol's code.
-  const modes = SERVICE_MODES.filter(
+  const modes = ALL_MODES.filter(
     (mode) => mode !== 'custom' || mode === settings.mode || 'custom' in settings,
   );
   return (
@@ -78,18 +78,18 @@ function Service({ id, settings }: { readonly id: string; readonly settings: Ser
         label={text.fields.mode}
         options={modes.map((value) => [value, words.rules[value].choiceLabel])}
       />
-      <CheckField path={`${path}.switchable`} label={text.fields.switchable} />
-      <PicksField
+      <CheckboxField path={`${path}.switchable`} label={text.fields.switchable} />
+      <MultiChoiceField
         path={`${path}.hosts`}
         label={text.fields.hosts}
         options={places(draft.hosts)}
         chosen={settings.hosts}
-        onChoose={(hosts) => editor.edit(null, (now) => withHosts(now, id, hosts))}
+        onChoose={(hosts) => editor.edit(null, (now) => withServiceHosts(now, id, hosts))}
       />
-      {!hasLevels(settings.mode) && settings.switchable === true && (
+      {!hasConsistencyLevels(settings.mode) && settings.switchable === true && (
         <p className="second">{text.noLevels}</p>
       )}
-      {(hasLevels(settings.mode) || settings.switchable === true) && (
+      {(hasConsistencyLevels(settings.mode) || settings.switchable === true) && (
         <QuorumFields path={path} settings={settings} />
       )}
       {(modePreset(settings.mode).agreesBy === 'log' || settings.switchable === true) && (
@@ -122,13 +122,16 @@ function QuorumFields({
   readonly settings: ServiceSettings;
 }) {
   const text = useMessagesAt(path);
-  const named = <T extends string>(names: readonly T[], labels: Record<T, string>): Option[] => [
+  const named = <T extends string>(
+    names: readonly T[],
+    labels: Record<T, string>,
+  ): SelectOption[] => [
     ['', text.levels.usual],
-    ...names.map((name): Option => [name, labels[name]]),
+    ...names.map((name): SelectOption => [name, labels[name]]),
   ];
   const levels = [
     ...named(CONSISTENCY_LEVEL_NAMES, text.levels),
-    ...settings.hosts.map((_, i): Option => [
+    ...settings.hosts.map((_, i): SelectOption => [
       String(i + 1),
       text.levels.exactly({ replicaCount: i + 1 }),
     ]),

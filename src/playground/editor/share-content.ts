@@ -1,14 +1,14 @@
 import { draftText } from '../../app/my-work/draft.ts';
 import { draftLink } from './draft/draft.ts';
 import type { App } from '../../app/state/app.ts';
-import type { PageContent } from '../../ui/kit/feature.ts';
+import type { ShareablePageContent } from '../../ui/kit/feature.ts';
 import { editorOf, editorProblems } from './state/editing.ts';
 
 /**
  * Returns what Share offers while the editor is open: the draft as a file and, if the draft is
  * valid and small enough, as a link.
  */
-export function shareContent(app: App): PageContent {
+export function shareContent(app: App): ShareablePageContent {
   const editing = editorOf(app).store.getState();
   const file = { name: 'scenario.json', text: draftText(editing.draft) };
   if (editorProblems(editing).length > 0) return { kind: 'invalid', link: null, file };

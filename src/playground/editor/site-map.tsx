@@ -1,24 +1,24 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { MouseEvent, PointerEvent } from 'react';
-import { MUMBAI } from '../../ui/map/atlas/mumbai.ts';
+import { MUMBAI_ATLAS } from '../../ui/map/atlas/mumbai.ts';
 import type { LonLat } from '../../ui/map/atlas/mumbai.ts';
 import type { Scenario } from '../../engine/internal.ts';
 import { withValue } from './draft/edits.ts';
-import { ownPlace, withPlace } from './draft/places.ts';
+import { newCustomSite, withPlace } from './draft/places.ts';
 import { placeName } from '../../ui/text/names.ts';
 import { isAcrossIndia } from '../../ui/wording/map-choice.ts';
-import { AS_BUTTON } from '../../ui/map/components/roles.ts';
+import { BUTTON_ROLE_PROPS } from '../../ui/map/components/roles.ts';
 import { useMessages } from '../../ui/kit/context.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
 import { useEditor } from './context.ts';
 import {
-  MAP,
-  frameAround,
+  MAP_SIZE,
+  boundsAround,
   landPath,
-  placeAt,
+  coordinatesAt,
   sitesWithCoordinates,
-  pointOf,
-  shows,
+  toMapPoint,
+  isWithinBounds,
 } from './map-frame.ts';
 import type { GeoBounds } from './map-frame.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
@@ -47,7 +47,7 @@ interface SiteDrag {
 const AS_GROUP = { role: 'group' } as const;
 
 type Rings = readonly (readonly LonLat[])[];
-const COAST: Rings = MUMBAI.landRings.map(({ points }) => points);
+const COAST: Rings = MUMBAI_ATLAS.landRings.map(({ points }) => points);
 
 /**
  * Returns the land outline: Mumbai's coast or, for a scenario across India, the lazy-loaded country
@@ -59,8 +59,8 @@ function useLand(draft: Scenario): Rings {
   useEffect(() => {
     if (!across) return;
     import('../../ui/map/atlas/india.ts')
-      .then(({ ABROAD, COUNTRY }) =>
-        setCountry([...ABROAD, ...COUNTRY].map(({ points }) => points)),
+      .then(({ NEIGHBOURING_LAND, INDIA_OUTLINE }) =>
+        setCountry([...NEIGHBOURING_LAND, ...INDIA_OUTLINE].map(({ points }) => points)),
       )
       // If the outline fails to load, the sites are still drawn without land.
       .catch(() => undefined);
@@ -75,17 +75,18 @@ function useLand(draft: Scenario): Rings {
 function useFrame(): readonly [GeoBounds, () => void] {
   const { editor, draft } = useEditor();
   const places = sitesWithCoordinates(draft);
-  const fitted = { frame: frameAround(places), document: editor.document(), draft };
+  const fitted = { frame: boundsAround(places), document: editor.document(), draft };
   const [saved, setSaved] = useState(fitted);
   const fits =
-    saved.document === fitted.document && places.every((place) => shows(saved.frame, place));
+    saved.document === fitted.document &&
+    places.every((place) => isWithinBounds(saved.frame, place));
   if (!fits && saved.draft !== draft) setSaved(fitted);
   return [saved.frame, () => setSaved(fitted)];
 }
 
 function pointerIn(svg: SVGSVGElement | null, { clientX, clientY }: MouseEvent) {
   const box = svg?.getBoundingClientRect();
-  const scale = box ? MAP.width / box.width : 1;
+  const scale = box ? MAP_SIZE.width / box.width : 1;
   return { x: (clientX - (box?.left ?? 0)) * scale, y: (clientY - (box?.top ?? 0)) * scale };
 }
 
@@ -114,7 +115,7 @@ export function SiteMap() {
   const svg = useRef<SVGSVGElement>(null);
   const [announcement, setAnnouncement] = useState('');
   const points = new Map(
-    sitesWithCoordinates(draft).map((site) => [site.id, pointOf(frame, site)]),
+    sitesWithCoordinates(draft).map((site) => [site.id, toMapPoint(frame, site)]),
   );
   const named = nonOverlappingLabels([...points]);
   const announce = (id: string, lon: number, lat: number) => {
@@ -123,17 +124,17 @@ export function SiteMap() {
   };
   const addPlace = (event: MouseEvent) => {
     const { x, y } = pointerIn(svg.current, event);
-    editor.edit(null, (now) => withPlace(now, ownPlace(now, placeAt(frame, x, y))));
+    editor.edit(null, (now) => withPlace(now, newCustomSite(now, coordinatesAt(frame, x, y))));
   };
   return (
     <div className="edit-map">
       <svg
         ref={svg}
-        viewBox={`0 0 ${MAP.width} ${MAP.height}`}
+        viewBox={`0 0 ${MAP_SIZE.width} ${MAP_SIZE.height}`}
         {...AS_GROUP}
         aria-label={text.map.label}
       >
-        <rect className="edit-ground" {...MAP} onClick={addPlace} />
+        <rect className="edit-ground" {...MAP_SIZE} onClick={addPlace} />
         <path className="edit-land" d={land} />
         {draft.fibres.map(({ id, a, b }, i) => {
           const from = points.get(a);
@@ -195,7 +196,7 @@ function SiteHandle(props: {
   const name = placeName(words, site.id);
   const hosts = draft.hosts.filter((host) => host.site === site.id).length;
   const moveTo = (x: number, y: number) => {
-    const { lon, lat } = placeAt(frame, x, y);
+    const { lon, lat } = coordinatesAt(frame, x, y);
     // A whole drag, or all arrow key presses until blur, is undone as one edit.
     editor.edit(`sites.${index}`, (now) =>
       withValue(withValue(now, ['sites', index, 'lon'], lon), ['sites', index, 'lat'], lat),
@@ -221,13 +222,16 @@ function SiteHandle(props: {
       return;
     held.dragged = true;
     const keep = (value: number, most: number) => Math.min(most - 4, Math.max(4, value));
-    moveTo(keep(x + held.pointerOffset.x, MAP.width), keep(y + held.pointerOffset.y, MAP.height));
+    moveTo(
+      keep(x + held.pointerOffset.x, MAP_SIZE.width),
+      keep(y + held.pointerOffset.y, MAP_SIZE.height),
+    );
   };
   const open = () => editor.revealField(`sites.${index}.lon`);
   return (
     <g
       className="edit-site"
-      {...AS_BUTTON}
+      {...BUTTON_ROLE_PROPS}
       aria-label={text.map.place({ place: name })}
       transform={`translate(${at.x} ${at.y})`}
       onPointerDown={startDrag}
@@ -255,9 +259,9 @@ function SiteHandle(props: {
       <text
         className="edit-site-name"
         data-quiet={props.showsLabel ? undefined : ''}
-        x={at.x > MAP.width * 0.7 ? -10 : 10}
+        x={at.x > MAP_SIZE.width * 0.7 ? -10 : 10}
         y={4}
-        textAnchor={at.x > MAP.width * 0.7 ? 'end' : 'start'}
+        textAnchor={at.x > MAP_SIZE.width * 0.7 ? 'end' : 'start'}
       >
         {name}
       </text>

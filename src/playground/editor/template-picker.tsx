@@ -4,10 +4,10 @@ import { builtInDraft, citiesDraft, emptyDraft, smallDraft } from './draft/draft
 import { BUILT_IN_NAMES } from '../../app/run/systems.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
-import { loadTexts } from '../../ui/systems/load-system.ts';
+import { loadAllSystemTexts } from '../../ui/systems/load-system.ts';
 import { QuietButton } from '../../ui/kit/buttons.tsx';
 import { Select } from '../../ui/kit/inputs.tsx';
-import type { Option } from '../../ui/kit/inputs.tsx';
+import type { SelectOption } from '../../ui/kit/inputs.tsx';
 import { useEditor } from './context.ts';
 import { draftOfRun } from './draft/of-run.ts';
 
@@ -30,12 +30,12 @@ export function StartButtons() {
 }
 
 export function DraftTemplatePicker() {
-  const texts = useLazy(loadTexts);
+  const texts = useLazy(loadAllSystemTexts);
   const { editor, text } = useEditor();
   const [chosen, setChosen] = useState('small');
   const templates = [
-    ...(['small', 'cities'] as const).map((id): Option => [id, text.begin[id]]),
-    ...BUILT_IN_NAMES.map((name): Option => [name, texts?.[name]?.['name'] ?? name]),
+    ...(['small', 'cities'] as const).map((id): SelectOption => [id, text.begin[id]]),
+    ...BUILT_IN_NAMES.map((name): SelectOption => [name, texts?.[name]?.['name'] ?? name]),
   ];
   const begin = () => {
     const made = { small: smallDraft, cities: citiesDraft }[chosen];

@@ -10,15 +10,15 @@ import {
 import type { EditorMessages } from '../../ui/text/editor/en.ts';
 import { personName } from '../../ui/text/names.ts';
 import { requestVerb } from '../../ui/wording/phone-text.ts';
-import type { Option } from '../../ui/kit/inputs.tsx';
+import type { SelectOption } from '../../ui/kit/inputs.tsx';
 import { useEditor, useMessagesAt } from './context.ts';
 import {
   ChoiceField,
   EditorTextField,
   EditorNumberField,
   plainOptions,
-  useOptions,
-  useSet,
+  useEntityOptions,
+  useSetDraftValue,
 } from './fields.tsx';
 
 type Of<K extends Intervention['kind']> = Extract<Intervention, { kind: K }>;
@@ -39,8 +39,8 @@ export function ClientInterventionFields({
   readonly path: string;
   readonly intervention: Extract<Intervention, { client: string }>;
 }) {
-  const people = useOptions(personName);
-  const places = useOptions();
+  const people = useEntityOptions(personName);
+  const places = useEntityOptions();
   const { editor, draft, text } = useEditor();
   const client = draft.clients.find(({ id }) => id === intervention.client);
   const service = client && draft.services[client.service];
@@ -87,7 +87,7 @@ function RequestFields(props: {
 }) {
   const { path, intervention, service } = props;
   const text = useMessagesAt(path);
-  const set = useSet();
+  const set = useSetDraftValue();
   const { key } = intervention.request;
   const change = intervention.request.kind === 'change' ? intervention.request.change : null;
   const amounts = change !== null && change.kind !== 'act';
@@ -118,8 +118,8 @@ function RequestFields(props: {
         label={text.fields.change}
         value={own === null ? requestKindOf(intervention) : customOptionValue(own)}
         options={[
-          ...requestKinds.map((value): Option => [value, text.asks[value]]),
-          ...forms.map(({ name }): Option => [customOptionValue(name), ownName(text, name)]),
+          ...requestKinds.map((value): SelectOption => [value, text.asks[value]]),
+          ...forms.map(({ name }): SelectOption => [customOptionValue(name), ownName(text, name)]),
         ]}
         onChoose={choose}
       />

@@ -1,23 +1,23 @@
-import { parseSetPath, setPath, MODES, SECOND } from '../../engine/internal.ts';
-import type { Intervention, SetWhat } from '../../engine/internal.ts';
+import { parseSetPath, formatSetPath, MODES, SECOND } from '../../engine/internal.ts';
+import type { Intervention, SettableProperty } from '../../engine/internal.ts';
 import { withValue } from './draft/edits.ts';
 import type { Messages } from '../../ui/text/en.ts';
-import { moment } from '../../ui/text/format.ts';
+import { formatSimTime } from '../../ui/text/format.ts';
 import type { EditorMessages } from '../../ui/text/editor/en.ts';
 import { fibreName, personName, placeName } from '../../ui/text/names.ts';
 import { useMessages } from '../../ui/kit/context.ts';
-import { wordsAt } from '../../ui/wording/words-at.ts';
+import { editorMessagesAt } from '../../ui/wording/words-at.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
-import type { Option } from '../../ui/kit/inputs.tsx';
+import type { SelectOption } from '../../ui/kit/inputs.tsx';
 import { useEditor } from './context.ts';
 import { CablesField } from './cuts-part.tsx';
 import {
   ChoiceField,
   EditorNumberField,
-  PicksField,
+  MultiChoiceField,
   plainOptions,
-  useOptions,
-  useSet,
+  useEntityOptions,
+  useSetDraftValue,
 } from './fields.tsx';
 import { AddButton, CollapsibleItem, CollapsibleSection } from './folds.tsx';
 import {
@@ -26,15 +26,15 @@ import {
   suggestIntervention,
 } from './new-intervention.ts';
 import type { EditorInterventionKind } from './new-intervention.ts';
-import { useAppend } from './topology-sections.tsx';
+import { useAppendItem } from './topology-sections.tsx';
 import { ClientInterventionFields, requestKindOf } from './timeline-client.tsx';
 
 type Of<K extends Intervention['kind']> = Extract<Intervention, { kind: K }>;
 
-export function Timeline() {
+export function TimelineSection() {
   const words = useMessages();
   const { draft, text } = useEditor();
-  const append = useAppend();
+  const append = useAppendItem();
   const last = Math.max(0, ...draft.timeline.map(({ at }) => (Number.isFinite(at) ? at : 0)));
   const next = suggestIntervention(draft, last + 2 * SECOND);
   return (
@@ -45,10 +45,10 @@ export function Timeline() {
           key={i}
           path={`timeline.${i}`}
           title={text.moment({
-            time: Number.isFinite(intervention.at) ? moment(intervention.at) : '?',
+            time: Number.isFinite(intervention.at) ? formatSimTime(intervention.at) : '?',
             actionText: text.acts[intervention.kind],
           })}
-          detail={detailOf(words, wordsAt(text, draft, `timeline.${i}`), intervention)}
+          detail={detailOf(words, editorMessagesAt(text, draft, `timeline.${i}`), intervention)}
           removeFrom={(now) => withValue(now, ['timeline', i], undefined)}
         >
           <InterventionFields index={i} intervention={intervention} />
@@ -193,7 +193,7 @@ const MESSAGE_ACTIONS = ['drop', 'double', 'hold', 'release'] as const;
 
 function HostField({ path }: { readonly path: string }) {
   const { draft, text } = useEditor();
-  const hosts = useOptions()(draft.hosts);
+  const hosts = useEntityOptions()(draft.hosts);
   return <ChoiceField path={`${path}.host`} label={text.fields.host} options={hosts} />;
 }
 
@@ -219,8 +219,8 @@ function HostPairFields({
 }) {
   const words = useMessages();
   const { draft, text } = useEditor();
-  const set = useSet();
-  const hosts = useOptions()(draft.hosts);
+  const set = useSetDraftValue();
+  const hosts = useEntityOptions()(draft.hosts);
   const free = freePair(
     draft.hosts.map(({ id }) => id),
     pairs,
@@ -270,7 +270,7 @@ function freePair(
   return null;
 }
 
-const DEFAULT_VALUES: Readonly<Record<SetWhat, number>> = {
+const DEFAULT_VALUES: Readonly<Record<SettableProperty, number>> = {
   loss: 0.05,
   extra: 20_000,
   disk: 20_000,
@@ -286,10 +286,10 @@ function FibreSettingFields({
 }) {
   const words = useMessages();
   const { draft, text } = useEditor();
-  const set = useSet();
-  const of = (what: SetWhat, ids: readonly { readonly id: string }[]): Option[] =>
+  const set = useSetDraftValue();
+  const of = (what: SettableProperty, ids: readonly { readonly id: string }[]): SelectOption[] =>
     ids.map(({ id }) => [
-      setPath({ what, id }),
+      formatSetPath({ what, id }),
       text.sets[what]({ targetName: (what === 'disk' ? placeName : fibreName)(words, id) }),
     ]);
   const target = parseSetPath(intervention.path);
@@ -331,14 +331,14 @@ function MembershipFields({
   readonly intervention: Of<'members'>;
 }) {
   const { draft, text } = useEditor();
-  const set = useSet();
-  const hosts = useOptions()(draft.services[intervention.service]?.hosts ?? []);
+  const set = useSetDraftValue();
+  const hosts = useEntityOptions()(draft.services[intervention.service]?.hosts ?? []);
   const choose = (service: string) =>
     set(path, { ...intervention, service, hosts: [...(draft.services[service]?.hosts ?? [])] });
   return (
     <>
       <ServiceField path={path} onChoose={choose} />
-      <PicksField
+      <MultiChoiceField
         path={`${path}.hosts`}
         label={text.fields.deciders}
         options={hosts}
@@ -357,10 +357,10 @@ function NewLeaderFields({
   readonly intervention: Of<'transfer' | 'takeover'>;
 }) {
   const { draft, text } = useEditor();
-  const set = useSet();
+  const set = useSetDraftValue();
   const { hosts: voters = [], ...rest } = intervention;
   const hostsOf = (service: string) => draft.services[service]?.hosts ?? [];
-  const options = useOptions()(hostsOf(intervention.service));
+  const options = useEntityOptions()(hostsOf(intervention.service));
   return (
     <>
       <ServiceField
@@ -368,7 +368,7 @@ function NewLeaderFields({
         onChoose={(service) => set(path, { ...rest, service, host: hostsOf(service)[0] })}
       />
       <ChoiceField path={`${path}.host`} label={text.fields.host} options={options} />
-      <PicksField
+      <MultiChoiceField
         path={`${path}.hosts`}
         label={text.fields.deciders}
         options={options}

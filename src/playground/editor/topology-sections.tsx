@@ -1,8 +1,8 @@
-import { typicalOf } from '../../engine/internal.ts';
+import { typicalLatencyOf } from '../../engine/internal.ts';
 import type { Fibre, LatencySpec, Scenario } from '../../engine/internal.ts';
 import { withValue, removeEntity } from './draft/edits.ts';
 import { defaultLink } from './draft/draft.ts';
-import { shortTime, span } from '../../ui/text/format.ts';
+import { shortDuration, durationRange } from '../../ui/text/format.ts';
 import type { EditorMessages } from '../../ui/text/editor/en.ts';
 import { fibreName, placeName } from '../../ui/text/names.ts';
 import { useMessages } from '../../ui/kit/context.ts';
@@ -12,14 +12,14 @@ import {
   EditorTextField,
   NameField,
   EditorNumberField,
-  useOptions,
+  useEntityOptions,
 } from './fields.tsx';
 import { AddButton, CollapsibleItem, CollapsibleSection } from './folds.tsx';
 import { LatencyField, OptionalLatency } from './latency-field.tsx';
 import { withReplica } from './draft/places.ts';
 
 /** Returns a function that appends an item to a list in the draft, then expands and focuses the new item. */
-export function useAppend(): <
+export function useAppendItem(): <
   L extends 'sites' | 'fibres' | 'hosts' | 'clients' | 'cuts' | 'timeline',
 >(
   list: L,
@@ -33,7 +33,7 @@ export function useAppend(): <
   };
 }
 
-export function Sites() {
+export function SitesSection() {
   const words = useMessages();
   const { draft, text } = useEditor();
   return (
@@ -61,11 +61,11 @@ export function Sites() {
  * Returns '' if the latency is invalid.
  */
 function latencyText(text: EditorMessages, latency: LatencySpec): string {
-  const { least, median } = typicalOf(latency);
+  const { least, median } = typicalLatencyOf(latency);
   if (!Number.isFinite(median)) return '';
-  if (latency.kind === 'constant') return span(least, least);
-  if (latency.kind === 'uniform') return span(latency.min, latency.max);
-  return text.about({ approximateDuration: shortTime(median) });
+  if (latency.kind === 'constant') return durationRange(least, least);
+  if (latency.kind === 'uniform') return durationRange(latency.min, latency.max);
+  return text.about({ approximateDuration: shortDuration(median) });
 }
 
 /**
@@ -83,11 +83,11 @@ function endsForNewLink({ sites, fibres }: Scenario): readonly [string, string] 
   return a && b ? [a.id, b.id] : null;
 }
 
-export function Fibres() {
+export function FibresSection() {
   const words = useMessages();
   const { draft, text } = useEditor();
-  const append = useAppend();
-  const places = useOptions()(draft.sites);
+  const append = useAppendItem();
+  const places = useEntityOptions()(draft.sites);
   const ends = endsForNewLink(draft);
   const add = () => ends && append('fibres', defaultLink(draft, ...ends));
   return (
@@ -147,10 +147,10 @@ export function Fibres() {
   );
 }
 
-export function Hosts() {
+export function HostsSection() {
   const words = useMessages();
   const { editor, draft, text } = useEditor();
-  const places = useOptions()(draft.sites);
+  const places = useEntityOptions()(draft.sites);
   const free = draft.sites.findLast(({ id }) => !draft.hosts.some(({ site }) => site === id));
   const at = (free ?? draft.sites[0])?.id;
   const add = () => {

@@ -1,8 +1,8 @@
-import { unfinishedDraft } from '../../app/my-work/draft.ts';
+import { parseDraft } from '../../app/my-work/draft.ts';
 import { smallDraft } from './draft/draft.ts';
-import { scenarioContent } from '../../app/my-work/scenario-content.ts';
+import { scenarioToWorkContent } from '../../app/my-work/scenario-content.ts';
 import type { WorkItemOpener } from '../../ui/kit/feature.ts';
-import { editItem, editorOf } from './state/editing.ts';
+import { openItemInEditor, editorOf } from './state/editing.ts';
 
 /**
  * Tells My work how to open a saved topology or system in the editor, and how to import one from a
@@ -12,12 +12,12 @@ export const workForm: WorkItemOpener = {
   kinds: ['topology', 'system'],
   open(app, item) {
     if (!item) editorOf(app).replace(smallDraft());
-    else if (!editItem(app, item)) return 'unreadable';
+    else if (!openItemInEditor(app, item)) return 'unreadable';
     app.actions.openPanel('editor');
     return null;
   },
   readFile(text) {
-    const draft = unfinishedDraft(text);
-    return draft ? scenarioContent(draft) : null;
+    const draft = parseDraft(text);
+    return draft ? scenarioToWorkContent(draft) : null;
   },
 };

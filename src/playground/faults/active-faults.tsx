@@ -1,8 +1,8 @@
 import { messageText } from '../../ui/wording/message-intervention-text.ts';
-import { setIntervention } from '../../app/run/fault-settings.ts';
+import { buildSetIntervention } from '../../app/run/fault-settings.ts';
 import type { UntimedIntervention } from '../../app/state/state.ts';
 import { fibreName, personName } from '../../ui/text/names.ts';
-import { capital } from '../../ui/wording/fault-text-context.ts';
+import { capitalize } from '../../ui/wording/fault-text-context.ts';
 import type { FaultPanelContext } from '../../ui/faults/use-fault-panel-context.ts';
 import { groupHostPairs } from './group-pairs.ts';
 import { describeHostPairs } from '../../ui/wording/host-pairs.ts';
@@ -49,7 +49,7 @@ function hostFaults({
       add(
         now.disk({ place, extraLatency: diskExtra }),
         now.asUsual,
-        setIntervention('disk', host, 0),
+        buildSetIntervention('disk', host, 0),
       );
     }
     return found;
@@ -61,7 +61,7 @@ function linkFaults({
   summary,
 }: FaultPanelContext): ActiveFault[] {
   return scenario.fibres.flatMap(({ id, loss: usual = 0 }) => {
-    const cable = capital(fibreName(words, id));
+    const cable = capitalize(fibreName(words, id));
     const { now } = text;
     const fault = summary.faults.fibres[id];
     const found: ActiveFault[] = [];
@@ -78,11 +78,11 @@ function linkFaults({
     }
     if (fault && fault.loss !== usual) {
       const what = now.loss({ cable, lossRate: fault.loss });
-      add('loss', what, now.asUsual, setIntervention('loss', id, usual));
+      add('loss', what, now.asUsual, buildSetIntervention('loss', id, usual));
     }
     if (fault && fault.extra > 0) {
       const what = now.extra({ cable, extraLatency: fault.extra });
-      add('extra', what, now.asUsual, setIntervention('extra', id, 0));
+      add('extra', what, now.asUsual, buildSetIntervention('extra', id, 0));
     }
     if (fault && fault.stormUntil !== null) {
       const what = now.storm({ cable, timeLeft: Math.max(0, fault.stormUntil - summary.time) });

@@ -7,7 +7,7 @@ import { LinkStateIcon } from './link-state-icon.tsx';
 import type { PairFaultKind } from './pair-section.tsx';
 import type { FaultTextContext } from '../../ui/wording/fault-text-context.ts';
 import type { FaultPanelContext } from '../../ui/faults/use-fault-panel-context.ts';
-import { allFrom, allTo, isPair } from '../../ui/wording/host-pairs.ts';
+import { pairsFromHost, pairsToHost, matchesHostPair } from '../../ui/wording/host-pairs.ts';
 import type { DirectedHostPair } from '../../ui/wording/host-pairs.ts';
 
 type GridPosition = readonly [row: number, column: number];
@@ -46,7 +46,7 @@ function togglePairs(
   on: readonly DirectedHostPair[],
   press: PairFaultKind,
 ) {
-  const all = pairs.every(([a, b]) => on.some(isPair(a, b)));
+  const all = pairs.every(([a, b]) => on.some(matchesHostPair(a, b)));
   const kind = all ? (press === 'block' ? 'unblock' : 'release') : press;
   return { kind, pairs: pairs.map(([a, b]): [string, string] => [a, b]) } as const;
 }
@@ -71,7 +71,7 @@ export function ConnectivityGrid(props: {
     type: 'button' as const,
     'data-cell': `${row} ${column}`,
     tabIndex: at[0] === row && at[1] === column ? 0 : -1,
-    'aria-pressed': pairs.every(([a, b]) => on.some(isPair(a, b))),
+    'aria-pressed': pairs.every(([a, b]) => on.some(matchesHostPair(a, b))),
     onFocus: () => setAt([row, column]),
     onKeyDown,
     onClick: () => intervene(togglePairs(pairs, on, props.faultKind)),
@@ -87,7 +87,7 @@ export function ConnectivityGrid(props: {
               <th key={to} scope="col">
                 <button
                   aria-label={text.pair.heard({ place: shortName(textContext, to) })}
-                  {...buttonProps(0, i + 1, allTo(to, ids))}
+                  {...buttonProps(0, i + 1, pairsToHost(to, ids))}
                 >
                   {shortName(textContext, to)}
                 </button>
@@ -101,7 +101,7 @@ export function ConnectivityGrid(props: {
               <th scope="row">
                 <button
                   aria-label={text.pair.allSentBy({ place: shortName(textContext, from) })}
-                  {...buttonProps(r + 1, 0, allFrom(from, ids))}
+                  {...buttonProps(r + 1, 0, pairsFromHost(from, ids))}
                 >
                   {shortName(textContext, from)}
                 </button>

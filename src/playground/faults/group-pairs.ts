@@ -1,4 +1,9 @@
-import { allFrom, allTo, bothWays, isPair } from '../../ui/wording/host-pairs.ts';
+import {
+  pairsFromHost,
+  pairsToHost,
+  pairsBothWays,
+  matchesHostPair,
+} from '../../ui/wording/host-pairs.ts';
 import type { DirectedHostPair } from '../../ui/wording/host-pairs.ts';
 
 /**
@@ -11,18 +16,18 @@ export function groupHostPairs(
 ): DirectedHostPair[][] {
   const left = [...pairs];
   const take = (wanted: readonly DirectedHostPair[]): DirectedHostPair[] => {
-    const places = wanted.map(([a, b]) => left.findIndex(isPair(a, b)));
+    const places = wanted.map(([a, b]) => left.findIndex(matchesHostPair(a, b)));
     if (wanted.length === 0 || places.includes(-1)) return [];
-    for (const [a, b] of wanted) left.splice(left.findIndex(isPair(a, b)), 1);
+    for (const [a, b] of wanted) left.splice(left.findIndex(matchesHostPair(a, b)), 1);
     return [...wanted];
   };
   const found: DirectedHostPair[][] = [];
   const whole = hosts.length > 2 ? hosts : [];
-  for (const host of whole) found.push(take(allFrom(host, hosts)));
-  for (const host of whole) found.push(take(allTo(host, hosts)));
+  for (const host of whole) found.push(take(pairsFromHost(host, hosts)));
+  for (const host of whole) found.push(take(pairsToHost(host, hosts)));
   while (left.length > 0) {
     const [a, b] = left[0]!;
-    const both = take(bothWays(a, b));
+    const both = take(pairsBothWays(a, b));
     found.push(both.length > 0 ? both : take([[a, b]]));
   }
   return found.filter((bundle) => bundle.length > 0);

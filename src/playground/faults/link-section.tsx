@@ -1,14 +1,18 @@
 import { LIMITS } from '../../engine/internal.ts';
-import { crossingNow, losingNow, setIntervention } from '../../app/run/fault-settings.ts';
+import {
+  currentLatency,
+  currentLossRate,
+  buildSetIntervention,
+} from '../../app/run/fault-settings.ts';
 import { duration } from '../../ui/text/format.ts';
-import { amount, share } from '../../ui/faults/text/amounts.ts';
+import { compactDuration, formatPercent } from '../../ui/faults/text/amounts.ts';
 import { cutName, fibreName, placeName } from '../../ui/text/names.ts';
-import { makeNamedCut } from '../../ui/kit/commands.ts';
+import { applyPredefinedCut } from '../../ui/kit/commands.ts';
 import { useActions, useScreen, useShell } from '../../ui/kit/context.ts';
 import { RadioTiles } from './radio-tiles.tsx';
 import { FaultButton } from './replica-section.tsx';
-import { Presets } from './presets.tsx';
-import { capital } from '../../ui/wording/fault-text-context.ts';
+import { PresetNumberPicker } from './presets.tsx';
+import { capitalize } from '../../ui/wording/fault-text-context.ts';
 import { LinkButton, ToggleButton } from '../../ui/kit/buttons.tsx';
 import type { FaultPanelContext } from '../../ui/faults/use-fault-panel-context.ts';
 
@@ -33,7 +37,7 @@ export function LinkFaultsSection({ faultPanel }: { readonly faultPanel: FaultPa
     <>
       <RadioTiles
         legend={text.cable.which}
-        options={scenario.fibres.map(({ id }) => [id, capital(fibreName(words, id))])}
+        options={scenario.fibres.map(({ id }) => [id, capitalize(fibreName(words, id))])}
         chosen={fibre.id}
         onChoose={(chosen) =>
           screen.setState({ faultSelection: { ...faultSelection, fibre: chosen } })
@@ -59,18 +63,18 @@ export function LinkFaultsSection({ faultPanel }: { readonly faultPanel: FaultPa
             {scenario.cuts.map((cut) => (
               <FaultButton
                 key={cut.id}
-                label={capital(cutName(words, cut.id))}
+                label={capitalize(cutName(words, cut.id))}
                 isDisabled={
                   !cut.oneWay &&
                   cut.fibres.every((fibreId) => summary.cutPositions[fibreId] !== undefined)
                 }
-                onPress={() => makeNamedCut(app, cut)}
+                onPress={() => applyPredefinedCut(app, cut)}
               />
             ))}
           </div>
         </fieldset>
       )}
-      <Presets
+      <PresetNumberPicker
         key={`loss ${fibre.id}`}
         legend={text.cable.loss}
         description={
@@ -78,7 +82,7 @@ export function LinkFaultsSection({ faultPanel }: { readonly faultPanel: FaultPa
         }
         presets={[...new Set([usual, ...LOSSES])]
           .filter((rate) => rate >= usual)
-          .map((rate) => [rate, rate === usual ? text.cable.lossUsual : share(rate)])}
+          .map((rate) => [rate, rate === usual ? text.cable.lossUsual : formatPercent(rate)])}
         value={loss}
         customLabel={text.cable.lossBy}
         submitLabel={text.set}
@@ -86,13 +90,16 @@ export function LinkFaultsSection({ faultPanel }: { readonly faultPanel: FaultPa
         scale={1 / PERCENT}
         min={0}
         max={PERCENT}
-        onSet={(rate) => intervene(setIntervention('loss', fibre.id, rate))}
+        onSet={(rate) => intervene(buildSetIntervention('loss', fibre.id, rate))}
       />
-      <Presets
+      <PresetNumberPicker
         key={`extra ${fibre.id}`}
         legend={text.cable.extra}
         description=""
-        presets={DELAYS.map((by) => [by, by === 0 ? text.cable.extraUsual : `+${amount(by)}`])}
+        presets={DELAYS.map((by) => [
+          by,
+          by === 0 ? text.cable.extraUsual : `+${compactDuration(by)}`,
+        ])}
         value={extra}
         customLabel={text.cable.extraBy}
         submitLabel={text.set}
@@ -100,7 +107,7 @@ export function LinkFaultsSection({ faultPanel }: { readonly faultPanel: FaultPa
         scale={MILLI}
         min={0}
         max={LIMITS.latency / MILLI}
-        onSet={(by) => intervene(setIntervention('extra', fibre.id, by))}
+        onSet={(by) => intervene(buildSetIntervention('extra', fibre.id, by))}
       />
       <LinkTable faultPanel={faultPanel} />
     </>
@@ -147,7 +154,7 @@ function LinkTable({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
                       screen.setState({ faultSelection: { ...faultSelection, fibre: id } })
                     }
                   >
-                    {capital(fibreName(words, id))}
+                    {capitalize(fibreName(words, id))}
                   </LinkButton>
                   <small>
                     {placeName(words, a)}–{placeName(words, b)}
@@ -157,8 +164,8 @@ function LinkTable({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
                   {isCut ? <b>{text.cable.isCut}</b> : text.cable.whole}
                   {stormy && <small>{text.cable.inStorm}</small>}
                 </td>
-                <td className="right">{duration(crossingNow(fibre, fault))}</td>
-                <td className="right">{share(losingNow(fibre, fault))}</td>
+                <td className="right">{duration(currentLatency(fibre, fault))}</td>
+                <td className="right">{formatPercent(currentLossRate(fibre, fault))}</td>
                 <td className="right">
                   <ToggleButton
                     aria-label={

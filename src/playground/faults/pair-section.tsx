@@ -4,7 +4,7 @@ import { FaultButton } from './replica-section.tsx';
 import { ConnectivityGrid } from './connectivity-grid.tsx';
 import { LinkStateIcon } from './link-state-icon.tsx';
 import type { FaultPanelContext } from '../../ui/faults/use-fault-panel-context.ts';
-import { bothWays, isPair } from '../../ui/wording/host-pairs.ts';
+import { pairsBothWays, matchesHostPair } from '../../ui/wording/host-pairs.ts';
 import type { DirectedHostPair } from '../../ui/wording/host-pairs.ts';
 import { Select } from '../../ui/kit/inputs.tsx';
 
@@ -55,9 +55,9 @@ function PairControls({
   const { blocked, held } = summary.faults;
   const on = faultKind === 'block' ? blocked : held;
   const is = (pairs: readonly DirectedHostPair[]): boolean =>
-    pairs.every(([a, b]) => on.some(isPair(a, b)));
-  const both = bothWays(from, to);
-  const none = both.every(([a, b]) => !on.some(isPair(a, b)));
+    pairs.every(([a, b]) => on.some(matchesHostPair(a, b)));
+  const both = pairsBothWays(from, to);
+  const none = both.every(([a, b]) => !on.some(matchesHostPair(a, b)));
   // Sets the pair's sending or receiving host. Picking the host that is already at the other end swaps the two.
   const choose = (end: 'from' | 'to', id: string) => {
     const other = end === 'from' ? to : from;

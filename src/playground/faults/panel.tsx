@@ -4,20 +4,20 @@ import { useActions, useApp, useScreen, useShell } from '../../ui/kit/context.ts
 import type { FaultSelection } from '../../ui/kit/screen.ts';
 import type { FaultMessages } from '../../ui/faults/text/en.ts';
 import { Button, ToggleButton } from '../../ui/kit/buttons.tsx';
-import { WithPinnedFigures } from '../../ui/meters/pinned-figures.tsx';
+import { WithPinnedMeters } from '../../ui/meters/pinned-figures.tsx';
 import { ActiveFaults } from './active-faults.tsx';
 import { LinkFaultsSection } from './link-section.tsx';
 import { ReplicaFaultsSection } from './replica-section.tsx';
 import { PairFaultsSection } from './pair-section.tsx';
 import { PhoneFaultsSection } from './phone-section.tsx';
 import { useFaultPanelContext } from '../../ui/faults/use-fault-panel-context.ts';
-import { useFaultKit } from '../../ui/faults/use-fault-kit.ts';
+import { useLazyFaultUi } from '../../ui/faults/use-fault-kit.ts';
 import { StormFaultsSection } from './storm-section.tsx';
-import { currentMode, isVoted } from '../../app/run/main-service.ts';
-import { focusOf } from '../../app/run/focus.ts';
+import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
 import { isReadOnlyClient } from '../../ui/kit/offered.ts';
 import { shownPhones } from '../../ui/kit/screen.ts';
-import { PayStepByStep } from '../../ui/phones/phone-buttons.tsx';
+import { PayStepByStepButton } from '../../ui/phones/phone-buttons.tsx';
 import '../../ui/kit/panel/inside.css';
 import './faults-panel.css';
 
@@ -32,7 +32,7 @@ const PARTS = Object.keys(SECTIONS) as FaultSelection['section'][];
 
 export function FaultsPanel() {
   const actions = useActions();
-  const kit = useFaultKit(true);
+  const kit = useLazyFaultUi(true);
   useEffect(() => {
     if (kit === 'missing') actions.reportPanelLoadFailure();
   }, [kit, actions]);
@@ -46,7 +46,7 @@ function LoadedFaultsPanel({ text }: { readonly text: FaultMessages }) {
   const Section = SECTIONS[faultSelection.section];
   return (
     <Panel title={text.title}>
-      <WithPinnedFigures>
+      <WithPinnedMeters>
         <div className="break-shortcuts">
           <CrashLeader label={text.crashLeader} />
           <StepThroughPayment />
@@ -66,7 +66,7 @@ function LoadedFaultsPanel({ text }: { readonly text: FaultMessages }) {
         <Section faultPanel={faultPanel} />
         <ActiveFaults faultPanel={faultPanel} />
         <p className="second">{text.means}</p>
-      </WithPinnedFigures>
+      </WithPinnedMeters>
     </Panel>
   );
 }
@@ -78,8 +78,8 @@ function LoadedFaultsPanel({ text }: { readonly text: FaultMessages }) {
 function CrashLeader({ label }: { readonly label: string }) {
   const actions = useActions();
   const leader = useApp(({ summary }) => summary.leader);
-  const isRaft = useApp((state) => isVoted(currentMode(state)));
-  const leaderOf = useApp(({ scenario }) => focusOf(scenario).service);
+  const isRaft = useApp((state) => isConsensusMode(currentMode(state)));
+  const leaderOf = useApp(({ scenario }) => displayedDataOf(scenario).service);
   const crash = (host: string): void => {
     actions.openPanel(null);
     actions.intervene({ kind: 'crash', host, meant: { leaderOf } });
@@ -111,7 +111,7 @@ function StepThroughPayment() {
   return (
     client !== undefined &&
     !isStepping && (
-      <PayStepByStep className="button quiet" client={client} name={name} index={index} />
+      <PayStepByStepButton className="button quiet" client={client} name={name} index={index} />
     )
   );
 }

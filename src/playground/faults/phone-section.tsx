@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { personName } from '../../ui/text/names.ts';
 import { RadioTiles } from './radio-tiles.tsx';
-import { standsAt } from '../../ui/wording/fault-text-context.ts';
+import { drawnClientPlace } from '../../ui/wording/fault-text-context.ts';
 import { ToggleButton } from '../../ui/kit/buttons.tsx';
 import type { FaultPanelContext } from '../../ui/faults/use-fault-panel-context.ts';
 import { hostInUse } from '../../ui/wording/client-location.ts';
@@ -35,7 +35,7 @@ export function PhoneFaultsSection({ faultPanel }: { readonly faultPanel: FaultP
               aria-pressed={host === uses}
               onClick={() => intervene({ kind: 'move', client: client.id, host })}
             >
-              {standsAt(textContext, client.id, host).place}
+              {drawnClientPlace(textContext, client.id, host).place}
             </ToggleButton>
           ))}
         </div>

@@ -1,16 +1,16 @@
 import { useId, useState } from 'react';
 import { ToggleButton } from '../../ui/kit/buttons.tsx';
-import type { Option } from '../../ui/kit/inputs.tsx';
+import type { SelectOption } from '../../ui/kit/inputs.tsx';
 import { NumberField } from '../../ui/kit/number-field.tsx';
 
 /**
  * Lets the user set a number, either with one of the preset buttons or by typing a custom value.
  * The typed value is multiplied by `scale`.
  */
-export function Presets(props: {
+export function PresetNumberPicker(props: {
   readonly legend: string;
   readonly description: string;
-  readonly presets: readonly Option<number>[];
+  readonly presets: readonly SelectOption<number>[];
   readonly value: number;
   readonly customLabel: string;
   readonly unit: 'ms' | 'percent';

@@ -1,9 +1,9 @@
 import { useId } from 'react';
-import type { Option } from '../../ui/kit/inputs.tsx';
+import type { SelectOption } from '../../ui/kit/inputs.tsx';
 
 export function RadioTiles<T extends string | number>(props: {
   readonly legend: string;
-  readonly options: readonly Option<T>[];
+  readonly options: readonly SelectOption<T>[];
   readonly chosen: T | null;
   readonly onChoose: (value: T) => void;
 }) {

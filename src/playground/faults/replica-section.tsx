@@ -1,13 +1,13 @@
 import { useState } from 'react';
 import { LIMITS, modePreset, SECOND } from '../../engine/internal.ts';
-import { focusOf } from '../../app/run/focus.ts';
-import { setIntervention } from '../../app/run/fault-settings.ts';
-import { amount } from '../../ui/faults/text/amounts.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
+import { buildSetIntervention } from '../../app/run/fault-settings.ts';
+import { compactDuration } from '../../ui/faults/text/amounts.ts';
 import { useActions, useApp, useScreen, useShell } from '../../ui/kit/context.ts';
 import { LinkButton, QuietButton } from '../../ui/kit/buttons.tsx';
 import { RadioTiles } from './radio-tiles.tsx';
-import { Presets } from './presets.tsx';
-import type { FaultPanelContext, HostNow } from '../../ui/faults/use-fault-panel-context.ts';
+import { PresetNumberPicker } from './presets.tsx';
+import type { FaultPanelContext, HostStatus } from '../../ui/faults/use-fault-panel-context.ts';
 
 const MILLI = 1000;
 /** Preset clock offsets: none, typical drift without NTP, a bad NTP reply (ahead or behind), one minute. */
@@ -60,7 +60,7 @@ export function ReplicaFaultsSection({ faultPanel }: { readonly faultPanel: Faul
         </p>
       </fieldset>
       <Leadership faultPanel={faultPanel} hostStatus={now} />
-      <Presets
+      <PresetNumberPicker
         key={`clock ${host}`}
         legend={text.copy.clock}
         description={text.copy.clockMeans}
@@ -74,11 +74,14 @@ export function ReplicaFaultsSection({ faultPanel }: { readonly faultPanel: Faul
         max={LIMITS.timer / MILLI}
         onSet={(offset) => intervene({ kind: 'skew', host, offset: Math.round(offset) })}
       />
-      <Presets
+      <PresetNumberPicker
         key={`disk ${host}`}
         legend={text.copy.disk}
         description={text.copy.diskMeans}
-        presets={SYNCS.map((by) => [by, by === 0 ? text.copy.diskUsual : `+${amount(by)}`])}
+        presets={SYNCS.map((by) => [
+          by,
+          by === 0 ? text.copy.diskUsual : `+${compactDuration(by)}`,
+        ])}
         value={now.diskExtra}
         customLabel={text.copy.diskBy}
         submitLabel={text.set}
@@ -86,7 +89,7 @@ export function ReplicaFaultsSection({ faultPanel }: { readonly faultPanel: Faul
         scale={MILLI}
         min={0}
         max={LIMITS.latency / MILLI}
-        onSet={(by) => intervene(setIntervention('disk', host, by))}
+        onSet={(by) => intervene(buildSetIntervention('disk', host, by))}
       />
     </>
   );
@@ -101,12 +104,12 @@ function Leadership({
   hostStatus,
 }: {
   readonly faultPanel: FaultPanelContext;
-  readonly hostStatus: HostNow;
+  readonly hostStatus: HostStatus;
 }) {
   const { textContext, summary, intervene } = faultPanel;
   const { text, scenario } = textContext;
   const { host } = hostStatus;
-  const shown = focusOf(scenario).service;
+  const shown = displayedDataOf(scenario).service;
   const hasLeader = (id: string): boolean =>
     scenario.services[id]!.hosts.includes(host) &&
     modePreset((id === shown ? summary.switchedMode : null) ?? scenario.services[id]!.mode)

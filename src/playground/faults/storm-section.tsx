@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { SECOND } from '../../engine/internal.ts';
-import { amount } from '../../ui/faults/text/amounts.ts';
+import { compactDuration } from '../../ui/faults/text/amounts.ts';
 import { fibreName } from '../../ui/text/names.ts';
 import { useActions, useShell } from '../../ui/kit/context.ts';
 import { RadioTiles } from './radio-tiles.tsx';
-import { capital } from '../../ui/wording/fault-text-context.ts';
+import { capitalize } from '../../ui/wording/fault-text-context.ts';
 import { Button } from '../../ui/kit/buttons.tsx';
 import type { FaultPanelContext } from '../../ui/faults/use-fault-panel-context.ts';
 
@@ -24,7 +24,7 @@ export function StormFaultsSection({ faultPanel }: { readonly faultPanel: FaultP
       <p className="second">{text.weather.means}</p>
       <RadioTiles
         legend={text.weather.lasts}
-        options={STORM_DURATIONS.map((value) => [value, amount(value)])}
+        options={STORM_DURATIONS.map((value) => [value, compactDuration(value)])}
         chosen={duration}
         onChoose={setDuration}
       />
@@ -49,7 +49,7 @@ export function StormFaultsSection({ faultPanel }: { readonly faultPanel: FaultP
           {stormy.map(([fibre, { stormUntil }]) => (
             <li key={fibre}>
               {text.weather.nowOver({
-                cable: capital(fibreName(words, fibre)),
+                cable: capitalize(fibreName(words, fibre)),
                 timeLeft: Math.max(0, (stormUntil ?? 0) - summary.time),
               })}
             </li>

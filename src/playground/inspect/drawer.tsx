@@ -6,12 +6,12 @@ import { ToggleButton, ToolButton } from '../../ui/kit/buttons.tsx';
 import { useShell } from '../../ui/kit/context.ts';
 import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
-import { useBack } from '../../ui/kit/panel/use-back.ts';
+import { usePanelHistory } from '../../ui/kit/panel/use-back.ts';
 import { useBreakpoint } from '../../ui/kit/use-breakpoint.ts';
-import { Headline } from './headline.tsx';
+import { InspectHeader } from './headline.tsx';
 import { inspectStoreOf } from './state.ts';
-import type { ViewProps } from './view-props.ts';
-import { useViews } from './use-views.ts';
+import type { InspectViewProps } from './view-props.ts';
+import { useInspectViews } from './use-views.ts';
 import { LazyPanel } from '../../ui/kit/panel/lazy-panel.tsx';
 import '../../ui/kit/panel/panel.css';
 import '../../ui/kit/panel/inside.css';
@@ -20,7 +20,7 @@ import './drawer.css';
 export function InspectDrawer() {
   const text = usePanelChunk(loadInspect);
   const { store } = useShell().app;
-  const offer = useViews();
+  const offer = useInspectViews();
   const [first] = useState({ view: offer.view, isSeeWhy: store.getState().panel === 'why' });
   // Load the first view before rendering the drawer, so that both mount together and the worker
   // computes the view's data while the page is laid out.
@@ -28,8 +28,8 @@ export function InspectDrawer() {
   return text && firstView && <Drawer text={text} offer={offer} isSeeWhy={first.isSeeWhy} />;
 }
 
-interface DrawerProps extends ViewProps {
-  readonly offer: ReturnType<typeof useViews>;
+interface DrawerProps extends InspectViewProps {
+  readonly offer: ReturnType<typeof useInspectViews>;
   readonly isSeeWhy: boolean;
 }
 
@@ -43,7 +43,7 @@ function Drawer({ text, offer, isSeeWhy }: DrawerProps) {
   const [choice, setExpanded] = useState<boolean | null>(isSeeWhy || null);
   const isExplaining = useStore(inspectStoreOf(app), (state) => state.explainedRequest !== null);
   const isExpanded = choice ?? (isExplaining || view.panels?.[0] === 'space-time');
-  useBack();
+  usePanelHistory();
   // At a high zoom level the drawer is in the page flow below the fold, so scroll it into view.
   const drawer = useRef<HTMLDialogElement>(null);
   const isInPage = useBreakpoint('tiny');
@@ -65,7 +65,7 @@ function Drawer({ text, offer, isSeeWhy }: DrawerProps) {
         if (key === 'Escape' && !defaultPrevented) close();
       }}
     >
-      <Headline />
+      <InspectHeader />
       <Tabs
         className="inspect-tabs"
         label={words.bar.inspect}

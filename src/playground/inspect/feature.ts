@@ -1,9 +1,9 @@
 import type { Feature } from '../../ui/kit/feature.ts';
-import { messages } from './messages/tab.ts';
-import { metrics } from './metrics/tab.ts';
-import { replicas } from './replicas/tab.ts';
-import { requests } from './requests/tab.ts';
-import { why } from './why/tab.ts';
+import { messagesTab } from './messages/tab.ts';
+import { metricsTab } from './metrics/tab.ts';
+import { replicasTab } from './replicas/tab.ts';
+import { requestsTab } from './requests/tab.ts';
+import { whyTab } from './why/tab.ts';
 
 export const feature: Feature = {
   sheets: [
@@ -15,5 +15,5 @@ export const feature: Feature = {
       load: async () => (await import('./drawer.tsx')).InspectDrawer,
     },
   ],
-  inspectTabs: [why, requests, replicas, messages, metrics],
+  inspectTabs: [whyTab, requestsTab, replicasTab, messagesTab, metricsTab],
 };

@@ -1,5 +1,5 @@
 /** Notes that say which of a scenario's services or kinds of data a panel's figures cover. */
-import { focusOf, focusOptions } from '../../app/run/focus.ts';
+import { displayedDataOf, focusOptions } from '../../app/run/focus.ts';
 import { FOCUS_LABELS } from '../../ui/text/datatypes/focus-labels.ts';
 import { useApp, useShell } from '../../ui/kit/context.ts';
 
@@ -7,12 +7,12 @@ export function FocusNote() {
   const { language } = useShell();
   const { keyCaption, keyNames } = FOCUS_LABELS[language];
   const key = useApp(({ scenario }) =>
-    focusOptions(scenario).length > 1 ? focusOf(scenario).key : null,
+    focusOptions(scenario).length > 1 ? displayedDataOf(scenario).key : null,
   );
   return key === null ? null : <p className="second">{keyCaption(keyNames[key] ?? key)}</p>;
 }
 
-export function AllServices() {
+export function AllServicesNote() {
   const { language } = useShell();
   const isOne = useApp(({ scenario }) => focusOptions(scenario).length < 2);
   return isOne ? null : <p className="second">{FOCUS_LABELS[language].systemCaption}</p>;

@@ -4,15 +4,15 @@
  */
 import { useApp, useMessages } from '../../ui/kit/context.ts';
 import { Slot } from '../../ui/kit/slot.tsx';
-import { Replaying } from '../../ui/kit/replaying.tsx';
+import { SeekProgress } from '../../ui/kit/replaying.tsx';
 import { ModeRow } from '../../ui/mode/mode.tsx';
 import { useMeteredColumns } from '../../ui/systems/columns.tsx';
 import { windowLabel } from '../../ui/wording/outcomes.ts';
-import { outcomesIn } from '../../worker/shared/metrics.ts';
-import { HeadlineFigures } from '../../ui/meters/headline-figures.tsx';
+import { selectedOutcomes } from '../../worker/shared/metrics.ts';
+import { CompactMeters } from '../../ui/meters/headline-figures.tsx';
 import { inOpening, inLesson } from '../../app/player/guided.ts';
 
-export function Headline() {
+export function InspectHeader() {
   const words = useMessages();
   // A modelled system's own metrics cover the whole run so far. The standard metrics cover only the
   // time window of the latest fault.
@@ -20,7 +20,7 @@ export function Headline() {
   const title = useApp(({ summary, showWholeRun }) =>
     hasOwnMeters
       ? words.outcomes.window.soFar
-      : windowLabel(words, outcomesIn(summary, showWholeRun).window, showWholeRun),
+      : windowLabel(words, selectedOutcomes(summary, showWholeRun).window, showWholeRun),
   );
   // Omit the metrics during the guided opening, which has none yet, and in the side-by-side view,
   // where each run shows its own.
@@ -29,13 +29,13 @@ export function Headline() {
   const hasModes = useApp((state) => !inLesson(state) && !state.codeEditor);
   return (
     <div className="inspect-head">
-      {hasFigures && <HeadlineFigures />}
+      {hasFigures && <CompactMeters />}
       <h2>
         {title}
         <Slot name="panelTitle" />
       </h2>
       {hasFigures && hasModes && <ModeRow />}
-      <Replaying />
+      <SeekProgress />
     </div>
   );
 }

@@ -1,10 +1,13 @@
-/** Finds the operations counted by a metric, using the flag bits (`MARK`) that the engine set on them. */
-import { MARK } from '../../engine/internal.ts';
+/** Finds the operations counted by a metric, using the flag bits (`OPERATION_FLAG`) that the engine set on them. */
+import { OPERATION_FLAG } from '../../engine/internal.ts';
 import type { State } from '../../app/state/state.ts';
 
 type Summary = Pick<State['summary'], 'operations' | 'meters'>;
 
-export function markedIds({ operations, meters }: Summary, mark: keyof typeof MARK): number[] {
-  const bit = MARK[mark];
+export function markedIds(
+  { operations, meters }: Summary,
+  mark: keyof typeof OPERATION_FLAG,
+): number[] {
+  const bit = OPERATION_FLAG[mark];
   return operations.flatMap(({ id }, at) => (((meters.marks[at] ?? 0) & bit) === 0 ? [] : [id]));
 }

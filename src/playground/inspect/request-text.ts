@@ -1,18 +1,18 @@
 import type { OperationRecord, Scenario, JudgedRequest } from '../../engine/internal.ts';
 import type { Messages } from '../../ui/text/en.ts';
-import { exactMoment } from '../../ui/text/format.ts';
+import { simTimeToHundredths } from '../../ui/text/format.ts';
 import { personName, shortPlaceName } from '../../ui/text/names.ts';
 import type { ProofMessages } from '../../ui/proof/text/en.ts';
-import { askedHost } from '../../ui/wording/client-location.ts';
-import { whyText } from '../../ui/proof/operations.tsx';
-import { ticketText } from '../../ui/wording/phone-text.ts';
+import { hostOfOperation } from '../../ui/wording/client-location.ts';
+import { failureReasonText } from '../../ui/proof/operations.tsx';
+import { operationResultText } from '../../ui/wording/phone-text.ts';
 
 function describeWrite(words: Messages, scenario: Scenario, write: OperationRecord) {
-  const host = askedHost(scenario, write);
+  const host = hostOfOperation(scenario, write);
   return {
     clientName: personName(words, scenario.clients[write.client]?.id ?? ''),
     place: shortPlaceName(words, scenario.hosts.find(({ id }) => id === host)?.site ?? host),
-    time: exactMoment(write.invokedAt),
+    time: simTimeToHundredths(write.invokedAt),
   };
 }
 
@@ -20,7 +20,7 @@ function describeWrite(words: Messages, scenario: Scenario, write: OperationReco
  * Returns the answer that a request got and what was wrong with it, each short enough for a table
  * row.
  */
-export function briefText(
+export function briefRequestText(
   words: Messages,
   { requests: text }: ProofMessages,
   scenario: Scenario,
@@ -28,7 +28,11 @@ export function briefText(
 ): { answer: string; finding: string } {
   const { outcome, record, missedWrite, replacedBy, violation, wasReplicaDown } = request;
   if (record?.outcome && (outcome === 'refused' || outcome === 'timedOut')) {
-    const { headline, detail } = ticketText(words, record, askedHost(scenario, record));
+    const { headline, detail } = operationResultText(
+      words,
+      record,
+      hostOfOperation(scenario, record),
+    );
     return { answer: headline, finding: wasReplicaDown ? text.down : detail };
   }
   const finding = (): string => {
@@ -97,7 +101,7 @@ export function requestFinding(
       case 'timedOut':
         return [
           wasReplicaDown && text.down,
-          record && whyText(words, strings, record, askedHost(scenario, record)),
+          record && failureReasonText(words, strings, record, hostOfOperation(scenario, record)),
         ];
       case 'notSent':
         return [wasReplicaDown && text.down, text.notSent];
@@ -114,7 +118,11 @@ export function requestFinding(
 /** Describes the reply that the client received. Returns '' if there is no reply yet. */
 export function answerText(words: Messages, scenario: Scenario, { record }: JudgedRequest): string {
   if (!record?.outcome) return '';
-  const { headline, detail } = ticketText(words, record, askedHost(scenario, record));
+  const { headline, detail } = operationResultText(
+    words,
+    record,
+    hostOfOperation(scenario, record),
+  );
   return record.outcome === 'ok' && record.op.f === 'read'
     ? detail || headline
     : [headline, detail].filter(Boolean).join(': ');

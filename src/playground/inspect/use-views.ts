@@ -11,7 +11,7 @@ import { inOpening } from '../../app/player/guided.ts';
  * Returns the Inspect drawer's available tabs and views, the current tab and view, and functions
  * that change them. The current view follows from the id of the open panel.
  */
-export function useViews() {
+export function useInspectViews() {
   const shell = useShell();
   const allTabs = inspectTabs();
   const allViews = allTabs.flatMap(({ views }) => views);

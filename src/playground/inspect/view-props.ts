@@ -1,5 +1,5 @@
 import type { InspectMessages } from './text/en.ts';
 
-export interface ViewProps {
+export interface InspectViewProps {
   readonly text: InspectMessages;
 }

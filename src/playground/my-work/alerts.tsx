@@ -12,8 +12,8 @@ import type { WorkAlert, WorkItem } from '../../app/state/work.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { exportItem } from './export.ts';
-import { useNames } from './names.ts';
-import type { NameOf } from './names.ts';
+import { useItemNamer } from './names.ts';
+import type { ItemNamer } from './names.ts';
 import type { WorkMessages } from './text/en.ts';
 
 const askBeforeLeaving = (event: Event): void => event.preventDefault();
@@ -27,7 +27,7 @@ const warningKeyOf = ({ kind, id }: WorkItem): string => (kind === 'run' ? kind 
 export function WorkAlerts() {
   const text = useLazy(loadWork);
   const { unsavedItems, alerts } = useStore(useShell().app.work.status);
-  const nameOf = useNames(text, [...unsavedItems, ...alerts.map(({ item }) => item)]);
+  const nameOf = useItemNamer(text, [...unsavedItems, ...alerts.map(({ item }) => item)]);
   // The unsaved items that the user has downloaded. They are compared by identity, so a further
   // edit, which creates a new object, brings the warning back.
   const [downloaded, setDownloaded] = useState<readonly WorkItem[]>([]);
@@ -64,7 +64,7 @@ export function WorkAlerts() {
 /** Shows a single banner for all the alerts of one kind. */
 function AlertBanner(props: {
   readonly text: WorkMessages;
-  readonly nameOf: NameOf;
+  readonly nameOf: ItemNamer;
   readonly alerts: readonly WorkAlert[];
 }) {
   const { text, nameOf, alerts } = props;

@@ -2,10 +2,10 @@
  * Writes and restores a backup file, which holds every item of My work and the user's progress in
  * the course and in Practice.
  */
-import { newId, orNull, wholeItem } from '../../app/my-work/library.ts';
+import { newWorkItemId, tryOrNull, validWorkItem } from '../../app/my-work/library.ts';
 import type { App } from '../../app/state/app.ts';
 import type { WorkItem } from '../../app/state/work.ts';
-import { decoded } from '../../formats/scenario/decode.ts';
+import { decodeFileText } from '../../formats/scenario/decode.ts';
 import { PROGRESS_RECORDS } from '../../entries/progress.ts';
 
 const KIND = 'my-work';
@@ -17,11 +17,11 @@ const BACKUP_BYTES_MAX = 20_000_000;
 
 type Stores = Pick<App, 'work' | 'storage'>;
 
-export const itemsText = (items: readonly WorkItem[], progress = {}): string =>
+export const serializeWorkItems = (items: readonly WorkItem[], progress = {}): string =>
   JSON.stringify({ kind: KIND, version: 1, items, ...progress }, null, 2);
 
 export const backupText = ({ work, storage }: Stores): string =>
-  itemsText(
+  serializeWorkItems(
     work.list(),
     Object.fromEntries(PROGRESS_RECORDS.map(({ field, read }) => [field, read(storage)])),
   );
@@ -31,11 +31,11 @@ export const backupText = ({ work, storage }: Stores): string =>
  * kind is not read in full here.
  */
 export async function isBackup(file: Blob): Promise<boolean> {
-  const start = await decoded(new Uint8Array(await file.slice(0, 400).arrayBuffer()));
+  const start = await decodeFileText(new Uint8Array(await file.slice(0, 400).arrayBuffer()));
   return new RegExp(`"kind"\\s*:\\s*"${KIND}"`).test(start);
 }
 
-export interface Restored {
+export interface RestoreResult {
   readonly added: number;
   /** The number of items that were already in My work. */
   readonly known: number;
@@ -54,7 +54,7 @@ function merge(work: Stores['work'], items: readonly WorkItem[]): number {
   const ids = new Set(listed.map(({ id }) => id));
   const added = items.filter((item) => !known.has(keyOf(item)));
   for (const item of added) {
-    work.restore(ids.has(item.id) ? { ...item, id: newId(), isCopy: true } : item);
+    work.restore(ids.has(item.id) ? { ...item, id: newWorkItemId(), isCopy: true } : item);
     ids.add(item.id);
   }
   return added.length;
@@ -67,13 +67,13 @@ function merge(work: Stores['work'], items: readonly WorkItem[]): number {
 export async function restoreBackup(
   { work, storage }: Stores,
   file: Blob,
-): Promise<Restored | null> {
+): Promise<RestoreResult | null> {
   if (file.size > BACKUP_BYTES_MAX) return null;
-  const text = await decoded(new Uint8Array(await file.arrayBuffer()));
-  const backup = orNull(() => JSON.parse(text) as Record<string, unknown>);
+  const text = await decodeFileText(new Uint8Array(await file.arrayBuffer()));
+  const backup = tryOrNull(() => JSON.parse(text) as Record<string, unknown>);
   if (backup?.['version'] !== 1 || !Array.isArray(backup['items'])) return null;
   for (const record of PROGRESS_RECORDS) record.merge(storage, backup[record.field]);
-  const items = backup['items'].map(wholeItem);
+  const items = backup['items'].map(validWorkItem);
   const whole = items.filter((item) => item !== null);
   const added = merge(work, whole);
   const damaged = items.flatMap((item, at) => (item ? [] : at + 1));

@@ -1,16 +1,16 @@
-import { draftText, problemsOf, unfinishedDraft } from '../../app/my-work/draft.ts';
-import { openText, runFileText } from '../../app/persistence/documents.ts';
-import { openStored, runOfItem } from '../../app/saved-runs/stored-run.ts';
+import { draftText, draftProblems, parseDraft } from '../../app/my-work/draft.ts';
+import { parseRunFileText, runFileText } from '../../app/persistence/documents.ts';
+import { decodeStoredRun, storedRunOfItem } from '../../app/saved-runs/stored-run.ts';
 import type { WorkItem } from '../../app/state/work.ts';
 import { saveFile } from '../../ui/kit/save-file.ts';
-import { itemsText } from './backup.ts';
+import { serializeWorkItems } from './backup.ts';
 
 /**
  * Serializes a saved run. Uses the run file format, which the command line can read too, if that
  * format can hold everything in the item. Otherwise writes a backup file with just this item.
  */
 function runText(item: WorkItem): string {
-  const link = openStored(runOfItem(item));
+  const link = decodeStoredRun(storedRunOfItem(item));
   const isOneRun =
     link &&
     !link.isCutShort &&
@@ -18,21 +18,24 @@ function runText(item: WorkItem): string {
     !link.savedTunableSettings?.length &&
     link.branches.length + link.comparedRuns.length === 0;
   const file = isOneRun && runFileText(link.run, link.playhead);
-  return file && openText(file).ok ? file : itemsText([item]);
+  return file && parseRunFileText(file).ok ? file : serializeWorkItems([item]);
 }
 
 /**
  * Returns the contents of the file to which an item is exported. A draft with errors, or a damaged
  * item, is written exactly as it is stored, so that nothing is lost.
  */
-export function fileText(item: WorkItem): string {
+export function itemFileText(item: WorkItem): string {
   const { kind, text } = item;
   if (kind === 'run') return runText(item);
-  const draft = (kind === 'topology' || kind === 'system') && unfinishedDraft(text);
-  return draft && problemsOf(draft).length === 0 ? draftText(draft) : text;
+  const draft = (kind === 'topology' || kind === 'system') && parseDraft(text);
+  return draft && draftProblems(draft).length === 0 ? draftText(draft) : text;
 }
 
 export function exportItem(name: string, item: WorkItem): void {
   const words = name.match(/[\p{L}\p{M}\p{N}]+/gu)?.join('-') ?? item.kind;
-  saveFile(`${words.slice(0, 60)}.json`, new Blob([fileText(item)], { type: 'application/json' }));
+  saveFile(
+    `${words.slice(0, 60)}.json`,
+    new Blob([itemFileText(item)], { type: 'application/json' }),
+  );
 }

@@ -3,18 +3,18 @@ import { QuietButton } from '../../ui/kit/buttons.tsx';
 import { useShell } from '../../ui/kit/context.ts';
 import { saveFile } from '../../ui/kit/save-file.ts';
 import { backupText } from './backup.ts';
-import { askToPersist } from './persist.ts';
+import { requestPersistentStorage } from './persist.ts';
 import type { WorkMessages } from './text/en.ts';
 
 /**
  * Shows a button that exports all of My work, and a warning if the browser may evict the site's
  * storage.
  */
-export function Keeping({ text }: { readonly text: WorkMessages }) {
+export function BackupControls({ text }: { readonly text: WorkMessages }) {
   const { app } = useShell();
   const [isAtRisk, setAtRisk] = useState(false);
   useEffect(() => {
-    void askToPersist().then((isGranted) => setAtRisk(!isGranted));
+    void requestPersistentStorage().then((isGranted) => setAtRisk(!isGranted));
   }, []);
   const exportAll = () =>
     saveFile('cap-local-work.json', new Blob([backupText(app)], { type: 'application/json' }));

@@ -3,16 +3,16 @@
  * user has not named.
  */
 import { modeOfRun } from '../../app/run/branch-tree.ts';
-import { openStored, runOfItem } from '../../app/saved-runs/stored-run.ts';
+import { decodeStoredRun, storedRunOfItem } from '../../app/saved-runs/stored-run.ts';
 import { isPlayground } from '../../app/state/destinations.ts';
 import type { WorkItem } from '../../app/state/work.ts';
 import type { Intervention } from '../../engine/internal.ts';
 import type { LinkContent } from '../../formats/link/link.ts';
-import { loadGallery } from '../../ui/systems/text/load.ts';
+import { loadGalleryMessages } from '../../ui/systems/text/load.ts';
 import { useMessages } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
-import type { Load } from '../../ui/kit/lazy.ts';
-import type { Texts } from '../../ui/systems/load-system.ts';
+import type { ChunkLoader } from '../../ui/kit/lazy.ts';
+import type { SystemTextsByName } from '../../ui/systems/load-system.ts';
 import type { WorkMessages } from './text/en.ts';
 
 /**
@@ -25,13 +25,14 @@ const DECODED_MAX = 64;
 function contentOf(item: WorkItem): LinkContent | null {
   if (item.kind !== 'run') return null;
   if (decoded.size > DECODED_MAX) decoded.clear();
-  if (!decoded.has(item.text)) decoded.set(item.text, openStored(runOfItem(item)));
+  if (!decoded.has(item.text)) decoded.set(item.text, decodeStoredRun(storedRunOfItem(item)));
   return decoded.get(item.text)!;
 }
 
-const loadMaps: Load<Texts> = async (language) => (await loadGallery(language)).scenarios;
-const loadSystems: Load<Texts> = async (language) =>
-  (await import('../../ui/systems/load-system.ts')).loadTexts(language);
+const loadMaps: ChunkLoader<SystemTextsByName> = async (language) =>
+  (await loadGalleryMessages(language)).scenarios;
+const loadSystems: ChunkLoader<SystemTextsByName> = async (language) =>
+  (await import('../../ui/systems/load-system.ts')).loadAllSystemTexts(language);
 
 const FAULTS: ReadonlySet<Intervention['kind']> = new Set([
   'cut',
@@ -48,16 +49,16 @@ const FAULTS: ReadonlySet<Intervention['kind']> = new Set([
 /** The maximum number of branch names that a run's generated title quotes. */
 const NAMES_MAX = 3;
 
-export type NameOf = (item: WorkItem) => string;
+export type ItemNamer = (item: WorkItem) => string;
 
 /**
  * Returns a function that gives an item's display name. Returns null until the texts needed for the
  * names have loaded.
  */
-export function useNames(
+export function useItemNamer(
   text: WorkMessages | null | undefined,
   items: readonly WorkItem[],
-): NameOf | null {
+): ItemNamer | null {
   const words = useMessages();
   const runs = items.flatMap((item) => contentOf(item)?.run ?? []);
   const hasSystem = runs.some((run) => typeof run.scenario === 'string' && !isPlayground(run));

@@ -6,27 +6,27 @@
  * that accepts it. If no reader does, the most likely reader reports the error.
  */
 import { createStore } from 'zustand/vanilla';
-import { openText, textOfFile } from '../../app/persistence/documents.ts';
+import { parseRunFileText, readFileText } from '../../app/persistence/documents.ts';
 import type { App } from '../../app/state/app.ts';
 import { perApp } from '../../app/state/per-app.ts';
-import { decoded } from '../../formats/scenario/decode.ts';
-import type { OpenProblem } from '../../ui/kit/feature.ts';
-import { provided } from '../../ui/kit/registry.ts';
+import { decodeFileText } from '../../formats/scenario/decode.ts';
+import type { OpenWorkError } from '../../ui/kit/feature.ts';
+import { findFeatureService } from '../../ui/kit/registry.ts';
 import { isBackup, restoreBackup } from './backup.ts';
-import type { Restored } from './backup.ts';
-import { loadForms } from './open.ts';
+import type { RestoreResult } from './backup.ts';
+import { loadItemOpeners } from './open.ts';
 
 /**
  * The result that the My work page reports for a file that did not open on another page: an error,
  * or the counts of a restored backup.
  */
-type FileOutcome = OpenProblem | 'unknownFile' | Restored;
+type FileOutcome = OpenWorkError | 'unknownFile' | RestoreResult;
 
 /**
  * Returns the app's store with the name and the outcome of the last file that My work has to report
  * on.
  */
-export const lastFileOf = perApp(() =>
+export const lastFileStoreOf = perApp(() =>
   createStore<{ readonly name: string; readonly outcome: FileOutcome | null }>(() => ({
     name: '',
     outcome: null,
@@ -46,7 +46,7 @@ const SCENARIO_TEXT = /(?:^|[{,])\s*["“']?(?:scenario|sites|scoreboard|reading
 const RESULT_NAME = /\.(?:csv|html?|svg|png|pdf|pptx|trace(?: \(\d+\))?\.\w+)$/i;
 
 export async function openFile(app: App, file: File): Promise<void> {
-  const lastFile = lastFileOf(app);
+  const lastFile = lastFileStoreOf(app);
   lastFile.setState({ outcome: null });
   // The read fails for a folder, and for a file that was moved after it was chosen.
   const beginning = await file
@@ -54,7 +54,7 @@ export async function openFile(app: App, file: File): Promise<void> {
     .arrayBuffer()
     .catch(() => null);
   const outcome = beginning
-    ? await openByKind(app, file, await decoded(new Uint8Array(beginning)))
+    ? await openByKind(app, file, await decodeFileText(new Uint8Array(beginning)))
     : 'unreadable';
   if (outcome === null) return;
   lastFile.setState({ name: file.name, outcome });
@@ -66,10 +66,10 @@ async function openByKind(app: App, file: File, beginning: string): Promise<File
   const isResult = RESULT_NAME.test(file.name) || beginning.includes('"traceEvents"');
   if (HISTORY_NAME.test(file.name) && !isResult) return checkHistory(app, file);
 
-  const read = await textOfFile(file);
+  const read = await readFileText(file);
   const text = typeof read === 'string' ? read : '';
-  if (openText(text).ok) return openRun(app, file);
-  const forms = await loadForms();
+  if (parseRunFileText(text).ok) return openRun(app, file);
+  const forms = await loadItemOpeners();
   for (const form of forms) {
     const content = form.readFile(text);
     if (content) return form.open(app, app.work.add(content));
@@ -98,7 +98,7 @@ async function openRun({ actions }: App, file: File): Promise<null> {
 }
 
 async function checkHistory(app: App, file: File): Promise<FileOutcome | null> {
-  const checkFile = provided('checkHistoryFile');
+  const checkFile = findFeatureService('checkHistoryFile');
   if (!checkFile) return 'unknownFile';
   await checkFile(app, file);
   return null;

@@ -1,19 +1,19 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { loadPanels } from '../../ui/text/panels/load.ts';
+import { loadPanelMessages } from '../../ui/text/panels/load.ts';
 import type { WorkMessages } from './text/en.ts';
 import { Button } from '../../ui/kit/buttons.tsx';
 import { useShell } from '../../ui/kit/context.ts';
 import { FileButton } from '../../ui/kit/inputs.tsx';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
-import { lastFileOf, openFile } from './open-file.ts';
-import { loadForms, openPastedLink } from './open.ts';
+import { lastFileStoreOf, openFile } from './open-file.ts';
+import { loadItemOpeners, openPastedLink } from './open.ts';
 import type { WorkItemOpener } from '../../ui/kit/feature.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 
 const MAX_LISTED_DAMAGED = 10;
 
-export function OpenOther({
+export function OpenLinkOrFileForm({
   text,
   forms,
 }: {
@@ -21,10 +21,10 @@ export function OpenOther({
   /** The openers for each kind of item, or null while they are loading. */
   readonly forms: readonly WorkItemOpener[] | null;
 }) {
-  const labels = usePanelChunk(loadPanels)?.system;
+  const labels = usePanelChunk(loadPanelMessages)?.system;
   const { app } = useShell();
   const [pasted, setPasted] = useState('');
-  const lastFile = lastFileOf(app);
+  const lastFile = lastFileStoreOf(app);
   const { name, outcome } = useStore(lastFile);
   // Clear the message about the last file when the user leaves this page, so that it does not
   // reappear later.
@@ -51,7 +51,7 @@ export function OpenOther({
         const open = (loaded: readonly WorkItemOpener[]) =>
           openPastedLink(app, loaded, pasted.trim());
         if (forms) open(forms);
-        else loadForms().then(open, app.actions.reportPanelLoadFailure);
+        else loadItemOpeners().then(open, app.actions.reportPanelLoadFailure);
       }}
     >
       <h3>{text.openOther}</h3>

@@ -2,7 +2,7 @@
  * Finds the opener (`WorkItemOpener`) for each kind of item in My work. An opener shows the item on
  * the page that edits it.
  */
-import { openStored, runOfItem } from '../../app/saved-runs/stored-run.ts';
+import { decodeStoredRun, storedRunOfItem } from '../../app/saved-runs/stored-run.ts';
 import type { App } from '../../app/state/app.ts';
 import type { WorkKind } from '../../app/state/work.ts';
 import { fragmentIn, queryIn } from '../../formats/link/address.ts';
@@ -17,18 +17,18 @@ const RUN_FORM: WorkItemOpener = {
   kinds: ['run'],
   readFile: () => null,
   open({ actions }, item) {
-    if (!item || !openStored(runOfItem(item))) return 'unreadable';
+    if (!item || !decodeStoredRun(storedRunOfItem(item))) return 'unreadable';
     actions.openRunItem(item);
     return null;
   },
 };
 
-export async function loadForms(): Promise<WorkItemOpener[]> {
+export async function loadItemOpeners(): Promise<WorkItemOpener[]> {
   const loading = installedFeatures().flatMap(({ loadWorkForm }) => loadWorkForm?.() ?? []);
   return [...(await Promise.all(loading)).flat(), RUN_FORM];
 }
 
-export const formOf = (
+export const openerForKind = (
   forms: readonly WorkItemOpener[],
   kind: WorkKind,
 ): WorkItemOpener | undefined => forms.find(({ kinds }) => kinds.includes(kind));

@@ -7,10 +7,10 @@ import { LinkButton, QuietButton } from '../../ui/kit/buttons.tsx';
 import { useShell } from '../../ui/kit/context.ts';
 import { useLazy, usePanelChunk } from '../../ui/kit/lazy.ts';
 import { Panel } from '../../ui/kit/panel/panel.tsx';
-import { Keeping } from './keeping.tsx';
-import { useNames } from './names.ts';
-import { OpenOther } from './open-other.tsx';
-import { formOf, loadForms } from './open.ts';
+import { BackupControls } from './keeping.tsx';
+import { useItemNamer } from './names.ts';
+import { OpenLinkOrFileForm } from './open-other.tsx';
+import { openerForKind, loadItemOpeners } from './open.ts';
 import { WorkRow } from './row.tsx';
 import { PROGRESS_RECORDS } from '../../entries/progress.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
@@ -37,11 +37,11 @@ export function MyWork() {
   const ownText = useStore(app.work.status, ({ ownRunText }) => ownRunText);
   const [deleted, setDeleted] = useState<readonly WorkItem[]>([]);
   const status = useRef<HTMLOutputElement>(null);
-  const nameOf = useNames(text, [...items, ...deleted]);
+  const nameOf = useItemNamer(text, [...items, ...deleted]);
   // The openers are a large download. An empty list does not need them, so delay the download until
   // that list has been shown.
   const isLoading = items.length === 0 && !(text && nameOf);
-  const forms = useLazy(isLoading ? null : loadForms, app.actions.reportPanelLoadFailure);
+  const forms = useLazy(isLoading ? null : loadItemOpeners, app.actions.reportPanelLoadFailure);
   if (!text || !nameOf || (!forms && items.length > 0)) return null;
   const last = deleted.at(-1);
   const hasProgress = PROGRESS_RECORDS.some(
@@ -71,7 +71,7 @@ export function MyWork() {
             item={item}
             name={nameOf(item)}
             isCurrent={item.kind === 'run' && item.text === ownText}
-            form={formOf(forms ?? [], item.kind)}
+            form={openerForKind(forms ?? [], item.kind)}
             onDelete={() => remove(item)}
           />
         ))}
@@ -94,7 +94,7 @@ export function MyWork() {
           {listOf(text.title, documents)}
           <div className="work-new">
             {(['topology', 'decision', 'targets'] as const).map((kind) => {
-              const form = formOf(forms ?? [], kind);
+              const form = openerForKind(forms ?? [], kind);
               return (
                 form && (
                   <QuietButton key={kind} onClick={() => form.open(app)}>
@@ -111,9 +111,9 @@ export function MyWork() {
               {listOf(text.runs, runs)}
             </section>
           )}
-          {(items.length > 0 || hasProgress) && <Keeping text={text} />}
+          {(items.length > 0 || hasProgress) && <BackupControls text={text} />}
         </div>
-        <OpenOther text={text} forms={forms} />
+        <OpenLinkOrFileForm text={text} forms={forms} />
       </div>
     </Panel>
   );

@@ -6,13 +6,13 @@ let answer: Promise<boolean> | undefined;
  * Asks the browser never to evict this site's storage, and resolves to true if it agrees. Firefox
  * prompts the user, so the request is made only once per page load.
  */
-export const askToPersist = (): Promise<boolean> =>
+export const requestPersistentStorage = (): Promise<boolean> =>
   (answer ??= Promise.resolve(navigator.storage?.persist?.() ?? false).catch(() => false));
 
 export function persistAtFirstSave({ app }: { readonly app: App }): void {
   const stop = app.work.status.subscribe(({ hasSavedDocument }) => {
     if (!hasSavedDocument) return;
     stop();
-    void askToPersist();
+    void requestPersistentStorage();
   });
 }

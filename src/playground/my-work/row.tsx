@@ -5,7 +5,7 @@ import type { WorkItem } from '../../app/state/work.ts';
 import { Button, LinkButton } from '../../ui/kit/buttons.tsx';
 import { useShell } from '../../ui/kit/context.ts';
 import { exportItem } from './export.ts';
-import type { OpenProblem, WorkItemOpener } from '../../ui/kit/feature.ts';
+import type { OpenWorkError, WorkItemOpener } from '../../ui/kit/feature.ts';
 
 const NAME_LENGTH = 80;
 
@@ -33,7 +33,7 @@ export function WorkRow(props: {
     unsavedItems.some(({ id }) => id === item.id),
   );
   const [typed, setTyped] = useState<string | null>(null);
-  const [problem, setProblem] = useState<OpenProblem | null>(null);
+  const [problem, setProblem] = useState<OpenWorkError | null>(null);
   const renameButton = useRef<HTMLButtonElement>(null);
   const saved = new Date(item.savedAt).toLocaleString(language === 'hi' ? 'hi-IN' : 'en-IN', {
     dateStyle: 'medium',

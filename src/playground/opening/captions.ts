@@ -2,23 +2,23 @@
  * The captions of the opening, which is the guided first minute. They are built from values
  * measured in the run ("readings"), so they are true for any seed.
  */
-import type { CaptionText, Guided } from '../../app/player/script.ts';
+import type { CaptionText, GuidedState } from '../../app/player/script.ts';
 import type { RunSummary, State } from '../../app/state/state.ts';
 import { DOUBLE_SPEND } from './double-spend.ts';
-import { allMet, isMajority } from '../../engine/internal.ts';
+import { areAllConditionsMet, isMajority } from '../../engine/internal.ts';
 import type { ReadingValues } from '../../engine/internal.ts';
 import type { Messages } from '../../ui/text/en.ts';
-import { inGroupName, personName, placeName } from '../../ui/text/names.ts';
+import { sideNameInSentence, personName, placeName } from '../../ui/text/names.ts';
 import { plainCaption } from '../../ui/wording/caption-text.ts';
-import { numberIn } from './readings.ts';
+import { numericReading } from './readings.ts';
 
-export const FIRST_AMOUNT = 100;
+export const FIRST_PAYMENT_AMOUNT = 100;
 
 type ShownRun = Pick<State, 'scenario' | 'summary'>;
 
 export function openingCaption(
   words: Messages,
-  { caption, readings }: Pick<Guided, 'caption' | 'readings'>,
+  { caption, readings }: Pick<GuidedState, 'caption' | 'readings'>,
   run: ShownRun,
 ): CaptionText {
   const { opening } = words;
@@ -52,8 +52,8 @@ export function openingCaption(
 function agreeText(words: Messages, readings: ReadingValues): string {
   const { opening } = words;
   const outcome = readings['asha.outcome'] ?? null;
-  const valueSeen = numberIn(readings, 'ravi.lastRead');
-  const payment = { payer: personName(words, 'asha'), amount: FIRST_AMOUNT };
+  const valueSeen = numericReading(readings, 'ravi.lastRead');
+  const payment = { payer: personName(words, 'asha'), amount: FIRST_PAYMENT_AMOUNT };
   if (outcome === null) return opening.agreePays(payment);
   if (outcome === 'unknown') return opening.agreeNoAnswer(payment);
   if (outcome !== 'ok') return opening.agreeRefused(payment);
@@ -86,13 +86,13 @@ function refusedText(words: Messages, readings: ReadingValues, run: ShownRun): C
   const { opening } = words;
   const hostOf = (client: string) => run.scenario.clients.find(({ id }) => id === client)!.host;
   const place = placeName(words, hostOf('asha'));
-  if (!allMet([DOUBLE_SPEND.minorityRefused], readings))
+  if (!areAllConditionsMet([DOUBLE_SPEND.minorityRefused], readings))
     return plainCaption(opening.refusing({ place }));
   const side = run.summary.groups.find(({ hosts }) => hosts.includes(hostOf('ravi')));
   if (side && readings['ravi.outcome'] === 'ok') {
     const payment = { payer: personName(words, 'ravi'), amount: DOUBLE_SPEND.amounts.ravi };
     const where = {
-      side: inGroupName(words, side.name),
+      side: sideNameInSentence(words, side.name),
       replicaCount: side.replicaCount,
       totalReplicas: side.totalReplicas,
     };
@@ -103,8 +103,8 @@ function refusedText(words: Messages, readings: ReadingValues, run: ShownRun): C
 }
 
 function settledText(words: Messages, readings: ReadingValues): string {
-  const finalBalance = numberIn(readings, 'agreedBalance');
-  const amount = numberIn(readings, 'lostWrite.amount');
+  const finalBalance = numericReading(readings, 'agreedBalance');
+  const amount = numericReading(readings, 'lostWrite.amount');
   if (finalBalance === null) return words.opening.repairing;
   if (amount === null) return words.opening.settledNothingLost({ finalBalance });
   const payer = personName(words, String(readings['lostWrite.client']));

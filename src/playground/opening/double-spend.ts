@@ -2,15 +2,19 @@
  * The events of the guided opening, in which two clients pay from the same wallet during a
  * partition. The lesson with the id `story` shows the same events to a class.
  */
-import { ISLAND, lessonPayment, unanswered } from '../../formats/lesson/builders.ts';
+import {
+  ISLAND_FIBRES,
+  lessonPayment,
+  lastWriteUnanswered,
+} from '../../formats/lesson/builders.ts';
 
 const AMOUNTS = { asha: 400, ravi: 300 };
 
 export const DOUBLE_SPEND = {
   amounts: AMOUNTS,
-  cutFibres: ISLAND,
+  cutFibres: ISLAND_FIBRES,
   minorityPays: lessonPayment('asha', AMOUNTS.asha),
-  minorityRefused: unanswered('asha'),
+  minorityRefused: lastWriteUnanswered('asha'),
   majorityPays: lessonPayment('ravi', AMOUNTS.ravi),
   secondMode: 'ap',
 } as const;

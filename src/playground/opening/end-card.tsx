@@ -1,12 +1,17 @@
 import { useEffect, useRef } from 'react';
-import { DrawnText } from '../../ui/kit/icons/drawn.tsx';
+import { TextWithHindiOutlines } from '../../ui/kit/icons/drawn.tsx';
 import { useApp, useScreen, useShell, useMessages } from '../../ui/kit/context.ts';
-import { linkTerms } from '../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../ui/kit/terms.tsx';
 import { inOpening, isScriptOver } from '../../app/player/guided.ts';
-import { OPENING_MARK, writeMark } from '../../app/persistence/marks.ts';
+import { OPENING_MARK, writeProgressMark } from '../../app/persistence/marks.ts';
 import { hasPanel } from '../../app/state/panels.ts';
 import type { App } from '../../app/state/app.ts';
-import { TRAFFIC_CROWDS, isSameRun, isTrafficName, trafficOf } from '../../engine/internal.ts';
+import {
+  TRAFFIC_CROWDS,
+  isSameRun,
+  isTrafficLevel,
+  trafficLevelOf,
+} from '../../engine/internal.ts';
 import './end-card.css';
 
 export function EndCard() {
@@ -24,8 +29,8 @@ function announceCustomers(store: App['store']): void {
   const stop = store.subscribe(({ run }, before) => {
     if (isSameRun(run, before.run)) return;
     stop();
-    const traffic = trafficOf(run);
-    if (!isTrafficName(traffic) || run.interventions.length > 0) return;
+    const traffic = trafficLevelOf(run);
+    if (!isTrafficLevel(traffic) || run.interventions.length > 0) return;
     const { size, balance } = TRAFFIC_CROWDS[traffic];
     store.setState({ notice: { key: 'customersArrive', parameters: { size, balance } } });
   });
@@ -37,7 +42,7 @@ function Card() {
   const isPresenterView = useScreen((state) => state.isPresenterView);
   const first = useRef<HTMLButtonElement>(null);
   useEffect(() => first.current?.focus({ preventScroll: true }), []);
-  useEffect(() => writeMark(storage, OPENING_MARK), [storage]);
+  useEffect(() => writeProgressMark(storage, OPENING_MARK), [storage]);
   const exits =
     !isPresenterView && hasPanel('learn')
       ? (['learn', 'cap', 'free'] as const)
@@ -47,7 +52,7 @@ function Card() {
     actions.skipOpening();
     if (exit !== 'free') actions.openPanel(exit);
   };
-  return linkTerms(
+  return linkGlossaryTerms(
     <>
       <div className="veil" />
       <dialog open className="end-card" aria-labelledby="end-sentence">
@@ -55,7 +60,7 @@ function Card() {
         <header role="none">
           <span>{words.app.name}</span>
           <span lang="hi">
-            <DrawnText text={words.app.otherName} />
+            <TextWithHindiOutlines text={words.app.otherName} />
           </span>
         </header>
         <div className="end-inside">

@@ -2,16 +2,16 @@ import { createElement, useCallback, useEffect, useState } from 'react';
 import type { ComponentType } from 'react';
 import { useActions, useApp } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
-import type { Load } from '../../ui/kit/lazy.ts';
+import type { ChunkLoader } from '../../ui/kit/lazy.ts';
 import { inOpening } from '../../app/player/guided.ts';
 
-const loadEnd: Load<ComponentType> = async () => (await import('./end-card.tsx')).EndCard;
+const loadEnd: ChunkLoader<ComponentType> = async () => (await import('./end-card.tsx')).EndCard;
 
 /**
  * Renders the opening's closing screen, and preloads it a few steps earlier. If loading fails, the opening just ends
  * without it.
  */
-export function EndPlace() {
+export function LazyEndCard() {
   const actions = useActions();
   const stepId = useApp((state) => inOpening(state) && state.guided?.step.id);
   const [isMissing, setMissing] = useState(false);

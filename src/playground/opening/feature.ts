@@ -1,11 +1,11 @@
 import type { Feature } from '../../ui/kit/feature.ts';
-import { EndPlace } from './end-place.tsx';
+import { LazyEndCard } from './end-place.tsx';
 import { OpeningBar } from './opening-bar.tsx';
 import { openingScript } from './script.ts';
-import { watchPlace } from './watch-place.ts';
+import { watchOpeningPosition } from './watch-place.ts';
 
 export const feature: Feature = {
-  slots: { openingBar: OpeningBar, mapDialog: EndPlace },
+  slots: { openingBar: OpeningBar, mapDialog: LazyEndCard },
   provides: { openingScript },
-  onStart: ({ app }) => watchPlace(app),
+  onStart: ({ app }) => watchOpeningPosition(app),
 };

@@ -1,17 +1,17 @@
 /** Captions the opening one network hop at a time, skipping hops with nothing new to report. */
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { LogEvent } from '../../engine/internal.ts';
+import type { EventLogLine } from '../../engine/internal.ts';
 import type { State } from '../../app/state/state.ts';
-import { loadInside } from '../../ui/text/inspector/load.ts';
-import type { InsideMessages } from '../../ui/text/inspector/en/index.ts';
-import { placesOf } from '../../ui/wording/places.ts';
-import { sentenceOf } from '../../ui/wording/sentence.ts';
+import { loadInspectorMessages } from '../../ui/text/inspector/load.ts';
+import type { InspectorMessages } from '../../ui/text/inspector/en/index.ts';
+import { createHostLookup } from '../../ui/wording/places.ts';
+import { logEventSentence } from '../../ui/wording/sentence.ts';
 import { useActions, useApp, useShell, useMessages } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { spokenCaption } from '../../ui/wording/caption-text.ts';
 import { captionText } from '../../ui/wording/run-caption.ts';
-import { promptOf } from '../../app/player/guided.ts';
+import { currentPrompt } from '../../app/player/guided.ts';
 
 /** When the user steps through messages one by one, a step with nothing to describe is skipped after this delay. */
 const SKIP_DELAY_MS = 250;
@@ -20,7 +20,7 @@ const SKIP_DELAY_MS = 250;
  * Returns the latest log event about one of the user's own operations since the last intervention.
  * Ignores lost messages.
  */
-function latestUserEvent({ eventLog, run, playhead }: State): LogEvent | null {
+function latestUserEvent({ eventLog, run, playhead }: State): EventLogLine | null {
   const since = run.interventions.findLast(({ at }) => at <= playhead)?.at ?? 0;
   const lines = eventLog?.lines.filter(
     ({ last, event: note, operations }) =>
@@ -30,17 +30,17 @@ function latestUserEvent({ eventLog, run, playhead }: State): LogEvent | null {
 }
 
 export function HopCaption() {
-  const inspectorText = useLazy(loadInside);
+  const inspectorText = useLazy(loadInspectorMessages);
   return inspectorText && <Hop inspectorText={inspectorText} />;
 }
 
-function Hop({ inspectorText }: { readonly inspectorText: InsideMessages }) {
+function Hop({ inspectorText }: { readonly inspectorText: InspectorMessages }) {
   const words = useMessages();
   const { screen } = useShell();
   const scenario = useApp((state) => state.scenario);
   const event = useApp(latestUserEvent);
   const context = useMemo(
-    () => ({ words, inspectorText, scenario, places: placesOf(words, scenario) }),
+    () => ({ words, inspectorText, scenario, places: createHostLookup(words, scenario) }),
     [words, inspectorText, scenario],
   );
   const setCaption = useCallback(
@@ -48,7 +48,7 @@ function Hop({ inspectorText }: { readonly inspectorText: InsideMessages }) {
     [screen],
   );
   useEffect(() => () => setCaption(null), [setCaption]);
-  useAutoAdvance(event && sentenceOf(context, event), setCaption);
+  useAutoAdvance(event && logEventSentence(context, event), setCaption);
   return null;
 }
 
@@ -63,7 +63,7 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
     useShallow((state) => [
       state.playhead,
       spokenCaption(captionText(words, state)),
-      promptOf(state) === 'next' && state.panel === null,
+      currentPrompt(state) === 'next' && state.panel === null,
       state.summary.time === state.playhead,
     ]),
   );

@@ -5,18 +5,20 @@ import { isHopByHop } from '../../app/run/watched.ts';
 import type { Messages } from '../../ui/text/en.ts';
 import { ModeIcon } from '../../ui/kit/icons/icons.tsx';
 import { useActions, useApp, useScreen, useMessages } from '../../ui/kit/context.ts';
-import { useLazy, type Load } from '../../ui/kit/lazy.ts';
-import { PlayTool, SpeedChip, Tool } from '../../ui/bar/bar.tsx';
+import { useLazy, type ChunkLoader } from '../../ui/kit/lazy.ts';
+import { PlayPauseButton, SpeedButton, BarButton } from '../../ui/bar/bar.tsx';
 import { DOUBLE_SPEND } from './double-spend.ts';
 import type { Prompt } from '../../app/player/script.ts';
-import { promptOf } from '../../app/player/guided.ts';
+import { currentPrompt } from '../../app/player/guided.ts';
 import { TAKES_FOCUS } from '../../ui/kit/focus.ts';
 import './opening.css';
 
-const loadHops: Load<ComponentType> = async () => (await import('./hop-caption.tsx')).HopCaption;
+const loadHops: ChunkLoader<ComponentType> = async () =>
+  (await import('./hop-caption.tsx')).HopCaption;
 
 /** Lazy-loads the questions that ask the user to predict an outcome in the opening. */
-const loadBet: Load<ComponentType> = async () => (await import('./opening-bet.tsx')).OpeningBet;
+const loadBet: ChunkLoader<ComponentType> = async () =>
+  (await import('./opening-bet.tsx')).OpeningPrediction;
 
 function promptLabel(words: Messages, prompt: Prompt | null): string | null {
   switch (prompt) {
@@ -40,7 +42,7 @@ function promptLabel(words: Messages, prompt: Prompt | null): string | null {
 export function OpeningBar() {
   const words = useMessages();
   const actions = useActions();
-  const [prompt, canUndo] = useApp(useShallow((state) => [promptOf(state), state.canUndo]));
+  const [prompt, canUndo] = useApp(useShallow((state) => [currentPrompt(state), state.canUndo]));
   const label = promptLabel(words, prompt);
   // These prompts point to a control outside this bar, so the bar shows a button for them only on phones.
   const elsewhere = prompt === 'pay' || prompt === 'mode';
@@ -53,9 +55,9 @@ export function OpeningBar() {
     <>
       {!over && (
         <>
-          <PlayTool className={label === null ? 'opening-play' : 'opening-play only-wide'} />
-          <SpeedChip className="only-wide" />
-          <Tool
+          <PlayPauseButton className={label === null ? 'opening-play' : 'opening-play only-wide'} />
+          <SpeedButton className="only-wide" />
+          <BarButton
             icon="undo"
             label={words.bar.undo}
             className="only-wide"
@@ -64,7 +66,12 @@ export function OpeningBar() {
           />
         </>
       )}
-      <Tool icon="again" label={words.bar.again} className="only-wide" onClick={actions.restart} />
+      <BarButton
+        icon="again"
+        label={words.bar.again}
+        className="only-wide"
+        onClick={actions.restart}
+      />
       {!isPresenterView && bet && createElement(bet)}
       {label !== null && (
         // `key` remounts the button, so that a press begun under one prompt cannot trigger the next prompt's action.

@@ -4,8 +4,8 @@ import { rupees } from '../../ui/text/format.ts';
 import { useApp, useMessages, useShell } from '../../ui/kit/context.ts';
 import { OutcomeMark } from '../../ui/kit/icons/icons.tsx';
 import { DOUBLE_SPEND } from './double-spend.ts';
-import { numberIn } from './readings.ts';
-import type { Guided } from '../../app/player/script.ts';
+import { numericReading } from './readings.ts';
+import type { GuidedState } from '../../app/player/script.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 import './opening-bet.css';
 
@@ -19,7 +19,7 @@ interface Bet {
   readonly correct: Option | null;
 }
 
-function betAt({ step, phase, readings }: Guided): Bet | null {
+function betAt({ step, phase, readings }: GuidedState): Bet | null {
   // Accept answers only in a step that waits for the user, so that the question never disappears
   // before the user presses a button.
   const isOpen = phase === 'waiting' || step.id === 'verdict';
@@ -28,21 +28,21 @@ function betAt({ step, phase, readings }: Guided): Bet | null {
     const correct = readings['asha.outcome'] === 'failed' ? false : null;
     return { question: 'paid', isOpen, options: [true, false], correct };
   }
-  const balance = numberIn(readings, 'ravi.lastRead');
+  const balance = numericReading(readings, 'ravi.lastRead');
   if (step.question !== 'left' || balance === null) return null;
   const { asha, ravi } = DOUBLE_SPEND.amounts;
   return {
     question: 'left',
     isOpen,
     options: [balance - asha - ravi, balance - asha, balance - ravi],
-    correct: step.id === 'settled' ? numberIn(readings, 'agreedBalance') : null,
+    correct: step.id === 'settled' ? numericReading(readings, 'agreedBalance') : null,
   };
 }
 
 const optionText = ({ bets }: Messages, option: Option): string =>
   typeof option === 'number' ? rupees(option) : option ? bets.yes : bets.no;
 
-export function OpeningBet() {
+export function OpeningPrediction() {
   const words = useMessages();
   const { player } = useShell().app;
   const guided = useApp((state) => state.guided);

@@ -3,22 +3,22 @@
  * no URL, so the position is kept in the tab's storage. It consists of a checkpoint for the latest
  * prompt, and the earlier checkpoints for Undo.
  */
-import { orNull } from '../../app/my-work/library.ts';
-import { readRunText, writeRunText } from '../../app/persistence/saved.ts';
+import { tryOrNull } from '../../app/my-work/library.ts';
+import { readStoredText, writeStoredText } from '../../app/persistence/saved.ts';
 import { inOpening, isBeforeFirstPrompt, isScriptOver } from '../../app/player/guided.ts';
-import type { Checkpoint } from '../../app/player/player.ts';
-import type { Guided } from '../../app/player/script.ts';
+import type { PlayerCheckpoint } from '../../app/player/player.ts';
+import type { GuidedState } from '../../app/player/script.ts';
 import { isReload } from '../../app/routes/is-reload.ts';
 import { OPENING_SEED } from '../../app/run/first-run.ts';
 import type { App } from '../../app/state/app.ts';
 import type { State } from '../../app/state/state.ts';
 import { ENGINE_REVISION, resolveScenario } from '../../engine/internal.ts';
 import { openingScript } from './script.ts';
-import { PLACE_KEY } from './watch-place.ts';
+import { OPENING_POSITION_KEY } from './watch-place.ts';
 
-interface StoredCheckpoint extends Omit<Checkpoint, 'guided'> {
+interface StoredCheckpoint extends Omit<PlayerCheckpoint, 'guided'> {
   readonly stepId: string;
-  readonly progress: Omit<Guided, 'script' | 'step'>;
+  readonly progress: Omit<GuidedState, 'script' | 'step'>;
 }
 
 interface Place {
@@ -27,7 +27,7 @@ interface Place {
   readonly reducedMotion: boolean;
 }
 
-function toStored({ guided, ...moment }: Checkpoint): StoredCheckpoint {
+function toStored({ guided, ...moment }: PlayerCheckpoint): StoredCheckpoint {
   const { script: _, step, ...progress } = guided;
   return { ...moment, stepId: step.id, progress };
 }
@@ -37,8 +37,8 @@ function toStored({ guided, ...moment }: Checkpoint): StoredCheckpoint {
  * by a release with different steps or a different engine.
  */
 const storedPlace = ({ tabStorage }: App): Place | null =>
-  orNull(() => {
-    const place: Place = JSON.parse(readRunText(tabStorage, PLACE_KEY));
+  tryOrNull(() => {
+    const place: Place = JSON.parse(readStoredText(tabStorage, OPENING_POSITION_KEY));
     const { steps } = openingScript(OPENING_SEED);
     const fits = ({ run, at, stepId, progress }: StoredCheckpoint): boolean =>
       steps[progress.index]?.id === stepId &&
@@ -67,7 +67,7 @@ function resume({ store, actions, player }: App, place: Place): void {
  * at every prompt. `hasBegun` is true if the page started with the opening, as it does on a first
  * visit.
  */
-export function keepPlace(app: App, hasBegun: boolean): void {
+export function persistOpeningPosition(app: App, hasBegun: boolean): void {
   const { store, player, tabStorage } = app;
   const place = storedPlace(app);
   // Check that the opening is still showing, because the user may have skipped it while this code
@@ -77,13 +77,13 @@ export function keepPlace(app: App, hasBegun: boolean): void {
     const { guided, run, page, reducedMotion } = state;
     const hasPlace =
       inOpening(state) && !page && !isBeforeFirstPrompt(state) && !isScriptOver(state);
-    if (!hasPlace) return void writeRunText(tabStorage, '', PLACE_KEY);
+    if (!hasPlace) return void writeStoredText(tabStorage, '', OPENING_POSITION_KEY);
     if (!guided?.prompt || guided.phase === 'playing') return;
     const checkpoints = [...player.checkpoints, { guided, run, at: guided.stopAt! }].map(toStored);
-    writeRunText(
+    writeStoredText(
       tabStorage,
       JSON.stringify({ checkpoints, reducedMotion } satisfies Place),
-      PLACE_KEY,
+      OPENING_POSITION_KEY,
     );
   };
   save(store.getState());

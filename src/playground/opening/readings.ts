@@ -6,9 +6,9 @@
 import type { OperationRecord, ReadingValues } from '../../engine/internal.ts';
 import type { Frame } from '../../app/state/app.ts';
 import type { State } from '../../app/state/state.ts';
-import { amountAsked } from '../../ui/wording/phone-text.ts';
+import { requestedAmountOf } from '../../ui/wording/phone-text.ts';
 
-export const numberIn = (readings: ReadingValues, name: string): number | null =>
+export const numericReading = (readings: ReadingValues, name: string): number | null =>
   typeof readings[name] === 'number' ? readings[name] : null;
 
 export function openingReadings(
@@ -37,7 +37,7 @@ export function openingReadings(
     leaderBeforeCut: isWhole ? summary.leader : (previous['leaderBeforeCut'] ?? null),
     agreedBalance: isWhole && summary.agree && balances.length === 1 ? balances[0]! : null,
     'lostWrite.client': clientOf(lostWrite)?.id ?? null,
-    'lostWrite.amount': lostWrite ? amountAsked(lostWrite) : null,
+    'lostWrite.amount': lostWrite ? requestedAmountOf(lostWrite) : null,
     'missedQuorum.host': clientOf(payment)?.host ?? null,
     'missedQuorum.reached': payment?.reply?.gathered?.have ?? null,
     'missedQuorum.replicas': payment?.reply?.gathered?.of ?? null,

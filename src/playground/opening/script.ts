@@ -4,22 +4,26 @@
  * mode, where both sides accept them. After the repair, last-write-wins overwrites one of the two.
  */
 
-import type { Script, Step } from '../../app/player/script.ts';
-import { CURTAIN, OPENING_SCENARIO } from '../../app/run/first-run.ts';
+import type { Script, ScriptStep } from '../../app/player/script.ts';
+import { PLAYBACK_START_TIME, OPENING_SCENARIO } from '../../app/run/first-run.ts';
 import { blankRun } from '../../app/run/initial.ts';
 import { lessonPayment, lessonRead } from '../../formats/lesson/builders.ts';
 import { DOUBLE_SPEND } from './double-spend.ts';
 import { mumbai } from '../../engine/internal.ts';
-import type { Condition, Scenario } from '../../engine/internal.ts';
-import { groupsOf } from '../../worker/shared/groups.ts';
-import { FIRST_AMOUNT, openingCaption } from './captions.ts';
+import type { ReadingCondition, Scenario } from '../../engine/internal.ts';
+import { partitionSidesFor } from '../../worker/shared/groups.ts';
+import { FIRST_PAYMENT_AMOUNT, openingCaption } from './captions.ts';
 import { openingReadings } from './readings.ts';
 
 const { minorityPays, minorityRefused, majorityPays, secondMode } = DOUBLE_SPEND;
 const { fibres, where } = mumbai.cuts[0]!;
 
-const NOBODY_WAITS: Condition = ['waiting', 'is', 0];
-const RAVI_ANSWERED: Condition = ['ravi.outcome', 'in', ['ok', 'declined', 'failed', 'unknown']];
+const NOBODY_WAITS: ReadingCondition = ['waiting', 'is', 0];
+const RAVI_ANSWERED: ReadingCondition = [
+  'ravi.outcome',
+  'in',
+  ['ok', 'declined', 'failed', 'unknown'],
+];
 
 /**
  * Returns true if the cut leaves the client Asha with a minority of two replicas and the client
@@ -28,7 +32,7 @@ const RAVI_ANSWERED: Condition = ['ravi.outcome', 'in', ['ok', 'declined', 'fail
 function makesTwoSides(scenario: Scenario, cutFibres: readonly string[]): boolean {
   const host = (client: string): string =>
     scenario.clients.find(({ id }) => id === client)?.host ?? '';
-  const groups = groupsOf(scenario, cutFibres, 'cp');
+  const groups = partitionSidesFor(scenario, cutFibres, 'cp');
   const [small, large] = groups;
   if (!small || !large || groups.length > 2) return false;
   return (
@@ -39,14 +43,14 @@ function makesTwoSides(scenario: Scenario, cutFibres: readonly string[]): boolea
   );
 }
 
-const REPAIRED: Partial<Step> = {
+const REPAIRED: Partial<ScriptStep> = {
   caption: 'settled',
   reveals: ['mode', 'verdict', 'refusals', 'convergence'],
 };
 
-const firstStep = (seed: number): Step => ({
+const firstStep = (seed: number): ScriptStep => ({
   id: 'hello',
-  start: { run: blankRun(OPENING_SCENARIO, seed), at: CURTAIN },
+  start: { run: blankRun(OPENING_SCENARIO, seed), at: PLAYBACK_START_TIME },
   until: { after: 0 },
   // The pause is short, because this caption was already on screen before the script loaded.
   pauseMs: 400,
@@ -55,12 +59,12 @@ const firstStep = (seed: number): Step => ({
 });
 
 /** The steps after the first. Steps with the same id share a layout in opening.css. */
-const LATER_STEPS: readonly Step[] = [
+const LATER_STEPS: readonly ScriptStep[] = [
   // Start the first payment at once, so that the map is animated while the user is still reading
   // the first sentence.
   {
     id: 'hello',
-    actions: [lessonPayment('asha', FIRST_AMOUNT)],
+    actions: [lessonPayment('asha', FIRST_PAYMENT_AMOUNT)],
     until: { after: 40_000 },
     reveals: ['languages', 'refusals'],
   },

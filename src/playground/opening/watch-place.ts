@@ -1,24 +1,24 @@
-import { readRunText } from '../../app/persistence/saved.ts';
-import { inOpening, promptOf } from '../../app/player/guided.ts';
+import { readStoredText } from '../../app/persistence/saved.ts';
+import { inOpening, currentPrompt } from '../../app/player/guided.ts';
 import type { App } from '../../app/state/app.ts';
 
-export const PLACE_KEY = 'cap-local-opening';
+export const OPENING_POSITION_KEY = 'cap-local-opening';
 
 /**
  * Lazy-loads the code that saves and resumes the user's position in the opening, as soon as there
  * is a stored position or the opening reaches its first prompt.
  */
-export function watchPlace(app: App): void {
+export function watchOpeningPosition(app: App): void {
   const hasBegun = inOpening(app.store.getState());
   const load = (): void => {
     stop();
     // Ignore a failure to load. The only consequence is that a reload starts the opening from the
     // beginning.
     import('./place.ts').then(
-      ({ keepPlace }) => keepPlace(app, hasBegun),
+      ({ persistOpeningPosition }) => persistOpeningPosition(app, hasBegun),
       () => undefined,
     );
   };
-  const stop = app.store.subscribe((state) => inOpening(state) && promptOf(state) && load());
-  if (readRunText(app.tabStorage, PLACE_KEY)) load();
+  const stop = app.store.subscribe((state) => inOpening(state) && currentPrompt(state) && load());
+  if (readStoredText(app.tabStorage, OPENING_POSITION_KEY)) load();
 }

@@ -4,15 +4,15 @@
  */
 import { useEffect } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { currentMode, isVoted } from '../../app/run/main-service.ts';
+import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
 import { Button, QuietButton } from '../../ui/kit/buttons.tsx';
 import { useApp, useShell } from '../../ui/kit/context.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { Panel } from '../../ui/kit/panel/panel.tsx';
-import { askedHost } from '../../ui/wording/client-location.ts';
+import { hostOfOperation } from '../../ui/wording/client-location.ts';
 import type { PaymentProgress } from '../../worker/shared/payment.ts';
 import { ReplicaGrid } from './replica-grid.tsx';
-import { stepsView } from './sentences.ts';
+import { describePaymentSteps } from './sentences.ts';
 import type { StepsText } from './text/en.ts';
 import { loadStepsText } from './text/load.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
@@ -53,10 +53,10 @@ function Steps({ text, payment }: { readonly text: StepsText; readonly payment: 
       playing,
     })),
   );
-  const { headline, line, stops } = stepsView(words, text, state, payment);
+  const { headline, line, stops } = describePaymentSteps(words, text, state, payment);
   const { operation } = payment;
-  const hasLog = isVoted(currentMode(state));
-  const host = hasLog ? state.summary.leader : askedHost(state.scenario, operation);
+  const hasLog = isConsensusMode(currentMode(state));
+  const host = hasLog ? state.summary.leader : hostOfOperation(state.scenario, operation);
   const isLast = stops.every(({ isReached }) => isReached);
   const canCrash = host !== null && !state.summary.downHosts.includes(host);
   const isInDoubt = state.summary.unansweredPayment?.effect.result === 'open';

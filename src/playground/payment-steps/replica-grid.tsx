@@ -2,15 +2,15 @@
  * Shows what each replica knows about the payment, which may differ from the reply that the client
  * has received.
  */
-import { currentMode, isVoted } from '../../app/run/main-service.ts';
+import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
 import { rupees } from '../../ui/text/format.ts';
 import { placeName } from '../../ui/text/names.ts';
 import { useApp, useMessages } from '../../ui/kit/context.ts';
-import { FLAG } from '../../ui/log-grid/cell.tsx';
+import { LEADER_FLAG_ICON } from '../../ui/log-grid/cell.tsx';
 import { LogGrid } from '../../ui/log-grid/log-grid.tsx';
-import type { GridRow } from '../../ui/log-grid/log-grid.tsx';
-import { askedHost } from '../../ui/wording/client-location.ts';
-import { amountAsked } from '../../ui/wording/phone-text.ts';
+import type { LogGridRow } from '../../ui/log-grid/log-grid.tsx';
+import { hostOfOperation } from '../../ui/wording/client-location.ts';
+import { requestedAmountOf } from '../../ui/wording/phone-text.ts';
 import type { PaymentProgress } from '../../worker/shared/payment.ts';
 import type { StepsText } from './text/en.ts';
 
@@ -21,15 +21,15 @@ export function ReplicaGrid(props: {
   const { text } = props;
   const { operation, replicas, isDeclined } = props.payment;
   const words = useMessages();
-  const hasLog = useApp((state) => isVoted(currentMode(state)));
+  const hasLog = useApp((state) => isConsensusMode(currentMode(state)));
   const inCharge = useApp(({ summary, scenario }) =>
-    hasLog ? summary.leader : askedHost(scenario, operation),
+    hasLog ? summary.leader : hostOfOperation(scenario, operation),
   );
   const downHosts = useApp(({ summary }) => summary.downHosts);
-  const amount = rupees(amountAsked(operation));
+  const amount = rupees(requestedAmountOf(operation));
   const isCommitted = replicas.some(({ knows }) => knows === 'committed');
   const held = hasLog ? (isCommitted ? 'unaware' : 'held') : 'stored';
-  const rows = replicas.map(({ host, knows }): GridRow => {
+  const rows = replicas.map(({ host, knows }): LogGridRow => {
     const known = knows === 'committed' && isDeclined ? 'declined' : knows;
     const status = text.knows[known === 'held' ? held : known];
     const own = host === inCharge && (hasLog ? 'leader' : 'coordinator');
@@ -39,7 +39,7 @@ export function ReplicaGrid(props: {
       head: (
         <>
           {placeName(words, host)}
-          {role === 'leader' && FLAG}
+          {role === 'leader' && LEADER_FLAG_ICON}
           {role && (
             <small className={role === 'leader' ? 'sr-only' : undefined}> {text.roles[role]}</small>
           )}

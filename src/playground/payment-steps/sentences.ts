@@ -2,20 +2,20 @@
  * Builds the text of the step-by-step payment panel: a description of the payment's current state,
  * and its list of milestones ("stops").
  */
-import { currentMode, isVoted } from '../../app/run/main-service.ts';
+import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
 import type { State } from '../../app/state/state.ts';
 import { PAYMENT_STOPS } from '../../engine/internal.ts';
 import type { PaymentStop } from '../../engine/internal.ts';
 import type { Messages } from '../../ui/text/en.ts';
 import { personName } from '../../ui/text/names.ts';
-import { amountAsked } from '../../ui/wording/phone-text.ts';
+import { requestedAmountOf } from '../../ui/wording/phone-text.ts';
 import { hasVoterMajority } from '../../worker/shared/groups.ts';
 import type { PaymentProgress } from '../../worker/shared/payment.ts';
 import type { StepsText } from './text/en.ts';
 
 export type SteppedRun = Pick<State, 'scenario' | 'summary' | 'mode' | 'run' | 'playhead'>;
 
-export interface StepsView {
+export interface PaymentStepsView {
   readonly headline: string;
   readonly line: string;
   /**
@@ -25,17 +25,17 @@ export interface StepsView {
   readonly stops: readonly { readonly label: string; readonly isReached: boolean }[];
 }
 
-export function stepsView(
+export function describePaymentSteps(
   words: Messages,
   text: StepsText,
   state: SteppedRun,
   { operation, stops, replicas, isDeclined }: PaymentProgress,
-): StepsView {
-  const hasLog = isVoted(currentMode(state));
+): PaymentStepsView {
+  const hasLog = isConsensusMode(currentMode(state));
   const holders = replicas.flatMap(({ host, knows }) => (knows === 'nothing' ? [] : host));
   const facts = {
     clientName: personName(words, state.scenario.clients[operation.client]!.id),
-    amount: amountAsked(operation),
+    amount: requestedAmountOf(operation),
     have: holders.length,
     total: replicas.length,
   };

@@ -1,8 +1,8 @@
 import type { ServiceInspection } from '../../app/state/state.ts';
-import type { TextContext } from '../../ui/wording/parts.ts';
+import type { EventLogTextContext } from '../../ui/wording/parts.ts';
 
 export interface InspectorContext {
-  readonly textContext: TextContext;
+  readonly textContext: EventLogTextContext;
   readonly inspection: ServiceInspection;
   readonly selectedReplica: number;
   readonly nameOf: (replica: number) => string;

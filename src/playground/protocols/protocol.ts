@@ -1,12 +1,16 @@
 /** The interface for protocol-specific UI. Each protocol has one folder, named as in the engine. */
 import type { ComponentType } from 'react';
-import type { ReplicaInspection, ServiceModel, UpstreamDefaultId } from '../../engine/internal.ts';
+import type {
+  ReplicaInspection,
+  ServiceModelCard,
+  UpstreamDefaultId,
+} from '../../engine/internal.ts';
 import type { ServiceDefaults } from '../../app/run/as-shipped.ts';
-import type { InsideMessages } from '../../ui/text/inspector/en/index.ts';
-import type { Fact } from '../../ui/kit/facts.tsx';
+import type { InspectorMessages } from '../../ui/text/inspector/en/index.ts';
+import type { FactRow } from '../../ui/kit/facts.tsx';
 import type { InspectorContext } from './inspector-context.ts';
 
-export interface PartsProps {
+export interface ProtocolInspectorProps {
   readonly inspectorContext: InspectorContext;
   /** The replica's internal state, or null while it is down. */
   readonly inspection: ReplicaInspection | null;
@@ -22,12 +26,15 @@ export interface SimulatedFeatures {
 }
 
 export interface ProtocolUi {
-  readonly Inspector: ComponentType<PartsProps>;
-  readonly simulatedFeatures: (words: InsideMessages, service: ServiceModel) => SimulatedFeatures;
-  readonly facts: (words: InsideMessages, service: ServiceModel) => Fact[];
+  readonly Inspector: ComponentType<ProtocolInspectorProps>;
+  readonly simulatedFeatures: (
+    words: InspectorMessages,
+    service: ServiceModelCard,
+  ) => SimulatedFeatures;
+  readonly facts: (words: InspectorMessages, service: ServiceModelCard) => FactRow[];
   /** Describes a protocol's default settings, for the simulator (`ours`) or the real system (`shipped`). */
   readonly describeDefaults: (
-    words: InsideMessages,
+    words: InspectorMessages,
     numbers: ServiceDefaults,
     whose: 'ours' | 'shipped',
   ) => Partial<Record<UpstreamDefaultId, string>>;

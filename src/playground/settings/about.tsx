@@ -11,18 +11,18 @@ import { loadFaultMessages } from '../../ui/faults/text/load.ts';
 import { fibreName, personName, placeName } from '../../ui/text/names.ts';
 import { list } from '../../ui/text/format.ts';
 import { interventionStatusText } from '../../ui/wording/intervention-text.ts';
-import { amountIn, requestVerb } from '../../ui/wording/phone-text.ts';
+import { amountOfChange, requestVerb } from '../../ui/wording/phone-text.ts';
 import { faultTextContext } from '../../ui/wording/fault-text-context.ts';
 import { useActions, useApp, useShell, useMessages } from '../../ui/kit/context.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
-import { HashAt } from '../hash-at.tsx';
+import { TraceHashRow } from '../hash-at.tsx';
 import { usePanelWords } from '../../ui/panel-words.tsx';
 import { Panel } from '../../ui/kit/panel/panel.tsx';
 import { Button, QuietButton } from '../../ui/kit/buttons.tsx';
-import type { Label } from '../../ui/kit/feature.ts';
-import { playedRunOf } from '../../app/run/played.ts';
+import type { TranslatedLabel } from '../../ui/kit/feature.ts';
+import { runAsPlayed } from '../../app/run/played.ts';
 
-const MODEL_TITLE: Label = {
+const MODEL_TITLE: TranslatedLabel = {
   en: 'Model and limits',
   'hi-Latn': 'Model aur uski limits',
   hi: 'मॉडल और उसकी सीमाएँ',
@@ -36,7 +36,7 @@ export function AboutPanel() {
   const [run, scenario, mode, now] = useApp(
     useShallow((state) => [state.run, state.scenario, state.mode, currentMode(state)]),
   );
-  const played = useApp(playedRunOf);
+  const played = useApp(runAsPlayed);
   const start = Object.values(scenario.services)
     .flatMap((service) => Object.values(service.initial))
     .at(0);
@@ -58,7 +58,7 @@ export function AboutPanel() {
             words.and,
           )}
         </dd>
-        <HashAt />
+        <TraceHashRow />
         <dt>{text.about.revision}</dt>
         <dd>{run.engineRevision}</dd>
       </dl>
@@ -144,5 +144,5 @@ function interventionLine(
   const clientName = personName(words, intervention.client);
   if (intervention.request.kind === 'check') return text.check({ time, clientName });
   const { change } = intervention.request;
-  return text[requestVerb(change)]({ time, clientName, amount: amountIn(change) });
+  return text[requestVerb(change)]({ time, clientName, amount: amountOfChange(change) });
 }

@@ -7,21 +7,21 @@ export const feature: Feature = {
       formerIds: ['more'],
       overPage: true,
       preload: true,
-      load: async () => (await import('./sheets.ts')).Settings,
+      load: async () => (await import('./sheets.ts')).SettingsSheet,
     },
     {
       id: 'keys',
       title: { en: 'Keys', 'hi-Latn': 'Keys', hi: 'कीबोर्ड' },
       overPage: true,
       preload: true,
-      load: async () => (await import('./sheets.ts')).Keys,
+      load: async () => (await import('./sheets.ts')).KeysSheet,
     },
     {
       id: 'manual',
       title: { en: 'Quick help', 'hi-Latn': 'Jhatpat madad', hi: 'झटपट मदद' },
       overPage: true,
       preload: true,
-      load: async () => (await import('./sheets.ts')).Manual,
+      load: async () => (await import('./sheets.ts')).ManualSheet,
     },
     {
       id: 'about',
@@ -29,7 +29,7 @@ export const feature: Feature = {
       overPage: true,
       preload: true,
       ofOneRun: true,
-      load: async () => (await import('./sheets.ts')).About,
+      load: async () => (await import('./sheets.ts')).AboutSheet,
     },
   ],
   shortcuts: [

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { RowButton } from '../../ui/kit/buttons.tsx';
 import { useShell } from '../../ui/kit/context.ts';
-import { offlineCopy, saveForOffline } from '../../ui/kit/offline-copy.ts';
+import { offlineProgressStore, saveForOffline } from '../../ui/kit/offline-copy.ts';
 import { usePanelWords } from '../../ui/panel-words.tsx';
 
 const megabytes = (bytes: number): string => `${Math.max(0.1, bytes / 1e6).toFixed(1)}\u00a0MB`;
@@ -13,7 +13,7 @@ const megabytes = (bytes: number): string => `${Math.max(0.1, bytes / 1e6).toFix
 export function OfflineRow() {
   const { language } = useShell();
   const { offline: text } = usePanelWords();
-  const copy = useStore(offlineCopy);
+  const copy = useStore(offlineProgressStore);
   if (!copy) return null;
   const { state, savedBytes, wholeBytes } = copy;
   const isComplete = savedBytes === wholeBytes;

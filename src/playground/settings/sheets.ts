@@ -4,7 +4,7 @@ import { KeysPanel } from './keys.tsx';
 import { ManualPanel } from './manual.tsx';
 import { SettingsPanel } from './settings.tsx';
 
-export const About = withPanelWords(AboutPanel);
-export const Keys = withPanelWords(KeysPanel);
-export const Manual = withPanelWords(ManualPanel);
-export const Settings = withPanelWords(SettingsPanel);
+export const AboutSheet = withPanelWords(AboutPanel);
+export const KeysSheet = withPanelWords(KeysPanel);
+export const ManualSheet = withPanelWords(ManualPanel);
+export const SettingsSheet = withPanelWords(SettingsPanel);

@@ -9,13 +9,13 @@ import { Slot } from '../../ui/kit/slot.tsx';
 import { ShareEmbed } from '../../ui/share/share-embed.tsx';
 import { ShareLink } from '../../ui/share/share-link.tsx';
 import { findPage, panelTitle } from '../../ui/kit/registry.ts';
-import { addressOf } from '../../app/state/destinations.ts';
+import { pageQueryParameter } from '../../app/state/destinations.ts';
 import type { App } from '../../app/state/app.ts';
-import type { PageContent } from '../../ui/kit/feature.ts';
+import type { ShareablePageContent } from '../../ui/kit/feature.ts';
 import type { PanelId } from '../../app/state/panels.ts';
 
-function addressContent(app: App): PageContent {
-  const name = addressOf(app.store.getState().page ?? '');
+function addressContent(app: App): ShareablePageContent {
+  const name = pageQueryParameter(app.store.getState().page ?? '');
   // Keep the query parameter's value, as in `glossary=quorum`, because it is part of the page's
   // address.
   const value = new URLSearchParams(location.search).get(name);

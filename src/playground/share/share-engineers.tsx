@@ -1,7 +1,7 @@
 import { exactSeconds } from '../../ui/text/format.ts';
 import type { ShareMessages } from '../../ui/share/text/en.ts';
 import { useApp } from '../../ui/kit/context.ts';
-import { HashAt } from '../hash-at.tsx';
+import { TraceHashRow } from '../hash-at.tsx';
 
 export function ReproduceSection(props: {
   readonly text: ShareMessages;
@@ -16,7 +16,7 @@ export function ReproduceSection(props: {
         <b>{text.engineers.title}</b>
       </summary>
       <dl>
-        <HashAt />
+        <TraceHashRow />
         {fragment !== '' && (
           <>
             <dt>{text.engineers.command}</dt>

@@ -1,7 +1,7 @@
-import { inAnswer } from '../../app/player/guided.ts';
-import { otherBranches } from '../../app/run/branch-tree.ts';
+import { isPlayingAnswer } from '../../app/player/guided.ts';
+import { branchesToShare } from '../../app/run/branch-tree.ts';
 import type { ShareLinkOptions } from '../../app/state/state.ts';
-import { EARLIER, TITLE_MAX } from '../../app/persistence/sharing.ts';
+import { EARLIER_START_OFFSET, TITLE_MAX } from '../../app/persistence/sharing.ts';
 import type { ShareMessages } from '../../ui/share/text/en.ts';
 import { useApp, useShell } from '../../ui/kit/context.ts';
 import { Checkbox, Radio } from '../../ui/kit/inputs.tsx';
@@ -21,15 +21,15 @@ export function ShareForm({ text, options, onChoose }: Form) {
   const { language } = useShell();
   const time = useApp((state) => state.guided?.script.linkedMoment?.summary.time ?? state.playhead);
   const branches = useApp(
-    (state) => otherBranches(state.run, state.playedUntil, state.branches).length,
+    (state) => branchesToShare(state.run, state.playedUntil, state.branches).length,
   );
   // Offer no choice of start for the guided answer to a question, because its link always opens at
   // the first step.
-  const isAnswer = useApp(inAnswer);
+  const isAnswer = useApp(isPlayingAnswer);
   const change = (changed: Partial<ShareOptions>) => onChoose({ ...options, ...changed });
   const starts = {
     here: text.start.here({ time }),
-    earlier: text.start.earlier({ leadTime: EARLIER }),
+    earlier: text.start.earlier({ leadTime: EARLIER_START_OFFSET }),
     beginning: text.start.beginning,
   };
   return (
@@ -48,7 +48,8 @@ export function ShareForm({ text, options, onChoose }: Form) {
         <Radios
           legend={text.starts}
           options={STARTS.filter(
-            (start) => start !== 'earlier' || time > EARLIER || start === options.start,
+            (start) =>
+              start !== 'earlier' || time > EARLIER_START_OFFSET || start === options.start,
           )}
           names={starts}
           value={options.start}

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { provided } from '../../ui/kit/registry.ts';
+import { findFeatureService } from '../../ui/kit/registry.ts';
 import { currentLessonPlace } from '../../app/player/guided.ts';
-import { loadShare } from '../../ui/share/text/load.ts';
+import { loadShareMessages } from '../../ui/share/text/load.ts';
 import type { ShareMessages } from '../../ui/share/text/en.ts';
 import { ExportOptions } from './export/export-options.tsx';
 import { PageShare } from './page-share.tsx';
@@ -15,14 +15,14 @@ import type { ShareOptions } from './share-form.tsx';
 import { hasStory, loadStoryOffer } from './has-story.ts';
 import { ShareEmbed } from '../../ui/share/share-embed.tsx';
 import { ShareLink } from '../../ui/share/share-link.tsx';
-import { addressedQuestion, questionQuery } from '../../app/routes/question-address.ts';
+import { questionIdInUrl, questionQuery } from '../../app/routes/question-address.ts';
 import { withPanelWords } from '../../ui/panel-words.tsx';
 import '../../ui/share/share.css';
 
 export const SharePanel = withPanelWords(ShareWithText);
 
 function ShareWithText() {
-  const text = usePanelChunk(loadShare);
+  const text = usePanelChunk(loadShareMessages);
   const { suspendPlayback } = useActions();
   // Pause playback, so that the share link points to the moment on screen.
   useEffect(() => {
@@ -60,11 +60,11 @@ function Share({ text }: { readonly text: ShareMessages }) {
   const [chosen, choose] = useState(usual);
   // If the run answers a question, share the question's short address, which opens the answer too.
   // That address cannot hold any options, so use it only while the options are unchanged.
-  const question = chosen === usual ? addressedQuestion() : null;
+  const question = chosen === usual ? questionIdInUrl() : null;
   const { fragment, omittedBranchCount } = actions.link(chosen);
   const isComparing = useApp(({ comparedRuns }) => comparedRuns.length > 0);
   const place = useApp(currentLessonPlace);
-  const lessonAt = useLazy(place ? provided('loadLessonFinder') : null);
+  const lessonAt = useLazy(place ? findFeatureService('loadLessonFinder') : null);
   const parsed = place && lessonAt?.(place);
   const lesson = parsed?.ok ? parsed.value : null;
   const offersStory = useApp((state) => hasStory(state) && !state.embedded);

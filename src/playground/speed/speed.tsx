@@ -1,5 +1,5 @@
 import { useActions, useApp, useMessages } from '../../ui/kit/context.ts';
-import { factor } from '../../ui/text/format.ts';
+import { formatSpeed } from '../../ui/text/format.ts';
 import { Panel } from '../../ui/kit/panel/panel.tsx';
 import { Radio } from '../../ui/kit/inputs.tsx';
 
@@ -23,7 +23,7 @@ export function SpeedPanel() {
             checked={!speed.auto && speed.multiplier === preset}
             onChange={() => actions.setSpeed(preset)}
           >
-            {preset < 1 ? words.speed.slow({ factor: factor(preset) }) : factor(preset)}
+            {preset < 1 ? words.speed.slow({ factor: formatSpeed(preset) }) : formatSpeed(preset)}
             {preset < 1 && (
               <small>
                 {words.speed.here({ simulatedPerSecond: `${Math.round(preset * 1000)} ms` })}

@@ -1,11 +1,11 @@
 import { useState } from 'react';
-import type { Comparison, OperationDifference } from '../../app/state/state.ts';
+import type { BranchComparison as Comparison, OperationDifference } from '../../app/state/state.ts';
 import type { BranchNode } from '../../app/run/branch-tree.ts';
-import { exactMoment } from '../../ui/text/format.ts';
+import { simTimeToHundredths } from '../../ui/text/format.ts';
 import { personName } from '../../ui/text/names.ts';
-import { amountAsked } from '../../ui/wording/phone-text.ts';
+import { requestedAmountOf } from '../../ui/wording/phone-text.ts';
 import { useActions, useApp } from '../../ui/kit/context.ts';
-import { SORTS, sorted } from './differing.ts';
+import { DIFFERENCE_CATEGORIES, categorizeDifferences } from './differing.ts';
 import { useTimelineText } from '../../ui/wording/time-kit.ts';
 import { branchDisplayName } from '../../ui/wording/time-phrases.ts';
 import { LinkButton, QuietButton } from '../../ui/kit/buttons.tsx';
@@ -66,7 +66,7 @@ function ComparisonResult({
   readonly branchNumber: number;
 }) {
   const { comparison } = useTimelineText().text;
-  const sorts = sorted(found.operations);
+  const sorts = categorizeDifferences(found.operations);
   const countInThisBranch = found.inCurrentRun.violationCount;
   const countInOtherBranch = found.inOtherRun.violationCount;
   const apart = divergedIn(found);
@@ -74,7 +74,7 @@ function ComparisonResult({
     <div ref={scrollIntoView}>
       {apart && <p>{comparison.apart[apart]({ branchNumber })}</p>}
       {Object.values(sorts).flat().length === 0 && <p className="panel-lead">{comparison.same}</p>}
-      {SORTS.map(
+      {DIFFERENCE_CATEGORIES.map(
         (sort) =>
           sorts[sort].length > 0 && (
             <div key={sort} className={`time-sort time-${sort}`}>
@@ -118,11 +118,11 @@ function Operations({ differences }: { readonly differences: readonly OperationD
         const what =
           record.op.f === 'read'
             ? comparison.check({ clientName })
-            : comparison.pay({ clientName, amount: amountAsked(record) });
+            : comparison.pay({ clientName, amount: requestedAmountOf(record) });
         return (
           <li key={`${record.client} ${record.invokedAt}`}>
             <span>
-              <b>{what}</b> <small>{exactMoment(record.invokedAt)}</small>
+              <b>{what}</b> <small>{simTimeToHundredths(record.invokedAt)}</small>
             </span>
             <span>
               {comparison.here}: {outcome[outcomes[0]]} · {comparison.there}:{' '}

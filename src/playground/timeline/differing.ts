@@ -9,9 +9,15 @@ import type { OperationDifference, ComparedOutcome } from '../../app/state/state
  * - vanishes: ok here, acknowledged and then lost there
  * - other: everything else
  */
-export const SORTS = ['survives', 'succeeds', 'fails', 'vanishes', 'other'] as const;
-type Category = (typeof SORTS)[number];
-export type Sorted = Readonly<Record<Category, readonly OperationDifference[]>>;
+export const DIFFERENCE_CATEGORIES = [
+  'survives',
+  'succeeds',
+  'fails',
+  'vanishes',
+  'other',
+] as const;
+type Category = (typeof DIFFERENCE_CATEGORIES)[number];
+export type DifferencesByCategory = Readonly<Record<Category, readonly OperationDifference[]>>;
 
 const recordOf = ({ inCurrentRun, inOtherRun }: OperationDifference) =>
   (inCurrentRun ?? inOtherRun)!;
@@ -30,7 +36,9 @@ function isSameRequest(a: OperationDifference, b: OperationDifference): boolean 
  * Matches identical requests across two compared runs, choosing the nearest in time. Drops the pairs whose outcome is
  * the same in both runs.
  */
-export function paired(operations: readonly OperationDifference[]): readonly OperationDifference[] {
+export function pairMatchingRequests(
+  operations: readonly OperationDifference[],
+): readonly OperationDifference[] {
   const left = operations.filter(({ inCurrentRun }) => inCurrentRun === null);
   const pairs = operations.flatMap((operation): readonly OperationDifference[] => {
     if (operation.inCurrentRun === null) return [];
@@ -63,11 +71,13 @@ function categoryOf(difference: OperationDifference): Category {
   return 'other';
 }
 
-export function sorted(operations: readonly OperationDifference[]): Sorted {
-  const sorts = Object.fromEntries(SORTS.map((sort) => [sort, []])) as unknown as Record<
-    Category,
-    OperationDifference[]
-  >;
-  for (const difference of paired(operations)) sorts[categoryOf(difference)].push(difference);
+export function categorizeDifferences(
+  operations: readonly OperationDifference[],
+): DifferencesByCategory {
+  const sorts = Object.fromEntries(
+    DIFFERENCE_CATEGORIES.map((sort) => [sort, []]),
+  ) as unknown as Record<Category, OperationDifference[]>;
+  for (const difference of pairMatchingRequests(operations))
+    sorts[categoryOf(difference)].push(difference);
   return sorts;
 }

@@ -1,12 +1,12 @@
 /** Lists the user's interventions. Each can be moved earlier or later to see how the outcome changes. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { AS_LISTED, asPlayed } from '../../engine/internal.ts';
+import { EMPTY_RESOLUTION, interventionAsPlayed } from '../../engine/internal.ts';
 import type { Intervention, Micros, Run } from '../../engine/internal.ts';
 import { runDifference, divergenceTime } from '../../app/run/branch-tree.ts';
 import type { State } from '../../app/state/state.ts';
-import { duration, exactMoment } from '../../ui/text/format.ts';
-import { capital } from '../../ui/wording/fault-text-context.ts';
+import { duration, simTimeToHundredths } from '../../ui/text/format.ts';
+import { capitalize } from '../../ui/wording/fault-text-context.ts';
 import { useActions, useApp } from '../../ui/kit/context.ts';
 import { useTimelineText } from '../../ui/wording/time-kit.ts';
 import { interventionPhrase } from '../../ui/wording/time-phrases.ts';
@@ -67,14 +67,14 @@ export function TimelineInterventions() {
 function InterventionRow(props: { readonly intervention: Intervention; readonly index: number }) {
   const listed = props.intervention;
   const resolution = useApp(({ summary }) => summary.resolution);
-  const intervention = asPlayed(listed, props.index, resolution ?? AS_LISTED);
+  const intervention = interventionAsPlayed(listed, props.index, resolution ?? EMPTY_RESOLUTION);
   const context = useTimelineText();
   const { text } = context;
   const { requestTimeline } = useActions();
   const [playhead, playedUntil] = useApp(
     useShallow((state) => [state.playhead, state.playedUntil]),
   );
-  const what = capital(interventionPhrase(context, intervention));
+  const what = capitalize(interventionPhrase(context, intervention));
   const shift = (timeShift: Micros) => () =>
     requestTimeline({
       kind: 'shift',
@@ -84,7 +84,7 @@ function InterventionRow(props: { readonly intervention: Intervention; readonly 
   return (
     <li>
       <span>
-        {what} <small>{exactMoment(intervention.at)}</small>
+        {what} <small>{simTimeToHundredths(intervention.at)}</small>
       </span>
       <button
         type="button"
@@ -118,11 +118,11 @@ function MissingInterventionRow({ intervention }: { readonly intervention: Inter
   const context = useTimelineText();
   const { text } = context;
   const { requestTimeline } = useActions();
-  const what = capital(interventionPhrase(context, intervention));
+  const what = capitalize(interventionPhrase(context, intervention));
   return (
     <li>
       <span>
-        {what} <small>{exactMoment(intervention.at)}</small>
+        {what} <small>{simTimeToHundredths(intervention.at)}</small>
       </span>
       <button
         type="button"

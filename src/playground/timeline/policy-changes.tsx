@@ -1,10 +1,10 @@
 /** Lists the latest changes made by a service's adaptive policy, with the signals that each replica observed. */
-import { lineOfNote } from '../../engine/internal.ts';
+import { noteToEventLogLine } from '../../engine/internal.ts';
 import { loadPolicyMessages } from '../../ui/policy/text/load.ts';
-import { moment } from '../../ui/text/format.ts';
+import { formatSimTime } from '../../ui/text/format.ts';
 import { useActions, useApp } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
-import { sentenceOf } from '../../ui/wording/sentence.ts';
+import { logEventSentence } from '../../ui/wording/sentence.ts';
 import { useTimelineText } from '../../ui/wording/time-kit.ts';
 import '../../ui/policy/policy-chart.css';
 
@@ -31,11 +31,11 @@ export function PolicyChanges() {
           return (
             <li key={`${time} ${slot}`}>
               <button type="button" className="link" onClick={() => seekAndPause(time)}>
-                {moment(time)}
+                {formatSimTime(time)}
               </button>
-              {sentenceOf(
+              {logEventSentence(
                 eventLogContext,
-                lineOfNote({ time, slot, note }, () => undefined),
+                noteToEventLogLine({ time, slot, note }, () => undefined),
               )}
             </li>
           );

@@ -1,24 +1,24 @@
-import type { StepKind } from '../../app/state/state.ts';
+import type { TimelineEventKind } from '../../app/state/state.ts';
 import { count } from '../../ui/text/format.ts';
 import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
 import { useActions } from '../../ui/kit/context.ts';
-import { Bands, useBands } from '../../ui/time-line/axis/bands.tsx';
+import { FaultBands, useFaultBands } from '../../ui/time-line/axis/bands.tsx';
 import { useTimelineText } from '../../ui/wording/time-kit.ts';
-import { COLUMNS } from '../../ui/time-line/axis/scale.ts';
+import { TIMELINE_COLUMN_COUNT } from '../../ui/time-line/axis/scale.ts';
 import type { TimelineScale } from '../../ui/time-line/axis/scale.ts';
-import { useMarks } from './use-marks.ts';
+import { useTimelineEventCounts } from './use-marks.ts';
 
-const KINDS: readonly StepKind[] = ['contradiction', 'fault', 'decision', 'event'];
+const KINDS: readonly TimelineEventKind[] = ['contradiction', 'fault', 'decision', 'event'];
 
 /**
  * Shows a row for each kind of event, with marks along the time axis and buttons that jump to the
  * previous and the next event of that kind.
  */
-export function StepRows({ scale }: { readonly scale: TimelineScale }) {
+export function EventStepRows({ scale }: { readonly scale: TimelineScale }) {
   const { text } = useTimelineText();
   const { requestTimeline } = useActions();
-  const marks = useMarks(scale);
-  const bands = useBands();
+  const marks = useTimelineEventCounts(scale);
+  const bands = useFaultBands();
   return (
     <ul className="plain-list time-rows">
       {KINDS.map((kind) => {
@@ -40,14 +40,14 @@ export function StepRows({ scale }: { readonly scale: TimelineScale }) {
               onStep={() => requestTimeline({ kind: 'step', stride: kind, direction: 1 })}
             />
             <span className="time-marks" aria-hidden="true">
-              {kind === 'fault' && <Bands bands={bands} scale={scale} text={text} />}
+              {kind === 'fault' && <FaultBands bands={bands} scale={scale} text={text} />}
               {counts.map(
                 (n, column) =>
                   n > 0 && (
                     <i
                       key={column}
                       style={{
-                        left: `${((column + 0.5) / COLUMNS) * 100}%`,
+                        left: `${((column + 0.5) / TIMELINE_COLUMN_COUNT) * 100}%`,
                         height: `${kind === 'event' ? 35 + 65 * Math.sqrt(n / most) : 100}%`,
                       }}
                     />

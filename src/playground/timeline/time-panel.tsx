@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { branchTree } from '../../app/run/branch-tree.ts';
 import { currentMode } from '../../app/run/main-service.ts';
-import { exactMoment, moment, wholeSeconds } from '../../ui/text/format.ts';
+import { simTimeToHundredths, formatSimTime, wholeSeconds } from '../../ui/text/format.ts';
 import { Panel } from '../../ui/kit/panel/panel.tsx';
 import { useActions, useApp, useMessages } from '../../ui/kit/context.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
@@ -12,8 +12,8 @@ import { BranchComparison } from './comparison.tsx';
 import { BranchTree } from './branch-list.tsx';
 import { TimelineInterventions } from './intervention-list.tsx';
 import {
-  TimeWords,
-  loadCatalogues,
+  TimelineTextProvider,
+  loadTimelineCatalogues,
   useTimelineText,
   useCreateTimelineText,
 } from '../../ui/wording/time-kit.ts';
@@ -21,27 +21,27 @@ import type { TimelineCatalogues } from '../../ui/wording/time-kit.ts';
 import { LinkButton, QuietButton } from '../../ui/kit/buttons.tsx';
 import {
   interventionTimes,
-  evenScale,
-  foldedScale,
+  linearTimelineScale,
+  collapsedTimelineScale,
   timelineSpan,
 } from '../../ui/time-line/axis/scale.ts';
 import type { TimelineScale } from '../../ui/time-line/axis/scale.ts';
 import { TimeSlider } from '../../ui/time-line/axis/slider.tsx';
-import { StepRows } from './step-rows.tsx';
+import { EventStepRows } from './step-rows.tsx';
 import { useStepText } from '../../ui/time-line/axis/use-step-text.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 import '../../ui/time-line/axis/timeline.css';
 
 export function TimePanel() {
-  const catalogues = usePanelChunk(loadCatalogues);
+  const catalogues = usePanelChunk(loadTimelineCatalogues);
   return catalogues && <TimelineWithMessages catalogues={catalogues} />;
 }
 
 function TimelineWithMessages({ catalogues }: { readonly catalogues: TimelineCatalogues }) {
   return (
-    <TimeWords value={useCreateTimelineText(catalogues)}>
+    <TimelineTextProvider value={useCreateTimelineText(catalogues)}>
       <Timeline />
-    </TimeWords>
+    </TimelineTextProvider>
   );
 }
 
@@ -58,8 +58,8 @@ function Timeline() {
   const moments = useApp(useShallow(interventionTimes));
   const hasPolicy = useApp(({ summary }) => summary.policyChanges !== undefined);
   const [folding, setFolding] = useState(true);
-  const folded = useMemo(() => foldedScale(span, moments), [span, moments]);
-  const even = useMemo(() => evenScale(span), [span]);
+  const folded = useMemo(() => collapsedTimelineScale(span, moments), [span, moments]);
+  const even = useMemo(() => linearTimelineScale(span), [span]);
   const scale = folding && moments.length > 0 ? folded : even;
   return (
     <Panel title={text.title}>
@@ -77,7 +77,7 @@ function Timeline() {
             {text.fold}
           </label>
         )}
-        <StepRows scale={scale} />
+        <EventStepRows scale={scale} />
         {hasPolicy && <PolicyChart from={0} x={scale.x} />}
         <BranchTree branchNodes={branchNodes} scale={scale} />
       </div>
@@ -113,7 +113,7 @@ function Ticks({ scale: { ticks } }: { readonly scale: TimelineScale }) {
           data-end={x === 0 ? 'first' : x === 100 ? 'last' : undefined}
           style={{ left: `${x}%` }}
         >
-          {whole ? wholeSeconds(time) : moment(time)}
+          {whole ? wholeSeconds(time) : formatSimTime(time)}
         </span>
       ))}
     </div>
@@ -137,14 +137,14 @@ function Now() {
   return (
     <div className="time-now">
       {first !== null && <p>{text.ofFirst({ mode: words.rules[first].technicalName })}</p>}
-      <b>{exactMoment(playhead)}</b>
+      <b>{simTimeToHundredths(playhead)}</b>
       {cameFrom !== null && cameFrom > playhead && (
         <LinkButton onClick={() => seekAndPause(cameFrom)}>
           {text.returnTo({ time: cameFrom })}
         </LinkButton>
       )}
       <output {...ANNOUNCED}>
-        <span className="sr-only">{exactMoment(playhead)} </span>
+        <span className="sr-only">{simTimeToHundredths(playhead)} </span>
         {stepText ?? (playhead < playedUntil ? text.past : text.edge)}
       </output>
     </div>

@@ -9,7 +9,7 @@ type Counts = TimelineCounts['counts'];
  * Returns the number of events in each column of the timeline, up to the furthest time played.
  * Returns null until the worker has counted them.
  */
-export function useMarks({ columnEdges }: TimelineScale): Counts | null {
+export function useTimelineEventCounts({ columnEdges }: TimelineScale): Counts | null {
   useMarking(columnEdges);
   return useApp((state) => countsBy(state, columnEdges));
 }

@@ -9,9 +9,9 @@ import type { BugMessages } from '../../ui/text/bugs/en.ts';
 import { QuietButton } from '../../ui/kit/buttons.tsx';
 import { useActions, useApp, useMessages, useShell } from '../../ui/kit/context.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
-import { provided } from '../../ui/kit/registry.ts';
-import { HidingSafeguards } from './safeguards/hiding.tsx';
-import { linkTerms } from '../../ui/kit/terms.tsx';
+import { findFeatureService } from '../../ui/kit/registry.ts';
+import { MaskingSafeguardsNote } from './safeguards/hiding.tsx';
+import { linkGlossaryTerms } from '../../ui/kit/terms.tsx';
 import './bugs.css';
 
 export function InjectedBugs() {
@@ -19,7 +19,7 @@ export function InjectedBugs() {
   const run = useApp((state) => state.run);
   const groups = useMemo(() => injectedBugGroups(run), [run]);
   if (!messages) return null;
-  return linkTerms(
+  return linkGlossaryTerms(
     <>
       <p>{messages.lead}</p>
       <p className="second">{messages.striped}</p>
@@ -65,7 +65,7 @@ function BugOptions({
 }: GroupProps & { readonly legend: ReactNode }) {
   const radios = useId();
   const shell = useShell();
-  const openAnswer = provided('openSafeguardAnswer');
+  const openAnswer = findFeatureService('openSafeguardAnswer');
   const actions = useActions();
   const run = useApp((state) => state.run);
   const { names, enabledBug, requiredMode, protocol } = group;
@@ -83,7 +83,7 @@ function BugOptions({
         <b>{title}</b>
         <small>{text}</small>
       </label>
-      {name !== null && isOn(name) && <HidingSafeguards bug={name} />}
+      {name !== null && isOn(name) && <MaskingSafeguardsNote bug={name} />}
       {name !== null && isOn(name) && isScriptedBug(name) && openAnswer && (
         <div className="mistake-show">
           <QuietButton onClick={() => openAnswer(shell, { bug: name })}>

@@ -19,7 +19,7 @@ export const feature: Feature = {
       ],
       ofOneRun: true,
       modeless: true,
-      load: async () => (await import('./sheet.tsx')).WhatIf,
+      load: async () => (await import('./sheet.tsx')).WhatIfPanel,
     },
   ],
   slots: { aboveHeader: BugBannerSlot, captionEnd: SafeguardSlot },

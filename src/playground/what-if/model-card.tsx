@@ -4,28 +4,28 @@ import { scenarioModelCard } from '../../engine/internal.ts';
 import type {
   ModelCard,
   OperationRecord,
-  ServiceModel,
+  ServiceModelCard,
   DelayRange,
 } from '../../engine/internal.ts';
-import { duration, span } from '../../ui/text/format.ts';
-import type { InsideMessages } from '../../ui/text/inspector/en/index.ts';
+import { duration, durationRange } from '../../ui/text/format.ts';
+import type { InspectorMessages } from '../../ui/text/inspector/en/index.ts';
 import { FactTable, TitledTable } from '../../ui/kit/facts.tsx';
-import { loadInside } from '../../ui/text/inspector/load.ts';
+import { loadInspectorMessages } from '../../ui/text/inspector/load.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { useApp, useMessages } from '../../ui/kit/context.ts';
 import { PROTOCOL_UI } from '../protocols/index.ts';
 import { UpstreamDefaultsSection } from './upstream-defaults.tsx';
-import { linkTerms } from '../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../ui/kit/terms.tsx';
 import { LatencyNote } from '../../ui/meters/latency-note.tsx';
 import '../../ui/kit/panel/inside.css';
 import './model-card.css';
 
 export function ModelLimits() {
-  const inspectorText = usePanelChunk(loadInside);
+  const inspectorText = usePanelChunk(loadInspectorMessages);
   return inspectorText && <Card inspectorText={inspectorText} />;
 }
 
-function Card({ inspectorText }: { readonly inspectorText: InsideMessages }) {
+function Card({ inspectorText }: { readonly inspectorText: InspectorMessages }) {
   const [scenario, operations] = useApp(
     useShallow((state) => [state.scenario, state.summary.operations]),
   );
@@ -39,7 +39,7 @@ function Card({ inspectorText }: { readonly inspectorText: InsideMessages }) {
     words.left.clocks,
     ...(card.fromEpisode ? [words.left.cables] : []),
   ];
-  return linkTerms(
+  return linkGlossaryTerms(
     <>
       <p>{words.lead}</p>
       <p className="second">
@@ -66,8 +66,8 @@ function Service({
   inspectorText,
   service,
 }: {
-  readonly inspectorText: InsideMessages;
-  readonly service: ServiceModel;
+  readonly inspectorText: InspectorMessages;
+  readonly service: ServiceModelCard;
 }) {
   const words = inspectorText.modelCard;
   const { rules } = useMessages();
@@ -123,14 +123,14 @@ function medianLatency(operations: readonly OperationRecord[]): number | null {
  * write and read latencies.
  */
 function delayRows(
-  { modelCard: words }: InsideMessages,
+  { modelCard: words }: InspectorMessages,
   card: ModelCard,
   operations: readonly OperationRecord[],
 ) {
   const { rows, sources } = words;
   const given = card.fromEpisode ? sources.modelled : sources.scenario;
   const spanText = (range: DelayRange | null): string =>
-    range === null ? words.none : span(range.least, range.most);
+    range === null ? words.none : durationRange(range.least, range.most);
   const answered = operations.filter(({ outcome }) => outcome === 'ok');
   const measured = (reads: boolean): string => {
     const middle = medianLatency(answered.filter(({ op }) => (op.f === 'read') === reads));

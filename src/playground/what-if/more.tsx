@@ -1,14 +1,14 @@
 import { useId } from 'react';
 import { Tabs } from '../../ui/kit/tabs.tsx';
-import { slidersOf } from '../../app/run/choices.ts';
+import { sliderControls } from '../../app/run/choices.ts';
 import { useApp, useShell } from '../../ui/kit/context.ts';
 import { InjectedBugs } from './bugs.tsx';
 import { ModelLimits } from './model-card.tsx';
-import { Quorums } from './quorums/quorums.tsx';
-import { ServiceTime } from './service-time.tsx';
-import { SwitchMode } from './switch-mode.tsx';
+import { QuorumSettings } from './quorums/quorums.tsx';
+import { ServiceTimeSettings } from './service-time.tsx';
+import { MidRunModeSwitch } from './switch-mode.tsx';
 import { SystemSettings } from './system-settings.tsx';
-import { Timeouts } from './timeouts.tsx';
+import { TimeoutSettings } from './timeouts.tsx';
 import { useTunableWords } from './words.ts';
 import { inOpening } from '../../app/player/guided.ts';
 
@@ -18,10 +18,10 @@ import { inOpening } from '../../app/player/guided.ts';
  */
 const TABS = {
   sliders: SystemSettings,
-  tunable: Quorums,
-  elections: Timeouts,
-  crowd: ServiceTime,
-  switch: SwitchMode,
+  tunable: QuorumSettings,
+  elections: TimeoutSettings,
+  crowd: ServiceTimeSettings,
+  switch: MidRunModeSwitch,
   mistakes: InjectedBugs,
   model: ModelLimits,
 };
@@ -34,7 +34,7 @@ export function MoreSettings() {
   const panel = useApp((state) => state.panel);
   const scenario = useApp((state) => state.scenario);
   const isOpening = useApp(inOpening);
-  const hasSliders = system !== undefined && slidersOf(system.record, scenario).length > 0;
+  const hasSliders = system !== undefined && sliderControls(system.record, scenario).length > 0;
   // The guided opening is scripted and has no settings to change, so it gets only the tab that
   // describes the model.
   const tabs = TAB_IDS.filter((tab) =>

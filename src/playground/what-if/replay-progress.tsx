@@ -1,4 +1,4 @@
-import type { Replays } from './use-replays.ts';
+import type { ReplayResults } from './use-replays.ts';
 import { useTunableWords } from './words.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 
@@ -6,7 +6,7 @@ import { ANNOUNCED } from '../../ui/kit/announced.ts';
  * Shows the progress of the background replays. It keeps its height when they are done, so that the
  * content below does not move.
  */
-export function ReplayProgress({ progress, hasFailed }: Omit<Replays<unknown>, 'rows'>) {
+export function ReplayProgress({ progress, hasFailed }: Omit<ReplayResults<unknown>, 'rows'>) {
   const { whatIf } = useTunableWords();
   if (hasFailed) return <p role="alert">{whatIf.failed}</p>;
   return (

@@ -9,7 +9,7 @@ import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { QuietButton } from '../../ui/kit/buttons.tsx';
 import { Radio } from '../../ui/kit/inputs.tsx';
 import { placeName } from '../../ui/text/names.ts';
-import { linkTerms } from '../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../ui/kit/terms.tsx';
 
 /**
  * Choices for a host's processing time per message, in µs. With 200 clients, a host keeps up at 300 µs and is
@@ -17,10 +17,10 @@ import { linkTerms } from '../../ui/kit/terms.tsx';
  */
 const SERVICE_TIMES = [0, 300, 1000] as const;
 
-export function ServiceTime() {
+export function ServiceTimeSettings() {
   const text = usePanelChunk(loadCity)?.crowd;
   if (!text) return null;
-  return linkTerms(
+  return linkGlossaryTerms(
     <>
       <p className="second">{text.lead}</p>
       <ServiceTimeChoice text={text} />

@@ -1,19 +1,24 @@
 import { useId } from 'react';
 import { inOpening } from '../../app/player/guided.ts';
-import { currentMode, hasLevels, isTuned, isVoted } from '../../app/run/main-service.ts';
-import { offersLayouts } from '../../app/state/destinations.ts';
+import {
+  currentMode,
+  hasConsistencyLevels,
+  isTunableMode,
+  isConsensusMode,
+} from '../../app/run/main-service.ts';
+import { canChangeLayout } from '../../app/state/destinations.ts';
 import { useApp, useShell } from '../../ui/kit/context.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { Panel } from '../../ui/kit/panel/panel.tsx';
 import { Tabs } from '../../ui/kit/tabs.tsx';
-import { ModeNumbers, offersQuorumGrid, settingsTabFor } from '../../ui/mode/mode.tsx';
-import { WithPinnedFigures } from '../../ui/meters/pinned-figures.tsx';
+import { ModeDetails, isQuorumGridAvailable, settingsTabFor } from '../../ui/mode/mode.tsx';
+import { WithPinnedMeters } from '../../ui/meters/pinned-figures.tsx';
 import { MoreSettings } from './more.tsx';
 import { loadTunable } from './quorums/text/load.ts';
 import { QuorumGridTab } from './r-and-w/tab.tsx';
 import { ReplicasTab } from './replicas/tab.tsx';
 import { SafeguardsTab } from './safeguards/tab.tsx';
-import { TunableWords } from './words.ts';
+import { TunableTextContext } from './words.ts';
 import './sheet.css';
 
 /**
@@ -28,7 +33,7 @@ const TABS = {
 };
 const TAB_IDS = Object.keys(TABS) as (keyof typeof TABS)[];
 
-export function WhatIf() {
+export function WhatIfPanel() {
   const text = usePanelChunk(loadTunable);
   const { app, words, runIndex, system } = useShell();
   const isCompared =
@@ -38,9 +43,9 @@ export function WhatIf() {
   const mode = useApp(currentMode);
   const isOpening = useApp(inOpening);
   const isOffered: Record<keyof typeof TABS, boolean> = {
-    'r-and-w': useApp(offersQuorumGrid),
-    replicas: useApp(offersLayouts),
-    safeguards: isVoted(mode) || hasLevels(mode),
+    'r-and-w': useApp(isQuorumGridAvailable),
+    replicas: useApp(canChangeLayout),
+    safeguards: isConsensusMode(mode) || hasConsistencyLevels(mode),
     more: true,
   };
   if (!text) return null;
@@ -54,15 +59,15 @@ export function WhatIf() {
     </div>
   );
   return (
-    <TunableWords value={text}>
+    <TunableTextContext value={text}>
       <Panel title={words.mode.settings}>
         {/*
          * Show the steppers for R and W here, because a compared run or a modelled system may have
          * no mode selector to show them.
          */}
-        {(isCompared || system) && isTuned(mode) && (
+        {(isCompared || system) && isTunableMode(mode) && (
           <div className="mode settings-steppers">
-            <ModeNumbers />
+            <ModeDetails />
           </div>
         )}
         {hasTabs && (
@@ -77,8 +82,8 @@ export function WhatIf() {
             }
           />
         )}
-        {selected === 'more' ? <WithPinnedFigures>{view}</WithPinnedFigures> : view}
+        {selected === 'more' ? <WithPinnedMeters>{view}</WithPinnedMeters> : view}
       </Panel>
-    </TunableWords>
+    </TunableTextContext>
   );
 }

@@ -1,5 +1,10 @@
 /** Switches the consistency mode mid-run, whereas the main mode selector replays the whole run. */
-import { MODES, canSwitchMidRun, fitsPolicy, serialLevelIn } from '../../engine/internal.ts';
+import {
+  MODES,
+  canSwitchMidRun,
+  isModeCompatibleWithPolicy,
+  serialLevelIn,
+} from '../../engine/internal.ts';
 import type { Mode } from '../../engine/internal.ts';
 import { mainServiceOf, currentMode } from '../../app/run/main-service.ts';
 import { MODE_SWITCH_TEXT } from '../../ui/text/protocols/mode-switch.ts';
@@ -8,10 +13,10 @@ import { ModeIcon } from '../../ui/kit/icons/icons.tsx';
 import { useActions, useApp, useShell, useMessages } from '../../ui/kit/context.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { RowButton } from '../../ui/kit/buttons.tsx';
-import { linkTerms } from '../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../ui/kit/terms.tsx';
 import './switch-mode.css';
 
-export function SwitchMode() {
+export function MidRunModeSwitch() {
   const { rules } = useMessages();
   const { language } = useShell();
   const text = usePanelChunk(loadFaultMessages)?.switchNow;
@@ -21,13 +26,13 @@ export function SwitchMode() {
   if (!text) return null;
   const obstacleTo = (mode: Mode): string | null => {
     if (serialLevelIn(settings, mode)) return text.notSerial;
-    return fitsPolicy(settings, mode) ? null : text.notWithPolicy;
+    return isModeCompatibleWithPolicy(settings, mode) ? null : text.notWithPolicy;
   };
   const choose = (mode: Mode) => {
     actions.openPanel(null);
     actions.intervene({ kind: 'switch', service, mode });
   };
-  return linkTerms(
+  return linkGlossaryTerms(
     <>
       <p>{text.lead}</p>
       {MODES.filter((mode) => mode !== now && canSwitchMidRun(now, mode)).map((mode) => (

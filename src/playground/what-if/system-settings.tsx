@@ -1,20 +1,28 @@
 import { useId, useMemo } from 'react';
-import { slidersOf } from '../../app/run/choices.ts';
-import type { Control } from '../../app/run/choices.ts';
-import { loadControls } from '../../ui/text/controls/load.ts';
+import { sliderControls } from '../../app/run/choices.ts';
+import type { ChoiceControl } from '../../app/run/choices.ts';
+import { loadControlMessages } from '../../ui/text/controls/load.ts';
 import type { ControlMessages } from '../../ui/text/controls/en.ts';
-import { compareOptions } from '../../ui/compare/compare-modes.ts';
+import { compareWithOtherOption } from '../../ui/compare/compare-modes.ts';
 import { useApp, useShell } from '../../ui/kit/context.ts';
-import { choose, labelOf, systemMessage, useOptionInForce } from '../../ui/choices/controls.ts';
+import {
+  applyControlOption,
+  optionLabel,
+  systemMessage,
+  useSelectedOption,
+} from '../../ui/choices/controls.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
 import './system-settings.css';
 
 export function SystemSettings() {
-  const text = usePanelChunk(loadControls)?.sliders;
+  const text = usePanelChunk(loadControlMessages)?.sliders;
   const record = useShell().system?.record;
   const scenario = useApp((state) => state.scenario);
-  const sliders = useMemo(() => (record ? slidersOf(record, scenario) : []), [record, scenario]);
+  const sliders = useMemo(
+    () => (record ? sliderControls(record, scenario) : []),
+    [record, scenario],
+  );
   return (
     text && (
       <>
@@ -27,25 +35,28 @@ export function SystemSettings() {
   );
 }
 
-function Slider(props: { readonly text: ControlMessages['sliders']; readonly control: Control }) {
+function Slider(props: {
+  readonly text: ControlMessages['sliders'];
+  readonly control: ChoiceControl;
+}) {
   const { text, control } = props;
   const shell = useShell();
   const { app, mainApp = app } = shell;
   const group = useId();
-  const chosen = useOptionInForce(control);
+  const chosen = useSelectedOption(control);
   const title = systemMessage(shell, `slider.${control.sliderId}`) ?? control.sliderId;
   return (
     <fieldset className="slider-steps">
       <legend>{title}</legend>
       {control.options.map((option) => {
-        const { name, gloss } = labelOf(shell, control, option);
+        const { name, gloss } = optionLabel(shell, control, option);
         return (
           <label key={option.id}>
             <input
               type="radio"
               name={group}
               checked={option === chosen}
-              onChange={() => choose(app, control, option)}
+              onChange={() => applyControlOption(app, control, option)}
             />
             <span>
               {name} {gloss && <small>{gloss}</small>}
@@ -58,7 +69,7 @@ function Slider(props: { readonly text: ControlMessages['sliders']; readonly con
           aria-label={`${text.compare}: ${title}`}
           onClick={() => {
             app.actions.openPanel(null);
-            compareOptions(app, control);
+            compareWithOtherOption(app, control);
           }}
         >
           {text.compare}

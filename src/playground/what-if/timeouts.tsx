@@ -6,17 +6,17 @@ import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { resolveScenario, raftTiming } from '../../engine/internal.ts';
 import type { Micros, Run } from '../../engine/internal.ts';
-import { timeoutChanges } from '../../app/run/election-timeouts.ts';
-import { tuned } from '../../app/run/tuning.ts';
-import { focusOf } from '../../app/run/focus.ts';
-import { currentMode, isVoted } from '../../app/run/main-service.ts';
+import { electionTimeoutChanges } from '../../app/run/election-timeouts.ts';
+import { applySettingChanges } from '../../app/run/tuning.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
+import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
 import { duration } from '../../ui/text/format.ts';
 import { useActions, useApp } from '../../ui/kit/context.ts';
 import { Select } from '../../ui/kit/inputs.tsx';
-import { useTuner } from '../../ui/mode/use-tunable.ts';
+import { useModeSettingsEditor } from '../../ui/mode/use-tunable.ts';
 import { useReplays } from './use-replays.ts';
 import { useTunableWords } from './words.ts';
-import { linkTerms } from '../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../ui/kit/terms.tsx';
 import './quorums/quorums.css';
 
 /** The minimum election timeouts on offer. The maximum is twice the minimum. */
@@ -30,7 +30,7 @@ const RETRIES = [0, 1, 2, 3, 4, 5, 10];
 const including = (offered: readonly number[], now: number): number[] =>
   [...new Set([...offered, now])].sort((a, b) => a - b);
 
-export function Timeouts() {
+export function TimeoutSettings() {
   return (
     <div className="tunable">
       <RaftTimeouts />
@@ -45,8 +45,8 @@ function RaftTimeouts() {
   const [run, service, isRaft] = useApp(
     useShallow((state) => [
       state.run,
-      focusOf(state.scenario).service,
-      isVoted(currentMode(state)),
+      displayedDataOf(state.scenario).service,
+      isConsensusMode(currentMode(state)),
     ]),
   );
   // Derive the timing from the run, because the store's scenario is stale until the run has been
@@ -67,8 +67,11 @@ function RaftTimeouts() {
   const runWith = (min: Micros) =>
     min === electionTimeoutMin
       ? run
-      : tuned({ run, savedTunableSettings: [] }, timeoutChanges(run, service, min)).run;
-  return linkTerms(
+      : applySettingChanges(
+          { run, savedTunableSettings: [] },
+          electionTimeoutChanges(run, service, min),
+        ).run;
+  return linkGlossaryTerms(
     <>
       {!isRaft && <p className="tunable-other">{text.notRaft}</p>}
 
@@ -77,7 +80,7 @@ function RaftTimeouts() {
         <Select
           value={electionTimeoutMin}
           options={offered.map((min) => [min, rangeOf(min)])}
-          onChange={(min) => actions.changeSettings(timeoutChanges(run, service, min))}
+          onChange={(min) => actions.changeSettings(electionTimeoutChanges(run, service, min))}
         />
       </label>
       {hasLostLeader && <Outages ranges={offered.map(rangeOf)} runs={offered.map(runWith)} />}
@@ -134,7 +137,7 @@ function Outages(props: { readonly ranges: readonly string[]; readonly runs: rea
 
 function ClientTimeouts() {
   const text = useTunableWords();
-  const tuner = useTuner();
+  const tuner = useModeSettingsEditor();
   if (!tuner || tuner.tunable.clientTimeouts.clientIds.length === 0) return null;
   const field = (
     name: 'deadline' | 'retries',

@@ -1,21 +1,21 @@
 /** Compares the simulator's defaults with etcd's and Cassandra's, and offers to switch to the real defaults. */
 import { useMemo } from 'react';
-import { compareDefaults, shippedChange } from '../../app/run/as-shipped.ts';
-import { isAsShipped, agreesOnBlocks } from '../../engine/internal.ts';
+import { compareDefaults, shippedDefaultsChange } from '../../app/run/as-shipped.ts';
+import { usesUpstreamDefaults, isBlockchainMode } from '../../engine/internal.ts';
 import type { NamedUpstreamDefault } from '../../engine/internal.ts';
 import type { DefaultsComparison } from '../../app/run/as-shipped.ts';
 import { list } from '../../ui/text/format.ts';
-import type { InsideMessages } from '../../ui/text/inspector/en/index.ts';
+import type { InspectorMessages } from '../../ui/text/inspector/en/index.ts';
 import { PROTOCOL_UI } from '../protocols/index.ts';
 import { useActions, useApp, useMessages } from '../../ui/kit/context.ts';
 import { Button } from '../../ui/kit/buttons.tsx';
 import { inOpening } from '../../app/player/guided.ts';
-import { SILENT } from '../../ui/kit/announced.ts';
+import { NOT_ANNOUNCED } from '../../ui/kit/announced.ts';
 
 export function UpstreamDefaultsSection({
   inspectorText,
 }: {
-  readonly inspectorText: InsideMessages;
+  readonly inspectorText: InspectorMessages;
 }) {
   const words = inspectorText.asShipped;
   const actions = useActions();
@@ -23,16 +23,16 @@ export function UpstreamDefaultsSection({
   // The opening's run cannot be changed, so the button is hidden during the opening.
   const opening = useApp(inOpening);
   const beside = useMemo(() => compareDefaults(run), [run]);
-  const on = isAsShipped(run);
+  const on = usesUpstreamDefaults(run);
   // Hide this section for blockchain protocols, as there are no real-world defaults to compare them with.
-  if (!on && beside.every(({ ours }) => agreesOnBlocks(ours.model.mode))) return null;
+  if (!on && beside.every(({ ours }) => isBlockchainMode(ours.model.mode))) return null;
   return (
     <section className="originals">
       <h3>{words.title}</h3>
-      <output {...SILENT}>{on ? <b>{words.on}</b> : words.lead}</output>
+      <output {...NOT_ANNOUNCED}>{on ? <b>{words.on}</b> : words.lead}</output>
       {!opening && (
         <p className="originals-set">
-          <Button onClick={() => actions.changeSettings([shippedChange(!on)])}>
+          <Button onClick={() => actions.changeSettings([shippedDefaultsChange(!on)])}>
             {on ? words.back : words.set}
           </Button>
           <small>{words.replays}</small>
@@ -58,7 +58,7 @@ interface DefaultsRow {
 
 /** Lists the settings whose simulator default differs from the real system's. Omits those that the scenario sets. */
 function rowsOf(
-  inspectorText: InsideMessages,
+  inspectorText: InspectorMessages,
   { ours, shipped, originals }: DefaultsComparison,
 ): readonly DefaultsRow[] {
   const { describeDefaults } = PROTOCOL_UI[ours.model.protocol]!;
@@ -74,7 +74,7 @@ function rowsOf(
 }
 
 function Service(props: {
-  readonly inspectorText: InsideMessages;
+  readonly inspectorText: InspectorMessages;
   readonly comparison: DefaultsComparison;
   readonly usesUpstream: boolean;
 }) {
@@ -103,7 +103,7 @@ function Service(props: {
 }
 
 function Table(props: {
-  readonly words: InsideMessages['asShipped'];
+  readonly words: InspectorMessages['asShipped'];
   readonly systemName: string;
   readonly rows: readonly DefaultsRow[];
   readonly usesUpstream: boolean;

@@ -7,7 +7,7 @@ import type { ReplayTasks } from '../../worker/run/replay-runner.ts';
 type RowOf<Name extends keyof ReplayTasks> =
   NonNullable<TaskResult<ReplayTasks[Name]>> extends ReplayUpdate<infer Row> ? Row : never;
 
-export interface Replays<Row> {
+export interface ReplayResults<Row> {
   /** One result per replayed run. A row is undefined until it has been measured. */
   readonly rows: readonly (Row | undefined)[];
   /**
@@ -18,7 +18,7 @@ export interface Replays<Row> {
   readonly hasFailed: boolean;
 }
 
-const NOT_STARTED: Replays<never> = { rows: [], progress: 0, hasFailed: false };
+const NOT_STARTED: ReplayResults<never> = { rows: [], progress: 0, hasFailed: false };
 
 /**
  * The pause between updates during playback. Faster updates could not be read, and would take CPU
@@ -42,7 +42,7 @@ const MAX_FOLLOWED_JUMP = 30_000_000;
 export function useReplays<Name extends keyof ReplayTasks>(
   name: Name,
   input: Omit<TaskInput<ReplayTasks[Name]>, 'until'>,
-): Replays<RowOf<Name>> {
+): ReplayResults<RowOf<Name>> {
   const { store, openReplays } = useShell().app;
   const runner = useMemo(
     () => new TaskRunner<ReplayTasks>({ openWorker: openReplays, maxWorkers: 1, keepAlive: true }),
@@ -50,9 +50,11 @@ export function useReplays<Name extends keyof ReplayTasks>(
   );
   useEffect(() => runner.stop, [runner]);
   const request = JSON.stringify(input);
-  const [shown, setShown] = useState<Replays<RowOf<Name>> & { request?: string }>(NOT_STARTED);
+  const [shown, setShown] = useState<ReplayResults<RowOf<Name>> & { request?: string }>(
+    NOT_STARTED,
+  );
   useEffect(() => {
-    let known: Replays<RowOf<Name>> = NOT_STARTED;
+    let known: ReplayResults<RowOf<Name>> = NOT_STARTED;
     let isBusy = false;
     let isCancelled = false;
     let measuredAt = -1;

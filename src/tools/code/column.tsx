@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { isModeless } from '../../app/state/panels.ts';
 import { CHALLENGE_RULES } from '../model.ts';
-import { loadProblems } from '../../ui/text/problems/load.ts';
+import { loadProblemMessages } from '../../ui/text/problems/load.ts';
 import { protocolProblemText, protocolWarningText } from '../../ui/text/protocol-problem.ts';
 import { Button, LinkButton, QuietButton } from '../../ui/kit/buttons.tsx';
 import { useActions, useApp } from '../../ui/kit/context.ts';
@@ -9,20 +9,20 @@ import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { saveFile } from '../../ui/kit/save-file.ts';
 import { useDestinationText } from '../../ui/navigation/use-destination.ts';
-import { CausePanel } from './cause/panel.tsx';
-import { PAPER, numberedTitle, stageOf } from './course.ts';
-import { faultsText } from './coverage-text.ts';
-import { Editor } from './editor/editor.tsx';
-import type { EditorHandle, Remark } from './editor/editor.tsx';
-import { Help } from './help.tsx';
+import { FailureDebuggerPanel } from './cause/panel.tsx';
+import { RAFT_PAPER_URL, numberedChallengeTitle, findRaftStage } from './course.ts';
+import { injectedFaultsText } from './coverage-text.ts';
+import { ProtocolEditor } from './editor/editor.tsx';
+import type { EditorHandle, CodeDiagnostic } from './editor/editor.tsx';
+import { CodeHelpPanel } from './help.tsx';
 import type { HelpTopic } from './help.tsx';
-import { LiveRun } from './live-run.tsx';
-import { showMap } from './show-map.ts';
-import { FailureButtons, TestResult } from './test-result.tsx';
+import { LiveRunStatus } from './live-run.tsx';
+import { scrollMapIntoView } from './show-map.ts';
+import { FailureButtons, ChallengeTestResult } from './test-result.tsx';
 import { loadCode } from './text/load.ts';
 import type { TextProps } from './text/load.ts';
 import { useWorkbench } from './use-workbench.ts';
-import { isTestProblem, isTesting, problemOf } from './workbench.ts';
+import { isTestProblem, isTesting, currentCodeProblem } from './workbench.ts';
 import { isFocusLost } from '../../ui/kit/focus.ts';
 import '../../ui/story/story.css';
 import './code.css';
@@ -44,11 +44,11 @@ export function CodeColumn() {
  * Returns the diagnostics for the editor: the code's error if it has one, and otherwise its
  * warnings.
  */
-function useRemarks(): readonly Remark[] {
+function useRemarks(): readonly CodeDiagnostic[] {
   const state = useWorkbench();
   const { warnings } = state;
-  const problem = problemOf(state);
-  const problems = useLazy(loadProblems);
+  const problem = currentCodeProblem(state);
+  const problems = useLazy(loadProblemMessages);
   return useMemo(() => {
     if (!problems) return [];
     if (problem)
@@ -77,7 +77,7 @@ function OpenDraft({ text }: TextProps) {
   const run = async (): Promise<void> => {
     if (!(await workbench.run())) return;
     setTopic(null);
-    showMap();
+    scrollMapIntoView();
   };
   const test = (): void => {
     setTopic(null);
@@ -103,7 +103,7 @@ function OpenDraft({ text }: TextProps) {
     <>
       <section className="code-column" aria-labelledby="code-title" inert={isCovered}>
         <Heading text={text} />
-        <Editor
+        <ProtocolEditor
           ref={editor}
           text={text}
           source={source}
@@ -141,13 +141,13 @@ function OpenDraft({ text }: TextProps) {
             )}
           </p>
         ))}
-        {remarks[0]?.severity !== 'error' && <TestResult text={text} onShow={uncover} />}
+        {remarks[0]?.severity !== 'error' && <ChallengeTestResult text={text} onShow={uncover} />}
       </section>
-      <Help text={text} topic={topic} onClose={closeHelp} />
+      <CodeHelpPanel text={text} topic={topic} onClose={closeHelp} />
       {!topic && state.stepId !== null && (
-        <CausePanel text={text} onGoToLine={(line) => editor.current?.goToLine(line)} />
+        <FailureDebuggerPanel text={text} onGoToLine={(line) => editor.current?.goToLine(line)} />
       )}
-      <LiveRun text={text} />
+      <LiveRunStatus text={text} />
     </>
   );
 }
@@ -160,7 +160,7 @@ function Heading({ text }: TextProps) {
   useEffect(() => {
     if (isFocusLost()) heading.current?.focus();
   }, []);
-  const stage = stageOf(challenge);
+  const stage = findRaftStage(challenge);
   const save = (): void =>
     saveFile(`${challenge ?? 'protocol'}.js`, new Blob([source], { type: 'text/javascript' }));
   return (
@@ -175,14 +175,14 @@ function Heading({ text }: TextProps) {
         </button>
       </div>
       <h2 ref={heading} id="code-title" tabIndex={-1}>
-        {challenge ? numberedTitle(text, challenge) : text.untitled}
+        {challenge ? numberedChallengeTitle(text, challenge) : text.untitled}
       </h2>
       <p>{challenge ? text.goals[challenge] : text.freeGoal}</p>
       {challenge && challenge !== 'beat-cap' && (
         <p className="code-faults">
-          {faultsText(text, CHALLENGE_RULES[challenge].faults)}{' '}
+          {injectedFaultsText(text, CHALLENGE_RULES[challenge].faults)}{' '}
           {stage && (
-            <a href={PAPER} target="_blank" rel="noreferrer">
+            <a href={RAFT_PAPER_URL} target="_blank" rel="noreferrer">
               {text.course.paper(stage)}
             </a>
           )}

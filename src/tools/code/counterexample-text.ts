@@ -9,7 +9,7 @@ import { interventionStatusText } from '../../ui/wording/intervention-text.ts';
 import type { CodeMessages } from './text/en.ts';
 
 /** Describes the outcome of a client's request, such as a refusal or the balance that was read. */
-export function answerText(
+export function requestOutcomeText(
   { events }: CodeMessages,
   { op, outcome, seen, data }: OperationRecord,
 ): string {
@@ -24,7 +24,7 @@ export function answerText(
 }
 
 /** Describes the operation that a request asks for, such as "paying ₹40". */
-export function askText({ events }: CodeMessages, { op }: OperationRecord): string {
+export function requestOperationText({ events }: CodeMessages, { op }: OperationRecord): string {
   const amount = rupees(
     op.f === 'update' && 'amount' in op.change
       ? op.change.amount
@@ -42,25 +42,26 @@ export const clientName = (
 ): string => personName(words, (scenario as Scenario).clients[client]!.id);
 
 /** A request or a fault, described for the list of a failing run's events. */
-export interface RunEvent {
+export interface DescribedRunEvent {
   readonly at: number;
   readonly sentence: string;
   readonly request?: OperationRecord;
 }
 
-export const requestEvents = (
+export const describeRequests = (
   text: CodeMessages,
   words: Messages,
   run: Run,
   requests: readonly OperationRecord[],
-): RunEvent[] =>
+): DescribedRunEvent[] =>
   requests.map((request) => {
     const { host } = (run.scenario as Scenario).clients[request.client]!;
     const via = text.events.via({ place: placeName(words, host) });
-    const asked = `${clientName(words, run, request)} (${via}), ${askText(text, request)}`;
+    const asked = `${clientName(words, run, request)} (${via}), ${requestOperationText(text, request)}`;
     // Omit the outcome of a request that is still open. The run ended early, so the request did not
     // time out.
-    const sentence = request.outcome === null ? asked : `${asked}: ${answerText(text, request)}`;
+    const sentence =
+      request.outcome === null ? asked : `${asked}: ${requestOutcomeText(text, request)}`;
     return { at: request.invokedAt, sentence, request };
   });
 
@@ -68,12 +69,12 @@ export const requestEvents = (
  * Describes the faults that happened up to the failure. Without the `faultText` catalogue, only
  * partitions and their repairs are described.
  */
-export function faultEvents(
+export function describeFaults(
   { events }: CodeMessages,
   words: Messages,
   { run, at, touchedKinds }: FailingRun,
   faultText?: FaultMessages | null,
-): RunEvent[] {
+): DescribedRunEvent[] {
   const context = faultText && faultTextContext(words, faultText, run.scenario as Scenario);
   const onMessages = run.interventions.filter(({ kind }) => kind === 'message');
   return run.interventions.flatMap((fault) => {
@@ -90,7 +91,7 @@ export function faultEvents(
  * Describes a violation of a Raft safety property, using the two replica states that together
  * violate it.
  */
-export function violationText(
+export function raftViolationText(
   { cause }: CodeMessages,
   { property, index: logIndex, witnesses: [first, second] }: RaftViolation,
   nameOf: (replica: number) => string,

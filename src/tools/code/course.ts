@@ -6,14 +6,15 @@ import { CHALLENGES, CHALLENGE_RULES } from '../model.ts';
 import type { ChallengeId } from '../model.ts';
 import type { CodeMessages } from './text/en.ts';
 
-export const PAPER = 'https://raft.github.io/raft.pdf';
+export const RAFT_PAPER_URL = 'https://raft.github.io/raft.pdf';
 
-export const BASICS = CHALLENGES.filter((challenge) => !('section' in challenge));
-export const STAGES = CHALLENGES.filter((challenge) => 'section' in challenge);
+export const BASIC_CHALLENGES = CHALLENGES.filter((challenge) => !('section' in challenge));
+export const RAFT_STAGES = CHALLENGES.filter((challenge) => 'section' in challenge);
 
-export const stageOf = (challenge: ChallengeId | null) => STAGES.find(({ id }) => id === challenge);
+export const findRaftStage = (challenge: ChallengeId | null) =>
+  RAFT_STAGES.find(({ id }) => id === challenge);
 
-export const nextAfter = (challenge: ChallengeId): ChallengeId | undefined =>
+export const nextChallengeId = (challenge: ChallengeId): ChallengeId | undefined =>
   CHALLENGES[CHALLENGES.findIndex(({ id }) => id === challenge) + 1]?.id;
 
 /**
@@ -25,10 +26,10 @@ export const hasClients = (challenge: ChallengeId | null): boolean =>
   challenge === 'beat-cap' ||
   CHALLENGE_RULES[challenge].faults.change !== null;
 
-export function numberedTitle(text: CodeMessages, challenge: ChallengeId): string {
+export function numberedChallengeTitle(text: CodeMessages, challenge: ChallengeId): string {
   const numberIn = (series: readonly { id: ChallengeId }[]): number =>
     series.findIndex(({ id }) => id === challenge) + 1;
-  const stage = numberIn(STAGES);
-  const number = stage > 0 ? text.course.stage({ stage }) : `${numberIn(BASICS)}.`;
+  const stage = numberIn(RAFT_STAGES);
+  const number = stage > 0 ? text.course.stage({ stage }) : `${numberIn(BASIC_CHALLENGES)}.`;
   return `${number} ${text.challenges.titles[challenge]}`;
 }

@@ -3,11 +3,11 @@
  * command line both use these sentences.
  */
 import { RAFT_PROPERTIES } from '../../engine/internal.ts';
-import type { Coverage } from '../model.ts';
+import type { ChallengeCoverage } from '../model.ts';
 import type { CodeMessages } from './text/en.ts';
 
 /** The names of Raft's safety properties, as the Raft paper gives them. They are not translated. */
-const PROPERTY_NAMES: Record<Coverage['properties'][number], string> = {
+const PROPERTY_NAMES: Record<ChallengeCoverage['properties'][number], string> = {
   'election-safety': 'Election Safety',
   'leader-append-only': 'Leader Append-Only',
   'log-matching': 'Log Matching',
@@ -19,9 +19,9 @@ const PROPERTY_NAMES: Record<Coverage['properties'][number], string> = {
  * Describes the faults that a test injects. The sentence is built from the test's own rules, so
  * that it cannot disagree with the test.
  */
-export function faultsText(
+export function injectedFaultsText(
   { faults }: CodeMessages,
-  { duplicates, stopped, crashes, oneCrash }: Coverage['faults'],
+  { duplicates, stopped, crashes, oneCrash }: ChallengeCoverage['faults'],
 ): string {
   const stops = oneCrash ? faults.oneCrash : crashes ? faults.crashes : faults.pauses;
   const kinds = [faults.network, duplicates && faults.duplicates, stopped > 0 && stops];
@@ -31,7 +31,7 @@ export function faultsText(
 export function coverageSentences(
   { test }: CodeMessages,
   total: number,
-  { runs, properties, faults, excusedRuns, fixedOnly, calms }: Coverage,
+  { runs, properties, faults, excusedRuns, fixedOnly, calms }: ChallengeCoverage,
 ): string[] {
   const propertyNames =
     properties.length === RAFT_PROPERTIES.length

@@ -1,10 +1,10 @@
 import type { OperationRecord } from '../../engine/internal.ts';
-import { fineMoment } from '../../ui/text/format.ts';
-import type { RunEvent } from './counterexample-text.ts';
+import { simTimeToMillis } from '../../ui/text/format.ts';
+import type { DescribedRunEvent } from './counterexample-text.ts';
 
 /** Lists a failing run's events in time order, and highlights the request `wrong`. */
 export function EventList(props: {
-  readonly events: readonly RunEvent[];
+  readonly events: readonly DescribedRunEvent[];
   readonly wrong?: OperationRecord | undefined;
 }) {
   const { events, wrong } = props;
@@ -14,7 +14,7 @@ export function EventList(props: {
         .toSorted((a, b) => a.at - b.at)
         .map(({ at, sentence, request }, index) => (
           <li key={index}>
-            <time>{fineMoment(at)}</time>{' '}
+            <time>{simTimeToMillis(at)}</time>{' '}
             {wrong && request?.id === wrong.id ? (
               <strong>{sentence}</strong>
             ) : (

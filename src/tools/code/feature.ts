@@ -21,13 +21,13 @@ export const feature: Feature = {
     },
   ],
   provides: { loadCodeColumn: async () => (await import('./column.tsx')).CodeColumn },
-  loadWorkForm: async () => (await import('./work-form.ts')).workForm,
+  loadWorkForm: async () => (await import('./work-form.ts')).protocolWorkItemOpener,
   onStart({ app }) {
     const showCode = ({ notice }: State, before?: State): void => {
       const held = notice?.heldCode;
       if (!held || notice === before?.notice) return;
       import('./workbench.ts').then(
-        ({ workbenchOf }) => workbenchOf(app).openHeld(held),
+        ({ getProtocolWorkbench }) => getProtocolWorkbench(app).openHeld(held),
         app.actions.reportPanelLoadFailure,
       );
     };

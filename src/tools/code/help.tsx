@@ -1,14 +1,14 @@
 import { Fragment, useEffect, useRef, useState } from 'react';
-import { focusOf } from '../../app/run/focus.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
 import type { ChallengeId } from '../model.ts';
 import { placeName } from '../../ui/text/names.ts';
 import { LinkButton, QuietButton, ToolButton } from '../../ui/kit/buttons.tsx';
 import { useApp, useMessages, useShell } from '../../ui/kit/context.ts';
 import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
-import { challengeOf } from './protocol-draft.ts';
-import { INTERFACE, isExported, membersOf } from './interface.ts';
-import type { Owner } from './interface.ts';
-import { starterOf } from './starter.ts';
+import { findChallenge } from './protocol-draft.ts';
+import { PROTOCOL_API, requiresExport, protocolApiMembers } from './interface.ts';
+import type { ProtocolApiObject } from './interface.ts';
+import { localizedStarterCode } from './starter.ts';
 import type { TextProps } from './text/load.ts';
 import { useWorkbench } from './use-workbench.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
@@ -22,7 +22,7 @@ const withCode = (sentence: string) =>
  * Shows the API reference or a challenge's hints. The panel covers the map instead of the editor,
  * so that the user can read it while typing.
  */
-export function Help({
+export function CodeHelpPanel({
   text,
   topic,
   onClose,
@@ -61,21 +61,21 @@ export function Help({
 
 function Reference({ text }: TextProps) {
   const words = useMessages();
-  const { hosts } = focusOf(useApp((state) => state.scenario)).settings;
+  const { hosts } = displayedDataOf(useApp((state) => state.scenario)).settings;
   const replicas = hosts.map((host, id) => `\`${id}\`\u00a0${placeName(words, host)}`).join(', ');
-  const prefixes: Partial<Record<Owner, string>> = { handlers: '', list: 'node.list.' };
+  const prefixes: Partial<Record<ProtocolApiObject, string>> = { handlers: '', list: 'node.list.' };
   return (
     <>
       <p>{withCode(text.help.introduction({ replicas }))}</p>
-      {(Object.keys(INTERFACE) as Owner[]).map((owner) => (
+      {(Object.keys(PROTOCOL_API) as ProtocolApiObject[]).map((owner) => (
         <Fragment key={owner}>
           <h3>{text.help.owners[owner]}</h3>
           <dl>
-            {membersOf(owner, text.members).map(({ name, parameters, description }) => (
+            {protocolApiMembers(owner, text.members).map(({ name, parameters, description }) => (
               <div key={name}>
                 <dt>
                   <code>
-                    {isExported(name) && 'export function '}
+                    {requiresExport(name) && 'export function '}
                     {prefixes[owner] ?? `${owner}.`}
                     <b>{name}</b>
                     {parameters}
@@ -106,8 +106,8 @@ function Hints(
 ) {
   const { text, challenge, shownCount, onMore } = props;
   const { workbench } = useWorkbench();
-  const { solution } = challengeOf(challenge)!;
-  const starter = starterOf(challenge, useShell().language);
+  const { solution } = findChallenge(challenge)!;
+  const starter = localizedStarterCode(challenge, useShell().language);
   const hints = text.hints[challenge];
   const replace = (source: string): void => {
     workbench.replace(source);

@@ -7,7 +7,7 @@
  * The members of each object in the API. A method maps to its parameter list, and a property maps
  * to null.
  */
-export const INTERFACE = {
+export const PROTOCOL_API = {
   handlers: {
     onRequest: 'node, request',
     onMessage: 'node, from, message',
@@ -50,15 +50,17 @@ export const INTERFACE = {
   list: { length: null, get: 'index', slice: 'from, to', push: '...entries', truncate: 'length' },
 } as const;
 
-export type Owner = keyof typeof INTERFACE;
+export type ProtocolApiObject = keyof typeof PROTOCOL_API;
 
-type Descriptions = { readonly [One in Owner]: Record<keyof (typeof INTERFACE)[One], string> };
+type Descriptions = {
+  readonly [One in ProtocolApiObject]: Record<keyof (typeof PROTOCOL_API)[One], string>;
+};
 
 /** Returns true for a handler that is called only if the user's code exports it. */
-export const isExported = (name: string): boolean => name === 'raftState';
+export const requiresExport = (name: string): boolean => name === 'raftState';
 
-export const membersOf = (owner: Owner, descriptions: Descriptions) =>
-  Object.entries<string | null>(INTERFACE[owner]).map(([name, parameters]) => ({
+export const protocolApiMembers = (owner: ProtocolApiObject, descriptions: Descriptions) =>
+  Object.entries<string | null>(PROTOCOL_API[owner]).map(([name, parameters]) => ({
     name,
     parameters: parameters === null ? '' : `(${parameters})`,
     description: (descriptions[owner] as Record<string, string>)[name]!,

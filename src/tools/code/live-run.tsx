@@ -1,6 +1,6 @@
 import { useEffect, useMemo } from 'react';
 import { currentMode } from '../../app/run/main-service.ts';
-import { hasOtherPayers } from '../../app/run/other-payers.ts';
+import { hasBackgroundPayers } from '../../app/run/other-payers.ts';
 import {
   isSameRun,
   isSameRunPart,
@@ -13,7 +13,7 @@ import { Phones } from '../../ui/phones/phones.tsx';
 import { StoryMeters } from '../../ui/story/story-meters.tsx';
 import { failureSentences } from './cause/sentences.ts';
 import { hasClients } from './course.ts';
-import { withPlainNewlines } from './protocol-draft.ts';
+import { normalizeNewlines } from './protocol-draft.ts';
 import type { TextProps } from './text/load.ts';
 import { useWorkbench } from './use-workbench.ts';
 
@@ -21,7 +21,7 @@ import { useWorkbench } from './use-workbench.ts';
  * Shows the clients' phones and the meters below the map, with a label that says which code
  * produced the run.
  */
-export function LiveRun({ text }: TextProps) {
+export function LiveRunStatus({ text }: TextProps) {
   const {
     app: { actions },
     words,
@@ -30,8 +30,8 @@ export function LiveRun({ text }: TextProps) {
   const { workbench, source, challenge, isWaiting, test, stepId } = useWorkbench();
   const run = useApp((state) => state.run);
   const mode = useApp(currentMode);
-  const othersPay = useApp(hasOtherPayers);
-  const running = useMemo(() => protocolSourcesIn(run).map(withPlainNewlines), [run]);
+  const othersPay = useApp(hasBackgroundPayers);
+  const running = useMemo(() => protocolSourcesIn(run).map(normalizeNewlines), [run]);
   const isElectionOnly = !hasClients(challenge);
   const hasOwnLogs = stepId !== null;
   useEffect(() => {

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { textOfFile } from '../../app/persistence/documents.ts';
+import { readFileText } from '../../app/persistence/documents.ts';
 import { replaceEntryUrl } from '../../app/routes/browser-history.ts';
 import abd from '../../docs/protocols/abd.js?raw';
 import gossip from '../../docs/protocols/gossip.js?raw';
@@ -14,11 +14,11 @@ import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { CardButton, Page, PageSection } from '../../ui/kit/page.tsx';
 import { panelTitle } from '../../ui/kit/registry.ts';
 import { GradeMark } from '../../ui/meters/grade-mark.tsx';
-import { BASICS, STAGES, numberedTitle } from './course.ts';
-import { challengeOf, readDraft, savedDrafts } from './protocol-draft.ts';
-import { starterOf } from './starter.ts';
+import { BASIC_CHALLENGES, RAFT_STAGES, numberedChallengeTitle } from './course.ts';
+import { findChallenge, parseProtocolDraft, savedDrafts } from './protocol-draft.ts';
+import { localizedStarterCode } from './starter.ts';
 import { loadCode } from './text/load.ts';
-import { workbenchOf } from './workbench.ts';
+import { getProtocolWorkbench } from './workbench.ts';
 import './code.css';
 
 const EXAMPLES = [
@@ -31,10 +31,10 @@ const EXAMPLES = [
 export function CodePage() {
   const { app, language } = useShell();
   const text = usePanelChunk(loadCode);
-  const workbench = workbenchOf(app);
+  const workbench = getProtocolWorkbench(app);
   useEffect(() => {
     const address = new URL(location.href);
-    const challenge = challengeOf(address.searchParams.get('code'));
+    const challenge = findChallenge(address.searchParams.get('code'));
     if (!challenge) return;
     // Remove the challenge from the current history entry's URL. Otherwise Back would reopen the
     // challenge, and the user could never get past this page.
@@ -44,16 +44,16 @@ export function CodePage() {
   if (!text) return null;
   const saved = savedDrafts(app.work);
   const openFile = async (file: File): Promise<void> => {
-    const source = await textOfFile(file);
+    const source = await readFileText(file);
     if (typeof source !== 'string') app.store.setState({ notice: source.notice });
-    else workbench.open(readDraft(source) ?? { source, challenge: null });
+    else workbench.open(parseProtocolDraft(source) ?? { source, challenge: null });
   };
   const cardOf = ({ id }: { readonly id: ChallengeId }) => (
     <CardButton
       key={id}
       title={
         <>
-          {`${numberedTitle(text, id)} `}
+          {`${numberedChallengeTitle(text, id)} `}
           {saved.some(({ draft }) => draft.challenge === id && draft.isFinished) && (
             <span className="code-finished">
               <GradeMark grade="good" /> {text.page.finished}
@@ -68,10 +68,10 @@ export function CodePage() {
   return (
     <Page title={panelTitle('code', language)} introduction={text.page.lead}>
       <PageSection title={text.page.challenges} hint={text.page.challengesHint}>
-        <div className="page-cards">{BASICS.map(cardOf)}</div>
+        <div className="page-cards">{BASIC_CHALLENGES.map(cardOf)}</div>
       </PageSection>
       <PageSection title={text.course.title} hint={text.course.hint}>
-        <div className="page-cards">{STAGES.map(cardOf)}</div>
+        <div className="page-cards">{RAFT_STAGES.map(cardOf)}</div>
       </PageSection>
       <PageSection title={text.page.examples} hint={text.page.examplesHint}>
         <div className="page-cards">
@@ -92,7 +92,7 @@ export function CodePage() {
             hint={text.page.blankHint}
             onPress={() =>
               workbench.openBuiltIn({
-                source: starterOf('always-answer', language),
+                source: localizedStarterCode('always-answer', language),
                 challenge: null,
               })
             }

@@ -2,12 +2,12 @@
  * Converts a draft of a user's protocol to and from an item in My work, the user's list of saved
  * items.
  */
-import { orNull } from '../../app/my-work/library.ts';
+import { tryOrNull } from '../../app/my-work/library.ts';
 import type { WorkContent, WorkLibrary } from '../../app/state/work.ts';
 import { CHALLENGES } from '../model/challenge/challenges.ts';
 import type { ChallengeId } from '../model/challenge/challenges.ts';
 
-export interface Draft {
+export interface ProtocolDraft {
   readonly source: string;
   readonly challenge: ChallengeId | null;
   /**
@@ -19,30 +19,34 @@ export interface Draft {
 
 const TITLE_MAX = 60;
 
-export const challengeOf = (id: unknown) => CHALLENGES.find((challenge) => challenge.id === id);
+export const findChallenge = (id: unknown) => CHALLENGES.find((challenge) => challenge.id === id);
 
 /**
  * Converts all line endings to `\n`. The editor does the same, and its text must equal the draft's
  * source.
  */
-export const withPlainNewlines = (source: string): string => source.replace(/\r\n?/g, '\n');
+export const normalizeNewlines = (source: string): string => source.replace(/\r\n?/g, '\n');
 
-export function contentOf({ source, challenge, isFinished }: Draft): WorkContent {
+export function draftToWorkContent({ source, challenge, isFinished }: ProtocolDraft): WorkContent {
   const comment = /^\s*\/\/ *(.*)/.exec(source)?.[1]?.slice(0, TITLE_MAX);
   const text = JSON.stringify({ version: 1, kind: 'protocol', challenge, isFinished, source });
   return { kind: 'protocol', title: challenge ? `${challenge}.js` : (comment ?? ''), text };
 }
 
-export function readDraft(text: string): Draft | null {
+export function parseProtocolDraft(text: string): ProtocolDraft | null {
   const { kind, source, challenge, isFinished } =
-    orNull(() => JSON.parse(text) as Record<string, unknown>) ?? {};
+    tryOrNull(() => JSON.parse(text) as Record<string, unknown>) ?? {};
   if (kind !== 'protocol' || typeof source !== 'string') return null;
-  return { source, challenge: challengeOf(challenge)?.id ?? null, isFinished: isFinished === true };
+  return {
+    source,
+    challenge: findChallenge(challenge)?.id ?? null,
+    isFinished: isFinished === true,
+  };
 }
 
 /** Returns the protocol drafts that are saved in My work, newest first. */
 export const savedDrafts = (work: WorkLibrary) =>
   work.list().flatMap((item) => {
-    const draft = item.kind === 'protocol' && readDraft(item.text);
+    const draft = item.kind === 'protocol' && parseProtocolDraft(item.text);
     return draft ? { item, draft } : [];
   });

@@ -2,7 +2,7 @@
  * Scrolls the map into view, because on a phone it is below the editor. It waits for one frame,
  * since the map may be hidden until the next render.
  */
-export function showMap(): void {
+export function scrollMapIntoView(): void {
   requestAnimationFrame(() =>
     document.querySelector('.stage > .map')?.scrollIntoView({ block: 'nearest' }),
   );

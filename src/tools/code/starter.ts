@@ -4,7 +4,7 @@
  */
 import type { Language } from '../../engine/internal.ts';
 import type { ChallengeId } from '../model.ts';
-import { challengeOf } from './protocol-draft.ts';
+import { findChallenge } from './protocol-draft.ts';
 
 type Comment = readonly [hinglish: string, hindi: string];
 
@@ -156,8 +156,8 @@ export const STARTER_COMMENTS: Record<ChallengeId, Record<Exclude<Language, 'en'
   ),
 };
 
-export function starterOf(challenge: ChallengeId, language: Language): string {
-  const { starter } = challengeOf(challenge)!;
+export function localizedStarterCode(challenge: ChallengeId, language: Language): string {
+  const { starter } = findChallenge(challenge)!;
   if (language === 'en') return starter;
   const comments = [...STARTER_COMMENTS[challenge][language]];
   return starter.replace(/\/\/ .*/g, () => `// ${comments.shift()}`);
@@ -167,5 +167,7 @@ export function starterOf(challenge: ChallengeId, language: Language): string {
  * Returns true if `source` is the challenge's unchanged starter code. All languages are compared,
  * because the user may have switched language since opening the challenge.
  */
-export const isStarter = (challenge: ChallengeId, source: string): boolean =>
-  (['en', 'hi-Latn', 'hi'] as const).some((language) => source === starterOf(challenge, language));
+export const isStarterCode = (challenge: ChallengeId, source: string): boolean =>
+  (['en', 'hi-Latn', 'hi'] as const).some(
+    (language) => source === localizedStarterCode(challenge, language),
+  );

@@ -3,15 +3,15 @@ import type { ChallengeId, Counterexample } from '../model.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
 import { useMessages } from '../../ui/kit/context.ts';
 import { GradeMark } from '../../ui/meters/grade-mark.tsx';
-import { answerText, faultEvents, requestEvents } from './counterexample-text.ts';
-import { BASICS, hasClients, nextAfter, stageOf } from './course.ts';
+import { requestOutcomeText, describeFaults, describeRequests } from './counterexample-text.ts';
+import { BASIC_CHALLENGES, hasClients, nextChallengeId, findRaftStage } from './course.ts';
 import { coverageSentences } from './coverage-text.ts';
 import { EventList } from './event-list.tsx';
-import { showMap } from './show-map.ts';
+import { scrollMapIntoView } from './show-map.ts';
 import type { TextProps } from './text/load.ts';
 import { useWorkbench } from './use-workbench.ts';
 import { failingRunOf } from './workbench.ts';
-import { ANNOUNCED, SILENT } from '../../ui/kit/announced.ts';
+import { ANNOUNCED, NOT_ANNOUNCED } from '../../ui/kit/announced.ts';
 
 /**
  * `onShow` is called before the map or the debugger is shown, so that the caller can close the help
@@ -25,9 +25,11 @@ type Props = TextProps & { readonly onShow: () => void };
  * Raft stages are always graded with the search.
  */
 const hasPassedFixedRuns = (challenge: ChallengeId, failedRun: number): boolean =>
-  BASICS.some(({ id, runs }) => id === challenge && id !== 'beat-cap' && failedRun > runs);
+  BASIC_CHALLENGES.some(
+    ({ id, runs }) => id === challenge && id !== 'beat-cap' && failedRun > runs,
+  );
 
-export function TestResult({ text, onShow }: Props) {
+export function ChallengeTestResult({ text, onShow }: Props) {
   const { workbench, test, testedSource, source, challenge } = useWorkbench();
   const place = useRef<HTMLDivElement>(null);
   const kind = test?.kind;
@@ -41,7 +43,7 @@ export function TestResult({ text, onShow }: Props) {
   return (
     <div ref={place} className="code-test" {...ANNOUNCED}>
       {(test?.kind === 'searching' || test?.kind === 'shrinking') && (
-        <label className="code-result" {...SILENT}>
+        <label className="code-result" {...NOT_ANNOUNCED}>
           <progress value={test.share} />{' '}
           {test.kind === 'searching' ? text.test.searching(test) : text.test.shrinking}
         </label>
@@ -101,12 +103,12 @@ export function TestResult({ text, onShow }: Props) {
 
 function Next({ text, challenge }: TextProps & { readonly challenge: ChallengeId }) {
   const { workbench } = useWorkbench();
-  const next = nextAfter(challenge);
+  const next = nextChallengeId(challenge);
   if (!next) return null;
-  if (!stageOf(challenge))
+  if (!findRaftStage(challenge))
     return (
       <LinkButton onClick={() => workbench.openChallenge(next)}>
-        {stageOf(next) ? text.course.begin : text.test.next}
+        {findRaftStage(next) ? text.course.begin : text.test.next}
       </LinkButton>
     );
   return (
@@ -139,7 +141,7 @@ export function FailureButtons({ text, onShow }: Props) {
   const play = (): void => {
     onShow();
     workbench.playFailure(failing);
-    showMap();
+    scrollMapIntoView();
   };
   return (
     <>
@@ -165,14 +167,14 @@ function Proof(props: Props & { readonly counterexample: Counterexample }) {
   const play = (which: typeof run): void => {
     onShow();
     workbench.playFailure(counterexample, which);
-    showMap();
+    scrollMapIntoView();
   };
   // The failure may lie in the execution without the payment, and then the other one has it.
   const other =
     twin.run.interventions.length > run.interventions.length ? 'withPayment' : 'withoutPayment';
   const events = [
-    ...faultEvents(text, words, counterexample),
-    ...requestEvents(text, words, run, requests),
+    ...describeFaults(text, words, counterexample),
+    ...describeRequests(text, words, run, requests),
   ];
   return (
     <>
@@ -181,7 +183,8 @@ function Proof(props: Props & { readonly counterexample: Counterexample }) {
         <b>
           {kind === 'unanswered' ? text.proof.gaveUpAvailability : text.proof.gaveUpConsistency}
         </b>{' '}
-        {text.proof[other]({ answer: answerText(text, twin.read) })} {text.lessons['beat-cap']}
+        {text.proof[other]({ answer: requestOutcomeText(text, twin.read) })}{' '}
+        {text.lessons['beat-cap']}
       </p>
       <LinkButton onClick={() => play(run)}>{text.test.replay}</LinkButton>
       <LinkButton onClick={() => play(twin.run)}>{text.proof.playOther}</LinkButton>

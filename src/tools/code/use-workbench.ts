@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
 import { useShell } from '../../ui/kit/context.ts';
-import { workbenchOf } from './workbench.ts';
+import { getProtocolWorkbench } from './workbench.ts';
 
 export function useWorkbench() {
-  const workbench = workbenchOf(useShell().app);
+  const workbench = getProtocolWorkbench(useShell().app);
   return { workbench, ...useStore(workbench.store) };
 }

@@ -7,11 +7,11 @@
  * that arrives in a link or a file is only shown, and does not run until the user presses Run.
  */
 import { createStore } from 'zustand/vanilla';
-import { orNull } from '../../app/my-work/library.ts';
-import { resumedItem, setResumed } from '../../app/my-work/resume.ts';
-import { CURTAIN, OPENING_SCENARIO, OPENING_SEED } from '../../app/run/first-run.ts';
+import { tryOrNull } from '../../app/my-work/library.ts';
+import { lastOpenedItem, setLastOpenedItem } from '../../app/my-work/resume.ts';
+import { PLAYBACK_START_TIME, OPENING_SCENARIO, OPENING_SEED } from '../../app/run/first-run.ts';
 import { blankRun } from '../../app/run/initial.ts';
-import { unswitched } from '../../app/run/main-service.ts';
+import { withoutModeSwitches } from '../../app/run/main-service.ts';
 import { withLightTraffic } from '../../app/run/traffic.ts';
 import type { App } from '../../app/state/app.ts';
 import { perApp } from '../../app/state/per-app.ts';
@@ -38,14 +38,14 @@ import { createTaskRunner } from '../../worker/tasks/client.ts';
 import { failingStepOf } from './cause/layout.ts';
 import { hasClients } from './course.ts';
 import {
-  challengeOf,
-  contentOf,
-  readDraft,
+  findChallenge,
+  draftToWorkContent,
+  parseProtocolDraft,
   savedDrafts,
-  withPlainNewlines,
+  normalizeNewlines,
 } from './protocol-draft.ts';
-import type { Draft } from './protocol-draft.ts';
-import { isStarter, starterOf } from './starter.ts';
+import type { ProtocolDraft } from './protocol-draft.ts';
+import { isStarterCode, localizedStarterCode } from './starter.ts';
 
 /**
  * Code from a link or a file that the app has not run yet, together with the link and a callback
@@ -53,7 +53,7 @@ import { isStarter, starterOf } from './starter.ts';
  */
 type HeldCode = NonNullable<Notice['heldCode']>;
 
-interface WorkbenchState extends Draft {
+interface WorkbenchState extends ProtocolDraft {
   /**
    * A counter that increases whenever another draft is opened. It is the editor's React key, so
    * that a new draft does not inherit the undo history.
@@ -108,7 +108,7 @@ const LEAD_IN: Micros = 500_000;
 const BEFORE_ERROR: Micros = 2;
 
 const startOf = ({ interventions }: Run): Micros =>
-  Math.max(CURTAIN, (interventions[0]?.at ?? 0) - LEAD_IN);
+  Math.max(PLAYBACK_START_TIME, (interventions[0]?.at ?? 0) - LEAD_IN);
 
 class Workbench {
   readonly store = createStore<WorkbenchState>(() => ({
@@ -153,12 +153,12 @@ class Workbench {
   }
 
   /** Opens a draft in the editor without running it. The draft is saved once the user edits it. */
-  open(draft: Draft, item?: WorkItem): void {
+  open(draft: ProtocolDraft, item?: WorkItem): void {
     this.app.actions.beginVisit();
     this.load(draft, item);
   }
 
-  openBuiltIn(draft: Draft): void {
+  openBuiltIn(draft: ProtocolDraft): void {
     this.open(draft);
     this.play(this.freshRun());
   }
@@ -171,7 +171,7 @@ class Workbench {
 
   openStarter(challenge: ChallengeId): void {
     const { language } = this.app.store.getState();
-    this.openBuiltIn({ challenge, source: starterOf(challenge, language) });
+    this.openBuiltIn({ challenge, source: localizedStarterCode(challenge, language) });
   }
 
   /** Opens another challenge with a copy of the current code. */
@@ -187,8 +187,8 @@ class Workbench {
   openHeld(held: HeldCode): void {
     const { store, actions, storage } = this.app;
     const source = protocolSourceOf(held.link.run) ?? held.sources[0]!;
-    const challenge = challengeOf(held.link.challenge)?.id ?? null;
-    const isLast = source === orNull(() => storage.getItem(LAST_RUN_KEY));
+    const challenge = findChallenge(held.link.challenge)?.id ?? null;
+    const isLast = source === tryOrNull(() => storage.getItem(LAST_RUN_KEY));
     const isOwn = isLast || this.sourcesRun.has(source);
     const { page, guided } = store.getState();
     actions.dismissNotice();
@@ -196,8 +196,8 @@ class Workbench {
     // to that page, and the run is only in the background.
     if (isOwn && page !== null) return;
     if (guided) actions.beginVisit();
-    const item = isLast ? resumedItem(this.app, 'protocol') : undefined;
-    const resumed = item && readDraft(item.text);
+    const item = isLast ? lastOpenedItem(this.app, 'protocol') : undefined;
+    const resumed = item && parseProtocolDraft(item.text);
     if (resumed?.challenge === challenge) this.load(resumed, item);
     else this.load({ source, challenge });
     this.ownsLastRun = isLast;
@@ -218,7 +218,7 @@ class Workbench {
    */
   replace(source: string): void {
     if (source === this.state.source) return;
-    if (this.hasUnsavedCode()) this.app.work.add(contentOf(this.state));
+    if (this.hasUnsavedCode()) this.app.work.add(draftToWorkContent(this.state));
     this.document = this.app.work.open();
     this.edit(source);
   }
@@ -246,7 +246,7 @@ class Workbench {
     const { held, source, challenge } = this.state;
     const { store } = this.app;
     if (isFresh) this.play(this.freshRun());
-    else if (!held?.sources.map(withPlainNewlines).includes(source))
+    else if (!held?.sources.map(normalizeNewlines).includes(source))
       this.play(held?.link.run ?? store.getState().run);
     else {
       this.markStarted();
@@ -386,7 +386,7 @@ class Workbench {
     this.save();
   }
 
-  private load(draft: Draft, item?: WorkItem): void {
+  private load(draft: ProtocolDraft, item?: WorkItem): void {
     const { store, actions, work } = this.app;
     this.runner.stop();
     this.document = work.open(item);
@@ -396,7 +396,7 @@ class Workbench {
     this.store.setState({
       ...NEW_DRAFT_STATE,
       ...draft,
-      source: withPlainNewlines(draft.source),
+      source: normalizeNewlines(draft.source),
       generation,
     });
     actions.compare([]);
@@ -412,7 +412,10 @@ class Workbench {
   private play(base: Run): void {
     const { store, actions, player } = this.app;
     const { source } = this.state;
-    const wanted = withProtocol({ ...unswitched(base), engineRevision: ENGINE_REVISION }, source);
+    const wanted = withProtocol(
+      { ...withoutModeSwitches(base), engineRevision: ENGINE_REVISION },
+      source,
+    );
     // Some settings and actions exist only under a built-in protocol.
     const run = resolveScenario(wanted).ok ? wanted : withProtocol(this.freshRun(), source);
     this.markStarted();
@@ -424,7 +427,7 @@ class Workbench {
   private markStarted(source = this.state.source): void {
     this.startedSource = source;
     this.ownsLastRun = true;
-    setResumed(this.app.storage, 'protocol', this.document.id());
+    setLastOpenedItem(this.app.storage, 'protocol', this.document.id());
     this.remember(source);
     this.store.setState({
       isWaiting: false,
@@ -437,7 +440,7 @@ class Workbench {
 
   private remember(source: string): void {
     this.sourcesRun.add(source);
-    orNull(() => this.app.storage.setItem(LAST_RUN_KEY, source));
+    tryOrNull(() => this.app.storage.setItem(LAST_RUN_KEY, source));
   }
 
   /**
@@ -446,12 +449,12 @@ class Workbench {
    */
   private hasUnsavedCode(): boolean {
     const { source, challenge } = this.state;
-    return this.document.id() === null && !(challenge && isStarter(challenge, source));
+    return this.document.id() === null && !(challenge && isStarterCode(challenge, source));
   }
 
   private save(): void {
-    this.document.save(contentOf(this.state));
-    if (this.ownsLastRun) setResumed(this.app.storage, 'protocol', this.document.id());
+    this.document.save(draftToWorkContent(this.state));
+    if (this.ownsLastRun) setLastOpenedItem(this.app.storage, 'protocol', this.document.id());
   }
 }
 
@@ -471,16 +474,16 @@ const testProblemOf = ({ test, source, testedSource }: WorkbenchState) =>
   test?.kind === 'error' && source === testedSource ? test.problem : null;
 
 /** Returns the error to show in the editor, or null. */
-export const problemOf = (state: WorkbenchState) => state.problem ?? testProblemOf(state);
+export const currentCodeProblem = (state: WorkbenchState) => state.problem ?? testProblemOf(state);
 
 /**
  * Returns true if the displayed error is the same as the test's error, so that the test's failing
  * run explains it.
  */
 export function isTestProblem(state: WorkbenchState): boolean {
-  const shown = problemOf(state);
+  const shown = currentCodeProblem(state);
   const tested = testProblemOf(state);
   return !!tested && shown?.cause === tested.cause && shown.line === tested.line;
 }
 
-export const workbenchOf = perApp((app) => new Workbench(app));
+export const getProtocolWorkbench = perApp((app) => new Workbench(app));

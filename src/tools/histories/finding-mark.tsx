@@ -2,15 +2,15 @@
  * The icon for a history's verdict. Each verdict has its own shape, so that colour is never the
  * only cue.
  */
-import { TrackIcon } from '../../ui/kit/icons/icons.tsx';
+import { LinearizabilityIcon } from '../../ui/kit/icons/icons.tsx';
 import type { HistoryFinding } from './worker/messages.ts';
 
 const TRACKS = { ok: 'fits', violated: 'contradicts', unknown: 'unknown' } as const;
 
-export function FindingMark({ finding }: { readonly finding: HistoryFinding }) {
+export function HistoryVerdictIcon({ finding }: { readonly finding: HistoryFinding }) {
   return (
     <span className={`finding finding-${finding}`} aria-hidden="true">
-      {finding === 'broken' ? <TornPage /> : <TrackIcon kind={TRACKS[finding]} />}
+      {finding === 'broken' ? <TornPage /> : <LinearizabilityIcon kind={TRACKS[finding]} />}
     </span>
   );
 }

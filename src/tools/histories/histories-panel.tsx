@@ -4,18 +4,18 @@ import { useStore } from 'zustand';
 import { openHistoryFile } from './history-check.ts';
 import { HAS_RECORDING_FILES, fetchRecording } from '../../app/jobs/recording-file.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
-import { loadLanes } from '../../ui/lanes/text/load.ts';
+import { loadLaneMessages } from '../../ui/lanes/text/load.ts';
 import { useShell } from '../../ui/kit/context.ts';
-import { provided } from '../../ui/kit/registry.ts';
-import { linkTerms } from '../../ui/kit/terms.tsx';
+import { findFeatureService } from '../../ui/kit/registry.ts';
+import { linkGlossaryTerms } from '../../ui/kit/terms.tsx';
 import { LinkButton, QuietButton } from '../../ui/kit/buttons.tsx';
 import { FileButton } from '../../ui/kit/inputs.tsx';
 import { HistoryCheckPanel } from './history-check-panel.tsx';
 import { useHistoryCheck } from './use-history-check.ts';
 import { HistoryDetail } from './history.tsx';
 import { HistoryList } from './history-list.tsx';
-import { useLostFocus } from './use-lost-focus.ts';
-import { ThisRun } from './this-run.tsx';
+import { useFocusIfLost } from './use-lost-focus.ts';
+import { CheckCurrentRunSection } from './this-run.tsx';
 
 export function HistoriesPanel() {
   return (
@@ -34,11 +34,11 @@ function Content() {
   if (file === null) {
     return (
       <>
-        <p>{linkTerms(text.lead)}</p>
+        <p>{linkGlossaryTerms(text.lead)}</p>
         <Chooser />
         {HAS_RECORDING_FILES && <Example />}
         <PasteBox />
-        <ThisRun />
+        <CheckCurrentRunSection />
       </>
     );
   }
@@ -55,7 +55,7 @@ function Content() {
 
 function FileHead({ file, isOneOfMany }: { readonly file: File; readonly isOneOfMany: boolean }) {
   const { historyCheck, text } = useHistoryCheck();
-  const head = useLostFocus<HTMLParagraphElement>();
+  const head = useFocusIfLost<HTMLParagraphElement>();
   return (
     <p className="judge-file" ref={head} tabIndex={-1}>
       <b>{file.name}</b>
@@ -92,7 +92,7 @@ const EXAMPLE = 'mongodb-one-minority';
 
 function Example() {
   const { historyCheck } = useHistoryCheck();
-  const text = useLazy(loadLanes);
+  const text = useLazy(loadLaneMessages);
   const [hasFailed, setFailed] = useState(false);
   const open = async (): Promise<void> => {
     setFailed(false);
@@ -139,14 +139,14 @@ function PasteBox() {
 function Chooser() {
   const { app } = useShell();
   const { text } = useHistoryCheck();
-  const field = useLostFocus<HTMLInputElement>();
+  const field = useFocusIfLost<HTMLInputElement>();
   return (
     <div className="judge-chooser">
       <FileButton
         ref={field}
         className="button"
         accept=".jsonl,.json,.edn,.log,.txt"
-        onFile={(file) => (provided('openFile') ?? openHistoryFile)(app, file)}
+        onFile={(file) => (findFeatureService('openFile') ?? openHistoryFile)(app, file)}
       >
         {text.choose}
       </FileButton>

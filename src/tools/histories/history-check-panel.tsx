@@ -1,15 +1,15 @@
 import type { ReactNode } from 'react';
-import type { JudgeMessages } from '../../ui/consistency/text/en.ts';
-import { loadJudge } from '../../ui/consistency/text/load.ts';
+import type { CheckerMessages } from '../../ui/consistency/text/en.ts';
+import { loadCheckerMessages } from '../../ui/consistency/text/load.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { Panel } from '../../ui/kit/panel/panel.tsx';
 import { CheckerTextProvider } from '../../ui/consistency/checker-text.tsx';
 
 export function HistoryCheckPanel(props: {
-  readonly title: (text: JudgeMessages) => string;
+  readonly title: (text: CheckerMessages) => string;
   readonly children: ReactNode;
 }) {
-  const text = usePanelChunk(loadJudge);
+  const text = usePanelChunk(loadCheckerMessages);
   return (
     <CheckerTextProvider>
       {text && <Panel title={props.title(text)}>{props.children}</Panel>}

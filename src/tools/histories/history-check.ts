@@ -2,19 +2,19 @@
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { RecordedModel } from '../../engine/internal.ts';
-import { openJudge } from '../../worker/check/client.ts';
-import type { OpenJudge } from '../../worker/check/client.ts';
+import { openCheckerWorker } from '../../worker/check/client.ts';
+import type { OpenCheckerWorker } from '../../worker/check/client.ts';
 import type {
-  CheckChoices,
+  HistoryCheckChoices,
   CheckFailure,
-  FileQuestion,
+  CheckFileRequest,
   HistoryFinding,
   JudgedHistory,
 } from './worker/messages.ts';
-import type { FromJudge } from '../../entries/checker.ts';
+import type { CheckerReply } from '../../entries/checker.ts';
 import type { HistoryReport } from '../../worker/check/messages.ts';
 import type { App } from '../../app/state/app.ts';
-import { CheckerSlot } from '../../app/jobs/checker-slot.ts';
+import { CheckerWorkerSlot } from '../../app/jobs/checker-slot.ts';
 import { perApp } from '../../app/state/per-app.ts';
 
 /** The progress of reading the file and of explaining a result, each from 0 to 1. */
@@ -56,7 +56,7 @@ export interface HistoryCheck {
    * Checks the selected history again. `choices` are merged with the options that the user chose
    * earlier.
    */
-  readonly recheck: (choices: CheckChoices) => void;
+  readonly recheck: (choices: HistoryCheckChoices) => void;
 }
 
 const NOTHING: HistoryCheckState = {
@@ -78,9 +78,9 @@ const BEGUN: HistoryCheckProgress = { fractionRead: 0, fractionExplained: 0 };
  * dies, `again` (if given) is called to retry the request once.
  */
 function askAbout(
-  slot: CheckerSlot,
-  question: FileQuestion,
-  onNews: (message: FromJudge) => void,
+  slot: CheckerWorkerSlot,
+  question: CheckFileRequest,
+  onNews: (message: CheckerReply) => void,
   onEnd: (failure: CheckFailure | null) => void,
   again: (() => void) | null,
 ): void {
@@ -98,10 +98,10 @@ function askAbout(
   ask(question);
 }
 
-export function createHistoryCheck(open: OpenJudge): HistoryCheck {
+export function createHistoryCheck(open: OpenCheckerWorker): HistoryCheck {
   const store = createStore<HistoryCheckState>(() => NOTHING);
-  const fileWorker = new CheckerSlot(open);
-  const detailWorker = new CheckerSlot(open);
+  const fileWorker = new CheckerWorkerSlot(open);
+  const detailWorker = new CheckerWorkerSlot(open);
 
   const check = (file: File, again = false): void => {
     detailWorker.stopWorker();
@@ -129,7 +129,7 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
   };
 
   /** Re-reads the file to check one history in detail. `place` is the history's position in the file. */
-  const checkInDetail = (place: number, choices: CheckChoices, again = false): void => {
+  const checkInDetail = (place: number, choices: HistoryCheckChoices, again = false): void => {
     const { file } = store.getState();
     if (!file) return;
     store.setState({ selectedIndex: place, reportProgress: BEGUN, report: null });
@@ -167,7 +167,7 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
       checkInDetail(history.indexInFile, history.choices);
   };
 
-  const recheck = (choices: CheckChoices): void => {
+  const recheck = (choices: HistoryCheckChoices): void => {
     const { selectedIndex, histories } = store.getState();
     const history = histories.find(({ indexInFile }) => indexInFile === selectedIndex);
     if (history) checkInDetail(history.indexInFile, { ...history.choices, ...choices });
@@ -208,8 +208,10 @@ function replaced(
 
 /** Starts to check `file`, and shows the page with the results. */
 export function openHistoryFile(app: App, file: File): void {
-  historyCheckOf(app).check(file);
+  getHistoryCheck(app).check(file);
   app.actions.openPanel('histories');
 }
 
-export const historyCheckOf = perApp((_, open: OpenJudge = openJudge) => createHistoryCheck(open));
+export const getHistoryCheck = perApp((_, open: OpenCheckerWorker = openCheckerWorker) =>
+  createHistoryCheck(open),
+);

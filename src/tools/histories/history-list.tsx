@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import type { HistoryFinding, JudgedHistory } from './worker/messages.ts';
-import { recordProblemText, unreadableName } from './problem-text.ts';
+import { historyFileProblemText, unreadableHistoryName } from './problem-text.ts';
 import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
 import { LinkButton, RowButton } from '../../ui/kit/buttons.tsx';
 import { useHistoryCheck } from './use-history-check.ts';
-import { FindingMark } from './finding-mark.tsx';
-import { useLostFocus } from './use-lost-focus.ts';
+import { HistoryVerdictIcon } from './finding-mark.tsx';
+import { useFocusIfLost } from './use-lost-focus.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 
 const ORDER = ['violated', 'broken', 'unknown', 'ok'] as const satisfies readonly HistoryFinding[];
@@ -50,7 +50,7 @@ function HistoryGroup({
     // The group of passing histories starts collapsed, unless it holds the history last viewed.
     <details className="judge-group" open={finding !== 'ok' || at >= 0}>
       <summary>
-        <FindingMark finding={finding} />
+        <HistoryVerdictIcon finding={finding} />
         <b>{text.groups[finding]({ historyCount })}</b>
         <ToolIcon kind="down" />
       </summary>
@@ -76,7 +76,7 @@ function HistoryGroup({
 function Row({ history }: { readonly history: JudgedHistory }) {
   const { historyCheck, text, historyText } = useHistoryCheck();
   const { judged, indexInFile } = history;
-  const button = useLostFocus<HTMLButtonElement>(
+  const button = useFocusIfLost<HTMLButtonElement>(
     historyCheck.store.getState().lastViewedIndex === indexInFile,
   );
   return (
@@ -85,7 +85,7 @@ function Row({ history }: { readonly history: JudgedHistory }) {
       data-place={indexInFile}
       onClick={() => historyCheck.selectHistory(indexInFile)}
     >
-      <b>{judged.kind === 'broken' ? unreadableName(judged) : judged.id}</b>
+      <b>{judged.kind === 'broken' ? unreadableHistoryName(judged) : judged.id}</b>
       <small>
         {judged.kind === 'history' &&
           text.operations({
@@ -93,7 +93,7 @@ function Row({ history }: { readonly history: JudgedHistory }) {
             operationCount: judged.judgement.operations,
           })}
         {judged.kind === 'transactions' && text.transactions}
-        {judged.kind === 'broken' && recordProblemText(historyText, judged.problem)}
+        {judged.kind === 'broken' && historyFileProblemText(historyText, judged.problem)}
       </small>
     </RowButton>
   );

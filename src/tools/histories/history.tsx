@@ -1,31 +1,31 @@
 import { useStore } from 'zustand';
-import { notation } from '../../engine/internal.ts';
+import { formatHistoryValue } from '../../engine/internal.ts';
 import type { JudgedHistory, JudgedRecord } from './worker/messages.ts';
-import type { JudgeMessages } from '../../ui/consistency/text/en.ts';
+import type { CheckerMessages } from '../../ui/consistency/text/en.ts';
 import {
   isEventualModelName,
   isolationSentences,
-  levelsText,
-  placeText,
-  verdictText,
+  transactionLevelsText,
+  violationPositionText,
+  historyVerdictText,
 } from './judged-text.ts';
-import { noteSentences, recordProblemText, unreadableName } from './problem-text.ts';
-import { RecordPicture } from './record-picture.tsx';
+import { checkResultNotes, historyFileProblemText, unreadableHistoryName } from './problem-text.ts';
+import { HistoryViolationDiagram } from './record-picture.tsx';
 import { CheckOptions } from './check-options.tsx';
 import { useHistoryCheck } from './use-history-check.ts';
 import type { HistoryCheckContextValue } from './use-history-check.ts';
-import { CheckingModels, ModelReportView } from '../../ui/consistency/model-report.tsx';
-import { FindingMark } from './finding-mark.tsx';
-import { ModelChoice } from './model-choice.tsx';
-import { OperationSentences, Reasons } from '../../ui/consistency/proof.tsx';
+import { ModelCheckProgress, ModelReportView } from '../../ui/consistency/model-report.tsx';
+import { HistoryVerdictIcon } from './finding-mark.tsx';
+import { DataModelPicker } from './model-choice.tsx';
+import { OperationSentences, ProofReasoning } from '../../ui/consistency/proof.tsx';
 import { InvariantResults } from '../../ui/consistency/invariants.tsx';
-import { useLostFocus } from './use-lost-focus.ts';
+import { useFocusIfLost } from './use-lost-focus.ts';
 import { HistoryLanes } from '../../ui/lanes/lanes.tsx';
-import { loadLanes } from '../../ui/lanes/text/load.ts';
+import { loadLaneMessages } from '../../ui/lanes/text/load.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { QuietButton } from '../../ui/kit/buttons.tsx';
 import { useShell } from '../../ui/kit/context.ts';
-import { provided } from '../../ui/kit/registry.ts';
+import { findFeatureService } from '../../ui/kit/registry.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 
 export function HistoryDetail({ history }: { readonly history: JudgedHistory }) {
@@ -33,23 +33,23 @@ export function HistoryDetail({ history }: { readonly history: JudgedHistory }) 
   const { text } = context;
   const { app } = useShell();
   const { finding, judged, lanes, typedText } = history;
-  const openTyped = provided('openTypedHistory');
-  const laneText = useLazy(loadLanes);
-  const lead = useLostFocus<HTMLParagraphElement>();
+  const openTyped = findFeatureService('openTypedHistory');
+  const laneText = useLazy(loadLaneMessages);
+  const lead = useFocusIfLost<HTMLParagraphElement>();
   const findings =
     judged.kind === 'history'
       ? [
           ...(judged.isolation ? isolationSentences(context.historyText, judged.isolation) : []),
-          ...noteSentences(context.historyText, judged),
+          ...checkResultNotes(context.historyText, judged),
         ]
       : [];
   return (
     <section className="judge-history">
       <div className="judge-verdict" data-finding={finding}>
-        <FindingMark finding={finding} />
+        <HistoryVerdictIcon finding={finding} />
         <p className="panel-lead" ref={lead} tabIndex={-1} {...ANNOUNCED}>
           {judged.kind === 'history' && judged.requestedModels && judged.unknownBecause === null
-            ? verdictText(context.historyText, judged)
+            ? historyVerdictText(context.historyText, judged)
             : leadOf(text, history)}
         </p>
       </div>
@@ -62,12 +62,12 @@ export function HistoryDetail({ history }: { readonly history: JudgedHistory }) 
         </ul>
       )}
       {lanes && laneText && <HistoryLanes text={laneText} lanes={lanes} />}
-      <ModelChoice history={history} />
+      <DataModelPicker history={history} />
       <CheckOptions history={history} />
       {judged.kind !== 'broken' && judged.explanation && (
         <>
           <h3>{text.why}</h3>
-          <RecordPicture
+          <HistoryViolationDiagram
             historyText={context.historyText}
             explanation={judged.explanation}
             firstBad={judged.kind === 'history' ? judged.judgement.firstBad : null}
@@ -76,7 +76,7 @@ export function HistoryDetail({ history }: { readonly history: JudgedHistory }) 
             <summary>{text.inWords}</summary>
             <OperationSentences {...judged.explanation} />
           </details>
-          <Reasons explanation={judged.explanation} />
+          <ProofReasoning explanation={judged.explanation} />
         </>
       )}
       {typedText && openTyped && (
@@ -87,7 +87,7 @@ export function HistoryDetail({ history }: { readonly history: JudgedHistory }) 
   );
 }
 
-function leadOf(text: JudgeMessages, { finding, judged }: JudgedHistory): string {
+function leadOf(text: CheckerMessages, { finding, judged }: JudgedHistory): string {
   const transactions = judged.kind === 'transactions' && finding !== 'broken';
   if (transactions) return text.levels[finding];
   const converges = judged.kind === 'history' && isEventualModelName(judged.judgement.model);
@@ -105,9 +105,12 @@ function aboutText(
 ): string {
   const { id: historyId } = judged;
   if (judged.kind === 'broken')
-    return `${unreadableName(judged)}. ${recordProblemText(historyText, judged.problem)}`;
+    return `${unreadableHistoryName(judged)}. ${historyFileProblemText(historyText, judged.problem)}`;
   if (judged.kind === 'transactions') {
-    return text.about({ historyId, historySummary: levelsText(historyText, judged.verdicts) });
+    return text.about({
+      historyId,
+      historySummary: transactionLevelsText(historyText, judged.verdicts),
+    });
   }
   const { inferredInitial, judgement, unknownBecause } = judged;
   const { firstBad, model, operations } = judgement;
@@ -118,11 +121,11 @@ function aboutText(
     }),
     ...(firstBad === null || isEventualModelName(model)
       ? []
-      : [text.since({ violationPosition: placeText(historyText, judged) })]),
+      : [text.since({ violationPosition: violationPositionText(historyText, judged) })]),
     ...(unknownBecause === null ? [] : [text.undecided[unknownBecause]]),
     ...(inferredInitial === null
       ? []
-      : [historyText.judged.assumed({ initialValue: notation(inferredInitial.value) })]),
+      : [historyText.judged.assumed({ initialValue: formatHistoryValue(inferredInitial.value) })]),
   ].join(' ');
 }
 
@@ -146,7 +149,7 @@ function ModelResults({ history }: { readonly history: JudgedHistory }) {
   // Skip a history whose verdict is unknown because the file is ambiguous. The results for other
   // models would be just as doubtful.
   if (history.judged.kind === 'history' && DOUBTS.has(history.judged.unknownBecause)) return null;
-  if (!historyReport) return reportProgress && <CheckingModels />;
+  if (!historyReport) return reportProgress && <ModelCheckProgress />;
   const { modelReport, invariants } = historyReport;
   // For a history of transactions, isolation levels are reported instead of consistency models.
   if (history.judged.kind === 'history' && history.judged.isolation)

@@ -1,8 +1,8 @@
 import { count } from '../../ui/text/format.ts';
-import type { RecordMessages } from '../../ui/text/history-io/en.ts';
+import type { HistoryIoMessages } from '../../ui/text/history-io/en.ts';
 
 type Verdict = 'ok' | 'violated' | 'unknown';
-type Level = keyof RecordMessages['judged']['levels'];
+type Level = keyof HistoryIoMessages['judged']['levels'];
 
 export interface JudgedHistoryLike {
   readonly judgement: {
@@ -11,12 +11,12 @@ export interface JudgedHistoryLike {
     readonly firstBad: number | null;
   };
   readonly requestedModels?: readonly string[];
-  readonly unknownBecause: keyof RecordMessages['judged']['unknown'] | null;
+  readonly unknownBecause: keyof HistoryIoMessages['judged']['unknown'] | null;
   /** The violation's line number. Available only if the file has one event per line; otherwise null. */
   readonly violationLine: number | null;
   readonly violationEvent?: number;
   readonly textbook?: object;
-  readonly divergenceKind?: keyof RecordMessages['judged']['diverged'];
+  readonly divergenceKind?: keyof HistoryIoMessages['judged']['diverged'];
 }
 
 export const isEventualModelName = (model: string): boolean => model.startsWith('eventual-');
@@ -33,7 +33,7 @@ function propertyOf(model: string): string {
     : 'linearizable';
 }
 
-export function verdictText(words: RecordMessages, judged: JudgedHistoryLike): string {
+export function historyVerdictText(words: HistoryIoMessages, judged: JudgedHistoryLike): string {
   const { judgement, unknownBecause, divergenceKind = 'differ' } = judged;
   const say = words.judged;
   if (unknownBecause !== null) return say.unknown[unknownBecause];
@@ -43,7 +43,7 @@ export function verdictText(words: RecordMessages, judged: JudgedHistoryLike): s
   if (isEventualModelName(judgement.model)) {
     return judgement.firstBad === null
       ? say.converged
-      : say.diverged[divergenceKind]({ violationPosition: placeText(words, judged) });
+      : say.diverged[divergenceKind]({ violationPosition: violationPositionText(words, judged) });
   }
   const consistencyModel = propertyOf(judgement.model);
   if (judgement.verdict === 'ok')
@@ -52,20 +52,20 @@ export function verdictText(words: RecordMessages, judged: JudgedHistoryLike): s
   if (judgement.firstBad === null) return say.violatedSomewhere({ consistencyModel });
   return say.violated({
     consistencyModel,
-    violationPosition: placeText(words, judged),
+    violationPosition: violationPositionText(words, judged),
   });
 }
 
-export function placeText(
-  words: RecordMessages,
+export function violationPositionText(
+  words: HistoryIoMessages,
   { judgement, violationEvent, violationLine: line }: JudgedHistoryLike,
 ): string {
   const eventText = words.event({ eventNumber: String(violationEvent ?? judgement.firstBad) });
   return line === null ? eventText : `${eventText} (${words.line({ line: String(line) })})`;
 }
 
-export function levelsText(
-  { judged: say }: RecordMessages,
+export function transactionLevelsText(
+  { judged: say }: HistoryIoMessages,
   verdicts: Readonly<Record<Level, Verdict>>,
 ): string {
   const levels = Object.entries(say.levels) as [Level, string][];
@@ -78,12 +78,12 @@ export interface IsolationLike {
   readonly verdict: Verdict;
   readonly anomalies: readonly { readonly name: string; readonly count: number }[];
   /** The strongest isolation level that holds: null if none does, undefined if that cannot be determined. */
-  readonly holds?: keyof RecordMessages['judged']['isolation'] | null;
+  readonly holds?: keyof HistoryIoMessages['judged']['isolation'] | null;
   readonly isUnproven?: true;
 }
 
 export function isolationSentences(
-  { judged: say }: RecordMessages,
+  { judged: say }: HistoryIoMessages,
   { verdict, anomalies, holds, isUnproven }: IsolationLike,
 ): string[] {
   if (verdict !== 'violated') return [];
@@ -98,7 +98,7 @@ export function isolationSentences(
   ];
 }
 
-type JudgedMessages = RecordMessages['judged'];
+type JudgedMessages = HistoryIoMessages['judged'];
 
 /** Describes the strongest isolation level that holds, and the next stronger level. */
 function holdsText(

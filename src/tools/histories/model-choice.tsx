@@ -4,7 +4,7 @@ import type { JudgedHistory } from './worker/messages.ts';
 import { Select } from '../../ui/kit/inputs.tsx';
 import { useHistoryCheck } from './use-history-check.ts';
 
-export function ModelChoice({ history }: { readonly history: JudgedHistory }) {
+export function DataModelPicker({ history }: { readonly history: JudgedHistory }) {
   const { historyCheck, text } = useHistoryCheck();
   const reportProgress = useStore(historyCheck.store, (state) => state.reportProgress);
   const { compatibleModels, judged } = history;

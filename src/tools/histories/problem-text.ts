@@ -1,17 +1,20 @@
 import type { AnomalyCounts } from '../../engine/internal.ts';
 import { count } from '../../ui/text/format.ts';
-import type { RecordMessages } from '../../ui/text/history-io/en.ts';
+import type { HistoryIoMessages } from '../../ui/text/history-io/en.ts';
 import type { ExplainedProblem } from '../model/textbook/examples.ts';
 
-export interface RecordProblemLike {
-  readonly kind: keyof RecordMessages['problems'];
+export interface HistoryFileProblemLike {
+  readonly kind: keyof HistoryIoMessages['problems'];
   readonly line: number;
   readonly eventIndex: number | null;
   readonly parameters: Readonly<Record<string, string | number>>;
   readonly textbook?: ExplainedProblem;
 }
 
-export function recordProblemText(words: RecordMessages, problem: RecordProblemLike): string {
+export function historyFileProblemText(
+  words: HistoryIoMessages,
+  problem: HistoryFileProblemLike,
+): string {
   const { kind, line, eventIndex, parameters, textbook } = problem;
   if (textbook) {
     const { place, problems, example } = words.textbook;
@@ -24,32 +27,38 @@ export function recordProblemText(words: RecordMessages, problem: RecordProblemL
   params['since'] = eventIndex === null ? sinceLine : words.event({ eventNumber: since });
   const expected = params['expected'] ?? '';
   if (Object.hasOwn(words.expected, expected)) {
-    params['expected'] = words.expected[expected as keyof RecordMessages['expected']];
+    params['expected'] = words.expected[expected as keyof HistoryIoMessages['expected']];
   }
   return `${whereText(words, line, eventIndex)}: ${sentenceOf(words.problems[kind], params)}`;
 }
 
 interface UnreadableLike {
   readonly id: string;
-  readonly problem: RecordProblemLike;
+  readonly problem: HistoryFileProblemLike;
 }
 
 /**
  * Returns the display name of a history that could not be parsed. A history without an id is named
  * `file:line`. The line is removed here, because the error message already gives it.
  */
-export const unreadableName = ({ id, problem }: UnreadableLike): string =>
+export const unreadableHistoryName = ({ id, problem }: UnreadableLike): string =>
   id.replace(new RegExp(`:${problem.line}$`), '');
 
-export const unreadableText = (words: RecordMessages, unreadable: UnreadableLike): string =>
-  `${unreadableName(unreadable)}: ${recordProblemText(words, unreadable.problem)}`;
+export const unreadableHistoryText = (
+  words: HistoryIoMessages,
+  unreadable: UnreadableLike,
+): string =>
+  `${unreadableHistoryName(unreadable)}: ${historyFileProblemText(words, unreadable.problem)}`;
 
-export interface RecordWarningLike extends Pick<RecordProblemLike, 'eventIndex' | 'parameters'> {
-  readonly kind: keyof RecordMessages['warnings'];
+export interface HistoryWarningLike extends Pick<
+  HistoryFileProblemLike,
+  'eventIndex' | 'parameters'
+> {
+  readonly kind: keyof HistoryIoMessages['warnings'];
   readonly line: number | null;
 }
 
-export function recordWarningText(words: RecordMessages, warning: RecordWarningLike): string {
+export function historyWarningText(words: HistoryIoMessages, warning: HistoryWarningLike): string {
   const { kind, line, eventIndex, parameters } = warning;
   const sentence = sentenceOf(words.warnings[kind], asTexts(parameters));
   return line === null ? sentence : `${whereText(words, line, eventIndex)}: ${sentence}`;
@@ -59,14 +68,14 @@ export function recordWarningText(words: RecordMessages, warning: RecordWarningL
  * Returns the notes to show after a check's result: the anomaly counts, any weaker model that the
  * history satisfies, and all warnings.
  */
-export function noteSentences(
-  words: RecordMessages,
+export function checkResultNotes(
+  words: HistoryIoMessages,
   judged: {
     readonly counts?: AnomalyCounts;
     readonly sortedBy?: string;
     readonly duplicates?: number;
     readonly satisfiedEventualModel: string | null;
-    readonly warnings: readonly RecordWarningLike[];
+    readonly warnings: readonly HistoryWarningLike[];
     readonly textbook?: { readonly isTimed: boolean; readonly assumedZeroKeys: readonly string[] };
   },
 ): string[] {
@@ -79,7 +88,7 @@ export function noteSentences(
     ...(field ? [words.judged.sorted({ field })] : []),
     ...countSentences(words, judged.counts ?? {}),
     ...(model === null ? [] : [words.judged.converges({ model })]),
-    ...warnings.map((warning) => words.warning({ text: recordWarningText(words, warning) })),
+    ...warnings.map((warning) => words.warning({ text: historyWarningText(words, warning) })),
   ];
 }
 
@@ -87,7 +96,7 @@ export function noteSentences(
  * Describes the anomaly counts. A count of zero stale reads is reported only together with the
  * other two counts, because alone it adds nothing to the verdict.
  */
-function countSentences(words: RecordMessages, { stale, dirty, lost }: AnomalyCounts): string[] {
+function countSentences(words: HistoryIoMessages, { stale, dirty, lost }: AnomalyCounts): string[] {
   if (stale === undefined) return [];
   if (dirty === undefined || lost === undefined)
     return stale === 0 ? [] : [words.judged.staleCount({ stale: count(stale) })];
@@ -96,7 +105,7 @@ function countSentences(words: RecordMessages, { stale, dirty, lost }: AnomalyCo
 
 type Texts = Record<string, string>;
 
-function asTexts(parameters: RecordProblemLike['parameters']): Texts {
+function asTexts(parameters: HistoryFileProblemLike['parameters']): Texts {
   const texts = Object.entries(parameters).map(([name, value]) => {
     return [name, typeof value === 'number' ? count(value) : value] as const;
   });
@@ -106,5 +115,5 @@ function asTexts(parameters: RecordProblemLike['parameters']): Texts {
 const sentenceOf = (sentence: string | ((of: never) => string), texts: Texts): string =>
   typeof sentence === 'string' ? sentence : (sentence as (of: Texts) => string)(texts);
 
-const whereText = (words: RecordMessages, line: number, event: number | null): string =>
+const whereText = (words: HistoryIoMessages, line: number, event: number | null): string =>
   words.where({ line: String(line), eventNumber: event === null ? null : String(event) });

@@ -1,18 +1,18 @@
 import { useState } from 'react';
-import { runFile } from '../../app/jobs/run-file.ts';
+import { exportHistoryFile } from '../../app/jobs/run-file.ts';
 import { useApp, useShell } from '../../ui/kit/context.ts';
 import { QuietButton } from '../../ui/kit/buttons.tsx';
 import { useHistoryCheck } from './use-history-check.ts';
 
 /** Offers to check the history of the simulation that is currently open, instead of a file. */
-export function ThisRun() {
+export function CheckCurrentRunSection() {
   const { app } = useShell();
   const { historyCheck, text } = useHistoryCheck();
   const checkedUntil = useApp((state) => state.summary.time);
   const [failed, setFailed] = useState(false);
   const check = (): void => {
     setFailed(false);
-    runFile(app, 'jsonl')
+    exportHistoryFile(app, 'jsonl')
       .then((file) => historyCheck.check(file))
       .catch(() => setFailed(true));
   };

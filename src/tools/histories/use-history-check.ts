@@ -1,4 +1,4 @@
-import { historyCheckOf } from './history-check.ts';
+import { getHistoryCheck } from './history-check.ts';
 import type { HistoryCheck } from './history-check.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { useCheckerText } from '../../ui/consistency/checker-text.tsx';
@@ -14,5 +14,5 @@ export interface HistoryCheckContextValue extends CheckerText {
  */
 export function useHistoryCheck(): HistoryCheckContextValue {
   const { app } = useShell();
-  return { ...useCheckerText(), historyCheck: historyCheckOf(app) };
+  return { ...useCheckerText(), historyCheck: getHistoryCheck(app) };
 }

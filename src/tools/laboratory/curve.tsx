@@ -1,15 +1,15 @@
 /** Chart of the share of reads that see a write, by time since the write. The table below has the same data. */
 import { useRef } from 'react';
-import type { Measured, ExperimentRow } from '../model.ts';
+import type { MeasuredResult, ExperimentRow } from '../model.ts';
 import type { LaboratoryMessages } from './text/en.ts';
 import { Chart } from '../../ui/kit/chart/chart.tsx';
 import { ChartFigure, useChartWidth } from '../../ui/kit/chart/figure.tsx';
-import { linearLayout } from '../../ui/kit/chart/layout.ts';
+import { linearChartLayout } from '../../ui/kit/chart/layout.ts';
 
 export function FreshnessCurve(props: {
   readonly text: LaboratoryMessages;
   readonly rows: readonly ExperimentRow[];
-  readonly measured: readonly Measured[];
+  readonly measured: readonly MeasuredResult[];
 }) {
   const { text, rows, measured } = props;
   const place = useRef<HTMLDivElement>(null);
@@ -18,7 +18,7 @@ export function FreshnessCurve(props: {
     const share = measured[i]?.estimate?.value ?? null;
     return subject.kind === 'fresh' ? { at: subject.t, value: share && share * 100 } : [];
   });
-  const layout = linearLayout({
+  const layout = linearChartLayout({
     width,
     plotHeight: 130,
     xMax: points.at(-1)?.at ?? 1,

@@ -1,4 +1,4 @@
-import type { Measured, Published } from '../model.ts';
+import type { MeasuredResult, PublishedResult } from '../model.ts';
 
 const WIDTH = 132;
 const MIDDLE = WIDTH / 2;
@@ -9,12 +9,12 @@ const REACH = 5;
  * Draws a measured value and its confidence interval on a scale, together with the published value
  * and its tolerance band.
  */
-export function Gauge({
+export function ToleranceGauge({
   published: { value, tolerance },
   estimate,
 }: {
-  readonly published: Published;
-  readonly estimate: Measured['estimate'];
+  readonly published: PublishedResult;
+  readonly estimate: MeasuredResult['estimate'];
 }) {
   if (tolerance === 0) return null;
   const scale = MIDDLE / (REACH * tolerance * value);

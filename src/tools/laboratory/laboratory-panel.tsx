@@ -4,16 +4,16 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { EXPERIMENTS } from '../model.ts';
 import type { Experiment } from '../model.ts';
-import { CUSTOM_EXPERIMENT, fitting, laboratoryOf } from './state.ts';
+import { CUSTOM_EXPERIMENT, countMatchingResults, laboratoryOf } from './state.ts';
 import type { Laboratory } from './state.ts';
 import { loadLaboratory } from './text/load.ts';
 import type { LaboratoryMessages } from './text/en.ts';
 import { Panel } from '../../ui/kit/panel/panel.tsx';
 import { useShell } from '../../ui/kit/context.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
-import { OwnSystemPart } from './own-system.tsx';
-import { Results } from './results.tsx';
-import { Running } from './running.tsx';
+import { CustomQuorumExperiment } from './own-system.tsx';
+import { ExperimentResultsTable } from './results.tsx';
+import { ExperimentRunControls } from './running.tsx';
 import './laboratory.css';
 
 export function LaboratoryPanel() {
@@ -41,7 +41,7 @@ export function LaboratoryPanel() {
           </Collapsible>
         ))}
         <Collapsible title={text.own.title} {...fold(CUSTOM_EXPERIMENT)}>
-          <OwnSystemPart text={text} laboratory={laboratory} />
+          <CustomQuorumExperiment text={text} laboratory={laboratory} />
         </Collapsible>
       </div>
     </Panel>
@@ -92,15 +92,20 @@ function Repeated(props: {
   return (
     <>
       <p>{description?.description}</p>
-      <Running text={text} laboratory={laboratory} id={id} onStart={() => laboratory.measure(id)} />
-      <Results
+      <ExperimentRunControls
+        text={text}
+        laboratory={laboratory}
+        id={id}
+        onStart={() => laboratory.measure(id)}
+      />
+      <ExperimentResultsTable
         text={text}
         title={description?.title ?? id}
         rows={published}
         measured={progress?.measured ?? []}
       />
       {progress && progress.runs > 0 && (
-        <p className="lab-fit">{text.fit(fitting(experiment, progress))}</p>
+        <p className="lab-fit">{text.fit(countMatchingResults(experiment, progress))}</p>
       )}
       {published.some(({ tolerance }) => tolerance > 0) && <p className="second">{text.legend}</p>}
       <p className="second">

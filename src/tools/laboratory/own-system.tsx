@@ -8,14 +8,14 @@ import type { Laboratory } from './state.ts';
 import type { LaboratoryMessages } from './text/en.ts';
 import { Select } from '../../ui/kit/inputs.tsx';
 import { FreshnessCurve } from './curve.tsx';
-import { Results } from './results.tsx';
-import { Running } from './running.tsx';
+import { ExperimentResultsTable } from './results.tsx';
+import { ExperimentRunControls } from './running.tsx';
 
 const DEFAULT_SYSTEM: CustomQuorumSystem = { replicaCount: 3, read: 1, write: 1, disks: 'disk' };
 
 const upTo = (most: number): readonly number[] => Array.from({ length: most }, (_, i) => i + 1);
 
-export function OwnSystemPart(props: {
+export function CustomQuorumExperiment(props: {
   readonly text: LaboratoryMessages;
   readonly laboratory: Laboratory;
 }) {
@@ -68,14 +68,14 @@ export function OwnSystemPart(props: {
           />
         </label>
       </div>
-      <Running
+      <ExperimentRunControls
         text={text}
         laboratory={laboratory}
         id={CUSTOM_EXPERIMENT}
         onStart={() => laboratory.measure(system)}
       />
       <FreshnessCurve text={text} rows={published} measured={measured} />
-      <Results text={text} title={own.title} rows={published} measured={measured} />
+      <ExperimentResultsTable text={text} title={own.title} rows={published} measured={measured} />
       <p className="second">{own.range}</p>
     </>
   );

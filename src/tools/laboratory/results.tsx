@@ -1,17 +1,23 @@
-import type { Measured, Published, ExperimentRow } from '../model.ts';
+import type { MeasuredResult, PublishedResult, ExperimentRow } from '../model.ts';
 import type { LaboratoryMessages } from './text/en.ts';
 import { RowTable } from '../../ui/kit/facts.tsx';
-import { Gauge } from './gauge.tsx';
-import { numberText, printedText, rangeText, subjectText } from './texts.ts';
+import { ToleranceGauge } from './gauge.tsx';
+import {
+  measuredValueText,
+  publishedValueText,
+  confidenceIntervalText,
+  experimentRowLabel,
+} from './texts.ts';
 
-const isPublished = (row: ExperimentRow | Published): row is Published => 'value' in row;
+const isPublished = (row: ExperimentRow | PublishedResult): row is PublishedResult =>
+  'value' in row;
 
-export function Results(props: {
+export function ExperimentResultsTable(props: {
   readonly text: LaboratoryMessages;
   readonly title: string;
-  readonly rows: readonly (ExperimentRow | Published)[];
+  readonly rows: readonly (ExperimentRow | PublishedResult)[];
   /** One measurement per row of the experiment. Empty if nothing has run yet. */
-  readonly measured: readonly Measured[];
+  readonly measured: readonly MeasuredResult[];
 }) {
   const { text, title, rows, measured } = props;
   const { headers } = text;
@@ -25,21 +31,21 @@ export function Results(props: {
         const value = isPublished(row) ? row.value : null;
         const what = (
           <>
-            {subjectText(text, row)}
+            {experimentRowLabel(text, row)}
             {'r' in row.subject && <small>{text.quorums(row.subject)}</small>}
           </>
         );
         const here = (
           <div className="lab-here">
             <span>
-              <b>{estimate ? numberText(text, row, estimate.value, value) : '–'}</b>
-              {estimate && <small>{rangeText(text, row, estimate, value)}</small>}
+              <b>{estimate ? measuredValueText(text, row, estimate.value, value) : '–'}</b>
+              {estimate && <small>{confidenceIntervalText(text, row, estimate, value)}</small>}
             </span>
-            {isPublished(row) && <Gauge published={row} estimate={estimate} />}
+            {isPublished(row) && <ToleranceGauge published={row} estimate={estimate} />}
           </div>
         );
         const cells = isPublished(row)
-          ? [what, printedText(text, row, row.value), here]
+          ? [what, publishedValueText(text, row, row.value), here]
           : [what, here];
         return { id: row.row, cells };
       })}

@@ -3,7 +3,7 @@ import type { Laboratory } from './state.ts';
 import type { LaboratoryMessages } from './text/en.ts';
 import { QuietButton } from '../../ui/kit/buttons.tsx';
 
-export function Running(props: {
+export function ExperimentRunControls(props: {
   readonly text: LaboratoryMessages;
   readonly laboratory: Laboratory;
   readonly id: string;

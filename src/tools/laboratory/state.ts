@@ -1,8 +1,8 @@
 /** Reproduces published experiments in a worker, one at a time. Results last until the page closes. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import { EXPERIMENTS, fitOf, customExperiment } from '../model.ts';
-import type { Experiment, ExperimentFit, Measured, CustomQuorumSystem } from '../model.ts';
+import { EXPERIMENTS, compareWithPublished, customExperiment } from '../model.ts';
+import type { Experiment, ExperimentFit, MeasuredResult, CustomQuorumSystem } from '../model.ts';
 import { perApp } from '../../app/state/per-app.ts';
 import { createTaskRunner, type PageTaskRunner } from '../../worker/tasks/client.ts';
 
@@ -11,7 +11,7 @@ export const CUSTOM_EXPERIMENT = 'own';
 export interface ExperimentProgress {
   readonly runs: number;
   readonly totalRuns: number;
-  readonly measured: readonly Measured[];
+  readonly measured: readonly MeasuredResult[];
 }
 
 interface Measuring {
@@ -63,11 +63,13 @@ export function createLaboratory(runner = createTaskRunner()): Laboratory {
  * Compares an experiment with its paper. Returns how many figures match (`n`), the total (`total`), and how many are
  * undecided (`open`).
  */
-export function fitting(
+export function countMatchingResults(
   { published }: Experiment,
   { measured }: ExperimentProgress,
 ): { readonly n: number; readonly total: number; readonly open: number } {
-  const found = published.map((row, i) => (measured[i] ? fitOf(row, measured[i]) : 'open'));
+  const found = published.map((row, i) =>
+    measured[i] ? compareWithPublished(row, measured[i]) : 'open',
+  );
   const count = (wanted: ExperimentFit): number => found.filter((fit) => fit === wanted).length;
   return { n: count('fits'), total: published.length, open: count('open') };
 }

@@ -1,5 +1,5 @@
 import { EXPERIMENTS, estimateRows, customExperiment, runExperiment } from '../model.ts';
-import type { CustomQuorumSystem, ExperimentSample, Measured } from '../model.ts';
+import type { CustomQuorumSystem, ExperimentSample, MeasuredResult } from '../model.ts';
 
 const REPORT_EVERY_MS = 250;
 /** Progress reports are costly. After each, wait at least this many times as long as it took to compute. */
@@ -8,7 +8,7 @@ const BACKOFF_FACTOR = 10;
 /** Yields the estimates so far from time to time, and always after the last run. */
 export function* measureExperiment(
   idOrSystem: string | CustomQuorumSystem,
-): Generator<{ readonly runs: number; readonly measured: readonly Measured[] }> {
+): Generator<{ readonly runs: number; readonly measured: readonly MeasuredResult[] }> {
   const experiment = experimentOf(idOrSystem);
   const samples: ExperimentSample[] = [];
   let nextMs = 0;

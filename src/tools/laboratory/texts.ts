@@ -15,7 +15,7 @@ const exactMillisText = (ms: number): string => withUnit(String(ms), 'ms');
  * Returns the label for an experiment's row. It omits the quorum sizes R and W, which are shown
  * separately.
  */
-export function subjectText(
+export function experimentRowLabel(
   { subjects }: LaboratoryMessages,
   { subject }: Pick<ExperimentRow, 'subject'>,
 ): string {
@@ -59,7 +59,11 @@ function digits({ unit }: Shown, printed: number | null): number {
 }
 
 /** Formats the paper's value exactly as published. */
-export function printedText(messages: LaboratoryMessages, row: Shown, value: number): string {
+export function publishedValueText(
+  messages: LaboratoryMessages,
+  row: Shown,
+  value: number,
+): string {
   if (row.subject.kind === 'answers') return value === 1 ? messages.answered : messages.refused;
   if (row.unit === 'share') return exactPercentText(value);
   return row.unit === 'ms' ? exactMillisText(value) : String(value);
@@ -69,20 +73,20 @@ const bare = (row: Shown, value: number, printed: number | null): string =>
   (row.unit === 'share' ? value * 100 : value).toFixed(digits(row, printed));
 
 /** Formats a measured value. `printed` is the paper's value, if any, and sets the precision. */
-export function numberText(
+export function measuredValueText(
   messages: LaboratoryMessages,
   row: Shown,
   value: number,
   printed: number | null,
 ): string {
   const whole = value === 0 || value === 1;
-  if (row.subject.kind === 'answers' && whole) return printedText(messages, row, value);
+  if (row.subject.kind === 'answers' && whole) return publishedValueText(messages, row, value);
   const text = bare(row, value, printed);
   return row.unit === 'versions' ? text : withUnit(text, row.unit === 'ms' ? 'ms' : '%');
 }
 
 /** Formats the confidence interval. Returns null if all runs gave the same value. */
-export function rangeText(
+export function confidenceIntervalText(
   messages: LaboratoryMessages,
   row: Shown,
   { low, high }: Estimate,
@@ -90,9 +94,9 @@ export function rangeText(
 ): string | null {
   if (low === high) return null;
   if (!Number.isFinite(high))
-    return messages.atLeast({ lowerBound: numberText(messages, row, low, printed) });
+    return messages.atLeast({ lowerBound: measuredValueText(messages, row, low, printed) });
   return messages.between({
     lowerBound: bare(row, low, printed),
-    upperBound: numberText(messages, row, high, printed),
+    upperBound: measuredValueText(messages, row, high, printed),
   });
 }

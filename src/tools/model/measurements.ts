@@ -6,24 +6,28 @@
  * the results that are already available, and then it returns as much as can be computed from
  * those. The caller calls it again when more results have arrived.
  */
-import { FIRST_LOOK_RUNS, isGiven } from './decision/decision.ts';
+import { PRELIMINARY_RUNS, isUserSupplied } from './decision/decision.ts';
 import { gridTask, planGrid, summariseCell } from './decision/grid.ts';
 import type { GridCells, GridPlan } from './decision/grid.ts';
-import { LAYOUT_CHANGE_RUNS, layoutChangeOf, layoutChangesFor } from './decision/layout-change.ts';
+import {
+  LAYOUT_CHANGE_RUNS,
+  evaluateLayoutChange,
+  candidateLayoutChanges,
+} from './decision/layout-change.ts';
 import type { LayoutChange } from './decision/layout-change.ts';
 import { isConflictFree } from './decision/placement.ts';
-import { recommend } from './decision/recommend.ts';
-import { remediesOf } from './decision/remedies.ts';
+import { recommendLevel } from './decision/recommend.ts';
+import { findRemedies } from './decision/remedies.ts';
 import { survivalSubjectOf } from './decision/survival.ts';
 import { batteryRunsOf } from './operate/verdicts.ts';
 import type { Run } from '../../engine/scenario/types.ts';
 import { FAILURE_FAMILIES, survivalTasks } from './survival/table.ts';
-import type { FailureFamily, SurvivalSubject, SurvivalTable } from './survival/table.ts';
-import type { Need } from './task-cache.ts';
+import type { FailureFamily, SurvivalInput, SurvivalTable } from './survival/table.ts';
+import type { RequestTaskResults } from './task-cache.ts';
 
 const isWhole = (table: SurvivalTable): boolean => table.length === FAILURE_FAMILIES.length;
 
-function tablesOf(need: Need, subjects: readonly SurvivalSubject[]): SurvivalTable[] {
+function tablesOf(need: RequestTaskResults, subjects: readonly SurvivalInput[]): SurvivalTable[] {
   const rows = need('survival', subjects.flatMap(survivalTasks));
   return subjects.map(() => rows.splice(0, FAILURE_FAMILIES.length).flatMap((row) => row ?? []));
 }
@@ -36,7 +40,7 @@ const subjectsOf = ({ decision }: GridPlan) =>
  * simulated in separate tasks, so that if the user later asks for costs, which need those runs, the
  * other runs are not repeated.
  */
-function cellsOf(need: Need, plan: GridPlan, runs: number): GridCells | null {
+function cellsOf(need: RequestTaskResults, plan: GridPlan, runs: number): GridCells | null {
   const usual = plan.columns.filter(({ kind }) => kind !== 'siteLost').length;
   const tasks = plan.rows.flatMap(({ run, interventionsByColumn: all }) =>
     Array.from({ length: runs }).flatMap((_, i) =>
@@ -53,23 +57,28 @@ function cellsOf(need: Need, plan: GridPlan, runs: number): GridCells | null {
   });
 }
 
-type Today = Parameters<typeof layoutChangeOf>[0];
+type Today = Parameters<typeof evaluateLayoutChange>[0];
 
 /**
  * Adds to `change` the level that would be recommended on the changed layout. Levels that allow
  * conflicts are left out, since they cannot win. Returns null while runs are pending.
  */
-function withRecommended(need: Need, { plan }: Today, change: LayoutChange, runs: number) {
+function withRecommended(
+  need: RequestTaskResults,
+  { plan }: Today,
+  change: LayoutChange,
+  runs: number,
+) {
   const { decision } = change.plan;
   const levels = plan.decision.levels.filter((level) => isConflictFree(decision, level));
   if (levels.length === 1) return { ...change, recommended: change.standing.level };
   // Simulate failures only if the user gave hours of failure, because otherwise those runs do not
   // affect the ranking.
-  const after = planGrid({ ...decision, levels }, () => isGiven(decision, 'hours'));
+  const after = planGrid({ ...decision, levels }, () => isUserSupplied(decision, 'hours'));
   const tables = tablesOf(need, subjectsOf(after));
   const cells = cellsOf(need, after, runs);
   if (!cells || !tables.every(isWhole)) return null;
-  const { chosen } = recommend(after, cells, tables);
+  const { chosen } = recommendLevel(after, cells, tables);
   return { ...change, ...(chosen && { recommended: chosen.level }) };
 }
 
@@ -80,14 +89,14 @@ function withRecommended(need: Need, { plan }: Today, change: LayoutChange, runs
  * A successful change is measured again with all seeds, so that the user sees the same figures
  * after applying it.
  */
-function findLayoutChange(need: Need, today: Today, runs: number) {
+function findLayoutChange(need: RequestTaskResults, today: Today, runs: number) {
   const isPriced = today.plan.columns.some(({ kind }) => kind === 'siteLost');
   let first: LayoutChange | undefined;
-  for (const plan of layoutChangesFor(today.plan.decision, today.recommendation, isPriced)) {
+  for (const plan of candidateLayoutChanges(today.plan.decision, today.recommendation, isPriced)) {
     const table = tablesOf(need, subjectsOf(plan))[0]!;
     const measuredOn = (seeds: number) => {
       const cells = cellsOf(need, plan, seeds);
-      return cells && isWhole(table) ? layoutChangeOf(today, plan, cells[0]!, table) : null;
+      return cells && isWhole(table) ? evaluateLayoutChange(today, plan, cells[0]!, table) : null;
     };
     const tried = measuredOn(Math.min(runs, LAYOUT_CHANGE_RUNS));
     const change = tried?.isCure ? measuredOn(runs) : tried;
@@ -102,17 +111,22 @@ function findLayoutChange(need: Need, today: Today, runs: number) {
  * `hasFirstLooks` is set, preliminary advice is computed from a few seeds: first without failures,
  * and then with all of them.
  */
-export function measureDecision(need: Need, whole: GridPlan, seeds: number, hasFirstLooks = false) {
+export function measureDecision(
+  need: RequestTaskResults,
+  whole: GridPlan,
+  seeds: number,
+  hasFirstLooks = false,
+) {
   const { decision } = whole;
   const tables = tablesOf(need, subjectsOf(whole));
   const adviceOf = (plan: GridPlan, runs: number) => {
     const cells = cellsOf(need, plan, runs);
     if (!cells || !tables.every(isWhole)) return null;
-    const grid = { plan, cells, runs, recommendation: recommend(plan, cells, tables) };
+    const grid = { plan, cells, runs, recommendation: recommendLevel(plan, cells, tables) };
     const found = findLayoutChange(need, grid, runs);
     const isRanked = found?.isCure && plan === whole;
     const change = isRanked ? withRecommended(need, grid, found, runs) : found;
-    const remedies = remediesOf(
+    const remedies = findRemedies(
       grid,
       (other) => cellsOf(need, other, Math.min(runs, LAYOUT_CHANGE_RUNS))?.[0]![0] ?? null,
     );
@@ -124,13 +138,13 @@ export function measureDecision(need: Need, whole: GridPlan, seeds: number, hasF
   // Skip the advice without failures if the user gave hours of failure, because the ranking then
   // depends on the runs with failures.
   const calm =
-    hasFirstLooks && !isGiven(decision, 'hours')
+    hasFirstLooks && !isUserSupplied(decision, 'hours')
       ? adviceOf(
           planGrid(decision, () => false),
-          FIRST_LOOK_RUNS,
+          PRELIMINARY_RUNS,
         )
       : null;
-  const early = hasFirstLooks ? adviceOf(whole, FIRST_LOOK_RUNS) : null;
+  const early = hasFirstLooks ? adviceOf(whole, PRELIMINARY_RUNS) : null;
   // Return `results` only once the proposed change and the remedies have been measured too. Results
   // are printed and saved, so they must be as complete as those of the command line.
   const results =
@@ -144,7 +158,7 @@ export function measureDecision(need: Need, whole: GridPlan, seeds: number, hasF
  * as many runs. `priced` always holds the results of `whole`, however few their runs.
  */
 export function measureWithCosts(
-  need: Need,
+  need: RequestTaskResults,
   plan: GridPlan,
   whole: GridPlan | null,
   seeds: number,
@@ -157,7 +171,7 @@ export function measureWithCosts(
 }
 
 /** Runs the standard failure tests (the battery) on a scenario, and returns the results so far. */
-export function measureBattery(need: Need, run: Run, goal: FailureFamily) {
+export function measureBattery(need: RequestTaskResults, run: Run, goal: FailureFamily) {
   const table = tablesOf(need, [{ run, goal }])[0]!;
   const plan = need('planBattery', [run])[0]?.[0];
   if (!plan || !isWhole(table)) return { table, result: null };

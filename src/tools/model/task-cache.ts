@@ -19,7 +19,7 @@ type Tasks = typeof SHARED_TASKS;
  * given, only that many of a task's newest results are returned, and they are available before the
  * task ends.
  */
-export type Need = <Name extends keyof Tasks>(
+export type RequestTaskResults = <Name extends keyof Tasks>(
   name: Name,
   inputs: readonly TaskInput<Tasks[Name]>[],
   latest?: number,
@@ -57,7 +57,7 @@ export function createTaskCache(remembered = 600) {
     }
     return byObject.get(value);
   };
-  return <Value>(measure: (need: Need) => Value) => {
+  return <Value>(measure: (need: RequestTaskResults) => Value) => {
     const asked: { name: keyof Tasks; latest: number; tasks: { key: string; input: unknown }[] }[] =
       [];
     const value = measure((name, inputs, latest = 0) => {

@@ -4,20 +4,20 @@ import { measureLoad } from './decision/load.ts';
 import { measureFailures } from './decision/measure.ts';
 import { planBattery } from './operate/battery.ts';
 import { searchForBreak } from './operate/break.ts';
-import { incidentIn } from './operate/incident.ts';
+import { simulateIncident } from './operate/incident.ts';
 import type { TimedRun } from '../../engine/scenario/types.ts';
 import type { Run } from '../../engine/scenario/types.ts';
-import { findChange } from './survival/change.ts';
-import { measureFamily } from './survival/measure.ts';
+import { findSurvivalChange } from './survival/change.ts';
+import { measureFailureFamily } from './survival/measure.ts';
 import type { TaskTable } from '../../engine/task-runner.ts';
 
 export const SHARED_TASKS = {
   grid: measureFailures,
   load: measureLoad,
-  incident: (run: TimedRun) => [incidentIn(run)],
+  incident: (run: TimedRun) => [simulateIncident(run)],
   planBattery: (run: Run) => [planBattery(run)],
-  survival: (task: Parameters<typeof measureFamily>[0]) => [measureFamily(task)],
-  survivalChange: (task: Parameters<typeof findChange>[0]) => [findChange(task)],
+  survival: (task: Parameters<typeof measureFailureFamily>[0]) => [measureFailureFamily(task)],
+  survivalChange: (task: Parameters<typeof findSurvivalChange>[0]) => [findSurvivalChange(task)],
   challenge: testChallenge,
   break: searchForBreak,
 } satisfies TaskTable;

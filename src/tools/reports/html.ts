@@ -1,5 +1,5 @@
 import styles from './report.css?raw';
-import { framed } from './report.ts';
+import { reportRootElement } from './report.ts';
 import type { Report, ReportNode } from './report.ts';
 
 const escaped = (text: string): string =>
@@ -14,13 +14,13 @@ function markup(node: ReportNode): string {
 }
 
 /** Renders the report as one self-contained HTML file, with no scripts or network requests. */
-export const htmlOf = (report: Report): string => `<!doctype html>
+export const reportToHtml = (report: Report): string => `<!doctype html>
 <html lang="${escaped(report.language)}">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${escaped(report.title)}</title>
 <style>
 ${styles}</style>
-${markup(framed(report))}
+${markup(reportRootElement(report))}
 </html>
 `;

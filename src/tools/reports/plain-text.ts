@@ -1,4 +1,4 @@
-import { framed } from './report.ts';
+import { reportRootElement } from './report.ts';
 import type { Report, ReportElement, ReportNode } from './report.ts';
 
 const isBlock = (node: ReportNode): node is ReportElement =>
@@ -24,7 +24,7 @@ const widthOf = (text: string): number => text.replace(/\p{Mn}/gu, '').length;
 function tableLines({ children }: ReportElement): string[] {
   const rows = children
     .flatMap((part) => (part as ReportElement).children)
-    .map((row) => (row as ReportElement).children.map(linesOf));
+    .map((row) => (row as ReportElement).children.map(plainTextLines));
   const widths = rows[0]!.map((_, at) => Math.max(...rows.flatMap((row) => row[at]!.map(widthOf))));
   return rows.flatMap((row) =>
     Array.from({ length: Math.max(...row.map(({ length }) => length)) }, (_, line) =>
@@ -36,13 +36,14 @@ function tableLines({ children }: ReportElement): string[] {
   );
 }
 
-export function linesOf(node: ReportNode): string[] {
+export function plainTextLines(node: ReportNode): string[] {
   if (!isBlock(node)) return [inline(node)];
   if (node.tag === 'table') return tableLines(node);
-  if (node.children.some(isBlock)) return node.children.filter(isBlock).flatMap(linesOf);
+  if (node.children.some(isBlock)) return node.children.filter(isBlock).flatMap(plainTextLines);
   const text = node.children.map(inline).join('');
   if (node.tag === 'h2' || node.attributes['class'] === 'report-foot') return ['', text];
   return [node.tag === 'li' ? `  - ${text}` : text];
 }
 
-export const plainTextOf = (report: Report): string => `${linesOf(framed(report)).join('\n')}\n`;
+export const reportToPlainText = (report: Report): string =>
+  `${plainTextLines(reportRootElement(report)).join('\n')}\n`;

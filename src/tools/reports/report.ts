@@ -60,7 +60,13 @@ export interface Report {
 }
 
 /** Wraps the report's pages with its title and footer, in the markup that report.css styles. */
-export function framed({ language, title, subtitle, pages, footer }: Report): ReportElement {
+export function reportRootElement({
+  language,
+  title,
+  subtitle,
+  pages,
+  footer,
+}: Report): ReportElement {
   const head = el(
     'div.report-head',
     el('div', el('h1', title), el('p', subtitle)),

@@ -3,32 +3,38 @@
  * survive after that change.
  */
 import {
-  DEFAULT_GOAL,
+  DEFAULT_SURVIVAL_GOAL,
   familiesOfGoal,
-  gainsOver,
+  extraSurvivedFamilies,
   goalStatusOf,
   losesWrites,
   stopsWrites,
   survivalStatusOf,
 } from '../model.ts';
 import type { SurvivalTable } from '../model.ts';
-import { shortTime } from '../../ui/text/format.ts';
+import { shortDuration } from '../../ui/text/format.ts';
 import type { SurvivalMessages } from '../test-layout/text/survival/en.ts';
-import { capitalised, findingOf, harmOf, sentences, survivesClause } from './survival.ts';
+import {
+  capitalised,
+  survivalFinding,
+  worstHarmText,
+  joinSentences,
+  survivesClause,
+} from './survival.ts';
 import type { SurvivalWording } from './survival.ts';
 
 /** Formats a layout as a list such as "Mumbai 3, Delhi 2". */
-export const machineCounts = (
+export const machineCountsText = (
   layout: readonly (readonly [name: string, machines: number])[],
 ): string => layout.map(([name, machines]) => `${name}\u00a0${machines}`).join(', ');
 
-type Layout = Parameters<typeof machineCounts>[0];
+type Layout = Parameters<typeof machineCountsText>[0];
 
 /**
  * Describes a change of layout as one action, such as adding a machine to each site. If no single
  * action covers the change, lists the new number of machines at each site.
  */
-export function layoutAction({ change }: SurvivalMessages, from: Layout, to: Layout): string {
+export function layoutActionText({ change }: SurvivalMessages, from: Layout, to: Layout): string {
   const before = new Map(from);
   const added = to
     .map(([name, n]) => [name, n - (before.get(name) ?? 0)] as const)
@@ -41,14 +47,14 @@ export function layoutAction({ change }: SurvivalMessages, from: Layout, to: Lay
     to.every(([site]) => before.get(site)) &&
     added.length === to.length &&
     added.every(([, n]) => n === machineCount);
-  return isEven ? change.add({ machineCount, where: change.eachSite }) : machineCounts(to);
+  return isEven ? change.add({ machineCount, where: change.eachSite }) : machineCountsText(to);
 }
 
 /**
  * Describes a recommended change and its measured effect, by comparing the survival tables from
  * `before` and `after` the change.
  */
-export function cureText(
+export function changeEffectText(
   w: SurvivalWording,
   change: string,
   before: SurvivalTable,
@@ -56,13 +62,14 @@ export function cureText(
   isOptional: boolean,
 ) {
   const { optional, smallest, measured, stillLoses } = w.text.change;
-  const good = survivesClause(w, after, gainsOver(after, before));
-  const spoilt = after.find(({ family }) => gainsOver(before, after).includes(family));
-  const bad = spoilt && survivalStatusOf(spoilt) === 'missed' && harmOf(w, spoilt);
-  const result = (good && bad ? w.text.but({ good, bad }) : good) || findingOf(w, after).whole;
+  const good = survivesClause(w, after, extraSurvivedFamilies(after, before));
+  const spoilt = after.find(({ family }) => extraSurvivedFamilies(before, after).includes(family));
+  const bad = spoilt && survivalStatusOf(spoilt) === 'missed' && worstHarmText(w, spoilt);
+  const result =
+    (good && bad ? w.text.but({ good, bad }) : good) || survivalFinding(w, after).whole;
   const losing = after.find(({ outcomes }) => outcomes.some(losesWrites));
-  const loss = losing && harmOf(w, losing, true);
-  return sentences(
+  const loss = losing && worstHarmText(w, losing, true);
+  return joinSentences(
     (isOptional ? optional : smallest)({ change }),
     measured({ result }),
     loss && !result.includes(loss) && stillLoses({ loss }),
@@ -72,13 +79,16 @@ export function cureText(
 export function noChangeText(
   { text }: SurvivalWording,
   rows: SurvivalTable,
-  goal = DEFAULT_GOAL,
+  goal = DEFAULT_SURVIVAL_GOAL,
 ): string {
   const met = capitalised(text.change.needless({ goal: text.survived[goal] }));
   const waits = rows
     .filter((row) => familiesOfGoal(goal).includes(row.family) && row.outcomes.some(stopsWrites))
     .map(({ lateWrite }) => lateWrite ?? NaN);
   const wait = Math.max(...waits);
-  const missed = sentences(text.change.none, wait > 0 && text.late({ time: shortTime(wait) }));
+  const missed = joinSentences(
+    text.change.none,
+    wait > 0 && text.late({ time: shortDuration(wait) }),
+  );
   return { met, missed, 'not-tested': '' }[goalStatusOf(rows, goal)];
 }

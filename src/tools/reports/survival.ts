@@ -8,24 +8,24 @@
  */
 import { majorityOf, SECOND } from '../../engine/internal.ts';
 import {
-  DEFAULT_GOAL,
+  DEFAULT_SURVIVAL_GOAL,
   familyStatusOf,
-  firstMissOf,
+  mostImportantMiss,
   goalStatusOf,
   losesWrites,
-  restsOnLeader,
+  isMissLeaderDependent,
   stopsWrites,
   survivalStatusOf,
 } from '../model.ts';
 import type {
-  Failure,
+  LayoutFailure,
   FailureFamily,
   FailureOutcome,
   RequirementStatus,
   SurvivalRow,
   SurvivalTable,
 } from '../model.ts';
-import { list, moment, shortTime, wholeSeconds } from '../../ui/text/format.ts';
+import { list, formatSimTime, shortDuration, wholeSeconds } from '../../ui/text/format.ts';
 import type { SurvivalMessages } from '../test-layout/text/survival/en.ts';
 import { el, table } from './report.ts';
 import type { ReportElement } from './report.ts';
@@ -63,15 +63,15 @@ const TONES = { met: 'good', missed: 'bad', 'not-tested': 'fair' };
 const NAMED_SITES_MAX = 2;
 
 /** Joins sentences with spaces, and skips any that are missing. */
-export const sentences = (...all: readonly (string | false | null | undefined)[]): string =>
+export const joinSentences = (...all: readonly (string | false | null | undefined)[]): string =>
   all.filter(Boolean).join(' ');
 
 export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-export const sentenceOf = ({ text }: SurvivalWording, clause: string): string =>
+export const clauseToSentence = ({ text }: SurvivalWording, clause: string): string =>
   text.sentence({ text: capitalised(clause) });
 
-function namesIn({ name }: SurvivalWording, { sites, machine }: Failure) {
+function namesIn({ name }: SurvivalWording, { sites, machine }: LayoutFailure) {
   const [a = '', b = ''] = sites.map((id) => name(id));
   return { a, b, machine: machine === undefined ? '' : name(machine) };
 }
@@ -92,7 +92,7 @@ export const siteList = (
  * Formats a share as a percentage. A value is never rounded to exactly 0%, 50% or 100%, because
  * those thresholds decide the verdict.
  */
-export function shareText(share: number): string {
+export function trafficShareText(share: number): string {
   const rounded = Math.round(1000 * share) / 10;
   if (rounded % 50 !== 0 || rounded === 100 * share) return `${rounded}%`;
   return rounded === 0 ? '<0.1%' : rounded === 100 ? '>99.9%' : `${share > 0.5 ? '>' : '<'}50%`;
@@ -106,7 +106,7 @@ function minorityOf(w: SurvivalWording, family: FailureFamily, outcome: FailureO
   const names = siteList(w, outcome.stoppedSites);
   if (outcome.stoppedShare === null) return { names, share: '' };
   const of = family.includes('site') ? w.text.ofOtherTraffic : w.text.ofTraffic;
-  return { names, share: ` (${of({ share: shareText(outcome.stoppedShare) })})` };
+  return { names, share: ` (${of({ share: trafficShareText(outcome.stoppedShare) })})` };
 }
 
 function whereOf(w: SurvivalWording, family: FailureFamily, outcome: FailureOutcome): string {
@@ -144,7 +144,7 @@ const stopOf = ({ writing }: FailureOutcome) => (writing === 'stalls' ? writing 
  * Describes the worst harm in a row of the table, such as stopped writes. With `isLoss`, describes
  * the row's lost writes instead.
  */
-export function harmOf(
+export function worstHarmText(
   w: SurvivalWording,
   { family, outcomes, layout }: SurvivalRow,
   isLoss = false,
@@ -188,13 +188,17 @@ export function survivesClause(
  * Summarizes the table. `whole` is a clause with what the layout survives and its most important
  * failure, `bad` is the failure alone, and `why` explains the result.
  */
-export function findingOf(w: SurvivalWording, rows: SurvivalTable, goal = DEFAULT_GOAL) {
+export function survivalFinding(
+  w: SurvivalWording,
+  rows: SurvivalTable,
+  goal = DEFAULT_SURVIVAL_GOAL,
+) {
   const { text } = w;
-  const miss = firstMissOf(rows, goal);
+  const miss = mostImportantMiss(rows, goal);
   const losing = rows.find(({ outcomes }) => outcomes.some(losesWrites));
   const harms = [
-    miss && harmOf(w, miss),
-    losing && harmOf(w, losing, true),
+    miss && worstHarmText(w, miss),
+    losing && worstHarmText(w, losing, true),
     goalStatusOf(rows, goal) === 'not-tested' && text.untestedGoal({ what: text.survived[goal] }),
   ];
   const bad = [...new Set(harms.filter(Boolean))].join(`, ${text.and} `);
@@ -218,11 +222,11 @@ function whyOf({ text, name }: SurvivalWording, row?: SurvivalRow, miss?: Surviv
   const shares = new Set(layout.map(([, of]) => text.share({ need: majorityOf(of), of })));
   const isEverywhere =
     clientSites.length === layout.length && layout.every(([id]) => clientSites.includes(id));
-  return sentences(
+  return joinSentences(
     !isEverywhere &&
       clientSites[0] &&
       text.clients({ names: clientSites.map((id) => name(id)).join(', ') }),
-    restsOnLeader(miss)
+    isMissLeaderDependent(miss)
       ? text.otherLeader
       : quorum &&
           (levels.join() === 'EACH_QUORUM'
@@ -231,7 +235,7 @@ function whyOf({ text, name }: SurvivalWording, row?: SurvivalRow, miss?: Surviv
   );
 }
 
-export const JAVA_DRIVER = 'datastax-java-driver';
+export const JAVA_DRIVER_CONFIG_ROOT = 'datastax-java-driver';
 
 /**
  * Returns the setting that lets Cassandra's Java driver fail over to every machine of another site,
@@ -244,7 +248,7 @@ export const remoteNodesSetting = (machines: number): string =>
  * Returns whether clients must fail over to another site or to another machine for writes to
  * continue. Returns undefined if they need not, or if writes stop anyway.
  */
-export const failoverOf = ({ outcomes }: SurvivalRow) =>
+export const requiredFailover = ({ outcomes }: SurvivalRow) =>
   (['site', 'machine'] as const).find(
     (to) => !outcomes.some(stopsWrites) && outcomes.some(({ failover }) => failover === to),
   );
@@ -256,15 +260,15 @@ export const failoverOf = ({ outcomes }: SurvivalRow) =>
 export function timeoutsText(text: SurvivalMessages, rows: SurvivalTable): string {
   const [row] = rows;
   const timeouts = (['client', 'election', 'detector'] as const).flatMap((name) =>
-    row?.timeouts[name] ? `${text.timeouts[name]} ${shortTime(row.timeouts[name])}` : [],
+    row?.timeouts[name] ? `${text.timeouts[name]} ${shortDuration(row.timeouts[name])}` : [],
   );
-  return sentences(
+  return joinSentences(
     timeouts.length > 0 && text.simulated({ timeouts: timeouts.join(', ') }),
-    rows.some(failoverOf) && row!.timeouts.election > 0 && text.failover.etcd,
-    rows.some(failoverOf) && row!.timeouts.detector > 0 && text.failover.heartbeat,
-    rows.map(failoverOf).includes('site') &&
+    rows.some(requiredFailover) && row!.timeouts.election > 0 && text.failover.etcd,
+    rows.some(requiredFailover) && row!.timeouts.detector > 0 && text.failover.heartbeat,
+    rows.map(requiredFailover).includes('site') &&
       row!.timeouts.detector > 0 &&
-      `${text.failover.cassandra} ${JAVA_DRIVER}.${remoteNodesSetting(Math.max(...row!.layout.map(([, machines]) => machines)))}`,
+      `${text.failover.cassandra} ${JAVA_DRIVER_CONFIG_ROOT}.${remoteNodesSetting(Math.max(...row!.layout.map(([, machines]) => machines)))}`,
   );
 }
 
@@ -312,12 +316,12 @@ function writingCell(w: SurvivalWording, row: SurvivalRow): Cell {
 
 function resumesText(w: SurvivalWording, row: SurvivalRow): string {
   const { resumes } = w.text;
-  if (restsOnLeader(row)) return resumes.newLeader;
+  if (isMissLeaderDependent(row)) return resumes.newLeader;
   if (row.outcomes.some(({ recovers, leader }) => recovers === false && !leader))
     return resumes.never;
   if (row.outcomes.some(stopsWrites)) return resumes.repaired;
   const micros = Math.max(...row.outcomes.map((outcome) => outcome.resumesAfter));
-  const time = shortTime(micros);
+  const time = shortDuration(micros);
   if (row.family === 'restart') return resumes.afterStart({ time });
   const when = micros === 0 ? resumes.atOnce : resumes.after({ time });
   const minority = busiestMinorityOf(row);
@@ -346,7 +350,7 @@ function lostCell({ lost }: SurvivalMessages, row: SurvivalRow): Cell {
   if (!atOnce) return cell(cutFirst ? lost.cutFirst : lost.none, cutFirst);
   const { lossWindow: micros } = atOnce;
   const time =
-    micros > 10 * SECOND ? wholeSeconds(micros + SECOND - 1) : shortTime(Math.max(100, micros));
+    micros > 10 * SECOND ? wholeSeconds(micros + SECOND - 1) : shortDuration(Math.max(100, micros));
   return { ...cell(lost.last({ time }), atOnce), notes: cutFirst ? [lost.cutFirst] : [] };
 }
 
@@ -356,10 +360,10 @@ export const failureText = (w: SurvivalWording, { failure }: FailureOutcome): st
 /**
  * Describes a single simulated failure: when it happens, what fails, and how many writes are lost.
  */
-export const caseText = (w: SurvivalWording, outcome: FailureOutcome): string =>
-  `${moment(outcome.replay.at)}: ${failureText(w, outcome)} · ${w.text.heads[2]}: ${outcome.lostWrites}`;
+export const failureCaseText = (w: SurvivalWording, outcome: FailureOutcome): string =>
+  `${formatSimTime(outcome.replay.at)}: ${failureText(w, outcome)} · ${w.text.heads[2]}: ${outcome.lostWrites}`;
 
-export function rowText(w: SurvivalWording, row: SurvivalRow) {
+export function survivalRowText(w: SurvivalWording, row: SurvivalRow) {
   const { text } = w;
   const { outcomes, total, coversAllData } = row;
   const failureCount = outcomes.filter(
@@ -371,7 +375,7 @@ export function rowText(w: SurvivalWording, row: SurvivalRow) {
       : total > 0 && text.tried({ triedCount: outcomes.length, totalCount: total }),
     !coversAllData && text.someData,
   ];
-  const failover = failoverOf(row);
+  const failover = requiredFailover(row);
   const stood = outcomes.find(
     ({ standIn }, nth) => standIn && (nth === 0 || !stopsWrites(outcomes[0]!)),
   );
@@ -396,7 +400,7 @@ export function summaryElements(summary: SurvivalSummary): ReportElement[] {
   const { wording, headline, reason, change, title, bySite } = summary;
   const { text } = wording;
   const rows = summary.table.map((row) => {
-    const { tried, cells } = rowText(wording, row);
+    const { tried, cells } = survivalRowText(wording, row);
     const data = cells.map(({ tone, shown, notes = [], ...cell }) => {
       const worst = shown && row.total > 1 ? [`${text.worst}: ${failureText(wording, shown)}`] : [];
       const lines = [...worst, ...notes].map((note) => el('div.note', note));

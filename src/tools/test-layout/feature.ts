@@ -1,5 +1,5 @@
 import type { Feature } from '../../ui/kit/feature.ts';
-import { incident } from './open-run/incident-tab/tab.ts';
+import { incidentTab } from './open-run/incident-tab/tab.ts';
 
 const title = { en: 'Test a layout', 'hi-Latn': 'Layout test kijiye', hi: 'Layout टेस्ट कीजिए' };
 
@@ -21,7 +21,8 @@ export const feature: Feature = {
         hi: 'आपकी साइटें क्या झेल लेंगी, और किस consistency level पर',
       },
       load: async () => (await import('./round-trips/decide-panel.tsx')).DecidePanel,
-      loadShareContent: async () => (await import('./round-trips/share-content.ts')).shareContent,
+      loadShareContent: async () =>
+        (await import('./round-trips/share-content.ts')).decisionShareContent,
     },
     {
       id: 'operate',
@@ -29,12 +30,13 @@ export const feature: Feature = {
       parent: 'decide',
       title,
       load: async () => (await import('./open-run/operate-page.tsx')).OperatePage,
-      loadShareContent: async () => (await import('./open-run/share-content.ts')).shareContent,
+      loadShareContent: async () =>
+        (await import('./open-run/share-content.ts')).openRunTestShareContent,
     },
   ],
-  inspectTabs: [incident],
+  inspectTabs: [incidentTab],
   loadWorkForm: async () => [
-    (await import('./round-trips/work-form.ts')).workForm,
-    (await import('./open-run/work-form.ts')).workForm,
+    (await import('./round-trips/work-form.ts')).decisionWorkItemOpener,
+    (await import('./open-run/work-form.ts')).targetsWorkItemOpener,
   ],
 };

@@ -4,21 +4,21 @@
  */
 import { useEffect } from 'react';
 import type { ReactNode } from 'react';
-import { textOfFile } from '../../app/persistence/documents.ts';
+import { readFileText } from '../../app/persistence/documents.ts';
 import type { App } from '../../app/state/app.ts';
-import { loadPanels } from '../../ui/text/panels/load.ts';
+import { loadPanelMessages } from '../../ui/text/panels/load.ts';
 import { Banner } from '../../ui/kit/banner.tsx';
 import { useApp, useShell } from '../../ui/kit/context.ts';
-import { endDetour, startDetour } from '../../ui/kit/detour.tsx';
+import { hideReturnBanner, showReturnBanner } from '../../ui/kit/detour.tsx';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { Page } from '../../ui/kit/page.tsx';
 import { panelTitle } from '../../ui/kit/registry.ts';
-import { workForm } from './round-trips/work-form.ts';
+import { decisionWorkItemOpener } from './round-trips/work-form.ts';
 
 async function openFile(app: App, file: File): Promise<void> {
-  const text = await textOfFile(file);
+  const text = await readFileText(file);
   if (typeof text === 'string' && !/"(services|scenario|hosts)"\s*:/.test(text))
-    return void workForm.openInvalidFile?.(app, text);
+    return void decisionWorkItemOpener.openInvalidFile?.(app, text);
   const { run } = app.store.getState();
   await app.actions.openTextFile(file);
   // Switch to the open run's tab only if the file was accepted. Otherwise the run is unchanged, and
@@ -36,8 +36,8 @@ const scroller = () => document.querySelector('main.page')!;
 export function LayoutPage({ children }: { readonly children: ReactNode }) {
   const { app, language } = useShell();
   const current = useApp(({ page }) => page);
-  const text = usePanelChunk(loadPanels)?.tested;
-  useEffect(() => endDetour(app), [app]);
+  const text = usePanelChunk(loadPanelMessages)?.tested;
+  useEffect(() => hideReturnBanner(app), [app]);
   useEffect(() => {
     if (text && savedScrollTop.length > 0) scroller().scrollTop = savedScrollTop.pop()!;
   }, [text]);
@@ -81,12 +81,16 @@ export function leaveLayoutPage(app: App, message?: string): void {
   const { page } = app.store.getState();
   savedScrollTop[0] = scroller().scrollTop;
   app.actions.dismissNotice();
-  startDetour(app, function ReturnBanner() {
-    const text = usePanelChunk(loadPanels)?.tested;
+  showReturnBanner(app, function ReturnBanner() {
+    const text = usePanelChunk(loadPanelMessages)?.tested;
     if (!text) return null;
     const action = { label: text.back, run: () => app.actions.openPanel(page) };
     return (
-      <Banner message={message ?? text.onMap} action={action} onClose={() => endDetour(app)} />
+      <Banner
+        message={message ?? text.onMap}
+        action={action}
+        onClose={() => hideReturnBanner(app)}
+      />
     );
   });
 }

@@ -1,10 +1,10 @@
 import { QuietButton } from '../../ui/kit/buttons.tsx';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { loadGrid } from './grid/text/load.ts';
-import type { Progress } from './use-measurement.ts';
+import type { MeasurementProgressState } from './use-measurement.ts';
 import './grid/grid.css';
 
-export function MeasurementProgress(props: Progress) {
+export function MeasurementProgress(props: MeasurementProgressState) {
   const { doneCount, totalCount, running, hasFailed, onStop, onStart } = props;
   const text = usePanelChunk(loadGrid);
   if (!text || totalCount === 0) return null;

@@ -8,14 +8,19 @@ import { SECOND } from '../../engine/internal.ts';
 import { FAILURE_FAMILIES } from '../model.ts';
 import type { Run } from '../../engine/internal.ts';
 import type { FailureFamily, FailureOutcome } from '../model.ts';
-import { caseText, failureText, rowText, timeoutsText } from '../reports/survival.ts';
+import {
+  failureCaseText,
+  failureText,
+  survivalRowText,
+  timeoutsText,
+} from '../reports/survival.ts';
 import type { SiteTable, SurvivalSummary } from '../reports/survival.ts';
 import { Button, LinkButton, QuietButton } from '../../ui/kit/buttons.tsx';
 import { useShell } from '../../ui/kit/context.ts';
 import { Select } from '../../ui/kit/inputs.tsx';
 import { leaveLayoutPage } from './layout-page.tsx';
 import { MeasurementProgress } from './progress.tsx';
-import type { Progress } from './use-measurement.ts';
+import type { MeasurementProgressState } from './use-measurement.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 import './survival.css';
 
@@ -26,7 +31,7 @@ interface SurvivalProps {
    * measured so far.
    */
   readonly summary: Partial<SurvivalSummary> & Pick<SurvivalSummary, 'wording' | 'goal' | 'table'>;
-  readonly progress: Progress;
+  readonly progress: MeasurementProgressState;
   readonly canPrint: boolean;
   readonly onGoal: (goal: FailureFamily) => void;
   readonly onApply: (() => void) | null;
@@ -34,7 +39,7 @@ interface SurvivalProps {
   readonly onWatch?: (run: Run) => void;
 }
 
-export function Survival(props: SurvivalProps) {
+export function SurvivalResults(props: SurvivalProps) {
   const { wording, headline, reason, change, title, goal, bySite } = props.summary;
   const { text } = wording;
   const { progress } = props;
@@ -113,12 +118,12 @@ function BySite({ head, rows }: SiteTable) {
 function Row({ summary, family, onWatch }: SurvivalProps & { readonly family: FailureFamily }) {
   const { text } = summary.wording;
   const row = summary.table.find((candidate) => candidate.family === family);
-  const worded = row && rowText(summary.wording, row);
+  const worded = row && survivalRowText(summary.wording, row);
   const { app } = useShell();
   const { actions } = app;
   const watch = (outcome: FailureOutcome): void => {
     onWatch?.(outcome.replay.run);
-    leaveLayoutPage(app, caseText(summary.wording, outcome));
+    leaveLayoutPage(app, failureCaseText(summary.wording, outcome));
     actions.openRun(outcome.replay.run, Math.max(0, outcome.replay.at - SECOND));
     actions.openPanel(null);
     // Play at a fixed speed. The automatic speed would slow down for every write that the test's
@@ -162,7 +167,7 @@ const opened = new Set<string>();
  * A collapsible section. It renders its children only while it is expanded, because some of them
  * start simulations.
  */
-export function Fold(props: {
+export function CollapsibleSection(props: {
   readonly title: string;
   readonly onOpen?: (isOpen: true) => void;
   readonly children: ReactNode;

@@ -10,7 +10,7 @@ import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { createTaskCache } from '../model.ts';
-import type { Need } from '../model.ts';
+import type { RequestTaskResults } from '../model.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 
 /**
@@ -18,17 +18,20 @@ import { createTaskRunner } from '../../worker/tasks/client.ts';
  * the user returns from the map. Measurements that are shown together need separate caches, or they
  * could evict each other's results.
  */
-export const createCache = (remembered?: number) =>
+export const createMeasurementCache = (remembered?: number) =>
   createStore(() => ({
     evaluate: createTaskCache(remembered),
     stoppedBatch: '',
     hasFailed: false,
   }));
 
-type Cache = ReturnType<typeof createCache>;
+type Cache = ReturnType<typeof createMeasurementCache>;
 
 /** Evaluates `measure` with the results that are already cached, without starting any task. */
-export function useCached<Value>(cache: Cache, measure: (need: Need) => Value) {
+export function useCachedMeasurement<Value>(
+  cache: Cache,
+  measure: (need: RequestTaskResults) => Value,
+) {
   const state = useStore(cache);
   return useMemo(() => state.evaluate(measure), [state, measure]);
 }
@@ -38,10 +41,10 @@ export function useCached<Value>(cache: Cache, measure: (need: Need) => Value) {
  * progress. If the user stops the work, it stays stopped until they resume it or `measure` needs
  * different tasks.
  */
-export function useMeasurement<Value>(cache: Cache, measure: (need: Need) => Value) {
+export function useMeasurement<Value>(cache: Cache, measure: (need: RequestTaskResults) => Value) {
   const [runner] = useState(() => createTaskRunner({ keepAlive: true }));
   const { stoppedBatch, hasFailed } = useStore(cache);
-  const { value, next, ...counts } = useCached(cache, measure);
+  const { value, next, ...counts } = useCachedMeasurement(cache, measure);
   const isHalted = stoppedBatch === next?.id;
   const batch = isHalted ? undefined : next?.id;
   const start = useEffectEvent(() => {
@@ -72,4 +75,4 @@ export function useMeasurement<Value>(cache: Cache, measure: (need: Need) => Val
   return { value, progress };
 }
 
-export type Progress = ReturnType<typeof useMeasurement>['progress'];
+export type MeasurementProgressState = ReturnType<typeof useMeasurement>['progress'];

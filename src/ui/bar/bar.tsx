@@ -1,34 +1,34 @@
 /** The toolbar at the bottom of the page, and the buttons that go in it. */
 
 import type { ComponentProps } from 'react';
-import { anyBroken, hostsDown } from '../../app/run/fault-status.ts';
+import { hasAnyFault, hostsDown } from '../../app/run/fault-status.ts';
 import type { App } from '../../app/state/app.ts';
-import { panelOf } from '../../app/state/panels.ts';
-import { factor } from '../text/format.ts';
-import { ToolIcon, type ToolKind } from '../kit/icons/icons.tsx';
+import { panelContainingTab } from '../../app/state/panels.ts';
+import { formatSpeed } from '../text/format.ts';
+import { ToolIcon, type ToolIconKind } from '../kit/icons/icons.tsx';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../kit/context.ts';
 import { LEADS_TO_RESULT } from '../kit/focus.ts';
 import { Dropdown } from '../kit/popup/dropdown.tsx';
-import { provided } from '../kit/registry.ts';
+import { findFeatureService } from '../kit/registry.ts';
 import { Slot } from '../kit/slot.tsx';
 import { useBreakpoint } from '../kit/use-breakpoint.ts';
 import { useLazy } from '../kit/lazy.ts';
 import { toggleSideBySide } from '../compare/side-by-side.ts';
 import { useAcrossRuns } from '../compare/compared-apps.ts';
-import { PageTools } from '../navigation/page-tools.tsx';
-import { BothPay } from '../phones/both-pay.tsx';
+import { ShareAndSettingsButtons } from '../navigation/page-tools.tsx';
+import { BothPayButton } from '../phones/both-pay.tsx';
 import { firstWhatIfTab } from '../mode/mode.tsx';
-import { showsWrites, useWritesTab } from '../writes/shows-writes.ts';
-import { TrafficChoice } from './traffic.tsx';
-import { inOpening, promptOf } from '../../app/player/guided.ts';
+import { isWritesGridAvailable, useIsWritesGridInTab } from '../writes/shows-writes.ts';
+import { TrafficLevelSelect } from './traffic.tsx';
+import { inOpening, currentPrompt } from '../../app/player/guided.ts';
 import './bar.css';
 
 const loadTimeControls = async () => {
-  const { BarTimeLine, TimelineTool } = await import('./time-controls.tsx');
-  return { BarTimeLine, TimelineTool };
+  const { BarTimeLine, TimelinePanelButton } = await import('./time-controls.tsx');
+  return { BarTimeLine, TimelineTool: TimelinePanelButton };
 };
 
-export function Bar({ className = '', children }: ComponentProps<'footer'>) {
+export function BottomBar({ className = '', children }: ComponentProps<'footer'>) {
   const words = useMessages();
   return (
     <footer className={`bar ${className}`} aria-label={words.bar.label}>
@@ -38,8 +38,8 @@ export function Bar({ className = '', children }: ComponentProps<'footer'>) {
   );
 }
 
-export function Tool(props: {
-  readonly icon: ToolKind;
+export function BarButton(props: {
+  readonly icon: ToolIconKind;
   readonly label: string;
   readonly onClick: () => void;
   readonly disabled?: boolean;
@@ -63,12 +63,12 @@ export function Tool(props: {
   );
 }
 
-export function PlayTool({ className }: { readonly className?: string }) {
+export function PlayPauseButton({ className }: { readonly className?: string }) {
   const words = useMessages();
   const actions = useActions();
   const playing = useApp((state) => state.playing);
   return (
-    <Tool
+    <BarButton
       icon={playing ? 'pause' : 'play'}
       label={playing ? words.bar.pause : words.bar.play}
       onClick={() => actions.play(!playing)}
@@ -78,18 +78,18 @@ export function PlayTool({ className }: { readonly className?: string }) {
 }
 
 /** Returns true if any of the runs on screen has an active fault. */
-export const isBroken = (apps: readonly App[]): boolean =>
+export const hasAnyActiveFault = (apps: readonly App[]): boolean =>
   apps.some(({ store, frame }) => {
     const { summary, scenario } = store.getState();
-    return anyBroken(summary) || hostsDown(scenario, frame()?.replicas ?? []).length > 0;
+    return hasAnyFault(summary) || hostsDown(scenario, frame()?.replicas ?? []).length > 0;
   });
 
-export function RepairTool() {
+export function RepairAllButton() {
   const { bar } = useMessages();
   const { repairAll } = useActions();
-  const broken = useAcrossRuns(isBroken);
+  const broken = useAcrossRuns(hasAnyActiveFault);
   return (
-    <Tool
+    <BarButton
       icon="repair"
       className="repair-tool"
       label={bar.repairAll}
@@ -105,7 +105,7 @@ export function RepairTool() {
  * buttons and an overflow menu. While runs are compared side by side, the bar also shows the
  * request buttons that the runs share, and the tool buttons move into the menu.
  */
-export function FreeBar() {
+export function PlaygroundBarContent() {
   const words = useMessages();
   const actions = useActions();
   const time = useLazy(loadTimeControls);
@@ -115,22 +115,22 @@ export function FreeBar() {
   const hasReplacedRun = useApp((state) => state.hasReplacedRun && state.ownRunId !== null);
   const { app, system } = useShell();
   const isComparing = useApp((state) => state.comparedRuns.length > 0);
-  const compared = useLazy(isComparing ? provided('loadComparisonStage') : null);
+  const compared = useLazy(isComparing ? findFeatureService('loadComparisonStage') : null);
   const requests = (isInMenu: boolean) =>
     isComparing && compared && <compared.SharedRequests text={compared.text} isInMenu={isInMenu} />;
   const isFolded = isCompact || isPresenterView || (isComparing && Boolean(compared));
   const views = (
     <>
       <WritesTool />
-      <InspectTool />
+      <InspectButton />
     </>
   );
   return (
     <>
-      <PlayTool className="solid" />
+      <PlayPauseButton className="solid" />
       <div className="bar-time">{time && <time.BarTimeLine />}</div>
       {requests(false)}
-      <RepairTool />
+      <RepairAllButton />
       {!isFolded && views}
       <Dropdown
         className="bar-menu"
@@ -144,31 +144,31 @@ export function FreeBar() {
       >
         <Slot name="barMenu" />
         {requests(true)}
-        {canUndo && <Tool icon="undo" label={words.bar.undo} onClick={actions.undo} />}
+        {canUndo && <BarButton icon="undo" label={words.bar.undo} onClick={actions.undo} />}
         {isFolded && views}
-        <Tool
+        <BarButton
           icon="beside"
           label={words.bar.beside}
           pressed={isComparing}
           onClick={() => toggleSideBySide(app, system)}
         />
         {isCompact && !isComparing && (
-          <Tool
+          <BarButton
             icon="sliders"
             className="what-if-tool"
             label={words.mode.settings}
             onClick={() => actions.openPanel(firstWhatIfTab(app.store.getState()))}
           />
         )}
-        {!isComparing && <BothPay />}
-        <TrafficChoice />
-        <SpeedChip />
+        {!isComparing && <BothPayButton />}
+        <TrafficLevelSelect />
+        <SpeedButton />
         {time && <time.TimelineTool />}
         {hasReplacedRun && (
-          <Tool icon="undo" label={words.buttons.bringBack} onClick={actions.bringBackRun} />
+          <BarButton icon="undo" label={words.buttons.bringBack} onClick={actions.bringBackRun} />
         )}
         {/* Presenter view has no header, so the header's tool buttons go here. */}
-        {isPresenterView && <PageTools />}
+        {isPresenterView && <ShareAndSettingsButtons />}
       </Dropdown>
       <RunHash />
     </>
@@ -178,13 +178,13 @@ export function FreeBar() {
 function WritesTool() {
   const words = useMessages();
   const { setShowWrites } = useActions();
-  const hasWrites = useApp(showsWrites);
-  const isInTab = useWritesTab();
+  const hasWrites = useApp(isWritesGridAvailable);
+  const isInTab = useIsWritesGridInTab();
   const isShown = useApp((state) => state.showWrites);
   return (
     hasWrites &&
     !isInTab && (
-      <Tool
+      <BarButton
         icon="grid"
         className="writes-tool"
         label={words.app.writes}
@@ -195,12 +195,12 @@ function WritesTool() {
   );
 }
 
-export function InspectTool() {
+export function InspectButton() {
   const words = useMessages();
   const { openPanel } = useActions();
-  const isOpen = useApp(({ panel }) => panel !== null && panelOf(panel) === 'inspect');
+  const isOpen = useApp(({ panel }) => panel !== null && panelContainingTab(panel) === 'inspect');
   return (
-    <Tool
+    <BarButton
       icon="inspect"
       className="inspect-tool"
       label={words.bar.inspect}
@@ -210,15 +210,15 @@ export function InspectTool() {
   );
 }
 
-export function SpeedChip({ className = '' }: { readonly className?: string }) {
+export function SpeedButton({ className = '' }: { readonly className?: string }) {
   const words = useMessages();
   const actions = useActions();
   const speed = useApp((state) => state.speed);
   // Time is stopped while the opening (the guided introduction) waits for the user, so show
   // "waiting" instead of a speed.
-  const waiting = useApp((state) => inOpening(state) && promptOf(state) !== null);
+  const waiting = useApp((state) => inOpening(state) && currentPrompt(state) !== null);
   const now =
-    speed.auto && speed.multiplier < 1 ? words.speed.slowMotion : factor(speed.multiplier);
+    speed.auto && speed.multiplier < 1 ? words.speed.slowMotion : formatSpeed(speed.multiplier);
   return (
     <button
       type="button"

@@ -6,8 +6,8 @@ import { ToolButton } from '../kit/buttons.tsx';
 import { useActions, useApp, useScreen } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
 import { useLazy } from '../kit/lazy.ts';
-import { useForks } from '../time-line/axis/use-forks.ts';
-import { loadCatalogues, useCreateTimelineText } from '../wording/time-kit.ts';
+import { useNewBranchNotice } from '../time-line/axis/use-forks.ts';
+import { loadTimelineCatalogues, useCreateTimelineText } from '../wording/time-kit.ts';
 import type { TimelineCatalogues } from '../wording/time-kit.ts';
 import { useMeteredColumns } from '../systems/columns.tsx';
 import { TimeLine } from '../time-line/time-line.tsx';
@@ -18,7 +18,7 @@ import { TimeLine } from '../time-line/time-line.tsx';
  */
 function useCatalogues(): TimelineCatalogues | null {
   const isPostponed = useScreen((state) => state.isFirstScreenLoading);
-  return useLazy(isPostponed ? null : loadCatalogues);
+  return useLazy(isPostponed ? null : loadTimelineCatalogues);
 }
 
 export function BarTimeLine() {
@@ -36,11 +36,11 @@ export function BarTimeLine() {
 }
 
 function BranchNotices({ catalogues }: { readonly catalogues: TimelineCatalogues }) {
-  useForks(useCreateTimelineText(catalogues));
+  useNewBranchNotice(useCreateTimelineText(catalogues));
   return null;
 }
 
-export function TimelineTool() {
+export function TimelinePanelButton() {
   const catalogues = useCatalogues();
   const { openPanel } = useActions();
   const isOpen = useApp(({ panel }) => panel === 'time');

@@ -2,9 +2,9 @@ import { useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
 import {
   TRAFFIC_LEVELS,
-  crowdSize,
+  backgroundClientCount,
   hasScriptedClients,
-  levelOfSize,
+  trafficLevelOfSize,
 } from '../../app/run/traffic.ts';
 import type { TrafficLevel } from '../../app/state/state.ts';
 import { useActions, useApp, useMessages } from '../kit/context.ts';
@@ -12,19 +12,19 @@ import { ToolIcon } from '../kit/icons/icons.tsx';
 import './traffic.css';
 
 /** Renders a dropdown that sets how much background traffic the simulated clients send. */
-export function TrafficChoice() {
+export function TrafficLevelSelect() {
   const text = useMessages().traffic;
   const { setTraffic } = useActions();
   const usedPointer = useRef(false);
   const [size, scripted] = useApp(
     useShallow(({ run, scenario }) => [
       // Read the number of background clients from `run` first, since `scenario` is stale until the run is replayed.
-      scenario.crowd && (crowdSize(run) ?? scenario.crowd.size),
+      scenario.crowd && (backgroundClientCount(run) ?? scenario.crowd.size),
       hasScriptedClients(scenario),
     ]),
   );
   if (size === undefined) return null;
-  const currentLevel = levelOfSize(size);
+  const currentLevel = trafficLevelOfSize(size);
   const name = (level: TrafficLevel) => (level === 'off' && scripted ? text.scripted : text[level]);
   const bars = size === 0 ? 0 : currentLevel === 'heavy' ? 3 : 2;
   return (

@@ -4,14 +4,14 @@ import { useShallow } from 'zustand/shallow';
 import { useApp, useScreen, useShell } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
 import { Slot } from '../kit/slot.tsx';
-import { linkTerms } from '../kit/terms.tsx';
+import { linkGlossaryTerms } from '../kit/terms.tsx';
 import { plainCaption, spokenCaption } from '../wording/caption-text.ts';
 import { lazyModule } from '../../app/lazy-module.ts';
 import { useLazyMapPart } from '../map/components/lazy-parts.tsx';
 import { useFlowCaption } from './use-flow-caption.ts';
 import { inOpening, isBeforeFirstPrompt } from '../../app/player/guided.ts';
-import { announced } from '../kit/announced.ts';
-import { RESULT } from '../kit/focus.ts';
+import { announcementProps } from '../kit/announced.ts';
+import { FOCUS_RESULT } from '../kit/focus.ts';
 
 import './caption.css';
 
@@ -27,7 +27,7 @@ const withNoBreakAmounts = (sentence: string): string => sentence.replaceAll(' â
  * The lazily loaded module that builds the captions of a run. The app's guided introduction has its
  * own captions, so this module is fetched while the introduction plays.
  */
-export const runCaptions = lazyModule(() => import('../wording/run-caption.ts'));
+export const runCaptionsModule = lazyModule(() => import('../wording/run-caption.ts'));
 
 /**
  * Renders the caption that describes what is happening in the run. With `namesOnlyFaults`, the
@@ -39,7 +39,7 @@ export function Caption({ namesOnlyFaults = false }: { readonly namesOnlyFaults?
   const flowCaption = useFlowCaption();
   const override = useScreen((state) => state.captionOverride);
   const loaded = useLazyMapPart(
-    runCaptions,
+    runCaptionsModule,
     useApp((state) => !isBeforeFirstPrompt(state) && (state.notice ?? true)),
   );
   const text = useApp(
@@ -68,16 +68,18 @@ export function Caption({ namesOnlyFaults = false }: { readonly namesOnlyFaults?
       }
       data-prompt={text.secondLine === words.free.cutOne || undefined}
       data-told={opening && override !== null}
-      {...RESULT}
-      {...announced({ text: spokenCaption(text) })}
+      {...FOCUS_RESULT}
+      {...announcementProps({ text: spokenCaption(text) })}
     >
       <span className="caption-first">
-        {linkTerms(withNoBreakAmounts(text.main))}
-        {text.aside !== null && <small className="caption-aside"> {linkTerms(text.aside)}</small>}
+        {linkGlossaryTerms(withNoBreakAmounts(text.main))}
+        {text.aside !== null && (
+          <small className="caption-aside"> {linkGlossaryTerms(text.aside)}</small>
+        )}
       </span>
       {text.secondLine !== null && (
         <small className="caption-second">
-          {linkTerms(text.secondLine)}
+          {linkGlossaryTerms(text.secondLine)}
           <Slot name="captionEnd" />
         </small>
       )}

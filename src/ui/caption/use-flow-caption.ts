@@ -1,5 +1,5 @@
 import { useApp } from '../kit/context.ts';
-import { useFlowWords, useTrail } from '../wording/use-flows.ts';
+import { useFlowWords, useTracedPayment } from '../wording/use-flows.ts';
 
 /**
  * Returns a caption about multi-step payments, such as how far the selected payment has got.
@@ -7,7 +7,7 @@ import { useFlowWords, useTrail } from '../wording/use-flows.ts';
  */
 export function useFlowCaption(): string | null {
   const flowContext = useFlowWords();
-  const trail = useTrail();
+  const trail = useTracedPayment();
   return useApp(({ summary, seekStatus, rewinding }) =>
     flowContext && seekStatus === null && !rewinding
       ? flowContext.format.flowCaption(flowContext, summary, trail)

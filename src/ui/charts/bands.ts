@@ -1,5 +1,5 @@
-import { playedInterventions, spansOf } from '../../engine/internal.ts';
-import type { Micros, Run, Scenario, WindowFault } from '../../engine/internal.ts';
+import { playedInterventions, faultSpansOf } from '../../engine/internal.ts';
+import type { Micros, Run, Scenario, WindowFaultKind } from '../../engine/internal.ts';
 
 /** Maps each kind of band to the kinds of fault that it covers. */
 const FAULTS = {
@@ -11,12 +11,12 @@ const FAULTS = {
   storm: ['storm'],
   slow: ['loss', 'extra', 'disk'],
   skew: ['skew'],
-} satisfies Record<string, WindowFault[]>;
+} satisfies Record<string, WindowFaultKind[]>;
 
 type BandKind = keyof typeof FAULTS;
 
 /** A time interval during which a fault was active. Charts draw it as a shaded band. */
-export interface TimeBand {
+export interface FaultTimeBand {
   readonly kind: BandKind;
   readonly from: Micros;
   /** The time at which the fault ended, or the current time if the fault is still active. */
@@ -28,10 +28,14 @@ export interface TimeBand {
  * Returns, for each kind of fault, the intervals up to `now` in which at least one such fault was
  * active.
  */
-export function bandsOf(scenario: Scenario, run: Run, now: Micros): readonly TimeBand[] {
-  const spans = spansOf(scenario, playedInterventions(scenario, run));
+export function faultTimeBands(
+  scenario: Scenario,
+  run: Run,
+  now: Micros,
+): readonly FaultTimeBand[] {
+  const spans = faultSpansOf(scenario, playedInterventions(scenario, run));
   return (Object.keys(FAULTS) as BandKind[]).flatMap((kind) => {
-    const faults: readonly WindowFault[] = FAULTS[kind];
+    const faults: readonly WindowFaultKind[] = FAULTS[kind];
     const merged: { from: Micros; until: Micros }[] = [];
     for (const { kind: fault, since, until } of spans) {
       if (since > now || !faults.includes(fault)) continue;

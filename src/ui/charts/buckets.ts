@@ -17,7 +17,7 @@ export interface TimeBuckets {
 }
 
 /** Chooses the column width and the number of columns for a run that has reached the time `now`. */
-export function columnsOf(now: Micros): TimeBuckets {
+export function timeBucketsUpTo(now: Micros): TimeBuckets {
   let columnDuration = SECOND;
   while (now / columnDuration > COLUMNS_MAX) columnDuration *= 2;
   const elapsedCount = Math.max(1, Math.ceil(now / columnDuration));
@@ -33,19 +33,19 @@ export function columnsOf(now: Micros): TimeBuckets {
  * Returns the index of the column that contains the time `at`. A time on an edge belongs to the
  * earlier column.
  */
-export function columnAt({ columnDuration }: TimeBuckets, at: Micros): number {
+export function columnIndexAt({ columnDuration }: TimeBuckets, at: Micros): number {
   return Math.max(0, Math.ceil(at / columnDuration) - 1);
 }
 
 /** Groups the finished operations by the column in which they finished. */
-export function closedByColumn(
+export function finishedOperationsByColumn(
   columns: TimeBuckets,
   operations: readonly OperationRecord[],
 ): readonly (readonly OperationRecord[])[] {
   const closed: OperationRecord[][] = Array.from({ length: columns.elapsedCount }, () => []);
   for (const operation of operations) {
     if (operation.outcome !== null)
-      closed[columnAt(columns, operation.finishedAt)]?.push(operation);
+      closed[columnIndexAt(columns, operation.finishedAt)]?.push(operation);
   }
   return closed;
 }

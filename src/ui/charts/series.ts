@@ -1,10 +1,10 @@
 import { nearestRankQuantile } from '../../engine/internal.ts';
 import type { Measures, OperationRecord } from '../../engine/internal.ts';
-import { closedByColumn, columnAt } from './buckets.ts';
+import { finishedOperationsByColumn, columnIndexAt } from './buckets.ts';
 import type { TimeBuckets } from './buckets.ts';
 
 /** A chart series with one value per column. A value is null where there is no data. */
-export type Values = readonly (number | null)[];
+export type ColumnValues = readonly (number | null)[];
 
 /**
  * Returns the median and the 99th percentile of the latency for each chart column, in microseconds.
@@ -13,8 +13,8 @@ export type Values = readonly (number | null)[];
 export function latencySeries(
   columns: TimeBuckets,
   operations: readonly OperationRecord[],
-): { readonly p50: Values; readonly p99: Values } {
-  const latencies = closedByColumn(columns, operations).map((finished) =>
+): { readonly p50: ColumnValues; readonly p99: ColumnValues } {
+  const latencies = finishedOperationsByColumn(columns, operations).map((finished) =>
     finished
       .filter(({ outcome }) => outcome === 'ok')
       .map((operation) => operation.finishedAt - operation.invokedAt)
@@ -29,11 +29,11 @@ export function latencySeries(
 type Samples = Measures['samples'];
 
 /** Returns the messages per second in each chart column. The newest column covers only the time sampled so far. */
-export function messagesOf(
+export function messageRateSeries(
   columns: TimeBuckets,
   { list }: Samples,
-): { readonly sent: Values; readonly serving: Values; readonly dropped: Values } {
-  const rate = (of: (sample: Samples['list'][number]) => number): Values =>
+): { readonly sent: ColumnValues; readonly serving: ColumnValues; readonly dropped: ColumnValues } {
+  const rate = (of: (sample: Samples['list'][number]) => number): ColumnValues =>
     Array.from({ length: columns.elapsedCount }, (_, column) => {
       const from = column * columns.columnDuration;
       const before = list.findLast(({ at }) => at <= from);
@@ -52,14 +52,14 @@ export function messagesOf(
 export function divergenceSeries(
   columns: TimeBuckets,
   { list }: Samples,
-): { readonly replicasBehind: Values; readonly divergedKeys: Values } {
+): { readonly replicasBehind: ColumnValues; readonly divergedKeys: ColumnValues } {
   const replicasBehind: (number | null)[] = Array.from(
     { length: columns.elapsedCount },
     () => null,
   );
   const divergedKeys = [...replicasBehind];
   for (const sample of list) {
-    const column = columnAt(columns, sample.at);
+    const column = columnIndexAt(columns, sample.at);
     if (column >= columns.elapsedCount) continue;
     replicasBehind[column] = Math.max(replicasBehind[column] ?? 0, sample.behind);
     divergedKeys[column] = Math.max(divergedKeys[column] ?? 0, sample.keys);

@@ -14,25 +14,25 @@ import {
 } from '../../engine/internal.ts';
 import type { Mode } from '../../engine/internal.ts';
 import {
-  changesTo,
-  comparedChoices,
+  changesForOption,
+  comparisonChoiceControl,
   optionForMode,
-  optionInForce,
-  slidersOf,
+  selectedOption,
+  sliderControls,
 } from '../../app/run/choices.ts';
-import type { Chosen, Control, ControlOption } from '../../app/run/choices.ts';
-import { currentMode, hasLevels } from '../../app/run/main-service.ts';
+import type { ChoiceState, ChoiceControl, ControlOption } from '../../app/run/choices.ts';
+import { currentMode, hasConsistencyLevels } from '../../app/run/main-service.ts';
 import type { App } from '../../app/state/app.ts';
 import { useApp, useShell } from '../kit/context.ts';
 import type { ShellContext } from '../kit/context.ts';
-import { takeKeys } from '../kit/keys.ts';
+import { overrideShortcuts } from '../kit/keys.ts';
 import { toggleSideBySide } from '../compare/side-by-side.ts';
-import { recomputedOn } from '../kit/recomputed-on.ts';
+import { memoizedSelector } from '../kit/recomputed-on.ts';
 import { modeWithLevelsText } from '../wording/caption-text.ts';
 import { useComparedApps } from '../compare/compared-apps.ts';
 import { enabledBugs } from '../../app/run/fault-status.ts';
 import { mainService } from '../../worker/shared/groups.ts';
-import { switchedOff, withoutText } from '../wording/safeguards.ts';
+import { safeguardsSwitchedOff, modeWithoutSafeguardsText } from '../wording/safeguards.ts';
 
 type Naming = Pick<ShellContext, 'system' | 'words'>;
 
@@ -49,7 +49,11 @@ export const systemMessage = (
  * Returns an option's name and its short explanation (`gloss`). The loaded system's own text takes
  * precedence over the standard names of the mode.
  */
-export function labelOf(shell: Naming, { sliderId }: Control, { id, mode }: ControlOption) {
+export function optionLabel(
+  shell: Naming,
+  { sliderId }: ChoiceControl,
+  { id, mode }: ControlOption,
+) {
   const key = sliderId === null ? `choice.${id}` : `slider.${sliderId}.${id}`;
   const usual = mode && shell.words.rules[mode];
   return {
@@ -59,9 +63,13 @@ export function labelOf(shell: Naming, { sliderId }: Control, { id, mode }: Cont
 }
 
 /** Applies the option that the user picked in a control, and replays the run with the same interventions. */
-export function choose({ store, actions }: App, control: Control, option: ControlOption): void {
+export function applyControlOption(
+  { store, actions }: App,
+  control: ChoiceControl,
+  option: ControlOption,
+): void {
   const state = store.getState();
-  const [changes, mode] = changesTo(control, option, state);
+  const [changes, mode] = changesForOption(control, option, state);
   const isModeOnly = changes.every(
     ({ path, value }) => value === null && state.run.settings.every((own) => own.path !== path),
   );
@@ -69,22 +77,22 @@ export function choose({ store, actions }: App, control: Control, option: Contro
   else actions.changeSettings(changes, mode);
 }
 
-export function useOptionInForce(control: Control): ControlOption | undefined {
-  const id = useApp((state) => optionInForce(control, state)?.id);
+export function useSelectedOption(control: ChoiceControl): ControlOption | undefined {
+  const id = useApp((state) => selectedOption(control, state)?.id);
   return control.options.find((option) => option.id === id);
 }
 
 /** Binds the M key to cycle through `control`'s options, and S to compare options side by side. */
-export function useChoiceKey(control: Control): void {
+export function useControlShortcuts(control: ChoiceControl): void {
   const { app, screen, system } = useShell();
   useEffect(() => {
     const { options } = control;
     const m = (): void => {
-      const now = optionInForce(control, app.store.getState());
+      const now = selectedOption(control, app.store.getState());
       const next = options[(options.findIndex((option) => option === now) + 1) % options.length];
-      if (next) choose(app, control, next);
+      if (next) applyControlOption(app, control, next);
     };
-    return takeKeys(screen, { m, s: () => toggleSideBySide(app, system) });
+    return overrideShortcuts(screen, { m, s: () => toggleSideBySide(app, system) });
   }, [app, screen, system, control]);
 }
 
@@ -92,10 +100,10 @@ export function useChoiceKey(control: Control): void {
  * Returns the control whose options the side-by-side view compares: the system's own choices, or
  * the replication modes.
  */
-export function useComparedChoices(): Control {
+export function useComparedChoices(): ChoiceControl {
   const record = useShell().system?.record;
   const scenario = useApp((state) => state.scenario);
-  return useMemo(() => comparedChoices(record, scenario), [record, scenario]);
+  return useMemo(() => comparisonChoiceControl(record, scenario), [record, scenario]);
 }
 
 /**
@@ -108,7 +116,7 @@ export function useModeName(mode: Mode | undefined): string | undefined {
   const scenario = useApp((state) => state.scenario);
   if (!mode) return undefined;
   const option = optionForMode(choices, scenario, mode) ?? { id: mode, mode, settings: [] };
-  return labelOf(shell, choices, option).name;
+  return optionLabel(shell, choices, option).name;
 }
 
 export interface RunName {
@@ -124,11 +132,11 @@ export interface RunName {
  * With Dynamo-style replication, N can be less than the number of replicas on the map, and N is
  * then returned.
  */
-function layoutOf(state: Chosen): string {
+function layoutOf(state: ChoiceState): string {
   const layout = replicaLayoutOf(state.run);
   if (!layout.ok) return '';
   const { n, perRegion = Infinity } =
-    (hasLevels(currentMode(state)) && mainService(state.scenario).dynamo) || {};
+    (hasConsistencyLevels(currentMode(state)) && mainService(state.scenario).dynamo) || {};
   const { map, counts } = layout.value;
   return String(
     n !== undefined && n < replicaTotal(counts)
@@ -138,21 +146,21 @@ function layoutOf(state: Chosen): string {
 }
 
 /** Builds a side-by-side run's heading from its mode or preset, and any layout or slider that differs between runs. */
-function chosenName(shell: Naming, run: Chosen, all: readonly Chosen[]): RunName {
+function chosenName(shell: Naming, run: ChoiceState, all: readonly ChoiceState[]): RunName {
   const record = shell.system?.record;
-  const choices = comparedChoices(record, run.scenario);
-  const differs = (control: Control): boolean =>
-    all.some((other) => optionInForce(control, other) !== optionInForce(control, run));
-  const steps = (record ? slidersOf(record, run.scenario) : [])
+  const choices = comparisonChoiceControl(record, run.scenario);
+  const differs = (control: ChoiceControl): boolean =>
+    all.some((other) => selectedOption(control, other) !== selectedOption(control, run));
+  const steps = (record ? sliderControls(record, run.scenario) : [])
     .filter(differs)
     .flatMap((slider) => {
-      const step = optionInForce(slider, run);
-      return step ? [labelOf(shell, slider, step).name] : [];
+      const step = selectedOption(slider, run);
+      return step ? [optionLabel(shell, slider, step).name] : [];
     })
     .join(', ');
   const mode = currentMode(run);
-  const option = optionInForce(choices, run) ?? { id: mode, mode, settings: [] };
-  const { name, gloss = '' } = labelOf(shell, choices, option);
+  const option = selectedOption(choices, run) ?? { id: mode, mode, settings: [] };
+  const { name, gloss = '' } = optionLabel(shell, choices, option);
   const layout = layoutOf(run);
   if (all.some((other) => layoutOf(other) !== layout))
     return { name: `${name} · ${shell.words.mode.replicas({ layout })}`, detail: undefined };
@@ -160,28 +168,30 @@ function chosenName(shell: Naming, run: Chosen, all: readonly Chosen[]): RunName
   return differs(choices) ? { name, detail: steps } : { name: steps, detail: name };
 }
 
-const hasBug = ({ scenario }: Chosen): boolean => !enabledBugs(scenario).every(isSafeguardBug);
+const hasBug = ({ scenario }: ChoiceState): boolean => !enabledBugs(scenario).every(isSafeguardBug);
 
 /**
  * Returns the name of one of the compared runs. A safeguard that is switched off in only some runs
  * becomes part of their names. A safeguard that is switched off in all runs is returned separately,
  * in `allWithout`.
  */
-function comparedRunName(shell: Naming, run: Chosen, all: readonly Chosen[]): RunName {
+function comparedRunName(shell: Naming, run: ChoiceState, all: readonly ChoiceState[]): RunName {
   const { name, detail } = chosenName(shell, run, all);
   const fullName = hasBug(run) && !all.every(hasBug) ? `${name} + bug` : name;
-  const off = switchedOff(run);
+  const off = safeguardsSwitchedOff(run);
   // If the system's own options already give the runs different names, use those names, because
   // they describe the difference better.
-  const isNamed = (other: Chosen) => chosenName(shell, other, all).name !== name;
+  const isNamed = (other: ChoiceState) => chosenName(shell, other, all).name !== name;
   if (shell.system && all.some(isNamed)) return { name, detail };
   if (off.length === 0) return { name: fullName, detail };
-  const shared = off.filter((id) => all.every((other) => switchedOff(other).includes(id)));
+  const shared = off.filter((id) =>
+    all.every((other) => safeguardsSwitchedOff(other).includes(id)),
+  );
   const own = off.filter((id) => !shared.includes(id));
   return {
-    name: withoutText(shell.words, own, fullName),
+    name: modeWithoutSafeguardsText(shell.words, own, fullName),
     detail,
-    allWithout: withoutText(shell.words, shared),
+    allWithout: modeWithoutSafeguardsText(shell.words, shared),
   };
 }
 
@@ -189,7 +199,7 @@ function comparedRunName(shell: Naming, run: Chosen, all: readonly Chosen[]): Ru
  * Returns the display names of the compared runs. Runs that would share a name get their position
  * appended.
  */
-export function systemNames(shell: Naming, systems: readonly Chosen[]): string[] {
+export function comparedRunNames(shell: Naming, systems: readonly ChoiceState[]): string[] {
   const names = systems.map((system) => comparedRunName(shell, system, systems).name);
   return names.map((name, index) =>
     names.indexOf(name) === names.lastIndexOf(name) ? name : `${name}\u00a0#${index + 1}`,
@@ -197,7 +207,7 @@ export function systemNames(shell: Naming, systems: readonly Chosen[]): string[]
 }
 
 /** Returns the parts of a run's state that the run's name depends on. */
-const nameDependencies = (state: Chosen) => [state.run, state.scenario, currentMode(state)];
+const nameDependencies = (state: ChoiceState) => [state.run, state.scenario, currentMode(state)];
 
 /**
  * Returns a name for this run that screen readers can announce. The name is unique among the
@@ -207,7 +217,7 @@ export function useSpokenRunName(): string {
   const shell = useShell();
   const all = useComparedApps();
   const { name, detail } = useRunName();
-  const names = systemNames(
+  const names = comparedRunNames(
     shell,
     all.map(({ store }) => store.getState()),
   );
@@ -227,8 +237,8 @@ export function useRunName(): RunName {
   // No need to subscribe to the compared runs' stores: they change together with the main store.
   const nameOf = useMemo(
     () =>
-      recomputedOn(
-        (run: Chosen) =>
+      memoizedSelector(
+        (run: ChoiceState) =>
           [run, ...all.map(({ store }) => store.getState())].flatMap(nameDependencies),
         (run) =>
           comparedRunName(

@@ -1,18 +1,18 @@
-import type { Control } from '../../app/run/choices.ts';
+import type { ChoiceControl } from '../../app/run/choices.ts';
 import { useShell } from '../kit/context.ts';
-import { choose, labelOf, useOptionInForce } from './controls.ts';
+import { applyControlOption, optionLabel, useSelectedOption } from './controls.ts';
 
-export function OptionSelect(props: { readonly control: Control; readonly label?: string }) {
+export function OptionSelect(props: { readonly control: ChoiceControl; readonly label?: string }) {
   const { control, label } = props;
   const shell = useShell();
-  const chosen = useOptionInForce(control);
+  const chosen = useSelectedOption(control);
   return (
     <select
       aria-label={label}
-      title={chosen && labelOf(shell, control, chosen).gloss}
+      title={chosen && optionLabel(shell, control, chosen).gloss}
       value={chosen?.id ?? ''}
       onChange={({ target }) =>
-        choose(
+        applyControlOption(
           shell.app,
           control,
           control.options.find(({ id }) => id === target.value)!,
@@ -26,7 +26,7 @@ export function OptionSelect(props: { readonly control: Control; readonly label?
       )}
       {control.options.map((option) => (
         <option key={option.id} value={option.id}>
-          {labelOf(shell, control, option).name}
+          {optionLabel(shell, control, option).name}
         </option>
       ))}
     </select>

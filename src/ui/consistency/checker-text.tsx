@@ -4,24 +4,24 @@
  */
 import { createContext, use, useMemo } from 'react';
 import type { ReactNode } from 'react';
-import type { JudgeMessages } from './text/en.ts';
-import { loadJudge } from './text/load.ts';
-import type { RecordMessages } from '../text/history-io/en.ts';
-import { loadRecords } from '../text/history-io/load.ts';
+import type { CheckerMessages } from './text/en.ts';
+import { loadCheckerMessages } from './text/load.ts';
+import type { HistoryIoMessages } from '../text/history-io/en.ts';
+import { loadHistoryIoMessages } from '../text/history-io/load.ts';
 import { usePanelChunk } from '../kit/lazy.ts';
 import './judge.css';
 
 export interface CheckerText {
-  readonly text: JudgeMessages;
+  readonly text: CheckerMessages;
   /** UI text for file errors and for explanations of violations. */
-  readonly historyText: RecordMessages;
+  readonly historyText: HistoryIoMessages;
 }
 
 const CheckerTextContext = createContext<CheckerText | null>(null);
 
 export function CheckerTextProvider({ children }: { readonly children: ReactNode }) {
-  const text = usePanelChunk(loadJudge);
-  const historyText = usePanelChunk(loadRecords);
+  const text = usePanelChunk(loadCheckerMessages);
+  const historyText = usePanelChunk(loadHistoryIoMessages);
   const context = useMemo(() => text && historyText && { text, historyText }, [text, historyText]);
   return context && <CheckerTextContext value={context}>{children}</CheckerTextContext>;
 }

@@ -1,9 +1,9 @@
 import type { OperationRecord } from '../../engine/internal.ts';
 import type { ExplainedModelResult } from '../../app/jobs/consistency-models.ts';
-import { letter } from '../text/history-io/explanation-text.ts';
+import { operationLetter } from '../text/history-io/explanation-text.ts';
 import { OperationTable } from '../proof/operations.tsx';
 import { useCheckerText } from './checker-text.tsx';
-import { ExplanationProof, Reasons } from './proof.tsx';
+import { ExplanationProof, ProofReasoning } from './proof.tsx';
 
 /** Shows the operations that prove a violation. `runOperations` is null for an imported file. */
 export function ViolationEvidence({
@@ -17,12 +17,12 @@ export function ViolationEvidence({
   const { explanation } = result;
   const shown = runOperations ? operationsOf(result, runOperations) : [];
   if (shown.length === 0 && !explanation) return null;
-  const names = new Map(shown.map(({ id }, at) => [id, letter(at)]));
+  const names = new Map(shown.map(({ id }, at) => [id, operationLetter(at)]));
   return (
     <details>
       <summary>{text.ladder.evidence}</summary>
       {runOperations && <OperationTable operations={shown} names={names} />}
-      {runOperations && explanation && <Reasons explanation={explanation} />}
+      {runOperations && explanation && <ProofReasoning explanation={explanation} />}
       {!runOperations && explanation && <ExplanationProof explanation={explanation} />}
     </details>
   );

@@ -1,6 +1,6 @@
 import type { OperationRecord } from '../../engine/internal.ts';
 import type { InvariantReport } from '../../app/jobs/consistency-models.ts';
-import type { JudgeMessages } from './text/en.ts';
+import type { CheckerMessages } from './text/en.ts';
 import { OperationTable } from '../proof/operations.tsx';
 import { useCheckerText } from './checker-text.tsx';
 import { OperationSentences } from './proof.tsx';
@@ -46,7 +46,7 @@ function invariantStatus({ verdict }: InvariantReport): 'held' | 'broken' | 'vac
 }
 
 function invariantStatusText(
-  { ladder, rules: invariants }: JudgeMessages,
+  { ladder, rules: invariants }: CheckerMessages,
   invariant: InvariantReport,
 ): string {
   const status = invariantStatus(invariant);

@@ -2,11 +2,11 @@
  * A diagram of which consistency model implies which. It is hidden from screen readers, because the
  * list next to it has the same results.
  */
-import { CONSISTENCY_MODELS, WEAKER } from '../../engine/internal.ts';
+import { CONSISTENCY_MODELS, IMPLIED_MODELS } from '../../engine/internal.ts';
 import type { ConsistencyModel } from '../../engine/internal.ts';
 import type { ExplainedModelReport } from '../../app/jobs/consistency-models.ts';
 import { useCheckerText } from './checker-text.tsx';
-import { StandingShape } from './marks.tsx';
+import { ModelStatusShape } from './marks.tsx';
 import { modelStatusOf } from './model-status.ts';
 
 const WIDTH = 540;
@@ -35,7 +35,11 @@ const PLACES: Readonly<Record<ConsistencyModel, readonly [x: number, y: number]>
 /** Maximum line length of a model's name, in characters. */
 const MAX_LINE_LENGTH = 12;
 
-export function Lattice({ results }: { readonly results: ExplainedModelReport['resultByModel'] }) {
+export function ConsistencyLattice({
+  results,
+}: {
+  readonly results: ExplainedModelReport['resultByModel'];
+}) {
   const { text } = useCheckerText();
   return (
     <svg
@@ -56,7 +60,7 @@ export function Lattice({ results }: { readonly results: ExplainedModelReport['r
         </pattern>
       </defs>
       {CONSISTENCY_MODELS.flatMap((model) =>
-        WEAKER[model].map((weaker) => (
+        IMPLIED_MODELS[model].map((weaker) => (
           <LatticeEdge key={`${model} ${weaker}`} from={PLACES[model]} to={PLACES[weaker]} />
         )),
       )}
@@ -74,7 +78,7 @@ export function Lattice({ results }: { readonly results: ExplainedModelReport['r
               className={`standing-mark standing-mark-${modelStatusOf(results[model])}`}
               transform="translate(-12 -12)"
             >
-              <StandingShape status={modelStatusOf(results[model])} />
+              <ModelStatusShape status={modelStatusOf(results[model])} />
             </g>
             {wrapName(text.ladder.shortTerms[model]).map((line, at) => (
               <text key={line} y={29 + at * 15} textAnchor="middle">

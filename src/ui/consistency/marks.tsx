@@ -1,5 +1,5 @@
 /** Icons for check results. Each has its own shape, so colour is never the only cue. */
-import { MarkShape } from '../kit/icons/icons.tsx';
+import { OutcomeMarkShape } from '../kit/icons/icons.tsx';
 import type { ModelStatus } from './model-status.ts';
 
 const line = { fill: 'none', stroke: 'currentColor', strokeLinecap: 'round' } as const;
@@ -8,10 +8,10 @@ const line = { fill: 'none', stroke: 'currentColor', strokeLinecap: 'round' } as
  * Draws the 24 × 24 icon for a consistency model's result: a filled shape if the model held, a
  * crossed diamond if it was violated, and an empty circle if it was not tested.
  */
-export function StandingShape({ status }: { readonly status: ModelStatus }) {
+export function ModelStatusShape({ status }: { readonly status: ModelStatus }) {
   switch (status) {
     case 'held':
-      return <MarkShape kind="paid" />;
+      return <OutcomeMarkShape kind="paid" />;
     case 'broken':
       return (
         <>
@@ -27,13 +27,13 @@ export function StandingShape({ status }: { readonly status: ModelStatus }) {
       return (
         <>
           <circle cx="12" cy="12" r="11" fill="var(--page)" />
-          <MarkShape kind="pending" />
+          <OutcomeMarkShape kind="pending" />
         </>
       );
   }
 }
 
-export function StandingMark({ status }: { readonly status: ModelStatus }) {
+export function ModelStatusIcon({ status }: { readonly status: ModelStatus }) {
   return (
     <svg
       viewBox="0 0 24 24"
@@ -41,7 +41,7 @@ export function StandingMark({ status }: { readonly status: ModelStatus }) {
       aria-hidden="true"
       focusable="false"
     >
-      <StandingShape status={status} />
+      <ModelStatusShape status={status} />
     </svg>
   );
 }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { StandingMark } from './marks.tsx';
+import { ModelStatusIcon } from './marks.tsx';
 import type { ModelStatus } from './model-status.ts';
 
 export function ModelListItem(props: {
@@ -15,7 +15,7 @@ export function ModelListItem(props: {
   const { id, status, name, glossaryTerm, description, statusText, children } = props;
   return (
     <li data-promise={id} data-standing={status}>
-      <StandingMark status={status} />
+      <ModelStatusIcon status={status} />
       <div>
         <b>{glossaryTerm}</b> <small>({name})</small>
         <p className="second">{description}</p>

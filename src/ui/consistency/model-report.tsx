@@ -2,16 +2,16 @@
  * Lists the result for each consistency model, strongest first. Models are grouped by how much availability they allow
  * during a partition.
  */
-import { CONSISTENCY_MODELS, UNDER_CUT } from '../../engine/internal.ts';
+import { CONSISTENCY_MODELS, AVAILABILITY_UNDER_PARTITION } from '../../engine/internal.ts';
 import type { Micros, OperationRecord } from '../../engine/internal.ts';
 import type { ExplainedModelReport } from '../../app/jobs/consistency-models.ts';
-import type { JudgeMessages } from './text/en.ts';
+import type { CheckerMessages } from './text/en.ts';
 import { useCheckerText } from './checker-text.tsx';
 import { ViolationEvidence } from './evidence.tsx';
-import { Lattice } from './lattice.tsx';
+import { ConsistencyLattice } from './lattice.tsx';
 import { modelStatusOf, modelStatusText } from './model-status.ts';
 import { ModelListItem } from './model-item.tsx';
-import { linkTerms } from '../kit/terms.tsx';
+import { linkGlossaryTerms } from '../kit/terms.tsx';
 import './model-report.css';
 import './marked-once.css';
 
@@ -32,19 +32,21 @@ export function ModelReportView({
   const words = text.ladder;
   return (
     <div className="ladder">
-      <p className="panel-lead">{linkTerms(headline(text, results))}</p>
+      <p className="panel-lead">{linkGlossaryTerms(headline(text, results))}</p>
       <p className="second">
         {words.counts(counts)} {checkedUntil !== undefined && words.upTo({ checkedUntil })}
       </p>
-      <p className="second">{linkTerms(words.lead)}</p>
-      <Lattice results={results} />
+      <p className="second">{linkGlossaryTerms(words.lead)}</p>
+      <ConsistencyLattice results={results} />
       {GROUPS.map((group) => (
         <section key={group} className="ladder-group" data-group={group}>
           <h3>
             {words.underCutTerms[group]} <small>({words.underCut[group]})</small>
           </h3>
           <ul>
-            {CONSISTENCY_MODELS.filter((model) => UNDER_CUT[model] === group).map((model) => (
+            {CONSISTENCY_MODELS.filter(
+              (model) => AVAILABILITY_UNDER_PARTITION[model] === group,
+            ).map((model) => (
               <ModelListItem
                 key={model}
                 id={model}
@@ -64,7 +66,7 @@ export function ModelReportView({
   );
 }
 
-export function CheckingModels() {
+export function ModelCheckProgress() {
   const { text } = useCheckerText();
   return (
     <label className="judge-working">
@@ -75,7 +77,7 @@ export function CheckingModels() {
 }
 
 function headline(
-  { ladder: text }: JudgeMessages,
+  { ladder: text }: CheckerMessages,
   results: ExplainedModelReport['resultByModel'],
 ): string {
   const statuses = CONSISTENCY_MODELS.map((model) => modelStatusOf(results[model]));

@@ -1,6 +1,6 @@
 /** Picks a consistency model's status. A model that no operation tested is `vacuous` rather than `held`. */
 import type { ExplainedModelResult } from '../../app/jobs/consistency-models.ts';
-import type { JudgeMessages } from './text/en.ts';
+import type { CheckerMessages } from './text/en.ts';
 
 export type ModelStatus = 'held' | 'broken' | 'vacuous' | 'unknown';
 
@@ -11,7 +11,7 @@ export function modelStatusOf({ verdict, checked }: ExplainedModelResult): Model
 }
 
 export function modelStatusText(
-  { ladder: text }: JudgeMessages,
+  { ladder: text }: CheckerMessages,
   result: ExplainedModelResult,
 ): string {
   const { standings } = text;

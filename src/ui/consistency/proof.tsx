@@ -6,7 +6,7 @@ export function ExplanationProof({ explanation }: { readonly explanation: Explan
   return (
     <>
       <OperationSentences {...explanation} />
-      <Reasons explanation={explanation} />
+      <ProofReasoning explanation={explanation} />
     </>
   );
 }
@@ -29,7 +29,7 @@ export function OperationSentences({
  * Renders only the reasoning of a proof. The operations that the proof refers to are left to a
  * table or diagram next to it.
  */
-export function Reasons({ explanation }: { readonly explanation: Explanation }) {
+export function ProofReasoning({ explanation }: { readonly explanation: Explanation }) {
   const { historyText } = useCheckerText();
   return reasonSentences(historyText, explanation).map((sentence) => (
     <p key={sentence}>{sentence}</p>

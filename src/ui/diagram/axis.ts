@@ -4,7 +4,7 @@
  */
 import type { Micros } from '../../engine/internal.ts';
 
-export interface Axis {
+export interface TimeAxis {
   readonly length: number;
   readonly positionOf: (time: Micros) => number;
 }
@@ -13,7 +13,7 @@ export interface Axis {
  * A constraint that two times must be at least `least` em apart on the axis. A `to` of Infinity
  * means the end of the axis.
  */
-export type Distance = readonly [from: Micros, to: Micros, least: number];
+export type MinAxisDistance = readonly [from: Micros, to: Micros, least: number];
 
 /** The smallest default gap between consecutive times, in em. */
 const MIN_STEP = 0.06;
@@ -28,11 +28,11 @@ const MAX_STEP = 5;
  * `distances` requires more. A binary search finds the widest spacing that fits in `space`. If even
  * the narrowest spacing does not fit, the axis is longer than `space`.
  */
-export function evenAxis(
+export function evenlySpacedAxis(
   times: readonly Micros[],
-  distances: readonly Distance[],
+  distances: readonly MinAxisDistance[],
   space: number,
-): Axis {
+): TimeAxis {
   const steps = [...new Set([...times, Infinity])].sort((a, b) => a - b);
   const indexOf = new Map(steps.map((time, index) => [time, index]));
   const needs = steps.map((): [earlier: number, least: number][] => []);
@@ -75,11 +75,11 @@ export function evenAxis(
  * Returns an axis that is drawn to scale. The time `from` is at position `start`, and the time
  * `from + span` is at position `end`.
  */
-export const trueAxis = (
+export const toScaleAxis = (
   from: Micros,
   span: Micros,
   [start, end, length]: readonly [number, number, number],
-): Axis => ({
+): TimeAxis => ({
   length,
   positionOf: (time) => Math.min(length, start + ((end - start) * Math.max(0, time - from)) / span),
 });

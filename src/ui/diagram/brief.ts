@@ -32,7 +32,7 @@ function preparatoryMessages({ requests, messages, lanes }: Diagram): DiagramMes
 }
 
 /** Returns a copy of the diagram without its redundant marks and preparatory messages. */
-export function briefOf(diagram: Diagram): Diagram {
+export function simplifyDiagram(diagram: Diagram): Diagram {
   const folded = new Set(preparatoryMessages(diagram));
   return {
     ...diagram,

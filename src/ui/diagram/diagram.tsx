@@ -1,24 +1,24 @@
 /**
  * The space-time diagram of one run, or of several compared runs. Each client and replica has a
  * lane (its timeline), and messages are arrows between the lanes. The component fills its parent:
- * it measures the available box, lets `fit.ts` choose a layout, and draws each run with `Plot`.
+ * it measures the available box, lets `fit.ts` choose a layout, and draws each run with `DiagramPlot`.
  */
 import { useDeferredValue, useMemo, useRef } from 'react';
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react';
 import type { Diagram, DiagramLane } from '../../engine/internal.ts';
 import { shortPlaceName } from '../text/names.ts';
 import { useMeasured } from '../kit/use-measured.ts';
-import { FLAG } from '../log-grid/cell.tsx';
-import { fitted } from './fit.ts';
-import type { Fit, FitOptions } from './fit.ts';
-import { laneName, lastingRole } from './labels.ts';
-import type { DiagramWords } from './labels.ts';
-import type { Layout } from './layout.ts';
-import { Legend } from './legend.tsx';
-import { Plot, geometryOf } from './plot.tsx';
-import type { Selection } from './plot.tsx';
-import { sentencesOf } from './sentences.ts';
-import { useGrowth } from './use-growth.ts';
+import { LEADER_FLAG_ICON } from '../log-grid/cell.tsx';
+import { fitDiagrams } from './fit.ts';
+import type { DiagramFit, DiagramFitOptions } from './fit.ts';
+import { laneName, constantRaftRole } from './labels.ts';
+import type { DiagramLabelContext } from './labels.ts';
+import type { DiagramLayout } from './layout.ts';
+import { DiagramLegend } from './legend.tsx';
+import { DiagramPlot, plotGeometry } from './plot.tsx';
+import type { DiagramSelectionProps } from './plot.tsx';
+import { diagramSentences } from './sentences.ts';
+import { useGrowingDiagram } from './use-growth.ts';
 
 interface DiagramRun {
   readonly diagram: Diagram;
@@ -29,17 +29,17 @@ interface DiagramRun {
   readonly note?: string | undefined;
 }
 
-export interface DiagramProps extends Selection, FitOptions {
-  readonly context: DiagramWords;
+export interface DiagramProps extends DiagramSelectionProps, DiagramFitOptions {
+  readonly context: DiagramLabelContext;
   readonly runs: readonly DiagramRun[];
   /** The ids of the lanes to highlight. */
   readonly marked?: readonly string[] | undefined;
   readonly hasLegend?: boolean;
   /**
    * Renders controls on top of the plot, and in the space that `endRoom` reserves after it. Use
-   * `geometryOf` to position them.
+   * `plotGeometry` to position them.
    */
-  readonly overlay?: (layout: Layout, diagram: Diagram, fontSizePx: number) => ReactNode;
+  readonly overlay?: (layout: DiagramLayout, diagram: Diagram, fontSizePx: number) => ReactNode;
   /** Wraps a lane's name in a control, such as a button. */
   readonly laneControl?: LaneControl | undefined;
 }
@@ -61,7 +61,7 @@ const boxOf = ({ offsetWidth: width, offsetHeight: height }: HTMLElement) =>
   width > 0 && height > 0 ? { width, height } : null;
 
 export function LaneNames(props: {
-  readonly context: DiagramWords;
+  readonly context: DiagramLabelContext;
   readonly diagram: Diagram;
   /** True if there is room to show the replica's role on a second line. */
   readonly isRoomy: boolean;
@@ -74,14 +74,14 @@ export function LaneNames(props: {
   return (
     <div className="diagram-names" aria-hidden={!laneControl}>
       {diagram.lanes.map((lane, at) => {
-        const role = !isAlone && !lane.standing && lastingRole(lane);
+        const role = !isAlone && !lane.standing && constantRaftRole(lane);
         const isNamed =
           role === 'leader' ||
           (props.namesFollowers &&
-            diagram.lanes.every((other) => other.kind === 'client' || lastingRole(other)));
+            diagram.lanes.every((other) => other.kind === 'client' || constantRaftRole(other)));
         const name = (
           <b data-kind={lane.kind}>
-            {role === 'leader' && !isRoomy && FLAG}
+            {role === 'leader' && !isRoomy && LEADER_FLAG_ICON}
             {laneName(context, lane)}
           </b>
         );
@@ -99,17 +99,17 @@ export function LaneNames(props: {
 }
 
 /** Renders the diagram as a list of sentences for screen readers. */
-export function Sentences({
+export function DiagramSentenceList({
   context,
   diagram,
 }: {
-  readonly context: DiagramWords;
+  readonly context: DiagramLabelContext;
   readonly diagram: Diagram;
 }) {
   // Defer the sentences, so that the picture is painted first.
   const deferred = useDeferredValue(diagram);
   const items = useMemo(
-    () => sentencesOf(context, deferred).map(({ text }, at) => <li key={at}>{text}</li>),
+    () => diagramSentences(context, deferred).map(({ text }, at) => <li key={at}>{text}</li>),
     [context, deferred],
   );
   return (
@@ -124,7 +124,7 @@ function ElectionState({
   context,
   lane,
 }: {
-  readonly context: DiagramWords;
+  readonly context: DiagramLabelContext;
   readonly lane: DiagramLane;
 }) {
   const { text, words } = context;
@@ -150,15 +150,15 @@ function ElectionState({
 function Run(
   props: DiagramProps & {
     readonly run: DiagramRun;
-    readonly fit: Fit;
-    readonly layout: Layout;
+    readonly fit: DiagramFit;
+    readonly layout: DiagramLayout;
     readonly hasHeading: boolean;
   },
 ) {
   const { context, run, fit, layout, marked, selected, related, onSelect } = props;
   const { diagram, name, note } = run;
   const { direction, pitch } = layout;
-  const { width, height } = geometryOf(layout, diagram);
+  const { width, height } = plotGeometry(layout, diagram);
   const { verdict } = context.words.outcomes;
   const isLinearizable = context.hidesResults ? null : diagram.isLinearizable;
   const [along, across] = direction === 'down' ? [height, width] : [width, height];
@@ -188,7 +188,7 @@ function Run(
           namesFollowers={pitch >= 4}
           laneControl={props.laneControl}
         />
-        <Plot
+        <DiagramPlot
           context={context}
           diagram={diagram}
           layout={layout}
@@ -198,7 +198,7 @@ function Run(
           onSelect={onSelect}
         >
           {props.overlay?.(layout, diagram, fit.fontSizePx)}
-        </Plot>
+        </DiagramPlot>
         {diagram.lanes.some(({ standing }) => standing) && (
           <div className="diagram-standings">
             {diagram.lanes.map((lane, at) => (
@@ -207,7 +207,7 @@ function Run(
           </div>
         )}
       </div>
-      <Sentences context={context} diagram={diagram} />
+      <DiagramSentenceList context={context} diagram={diagram} />
     </div>
   );
 }
@@ -231,7 +231,7 @@ export function SpaceTimeDiagram(props: DiagramProps) {
   const diagrams = useMemo(() => runs.map(({ diagram }) => diagram), [runs]);
   const fit = useMemo(
     () =>
-      fitted(context, diagrams, box, {
+      fitDiagrams(context, diagrams, box, {
         span,
         direction,
         zoom,
@@ -255,12 +255,12 @@ export function SpaceTimeDiagram(props: DiagramProps) {
       hasHeadings,
     ],
   );
-  const cullToViewport = useGrowth(area, box, grows ? fit : null);
+  const cullToViewport = useGrowingDiagram(area, box, grows ? fit : null);
   const selectNextPart = (event: KeyboardEvent): void => {
     const by = STEPS[event.key];
     if (!by || !onSelect || event.target !== event.currentTarget) return;
     event.preventDefault();
-    const all = sentencesOf(context, diagrams[0]!).flatMap(({ part }) => part ?? []);
+    const all = diagramSentences(context, diagrams[0]!).flatMap(({ part }) => part ?? []);
     const parts = [...new Map(all.map((part) => [`${part.kind} ${part.id}`, part])).values()];
     const at = parts.findIndex(({ kind, id }) => kind === selected?.kind && id === selected.id);
     const next = at < 0 ? parts.at(by > 0 ? 0 : -1) : parts[at + by];
@@ -291,7 +291,7 @@ export function SpaceTimeDiagram(props: DiagramProps) {
         </section>
       </div>
       {props.hasLegend !== false && (
-        <Legend
+        <DiagramLegend
           context={context}
           diagrams={diagrams}
           span={span}

@@ -7,26 +7,26 @@
  * time axis is made longer than the box and scrolls. Lengths are in em unless a name ends in `Px`.
  */
 import type { Diagram, Micros } from '../../engine/internal.ts';
-import { briefOf } from './brief.ts';
-import { labelsOf, laneName, lastingRole } from './labels.ts';
-import type { DiagramWords } from './labels.ts';
-import { layoutOf } from './layout.ts';
-import type { Layout, Space } from './layout.ts';
-import { CHIP_HEIGHT, LINE, textWidth, wrapped } from './measure.ts';
+import { simplifyDiagram } from './brief.ts';
+import { diagramLabels, laneName, constantRaftRole } from './labels.ts';
+import type { DiagramLabelContext } from './labels.ts';
+import { layOutDiagram } from './layout.ts';
+import type { DiagramLayout, LayoutSpace } from './layout.ts';
+import { CHIP_HEIGHT, LINE_HEIGHT_EM, estimateTextWidth, wrappedTextSize } from './measure.ts';
 import type { Size } from './measure.ts';
 
-export interface FitOptions {
+export interface DiagramFitOptions {
   /** If set, the time axis is drawn to scale and covers this duration. */
   readonly span?: Micros | undefined;
   /**
    * The direction in which time runs. By default it runs to the right. In a narrow box it runs
    * down, unless the diagram only fits with time running to the right.
    */
-  readonly direction?: Space['direction'] | undefined;
+  readonly direction?: LayoutSpace['direction'] | undefined;
   /** A factor by which the time axis is stretched. The longer axis then scrolls. */
   readonly zoom?: number | undefined;
   /** The space in em to reserve after the end of the axis, for each direction of time. */
-  readonly endRoom?: Readonly<Record<Space['direction'], number>> | undefined;
+  readonly endRoom?: Readonly<Record<LayoutSpace['direction'], number>> | undefined;
   /**
    * The space to reserve after the end of the axis, in pixels. It is meant for controls, whose size
    * does not depend on the diagram's font size.
@@ -42,14 +42,14 @@ export interface FitOptions {
   readonly hasHeadings?: boolean | undefined;
 }
 
-export interface Fit {
+export interface DiagramFit {
   readonly fontSizePx: number;
   readonly isSideBySide: boolean;
   /** The space in em that the lanes' names take before the start of the axis. */
   readonly names: number;
   /** The space in em that is reserved after the end of the axis. */
   readonly ends: number;
-  readonly layouts: readonly Layout[];
+  readonly layouts: readonly DiagramLayout[];
 }
 
 const NARROW_PX = 480;
@@ -72,7 +72,7 @@ const MIN_TO_SCALE_LENGTH = { right: 18, down: 14 };
 const MAX_PITCH = { right: 5.5, down: 9 };
 
 interface Arrangement {
-  readonly direction: Space['direction'];
+  readonly direction: LayoutSpace['direction'];
   readonly fontSizePx: number;
   readonly isBrief: boolean;
   /**
@@ -86,7 +86,7 @@ interface Arrangement {
 function* arrangementsOf(
   diagrams: readonly Diagram[],
   box: Size,
-  options: FitOptions,
+  options: DiagramFitOptions,
 ): Generator<Arrangement> {
   const count = diagrams.length;
   const isNarrow = box.width < NARROW_PX;
@@ -120,17 +120,17 @@ function* arrangementsOf(
  * Returns the layouts for the best arrangement in which the diagrams fit `box`, which is measured
  * in pixels.
  */
-export function fitted(
-  context: DiagramWords,
+export function fitDiagrams(
+  context: DiagramLabelContext,
   diagrams: readonly Diagram[],
   box: Size,
-  options: FitOptions,
-): Fit {
+  options: DiagramFitOptions,
+): DiagramFit {
   const { span, zoom = 1, endRoom, endRoomPx = 0, hasHeadings } = options;
   const labelled = (isBrief: boolean) =>
-    (isBrief ? diagrams.map(briefOf) : diagrams).map((diagram) => ({
+    (isBrief ? diagrams.map(simplifyDiagram) : diagrams).map((diagram) => ({
       diagram,
-      labels: labelsOf({ ...context, isBrief }, diagram),
+      labels: diagramLabels({ ...context, isBrief }, diagram),
     }));
   const labelCache: ReturnType<typeof labelled>[] = [];
   const lanes = diagrams.flatMap((diagram) => diagram.lanes);
@@ -153,16 +153,20 @@ export function fitted(
       0,
       ...lanes.map((lane) => {
         const name = laneName(context, lane);
-        const role = lastingRole(lane);
-        if (!isDown) return textWidth(name) + (role === 'leader' ? 2 : 1.1);
-        return wrapped(name, Math.min(...pitches) - 0.2).height + (role ? LINE : 0) + 0.5;
+        const role = constantRaftRole(lane);
+        if (!isDown) return estimateTextWidth(name) + (role === 'leader' ? 2 : 1.1);
+        return (
+          wrappedTextSize(name, Math.min(...pitches) - 0.2).height +
+          (role ? LINE_HEIGHT_EM : 0) +
+          0.5
+        );
       }),
     );
     const ends = endRoom?.[direction] ?? endRoomPx / fontSizePx;
     const length = Math.max(1, (isDown ? height : width) - names - ends);
     const layouts = (labelCache[Number(isBrief)] ??= labelled(isBrief)).map(
       ({ diagram, labels }, at) =>
-        layoutOf(diagram, labels, {
+        layOutDiagram(diagram, labels, {
           direction,
           pitch: pitches[at]!,
           length: length * stretch,

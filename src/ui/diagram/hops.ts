@@ -6,7 +6,7 @@ import type { Diagram, DiagramMessage, Micros } from '../../engine/internal.ts';
  * own, so the times add up to the request's latency. The map is empty unless the diagram has
  * exactly one request, and that request has finished.
  */
-export function hopsOf({ requests, messages }: Diagram): Map<number, Micros> {
+export function criticalPathDurations({ requests, messages }: Diagram): Map<number, Micros> {
   const hops = new Map<number, Micros>();
   const [only, other] = requests;
   if (!only?.record.outcome || other) return hops;

@@ -4,16 +4,21 @@
  * consists of one or more chips, which are small boxes of text.
  */
 import type { Diagram, DiagramFault, DiagramLane, DiagramMark } from '../../engine/internal.ts';
-import type { DiagramRequest, HeldValue, Micros, ShownValue } from '../../engine/internal.ts';
+import type { DiagramRequest, ValueMark, Micros, ShownValue } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
-import { duration, list, moment } from '../text/format.ts';
+import { duration, list, formatSimTime } from '../text/format.ts';
 import { nameOrId, personName, placeName, shortPlaceName } from '../text/names.ts';
 import { signText } from '../kit/value-text.ts';
-import { amountAsked, ticketText, wordsOf, writeVerb } from '../wording/phone-text.ts';
+import {
+  requestedAmountOf,
+  operationResultText,
+  messagesForRequest,
+  writeVerb,
+} from '../wording/phone-text.ts';
 import type { DiagramMessages } from './text/en.ts';
 
 /** The text catalogues and the options with which a diagram is labelled. */
-export interface DiagramWords {
+export interface DiagramLabelContext {
   readonly words: Messages;
   readonly text: DiagramMessages;
   /** True to show each request's latency after its result. */
@@ -38,7 +43,7 @@ export interface DiagramWords {
   readonly countsCopies?: boolean;
 }
 
-export interface Chip {
+export interface LabelChip {
   readonly text: string;
   readonly kind: 'value' | 'stored' | 'entry' | 'leader' | 'note' | 'ok' | 'wait' | 'bad' | 'wrong';
   /**
@@ -48,7 +53,7 @@ export interface Chip {
   readonly colour?: number;
 }
 
-export interface Label {
+export interface DiagramLabel {
   readonly lane: number;
   readonly at: Micros;
   /**
@@ -56,7 +61,7 @@ export interface Label {
    * (its result).
    */
   readonly of: 'mark' | 'start' | 'end';
-  readonly chips: readonly Chip[];
+  readonly chips: readonly LabelChip[];
   /**
    * True if the label may be dropped when it would overlap another label on an axis that is drawn
    * to scale.
@@ -65,7 +70,10 @@ export interface Label {
   readonly request?: DiagramRequest;
 }
 
-export const laneName = ({ words, names = {} }: DiagramWords, { id, kind }: DiagramLane): string =>
+export const laneName = (
+  { words, names = {} }: DiagramLabelContext,
+  { id, kind }: DiagramLane,
+): string =>
   Object.hasOwn(names, id)
     ? names[id]!
     : { client: personName, replica: shortPlaceName, service: placeName }[kind](words, id);
@@ -74,7 +82,7 @@ export const laneName = ({ words, names = {} }: DiagramWords, { id, kind }: Diag
  * Returns the role that a Raft replica has for the whole diagram. Returns undefined if the role
  * changes, since each change gets its own mark.
  */
-export function lastingRole({ states }: DiagramLane): 'leader' | 'follower' | undefined {
+export function constantRaftRole({ states }: DiagramLane): 'leader' | 'follower' | undefined {
   const role = states[0]?.role;
   const isLasting = states.every((state) => state.role === role);
   return isLasting && (role === 'leader' || role === 'follower') ? role : undefined;
@@ -84,37 +92,49 @@ const hasSeveralKeys = ({ requests, lanes }: Diagram): boolean =>
   lanes.every(({ kind }) => kind !== 'service') &&
   new Set(requests.map(({ record }) => record.op.key)).size > 1;
 
-const isPlain = ({ plainKeys }: DiagramWords, key: string): boolean =>
+const isPlain = ({ plainKeys }: DiagramLabelContext, key: string): boolean =>
   plainKeys?.includes(key) ?? false;
 
-const keyName = ({ names = {} }: DiagramWords, key: string): string => nameOrId(names, key);
+const keyName = ({ names = {} }: DiagramLabelContext, key: string): string => nameOrId(names, key);
 
-const plainText = ({ values }: DiagramWords, key: string, data: number): string =>
+const plainText = ({ values }: DiagramLabelContext, key: string, data: number): string =>
   values?.[key]?.[data] ?? String(data);
 
 function valueText(
-  context: DiagramWords,
+  context: DiagramLabelContext,
   service: string,
   key: string,
   { data, display }: ShownValue,
 ): string {
   if (data === null) return '–';
   if (isPlain(context, key)) return plainText(context, key, data);
-  return signText(wordsOf(context.words, { service, op: { f: 'read', key } }), display, data);
+  return signText(
+    messagesForRequest(context.words, { service, op: { f: 'read', key } }),
+    display,
+    data,
+  );
 }
 
-function heldText(context: DiagramWords, diagram: Diagram, { service, key, value }: HeldValue) {
+function heldText(
+  context: DiagramLabelContext,
+  diagram: Diagram,
+  { service, key, value }: ValueMark,
+) {
   const own = valueText(context, service, key, value);
   return hasSeveralKeys(diagram) ? `${keyName(context, key)}=${own}` : own;
 }
 
-export function requestName(context: DiagramWords, diagram: Diagram, { record }: DiagramRequest) {
+export function requestName(
+  context: DiagramLabelContext,
+  diagram: Diagram,
+  { record }: DiagramRequest,
+) {
   const { text } = context;
-  const words = wordsOf(context.words, record);
+  const words = messagesForRequest(context.words, record);
   const { op } = record;
   const key = hasSeveralKeys(diagram) ? keyName(context, op.key) : '';
   if (op.f === 'read') return `${text.read} ${key}`.trim();
-  const amount = amountAsked(record);
+  const amount = requestedAmountOf(record);
   if (op.f !== 'update') {
     const value = isPlain(context, op.key)
       ? plainText(context, op.key, amount)
@@ -126,13 +146,17 @@ export function requestName(context: DiagramWords, diagram: Diagram, { record }:
     : words.operations[writeVerb(record)]({ amount });
 }
 
-function resultChip(context: DiagramWords, diagram: Diagram, request: DiagramRequest): Chip | null {
+function resultChip(
+  context: DiagramLabelContext,
+  diagram: Diagram,
+  request: DiagramRequest,
+): LabelChip | null {
   const { text } = context;
   const { record, anomaly, seen, write } = request;
   const { op, outcome, why } = record;
   if (outcome === null) return null;
   if (context.hidesResults) return { text: '?', kind: 'value' };
-  const { headline } = ticketText(context.words, record, '');
+  const { headline } = operationResultText(context.words, record, '');
   if (outcome === 'failed')
     return {
       text: `✕\u00a0${headline}${why === 'too-old' ? `: ${text.tooOld}` : ''}`,
@@ -148,7 +172,10 @@ function resultChip(context: DiagramWords, diagram: Diagram, request: DiagramReq
         message.endsAt === record.finishedAt,
     );
     const usual = hasReply ? text.unknown : text.noAnswer;
-    return { text: wordsOf(context.words, record).flowReply ? headline : usual, kind: 'wait' };
+    return {
+      text: messagesForRequest(context.words, record).flowReply ? headline : usual,
+      kind: 'wait',
+    };
   }
   const isValue = op.f === 'read' && seen;
   const done = op.f === 'write' || isPlain(context, op.key) ? text.ok : headline;
@@ -176,10 +203,10 @@ function resultChip(context: DiagramWords, diagram: Diagram, request: DiagramReq
  * latency, or how many replicas have the write.
  */
 export function resultChips(
-  context: DiagramWords,
+  context: DiagramLabelContext,
   diagram: Diagram,
   request: DiagramRequest,
-): Chip[] {
+): LabelChip[] {
   const { finishedAt, invokedAt } = request.record;
   const chip = resultChip(context, diagram, request);
   if (!chip) return [];
@@ -208,10 +235,10 @@ export function resultChips(
  */
 function stampText(stamp: Micros, before: Micros | null): string {
   const isRaised = before !== null && stamp > before && stamp - before < 1000;
-  return isRaised ? `${moment(before)} + ${stamp - before}\u00a0µs` : moment(stamp);
+  return isRaised ? `${formatSimTime(before)} + ${stamp - before}\u00a0µs` : formatSimTime(stamp);
 }
 
-function faultText({ words, text }: DiagramWords, diagram: Diagram, fault: DiagramFault) {
+function faultText({ words, text }: DiagramLabelContext, diagram: Diagram, fault: DiagramFault) {
   const { kind, amount = 0, peers = [] } = fault;
   const names = list([...new Set(peers.map((host) => shortPlaceName(words, host)))], words.and);
   const others = diagram.lanes.filter((lane) => lane.kind === 'replica').length - 1;
@@ -224,9 +251,13 @@ function faultText({ words, text }: DiagramWords, diagram: Diagram, fault: Diagr
 }
 
 /** Returns the chips that label a mark. */
-export function markChips(context: DiagramWords, diagram: Diagram, mark: DiagramMark): Chip[] {
+export function chipsForMark(
+  context: DiagramLabelContext,
+  diagram: Diagram,
+  mark: DiagramMark,
+): LabelChip[] {
   const { text, isBrief } = context;
-  const chip = (kind: Chip['kind'], ...parts: (string | false)[]): Chip[] => [
+  const chip = (kind: LabelChip['kind'], ...parts: (string | false)[]): LabelChip[] => [
     { kind, text: parts.filter(Boolean).join(', ') },
   ];
   switch (mark.is) {
@@ -242,7 +273,7 @@ export function markChips(context: DiagramWords, diagram: Diagram, mark: Diagram
       return [{ text: name, kind: 'stored', colour: request.write }];
     }
     case 'log': {
-      const entries = mark.terms.map((term): Chip => ({
+      const entries = mark.terms.map((term): LabelChip => ({
         text: `${term}`,
         kind: 'entry',
         colour: term,
@@ -291,7 +322,8 @@ export function markChips(context: DiagramWords, diagram: Diagram, mark: Diagram
       return chip('note', nameOrId(text.sends, mark.kind));
     case 'call': {
       const request = diagram.requests.find(({ record }) => record.id === mark.request);
-      const verb = request && wordsOf(context.words, request.record).flowCall?.(mark.call);
+      const verb =
+        request && messagesForRequest(context.words, request.record).flowCall?.(mark.call);
       return chip('note', verb ?? text.kinds.request, mark.isRetry && text.again);
     }
     case 'fault':
@@ -319,17 +351,17 @@ const isMinor = (mark: DiagramMark): boolean =>
  * one label. Each request has a label for its name and, once it has finished, a label for its
  * result.
  */
-export function labelsOf(context: DiagramWords, diagram: Diagram): Label[] {
+export function diagramLabels(context: DiagramLabelContext, diagram: Diagram): DiagramLabel[] {
   const { lanes, marks, requests, from, until } = diagram;
   const leaders = lanes.flatMap((current, lane): DiagramMark[] => {
     const { role, term = 0 } = current.states[0] ?? {};
     const isContested = marks.some(({ is }) => is === 'leads');
     const isMarked =
-      role === 'leader' && (isContested || !lastingRole(current)) && !current.standing;
+      role === 'leader' && (isContested || !constantRaftRole(current)) && !current.standing;
     return isMarked ? [{ is: 'leads', term, isPromoted: false, after: null, lane, at: from }] : [];
   });
   const hasValues = requests.length > 0 || lanes.some(({ kind }) => kind === 'client');
-  const byMoment = new Map<string, Label>();
+  const byMoment = new Map<string, DiagramLabel>();
   for (const mark of [...leaders, ...marks]) {
     const { lane, at, is } = mark;
     // Skip election marks on a lane whose election state is shown at its end. Also skip values in a
@@ -337,13 +369,15 @@ export function labelsOf(context: DiagramWords, diagram: Diagram): Label[] {
     const isShownAtLaneEnd =
       lanes[lane]!.standing && ['stands', 'leads', 'refuses', 'stepsDown'].includes(is);
     const chips =
-      (is === 'value' && !hasValues) || isShownAtLaneEnd ? [] : markChips(context, diagram, mark);
+      (is === 'value' && !hasValues) || isShownAtLaneEnd
+        ? []
+        : chipsForMark(context, diagram, mark);
     const { chips: earlier = [], isMinor: wasMinor = true } = byMoment.get(`${lane} ${at}`) ?? {};
     if (chips.length === 0) continue;
     const label = { lane, at, chips: [...earlier, ...chips], isMinor: wasMinor && isMinor(mark) };
     byMoment.set(`${lane} ${at}`, { ...label, of: 'mark' });
   }
-  const ofRequests = requests.flatMap((request, index): Label[] => {
+  const ofRequests = requests.flatMap((request, index): DiagramLabel[] => {
     const { lane, record, stamp } = request;
     const before =
       requests.slice(0, index).findLast((earlier) => earlier.stamp !== null)?.stamp ?? null;

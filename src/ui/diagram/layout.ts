@@ -10,13 +10,13 @@
  * time axis, and `across` across the lanes.
  */
 import type { Diagram, DiagramMessage, Micros } from '../../engine/internal.ts';
-import { evenAxis, trueAxis } from './axis.ts';
-import type { Axis, Distance } from './axis.ts';
-import type { Label } from './labels.ts';
-import { CHIP_HEIGHT, sizeOf } from './measure.ts';
+import { evenlySpacedAxis, toScaleAxis } from './axis.ts';
+import type { TimeAxis, MinAxisDistance } from './axis.ts';
+import type { DiagramLabel } from './labels.ts';
+import { CHIP_HEIGHT, estimateLabelSize } from './measure.ts';
 
 /** The space that is available to a diagram, and how its time axis is drawn. */
-export interface Space {
+export interface LayoutSpace {
   /** The direction in which time runs. */
   readonly direction: 'right' | 'down';
   /** The length of the time axis. */
@@ -32,9 +32,9 @@ export interface Space {
   readonly isFlush?: boolean | undefined;
 }
 
-export type Point = readonly [along: number, across: number];
+export type DiagramPoint = readonly [along: number, across: number];
 
-interface PlacedLabel extends Label {
+interface PlacedLabel extends DiagramLabel {
   /** The position on the time axis at which the label begins. */
   readonly start: number;
   /** The label's size along the time axis. */
@@ -47,11 +47,11 @@ interface PlacedLabel extends Label {
 
 export interface PlacedMessage {
   readonly message: DiagramMessage;
-  readonly start: Point;
-  readonly end: Point;
+  readonly start: DiagramPoint;
+  readonly end: DiagramPoint;
 }
 
-export interface Layout extends Space, Axis {
+export interface DiagramLayout extends LayoutSpace, TimeAxis {
   /**
    * Returns true if a part of the axis is so far outside the viewport that it need not be drawn.
    */
@@ -76,16 +76,20 @@ const MIN_PROGRESS = 0.06;
 /** The minimum length of an arrow along the time axis, so that no message seems to take no time. */
 const SLANT = 0.55;
 /** Half the thickness of a request's bar, for each direction of time. */
-export const BAR = { right: CHIP_HEIGHT / 2, down: 0.3 };
+export const REQUEST_BAR_HALF_WIDTH = { right: CHIP_HEIGHT / 2, down: 0.3 };
 
 interface SizedLabel extends Omit<PlacedLabel, 'start'> {
   /** How far before the position of its time the label begins. */
   readonly lead: number;
 }
 
-function measureLabel(label: Label, { from }: Diagram, { direction, pitch }: Space): SizedLabel {
+function measureLabel(
+  label: DiagramLabel,
+  { from }: Diagram,
+  { direction, pitch }: LayoutSpace,
+): SizedLabel {
   const isDown = direction === 'down';
-  const whole = sizeOf(label.chips).width;
+  const whole = estimateLabelSize(label.chips).width;
   // If the lanes are far enough apart, wrap a long label onto two lines, so that it takes less of
   // the axis.
   const isWrapped = pitch >= TWO_LINES_HEIGHT && label.of !== 'start' && whole > WRAP_WIDTH;
@@ -96,9 +100,9 @@ function measureLabel(label: Label, { from }: Diagram, { direction, pitch }: Spa
       : [];
   const limit =
     limits.find(
-      (candidate) => isDown || sizeOf(label.chips, candidate).height <= TWO_LINES_HEIGHT,
+      (candidate) => isDown || estimateLabelSize(label.chips, candidate).height <= TWO_LINES_HEIGHT,
     ) ?? Infinity;
-  const { width, height } = sizeOf(label.chips, limit);
+  const { width, height } = estimateLabelSize(label.chips, limit);
   // A wrapped label is as wide as its limit, even if its lines are shorter.
   const wrapsAt = limit === Infinity ? null : Math.max(width, limit);
   const [length, breadth] = isDown ? [height, width] : [wrapsAt ?? width, height];
@@ -118,9 +122,9 @@ function measureLabel(label: Label, { from }: Diagram, { direction, pitch }: Spa
 }
 
 /** Builds an evenly spaced axis that leaves enough room for every label, arrow and fault. */
-function evenAxisOf(diagram: Diagram, labels: readonly SizedLabel[], space: number): Axis {
+function evenAxisOf(diagram: Diagram, labels: readonly SizedLabel[], space: number): TimeAxis {
   const { from, until, messages, faults, lanes } = diagram;
-  const distances: Distance[] = [];
+  const distances: MinAxisDistance[] = [];
   const latest: SizedLabel[] = [];
   for (const label of labels) {
     const { lane, at, lead, length } = label;
@@ -161,12 +165,20 @@ function evenAxisOf(diagram: Diagram, labels: readonly SizedLabel[], space: numb
   const times = [from, until, ...changes, ...distances.flatMap(([a, b]) => [a, b])].sort(
     (a, b) => a - b,
   );
-  return evenAxis(times, [...distances, [from, times.find((at) => at > from)!, opening]], space);
+  return evenlySpacedAxis(
+    times,
+    [...distances, [from, times.find((at) => at > from)!, opening]],
+    space,
+  );
 }
 
-function toScaleAxisOf({ from }: Diagram, labels: readonly SizedLabel[], space: Space): Axis {
+function toScaleAxisOf(
+  { from }: Diagram,
+  labels: readonly SizedLabel[],
+  space: LayoutSpace,
+): TimeAxis {
   const { length, span = 1, isFlush } = space;
-  if (isFlush) return trueAxis(from, span, [0, length, length]);
+  if (isFlush) return toScaleAxis(from, span, [0, length, length]);
   // Leave margins before and after the span, for the labels of the initial values and of the last
   // result.
   const start = Math.max(
@@ -177,7 +189,7 @@ function toScaleAxisOf({ from }: Diagram, labels: readonly SizedLabel[], space: 
     const share = (at - from) / span;
     return share > 0 ? start + (length - start - own + lead) / share : Infinity;
   });
-  return trueAxis(from, span, [start, Math.max(length / 2, Math.min(length, ...ends)), length]);
+  return toScaleAxis(from, span, [start, Math.max(length / 2, Math.min(length, ...ends)), length]);
 }
 
 /**
@@ -186,8 +198,8 @@ function toScaleAxisOf({ from }: Diagram, labels: readonly SizedLabel[], space: 
  */
 function placeLabels(
   labels: readonly SizedLabel[],
-  axis: Axis,
-  { direction }: Space,
+  axis: TimeAxis,
+  { direction }: LayoutSpace,
   from: Micros,
 ) {
   const lanes: PlacedLabel[][] = [];
@@ -234,7 +246,11 @@ function stopOf({ faults }: Diagram, { from, to, end, endsAt }: DiagramMessage):
 }
 
 /** Lays out a diagram and its labels in the given space. */
-export function layoutOf(diagram: Diagram, all: readonly Label[], space: Space): Layout {
+export function layOutDiagram(
+  diagram: Diagram,
+  all: readonly DiagramLabel[],
+  space: LayoutSpace,
+): DiagramLayout {
   const { direction, pitch, span } = space;
   const sizes = all.map((label) => measureLabel(label, diagram, space));
   const axis = span
@@ -247,7 +263,7 @@ export function layoutOf(diagram: Diagram, all: readonly Label[], space: Space):
    * Returns the point at which an arrow meets a lane: the edge of the label or request bar there,
    * or else the lane's line.
    */
-  const edgeOf = (lane: number, along: number, toward: number): Point => {
+  const edgeOf = (lane: number, along: number, toward: number): DiagramPoint => {
     const label = labels.find(
       (candidate) =>
         candidate.lane === lane &&
@@ -258,7 +274,7 @@ export function layoutOf(diagram: Diagram, all: readonly Label[], space: Space):
     const half = label
       ? label.breadth / 2
       : diagram.lanes[lane]!.kind === 'client'
-        ? BAR[direction]
+        ? REQUEST_BAR_HALF_WIDTH[direction]
         : 0;
     return [along, acrossOf(lane) + toward * Math.min(half, 0.45 * pitch)];
   };

@@ -4,15 +4,15 @@
  */
 import type { Diagram, Micros } from '../../engine/internal.ts';
 import { duration } from '../text/format.ts';
-import { FLAG } from '../log-grid/cell.tsx';
-import type { DiagramWords } from './labels.ts';
-import { Chips } from './plot.tsx';
+import { LEADER_FLAG_ICON } from '../log-grid/cell.tsx';
+import type { DiagramLabelContext } from './labels.ts';
+import { LabelChips } from './plot.tsx';
 
 const NAMED = ['write', 'repair', 'entries', 'heartbeat', 'ask', 'yes', 'no'] as const;
 const LINE = 'M0 5H18';
 
-export function Legend(props: {
-  readonly context: DiagramWords;
+export function DiagramLegend(props: {
+  readonly context: DiagramLabelContext;
   readonly diagrams: readonly Diagram[];
   readonly span: Micros | undefined;
   readonly isDown: boolean;
@@ -65,7 +65,7 @@ export function Legend(props: {
       {lanes.some(({ states }) => states.some(({ role }) => role === 'leader')) && (
         <span>
           <span className="diagram-chip" data-kind="leader">
-            {FLAG}
+            {LEADER_FLAG_ICON}
           </span>
           {text.roles.leader}
         </span>
@@ -79,7 +79,7 @@ export function Legend(props: {
             key={is}
             style={is === 'stored' && !props.hasStored ? { visibility: 'hidden' } : {}}
           >
-            <Chips
+            <LabelChips
               chips={[
                 is === 'log'
                   ? { text: '1', kind: 'entry', colour: 1 }

@@ -2,7 +2,7 @@
  * Estimates the size of a diagram's labels, in em. Measuring them in the browser would force a
  * layout for every font size that is tried.
  */
-import type { Chip } from './labels.ts';
+import type { LabelChip } from './labels.ts';
 
 const WIDTHS: readonly (readonly [letters: RegExp, width: number])[] = [
   [/\p{Mn}/u, 0],
@@ -12,7 +12,7 @@ const WIDTHS: readonly (readonly [letters: RegExp, width: number])[] = [
   [/[A-Z\p{Script_Extensions=Devanagari}]/u, 0.64],
 ];
 const DEFAULT_LETTER_WIDTH = 0.54;
-export const LINE = 1.15;
+export const LINE_HEIGHT_EM = 1.15;
 const PADDING = 0.7;
 export const CHIP_HEIGHT = 1.35;
 
@@ -26,7 +26,7 @@ const widthOfLetter = (letter: string): number => {
   return widthCache.get(letter)!;
 };
 
-export const textWidth = (text: string): number =>
+export const estimateTextWidth = (text: string): number =>
   text.split('').reduce((sum, letter) => sum + widthOfLetter(letter), 0);
 
 export interface Size {
@@ -38,26 +38,26 @@ export interface Size {
  * Returns the size of a text that wraps at the width `limit`. A single word can be wider than the
  * limit.
  */
-export function wrapped(text: string, limit: number): Size {
+export function wrappedTextSize(text: string, limit: number): Size {
   const lines: number[] = [];
   for (const word of text.split(' ')) {
-    const longer = (lines.at(-1) ?? Infinity) + textWidth(` ${word}`);
+    const longer = (lines.at(-1) ?? Infinity) + estimateTextWidth(` ${word}`);
     if (longer <= limit && lines.length > 0) lines[lines.length - 1] = longer;
-    else lines.push(textWidth(word));
+    else lines.push(estimateTextWidth(word));
   }
-  return { width: Math.max(...lines), height: lines.length * LINE };
+  return { width: Math.max(...lines), height: lines.length * LINE_HEIGHT_EM };
 }
 
 /**
  * Returns the size of a label whose chips (small boxes of text) are placed in a row, wrapping at
  * the width `limit`.
  */
-export function sizeOf(chips: readonly Chip[], limit = Infinity): Size {
+export function estimateLabelSize(chips: readonly LabelChip[], limit = Infinity): Size {
   const rows: Size[] = [];
   for (const { text, kind } of chips) {
     const icon = kind === 'leader' ? '✕ ' : '';
-    const own = wrapped(icon + text, limit - PADDING);
-    const size = { width: own.width + PADDING, height: own.height + CHIP_HEIGHT - LINE };
+    const own = wrappedTextSize(icon + text, limit - PADDING);
+    const size = { width: own.width + PADDING, height: own.height + CHIP_HEIGHT - LINE_HEIGHT_EM };
     const last = rows.at(-1);
     if (!last || last.width + size.width > limit) rows.push(size);
     else

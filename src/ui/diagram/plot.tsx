@@ -6,24 +6,24 @@
 import type { CSSProperties, ReactNode } from 'react';
 import type { Diagram, DiagramPart } from '../../engine/internal.ts';
 import { duration } from '../text/format.ts';
-import { FLAG } from '../log-grid/cell.tsx';
-import type { Chip, DiagramWords } from './labels.ts';
-import { hopsOf } from './hops.ts';
-import { BAR } from './layout.ts';
-import type { Layout, PlacedMessage, Point } from './layout.ts';
+import { LEADER_FLAG_ICON } from '../log-grid/cell.tsx';
+import type { LabelChip, DiagramLabelContext } from './labels.ts';
+import { criticalPathDurations } from './hops.ts';
+import { REQUEST_BAR_HALF_WIDTH } from './layout.ts';
+import type { DiagramLayout, PlacedMessage, DiagramPoint } from './layout.ts';
 import './diagram.css';
 
-export interface Selection {
+export interface DiagramSelectionProps {
   readonly selected?: DiagramPart | null | undefined;
   /** How each message is related to the selected message or request, by message id. */
   readonly related?: Readonly<Record<number, string>> | undefined;
   readonly onSelect?: ((part: DiagramPart) => void) | undefined;
 }
 
-interface Props extends Selection {
-  readonly context: DiagramWords;
+interface Props extends DiagramSelectionProps {
+  readonly context: DiagramLabelContext;
   readonly diagram: Diagram;
-  readonly layout: Layout;
+  readonly layout: DiagramLayout;
   /** The ids of the lanes to highlight. */
   readonly marked?: readonly string[] | undefined;
   readonly children?: ReactNode;
@@ -34,35 +34,41 @@ const COLOURS = 3;
  * Maps the number of a write or a Raft term to one of the diagram's colours, counted from 1.
  * Returns undefined for 0.
  */
-export const colourOf = (number = 0) => (number > 0 ? 1 + ((number - 1) % COLOURS) : undefined);
+export const diagramColourIndex = (number = 0) =>
+  number > 0 ? 1 + ((number - 1) % COLOURS) : undefined;
 const percent = (share: number): string => `${(100 * share).toFixed(2)}%`;
 
 /**
  * Returns the plot's size, and functions that convert layout points (along the time axis, across
  * the lanes) into SVG coordinates and CSS positions.
  */
-export function geometryOf({ direction, length, pitch }: Layout, { lanes }: Diagram) {
-  const xy = ([along, across]: Point): Point =>
+export function plotGeometry({ direction, length, pitch }: DiagramLayout, { lanes }: Diagram) {
+  const xy = ([along, across]: DiagramPoint): DiagramPoint =>
     direction === 'down' ? [across, along] : [along, across];
   const [width, height] = xy([length, pitch * lanes.length]);
   return {
     width,
     height,
-    path: (...points: Point[]): string =>
+    path: (...points: DiagramPoint[]): string =>
       points.map((point) => xy(point).map((n) => n.toFixed(2))).join(' '),
-    at(point: Point): CSSProperties {
+    at(point: DiagramPoint): CSSProperties {
       const [x, y] = xy(point);
       return { left: percent(x / width), top: percent(y / height) };
     },
   };
 }
 
-type Geometry = ReturnType<typeof geometryOf>;
+type Geometry = ReturnType<typeof plotGeometry>;
 
-export function Chips({ chips }: { readonly chips: readonly Chip[] }) {
+export function LabelChips({ chips }: { readonly chips: readonly LabelChip[] }) {
   return chips.map(({ text, kind, colour }, at) => (
-    <span key={at} className="diagram-chip" data-kind={kind} data-colour={colourOf(colour)}>
-      {kind === 'leader' && FLAG}
+    <span
+      key={at}
+      className="diagram-chip"
+      data-kind={kind}
+      data-colour={diagramColourIndex(colour)}
+    >
+      {kind === 'leader' && LEADER_FLAG_ICON}
       {text}
     </span>
   ));
@@ -85,7 +91,7 @@ function headOf({ message, start, end: [x, y] }: PlacedMessage, { path }: Geomet
     return `M${arm(1)}M${arm(-1)}`;
   }
   const angle = Math.atan2(y - start[1], x - start[0]);
-  const barb = (turn: number): Point => [
+  const barb = (turn: number): DiagramPoint => [
     x - ARROWHEAD_LENGTH * Math.cos(angle + turn),
     y - ARROWHEAD_LENGTH * Math.sin(angle + turn),
   ];
@@ -108,7 +114,7 @@ function Arrow(props: Props & { readonly placed: PlacedMessage; readonly geometr
       className="diagram-arrow"
       data-kind={kind}
       data-end={isOver ? message.end : 'lost'}
-      data-colour={kind === 'write' ? colourOf(write) : undefined}
+      data-colour={kind === 'write' ? diagramColourIndex(write) : undefined}
       data-related={selected?.kind === 'message' && selected.id === id ? 'selected' : related?.[id]}
       onClick={onSelect && id >= 0 ? () => onSelect({ kind: 'message', id }) : undefined}
     >
@@ -149,7 +155,7 @@ function Lanes({ diagram, layout, marked, geometry }: Props & { readonly geometr
                   <path className="diagram-role" data-role={role} d={d} />
                 )}
                 {role !== 'down' && (
-                  <path className="diagram-state" data-colour={colourOf(write)} d={d} />
+                  <path className="diagram-state" data-colour={diagramColourIndex(write)} d={d} />
                 )}
               </g>
             );
@@ -186,8 +192,8 @@ function Requests(props: Props & { readonly geometry: Geometry }) {
     const start = positionOf(invokedAt);
     const end = isOpen ? now : positionOf(finishedAt);
     if (layout.isFar?.(start, end)) return null;
-    const near = acrossOf(lane) - BAR[direction];
-    const far = acrossOf(lane) + BAR[direction];
+    const near = acrossOf(lane) - REQUEST_BAR_HALF_WIDTH[direction];
+    const far = acrossOf(lane) + REQUEST_BAR_HALF_WIDTH[direction];
     // Connect a read that went back in time to the earlier read that saw a newer value. Skip this
     // when time runs down, because the line would strike through the request's name.
     const earlier =
@@ -219,13 +225,13 @@ function Requests(props: Props & { readonly geometry: Geometry }) {
  * Draws the plot. The drawing is hidden from screen readers, which get the diagram as a list of
  * sentences instead. Keyboard selection follows the order of those sentences.
  */
-export function Plot(props: Props) {
+export function DiagramPlot(props: Props) {
   const { context, diagram, layout, marked, selected } = props;
   const { direction, pitch, acrossOf } = layout;
-  const geometry = geometryOf(layout, diagram);
+  const geometry = plotGeometry(layout, diagram);
   const hops =
     context.showsTimes && pitch >= 2 && diagram.messages.every(({ kind }) => kind !== 'ask')
-      ? hopsOf(diagram)
+      ? criticalPathDurations(diagram)
       : undefined;
   const anchorOf = (time: number): number => (time === diagram.from ? 0 : layout.positionOf(time));
   const isRoomy = direction === 'right' && pitch >= 3.6;
@@ -271,7 +277,7 @@ export function Plot(props: Props) {
               ...(wrapsAt !== null && { maxWidth: `${wrapsAt}em` }),
             }}
           >
-            <Chips chips={chips} />
+            <LabelChips chips={chips} />
           </span>
         ))}
         {layout.messages.map(

@@ -4,25 +4,28 @@
  */
 import type { Diagram, DiagramMark, DiagramPart, Micros } from '../../engine/internal.ts';
 import { list } from '../text/format.ts';
-import { laneName, markChips, requestName, resultChips } from './labels.ts';
-import type { Chip, DiagramWords } from './labels.ts';
+import { laneName, chipsForMark, requestName, resultChips } from './labels.ts';
+import type { LabelChip, DiagramLabelContext } from './labels.ts';
 
-export interface Sentence {
+export interface DiagramSentence {
   readonly at: Micros;
   readonly text: string;
   /** The message or request that the sentence describes, if the user can select it. */
   readonly part?: DiagramPart;
 }
 
-const plain = (chips: readonly Chip[]): string =>
+const plain = (chips: readonly LabelChip[]): string =>
   chips.map(({ text }) => text.replace(/^[✕✓]\s/, '')).join(', ');
 
-export function sentencesOf(context: DiagramWords, diagram: Diagram): Sentence[] {
+export function diagramSentences(
+  context: DiagramLabelContext,
+  diagram: Diagram,
+): DiagramSentence[] {
   const { sentences: text, kinds, ends } = context.text;
   const { lanes, requests, messages, marks, faults, until } = diagram;
   const nameOf = (lane: number): string => laneName(context, lanes[lane]!);
   const markText = (mark: DiagramMark): string => {
-    const said = plain(markChips(context, diagram, mark));
+    const said = plain(chipsForMark(context, diagram, mark));
     if (mark.is === 'value') return text.holds(said);
     if (mark.is === 'leads') return said || context.text.roles.leader;
     return mark.is === 'stored' ? text.stores(said) : mark.is === 'log' ? text.log(said) : said;
@@ -46,7 +49,7 @@ export function sentencesOf(context: DiagramWords, diagram: Diagram): Sentence[]
   // The sort is stable, so listing causes before effects here orders the events that have the same
   // time.
   return [
-    ...faults.flatMap(({ kind, lane, from, until: end }): Sentence[] =>
+    ...faults.flatMap(({ kind, lane, from, until: end }): DiagramSentence[] =>
       kind === 'partition'
         ? [
             { at: from, text: text.parted(sideOf(lane!, -1, from), sideOf(lane! + 1, 1, from)) },

@@ -3,12 +3,12 @@ import { useMemo, useState } from 'react';
 import type { DiagramSnapshot, DiagramView } from '../../engine/internal.ts';
 import { useApp, useMessages } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
-import { focusOf } from '../../worker/shared/focus.ts';
-import { useWanted } from '../systems/system.ts';
-import type { DiagramWords } from './labels.ts';
+import { displayedDataOf } from '../../worker/shared/focus.ts';
+import { useMeasurementSubscription } from '../systems/system.ts';
+import type { DiagramLabelContext } from './labels.ts';
 import { loadDiagramText } from './text/load.ts';
 
-export function useDiagramWords(showsTimes = false): DiagramWords | null {
+export function useDiagramLabelContext(showsTimes = false): DiagramLabelContext | null {
   const words = useMessages();
   const text = useLazy(loadDiagramText);
   return useMemo(() => text && { words, text, showsTimes }, [words, text, showsTimes]);
@@ -20,9 +20,9 @@ export function useDiagramWords(showsTimes = false): DiagramWords | null {
  * the selection changes.
  */
 export function useDiagram(view: Omit<DiagramView, 'view'>): DiagramSnapshot | null {
-  const { service, key } = focusOf(useApp((state) => state.scenario));
+  const { service, key } = displayedDataOf(useApp((state) => state.scenario));
   const request = JSON.stringify({ mechanism: { view: 'diagram', ...view }, service, key });
-  useWanted([request]);
+  useMeasurementSubscription([request]);
   const current = useApp(
     ({ timelineResults }) => timelineResults?.readings && timelineResults.mechanisms?.[request],
   );

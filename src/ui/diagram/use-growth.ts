@@ -4,8 +4,8 @@
  */
 import { useLayoutEffect, useState } from 'react';
 import type { RefObject } from 'react';
-import type { Fit } from './fit.ts';
-import type { Layout } from './layout.ts';
+import type { DiagramFit } from './fit.ts';
+import type { DiagramLayout } from './layout.ts';
 import type { Size } from './measure.ts';
 
 /**
@@ -19,7 +19,11 @@ const MARGIN = 0.75;
  * removes from a layout the labels and messages that are far outside the viewport. If `fit` is
  * null, the hook does nothing.
  */
-export function useGrowth(area: RefObject<HTMLElement | null>, box: Size, fit: Fit | null) {
+export function useGrowingDiagram(
+  area: RefObject<HTMLElement | null>,
+  box: Size,
+  fit: DiagramFit | null,
+) {
   const [boxesBack, setBoxesBack] = useState(0);
   const isDown = fit?.layouts[0]?.direction === 'down';
   const boxLength = isDown ? box.height : box.width;
@@ -35,7 +39,7 @@ export function useGrowth(area: RefObject<HTMLElement | null>, box: Size, fit: F
     scroller.addEventListener('scroll', follow);
     return () => scroller.removeEventListener('scroll', follow);
   }, [area, fit, isDown, boxLength]);
-  return (layout: Layout): Layout => {
+  return (layout: DiagramLayout): DiagramLayout => {
     if (!fit) return layout;
     const at = (boxes: number): number => layout.length - (boxes * boxLength) / fit.fontSizePx;
     const from = at(boxesBack + 1 + MARGIN);

@@ -1,7 +1,7 @@
 import type { RunSummary } from '../../app/state/state.ts';
 import type { LinkState } from './text/shapes.ts';
-import type { HostNow } from './use-fault-panel-context.ts';
-import { isPair } from '../wording/host-pairs.ts';
+import type { HostStatus } from './use-fault-panel-context.ts';
+import { matchesHostPair } from '../wording/host-pairs.ts';
 
 type Network = Pick<RunSummary, 'faults' | 'groups'>;
 
@@ -12,12 +12,12 @@ type Network = Pick<RunSummary, 'faults' | 'groups'>;
  */
 export function linkStateBetween(
   { faults, groups }: Network,
-  hosts: readonly HostNow[],
+  hosts: readonly HostStatus[],
   from: string,
   to: string,
 ): LinkState {
-  const blocked = faults.blocked.some(isPair(from, to));
-  const held = faults.held.some(isPair(from, to));
+  const blocked = faults.blocked.some(matchesHostPair(from, to));
+  const held = faults.held.some(matchesHostPair(from, to));
   if (blocked && held) return 'both';
   if (blocked) return 'blocked';
   if (held) return 'held';

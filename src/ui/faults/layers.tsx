@@ -2,18 +2,24 @@ import type { State } from '../../app/state/state.ts';
 import type { ReplicaFrame, App, Frame } from '../../app/state/app.ts';
 import type { FaultMessages } from './text/en.ts';
 import type { Messages } from '../text/en.ts';
-import type { DotModel } from '../map/render/map-model.ts';
+import type { MessageDotModel } from '../map/render/map-model.ts';
 import { MapTags } from '../map/components/map-tags.tsx';
 import { personName } from '../text/names.ts';
 import type { MapLayers } from '../map/components/map-stage.tsx';
 import type { MapAction } from '../map/components/picked-button.tsx';
 import type { FaultSelection } from '../kit/screen.ts';
-import { CableMarks, faultTags, linkFaultTexts, strainOf, hostFaultTexts } from './map-marks.tsx';
-import { MessageTool } from './message-tool.tsx';
+import {
+  CableFaultMarks,
+  faultTags,
+  linkFaultTexts,
+  linkFaultTokens,
+  hostFaultTexts,
+} from './map-marks.tsx';
+import { MessageFaultTool } from './message-tool.tsx';
 import { StormTool } from './storm-tool.tsx';
-import { linkActions, clientMoveActions, replicaActions } from './tap-actions.ts';
+import { cableMenuActions, clientMoveActions, replicaMenuActions } from './tap-actions.ts';
 import { faultTextContext } from '../wording/fault-text-context.ts';
-import { hostsNow } from './use-fault-panel-context.ts';
+import { currentHostStatuses } from './use-fault-panel-context.ts';
 import type { CableDelays } from '../kit/screen.ts';
 
 interface FaultLayers extends MapLayers {
@@ -51,13 +57,13 @@ export function faultMapLayers(props: {
   readonly onHold: (held: boolean) => void;
   readonly isSideBySide: boolean;
   readonly offersMessages: boolean;
-  readonly dotsOf: (frame: Frame) => readonly DotModel[];
+  readonly dotsOf: (frame: Frame) => readonly MessageDotModel[];
   readonly onSelectTarget: (aim: Partial<FaultSelection>) => void;
 }): FaultLayers {
   const { app, words, text, state, pendingStormDuration, cableDelays } = props;
   const { summary, scenario } = state;
   const context = faultTextContext(words, text, scenario);
-  const hosts = hostsNow(context, summary, props.replicas);
+  const hosts = currentHostStatuses(context, summary, props.replicas);
   const intervene = app.actions.intervene;
   const menuContext = {
     textContext: context,
@@ -68,7 +74,7 @@ export function faultMapLayers(props: {
   };
   return {
     cableOverlay: (layout) => (
-      <CableMarks layout={layout} textContext={context} summary={summary} />
+      <CableFaultMarks layout={layout} textContext={context} summary={summary} />
     ),
     signOverlay: (layout) => (
       <MapTags
@@ -78,7 +84,7 @@ export function faultMapLayers(props: {
     ),
     topOverlay: (layout) =>
       pendingStormDuration === null ? (
-        <MessageTool layout={layout} textContext={context} {...props} />
+        <MessageFaultTool layout={layout} textContext={context} {...props} />
       ) : (
         <StormTool
           layout={layout}
@@ -97,9 +103,9 @@ export function faultMapLayers(props: {
     cableFaultsText: (fibre) =>
       linkFaultTexts(context, summary, fibre).join(', ') || (cableDelays?.[fibre]?.tag ?? ''),
     faultKeywordsOf: (fibre) =>
-      `${cableDelays?.[fibre.id]?.isSlow ? 'slow' : ''} ${strainOf(summary, fibre)}`.trim(),
-    hostActions: (host) => replicaActions(menuContext, host),
-    cableActions: (fibre) => linkActions(menuContext, fibre),
+      `${cableDelays?.[fibre.id]?.isSlow ? 'slow' : ''} ${linkFaultTokens(summary, fibre)}`.trim(),
+    hostActions: (host) => replicaMenuActions(menuContext, host),
+    cableActions: (fibre) => cableMenuActions(menuContext, fibre),
     clientActions: (client) => clientMoveActions(menuContext, client),
     clientMenuLabel: (client) => text.phone.menu({ clientName: personName(words, client) }),
     hostMenuLabel: (host) => text.menu({ targetName: context.hostName(host) }),

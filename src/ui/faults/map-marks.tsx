@@ -1,22 +1,22 @@
 import { oneWayCutBlock } from '../../engine/internal.ts';
 import type { RunSummary } from '../../app/state/state.ts';
-import { cutUnit, pointOnCable } from '../map/render/cable-curve.ts';
+import { cutMarkUnit, pointOnCable } from '../map/render/cable-curve.ts';
 import type { CableCurve } from '../map/render/cable-curve.ts';
-import { pathOf } from '../map/render/geometry.ts';
+import { polylinePath } from '../map/render/geometry.ts';
 import type { MapLayout } from '../map/render/layout.ts';
 import {
   RECEIVER_OFFSET,
-  chevron,
-  stopMark,
+  chevronPath,
+  stopMarkPath,
   straightCurve,
   wavePath,
 } from '../map/render/fault-marks.ts';
 import type { TagModel } from '../map/render/map-model.ts';
 import { hostIsolation } from './connectivity.ts';
 import type { FaultTextContext } from '../wording/fault-text-context.ts';
-import { isPair } from '../wording/host-pairs.ts';
+import { matchesHostPair } from '../wording/host-pairs.ts';
 import type { DirectedHostPair } from '../wording/host-pairs.ts';
-import { cityIn } from '../wording/sides.ts';
+import { createCityLookup } from '../wording/sides.ts';
 import type { CableDelays } from '../kit/screen.ts';
 import './map-marks.css';
 
@@ -27,7 +27,7 @@ interface MarksProps {
 }
 
 /** Draws faults on cables: waves for message loss, chevrons for a one-way link, icons for blocked or held messages. */
-export function CableMarks({ layout, textContext, summary }: MarksProps) {
+export function CableFaultMarks({ layout, textContext, summary }: MarksProps) {
   const { faults, cutPositions } = summary;
   return (
     <g aria-hidden="true">
@@ -46,7 +46,11 @@ function StormWaves({ curve, layout }: { curve: CableCurve; layout: MapLayout })
   const wave = wavePath(curve, layout.unitPx);
   return (
     <g className="map-storm">
-      <path className="map-storm-area" d={pathOf(curve.points)} strokeWidth={3.4 * layout.unitPx} />
+      <path
+        className="map-storm-area"
+        d={polylinePath(curve.points)}
+        strokeWidth={3.4 * layout.unitPx}
+      />
       <path className="map-storm-bed" d={wave} strokeWidth={layout.cableWidth + 3} />
       <path className="map-storm-wave" d={wave} strokeWidth={layout.cableWidth} />
     </g>
@@ -66,7 +70,8 @@ function collapseOneWayCuts(
   const { scenario } = textContext;
   return scenario.cuts.reduce((pairs, cut) => {
     const own = cut.oneWay ? oneWayCutBlock(scenario, cut).pairs : [];
-    if (own.length === 0 || !own.every((pair) => pairs.some(isPair(...pair)))) return pairs;
+    if (own.length === 0 || !own.every((pair) => pairs.some(matchesHostPair(...pair))))
+      return pairs;
     // Find all sites on the side whose messages are blocked. A cable may end at a junction that has
     // no host, so also follow the links that are not part of the cut.
     const blockedSites = new Set(
@@ -80,7 +85,7 @@ function collapseOneWayCuts(
       .map(({ fibre, a, b }): Pair =>
         blockedSites.has(scenario.fibres.find(({ id }) => id === fibre)!.a) ? [a, b] : [b, a],
       );
-    return [...pairs.filter((pair) => !own.some(isPair(...pair))), ...cables];
+    return [...pairs.filter((pair) => !own.some(matchesHostPair(...pair))), ...cables];
   }, blocked);
 }
 
@@ -98,7 +103,7 @@ function isBehindMarks(
       [a, b],
       [b, a],
     ])
-    .filter((hop) => !blocked.some(isPair(...hop)));
+    .filter((hop) => !blocked.some(matchesHostPair(...hop)));
   const reached = new Set([from]);
   for (const node of reached) for (const [a, b] of open) if (a === node) reached.add(b);
   return !reached.has(to);
@@ -112,14 +117,17 @@ function collapseCities(
   blocked: readonly Pair[],
   { layout, textContext: { scenario } }: MarksProps,
 ): readonly Pair[] {
-  const cityOf = cityIn(scenario);
+  const cityOf = createCityLookup(scenario);
   const cities = new Map(scenario.hosts.map(({ id, site }) => [id, cityOf(site)]));
   const neighbours = (host: string) =>
     [...cities.keys()].filter((other) => cities.get(other) === cities.get(host));
   return blocked.filter(([from, to]) => {
     const all = neighbours(from).flatMap((a) => neighbours(to).map((b): Pair => [a, b]));
-    if (all.length < 2 || !all.every((pair) => blocked.some(isPair(...pair)))) return true;
-    return isPair(from, to)(all.find((pair) => pathBetween(layout, pair)?.direct) ?? all[0]!);
+    if (all.length < 2 || !all.every((pair) => blocked.some(matchesHostPair(...pair)))) return true;
+    return matchesHostPair(
+      from,
+      to,
+    )(all.find((pair) => pathBetween(layout, pair)?.direct) ?? all[0]!);
   });
 }
 
@@ -142,15 +150,15 @@ function BlockedDirections(props: MarksProps) {
     // If a host is isolated, its label says so. Do not also draw a dotted "blocked" line to every other host.
     if (!direct && kind === 'block' && (muted(from) || muted(to))) return null;
     if (!direct && kind === 'block' && isBehindMarks(layout, blocked, pair)) return null;
-    const oneWay = kind === 'block' && !blocked.some(isPair(to, from));
+    const oneWay = kind === 'block' && !blocked.some(matchesHostPair(to, from));
     const back = towards === 'b' ? 'a' : 'b';
     return (
       <g key={`${kind} ${pair.join(' ')}`} className={`map-way map-way-${kind}`}>
-        {!direct && <path className="map-way-dots" d={pathOf(path.points)} />}
+        {!direct && <path className="map-way-dots" d={polylinePath(path.points)} />}
         {direct && kind === 'block' && (
           <path
             className="map-way-dashes"
-            d={pathOf(path.points)}
+            d={polylinePath(path.points)}
             strokeWidth={layout.cableWidth}
           />
         )}
@@ -159,11 +167,11 @@ function BlockedDirections(props: MarksProps) {
             <path
               key={where}
               className="map-chevron"
-              d={chevron(path, where, back, layout.unitPx)}
+              d={chevronPath(path, where, back, layout.unitPx)}
               strokeWidth={0.19 * layout.unitPx}
             />
           ))}
-        <StopBadge
+        <BlockOrHoldBadge
           path={path}
           positionPerMille={towards === 'b' ? 1000 - RECEIVER_OFFSET : RECEIVER_OFFSET}
           kind={kind}
@@ -175,14 +183,14 @@ function BlockedDirections(props: MarksProps) {
 }
 
 /** Draws the round icon on a cable that shows where messages are blocked or held. */
-export function StopBadge(props: {
+export function BlockOrHoldBadge(props: {
   readonly path: CableCurve;
   readonly positionPerMille: number;
   readonly kind: 'block' | 'hold';
   readonly layout: MapLayout;
 }) {
-  const unitPx = cutUnit(props.path, props.layout.unitPx);
-  const d = stopMark(props.path, props.positionPerMille, props.kind, 0.75 * unitPx);
+  const unitPx = cutMarkUnit(props.path, props.layout.unitPx);
+  const d = stopMarkPath(props.path, props.positionPerMille, props.kind, 0.75 * unitPx);
   const { x, y } = pointOnCable(props.path, props.positionPerMille);
   return (
     <>
@@ -212,12 +220,13 @@ function pathBetween(
 /**
  * Returns a link's faults as space-separated tokens for the stylesheet, or '' if there are none.
  */
-export function strainOf(
+export function linkFaultTokens(
   { faults, cutPositions }: RunSummary,
   { id, a, b }: { id: string; a: string; b: string },
 ): string {
   const fault = faults.fibres[id];
-  const isOneWay = faults.blocked.some(isPair(a, b)) !== faults.blocked.some(isPair(b, a));
+  const isOneWay =
+    faults.blocked.some(matchesHostPair(a, b)) !== faults.blocked.some(matchesHostPair(b, a));
   return [
     fault && fault.extra > 0 ? 'slow' : '',
     fault && fault.loss > 0 ? 'lossy' : '',
@@ -309,7 +318,9 @@ export function faultTags(
       usual ||
       '';
     // The arrows of a one-way link are drawn in its middle, so move the tag away from there.
-    const position = strainOf(summary, { id: subject, a, b }).includes('one-way') ? 320 : 500;
+    const position = linkFaultTokens(summary, { id: subject, a, b }).includes('one-way')
+      ? 320
+      : 500;
     return { id: `fault ${subject}`, on: 'link', subject, position, text } as const;
   });
   return [...onBoards, ...onLinks].flatMap((tag) => (tag.text ? { ...tag, isRequired: true } : []));

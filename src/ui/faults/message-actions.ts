@@ -1,22 +1,22 @@
 import type { Micros, OperationRecord } from '../../engine/internal.ts';
-import { messageOf, messageIntervention } from '../../app/run/in-flight.ts';
+import { messageNameOf, messageIntervention } from '../../app/run/in-flight.ts';
 import type { App, FlightFrame, Frame } from '../../app/state/app.ts';
 import type { MapAction } from '../map/components/picked-button.tsx';
 import { messageText } from '../wording/message-intervention-text.ts';
 import { requestLabel } from '../wording/phone-text.ts';
-import { capital } from '../wording/fault-text-context.ts';
+import { capitalize } from '../wording/fault-text-context.ts';
 import type { FaultTextContext } from '../wording/fault-text-context.ts';
 
 /** How long the "hold" fault delays a message: enough for any competing message to arrive first. */
 const TIMED_HOLD: Micros = 1_000_000;
 
 /** Describes a message and its client's operation, e.g. "Asha’s request · pay ₹400". */
-export function flightText(
+export function inFlightMessageText(
   context: FaultTextContext,
   flight: FlightFrame,
   operations: readonly OperationRecord[],
 ): string {
-  const text = capital(messageText(context, messageOf(context.scenario, flight)));
+  const text = capitalize(messageText(context, messageNameOf(context.scenario, flight)));
   const asked = operations.find(({ id }) => id === flight.serves);
   if (!asked) return text;
   return `${text} · ${requestLabel(context.words, asked)}`;

@@ -2,19 +2,19 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { inFlightMessages } from '../../app/run/in-flight.ts';
 import type { App, FlightFrame, Frame } from '../../app/state/app.ts';
-import { distance, holds, squareAround } from '../map/render/geometry.ts';
+import { distance, containsPoint, squareAround } from '../map/render/geometry.ts';
 import type { Point } from '../map/render/geometry.ts';
 import type { MapLayout } from '../map/render/layout.ts';
-import type { DotModel } from '../map/render/map-model.ts';
-import { messagePosition, routesOf } from '../map/render/paint.ts';
-import type { Routes } from '../map/render/paint.ts';
+import type { MessageDotModel } from '../map/render/map-model.ts';
+import { messagePosition, buildMessageRoutes } from '../map/render/paint.ts';
+import type { MessageRoutes } from '../map/render/paint.ts';
 import { useApp } from '../kit/context.ts';
 import { ActionMenu } from '../map/components/picked-button.tsx';
 import type { MapAction } from '../map/components/picked-button.tsx';
 import type { FaultTextContext } from '../wording/fault-text-context.ts';
 import { messageText } from '../wording/message-intervention-text.ts';
 import { noSuchMessageNotice } from './intervention-notice.ts';
-import { flightText, messageActions } from './message-actions.ts';
+import { inFlightMessageText, messageActions } from './message-actions.ts';
 import { useMapTap } from './use-map-tap.ts';
 import { usePausedFrame } from './use-paused-frame.ts';
 import './replica-menu.css';
@@ -38,7 +38,7 @@ interface ToolProps {
   readonly layout: MapLayout;
   readonly textContext: FaultTextContext;
   readonly app: App;
-  readonly dotsOf: (frame: Frame) => readonly DotModel[];
+  readonly dotsOf: (frame: Frame) => readonly MessageDotModel[];
   readonly isSideBySide: boolean;
   readonly offersMessages: boolean;
 }
@@ -47,7 +47,7 @@ interface ToolProps {
  * Returns where to put a message's tap target: on the message or, if a client's marker covers the message, at the first
  * uncovered point further along its route.
  */
-function placeBeside(layout: MapLayout, routes: Routes, dot: DotModel): Point | null {
+function placeBeside(layout: MapLayout, routes: MessageRoutes, dot: MessageDotModel): Point | null {
   const { at } = dot;
   if (!('client' in at)) return messagePosition(routes, dot);
   const pin = layout.clients.find(({ client }) => client === at.client)?.pin;
@@ -65,22 +65,22 @@ function placeBeside(layout: MapLayout, routes: Routes, dot: DotModel): Point | 
 function tapTargets(
   layout: MapLayout,
   frame: Frame,
-  dots: readonly DotModel[],
+  dots: readonly MessageDotModel[],
 ): readonly MessagePosition[] {
-  const routes = routesOf(layout);
+  const routes = buildMessageRoutes(layout);
   const flights = new Map(frame.flights.map((flight) => [flight.id, flight]));
   return dots.flatMap((dot) => {
     const flight = flights.get(dot.id);
     const at = dot.isDropped || !flight ? null : placeBeside(layout, routes, dot);
     if (!at || !flight) return [];
     const hidden =
-      layout.signs.some(({ rect }) => holds(rect, at)) ||
+      layout.signs.some(({ rect }) => containsPoint(rect, at)) ||
       layout.clients.some(({ pin }) => distance(pin, at) < layout.unitPx);
     return hidden ? [] : [{ flight, at }];
   });
 }
 
-export function MessageTool(props: ToolProps) {
+export function MessageFaultTool(props: ToolProps) {
   return (
     <>
       {props.isSideBySide ? (
@@ -195,7 +195,8 @@ function menuFor(
   pick: (ids: readonly number[]) => void,
 ): MapAction {
   const { operations } = app.store.getState().summary;
-  const textOf = (flight: FlightFrame): string => flightText(textContext, flight, operations);
+  const textOf = (flight: FlightFrame): string =>
+    inFlightMessageText(textContext, flight, operations);
   const isOne = chosen.length === 1;
   const [first, ...secondaryActions] = isOne
     ? messageActions(textContext, app, frame, chosen[0]!)

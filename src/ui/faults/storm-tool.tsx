@@ -1,11 +1,11 @@
 /** The storm tool: the user drags an area over the map, and on release the links under it become lossy. */
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
-import { pathOf } from '../map/render/geometry.ts';
+import { polylinePath } from '../map/render/geometry.ts';
 import type { Point } from '../map/render/geometry.ts';
 import type { MapLayout } from '../map/render/layout.ts';
-import { fibresUnder, stormRadius } from '../map/render/fault-marks.ts';
-import { capital } from '../wording/fault-text-context.ts';
+import { fibresInCircle, stormRadius } from '../map/render/fault-marks.ts';
+import { capitalize } from '../wording/fault-text-context.ts';
 import type { FaultTextContext } from '../wording/fault-text-context.ts';
 import { Button, QuietButton } from '../kit/buttons.tsx';
 import { ANNOUNCED } from '../kit/announced.ts';
@@ -71,7 +71,7 @@ export function StormTool({ layout, textContext, onHold, onBreak, onLeave }: Sto
   useHold(onHold, onLeave);
   useEffect(() => disc.current?.focus({ preventScroll: true }), []);
   const radius = stormRadius(layout);
-  const under = fibresUnder(layout, at, radius);
+  const under = fibresInCircle(layout, at, radius);
   const over = weather.over({ cables: under.map(textContext.cableName) });
   const clamped = ({ x, y }: Point): Point => ({
     x: Math.min(layout.width, Math.max(0, x)),
@@ -125,7 +125,7 @@ export function StormTool({ layout, textContext, onHold, onBreak, onLeave }: Sto
         onClick={({ detail }) => detail === 0 && release()}
       />
       <div className="storm-bar">
-        <output {...ANNOUNCED}>{capital(over)}</output>
+        <output {...ANNOUNCED}>{capitalize(over)}</output>
         <Button disabled={under.length === 0} onClick={release}>
           {weather.here}
         </Button>
@@ -160,7 +160,7 @@ function StormPicture({
             <g key={curve.fibre} className="map-storm">
               <path
                 className="map-storm-area"
-                d={pathOf(curve.points)}
+                d={polylinePath(curve.points)}
                 strokeWidth={1.7 * layout.unitPx}
               />
             </g>

@@ -1,15 +1,15 @@
 /** The faults that the user can inject by tapping a replica or cable on the map. Their severity is fixed. */
 import { SECOND } from '../../engine/internal.ts';
-import { setIntervention } from '../../app/run/fault-settings.ts';
+import { buildSetIntervention } from '../../app/run/fault-settings.ts';
 import type { RunSummary, UntimedIntervention } from '../../app/state/state.ts';
 import { fibreName, personName } from '../text/names.ts';
 import type { FaultSelection } from '../kit/screen.ts';
 import type { MapAction } from '../map/components/picked-button.tsx';
 import { hostIsolation } from './connectivity.ts';
-import { standsAt } from '../wording/fault-text-context.ts';
+import { drawnClientPlace } from '../wording/fault-text-context.ts';
 import type { FaultTextContext } from '../wording/fault-text-context.ts';
-import type { HostNow } from './use-fault-panel-context.ts';
-import { allFrom, allTo } from '../wording/host-pairs.ts';
+import type { HostStatus } from './use-fault-panel-context.ts';
+import { pairsFromHost, pairsToHost } from '../wording/host-pairs.ts';
 import type { DirectedHostPair } from '../wording/host-pairs.ts';
 import { hostInUse } from '../wording/client-location.ts';
 
@@ -24,12 +24,12 @@ const STORM_DURATION = 15 * SECOND;
 export interface TapActionContext {
   readonly textContext: FaultTextContext;
   readonly summary: RunSummary;
-  readonly hosts: readonly HostNow[];
+  readonly hosts: readonly HostStatus[];
   readonly intervene: (intervention: UntimedIntervention) => void;
   readonly selectTarget: (aim: Partial<FaultSelection>) => void;
 }
 
-export function replicaActions(
+export function replicaMenuActions(
   { textContext, summary, hosts, intervene, selectTarget }: TapActionContext,
   host: string,
 ): MapAction[] {
@@ -43,8 +43,8 @@ export function replicaActions(
   const cannotReceive = kind === 'cannotReceive' || kind === 'isolated';
   const copyPairs = (pairs: readonly DirectedHostPair[]) =>
     pairs.map(([a, b]): [string, string] => [a, b]);
-  const outgoing = copyPairs(allFrom(host, ids));
-  const incoming = copyPairs(allTo(host, ids));
+  const outgoing = copyPairs(pairsFromHost(host, ids));
+  const incoming = copyPairs(pairsToHost(host, ids));
   const action = (label: string, intervention: UntimedIntervention): MapAction => ({
     label,
     run: () => intervene(intervention),
@@ -72,9 +72,9 @@ export function replicaActions(
     now.diskExtra === 0
       ? action(
           text.actions.diskSlow({ extraLatency: SLOW_DISK }),
-          setIntervention('disk', host, SLOW_DISK),
+          buildSetIntervention('disk', host, SLOW_DISK),
         )
-      : action(text.actions.diskUsual, setIntervention('disk', host, 0)),
+      : action(text.actions.diskUsual, buildSetIntervention('disk', host, 0)),
     {
       label: text.more({ targetName: hostName(host) }),
       run: () => selectTarget({ section: 'copy', host }),
@@ -82,7 +82,7 @@ export function replicaActions(
   ];
 }
 
-export function linkActions(
+export function cableMenuActions(
   { textContext, summary, intervene, selectTarget }: TapActionContext,
   fibre: string,
 ): MapAction[] {
@@ -95,14 +95,14 @@ export function linkActions(
   });
   return [
     loss === usual
-      ? action(text.actions.lose({ lossRate: LOSS }), setIntervention('loss', fibre, LOSS))
-      : action(text.actions.loseNothing, setIntervention('loss', fibre, usual)),
+      ? action(text.actions.lose({ lossRate: LOSS }), buildSetIntervention('loss', fibre, LOSS))
+      : action(text.actions.loseNothing, buildSetIntervention('loss', fibre, usual)),
     extra === 0
       ? action(
           text.actions.slow({ extraLatency: EXTRA_LATENCY }),
-          setIntervention('extra', fibre, EXTRA_LATENCY),
+          buildSetIntervention('extra', fibre, EXTRA_LATENCY),
         )
-      : action(text.actions.quick, setIntervention('extra', fibre, 0)),
+      : action(text.actions.quick, buildSetIntervention('extra', fibre, 0)),
     action(text.actions.storm({ duration: STORM_DURATION }), {
       kind: 'storm',
       fibres: [fibre],
@@ -130,7 +130,7 @@ export function clientMoveActions(
   const moves = (scenario.services[who.service]?.hosts ?? [])
     .filter((host) => host !== uses)
     .map((host) => ({
-      label: text.phone.moveTo({ place: standsAt(textContext, client, host).place }),
+      label: text.phone.moveTo({ place: drawnClientPlace(textContext, client, host).place }),
       run: () => intervene({ kind: 'move', client, host }),
     }));
   if (moves.length <= MAX_MENU_ENTRIES) return moves;

@@ -3,14 +3,14 @@ import { useCallback, useState } from 'react';
 import { loadFaultMessages } from './text/load.ts';
 import type { FaultMessages } from './text/en.ts';
 import { useLazy } from '../kit/lazy.ts';
-import type { Load } from '../kit/lazy.ts';
+import type { ChunkLoader } from '../kit/lazy.ts';
 
-export interface FaultKit {
+export interface LoadedFaultUi {
   readonly text: FaultMessages;
   readonly tools: typeof import('./kit.ts');
 }
 
-const loadKit: Load<FaultKit> = async (language) => {
+const loadKit: ChunkLoader<LoadedFaultUi> = async (language) => {
   const [text, { faultMapLayers, faultNoticeText, faultTextContext }] = await Promise.all([
     loadFaultMessages(language),
     import('./kit.ts'),
@@ -19,13 +19,13 @@ const loadKit: Load<FaultKit> = async (language) => {
 };
 
 /** Loads the fault UI once `wanted` is true. Returns null until then, or 'missing' if loading failed. */
-export function useFaultKit(
+export function useLazyFaultUi(
   wanted: boolean,
   /** Changing this number retries a failed load. */
   attempt = 0,
   /** Called after each failed load. Must be a stable function. */
   onMissing?: () => void,
-): FaultKit | 'missing' | null {
+): LoadedFaultUi | 'missing' | null {
   const [missing, setMissing] = useState(false);
   const reportMissing = useCallback(() => {
     setMissing(true);

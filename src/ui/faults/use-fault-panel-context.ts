@@ -3,14 +3,14 @@ import type { HostFault } from '../../engine/internal.ts';
 import type { State, UntimedIntervention } from '../../app/state/state.ts';
 import type { ReplicaFrame } from '../../app/state/app.ts';
 import type { FaultMessages } from './text/en.ts';
-import { placesOf } from '../wording/places.ts';
+import { createHostLookup } from '../wording/places.ts';
 import { useReplicas } from '../wording/use-replicas.ts';
 import { useApp, useShell } from '../kit/context.ts';
 import { faultTextContext } from '../wording/fault-text-context.ts';
 import type { FaultTextContext } from '../wording/fault-text-context.ts';
 
 /** A host's current state: whether it is up, and which faults it has. */
-export interface HostNow extends HostFault {
+export interface HostStatus extends HostFault {
   readonly host: string;
   readonly up: boolean;
 }
@@ -18,19 +18,19 @@ export interface HostNow extends HostFault {
 export interface FaultPanelContext {
   readonly textContext: FaultTextContext;
   readonly summary: State['summary'];
-  readonly hosts: readonly HostNow[];
+  readonly hosts: readonly HostStatus[];
   readonly intervene: (intervention: UntimedIntervention) => void;
 }
 
 const NO_FAULT: HostFault = { paused: false, waiting: 0, clockOffset: 0, diskExtra: 0 };
 
 /** Returns the current state of each host that runs a service. */
-export function hostsNow(
+export function currentHostStatuses(
   { words, scenario }: FaultTextContext,
   { faults }: State['summary'],
   replicas: readonly ReplicaFrame[],
-): HostNow[] {
-  const { hostOfSlot } = placesOf(words, scenario);
+): HostStatus[] {
+  const { hostOfSlot } = createHostLookup(words, scenario);
   const up = new Map(replicas.map((replica, slot) => [hostOfSlot(slot), replica.up]));
   const used = new Set(Object.values(scenario.services).flatMap(({ hosts }) => hosts));
   return scenario.hosts
@@ -50,6 +50,9 @@ export function useFaultPanelContext(text: FaultMessages): FaultPanelContext {
   const summary = useApp((state) => state.summary);
   const replicas = useReplicas(app);
   const context = useMemo(() => faultTextContext(words, text, scenario), [words, text, scenario]);
-  const hosts = useMemo(() => hostsNow(context, summary, replicas), [context, summary, replicas]);
+  const hosts = useMemo(
+    () => currentHostStatuses(context, summary, replicas),
+    [context, summary, replicas],
+  );
   return { textContext: context, summary, hosts, intervene: app.actions.intervene };
 }

@@ -32,15 +32,15 @@ interface Announced {
  * Turns announcements off for an element. Use it on an `<output>`, which browsers announce by
  * default, or on a part of marked text that should not be spoken.
  */
-export const SILENT = { 'aria-live': 'off' } as const;
+export const NOT_ANNOUNCED = { 'aria-live': 'off' } as const;
 
 /* @__NO_SIDE_EFFECTS__ */
-export const announced = ({ text = '', topic, order }: Announced) => ({
-  ...SILENT,
+export const announcementProps = ({ text = '', topic, order }: Announced) => ({
+  ...NOT_ANNOUNCED,
   'data-announced': text,
   'data-announced-topic': topic,
   'data-announced-order': order,
 });
 
 /** Props that make the announcer speak an element's own text whenever that text changes. */
-export const ANNOUNCED = announced({});
+export const ANNOUNCED = announcementProps({});

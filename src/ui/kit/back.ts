@@ -42,13 +42,13 @@ const historyState = (): OverlayHistoryState => (history.state as OverlayHistory
  * Returns the number of browser history entries that overlays have pushed on top of the current
  * run's entry.
  */
-export const above = (): number => historyState().above ?? 0;
+export const overlayHistoryDepth = (): number => historyState().above ?? 0;
 
 /**
  * Returns the number of overlays that should be open according to the current browser history
  * entry.
  */
-const expectedOverlayCount = (): number => above() + (historyState().inherited ?? 0);
+const expectedOverlayCount = (): number => overlayHistoryDepth() + (historyState().inherited ?? 0);
 
 const open = new Map<OverlayKind, OpenOverlay>();
 /**
@@ -60,7 +60,7 @@ const openLayers = (): OpenOverlay['panels'] => [...open.values()].flatMap(({ pa
 let reopen: OpenOverlay['reopen'];
 /** Identifies the browser history entry that a pending `history.go` is leaving. Null if none is pending. */
 let leaving: string | null = null;
-const currentEntryKey = (): string => `${historyState().visit} ${above()}`;
+const currentEntryKey = (): string => `${historyState().visit} ${overlayHistoryDepth()}`;
 let visit: number | undefined;
 
 /** Pushes history entries, or goes back, until there is exactly one entry per open overlay. */
@@ -69,7 +69,7 @@ function syncHistory(): void {
   ({ visit } = historyState());
   const all = openLayers();
   const countLasting = (count: number): number => all.slice(0, count).filter((panel) => !panel).length;
-  const left = Math.min(above(), expectedOverlayCount() - all.length);
+  const left = Math.min(overlayHistoryDepth(), expectedOverlayCount() - all.length);
   if (left > 0) {
     leaving = currentEntryKey();
     history.go(-left);
@@ -79,7 +79,7 @@ function syncHistory(): void {
   if (inherited < (historyState().inherited ?? 0))
     history.replaceState({ ...history.state, inherited, lasting: inherited }, '');
   while (expectedOverlayCount() < all.length) {
-    const step = { above: above() + 1, panel: all[expectedOverlayCount()], lasting: countLasting(expectedOverlayCount() + 1) };
+    const step = { above: overlayHistoryDepth() + 1, panel: all[expectedOverlayCount()], lasting: countLasting(expectedOverlayCount() + 1) };
     history.pushState({ ...history.state, ...step }, '');
   }
 }

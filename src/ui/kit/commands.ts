@@ -5,14 +5,14 @@ import type { PanelId } from '../../app/state/state.ts';
 import { oneWayCutBlock, MODES } from '../../engine/internal.ts';
 import type { Scenario } from '../../engine/internal.ts';
 import { currentMode } from '../../app/run/main-service.ts';
-import { MIDDLE, WHOLE, isWholeMap, panned, zoomedView } from '../map/render/view.ts';
+import { VIEWPORT_CENTRE, WHOLE_MAP_VIEW, isWholeMap, pannedView, zoomedView } from '../map/render/view.ts';
 import type { MapViewTransform } from '../map/render/view.ts';
 import type { PanelMessages } from '../text/panels/en.ts';
-import { press } from './offered.ts';
+import { pressPhoneButton } from './offered.ts';
 import { shownPhones } from './screen.ts';
 import type { Screen } from './screen.ts';
 import { featureShortcuts } from './registry.ts';
-import { promptOf } from '../../app/player/guided.ts';
+import { currentPrompt } from '../../app/player/guided.ts';
 
 interface KeyContext {
   readonly app: App;
@@ -53,10 +53,10 @@ const mapViewHandler =
     screen.setState({ mapView: change(mapView) });
     return true;
   };
-const zoomIn = mapViewHandler((view) => zoomedView(view, MIDDLE, ZOOM), false);
+const zoomIn = mapViewHandler((view) => zoomedView(view, VIEWPORT_CENTRE, ZOOM), false);
 
 /** Applies one of the scenario's predefined network cuts to the current run. */
-export function makeNamedCut({ store, actions }: App, cut: Scenario['cuts'][number]): void {
+export function applyPredefinedCut({ store, actions }: App, cut: Scenario['cuts'][number]): void {
   if (cut.oneWay) actions.intervene(oneWayCutBlock(store.getState().scenario, cut));
   else actions.cut(cut.fibres, cut.where);
 }
@@ -65,7 +65,7 @@ const cutHandler =
   (index: number): KeyHandler =>
   ({ app }) => {
     const cut = app.store.getState().scenario.cuts[index];
-    if (cut) makeNamedCut(app, cut);
+    if (cut) applyPredefinedCut(app, cut);
     return cut !== undefined;
   };
 
@@ -77,7 +77,7 @@ const payHandler =
     const shown = screen.getState();
     const phone = shownPhones(shown, summary.phones)[index];
     if (guided?.prompt === 'pay' && index === 0) actions.proceed();
-    else if (phone) press(app, shown, phone.client, index);
+    else if (phone) pressPhoneButton(app, shown, phone.client, index);
   };
 
 const stepHandler =
@@ -87,7 +87,7 @@ const stepHandler =
 
 function nextMode({ app: { store, actions } }: KeyContext): void {
   const state = store.getState();
-  if (promptOf(state) === 'mode') actions.proceed();
+  if (currentPrompt(state) === 'mode') actions.proceed();
   else actions.setMode(MODES[(MODES.indexOf(currentMode(state)) + 1) % MODES.length] ?? 'cp');
 }
 
@@ -136,7 +136,7 @@ export const KEY_COMMANDS: readonly KeyCommand[] = [
     handlers: {
       '+': zoomIn,
       '=': zoomIn,
-      '-': mapViewHandler((view) => zoomedView(view, MIDDLE, 1 / ZOOM), false),
+      '-': mapViewHandler((view) => zoomedView(view, VIEWPORT_CENTRE, 1 / ZOOM), false),
     },
     repeats: true,
   },
@@ -144,17 +144,17 @@ export const KEY_COMMANDS: readonly KeyCommand[] = [
     descriptionKey: 'pan',
     keyLabel: '← ↑ ↓ →',
     handlers: {
-      arrowleft: mapViewHandler((view) => panned(view, PAN, 0)),
-      arrowright: mapViewHandler((view) => panned(view, -PAN, 0)),
-      arrowup: mapViewHandler((view) => panned(view, 0, PAN)),
-      arrowdown: mapViewHandler((view) => panned(view, 0, -PAN)),
+      arrowleft: mapViewHandler((view) => pannedView(view, PAN, 0)),
+      arrowright: mapViewHandler((view) => pannedView(view, -PAN, 0)),
+      arrowup: mapViewHandler((view) => pannedView(view, 0, PAN)),
+      arrowdown: mapViewHandler((view) => pannedView(view, 0, -PAN)),
     },
     repeats: true,
   },
   {
     descriptionKey: 'whole',
     keyLabel: 'home',
-    handlers: { home: mapViewHandler(() => WHOLE) },
+    handlers: { home: mapViewHandler(() => WHOLE_MAP_VIEW) },
     repeats: true,
   },
   { descriptionKey: 'escape', keyLabel: 'escape' },

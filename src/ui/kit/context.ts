@@ -2,7 +2,7 @@ import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { StoreApi } from 'zustand/vanilla';
 import type { Run, SystemRecord, SystemText, Language } from '../../engine/internal.ts';
-import type { ShownRecord } from '../../app/run/choices.ts';
+import type { DisplayedSystem } from '../../app/run/choices.ts';
 import type { App } from '../../app/state/app.ts';
 import type { Actions, State } from '../../app/state/state.ts';
 import type { Messages } from '../text/en.ts';
@@ -25,7 +25,7 @@ export interface ShellContext {
    */
   readonly system?:
     | {
-        readonly record: ShownRecord;
+        readonly record: DisplayedSystem;
         readonly text: SystemText;
         /** For a run that is a variant of a system: the original system and scenario. */
         readonly base?: { readonly record: SystemRecord; readonly scenario: Run['scenario'] };

@@ -12,16 +12,16 @@ import { useShell } from './context.ts';
 const detourStore = perApp(() => createStore<{ Back: ComponentType | null }>(() => ({ Back: null })));
 
 /** Shows the component `Back` as the banner on the map. */
-export const startDetour = (app: App, Back: ComponentType): void =>
+export const showReturnBanner = (app: App, Back: ComponentType): void =>
   detourStore(app).setState({ Back });
 /**
  * Removes the banner. If `Back` is given, the banner is removed only if it is still that component.
  */
-export function endDetour(app: App, Back?: ComponentType): void {
+export function hideReturnBanner(app: App, Back?: ComponentType): void {
   if (!Back || detourStore(app).getState().Back === Back) detourStore(app).setState({ Back: null });
 }
 
-export function DetourBanner() {
+export function ReturnBannerHost() {
   const { Back } = useStore(detourStore(useShell().app));
   return Back && <Back />;
 }

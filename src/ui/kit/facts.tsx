@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react';
 
-export type Fact = readonly [label: string, value: ReactNode];
+export type FactRow = readonly [label: string, value: ReactNode];
 
 export function FactTable({
   caption,
   facts,
 }: {
   readonly caption: string;
-  readonly facts: readonly Fact[];
+  readonly facts: readonly FactRow[];
 }) {
   return (
     <table className="facts">

@@ -17,10 +17,10 @@ import type {
   ScriptedBug,
 } from '../../engine/internal.ts';
 import type { Lesson } from '../../formats/lesson/types.ts';
-import type { LessonPlace } from '../../formats/link/lesson.ts';
+import type { LessonPosition } from '../../formats/link/lesson.ts';
 import type { Language } from '../text/load.ts';
 import type { ShellContext } from './context.ts';
-import type { Load } from './lazy.ts';
+import type { ChunkLoader } from './lazy.ts';
 import type { LearnEntry, SearchEntry } from './search-entry.ts';
 import type { Script } from '../../app/player/script.ts';
 import type { CompareMessages } from '../compare/text/en.ts';
@@ -36,7 +36,7 @@ export interface Feature {
    */
   readonly slots?: Readonly<Partial<Record<SlotName, ComponentType>>>;
   /** Functions and components that the rest of the app can look up with `provided(name)`. */
-  readonly provides?: Partial<Provided>;
+  readonly provides?: Partial<FeatureServices>;
   /** Loads the handlers that open this feature's saved items from the My work page. */
   readonly loadWorkForm?: () => Promise<WorkItemOpener | WorkItemOpener[]>;
   /**
@@ -102,23 +102,23 @@ export interface StageParts {
  * The functions and components that features can supply to the rest of the app. Any of them may be
  * missing, because a feature can be removed, and the app must still work.
  */
-export interface Provided {
+export interface FeatureServices {
   readonly openingScript: (seed: number) => Script;
-  readonly loadLessonStage: Load<StageParts>;
-  readonly loadSystemStage: Load<StageParts>;
+  readonly loadLessonStage: ChunkLoader<StageParts>;
+  readonly loadSystemStage: ChunkLoader<StageParts>;
   /**
-   * Loads the layout that is shown while a demo is being recorded. `recordStory` opens a captioned
+   * Loads the layout that is shown while a demo is being recorded. `openStoryInRecorder` opens a captioned
    * run as a recording, and returns the reason if that is not possible.
    */
-  readonly loadRecorderStage: Load<
+  readonly loadRecorderStage: ChunkLoader<
     StageParts & {
-      readonly recordStory: (app: App, story: CaptionedStory) => 'tooLong' | null;
+      readonly openStoryInRecorder: (app: App, story: CaptionedStory) => 'tooLong' | null;
     }
   >;
   /**
    * Loads the components that replace the map and the side column while runs are being compared.
    */
-  readonly loadComparisonStage: Load<{
+  readonly loadComparisonStage: ChunkLoader<{
     readonly ComparisonView: ComponentType<{ readonly text: CompareMessages }>;
     readonly SharedRequests: ComponentType<{
       readonly text: CompareMessages;
@@ -129,7 +129,7 @@ export interface Provided {
   /** Prints the lesson or demo that is playing, with one step per page. */
   readonly printSlides: (shell: ShellContext) => void;
   /** Loads the code editor that replaces the side column while the user edits a protocol. */
-  readonly loadCodeColumn: Load<ComponentType>;
+  readonly loadCodeColumn: ChunkLoader<ComponentType>;
   /** Opens a file of any kind, as dropping it on the page does. */
   readonly openFile: (app: App, file: File) => Promise<void>;
   readonly enterPresenterView: (shell: ShellContext) => void;
@@ -146,14 +146,14 @@ export interface Provided {
    */
   readonly offerNextStep: (app: App) => void;
   /** Loads the guided stories that the whiteboard lists beside its puzzles. */
-  readonly loadBoardStories: Load<readonly ListedItem[]>;
+  readonly loadBoardStories: ChunkLoader<readonly ListedItem[]>;
   /** Plays a scripted run that shows what a safeguard prevents, or what a bug breaks. */
   readonly openSafeguardAnswer: (
     shell: ShellContext,
     subject: { readonly safeguard: SafeguardId } | { readonly bug: ScriptedBug },
   ) => void;
   /** Loads a function that looks up the lesson being played. */
-  readonly loadLessonFinder: Load<(place: LessonPlace) => Parsed<Lesson>>;
+  readonly loadLessonFinder: ChunkLoader<(place: LessonPosition) => Parsed<Lesson>>;
 }
 
 /** An item that the user can open from a list. The list shows a tick beside it once it is done. */
@@ -179,14 +179,14 @@ export interface CaptionedStory extends Pick<Scenario, 'shown'> {
 }
 
 /** A short text in every language. */
-export type Label = Readonly<Record<Language, string>>;
+export type TranslatedLabel = Readonly<Record<Language, string>>;
 
 export interface PanelRecord extends PanelDescriptor {
   readonly id: PanelId;
   /**
    * The panel's title. It is needed only if something outside the panel, such as a menu, shows it.
    */
-  readonly title?: Label;
+  readonly title?: TranslatedLabel;
   /**
    * Set to download the panel's code on the user's first interaction, so that the panel later opens
    * without delay.
@@ -197,9 +197,9 @@ export interface PanelRecord extends PanelDescriptor {
 
 export interface PageRecord extends PanelRecord {
   readonly address: string;
-  readonly title: Label;
+  readonly title: TranslatedLabel;
   /** A line of description, shown below the title in a menu. */
-  readonly hint?: Label;
+  readonly hint?: TranslatedLabel;
   /** The page that links to this page. A page without a parent is linked from the header. */
   readonly parent?: PanelId;
   /** Set to leave the page out of all menus, because it has its own button. */
@@ -213,11 +213,11 @@ export interface PageRecord extends PanelRecord {
    * Loads a function that returns what Share offers for this page. By default, Share offers the
    * page's URL.
    */
-  readonly loadShareContent?: Load<(app: App) => PageContent>;
+  readonly loadShareContent?: ChunkLoader<(app: App) => ShareablePageContent>;
 }
 
 /** The content that the user has entered on a page, encoded as a link and as a file for sharing. */
-export interface PageContent {
+export interface ShareablePageContent {
   readonly kind:
     | 'plain'
     | 'decision'
@@ -236,7 +236,7 @@ export interface PageContent {
 }
 
 export interface InspectTab {
-  readonly name: Label;
+  readonly name: TranslatedLabel;
   /** Set if the tab is also available during the opening (the guided introduction). */
   readonly inOpening?: true;
   readonly views: readonly [InspectView, ...InspectView[]];
@@ -244,7 +244,7 @@ export interface InspectTab {
 
 export interface InspectView {
   /** The view's name. It is needed only if the tab has several views. */
-  readonly name?: Label;
+  readonly name?: TranslatedLabel;
   /**
    * The panel ids that open this view when passed to `openPanel`. Selecting the view opens the
    * first id.
@@ -260,28 +260,28 @@ export interface InspectView {
    * does apply.
    */
   readonly isAvailable?: (state: State, shell: ShellContext) => boolean;
-  readonly load: Load<ComponentType>;
+  readonly load: ChunkLoader<ComponentType>;
 }
 
 /** A single key, which either opens and closes a panel or acts on the run. */
 export type Shortcut = {
   /** `KeyboardEvent.key`, in lower case. */
   readonly key: string;
-  readonly description: Label;
+  readonly description: TranslatedLabel;
 } & ({ readonly panel: PanelId } | { readonly onPress: (app: App) => void });
 
 /** The reason why a saved item or a file could not be opened. */
-export type OpenProblem = 'unreadable' | 'noRun';
+export type OpenWorkError = 'unreadable' | 'noRun';
 
 /** Opens saved items and files of certain kinds for the My work page. */
 export interface WorkItemOpener {
   readonly kinds: readonly WorkKind[];
   /** Opens a saved item, or a new empty item if `item` is omitted. */
-  readonly open: (app: App, item?: WorkItem) => OpenProblem | null;
+  readonly open: (app: App, item?: WorkItem) => OpenWorkError | null;
   /** Parses the text of a file. Returns null unless the file is of a kind listed in `kinds`. */
   readonly readFile: (text: string) => WorkContent | null;
   /** Handles a file whose `kind` is listed in `kinds`, but which `readFile` rejected. */
-  readonly openInvalidFile?: (app: App, text: string) => OpenProblem | null;
+  readonly openInvalidFile?: (app: App, text: string) => OpenWorkError | null;
   /**
    * Opens a file that is not saved work, such as a class list. Returns false if this opener does
    * not handle the file.

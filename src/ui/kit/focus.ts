@@ -11,13 +11,13 @@ export const TAKES_FOCUS = { 'data-takes-focus': '' } as const;
 
 /**
  * Marks a control that disappears after one press. The focus then moves to the element marked with
- * `RESULT` rather than to a neighbouring control, so that a second Enter does nothing.
+ * `FOCUS_RESULT` rather than to a neighbouring control, so that a second Enter does nothing.
  */
 export const LEADS_TO_RESULT = { 'data-leads-to-result': '' } as const;
 /** Marks the element that gets the focus after a `LEADS_TO_RESULT` control disappears. */
-export const RESULT = { 'data-focus-result': '' } as const;
+export const FOCUS_RESULT = { 'data-focus-result': '' } as const;
 
-export const isShown = (element: Element): boolean =>
+export const isElementVisible = (element: Element): boolean =>
   element.closest('[hidden]') === null &&
   (element.checkVisibility?.({ visibilityProperty: true }) ?? true);
 
@@ -25,7 +25,7 @@ export const canHoldFocus = (element: Element): element is HTMLElement | SVGElem
   element.isConnected &&
   !element.matches(':disabled') &&
   element.closest('[inert]') === null &&
-  isShown(element);
+  isElementVisible(element);
 
 /**
  * Returns true if no control has the focus. The focus is then on the body, or parked on the
@@ -38,4 +38,4 @@ export const isFocusLost = (): boolean =>
  * The name of an attribute that is set on the root element while the last key press came from a
  * presentation remote (clicker). Someone using a clicker is not navigating by keyboard focus.
  */
-export const BY_CLICKER = 'data-by-clicker';
+export const CLICKER_ATTRIBUTE = 'data-by-clicker';

@@ -14,7 +14,7 @@ async function load(language: Language): Promise<void> {
  * Resolves when the page's web fonts have loaded, so that text can be measured. Also resolves if
  * they fail or time out.
  */
-export async function fontsLoaded(language: Language): Promise<void> {
+export async function waitForFonts(language: Language): Promise<void> {
   const late = new Promise((resolve) => setTimeout(resolve, LONGEST_WAIT_MS));
   await Promise.race([load(language), late]).catch(() => undefined);
 }

@@ -12,7 +12,7 @@ interface Failure {
 }
 
 /** A store of the parts of the page that threw an error while rendering. */
-export const failedParts = createStore<{ readonly failures: readonly Failure[] }>(() => ({
+export const renderFailureStore = createStore<{ readonly failures: readonly Failure[] }>(() => ({
   failures: [],
 }));
 
@@ -35,7 +35,7 @@ interface GuardProps {
  * A React error boundary. Without an error boundary, React unmounts the whole page when any
  * component throws.
  */
-export class Guard extends Component<GuardProps, { readonly hasFailed: boolean }> {
+export class ErrorBoundary extends Component<GuardProps, { readonly hasFailed: boolean }> {
   override state = { hasFailed: false };
 
   static getDerivedStateFromError() {
@@ -45,15 +45,15 @@ export class Guard extends Component<GuardProps, { readonly hasFailed: boolean }
   private readonly reset = (): void => this.setState({ hasFailed: false });
 
   private forget(): void {
-    const { failures } = failedParts.getState();
+    const { failures } = renderFailureStore.getState();
     const others = failures.filter(({ retry }) => retry !== this.reset);
-    if (others.length < failures.length) failedParts.setState({ failures: others });
+    if (others.length < failures.length) renderFailureStore.setState({ failures: others });
   }
 
   override componentDidCatch(): void {
     const { leave } = this.props;
     const failure = { retry: leave?.() ?? this.reset, isMissing: !leave };
-    failedParts.setState(({ failures }) => ({ failures: [...failures, failure] }));
+    renderFailureStore.setState(({ failures }) => ({ failures: [...failures, failure] }));
   }
 
   override componentDidUpdate({ shows }: GuardProps, before: { hasFailed: boolean }): void {

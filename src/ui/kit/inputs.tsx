@@ -20,11 +20,11 @@ export function Radio(props: ChoiceProps & { readonly name: string }) {
 /** The most entries that a menu should have, so that the user can scan it at a glance. */
 export const MAX_MENU_ENTRIES = 8;
 
-export type Option<T = string> = readonly [value: T, label: string];
+export type SelectOption<T = string> = readonly [value: T, label: string];
 
 type SelectProps<T> = Omit<ComponentProps<'select'>, 'value' | 'onChange'> & {
   readonly value: T;
-  readonly options: readonly Option<T>[];
+  readonly options: readonly SelectOption<T>[];
   readonly onChange: (value: T) => void;
 };
 

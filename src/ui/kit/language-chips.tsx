@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { LANGUAGE_CHOICES } from '../text/load.ts';
 import type { Language } from '../text/load.ts';
 import { useActions, useShell, useMessages } from './context.ts';
-import { DrawnText } from './icons/drawn.tsx';
+import { TextWithHindiOutlines } from './icons/drawn.tsx';
 
 export function LanguageChips({ onChoose }: { readonly onChoose?: () => void }) {
   const words = useMessages();
@@ -19,7 +19,7 @@ export function LanguageChips({ onChoose }: { readonly onChoose?: () => void }) 
       <legend className="sr-only">{words.language.label}</legend>
       {LANGUAGE_CHOICES.map(({ id, name }) =>
         isPrerendering === true ? (
-          <EarlyPress
+          <PrerenderedButton
             key={id}
             className="chip"
             type="radio"
@@ -27,8 +27,8 @@ export function LanguageChips({ onChoose }: { readonly onChoose?: () => void }) 
             value={id}
             checked={id === language}
           >
-            <DrawnText text={name} />
-          </EarlyPress>
+            <TextWithHindiOutlines text={name} />
+          </PrerenderedButton>
         ) : (
           <button
             key={id}
@@ -38,7 +38,7 @@ export function LanguageChips({ onChoose }: { readonly onChoose?: () => void }) 
             aria-pressed={id === language}
             onClick={() => choose(id)}
           >
-            <DrawnText text={name} />
+            <TextWithHindiOutlines text={name} />
           </button>
         ),
       )}
@@ -50,7 +50,7 @@ export function LanguageChips({ onChoose }: { readonly onChoose?: () => void }) 
  * A button built on a radio or checkbox input. If the user presses it before the app's script has loaded, the input
  * keeps that state, and early-presses.ts acts on it later.
  */
-export function EarlyPress(props: {
+export function PrerenderedButton(props: {
   readonly type: 'radio' | 'checkbox';
   readonly name?: string;
   readonly className: string;

@@ -1,24 +1,24 @@
 import { useEffect, useState } from 'react';
 import { createStore } from 'zustand/vanilla';
-import type { Subject } from '../text/datatypes/record.ts';
+import type { ValueSubject } from '../text/datatypes/record.ts';
 import type { Language } from '../text/load.ts';
 import { useShell } from './context.ts';
-import { keepTrying } from './retry.ts';
+import { retryWithBackoff } from './retry.ts';
 
 /** Loads a lazy chunk. The function itself is the cache key, so its identity must be stable. */
-export type Load<Part> = (language: Language, subject?: Subject) => Promise<Part>;
+export type ChunkLoader<Part> = (language: Language, subject?: ValueSubject) => Promise<Part>;
 
 /** Cache of loaded chunks, so that a reopened panel renders immediately. */
-const fetched = new Map<Load<unknown>, Map<string, unknown>>();
+const fetched = new Map<ChunkLoader<unknown>, Map<string, unknown>>();
 
 /**
  * Builds the cache key. A chunk is cached per language and subject (what the stored values
  * represent, such as rupees), because its text depends on both.
  */
-const cacheKey = (language: Language, subject: Subject): string =>
+const cacheKey = (language: Language, subject: ValueSubject): string =>
   JSON.stringify([language, subject]);
 
-function cachedChunk<Part>(load: Load<Part>, language: Language, subject: Subject): Part | null {
+function cachedChunk<Part>(load: ChunkLoader<Part>, language: Language, subject: ValueSubject): Part | null {
   return (fetched.get(load)?.get(cacheKey(language, subject)) as Part | undefined) ?? null;
 }
 
@@ -36,9 +36,9 @@ async function trackPending<Part>(loading: Promise<Part>): Promise<Part> {
 
 /** Loads and caches a chunk. A failed load is retried on the next call. */
 export async function preload<Part>(
-  load: Load<Part>,
+  load: ChunkLoader<Part>,
   language: Language,
-  subject: Subject = 'rupees',
+  subject: ValueSubject = 'rupees',
 ): Promise<Part> {
   const part = cachedChunk(load, language, subject) ?? (await trackPending(load(language, subject)));
   const others = fetched.get(load) ?? new Map<string, unknown>();
@@ -54,7 +54,7 @@ export async function preload<Part>(
  * Without `onMissing`, the hook retries automatically.
  */
 export function useLazy<Part>(
-  load: Load<Part> | null,
+  load: ChunkLoader<Part> | null,
   onMissing?: (attempt: number) => void,
   attempt = 0,
 ): Part | null {
@@ -64,7 +64,7 @@ export function useLazy<Part>(
   useEffect(() => {
     if (!load) return undefined;
     let wanted = true;
-    const stop = keepTrying(async () => {
+    const stop = retryWithBackoff(async () => {
       try {
         const loaded = await preload(load, language, subject);
         if (wanted) setPart(() => loaded);
@@ -82,7 +82,7 @@ export function useLazy<Part>(
 }
 
 /** Like `useLazy`, but closes the open panel and shows a notice if the download fails. */
-export function usePanelChunk<Part>(load: Load<Part>): Part | null {
+export function usePanelChunk<Part>(load: ChunkLoader<Part>): Part | null {
   const { app } = useShell();
   return useLazy(load, app.actions.reportPanelLoadFailure);
 }

@@ -1,6 +1,6 @@
 import { useId, useState } from 'react';
 import type { ComponentProps, KeyboardEvent, ReactNode } from 'react';
-import { NUMBER_FIELD } from '../text/number-field.ts';
+import { NUMBER_FIELD_MESSAGES } from '../text/number-field.ts';
 import { useShell } from './context.ts';
 import { parseNumber } from './parse-number.ts';
 import type { NumberUnit } from './parse-number.ts';
@@ -71,7 +71,7 @@ const formatNumber = (number: number): string =>
   number.toLocaleString('en-IN', { maximumFractionDigits: 9 });
 
 function useError(problem: Problem | null, { min, max, unit, value }: NumberFieldProps): string {
-  const text = NUMBER_FIELD[useShell().language];
+  const text = NUMBER_FIELD_MESSAGES[useShell().language];
   if (!problem) return '';
   const cause = {
     ...text,

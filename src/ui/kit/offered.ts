@@ -4,7 +4,7 @@
  */
 
 import type { Scenario } from '../../engine/internal.ts';
-import { CHANGES, focusOf } from '../../app/run/focus.ts';
+import { WRITE_KIND_BY_VALUE_KIND, displayedDataOf } from '../../app/run/focus.ts';
 import type { StoredValueKind } from '../../app/run/focus.ts';
 import type { App } from '../../app/state/app.ts';
 import { shownPhones } from './screen.ts';
@@ -38,7 +38,7 @@ const DEFAULT_AMOUNT_INDEXES = [4, 3];
 type AppView = Pick<App, 'store' | 'frame'>;
 
 function amountsOfView({ views = [] }: Screen, scenario: Scenario) {
-  const { service, key } = focusOf(scenario);
+  const { service, key } = displayedDataOf(scenario);
   const own = views.filter((view) => view.service === service);
   return (own.find((view) => view.key === key) ?? own[0])?.amounts;
 }
@@ -51,7 +51,7 @@ const sharedAmounts = new WeakMap<Scenario, readonly number[]>();
  * both early and late in a run.
  */
 function withLargeAmounts(usual: readonly number[], scenario: Scenario): readonly number[] {
-  const { key, settings } = focusOf(scenario);
+  const { key, settings } = displayedDataOf(scenario);
   if (scenario.crowd?.key !== key) return usual;
   if (!sharedAmounts.has(scenario)) {
     const large = [0.33, 0.6].map((share) =>
@@ -62,9 +62,9 @@ function withLargeAmounts(usual: readonly number[], scenario: Scenario): readonl
   return sharedAmounts.get(scenario)!;
 }
 
-export function amountsFor({ store }: Pick<App, 'store'>, screen: Screen): readonly number[] {
+export function selectableAmounts({ store }: Pick<App, 'store'>, screen: Screen): readonly number[] {
   const { scenario } = store.getState();
-  const { valueKind, isSumOfWrites } = focusOf(scenario);
+  const { valueKind, isSumOfWrites } = displayedDataOf(scenario);
   const usual = isSumOfWrites && valueKind === 'rupees' ? POSTINGS : (AMOUNTS[valueKind] ?? ONE);
   return amountsOfView(screen, scenario) ?? withLargeAmounts(usual, scenario);
 }
@@ -73,7 +73,7 @@ export function amountsFor({ store }: Pick<App, 'store'>, screen: Screen): reado
  * Lists the transfers that `client` can make: every combination of amount and payee. The payees are the accounts of the
  * other user-controlled clients or, if there are none, the service's other keys.
  */
-export function transfersOf(scenario: Scenario, screen: Screen, client: string) {
+export function selectableTransfers(scenario: Scenario, screen: Screen, client: string) {
   const { clients, services } = scenario;
   const amounts = amountsOfView(screen, scenario) ?? TRANSFERS;
   const own = clients.find(({ id }) => id === client);
@@ -89,11 +89,11 @@ export function transfersOf(scenario: Scenario, screen: Screen, client: string) 
  * Returns the index of the selected money transfer in `all`. Defaults to the second transfer, or to
  * the first if there is no second.
  */
-export const transferFor = (all: readonly unknown[], chosen: number | undefined): number =>
+export const selectedTransferIndex = (all: readonly unknown[], chosen: number | undefined): number =>
   chosen !== undefined && chosen < all.length ? chosen : Math.min(1, all.length - 1);
 
 export const isReadOnlyClient = ({ store }: Pick<App, 'store'>, client: string): boolean =>
-  CHANGES[focusOf(store.getState().scenario).valueKind] === null ||
+  WRITE_KIND_BY_VALUE_KIND[displayedDataOf(store.getState().scenario).valueKind] === null ||
   store.getState().scenario.clients.find(({ id }) => id === client)?.onlyReads === true;
 
 /**
@@ -107,8 +107,8 @@ export function offeredAmount(
   index: number,
 ): number {
   const { comparedRuns, scenario } = store.getState();
-  const { valueKind, isSumOfWrites, isFlow } = focusOf(scenario);
-  const all = amountsFor({ store }, screen);
+  const { valueKind, isSumOfWrites, isFlow } = displayedDataOf(scenario);
+  const all = selectableAmounts({ store }, screen);
   // Use the amount that the user chose only if it is still offered: the unit may have changed since.
   const chosen = all.find((amount) => amount === screen.amountByClient[client]);
   const wanted = chosen ?? all[(DEFAULT_AMOUNT_INDEXES[index] ?? 1) % all.length]!;
@@ -128,7 +128,7 @@ export function offeredAmount(
  * Performs the action of a phone's main button: a read, a transfer or a payment, depending on the
  * client and the scenario.
  */
-export function press(
+export function pressPhoneButton(
   app: AppView & Pick<App, 'actions'>,
   screen: Screen,
   client: string,
@@ -136,15 +136,15 @@ export function press(
 ): void {
   const { scenario } = app.store.getState();
   if (isReadOnlyClient(app, client)) app.actions.read(client);
-  else if (focusOf(scenario).isMoneyTransfer) {
-    const all = transfersOf(scenario, screen, client);
-    const fields = all[transferFor(all, screen.transferIndexByClient?.[client])];
+  else if (displayedDataOf(scenario).isMoneyTransfer) {
+    const all = selectableTransfers(scenario, screen, client);
+    const fields = all[selectedTransferIndex(all, screen.transferIndexByClient?.[client])];
     if (fields) app.actions.change(client, { kind: 'act', name: 'pay-to', fields });
   } else app.actions.pay(client, offeredAmount(app, screen, client, index));
 }
 
 /** Presses the pay buttons of the two phones on screen at the same instant. */
-export function pressBoth(app: AppView & Pick<App, 'actions'>, screen: Screen): void {
+export function payFromBothPhones(app: AppView & Pick<App, 'actions'>, screen: Screen): void {
   const phones = shownPhones(screen, app.store.getState().summary.phones);
   app.actions.payTogether(
     phones.map(({ client }, index) => ({

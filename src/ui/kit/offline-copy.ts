@@ -1,27 +1,27 @@
 /** Asks the service worker to cache the app for offline use, and tracks its progress. */
 import { createStore } from 'zustand/vanilla';
 import type { Language } from '../text/load.ts';
-import type { OfflineProgress, OfflineWish } from '../../worker/shared/offline.ts';
-import { keepTrying } from './retry.ts';
+import type { OfflineProgress, OfflineCacheRequest } from '../../worker/shared/offline.ts';
+import { retryWithBackoff } from './retry.ts';
 
 /**
  * A store with the progress of caching the app. It holds null until the service worker has replied,
  * and stays null where there is no service worker: over plain HTTP, and in the single-file build.
  */
-export const offlineCopy = createStore<OfflineProgress | null>(() => null);
+export const offlineProgressStore = createStore<OfflineProgress | null>(() => null);
 
 /**
  * Returns whether the connection is slow or in data-saver mode. Only Chromium reports this, so
  * other browsers return false.
  */
-export function isMetered(): boolean {
+export function isMeteredConnection(): boolean {
   const { connection } = navigator as {
     readonly connection?: { readonly saveData?: boolean; readonly effectiveType?: string };
   };
   return connection?.saveData === true || /[23]g$/.test(connection?.effectiveType ?? '');
 }
 
-async function send(wish: OfflineWish): Promise<void> {
+async function send(wish: OfflineCacheRequest): Promise<void> {
   const { active, installing, waiting } = await navigator.serviceWorker.ready;
   // Also send the request to a newer service worker that is installing or waiting. That worker only
   // knows the earlier request, and it will delete this build's cache.
@@ -30,7 +30,7 @@ async function send(wish: OfflineWish): Promise<void> {
   active?.postMessage(wish, [port2]);
   await new Promise<void>((resolve, reject) => {
     port1.addEventListener('message', ({ data }: MessageEvent<OfflineProgress>) => {
-      offlineCopy.setState(data, true);
+      offlineProgressStore.setState(data, true);
       if (data.state === 'saved') resolve();
       if (data.state === 'failed') reject(new Error('the offline copy is incomplete'));
     });
@@ -45,7 +45,7 @@ let stopTrying: (() => void) | undefined;
  * whole app rather than only the playground. The service worker remembers such a request, so a
  * later call on a metered connection does not undo it.
  */
-export function saveForOffline(language: Language, isWhole = !isMetered()): void {
+export function saveForOffline(language: Language, isWhole = !isMeteredConnection()): void {
   stopTrying?.();
-  stopTrying = keepTrying(() => send({ language, isWhole }));
+  stopTrying = retryWithBackoff(() => send({ language, isWhole }));
 }

@@ -3,10 +3,10 @@ import type { ComponentType, ReactNode } from 'react';
 import { ToolButton } from './buttons.tsx';
 import { useActions, useApp, useMessages, useScreen } from './context.ts';
 import { ToolIcon } from './icons/icons.tsx';
-import { PanelFrame } from './panel/panel.tsx';
-import { linkTerms } from './terms.tsx';
-import { usePageDrawn } from './use-page-drawn.ts';
-import { usePageView } from './use-page-view.ts';
+import { PanelFrameContext } from './panel/panel.tsx';
+import { linkGlossaryTerms } from './terms.tsx';
+import { useReportPageDrawn } from './use-page-drawn.ts';
+import { useRestorePageView } from './use-page-view.ts';
 import './page.css';
 
 /**
@@ -29,8 +29,8 @@ export function Page(props: {
   useEffect(() => {
     if (!main.current?.contains(document.activeElement)) main.current?.focus();
   }, []);
-  usePageDrawn();
-  usePageView(main);
+  useReportPageDrawn();
+  useRestorePageView(main);
   useEscapeToRun();
   return (
     <main
@@ -56,7 +56,7 @@ export function Page(props: {
             </>
           )}
         </div>
-        {linkTerms(props.children)}
+        {linkGlossaryTerms(props.children)}
       </div>
     </main>
   );
@@ -86,12 +86,12 @@ function useEscapeToRun(): void {
 /**
  * Wraps a component so that the `Panel` it renders appears as a full page instead of a side panel.
  */
-export function asPage(View: ComponentType): ComponentType {
+export function withPageFrame(View: ComponentType): ComponentType {
   return function PageView() {
     return (
-      <PanelFrame value={Page}>
+      <PanelFrameContext value={Page}>
         <View />
-      </PanelFrame>
+      </PanelFrameContext>
     );
   };
 }
@@ -111,7 +111,7 @@ export function PageSection(props: {
         </h3>
         {props.hint !== undefined && <p>{props.hint}</p>}
       </div>
-      <div>{linkTerms(props.children)}</div>
+      <div>{linkGlossaryTerms(props.children)}</div>
     </section>
   );
 }

@@ -4,7 +4,7 @@ import { shallow } from 'zustand/vanilla/shallow';
  * Creates a memoized selector that calls `compute` again only when one of its `inputs` has changed.
  * Plain selectors run on every store update.
  */
-export function recomputedOn<From, Result>(
+export function memoizedSelector<From, Result>(
   inputs: (from: From) => readonly unknown[],
   compute: (from: From) => Result,
 ): (from: From) => Result {

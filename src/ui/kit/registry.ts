@@ -11,7 +11,7 @@ import type {
   PageRecord,
   PanelRecord,
   Shortcut,
-  Provided,
+  FeatureServices,
 } from './feature.ts';
 
 let installed: readonly Feature[] = [];
@@ -64,6 +64,6 @@ export const panelTitle = (id: PanelId, language: Language): string =>
  * Returns the function or component that an installed feature supplies under `name`, or null if no
  * feature does.
  */
-export function provided<Name extends keyof Provided>(name: Name): Provided[Name] | null {
+export function findFeatureService<Name extends keyof FeatureServices>(name: Name): FeatureServices[Name] | null {
   return installed.find(({ provides }) => provides?.[name])?.provides?.[name] ?? null;
 }

@@ -7,7 +7,7 @@ import './replay.css';
  * Shows a progress bar while the worker simulates up to the playhead. Renders nothing at other
  * times.
  */
-export function Replaying() {
+export function SeekProgress() {
   const words = useMessages();
   const actions = useActions();
   const [replaying, reached, targetTime] = useApp(

@@ -5,7 +5,7 @@ const LONGEST_WAIT_MS = 30_000;
  * Calls `attempt` until it succeeds. After a failure, it retries after a delay that doubles each
  * time, or as soon as the device comes back online. Returns a function that cancels the retries.
  */
-export function keepTrying(attempt: () => Promise<unknown>): () => void {
+export function retryWithBackoff(attempt: () => Promise<unknown>): () => void {
   let wait = FIRST_WAIT_MS;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let isStopped = false;

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import type { Scenario, View } from '../../engine/internal.ts';
+import type { Scenario, SystemView } from '../../engine/internal.ts';
 import type { MapAtlas } from '../map/atlas/mumbai.ts';
-import { WHOLE } from '../map/render/view.ts';
+import { WHOLE_MAP_VIEW } from '../map/render/view.ts';
 import type { MapViewTransform } from '../map/render/view.ts';
-import type { Term } from '../text/glossary-terms.ts';
+import type { GlossaryTerm } from '../text/glossary-terms.ts';
 
 export interface FaultSelection {
   readonly section: 'copy' | 'cable' | 'pair' | 'weather' | 'phone';
@@ -24,7 +24,7 @@ export interface Screen {
    * The views that the user can choose between in a system (a scenario modelled on a real service).
    * Each view shows one key of one service.
    */
-  readonly views?: readonly View[] | undefined;
+  readonly views?: readonly SystemView[] | undefined;
   /** Prices edited by the user, keyed by system name and then by metric name. */
   readonly prices?: Readonly<Record<string, Readonly<Record<string, number>>>>;
   /** Client id -> index of the predefined money transfer that the client's pay button makes. */
@@ -59,7 +59,7 @@ export interface Screen {
   /** The host whose value label on the map is highlighted during a demo. */
   readonly highlightedHost: string | null;
   /** How the map is simplified while a lesson or demo plays, or null if none is playing. */
-  readonly storyMap: StoryMap | null;
+  readonly storyMap: StoryMapSettings | null;
   /** Controls that the open panel puts on the map. */
   readonly mapControls?: ReactNode;
   /**
@@ -80,7 +80,7 @@ export interface Screen {
   readonly subject: string | null;
   /** True while the system on screen is an item of the course. */
   readonly isOnCourse: boolean;
-  readonly glossaryTerm: Term | null;
+  readonly glossaryTerm: GlossaryTerm | null;
   /** Name of the metric whose operations the `casesMetric` panel lists. Null selects the panel's default view. */
   readonly casesMetric: string | null;
   /** The open system's keyboard handlers, by key. They override the app's single-key shortcuts. */
@@ -91,7 +91,7 @@ export interface Screen {
  * Settings that simplify the map while a story (a lesson or demo) plays, by hiding what the story
  * does not use.
  */
-export interface StoryMap {
+export interface StoryMapSettings {
   /** The clients that act in the story. */
   readonly clients: readonly string[];
   /** The story's word for the leader, or null if the story never mentions a leader. */
@@ -140,7 +140,7 @@ export function createScreen(): StoreApi<Screen> {
     isPageDrawn: false,
     captionOverride: null,
     sectionToReveal: 'none',
-    mapView: WHOLE,
+    mapView: WHOLE_MAP_VIEW,
     shownClients: ['', ''],
     isDrawingCut: false,
     markedCables: [],

@@ -1,9 +1,9 @@
 import { createElement } from 'react';
 import type { ComponentType } from 'react';
 import type { SlotName } from './feature.ts';
-import { Guard } from './guard.tsx';
+import { ErrorBoundary } from './guard.tsx';
 import { useLazy } from './lazy.ts';
-import type { Load } from './lazy.ts';
+import type { ChunkLoader } from './lazy.ts';
 import { installedFeatures } from './registry.ts';
 
 /**
@@ -13,12 +13,12 @@ import { installedFeatures } from './registry.ts';
 export function Slot({ name }: { readonly name: SlotName }) {
   return installedFeatures().map(({ slots }, key) => {
     const component = slots?.[name];
-    return component && <Guard key={key}>{createElement(component)}</Guard>;
+    return component && <ErrorBoundary key={key}>{createElement(component)}</ErrorBoundary>;
   });
 }
 
 /** Creates a component whose code is downloaded when it is first rendered. */
-export function lazyComponent(load: Load<ComponentType>): ComponentType {
+export function lazyComponent(load: ChunkLoader<ComponentType>): ComponentType {
   return function Lazy() {
     const component = useLazy(load);
     return component && createElement(component);

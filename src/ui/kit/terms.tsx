@@ -1,16 +1,16 @@
 /**
  * Turns the first occurrence of each glossary term on a screen into a link to its glossary entry.
  *
- * This takes two steps. `linkTerms` wraps every occurrence in an `<a>` without an `href`. After
+ * This takes two steps. `linkGlossaryTerms` wraps every occurrence in an `<a>` without an `href`. After
  * rendering, `relink` walks the DOM and gives an `href` only to the first visible occurrence of
  * each term.
  */
 import { Fragment, cloneElement, createElement, isValidElement, useEffect, useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { addressOf } from '../../app/state/destinations.ts';
+import { pageQueryParameter } from '../../app/state/destinations.ts';
 import type { State } from '../../app/state/state.ts';
 import { findTerms } from '../text/glossary-terms.ts';
-import type { Term } from '../text/glossary-terms.ts';
+import type { GlossaryTerm } from '../text/glossary-terms.ts';
 import { useApp, useShell } from './context.ts';
 import { hasPanel } from '../../app/state/panels.ts';
 import './terms.css';
@@ -22,7 +22,7 @@ const NEVER = /^(a|button|label|summary|select|textarea|svg|code|bdi)$/;
 /**
  * Turns glossary terms in a string or in JSX prose into links. Pass `isOurs = false` to leave user-written text alone.
  */
-export function linkTerms(node: ReactNode, isOurs = true): ReactNode {
+export function linkGlossaryTerms(node: ReactNode, isOurs = true): ReactNode {
   return isOurs && hasPanel('glossary')
     ? wrapTerms(createElement(Fragment, null, node), typeof node === 'string')
     : node;
@@ -41,7 +41,7 @@ function wrapTerms(node: ReactNode, isProse: boolean): ReactNode {
 }
 
 /** Finds glossary terms in a custom scenario's own names, such as host ids, so that they are not made into links. */
-function termsNamedIn(scenario: State['run']['scenario']): readonly Term[] {
+function termsNamedIn(scenario: State['run']['scenario']): readonly GlossaryTerm[] {
   if (typeof scenario === 'string') return [];
   const { name, services, sites, hosts, clients, fibres, cuts } = scenario;
   const ids = [sites, hosts, clients, fibres, cuts].flat().map(({ id }) => id);
@@ -66,7 +66,7 @@ function Text({ text }: { readonly text: string }) {
   }, [text, scenario, isFigure]);
 }
 
-function TermLink({ term: glossaryTerm, text }: { readonly term: Term; readonly text: string }) {
+function TermLink({ term: glossaryTerm, text }: { readonly term: GlossaryTerm; readonly text: string }) {
   const { screen } = useShell();
   useEffect(() => {
     relinkSoon();
@@ -117,7 +117,7 @@ function relink(): void {
     if (element.localName !== 'a' || element === document.activeElement) continue;
     if (isRepeat || element.closest(UNLINKED)) element.removeAttribute('href');
     else if (!element.hasAttribute('href'))
-      element.setAttribute('href', `?${addressOf('glossary')}=${term}`);
+      element.setAttribute('href', `?${pageQueryParameter('glossary')}=${term}`);
   }
 }
 

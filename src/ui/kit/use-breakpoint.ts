@@ -7,13 +7,13 @@ import { BREAKPOINTS } from './breakpoints.ts';
  * printing slides, `view` is a window of the slide's size. Otherwise it is null, and the real
  * window is used.
  */
-export const layoutWindow = createStore<{ readonly view: Window | null }>(() => ({ view: null }));
+export const layoutWindowStore = createStore<{ readonly view: Window | null }>(() => ({ view: null }));
 
 /**
  * Returns whether the window matches the named media query, and re-renders whenever that changes.
  */
 export function useBreakpoint(name: keyof typeof BREAKPOINTS): boolean {
-  const { view } = useStore(layoutWindow);
+  const { view } = useStore(layoutWindowStore);
   const query = useMemo(
     () =>
       typeof matchMedia === 'undefined' ? null : (view ?? globalThis).matchMedia(BREAKPOINTS[name]),

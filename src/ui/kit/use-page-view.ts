@@ -5,8 +5,8 @@
  */
 import { useEffect } from 'react';
 import type { RefObject } from 'react';
-import { entryView, updateEntry } from '../../app/routes/browser-history.ts';
-import type { ControlKey, PageView } from '../../app/state/page.ts';
+import { historyEntryPageView, updateHistoryEntry } from '../../app/routes/browser-history.ts';
+import type { ControlKey, PageViewState } from '../../app/state/page.ts';
 
 const CONTROLS = 'summary, button, a';
 const EXPANDED = 'details[open] > summary, [aria-expanded=true]:not([aria-haspopup])';
@@ -19,7 +19,7 @@ function keyOf(main: HTMLElement, control: HTMLElement): ControlKey {
   return [label, controlsWithLabel(main, label).indexOf(control)];
 }
 
-function viewOf(main: HTMLElement, pressed: HTMLElement): PageView {
+function viewOf(main: HTMLElement, pressed: HTMLElement): PageViewState {
   return {
     page: main.dataset['page']!,
     scrollTop: main.scrollTop,
@@ -35,7 +35,7 @@ function viewOf(main: HTMLElement, pressed: HTMLElement): PageView {
  * Restores a saved view. Returns false, and does nothing, if the control that was pressed has not
  * been rendered yet.
  */
-function restoreView(main: HTMLElement, { scrollTop, expanded, pressed }: PageView): boolean {
+function restoreView(main: HTMLElement, { scrollTop, expanded, pressed }: PageViewState): boolean {
   const find = ([label, index]: ControlKey) => controlsWithLabel(main, label)[index];
   const control = pressed && find(pressed);
   if (pressed && !control) return false;
@@ -50,10 +50,10 @@ function restoreView(main: HTMLElement, { scrollTop, expanded, pressed }: PageVi
   return true;
 }
 
-export function usePageView(page: RefObject<HTMLElement | null>): void {
+export function useRestorePageView(page: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const main = page.current!;
-    const view = entryView();
+    const view = historyEntryPageView();
     let isRestoring = false;
     const restore = (): void => {
       if (view?.page !== main.dataset['page']) return observer.disconnect();
@@ -71,7 +71,7 @@ export function usePageView(page: RefObject<HTMLElement | null>): void {
       const pressed = target instanceof Element && target.closest<HTMLElement>(CONTROLS);
       if (isRestoring || !pressed) return;
       observer.disconnect();
-      updateEntry({ view: viewOf(main, pressed) });
+      updateHistoryEntry({ view: viewOf(main, pressed) });
     };
     const stopRestoring = (): void => observer.disconnect();
     document.addEventListener('click', remember, true);

@@ -2,7 +2,7 @@ import { isSameRunPart } from '../../engine/internal.ts';
 import type { App } from '../../app/state/app.ts';
 
 /** Calls `then` once the worker has loaded the current run's scenario, unless the scenario is replaced first. */
-export function whenLoaded({ store, actions }: App, then: () => void): void {
+export function afterScenarioLoads({ store, actions }: App, then: () => void): void {
   const { run, scenario } = store.getState();
   const name = typeof run.scenario === 'string' ? run.scenario : run.scenario.name;
   if (name === scenario.name) then();

@@ -1,13 +1,13 @@
 import { sum } from 'd3-array';
 import type { CSSProperties } from 'react';
-import type { CellMark } from '../../engine/internal.ts';
+import type { TimelineMark } from '../../engine/internal.ts';
 import './cell.css';
 
 /**
  * A kind of request result that a cell can show. `atRisk` is a write that reconciling the replicas
  * would erase.
  */
-export type DrawnMark = CellMark | 'atRisk';
+export type DrawnResultKind = TimelineMark | 'atRisk';
 
 /** The smallest share of a cell's requests that leaves enough height to draw a cross. */
 const MIN_SHARE_FOR_SYMBOL = 0.45;
@@ -22,8 +22,8 @@ const MANY_REQUESTS = 30;
  * Draws the results of the requests in one time interval as a stacked bar, with each kind of result
  * sized by its count. Both live runs and recorded histories use this component.
  */
-export function Cell(props: {
-  readonly parts: readonly (readonly [mark: DrawnMark, count: number])[];
+export function LaneCell(props: {
+  readonly parts: readonly (readonly [mark: DrawnResultKind, count: number])[];
   readonly style?: CSSProperties;
 }) {
   const total = sum(props.parts, ([, count]) => count);

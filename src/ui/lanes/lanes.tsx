@@ -3,10 +3,10 @@
  * or writes over time. The history is either a bundled recording of a real database, or a file of
  * the user's.
  */
-import { LANE_CELLS, MARKS } from '../../engine/internal.ts';
-import type { FaultSpan, Lane, LanePair, LaneState, Lanes } from '../../engine/internal.ts';
+import { LANE_CELL_COUNT, ANOMALY_MARKS } from '../../engine/internal.ts';
+import type { FaultSpan, Lane, LanePair, LaneState, LaneChart } from '../../engine/internal.ts';
 import { duration } from '../text/format.ts';
-import { Cell } from './cell.tsx';
+import { LaneCell } from './cell.tsx';
 import type { LaneMessages } from './text/en.ts';
 import './lanes.css';
 
@@ -16,16 +16,18 @@ interface TextProps {
 
 const KINDS = ['reads', 'writes'] as const;
 
-const percent = (cells: number): string => `${((100 * cells) / LANE_CELLS).toFixed(2)}%`;
+const percent = (cells: number): string => `${((100 * cells) / LANE_CELL_COUNT).toFixed(2)}%`;
 const placeOf = ({ from, to }: FaultSpan) => ({ left: percent(from), width: percent(to - from) });
 
 /** Formats a duration in milliseconds. From 10 s upwards, it is rounded to whole seconds. */
-export const roughTime = (ms: number): string =>
+export const formatRoundedDuration = (ms: number): string =>
   ms < 9950 ? duration(ms * 1000) : `${Math.round(ms / 1000)}\u00a0s`;
 
 function laneSentence(text: LaneMessages, lane: Lane): string {
   if (lane.asked === 0) return text.empty;
-  const marks = MARKS.filter((mark) => lane[mark] > 0).map((mark) => text.marks[mark](lane[mark]));
+  const marks = ANOMALY_MARKS.filter((mark) => lane[mark] > 0).map((mark) =>
+    text.marks[mark](lane[mark]),
+  );
   return [
     text.answered(lane),
     lane.askedInFault > 0 &&
@@ -43,7 +45,7 @@ function Stretches({ lane }: { readonly lane: Lane }) {
   return lane.stretches.map(([state, cells], index) => {
     const to = ends[index]!;
     const style = placeOf({ from: to - cells, to });
-    return state !== 'idle' && <Cell key={to} parts={[[state, 1]]} style={style} />;
+    return state !== 'idle' && <LaneCell key={to} parts={[[state, 1]]} style={style} />;
   });
 }
 
@@ -55,7 +57,7 @@ export function LanePairView(
   props: TextProps & {
     readonly name: string;
     readonly pair: LanePair;
-    readonly faults: Lanes['faults'];
+    readonly faults: LaneChart['faults'];
   },
 ) {
   const { text, name, pair, faults } = props;
@@ -79,7 +81,7 @@ export function LanePairView(
   );
 }
 
-export function LaneNames({ text }: TextProps) {
+export function ReadWriteLaneLabels({ text }: TextProps) {
   return (
     <div className="time-lane-names" aria-hidden="true">
       {KINDS.map((kind) => (
@@ -90,11 +92,14 @@ export function LaneNames({ text }: TextProps) {
 }
 
 /** Draws an axis that labels the start and the repair of the single partition in a recording. */
-export function CutAxis(props: TextProps & { readonly lanes: Lanes; readonly hasLength?: true }) {
+export function PartitionAxis(
+  props: TextProps & { readonly lanes: LaneChart; readonly hasLength?: true },
+) {
   const { text, lanes, hasLength } = props;
   const [fault] = lanes.faults;
   if (!fault) return null;
-  const length = hasLength && lanes.faultMs !== null ? `, ${roughTime(lanes.faultMs)}` : '';
+  const length =
+    hasLength && lanes.faultMs !== null ? `, ${formatRoundedDuration(lanes.faultMs)}` : '';
   return (
     <div className="time-lane-axis" data-cut aria-hidden="true">
       <span style={{ left: percent(fault.from) }}>{text.cut}</span>
@@ -103,11 +108,11 @@ export function CutAxis(props: TextProps & { readonly lanes: Lanes; readonly has
   );
 }
 
-function TimeAxis({ text, lanes: { durationMs } }: TextProps & { readonly lanes: Lanes }) {
+function TimeAxis({ text, lanes: { durationMs } }: TextProps & { readonly lanes: LaneChart }) {
   const labels =
     durationMs === null
       ? [text.earlier, text.later]
-      : ['0', roughTime(durationMs / 2), roughTime(durationMs)];
+      : ['0', formatRoundedDuration(durationMs / 2), formatRoundedDuration(durationMs)];
   return (
     <div className="time-lane-axis" aria-hidden="true">
       {labels.map((label) => (
@@ -121,7 +126,7 @@ type LegendEntry = keyof LaneMessages['legend'];
 
 /** Draws a legend with only the kinds of result that occur in the histories `all`. */
 export function LaneLegend(
-  props: TextProps & { readonly all: readonly Lanes[]; readonly hasFault?: boolean },
+  props: TextProps & { readonly all: readonly LaneChart[]; readonly hasFault?: boolean },
 ) {
   const { text, all, hasFault } = props;
   const lanes = all.flatMap(({ pairs }) => pairs.flatMap(({ reads, writes }) => [reads, writes]));
@@ -135,7 +140,7 @@ export function LaneLegend(
       {entries.map((state) => (
         <span key={state}>
           <span className="time-lane">
-            {state === 'fault' ? <i /> : <Cell parts={[[state, 1]]} />}
+            {state === 'fault' ? <i /> : <LaneCell parts={[[state, 1]]} />}
           </span>
           {text.legend[state]}
         </span>
@@ -149,7 +154,10 @@ export function LaneLegend(
  * `sides` is given for a recording of a partition, and holds the display name of each side.
  */
 export function HistoryLanes(
-  props: TextProps & { readonly lanes: Lanes; readonly sides?: Readonly<Record<string, string>> },
+  props: TextProps & {
+    readonly lanes: LaneChart;
+    readonly sides?: Readonly<Record<string, string>>;
+  },
 ) {
   const { text, lanes, sides } = props;
   const { pairs, faults } = lanes;
@@ -163,13 +171,13 @@ export function HistoryLanes(
             <bdi data-side={pair.name} aria-hidden="true">
               {name}
             </bdi>
-            <LaneNames text={text} />
+            <ReadWriteLaneLabels text={text} />
             <LanePairView text={text} name={name} pair={pair} faults={faults} />
           </div>
         );
       })}
       {sides ? (
-        <CutAxis text={text} lanes={lanes} hasLength />
+        <PartitionAxis text={text} lanes={lanes} hasLength />
       ) : (
         <TimeAxis text={text} lanes={lanes} />
       )}

@@ -4,16 +4,16 @@
  */
 import { memo } from 'react';
 import type { ComponentProps, ReactNode } from 'react';
-import { Cell } from './cell.tsx';
-import type { DrawnMark } from './cell.tsx';
+import { LaneCell } from './cell.tsx';
+import type { DrawnResultKind } from './cell.tsx';
 import './track.css';
 
 /** The order in which the kinds of result are stacked in a cell, from top to bottom. */
-export const STACKED_MARKS = ['lost', 'atRisk', 'wrong', 'silent', 'answered'] as const;
+export const RESULT_STACK_ORDER = ['lost', 'atRisk', 'wrong', 'silent', 'answered'] as const;
 
-type Marks = Readonly<Partial<Record<DrawnMark, number>>>;
+type Marks = Readonly<Partial<Record<DrawnResultKind, number>>>;
 
-export interface TrackCell {
+export interface LaneTrackCell {
   readonly from: number;
   readonly to: number;
   readonly marks: Marks;
@@ -23,7 +23,7 @@ export interface TrackCell {
  * Returns how many requests to draw as `mark`. Other consistency violations are drawn like stale
  * reads, because one more pattern would make the strip hard to read.
  */
-const drawnCount = (marks: Marks, mark: DrawnMark): number =>
+const drawnCount = (marks: Marks, mark: DrawnResultKind): number =>
   (marks[mark] ?? 0) + (mark === 'wrong' ? (marks.violation ?? 0) : 0);
 
 const percent = (length: number, span: number): string => `${(100 * length) / span}%`;
@@ -33,12 +33,15 @@ const PlacedCell = memo(function PlacedCell({
   to,
   marks,
   span,
-}: TrackCell & { readonly span: number }) {
-  const parts = STACKED_MARKS.map((mark) => [mark, drawnCount(marks, mark)] as const).filter(
+}: LaneTrackCell & { readonly span: number }) {
+  const parts = RESULT_STACK_ORDER.map((mark) => [mark, drawnCount(marks, mark)] as const).filter(
     ([, count]) => count > 0,
   );
   return (
-    <Cell parts={parts} style={{ left: percent(from, span), width: percent(to - from, span) }} />
+    <LaneCell
+      parts={parts}
+      style={{ left: percent(from, span), width: percent(to - from, span) }}
+    />
   );
 });
 
@@ -46,12 +49,12 @@ const PlacedCell = memo(function PlacedCell({
  * Draws a row of cells. The whole width represents `span`, which has the same unit as the cells'
  * `from` and `to`.
  */
-export function Track({
+export function LaneTrack({
   cells,
   span,
   ...attributes
 }: ComponentProps<'div'> & {
-  readonly cells: readonly TrackCell[];
+  readonly cells: readonly LaneTrackCell[];
   readonly span: number;
 }) {
   return (
@@ -65,16 +68,16 @@ export function Track({
   );
 }
 
-export function KeyEntry({
+export function LaneLegendEntry({
   mark,
   children,
 }: {
-  readonly mark: DrawnMark;
+  readonly mark: DrawnResultKind;
   readonly children: ReactNode;
 }) {
   return (
     <span className="strip-key-entry" data-mark={mark}>
-      <Cell parts={[[mark, 1]]} />
+      <LaneCell parts={[[mark, 1]]} />
       {children}
     </span>
   );

@@ -3,7 +3,7 @@
  * side of the partition or the Raft term in which it was written.
  */
 import type { ReactNode } from 'react';
-import type { CellState } from '../../engine/internal.ts';
+import type { LogCellState } from '../../engine/internal.ts';
 import './cell.css';
 
 /**
@@ -13,10 +13,10 @@ import './cell.css';
  * - `late`: a copy that arrived only after a fault or a repair.
  * - `conflicting`: an entry whose term differs from another log's term at the same index.
  */
-export type Shape = CellState | 'acknowledged' | 'copied' | 'late' | 'conflicting';
+export type LogCellShape = LogCellState | 'acknowledged' | 'copied' | 'late' | 'conflicting';
 
-export interface CellLook {
-  readonly shape: Shape;
+export interface LogCellAppearance {
+  readonly shape: LogCellShape;
   readonly colour?: number | undefined;
   readonly text?: string | undefined;
   /**
@@ -34,17 +34,17 @@ export interface CellLook {
  * Returns the appearance of an entry of the given Raft term. Terms cycle through the colours, and
  * term 1 has no colour.
  */
-export const termLook = (term: number, shape: Shape): CellLook => ({
+export const appearanceForTerm = (term: number, shape: LogCellShape): LogCellAppearance => ({
   shape,
   colour: [6, undefined, 2, 1, 3][term % 5],
   text: `${term}`,
 });
 
 /** Returns the minimum width in em of a column that contains this cell. */
-export const widthFor = ({ text = '', badge }: Partial<CellLook>): number =>
+export const minCellWidth = ({ text = '', badge }: Partial<LogCellAppearance>): number =>
   0.65 + 0.52 * text.length + (badge ? 1.2 + 0.5 * badge.length : 0);
 
-export const FLAG = (
+export const LEADER_FLAG_ICON = (
   <svg className="log-flag" viewBox="0 0 12 12" aria-hidden="true">
     <path d="M2.5 12V1h8l-2 2.5 2 2.5h-8" />
   </svg>
@@ -61,7 +61,7 @@ const CROSS = 'M0 0l12 8M0 8l12-8';
  * The lines that are drawn across a cell, for each shape. They are SVG paths instead of CSS
  * gradients, so that exported slides show them too.
  */
-const STROKES: Partial<Record<Shape, string>> = {
+const STROKES: Partial<Record<LogCellShape, string>> = {
   lost: CROSS,
   'at-risk': CROSS,
   discarded: 'M0 8l12-8',
@@ -70,7 +70,7 @@ const STROKES: Partial<Record<Shape, string>> = {
   applied: 'M0 0h6v8h-6z',
 };
 
-export function Cell({ shape, colour, text, badge, replaces, isLate }: CellLook) {
+export function LogEntryCell({ shape, colour, text, badge, replaces, isLate }: LogCellAppearance) {
   // A cross would hide the cell's text, so a cell with text gets no cross, and CSS strikes the text
   // out.
   const strokes = !(text && STROKES[shape] === CROSS) && STROKES[shape];
@@ -82,7 +82,7 @@ export function Cell({ shape, colour, text, badge, replaces, isLate }: CellLook)
         </svg>
       )}
       {replaces !== undefined && <s>{replaces}</s>}
-      {shape === 'elected' ? FLAG : text && <b>{text}</b>}
+      {shape === 'elected' ? LEADER_FLAG_ICON : text && <b>{text}</b>}
       {(isLate || shape === 'late') && ARROW}
       {badge && <em>{badge}</em>}
     </i>
@@ -92,8 +92,8 @@ export function Cell({ shape, colour, text, badge, replaces, isLate }: CellLook)
 /**
  * Renders a legend entry: a sample of the shape in each of the given colours, followed by its name.
  */
-export function CellKey(props: {
-  readonly shape: Shape;
+export function LogLegendEntry(props: {
+  readonly shape: LogCellShape;
   readonly colours?: readonly (number | undefined)[];
   readonly children: ReactNode;
 }) {
@@ -101,7 +101,7 @@ export function CellKey(props: {
   return (
     <span className="log-key">
       {colours.map((colour) => (
-        <Cell key={colour ?? 0} shape={shape} colour={colour} />
+        <LogEntryCell key={colour ?? 0} shape={shape} colour={colour} />
       ))}
       {props.children}{' '}
     </span>

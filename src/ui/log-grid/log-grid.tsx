@@ -5,12 +5,12 @@
 import { useId } from 'react';
 import type { CSSProperties, ReactNode, Ref } from 'react';
 import type { OperationId } from '../../engine/internal.ts';
-import { Cell } from './cell.tsx';
-import type { CellLook } from './cell.tsx';
-import { useCursor } from './use-cursor.ts';
+import { LogEntryCell } from './cell.tsx';
+import type { LogCellAppearance } from './cell.tsx';
+import { useGridCursor } from './use-cursor.ts';
 import './log-grid.css';
 
-export interface GridCell extends CellLook {
+export interface LogGridCell extends LogCellAppearance {
   /** The cell's description for screen readers. */
   readonly name: string;
   /**
@@ -21,7 +21,7 @@ export interface GridCell extends CellLook {
   readonly request?: OperationId | undefined;
 }
 
-export interface GridColumn {
+export interface LogGridColumn {
   readonly id: string;
   /**
    * Set for a column that has no entry. A `gap` replaces omitted entries, and `free` is empty space
@@ -43,7 +43,7 @@ export interface GridColumn {
   readonly mark?: string | undefined;
 }
 
-export interface GridRow {
+export interface LogGridRow {
   readonly head: ReactNode;
   /** The text that screen readers read instead of `head`. */
   readonly name?: string;
@@ -52,7 +52,7 @@ export interface GridRow {
   /** True for the first row of a group, such as a side of a partition. */
   readonly isApart?: boolean;
   /** The row's cells, in the order of the columns. */
-  readonly cells: readonly (GridCell | null | undefined)[];
+  readonly cells: readonly (LogGridCell | null | undefined)[];
   /** The content shown after the last column. */
   readonly status?: ReactNode;
 }
@@ -62,8 +62,8 @@ interface GridProps {
   readonly className: string;
   /** The content of the top left cell, above the rows' names. */
   readonly corner: ReactNode;
-  readonly columns: readonly GridColumn[];
-  readonly rows: readonly GridRow[];
+  readonly columns: readonly LogGridColumn[];
+  readonly rows: readonly LogGridRow[];
   /** The description of an empty cell, for screen readers. */
   readonly empty?: string;
   /**
@@ -99,11 +99,11 @@ export function LogGrid(props: GridProps) {
   const { columns, rows, onOpen } = props;
   const prefix = useId();
   const ids = columns.flatMap(({ id, kind }) => (kind ? [] : id));
-  const { x, y, onKeyDown, choose } = useCursor(ids, rows.length, (row, id) => {
+  const { x, y, onKeyDown, choose } = useGridCursor(ids, rows.length, (row, id) => {
     const request = rows[row]!.cells[columns.findIndex((column) => column.id === id)]?.request;
     if (request !== undefined) onOpen?.(request);
   });
-  const cellsOf = ({ cells }: GridRow, row: number) => {
+  const cellsOf = ({ cells }: LogGridRow, row: number) => {
     let next = 0;
     return columns.map(({ id, kind, mark, name: heading }, at) => {
       if (at < next) return null;
@@ -124,7 +124,7 @@ export function LogGrid(props: GridProps) {
           data-opens={(onOpen && cell?.request !== undefined) || undefined}
         >
           {kind === 'gap' && <span aria-hidden="true">···</span>}
-          {cell && <Cell {...cell} />}
+          {cell && <LogEntryCell {...cell} />}
           {!onOpen && name && <span className="sr-only">{name}</span>}
         </td>
       );

@@ -5,7 +5,7 @@ import type { KeyboardEvent } from 'react';
  * Manages keyboard navigation in a grid, and returns the cursor's column `x` and row `y`. The
  * cursor is stored by column id, so it stays on the same write when the columns shift.
  */
-export function useCursor(
+export function useGridCursor(
   ids: readonly string[],
   rowCount: number,
   open: (row: number, id: string) => void,

@@ -93,7 +93,7 @@ function discardedLane(tree: BlockTree, followed: readonly ChainLane[]): ChainLa
 type Network = Pick<ChainSnapshot, 'groups' | 'faults'>;
 
 /** Lays out the blocks in rows. Hosts that follow the same chain share a row, and `rankOf` orders the rows. */
-export function blockLanes(
+export function layOutBlockLanes(
   tree: BlockTree,
   network: Network,
   rankOf: (host: string) => number,

@@ -4,13 +4,19 @@
  */
 import { rupees } from '../text/format.ts';
 import { useApp } from '../kit/context.ts';
-import { ticketOf } from '../wording/flow-text.ts';
-import { useFlowWords, useTrail } from '../wording/use-flows.ts';
+import { paymentStatusText } from '../wording/flow-text.ts';
+import { useFlowWords, useTracedPayment } from '../wording/use-flows.ts';
 import { useDiagram } from '../diagram/use-diagram.ts';
 import { DiagramView } from './diagram-view.tsx';
-import type { Labels } from './labels.ts';
+import type { MechanismTextContext } from './labels.ts';
 
-function Money({ labels, inFlight }: { readonly labels: Labels; readonly inFlight: number }) {
+function Money({
+  labels,
+  inFlight,
+}: {
+  readonly labels: MechanismTextContext;
+  readonly inFlight: number;
+}) {
   const { balanced, onHold, notCredited, notDebited } = labels.text.lanes;
   const held = useApp(({ summary }) => summary.flows?.onHold ?? 0);
   const moved = inFlight - held;
@@ -22,14 +28,15 @@ function Money({ labels, inFlight }: { readonly labels: Labels; readonly inFligh
   return <b data-tone={inFlight > 0 ? 'wait' : 'bad'}>{parts.filter(Boolean).join('; ')}</b>;
 }
 
-export function CallsView({ labels }: { readonly labels: Labels }) {
+export function ServiceCallsView({ labels }: { readonly labels: MechanismTextContext }) {
   const flowText = useFlowWords();
-  const trail = useTrail();
+  const trail = useTracedPayment();
   const inFlight = useApp(({ summary }) => summary.flows?.inFlight ?? null);
   const snapshot = useDiagram({ about: trail ? [trail.operation.id] : [] });
   // The diagram shows only the first answer. If that outcome was unknown, the client asks again, so
   // also show what it has learned since.
-  const learned = flowText && trail?.operation.outcome === 'unknown' && ticketOf(flowText, trail);
+  const learned =
+    flowText && trail?.operation.outcome === 'unknown' && paymentStatusText(flowText, trail);
   return (
     snapshot && (
       <DiagramView labels={labels} snapshot={snapshot}>

@@ -2,16 +2,16 @@
 import type { CSSProperties } from 'react';
 import type { ChainSnapshot } from '../../engine/internal.ts';
 import { personInitial, placeName } from '../text/names.ts';
-import { cityIn } from '../wording/sides.ts';
-import { blockLanes } from './block-lanes.ts';
+import { createCityLookup } from '../wording/sides.ts';
+import { layOutBlockLanes } from './block-lanes.ts';
 import type { ChainLane } from './block-lanes.ts';
-import { latitudeOf } from './labels.ts';
-import type { Labels } from './labels.ts';
-import { Frame, RequestNote } from './parts.tsx';
+import { hostLatitude } from './labels.ts';
+import type { MechanismTextContext } from './labels.ts';
+import { MechanismFigure, RequestNote } from './parts.tsx';
 import './chain.css';
 
 interface Props {
-  readonly labels: Labels;
+  readonly labels: MechanismTextContext;
   readonly snapshot: ChainSnapshot;
 }
 
@@ -26,8 +26,11 @@ const MAX_DRAWN = 3 * PER_ROW.most;
  * Names a fork after the cities of its hosts. A live fork with a single host is named after the
  * host, if that host's city has other hosts too.
  */
-function nameOf({ words, scenario }: Labels, { hosts, isDiscarded }: ChainLane): string {
-  const cityOf = cityIn(scenario);
+function nameOf(
+  { words, scenario }: MechanismTextContext,
+  { hosts, isDiscarded }: ChainLane,
+): string {
+  const cityOf = createCityLookup(scenario);
   const cities = scenario.hosts
     .filter(({ id }) => hosts.includes(id))
     .map(({ site }) => cityOf(site));
@@ -94,12 +97,12 @@ function Fork({
   );
 }
 
-export function ChainView({ labels, snapshot }: Props) {
+export function BlockchainView({ labels, snapshot }: Props) {
   const { text, scenario } = labels;
-  const { trunk, lanes: forks } = blockLanes(
+  const { trunk, lanes: forks } = layOutBlockLanes(
     snapshot.tree,
     snapshot,
-    (host) => -latitudeOf(scenario, host),
+    (host) => -hostLatitude(scenario, host),
   );
   // If there is no fork, draw the shared trunk as the only row.
   const lanes = forks.length === 1 ? [{ ...forks[0]!, blocks: trunk.slice(1) }] : forks;
@@ -121,7 +124,7 @@ export function ChainView({ labels, snapshot }: Props) {
     ) ?? followed.find(({ hosts }) => hosts.includes(host));
   const soleName = lanes.length > 1 ? text.log.longest : text.log.everybody;
   return (
-    <Frame
+    <MechanismFigure
       labels={labels}
       title={text.log.chain}
       className="large-frame"
@@ -150,6 +153,6 @@ export function ChainView({ labels, snapshot }: Props) {
           </small>
         )}
       </div>
-    </Frame>
+    </MechanismFigure>
   );
 }

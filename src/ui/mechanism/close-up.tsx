@@ -4,20 +4,20 @@
  */
 import type { CSSProperties } from 'react';
 import type { TrackSettings } from '../../engine/internal.ts';
-import { loadTrack } from '../track/text/load.ts';
+import { loadTrackMessages } from '../track/text/load.ts';
 import { personName } from '../text/names.ts';
 import { useMessages } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
 import { RIDER_ICON } from './rider.tsx';
-import { STALE_AFTER, useJourney } from './use-journey.ts';
+import { STALE_POSITION_AGE, useJourney } from './use-journey.ts';
 import './close-up.css';
 
 /** The length of route in the close-up view, in seconds of travel. Older positions are drawn at its edge. */
 const SECONDS_SHOWN = 60;
 
-export function CloseUp({ track }: { readonly track: TrackSettings }) {
+export function RiderCloseUp({ track }: { readonly track: TrackSettings }) {
   const words = useMessages();
-  const text = useLazy(loadTrack);
+  const text = useLazy(loadTrackMessages);
   const { position: at, lastRead: dot, isRefused } = useJourney(track);
   if (!text) return null;
   const shown = (track.speed / 3.6) * SECONDS_SHOWN;
@@ -36,7 +36,7 @@ export function CloseUp({ track }: { readonly track: TrackSettings }) {
       className="track"
       aria-label={text.closeUp}
 
-      data-old={dot && dot.age >= STALE_AFTER ? '' : undefined}
+      data-old={dot && dot.age >= STALE_POSITION_AGE ? '' : undefined}
       style={style}
     >
       <p className="track-above">

@@ -1,9 +1,9 @@
 import type { Scenario, Mechanism } from '../../engine/internal.ts';
-import { focusOf } from '../../worker/shared/focus.ts';
+import { displayedDataOf } from '../../worker/shared/focus.ts';
 
 /** Chooses which picture of the protocol to draw for a scenario, when no view was requested. */
 export function defaultMechanism(scenario: Scenario, hasBlocks: boolean): Mechanism {
-  const { isFlow, isBehindFlows, settings } = focusOf(scenario);
+  const { isFlow, isBehindFlows, settings } = displayedDataOf(scenario);
   if (hasBlocks) return { view: 'log' };
   if (isFlow || isBehindFlows) return { view: 'lanes', by: 'call' };
   if (scenario.waitingRoom || settings.serviceMicros) return { view: 'queue' };

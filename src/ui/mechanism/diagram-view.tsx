@@ -1,16 +1,16 @@
 import { useMemo } from 'react';
 import type { ReactNode } from 'react';
 import type { DiagramSnapshot } from '../../engine/internal.ts';
-import { isTuned } from '../../app/run/main-service.ts';
+import { isTunableMode } from '../../app/run/main-service.ts';
 import { personName } from '../text/names.ts';
-import { levelsInForce } from '../wording/caption-text.ts';
-import { focusOf } from '../../worker/shared/focus.ts';
+import { quorumLevelsOfMode } from '../wording/caption-text.ts';
+import { displayedDataOf } from '../../worker/shared/focus.ts';
 import { SpaceTimeDiagram } from '../diagram/diagram.tsx';
-import { useDiagramWords } from '../diagram/use-diagram.ts';
-import type { Labels } from './labels.ts';
+import { useDiagramLabelContext } from '../diagram/use-diagram.ts';
+import type { MechanismTextContext } from './labels.ts';
 
 export function DiagramView(props: {
-  readonly labels: Labels;
+  readonly labels: MechanismTextContext;
   readonly snapshot: DiagramSnapshot;
   readonly showsTimes?: boolean;
   /**
@@ -20,9 +20,9 @@ export function DiagramView(props: {
 }) {
   const { words, scenario, custom } = props.labels;
   const { diagrams, span, without, alike } = props.snapshot;
-  const context = useDiagramWords(props.showsTimes);
-  const { mode } = focusOf(scenario).settings;
-  const levels = isTuned(mode) && levelsInForce(scenario, mode);
+  const context = useDiagramLabelContext(props.showsTimes);
+  const { mode } = displayedDataOf(scenario).settings;
+  const levels = isTunableMode(mode) && quorumLevelsOfMode(scenario, mode);
   const overlaps =
     levels &&
     levels.reads.where === 'anywhere' &&

@@ -6,12 +6,12 @@ import type { Scenario, ResultCounts, ShownRequest, ShownValue } from '../../eng
 import type { Messages } from '../text/en.ts';
 import { count, rupees } from '../text/format.ts';
 import { personName } from '../text/names.ts';
-import { PROBLEMS } from '../text/scoreboard.ts';
-import { focusOf, valueKindOfKey } from '../../worker/shared/focus.ts';
+import { PROBLEM_RESULTS } from '../text/scoreboard.ts';
+import { displayedDataOf, valueKindOfKey } from '../../worker/shared/focus.ts';
 import type { MechanismMessages } from './text/en.ts';
 
 /** Everything that a mechanism view needs to build its text. */
-export interface Labels {
+export interface MechanismTextContext {
   readonly words: Messages;
   readonly text: MechanismMessages;
   readonly scenario: Scenario;
@@ -24,9 +24,9 @@ export interface Labels {
   readonly noun: readonly string[] | undefined;
 }
 
-export type Tone = 'plain' | 'active' | 'ok' | 'wait' | 'bad';
+export type StatusTone = 'plain' | 'active' | 'ok' | 'wait' | 'bad';
 
-export const RESULT_TONES: Readonly<Record<ShownRequest['result'], Tone>> = {
+export const RESULT_TONES: Readonly<Record<ShownRequest['result'], StatusTone>> = {
   waiting: 'active',
   ok: 'ok',
   declined: 'plain',
@@ -41,12 +41,12 @@ export const RESULT_TONES: Readonly<Record<ShownRequest['result'], Tone>> = {
  * Returns the colour tone of the worst result in `counts`, or undefined if no request had a
  * problem.
  */
-export function toneOf(counts: ResultCounts): Tone | undefined {
-  const worst = PROBLEMS.find((result) => counts[result] > 0);
+export function worstResultTone(counts: ResultCounts): StatusTone | undefined {
+  const worst = PROBLEM_RESULTS.find((result) => counts[result] > 0);
   return worst && RESULT_TONES[worst];
 }
 
-export function valueText({ words, text }: Labels, value: ShownValue | null): string {
+export function valueText({ words, text }: MechanismTextContext, value: ShownValue | null): string {
   if (!value) return text.log.roles.down;
   const { data, display } = value;
   if (!display) return data === null ? text.values.empty : words.outcome.sees({ valueSeen: data });
@@ -55,8 +55,8 @@ export function valueText({ words, text }: Labels, value: ShownValue | null): st
   );
 }
 
-export function actionText(
-  { words, text: { request }, scenario, custom }: Labels,
+export function requestActionText(
+  { words, text: { request }, scenario, custom }: MechanismTextContext,
   { client, op, service }: ShownRequest,
 ): string {
   const name = personName(words, client);
@@ -78,8 +78,11 @@ export function actionText(
  * Formats the value that a request saw. Returns null unless the request is for the displayed key,
  * because the unit of other keys is not known.
  */
-export function seenText(labels: Labels, { seen, op, service }: ShownRequest): string | null {
-  const focus = focusOf(labels.scenario);
+export function seenValueText(
+  labels: MechanismTextContext,
+  { seen, op, service }: ShownRequest,
+): string | null {
+  const focus = displayedDataOf(labels.scenario);
   return seen && service === focus.service && op.key === focus.key ? valueText(labels, seen) : null;
 }
 
@@ -87,12 +90,12 @@ export function seenText(labels: Labels, { seen, op, service }: ShownRequest): s
  * Returns the name of each result of a single request. The names are those used for counts, except
  * that a confirmed write has a longer name.
  */
-const resultNames = ({ words, text }: Labels) => ({
+const resultNames = ({ words, text }: MechanismTextContext) => ({
   ...words.outcomes.result,
   ...text.request.results,
 });
 
-export function resultText(labels: Labels, request: ShownRequest): string {
+export function requestResultText(labels: MechanismTextContext, request: ShownRequest): string {
   const { answered, tooOld, overShare, noMoney } = labels.text.request;
   const results = resultNames(labels);
   const { result, op, why, service } = request;
@@ -101,7 +104,7 @@ export function resultText(labels: Labels, request: ShownRequest): string {
   const isMoney = valueKindOfKey(labels.scenario.services[service]!, op.key) === 'rupees';
   if (op.f !== 'read' || result === 'refused')
     return labels.custom(result) ?? (isMoney && why === 'insufficient' ? noMoney : results[result]);
-  const seen = seenText(labels, request);
+  const seen = seenValueText(labels, request);
   if (result === 'ok') return seen ?? answered;
   return result === 'stale' ? `${seen ?? answered}, ${results.stale}` : results[result];
 }
@@ -109,7 +112,7 @@ export function resultText(labels: Labels, request: ShownRequest): string {
 /**
  * Returns a host's latitude. Views use it to order their rows from north to south, as on the map.
  */
-export function latitudeOf({ hosts, sites }: Scenario, host: string): number {
+export function hostLatitude({ hosts, sites }: Scenario, host: string): number {
   const site = hosts.find(({ id }) => id === host)?.site;
   return sites.find(({ id }) => id === site)?.lat ?? 0;
 }

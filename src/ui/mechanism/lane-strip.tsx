@@ -3,8 +3,8 @@
  * the clients were cut off, or which host served them.
  */
 import type { RequestLane, ResultCounts } from '../../engine/internal.ts';
-import { KeyEntry, STACKED_MARKS, Track } from '../lanes/track.tsx';
-import type { Labels } from './labels.ts';
+import { LaneLegendEntry, RESULT_STACK_ORDER, LaneTrack } from '../lanes/track.tsx';
+import type { MechanismTextContext } from './labels.ts';
 
 const RESULTS_OF_MARK = {
   answered: ['ok', 'declined'],
@@ -22,7 +22,10 @@ const marksOf = (counts: ResultCounts) =>
     ]),
   );
 
-export function LaneStrip(props: { readonly labels: Labels; readonly lane: RequestLane }) {
+export function LaneStrip(props: {
+  readonly labels: MechanismTextContext;
+  readonly lane: RequestLane;
+}) {
   const { text, custom } = props.labels;
   const { intervals } = props.lane;
   const names = intervals.map(({ host, isCutOff }) =>
@@ -51,7 +54,7 @@ export function LaneStrip(props: { readonly labels: Labels; readonly lane: Reque
             </small>
           ),
       )}
-      <Track cells={cells} span={cells.length} aria-hidden="true" />
+      <LaneTrack cells={cells} span={cells.length} aria-hidden="true" />
     </div>
   );
 }
@@ -60,8 +63,8 @@ export function LaneStrip(props: { readonly labels: Labels; readonly lane: Reque
  * Renders the legend of the strips. Each pattern is labelled with those of its results that occur
  * in `lanes`.
  */
-export function LaneStripKey(props: {
-  readonly labels: Labels;
+export function LaneStripLegend(props: {
+  readonly labels: MechanismTextContext;
   readonly lanes: readonly RequestLane[];
 }) {
   const { text, words } = props.labels;
@@ -69,16 +72,16 @@ export function LaneStripKey(props: {
   const nameOf = { ...words.outcomes.result, ok: answered, declined: answered };
   return (
     <span className="lanes-key" aria-hidden="true">
-      {STACKED_MARKS.toReversed().map((mark) => {
+      {RESULT_STACK_ORDER.toReversed().map((mark) => {
         const drawn = RESULTS_OF_MARK[mark].filter((result) =>
           props.lanes.some(({ counts }) => counts[result] > 0),
         );
         const names = new Set(drawn.map((result) => nameOf[result]));
         return (
           drawn.length > 0 && (
-            <KeyEntry key={mark} mark={mark}>
+            <LaneLegendEntry key={mark} mark={mark}>
               {[...names].join(' / ')}
-            </KeyEntry>
+            </LaneLegendEntry>
           )
         );
       })}

@@ -4,27 +4,33 @@
  */
 
 import type { LanesMechanism, LanesSnapshot, RequestLane } from '../../engine/internal.ts';
-import { shortTime } from '../text/format.ts';
+import { shortDuration } from '../text/format.ts';
 import { placeName } from '../text/names.ts';
-import { PROBLEMS, resultCounts } from '../text/scoreboard.ts';
-import { RESULT_TONES, resultText, seenText, toneOf, valueText } from './labels.ts';
-import type { Labels } from './labels.ts';
-import { LaneStrip, LaneStripKey } from './lane-strip.tsx';
-import { Bar, Frame, RowName } from './parts.tsx';
-import { laneSpan } from './scales.ts';
+import { PROBLEM_RESULTS, resultCountTexts } from '../text/scoreboard.ts';
+import {
+  RESULT_TONES,
+  requestResultText,
+  seenValueText,
+  worstResultTone,
+  valueText,
+} from './labels.ts';
+import type { MechanismTextContext } from './labels.ts';
+import { LaneStrip, LaneStripLegend } from './lane-strip.tsx';
+import { ResultBar, MechanismFigure, RowName } from './parts.tsx';
+import { latencyAxisLength } from './scales.ts';
 import './lanes.css';
 
 interface LaneProps {
-  readonly labels: Labels;
+  readonly labels: MechanismTextContext;
   readonly lane: RequestLane;
   readonly span: number;
 }
 
-const nameOf = (labels: Labels, { name }: RequestLane): string =>
+const nameOf = (labels: MechanismTextContext, { name }: RequestLane): string =>
   labels.custom(`lane.${name}`) ?? placeName(labels.words, name);
 
 export function LanesView(props: {
-  readonly labels: Labels;
+  readonly labels: MechanismTextContext;
   readonly snapshot: LanesSnapshot;
   readonly mechanism: LanesMechanism;
 }) {
@@ -32,14 +38,14 @@ export function LanesView(props: {
   const { lanes } = props.snapshot;
   const { lanes: text } = labels.text;
   const by = mechanism.by === 'median' ? 'median' : 'time';
-  const span = laneSpan(mechanism, lanes);
+  const span = latencyAxisLength(mechanism, lanes);
   return (
-    <Frame
+    <MechanismFigure
       labels={labels}
       title={text[by]}
       legend={text[`${by}Key`]}
       showsLatency={by === 'median'}
-      summary={by === 'time' && <LaneStripKey labels={labels} lanes={lanes} />}
+      summary={by === 'time' && <LaneStripLegend labels={labels} lanes={lanes} />}
     >
       {lanes.length === 0 && <p className="mechanism-empty">{text.none}</p>}
       {lanes.length > 0 && by === 'time' && (
@@ -55,7 +61,7 @@ export function LanesView(props: {
                  */}
                 <Totals labels={labels} lane={{ ...lane, anomalies: 0 }} />
                 {!lane.request && text.none}
-                {lane.counts.ok + lane.counts.declined > 0 && !toneOf(lane.counts) && (
+                {lane.counts.ok + lane.counts.declined > 0 && !worstResultTone(lane.counts) && (
                   <b data-tone={lane.anomalies > 0 ? 'plain' : 'ok'}>{text.allAnswered}</b>
                 )}
               </span>
@@ -71,22 +77,22 @@ export function LanesView(props: {
           <li className="lanes-axis" aria-hidden="true">
             <span>
               {[0, span / 2, span].map((time) => (
-                <small key={time}>{shortTime(time)}</small>
+                <small key={time}>{shortDuration(time)}</small>
               ))}
             </span>
           </li>
         </ul>
       )}
-    </Frame>
+    </MechanismFigure>
   );
 }
 
 function Totals({ labels: { words }, lane: { counts, anomalies } }: Omit<LaneProps, 'span'>) {
-  const totals = resultCounts(words, counts, PROBLEMS);
+  const totals = resultCountTexts(words, counts, PROBLEM_RESULTS);
   if (anomalies > 0 && counts.stale + counts.lost + counts.atRisk === 0)
     totals.push(words.outcomes.count.anomalies({ count: anomalies }));
   return (
-    <b className="lanes-totals" data-tone={toneOf(counts) ?? 'bad'}>
+    <b className="lanes-totals" data-tone={worstResultTone(counts) ?? 'bad'}>
       {totals.map((total) => total.replace(' ', '\u00a0')).join(', ')}
     </b>
   );
@@ -103,16 +109,18 @@ function Median({ labels, lane, span }: LaneProps) {
     <li>
       <RowName name={nameOf(labels, lane)} detail={isCutOff ? text.cutOff : ''} />
       <span className="mechanism-track">
-        {request && <Bar share={request.latency / span} tone={tone} />}
+        {request && <ResultBar share={request.latency / span} tone={tone} />}
         <StaleReadExample labels={labels} lane={lane} />
       </span>
       <span className="mechanism-status">
         {!request && text.lanes.none}
-        {request && isTypical && <strong data-tone={tone}>{shortTime(request.latency)} </strong>}
+        {request && isTypical && (
+          <strong data-tone={tone}>{shortDuration(request.latency)} </strong>
+        )}
         {request && !isTypical && (
           <span>
-            <b data-tone={tone}>{resultText(labels, { ...request, seen: null })}</b>
-            {request.result !== 'refused' && ` · ${shortTime(request.latency)}`}{' '}
+            <b data-tone={tone}>{requestResultText(labels, { ...request, seen: null })}</b>
+            {request.result !== 'refused' && ` · ${shortDuration(request.latency)}`}{' '}
           </span>
         )}
         <Totals labels={labels} lane={lane} />
@@ -126,7 +134,7 @@ function Median({ labels, lane, span }: LaneProps) {
  * returned.
  */
 function StaleReadExample({ labels, lane: { missed } }: Omit<LaneProps, 'span'>) {
-  const seen = missed && seenText(labels, missed.read);
+  const seen = missed && seenValueText(labels, missed.read);
   if (!seen) return null;
   const { got, newest } = labels.text.lanes;
   return (

@@ -15,7 +15,7 @@ async function load(language: Language) {
  * Lazily loads and renders a picture of the protocol at the current time of the run on screen. The
  * picture fills its parent. If `mechanism` is omitted, the view is chosen from the scenario.
  */
-export function LazyMechanism(props: MechanismProps) {
+export function LazyMechanismView(props: MechanismProps) {
   const part = useLazy(load);
   return (
     <div className="mechanism">{part && <part.MechanismView text={part.text} {...props} />}</div>

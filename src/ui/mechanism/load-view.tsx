@@ -2,23 +2,23 @@
  * Charts the load over time against one machine's capacity. Bars below the chart show the results
  * of the requests.
  */
-import type { Load, LoadResult, LoadSnapshot } from '../../engine/internal.ts';
-import { count, shortTime } from '../text/format.ts';
+import type { MachineLoad, LoadResult, LoadSnapshot } from '../../engine/internal.ts';
+import { count, shortDuration } from '../text/format.ts';
 import { placeName } from '../text/names.ts';
-import { resultCounts } from '../text/scoreboard.ts';
-import type { Labels, Tone } from './labels.ts';
-import { Frame } from './parts.tsx';
-import { percent } from './scales.ts';
+import { resultCountTexts } from '../text/scoreboard.ts';
+import type { MechanismTextContext, StatusTone } from './labels.ts';
+import { MechanismFigure } from './parts.tsx';
+import { cssPercent } from './scales.ts';
 import './load.css';
 
 interface Props {
-  readonly labels: Labels;
+  readonly labels: MechanismTextContext;
   readonly snapshot: LoadSnapshot;
 }
 
 /** The kinds of work, in the order in which the chart stacks them from the bottom up. */
 const KINDS = ['requests', 'replication', 'checks'] as const;
-const RESULTS: readonly (readonly [LoadResult, Tone])[] = [
+const RESULTS: readonly (readonly [LoadResult, StatusTone])[] = [
   ['ok', 'ok'],
   ['waiting', 'plain'],
   ['late', 'wait'],
@@ -28,7 +28,7 @@ const RESULTS: readonly (readonly [LoadResult, Tone])[] = [
   ['refused', 'bad'],
 ];
 
-const sumOf = (load: Load, kinds: number = KINDS.length): number =>
+const sumOf = (load: MachineLoad, kinds: number = KINDS.length): number =>
   KINDS.slice(0, kinds).reduce((sum, kind) => sum + load[kind], 0);
 
 function Chart({ labels: { text, words, custom }, snapshot }: Props) {
@@ -70,7 +70,7 @@ function Chart({ labels: { text, words, custom }, snapshot }: Props) {
             className="load-event"
             data-kind={kind}
             data-late={at - from > 0.6 * span || undefined}
-            style={{ left: percent(at - from, span) }}
+            style={{ left: cssPercent(at - from, span) }}
           >
             <small>
               {kind === 'policy' && `${placeName(words, adaptedIn!)}: `}
@@ -81,7 +81,7 @@ function Chart({ labels: { text, words, custom }, snapshot }: Props) {
         <span
           className="load-capacity"
           data-above={peak <= 1 || adaptedIn !== null || undefined}
-          style={{ bottom: percent(1, top) }}
+          style={{ bottom: cssPercent(1, top) }}
         >
           <b>{text.load.capacity} </b>
         </span>
@@ -135,29 +135,29 @@ function StaleReads({ labels: { words }, snapshot: { lanes, span, step } }: Prop
     <div className="load-stale" data-tone="wait">
       <div aria-hidden="true">
         {columns.slice(0, Math.ceil(span / step)).map((column, at) => (
-          <i key={at} style={{ width: percent(step, span), height: percent(column, top) }} />
+          <i key={at} style={{ width: cssPercent(step, span), height: cssPercent(column, top) }} />
         ))}
       </div>
-      <b>✕ {resultCounts(words, { stale }, ['stale'])} </b>
+      <b>✕ {resultCountTexts(words, { stale }, ['stale'])} </b>
     </div>
   );
 }
 
-export function LoadView({ labels, snapshot }: Props) {
+export function LoadChartView({ labels, snapshot }: Props) {
   const { text, words, custom } = labels;
   const { lanes, span, step } = snapshot;
   const names = { ...words.outcomes.result, ...text.queue.places };
   return (
-    <Frame labels={labels} title={text.load.title} className="large-frame">
+    <MechanismFigure labels={labels} title={text.load.title} className="large-frame">
       {snapshot.levels.length > 0 && <Levels labels={labels} snapshot={snapshot} />}
       <Chart labels={labels} snapshot={snapshot} />
-      <small className="load-axis">{text.timeAxis(shortTime(span))}</small>
+      <small className="load-axis">{text.timeAxis(shortDuration(span))}</small>
       {lanes.map(({ id, columns, counts }) => (
         <div key={id} className="load-lane">
           <b>{id === null ? text.load.outcomes : (custom(`lane.${id}`) ?? id)} </b>
           <div className="load-bars" aria-hidden="true">
             {columns.slice(0, Math.ceil(span / step)).map((column, at) => (
-              <span key={at} style={{ width: percent(step, span) }}>
+              <span key={at} style={{ width: cssPercent(step, span) }}>
                 {RESULTS.map(
                   ([result]) =>
                     column[result] && (
@@ -180,6 +180,6 @@ export function LoadView({ labels, snapshot }: Props) {
         </div>
       ))}
       <StaleReads labels={labels} snapshot={snapshot} />
-    </Frame>
+    </MechanismFigure>
   );
 }

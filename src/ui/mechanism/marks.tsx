@@ -4,8 +4,8 @@
  */
 import { useRef } from 'react';
 import { useMeasured } from '../kit/use-measured.ts';
-import type { Tone } from './labels.ts';
-import { percent } from './scales.ts';
+import type { StatusTone } from './labels.ts';
+import { cssPercent } from './scales.ts';
 
 const circle = 'm.18 .5a.32 .32 0 1 0 .64 0a.32 .32 0 1 0-.64 0';
 const square = 'm.16 .16h.68v.68h-.68z';
@@ -20,9 +20,9 @@ const SHAPES = {
   dash: 'm.22 .5h.56',
 };
 
-export interface MarkStyle {
+export interface SymbolStyle {
   readonly shape: keyof typeof SHAPES;
-  readonly tone: Tone;
+  readonly tone: StatusTone;
 }
 
 const sizeOf = (element: HTMLElement) =>
@@ -64,8 +64,8 @@ function evenColumns(total: number, aspect: number): number {
   );
 }
 
-export function Marks(props: {
-  readonly groups: readonly (MarkStyle & { readonly count: number })[];
+export function SymbolGrid(props: {
+  readonly groups: readonly (SymbolStyle & { readonly count: number })[];
   /** True to spread the symbols evenly over the whole block. */
   readonly fills?: boolean;
 }) {
@@ -108,11 +108,11 @@ export function Marks(props: {
  * Draws one symbol per item if `scale` is null. Otherwise it draws bars, and `scale` is the count
  * that a full-width bar represents.
  */
-export function Amounts({
+export function SymbolsOrBars({
   scale,
   ...props
-}: Parameters<typeof Marks>[0] & { readonly scale: number | null }) {
-  if (scale === null) return <Marks {...props} />;
+}: Parameters<typeof SymbolGrid>[0] & { readonly scale: number | null }) {
+  if (scale === null) return <SymbolGrid {...props} />;
   return (
     <div className="mechanism-amounts" aria-hidden="true">
       {props.groups.map(
@@ -122,7 +122,7 @@ export function Amounts({
               key={at}
               data-shape={shape}
               data-tone={tone}
-              style={{ width: percent(count, scale) }}
+              style={{ width: cssPercent(count, scale) }}
             />
           ),
       )}

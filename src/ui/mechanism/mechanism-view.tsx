@@ -6,32 +6,32 @@
  */
 import { useRef, useState } from 'react';
 import { mechanismTextPrefix, readingsInTemplate } from '../../engine/internal.ts';
-import type { Mechanism, MechanismSnapshot, Trial } from '../../engine/internal.ts';
+import type { Mechanism, MechanismSnapshot, ExerciseTrial } from '../../engine/internal.ts';
 import { useApp, useShell } from '../kit/context.ts';
 import { useMeasured, widthAndFontSize } from '../kit/use-measured.ts';
-import { filled } from '../text/readings.ts';
+import { fillMetricTemplate } from '../text/readings.ts';
 import { useDiagram } from '../diagram/use-diagram.ts';
-import { useOnScreen } from '../story/use-on-screen.ts';
-import { useReadings, useWanted } from '../systems/system.ts';
-import { focusOf } from '../../worker/shared/focus.ts';
+import { useHeldDuringSeek } from '../story/use-on-screen.ts';
+import { useReadings, useMeasurementSubscription } from '../systems/system.ts';
+import { displayedDataOf } from '../../worker/shared/focus.ts';
 import './mechanism.css';
-import { CallsView } from './calls-view.tsx';
-import { ChainView } from './chain-view.tsx';
-import { CloseUp } from './close-up.tsx';
+import { ServiceCallsView } from './calls-view.tsx';
+import { BlockchainView } from './chain-view.tsx';
+import { RiderCloseUp } from './close-up.tsx';
 import { DiagramView } from './diagram-view.tsx';
 import { defaultMechanism } from './default-mechanism.ts';
-import type { Labels } from './labels.ts';
+import type { MechanismTextContext } from './labels.ts';
 import { LanesView } from './lanes-view.tsx';
-import { CountView } from './log/count-view.tsx';
-import { TermsView } from './log/terms-view.tsx';
-import { WritesView } from './log/writes-view.tsx';
-import { LoadView } from './load-view.tsx';
-import { OrderView } from './order-view.tsx';
-import { SpreadView } from './spread-view.tsx';
-import { WaitsView } from './waits-view.tsx';
+import { WriteCountView } from './log/count-view.tsx';
+import { RaftTermsView } from './log/terms-view.tsx';
+import { WriteLogView } from './log/writes-view.tsx';
+import { LoadChartView } from './load-view.tsx';
+import { WriteOrderView } from './order-view.tsx';
+import { WriteSpreadView } from './spread-view.tsx';
+import { LatencyByPlaceView } from './waits-view.tsx';
 import { QueueView } from './queue-view.tsx';
 import type { MechanismMessages } from './text/en.ts';
-import { ValuesView } from './values-view.tsx';
+import { ReplicaValuesView } from './values-view.tsx';
 
 export interface MechanismProps {
   readonly mechanism?: Mechanism | undefined;
@@ -40,7 +40,7 @@ export interface MechanismProps {
    */
   readonly isDiagram?: boolean;
   /** A finished exercise run to draw instead of the run on screen. */
-  readonly trial?: Trial;
+  readonly trial?: ExerciseTrial;
   /**
    * True if the user controls the run. The title, legend and summary written for a prepared demo
    * are then left out, because they may no longer be true.
@@ -50,7 +50,10 @@ export interface MechanismProps {
 
 const DEMO_TEXT_NAMES = ['title', 'legend', 'summary'];
 
-function useCustomText(mechanism: Mechanism, { trial, isFree }: MechanismProps): Labels['custom'] {
+function useCustomText(
+  mechanism: Mechanism,
+  { trial, isFree }: MechanismProps,
+): MechanismTextContext['custom'] {
   const { system, words } = useShell();
   const prefix = mechanismTextPrefix(mechanism);
   const templates = new Map(
@@ -69,27 +72,29 @@ function useCustomText(mechanism: Mechanism, { trial, isFree }: MechanismProps):
       name === 'summary' &&
       template.startsWith('{') &&
       values?.[readingsInTemplate(template)[0]!] === 0;
-    return values && !isEmpty ? filled(words, template, system!.record.readings, values) : '\u00a0';
+    return values && !isEmpty
+      ? fillMetricTemplate(words, template, system!.record.readings, values)
+      : '\u00a0';
   };
 }
 
-function useSnapshot({ scenario }: Labels, mechanism: Mechanism, columns?: number) {
-  const { service, key } = focusOf(scenario);
+function useSnapshot({ scenario }: MechanismTextContext, mechanism: Mechanism, columns?: number) {
+  const { service, key } = displayedDataOf(scenario);
   const request = JSON.stringify({ mechanism, service, key, columns });
-  useWanted([request]);
+  useMeasurementSubscription([request]);
   const current = useApp(
     ({ timelineResults }) => timelineResults?.readings && timelineResults.mechanisms?.[request],
   );
   return { request, current };
 }
 
-function Latest({ labels }: { readonly labels: Labels }) {
+function Latest({ labels }: { readonly labels: MechanismTextContext }) {
   const snapshot = useDiagram({ shows: ['verdict'] });
   return snapshot && <DiagramView labels={labels} snapshot={snapshot} />;
 }
 
 interface MeasuredProps {
-  readonly labels: Labels;
+  readonly labels: MechanismTextContext;
   readonly mechanism: Mechanism;
   /** The number of writes that fit side by side. */
   readonly columns?: number;
@@ -133,27 +138,27 @@ function Drawing(props: MeasuredProps & { readonly snapshot: MechanismSnapshot }
   const { labels, mechanism, snapshot, columns = 0 } = props;
   const track = useShell().system?.record.track;
   const span = ('span' in mechanism && mechanism.span) || 0;
-  if (snapshot.view === 'chain') return <ChainView labels={labels} snapshot={snapshot} />;
-  if (snapshot.view === 'load') return <LoadView labels={labels} snapshot={snapshot} />;
+  if (snapshot.view === 'chain') return <BlockchainView labels={labels} snapshot={snapshot} />;
+  if (snapshot.view === 'load') return <LoadChartView labels={labels} snapshot={snapshot} />;
   if (snapshot.view === 'order')
-    return <OrderView labels={labels} snapshot={snapshot} span={span} />;
-  if (snapshot.view === 'spread') return <SpreadView labels={labels} snapshot={snapshot} />;
+    return <WriteOrderView labels={labels} snapshot={snapshot} span={span} />;
+  if (snapshot.view === 'spread') return <WriteSpreadView labels={labels} snapshot={snapshot} />;
   if (snapshot.view === 'waits')
-    return <WaitsView labels={labels} snapshot={snapshot} span={span} />;
+    return <LatencyByPlaceView labels={labels} snapshot={snapshot} span={span} />;
   if (snapshot.view === 'queue')
     return (
       mechanism.view === 'queue' && (
         <QueueView labels={labels} snapshot={snapshot} least={mechanism.total ?? 0} />
       )
     );
-  if (snapshot.view === 'log') return <CountView labels={labels} snapshot={snapshot} />;
+  if (snapshot.view === 'log') return <WriteCountView labels={labels} snapshot={snapshot} />;
   if (snapshot.view === 'diagram')
     return (
       <DiagramView labels={labels} snapshot={snapshot} showsTimes={mechanism.view === 'lanes'} />
     );
-  if (snapshot.view === 'terms') return <TermsView labels={labels} snapshot={snapshot} />;
+  if (snapshot.view === 'terms') return <RaftTermsView labels={labels} snapshot={snapshot} />;
   if (snapshot.view === 'writes')
-    return <WritesView labels={labels} snapshot={snapshot} capacity={columns} />;
+    return <WriteLogView labels={labels} snapshot={snapshot} capacity={columns} />;
   if (snapshot.view === 'lanes')
     return (
       mechanism.view === 'lanes' && (
@@ -161,9 +166,9 @@ function Drawing(props: MeasuredProps & { readonly snapshot: MechanismSnapshot }
       )
     );
   return (
-    <ValuesView labels={labels} snapshot={snapshot}>
-      {track && <CloseUp track={track} />}
-    </ValuesView>
+    <ReplicaValuesView labels={labels} snapshot={snapshot}>
+      {track && <RiderCloseUp track={track} />}
+    </ReplicaValuesView>
   );
 }
 
@@ -173,10 +178,10 @@ export function MechanismView(props: MechanismProps & { readonly text: Mechanism
   const hasBlocks = useApp(({ summary }) => summary.blockTree !== undefined);
   const hasFlows = useApp(({ summary }) => summary.flows !== undefined);
   const mechanism = props.mechanism ?? defaultMechanism(scenario, hasBlocks);
-  const { service, key } = focusOf(scenario);
+  const { service, key } = displayedDataOf(scenario);
   // When the next lesson loads, the system changes before the picture does. Keep using the noun
   // that belongs to the picture on screen.
-  const noun = useOnScreen(system?.text[`noun.${service}.${key}`])?.split('|');
+  const noun = useHeldDuringSeek(system?.text[`noun.${service}.${key}`])?.split('|');
   const labels = {
     words,
     noun,
@@ -195,6 +200,6 @@ export function MechanismView(props: MechanismProps & { readonly text: Mechanism
     !mechanism.lanes &&
     (mechanism.by ?? 'call') === 'call'
   )
-    return <CallsView labels={labels} />;
+    return <ServiceCallsView labels={labels} />;
   return <Measured labels={labels} mechanism={mechanism} />;
 }

@@ -4,15 +4,21 @@
  */
 import type { OrderSnapshot } from '../../engine/internal.ts';
 import { personName, placeName } from '../text/names.ts';
-import { RESULT_TONES, actionText, resultText, seenText, valueText } from './labels.ts';
-import type { Labels } from './labels.ts';
-import { Frame } from './parts.tsx';
-import { percent, spanFor } from './scales.ts';
-import { WaitBar } from './wait-bar.tsx';
+import {
+  RESULT_TONES,
+  requestActionText,
+  requestResultText,
+  seenValueText,
+  valueText,
+} from './labels.ts';
+import type { MechanismTextContext } from './labels.ts';
+import { MechanismFigure } from './parts.tsx';
+import { cssPercent, axisLengthFor } from './scales.ts';
+import { MedianLatencyBar } from './wait-bar.tsx';
 import './order.css';
 
 interface Props {
-  readonly labels: Labels;
+  readonly labels: MechanismTextContext;
   readonly snapshot: OrderSnapshot;
 }
 
@@ -30,30 +36,36 @@ function Paid({ labels, snapshot: { writers, balance } }: Props) {
         {writers.map(
           ({ request, paid }) =>
             paid > 0 && (
-              <span key={request.id} style={{ width: percent(paid, most) }}>
+              <span key={request.id} style={{ width: cssPercent(paid, most) }}>
                 {personName(labels.words, request.client)} {amount(paid)}{' '}
               </span>
             ),
         )}
-        <i style={{ width: percent(balance, most) }} />
+        <i style={{ width: cssPercent(balance, most) }} />
         {total > balance && (
-          <em style={{ left: percent(balance, most), width: percent(total - balance, most) }} />
+          <em
+            style={{ left: cssPercent(balance, most), width: cssPercent(total - balance, most) }}
+          />
         )}
       </p>
     </div>
   );
 }
 
-export function OrderView({ labels, snapshot, span: least }: Props & { readonly span: number }) {
+export function WriteOrderView({
+  labels,
+  snapshot,
+  span: least,
+}: Props & { readonly span: number }) {
   const { text, words } = labels;
   const { writers, orderedBy } = snapshot;
-  const span = spanFor(
+  const span = axisLengthFor(
     least,
     writers.map(({ request }) => request.latency),
   );
   const isJoined = orderedBy === 'together' && writers.length > 1;
   return (
-    <Frame labels={labels} title={text.order.title} className="large-frame" showsLatency>
+    <MechanismFigure labels={labels} title={text.order.title} className="large-frame" showsLatency>
       {writers.length === 0 ? (
         <p className="mechanism-empty">{text.lanes.none}</p>
       ) : (
@@ -61,7 +73,7 @@ export function OrderView({ labels, snapshot, span: least }: Props & { readonly 
           <div className="order-pair">
             {writers.map(({ request, place, heard, replicas }) => (
               <p key={request.id}>
-                <b>{actionText(labels, request)} </b>
+                <b>{requestActionText(labels, request)} </b>
                 <small>
                   {placeName(words, place)}
                   {request.result !== 'waiting' && ` · ${text.order.heard(heard, replicas)}`}{' '}
@@ -89,12 +101,14 @@ export function OrderView({ labels, snapshot, span: least }: Props & { readonly 
           </div>
           <div className="order-pair">
             {writers.map(({ request }) => {
-              const seen = seenText(labels, request);
+              const seen = seenValueText(labels, request);
               return (
                 <p key={request.id}>
                   <span>{seen ? text.order.saw(seen) : '…'} </span>
-                  <b data-tone={RESULT_TONES[request.result]}>{resultText(labels, request)} </b>
-                  <WaitBar labels={labels} span={1.5 * span} median={request.latency} />
+                  <b data-tone={RESULT_TONES[request.result]}>
+                    {requestResultText(labels, request)}{' '}
+                  </b>
+                  <MedianLatencyBar labels={labels} span={1.5 * span} median={request.latency} />
                 </p>
               );
             })}
@@ -102,6 +116,6 @@ export function OrderView({ labels, snapshot, span: least }: Props & { readonly 
           <Paid labels={labels} snapshot={snapshot} />
         </div>
       )}
-    </Frame>
+    </MechanismFigure>
   );
 }

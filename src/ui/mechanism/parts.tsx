@@ -3,15 +3,15 @@ import type { ShownRequest } from '../../engine/internal.ts';
 import { count } from '../text/format.ts';
 import { placeName } from '../text/names.ts';
 import { slowedCablesText } from '../wording/latency.ts';
-import { RESULT_TONES, actionText, resultText } from './labels.ts';
-import type { Labels, Tone } from './labels.ts';
+import { RESULT_TONES, requestActionText, requestResultText } from './labels.ts';
+import type { MechanismTextContext, StatusTone } from './labels.ts';
 
 /**
  * Wraps a mechanism view in a figure with a title, a legend and a summary line. The drawing needs
  * no alternative text, because its labels are real text.
  */
-export function Frame(props: {
-  readonly labels: Labels;
+export function MechanismFigure(props: {
+  readonly labels: MechanismTextContext;
   readonly title: string;
   /** The number that replaces `#` in a custom title from the loaded system's text. */
   readonly total?: number;
@@ -68,13 +68,13 @@ export function RequestNote({
   labels,
   request,
 }: {
-  readonly labels: Labels;
+  readonly labels: MechanismTextContext;
   readonly request: ShownRequest;
 }) {
   return (
     <span>
-      {actionText(labels, request)}:{' '}
-      <b data-tone={RESULT_TONES[request.result]}>{resultText(labels, request)}</b>
+      {requestActionText(labels, request)}:{' '}
+      <b data-tone={RESULT_TONES[request.result]}>{requestResultText(labels, request)}</b>
       {request.op.f === 'read' &&
         request.result === 'ok' &&
         request.answeredBy !== request.host &&
@@ -83,7 +83,7 @@ export function RequestNote({
   );
 }
 
-const SYMBOLS: Readonly<Record<Tone, string>> = {
+const SYMBOLS: Readonly<Record<StatusTone, string>> = {
   ok: 'M-3 0l2 2.5l4-5',
   bad: 'M-2.5-2.5l5 5m0-5l-5 5',
   plain: 'M-3 0h6',
@@ -95,7 +95,7 @@ const SYMBOLS: Readonly<Record<Tone, string>> = {
  * Draws a horizontal bar that fills `share` (0 to 1) of its row, and ends in a symbol for the
  * request's result.
  */
-export function Bar({ share, tone }: { readonly share: number; readonly tone: Tone }) {
+export function ResultBar({ share, tone }: { readonly share: number; readonly tone: StatusTone }) {
   return (
     <i className="mechanism-bar" data-tone={tone} style={{ width: `${100 * Math.min(1, share)}%` }}>
       <svg viewBox="-7 -7 14 14" aria-hidden="true">

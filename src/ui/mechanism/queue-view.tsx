@@ -5,20 +5,20 @@
  */
 
 import type { ReactNode } from 'react';
-import type { QueuePlace, QueueSnapshot } from '../../engine/internal.ts';
+import type { QueueRequestState, QueueSnapshot } from '../../engine/internal.ts';
 import { count } from '../text/format.ts';
 import { placeName } from '../text/names.ts';
-import { UNANSWERED, resultName } from '../text/scoreboard.ts';
+import { UNANSWERED_RESULTS, resultName } from '../text/scoreboard.ts';
 import { useBreakpoint } from '../kit/use-breakpoint.ts';
-import { cityIn } from '../wording/sides.ts';
-import type { Labels, Tone } from './labels.ts';
-import { Amounts, Marks } from './marks.tsx';
-import type { MarkStyle } from './marks.tsx';
-import { Frame } from './parts.tsx';
-import { MAX_MARKS, queueScale } from './scales.ts';
+import { createCityLookup } from '../wording/sides.ts';
+import type { MechanismTextContext, StatusTone } from './labels.ts';
+import { SymbolsOrBars, SymbolGrid } from './marks.tsx';
+import type { SymbolStyle } from './marks.tsx';
+import { MechanismFigure } from './parts.tsx';
+import { MAX_SYMBOLS, queueScale } from './scales.ts';
 import './queue.css';
 
-const STYLES: Readonly<Record<QueuePlace, MarkStyle>> = {
+const STYLES: Readonly<Record<QueueRequestState, SymbolStyle>> = {
   notAsked: { shape: 'ring', tone: 'plain' },
   waitingRoom: { shape: 'dot', tone: 'wait' },
   waiting: { shape: 'dot', tone: 'active' },
@@ -33,7 +33,7 @@ const STYLES: Readonly<Record<QueuePlace, MarkStyle>> = {
   stale: { shape: 'box', tone: 'bad' },
   declined: { shape: 'dash', tone: 'plain' },
 };
-const TURNED_AWAY: readonly QueuePlace[] = [
+const TURNED_AWAY: readonly QueueRequestState[] = [
   'retrying',
   'refused',
   'breaker',
@@ -44,11 +44,15 @@ const TURNED_AWAY: readonly QueuePlace[] = [
 const MIN_BARS = 16;
 
 interface Props {
-  readonly labels: Labels;
+  readonly labels: MechanismTextContext;
   readonly snapshot: QueueSnapshot;
 }
 
-function Count(props: { readonly n: number; readonly tone?: Tone; readonly children: ReactNode }) {
+function Count(props: {
+  readonly n: number;
+  readonly tone?: StatusTone;
+  readonly children: ReactNode;
+}) {
   return (
     <span className="queue-count">
       <b data-tone={props.n > 0 ? props.tone : 'plain'}>{count(props.n)}</b> {props.children}{' '}
@@ -70,7 +74,7 @@ function Excess(props: {
           {label}
         </Count>
       </p>
-      <Amounts scale={scale} groups={[{ shape: 'tile', tone: 'bad', count: n }]} />
+      <SymbolsOrBars scale={scale} groups={[{ shape: 'tile', tone: 'bad', count: n }]} />
     </>
   );
 }
@@ -79,7 +83,7 @@ function PlaceCount({
   labels,
   snapshot: { counts, stock },
   place,
-}: Props & { readonly place: QueuePlace }) {
+}: Props & { readonly place: QueueRequestState }) {
   const { queue } = labels.text;
   const names = { ...labels.words.outcomes.result, ...queue.places };
   return (
@@ -99,12 +103,13 @@ export function QueueView({ labels, snapshot, least }: Props & { readonly least:
   const total = Object.values(counts).reduce((sum, n) => sum + n);
   const scale = queueScale(least, snapshot);
   const hasStock = stock.length > 0;
-  const occupied = (places: readonly QueuePlace[]) => places.filter((place) => counts[place] > 0);
-  const named = (places: readonly QueuePlace[]) =>
+  const occupied = (places: readonly QueueRequestState[]) =>
+    places.filter((place) => counts[place] > 0);
+  const named = (places: readonly QueueRequestState[]) =>
     places.map((place) => (
       <PlaceCount key={place} labels={labels} snapshot={snapshot} place={place} />
     ));
-  const groups = (places: readonly QueuePlace[]) =>
+  const groups = (places: readonly QueueRequestState[]) =>
     places.map((place) => ({ ...STYLES[place], count: counts[place] }));
   const hasWaitingRoom = admissionRate + counts.waitingRoom > 0;
   const departed = {
@@ -117,9 +122,9 @@ export function QueueView({ labels, snapshot, least }: Props & { readonly least:
   // to retry.
   const isOver = !load && total > 0 && counts.notAsked + counts.waitingRoom === 0;
   const away = occupied(hasStock ? [...TURNED_AWAY, 'declined'] : TURNED_AWAY);
-  const answered: QueuePlace[] = ['ok', ...occupied(['declined', 'stale', 'late'])];
+  const answered: QueueRequestState[] = ['ok', ...occupied(['declined', 'stale', 'late'])];
   return (
-    <Frame
+    <MechanismFigure
       labels={labels}
       title={load ? queue.requests(total) : queue.people(total)}
       total={total}
@@ -143,7 +148,7 @@ export function QueueView({ labels, snapshot, least }: Props & { readonly least:
           )}
           {hasWaitingRoom && !isOver && <p>{named(['waitingRoom'])}</p>}
           {!load && (
-            <Amounts
+            <SymbolsOrBars
               scale={scale}
               groups={[
                 ...groups(['waitingRoom', 'notAsked']),
@@ -153,7 +158,9 @@ export function QueueView({ labels, snapshot, least }: Props & { readonly least:
             />
           )}
 
-          {hasWaitingRoom && load && <Amounts scale={scale} groups={groups(['waitingRoom'])} />}
+          {hasWaitingRoom && load && (
+            <SymbolsOrBars scale={scale} groups={groups(['waitingRoom'])} />
+          )}
         </div>
         <div>
           <p>
@@ -161,13 +168,13 @@ export function QueueView({ labels, snapshot, least }: Props & { readonly least:
             {isFull && <strong>{labels.custom('full') ?? queue.full}</strong>}
           </p>
           <div className="queue-line" data-full={isFull || undefined}>
-            <Marks
-              groups={[{ ...STYLES.waiting, count: Math.min(MAX_MARKS, counts.waiting) }]}
+            <SymbolGrid
+              groups={[{ ...STYLES.waiting, count: Math.min(MAX_SYMBOLS, counts.waiting) }]}
               fills={isFull}
             />
           </div>
           <p className="queue-away">{named(away.length > 0 ? away : ['refused'])}</p>
-          <Amounts scale={scale} groups={groups(away)} />
+          <SymbolsOrBars scale={scale} groups={groups(away)} />
         </div>
         {hasStock ? (
           <Stock labels={labels} snapshot={snapshot} scale={scale} />
@@ -175,7 +182,7 @@ export function QueueView({ labels, snapshot, least }: Props & { readonly least:
           <div>
             <p>{named(answered)}</p>
             <div className="queue-box">
-              <Amounts scale={scale} groups={groups(answered)} />
+              <SymbolsOrBars scale={scale} groups={groups(answered)} />
             </div>
             {repeatedDebits !== null && (
               <Excess n={repeatedDebits} scale={scale} label={queue.chargedTwice} />
@@ -183,7 +190,7 @@ export function QueueView({ labels, snapshot, least }: Props & { readonly least:
           </div>
         )}
       </div>
-    </Frame>
+    </MechanismFigure>
   );
 }
 
@@ -193,7 +200,7 @@ function Stock({ labels, snapshot: { stock }, scale }: Props & { readonly scale:
     stock.reduce((all, part) => all + of(part), 0);
   const oversold = sum(({ size, sold }) => Math.max(0, sold - size));
   const cityOf = (host: string) =>
-    cityIn(scenario)(scenario.hosts.find(({ id }) => id === host)?.site ?? host);
+    createCityLookup(scenario)(scenario.hosts.find(({ id }) => id === host)?.site ?? host);
   return (
     <div>
       <p>
@@ -211,7 +218,7 @@ function Stock({ labels, snapshot: { stock }, scale }: Props & { readonly scale:
                   {placeName(words, cityOf(host))} <b>{count(sold)}</b>
                 </small>
               )}
-              <Amounts
+              <SymbolsOrBars
                 scale={scale}
                 fills
                 groups={[
@@ -242,7 +249,7 @@ function Load({
 }: {
   readonly hasRoom: boolean;
   readonly hasChecks: boolean;
-  readonly labels: Labels;
+  readonly labels: MechanismTextContext;
   readonly load: NonNullable<QueueSnapshot['load']>;
 }) {
   const { queue } = labels.text;
@@ -277,7 +284,7 @@ function Load({
           <small>
             <span data-tone="bad">
               {bars.some(({ unanswered }) => unanswered > 0) &&
-                resultName(labels.words, ...UNANSWERED)}
+                resultName(labels.words, ...UNANSWERED_RESULTS)}
             </span>
             {bars.some(({ waiting }) => waiting > 0) && (
               <span data-tone="active">{resultName(labels.words, 'waiting')}</span>

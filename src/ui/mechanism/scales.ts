@@ -5,7 +5,7 @@
 import type { LanesMechanism, QueueSnapshot, RequestLane } from '../../engine/internal.ts';
 
 /** The largest count that is drawn as one symbol per item. Larger counts are drawn as bars. */
-export const MAX_MARKS = 300;
+export const MAX_SYMBOLS = 300;
 /** The default minimum length of a time axis, in µs. */
 const MIN_SPAN = 50_000;
 
@@ -25,7 +25,7 @@ export function queueScale(least: number, { counts, stock }: QueueSnapshot): num
     Object.values(counts).reduce((sum, n) => sum + n),
     stock.reduce((sum, part) => sum + Math.max(part.size, part.sold), 0),
   );
-  return most > MAX_MARKS ? spanFor(least, [most]) : null;
+  return most > MAX_SYMBOLS ? axisLengthFor(least, [most]) : null;
 }
 
 /**
@@ -41,20 +41,20 @@ const longestOf = (lanes: readonly RequestLane[]): number =>
   );
 
 /** Returns the length of the lanes' latency axis, in µs. */
-export function laneSpan(
+export function latencyAxisLength(
   { span = MIN_SPAN }: LanesMechanism,
   lanes: readonly RequestLane[],
 ): number {
-  return spanFor(span, [longestOf(lanes)]);
+  return axisLengthFor(span, [longestOf(lanes)]);
 }
 
 /**
  * Returns the length of an axis: `least` if all `times` fit in it, or else a round number that the
  * longest time fits in.
  */
-export function spanFor(least: number, times: readonly (number | 'never' | null)[]): number {
+export function axisLengthFor(least: number, times: readonly (number | 'never' | null)[]): number {
   const longest = Math.max(1, ...times.filter((time) => typeof time === 'number'));
   return longest <= least ? least : roundUp(longest, [1, 1.5, 2, 3, 5, 10]);
 }
 
-export const percent = (part: number, whole: number): string => `${(100 * part) / whole}%`;
+export const cssPercent = (part: number, whole: number): string => `${(100 * part) / whole}%`;

@@ -3,20 +3,20 @@
  * Below each replica are the value that it held and the reads that reached it.
  */
 import type { SpreadSnapshot } from '../../engine/internal.ts';
-import { shortTime } from '../text/format.ts';
+import { shortDuration } from '../text/format.ts';
 import { placeName } from '../text/names.ts';
-import { UNANSWERED, resultCounts } from '../text/scoreboard.ts';
-import { resultText, valueText } from './labels.ts';
-import type { Labels } from './labels.ts';
-import { Frame, RowName } from './parts.tsx';
+import { UNANSWERED_RESULTS, resultCountTexts } from '../text/scoreboard.ts';
+import { requestResultText, valueText } from './labels.ts';
+import type { MechanismTextContext } from './labels.ts';
+import { MechanismFigure, RowName } from './parts.tsx';
 import './spread.css';
 
 interface Props {
-  readonly labels: Labels;
+  readonly labels: MechanismTextContext;
   readonly snapshot: SpreadSnapshot;
 }
 
-const nameOf = ({ custom, words }: Labels, host: string): string =>
+const nameOf = ({ custom, words }: MechanismTextContext, host: string): string =>
   custom(`row.${host}`) ?? placeName(words, host);
 
 /**
@@ -32,7 +32,7 @@ function Reads({ labels, snapshot: { rows } }: Props) {
   return rows.map(({ host, asked, reads: { median, counts } }, own) => {
     const reached = rows.flatMap((row, at) => (at !== own && asked.includes(row.host) ? [at] : []));
     const others = asked.filter((other) => other !== host).map((other) => nameOf(labels, other));
-    const problems = resultCounts(words, counts, [...UNANSWERED, 'stale']).join(', ');
+    const problems = resultCountTexts(words, counts, [...UNANSWERED_RESULTS, 'stale']).join(', ');
     return (
       <div key={host} className="spread-read" data-end={2 * own >= rows.length || undefined}>
         <p style={asked.length > 0 || problems ? undefined : columnsSpanning(own)}>
@@ -45,21 +45,25 @@ function Reads({ labels, snapshot: { rows } }: Props) {
           <i key={at} style={columnsSpanning(own, at)} data-back={at < own || undefined} />
         ))}
         <b style={columnsSpanning(own)}>
-          {median === 'never' ? text.waits.never : median === null ? '–' : shortTime(median)}{' '}
+          {median === 'never'
+            ? text.waits.never
+            : median === null
+              ? '–'
+              : shortDuration(median)}{' '}
         </b>
       </div>
     );
   });
 }
 
-export function SpreadView({ labels, snapshot }: Props) {
+export function WriteSpreadView({ labels, snapshot }: Props) {
   const { text, custom } = labels;
   const { write, rows } = snapshot;
   const gaps = rows.slice(0, -1).map(({ cable }) => cable?.roundTrip || 1);
   const longest = gaps.indexOf(Math.max(...gaps));
   const columns = `var(--replica) ${gaps.map((gap) => `minmax(0, ${gap}fr) var(--replica)`).join(' ')}`;
   return (
-    <Frame labels={labels} title={text.spread.title} className="large-frame" showsLatency>
+    <MechanismFigure labels={labels} title={text.spread.title} className="large-frame" showsLatency>
       <div className="spread-view" style={{ gridTemplateColumns: columns }}>
         {rows.map(({ host, isNew }, at) => (
           <i key={host} style={columnsSpanning(at)} data-new={isNew || undefined} />
@@ -73,7 +77,7 @@ export function SpreadView({ labels, snapshot }: Props) {
                   <small>
                     {cable.isCut
                       ? `✕ ${text.load.events.cut}`
-                      : `${at === longest ? text.spread.cable : ''} ${shortTime(cable.roundTrip)}`}{' '}
+                      : `${at === longest ? text.spread.cable : ''} ${shortDuration(cable.roundTrip)}`}{' '}
                   </small>
                 )}
               </span>
@@ -85,8 +89,8 @@ export function SpreadView({ labels, snapshot }: Props) {
             {write
               ? text.spread.wrote(
                   nameOf(labels, write.host),
-                  shortTime(write.latency),
-                  resultText(labels, write),
+                  shortDuration(write.latency),
+                  requestResultText(labels, write),
                 )
               : text.log.empty}{' '}
           </p>
@@ -109,6 +113,6 @@ export function SpreadView({ labels, snapshot }: Props) {
         <b>{custom('reads') ?? text.spread.reads} </b>
         <Reads labels={labels} snapshot={snapshot} />
       </div>
-    </Frame>
+    </MechanismFigure>
   );
 }

@@ -4,7 +4,7 @@ import { useApp, useShell } from '../kit/context.ts';
 import { trackLength, trackPosition } from '../systems/track-position.ts';
 
 /** A position that is older than this is marked as stale. */
-export const STALE_AFTER: Micros = 10_000_000;
+export const STALE_POSITION_AGE: Micros = 10_000_000;
 
 /**
  * The state of a moving client, such as a delivery rider, at the current simulated time. Positions

@@ -4,30 +4,30 @@
  */
 
 import type { CSSProperties, ReactNode } from 'react';
-import type { ShownValue, ValueSide, ValuesSnapshot } from '../../engine/internal.ts';
-import { isRevealed } from '../../app/player/guided.ts';
-import { count, plural, rupees, shortTime } from '../text/format.ts';
+import type { ShownValue, PartitionSideValue, ValuesSnapshot } from '../../engine/internal.ts';
+import { isControlRevealed } from '../../app/player/guided.ts';
+import { count, plural, rupees, shortDuration } from '../text/format.ts';
 import { placeName } from '../text/names.ts';
-import { PROBLEMS, resultCounts } from '../text/scoreboard.ts';
+import { PROBLEM_RESULTS, resultCountTexts } from '../text/scoreboard.ts';
 import { useApp } from '../kit/context.ts';
 import { sideTitle } from '../wording/sides.ts';
-import { focusOf } from '../../worker/shared/focus.ts';
-import { useOnScreen } from '../story/use-on-screen.ts';
-import { latitudeOf, toneOf, valueText } from './labels.ts';
-import type { Labels } from './labels.ts';
-import { Frame, RequestNote, RowName } from './parts.tsx';
+import { displayedDataOf } from '../../worker/shared/focus.ts';
+import { useHeldDuringSeek } from '../story/use-on-screen.ts';
+import { hostLatitude, worstResultTone, valueText } from './labels.ts';
+import type { MechanismTextContext } from './labels.ts';
+import { MechanismFigure, RequestNote, RowName } from './parts.tsx';
 import './values.css';
 
 const MAX_SIDES = 3;
 
 interface Props {
-  readonly labels: Labels;
+  readonly labels: MechanismTextContext;
   readonly snapshot: ValuesSnapshot;
 }
 
-const amountText = ({ scenario }: Labels, amount: number): string =>
-  (focusOf(scenario).valueKind === 'rupees' ? rupees : count)(amount);
-const signed = (labels: Labels, amount: number): string =>
+const amountText = ({ scenario }: MechanismTextContext, amount: number): string =>
+  (displayedDataOf(scenario).valueKind === 'rupees' ? rupees : count)(amount);
+const signed = (labels: MechanismTextContext, amount: number): string =>
   `${amount < 0 ? '−' : '+'}\u00a0${amountText(labels, Math.abs(amount))}`;
 
 function Value({
@@ -35,7 +35,7 @@ function Value({
   value,
   note,
 }: {
-  readonly labels: Labels;
+  readonly labels: MechanismTextContext;
   readonly value: ShownValue | null;
   readonly note?: string | false;
 }) {
@@ -50,9 +50,14 @@ function Value({
  * Returns the value before the partition. For a CRDT, this includes confirmed writes that had not
  * yet reached every replica.
  */
-function startOf({ scenario }: Labels, { partition, initial }: ValuesSnapshot): number {
+function startOf(
+  { scenario }: MechanismTextContext,
+  { partition, initial }: ValuesSnapshot,
+): number {
   if (!partition) return initial;
-  return focusOf(scenario).merges ? partition.totalBefore : (partition.before?.data ?? initial);
+  return displayedDataOf(scenario).merges
+    ? partition.totalBefore
+    : (partition.before?.data ?? initial);
 }
 
 /**
@@ -81,8 +86,8 @@ function Sum({ labels, snapshot }: Props) {
 }
 
 function Side(props: {
-  readonly labels: Labels;
-  readonly side: ValueSide;
+  readonly labels: MechanismTextContext;
+  readonly side: PartitionSideValue;
   readonly start: number;
   readonly colour: string;
   readonly isRepaired: boolean;
@@ -94,7 +99,7 @@ function Side(props: {
   const lacksQuorum = useApp(({ summary }) =>
     side.hosts.every((host) => summary.refusedByHost?.[host] === 'all'),
   );
-  const showsRefusals = useOnScreen(useApp((state) => isRevealed(state, 'refusals')));
+  const showsRefusals = useHeldDuringSeek(useApp((state) => isControlRevealed(state, 'refusals')));
   // While a lesson has not yet revealed its answer, show a write at risk as successful, so that the
   // picture does not give the answer away.
   const isHidden = side.request?.result === 'atRisk' && !showsRefusals;
@@ -105,17 +110,17 @@ function Side(props: {
   const isWithheld = (side.isUnavailable || isRefusing) && !isRepaired && shares.length === 0;
   // Count the problems, but skip a single occurrence that the note about the user's request already
   // reports.
-  const problems = resultCounts(
+  const problems = resultCountTexts(
     words,
     counts,
-    PROBLEMS.filter(
+    PROBLEM_RESULTS.filter(
       (result) =>
         !(counts[result] === 1 && request?.result === result) &&
         !(result === 'stale' && isRepaired) &&
         !(result === 'atRisk' && !showsRefusals),
     ),
   );
-  const isSum = focusOf(scenario).isSumOfWrites && change !== 0;
+  const isSum = displayedDataOf(scenario).isSumOfWrites && change !== 0;
   const unapplied = isSum ? Math.sign(change) * (start + change - (side.value?.data ?? NaN)) : 0;
   const isNamed =
     request !== null &&
@@ -145,11 +150,11 @@ function Side(props: {
         {clockOffset !== 0 && (
           <b className="values-clock" data-tone="wait">
             {text.values[clockOffset > 0 ? 'clockFast' : 'clockSlow'](
-              shortTime(Math.abs(clockOffset)),
+              shortDuration(Math.abs(clockOffset)),
             )}{' '}
           </b>
         )}
-        {problems.length > 0 && <b data-tone={toneOf(counts)}>{problems.join(', ')} </b>}
+        {problems.length > 0 && <b data-tone={worstResultTone(counts)}>{problems.join(', ')} </b>}
       </small>
       {shares.length > 0 ? (
         <b className="values-value">
@@ -215,7 +220,9 @@ function Branches({ labels, snapshot }: Props) {
         <small>{values.before} </small>
         <Value
           labels={labels}
-          value={focusOf(labels.scenario).isSumOfWrites ? { data: start, display: null } : before}
+          value={
+            displayedDataOf(labels.scenario).isSumOfWrites ? { data: start, display: null } : before
+          }
         />
       </p>
       <Fan colours={colours} state="split" />
@@ -257,12 +264,12 @@ function Branches({ labels, snapshot }: Props) {
   );
 }
 
-export function ValuesView(props: Props & { readonly children?: ReactNode }) {
+export function ReplicaValuesView(props: Props & { readonly children?: ReactNode }) {
   const { labels, children } = props;
   const { words, text, scenario } = labels;
   const { partition, replicas } = props.snapshot;
-  const north = ({ hosts }: ValueSide) =>
-    Math.max(...hosts.map((host) => latitudeOf(scenario, host)));
+  const north = ({ hosts }: PartitionSideValue) =>
+    Math.max(...hosts.map((host) => hostLatitude(scenario, host)));
   const snapshot = {
     ...props.snapshot,
     partition: partition && {
@@ -271,11 +278,11 @@ export function ValuesView(props: Props & { readonly children?: ReactNode }) {
     },
   };
   return (
-    <Frame
+    <MechanismFigure
       labels={labels}
       title={partition ? text.values.title : text.values.together}
       summary={
-        focusOf(scenario).isSumOfWrites &&
+        displayedDataOf(scenario).isSumOfWrites &&
         snapshot.total !== snapshot.initial && <Sum labels={labels} snapshot={snapshot} />
       }
     >
@@ -292,6 +299,6 @@ export function ValuesView(props: Props & { readonly children?: ReactNode }) {
         </ul>
       )}
       {children}
-    </Frame>
+    </MechanismFigure>
   );
 }

@@ -1,34 +1,34 @@
 import type { WaitsSnapshot } from '../../engine/internal.ts';
-import { shortTime } from '../text/format.ts';
+import { shortDuration } from '../text/format.ts';
 import { placeName } from '../text/names.ts';
-import type { Labels } from './labels.ts';
-import { Frame, RowName } from './parts.tsx';
-import { percent, spanFor } from './scales.ts';
-import { WaitBar } from './wait-bar.tsx';
+import type { MechanismTextContext } from './labels.ts';
+import { MechanismFigure, RowName } from './parts.tsx';
+import { cssPercent, axisLengthFor } from './scales.ts';
+import { MedianLatencyBar } from './wait-bar.tsx';
 
 /**
  * Shows the median latency that each place sees, as one group of bars for each period of the run.
  */
-export function WaitsView(props: {
-  readonly labels: Labels;
+export function LatencyByPlaceView(props: {
+  readonly labels: MechanismTextContext;
   readonly snapshot: WaitsSnapshot;
   readonly span: number;
 }) {
   const { labels } = props;
   const { text, words, custom } = labels;
   const { periods, deadline } = props.snapshot;
-  const span = spanFor(
+  const span = axisLengthFor(
     props.span,
     periods.flatMap(({ rows }) => rows.map(({ median }) => median)),
   );
   const nameOf = (place: string): string => custom(`row.${place}`) ?? placeName(words, place);
   return (
-    <Frame labels={labels} title={text.waits.title} className="large-frame" showsLatency>
+    <MechanismFigure labels={labels} title={text.waits.title} className="large-frame" showsLatency>
       <div className="waits-view">
         {deadline !== null && deadline <= span && (
           <span className="waits-deadline">
-            <span style={{ width: percent(deadline, span) }}>
-              <b>{text.waits.deadline(shortTime(deadline))} </b>
+            <span style={{ width: cssPercent(deadline, span) }}>
+              <b>{text.waits.deadline(shortDuration(deadline))} </b>
             </span>
           </span>
         )}
@@ -44,7 +44,7 @@ export function WaitsView(props: {
                     name={nameOf(place)}
                     detail={isCutOff ? `✕ ${text.waits.noRoute}` : ''}
                   />
-                  <WaitBar
+                  <MedianLatencyBar
                     labels={labels}
                     median={median}
                     counts={counts}
@@ -57,6 +57,6 @@ export function WaitsView(props: {
           );
         })}
       </div>
-    </Frame>
+    </MechanismFigure>
   );
 }

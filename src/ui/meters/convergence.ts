@@ -1,7 +1,7 @@
 import { playedInterventions } from '../../engine/internal.ts';
 import type { Micros, Run, Scenario } from '../../engine/internal.ts';
 import type { RunSummary } from '../../app/state/state.ts';
-import { playedRunOf } from '../../app/run/played.ts';
+import { runAsPlayed } from '../../app/run/played.ts';
 
 const REPAIR_KINDS = ['heal', 'restart', 'unblock', 'release', 'resume'] as const;
 
@@ -22,7 +22,7 @@ export function convergenceAfterRepair(
     return { kind: 'apart' };
   }
   // Convergence time is measured from the last repair of any kind.
-  const repaired = playedInterventions(scenario, playedRunOf({ run, summary }))
+  const repaired = playedInterventions(scenario, runAsPlayed({ run, summary }))
     .filter(({ kind, at }) => at <= time && REPAIR_KINDS.some((repairKind) => repairKind === kind))
     .reduce<Micros | null>((last, { at }) => Math.max(last ?? 0, at), null);
   if (repaired === null) return { kind: 'no-repair' };

@@ -2,7 +2,7 @@
  * Lazily loads the dashboard's code and translations, once the app's guided introduction has ended.
  */
 import { useCallback } from 'react';
-import { loadDashboard } from './text/load.ts';
+import { loadDashboardMessages } from './text/load.ts';
 import type { Language } from '../../engine/internal.ts';
 import { useApp, useShell } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
@@ -11,12 +11,12 @@ import '../kit/replay.css';
 export async function loadDashboardView(language: Language) {
   const [{ Dashboard }, messages] = await Promise.all([
     import('./dashboard.tsx'),
-    loadDashboard(language),
+    loadDashboardMessages(language),
   ]);
   return { Dashboard, text: messages };
 }
 
-export function DashboardPlace() {
+export function LazyDashboard() {
   const { store } = useShell().app;
   // On a load failure only show a notice; any open panel is unaffected and stays open.
   const reportLoadFailure = useCallback(

@@ -1,16 +1,16 @@
 import type { DashboardMessages } from './text/en.ts';
 import { useApp } from '../kit/context.ts';
-import { Replaying } from '../kit/replaying.tsx';
+import { SeekProgress } from '../kit/replaying.tsx';
 import { LatencyLine } from './latency-line.tsx';
 import { LoadedMeters } from './meters.tsx';
-import { OtherMode } from './other-mode.tsx';
+import { OtherModeRow } from './other-mode.tsx';
 import { ReplayedNote } from './replayed-note.tsx';
-import { useView } from './view.ts';
+import { useDashboardView } from './view.ts';
 import './dashboard.css';
 
 /** Shows the playground's live metrics: the two meters, the latency, and the sentence about the other mode. */
 export function Dashboard({ text }: { readonly text: DashboardMessages }) {
-  const view = useView(text);
+  const view = useDashboardView(text);
   // Disable the figures during a replay, because the requests that they link to are not available
   // yet.
   const isFilling = useApp((state) => state.replayProgress !== null);
@@ -20,9 +20,9 @@ export function Dashboard({ text }: { readonly text: DashboardMessages }) {
         <LoadedMeters text={text} />
         <LatencyLine view={view} />
       </div>
-      <OtherMode view={view} />
+      <OtherModeRow view={view} />
       <ReplayedNote text={text.replayed} />
-      <Replaying />
+      <SeekProgress />
     </section>
   );
 }

@@ -3,7 +3,7 @@
  * metrics agree.
  */
 import type { Scenario, SessionStatus } from '../../engine/internal.ts';
-import { focusOf, focusOptions } from '../../app/run/focus.ts';
+import { displayedDataOf, focusOptions } from '../../app/run/focus.ts';
 
 export const DISPLAYED_GUARANTEES = [
   'read-your-writes',
@@ -13,7 +13,7 @@ export const DISPLAYED_GUARANTEES = [
 ] as const satisfies readonly (keyof SessionStatus)[];
 
 /** Lists the host of each replica, service by service. */
-export function hostsOf(scenario: Scenario): readonly string[] {
+export function replicaHosts(scenario: Scenario): readonly string[] {
   return Object.values(scenario.services).flatMap(({ hosts }) => hosts);
 }
 
@@ -22,4 +22,7 @@ export function hostsOf(scenario: Scenario): readonly string[] {
  * the scenario offers no choice of service or key.
  */
 export const shownReplicaCount = (scenario: Scenario): number =>
-  (focusOptions(scenario).length > 1 ? focusOf(scenario).settings.hosts : hostsOf(scenario)).length;
+  (focusOptions(scenario).length > 1
+    ? displayedDataOf(scenario).settings.hosts
+    : replicaHosts(scenario)
+  ).length;

@@ -1,5 +1,5 @@
 /** A tick, warning or cross icon, so that a grade is not conveyed by colour alone. */
-import type { Grade } from '../wording/figures.ts';
+import type { MetricGrade } from '../wording/figures.ts';
 
 const PATHS = {
   good: 'M2.5 8.5l4 4 7-9',
@@ -7,7 +7,7 @@ const PATHS = {
   bad: 'M3 3l10 10M13 3L3 13',
 } as const;
 
-export function GradeMark({ grade }: { readonly grade: Grade }) {
+export function GradeMark({ grade }: { readonly grade: MetricGrade }) {
   if (grade === 'none') return null;
   return (
     <svg

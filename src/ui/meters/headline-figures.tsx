@@ -2,11 +2,11 @@ import { useLazy } from '../kit/lazy.ts';
 import { useMeteredColumns } from '../systems/columns.tsx';
 import { SystemMeters } from '../systems/system-meters.tsx';
 import { LoadedMeters } from './meters.tsx';
-import { loadDashboard } from './text/load.ts';
+import { loadDashboardMessages } from './text/load.ts';
 
 /** Renders a compact copy of the run's meters, for use inside a panel that covers the dashboard. */
-export function HeadlineFigures() {
-  const text = useLazy(loadDashboard);
+export function CompactMeters() {
+  const text = useLazy(loadDashboardMessages);
   const columns = useMeteredColumns();
   if (!text) return null;
   return (

@@ -1,21 +1,21 @@
-import { PLAYGROUNDS, playgroundOf } from '../../app/state/destinations.ts';
+import { PLAYGROUNDS, currentPlayground } from '../../app/state/destinations.ts';
 import { useActions, useApp } from '../kit/context.ts';
-import { latencyReading } from '../wording/latency-line.ts';
+import { latencyLineText } from '../wording/latency-line.ts';
 import { NavigationLink } from '../navigation/link.tsx';
-import { useOtherMode } from './use-other-mode.ts';
-import type { ViewProps } from './view.ts';
+import { useOtherModeResults } from './use-other-mode.ts';
+import type { DashboardViewProps } from './view.ts';
 import './latency-line.css';
 
 /** The first map of India in the map chooser. Its latencies are realistic. */
 const INDIA = 'india-five-cities';
 
 /** Shows the current median latency, with any notes that are needed to interpret it correctly. */
-export function LatencyLine({ view, runName }: ViewProps & { readonly runName?: string }) {
+export function LatencyLine({ view, runName }: DashboardViewProps & { readonly runName?: string }) {
   const text = view.text.latency;
-  const { figures, note, isMainFigure } = latencyReading(view, useOtherMode(view));
+  const { figures, note, isMainFigure } = latencyLineText(view, useOtherModeResults(view));
   const { openPlayground } = useActions();
   const offersIndia = useApp(
-    (state) => playgroundOf(state) === 'mumbai' && state.lock === 'none' && !state.embedded,
+    (state) => currentPlayground(state) === 'mumbai' && state.lock === 'none' && !state.embedded,
   );
   const isAlone = runName === undefined;
   return (

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 import { GradeMark } from './grade-mark.tsx';
-import type { MeterBar, MeterReading } from '../wording/meters.ts';
+import type { MeterBar, MeterContent } from '../wording/meters.ts';
 import { EasedPercent } from './eased-percent.tsx';
 
 interface MeterProps {
   readonly kind: 'availability' | 'consistency';
-  readonly reading: MeterReading;
+  readonly reading: MeterContent;
   /** The meter's accessible name. It must differ between the meters of compared runs. */
   readonly label: string;
   readonly heading: ReactNode;

@@ -1,14 +1,14 @@
 import { useState } from 'react';
-import { playgroundOf } from '../../app/state/destinations.ts';
+import { currentPlayground } from '../../app/state/destinations.ts';
 import type { DashboardMessages } from './text/en.ts';
-import { loadDashboard } from './text/load.ts';
+import { loadDashboardMessages } from './text/load.ts';
 import { useActions, useApp } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
-import { linkTerms } from '../kit/terms.tsx';
+import { linkGlossaryTerms } from '../kit/terms.tsx';
 import { Meter } from './meter.tsx';
 import { useMeterReadings } from './use-readings.ts';
-import { useSeeWhy } from './use-see-why.ts';
-import { useView } from './view.ts';
+import { useSeeWhyHandler } from './use-see-why.ts';
+import { useDashboardView } from './view.ts';
 import './meters.css';
 
 interface MetersProps {
@@ -35,7 +35,7 @@ interface MetersProps {
  * them.
  */
 export function Meters(props: MetersProps) {
-  const text = useLazy(loadDashboard);
+  const text = useLazy(loadDashboardMessages);
   return text && <LoadedMeters text={text} {...props} />;
 }
 
@@ -46,14 +46,15 @@ export function LoadedMeters({
   runName,
   hasControls = true,
 }: MetersProps & { readonly text: DashboardMessages }) {
-  const view = useView(text);
+  const view = useDashboardView(text);
   const { availability, consistency } = useMeterReadings(view);
   const { openPanel } = useActions();
-  const seeWhy = useSeeWhy(view.metrics);
+  const seeWhy = useSeeWhyHandler(view.metrics);
   const isRange = useApp(({ summary: { expectedBalance: range } }) => range?.least !== range?.most);
   // Link the meters' headings to the glossary, except in the playground, which keeps its controls
   // to a minimum.
-  const linksTerms = useApp((state) => playgroundOf(state) === null) && hasControls && !isBrief;
+  const linksTerms =
+    useApp((state) => currentPlayground(state) === null) && hasControls && !isBrief;
   // Opening the explanation can seek to a time before the anomaly. The button must stay mounted then, so that the
   // focus can return to it.
   const mode = useApp((state) => state.mode);
@@ -64,7 +65,7 @@ export function LoadedMeters({
   };
   const named = (term: string) => ({
     label: runName === undefined ? term : `${term}: ${runName}`,
-    heading: linksTerms ? linkTerms(term) : term,
+    heading: linksTerms ? linkGlossaryTerms(term) : term,
   });
   return (
     <div className="meters" data-brief={isBrief || undefined}>

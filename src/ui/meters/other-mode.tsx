@@ -1,24 +1,24 @@
-import { isTuned } from '../../app/run/main-service.ts';
+import { isTunableMode } from '../../app/run/main-service.ts';
 import { useActions, useApp, useShell } from '../kit/context.ts';
 import { toggleSideBySide } from '../compare/side-by-side.ts';
 import { otherModeText } from '../wording/other-mode-text.ts';
 import { windowLabel } from '../wording/outcomes.ts';
 import { QuorumSteppers, firstWhatIfTab } from '../mode/mode.tsx';
-import { useOtherMode } from './use-other-mode.ts';
-import type { ViewProps } from './view.ts';
+import { useOtherModeResults } from './use-other-mode.ts';
+import type { DashboardViewProps } from './view.ts';
 
 /**
  * Renders the row below the meters. It says how the other replication mode would have handled the
  * latest fault, or, in Tunable mode, shows the R and W steppers. It also has the "What if?" and
  * "Compare" buttons.
  */
-export function OtherMode({ view }: ViewProps) {
+export function OtherModeRow({ view }: DashboardViewProps) {
   const { app, system, words } = useShell();
   const { openPanel } = useActions();
   const firstTab = useApp(firstWhatIfTab);
   // A model of a real system has its own row of controls, which already includes the steppers and
   // the "What if?" button.
-  const hasSteppers = !system && isTuned(view.mode);
+  const hasSteppers = !system && isTunableMode(view.mode);
   return (
     <div className="other-mode" data-steppers={hasSteppers || undefined}>
       {hasSteppers ? <QuorumSteppers /> : <Sentence view={view} />}
@@ -36,9 +36,9 @@ export function OtherMode({ view }: ViewProps) {
   );
 }
 
-function Sentence({ view }: ViewProps) {
+function Sentence({ view }: DashboardViewProps) {
   const { words, text, scenario, metrics } = view;
-  const other = useOtherMode(view);
+  const other = useOtherModeResults(view);
   const sentence = other && otherModeText(words, text, scenario, other, metrics);
   const { window } = metrics.outcomes;
   const isOver = window.kind === 'fault' && window.until !== null;

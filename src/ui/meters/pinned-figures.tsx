@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useApp } from '../kit/context.ts';
-import { HeadlineFigures } from './headline-figures.tsx';
+import { CompactMeters } from './headline-figures.tsx';
 import { inOpening, inLesson } from '../../app/player/guided.ts';
 import './pinned-figures.css';
 
@@ -8,7 +8,7 @@ import './pinned-figures.css';
  * Wraps the content of a panel that covers the dashboard, and pins a compact copy of the meters
  * below it.
  */
-export function WithPinnedFigures({ children }: { readonly children: ReactNode }) {
+export function WithPinnedMeters({ children }: { readonly children: ReactNode }) {
   const hasFigures = useApp(
     (state) => state.comparedRuns.length === 0 && !inLesson(state) && !inOpening(state),
   );
@@ -17,7 +17,7 @@ export function WithPinnedFigures({ children }: { readonly children: ReactNode }
       <div className="pinned-content">{children}</div>
       {hasFigures && (
         <div className="pinned-figures">
-          <HeadlineFigures />
+          <CompactMeters />
         </div>
       )}
     </>

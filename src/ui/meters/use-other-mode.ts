@@ -2,7 +2,7 @@ import { SECOND } from '../../engine/internal.ts';
 import type { Micros } from '../../engine/internal.ts';
 import { useApp } from '../kit/context.ts';
 import { useModeName } from '../choices/controls.ts';
-import { switchedOff, withoutText } from '../wording/safeguards.ts';
+import { safeguardsSwitchedOff, modeWithoutSafeguardsText } from '../wording/safeguards.ts';
 import type { DashboardView } from './view.ts';
 
 /** How far the displayed run and the other mode may drift apart in playback time and still count as in sync. */
@@ -12,7 +12,7 @@ const LAG_ALLOWED: Micros = 1.5 * SECOND;
  * Returns the results of the same run in the other replication mode, which is simulated in the
  * background. Returns null while that simulation has not caught up with the time on screen.
  */
-export function useOtherMode({ words, metrics }: DashboardView) {
+export function useOtherModeResults({ words, metrics }: DashboardView) {
   const other = useApp(({ otherMode, showOtherMode, replayProgress, speed }) =>
     showOtherMode &&
     !replayProgress &&
@@ -23,7 +23,9 @@ export function useOtherMode({ words, metrics }: DashboardView) {
   );
   const plainName = useModeName(other?.mode) ?? '';
   const name = useApp((state) =>
-    other ? withoutText(words, switchedOff(state, other.mode), plainName) : '',
+    other
+      ? modeWithoutSafeguardsText(words, safeguardsSwitchedOff(state, other.mode), plainName)
+      : '',
   );
   return other && { ...other, name, outcomes: other.metrics.outcomes };
 }

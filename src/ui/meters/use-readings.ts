@@ -1,5 +1,5 @@
 import { inLesson } from '../../app/player/guided.ts';
-import { focusOf, focusOptions } from '../../app/run/focus.ts';
+import { displayedDataOf, focusOptions } from '../../app/run/focus.ts';
 import type { Scenario } from '../../engine/internal.ts';
 import { useApp, useShell } from '../kit/context.ts';
 import { systemMessage } from '../choices/controls.ts';
@@ -14,7 +14,7 @@ import type { DashboardView } from './view.ts';
  */
 function useCountedService(scenario: Scenario): string | undefined {
   const shell = useShell();
-  const { service, isFlow, hasFrontServices } = focusOf(scenario);
+  const { service, isFlow, hasFrontServices } = displayedDataOf(scenario);
   const isOneOfMany =
     shell.system?.record.views?.length === 1 &&
     focusOptions(scenario).some((option) => option.service !== service);

@@ -4,7 +4,7 @@ import { useApp, useShell } from '../kit/context.ts';
 import { useScoreboard } from '../systems/scoreboard.ts';
 
 /** Returns a click handler that opens the list of overdrawn accounts, or the "See why" panel if there are none. */
-export function useSeeWhy(metrics: Metrics): () => void {
+export function useSeeWhyHandler(metrics: Metrics): () => void {
   const { app, screen } = useShell();
   const scenario = useApp((state) => state.scenario);
   const { rows } = useScoreboard(undefined);

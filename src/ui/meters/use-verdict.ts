@@ -1,5 +1,5 @@
 import type { Outcomes, Scenario } from '../../engine/internal.ts';
-import { currentMode, isVoted } from '../../app/run/main-service.ts';
+import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
 import { useApp, useMessages } from '../kit/context.ts';
 import { useBrokenInvariants } from '../systems/invariants.ts';
 import { verdictsOf } from '../wording/outcomes.ts';
@@ -13,6 +13,6 @@ import type { Metrics } from '../../worker/shared/metrics.ts';
 export function useVerdicts(scenario: Scenario, metrics: Metrics, outcomes: Outcomes): Verdicts {
   return verdictsOf(useMessages(), scenario, metrics, outcomes, {
     hasOtherBreach: useBrokenInvariants()?.length !== 0,
-    isOrdered: useApp((state) => isVoted(currentMode(state))),
+    isOrdered: useApp((state) => isConsensusMode(currentMode(state))),
   });
 }

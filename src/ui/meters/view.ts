@@ -7,7 +7,7 @@ import type { MeteredRun } from '../wording/meters.ts';
 
 export type DashboardView = MeteredRun;
 
-export interface ViewProps {
+export interface DashboardViewProps {
   readonly view: DashboardView;
 }
 
@@ -15,7 +15,7 @@ export interface ViewProps {
  * Returns the scenario, metrics and text that the dashboard displays. During a replay, the metrics
  * are those of the part that has been replayed so far.
  */
-export function useView(text: DashboardMessages): DashboardView {
+export function useDashboardView(text: DashboardMessages): DashboardView {
   const [scenario, metrics, mode] = useApp(
     useShallow((state) => [
       (state.replayProgress ?? state).scenario,

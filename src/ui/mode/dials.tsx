@@ -4,25 +4,25 @@
  */
 import { useMemo, useState } from 'react';
 import type { ReactNode } from 'react';
-import { choicesInView, slidersOf, viewIn } from '../../app/run/choices.ts';
-import type { Control } from '../../app/run/choices.ts';
+import { choiceControlForView, sliderControls, currentSystemView } from '../../app/run/choices.ts';
+import type { ChoiceControl } from '../../app/run/choices.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
-import { loadControls } from '../text/controls/load.ts';
+import { loadControlMessages } from '../text/controls/load.ts';
 import { useActions, useApp, useMessages, useShell } from '../kit/context.ts';
 import {
-  choose,
-  labelOf,
+  applyControlOption,
+  optionLabel,
   systemMessage,
-  useChoiceKey,
-  useOptionInForce,
+  useControlShortcuts,
+  useSelectedOption,
 } from '../choices/controls.ts';
 import { useLazy } from '../kit/lazy.ts';
 import { OptionSelect } from '../choices/option-select.tsx';
 import { fillInSettings } from '../wording/setting-text.ts';
-import { ModeNumbers, SettingsButton } from './mode.tsx';
+import { ModeDetails, SettingsButton } from './mode.tsx';
 import './dials.css';
 
-export function Dials({
+export function SystemSliders({
   record,
   maxSliders = Infinity,
   children,
@@ -37,7 +37,7 @@ export function Dials({
 }) {
   const shell = useShell();
   const scenario = useApp((state) => state.scenario);
-  const sliders = useMemo(() => slidersOf(record, scenario), [record, scenario]);
+  const sliders = useMemo(() => sliderControls(record, scenario), [record, scenario]);
   return (
     <div className="dials">
       {(record.views?.length ?? 0) > 1 && <ViewSelect record={record} />}
@@ -57,34 +57,34 @@ export function Dials({
  * Renders the system's controls together with a dropdown for its strategy. The Inspect panel and
  * lessons use this, because they do not show the table of strategies.
  */
-export function DialsWithChoices({ record }: { readonly record: SystemRecord }) {
+export function SystemSlidersWithStrategy({ record }: { readonly record: SystemRecord }) {
   const shell = useShell();
   const { ask } = useMessages().mode;
   const scenario = useApp((state) => state.scenario);
-  const choices = useMemo(() => choicesInView(record, scenario), [record, scenario]);
-  useChoiceKey(choices);
+  const choices = useMemo(() => choiceControlForView(record, scenario), [record, scenario]);
+  useControlShortcuts(choices);
   return (
     <div className="mode">
-      <Dials record={record}>
+      <SystemSliders record={record}>
         {choices.options.length > 0 && (
           <OptionSelect control={choices} label={systemMessage(shell, 'choices') ?? ask} />
         )}
-      </Dials>
-      {choices.options.some(({ mode }) => mode) && <ModeNumbers />}
+      </SystemSliders>
+      {choices.options.some(({ mode }) => mode) && <ModeDetails />}
     </div>
   );
 }
 
-function Range({ control }: { readonly control: Control }) {
+function Range({ control }: { readonly control: ChoiceControl }) {
   const shell = useShell();
   const { options } = control;
-  const chosen = useOptionInForce(control);
+  const chosen = useSelectedOption(control);
   const inForce = options.findIndex((option) => option === chosen);
   // Keep the slider's thumb where the user dragged it until the run has applied the new option.
   const [thumb, setThumb] = useState({ inForce, at: inForce });
   if (thumb.inForce !== inForce) setThumb({ inForce, at: inForce });
   const shown = options[thumb.at];
-  const name = shown ? labelOf(shell, control, shown).name : '—';
+  const name = shown ? optionLabel(shell, control, shown).name : '—';
   return (
     <>
       <input
@@ -94,7 +94,7 @@ function Range({ control }: { readonly control: Control }) {
         aria-valuetext={name}
         onChange={({ target }) => {
           setThumb({ inForce, at: Number(target.value) });
-          choose(shell.app, control, options[Number(target.value)]!);
+          applyControlOption(shell.app, control, options[Number(target.value)]!);
         }}
       />
       <b aria-hidden="true">{name}</b>
@@ -106,9 +106,9 @@ function ViewSelect({ record }: { readonly record: SystemRecord }) {
   const { views = [] } = record;
   const shell = useShell();
   const { setFocus } = useActions();
-  const label = useLazy(loadControls)?.views;
+  const label = useLazy(loadControlMessages)?.views;
   const scenario = useApp((state) => state.scenario);
-  const view = viewIn(record, scenario);
+  const view = currentSystemView(record, scenario);
   // The Inspect panel can display a key that belongs to none of the views. Select no view in that
   // case, so that choosing any view triggers a change.
   const isOtherKey = scenario.shown !== undefined && scenario.shown.key !== view?.key;

@@ -1,18 +1,18 @@
-import { focusOf, focusOptions } from '../../app/run/focus.ts';
+import { displayedDataOf, focusOptions } from '../../app/run/focus.ts';
 import { FOCUS_LABELS } from '../text/datatypes/focus-labels.ts';
 import { list } from '../text/format.ts';
 import { useActions, useApp, useShell, useMessages } from '../kit/context.ts';
 import './focus-selector.css';
 
 /** Renders a dropdown that selects which service and key the page displays. */
-export function FocusSelector() {
+export function DisplayedKeySelect() {
   const { and } = useMessages();
   const { language } = useShell();
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
   const { label, keyNames, modeHeading, keyNouns } = FOCUS_LABELS[language];
   const all = focusOptions(scenario);
-  const { service, valueKind } = focusOf(scenario);
+  const { service, valueKind } = displayedDataOf(scenario);
   const shown = all.findIndex(
     (option) => option.service === service && option.valueKind === valueKind,
   );

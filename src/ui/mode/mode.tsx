@@ -5,36 +5,37 @@ import type { Mode } from '../../engine/internal.ts';
 import { focusOptions } from '../../app/run/focus.ts';
 import {
   OPENING_SECOND_MODE,
-  hasLevels,
-  hasNumbers,
-  isChangedCp,
-  isVoted,
-  isTuned,
+  hasConsistencyLevels,
+  showsQuorumLevels,
+  isWeakenedCp,
+  isConsensusMode,
+  isTunableMode,
   currentMode,
 } from '../../app/run/main-service.ts';
 import { upperFirst } from '../text/datatypes/record.ts';
 import { useActions, useApp, useShell, useMessages } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
-import type { Load } from '../kit/lazy.ts';
+import type { ChunkLoader } from '../kit/lazy.ts';
 import { hasPlainWallets } from '../wording/plain-wallets.ts';
-import { levelsInForce } from '../wording/caption-text.ts';
+import { quorumLevelsOfMode } from '../wording/caption-text.ts';
 import type { PanelId } from '../../app/state/panels.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
-import { inLesson, inOpening, promptOf } from '../../app/player/guided.ts';
-import { offersLayouts } from '../../app/state/destinations.ts';
+import { inLesson, inOpening, currentPrompt } from '../../app/player/guided.ts';
+import { canChangeLayout } from '../../app/state/destinations.ts';
 import type { State } from '../../app/state/state.ts';
 import { useBreakpoint } from '../kit/use-breakpoint.ts';
 import { isPlainScenario } from '../writes/shows-writes.ts';
 import { TAKES_FOCUS } from '../kit/focus.ts';
 import './mode.css';
 
-const loadFocusSelector: Load<ComponentType> = async () =>
-  (await import('./focus-selector.tsx')).FocusSelector;
-export const loadQuorums: Load<ComponentType> = async () => (await import('./quorums.tsx')).Quorums;
+const loadFocusSelector: ChunkLoader<ComponentType> = async () =>
+  (await import('./focus-selector.tsx')).DisplayedKeySelect;
+export const loadQuorums: ChunkLoader<ComponentType> = async () =>
+  (await import('./quorums.tsx')).QuorumControls;
 
-const loadSwitchedOff: Load<ComponentType> = async () =>
-  (await import('./switched-off.tsx')).SwitchedOff;
-const loadDials = async () => (await import('./dials.tsx')).DialsWithChoices;
+const loadSwitchedOff: ChunkLoader<ComponentType> = async () =>
+  (await import('./switched-off.tsx')).WeakenedModeNote;
+const loadDials = async () => (await import('./dials.tsx')).SystemSlidersWithStrategy;
 
 /**
  * Returns true if the mode switch must be disabled, because the scenario's only service is not
@@ -67,7 +68,7 @@ export function ModeRow({ isAboveDashboard = false }: { readonly isAboveDashboar
         {!opening && !isAboveDashboard && <SettingsButton iconOnly={isCompact} />}
       </div>
       {isFixed && <p className="mode-overridden">{tunable.fixedMode}</p>}
-      <ModeNumbers hasSteppers={!isAboveDashboard} />
+      <ModeDetails hasSteppers={!isAboveDashboard} />
     </div>
   );
 }
@@ -81,11 +82,11 @@ export function QuorumSteppers() {
  * Shows the details of the current mode: the R and W steppers in Tunable mode, and notes about
  * overridden levels and disabled safeguards.
  */
-export function ModeNumbers({ hasSteppers = true }: { readonly hasSteppers?: boolean }) {
-  const tuned = useApp((state) => isTuned(currentMode(state)));
+export function ModeDetails({ hasSteppers = true }: { readonly hasSteppers?: boolean }) {
+  const tuned = useApp((state) => isTunableMode(currentMode(state)));
   const hasSettings = useApp(
     (state) =>
-      isChangedCp(state) || state.run.settings.some(({ path }) => path.startsWith('services.')),
+      isWeakenedCp(state) || state.run.settings.some(({ path }) => path.startsWith('services.')),
   );
   const SwitchedOff = useLazy(hasSettings ? loadSwitchedOff : null);
   return (
@@ -101,9 +102,9 @@ function Overridden() {
   const { tunable, mode: modeText } = useMessages();
   const scenario = useApp((state) => state.scenario);
   const mode = useApp(currentMode);
-  if (!hasNumbers(scenario, mode)) return null;
+  if (!showsQuorumLevels(scenario, mode)) return null;
   return (
-    <p className="mode-overridden">{`${tunable.overrides} ${upperFirst(modeText.levels(levelsInForce(scenario, mode)))}`}</p>
+    <p className="mode-overridden">{`${tunable.overrides} ${upperFirst(modeText.levels(quorumLevelsOfMode(scenario, mode)))}`}</p>
   );
 }
 
@@ -150,18 +151,18 @@ export function SettingsButton({
  * Returns true if the grid of R and W combinations is available. Its text assumes reads and
  * payments on plain wallets, and in a lesson it would give the answer away.
  */
-export const offersQuorumGrid = (state: State): boolean =>
-  isTuned(currentMode(state)) && hasPlainWallets(state.scenario) && !inLesson(state);
+export const isQuorumGridAvailable = (state: State): boolean =>
+  isTunableMode(currentMode(state)) && hasPlainWallets(state.scenario) && !inLesson(state);
 
 export function firstWhatIfTab(state: State): PanelId {
-  if (offersQuorumGrid(state)) return 'r-and-w';
-  return offersLayouts(state) ? 'replicas' : settingsTabFor(currentMode(state));
+  if (isQuorumGridAvailable(state)) return 'r-and-w';
+  return canChangeLayout(state) ? 'replicas' : settingsTabFor(currentMode(state));
 }
 
 /** Returns the tab of advanced settings that is most relevant to `mode`. */
 export function settingsTabFor(mode: Mode): PanelId {
-  if (hasLevels(mode)) return 'tunable';
-  return isVoted(mode) ? 'elections' : 'model';
+  if (hasConsistencyLevels(mode)) return 'tunable';
+  return isConsensusMode(mode) ? 'elections' : 'model';
 }
 
 export function ModeToggle({ modes = MODES }: { readonly modes?: readonly Mode[] }) {
@@ -170,8 +171,8 @@ export function ModeToggle({ modes = MODES }: { readonly modes?: readonly Mode[]
   const name = useId();
   const mode = useApp(currentMode);
   const isFixed = useApp(hasFixedMode);
-  const isPrompted = useApp((state) => promptOf(state) === 'mode');
-  const changed = useApp(isChangedCp) && mode;
+  const isPrompted = useApp((state) => currentPrompt(state) === 'mode');
+  const changed = useApp(isWeakenedCp) && mode;
   const choose = (next: Mode) => {
     if (isPrompted && next === OPENING_SECOND_MODE) actions.proceed();
     else actions.setMode(next);

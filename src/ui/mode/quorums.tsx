@@ -5,11 +5,11 @@ import { enabledBugs } from '../../app/run/fault-status.ts';
 import type { TunableService } from '../../app/run/tunable.ts';
 import type { Messages } from '../text/en.ts';
 import { useApp, useMessages } from '../kit/context.ts';
-import { useExpectedRun } from './use-expected-run.ts';
-import { useTuner } from './use-tunable.ts';
+import { usePrefetchRunOnHover } from './use-expected-run.ts';
+import { useModeSettingsEditor } from './use-tunable.ts';
 import type { ModeSettingsEditor } from './use-tunable.ts';
 import { GradeMark } from '../meters/grade-mark.tsx';
-import { ANNOUNCED, SILENT } from '../kit/announced.ts';
+import { ANNOUNCED, NOT_ANNOUNCED } from '../kit/announced.ts';
 import './quorums.css';
 
 /**
@@ -58,7 +58,7 @@ interface StepProps extends StepperProps {
 }
 
 function StepButton({ tuner, field, level, label, sign }: StepProps) {
-  const expecting = useExpectedRun(
+  const expecting = usePrefetchRunOnHover(
     useCallback(
       () => (level === null ? undefined : tuner.withLevel(field, level)),
       [tuner, field, level],
@@ -94,7 +94,7 @@ function QuorumStepper({ tuner, field }: StepperProps) {
   return (
     <fieldset className="quorum-stepper" data-field={field} aria-label={text.quorum[field]}>
       {button(-1, text.lower({ letter }), '−')}
-      <output {...SILENT} data-named={isNamed || undefined}>
+      <output {...NOT_ANNOUNCED} data-named={isNamed || undefined}>
         <b>{isNamed ? String(values[field]).replace('_', '_\u200b') : `${letter}\u00a0${need}`}</b>{' '}
         <small>{text.purpose[field]({ total })}</small>
       </output>
@@ -124,9 +124,9 @@ function Overlap({ replicas }: { readonly replicas: readonly QuorumReplica[] }) 
  * Renders steppers for W and R, and shows whether the quorums overlap. Changing a value replays the
  * run.
  */
-export function Quorums() {
+export function QuorumControls() {
   const words = useMessages();
-  const tuner = useTuner();
+  const tuner = useModeSettingsEditor();
   const hasBug = useApp(({ scenario }) => enabledBugs(scenario).length > 0);
   if (!tuner) return null;
   const { grade, text } = overlapOf(words, tuner.tunable, hasBug);

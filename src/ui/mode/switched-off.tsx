@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
 import { upperFirst } from '../text/datatypes/record.ts';
 import { useActions, useApp, useMessages } from '../kit/context.ts';
-import { switchedOff, withoutText } from '../wording/safeguards.ts';
-import { isChangedCp } from '../../app/run/main-service.ts';
-import { standardCp } from '../../app/run/standard-cp.ts';
-import { isOwnable } from '../../app/state/destinations.ts';
+import { safeguardsSwitchedOff, modeWithoutSafeguardsText } from '../wording/safeguards.ts';
+import { isWeakenedCp } from '../../app/run/main-service.ts';
+import { withStandardCp } from '../../app/run/standard-cp.ts';
+import { canBeOwnRun } from '../../app/state/destinations.ts';
 import { isSameRun } from '../../engine/internal.ts';
 
 /**
@@ -12,17 +12,18 @@ import { isSameRun } from '../../engine/internal.ts';
  * or forcing a failover. Without the note, the resulting anomalies would look like a property of
  * the mode.
  */
-export function SwitchedOff() {
+export function WeakenedModeNote() {
   const words = useMessages();
   const { restoreStandardCp } = useActions();
   const text = useApp(
     (state) =>
-      withoutText(words, switchedOff(state)) || (isChangedCp(state) ? words.tunable.weakened : ''),
+      modeWithoutSafeguardsText(words, safeguardsSwitchedOff(state)) ||
+      (isWeakenedCp(state) ? words.tunable.weakened : ''),
   );
   const run = useApp(
-    (state) => isChangedCp(state) && !state.guided && isOwnable(state) && state.run,
+    (state) => isWeakenedCp(state) && !state.guided && canBeOwnRun(state) && state.run,
   );
-  const canRestore = useMemo(() => run && !isSameRun(run, standardCp(run)), [run]);
+  const canRestore = useMemo(() => run && !isSameRun(run, withStandardCp(run)), [run]);
   if (text === '') return null;
   return (
     <p className="mode-overridden">

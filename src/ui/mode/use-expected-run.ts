@@ -8,7 +8,7 @@ import { useShell } from '../kit/context.ts';
  * the button is hovered or focused. Touch has no hover, but some browsers leave the button focused
  * after a tap, which prefetches for the next tap.
  */
-export function useExpectedRun(runOf: () => Run | undefined) {
+export function usePrefetchRunOnHover(runOf: () => Run | undefined) {
   const { store } = useShell().app;
   const [isExpected, setExpected] = useState(false);
   useEffect(() => {

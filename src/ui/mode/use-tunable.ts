@@ -5,31 +5,31 @@ import type { Run } from '../../engine/internal.ts';
 import { presetChanges } from '../../app/run/presets.ts';
 import type { QuorumPreset } from '../../app/run/presets.ts';
 import {
-  changeOf,
-  levelChanges,
+  tunableFieldChange,
+  consistencyLevelChanges,
   replicaCountChanges,
   clientTimeoutChanges,
-  resetOf,
-  tunableOf,
+  resetTunableChanges,
+  describeTunableService,
 } from '../../app/run/tunable.ts';
-import type { ModeValues, TunableService } from '../../app/run/tunable.ts';
-import { tuned } from '../../app/run/tuning.ts';
+import type { QuorumSettings, TunableService } from '../../app/run/tunable.ts';
+import { applySettingChanges } from '../../app/run/tuning.ts';
 import type { ModeField } from '../../app/run/tuning.ts';
 import { useActions, useApp } from '../kit/context.ts';
 
 export interface ModeSettingsEditor {
   readonly tunable: TunableService;
-  readonly set: <F extends ModeField>(field: F, value: ModeValues[F]) => void;
-  readonly setLevel: (field: 'read' | 'write', level: ModeValues['read']) => void;
+  readonly set: <F extends ModeField>(field: F, value: QuorumSettings[F]) => void;
+  readonly setLevel: (field: 'read' | 'write', level: QuorumSettings['read']) => void;
   /** Returns the run that `setLevel` would replay, without changing anything. */
-  readonly withLevel: (field: 'read' | 'write', level: ModeValues['read']) => Run;
+  readonly withLevel: (field: 'read' | 'write', level: QuorumSettings['read']) => Run;
   readonly setReplicationFactor: (count: number) => void;
   readonly setClientTimeout: (field: 'deadline' | 'retries', value: number) => void;
   readonly applyPreset: (preset: QuorumPreset) => void;
   readonly reset: () => void;
 }
 
-export function useTuner(): ModeSettingsEditor | null {
+export function useModeSettingsEditor(): ModeSettingsEditor | null {
   const actions = useActions();
   const [run, savedTunableSettings, shown] = useApp(
     useShallow(({ run: now, savedTunableSettings: saved, scenario }) => [
@@ -39,18 +39,21 @@ export function useTuner(): ModeSettingsEditor | null {
     ]),
   );
   return useMemo(() => {
-    const tunable = tunableOf(run, savedTunableSettings, shown);
+    const tunable = describeTunableService(run, savedTunableSettings, shown);
     return (
       tunable && {
         tunable,
         set: (field, value) =>
-          actions.changeSettings([changeOf(tunable, field, value)], tunable.editedMode),
+          actions.changeSettings([tunableFieldChange(tunable, field, value)], tunable.editedMode),
         setLevel: (field, level) =>
-          actions.changeSettings(levelChanges(tunable, field, level), tunable.editedMode),
+          actions.changeSettings(
+            consistencyLevelChanges(tunable, field, level),
+            tunable.editedMode,
+          ),
         withLevel: (field, level) =>
-          tuned(
+          applySettingChanges(
             { run, savedTunableSettings },
-            levelChanges(tunable, field, level),
+            consistencyLevelChanges(tunable, field, level),
             tunable.editedMode,
             shown,
           ).run,
@@ -60,7 +63,7 @@ export function useTuner(): ModeSettingsEditor | null {
           actions.changeSettings(clientTimeoutChanges(tunable, field, value)),
         applyPreset: (preset) =>
           actions.changeSettings(presetChanges(tunable, preset), tunable.editedMode),
-        reset: () => actions.changeSettings(resetOf(tunable)),
+        reset: () => actions.changeSettings(resetTunableChanges(tunable)),
       }
     );
   }, [run, savedTunableSettings, shown, actions]);

@@ -3,13 +3,13 @@
  * destinations.
  */
 
-import { PLAYGROUNDS, addressOf } from '../../app/state/destinations.ts';
+import { PLAYGROUNDS, pageQueryParameter } from '../../app/state/destinations.ts';
 import { useActions, useApp, useMessages } from '../kit/context.ts';
 import { Dropdown } from '../kit/popup/dropdown.tsx';
 import { ToolIcon } from '../kit/icons/icons.tsx';
 import { NavigationLink } from './link.tsx';
 import { ManualLink } from './manual-link.tsx';
-import { useDestination, useDestinationText } from './use-destination.ts';
+import { useCurrentDestination, useDestinationText } from './use-destination.ts';
 import { pagesUnder } from '../kit/registry.ts';
 import type { PanelId } from '../../app/state/panels.ts';
 
@@ -21,12 +21,12 @@ const PLAYGROUND = 'playground';
 
 function useLinkTo(target: PanelId) {
   const { openPanel, openPlayground } = useActions();
-  const destination = useDestination();
+  const destination = useCurrentDestination();
   const isOpen = useApp(({ page }) => page === target);
   const current = (isOpen || destination === target) && ('page' as const);
   return target === PLAYGROUND
     ? { current, to: PLAYGROUNDS.mumbai, onNavigate: () => openPlayground() }
-    : { current, to: addressOf(target), onNavigate: () => openPanel(target) };
+    : { current, to: pageQueryParameter(target), onNavigate: () => openPanel(target) };
 }
 
 function PlainLink({ to }: { readonly to: PanelId }) {
@@ -56,7 +56,7 @@ export function DescribedLink({
 
 function PageMenu({ parent }: { readonly parent: PanelId }) {
   const { title } = useDestinationText(parent);
-  const isCurrent = useDestination() === parent;
+  const isCurrent = useCurrentDestination() === parent;
   return (
     <Dropdown
       className={`link-menu only-wide ${isCurrent ? 'current' : ''}`}
@@ -78,7 +78,7 @@ function PageMenu({ parent }: { readonly parent: PanelId }) {
 /** Renders all main sections in one dropdown, for screens where a row of links does not fit. */
 export function DestinationMenu({ className = '' }: { readonly className?: string }) {
   const { navigation } = useMessages();
-  const { title } = useDestinationText(useDestination());
+  const { title } = useDestinationText(useCurrentDestination());
   return (
     <Dropdown
       className={`link-menu destination-menu ${className}`}
@@ -102,7 +102,7 @@ export function DestinationMenu({ className = '' }: { readonly className?: strin
  * Renders the header's navigation. The layouts for wide screens and for phones are both rendered,
  * and CSS hides one, because the page is prerendered without knowing the screen's size.
  */
-export function Destinations() {
+export function MainNavigation() {
   const { navigation } = useMessages();
   return (
     <nav className="destinations" aria-label={navigation.label}>

@@ -3,7 +3,7 @@ import { ToolIcon } from '../kit/icons/icons.tsx';
 
 const TOOLS = ['share', 'settings'] as const;
 
-export function PageTools() {
+export function ShareAndSettingsButtons() {
   const { bar } = useMessages();
   const { openPanel } = useActions();
   const open = useApp((state) => state.panel);

@@ -1,4 +1,4 @@
-import { addressOf } from '../../app/state/destinations.ts';
+import { pageQueryParameter } from '../../app/state/destinations.ts';
 import { hasPanel } from '../../app/state/panels.ts';
 import { useActions, useApp, useShell } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
@@ -16,7 +16,7 @@ export function SearchLink() {
   return (
     hasPanel('ask') && (
       <NavigationLink
-        to={addressOf('ask')}
+        to={pageQueryParameter('ask')}
         className="tool page-tool"
         current={isOpen && 'page'}
         onNavigate={() => openPanel('ask')}

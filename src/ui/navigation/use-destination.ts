@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { playgroundOf } from '../../app/state/destinations.ts';
+import { currentPlayground } from '../../app/state/destinations.ts';
 import { useApp, useScreen, useMessages, useShell } from '../kit/context.ts';
 import { findPage } from '../kit/registry.ts';
 import type { PanelId } from '../../app/state/panels.ts';
@@ -19,7 +19,7 @@ export function useDestinationText(id: PanelId) {
 }
 
 /** Returns the header's navigation entry that the current screen belongs to. */
-export function useDestination(): PanelId {
+export function useCurrentDestination(): PanelId {
   const page = useApp((state) => state.page);
   const learning = useApp(inLesson);
   const isOnCourse = useScreen((state) => state.isOnCourse);
@@ -28,7 +28,7 @@ export function useDestination(): PanelId {
   const system = useApp((state) => {
     const { scenario } = state.run;
     const isSystem = typeof scenario === 'string' || scenario.system !== undefined;
-    return !inOpening(state) && isSystem && !playgroundOf(state);
+    return !inOpening(state) && isSystem && !currentPlayground(state);
   });
   const parentOf = (id: string) => findPage(id)?.parent ?? id;
   if (page) return parentOf(parentOf(page));
@@ -43,17 +43,17 @@ export function useDestination(): PanelId {
  */
 export function useScreenName(): string {
   const { app, navigation: text } = useMessages();
-  const destination = useDestination();
+  const destination = useCurrentDestination();
   const page = useApp((state) => state.page ?? (state.codeEditor && 'code'));
   const opening = useApp(inOpening);
-  const map = useApp(playgroundOf);
+  const map = useApp(currentPlayground);
   const subject = useScreen((state) => state.subject);
   const section = useDestinationText(page ?? destination).title;
   const what = page ? null : map ? text[map] : subject;
   return opening && !page ? app.title : [what, section, app.name].filter(Boolean).join(' · ');
 }
 
-export function useTitle(): void {
+export function useDocumentTitle(): void {
   const title = useScreenName();
   useEffect(() => {
     document.title = title;

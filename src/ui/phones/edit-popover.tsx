@@ -1,9 +1,9 @@
 import { useId, useRef, type SubmitEvent, useState } from 'react';
 import type { DisplayValue } from '../../engine/internal.ts';
-import { isWaiting } from '../../app/run/focus.ts';
-import { OWN_ACTS } from '../text/datatypes/own-acts.ts';
+import { isAwaitingReply } from '../../app/run/focus.ts';
+import { CONTENT_EDIT_LABELS } from '../text/datatypes/own-acts.ts';
 import { useActions, useApp, useShell, useMessages } from '../kit/context.ts';
-import { ticketText } from '../wording/phone-text.ts';
+import { operationResultText } from '../wording/phone-text.ts';
 import { usePopup } from '../kit/popup/use-popup.ts';
 import { usePlacement } from '../kit/popup/use-placement.ts';
 import './edit-popover.css';
@@ -20,7 +20,7 @@ export function PhoneEditPopover({
   const id = useId();
   const opener = useRef<HTMLButtonElement>(null);
   const field = useRef<HTMLInputElement>(null);
-  const messages = OWN_ACTS[language];
+  const messages = CONTENT_EDIT_LABELS[language];
   const popup = useRef<HTMLElement>(null);
   const [isOpen, setOpen] = useState(false);
   usePopup(popup, {
@@ -70,7 +70,7 @@ const usePhone = (client: string) =>
 /** Shows the list as this client last read it; the client can remove only the items it has seen. */
 function Items({ client }: { readonly client: string }) {
   const { language } = useShell();
-  const messages = OWN_ACTS[language];
+  const messages = CONTENT_EDIT_LABELS[language];
   const displayValue = usePhone(client)?.displayValue;
   if (displayValue?.as === 'versions') return <Versions client={client} shown={displayValue} />;
   if (!displayValue || displayValue.items.length === 0) return <p>{messages.list.emptyText}</p>;
@@ -84,7 +84,7 @@ function Versions(props: {
 }) {
   const { language } = useShell();
   const actions = useActions();
-  const messages = OWN_ACTS[language].versions;
+  const messages = CONTENT_EDIT_LABELS[language].versions;
   const { items, all } = props.shown;
   const [first = ''] = all;
   return (
@@ -128,7 +128,7 @@ function Removable(props: { readonly client: string; readonly items: readonly st
           <span>{item}</span>
           <button
             type="button"
-            aria-label={OWN_ACTS[language].removeLabel(item)}
+            aria-label={CONTENT_EDIT_LABELS[language].removeLabel(item)}
             onClick={({ currentTarget }) => {
               focusPopover(currentTarget);
               actions.change(client, { kind: 'act', name: 'remove', fields: { item } });
@@ -145,7 +145,7 @@ function Removable(props: { readonly client: string; readonly items: readonly st
 function Lines({ client }: { readonly client: string }) {
   const { language } = useShell();
   const text = usePhone(client)?.displayValue?.items.join('\n') ?? '';
-  return <p className="own-acts-text">{text || OWN_ACTS[language].text.emptyText}</p>;
+  return <p className="own-acts-text">{text || CONTENT_EDIT_LABELS[language].text.emptyText}</p>;
 }
 
 /**
@@ -156,7 +156,7 @@ function LastOutcome({ client }: { readonly client: string }) {
   const words = useMessages();
   const phone = usePhone(client);
   const { headline, detail } = phone?.lastOperation
-    ? ticketText(words, phone.lastOperation, '', phone.displayValue)
+    ? operationResultText(words, phone.lastOperation, '', phone.displayValue)
     : { headline: '', detail: '' };
   return (
     <p className="own-acts-told" aria-hidden="true">
@@ -174,7 +174,7 @@ function Field(props: {
   const { client, field } = props;
   const phone = usePhone(client);
   const isList = valueKind === 'list';
-  const messages = OWN_ACTS[language][isList ? 'list' : 'text'];
+  const messages = CONTENT_EDIT_LABELS[language][isList ? 'list' : 'text'];
   const send = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     const form = event.currentTarget;
@@ -188,7 +188,7 @@ function Field(props: {
     actions.change(client, { kind: 'act', ...change });
     // Keep the typed text if it was not sent: it is too long, or the client is still waiting for a reply.
     const isRefused = app.store.getState().notice?.key === 'outOfLimits';
-    if (!isRefused && (!phone || !isWaiting(phone))) form.reset();
+    if (!isRefused && (!phone || !isAwaitingReply(phone))) form.reset();
   };
   return (
     <form onSubmit={send}>

@@ -1,38 +1,49 @@
 /** A client's panel for multi-step payments. It shows the payment's outcome instead of a balance. */
-import { transferFor, transfersOf } from '../kit/offered.ts';
+import { selectedTransferIndex, selectableTransfers } from '../kit/offered.ts';
 import { useActions, useApp, useScreen, useShell } from '../kit/context.ts';
 import { OutcomeMark } from '../kit/icons/icons.tsx';
-import { checksText, ownerOf, paymentText, ticketOf } from '../wording/flow-text.ts';
+import {
+  statusPollText,
+  keyOwnerName,
+  paymentText,
+  paymentStatusText,
+} from '../wording/flow-text.ts';
 import { useCoarseTime, useFlowWords } from '../wording/use-flows.ts';
 import { isNarrated } from '../../app/player/guided.ts';
-import { SILENT, announced } from '../kit/announced.ts';
+import { NOT_ANNOUNCED, announcementProps } from '../kit/announced.ts';
 
-export function FlowResult({ client }: { readonly client: string }) {
+export function PaymentFlowResult({ client }: { readonly client: string }) {
   const flowContext = useFlowWords();
   const trail = useApp(({ summary }) => summary.flows?.trails[client]);
   const now = useCoarseTime();
   const isScripted = useApp(isNarrated);
   if (!flowContext) return null;
   if (!trail) return <span className="only-wide second">{flowContext.text.phone.idle}</span>;
-  const { mark, headline, detail } = ticketOf(flowContext, trail);
+  const { mark, headline, detail } = paymentStatusText(flowContext, trail);
   return (
     <>
       <OutcomeMark kind={mark} />
       <p className="row-flow">
-        <output {...(isScripted ? SILENT : announced({ order: 'action' }))}>
+        <output {...(isScripted ? NOT_ANNOUNCED : announcementProps({ order: 'action' }))}>
           <b>{headline}</b> <span>· {paymentText(flowContext, trail)}</span> <small>{detail}</small>
         </output>{' '}
         {/*
          * Keep the countdown outside the `output` element. Text that changes constantly would never
          * be announced to screen readers.
          */}
-        <small>{checksText(flowContext, trail, now)}</small>
+        <small>{statusPollText(flowContext, trail, now)}</small>
       </p>
     </>
   );
 }
 
-export function TransferActs({ client, name }: { readonly client: string; readonly name: string }) {
+export function TransferButtons({
+  client,
+  name,
+}: {
+  readonly client: string;
+  readonly name: string;
+}) {
   const { screen } = useShell();
   const actions = useActions();
   const flowContext = useFlowWords();
@@ -40,9 +51,9 @@ export function TransferActs({ client, name }: { readonly client: string; readon
   const chosen = shown.transferIndexByClient;
   if (!flowContext) return null;
   const { phone: text } = flowContext.text;
-  const all = transfersOf(flowContext.scenario, shown, client);
-  const index = transferFor(all, chosen?.[client]);
-  const labels = all.map(({ to, amount }) => text.pay(ownerOf(flowContext, to), amount));
+  const all = selectableTransfers(flowContext.scenario, shown, client);
+  const index = selectedTransferIndex(all, chosen?.[client]);
+  const labels = all.map(({ to, amount }) => text.pay(keyOwnerName(flowContext, to), amount));
   return (
     <>
       <button

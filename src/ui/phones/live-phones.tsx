@@ -6,17 +6,17 @@ import { useEffect } from 'react';
 import { useApp, useScreen, useShell } from '../kit/context.ts';
 import { shownPhones } from '../kit/screen.ts';
 import { hasFlows } from '../wording/has-flows.ts';
-import { followedIn } from '../wording/use-flows.ts';
-import { TrackPlace } from '../track/track-place.tsx';
-import { useCards } from './phone-parts.tsx';
-import { FlowRow, PhoneRow } from './phone-row.tsx';
+import { tracedClientOf } from '../wording/use-flows.ts';
+import { LazyRiderTracking } from '../track/track-place.tsx';
+import { useShowsPhoneCards } from './phone-parts.tsx';
+import { PaymentFlowRow, PhoneRow } from './phone-row.tsx';
 import { WalletPhone } from './wallet-phone.tsx';
 
-export function LivePhones() {
+export function InteractivePhones() {
   const phones = useApp((state) => state.summary.phones);
   const screen = useScreen((state) => state);
   const isFlow = useApp(hasFlows);
-  const cards = useCards();
+  const cards = useShowsPhoneCards();
   if (isFlow) return <FlowPhones />;
   const Phone = cards ? WalletPhone : PhoneRow;
   return (
@@ -24,7 +24,7 @@ export function LivePhones() {
       {shownPhones(screen, phones).map((phone, index) => (
         <Phone key={index} phone={phone} index={index} />
       ))}
-      {phones.length === 0 && <TrackPlace part="phones" />}
+      {phones.length === 0 && <LazyRiderTracking part="phones" />}
     </div>
   );
 }
@@ -37,7 +37,7 @@ function FlowPhones() {
     useApp(({ summary }) => summary.phones),
   );
   const followed =
-    useApp(({ summary }) => followedIn(summary, state.followedPayment)) ?? shown[0]?.client;
+    useApp(({ summary }) => tracedClientOf(summary, state.followedPayment)) ?? shown[0]?.client;
   const first = shown[0]?.client ?? '';
   const isShown = shown.some(({ client }) => client === followed);
   // If the user is watching a payment whose client is not on screen, show that client in the second row.
@@ -47,7 +47,12 @@ function FlowPhones() {
   return (
     <div className="phone-rows">
       {shown.map((phone, index) => (
-        <FlowRow key={index} phone={phone} index={index} isFollowed={phone.client === followed} />
+        <PaymentFlowRow
+          key={index}
+          phone={phone}
+          index={index}
+          isFollowed={phone.client === followed}
+        />
       ))}
     </div>
   );

@@ -1,11 +1,11 @@
 import { createElement, memo } from 'react';
 import type { ComponentType } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { CHANGES, focusOf } from '../../app/run/focus.ts';
+import { WRITE_KIND_BY_VALUE_KIND, displayedDataOf } from '../../app/run/focus.ts';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
-import type { Load } from '../kit/lazy.ts';
-import { amountsFor, offeredAmount, isReadOnlyClient } from '../kit/offered.ts';
+import type { ChunkLoader } from '../kit/lazy.ts';
+import { selectableAmounts, offeredAmount, isReadOnlyClient } from '../kit/offered.ts';
 import { canPayStepByStep } from './step-by-step.ts';
 
 interface PhoneOwnerProps {
@@ -13,7 +13,7 @@ interface PhoneOwnerProps {
   readonly name: string;
 }
 
-const loadEditPopover: Load<ComponentType<PhoneOwnerProps>> = async () =>
+const loadEditPopover: ChunkLoader<ComponentType<PhoneOwnerProps>> = async () =>
   (await import('./edit-popover.tsx')).PhoneEditPopover;
 
 export const loadFlowPhone = () => import('./flow-phone.tsx');
@@ -22,16 +22,16 @@ export const PhoneButtons = memo(function PhoneButtons(props: PayerProps) {
   const words = useMessages();
   const actions = useActions();
   const { app, valueKind = 'rupees' } = useShell();
-  const own = CHANGES[valueKind] === null;
+  const own = WRITE_KIND_BY_VALUE_KIND[valueKind] === null;
   const OwnActs = useLazy(own ? loadEditPopover : null);
   const isReadOnly = useApp(() => isReadOnlyClient(app, props.client));
-  const focus = useApp(useShallow(({ scenario }) => focusOf(scenario)));
+  const focus = useApp(useShallow(({ scenario }) => displayedDataOf(scenario)));
   const flow = useLazy(focus.isMoneyTransfer ? loadFlowPhone : null);
   if (focus.isMoneyTransfer)
-    return <div className="phone-acts">{flow && <flow.TransferActs {...props} />}</div>;
+    return <div className="phone-acts">{flow && <flow.TransferButtons {...props} />}</div>;
   // No balance button here: clients of multi-step payments, such as card terminals, can only pay.
   if (focus.isFlow || focus.isBehindFlows)
-    return <div className="phone-acts">{!isReadOnly && <Pay {...props} />}</div>;
+    return <div className="phone-acts">{!isReadOnly && <PayButton {...props} />}</div>;
   return (
     <div className="phone-acts">
       <button
@@ -43,7 +43,7 @@ export const PhoneButtons = memo(function PhoneButtons(props: PayerProps) {
         {words.phone.check}
       </button>
       {own && OwnActs && createElement(OwnActs, props)}
-      {!isReadOnly && <Pay {...props} />}
+      {!isReadOnly && <PayButton {...props} />}
     </div>
   );
 });
@@ -54,11 +54,14 @@ function useAmounts({ client, index }: PayerProps) {
   const { app } = useShell();
   const chosen = useScreen((state) => state);
   const amount = useApp(() => offeredAmount(app, chosen, client, index));
-  const amounts = useApp(() => amountsFor(app, chosen));
+  const amounts = useApp(() => selectableAmounts(app, chosen));
   return { amount, amounts };
 }
 
-export function Pay({ hasOneAmount, ...props }: PayerProps & { readonly hasOneAmount?: boolean }) {
+export function PayButton({
+  hasOneAmount,
+  ...props
+}: PayerProps & { readonly hasOneAmount?: boolean }) {
   const words = useMessages();
   const actions = useActions();
   const { amount, amounts } = useAmounts(props);
@@ -78,7 +81,7 @@ export function Pay({ hasOneAmount, ...props }: PayerProps & { readonly hasOneAm
   );
 }
 
-export function PayStepByStep(props: PayerProps & { readonly className?: string }) {
+export function PayStepByStepButton(props: PayerProps & { readonly className?: string }) {
   const words = useMessages();
   const { payStepByStep } = useActions();
   const { amount } = useAmounts(props);

@@ -5,17 +5,22 @@
 
 import type { CSSProperties } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { Phone as PhoneState, State } from '../../app/state/state.ts';
+import type { PhoneState, State } from '../../app/state/state.ts';
 import { personInitial, personName } from '../text/names.ts';
 import { useApp, useShell, useMessages } from '../kit/context.ts';
 import { hasFlows } from '../wording/has-flows.ts';
 import { displayValueText, signText } from '../kit/value-text.ts';
-import { ageText, isUnanswered, ticketText, type PhoneResultText } from '../wording/phone-text.ts';
+import {
+  ageText,
+  isUnanswered,
+  operationResultText,
+  type PhoneResultText,
+} from '../wording/phone-text.ts';
 import { OutcomeMark } from '../kit/icons/icons.tsx';
-import type { MarkKind } from '../kit/icons/icons.tsx';
-import { judgedMark, phoneAnswer } from '../wording/phone-answer.ts';
+import type { OutcomeMarkKind } from '../kit/icons/icons.tsx';
+import { judgedResultIcon, phoneAnswer } from '../wording/phone-answer.ts';
 import type { PhoneAnswer } from '../wording/phone-answer.ts';
-import { askedHost, whereIs, sideOfClient } from '../wording/client-location.ts';
+import { hostOfOperation, clientLocationOf, sideOfClient } from '../wording/client-location.ts';
 import { inLesson, inOpening } from '../../app/player/guided.ts';
 
 export interface PhoneProps {
@@ -27,13 +32,15 @@ export interface PhoneProps {
  * Returns the text and icon for the result of a client's last operation. A stale read or a
  * rolled-back write is marked as such.
  */
-export function useTicket({
+export function useLastResultText({
   lastOperation,
   displayValue,
   judged,
 }: PhoneState): PhoneResultText | null {
   const words = useMessages();
-  const host = useApp(({ scenario }) => (lastOperation ? askedHost(scenario, lastOperation) : ''));
+  const host = useApp(({ scenario }) =>
+    lastOperation ? hostOfOperation(scenario, lastOperation) : '',
+  );
   const isUndone = useApp(({ summary }) =>
     summary.lostWrites.some(
       ({ version, cause }) => version === lastOperation?.id && cause === 'rollback',
@@ -45,7 +52,7 @@ export function useTicket({
   const { undone, atRisk, wasConfirmed } = words.outcome;
   const headline = isHeld ? atRisk : undone;
   if (isUndone) return { mark: 'failed', headline, detail: wasConfirmed, refusedBy: null };
-  const ticket = lastOperation && ticketText(words, lastOperation, host, displayValue);
+  const ticket = lastOperation && operationResultText(words, lastOperation, host, displayValue);
   return ticket?.mark === 'checked' && judged?.outcome === 'staleRead'
     ? { ...ticket, mark: 'stale', headline: words.outcome.stale }
     : ticket;
@@ -55,10 +62,10 @@ export function useTicket({
  * Returns the text that replaces "Paid" if the client's last payment has been lost, or null
  * otherwise.
  */
-export function useLoss(phone: PhoneState): PhoneResultText | null {
+export function useLostPaymentText(phone: PhoneState): PhoneResultText | null {
   const { outcome: text } = useMessages();
   const { lastOperation } = phone;
-  const ticket = useTicket(phone);
+  const ticket = useLastResultText(phone);
   const isLost = useApp(({ summary }) =>
     summary.lostWrites.some(({ version }) => version === lastOperation?.id),
   );
@@ -70,17 +77,17 @@ export function useLoss(phone: PhoneState): PhoneResultText | null {
  * Renders the icon for a client's last result. The icon is a tick only if the answer was correct
  * and matches the expected balance that is shown on screen.
  */
-export function TicketMark({
+export function PhoneResultIcon({
   phone,
   mark,
 }: {
   readonly phone: PhoneState;
-  readonly mark: MarkKind;
+  readonly mark: OutcomeMarkKind;
 }) {
   // The guided introduction does not show the expected balance, so do not compare the answer with
   // it there.
   const kind = useApp((state) =>
-    judgedMark(phone, mark, inOpening(state) ? undefined : state.summary.expectedBalance),
+    judgedResultIcon(phone, mark, inOpening(state) ? undefined : state.summary.expectedBalance),
   );
   return <OutcomeMark kind={kind} />;
 }
@@ -91,8 +98,8 @@ export function TicketMark({
  */
 export function usePhoneAnswer(phone: PhoneState): PhoneAnswer | null {
   const words = useMessages();
-  const ticket = useTicket(phone);
-  const loss = useLoss(phone);
+  const ticket = useLastResultText(phone);
+  const loss = useLostPaymentText(phone);
   const shouldBe = useApp(useShallow(({ summary }) => summary.expectedBalance));
   return ticket && phoneAnswer(words, phone, loss ?? ticket, shouldBe);
 }
@@ -113,7 +120,7 @@ export function useDisplayedPhone(phone: PhoneState): PhoneState {
  * Returns true if the phones are shown as cards side by side, and false if they are shown as rows.
  * Only wallets fit on a card.
  */
-export function useCards(): boolean {
+export function useShowsPhoneCards(): boolean {
   const { system, valueKind = 'rupees' } = useShell();
   // Lessons use rows, because they ask the user to check the balance as often as to pay.
   const needsRows = useApp((state) => hasFlows(state) || inLesson(state));
@@ -124,18 +131,18 @@ export function useCards(): boolean {
  * Returns what a phone displays: the client's name, place and side colour, the age of its value in
  * seconds, and its last result.
  */
-export function usePhone(phone: PhoneState) {
+export function usePhoneDisplay(phone: PhoneState) {
   const words = useMessages();
   const [place, pattern, seconds] = useApp(
     useShallow((state) => [
-      whereIs(words, state, phone.client).place,
+      clientLocationOf(words, state, phone.client).place,
       sideOfClient(state, phone.client)?.sideColour,
       // Round to whole seconds, so that the client's panel re-renders once a second, not on every frame.
       Math.floor((state.playhead - (phone.asOf ?? phone.repliedAt ?? 0)) / 1_000_000),
     ]),
   );
   const clientName = personName(words, phone.client);
-  const ticket = useTicket(phone);
+  const ticket = useLastResultText(phone);
   const style = (pattern && { '--side': `var(--group-${pattern})` }) as CSSProperties | undefined;
   return {
     name: clientName,
@@ -215,7 +222,7 @@ export function ResultAge({ phone: { lastOperation: last } }: { readonly phone: 
   return age && <small className="result-age"> {age}</small>;
 }
 
-export function Balance({
+export function PhoneBalance({
   phone,
   name: clientName,
 }: {

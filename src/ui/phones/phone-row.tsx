@@ -1,24 +1,24 @@
-import type { Phone } from '../../app/state/state.ts';
+import type { PhoneState } from '../../app/state/state.ts';
 import type { Messages } from '../text/en.ts';
 import { personName } from '../text/names.ts';
 import { useApp, useScreen, useShell, useMessages } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
 import { shownPhones } from '../kit/screen.ts';
-import { latestOf } from '../wording/use-flows.ts';
+import { latestFlowOf } from '../wording/use-flows.ts';
 import { GradeMark } from '../meters/grade-mark.tsx';
-import { useExplain } from './use-explain.ts';
+import { useExplainLastRequest } from './use-explain.ts';
 import { PhoneButtons, loadFlowPhone } from './phone-buttons.tsx';
 import {
   ResultAge,
-  TicketMark,
+  PhoneResultIcon,
   ValueAge,
   ClientBadge,
-  Balance,
-  usePhone,
+  PhoneBalance,
+  usePhoneDisplay,
   useDisplayedPhone,
 } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
-import { SILENT } from '../kit/announced.ts';
+import { NOT_ANNOUNCED } from '../kit/announced.ts';
 
 /**
  * A reply is flagged as stale only if it is at least this many µs old. Every reply is slightly stale, so without a
@@ -26,7 +26,10 @@ import { SILENT } from '../kit/announced.ts';
  */
 const MIN_STALENESS_SHOWN = 1_000_000;
 
-export const stalenessText = ({ phone: text }: Messages, { staleFor }: Phone): string | undefined =>
+export const stalenessText = (
+  { phone: text }: Messages,
+  { staleFor }: PhoneState,
+): string | undefined =>
   staleFor !== null && staleFor >= MIN_STALENESS_SHOWN
     ? text.outOfDate({ staleness: staleFor })
     : undefined;
@@ -35,12 +38,12 @@ export const stalenessText = ({ phone: text }: Messages, { staleFor }: Phone): s
  * Renders the row of a client that makes multi-step payments. A narrow screen shows only the row
  * with `isFollowed`, whose payment the user is watching.
  */
-export function FlowRow({
+export function PaymentFlowRow({
   phone,
   index,
   isFollowed,
 }: PhoneProps & { readonly isFollowed: boolean }) {
-  const { name, place, label } = usePhone(phone);
+  const { name, place, label } = usePhoneDisplay(phone);
   const { client } = phone;
   const flow = useLazy(loadFlowPhone);
   return (
@@ -53,10 +56,10 @@ export function FlowRow({
     >
       <ClientBadge client={client} />
       <div className="row-who">
-        <Owner client={client} name={name} index={index} follows />
+        <PhoneOwnerSelect client={client} name={name} index={index} follows />
         <small>{place}</small>
       </div>
-      <div className="row-result">{flow && <flow.FlowResult client={client} />}</div>
+      <div className="row-result">{flow && <flow.PaymentFlowResult client={client} />}</div>
       <PhoneButtons client={client} index={index} name={name} />
     </section>
   );
@@ -65,8 +68,8 @@ export function FlowRow({
 export function PhoneRow({ phone: known, index }: PhoneProps) {
   const phone = useDisplayedPhone(known);
   const words = useMessages();
-  const explain = useExplain(phone);
-  const { name, place, style, seconds, ticket, label } = usePhone(phone);
+  const explain = useExplainLastRequest(phone);
+  const { name, place, style, seconds, ticket, label } = usePhoneDisplay(phone);
   const { client, lastOperation } = phone;
   const staleness = stalenessText(words, phone);
   return (
@@ -79,7 +82,7 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
     >
       <ClientBadge client={client} />
       <div className="row-who">
-        <Owner client={client} name={name} index={index} />
+        <PhoneOwnerSelect client={client} name={name} index={index} />
         <small>{place}</small>
       </div>
       <div
@@ -87,15 +90,15 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
         data-old={staleness !== undefined || undefined}
         title={staleness}
       >
-        <Balance phone={phone} name={name} />
+        <PhoneBalance phone={phone} name={name} />
         <small>
           <ValueAge phone={phone} seconds={seconds} isCompact />
         </small>
       </div>
       <div className="row-result">
         {ticket && lastOperation && (
-          <output {...SILENT}>
-            <TicketMark phone={phone} mark={ticket.mark} />
+          <output {...NOT_ANNOUNCED}>
+            <PhoneResultIcon phone={phone} mark={ticket.mark} />
             <span className="row-text">
               <span>
                 <b className="row-headline">{ticket.headline}</b>
@@ -114,14 +117,14 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
             )}
           </output>
         )}
-        <BrokenGuarantee phone={phone} />
+        <BrokenGuaranteeButton phone={phone} />
       </div>
       <PhoneButtons client={client} index={index} name={name} />
     </section>
   );
 }
 
-export function BrokenGuarantee({ phone }: { readonly phone: Phone }) {
+export function BrokenGuaranteeButton({ phone }: { readonly phone: PhoneState }) {
   const { words, screen, app } = useShell();
   if (!Object.values(phone.session).some(({ verdict }) => verdict === 'violated')) return null;
   return (
@@ -144,7 +147,7 @@ export function BrokenGuarantee({ phone }: { readonly phone: Phone }) {
  * Shows the client's name, or a dropdown if there are more clients than fit on screen. With `follows`, picking a client
  * also shows the progress of its payment.
  */
-export function Owner(props: {
+export function PhoneOwnerSelect(props: {
   readonly client: string;
   readonly name: string;
   readonly index: number;
@@ -160,7 +163,10 @@ export function Owner(props: {
     const [first = '', second = ''] = others;
     if (props.follows)
       screen.setState({
-        followedPayment: { client, latestPaymentId: latestOf(app.store.getState().summary)?.id },
+        followedPayment: {
+          client,
+          latestPaymentId: latestFlowOf(app.store.getState().summary)?.id,
+        },
       });
     if (!others.includes(client))
       screen.setState({ shownClients: props.index === 0 ? [client, second] : [first, client] });

@@ -1,11 +1,17 @@
 import { lazyModule } from '../../app/lazy-module.ts';
 import { inOpening, isBeforeFirstPrompt, promptedAmount } from '../../app/player/guided.ts';
-import { SILENT } from '../kit/announced.ts';
+import { NOT_ANNOUNCED } from '../kit/announced.ts';
 import { useActions, useApp, useScreen, useMessages } from '../kit/context.ts';
 import { TAKES_FOCUS } from '../kit/focus.ts';
 import { shownPhones } from '../kit/screen.ts';
 import { useLazyMapPart } from '../map/components/lazy-parts.tsx';
-import { ValueAge, ClientBadge, Balance, TicketMark, usePhone } from './phone-parts.tsx';
+import {
+  ValueAge,
+  ClientBadge,
+  PhoneBalance,
+  PhoneResultIcon,
+  usePhoneDisplay,
+} from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
 import './phones.css';
 import './phones-narrow.css';
@@ -17,16 +23,16 @@ import './wallet-phone.css';
  * simpler panels, so this module is left out of the first load and fetched together with the
  * playground's captions.
  */
-export const livePhones = lazyModule(() => import('./live-phones.tsx'));
+export const interactivePhonesModule = lazyModule(() => import('./live-phones.tsx'));
 
 export function Phones() {
   const isOpening = useApp(inOpening);
   const loaded = useLazyMapPart(
-    livePhones,
+    interactivePhonesModule,
     useApp((state) => !isBeforeFirstPrompt(state) && (state.notice ?? true)),
   );
   if (isOpening) return <OpeningPhones />;
-  return loaded ? <loaded.LivePhones /> : <div className="phone-rows phones-loading" />;
+  return loaded ? <loaded.InteractivePhones /> : <div className="phone-rows phones-loading" />;
 }
 
 function OpeningPhones() {
@@ -46,7 +52,7 @@ function PhoneCard({ phone }: PhoneProps) {
   const actions = useActions();
   const amount = useApp((state) => promptedAmount(state, phone.client));
   const isPrompted = amount !== null;
-  const { name: clientName, place, style, seconds, ticket, label } = usePhone(phone);
+  const { name: clientName, place, style, seconds, ticket, label } = usePhoneDisplay(phone);
   return (
     <section className="phone" style={style} data-client={phone.client} aria-label={label}>
       <div className="phone-who">
@@ -55,7 +61,7 @@ function PhoneCard({ phone }: PhoneProps) {
         <span className="phone-place">{place}</span>
       </div>
       <div className="phone-balance">
-        <Balance phone={phone} name={clientName} />
+        <PhoneBalance phone={phone} name={clientName} />
         <ValueAge phone={phone} seconds={seconds} />
       </div>
       <div className="phone-result">
@@ -71,9 +77,9 @@ function PhoneCard({ phone }: PhoneProps) {
           </button>
         )}
         {ticket && (
-          <output {...SILENT} className={isPrompted ? 'ticket only-phone' : 'ticket'}>
+          <output {...NOT_ANNOUNCED} className={isPrompted ? 'ticket only-phone' : 'ticket'}>
             <span className="ticket-stub">
-              <TicketMark phone={phone} mark={ticket.mark} />
+              <PhoneResultIcon phone={phone} mark={ticket.mark} />
             </span>
             <span className="ticket-words">
               <b>{ticket.headline}</b>

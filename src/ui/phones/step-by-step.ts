@@ -1,5 +1,5 @@
 import { isScriptOver } from '../../app/player/guided.ts';
-import { focusOf } from '../../app/run/focus.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
 import { hasPanel } from '../../app/state/panels.ts';
 import type { State } from '../../app/state/state.ts';
 import { hasPlainWallets } from '../wording/plain-wallets.ts';
@@ -13,4 +13,4 @@ export const canPayStepByStep = (state: State): boolean =>
   (state.guided === null || isScriptOver(state)) &&
   state.comparedRuns.length === 0 &&
   hasPlainWallets(state.scenario) &&
-  focusOf(state.scenario).valueKind === 'rupees';
+  displayedDataOf(state.scenario).valueKind === 'rupees';

@@ -1,5 +1,5 @@
 import { inOpening } from '../../app/player/guided.ts';
-import type { Phone } from '../../app/state/state.ts';
+import type { PhoneState } from '../../app/state/state.ts';
 import { useActions, useApp } from '../kit/context.ts';
 
 /**
@@ -7,7 +7,7 @@ import { useActions, useApp } from '../kit/context.ts';
  * if there is nothing to explain. The guided introduction has no diagram, so there the callback
  * exists only for a failed request, and opens the list of operations.
  */
-export function useExplain({ lastOperation }: Phone): (() => void) | undefined {
+export function useExplainLastRequest({ lastOperation }: PhoneState): (() => void) | undefined {
   const { openPanel } = useActions();
   const isOpening = useApp(inOpening);
   if (!lastOperation?.outcome || (isOpening && lastOperation.why === undefined)) return undefined;

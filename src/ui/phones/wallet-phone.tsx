@@ -2,34 +2,34 @@
  * The panel ("phone") of a wallet's client. It shows the owner's name, the latest answer, and the
  * Check and Pay buttons. Further details and controls are in a menu that opens from the name.
  */
-import type { Phone } from '../../app/state/state.ts';
+import type { PhoneState } from '../../app/state/state.ts';
 import { useActions, useApp, useShell } from '../kit/context.ts';
 import { OutcomeMark, ToolIcon } from '../kit/icons/icons.tsx';
 import { isReadOnlyClient } from '../kit/offered.ts';
 import { Dropdown } from '../kit/popup/dropdown.tsx';
-import { useExplain } from './use-explain.ts';
-import { AmountSelect, Pay, PayStepByStep } from './phone-buttons.tsx';
+import { useExplainLastRequest } from './use-explain.ts';
+import { AmountSelect, PayButton, PayStepByStepButton } from './phone-buttons.tsx';
 import {
-  Balance,
+  PhoneBalance,
   ClientBadge,
   ResultAge,
   ValueAge,
   useDisplayedPhone,
-  usePhone,
+  usePhoneDisplay,
   usePhoneAnswer,
-  useTicket,
+  useLastResultText,
 } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
-import { BrokenGuarantee, Owner, stalenessText } from './phone-row.tsx';
-import { SILENT } from '../kit/announced.ts';
+import { BrokenGuaranteeButton, PhoneOwnerSelect, stalenessText } from './phone-row.tsx';
+import { NOT_ANNOUNCED } from '../kit/announced.ts';
 
 export function WalletPhone({ phone: known, index }: PhoneProps) {
   const phone = useDisplayedPhone(known);
   const { app, words } = useShell();
   const { read } = useActions();
-  const { name, place, style, seconds, ticket, label } = usePhone(phone);
+  const { name, place, style, seconds, ticket, label } = usePhoneDisplay(phone);
   const { client } = phone;
-  const explain = useExplain(phone);
+  const explain = useExplainLastRequest(phone);
   const canPay = useApp(() => !isReadOnlyClient(app, client));
   const hasOthers = useApp(({ summary }) => summary.phones.length > 2);
   const payer = { client, index, name };
@@ -47,18 +47,18 @@ export function WalletPhone({ phone: known, index }: PhoneProps) {
         }
       >
         <div className="wallet-balance" title={stalenessText(words, phone)}>
-          <Balance phone={phone} name={name} />
+          <PhoneBalance phone={phone} name={name} />
           <small>
             <ValueAge phone={phone} seconds={seconds} isCompact /> <span>{place}</span>
           </small>
-          <BrokenGuarantee phone={phone} />
+          <BrokenGuaranteeButton phone={phone} />
         </div>
         {ticket && explain && (
           <button type="button" onClick={explain}>
             {ticket.headline}: {[ticket.detail, ticket.refusedBy?.full].filter(Boolean).join(', ')}
           </button>
         )}
-        {canPay && <PayStepByStep {...payer} />}
+        {canPay && <PayStepByStepButton {...payer} />}
         {canPay && (
           <label>
             {words.phone.amount}
@@ -68,7 +68,7 @@ export function WalletPhone({ phone: known, index }: PhoneProps) {
         {hasOthers && (
           <div className="wallet-owner">
             {words.phone.whose}
-            <Owner {...payer} />
+            <PhoneOwnerSelect {...payer} />
           </div>
         )}
       </Dropdown>
@@ -81,23 +81,23 @@ export function WalletPhone({ phone: known, index }: PhoneProps) {
       >
         {words.phone.check}
       </button>
-      {canPay && <Pay {...payer} hasOneAmount />}
+      {canPay && <PayButton {...payer} hasOneAmount />}
     </section>
   );
 }
 
-function Answer(props: { readonly phone: Phone; readonly onClick: (() => void) | undefined }) {
+function Answer(props: { readonly phone: PhoneState; readonly onClick: (() => void) | undefined }) {
   const { phone } = props;
   const { words } = useShell();
   const answer = usePhoneAnswer(phone);
-  const ticket = useTicket(phone);
+  const ticket = useLastResultText(phone);
   if (!answer) return <span className="wallet-detail wallet-unasked">{words.phone.notAsked}</span>;
   const kind = phone.lastOperation?.op.f === 'read' ? 'checked' : 'paid';
   return (
     // The click needs no keyboard equivalent here, because the phone's menu has a button with the
     // same action.
     // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions
-    <output {...SILENT} data-tone={answer.tone} onClick={props.onClick}>
+    <output {...NOT_ANNOUNCED} data-tone={answer.tone} onClick={props.onClick}>
       {ticket?.mark === 'checked' && <span className="sr-only">{ticket.headline} </span>}
       <b className="wallet-headline">{answer.headline}</b>{' '}
       <span className="wallet-detail">

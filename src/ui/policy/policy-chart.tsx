@@ -5,12 +5,12 @@ import type { Micros } from '../../engine/internal.ts';
 import { loadPolicyMessages } from './text/load.ts';
 import { wholeSeconds } from '../text/format.ts';
 import { placeName } from '../text/names.ts';
-import { focusOf } from '../../app/run/focus.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
 import { useApp, useShell } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
-import { AS_IMAGE } from '../map/components/roles.ts';
+import { IMAGE_ROLE_PROPS } from '../map/components/roles.ts';
 import { activeRuleNames, policyReplicas, requestsBySecond } from './policy-view.ts';
-import { ruleNamer, rulePeriods } from './policy-view.ts';
+import { createPolicyRuleLabeller, rulePeriods } from './policy-view.ts';
 import './policy-chart.css';
 
 /** The number of fill patterns in policy-chart.css. */
@@ -29,7 +29,7 @@ export function PolicyChart({
   const state = useApp(useShallow(({ scenario, summary, mode }) => ({ scenario, summary, mode })));
   if (!text) return null;
   const now = state.summary.time;
-  const name = ruleNamer(state, system?.text);
+  const name = createPolicyRuleLabeller(state, system?.text);
   const names = activeRuleNames(state, name);
   const replicas = policyReplicas(state);
   const span = (start: Micros, end: Micros) => ({
@@ -54,7 +54,7 @@ export function PolicyChart({
           unanswered: seconds.reduce((sum, { unanswered }) => sum + unanswered, 0),
         });
         return (
-          <div key={id} className="policy-row" {...AS_IMAGE} aria-label={label}>
+          <div key={id} className="policy-row" {...IMAGE_ROLE_PROPS} aria-label={label}>
             <b>{place}</b>
             <span className="policy-unanswered">
               {seconds.map(
@@ -100,12 +100,12 @@ export function PolicyChart({
 
 const RECENT: Micros = 12 * SECOND;
 
-export function RecentPolicy() {
+export function RecentPolicyChart() {
   const text = useLazy(loadPolicyMessages);
   const from = useApp(({ summary }) => Math.max(0, summary.time - RECENT));
   // Show the chart only for policy rules that set consistency levels; the map already shows the effects of other rules.
   const setsLevels = useApp(({ scenario }) =>
-    focusOf(scenario).settings.policy?.rules.some(({ read, write }) => read ?? write),
+    displayedDataOf(scenario).settings.policy?.rules.some(({ read, write }) => read ?? write),
   );
   if (!setsLevels) return null;
   return (

@@ -1,27 +1,30 @@
 /** View model of the displayed service's adaptive policy, for the map and the timeline. */
 import { resolveServiceInMode, SECOND, activeRules, isServed } from '../../engine/internal.ts';
-import type { Micros, PolicyChange, RuleInForce, SystemText } from '../../engine/internal.ts';
-import { focusOf } from '../../app/run/focus.ts';
-import { currentMode, isVoted } from '../../app/run/main-service.ts';
+import type { Micros, PolicyChange, ActivePolicyRule, SystemText } from '../../engine/internal.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
+import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
 import type { State } from '../../app/state/state.ts';
 import { ruleLevels } from '../wording/policy-sentence.ts';
-import { slotsOf } from '../wording/slots.ts';
+import { replicaIndexesOf } from '../wording/slots.ts';
 
 type Shown = Pick<State, 'scenario' | 'summary' | 'mode'>;
-type Named = Pick<RuleInForce, 'id' | 'read' | 'write'>;
+type Named = Pick<ActivePolicyRule, 'id' | 'read' | 'write'>;
 
 /**
  * Returns a function that labels a policy rule: by its consistency levels if it sets any, else by its name. A null rule
  * is labelled with the service's default levels.
  */
-export function ruleNamer(state: Shown, text: SystemText = {}): (rule: Named | null) => string {
-  const { service, settings } = focusOf(state.scenario);
+export function createPolicyRuleLabeller(
+  state: Shown,
+  text: SystemText = {},
+): (rule: Named | null) => string {
+  const { service, settings } = displayedDataOf(state.scenario);
   const mode = currentMode(state);
   const own = resolveServiceInMode(service, settings, mode);
   return (rule) => {
     if (rule && (rule.read ?? rule.write) === undefined)
       return text[`policy.${rule.id}`] ?? rule.id;
-    if (isVoted(mode)) return '';
+    if (isConsensusMode(mode)) return '';
     return (
       (rule && text[`policy.${rule.id}`]) ??
       ruleLevels({ read: rule?.read ?? own.read, write: rule?.write ?? own.write })
@@ -30,7 +33,7 @@ export function ruleNamer(state: Shown, text: SystemText = {}): (rule: Named | n
 }
 
 export const activeRuleNames = (state: Shown, name: (rule: Named) => string): string[] => [
-  ...new Set(activeRules(focusOf(state.scenario).settings.policy).toReversed().map(name)),
+  ...new Set(activeRules(displayedDataOf(state.scenario).settings.policy).toReversed().map(name)),
 ];
 
 /**
@@ -38,8 +41,8 @@ export const activeRuleNames = (state: Shown, name: (rule: Named) => string): st
  * to it.
  */
 export function policyReplicas({ scenario, summary }: Shown) {
-  const { service, settings } = focusOf(scenario);
-  return slotsOf(scenario, service).map((slot, replica) => {
+  const { service, settings } = displayedDataOf(scenario);
+  return replicaIndexesOf(scenario, service).map((slot, replica) => {
     const host = settings.hosts[replica]!;
     const site = scenario.hosts.find(({ id }) => id === host)!.site;
     const place = scenario.sites.find(({ id }) => id === site)!.region ?? site;
@@ -61,7 +64,7 @@ export function requestsBySecond(
   replicas: readonly number[],
   from: Micros,
 ) {
-  const { service } = focusOf(scenario);
+  const { service } = displayedDataOf(scenario);
   const seconds = new Map<Micros, { all: number; unanswered: number }>();
   for (let index = operations.length - 1; index >= 0; index--) {
     const operation = operations[index]!;

@@ -2,33 +2,40 @@
  * Explains a lost payment, or a wrong answer during a partition. Each explanation has a sentence
  * about the cause, and the data for two columns that compare the diverged balances.
  */
-import { groupName, placeName } from '../text/names.ts';
+import { sideNameForTitle, placeName } from '../text/names.ts';
 import type { ProofMessages } from './text/en.ts';
-import type { BalanceColumn, TwoBalances } from './two-balances.tsx';
-import { askedHost } from '../wording/client-location.ts';
+import type { BalanceColumn, TwoBalancesData } from './two-balances.tsx';
+import { hostOfOperation } from '../wording/client-location.ts';
 import { clientName } from '../wording/evidence.ts';
 import type { EvidenceContext } from '../wording/evidence.ts';
-import { amountAsked } from '../wording/phone-text.ts';
-import type { Overwrite } from './overwrite.ts';
-import type { Split } from './split.ts';
+import { requestedAmountOf } from '../wording/phone-text.ts';
+import type { PaymentOverwrite } from './overwrite.ts';
+import type { DivergedBalances } from './split.ts';
 
 type Text = NonNullable<ProofMessages['overwrite']>;
 
 function columnOf(
   evidence: EvidenceContext,
-  { side, payment, balance }: Split['own'],
+  { side, payment, balance }: DivergedBalances['own'],
 ): BalanceColumn {
   const { words, scenario } = evidence;
   return {
-    place: side === null ? placeName(words, askedHost(scenario, payment!)) : groupName(words, side),
+    place:
+      side === null
+        ? placeName(words, hostOfOperation(scenario, payment!))
+        : sideNameForTitle(words, side),
     payment: payment
-      ? { clientName: clientName(evidence, payment), amount: amountAsked(payment) }
+      ? { clientName: clientName(evidence, payment), amount: requestedAmountOf(payment) }
       : null,
     balance,
   };
 }
 
-export function explainOverwrite(text: Text, evidence: EvidenceContext, overwrite: Overwrite) {
+export function explainOverwrite(
+  text: Text,
+  evidence: EvidenceContext,
+  overwrite: PaymentOverwrite,
+) {
   const { cause, startBalance, lost, retained } = overwrite;
   const firstClient = clientName(evidence, lost.payment);
   const secondClient = clientName(evidence, retained.payment);
@@ -40,11 +47,11 @@ export function explainOverwrite(text: Text, evidence: EvidenceContext, overwrit
   const columns = [columnOf(evidence, lost), columnOf(evidence, retained)] as const;
   return {
     cause: `${apart} ${text.replaced({ balance: retained.balance, atRepair: isCut })}`,
-    balances: { startBalance, isCut, columns, oneWallet: null } satisfies TwoBalances,
+    balances: { startBalance, isCut, columns, oneWallet: null } satisfies TwoBalancesData,
   };
 }
 
-export function explainSplit(text: Text, evidence: EvidenceContext, split: Split) {
+export function explainSplit(text: Text, evidence: EvidenceContext, split: DivergedBalances) {
   const { answer, startBalance, own, other, oneWallet } = split;
   const client = clientName(evidence, answer);
   const isRead = answer.op.f === 'read';
@@ -66,6 +73,6 @@ export function explainSplit(text: Text, evidence: EvidenceContext, split: Split
             time: answer.finishedAt,
           }),
     cause: text.unheard({ clientName: client, amount: startBalance - other.balance }),
-    balances: { startBalance, isCut: true, columns, oneWallet } satisfies TwoBalances,
+    balances: { startBalance, isCut: true, columns, oneWallet } satisfies TwoBalancesData,
   };
 }

@@ -10,7 +10,7 @@ import type { ProofMessages } from './text/en.ts';
 import { fibreName, placeName } from '../text/names.ts';
 import { clientName } from '../wording/evidence.ts';
 import type { EvidenceContext } from '../wording/evidence.ts';
-import { amountAsked } from '../wording/phone-text.ts';
+import { requestedAmountOf } from '../wording/phone-text.ts';
 
 interface MissedWritePair {
   readonly missedWrite: OperationRecord;
@@ -23,7 +23,7 @@ interface MissedWritePair {
  * Returns the write that was missed in a violation and the operation that missed it, or null if
  * either is unknown.
  */
-export function missedIn(
+export function findMissedWrite(
   evidence: EvidenceContext,
   { cause }: FoundViolation,
 ): MissedWritePair | null {
@@ -44,7 +44,7 @@ export function missedIn(
 
 const missParams = (evidence: EvidenceContext, { missedWrite, reader }: MissedWritePair) => ({
   clientName: clientName(evidence, missedWrite),
-  amount: amountAsked(missedWrite),
+  amount: requestedAmountOf(missedWrite),
   reader: clientName(evidence, reader),
 });
 
@@ -80,7 +80,7 @@ function isWriteRace({ missedWrite, reader }: MissedWritePair): boolean {
 }
 
 /** Returns a sentence that explains the cause of a violation. */
-export function causeText(
+export function violationCauseText(
   text: ProofMessages,
   evidence: EvidenceContext,
   violation: FoundViolation,
@@ -88,7 +88,7 @@ export function causeText(
 ): string {
   const { cause: words } = text;
   const { cause } = violation;
-  const missed = missedIn(evidence, violation);
+  const missed = findMissedWrite(evidence, violation);
   if (cause.kind === 'bug' || cause.kind === 'rollback') return words[cause.kind];
   if (!missed) {
     if (cause.kind === 'cut') return words.parted;
@@ -115,7 +115,7 @@ export function causeText(
  */
 export function isSplitBrain(evidence: EvidenceContext, violation: FoundViolation): boolean {
   const { kind, pair } = violation.cause;
-  const missed = missedIn(evidence, violation);
+  const missed = findMissedWrite(evidence, violation);
   if (kind !== 'cut' || pair || !missed) return false;
   return [missed.missedWrite, missed.reader].every(
     ({ op, outcome }) => op.f !== 'read' && outcome === 'ok',
@@ -126,13 +126,13 @@ export function isSplitBrain(evidence: EvidenceContext, violation: FoundViolatio
  * Describes the moment at which a violation arose: whether the missed write was unsent, in flight
  * or dropped.
  */
-export function momentText(
+export function violationMomentText(
   text: ProofMessages,
   evidence: EvidenceContext,
   violation: FoundViolation,
 ): string {
-  const missed = missedIn(evidence, violation);
-  if (!missed?.readHost) return causeText(text, evidence, violation);
+  const missed = findMissedWrite(evidence, violation);
+  if (!missed?.readHost) return violationCauseText(text, evidence, violation);
   const { kind, flight } = violation.cause;
   const params = {
     ...missParams(evidence, missed),
@@ -159,7 +159,7 @@ function cutText(
   }
   if (readHost === null) return text.apart(who);
   const place = placeName(words, readHost);
-  const fibres = causeLinks(evidence, violation).map((id) => fibreName(words, id));
+  const fibres = linksCausingViolation(evidence, violation).map((id) => fibreName(words, id));
   if (cause.flight !== undefined && fibres[0] !== undefined) {
     return text.died({ ...who, place, fibre: fibres[0] });
   }
@@ -171,7 +171,7 @@ function cutText(
  * Returns the cut links to blame for a violation: the link that dropped the write's message, if
  * any, or else the links that formed the partition.
  */
-export function causeLinks(
+export function linksCausingViolation(
   evidence: EvidenceContext,
   violation: FoundViolation,
 ): readonly string[] {
@@ -179,7 +179,7 @@ export function causeLinks(
   const indices = cause.fibre === undefined ? (cause.cut ?? []) : [cause.fibre];
   const open = indices.flatMap((index) => evidence.scenario.fibres[index]?.id ?? []);
   if (cause.fibre !== undefined) return open;
-  const { readHost = null, hostWithWrite = null } = missedIn(evidence, violation) ?? {};
+  const { readHost = null, hostWithWrite = null } = findMissedWrite(evidence, violation) ?? {};
   const parts = (cut: NamedCut): boolean =>
     cut.fibres.every((fibre) => open.includes(fibre)) &&
     cut.groups.some(

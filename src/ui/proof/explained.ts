@@ -3,7 +3,7 @@
  * or otherwise the anomaly that the main caption reports, so that the panel and the caption agree.
  * The result is a lost write, a violation with a proof, or an anomalous request without a proof.
  */
-import { explainAmong } from '../../engine/internal.ts';
+import { findContradictionAmong } from '../../engine/internal.ts';
 import type {
   FoundViolation,
   LostWrite,
@@ -11,17 +11,17 @@ import type {
   JudgedRequest,
 } from '../../engine/internal.ts';
 import type { RunSummary } from '../../app/state/state.ts';
-import { outcomesIn } from '../../worker/shared/metrics.ts';
+import { selectedOutcomes } from '../../worker/shared/metrics.ts';
 import type { CaptionedRun } from '../wording/caption-facts.ts';
 import type { EvidenceContext } from '../wording/evidence.ts';
-import { announcedAnomaly } from '../wording/outcome-caption.ts';
-import { linksBetween, overlaps, separation } from './separation.ts';
-import { splitOf } from './split.ts';
-import type { Split } from './split.ts';
+import { headlineAnomalyKind } from '../wording/outcome-caption.ts';
+import { linksBetween, periodOverlapsSpan, findSeparatingSides } from './separation.ts';
+import { traceDivergedBalances } from './split.ts';
+import type { DivergedBalances } from './split.ts';
 
 type Outcomes = RunSummary['outcomes'];
 
-export interface Explained {
+export interface ExplanationSubject {
   /** If set, the explanation is about this write, and `violation` is one that involves it. */
   readonly lost?: LostWrite | undefined;
   readonly violation?: FoundViolation | undefined;
@@ -33,17 +33,17 @@ export interface Explained {
  * Returns the balances of the two sides at the time of a wrong answer, if a partition caused it.
  * Returns null for a lost write, which has its own picture.
  */
-export function splitIn(
-  { lost, violation, unproved }: Explained,
+export function findDivergedBalances(
+  { lost, violation, unproved }: ExplanationSubject,
   evidence: Pick<EvidenceContext, 'scenario' | 'operations'>,
   { periods, lostWrites }: Pick<RunSummary, 'periods' | 'lostWrites'>,
-): Split | null {
+): DivergedBalances | null {
   if (lost) return null;
   // Also try the reader, because the checker blames the answer that completes its proof, and that
   // answer may itself be correct.
   const suspects = unproved ? [unproved.record?.id] : [violation?.blame, violation?.cause.reader];
   for (const answer of suspects.flatMap((id) => evidence.operations.get(id ?? -1) ?? [])) {
-    const split = splitOf(evidence, periods, lostWrites, answer);
+    const split = traceDivergedBalances(evidence, periods, lostWrites, answer);
     if (split) return split;
   }
   return null;
@@ -53,7 +53,7 @@ export function splitIn(
 const operationIn = ({ operations }: RunSummary, id: number | undefined) =>
   operations.findLast((operation) => operation.id === id);
 
-function explainedLoss({ violations }: RunSummary, lost: LostWrite): Explained {
+function explainedLoss({ violations }: RunSummary, lost: LostWrite): ExplanationSubject {
   const violation = violations.find(
     ({ cause }) => cause.missed === lost.version || cause.reader === lost.version,
   );
@@ -72,10 +72,10 @@ function staleReadViolation(
 ): FoundViolation | undefined {
   const { id, seen, op, replica, finishedAt: time } = read;
   const origin = operationIn(summary, seen?.id);
-  const proof = explainAmong([read, missed, ...(origin ? [origin] : [])], id);
+  const proof = findContradictionAmong([read, missed, ...(origin ? [origin] : [])], id);
   if (!proof || !seen) return undefined;
   const span = [missed.invokedAt, time] as const;
-  const apart = separation(scenario, summary.periods, [read, missed], span);
+  const apart = findSeparatingSides(scenario, summary.periods, [read, missed], span);
   // If no partition explains the read, reuse the cause of another violation in which the same
   // replica missed the same write.
   const alike = summary.violations.find(
@@ -91,7 +91,7 @@ function staleReadViolation(
     : alike;
   // Without a known cause, replication lag is blamed. Give up if a fault was active, because the
   // fault could be the real cause.
-  if (!cause && summary.faultyStretches.some((stretch) => overlaps(stretch, span)))
+  if (!cause && summary.faultyStretches.some((stretch) => periodOverlapsSpan(stretch, span)))
     return undefined;
   return {
     model: 'linearizability',
@@ -108,7 +108,7 @@ function staleReadViolation(
   };
 }
 
-function explainedRequest(state: CaptionedRun, request: JudgedRequest): Explained {
+function explainedRequest(state: CaptionedRun, request: JudgedRequest): ExplanationSubject {
   const { summary } = state;
   const { outcome, record, missedWrite, lostWrite } = request;
   if (outcome === 'lostWrite' && lostWrite) return explainedLoss(summary, lostWrite);
@@ -145,15 +145,18 @@ function leadingLoss(summary: RunSummary, { window }: Outcomes): LostWrite | und
  * Returns what to explain: the `chosen` request if there is one, or else the anomaly that the
  * caption reports.
  */
-export function explainedIn(state: CaptionedRun, chosen?: JudgedRequest): Explained {
+export function chooseExplanationSubject(
+  state: CaptionedRun,
+  chosen?: JudgedRequest,
+): ExplanationSubject {
   if (chosen) return explainedRequest(state, chosen);
   const { summary, showWholeRun = false } = state;
   const { window, anomalies } = summary.outcomes;
   // If the current fault caused no anomalies, use those of the whole run, as the dashboard does.
   const isOutside = window.kind === 'fault' && anomalies === 0 && summary.wholeRun.anomalies > 0;
-  const outcomes = outcomesIn(summary, showWholeRun || isOutside);
+  const outcomes = selectedOutcomes(summary, showWholeRun || isOutside);
   const { example } = outcomes;
-  const announced = announcedAnomaly(state);
+  const announced = headlineAnomalyKind(state);
   const isOwnLoss = example?.outcome === 'lostWrite' && example.record?.byHand;
   const lost = announced === 'lostWrite' && !isOwnLoss && leadingLoss(summary, outcomes);
   if (lost) return explainedLoss(summary, lost);

@@ -1,13 +1,18 @@
 import { useMemo, useState } from 'react';
 import type { OperationRecord } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
-import { loadProof } from './text/load.ts';
+import { loadProofMessages } from './text/load.ts';
 import type { ProofMessages } from './text/en.ts';
 import { OutcomeMark } from '../kit/icons/icons.tsx';
 import { operationMarkKind } from '../wording/counts.ts';
-import { askedHost } from '../wording/client-location.ts';
+import { hostOfOperation } from '../wording/client-location.ts';
 import { contentEditOf } from '../wording/content-edit.ts';
-import { amountAsked, ticketText, wordsOf, writeVerb } from '../wording/phone-text.ts';
+import {
+  requestedAmountOf,
+  operationResultText,
+  messagesForRequest,
+  writeVerb,
+} from '../wording/phone-text.ts';
 import { useApp, useMessages } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
 import { evidenceContext, clientName } from '../wording/evidence.ts';
@@ -37,7 +42,7 @@ export function OperationTable({
     () => evidenceContext(words, scenario, operations),
     [words, scenario, operations],
   );
-  const text = useLazy(loadProof);
+  const text = useLazy(loadProofMessages);
   const [rows, setRows] = useState(ROWS);
   if (operations.length === 0) return null;
   const earlier = Math.max(0, operations.length - rows);
@@ -61,11 +66,11 @@ export function OperationTable({
         </thead>
         <tbody>
           {operations.slice(earlier).map((operation) => {
-            const host = askedHost(scenario, operation);
-            const reply = ticketText(words, operation, host);
-            const start = startText(words, operation);
+            const host = hostOfOperation(scenario, operation);
+            const reply = operationResultText(words, operation, host);
+            const start = updateStartValueText(words, operation);
             const role = roles?.get(operation.id);
-            const why = text && whyText(words, text, operation, host);
+            const why = text && failureReasonText(words, text, operation, host);
             return (
               <tr key={operation.id} data-role={role?.kind}>
                 <th scope="row">
@@ -73,7 +78,7 @@ export function OperationTable({
                   {clientName(evidence, operation)}
                 </th>
                 <td>
-                  {askedText(words, text, operation)}
+                  {operationRequestText(words, text, operation)}
                   {start && <small>{start}</small>}
                   {role && <small className="role">{role.text}</small>}
                 </td>
@@ -103,24 +108,24 @@ export function OperationTable({
   );
 }
 
-export function askedText(
+export function operationRequestText(
   words: Messages,
   text: ProofMessages | null,
   operation: Pick<OperationRecord, 'service' | 'op'>,
 ): string {
   const own = contentEditOf(operation);
   if (own) return text?.acts[own.editKind].to(own) ?? own.editedContent;
-  const { operations } = wordsOf(words, operation);
+  const { operations } = messagesForRequest(words, operation);
   if (operation.op.f === 'read') return operations.check;
-  return operations[writeVerb(operation)]({ amount: amountAsked(operation) });
+  return operations[writeVerb(operation)]({ amount: requestedAmountOf(operation) });
 }
 
 /**
  * Describes the value that an update started from. Returns '' if the value is not known, or if the
  * key holds multi-step payments.
  */
-export function startText(words: Messages, operation: OperationRecord): string {
-  const { operations, flowReply } = wordsOf(words, operation);
+export function updateStartValueText(words: Messages, operation: OperationRecord): string {
+  const { operations, flowReply } = messagesForRequest(words, operation);
   const valueSeen = operation.op.f === 'update' && !flowReply ? operation.seen?.data : null;
   return valueSeen == null ? '' : operations.saw({ valueSeen });
 }
@@ -129,7 +134,7 @@ export function startText(words: Messages, operation: OperationRecord): string {
  * Explains why an operation failed or has an unknown outcome. Returns null if there is nothing to
  * explain.
  */
-export function whyText(
+export function failureReasonText(
   words: Messages,
   { why: text }: ProofMessages,
   operation: OperationRecord,

@@ -10,8 +10,8 @@
 import type { LostWrite, OperationRecord } from '../../engine/internal.ts';
 import type { EvidenceContext } from '../wording/evidence.ts';
 import { writeVerb } from '../wording/phone-text.ts';
-import { separation } from './separation.ts';
-import type { Periods } from './separation.ts';
+import { findSeparatingSides } from './separation.ts';
+import type { NetworkPeriods } from './separation.ts';
 
 /** A sequence of payments in which each started from the balance that the previous one left. */
 export interface PaymentChain {
@@ -26,7 +26,7 @@ export interface PaymentChain {
   readonly side: string | null;
 }
 
-export interface Overwrite {
+export interface PaymentOverwrite {
   readonly cause: 'partition' | 'race' | 'lag';
   readonly startBalance: number;
   readonly lost: PaymentChain;
@@ -34,7 +34,7 @@ export interface Overwrite {
 }
 
 /** Returns the update `id`, followed by the updates that it builds on, latest first. */
-export function ancestryOf(
+export function updateAncestry(
   operations: EvidenceContext['operations'],
   id: number,
 ): Set<OperationRecord> {
@@ -50,7 +50,7 @@ export function ancestryOf(
 
 export const isPayment = (operation: OperationRecord): boolean => writeVerb(operation) === 'pay';
 
-export const isPaid = (operation: OperationRecord): boolean =>
+export const isSuccessfulPayment = (operation: OperationRecord): boolean =>
   isPayment(operation) && operation.outcome === 'ok';
 
 /**
@@ -68,7 +68,7 @@ function latestAfter(
     if (
       !operation.seen ||
       !chain.has(operation.seen.id) ||
-      !isPaid(operation) ||
+      !isSuccessfulPayment(operation) ||
       operation.finishedAt >= until
     )
       continue;
@@ -82,21 +82,27 @@ function latestAfter(
  * Traces how last-write-wins lost a payment. Returns null if the write was lost in another way, or
  * if the replies do not show where both balances came from.
  */
-export function overwriteOf(
+export function traceOverwrite(
   { scenario, operations }: Pick<EvidenceContext, 'scenario' | 'operations'>,
-  periods: Periods,
+  periods: NetworkPeriods,
   loss: LostWrite,
-): Overwrite | null {
+): PaymentOverwrite | null {
   if (loss.cause !== 'concurrent-lww') return null;
-  const ofLost = ancestryOf(operations, loss.version);
-  const ofRetained = ancestryOf(operations, loss.replacedBy);
+  const ofLost = updateAncestry(operations, loss.version);
+  const ofRetained = updateAncestry(operations, loss.replacedBy);
   const lost = [...ofLost].filter((update) => !ofRetained.has(update));
   const retained = [...ofRetained].filter((update) => !ofLost.has(update));
   const payment = lost[0];
   const winner = retained[0];
   const first = lost.at(-1);
   const rivalFirst = retained.at(-1);
-  if (!payment || !winner || !first || !rivalFirst || ![...lost, ...retained].every(isPaid))
+  if (
+    !payment ||
+    !winner ||
+    !first ||
+    !rivalFirst ||
+    ![...lost, ...retained].every(isSuccessfulPayment)
+  )
     return null;
   const startBalance = first.seen?.data;
   if (startBalance == null || first.seen?.id !== rivalFirst.seen?.id) return null;
@@ -105,7 +111,7 @@ export function overwriteOf(
   const span = [Math.min(first.invokedAt, rivalFirst.invokedAt), loss.at] as const;
   const healed = periods.filter(({ until }) => until !== null && until <= loss.at);
   const apartFrom = (other: OperationRecord) =>
-    separation(scenario, healed, [payment, other], span);
+    findSeparatingSides(scenario, healed, [payment, other], span);
   const isApart = retained.some(apartFrom);
   // Both sides may have made more payments, so find each side's last balance before the repair,
   // which is the balance that the map showed.
@@ -113,7 +119,7 @@ export function overwriteOf(
   const lastLost = latestAfter(operations, payment, repairedAt);
   const lastRetained = latestAfter(operations, winner, repairedAt);
   const isNewer = lastRetained.finishedAt > lastLost.finishedAt;
-  const own = [...ancestryOf(operations, (isNewer ? lastRetained : winner).id)].filter(
+  const own = [...updateAncestry(operations, (isNewer ? lastRetained : winner).id)].filter(
     (update) => update.byHand && !ofLost.has(update),
   );
   // Mention one of the user's own payments if possible. Otherwise, mention the payment that the

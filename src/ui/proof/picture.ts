@@ -1,7 +1,7 @@
-import type { ProofArrow, ProofBar, ProofShape } from '../map/render/proof-layout.ts';
+import type { ProofArrow, ProofBar, ProofDiagramContent } from '../map/render/proof-layout.ts';
 import type { ProofMessages } from './text/en.ts';
 
-export interface PictureBar extends ProofBar {
+export interface ProofDiagramBar extends ProofBar {
   /**
    * The operation's role in a violation's proof. The `misled` operation got the wrong reply: it would have to come both
    * before and after the `clash` operation.
@@ -9,8 +9,8 @@ export interface PictureBar extends ProofBar {
   readonly role: 'misled' | 'clash' | 'origin' | 'other';
 }
 
-export interface ProofDiagramModel extends ProofShape {
-  readonly bars: readonly PictureBar[];
+export interface ProofDiagramModel extends ProofDiagramContent {
+  readonly bars: readonly ProofDiagramBar[];
 }
 
 /**
@@ -34,7 +34,7 @@ interface OrderStep {
 export function proofRoles(
   contradiction: ContradictingOrders | null,
   blame: number,
-): { readonly roleOf: (place: number) => PictureBar['role']; readonly arrows: ProofArrow[] } {
+): { readonly roleOf: (place: number) => ProofDiagramBar['role']; readonly arrows: ProofArrow[] } {
   const arrowsOf = (relation: keyof ContradictingOrders): ProofArrow[] =>
     (contradiction?.[relation] ?? []).map(({ from: fromBar, to: toBar }) => ({
       fromBar,
@@ -57,12 +57,12 @@ export function proofRoles(
  * Returns the note that is drawn next to an operation with the given role, or '' if the role has
  * none.
  */
-export const noteOf = ({ parts }: ProofMessages, part: PictureBar['role']): string =>
+export const proofRoleNote = ({ parts }: ProofMessages, part: ProofDiagramBar['role']): string =>
   part === 'misled' || part === 'origin' ? parts[part] : '';
 
 interface DrawnOperation {
   readonly clientName: string;
-  readonly bar: Omit<PictureBar, 'row'>;
+  readonly bar: Omit<ProofDiagramBar, 'row'>;
 }
 
 /**
@@ -72,7 +72,7 @@ interface DrawnOperation {
 export function buildProofDiagram(
   drawn: readonly DrawnOperation[],
   arrows: readonly ProofArrow[],
-  notes: Pick<ProofShape, 'marker' | 'band'>,
+  notes: Pick<ProofDiagramContent, 'marker' | 'band'>,
 ): ProofDiagramModel {
   const byTime = drawn.toSorted((a, b) => a.bar.start - b.bar.start);
   const rows = [...new Set(byTime.map(({ clientName }) => clientName))];

@@ -2,7 +2,7 @@
 import { useRef } from 'react';
 import { layOutProof } from '../map/render/proof-layout.ts';
 import type { PlacedArrow, PlacedBar, ProofLayout } from '../map/render/proof-layout.ts';
-import type { ProofDiagramModel, PictureBar } from './picture.ts';
+import type { ProofDiagramModel, ProofDiagramBar } from './picture.ts';
 import { useMeasured, widthAndFontSize } from '../kit/use-measured.ts';
 import './proof.css';
 
@@ -112,7 +112,7 @@ function Bar({
   fontSizePx,
 }: {
   readonly bar: PlacedBar;
-  readonly model: PictureBar;
+  readonly model: ProofDiagramBar;
   readonly fontSizePx: number;
 }) {
   const { x1, x2, y } = bar;
@@ -206,7 +206,7 @@ function HalfShape({
 }
 
 /** Draws a sample of one of the proof's two numbered arrows, so that the text can refer to it. */
-export function HalfMark({ relation }: { readonly relation: PlacedArrow['relation'] }) {
+export function ProofArrowSample({ relation }: { readonly relation: PlacedArrow['relation'] }) {
   return (
     <svg className="proof-mark" viewBox="0 0 40 20" aria-hidden="true">
       <path className="proof-way" data-half={relation} d="M18 10H40" />

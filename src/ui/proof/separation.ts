@@ -1,12 +1,12 @@
 import type { Micros, OperationRecord, Scenario } from '../../engine/internal.ts';
 import type { ShownPeriod } from '../../worker/shared/metrics.ts';
-import { askedHost } from '../wording/client-location.ts';
+import { hostOfOperation } from '../wording/client-location.ts';
 
-export type Periods = readonly ShownPeriod[];
+export type NetworkPeriods = readonly ShownPeriod[];
 type Side = ShownPeriod['sides'][number];
 type Span = readonly [from: Micros, to: Micros];
 
-export const overlaps = (
+export const periodOverlapsSpan = (
   { since, until }: Pick<ShownPeriod, 'since' | 'until'>,
   [from, to]: Span,
 ): boolean => since <= to && (until ?? to) >= from;
@@ -15,15 +15,17 @@ export const overlaps = (
  * Finds the latest partition within `span` that separated two requests, and returns the side to
  * which each was sent. Returns null if no partition separated them.
  */
-export function separation(
+export function findSeparatingSides(
   scenario: Scenario,
-  periods: Periods,
+  periods: NetworkPeriods,
   requests: readonly [OperationRecord, OperationRecord],
   span: Span,
 ): readonly [Side, Side] | null {
-  for (const { sides } of periods.filter((period) => overlaps(period, span)).toReversed()) {
+  for (const { sides } of periods
+    .filter((period) => periodOverlapsSpan(period, span))
+    .toReversed()) {
     const [first, second] = requests.map((request) =>
-      sides.find(({ hosts }) => hosts.includes(askedHost(scenario, request))),
+      sides.find(({ hosts }) => hosts.includes(hostOfOperation(scenario, request))),
     );
     if (first && second && first !== second) return [first, second];
   }

@@ -7,19 +7,19 @@
  * would have had. There is no result unless the payments add up exactly to both balances.
  */
 import type { LostWrite, OperationRecord } from '../../engine/internal.ts';
-import { askedHost } from '../wording/client-location.ts';
+import { hostOfOperation } from '../wording/client-location.ts';
 import type { EvidenceContext } from '../wording/evidence.ts';
-import { amountAsked } from '../wording/phone-text.ts';
-import { ancestryOf, isPaid } from './overwrite.ts';
+import { requestedAmountOf } from '../wording/phone-text.ts';
+import { updateAncestry, isSuccessfulPayment } from './overwrite.ts';
 import type { PaymentChain } from './overwrite.ts';
-import { overlaps } from './separation.ts';
-import type { Periods } from './separation.ts';
+import { periodOverlapsSpan } from './separation.ts';
+import type { NetworkPeriods } from './separation.ts';
 
 /** One side's payments. `payment` is undefined if the side made none. */
 type Chain = Omit<PaymentChain, 'payment'> & { readonly payment: OperationRecord | undefined };
 
 /** The diverged balances of two sides of a partition, at the time of `answer`. */
-export interface Split {
+export interface DivergedBalances {
   readonly answer: OperationRecord;
   readonly startBalance: number;
   /** The payments and the balance of the side that gave the answer. */
@@ -33,28 +33,28 @@ export interface Split {
 }
 
 const totalOf = (payments: readonly OperationRecord[]): number =>
-  payments.reduce((sum, payment) => sum + amountAsked(payment), 0);
+  payments.reduce((sum, payment) => sum + requestedAmountOf(payment), 0);
 
 /**
  * Traces the diverged balances behind `answer`. Returns null unless the answer is missing a payment
  * from another side, and the replies show where both balances came from.
  */
-export function splitOf(
+export function traceDivergedBalances(
   { scenario, operations }: Pick<EvidenceContext, 'scenario' | 'operations'>,
-  periods: Periods,
+  periods: NetworkPeriods,
   lostWrites: readonly LostWrite[],
   answer: OperationRecord,
-): Split | null {
+): DivergedBalances | null {
   const { id, op, seen, service, invokedAt, finishedAt } = answer;
   const isRead = op.f === 'read' && answer.outcome === 'ok';
   const balance = isRead ? seen?.data : answer.data;
-  if (!seen || balance == null || !(isRead || isPaid(answer))) return null;
+  if (!seen || balance == null || !(isRead || isSuccessfulPayment(answer))) return null;
   const { sides = [] } =
     periods.findLast(
-      (period) => period.sides.length > 1 && overlaps(period, [invokedAt, finishedAt]),
+      (period) => period.sides.length > 1 && periodOverlapsSpan(period, [invokedAt, finishedAt]),
     ) ?? {};
   const sideOf = (operation: OperationRecord) =>
-    sides.find(({ hosts }) => hosts.includes(askedHost(scenario, operation)));
+    sides.find(({ hosts }) => hosts.includes(hostOfOperation(scenario, operation)));
   // A read may miss a payment that was confirmed while the read was in progress, so count only
   // payments confirmed before it began.
   const moment = isRead ? invokedAt : finishedAt;
@@ -72,8 +72,8 @@ export function splitOf(
   );
   if (!side || !latest) return null;
 
-  const ofOwn = ancestryOf(operations, isRead ? seen.id : id);
-  const ofOther = ancestryOf(operations, latest.id);
+  const ofOwn = updateAncestry(operations, isRead ? seen.id : id);
+  const ofOther = updateAncestry(operations, latest.id);
   const own = [...ofOwn].filter((update) => !ofOther.has(update));
   const other = [...ofOther].filter((update) => !ofOwn.has(update));
   const start = other.at(-1)?.seen;
@@ -90,7 +90,7 @@ export function splitOf(
   // itself wrong, and then the partition is not the explanation.
   const addsUp =
     start.data - totalOf(own) === balance && start.data - totalOf(other) === latest.data;
-  if (!addsUp || !payments.every(isPaid)) return null;
+  if (!addsUp || !payments.every(isSuccessfulPayment)) return null;
   const named = (chain: readonly OperationRecord[]) =>
     chain.find((payment) => payment.byHand) ?? chain[0];
   return {

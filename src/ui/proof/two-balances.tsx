@@ -20,7 +20,7 @@ export interface BalanceColumn {
   readonly reader?: string | undefined;
 }
 
-export interface TwoBalances {
+export interface TwoBalancesData {
   readonly startBalance: number;
   readonly isCut: boolean;
   readonly columns: readonly [BalanceColumn, BalanceColumn];
@@ -31,7 +31,7 @@ export interface TwoBalances {
   readonly oneWallet: number | null;
 }
 
-interface Props extends TwoBalances {
+interface Props extends TwoBalancesData {
   readonly text: NonNullable<ProofMessages['overwrite']>;
 }
 

@@ -1,20 +1,20 @@
 import type { ViolationMoment } from '../../app/state/state.ts';
-import { loadProof } from './text/load.ts';
+import { loadProofMessages } from './text/load.ts';
 import type { ProofMessages } from './text/en.ts';
 import { useApp } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
-import type { Load } from '../kit/lazy.ts';
+import type { ChunkLoader } from '../kit/lazy.ts';
 
-export interface ShownMoment {
+export interface ShownViolationMoment {
   readonly moment: ViolationMoment;
   readonly text: ProofMessages;
 }
 
-type Kit = Pick<ShownMoment, 'text'> & typeof import('./violation-highlight.tsx');
+type Kit = Pick<ShownViolationMoment, 'text'> & typeof import('./violation-highlight.tsx');
 
-export const loadMoment: Load<Kit> = async (language) => {
+export const loadViolationHighlight: ChunkLoader<Kit> = async (language) => {
   const [text, parts] = await Promise.all([
-    loadProof(language),
+    loadProofMessages(language),
     import('./violation-highlight.tsx'),
   ]);
   return { text, ...parts };
@@ -24,8 +24,8 @@ export const loadMoment: Load<Kit> = async (language) => {
  * Returns the moment of the violation that the user has rewound to, with the lazily loaded text and
  * components that highlight it. Returns null if there is no such moment, or while loading.
  */
-export function useMoment(): (ShownMoment & Kit) | null {
+export function useViolationMoment(): (ShownViolationMoment & Kit) | null {
   const violationMoment = useApp((state) => state.violationMoment);
-  const kit = useLazy(violationMoment && loadMoment);
+  const kit = useLazy(violationMoment && loadViolationHighlight);
   return violationMoment && kit && { moment: violationMoment, ...kit };
 }

@@ -2,21 +2,21 @@
 import { useEffect, useMemo, useRef } from 'react';
 import type { App } from '../../app/state/app.ts';
 import { pointOnCable } from '../map/render/cable-curve.ts';
-import { grown, pathOf } from '../map/render/geometry.ts';
+import { inflateRect, polylinePath } from '../map/render/geometry.ts';
 import type { Point } from '../map/render/geometry.ts';
 import type { MapLayout } from '../map/render/layout.ts';
 import { MapTags } from '../map/components/map-tags.tsx';
 import { rupees } from '../text/format.ts';
 import type { HighlightLayers } from '../map/components/map-stage.tsx';
-import { amountAsked } from '../wording/phone-text.ts';
+import { requestedAmountOf } from '../wording/phone-text.ts';
 import { useActions, useApp, useMessages } from '../kit/context.ts';
 import { evidenceContext } from '../wording/evidence.ts';
 import type { EvidenceContext } from '../wording/evidence.ts';
-import { causeLinks, missedIn, momentText } from './cause-text.ts';
-import type { ShownMoment } from './use-moment.ts';
+import { linksCausingViolation, findMissedWrite, violationMomentText } from './cause-text.ts';
+import type { ShownViolationMoment } from './use-moment.ts';
 import './moment.css';
 
-function useEvidence({ moment }: ShownMoment): EvidenceContext {
+function useEvidence({ moment }: ShownViolationMoment): EvidenceContext {
   const words = useMessages();
   const scenario = useApp((state) => state.scenario);
   return useMemo(
@@ -29,7 +29,7 @@ function useEvidence({ moment }: ShownMoment): EvidenceContext {
  * Renders the toast that describes the moment of a violation, with a button that returns to the
  * time before the rewind.
  */
-export function MomentPlate(shown: ShownMoment) {
+export function MomentPlate(shown: ShownViolationMoment) {
   const { text, moment } = shown;
   const evidence = useEvidence(shown);
   const { leaveViolationMoment } = useActions();
@@ -38,7 +38,7 @@ export function MomentPlate(shown: ShownMoment) {
   useEffect(() => back.current?.focus({ preventScroll: true }), []);
   return (
     <div className="toast moment">
-      <span className="toast-text">{momentText(text, evidence, moment.violation)}</span>
+      <span className="toast-text">{violationMomentText(text, evidence, moment.violation)}</span>
       <button
         ref={back}
         type="button"
@@ -58,29 +58,29 @@ export function MomentPlate(shown: ShownMoment) {
  * Returns map layers that highlight a violation's links and replicas while the playhead is at
  * `shown.moment`.
  */
-export const litBy = (shown: ShownMoment, frame: App['frame']): HighlightLayers => ({
+export const litBy = (shown: ShownViolationMoment, frame: App['frame']): HighlightLayers => ({
   cableOverlay: (layout) => <HighlightedCables shown={shown} layout={layout} />,
   signOverlay: (layout) => <HighlightedReplicas shown={shown} layout={layout} frame={frame} />,
 });
 
 interface Marks {
-  readonly shown: ShownMoment;
+  readonly shown: ShownViolationMoment;
   readonly layout: MapLayout;
 }
 
-const useIsThere = ({ moment }: ShownMoment): boolean =>
+const useIsThere = ({ moment }: ShownViolationMoment): boolean =>
   useApp((state) => state.playhead === moment.at);
 
 function HighlightedCables({ shown, layout }: Marks) {
   const evidence = useEvidence(shown);
-  const lit = causeLinks(evidence, shown.moment.violation);
+  const lit = linksCausingViolation(evidence, shown.moment.violation);
   if (!useIsThere(shown)) return null;
   return (
     <g className="moment-cables" aria-hidden="true">
       {layout.cables
         .filter(({ fibre }) => lit.includes(fibre))
         .map(({ fibre, points }) => (
-          <path key={fibre} d={pathOf(points)} strokeWidth={1.1 * layout.unitPx} />
+          <path key={fibre} d={polylinePath(points)} strokeWidth={1.1 * layout.unitPx} />
         ))}
     </g>
   );
@@ -90,7 +90,7 @@ function HighlightedReplicas({ shown, layout, frame }: Marks & { readonly frame:
   const evidence = useEvidence(shown);
   const isThere = useIsThere(shown);
   const { text, moment } = shown;
-  const missed = missedIn(evidence, moment.violation);
+  const missed = findMissedWrite(evidence, moment.violation);
   if (!missed || !isThere) return null;
   const signs = layout.signs.filter(
     ({ host }) => host === missed.readHost || host === missed.hostWithWrite,
@@ -102,12 +102,12 @@ function HighlightedReplicas({ shown, layout, frame }: Marks & { readonly frame:
   const subject = message
     ? ({ on: 'message', subject: message.fibre, position: message.position } as const)
     : layout.kind === 'wide' && ({ on: 'board', subject: missed.readHost ?? '' } as const);
-  const outcome = `${rupees(amountAsked(missed.missedWrite))} · ${message ? end : text.message.unsent}`;
+  const outcome = `${rupees(requestedAmountOf(missed.missedWrite))} · ${message ? end : text.message.unsent}`;
   const tags = subject ? [{ ...subject, id: 'moment', text: outcome, isRequired: true }] : [];
   return (
     <g className="moment-copies" aria-hidden="true">
       {signs.map(({ host, rect }) => (
-        <rect key={host} className="moment-ring" {...grown(rect, 5)} rx={7} />
+        <rect key={host} className="moment-ring" {...inflateRect(rect, 5)} rx={7} />
       ))}
       <MapTags layer="story" tags={tags} />
       {message && <Message {...message} layout={layout} />}
@@ -128,7 +128,7 @@ interface Seen {
  */
 function messageAt(
   { scenario }: EvidenceContext,
-  { moment }: ShownMoment,
+  { moment }: ShownViolationMoment,
   { cables }: MapLayout,
   frame: ReturnType<App['frame']>,
 ): Seen | null {

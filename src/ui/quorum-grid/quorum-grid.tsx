@@ -4,7 +4,7 @@
  */
 import type { ComponentProps, ReactNode } from 'react';
 import { quorumOverlap } from '../../engine/internal.ts';
-import type { Grade } from '../wording/figures.ts';
+import type { MetricGrade } from '../wording/figures.ts';
 import './quorum-grid.css';
 
 export interface QuorumSizes {
@@ -17,7 +17,7 @@ interface QuorumGridProps extends Omit<ComponentProps<'table'>, 'className' | 'c
   readonly sizes: readonly number[];
   readonly replicaCount: number;
   readonly renderCell: (sizes: QuorumSizes) => {
-    readonly grade: Grade;
+    readonly grade: MetricGrade;
     readonly isCurrent: boolean;
     /** The cell's content. It must be a single element, which is stretched to fill the cell. */
     readonly content: ReactNode;

@@ -11,7 +11,7 @@ const escaped = (text: string): string => text.replace(/[&<>"]/g, (letter) => EN
  * Returns the HTML for a full-width iframe with the whole app. It is tall enough for the stacked
  * layout that the app uses below 900 px.
  */
-export function embedCode(url: string, title: string): string {
+export function appEmbedHtml(url: string, title: string): string {
   return (
     `<iframe src="${escaped(url)}" title="${escaped(title)}" loading="lazy"` +
     ' allow="fullscreen; clipboard-write; web-share"' +
@@ -24,6 +24,6 @@ export function embedCode(url: string, title: string): string {
  * needs no script, because the figure fits itself to the iframe. A run with traffic gets a taller
  * iframe, for its meters and time line.
  */
-export const figureCode = (url: string, title: string, hasTraffic = false): string =>
+export const figureEmbedHtml = (url: string, title: string, hasTraffic = false): string =>
   `<iframe src="${escaped(url)}" title="${escaped(title)}" loading="lazy"` +
   ` style="width: 100%; height: ${hasTraffic ? 560 : 420}px; border: 0"></iframe>`;

@@ -1,12 +1,12 @@
 /** A note beside a share link or QR code that says who can open it. Omitted if anyone can. */
-import { loadShare } from './text/load.ts';
+import { loadShareMessages } from './text/load.ts';
 import { useLazy } from '../kit/lazy.ts';
 import { isLocalOnly } from './page-address.ts';
 import type { PageAddress } from './page-address.ts';
 import './reach-note.css';
 
-export function ReachNote({ address }: { readonly address: PageAddress }) {
-  const text = useLazy(loadShare)?.reach;
+export function LinkReachabilityNote({ address }: { readonly address: PageAddress }) {
+  const text = useLazy(loadShareMessages)?.reach;
   const { url, reachableFrom } = address;
   if (!text || reachableFrom === null) return null;
   return (

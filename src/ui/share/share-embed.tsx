@@ -6,9 +6,9 @@ import type { ShareMessages } from './text/en.ts';
 import { useApp, useMessages } from '../kit/context.ts';
 import { CopyField } from '../kit/copy-field.tsx';
 import { Radio } from '../kit/inputs.tsx';
-import { embedCode, figureCode } from './embed-code.ts';
+import { appEmbedHtml, figureEmbedHtml } from './embed-code.ts';
 import { usePageAddress } from './page-address.ts';
-import { ReachNote } from './reach-note.tsx';
+import { LinkReachabilityNote } from './reach-note.tsx';
 
 const FORMS = ['map', 'mechanism', 'whole'] as const;
 
@@ -67,11 +67,11 @@ export function ShareEmbed(props: {
         copyLabel={embed.copy}
         text={
           form === 'whole'
-            ? embedCode(`${address.url}?embed#${fragment}`, title)
-            : figureCode(`${address.url}${figureQuery(form)}#${figureFragment}`, title, isBusy)
+            ? appEmbedHtml(`${address.url}?embed#${fragment}`, title)
+            : figureEmbedHtml(`${address.url}${figureQuery(form)}#${figureFragment}`, title, isBusy)
         }
       />
-      <ReachNote address={address} />
+      <LinkReachabilityNote address={address} />
     </details>
   );
 }

@@ -2,15 +2,16 @@ import { createElement, useState } from 'react';
 import type { ShareMessages } from './text/en.ts';
 import { useMessages } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
-import type { Load } from '../kit/lazy.ts';
+import type { ChunkLoader } from '../kit/lazy.ts';
 import { CopyField } from '../kit/copy-field.tsx';
 import { QuietButton } from '../kit/buttons.tsx';
 import { usePageAddress } from './page-address.ts';
 import type { PageAddress } from './page-address.ts';
-import { ReachNote } from './reach-note.tsx';
+import { LinkReachabilityNote } from './reach-note.tsx';
 
 /** Lazy-loads the QR code component and its library, since few users need them. */
-const loadCode = (async () => (await import('./share-qr.tsx')).QrCode) satisfies Load<unknown>;
+const loadCode = (async () =>
+  (await import('./share-qr.tsx')).QrCode) satisfies ChunkLoader<unknown>;
 
 interface SharedLink {
   readonly text: ShareMessages;
@@ -36,7 +37,7 @@ export function ShareLink(props: SharedLink & { readonly query?: string }) {
           <QuietButton onClick={() => setShowsQrCode(true)}>{text.qr.show}</QuietButton>
         }
       />
-      <ReachNote address={address} />
+      <LinkReachabilityNote address={address} />
       {showsQrCode && (
         <Code
           text={text}

@@ -6,7 +6,7 @@ import { ToolIcon } from '../kit/icons/icons.tsx';
 import { ToolButton } from '../kit/buttons.tsx';
 import { isLocalOnly } from './page-address.ts';
 import type { PageAddress } from './page-address.ts';
-import { ReachNote } from './reach-note.tsx';
+import { LinkReachabilityNote } from './reach-note.tsx';
 
 /** The longest URL whose QR code any phone can scan from a few metres. */
 const EASY_SCAN_LENGTH = 500;
@@ -71,7 +71,7 @@ export function QrCode(props: {
               {url.length > EASY_SCAN_LENGTH ? text.long({ linkLength: url.length }) : text.means}
             </p>
           )}
-          <ReachNote address={address} />
+          <LinkReachabilityNote address={address} />
         </>
       ) : (
         <p>{text.tooLong}</p>

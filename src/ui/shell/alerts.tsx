@@ -1,11 +1,11 @@
 import { useStore } from 'zustand';
 import { Banner } from '../kit/banner.tsx';
 import { useScreen, useShell } from '../kit/context.ts';
-import { failedParts } from '../kit/guard.tsx';
-import { newerBuild } from './newer-build.ts';
+import { renderFailureStore } from '../kit/guard.tsx';
+import { newerBuildStore } from './newer-build.ts';
 import { Slot } from '../kit/slot.tsx';
 
-const forgetFailures = () => failedParts.setState({ failures: [] });
+const forgetFailures = () => renderFailureStore.setState({ failures: [] });
 
 export function AppAlerts() {
   const { app, words } = useShell();
@@ -13,8 +13,8 @@ export function AppAlerts() {
     app.work.status,
     ({ unsavedItems, alerts }) => unsavedItems.length + alerts.length > 0,
   );
-  const { failures } = useStore(failedParts);
-  const { reload } = useStore(newerBuild);
+  const { failures } = useStore(renderFailureStore);
+  const { reload } = useStore(newerBuildStore);
   const isPresenting = useScreen(({ isPresenterView }) => isPresenterView);
   // Show the alert about unsaved work before any other. Do not offer a reload then, or during a
   // presentation, because it would lose the work or interrupt the talk.
@@ -39,7 +39,7 @@ export function AppAlerts() {
     <Banner
       message={words.update.ready}
       action={{ label: words.update.reload, run }}
-      onClose={() => newerBuild.setState({ reload: null })}
+      onClose={() => newerBuildStore.setState({ reload: null })}
     />
   );
 }

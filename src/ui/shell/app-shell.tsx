@@ -3,14 +3,14 @@ import { useStore } from 'zustand';
 import { Header } from './header/header.tsx';
 import { PageHost } from './page-host.tsx';
 import { PanelHost } from '../panel-host.tsx';
-import { useFocusedShell } from '../systems/about.ts';
+import { useRewordedShell } from '../systems/about.ts';
 import { Shell, type ShellContext } from '../kit/context.ts';
-import { useWithSystem } from '../systems/with-system.ts';
+import { useShellWithSystem } from '../systems/with-system.ts';
 import { AppAlerts } from './alerts.tsx';
-import { DetourBanner } from '../kit/detour.tsx';
-import { Guard } from '../kit/guard.tsx';
+import { ReturnBannerHost } from '../kit/detour.tsx';
+import { ErrorBoundary } from '../kit/guard.tsx';
 import { Slot } from '../kit/slot.tsx';
-import { SummaryPlace } from '../summary/summary-place.tsx';
+import { LazySummaryPart } from '../summary/summary-place.tsx';
 import { MainArea } from './main-area.tsx';
 
 interface AppShellProps {
@@ -22,34 +22,34 @@ interface AppShellProps {
 export function AppShell(props: AppShellProps) {
   const lastResort = (
     <Shell value={props.shell}>
-      <Guard>
+      <ErrorBoundary>
         <Header />
-      </Guard>
+      </ErrorBoundary>
       <AppAlerts />
-      <Guard>
+      <ErrorBoundary>
         <PanelHost />
-      </Guard>
+      </ErrorBoundary>
     </Shell>
   );
   return (
-    <Guard fallback={lastResort}>
+    <ErrorBoundary fallback={lastResort}>
       <Page {...props} />
-    </Guard>
+    </ErrorBoundary>
   );
 }
 
 function Page(props: AppShellProps) {
   const { map } = props;
-  const shell = useFocusedShell(useWithSystem(props.shell));
+  const shell = useRewordedShell(useShellWithSystem(props.shell));
   const showsRun = useStore(shell.app.store, ({ page }) => page === null);
   return (
     <Shell value={shell}>
-      <SummaryPlace part="SkipLinks" />
+      <LazySummaryPart part="SkipLinks" />
       {showsRun && <Slot name="aboveHeader" />}
       <Header />
       <AppAlerts />
       {showsRun && <Slot name="belowHeader" />}
-      {showsRun && <DetourBanner />}
+      {showsRun && <ReturnBannerHost />}
       <MainArea map={map} hidden={!showsRun} />
       <PageHost />
       <PanelHost />

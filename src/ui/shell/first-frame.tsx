@@ -6,20 +6,20 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { createStore } from 'zustand/vanilla';
 import type { App } from '../../app/state/app.ts';
 import { initialState } from '../../app/run/initial.ts';
-import { NOTHING_SAVED, NO_STORAGE } from '../../app/persistence/saved.ts';
+import { DEFAULT_PREFERENCES, NO_STORAGE } from '../../app/persistence/saved.ts';
 import type { Actions, State } from '../../app/state/state.ts';
 import { en } from '../text/en.ts';
-import { mapModel } from '../map/run/map-model.ts';
+import { buildMapModel } from '../map/run/map-model.ts';
 import { MapStage } from '../map/components/map-stage.tsx';
 import { AppShell } from './app-shell.tsx';
 import type { ShellContext } from '../kit/context.ts';
 import { createScreen } from '../kit/screen.ts';
-import { sharePaths } from './shared-paths.ts';
+import { deduplicateSvgPaths } from './shared-paths.ts';
 import { createWorkLibrary } from '../../app/my-work/library.ts';
-import { installFeatures, provided } from '../kit/registry.ts';
+import { installFeatures, findFeatureService } from '../kit/registry.ts';
 import { FEATURES } from '../../entries/features.ts';
 import { OPENING_SEED } from '../../app/run/first-run.ts';
-import { guidedAt } from '../../app/player/guided.ts';
+import { guidedStateAtStep } from '../../app/player/guided.ts';
 
 /**
  * The sizes at which the map is prerendered, for viewports of 1280x720, 1440x900, 390x844 and 360x640. shell.css shows
@@ -33,10 +33,10 @@ const PRERENDERED_MAPS = [
 ] as const;
 
 function prerenderShell(): ShellContext {
-  const openingScript = provided('openingScript');
+  const openingScript = findFeatureService('openingScript');
   const state: State = {
-    ...initialState(NOTHING_SAVED, false),
-    guided: openingScript && guidedAt(openingScript(OPENING_SEED), 0),
+    ...initialState(DEFAULT_PREFERENCES, false),
+    guided: openingScript && guidedStateAtStep(openingScript(OPENING_SEED), 0),
   };
   const app: App = {
     store: createStore<State>(() => state),
@@ -74,7 +74,7 @@ export function firstFrame(): string {
         <div key={id} className="map-place still" data-still={id}>
           <MapStage
             {...still}
-            model={mapModel(en, shell.app.store.getState(), [], kind === 'phone')}
+            model={buildMapModel(en, shell.app.store.getState(), [], kind === 'phone')}
             initialSize={size}
             kind={kind}
           />
@@ -85,7 +85,7 @@ export function firstFrame(): string {
   // Deduplicate paths within each map, not across maps: a <use> that points into a hidden SVG might not render.
   return renderToStaticMarkup(<AppShell shell={shell} map={map} />)
     .split(/(?=<div class="map-place still")/)
-    .map(sharePaths)
+    .map(deduplicateSvgPaths)
     .join('');
 }
 

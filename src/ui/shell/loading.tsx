@@ -18,7 +18,7 @@ function LoadingIndicator() {
  * Shows a loading indicator on the empty map until the run's code has arrived. After that, the
  * replay shows its own progress bar.
  */
-export function Loading() {
+export function MapLoadingIndicator() {
   const { isPrerendering, isTextLoading } = useShell();
   const isAwaited = useApp(
     ({ seekStatus, simulatedUntil }) => seekStatus === 'blank' && simulatedUntil === 0,

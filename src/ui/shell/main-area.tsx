@@ -4,16 +4,16 @@ import { layoutStepOf } from '../../app/player/guided.ts';
 import { isModeless } from '../../app/state/panels.ts';
 import { useActions, useApp, useScreen, useShell } from '../kit/context.ts';
 import type { ShellContext } from '../kit/context.ts';
-import { Guard } from '../kit/guard.tsx';
+import { ErrorBoundary } from '../kit/guard.tsx';
 import { useLazy } from '../kit/lazy.ts';
-import { provided } from '../kit/registry.ts';
+import { findFeatureService } from '../kit/registry.ts';
 import { Slot } from '../kit/slot.tsx';
-import { Bar } from '../bar/bar.tsx';
+import { BottomBar } from '../bar/bar.tsx';
 import { useScreenName } from '../navigation/use-destination.ts';
-import { SummaryPlace } from '../summary/summary-place.tsx';
+import { LazySummaryPart } from '../summary/summary-place.tsx';
 import { Toast } from '../toast/toast.tsx';
-import { Trouble } from './trouble.tsx';
-import { Loading } from './loading.tsx';
+import { FatalErrorMessage } from './trouble.tsx';
+import { MapLoadingIndicator } from './loading.tsx';
 import { useStage } from './use-stage.tsx';
 
 /** Closes the side-by-side comparison. Returns a function that reopens it. */
@@ -32,7 +32,7 @@ export function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hi
   const seekStatus = useApp((state) => state.seekStatus);
   const comparing = useApp((state) => state.comparedRuns.length > 0);
   const loadedComparison = useLazy(
-    comparing ? provided('loadComparisonStage') : null,
+    comparing ? findFeatureService('loadComparisonStage') : null,
     useActions().reportPanelLoadFailure,
   );
   const comparison = comparing ? loadedComparison : null;
@@ -51,11 +51,11 @@ export function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hi
   const shown = [kind, isLoading, comparing].join();
   const place = (
     <div className="map">
-      <Loading />
-      <Guard shows={shown}>{wasShown && !hidesMap && map}</Guard>
-      <Guard shows={shown}>{corner}</Guard>
+      <MapLoadingIndicator />
+      <ErrorBoundary shows={shown}>{wasShown && !hidesMap && map}</ErrorBoundary>
+      <ErrorBoundary shows={shown}>{corner}</ErrorBoundary>
       <Slot name="mapOverlay" />
-      <Trouble />
+      <FatalErrorMessage />
       <Slot name="mapDialog" />
     </div>
   );
@@ -74,24 +74,24 @@ export function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hi
       data-blank={flag(seekStatus === 'blank' || isTextLoading)}
       data-before={flag(seekStatus !== null && seekStatus !== 'blank')}
     >
-      <SummaryPlace part="Summary" />
+      <LazySummaryPart part="Summary" />
       {comparison ? (
-        <Guard leave={() => stopComparing(app)}>
+        <ErrorBoundary leave={() => stopComparing(app)}>
           <comparison.ComparisonView text={comparison.text} />
-        </Guard>
+        </ErrorBoundary>
       ) : (
         <>
           {isPrerendering !== true && place}
-          <Guard shows={shown}>{!isPostponed && column}</Guard>
+          <ErrorBoundary shows={shown}>{!isPostponed && column}</ErrorBoundary>
         </>
       )}
       {!hidden && <Toast />}
       {ownBar ? (
-        <Guard shows={shown}>{ownBar}</Guard>
+        <ErrorBoundary shows={shown}>{ownBar}</ErrorBoundary>
       ) : (
-        <Bar>
-          <Guard shows={shown}>{!isPostponed && barControls}</Guard>
-        </Bar>
+        <BottomBar>
+          <ErrorBoundary shows={shown}>{!isPostponed && barControls}</ErrorBoundary>
+        </BottomBar>
       )}
       {/* The prerendered maps come last in the HTML, so that on a slow connection the text appears first. */}
       {isPrerendering === true && place}

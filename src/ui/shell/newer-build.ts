@@ -4,7 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import type { App } from '../../app/state/app.ts';
 
 /** A store whose `reload` function is set while a newer build is ready. */
-export const newerBuild = createStore<{ readonly reload: (() => void) | null }>(() => ({
+export const newerBuildStore = createStore<{ readonly reload: (() => void) | null }>(() => ({
   reload: null,
 }));
 
@@ -42,7 +42,8 @@ export async function watchForNewerBuild({ tabStorage }: App): Promise<void> {
     }, ACTIVATION_TIMEOUT_MS);
   };
   const check = (): void => {
-    if (registration.waiting && registration.waiting !== accepted) newerBuild.setState({ reload });
+    if (registration.waiting && registration.waiting !== accepted)
+      newerBuildStore.setState({ reload });
     registration.installing?.addEventListener('statechange', check);
   };
   check();
@@ -50,7 +51,7 @@ export async function watchForNewerBuild({ tabStorage }: App): Promise<void> {
   workers.addEventListener('controllerchange', () => {
     // The controller changes when another tab accepts the update, so offer a reload here too.
     // Ignore the page's first controller, which belongs to the page's own build.
-    if (controller && workers.controller !== accepted) newerBuild.setState({ reload });
+    if (controller && workers.controller !== accepted) newerBuildStore.setState({ reload });
     ({ controller } = workers);
   });
   // Check for a new build whenever the tab becomes visible. The browser checks only on navigation,
@@ -81,7 +82,7 @@ export function watchForDeploy({ store }: App): void {
     // serve the old page again. Otherwise `watchForNewerBuild` offers it once the new worker is
     // installed.
     if (!registration?.installing && !registration?.waiting)
-      newerBuild.setState({ reload: () => location.reload() });
+      newerBuildStore.setState({ reload: () => location.reload() });
     if (store.getState().notice?.key === 'notFetched') store.setState({ notice: null });
   }
   let checking: Promise<void> | null = null;

@@ -1,7 +1,7 @@
 import type { State } from '../../app/state/state.ts';
 import { useApp } from '../kit/context.ts';
 import { LazyPanel } from '../kit/panel/lazy-panel.tsx';
-import { loadOf } from '../panel-host.tsx';
+import { panelLoader } from '../panel-host.tsx';
 import { Toast } from '../toast/toast.tsx';
 import { PageLoading } from './loading.tsx';
 
@@ -18,7 +18,7 @@ export function PageHost() {
   if (page === null) return null;
   return (
     <>
-      <LazyPanel key={page} load={loadOf(page)} />
+      <LazyPanel key={page} load={panelLoader(page)} />
       <PageLoading />
       {hasNotice && <Toast />}
     </>

@@ -6,7 +6,7 @@ const MAP = /<svg class="map-layer"[^>]*>/;
 const PATH = /<path([^>]*?) d="([^"]+)"([^>]*)><\/path>/g;
 
 /** Replaces repeated SVG paths with <use> references. `part` goes into their ids to keep them unique. */
-export function sharePaths(markup: string, part: number): string {
+export function deduplicateSvgPaths(markup: string, part: number): string {
   // The shared definitions go inside the map's `<svg>`, so nothing can be shared without a map.
   if (!MAP.test(markup)) return markup;
   const times = new Map<string, number>();

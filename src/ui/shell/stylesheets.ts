@@ -1,5 +1,5 @@
 /** Retries stylesheets that failed to load. Neither the browser nor Vite's loader does that. */
-import { keepTrying } from '../kit/retry.ts';
+import { retryWithBackoff } from '../kit/retry.ts';
 
 /** After this many failed retries, code that is waiting for the stylesheet continues without it. */
 const AWAITED_RETRIES = 3;
@@ -9,7 +9,7 @@ const retries = new WeakSet<Node>();
 function fetchAgain(link: HTMLLinkElement): void {
   const release = () => link.dispatchEvent(new Event('load'));
   let failures = 0;
-  keepTrying(async () => {
+  retryWithBackoff(async () => {
     const copy = link.cloneNode() as HTMLLinkElement;
     retries.add(copy);
     try {

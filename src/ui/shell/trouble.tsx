@@ -1,6 +1,6 @@
 import { useApp, useMessages } from '../kit/context.ts';
 
-export function Trouble() {
+export function FatalErrorMessage() {
   const words = useMessages();
   const fatalError = useApp((state) => state.fatalError);
   if (!fatalError) return null;

@@ -7,12 +7,12 @@ import type { ReactNode } from 'react';
 import { inLesson, inOpening, isRecording } from '../../app/player/guided.ts';
 import type { State } from '../../app/state/state.ts';
 import { useActions, useApp, useShell } from '../kit/context.ts';
-import type { Provided, StageParts } from '../kit/feature.ts';
+import type { FeatureServices, StageParts } from '../kit/feature.ts';
 import { useLazy } from '../kit/lazy.ts';
-import { provided } from '../kit/registry.ts';
+import { findFeatureService } from '../kit/registry.ts';
 import { Slot } from '../kit/slot.tsx';
-import { FreeBar } from '../bar/bar.tsx';
-import { LanguageCorner } from '../top/top.tsx';
+import { PlaygroundBarContent } from '../bar/bar.tsx';
+import { MapLanguageButtons } from '../top/top.tsx';
 import { SideColumn } from './side-column.tsx';
 
 type StageKind = 'opening' | 'lesson' | 'recording' | 'code' | 'system' | 'playground';
@@ -32,7 +32,7 @@ interface Stage {
 }
 
 const ownStageOf = ({ guided }: State) =>
-  guided?.script.loadStage as Provided['loadLessonStage'] | undefined;
+  guided?.script.loadStage as FeatureServices['loadLessonStage'] | undefined;
 
 function kindOf(state: State, hasSystem: boolean): StageKind {
   if (inOpening(state)) return 'opening';
@@ -55,18 +55,20 @@ export function useStage(isCompared: boolean): Stage {
     setLessonFailed(true);
     reportPanelLoadFailure();
   }, [reportPanelLoadFailure]);
-  const loadLesson = useApp(ownStageOf) ?? provided('loadLessonStage');
+  const loadLesson = useApp(ownStageOf) ?? findFeatureService('loadLessonStage');
   const lesson = useLazy(kind === 'lesson' ? loadLesson : null, onMissing);
-  const CodeColumn = useLazy(kind === 'code' ? provided('loadCodeColumn') : null);
-  const recorder = useLazy(kind === 'recording' ? provided('loadRecorderStage') : null);
-  const story = useLazy(kind === 'system' && !isCompared ? provided('loadSystemStage') : null);
+  const CodeColumn = useLazy(kind === 'code' ? findFeatureService('loadCodeColumn') : null);
+  const recorder = useLazy(kind === 'recording' ? findFeatureService('loadRecorderStage') : null);
+  const story = useLazy(
+    kind === 'system' && !isCompared ? findFeatureService('loadSystemStage') : null,
+  );
 
   const usual: Stage = {
     kind,
     isLoading: false,
     column: <SideColumn />,
-    corner: <LanguageCorner />,
-    barControls: <FreeBar />,
+    corner: <MapLanguageButtons />,
+    barControls: <PlaygroundBarContent />,
   };
   const withParts = (parts: StageParts | null, isLoading = true): Stage =>
     parts

@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'react';
 import { useApp, useScreen } from '../kit/context.ts';
 import { isFocusLost } from '../kit/focus.ts';
-import { useStageKey } from './use-stage-key.ts';
+import { useStageShortcuts } from './use-stage-key.ts';
 
 /** The current label and action of the main button, which advances a lesson or demo. */
-export interface MainAction {
+export interface MainButtonAction {
   readonly label: string;
   readonly onPress: () => void;
   /** True if pressing the button skips something that the user was asked to watch or to do. */
@@ -27,7 +27,12 @@ const HANDLES_ENTER = `button:not(.story-options > [aria-pressed=true]), a, inpu
  * Renders the button that advances a lesson or demo. It stays mounted from step to step, so that it
  * keeps the focus. The Enter key presses it.
  */
-export function MainButton({ label, onPress, isSkip = false, isResting = false }: MainAction) {
+export function MainButton({
+  label,
+  onPress,
+  isSkip = false,
+  isResting = false,
+}: MainButtonAction) {
   const button = useRef<HTMLButtonElement>(null);
   // Presenter view has a button of its own.
   const isPresenterView = useScreen((screen) => screen.isPresenterView);
@@ -41,7 +46,7 @@ export function MainButton({ label, onPress, isSkip = false, isResting = false }
   useEffect(() => {
     if (isFocusLost() && !isEmbedded) button.current?.focus({ preventScroll: true });
   });
-  useStageKey(({ key, target }) => {
+  useStageShortcuts(({ key, target }) => {
     const isForControl = target instanceof Element && target.closest(HANDLES_ENTER) !== null;
     return key === 'Enter' && !isForControl ? press : null;
   });

@@ -1,10 +1,10 @@
 /** A question with numbered options, and its result. */
 import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
-import { announced } from '../kit/announced.ts';
+import { announcementProps } from '../kit/announced.ts';
 import { useApp, useMessages } from '../kit/context.ts';
 import { GradeMark } from '../meters/grade-mark.tsx';
-import { useStageKey } from './use-stage-key.ts';
+import { useStageShortcuts } from './use-stage-key.ts';
 import './question.css';
 
 interface QuestionProps {
@@ -29,7 +29,7 @@ export function Question({ question, options, chosen, onChoose, confirmLabel }: 
   // Focus the question when it appears. It comes before the main button in reading order, so screen
   // reader users would otherwise miss it.
   useEffect(() => group.current?.focus({ preventScroll: true }), []);
-  useStageKey(({ key }) => {
+  useStageShortcuts(({ key }) => {
     if (!hasSingleKeys || !/^[1-9]$/.test(key)) return null;
     const index = Number(key) - 1;
     // Also consume a digit that has no option, or the global shortcut for that digit would cut a
@@ -52,7 +52,7 @@ export function Question({ question, options, chosen, onChoose, confirmLabel }: 
         ))}
       </div>
       {chosen !== null && (
-        <p className="sr-only" {...announced({ order: 'hint' })}>
+        <p className="sr-only" {...announcementProps({ order: 'hint' })}>
           {words.stage.goOn({ button: confirmLabel })}
         </p>
       )}

@@ -7,19 +7,19 @@
  */
 import type { ComponentProps, ReactNode } from 'react';
 import { isModeless } from '../../app/state/panels.ts';
-import { Bar, InspectTool, PlayTool, RunHash, Tool } from '../bar/bar.tsx';
+import { BottomBar, InspectButton, PlayPauseButton, RunHash, BarButton } from '../bar/bar.tsx';
 import { useApp, useMessages, useScreen, useShell } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
-import { provided } from '../kit/registry.ts';
+import { findFeatureService } from '../kit/registry.ts';
 import { useBreakpoint } from '../kit/use-breakpoint.ts';
 import { MainButton } from './main-button.tsx';
-import type { MainAction } from './main-button.tsx';
+import type { MainButtonAction } from './main-button.tsx';
 import { StepTrack } from './steps.tsx';
-import type { StepPlace } from './steps.tsx';
+import type { StepProgress } from './steps.tsx';
 import './story.css';
 
 interface StageColumnProps extends ComponentProps<'section'> {
-  readonly main: MainAction | null;
+  readonly main: MainButtonAction | null;
   /** Content to show below the main button. */
   readonly foot?: ReactNode;
 }
@@ -71,10 +71,10 @@ export function StageHeading({ place, leaveLabel, onLeave, children, ...rest }: 
 }
 
 interface StageBarProps {
-  readonly main: MainAction | null;
+  readonly main: MainButtonAction | null;
   /** Called when the user presses Back. If it is undefined, the Back button is disabled. */
   readonly onBack: (() => void) | undefined;
-  readonly place: StepPlace | null;
+  readonly place: StepProgress | null;
   readonly canPlay?: boolean;
   /** Additional buttons, which are shown after the Play button. */
   readonly children?: ReactNode;
@@ -85,12 +85,12 @@ export function StageBar({ main, onBack, place, canPlay, children }: StageBarPro
   const { words } = shell;
   const isCompact = useBreakpoint('compact');
   const isPresenterView = useScreen((screen) => screen.isPresenterView);
-  const present = provided('enterPresenterView');
+  const present = findFeatureService('enterPresenterView');
   const hasRoom = !isCompact && !isPresenterView;
   return (
-    <Bar className="story-bar">
+    <BottomBar className="story-bar">
       {!(isCompact && isPresenterView) && (
-        <Tool
+        <BarButton
           icon="onward"
           className="story-previous"
           label={words.buttons.back}
@@ -99,18 +99,18 @@ export function StageBar({ main, onBack, place, canPlay, children }: StageBarPro
         />
       )}
       {hasRoom && place && <StepTrack {...place} />}
-      {canPlay && <PlayTool className="story-play" />}
+      {canPlay && <PlayPauseButton className="story-play" />}
       {main && isCompact && <MainButton {...main} />}
       {children}
       {hasRoom && (
         <div className="story-tools">
           {present && (
-            <Tool icon="present" label={words.stage.present} onClick={() => present(shell)} />
+            <BarButton icon="present" label={words.stage.present} onClick={() => present(shell)} />
           )}
-          <InspectTool />
+          <InspectButton />
         </div>
       )}
       <RunHash />
-    </Bar>
+    </BottomBar>
   );
 }

@@ -7,7 +7,7 @@ import { ANNOUNCED } from '../kit/announced.ts';
 import { useMessages } from '../kit/context.ts';
 import './steps.css';
 
-export interface StepPlace {
+export interface StepProgress {
   readonly count: number;
   /**
    * The index of the current step. It is out of range before the first step, and at the ending that
@@ -17,7 +17,7 @@ export interface StepPlace {
   readonly onGoTo: (index: number) => void;
 }
 
-export function StepTrack({ count, current, onGoTo }: StepPlace) {
+export function StepTrack({ count, current, onGoTo }: StepProgress) {
   const { stage } = useMessages();
   return (
     <nav className="story-track" aria-label={stage.steps}>
@@ -37,7 +37,7 @@ export function StepTrack({ count, current, onGoTo }: StepPlace) {
   );
 }
 
-interface EarlierStepsProps extends Pick<StepPlace, 'onGoTo'> {
+interface EarlierStepsProps extends Pick<StepProgress, 'onGoTo'> {
   readonly steps: readonly { readonly index: number; readonly text: ReactNode }[];
   /** The maximum number of steps to show. The latest steps are kept. */
   readonly limit?: number;

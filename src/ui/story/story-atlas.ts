@@ -4,7 +4,7 @@
  */
 import type { Scenario } from '../../engine/internal.ts';
 import type { MapAtlas } from '../map/atlas/mumbai.ts';
-import { cornersOf } from '../map/components/scenario-atlas.ts';
+import { squareCornersAround } from '../map/components/scenario-atlas.ts';
 
 /**
  * A network that spans fewer degrees of latitude than this is too small for a map of the whole
@@ -77,7 +77,7 @@ function hiddenNodes(
   ];
 }
 
-export function storyAtlas(
+export function fitAtlasToStory(
   { outline, ...atlas }: MapAtlas,
   scenario: Scenario,
   story: StoryParts,
@@ -118,7 +118,8 @@ export function storyAtlas(
     };
   };
   const isZoomed = story.isZoomed ?? (story.isCompact || isRegional);
-  const pointsInView = story.isCompact || places.length === 0 ? [] : cornersOf(places, MIN_SPAN);
+  const pointsInView =
+    story.isCompact || places.length === 0 ? [] : squareCornersAround(places, MIN_SPAN);
   const { phone, shortScreen, strip } = atlas;
   return {
     ...atlas,
@@ -136,12 +137,12 @@ export function storyAtlas(
  * Returns a function that adapts the map of India for a lesson. It zooms in on the replicas, and
  * leaves out the places that have none.
  */
-export const lessonAtlas =
+export const createLessonAtlasFitter =
   (clients: readonly string[], isCompact: boolean) =>
   (atlas: MapAtlas, scenario: Scenario): MapAtlas => {
     if (!atlas.outline) return atlas;
     const omit = scenario.sites
       .filter(({ id }) => !scenario.hosts.some(({ site }) => site === id))
       .map(({ id }) => id);
-    return storyAtlas(atlas, scenario, { clients, omit, isCompact, isZoomed: true });
+    return fitAtlasToStory(atlas, scenario, { clients, omit, isCompact, isZoomed: true });
   };

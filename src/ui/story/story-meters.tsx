@@ -1,4 +1,4 @@
-import { DashboardPlace } from '../meters/dashboard-place.tsx';
+import { LazyDashboard } from '../meters/dashboard-place.tsx';
 import { Meters } from '../meters/meters.tsx';
 
 /**
@@ -6,5 +6,5 @@ import { Meters } from '../meters/meters.tsx';
  * renders the full dashboard, which adds the per-side bars and the latency.
  */
 export function StoryMeters({ hasDashboard = false }: { readonly hasDashboard?: boolean }) {
-  return <div className="story-live">{hasDashboard ? <DashboardPlace /> : <Meters isBrief />}</div>;
+  return <div className="story-live">{hasDashboard ? <LazyDashboard /> : <Meters isBrief />}</div>;
 }

@@ -7,7 +7,7 @@ import { useApp } from '../kit/context.ts';
  * immediately, but the picture changes only when the worker has finished seeking. During that seek,
  * this hook returns the previous value, or null if there was none. `value` must be memoized.
  */
-export function useOnScreen<Value>(value: Value): Value | null {
+export function useHeldDuringSeek<Value>(value: Value): Value | null {
   const isBehind = useApp((state) => state.isSeeking && isNarrated(state));
   const [shown, setShown] = useState(isBehind ? null : value);
   if (!isBehind && shown !== value) setShown(value);

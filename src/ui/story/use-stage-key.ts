@@ -5,7 +5,7 @@ import { useShell } from '../kit/context.ts';
  * Adds keyboard shortcuts to a lesson or demo. `actionOf` returns the action for a key press, or
  * null to ignore it. Keys are ignored while a panel or a page is open.
  */
-export function useStageKey(actionOf: (event: KeyboardEvent) => (() => void) | null): void {
+export function useStageShortcuts(actionOf: (event: KeyboardEvent) => (() => void) | null): void {
   const { store } = useShell().app;
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
     const { panel, page } = store.getState();

@@ -11,17 +11,17 @@ import type { Messages } from '../text/en.ts';
 import { cutName, fibreName, personName, placeName } from '../text/names.ts';
 import { hasPlainWallets } from '../wording/plain-wallets.ts';
 import { modeWithLevelsText } from '../wording/caption-text.ts';
-import { faultsInForce } from '../wording/fault-sentences.ts';
+import { describeActiveFaults } from '../wording/fault-sentences.ts';
 import { availabilityGrade, sharePercentText } from '../wording/figures.ts';
-import type { LatencyReading } from '../wording/latency-line.ts';
-import type { ConsistencyReading, MeterReading } from '../wording/meters.ts';
-import { amountAsked } from '../wording/phone-text.ts';
+import type { LatencyLineText } from '../wording/latency-line.ts';
+import type { ConsistencyMeterContent, MeterContent } from '../wording/meters.ts';
+import { requestedAmountOf } from '../wording/phone-text.ts';
 import type { PhoneResultText } from '../wording/phone-text.ts';
 import { sideTitle } from '../wording/sides.ts';
 import { mainService } from '../../worker/shared/groups.ts';
 import type { SummaryText } from './text/en.ts';
 
-export interface SummaryWords {
+export interface SummaryTextContext {
   readonly words: Messages;
   readonly text: SummaryText;
   readonly labels: DashboardMessages;
@@ -35,10 +35,10 @@ const namesOf = (words: Messages, hosts: readonly string[]): string[] =>
 const modeName = (words: Messages, state: State): string =>
   modeWithLevelsText(words, state.scenario, currentMode(state));
 
-export const modeText = ({ words, text }: SummaryWords, state: State): string =>
+export const modeText = ({ words, text }: SummaryTextContext, state: State): string =>
   text.mode({ mode: modeName(words, state), replicaCount: state.summary.replicaHosts.length });
 
-export function sidesText({ words, text }: SummaryWords, state: State): string {
+export function sidesText({ words, text }: SummaryTextContext, state: State): string {
   const { scenario, summary } = state;
   if (summary.groups.length < 2)
     return text.together({ places: namesOf(words, summary.replicaHosts) });
@@ -57,12 +57,14 @@ export function sidesText({ words, text }: SummaryWords, state: State): string {
   return [text.partition, ...sides].join(' ');
 }
 
-export const leaderText = ({ words, text }: SummaryWords, { summary: { leader } }: State): string =>
-  leader === null ? '' : text.leader({ name: placeName(words, leader) });
+export const leaderText = (
+  { words, text }: SummaryTextContext,
+  { summary: { leader } }: State,
+): string => (leader === null ? '' : text.leader({ name: placeName(words, leader) }));
 
 /** Describes the cut cables and the other active faults. */
 export function networkText(
-  { words, text }: SummaryWords,
+  { words, text }: SummaryTextContext,
   state: State,
   marked: readonly string[],
 ): string {
@@ -72,14 +74,19 @@ export function networkText(
   );
   return [
     cables.length === 0 ? text.noneCut : text.cut({ cables }),
-    ...faultsInForce(words, state).map(({ kind, sentence }) => kind !== 'partition' && sentence),
+    ...describeActiveFaults(words, state).map(
+      ({ kind, sentence }) => kind !== 'partition' && sentence,
+    ),
   ]
     .filter(Boolean)
     .join(' ');
 }
 
 /** Describes which hosts one of the scenario's predefined partitions would cut off. */
-export function cutOffText({ words, text }: SummaryWords, cut: Scenario['cuts'][number]): string {
+export function cutOffText(
+  { words, text }: SummaryTextContext,
+  cut: Scenario['cuts'][number],
+): string {
   const [smallest] = cut.groups.toSorted((a, b) => a.hosts.length - b.hosts.length);
   if (cut.groups.length !== 2 || !smallest?.hosts.length) return '';
   const name = upperFirst(cutName(words, cut.id));
@@ -89,12 +96,12 @@ export function cutOffText({ words, text }: SummaryWords, cut: Scenario['cuts'][
 function requestName(words: Messages, scenario: Scenario, request: OperationRecord): string {
   const clientName = personName(words, scenario.clients[request.client]?.id ?? '');
   if (request.op.f === 'read') return words.undone.check({ clientName });
-  const amount = amountAsked(request);
+  const amount = requestedAmountOf(request);
   return amount === 0 ? clientName : words.undone.amount({ clientName, amount });
 }
 
-export const resultText = (
-  { words, text }: SummaryWords,
+export const requestResultSentence = (
+  { words, text }: SummaryTextContext,
   scenario: Scenario,
   request: OperationRecord,
   { headline, detail, refusedBy }: PhoneResultText,
@@ -108,15 +115,21 @@ export const resultText = (
  * Describes the actual outcome of a payment that got no answer. The main caption shows this only
  * temporarily.
  */
-export function unansweredText({ words }: SummaryWords, { scenario, summary }: State): string {
+export function unansweredPaymentText(
+  { words }: SummaryTextContext,
+  { scenario, summary }: State,
+): string {
   if (!summary.unansweredPayment || !hasPlainWallets(scenario)) return '';
   const { operation, effect } = summary.unansweredPayment;
   const clientName = personName(words, scenario.clients[operation.client]!.id);
-  return words.unanswered[effect.result]({ clientName, amount: amountAsked(operation) });
+  return words.unanswered[effect.result]({ clientName, amount: requestedAmountOf(operation) });
 }
 
 /** Lists the run's lost writes, starting with the user's own. */
-export function lossesText({ words, text }: SummaryWords, { scenario, summary }: State): string {
+export function lostWritesText(
+  { words, text }: SummaryTextContext,
+  { scenario, summary }: State,
+): string {
   if (summary.lostWrites.length === 0) return '';
   const versions = new Set(summary.lostWrites.map(({ version }) => version));
   const lost = summary.operations.filter(({ id }) => versions.has(id));
@@ -127,7 +140,11 @@ export function lossesText({ words, text }: SummaryWords, { scenario, summary }:
   return lost.length === 0 ? '' : text.lost({ writes, moreCount: lost.length - writes.length });
 }
 
-function meterText({ text }: SummaryWords, reading: MeterReading, lastNote: string | null = null) {
+function meterText(
+  { text }: SummaryTextContext,
+  reading: MeterContent,
+  lastNote: string | null = null,
+) {
   const { term, gloss, share, statement, bars, notes, verdict } = reading;
   const figure = statement ?? (share === null ? null : `${sharePercentText(share)} (${gloss})`);
   const sides = bars.flatMap((bar) => (bar.share === null ? [] : `${bar.name} ${bar.text}`));
@@ -138,13 +155,13 @@ function meterText({ text }: SummaryWords, reading: MeterReading, lastNote: stri
 }
 
 interface Readings {
-  readonly availability: MeterReading;
-  readonly consistency: ConsistencyReading;
-  readonly latency: LatencyReading;
+  readonly availability: MeterContent;
+  readonly consistency: ConsistencyMeterContent;
+  readonly latency: LatencyLineText;
 }
 
 /** Describes the two meters and the latency. */
-export function figuresText(wording: SummaryWords, readings: Readings): string {
+export function meterFiguresText(wording: SummaryTextContext, readings: Readings): string {
   const { availability, consistency, latency } = readings;
   const times = latency.figures.map(({ time, label }) => `${time} ${label}`.trim());
   const value = [...times, latency.note].filter(Boolean).join(', ');
@@ -161,7 +178,10 @@ export function figuresText(wording: SummaryWords, readings: Readings): string {
  * Returns a key that decides when the meters' figures are announced again. The key changes with the
  * mode, the faults or the verdicts, but not with every request, so that announcements are rare.
  */
-export function figuresTopic(state: State, { availability, consistency }: Readings): string {
+export function figuresAnnouncementKey(
+  state: State,
+  { availability, consistency }: Readings,
+): string {
   const { window, sides, availability: overall } = state.summary.outcomes;
   return JSON.stringify([
     [availability.term, currentMode(state), state.run.settings, state.run.seed],

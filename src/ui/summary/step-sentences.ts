@@ -7,14 +7,14 @@ import { promptedAmount } from '../../app/player/guided.ts';
 import type { State } from '../../app/state/state.ts';
 import { fibreName } from '../text/names.ts';
 import { spokenCaption } from '../wording/caption-text.ts';
-import { askedCut } from '../map/run/use-asked-cut.ts';
-import type { SummaryWords } from './sentences.ts';
+import { promptedCut } from '../map/run/use-asked-cut.ts';
+import type { SummaryTextContext } from './sentences.ts';
 
 /**
  * Returns the captions that advanced automatically since the script last waited for the user, one
  * per line.
  */
-export function passedCaptions({ words }: SummaryWords, state: State): string {
+export function passedCaptions({ words }: SummaryTextContext, state: State): string {
   const guided = state.guided!;
   const { steps, captionText } = guided.script;
   const before = steps.slice(0, guided.index);
@@ -28,11 +28,11 @@ export function passedCaptions({ words }: SummaryWords, state: State): string {
   return [...new Set(lines.map((line) => line.trim()))].join('\n');
 }
 
-function promptText({ words, text }: SummaryWords, state: State, marked: readonly string[]) {
+function promptText({ words, text }: SummaryTextContext, state: State, marked: readonly string[]) {
   const { hint, skip } = text;
   const { buttons } = words;
   const { prompt } = state.guided!;
-  const cables = (askedCut(state)?.fibres ?? [])
+  const cables = (promptedCut(state)?.fibres ?? [])
     .filter((fibre) => !marked.includes(fibre))
     .map((fibre) => fibreName(words, fibre));
   if (prompt === 'cut')
@@ -48,7 +48,11 @@ function promptText({ words, text }: SummaryWords, state: State, marked: readonl
   return prompt === 'next' ? hint.press({ button: buttons.next }) : '';
 }
 
-export function hintText(wording: SummaryWords, state: State, marked: readonly string[]): string {
+export function nextStepHintText(
+  wording: SummaryTextContext,
+  state: State,
+  marked: readonly string[],
+): string {
   const { step, phase, chosenOption } = state.guided!;
   const question = step.question === 'paid' || step.question === 'left' ? step.question : null;
   const canGuess = question && phase === 'waiting' && chosenOption === null;

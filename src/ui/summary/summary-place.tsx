@@ -1,9 +1,9 @@
 /** Lazily loads the run summary for screen readers, and the skip links that lead to it. */
 import { isBeforeFirstPrompt } from '../../app/player/guided.ts';
 import type { Language } from '../../engine/internal.ts';
-import { loadDashboard } from '../meters/text/load.ts';
+import { loadDashboardMessages } from '../meters/text/load.ts';
 import { useApp } from '../kit/context.ts';
-import { Guard } from '../kit/guard.tsx';
+import { ErrorBoundary } from '../kit/guard.tsx';
 import { useLazy } from '../kit/lazy.ts';
 import { loadSummaryText } from './text/load.ts';
 
@@ -12,7 +12,7 @@ async function loadSummary(language: Language) {
     import('./summary.tsx'),
     import('./skip-links.tsx'),
     loadSummaryText(language),
-    loadDashboard(language),
+    loadDashboardMessages(language),
   ]);
   return { Summary, SkipLinks, text, labels };
 }
@@ -22,14 +22,14 @@ function useSummary() {
   return useLazy(isWanted ? loadSummary : null);
 }
 
-export function SummaryPlace({ part }: { readonly part: 'Summary' | 'SkipLinks' }) {
+export function LazySummaryPart({ part }: { readonly part: 'Summary' | 'SkipLinks' }) {
   const loaded = useSummary();
   const isCovered = useApp(({ page }) => page !== null);
   if (!loaded || (isCovered && part === 'SkipLinks')) return null;
   const Part = loaded[part];
   return (
-    <Guard>
+    <ErrorBoundary>
       <Part loaded={loaded} />
-    </Guard>
+    </ErrorBoundary>
   );
 }

@@ -1,6 +1,6 @@
 /**
  * A text summary of the run on screen, for screen reader and keyboard users. It is visible only
- * while it has the keyboard focus. Paragraphs marked with `announced` are also spoken when they
+ * while it has the keyboard focus. Paragraphs marked with `announcementProps` are also spoken when they
  * change.
  */
 import { useShallow } from 'zustand/shallow';
@@ -9,48 +9,48 @@ import {
   inLesson,
   isInputLocked,
   isNarrated,
-  isRevealed,
-  promptOf,
+  isControlRevealed,
+  currentPrompt,
 } from '../../app/player/guided.ts';
-import type { Phone } from '../../app/state/state.ts';
+import type { PhoneState } from '../../app/state/state.ts';
 import { unmetCondition } from '../../engine/internal.ts';
 import type { ScoreboardRow } from '../../engine/internal.ts';
 import { cutName } from '../text/names.ts';
-import { announced } from '../kit/announced.ts';
+import { announcementProps } from '../kit/announced.ts';
 import { QuietButton } from '../kit/buttons.tsx';
-import { makeNamedCut } from '../kit/commands.ts';
+import { applyPredefinedCut } from '../kit/commands.ts';
 import { Shell, useApp, useScreen, useShell } from '../kit/context.ts';
 import { systemMessage, useSpokenRunName } from '../choices/controls.ts';
 import { useColumnValues, useMeteredColumns } from '../systems/columns.tsx';
-import { cellOf } from '../text/readings.ts';
-import { hasFiguresYet } from '../wording/figures.ts';
+import { metricCellText } from '../text/readings.ts';
+import { areMetricsReady } from '../wording/figures.ts';
 import { hasFlows } from '../wording/has-flows.ts';
-import { latencyReading } from '../wording/latency-line.ts';
+import { latencyLineText } from '../wording/latency-line.ts';
 import { useMeterReadings } from '../meters/use-readings.ts';
-import { useView } from '../meters/view.ts';
-import { useLoss, useTicket } from '../phones/phone-parts.tsx';
+import { useDashboardView } from '../meters/view.ts';
+import { useLostPaymentText, useLastResultText } from '../phones/phone-parts.tsx';
 import {
   cutOffText,
-  unansweredText,
-  figuresText,
-  figuresTopic,
+  unansweredPaymentText,
+  meterFiguresText,
+  figuresAnnouncementKey,
   leaderText,
-  lossesText,
+  lostWritesText,
   modeText,
   networkText,
-  resultText,
+  requestResultSentence,
   sidesText,
 } from './sentences.ts';
-import type { SummaryWords } from './sentences.ts';
-import { hintText, passedCaptions } from './step-sentences.ts';
+import type { SummaryTextContext } from './sentences.ts';
+import { nextStepHintText, passedCaptions } from './step-sentences.ts';
 import './summary.css';
 
 export interface SummaryProps {
-  readonly loaded: Omit<SummaryWords, 'words'>;
+  readonly loaded: Omit<SummaryTextContext, 'words'>;
 }
 
 interface PartProps {
-  readonly wording: SummaryWords;
+  readonly wording: SummaryTextContext;
 }
 
 export function Summary({ loaded }: SummaryProps) {
@@ -79,7 +79,7 @@ function Network({ wording, isAnnounced }: PartProps & { readonly isAnnounced: b
   const marked = useScreen((screen) => screen.markedCables);
   const [mode, sides, network, isPartition, leader, hasCrash] = useApp(
     useShallow((state) => [
-      isRevealed(state, 'mode') && modeText(wording, state),
+      isControlRevealed(state, 'mode') && modeText(wording, state),
       sidesText(wording, state),
       networkText(wording, state, marked),
       state.summary.groups.length > 1,
@@ -88,7 +88,7 @@ function Network({ wording, isAnnounced }: PartProps & { readonly isAnnounced: b
     ]),
   );
   const isOpening = useApp(inOpening);
-  const mark = isAnnounced && announced({ order: 'action' });
+  const mark = isAnnounced && announcementProps({ order: 'action' });
   return (
     <>
       {mode && <p {...(!isOpening && mark)}>{mode}</p>}
@@ -106,10 +106,10 @@ function OpeningStep({ wording }: PartProps) {
       inOpening(state)
         ? [
             passedCaptions(wording, state),
-            hintText(wording, state, marked),
+            nextStepHintText(wording, state, marked),
             state.guided!.index,
             state.summary.verdict === 'violated' &&
-              promptOf(state) === 'next' &&
+              currentPrompt(state) === 'next' &&
               state.summary.groups.length > 1,
           ]
         : ['', '', 0, false],
@@ -118,7 +118,7 @@ function OpeningStep({ wording }: PartProps) {
   return (
     <>
       {passed.split('\n').map((caption) => (
-        <p key={caption} {...announced({ order: 'earlier' })}>
+        <p key={caption} {...announcementProps({ order: 'earlier' })}>
           {caption}
         </p>
       ))}
@@ -127,7 +127,7 @@ function OpeningStep({ wording }: PartProps) {
        * already describes its payment.
        */}
       {isSplitBrain && <Results wording={wording} order="earlier" />}
-      <p {...announced({ order: 'hint', topic: hint && `step ${index} ${marked.length}` })}>
+      <p {...announcementProps({ order: 'hint', topic: hint && `step ${index} ${marked.length}` })}>
         {hint}
       </p>
     </>
@@ -137,7 +137,7 @@ function OpeningStep({ wording }: PartProps) {
 function Outcomes({ wording }: PartProps) {
   const shell = useShell();
   const isCompared = useApp(({ comparedRuns }) => comparedRuns).length > 0;
-  const unanswered = useApp((state) => unansweredText(wording, state));
+  const unanswered = useApp((state) => unansweredPaymentText(wording, state));
   const columns = useMeteredColumns();
   if (isCompared)
     return [shell.app, ...shell.app.comparedApps()].map((app, index) => (
@@ -170,16 +170,18 @@ function Results(props: ResultProps) {
   return phones.map((phone) => <Result key={phone.client} phone={phone} {...props} />);
 }
 
-function Result({ wording, order, phone }: ResultProps & { readonly phone: Phone }) {
+function Result({ wording, order, phone }: ResultProps & { readonly phone: PhoneState }) {
   const scenario = useApp((state) => state.scenario);
-  const loss = useLoss(phone);
-  const ticket = useTicket(phone);
+  const loss = useLostPaymentText(phone);
+  const ticket = useLastResultText(phone);
   const { lastOperation: request } = phone;
   if (!request?.byHand || !ticket) return null;
-  const sentence = resultText(wording, scenario, request, loss ?? ticket);
+  const sentence = requestResultSentence(wording, scenario, request, loss ?? ticket);
   const isNews = request.outcome !== null;
   return (
-    <p {...(isNews && announced({ order, topic: `${request.id} ${sentence}` }))}>{sentence}</p>
+    <p {...(isNews && announcementProps({ order, topic: `${request.id} ${sentence}` }))}>
+      {sentence}
+    </p>
   );
 }
 
@@ -193,10 +195,12 @@ function SystemFigures({ columns }: { readonly columns: readonly ScoreboardRow[]
   const changes = useApp(({ run }) => JSON.stringify([run.settings, run.interventions.length]));
   const topic = changes + columns.map((column) => unmetCondition(column, values)).join();
   const figures = columns.map(({ reading }) => {
-    const cell = cellOf(shell.words, shell.system!.record.readings, reading, values);
+    const cell = metricCellText(shell.words, shell.system!.record.readings, reading, values);
     return `${systemMessage(shell, `reading.${reading}`) ?? reading}: ${cell.filter(Boolean).join(', ')}.`;
   });
-  return <p {...(isCurrent && announced({ order: 'figures', topic }))}>{figures.join(' ')}</p>;
+  return (
+    <p {...(isCurrent && announcementProps({ order: 'figures', topic }))}>{figures.join(' ')}</p>
+  );
 }
 
 function ComparedFigures({ wording }: PartProps) {
@@ -204,18 +208,18 @@ function ComparedFigures({ wording }: PartProps) {
 }
 
 function Figures({ wording, name = '' }: PartProps & { readonly name?: string }) {
-  const view = useView(wording.labels);
-  const readings = { ...useMeterReadings(view), latency: latencyReading(view) };
+  const view = useDashboardView(wording.labels);
+  const readings = { ...useMeterReadings(view), latency: latencyLineText(view) };
   const { outcomes, wholeRun } = view.metrics;
-  const topic = useApp((state) => figuresTopic(state, readings));
+  const topic = useApp((state) => figuresAnnouncementKey(state, readings));
   // Keep the figures marked for announcement while a fault is repaired. Removing the mark and
   // adding it again would announce them twice.
   const isReady =
-    (useApp(hasFiguresYet) || outcomes.window.until !== null) && wholeRun.requests > 0;
+    (useApp(areMetricsReady) || outcomes.window.until !== null) && wholeRun.requests > 0;
   return (
-    <p {...(isReady && announced({ order: 'figures', topic: name + topic }))}>
+    <p {...(isReady && announcementProps({ order: 'figures', topic: name + topic }))}>
       {name}
-      {figuresText(wording, readings)}
+      {meterFiguresText(wording, readings)}
     </p>
   );
 }
@@ -226,8 +230,8 @@ function Losses({ wording }: PartProps) {
   // requests.
   useApp(({ summary: { lostWrites } }) => `${lostWrites.length} ${lostWrites.at(-1)?.version}`);
   const isAtRest = useApp(({ summary }) => summary.outcomes.window.until !== null);
-  const losses = lossesText(wording, app.store.getState());
-  return losses && <p {...(isAtRest && announced({ order: 'details' }))}>{losses}</p>;
+  const losses = lostWritesText(wording, app.store.getState());
+  return losses && <p {...(isAtRest && announcementProps({ order: 'details' }))}>{losses}</p>;
 }
 
 function NamedCuts({ wording }: PartProps) {
@@ -242,7 +246,7 @@ function NamedCuts({ wording }: PartProps) {
   const { text } = wording;
   return (
     <div className="run-summary-cuts">
-      <p className="sr-only" {...(isUntouched && !system && announced({ order: 'hint' }))}>
+      <p className="sr-only" {...(isUntouched && !system && announcementProps({ order: 'hint' }))}>
         {text.hint.cuts({ link: text.skip.summary })}
       </p>
       {cuts.map((cut) => {
@@ -254,7 +258,7 @@ function NamedCuts({ wording }: PartProps) {
             key={cut.id}
             aria-pressed={isCut}
             title={cutOffText(wording, cut) || undefined}
-            onClick={() => (isCut ? app.actions.heal(cut.fibres) : makeNamedCut(app, cut))}
+            onClick={() => (isCut ? app.actions.heal(cut.fibres) : applyPredefinedCut(app, cut))}
           >
             {wording.text.cutOff({ name: cutName(words, cut.id) })}
           </QuietButton>

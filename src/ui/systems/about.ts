@@ -2,11 +2,11 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { OPENING_SCENARIO } from '../../app/run/first-run.ts';
-import { focusOf } from '../../app/run/focus.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
 import type { Messages } from '../text/en.ts';
 import { count } from '../text/format.ts';
 import type { ShellContext } from '../kit/context.ts';
-import type { Reword } from './system-words.ts';
+import type { RewordMessages } from './system-words.ts';
 
 /**
  * Returns messages that show values as plain numbers. They are used until the scenario's own
@@ -21,14 +21,14 @@ const bare = (words: Messages): Messages => ({
  * Returns the shell context with its messages reworded for the kind of value that the displayed key
  * holds.
  */
-export function useFocusedShell(shell: ShellContext): ShellContext {
+export function useRewordedShell(shell: ShellContext): ShellContext {
   const { app, words: from, language, system } = shell;
   const scenario = useStore(app.store, (state) => state.scenario);
-  const { valueKind, service, key, settings } = focusOf(scenario);
+  const { valueKind, service, key, settings } = displayedDataOf(scenario);
   const kinds = Object.values(scenario.services).flatMap(({ keys = {} }) => Object.entries(keys));
   const isWanted = scenario.name !== OPENING_SCENARIO || kinds.length > 0;
   // `reword` is null if it failed to load.
-  const [loaded, setLoaded] = useState<{ language: string; reword: Reword | null }>();
+  const [loaded, setLoaded] = useState<{ language: string; reword: RewordMessages | null }>();
   useEffect(() => {
     if (!isWanted) return undefined;
     let isLatest = true;

@@ -5,7 +5,7 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { inLesson, isRecording } from '../../app/player/guided.ts';
-import { viewIn } from '../../app/run/choices.ts';
+import { currentSystemView } from '../../app/run/choices.ts';
 import {
   chapterOf,
   defaultColumns,
@@ -13,14 +13,14 @@ import {
   unmetCondition,
 } from '../../engine/internal.ts';
 import type { Readings, ScoreboardRow } from '../../engine/internal.ts';
-import { loadControls } from '../text/controls/load.ts';
-import { cellOf } from '../text/readings.ts';
+import { loadControlMessages } from '../text/controls/load.ts';
+import { metricCellText } from '../text/readings.ts';
 import type { SystemReadingValues } from '../text/readings.ts';
 import { useApp, useMessages, useShell } from '../kit/context.ts';
 import type { ShellContext } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
 import { GradeMark } from '../meters/grade-mark.tsx';
-import { latestDemoOf } from './latest-demo.ts';
+import { latestDemoStore } from './latest-demo.ts';
 import { useReadings } from './system.ts';
 import './columns.css';
 
@@ -28,11 +28,11 @@ import './columns.css';
  * Returns the table's columns: those of the chapter whose demo the user last watched, or else the
  * defaults for the displayed data.
  */
-export function useColumns(): readonly ScoreboardRow[] {
+export function useSystemColumns(): readonly ScoreboardRow[] {
   const { app, mainApp = app, system: opened } = useShell();
-  const latest = useStore(latestDemoOf(mainApp));
+  const latest = useStore(latestDemoStore(mainApp));
   const system = opened?.base?.record ?? opened?.record;
-  const view = useApp(({ scenario }) => system && viewIn(system, scenario));
+  const view = useApp(({ scenario }) => system && currentSystemView(system, scenario));
   if (!system) return [];
   const isOfDemo =
     latest !== null && (!view || (latest.view ?? system.views![0]!).service === view.service);
@@ -45,9 +45,9 @@ export function useColumns(): readonly ScoreboardRow[] {
  */
 export function useMeteredColumns(): readonly ScoreboardRow[] {
   const { app, mainApp = app, system: opened } = useShell();
-  const latest = useStore(latestDemoOf(mainApp));
+  const latest = useStore(latestDemoStore(mainApp));
   const isTaught = useApp((state) => inLesson(state) || isRecording(state));
-  const columns = useColumns();
+  const columns = useSystemColumns();
   const system = opened?.base?.record ?? opened?.record;
   const chapter = system && latest && chapterOf(system, latest.id);
   return isTaught || chapter?.dashboard ? [] : columns;
@@ -66,7 +66,7 @@ export function useColumnValues(columns: readonly ScoreboardRow[]) {
 }
 
 /** Opens the panel that lists the requests or accounts that a column's value counts. */
-export function openCases({ app, screen }: ShellContext, reading: string): void {
+export function openCasesPanel({ app, screen }: ShellContext, reading: string): void {
   screen.setState({ casesMetric: reading });
   app.actions.openPanel('cases');
 }
@@ -79,12 +79,12 @@ export function ColumnValue(props: {
   readonly isPartial?: boolean;
 }) {
   const { column, readings, values, isPartial } = props;
-  const text = useLazy(loadControls)?.readings;
+  const text = useLazy(loadControlMessages)?.readings;
   const value = values[column.reading] ?? null;
   const unmet = unmetCondition(column, values);
   // Do not mark a goal as missed while the value may still grow.
   const mark = unmet === 'goal' && isPartial ? undefined : unmet;
-  const [figure, note] = cellOf(useMessages(), readings, column.reading, values);
+  const [figure, note] = metricCellText(useMessages(), readings, column.reading, values);
   const isOnlyAtRisk = note !== '' && values[`${column.reading}:lost`] === 0;
   const sign = <GradeMark grade={mark === 'must' ? 'bad' : 'partial'} />;
   return (

@@ -2,24 +2,27 @@
 import '../../entries/systems.ts';
 import { loadBuiltInText } from '../../entries/system-texts.ts';
 import {
-  borrowedSystem,
+  closestBuiltInSystem,
   builtInSystem,
   builtInSystems,
-  readCarriedSystem,
-  textIn,
-  withoutVariant,
+  readEmbeddedSystem,
+  systemTextInLanguage,
+  baseScenarioOf,
 } from '../../engine/internal.ts';
 import type { Run, SystemText } from '../../engine/internal.ts';
-import { loadGallery } from './text/load.ts';
+import { loadGalleryMessages } from './text/load.ts';
 import { loadWords } from '../text/load.ts';
-import { withCountNames } from '../text/scoreboard.ts';
+import { withDefaultMetricLabels } from '../text/scoreboard.ts';
 import type { Notice } from '../../app/state/state.ts';
 import type { ShellContext } from '../kit/context.ts';
 
 /** When invalid parts of a system are left out, the warning names at most this many of them. */
 const MAX_LISTED_PARTS = 5;
 
-function omissionNotice({ problem, omitted }: ReturnType<typeof readCarriedSystem>): Notice | null {
+function omissionNotice({
+  problem,
+  omitted,
+}: ReturnType<typeof readEmbeddedSystem>): Notice | null {
   if (!problem) return null;
   const { kind, path, parameters } = problem;
   const more = omitted.length > MAX_LISTED_PARTS ? ['…'] : [];
@@ -36,34 +39,36 @@ export async function loadSystem(
   language: ShellContext['language'],
 ): Promise<{ readonly system: ShellContext['system']; readonly notice: Notice | null }> {
   const isPlain = typeof scenario !== 'string' && scenario.system === undefined;
-  const borrowed = isPlain ? borrowedSystem(scenario) : undefined;
-  const own = readCarriedSystem(scenario);
+  const borrowed = isPlain ? closestBuiltInSystem(scenario) : undefined;
+  const own = readEmbeddedSystem(scenario);
   const found = borrowed ?? own.carried;
   if (!found) return { system: undefined, notice: omissionNotice(own) };
   const { record, builtIn } = found;
-  const baseScenario = withoutVariant(scenario);
+  const baseScenario = baseScenarioOf(scenario);
   // Report problems only in the base system. A variant of it may leave parts out on purpose.
-  const ofBase = baseScenario === scenario ? own : readCarriedSystem(baseScenario);
+  const ofBase = baseScenario === scenario ? own : readEmbeddedSystem(baseScenario);
   const base = ofBase.carried?.record ?? record;
   const [words, text] = await Promise.all([
     loadWords(language),
-    builtIn ? loadBuiltInText(builtIn, language) : textIn(base.text, language),
+    builtIn ? loadBuiltInText(builtIn, language) : systemTextInLanguage(base.text, language),
   ]);
   const system = {
     record: { ...record, original: builtInSystem(builtIn ?? '')?.scenario },
-    text: withCountNames(words, base.readings, text),
+    text: withDefaultMetricLabels(words, base.readings, text),
     base: { record: base, scenario: baseScenario },
     hasStory: borrowed?.hasStory ?? true,
   };
   return { system, notice: omissionNotice(ofBase) };
 }
 
-export type Texts = Readonly<Record<string, SystemText>>;
+export type SystemTextsByName = Readonly<Record<string, SystemText>>;
 
-export async function loadTexts(language: ShellContext['language']): Promise<Texts> {
+export async function loadAllSystemTexts(
+  language: ShellContext['language'],
+): Promise<SystemTextsByName> {
   const texts = builtInSystems().map(
     async ({ scenario: { name } }) => [name, await loadBuiltInText(name, language)] as const,
   );
-  const [{ scenarios }, ...systems] = await Promise.all([loadGallery(language), ...texts]);
+  const [{ scenarios }, ...systems] = await Promise.all([loadGalleryMessages(language), ...texts]);
   return { ...scenarios, ...Object.fromEntries(systems) };
 }

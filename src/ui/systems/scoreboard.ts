@@ -1,20 +1,20 @@
 /** Default scoreboard metrics for the displayed data type, used if the system defines none. */
-import { allColumns, defaultColumns } from '../../engine/internal.ts';
+import { allScoreboardColumns, defaultColumns } from '../../engine/internal.ts';
 import type { Readings, ScoreboardRow } from '../../engine/internal.ts';
-import { viewIn } from '../../app/run/choices.ts';
-import { focusOf } from '../../app/run/focus.ts';
-import type { Focus } from '../../app/run/focus.ts';
+import { currentSystemView } from '../../app/run/choices.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
+import type { DisplayedData } from '../../app/run/focus.ts';
 import type { ControlMessages } from '../text/controls/en.ts';
 import { useApp, useShell } from '../kit/context.ts';
 import { systemMessage } from '../choices/controls.ts';
 
-const usualReadings = ({ service }: Focus) =>
+const usualReadings = ({ service }: DisplayedData) =>
   ({
     reconciliation: { measure: 'discrepancyAmount', service, unit: 'rupees' },
     moneyCreated: { measure: 'moneyCreated', unit: 'rupees' },
   }) as const satisfies Readings;
 
-const USUAL_ROWS: Readonly<Record<NonNullable<Focus['invariant']>, ScoreboardRow>> = {
+const USUAL_ROWS: Readonly<Record<NonNullable<DisplayedData['invariant']>, ScoreboardRow>> = {
   reconciliation: { reading: 'reconciliation' },
   moneyCreated: { reading: 'moneyCreated', must: ['moneyCreated', 'is', 0] },
 };
@@ -34,16 +34,16 @@ export function useScoreboard(
   const shell = useShell();
   const record = shell.system?.record;
   const scenario = useApp((state) => state.scenario);
-  const usual = record ? defaultColumns(record, viewIn(record, scenario)) : [];
+  const usual = record ? defaultColumns(record, currentSystemView(record, scenario)) : [];
   const isWanted = ({ reading, related = [] }: ScoreboardRow): boolean =>
     [reading, ...related].includes(including ?? '');
-  const wanted = record && !usual.some(isWanted) && allColumns(record).find(isWanted);
+  const wanted = record && !usual.some(isWanted) && allScoreboardColumns(record).find(isWanted);
   const rows = wanted ? [...usual, wanted] : usual;
   if (record && rows.length > 0) {
     const labelOf = (name: string): string => systemMessage(shell, `reading.${name}`) ?? name;
     return { rows, readings: record.readings, labelOf };
   }
-  const focus = focusOf(scenario);
+  const focus = displayedDataOf(scenario);
   const { invariant } = focus;
   return {
     rows: invariant ? [USUAL_ROWS[invariant]] : [],

@@ -7,7 +7,7 @@ import type { ScoreboardRow } from '../../engine/internal.ts';
 import { systemMessage } from '../choices/controls.ts';
 import { useShell } from '../kit/context.ts';
 import type { SystemReadingValues } from '../text/readings.ts';
-import { ColumnValue, openCases, useColumnValues } from './columns.tsx';
+import { ColumnValue, openCasesPanel, useColumnValues } from './columns.tsx';
 import './system-meters.css';
 
 /**
@@ -31,7 +31,7 @@ export function SystemMeters({ columns }: { readonly columns: readonly Scoreboar
           key={column.reading}
           type="button"
           data-tone={toneOf(column, values)}
-          onClick={() => openCases(shell, column.reading)}
+          onClick={() => openCasesPanel(shell, column.reading)}
         >
           <span className="system-meter-name">{nameOf(column)}</span>{' '}
           <span className="system-meter-value">

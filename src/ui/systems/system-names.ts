@@ -29,7 +29,7 @@ const without = (table: Table, renamed: Table): Table =>
  * Returns the messages with a system's own display names for its places, clients, partitions and
  * cables.
  */
-export function withNames(words: Messages, text: Table, scenario: Scenario): Messages {
+export function withSystemNames(words: Messages, text: Table, scenario: Scenario): Messages {
   const { sites, hosts, clients, fibres, cuts, services } = scenario;
   const placeIds = idsOf([...sites, ...hosts]);
   const places = namesOf(text, 'place', placeIds);

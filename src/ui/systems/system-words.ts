@@ -3,19 +3,19 @@
  * instead of rupees. The page as a whole uses the terms of the displayed key, and each request uses
  * the terms of its own key.
  */
-import { focusOf, valueKindOfKey } from '../../app/run/focus.ts';
-import { KINDS, keyGroupOf, nameOfCall, stageIn } from '../../engine/internal.ts';
+import { displayedDataOf, valueKindOfKey } from '../../app/run/focus.ts';
+import { DATA_KINDS, keySettingsOf, nameOfCall, paymentStageIn } from '../../engine/internal.ts';
 import type { Language, OperationId, Scenario } from '../../engine/internal.ts';
 import { loadRewording } from '../text/datatypes/page/index.ts';
-import type { Subject } from '../text/datatypes/record.ts';
+import type { ValueSubject } from '../text/datatypes/record.ts';
 import type { Messages } from '../text/en.ts';
 import { loadFlowWords } from '../text/flows/load.ts';
 import { count } from '../text/format.ts';
 import type { ShellContext } from '../kit/context.ts';
-import { callVerb, ticketOf } from '../wording/flow-text.ts';
-import { amountAsked } from '../wording/phone-text.ts';
-import { storyTime } from './story-clock.ts';
-import { withNames } from './system-names.ts';
+import { callVerb, paymentStatusText } from '../wording/flow-text.ts';
+import { requestedAmountOf } from '../wording/phone-text.ts';
+import { formatStoryTime } from './story-clock.ts';
+import { withSystemNames } from './system-names.ts';
 import { kilometresAt } from './track-position.ts';
 
 type System = NonNullable<ShellContext['system']>;
@@ -31,7 +31,9 @@ function timeFormat({ record }: System, { clients, strategies = {} }: Scenario, 
     Object.values(strategies).some((all) => all.some(({ path }) => path.endsWith('.writesTime')));
   if (!holdsTime) return undefined;
   if (record.track) return (n: number) => kilometresAt(record, n);
-  return record.clock && ((n: number) => (n < 1000 ? count(n) : storyTime(record.clock, n * 1000)));
+  return (
+    record.clock && ((n: number) => (n < 1000 ? count(n) : formatStoryTime(record.clock, n * 1000)))
+  );
 }
 
 /**
@@ -43,7 +45,7 @@ function subjectOf(
   scenario: Scenario,
   service: string,
   key: string,
-): Subject {
+): ValueSubject {
   const settings = scenario.services[service]!;
   const kind = valueKindOfKey(settings, key);
   if (!system || kind === 'rupees') return kind;
@@ -59,14 +61,18 @@ function subjectOf(
   return { kind, value, write, read, noun, format: timeFormat(system, scenario, service) };
 }
 
-export type Reword = (words: Messages, system: System | undefined, scenario: Scenario) => Messages;
+export type RewordMessages = (
+  words: Messages,
+  system: System | undefined,
+  scenario: Scenario,
+) => Messages;
 
-export async function loadSystemWords(language: Language): Promise<Reword> {
+export async function loadSystemWords(language: Language): Promise<RewordMessages> {
   const [reword, text] = await Promise.all([loadRewording(language), loadFlowWords(language)]);
   return (plain, system, scenario) => {
-    const words = system ? withNames(plain, system.text, system.record.scenario) : plain;
+    const words = system ? withSystemNames(plain, system.text, system.record.scenario) : plain;
     const known = new Map<string, Messages>();
-    const wordsOf = (subject: Subject): Messages => {
+    const wordsOf = (subject: ValueSubject): Messages => {
       const name = JSON.stringify(subject);
       if (!known.has(name)) known.set(name, reword(words, subject));
       return known.get(name)!;
@@ -74,8 +80,8 @@ export async function loadSystemWords(language: Language): Promise<Reword> {
     const about: Messages['about'] = ({ service, op: { key } }) => {
       const settings = scenario.services[service];
       if (!settings) return words;
-      const group = keyGroupOf(settings, key);
-      const table = group?.flow ?? KINDS[group?.kind ?? 'wallet'].flow;
+      const group = keySettingsOf(settings, key);
+      const table = group?.flow ?? DATA_KINDS[group?.kind ?? 'wallet'].flow;
       // A multi-step payment uses the terms of the service that its key names. For example, a
       // checkout uses those of the stock.
       const [named = ''] = key.split(':');
@@ -87,14 +93,23 @@ export async function loadSystemWords(language: Language): Promise<Reword> {
       const flowReply: Messages['flowReply'] = (operation, status) => {
         const { id, op, reply, seen, finishedAt: at } = operation;
         if (op.f === 'read') return { headline: own.outcome.checked, detail: '' };
-        const heard = { stage: stageIn({ data: null, is: reply?.is ?? seen?.is ?? [] }, id), at };
-        const trail = { operation, table, heard, lateReply: null, amount: amountAsked(operation) };
-        return ticketOf(flowWords, { ...trail, ...status });
+        const heard = {
+          stage: paymentStageIn({ data: null, is: reply?.is ?? seen?.is ?? [] }, id),
+          at,
+        };
+        const trail = {
+          operation,
+          table,
+          heard,
+          lateReply: null,
+          amount: requestedAmountOf(operation),
+        };
+        return paymentStatusText(flowWords, { ...trail, ...status });
       };
       const flowCall = (call: OperationId) => callVerb(flowWords, table, nameOfCall(table, call)!);
       return { ...own, flowReply, flowCall };
     };
-    const { service, key, settings } = focusOf(scenario);
+    const { service, key, settings } = displayedDataOf(scenario);
     const boundsStaleness = settings.dynamo?.maxAge !== undefined;
     return { ...reword(words, subjectOf(system, scenario, service, key), boundsStaleness), about };
   };

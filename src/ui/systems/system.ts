@@ -3,18 +3,18 @@ import {
   pickReadings,
   readingsInTemplate,
   withResultParts,
-  type CaseGroup,
+  type MetricCaseGroup,
   type NamedReading,
   type Readings,
 } from '../../engine/internal.ts';
-import { filled, type SystemReadingValues } from '../text/readings.ts';
+import { fillMetricTemplate, type SystemReadingValues } from '../text/readings.ts';
 import { useActions, useApp, useShell } from '../kit/context.ts';
 
 /**
  * Subscribes to measurements from the worker while the component is mounted. Each request is a JSON
  * string, under which its result appears in the store's `timelineResults`.
  */
-export function useWanted(requests: readonly string[]): void {
+export function useMeasurementSubscription(requests: readonly string[]): void {
   const { requestTimeline } = useActions();
   const json = JSON.stringify(requests);
   // Use a layout effect, so that the worker computes while the browser lays out the view.
@@ -27,9 +27,9 @@ export function useWanted(requests: readonly string[]): void {
 }
 
 /** Returns the operations or accounts that make up the metric `reading`. Null until the worker replies. */
-export function useCases(reading: NamedReading | undefined): readonly CaseGroup[] | null {
+export function useCases(reading: NamedReading | undefined): readonly MetricCaseGroup[] | null {
   const request = JSON.stringify({ casesOf: reading });
-  useWanted(reading ? [request] : []);
+  useMeasurementSubscription(reading ? [request] : []);
   return useApp(
     ({ timelineResults }) =>
       (timelineResults?.readings && timelineResults.cases?.[request]) ?? null,
@@ -50,7 +50,7 @@ export function useReadings(
     Object.entries(readings).map(([name, reading]) => [name, JSON.stringify(reading)]),
   );
   const entries = useMemo(() => JSON.parse(request) as [string, string][], [request]);
-  useWanted(entries.map(([, json]) => json));
+  useMeasurementSubscription(entries.map(([, json]) => json));
   const measured = useApp(({ timelineResults }) => timelineResults?.readings);
   return useMemo(
     () =>
@@ -70,5 +70,7 @@ export function useSystemText(key: string | undefined): string | null {
   const template =
     key !== undefined && system && Object.hasOwn(system.text, key) && system.text[key];
   const values = useReadings(template ? readingsInTemplate(template) : []);
-  return template && values ? filled(words, template, system.record.readings, values) : null;
+  return template && values
+    ? fillMetricTemplate(words, template, system.record.readings, values)
+    : null;
 }

@@ -6,7 +6,7 @@ import { useReadings } from './system.ts';
  * Counts the payments that are pending now (`now`), and those that were pending at any time
  * (`ever`). It uses the same metrics as the system's table of results, so that the numbers match.
  */
-export function usePending(): { readonly now: number; readonly ever: number } {
+export function usePendingPaymentCounts(): { readonly now: number; readonly ever: number } {
   const service = useApp(
     useShallow(({ summary }) => [...new Set(summary.flows?.links.map(({ caller }) => caller))]),
   );

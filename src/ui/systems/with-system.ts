@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { isSameRunPart } from '../../engine/internal.ts';
 import type { Run } from '../../engine/internal.ts';
-import { demoIdOf } from '../../app/player/guided.ts';
+import { currentDemoId } from '../../app/player/guided.ts';
 import { OPENING_SCENARIO } from '../../app/run/first-run.ts';
 import type { Notice } from '../../app/state/state.ts';
 import type { ShellContext } from '../kit/context.ts';
@@ -22,7 +22,7 @@ export const mayHaveSystem = (scenario: Run['scenario']): boolean =>
  * Loads the system that the current scenario belongs to, and returns the shell context with that
  * system added.
  */
-export function useWithSystem(shell: ShellContext): ShellContext {
+export function useShellWithSystem(shell: ShellContext): ShellContext {
   const { app, screen, language } = shell;
   const now = useStore(app.store, ({ run }) => run.scenario);
   // Keep the same object while the scenario is unchanged: the worker sends a new copy with every intervention.
@@ -49,7 +49,7 @@ export function useWithSystem(shell: ShellContext): ShellContext {
   const current = loaded && isSameRunPart(loaded.scenario, now) ? loaded : undefined;
   // During a demo, keep the previous system while the next one loads. A demo may switch to a
   // variant of the scenario, and the system's page must not disappear meanwhile.
-  const isInDemo = useStore(app.store, (state) => demoIdOf(state) !== null);
+  const isInDemo = useStore(app.store, (state) => currentDemoId(state) !== null);
   const found = (isInDemo ? loaded : current)?.system;
   // If parts of the system are unusable, tell the user once per scenario, after any other notice has closed.
   const reported = useRef<Run['scenario']>(undefined);

@@ -1,4 +1,4 @@
-import type { Subject } from './datatypes/record.ts';
+import type { ValueSubject } from './datatypes/record.ts';
 import type { Language } from './load.ts';
 
 /**
@@ -6,7 +6,7 @@ import type { Language } from './load.ts';
  * them for a kind of stored value, such as rupees or seats.
  */
 type CatalogueFile<T> =
-  | { readonly forValueKind: (subject: Subject) => T }
+  | { readonly forValueKind: (subject: ValueSubject) => T }
   | { readonly forValueKind?: never; readonly en: T }
   | { readonly forValueKind?: never; readonly hiLatn: T }
   | { readonly forValueKind?: never; readonly hi: T };
@@ -19,7 +19,7 @@ type CatalogueFile<T> =
 export function catalogueLoader<T>(
   files: Readonly<Record<Language, () => Promise<CatalogueFile<T>>>>,
 ) {
-  return async (language: Language, subject: Subject = 'rupees'): Promise<T> => {
+  return async (language: Language, subject: ValueSubject = 'rupees'): Promise<T> => {
     const file = await files[language]();
     if (file.forValueKind) return file.forValueKind(subject);
     return 'en' in file ? file.en : 'hi' in file ? file.hi : file.hiLatn;

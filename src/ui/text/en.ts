@@ -3,7 +3,7 @@
  * are in the `text/` folders next to the code that shows them.
  */
 import type { MessageDetails, OperationId, OperationRecord } from '../../engine/internal.ts';
-import type { Subject } from './datatypes/record.ts';
+import type { ValueSubject } from './datatypes/record.ts';
 import { en as places } from './page/places/en.ts';
 import { en as navigation } from './page/navigation/en.ts';
 import { en as opening } from './page/opening/en.ts';
@@ -27,7 +27,7 @@ export const en = {
 /** The type of every language's catalogue, so that a missing key or parameter does not compile. */
 export type Messages = typeof en & {
   /** The kind of value that these messages have been reworded for, such as seats. */
-  readonly subject?: Subject;
+  readonly subject?: ValueSubject;
   /**
    * Returns the messages for the kind of data that a request accesses. It is set only in a scenario
    * with several kinds of data.

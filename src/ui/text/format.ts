@@ -36,7 +36,7 @@ export function duration(micros: number): string {
 }
 
 /** Formats microseconds with few digits: "0.4 ms", "16 ms", "1.2 s". */
-export function shortTime(micros: number): string {
+export function shortDuration(micros: number): string {
   const tenths = Math.round(micros / 100);
   return tenths < 100 ? `${tenths / 10}\u00a0ms` : duration(micros);
 }
@@ -46,7 +46,7 @@ export function wholeSeconds(micros: number): string {
 }
 
 /** Formats a simulated time given in microseconds, e.g. "14.1 s". */
-export function moment(micros: number): string {
+export function formatSimTime(micros: number): string {
   return `${(micros / 1_000_000).toFixed(1)}\u00a0s`;
 }
 
@@ -54,12 +54,12 @@ export function moment(micros: number): string {
 export const exactSeconds = (micros: number): string => String(micros / 1_000_000);
 
 /** Formats a time to two decimals, e.g. "14.12 s", for lists of operations that are close together. */
-export function exactMoment(micros: number): string {
+export function simTimeToHundredths(micros: number): string {
   return `${(micros / 1_000_000).toFixed(2)}\u00a0s`;
 }
 
 /** Formats a playback speed, e.g. 1/25, 1/4, 1x or 10x. */
-export function factor(value: number): string {
+export function formatSpeed(value: number): string {
   return value < 1
     ? `1/${Math.round(1 / value)}`
     : `${value < 2 ? Number(value.toFixed(1)) : Math.round(value)}x`;
@@ -72,12 +72,12 @@ export function list(items: readonly string[], and: string): string {
 }
 
 /** Formats a time to the millisecond, e.g. "14.093 s", to resolve single network hops. */
-export function fineMoment(micros: number): string {
+export function simTimeToMillis(micros: number): string {
   return `${(micros / 1_000_000).toFixed(3)}\u00a0s`;
 }
 
 /** Formats a range given in microseconds: "15–40 ms", "1.0 s", "≥ 5 ms". */
-export function span(least: number, most: number | null): string {
+export function durationRange(least: number, most: number | null): string {
   if (most === null) return `≥ ${duration(least)}`;
   if (least === most) return duration(least);
   const from = duration(least);

@@ -47,21 +47,21 @@ const SPELLINGS = {
   bug: /(?:injected )?bugs?/i,
 } as const;
 
-export type Term = keyof typeof SPELLINGS;
+export type GlossaryTerm = keyof typeof SPELLINGS;
 
 /** All terms in glossary order: the theorem first, related terms together. */
-export const GLOSSARY_TERMS = Object.keys(SPELLINGS) as readonly Term[];
+export const GLOSSARY_TERMS = Object.keys(SPELLINGS) as readonly GlossaryTerm[];
 
 const PATTERNS = GLOSSARY_TERMS.map((term) => [term, word(SPELLINGS[term])] as const);
 
-export interface Occurrence {
-  readonly term: Term;
+export interface TermOccurrence {
+  readonly term: GlossaryTerm;
   readonly startIndex: number;
   readonly endIndex: number;
 }
 
 /** Returns each term's first occurrence, in text order. Of overlapping matches, the earliest wins, then the longest. */
-export function findTerms(text: string): readonly Occurrence[] {
+export function findTerms(text: string): readonly TermOccurrence[] {
   const all = PATTERNS.flatMap(([term, pattern]) =>
     [...text.matchAll(pattern)].map(({ index, 0: { length } }) => ({
       term,
@@ -69,7 +69,7 @@ export function findTerms(text: string): readonly Occurrence[] {
       endIndex: index + length,
     })),
   ).toSorted((a, b) => a.startIndex - b.startIndex || b.endIndex - a.endIndex);
-  const first = new Map<Term, Occurrence>();
+  const first = new Map<GlossaryTerm, TermOccurrence>();
   let end = 0;
   for (const found of all) {
     if (found.startIndex < end) continue;

@@ -17,7 +17,7 @@ export function placeName({ places }: Messages, id: string): string {
 }
 export const shortPlaceName = (words: Messages, id: string): string =>
   Object.hasOwn(words.shortPlaces, id) ? nameOrId(words.shortPlaces, id) : placeName(words, id);
-export const homeName = (words: Messages, client: string, site: string): string =>
+export const homePlaceName = (words: Messages, client: string, site: string): string =>
   Object.hasOwn(words.homes, client) ? nameOrId(words.homes, client) : placeName(words, site);
 
 /**
@@ -47,10 +47,10 @@ function sidesName(
 }
 
 /** Returns the names of a partition's sides as written in a title, e.g. "South". */
-export const groupName = (words: Messages, ...ids: readonly string[]): string =>
+export const sideNameForTitle = (words: Messages, ...ids: readonly string[]): string =>
   sidesName(words, words.groups, ids);
 /** Names partition sides within a sentence, e.g. "the south". */
-export const inGroupName = (words: Messages, ...ids: readonly string[]): string =>
+export const sideNameInSentence = (words: Messages, ...ids: readonly string[]): string =>
   sidesName(words, words.inGroup, ids);
 
 /**

@@ -12,7 +12,7 @@ interface NumberFieldMessages {
   readonly inUse: (p: { value: string }) => string;
 }
 
-export const NUMBER_FIELD: Readonly<Record<Language, NumberFieldMessages>> = {
+export const NUMBER_FIELD_MESSAGES: Readonly<Record<Language, NumberFieldMessages>> = {
   en: {
     empty: 'Type a number.',
     unread: (p) => `This is not a number like ${p.examples}.`,

@@ -8,7 +8,7 @@ interface OldBrowserMessages {
   readonly continueAnyway: string;
 }
 
-export const OLD_BROWSER: Readonly<Record<Language, OldBrowserMessages>> = {
+export const OLD_BROWSER_MESSAGES: Readonly<Record<Language, OldBrowserMessages>> = {
   en: {
     title: 'This browser is too old for CAP Local',
     requirementText: (p) =>

@@ -1,6 +1,6 @@
 /** Error messages for invalid share links and files, one per problem kind. Used by the page and the CLI. */
-import type { InterventionCause } from '../../engine/internal.ts';
-import { duration, exactSeconds, kilometres, shortTime } from './format.ts';
+import type { InterventionWarningCause } from '../../engine/internal.ts';
+import { duration, exactSeconds, kilometres, shortDuration } from './format.ts';
 import type { ProblemMessages } from './problems/en.ts';
 
 export interface ProblemLike {
@@ -11,14 +11,14 @@ export interface ProblemLike {
 }
 
 /** Formats a field's number for display. `isTime` is true if the value is in microseconds. */
-export type Amount = (value: number, isTime: boolean) => string;
+export type FieldValueFormatter = (value: number, isTime: boolean) => string;
 
 /** Formats microseconds without rounding to whole milliseconds. */
 export const exactTime = (micros: number): string =>
   micros % 1000 === 0 ? duration(micros) : `${micros / 1000}\u00a0ms`;
 
 /** Formats a number as written in the file, followed by a readable duration if it is a time. */
-const asWritten: Amount = (value, isTime) =>
+const asWritten: FieldValueFormatter = (value, isTime) =>
   isTime && value !== 0 ? `${value} (${exactTime(value)})` : String(value);
 
 export function problemText(
@@ -120,7 +120,7 @@ function mostText({ most }: ProblemMessages, { field, parameters }: ProblemLike)
 function expectedText(
   { expected: messages }: ProblemMessages,
   code: string,
-  amount: Amount,
+  amount: FieldValueFormatter,
 ): string {
   const limit = /^([<>]=)(-?\d+(?:\.\d+)?)( µs)?$/.exec(code);
   if (!limit) {
@@ -156,7 +156,7 @@ export function fileWarningText(
     relatedSetting: String(parameters['setting']),
     distance: kilometres(Number(parameters['km'])),
     configuredTime: time('given'),
-    minLatency: shortTime(Number(parameters['least'])),
+    minLatency: shortDuration(Number(parameters['least'])),
     suggestedValue: 'perhaps' in parameters ? time('perhaps') : '',
   };
   return of(doubts, kind)?.(textParameters) ?? other({ fieldPath: kind });
@@ -169,7 +169,7 @@ export function interventionWarningText(
     at,
     cause,
     hosts,
-  }: { kind: string; at: number; cause: InterventionCause; hosts: readonly string[] },
+  }: { kind: string; at: number; cause: InterventionWarningCause; hosts: readonly string[] },
 ): string {
   return interventions[cause]({
     interventionKind,

@@ -1,8 +1,8 @@
-import { PLACEHOLDER } from '../../engine/internal.ts';
+import { PLACEHOLDER_PATTERN } from '../../engine/internal.ts';
 import type { NamedReading, Readings } from '../../engine/internal.ts';
-import { count, metres, rupees, shortTime } from './format.ts';
+import { count, metres, rupees, shortDuration } from './format.ts';
 import type { OutcomeMessages } from './page/outcomes/en.ts';
-import { readingCounts, resultCounts } from './scoreboard.ts';
+import { metricResultCountsText, resultCountTexts } from './scoreboard.ts';
 
 export type SystemReadingValues = Readonly<Record<string, number | null>>;
 
@@ -10,7 +10,7 @@ const FORMATS: Readonly<Record<NamedReading['unit'], (value: number) => string>>
   count,
   rupees,
   metres,
-  ms: (value) => shortTime(value * 1000),
+  ms: (value) => shortDuration(value * 1000),
   // Rounded down, so that 100 % is shown only if it is exact.
   share: (value) => `${Math.floor(value * 100 + 1e-9)}\u00a0%`,
 };
@@ -19,19 +19,19 @@ export const formatReading = ({ unit }: NamedReading, value: number | null): str
   value === null ? '—' : FORMATS[unit](value);
 
 /** Fills a template's placeholders with metric values. A placeholder that names no metric stays as it is. */
-export function filled(
+export function fillMetricTemplate(
   words: OutcomeMessages,
   template: string,
   readings: Readings,
   values: SystemReadingValues,
 ): string {
   return template.replaceAll(
-    PLACEHOLDER,
+    PLACEHOLDER_PATTERN,
     (whole, name: string, singular?: string, other?: string, named?: string) => {
       const value = values[name];
       if (value === undefined) return whole;
       const shown = formatReading(readings[name]!, value);
-      if (named) return readingCounts(words, readings, name, values) ?? shown;
+      if (named) return metricResultCountsText(words, readings, name, values) ?? shown;
       return singular === undefined ? shown : `${shown} ${value === 1 ? singular : other}`;
     },
   );
@@ -47,7 +47,7 @@ const CHECKS = ['staleReads', 'staleness', 'violations'];
  * Returns the figure and the note for a metric's cell in a table of results. For lost writes, the
  * figure counts only the writes that no live replica holds.
  */
-export function cellOf(
+export function metricCellText(
   words: OutcomeMessages,
   readings: Readings,
   name: string,
@@ -57,6 +57,8 @@ export function cellOf(
   if (values[name] === null && 'measure' in reading && CHECKS.includes(reading.measure))
     return [words.outcomes.verdict.unchecked, ''];
   const value = values[`${name}:lost`] ?? values[name] ?? null;
-  const [note = ''] = resultCounts(words, { atRisk: values[`${name}:atRisk`] ?? 0 }, ['atRisk']);
+  const [note = ''] = resultCountTexts(words, { atRisk: values[`${name}:atRisk`] ?? 0 }, [
+    'atRisk',
+  ]);
   return [formatReading(reading, value), note];
 }

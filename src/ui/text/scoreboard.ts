@@ -11,9 +11,9 @@ import type { OutcomeMessages } from './page/outcomes/en.ts';
 export type NamedResult = Exclude<RequestResult, 'ok' | 'declined'>;
 type Counts = Partial<Record<RequestResult, number | null>>;
 
-export const UNANSWERED = ['refused', 'timedOut'] as const;
+export const UNANSWERED_RESULTS = ['refused', 'timedOut'] as const;
 /** The results that count as a problem, in the order in which views list them. */
-export const PROBLEMS = [...UNANSWERED, 'lost', 'atRisk', 'stale'] as const;
+export const PROBLEM_RESULTS = [...UNANSWERED_RESULTS, 'lost', 'atRisk', 'stale'] as const;
 
 /**
  * Returns the name of one result ("refused"), or of several that are counted together ("refused or
@@ -26,7 +26,7 @@ export const resultName = ({ outcomes }: OutcomeMessages, ...results: readonly N
   );
 
 /** Returns a text such as "48 refused" or "6 timed out" for each of `results` that occurred. */
-export const resultCounts = (
+export const resultCountTexts = (
   { outcomes }: OutcomeMessages,
   counts: Counts,
   results: readonly NamedResult[],
@@ -40,12 +40,15 @@ export const resultCounts = (
  * Describes the unanswered requests that reduce availability in a time window. They are listed by
  * result, or as one total if some were sent to a replica that was down.
  */
-export function unansweredText(words: OutcomeMessages, outcomes: Omit<Outcomes, 'sides'>): string {
+export function unansweredCountText(
+  words: OutcomeMessages,
+  outcomes: Omit<Outcomes, 'sides'>,
+): string {
   const count = outcomes.availability.closed - outcomes.availability.answered;
-  const results = UNANSWERED.filter((result) => outcomes[result] > 0);
+  const results = UNANSWERED_RESULTS.filter((result) => outcomes[result] > 0);
   return outcomes.refused + outcomes.timedOut === count
-    ? resultCounts(words, outcomes, results).join(', ')
-    : `${formatted(count)} ${resultName(words, ...(results.length > 0 ? results : UNANSWERED))}`;
+    ? resultCountTexts(words, outcomes, results).join(', ')
+    : `${formatted(count)} ${resultName(words, ...(results.length > 0 ? results : UNANSWERED_RESULTS))}`;
 }
 
 /**
@@ -60,7 +63,7 @@ const headingOf = (words: OutcomeMessages, results: readonly NamedResult[]): str
  * the per-result parts that `withResultParts` adds. Returns null if the metric does not count named
  * results.
  */
-export function readingCounts(
+export function metricResultCountsText(
   words: OutcomeMessages,
   readings: Readings,
   name: string,
@@ -70,14 +73,14 @@ export function readingCounts(
   if (results.length === 0 || values[name] === null) return null;
   const valueOf = (result: NamedResult) => values[results.length > 1 ? `${name}:${result}` : name];
   const counts = Object.fromEntries(results.map((result) => [result, valueOf(result)]));
-  return resultCounts(words, counts, results).join(', ') || `0 ${headingOf(words, results)}`;
+  return resultCountTexts(words, counts, results).join(', ') || `0 ${headingOf(words, results)}`;
 }
 
 /**
  * Adds a default label, under the key `reading.NAME`, for each metric that counts request results.
  * A label that the text already has is kept.
  */
-export function withCountNames(
+export function withDefaultMetricLabels(
   words: OutcomeMessages,
   readings: Readings,
   text: SystemText,

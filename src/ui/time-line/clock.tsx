@@ -1,5 +1,5 @@
 import { wholeSeconds } from '../text/format.ts';
-import type { TimeMessages } from './axis/text/en.ts';
+import type { TimelinePanelMessages } from './axis/text/en.ts';
 import { useActions, useApp, useShell } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
 
@@ -19,7 +19,7 @@ export function Clock() {
  * Renders a button that jumps to the furthest time played. It is shown only after the user has
  * rewound.
  */
-export function ReturnToNow({ text }: { readonly text: TimeMessages }) {
+export function ReturnToNowButton({ text }: { readonly text: TimelinePanelMessages }) {
   const { store } = useShell().app;
   const { seekAndPause } = useActions();
   const isPast = useApp(

@@ -2,7 +2,7 @@ import type { TimelineScale } from './axis/scale.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 import type { TimeLineWording } from './wording.ts';
 
-export interface DrawingProps {
+export interface TimeLineDrawingProps {
   readonly wording: TimeLineWording;
   /** The run's metrics at the furthest time that has been played. */
   readonly drawn: Metrics;

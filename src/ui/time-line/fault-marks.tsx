@@ -1,6 +1,6 @@
 import { faultName } from '../wording/live.ts';
-import type { DrawingProps } from './drawing-props.ts';
-import { faultTotals } from './wording.ts';
+import type { TimeLineDrawingProps } from './drawing-props.ts';
+import { faultTotalsText } from './wording.ts';
 
 const SCISSORS =
   'M7.5 4.5l5.5 9M14.5 4.5L9 13.5M5.5 15a2 2 0 1 0 4 0a2 2 0 1 0-4 0M12.5 15a2 2 0 1 0 4 0a2 2 0 1 0-4 0';
@@ -16,7 +16,7 @@ export function FaultMarks({
   drawn,
   scale,
   hasTotals,
-}: DrawingProps & { readonly hasTotals: boolean }) {
+}: TimeLineDrawingProps & { readonly hasTotals: boolean }) {
   const { bands } = drawn.live;
   return (
     <div className="run-faults">
@@ -24,7 +24,7 @@ export function FaultMarks({
         const { since, until, faults } = band.window;
         const next = bands[index + 1]?.window.since ?? scale.span;
         const left = `${scale.x(since)}%`;
-        const totals = hasTotals ? faultTotals(wording, band) : null;
+        const totals = hasTotals ? faultTotalsText(wording, band) : null;
         const name = faultName(wording.text, band.window);
         const isCut = faults.every((kind) => kind === 'cut' || kind === 'partition');
         return (

@@ -7,15 +7,15 @@ import { useMeasured, widthAndFontSize } from '../kit/use-measured.ts';
 import { textWidth } from '../map/render/text-width.ts';
 import { laneName } from '../wording/live.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
-import type { DrawingProps } from './drawing-props.ts';
-import { separate, widestFreePart } from './marks.ts';
-import type { Extent } from './marks.ts';
-import { drawLane, resolutionOf } from './stretches.ts';
-import type { LaneDrawing, Stretch } from './stretches.ts';
+import type { TimeLineDrawingProps } from './drawing-props.ts';
+import { separateMarks, widestFreePart } from './marks.ts';
+import type { PixelExtent } from './marks.ts';
+import { computeLaneDrawing, timeLineResolution } from './stretches.ts';
+import type { LaneDrawing, OutcomeStretch } from './stretches.ts';
 import { stretchLabel } from './wording.ts';
 import type { TimeLineWording } from './wording.ts';
 
-const SIGNS: Partial<Record<Stretch['kind'], string>> = { refused: '×', agreed: '=' };
+const SIGNS: Partial<Record<OutcomeStretch['kind'], string>> = { refused: '×', agreed: '=' };
 /**
  * The number of a lane's latest stretches (periods with the same outcome) that are described to
  * screen readers.
@@ -33,7 +33,7 @@ const edgesOf = ({ live }: Metrics): Micros[] =>
 const lostText = ({ words }: TimeLineWording, count: number): string =>
   words.outcomes.count.lostWrite({ count });
 
-interface Mark extends Extent {
+interface Mark extends PixelExtent {
   readonly className: 'run-loss' | 'run-request';
   readonly at: Micros;
   readonly text: string;
@@ -51,7 +51,7 @@ function marksOf(
   fontSizePx: number,
 ): Mark[] {
   const { words, labels, scenario } = wording;
-  const extentOf = (text: string, at: Micros, endsThere = false): Extent => {
+  const extentOf = (text: string, at: Micros, endsThere = false): PixelExtent => {
     const width = textWidth(text, fontSizePx) + MARK_PADDING_EM * fontSizePx;
     const right = pixelOf(at) + (endsThere ? -2 : width / 2);
     return { left: right - width, right };
@@ -92,7 +92,12 @@ function spokenText(wording: TimeLineWording, lane: SideLane, drawing: LaneDrawi
  * Draws one lane of the time line: the outcomes of the requests on one side of a partition, since
  * the start of the run.
  */
-export function Lane({ wording, drawn, scale, lane }: DrawingProps & { readonly lane: SideLane }) {
+export function TimeLineLane({
+  wording,
+  drawn,
+  scale,
+  lane,
+}: TimeLineDrawingProps & { readonly lane: SideLane }) {
   const element = useRef<HTMLDivElement>(null);
   const { width, fontSizePx } = useMeasured(element, widthAndFontSize, ASSUMED_SIZE);
   const percentOf = (time: Micros): number => scale.x(Math.min(time, drawn.time));
@@ -100,8 +105,14 @@ export function Lane({ wording, drawn, scale, lane }: DrawingProps & { readonly 
 
   const edges = edgesOf(drawn);
   const markDistance = (scale.span * MARK_DISTANCE_EM * fontSizePx) / width;
-  const drawing = drawLane(drawn.series, lane.id, edges, resolutionOf(scale.span), markDistance);
-  const marks = separate(marksOf(wording, drawing, pixelOf, fontSizePx), width);
+  const drawing = computeLaneDrawing(
+    drawn.series,
+    lane.id,
+    edges,
+    timeLineResolution(scale.span),
+    markDistance,
+  );
+  const marks = separateMarks(marksOf(wording, drawing, pixelOf, fontSizePx), width);
   const faultLines = edges.map((edge) => ({ left: pixelOf(edge), right: pixelOf(edge) }));
   const stretches = drawing.stretches.map((stretch) => {
     const extent = { left: pixelOf(stretch.from), right: pixelOf(stretch.to) };

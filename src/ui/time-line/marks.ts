@@ -8,7 +8,7 @@
  */
 import { greatest } from 'd3-array';
 
-export interface Extent {
+export interface PixelExtent {
   readonly left: number;
   readonly right: number;
 }
@@ -19,7 +19,10 @@ const GAP_PX = 1;
  * Shifts the marks until none overlaps another. They stay within the lane if it is long enough for
  * all of them.
  */
-export function separate<Mark extends Extent>(marks: readonly Mark[], laneWidth: number): Mark[] {
+export function separateMarks<Mark extends PixelExtent>(
+  marks: readonly Mark[],
+  laneWidth: number,
+): Mark[] {
   const movedBy = (mark: Mark, distance: number): Mark => ({
     ...mark,
     left: mark.left + distance,
@@ -44,8 +47,11 @@ export function separate<Mark extends Extent>(marks: readonly Mark[], laneWidth:
 }
 
 /** Returns the widest part of `extent` that no obstacle overlaps. */
-export function widestFreePart(extent: Extent, obstacles: readonly Extent[]): Extent {
-  const parts: Extent[] = [];
+export function widestFreePart(
+  extent: PixelExtent,
+  obstacles: readonly PixelExtent[],
+): PixelExtent {
+  const parts: PixelExtent[] = [];
   let start = extent.left;
   for (const obstacle of obstacles.toSorted((first, second) => first.left - second.left)) {
     if (obstacle.right <= start || obstacle.left >= extent.right) continue;

@@ -2,16 +2,18 @@ import { wholeSeconds } from '../text/format.ts';
 import { useActions, useApp } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
 import { faultName } from '../wording/live.ts';
-import type { DrawingProps } from './drawing-props.ts';
-import { secondOf } from './stretches.ts';
-import { faultTotals } from './wording.ts';
+import type { TimeLineDrawingProps } from './drawing-props.ts';
+import { floorToSecond } from './stretches.ts';
+import { faultTotalsText } from './wording.ts';
 
 /**
  * Renders a note while the run is paused at an earlier time. The note shows the totals of the fault
  * at that time, and offers to explain a request that went wrong in that second. It prefers a
  * request from `pressedLane`, the row of the time line that the user clicked.
  */
-export function PausedNote(props: Omit<DrawingProps, 'scale'> & { readonly pressedLane: number }) {
+export function PausedNote(
+  props: Omit<TimeLineDrawingProps, 'scale'> & { readonly pressedLane: number },
+) {
   const { wording, drawn, pressedLane } = props;
   const { seekAndPause, openPanel } = useActions();
   const time = useApp((state) => {
@@ -20,12 +22,12 @@ export function PausedNote(props: Omit<DrawingProps, 'scale'> & { readonly press
   });
   if (time === null) return null;
   const { lanes, bands } = drawn.live;
-  const parts = drawn.series.filter(({ at }) => secondOf(at) === secondOf(time));
+  const parts = drawn.series.filter(({ at }) => floorToSecond(at) === floorToSecond(time));
   const [example] = [lanes[pressedLane] ?? [], lanes]
     .flat()
     .flatMap(({ id }) => parts.flatMap((part) => part.lanes[id]?.example ?? []));
   const band = bands.find(({ window }) => window.since <= time && time < (window.until ?? 0));
-  const totals = band && faultTotals(wording, band);
+  const totals = band && faultTotalsText(wording, band);
   if (!example && !totals) return null;
   const explain = ({ id, knownAt }: NonNullable<typeof example>): void => {
     if (knownAt > time) seekAndPause(knownAt);
@@ -40,7 +42,7 @@ export function PausedNote(props: Omit<DrawingProps, 'scale'> & { readonly press
       )}
       {example && (
         <button type="button" onClick={() => explain(example)}>
-          {wholeSeconds(secondOf(time))}: {wording.words.verdict.seeWhy}
+          {wholeSeconds(floorToSecond(time))}: {wording.words.verdict.seeWhy}
           <ToolIcon kind="onward" />
         </button>
       )}

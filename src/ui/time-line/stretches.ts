@@ -13,14 +13,14 @@
  */
 import { group as groupBy, sum } from 'd3-array';
 import { SECOND } from '../../engine/internal.ts';
-import type { ClientId, Micros, OutcomeCell, OutcomeSecond } from '../../engine/internal.ts';
+import type { ClientId, Micros, LaneOutcomes, OutcomesInSecond } from '../../engine/internal.ts';
 
 /** The outcomes that a stretch can have, from worst to best. */
 const STRETCH_KINDS = ['stale', 'refused', 'agreed', 'right'] as const;
 export type StretchKind = (typeof STRETCH_KINDS)[number];
 type Counts = Readonly<Record<StretchKind, number>>;
 
-export interface Stretch {
+export interface OutcomeStretch {
   readonly from: Micros;
   readonly to: Micros;
   /** The worst outcome of any request in the stretch. */
@@ -48,12 +48,12 @@ interface Loss {
 }
 
 export interface LaneDrawing {
-  readonly stretches: readonly Stretch[];
+  readonly stretches: readonly OutcomeStretch[];
   readonly losses: readonly Loss[];
   readonly ownRequests: readonly { readonly at: Micros; readonly clients: readonly ClientId[] }[];
 }
 
-interface TimedCell extends OutcomeCell {
+interface TimedCell extends LaneOutcomes {
   readonly from: Micros;
   readonly to: Micros;
 }
@@ -67,11 +67,11 @@ const NEARLY_ALL = 0.9;
  * Returns the distance in time below which stretches and marks are joined, on a time line that
  * covers `span`.
  */
-export const resolutionOf = (span: Micros): Micros => Math.max(3 * SECOND, span / 25);
+export const timeLineResolution = (span: Micros): Micros => Math.max(3 * SECOND, span / 25);
 
-export const secondOf = (time: Micros): Micros => time - (time % SECOND);
+export const floorToSecond = (time: Micros): Micros => time - (time % SECOND);
 
-function countsOf(cells: readonly OutcomeCell[]): Counts {
+function countsOf(cells: readonly LaneOutcomes[]): Counts {
   const counts = { stale: 0, refused: 0, agreed: 0, right: 0 };
   for (const { marks } of cells) {
     counts.stale += (marks.wrong ?? 0) + (marks.violation ?? 0);
@@ -84,10 +84,10 @@ function countsOf(cells: readonly OutcomeCell[]): Counts {
 
 const kindsIn = (counts: Counts): StretchKind[] => STRETCH_KINDS.filter((kind) => counts[kind] > 0);
 
-function cellsOf(series: readonly OutcomeSecond[], lane: number): TimedCell[] {
+function cellsOf(series: readonly OutcomesInSecond[], lane: number): TimedCell[] {
   return series.flatMap(({ at, lanes }, index) => {
     const cell = lanes[lane];
-    const to = Math.min(series[index + 1]?.at ?? Infinity, secondOf(at) + SECOND);
+    const to = Math.min(series[index + 1]?.at ?? Infinity, floorToSecond(at) + SECOND);
     return cell ? { ...cell, from: at, to } : [];
   });
 }
@@ -166,7 +166,7 @@ function partsOf(cells: readonly TimedCell[]): StretchKind[] {
   return STRETCH_KINDS.filter((kind) => kind === worst || counts[kind] > (1 - NEARLY_ALL) * total);
 }
 
-function stretchOf(group: Group, next: Group | undefined, resolution: Micros): Stretch {
+function stretchOf(group: Group, next: Group | undefined, resolution: Micros): OutcomeStretch {
   const { cells } = group;
   const counts = countsOf(cells);
   const refusals = sum(cells, (cell) => cell.refusals);
@@ -205,7 +205,11 @@ const lostIn = (cells: readonly TimedCell[]): number => sum(cells, ({ marks }) =
  * Returns the marks for lost writes. All lost writes in a long stale stretch share one mark at its
  * end, because a partition loses many writes, and separate marks would hide the stretch's label.
  */
-function lossesOf(cells: readonly TimedCell[], stretches: readonly Stretch[], resolution: Micros) {
+function lossesOf(
+  cells: readonly TimedCell[],
+  stretches: readonly OutcomeStretch[],
+  resolution: Micros,
+) {
   const stale = stretches.filter(
     ({ parts, from, to }) => parts.join() === 'stale' && to - from >= resolution,
   );
@@ -229,8 +233,8 @@ function lossesOf(cells: readonly TimedCell[], stretches: readonly Stretch[], re
  * ended. `markDistance` is the width of a mark in simulated time, which can exceed `resolution` on
  * a narrow screen.
  */
-export function drawLane(
-  series: readonly OutcomeSecond[],
+export function computeLaneDrawing(
+  series: readonly OutcomesInSecond[],
   lane: number,
   edges: readonly Micros[],
   resolution: Micros,

@@ -7,15 +7,15 @@ import type { PointerEvent } from 'react';
 import { useActions, useApp, useMessages } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
 import { useBreakpoint } from '../kit/use-breakpoint.ts';
-import { evenScale, timelineSpan } from './axis/scale.ts';
+import { linearTimelineScale, timelineSpan } from './axis/scale.ts';
 import { TimeSlider } from './axis/slider.tsx';
 import { laneColour, laneName } from '../wording/live.ts';
-import { Clock, ReturnToNow } from './clock.tsx';
-import type { DrawingProps } from './drawing-props.ts';
+import { Clock, ReturnToNowButton } from './clock.tsx';
+import type { TimeLineDrawingProps } from './drawing-props.ts';
 import { FaultMarks } from './fault-marks.tsx';
-import { Lane } from './lane.tsx';
+import { TimeLineLane } from './lane.tsx';
 import { PausedNote } from './paused-note.tsx';
-import { useDrawnRun } from './use-drawn-run.ts';
+import { useTimeLineMetrics } from './use-drawn-run.ts';
 import { loadTimeLineCatalogues, shortLaneName } from './wording.ts';
 import type { TimeLineWording } from './wording.ts';
 import './axis/timeline.css';
@@ -59,11 +59,14 @@ function LoadedTimeLine(props: Required<TimeLineProps> & { readonly wording: Tim
   const isControl = variant === 'full' || variant === 'shared';
   const { seekAndPause } = useActions();
   const span = useApp((state) => timelineSpan(state.playedUntil));
-  const scale = useMemo(() => evenScale(span), [span]);
+  const scale = useMemo(() => linearTimelineScale(span), [span]);
   // A small screen has no button that returns to the latest time, so dragging to the right stops at
   // that time instead.
   const isCompact = useBreakpoint('compact');
-  const drawn = useDrawnRun(span, { keepsLater: variant !== 'picture', asksWorker: isControl });
+  const drawn = useTimeLineMetrics(span, {
+    keepsLater: variant !== 'picture',
+    asksWorker: isControl,
+  });
   // The timeline panel has its own slider, so this slider is a duplicate while that panel is open.
   const isDuplicate = useApp(({ panel }) => panel === 'time') || variant === 'run';
   // The index of the lane that the user last clicked. It is null until the user has used this
@@ -101,12 +104,14 @@ function LoadedTimeLine(props: Required<TimeLineProps> & { readonly wording: Tim
       {hasLanes && pressedLane !== null && (
         <PausedNote wording={wording} drawn={drawn} pressedLane={pressedLane} />
       )}
-      {isControl && <ReturnToNow text={wording.timeText} />}
+      {isControl && <ReturnToNowButton text={wording.timeText} />}
     </div>
   );
 }
 
-const Drawing = memo(function Drawing(props: DrawingProps & { readonly hasLanes: boolean }) {
+const Drawing = memo(function Drawing(
+  props: TimeLineDrawingProps & { readonly hasLanes: boolean },
+) {
   const { wording, drawn, scale, hasLanes } = props;
   const lanes = hasLanes ? drawn.live.lanes : [];
   return (
@@ -124,7 +129,7 @@ const Drawing = memo(function Drawing(props: DrawingProps & { readonly hasLanes:
       </div>
       <div className="run-lanes">
         {lanes.map((lane) => (
-          <Lane key={lane.id} wording={wording} drawn={drawn} scale={scale} lane={lane} />
+          <TimeLineLane key={lane.id} wording={wording} drawn={drawn} scale={scale} lane={lane} />
         ))}
       </div>
       <FaultMarks wording={wording} drawn={drawn} scale={scale} hasTotals={hasLanes} />

@@ -48,7 +48,10 @@ interface DrawingOptions {
 }
 
 /** Returns the metrics that the time line draws. */
-export function useDrawnRun(span: Micros, { keepsLater, asksWorker }: DrawingOptions): Metrics {
+export function useTimeLineMetrics(
+  span: Micros,
+  { keepsLater, asksWorker }: DrawingOptions,
+): Metrics {
   const { requestTimeline } = useActions();
   const shown = useFurthestShown(span, keepsLater);
   const played = useApp(({ timelineResults, scenario }) =>

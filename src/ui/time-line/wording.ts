@@ -2,31 +2,31 @@
  * Builds the labels of the time line: the names of its lanes (rows), the outcome of each period,
  * and the totals of each fault.
  */
-import { focusOf } from '../../app/run/focus.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
 import type { FaultBand, Language, SideLane } from '../../engine/internal.ts';
-import type { Subject } from '../text/datatypes/record.ts';
-import { loadDashboard } from '../meters/text/load.ts';
-import { loadTime } from './axis/text/load.ts';
-import type { TimeMessages } from './axis/text/en.ts';
+import type { ValueSubject } from '../text/datatypes/record.ts';
+import { loadDashboardMessages } from '../meters/text/load.ts';
+import { loadTimelinePanelMessages } from './axis/text/load.ts';
+import type { TimelinePanelMessages } from './axis/text/en.ts';
 import { placeName } from '../text/names.ts';
 import { availabilityGrade } from '../wording/figures.ts';
-import { laneName, shareText } from '../wording/live.ts';
-import type { LiveWording } from '../wording/live.ts';
-import { cityIn, sideTitle } from '../wording/sides.ts';
-import type { Stretch, StretchKind } from './stretches.ts';
+import { laneName, answeredShareText } from '../wording/live.ts';
+import type { LiveTextContext } from '../wording/live.ts';
+import { createCityLookup, sideTitle } from '../wording/sides.ts';
+import type { OutcomeStretch, StretchKind } from './stretches.ts';
 import type { TimeLineText } from './text/en.ts';
 import { loadTimeLineText } from './text/load.ts';
 
-export interface TimeLineWording extends LiveWording {
+export interface TimeLineWording extends LiveTextContext {
   readonly labels: TimeLineText;
-  readonly timeText: TimeMessages;
+  readonly timeText: TimelinePanelMessages;
 }
 
-export async function loadTimeLineCatalogues(language: Language, subject?: Subject) {
+export async function loadTimeLineCatalogues(language: Language, subject?: ValueSubject) {
   const [labels, text, timeText] = await Promise.all([
     loadTimeLineText(language),
-    loadDashboard(language),
-    loadTime(language, subject),
+    loadDashboardMessages(language),
+    loadTimelinePanelMessages(language, subject),
   ]);
   return { labels, text, timeText };
 }
@@ -42,18 +42,21 @@ export function shortLaneName(wording: TimeLineWording, lane: SideLane): string 
   const { words, scenario } = wording;
   const name = laneName(wording, lane);
   if (name.length <= MAX_NAME_LENGTH) return name;
-  const cityOf = cityIn(scenario);
+  const cityOf = createCityLookup(scenario);
   const hosts = scenario.hosts.filter(({ id }) => lane.sides[0]?.hosts.includes(id));
   const [first, ...others] = new Set(hosts.map(({ site }) => cityOf(site)));
   return first && others.length > 0 ? `${placeName(words, first)} +${others.length}` : name;
 }
 
-export function stretchLabel({ labels, scenario }: TimeLineWording, stretch: Stretch): string {
+export function stretchLabel(
+  { labels, scenario }: TimeLineWording,
+  stretch: OutcomeStretch,
+): string {
   const { outcomes } = labels;
   const names: Record<StretchKind, string> = {
     // Say "answered" instead of "right" if no checker applies, because the answers are then not
     // known to be correct.
-    right: focusOf(scenario).isRegister ? outcomes.right : outcomes.answered,
+    right: displayedDataOf(scenario).isRegister ? outcomes.right : outcomes.answered,
     agreed: outcomes.agreed,
     stale: stretch.hasStaleRead ? outcomes.stale : outcomes.wrong,
     refused: stretch.isRefusal ? outcomes.refused : outcomes.unanswered,
@@ -69,7 +72,7 @@ export function stretchLabel({ labels, scenario }: TimeLineWording, stretch: Str
  * Summarizes the requests during a fault that has ended, such as "South answered 0 %". Returns null
  * if the fault is still active, or if there were no requests.
  */
-export function faultTotals(
+export function faultTotalsText(
   wording: TimeLineWording,
   { window, totals }: FaultBand,
 ): string | null {
@@ -82,8 +85,11 @@ export function faultTotals(
   const [side, another] = sides.filter((candidate) => availabilityGrade(candidate) === 'bad');
   const share =
     side && !another && sides.length > 1
-      ? labels.totals.side({ side: sideTitle(words, scenario, side), share: shareText(text, side) })
-      : labels.totals.all({ share: shareText(text, availability) });
+      ? labels.totals.side({
+          side: sideTitle(words, scenario, side),
+          share: answeredShareText(text, side),
+        })
+      : labels.totals.all({ share: answeredShareText(text, availability) });
   const unanswered = availability.closed - availability.answered;
   const parts = [
     unanswered > 0 && down === 0 && share,

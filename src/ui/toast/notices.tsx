@@ -7,13 +7,13 @@ import { useShallow } from 'zustand/shallow';
 import { returnToOrigin } from '../../app/state/origin.ts';
 import type { Notice } from '../../app/state/state.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
-import { useMoment } from '../proof/use-moment.ts';
+import { useViolationMoment } from '../proof/use-moment.ts';
 import { useActions, useApp, useMessages, useShell } from '../kit/context.ts';
 import { noticeText } from '../wording/notice-text.ts';
 import { ChangelogLink } from '../navigation/manual-link.tsx';
 import { positionToast } from './position-toast.ts';
-import { useLazyNotice } from './use-lazy-notice.ts';
-import { announced } from '../kit/announced.ts';
+import { useLazyNoticeText } from './use-lazy-notice.ts';
+import { announcementProps } from '../kit/announced.ts';
 
 /** Reading time in milliseconds: a fixed part plus a part per character. */
 const READING = { least: 5000, letter: 70 } as const;
@@ -40,8 +40,8 @@ const canAutoDismiss = ({ action, key }: Notice): boolean =>
 export function Notices() {
   const words = useMessages();
   const notice = useApp((state) => state.notice);
-  const late = useLazyNotice(notice);
-  const shown = useMoment();
+  const late = useLazyNoticeText(notice);
+  const shown = useViolationMoment();
   return (
     <>
       {shown && <shown.MomentPlate {...shown} />}
@@ -86,7 +86,7 @@ function NoticeToast({ notice, text }: { readonly notice: Notice; readonly text:
         setFocused(relatedTarget instanceof Node && currentTarget.contains(relatedTarget))
       }
     >
-      <span className="toast-text" {...announced({ order: 'action' })}>
+      <span className="toast-text" {...announcementProps({ order: 'action' })}>
         {text}
       </span>
       <NoticeAction notice={notice} />

@@ -5,12 +5,12 @@ import { isBeforeFirstPrompt } from '../../app/player/guided.ts';
 import { ANNOUNCED } from '../kit/announced.ts';
 import './toast.css';
 
-export const notices = lazyModule(() => import('./notices.tsx'));
+export const noticesModule = lazyModule(() => import('./notices.tsx'));
 
 export function Toast() {
   const { notFetched } = useMessages().notices;
   const file = useLazyMapPart(
-    notices,
+    noticesModule,
     useApp((state) => state.notice ?? !isBeforeFirstPrompt(state)),
   );
   // The load-failure notice must render without lazy-loading anything.

@@ -1,26 +1,26 @@
 import { useCallback, useState } from 'react';
 import type { Notice } from '../../app/state/state.ts';
-import { loadEditor } from '../text/editor/load.ts';
+import { loadEditorMessages } from '../text/editor/load.ts';
 import { loadCompareMessages } from '../compare/text/load.ts';
 import { LANGUAGE_CHOICES } from '../text/load.ts';
-import { loadPanels } from '../text/panels/load.ts';
-import { loadProblems } from '../text/problems/load.ts';
-import { loadShare } from '../share/text/load.ts';
+import { loadPanelMessages } from '../text/panels/load.ts';
+import { loadProblemMessages } from '../text/problems/load.ts';
+import { loadShareMessages } from '../share/text/load.ts';
 import { personName } from '../text/names.ts';
-import { useFaultKit } from '../faults/use-fault-kit.ts';
+import { useLazyFaultUi } from '../faults/use-fault-kit.ts';
 import { useApp, useMessages } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
-import type { Load } from '../kit/lazy.ts';
+import type { ChunkLoader } from '../kit/lazy.ts';
 
 /** A notice's lazy-loaded text. Undefined while loading; null if loading failed or the notice needs no such text. */
 type LazyText = string | null | undefined;
 
-export function useLazyNotice(notice: Notice | null): LazyText {
+export function useLazyNoticeText(notice: Notice | null): LazyText {
   const interventionText = useInterventionNotice(notice);
   const ofOpened = useOpened(notice);
   const ofLanguage = useUnsavedLanguage(notice);
   // The "this shared run is read-only" notice reuses text already loaded for the shared-run banner.
-  const lent = useLazy(notice?.key === 'locked' ? loadShare : null)?.lent;
+  const lent = useLazy(notice?.key === 'locked' ? loadShareMessages : null)?.lent;
   const words = useMessages();
   // In a side-by-side comparison, the `busy` notice lists the runs in which the client is still waiting.
   const systems = notice?.key === 'busy' ? String(notice.parameters['systems']) : '';
@@ -43,7 +43,7 @@ function useUnsavedLanguage(notice: Notice | null): LazyText {
   const language = LANGUAGE_CHOICES.find(({ id }) => id === wanted)?.name;
   const [missing, setMissing] = useState(false);
   const onMissing = useCallback(() => setMissing(true), []);
-  const text = useLazy(language ? loadPanels : null, onMissing);
+  const text = useLazy(language ? loadPanelMessages : null, onMissing);
   if (!language) return null;
   return text?.offline.otherLanguage({ language }) ?? (missing ? null : undefined);
 }
@@ -52,7 +52,7 @@ function useInterventionNotice(notice: Notice | null): LazyText {
   const words = useMessages();
   const scenario = useApp((state) => state.scenario);
   const wanted = notice?.intervention !== undefined;
-  const kit = useFaultKit(wanted);
+  const kit = useLazyFaultUi(wanted);
   if (!notice || !wanted || kit === 'missing') return null;
   if (!kit) return undefined;
   return kit.tools.faultNoticeText(kit.tools.faultTextContext(words, kit.text, scenario), notice);
@@ -76,13 +76,13 @@ const OPENED: ReadonlySet<Notice['key']> = new Set([
 
 /** Loads the text for notices about an opened file, plus the editor's messages, which name the file's fields. */
 const loadOpened = (async (language) => {
-  const [{ openedText }, text, problems] = await Promise.all([
+  const [{ openingNoticeText }, text, problems] = await Promise.all([
     import('../wording/problem-text.ts'),
-    loadEditor(language),
-    loadProblems(language),
+    loadEditorMessages(language),
+    loadProblemMessages(language),
   ]);
-  return { openedText, text, problems };
-}) satisfies Load<unknown>;
+  return { openingNoticeText, text, problems };
+}) satisfies ChunkLoader<unknown>;
 
 function useOpened(notice: Notice | null): LazyText {
   const words = useMessages();
@@ -92,6 +92,6 @@ function useOpened(notice: Notice | null): LazyText {
   const kit = useLazy(wanted ? loadOpened : null, onMissing);
   if (!wanted) return null;
   if (!kit) return missing ? null : undefined;
-  const { openedText, text, problems } = kit;
-  return openedText({ words, text, problems }, notice);
+  const { openingNoticeText, text, problems } = kit;
+  return openingNoticeText({ words, text, problems }, notice);
 }

@@ -7,7 +7,7 @@ import type { Actions } from '../../app/state/state.ts';
 import { LANGUAGE_CHOICES } from '../text/load.ts';
 
 /** Makes the prerendered language and Skip controls work, including presses made before the script loaded. */
-export function applyEarlyPresses(
+export function connectPrerenderedControls(
   place: HTMLElement,
   actions: Pick<Actions, 'setLanguage' | 'skipOpening'>,
 ): void {

@@ -1,9 +1,9 @@
 import { useRef, useState } from 'react';
-import { DrawnText } from '../kit/icons/drawn.tsx';
+import { TextWithHindiOutlines } from '../kit/icons/drawn.tsx';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../kit/context.ts';
-import { EarlyPress, LanguageChips } from '../kit/language-chips.tsx';
+import { PrerenderedButton, LanguageChips } from '../kit/language-chips.tsx';
 import { usePopup } from '../kit/popup/use-popup.ts';
-import { inOpening, isRevealed } from '../../app/player/guided.ts';
+import { inOpening, isControlRevealed } from '../../app/player/guided.ts';
 import './top.css';
 
 export function SkipButton() {
@@ -12,9 +12,9 @@ export function SkipButton() {
   const { isPrerendering } = useShell();
   if (isPrerendering === true) {
     return (
-      <EarlyPress className="chip skip" type="checkbox" value="skip">
+      <PrerenderedButton className="chip skip" type="checkbox" value="skip">
         {words.buttons.skip}
-      </EarlyPress>
+      </PrerenderedButton>
     );
   }
   return (
@@ -28,7 +28,7 @@ export function SkipButton() {
  * Shows the language picker and the Skip button during the guided introduction in presenter view,
  * which has no header.
  */
-export function Top() {
+export function PresenterIntroControls() {
   const opening = useApp(inOpening);
   const isPresenterView = useScreen((state) => state.isPresenterView);
   if (!opening || !isPresenterView) return null;
@@ -44,8 +44,8 @@ export function Top() {
  * Renders language buttons in a corner of the map, during the first step of the guided
  * introduction. They are shown only on phones, whose header has no room for them.
  */
-export function LanguageCorner() {
-  const first = useApp((state) => isRevealed(state, 'languages'));
+export function MapLanguageButtons() {
+  const first = useApp((state) => isControlRevealed(state, 'languages'));
   if (!first) return null;
   return (
     <div className="corner only-phone" data-map-overlay="">
@@ -78,7 +78,7 @@ export function LanguageMenu() {
         }}
       >
         <span>
-          <DrawnText text={words.language.short} />
+          <TextWithHindiOutlines text={words.language.short} />
         </span>{' '}
         <span className="sr-only">{words.language.label}</span>
       </summary>

@@ -1,11 +1,11 @@
 import type { MapLayout } from '../map/render/layout.ts';
-import { loadTrack } from './text/load.ts';
+import { loadTrackMessages } from './text/load.ts';
 import type { Language } from '../text/load.ts';
 import { useShell } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
 
 async function load(language: Language) {
-  const [code, text] = await Promise.all([import('./track.tsx'), loadTrack(language)]);
+  const [code, text] = await Promise.all([import('./track.tsx'), loadTrackMessages(language)]);
   return { ...code, text };
 }
 
@@ -13,7 +13,7 @@ async function load(language: Language) {
  * Lazy-loads the UI that tracks a moving client, such as a delivery rider. If `part` is a `MapLayout`, renders the
  * markers on the map.
  */
-export function TrackPlace(props: { readonly part: 'phones' | MapLayout }) {
+export function LazyRiderTracking(props: { readonly part: 'phones' | MapLayout }) {
   const track = useShell().system?.record.track;
   const loaded = useLazy(track ? load : null);
   return track && loaded && <loaded.TrackPart track={track} text={loaded.text} {...props} />;

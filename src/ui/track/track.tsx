@@ -4,15 +4,15 @@
  */
 import type { ReactNode } from 'react';
 import type { TrackSettings } from '../../engine/internal.ts';
-import { lerpPoint, pathOf } from '../map/render/geometry.ts';
+import { lerpPoint, polylinePath } from '../map/render/geometry.ts';
 import type { MapLayout } from '../map/render/layout.ts';
 import { personName } from '../text/names.ts';
 import type { TrackMessages } from './text/en.ts';
 import { useActions, useApp, useMessages } from '../kit/context.ts';
 import { OutcomeMark } from '../kit/icons/icons.tsx';
-import { whereIs } from '../wording/client-location.ts';
-import { useJourney, type Journey, STALE_AFTER } from '../mechanism/use-journey.ts';
-import { RIDER, RIDER_ICON } from '../mechanism/rider.tsx';
+import { clientLocationOf } from '../wording/client-location.ts';
+import { useJourney, type Journey, STALE_POSITION_AGE } from '../mechanism/use-journey.ts';
+import { RIDER_SHAPE, RIDER_ICON } from '../mechanism/rider.tsx';
 import './track.css';
 
 interface Props {
@@ -39,8 +39,10 @@ function Marks({ track, journey, layout }: Props & { readonly layout: MapLayout 
   const dot = journey.lastRead && point(journey.lastRead.position);
   return (
     <g aria-hidden="true" pointerEvents="none">
-      <path className="track-route" d={pathOf([from, to])} />
-      <g transform={`translate(${rider.x} ${rider.y}) scale(${layout.unitPx / 16})`}>{RIDER}</g>
+      <path className="track-route" d={polylinePath([from, to])} />
+      <g transform={`translate(${rider.x} ${rider.y}) scale(${layout.unitPx / 16})`}>
+        {RIDER_SHAPE}
+      </g>
       {dot && <circle className="track-map-dot" cx={dot.x} cy={dot.y} r={0.25 * layout.unitPx} />}
     </g>
   );
@@ -52,7 +54,7 @@ function Row(props: {
   readonly children: ReactNode;
 }) {
   const words = useMessages();
-  const place = useApp((state) => whereIs(words, state, props.client).place);
+  const place = useApp((state) => clientLocationOf(words, state, props.client).place);
   const clientName = personName(words, props.client);
   return (
     <section className="phone-row track-phone" aria-label={words.phone.of({ clientName, place })}>
@@ -83,7 +85,7 @@ function TrackPhones(props: Props) {
       <Row client={track.watcher} badge={<i className="track-dot" />}>
         <div
           className="row-result"
-          data-old={lastRead && lastRead.age >= STALE_AFTER ? '' : undefined}
+          data-old={lastRead && lastRead.age >= STALE_POSITION_AGE ? '' : undefined}
         >
           {isRefused && <OutcomeMark kind="failed" />}
           {lastRead && <span className="only-wide">{text.position}:</span>}

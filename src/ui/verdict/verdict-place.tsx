@@ -9,9 +9,9 @@ import { useLazyMapPart } from '../map/components/lazy-parts.tsx';
 import { layoutStepOf, isBeforeFirstPrompt } from '../../app/player/guided.ts';
 import './verdict.css';
 
-export const verdictBoard = lazyModule(() => import('./verdict.tsx'));
+export const verdictModule = lazyModule(() => import('./verdict.tsx'));
 
-export function VerdictPlace() {
+export function LazyVerdictBox() {
   // `wanted` is falsy until the linearizability result is needed. After that it is the id of the
   // introduction's current step, so that a failed load is retried whenever the step changes.
   const wanted = useApp((state) => !isBeforeFirstPrompt(state) && layoutStepOf(state));
@@ -21,6 +21,6 @@ export function VerdictPlace() {
     () => store.setState({ notice: { key: 'notFetched', parameters: {} } }),
     [store],
   );
-  const file = useLazyMapPart(verdictBoard, wanted, reportLoadFailure);
+  const file = useLazyMapPart(verdictModule, wanted, reportLoadFailure);
   return file ? <file.VerdictBoard /> : <div className="board" />;
 }

@@ -1,21 +1,21 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { OperationRecord, Verdict as EngineVerdict } from '../../engine/internal.ts';
-import { outcomesOf } from '../../app/run/recounts.ts';
-import { ToolIcon, TrackIcon } from '../kit/icons/icons.tsx';
-import type { Track } from '../kit/icons/icons.tsx';
-import { amountAsked, balanceInReply } from '../wording/phone-text.ts';
+import { countReplies } from '../../app/run/recounts.ts';
+import { ToolIcon, LinearizabilityIcon } from '../kit/icons/icons.tsx';
+import type { LinearizabilityIconKind } from '../kit/icons/icons.tsx';
+import { requestedAmountOf, balanceInReply } from '../wording/phone-text.ts';
 import { useActions, useApp, useMessages } from '../kit/context.ts';
 import {
   operationsWithReplies,
   evidenceContext,
   clientName,
   sequentialOrder,
-  plainHeadline,
+  noViolationHeadline,
   violationText,
 } from '../wording/evidence.ts';
 import type { EvidenceContext } from '../wording/evidence.ts';
-import { isRevealed } from '../../app/player/guided.ts';
+import { isControlRevealed } from '../../app/player/guided.ts';
 import { ANNOUNCED } from '../kit/announced.ts';
 
 const STEPS_SHOWN = 3;
@@ -30,16 +30,16 @@ export function VerdictBoard() {
     () => evidenceContext(words, scenario, operations),
     [words, scenario, operations],
   );
-  const outcomes = outcomesOf(operations);
+  const outcomes = countReplies(operations);
   const kind = trackOf(verdict, outcomes.answered);
   const order = kind === 'fits' && sequentialOrder(operations);
   const text = first && violationText(evidence, first);
   return (
     <section className="board" data-verdict={kind} aria-label={words.verdict.label}>
       <div className="verdict">
-        <TrackIcon kind={kind} />
+        <LinearizabilityIcon kind={kind} />
         <p className="verdict-line" {...ANNOUNCED}>
-          {text?.headline ?? plainHeadline(words, verdict, outcomes)}
+          {text?.headline ?? noViolationHeadline(words, verdict, outcomes)}
         </p>
         <p className="verdict-small">
           {text ? <ViolationDetail detail={text.detail} /> : <Checked operations={operations} />}
@@ -56,7 +56,7 @@ export function VerdictBoard() {
   );
 }
 
-function trackOf(verdict: EngineVerdict, answers: number): Track {
+function trackOf(verdict: EngineVerdict, answers: number): LinearizabilityIconKind {
   if (verdict === 'violated') return 'contradicts';
   return verdict === 'unknown' || answers === 0 ? 'unknown' : 'fits';
 }
@@ -68,7 +68,7 @@ function trackOf(verdict: EngineVerdict, answers: number): Track {
 function Checked({ operations }: { readonly operations: readonly OperationRecord[] }) {
   const words = useMessages();
   const actions = useActions();
-  const { answered, unknown: pendingCount } = outcomesOf(operations);
+  const { answered, unknown: pendingCount } = countReplies(operations);
   if (answered === 0 && pendingCount === 0) return null;
   const ids = operationsWithReplies(operations).map((operation) => operation.id);
   return (
@@ -85,7 +85,7 @@ function ViolationDetail({ detail }: { readonly detail: string }) {
   const { verdict: messages } = useMessages();
   const actions = useActions();
   const [showsConvergence, { agree, convergedAt, violations }] = useApp(
-    useShallow((state) => [isRevealed(state, 'convergence'), state.summary]),
+    useShallow((state) => [isControlRevealed(state, 'convergence'), state.summary]),
   );
   const first = violations[0];
   if (!first || !showsConvergence) return detail;
@@ -124,5 +124,5 @@ function stepText(evidence: EvidenceContext, operation: OperationRecord): string
     return steps.declined({ clientName: name, balanceLeft: balance });
   return operation.op.f === 'read'
     ? steps.saw({ clientName: name, valueSeen: balance })
-    : steps.paid({ clientName: name, amount: amountAsked(operation) });
+    : steps.paid({ clientName: name, amount: requestedAmountOf(operation) });
 }

@@ -10,7 +10,7 @@ const MAX_STALE_FROM_LAG = 0.1;
  * Returns whether the replicas agree on a value from which lost writes are missing. The meters then
  * report that agreement, because a percentage of correct answers would mislead.
  */
-export function showsAgreement({
+export function agreesDespiteLostWrites({
   live,
   agree,
   periods,

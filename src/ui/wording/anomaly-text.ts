@@ -2,7 +2,7 @@ import type { JudgedRequest, Scenario } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 import { personName } from '../text/names.ts';
 import { evidenceContext, violationText } from './evidence.ts';
-import { amountAsked } from './phone-text.ts';
+import { requestedAmountOf } from './phone-text.ts';
 
 /**
  * Returns one sentence that says what an anomalous request returned, and what it should have
@@ -17,7 +17,7 @@ export function anomalyText(words: Messages, scenario: Scenario, request: Judged
   if (!record) return '';
   if (isAtRisk) return verdict.atRisk({ writerName: readerName });
   if (outcome === 'lostWrite')
-    return verdict.lost({ writerName: readerName, amount: amountAsked(record) });
+    return verdict.lost({ writerName: readerName, amount: requestedAmountOf(record) });
   // The balance after the missed payment is the correct answer only if no other write is missing
   // too. If more is missing, state the correct balance explicitly.
   const lacksMore = shouldBe !== undefined && shouldBe !== missedWrite?.data;
@@ -27,12 +27,12 @@ export function anomalyText(words: Messages, scenario: Scenario, request: Judged
       valueShown: record.data ?? record.seen?.data ?? 0,
       shouldBe,
       writerName: nameOf(missedWrite.client),
-      amount: amountAsked(missedWrite),
+      amount: requestedAmountOf(missedWrite),
     });
   }
   if (outcome === 'staleRead' && missedWrite) {
     const valueShown = record.seen?.data ?? 0;
-    const valueWritten = missedWrite.data ?? amountAsked(missedWrite);
+    const valueWritten = missedWrite.data ?? requestedAmountOf(missedWrite);
     const timeSinceWrite = record.finishedAt - missedWrite.finishedAt;
     return verdict.stale({
       readerName,

@@ -1,13 +1,13 @@
-import type { Happening, BlockNote } from '../../engine/internal.ts';
-import type { SentenceParts, TextContext } from './parts.ts';
+import type { RunEvent, BlockchainNote } from '../../engine/internal.ts';
+import type { SentenceParts, EventLogTextContext } from './parts.ts';
 
-export const isBlockNote = (event: Happening): event is BlockNote =>
+export const isBlockNote = (event: RunEvent): event is BlockchainNote =>
   event.kind.startsWith('block-');
 
 export function blockSentence(
-  { inspectorText }: TextContext,
+  { inspectorText }: EventLogTextContext,
   parts: SentenceParts,
-  note: BlockNote,
+  note: BlockchainNote,
 ): string {
   const facts = { height: 0, round: 0, requests: 0, discarded: 0, votes: 0, ...note };
   const operationName = 'id' in note ? parts.operationName(note.id) : '';

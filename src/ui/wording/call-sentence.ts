@@ -4,8 +4,8 @@
  */
 import type { CallNote, OperationId, OperationRecord } from '../../engine/internal.ts';
 import { placeName } from '../text/names.ts';
-import type { SentenceParts, TextContext } from './parts.ts';
-import { wordsOf } from './phone-text.ts';
+import type { SentenceParts, EventLogTextContext } from './parts.ts';
+import { messagesForRequest } from './phone-text.ts';
 
 interface CallFacts {
   /** The name of the calling replica. */
@@ -19,16 +19,20 @@ interface CallFacts {
 }
 
 export function callStepSentence(
-  { inspectorText, words }: TextContext,
+  { inspectorText, words }: EventLogTextContext,
   step: 'asks' | 'again' | 'yes' | 'no' | 'cannot' | 'silent',
   { place, callee, call, request, operationName }: CallFacts,
 ): string {
   const { calls } = inspectorText.feed.events;
-  const action = (request && wordsOf(words, request).flowCall?.(call)) ?? calls.unnamed;
+  const action = (request && messagesForRequest(words, request).flowCall?.(call)) ?? calls.unnamed;
   return calls[step]({ place, calleeName: placeName(words, callee), action, operationName });
 }
 
-export function callSentence(context: TextContext, parts: SentenceParts, note: CallNote): string {
+export function callSentence(
+  context: EventLogTextContext,
+  parts: SentenceParts,
+  note: CallNote,
+): string {
   const place = parts.placeName;
   if (note.kind === 'breaker') {
     const calleeName = placeName(context.words, note.callee);

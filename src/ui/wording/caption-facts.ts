@@ -7,8 +7,8 @@ import type { Messages } from '../text/en.ts';
 import { list } from '../text/format.ts';
 import { cutName, placeName } from '../text/names.ts';
 import { shardsOf } from '../../app/run/focus.ts';
-import { currentMode, isVoted } from '../../app/run/main-service.ts';
-import type { Group, State } from '../../app/state/state.ts';
+import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
+import type { PartitionSide, State } from '../../app/state/state.ts';
 import { hasVoterMajority, mainService } from '../../worker/shared/groups.ts';
 import { sideId, sideName } from './sides.ts';
 import { sumAvailability } from './figures.ts';
@@ -24,38 +24,38 @@ export type CaptionedRun = Pick<
  * A caption's headline and its second line. The line must make sense alone, because the headline is
  * shown only for runs with plain wallets.
  */
-export type Headlined = readonly [headline: string, line: string];
+export type HeadlineAndLine = readonly [headline: string, line: string];
 
 /**
  * The number of consecutive unanswered requests that counts as an outage. An ordinary leader
  * election fails fewer requests than this.
  */
-export const LEAST_FOR_OUTAGE = 15;
+export const MIN_REQUESTS_FOR_OUTAGE = 15;
 
 /** The number of characters that fit on one line on a phone. */
-export const HEADLINE_LENGTH = 40;
+export const MAX_HEADLINE_LENGTH = 40;
 
 /** Returns the side of the partition whose live hosts form a majority, if any. */
-export function decidingSide(state: CaptionedRun): Group | undefined {
+export function majoritySide(state: CaptionedRun): PartitionSide | undefined {
   const out = state.summary.downHosts;
   return state.summary.groups.find(({ voterSets, hosts }) =>
-    hasVoterMajority(voterSets, without(hosts, out)),
+    hasVoterMajority(voterSets, withoutHosts(hosts, out)),
   );
 }
 
-export const without = (hosts: readonly string[], out: readonly string[]): readonly string[] =>
+export const withoutHosts = (hosts: readonly string[], out: readonly string[]): readonly string[] =>
   hosts.filter((host) => !out.includes(host));
 
 export const workingHosts = ({ scenario, summary }: CaptionedRun): readonly string[] =>
-  without(mainService(scenario).hosts, summary.downHosts);
+  withoutHosts(mainService(scenario).hosts, summary.downHosts);
 
 /**
  * Returns the sides of the partition that have a working replica of the displayed data. A side with
  * only other services' hosts does not count.
  */
-export function workingSides({ scenario, summary }: CaptionedRun): readonly Group[] {
+export function workingSides({ scenario, summary }: CaptionedRun): readonly PartitionSide[] {
   const own = [mainService(scenario), ...shardsOf(scenario)].flatMap(({ hosts }) => hosts);
-  const working = without(own, summary.downHosts);
+  const working = withoutHosts(own, summary.downHosts);
   return summary.groups.filter(({ hosts }) => hosts.some((host) => working.includes(host)));
 }
 
@@ -67,7 +67,9 @@ export const refusalsOf = (state: CaptionedRun) =>
  * Returns how many requests to working replicas have finished, and how many were answered, since
  * the latest fault or repair.
  */
-export const sinceLatestFault = ({ summary }: Pick<CaptionedRun, 'summary'>): Availability =>
+export const availabilitySinceLatestFault = ({
+  summary,
+}: Pick<CaptionedRun, 'summary'>): Availability =>
   sumAvailability(summary.series.filter(({ at }) => at >= summary.faultsChangedAt));
 
 export const isRepaired = ({ summary: { outcomes } }: Pick<CaptionedRun, 'summary'>): boolean =>
@@ -85,10 +87,10 @@ export function isOutageMeasured({ run, summary }: CaptionedRun): boolean {
       ? faultsChangedAt
       : run.interventions.find(({ kind, at }) => kind === 'set' && at > answeredAt)?.at;
   const after = series.filter(({ at }) => at >= (since ?? Infinity));
-  return sumAvailability(after).closed >= LEAST_FOR_OUTAGE;
+  return sumAvailability(after).closed >= MIN_REQUESTS_FOR_OUTAGE;
 }
 
-export const namesOf = (words: Messages, hosts: readonly string[]): string =>
+export const hostNameList = (words: Messages, hosts: readonly string[]): string =>
   list(
     hosts.map((host) => placeName(words, host)),
     words.and,
@@ -98,11 +100,11 @@ export const namesOf = (words: Messages, hosts: readonly string[]): string =>
 const MAX_NAMES = 3;
 
 /** Formats hosts as the subject of a sentence: their names or, if there are many, their number. */
-export const subjectOf = (words: Messages, hosts: readonly string[]) => ({
+export const hostsAsSubject = (words: Messages, hosts: readonly string[]) => ({
   names:
     hosts.length > MAX_NAMES
       ? words.caption.replicas({ replicaCount: hosts.length })
-      : namesOf(words, hosts),
+      : hostNameList(words, hosts),
   isPlural: hosts.length > 1,
 });
 
@@ -119,7 +121,7 @@ export function cutOffName(words: Messages, state: CaptionedRun): string {
   );
   if (named) return cutName(words, named.id);
   const bySize = summary.groups.toSorted((a, b) => a.replicaCount - b.replicaCount);
-  const decides = isVoted(currentMode(state)) ? decidingSide(state) : undefined;
+  const decides = isConsensusMode(currentMode(state)) ? majoritySide(state) : undefined;
   const off = bySize.filter((group) => group !== (decides ?? bySize.at(-1)));
   return sideName(
     words,
@@ -128,6 +130,6 @@ export function cutOffName(words: Messages, state: CaptionedRun): string {
   );
 }
 
-function sameHosts(group: Group, hosts: readonly string[]): boolean {
+function sameHosts(group: PartitionSide, hosts: readonly string[]): boolean {
   return group.hosts.length === hosts.length && hosts.every((host) => group.hosts.includes(host));
 }

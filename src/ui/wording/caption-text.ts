@@ -3,9 +3,9 @@
  * introduction) needs them too.
  */
 import type { Mode, Scenario } from '../../engine/internal.ts';
-import { levelsOf } from '../../worker/shared/groups.ts';
+import { quorumSizesOf } from '../../worker/shared/groups.ts';
 import type { QuorumNeed } from '../../worker/shared/groups.ts';
-import { isTuned } from '../../app/run/main-service.ts';
+import { isTunableMode } from '../../app/run/main-service.ts';
 import type { Messages } from '../text/en.ts';
 import type { CaptionText } from '../../app/player/script.ts';
 
@@ -23,11 +23,11 @@ export const spokenCaption = ({ main, aside, secondLine }: CaptionText): string 
   `${main} ${aside ?? ''}\n${secondLine ?? ''}`.trim();
 
 /** Returns a mode's write and read quorums: how many replicas each needs, and where. */
-export function levelsInForce(
+export function quorumLevelsOfMode(
   scenario: Scenario,
   mode: Mode,
 ): { writes: QuorumNeed; reads: QuorumNeed } {
-  const { write, read } = levelsOf(scenario, mode);
+  const { write, read } = quorumSizesOf(scenario, mode);
   return { writes: write, reads: read };
 }
 
@@ -36,7 +36,7 @@ export function modeWithLevelsText(
   scenario: Scenario,
   mode: Mode,
 ): string {
-  return isTuned(mode)
-    ? `${rules[mode].technicalName}: ${modeText.levels(levelsInForce(scenario, mode))}`
+  return isTunableMode(mode)
+    ? `${rules[mode].technicalName}: ${modeText.levels(quorumLevelsOfMode(scenario, mode))}`
     : rules[mode].technicalName;
 }

@@ -1,19 +1,21 @@
-import { sideAt } from '../../engine/internal.ts';
+import { partitionSideAtSite } from '../../engine/internal.ts';
 import type { ClientSettings, OperationRecord } from '../../engine/internal.ts';
 import type { State } from '../../app/state/state.ts';
 import type { Messages } from '../text/en.ts';
-import { homeName, placeName } from '../text/names.ts';
-import { livesAsDrawn } from './map-choice.ts';
+import { homePlaceName, placeName } from '../text/names.ts';
+import { isClientAtBuiltInPosition } from './map-choice.ts';
 
 /**
  * Returns the name of a client's home: a neighbourhood for the built-in clients of the
  * introduction, and otherwise the site's name.
  */
-export const homeOf = (words: Messages, client: ClientSettings): string =>
-  livesAsDrawn(client) ? homeName(words, client.id, client.site) : placeName(words, client.site);
+export const clientHomeName = (words: Messages, client: ClientSettings): string =>
+  isClientAtBuiltInPosition(client)
+    ? homePlaceName(words, client.id, client.site)
+    : placeName(words, client.site);
 
 /** Returns the host that an operation was sent to, regardless of where its client is now. */
-export const askedHost = (
+export const hostOfOperation = (
   { services }: State['scenario'],
   { service, replica }: Pick<OperationRecord, 'service' | 'replica'>,
 ): string => services[service]?.hosts[replica] ?? '';
@@ -24,7 +26,7 @@ interface ClientLocation {
   readonly place: string;
 }
 
-export function whereIs(
+export function clientLocationOf(
   words: Messages,
   { scenario, summary }: Pick<State, 'scenario' | 'summary'>,
   client: string,
@@ -33,14 +35,14 @@ export function whereIs(
   const who = scenario.clients.find(({ id }) => id === client);
   const site = scenario.hosts.find(({ id }) => id === movedToHost)?.site;
   if (site !== undefined) return { movedToHost, place: placeName(words, site) };
-  return { movedToHost, place: who ? homeOf(words, who) : '' };
+  return { movedToHost, place: who ? clientHomeName(words, who) : '' };
 }
 
 /**
  * Returns the host that a client would use if it were dragged to `place`, or null if its service
  * has no replica there.
  */
-export function hostAt(
+export function hostForClientAt(
   { scenario }: Pick<State, 'scenario'>,
   client: string,
   place: string,
@@ -75,7 +77,10 @@ export const hostInUse = (
 export const sideOfSite = (
   { scenario, summary: { groups, cutPositions } }: Pick<State, 'scenario' | 'summary'>,
   site = '',
-) => (groups.length > 1 ? sideAt(scenario, Object.keys(cutPositions), groups, site) : undefined);
+) =>
+  groups.length > 1
+    ? partitionSideAtSite(scenario, Object.keys(cutPositions), groups, site)
+    : undefined;
 
 export function sideOfClient(state: Pick<State, 'scenario' | 'summary'>, client: string) {
   const { hosts, clients } = state.scenario;

@@ -1,7 +1,7 @@
 import type { OperationRecord } from '../../engine/internal.ts';
 import type { State } from '../../app/state/state.ts';
-import type { MarkKind } from '../kit/icons/icons.tsx';
-import { rivalsAmong } from './evidence.ts';
+import type { OutcomeMarkKind } from '../kit/icons/icons.tsx';
+import { doubleSpendPayments } from './evidence.ts';
 
 /**
  * Returns the ids of the operations that the checker flagged, plus all other payments in the same
@@ -9,12 +9,12 @@ import { rivalsAmong } from './evidence.ts';
  */
 export function violatingOperationIds({ summary }: Pick<State, 'summary'>): readonly number[] {
   const { operations, violations } = summary;
-  const rivals = rivalsAmong(operations, violations).map(({ id }) => id);
+  const rivals = doubleSpendPayments(operations, violations).map(({ id }) => id);
   const others = violations.filter(({ kind }) => kind !== 'fork').map(({ blame }) => blame);
   return others.length === 0 ? rivals : [...new Set([...rivals, ...others])];
 }
 
-export function operationMarkKind(operation: OperationRecord): MarkKind {
+export function operationMarkKind(operation: OperationRecord): OutcomeMarkKind {
   switch (operation.outcome) {
     case null:
       return 'sent';

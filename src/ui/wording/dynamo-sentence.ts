@@ -1,9 +1,9 @@
-import type { LogEvent, DynamoNote, PaxosNote } from '../../engine/internal.ts';
-import type { SentenceParts, TextContext } from './parts.ts';
+import type { EventLogLine, DynamoNote, PaxosNote } from '../../engine/internal.ts';
+import type { SentenceParts, EventLogTextContext } from './parts.ts';
 
 export function dynamoSentence(
-  { inspectorText }: TextContext,
-  line: LogEvent,
+  { inspectorText }: EventLogTextContext,
+  line: EventLogLine,
   parts: SentenceParts,
   note: Exclude<DynamoNote, PaxosNote>,
 ): string {

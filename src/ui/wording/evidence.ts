@@ -8,7 +8,7 @@ import type { FoundViolation, OperationRecord, Scenario, Verdict } from '../../e
 import type { ReplyCounts } from '../../app/run/recounts.ts';
 import type { Messages } from '../text/en.ts';
 import { personName } from '../text/names.ts';
-import { amountAsked } from './phone-text.ts';
+import { requestedAmountOf } from './phone-text.ts';
 
 export interface EvidenceContext {
   readonly words: Messages;
@@ -17,7 +17,7 @@ export interface EvidenceContext {
 }
 
 /** For each double spend in `violations`, returns every acknowledged payment made from the same version. */
-export function rivalsAmong(
+export function doubleSpendPayments(
   operations: Iterable<OperationRecord>,
   violations: readonly FoundViolation[],
 ): readonly OperationRecord[] {
@@ -70,7 +70,7 @@ export function clientName(
 }
 
 /** Returns the account balance that `version` holds, or null if no reply reported it. */
-export function dataOf({ operations }: EvidenceContext, version: number): number | null {
+export function balanceOfVersion({ operations }: EvidenceContext, version: number): number | null {
   const writer = operations.get(version);
   if (writer?.outcome === 'ok' && writer.data !== undefined) return writer.data;
   for (const { seen } of operations.values()) if (seen?.id === version) return seen.data;
@@ -130,7 +130,7 @@ function headlineOf(
           laterValue: valueShown,
         });
   }
-  const valueWritten = dataOf(evidence, newer.id);
+  const valueWritten = balanceOfVersion(evidence, newer.id);
   if (newer.outcome !== 'ok' || valueWritten === null) return plain;
   const timeSinceWrite = Math.max(0, blame.finishedAt - newer.finishedAt);
   return verdict.stale({
@@ -163,7 +163,7 @@ function forkText(
   blame: OperationRecord,
 ): ViolationText {
   const { verdict } = evidence.words;
-  const payments = rivalsAmong(evidence.operations.values(), [violation]);
+  const payments = doubleSpendPayments(evidence.operations.values(), [violation]);
   const [first, second] = payments;
   const paymentCount = payments.length;
   const available = blame.seen?.data ?? 0;
@@ -173,7 +173,7 @@ function forkText(
       detail: verdict.noOrder,
     };
   }
-  const sold = payments.reduce((sum, operation) => sum + amountAsked(operation), 0);
+  const sold = payments.reduce((sum, operation) => sum + requestedAmountOf(operation), 0);
   const firstClient = clientName(evidence, first);
   const secondClient = clientName(evidence, second);
   if (sold > available) {
@@ -227,7 +227,7 @@ export function sequentialOrder(
 }
 
 /** Returns the headline for a verdict that has no violation to describe. */
-export function plainHeadline(
+export function noViolationHeadline(
   { verdict: text }: Messages,
   verdict: Verdict,
   { answered, closed }: ReplyCounts,

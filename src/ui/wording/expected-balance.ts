@@ -3,10 +3,13 @@
  * functions, so that they agree with each other.
  */
 import type { AmountRange } from '../../engine/internal.ts';
-import type { Phone, State } from '../../app/state/state.ts';
+import type { PhoneState, State } from '../../app/state/state.ts';
 
 /** Returns whether the phone's balance is outside the range that the confirmed payments allow. */
-export const contradicts = ({ balance }: Phone, expected: AmountRange | undefined): boolean =>
+export const hasUnexpectedBalance = (
+  { balance }: PhoneState,
+  expected: AmountRange | undefined,
+): boolean =>
   balance !== null &&
   expected !== undefined &&
   (balance < expected.least || balance > expected.most);
@@ -15,8 +18,10 @@ export const contradicts = ({ balance }: Phone, expected: AmountRange | undefine
  * Returns whether the phone shows the wallet's latest balance, but that balance is itself wrong.
  * This happens after a retry has debited the wallet twice.
  */
-export const isCurrentButWrong = (phone: Phone, expected: AmountRange | undefined): boolean =>
-  phone.judged?.outcome === 'correct' && phone.staleFor === null && contradicts(phone, expected);
+export const isCurrentButWrong = (phone: PhoneState, expected: AmountRange | undefined): boolean =>
+  phone.judged?.outcome === 'correct' &&
+  phone.staleFor === null &&
+  hasUnexpectedBalance(phone, expected);
 
 export const hasWrongPhone = ({ phones, expectedBalance }: State['summary']): boolean =>
   phones.some((phone) => isCurrentButWrong(phone, expectedBalance));

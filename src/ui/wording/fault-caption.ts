@@ -7,18 +7,20 @@ import type { Messages } from '../text/en.ts';
 import { cutOffName } from './caption-facts.ts';
 import type { CaptionedRun } from './caption-facts.ts';
 import { plainCaption } from './caption-text.ts';
-import { faultsInForce } from './fault-sentences.ts';
-import { missOnScreen } from './miss-text.ts';
+import { describeActiveFaults } from './fault-sentences.ts';
+import { latestMissedTargetText } from './miss-text.ts';
 
 export function faultCaption(words: Messages, state: CaptionedRun): CaptionText {
   // Do not name the cut-off side if clients are stranded, because the sentence about them already
   // names that place.
   const namesSide = !state.summary.strandedSites?.length;
-  const faults = faultsInForce(words, state).map(({ kind, sentence }) =>
+  const faults = describeActiveFaults(words, state).map(({ kind, sentence }) =>
     kind === 'partition' && namesSide
       ? words.free.cutOff({ cutName: cutOffName(words, state) })
       : sentence,
   );
   const sentences = faults.length > 0 ? faults : [words.free.noFault, words.free.cutOne];
-  return plainCaption([missOnScreen(words, state), ...sentences].filter(Boolean).join(' '));
+  return plainCaption(
+    [latestMissedTargetText(words, state), ...sentences].filter(Boolean).join(' '),
+  );
 }

@@ -1,6 +1,6 @@
 /** Builds a short sentence for each active fault, so that a caption can name them all. */
 import type { Messages } from '../text/en.ts';
-import { namesOf, subjectOf, without, workingHosts } from './caption-facts.ts';
+import { hostNameList, hostsAsSubject, withoutHosts, workingHosts } from './caption-facts.ts';
 import type { CaptionedRun } from './caption-facts.ts';
 
 export interface NamedFault {
@@ -9,10 +9,10 @@ export interface NamedFault {
 }
 
 type Pair = readonly [from: string, to: string];
-type Sentence = (subject: ReturnType<typeof subjectOf>) => string;
+type Sentence = (subject: ReturnType<typeof hostsAsSubject>) => string;
 
 const about = (words: Messages, hosts: readonly string[], sentence: Sentence): string[] =>
-  hosts.length > 0 ? [sentence(subjectOf(words, hosts))] : [];
+  hosts.length > 0 ? [sentence(hostsAsSubject(words, hosts))] : [];
 
 const isAmong = (pairs: readonly Pair[], from: string, to: string): boolean =>
   pairs.some(([a, b]) => a === from && b === to);
@@ -24,8 +24,8 @@ function pairSentences(words: Messages, pairs: readonly Pair[]): string[] {
   const senders = [...new Set(pairs.map(([from]) => from))];
   const receivers = [...new Set(pairs.map(([, to]) => to))];
   if (pairs.length > 0 && senders.every((a) => receivers.every((b) => isAmong(pairs, a, b)))) {
-    const sender = subjectOf(words, senders).names;
-    const receiver = subjectOf(words, receivers).names;
+    const sender = hostsAsSubject(words, senders).names;
+    const receiver = hostsAsSubject(words, receivers).names;
     return [words.caption.unheard({ sender, receiver })];
   }
   return about(words, [...new Set(pairs.flat())], words.fault.blockedAmong);
@@ -44,8 +44,8 @@ function blockSentences(words: Messages, { scenario, summary }: CaptionedRun): s
   const rest = pairs.filter(([a, b]) => !cannotSend.includes(a) && !cannotReceive.includes(b));
   return [
     ...about(words, isolated, fault.isolated),
-    ...about(words, without(cannotSend, isolated), fault.cannotSend),
-    ...about(words, without(cannotReceive, isolated), fault.cannotReceive),
+    ...about(words, withoutHosts(cannotSend, isolated), fault.cannotSend),
+    ...about(words, withoutHosts(cannotReceive, isolated), fault.cannotReceive),
     ...pairSentences(words, rest),
   ];
 }
@@ -69,7 +69,7 @@ function cableSentences({ fault }: Messages, { scenario, summary }: CaptionedRun
 /**
  * Returns a sentence for each active fault. Faults that can cause the loss of a quorum come first.
  */
-export function faultsInForce(words: Messages, state: CaptionedRun): NamedFault[] {
+export function describeActiveFaults(words: Messages, state: CaptionedRun): NamedFault[] {
   const { fault } = words;
   const { scenario, summary } = state;
   const { faults, groups, strandedSites = [], hostsCutFromClients = [] } = summary;
@@ -83,12 +83,15 @@ export function faultsInForce(words: Messages, state: CaptionedRun): NamedFault[
   const skewed = scenario.hosts.flatMap(({ id, clockOffset: usual = 0 }) =>
     (faults.hosts[id]?.clockOffset ?? usual) === usual ? [] : id,
   );
-  const stranded = { names: namesOf(words, strandedSites), isPlural: strandedSites.length > 1 };
+  const stranded = {
+    names: hostNameList(words, strandedSites),
+    isPlural: strandedSites.length > 1,
+  };
   const cableCount = Object.keys(summary.cutPositions).length;
   const isDetour = cableCount > 0 && groups.length < 2 && strandedSites.length === 0;
   const sentences: [NamedFault['kind'], string[]][] = [
     ['partition', groups.length > 1 ? [fault.partition] : []],
-    ['down', about(words, without(down, paused), fault.crashed)],
+    ['down', about(words, withoutHosts(down, paused), fault.crashed)],
     ['down', about(words, paused, fault.paused)],
     ['block', blockSentences(words, state)],
     ['clients', strandedSites.length > 0 ? [fault.stranded(stranded)] : []],

@@ -2,8 +2,8 @@ import type { Scenario } from '../../engine/internal.ts';
 import type { FaultMessages } from '../faults/text/en.ts';
 import type { Messages } from '../text/en.ts';
 import { fibreName } from '../text/names.ts';
-import { homeOf } from './client-location.ts';
-import { placesOf } from './places.ts';
+import { clientHomeName } from './client-location.ts';
+import { createHostLookup } from './places.ts';
 
 export interface FaultTextContext {
   readonly words: Messages;
@@ -21,7 +21,7 @@ export function faultTextContext(
   text: FaultMessages,
   scenario: Scenario,
 ): FaultTextContext {
-  const places = placesOf(words, scenario);
+  const places = createHostLookup(words, scenario);
   return {
     words,
     text,
@@ -35,7 +35,7 @@ export function faultTextContext(
  * Names the place where the map draws `client` while it uses `host`: normally the host's location. A client that uses
  * its default host from another site is drawn at its own home.
  */
-export function standsAt(
+export function drawnClientPlace(
   { words, scenario, hostName }: FaultTextContext,
   client: string,
   host: string,
@@ -43,7 +43,8 @@ export function standsAt(
   const who = scenario.clients.find(({ id }) => id === client);
   const site = scenario.hosts.find(({ id }) => id === host)?.site;
   const isAtHome = who?.host === host && who.site !== site;
-  return { isAtHome, place: isAtHome ? homeOf(words, who) : hostName(host) };
+  return { isAtHome, place: isAtHome ? clientHomeName(words, who) : hostName(host) };
 }
 
-export const capital = (text: string): string => text.charAt(0).toLocaleUpperCase() + text.slice(1);
+export const capitalize = (text: string): string =>
+  text.charAt(0).toLocaleUpperCase() + text.slice(1);

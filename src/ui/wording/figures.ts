@@ -1,17 +1,17 @@
 import { SECOND } from '../../engine/internal.ts';
 import type { Availability, Scenario } from '../../engine/internal.ts';
-import { focusOf, focusOptions } from '../../app/run/focus.ts';
+import { displayedDataOf, focusOptions } from '../../app/run/focus.ts';
 import type { Metrics, State } from '../../app/state/state.ts';
 import type { DashboardMessages } from '../meters/text/en.ts';
 
 /** A metric's rating, shown as a colour (`data-grade`), an icon and a word. `none` means no data yet. */
-export type Grade = 'good' | 'partial' | 'bad' | 'none';
+export type MetricGrade = 'good' | 'partial' | 'bad' | 'none';
 
 /**
  * The minimum number of answers for showing a 99th percentile. With fewer, it would simply be the
  * slowest answer.
  */
-export const LEAST_FOR_P99 = 100;
+export const MIN_ANSWERS_FOR_P99 = 100;
 /** Availability below this is rated `bad`. It is set low so that a service that answers only reads rates `partial`. */
 const BAD_BELOW = 0.25;
 
@@ -30,7 +30,7 @@ export const availabilityText = ({ answered, closed }: Availability): string =>
  * Rates availability. It is `good` only if every request was answered, as the CAP theorem defines
  * availability.
  */
-export function availabilityGrade({ answered, closed }: Availability): Grade {
+export function availabilityGrade({ answered, closed }: Availability): MetricGrade {
   if (closed === 0) return 'none';
   return answered === closed ? 'good' : answered / closed < BAD_BELOW ? 'bad' : 'partial';
 }
@@ -41,14 +41,14 @@ export const sumAvailability = (counts: readonly Availability[]): Availability =
 });
 
 /** Returns the title of the chart of lagging replicas, using a broader wording if the service has several data types. */
-export function behindLabel({ consistency }: DashboardMessages, scenario: Scenario): string {
-  const { service } = focusOf(scenario);
+export function laggingChartTitle({ consistency }: DashboardMessages, scenario: Scenario): string {
+  const { service } = displayedDataOf(scenario);
   const kinds = focusOptions(scenario).filter((option) => option.service === service);
   return kinds.length > 1 ? consistency.behindAnywhere : consistency.behind;
 }
 
 export const isOverdrawn = (scenario: Scenario, { wentBelowZero }: Metrics): boolean =>
-  wentBelowZero && focusOf(scenario).valueKind === 'rupees';
+  wentBelowZero && displayedDataOf(scenario).valueKind === 'rupees';
 
 /**
  * How long after a fault the meters' numbers become meaningful. Requests to a cut-off side fail
@@ -60,5 +60,8 @@ const FIGURES_AFTER = 3 * SECOND;
  * Returns whether the meters' numbers are meaningful yet. They are not while the run plays the
  * first seconds after a fault or a repair.
  */
-export const hasFiguresYet = ({ playing, summary }: Pick<State, 'playing' | 'summary'>): boolean =>
+export const areMetricsReady = ({
+  playing,
+  summary,
+}: Pick<State, 'playing' | 'summary'>): boolean =>
   !playing || summary.time - summary.faultsChangedAt >= FIGURES_AFTER;

@@ -1,11 +1,18 @@
 /**
  * Builds the text for flows: multi-step payments in which one service calls others, such as a debit
- * followed by a credit. A `Trail` is the record of one such payment's progress.
+ * followed by a credit. A `PaymentSnapshot` is the record of one such payment's progress.
  */
 
-import type { Key, Micros, Scenario, SystemText, Trail, TrailCall } from '../../engine/internal.ts';
-import { anyBroken } from '../../app/run/fault-status.ts';
-import { focusOf } from '../../app/run/focus.ts';
+import type {
+  Key,
+  Micros,
+  Scenario,
+  SystemText,
+  PaymentSnapshot,
+  PaymentCall,
+} from '../../engine/internal.ts';
+import { hasAnyFault } from '../../app/run/fault-status.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
 import type { FlightFrame } from '../../app/state/app.ts';
 import type { RunSummary } from '../../app/state/state.ts';
 import type { Messages } from '../text/en.ts';
@@ -17,7 +24,7 @@ import { unansweredSinceText } from './outcome-caption.ts';
 import type { PhoneResultText } from './phone-text.ts';
 import { fillInSettings } from './setting-text.ts';
 
-export interface FlowWords {
+export interface FlowTextContext {
   readonly words: Messages;
   readonly text: FlowMessages;
   /**
@@ -28,15 +35,15 @@ export interface FlowWords {
   readonly scenario: Scenario;
 }
 
-const lookUp = ({ systemText, scenario }: FlowWords, key: string): string | undefined =>
+const lookUp = ({ systemText, scenario }: FlowTextContext, key: string): string | undefined =>
   Object.hasOwn(systemText, key) ? fillInSettings(systemText[key], scenario) : undefined;
 
 /**
  * Returns a display name for the key's owner: the interactive clients that use it, or else the
  * key's own name.
  */
-export function ownerOf(
-  { words, scenario }: Pick<FlowWords, 'words' | 'scenario'>,
+export function keyOwnerName(
+  { words, scenario }: Pick<FlowTextContext, 'words' | 'scenario'>,
   key: Key,
 ): string {
   const phones = scenario.clients.filter((client) => client.key === key).map(({ id }) => id);
@@ -45,19 +52,23 @@ export function ownerOf(
 }
 
 /** The part of a payment's record that its client knows from the replies it received. */
-type HeardPayment = Omit<Trail, 'nextCheckAt' | 'earlier' | 'stage' | 'calls' | 'to'> &
-  Partial<Pick<Trail, 'to'>>;
+type HeardPayment = Omit<PaymentSnapshot, 'nextCheckAt' | 'earlier' | 'stage' | 'calls' | 'to'> &
+  Partial<Pick<PaymentSnapshot, 'to'>>;
 
-const payerOf = ({ words, scenario }: FlowWords, { operation }: HeardPayment): string =>
+const payerOf = ({ words, scenario }: FlowTextContext, { operation }: HeardPayment): string =>
   personName(words, scenario.clients[operation.client]?.id ?? '');
 
 /** Returns the system's text for `key`, with `$payer`, `$payee`, `$source`, `$target` and `$amount` filled in. */
-function sentence(flowContext: FlowWords, key: string, trail: HeardPayment): string | undefined {
+function sentence(
+  flowContext: FlowTextContext,
+  key: string,
+  trail: HeardPayment,
+): string | undefined {
   const { operation, to = operation.op.key, amount } = trail;
   const serviceOf = (address: Key) => placeName(flowContext.words, address.split(':')[0]!);
   const values: Readonly<Record<string, string>> = {
     payer: payerOf(flowContext, trail),
-    payee: ownerOf(flowContext, to),
+    payee: keyOwnerName(flowContext, to),
     source: serviceOf(operation.op.key),
     target: serviceOf(to),
     amount: rupees(amount),
@@ -75,15 +86,20 @@ function sentence(flowContext: FlowWords, key: string, trail: HeardPayment): str
 const waitUntil = (at: Micros, now: Micros): Micros =>
   Math.max(1, Math.ceil((at - now) / 1_000_000)) * 1_000_000;
 
-export const paymentText = (flowContext: FlowWords, { to, amount }: Trail): string =>
-  to === undefined ? rupees(amount) : flowContext.text.phone.to(ownerOf(flowContext, to), amount);
+export const paymentText = (
+  flowContext: FlowTextContext,
+  { to, amount }: PaymentSnapshot,
+): string =>
+  to === undefined
+    ? rupees(amount)
+    : flowContext.text.phone.to(keyOwnerName(flowContext, to), amount);
 
-export const trailName = (flowContext: FlowWords, trail: Trail): string =>
+export const paymentLabel = (flowContext: FlowTextContext, trail: PaymentSnapshot): string =>
   `${payerOf(flowContext, trail)}: ${paymentText(flowContext, trail)}`;
 
 /** Returns a payment's status as its client sees it, based only on the replies that the client received. */
-export function ticketOf(
-  flowContext: FlowWords,
+export function paymentStatusText(
+  flowContext: FlowTextContext,
   trail: HeardPayment,
 ): Omit<PhoneResultText, 'refusedBy'> {
   const { phone } = flowContext.text;
@@ -135,23 +151,27 @@ const REASONS = [
 ] as const;
 
 /** Says when a pending payment's status will next be polled, and how many earlier payments are still pending. */
-export function checksText(
-  { text }: FlowWords,
-  { nextCheckAt, earlier }: Trail,
+export function statusPollText(
+  { text }: FlowTextContext,
+  { nextCheckAt, earlier }: PaymentSnapshot,
   now: Micros,
 ): string {
   const next = nextCheckAt === null ? '' : text.phone.next(waitUntil(nextCheckAt, now));
   return earlier > 0 ? `${next} ${text.phone.earlier(earlier)}` : next;
 }
 
-const isPrepare = (act?: TrailCall['act']): boolean =>
+const isPrepare = (act?: PaymentCall['act']): boolean =>
   act === 'hold-to-take' || act === 'hold-to-give';
 
 /**
  * Returns the verb for what a call asks its service to do. The map, the diagram, the event log and
  * the list of calls all use this verb.
  */
-export function callVerb(flowContext: FlowWords, { calls }: Trail['table'], name: string): string {
+export function callVerb(
+  flowContext: FlowTextContext,
+  { calls }: PaymentSnapshot['table'],
+  name: string,
+): string {
   const { acts } = flowContext.text.trail;
   const { act, of = '' } = calls[name]!;
   // Call the undoing of a prepare an abort rather than a refund, because no money moves before the
@@ -161,7 +181,11 @@ export function callVerb(flowContext: FlowWords, { calls }: Trail['table'], name
 }
 
 /** Returns a call's verb, followed by the amount if the call moves money. */
-export function callName(flowContext: FlowWords, call: TrailCall, { table }: Trail): string {
+export function callName(
+  flowContext: FlowTextContext,
+  call: PaymentCall,
+  { table }: PaymentSnapshot,
+): string {
   const verb = callVerb(flowContext, table, call.name);
   const movesMoney = call.isMoney && call.of === undefined && !isPrepare(call.act);
   return movesMoney ? `${verb} ${rupees(call.amount)}` : verb;
@@ -171,7 +195,7 @@ export function callName(flowContext: FlowWords, call: TrailCall, { table }: Tra
  * Returns whether a call took effect. An undo or commit (`settle`) needs special handling, because its `effect` field
  * describes the earlier call that it undoes or commits.
  */
-export function effectOf({ act: intervention, effect }: TrailCall): TrailCall['effect'] {
+export function callEffect({ act: intervention, effect }: PaymentCall): PaymentCall['effect'] {
   if (effect === 'unknown') return effect;
   if (intervention === 'undo') return effect === 'undone' || effect === 'refused' ? 'done' : 'none';
   return intervention === 'settle' && effect === 'held' ? 'none' : effect;
@@ -182,7 +206,7 @@ export function effectOf({ act: intervention, effect }: TrailCall): TrailCall['e
  * get the default label.
  */
 export function flightLabel(
-  flowContext: FlowWords,
+  flowContext: FlowTextContext,
   flight: FlightFrame,
   { flows }: RunSummary,
 ): string | undefined {
@@ -199,13 +223,17 @@ export function flightLabel(
 }
 
 const isWhole = (summary: RunSummary): boolean =>
-  !anyBroken(summary) && summary.downHosts.length === 0;
+  !hasAnyFault(summary) && summary.downHosts.length === 0;
 
 /**
  * Returns the caption for a multi-step payment's current stage, or null once it has finished and
  * its client knows the outcome.
  */
-function stageCaption(flowContext: FlowWords, summary: RunSummary, trail: Trail): string | null {
+function stageCaption(
+  flowContext: FlowTextContext,
+  summary: RunSummary,
+  trail: PaymentSnapshot,
+): string | null {
   const { caption } = flowContext.text;
   const { stage, table, calls, operation, lateReply } = trail;
   const { outcome } = operation;
@@ -238,9 +266,9 @@ function stageCaption(flowContext: FlowWords, summary: RunSummary, trail: Trail)
  * Returns a caption that names the services which a network fault has cut off from the displayed
  * service, and the effect on requests. Returns null if no service is cut off.
  */
-function reachCaption(flowContext: FlowWords, summary: RunSummary): string | null {
+function reachCaption(flowContext: FlowTextContext, summary: RunSummary): string | null {
   const { words, text, scenario } = flowContext;
-  const { service, settings } = focusOf(scenario);
+  const { service, settings } = displayedDataOf(scenario);
   const { caption } = text;
   const { groups, faults, flows } = summary;
   const side = groups.find(({ hosts }) => settings.hosts.every((host) => hosts.includes(host)));
@@ -270,12 +298,12 @@ function reachCaption(flowContext: FlowWords, summary: RunSummary): string | nul
  * be used.
  */
 export function flowCaption(
-  flowContext: FlowWords,
+  flowContext: FlowTextContext,
   summary: RunSummary,
-  trail: Trail | undefined,
+  trail: PaymentSnapshot | undefined,
 ): string | null {
   const { caption } = flowContext.text;
-  const { service, settings, key, isFlow } = focusOf(flowContext.scenario);
+  const { service, settings, key, isFlow } = displayedDataOf(flowContext.scenario);
   // Use the partition captions below only if no host is down, because unlike the normal caption
   // they do not mention crashes.
   const isParted = summary.groups.length > 1 && summary.downHosts.length === 0;

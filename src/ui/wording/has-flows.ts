@@ -1,7 +1,7 @@
-import { focusOf } from '../../app/run/focus.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
 import type { State } from '../../app/state/state.ts';
 
 export function hasFlows({ scenario }: State): boolean {
-  const { isFlow, isBehindFlows } = focusOf(scenario);
+  const { isFlow, isBehindFlows } = displayedDataOf(scenario);
   return isFlow || isBehindFlows;
 }

@@ -2,16 +2,16 @@ import type { HostPairSummary } from '../faults/text/shapes.ts';
 
 export type DirectedHostPair = readonly [from: string, to: string];
 
-export const isPair =
+export const matchesHostPair =
   (from: string, to: string) =>
   ([a, b]: DirectedHostPair): boolean =>
     a === from && b === to;
 
-export const allFrom = (host: string, hosts: readonly string[]): DirectedHostPair[] =>
+export const pairsFromHost = (host: string, hosts: readonly string[]): DirectedHostPair[] =>
   hosts.filter((other) => other !== host).map((other) => [host, other]);
-export const allTo = (host: string, hosts: readonly string[]): DirectedHostPair[] =>
+export const pairsToHost = (host: string, hosts: readonly string[]): DirectedHostPair[] =>
   hosts.filter((other) => other !== host).map((other) => [other, host]);
-export const bothWays = (a: string, b: string): DirectedHostPair[] => [
+export const pairsBothWays = (a: string, b: string): DirectedHostPair[] => [
   [a, b],
   [b, a],
 ];
@@ -27,7 +27,7 @@ export function describeHostPairs(
   const from = nameOf(first[0]);
   const to = nameOf(first[1]);
   if (pairs.length === 1) return { kind: 'one', from, to };
-  if (pairs.length === 2 && second && isPair(first[1], first[0])(second)) {
+  if (pairs.length === 2 && second && matchesHostPair(first[1], first[0])(second)) {
     return { kind: 'both', from, to };
   }
   const whole = pairs.length === hosts.length - 1;

@@ -1,10 +1,10 @@
 import type { Intervention } from '../../engine/internal.ts';
-import { settingOf } from '../../app/run/fault-settings.ts';
+import { setTargetOfPath } from '../../app/run/fault-settings.ts';
 import type { Notice, UntimedIntervention } from '../../app/state/state.ts';
 import { list } from '../text/format.ts';
 import { personName } from '../text/names.ts';
 import { messageInterventionText } from './message-intervention-text.ts';
-import { capital, standsAt } from './fault-text-context.ts';
+import { capitalize, drawnClientPlace } from './fault-text-context.ts';
 import type { FaultTextContext } from './fault-text-context.ts';
 import { describeHostPairs } from './host-pairs.ts';
 
@@ -29,7 +29,8 @@ export function interventionNoticeText(
   }
 }
 
-const capitalised = (text: string | null): string | null => (text === null ? null : capital(text));
+const capitalised = (text: string | null): string | null =>
+  text === null ? null : capitalize(text);
 
 export function interventionStatusText(
   context: FaultTextContext,
@@ -68,7 +69,7 @@ export function interventionStatusText(
     }
     case 'move': {
       const clientName = personName(context.words, intervention.client);
-      const { place, isAtHome } = standsAt(context, intervention.client, intervention.host);
+      const { place, isAtHome } = drawnClientPlace(context, intervention.client, intervention.host);
       return isAtHome && status === 'done'
         ? context.text.done.home({ clientName, place })
         : messages.move({ clientName, place });
@@ -103,7 +104,7 @@ function setText(
   status: InterventionStatus,
   { path, value }: { readonly path: string; readonly value: number },
 ): string | null {
-  const target = settingOf(path);
+  const target = setTargetOfPath(path);
   if (!target) return null;
   const { what, id } = target;
   switch (what) {

@@ -3,15 +3,15 @@
  * readers both use it.
  */
 import type { RecentOutcomes } from '../../engine/internal.ts';
-import { isTuned } from '../../app/run/main-service.ts';
-import { shortTime } from '../text/format.ts';
+import { isTunableMode } from '../../app/run/main-service.ts';
+import { shortDuration } from '../text/format.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 import { hasPlainWallets } from './plain-wallets.ts';
-import { latencyNote, leftOutText } from './latency.ts';
+import { latencyNote, excludedRequestsNote } from './latency.ts';
 import type { LatencySample } from './latency.ts';
 import type { MeteredRun } from './meters.ts';
 
-export interface LatencyReading {
+export interface LatencyLineText {
   /**
    * The median latencies to show. Each has a label that says what it measures, such as reads or one
    * mode. A single median has an empty label.
@@ -37,10 +37,10 @@ const sampleOf = ({ byPlace, lanes }: RecentOutcomes): LatencySample => ({
  * Builds the latency line. `other` is the same run under the other consistency mode, and its
  * latency is included only while no fault is active.
  */
-export function latencyReading(
+export function latencyLineText(
   { words, text: { latency: text }, scenario, metrics, mode }: MeteredRun,
   other: { readonly name: string; readonly metrics: Metrics } | null = null,
-): LatencyReading {
+): LatencyLineText {
   const { now } = metrics.live;
   if (now.p50 === null) return { figures: [], note: text.noAnswers, isMainFigure: false };
   const { window } = metrics.outcomes;
@@ -52,26 +52,31 @@ export function latencyReading(
   const { reads, writes } = now;
   // Show reads and writes separately. Most requests are reads, so a single median would hide the
   // latency that the write quorum W adds.
-  if (isTuned(mode) && hasPlainWallets(scenario) && reads.p50 !== null && writes.p50 !== null) {
+  if (
+    isTunableMode(mode) &&
+    hasPlainWallets(scenario) &&
+    reads.p50 !== null &&
+    writes.p50 !== null
+  ) {
     const figures = [
-      { time: shortTime(reads.p50), label: text.toRead },
-      { time: shortTime(writes.p50), label: text.toPay },
+      { time: shortDuration(reads.p50), label: text.toRead },
+      { time: shortDuration(writes.p50), label: text.toPay },
     ];
     return { ...common, figures };
   }
-  const time = shortTime(now.p50);
+  const time = shortDuration(now.p50);
   const theirs = other?.metrics.live.now;
   // Compare the two modes only if both medians cover all clients, because the line has just one
   // note for both.
   const isComparable =
     (common.isMainFigure || window.kind === 'run') &&
     theirs &&
-    [now, theirs].every((counts) => leftOutText(words, scenario, counts) === null);
+    [now, theirs].every((counts) => excludedRequestsNote(words, scenario, counts) === null);
   if (!other || !isComparable || theirs.p50 === null)
     return { ...common, figures: [{ time, label: '' }] };
   const figures = [
     { time, label: text.under({ mode: words.rules[mode].technicalName }) },
-    { time: shortTime(theirs.p50), label: text.under({ mode: other.name }) },
+    { time: shortDuration(theirs.p50), label: text.under({ mode: other.name }) },
   ];
   return { ...common, figures };
 }

@@ -6,19 +6,19 @@
  * cables are slower than real ones, because a city would otherwise seem to have the latencies of a
  * country.
  */
-import type { Availability, Scenario, Side } from '../../engine/internal.ts';
+import type { Availability, Scenario, HostSide } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 import { list } from '../text/format.ts';
 import { placeName } from '../text/names.ts';
 import { cableSlowdownOf } from './map-choice.ts';
-import { cityIn, sideId, sideName } from './sides.ts';
+import { createCityLookup, sideId, sideName } from './sides.ts';
 
 /** The counts of answered and unanswered requests behind a latency measurement. */
 export interface LatencySample {
   /** The counts per place, indexed like the scenario's sites. */
   readonly byPlace: readonly (Availability & { readonly down: number })[];
   /** The sides of the partition, if there is one. */
-  readonly sides?: readonly (Pick<Side, 'name' | 'hosts'> & Availability)[];
+  readonly sides?: readonly (Pick<HostSide, 'name' | 'hosts'> & Availability)[];
 }
 
 /** With more places than this, the note counts the requests instead of naming the places. */
@@ -33,13 +33,13 @@ export function slowedCablesText(words: Messages, scenario: Scenario): string | 
  * Returns a note that says which requests got no answer, and so have no latency. Returns null if
  * all requests were answered, or if none was.
  */
-export function leftOutText(
+export function excludedRequestsNote(
   words: Messages,
   scenario: Scenario,
   { byPlace, sides = [] }: LatencySample,
 ): string | null {
   const text = words.latencyNotes;
-  const cityOf = cityIn(scenario);
+  const cityOf = createCityLookup(scenario);
   const cities = new Map<string, { answered: number; missing: number }>();
   byPlace.forEach(({ answered, closed, down }, place) => {
     const city = cityOf(scenario.sites[place]!.id);
@@ -72,6 +72,6 @@ export function leftOutText(
  * neither applies.
  */
 export const latencyNote = (words: Messages, scenario: Scenario, sample: LatencySample): string =>
-  [leftOutText(words, scenario, sample), slowedCablesText(words, scenario)]
+  [excludedRequestsNote(words, scenario, sample), slowedCablesText(words, scenario)]
     .filter(Boolean)
     .join('; ');

@@ -1,5 +1,5 @@
 /** Helpers that word the live metrics. The full dashboard and its compact forms share them. */
-import { LEAST_FOR_SHARE } from '../../engine/internal.ts';
+import { MIN_REQUESTS_FOR_PERCENTAGE } from '../../engine/internal.ts';
 import type {
   Availability,
   FaultBand,
@@ -11,10 +11,10 @@ import type { DashboardMessages } from '../meters/text/en.ts';
 import type { Messages } from '../text/en.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 import { availabilityText } from './figures.ts';
-import { compareKinds, windowLabel } from './outcomes.ts';
+import { compareReadWriteAvailability, windowLabel } from './outcomes.ts';
 import { sideTitle } from './sides.ts';
 
-export interface LiveWording {
+export interface LiveTextContext {
   readonly words: Messages;
   readonly text: DashboardMessages;
   readonly scenario: Scenario;
@@ -26,7 +26,7 @@ type RecentLane = RecentOutcomes['lanes'][number];
  * Returns the name of a lane: the clients on one side of a partition, on all remaining sides, or
  * everyone if there is no partition.
  */
-export function laneName({ words, text, scenario }: LiveWording, { sides }: SideLane): string {
+export function laneName({ words, text, scenario }: LiveTextContext, { sides }: SideLane): string {
   if (sides.length === 0) return text.timeLine.everyone;
   return sides.length > 1 ? text.timeLine.others : sideTitle(words, scenario, sides[0]!);
 }
@@ -39,7 +39,10 @@ export function laneColour({ periods }: Metrics, { sides: [own] }: SideLane): st
 }
 
 /** Returns "now", or the name of the time window that the numbers cover instead. */
-export function whenText({ words, text }: LiveWording, { window }: RecentOutcomes): string {
+export function timeWindowText(
+  { words, text }: LiveTextContext,
+  { window }: RecentOutcomes,
+): string {
   if (!window) return text.axis.now;
   if (window.kind === 'run') return text.beforeFault;
   // Call a partition a cut, which is shorter and matches the time line.
@@ -47,22 +50,25 @@ export function whenText({ words, text }: LiveWording, { window }: RecentOutcome
   return windowLabel(words, { ...window, faults: [...faults] });
 }
 
-export const shareText = ({ availability }: DashboardMessages, share: Availability): string =>
-  share.closed < LEAST_FOR_SHARE ? availability.of(share) : availabilityText(share);
+export const answeredShareText = (
+  { availability }: DashboardMessages,
+  share: Availability,
+): string =>
+  share.closed < MIN_REQUESTS_FOR_PERCENTAGE ? availability.of(share) : availabilityText(share);
 
 /**
  * The minimum number of answered reads or writes for saying that this kind of request is served.
  * Fewer could have succeeded by chance, for example at the end of an election.
  */
-export const LEAST_OF_KIND = 3;
+export const MIN_ANSWERS_PER_KIND = 3;
 
 /**
  * Returns 'reads' or 'writes' if a side of the partition serves only that kind of request, and
  * otherwise undefined.
  */
-export function onlyKind(lane: RecentLane) {
-  const only = compareKinds(lane.reads, lane.writes)?.only;
-  return only && lane[only].answered >= LEAST_OF_KIND ? only : undefined;
+export function onlyServedKind(lane: RecentLane) {
+  const only = compareReadWriteAvailability(lane.reads, lane.writes)?.only;
+  return only && lane[only].answered >= MIN_ANSWERS_PER_KIND ? only : undefined;
 }
 
 export function faultName(

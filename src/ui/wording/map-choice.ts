@@ -3,7 +3,7 @@
  * of India, or a plain diagram.
  */
 
-import { MUMBAI } from '../map/atlas/mumbai.ts';
+import { MUMBAI_ATLAS } from '../map/atlas/mumbai.ts';
 import type { LonLat, MapAtlas } from '../map/atlas/mumbai.ts';
 import type { ClientSettings, Scenario } from '../../engine/internal.ts';
 
@@ -18,14 +18,14 @@ const INDIA = { west: 66, south: 5, east: 98, north: 38 };
 const isWithin = (box: typeof INDIA, [lon, lat]: LonLat): boolean =>
   lon >= box.west && lon <= box.east && lat >= box.south && lat <= box.north;
 
-export const isInMetro = (at: LonLat): boolean => isWithin(METRO, at);
+export const isInMumbaiRegion = (at: LonLat): boolean => isWithin(METRO, at);
 
 /**
  * Returns whether all sites are in India but not all in Mumbai, so that the country map is needed.
  */
 export function isAcrossIndia({ sites }: Scenario): boolean {
   const places = sites.map(({ lon, lat }): LonLat => [lon, lat]);
-  return places.every((at) => isWithin(INDIA, at)) && !places.every(isInMetro);
+  return places.every((at) => isWithin(INDIA, at)) && !places.every(isInMumbaiRegion);
 }
 
 /**
@@ -33,10 +33,10 @@ export function isAcrossIndia({ sites }: Scenario): boolean {
  * of the Mumbai map.
  */
 export const isAroundMumbai = ({ sites }: Scenario): boolean =>
-  sites.filter(({ lon, lat }) => isInMetro([lon, lat])).length * 2 > sites.length;
+  sites.filter(({ lon, lat }) => isInMumbaiRegion([lon, lat])).length * 2 > sites.length;
 
 /** Returns map positions: one node per host, and a junction node for each site without hosts. */
-export function nodesOf({ sites, hosts }: Scenario): Record<string, LonLat> {
+export function mapNodePositions({ sites, hosts }: Scenario): Record<string, LonLat> {
   return Object.fromEntries(
     sites.flatMap(({ id, lon, lat }) => {
       const here = hosts.filter((host) => host.site === id);
@@ -51,7 +51,7 @@ export function nodesOf({ sites, hosts }: Scenario): Record<string, LonLat> {
  * Maps each host that has no cables of its own on the map to the node that has them. Cables are
  * drawn to only one node per site.
  */
-export function besideOf(
+export function attachedNodesByHost(
   { hosts }: Scenario,
   nodeAt: (site: string) => string,
 ): Readonly<Record<string, string>> {
@@ -59,8 +59,8 @@ export function besideOf(
   return Object.fromEntries(shared.map(({ id, site }) => [id, nodeAt(site)]));
 }
 
-export function isAtHome(id: string, [lon, lat]: LonLat): boolean {
-  const home = MUMBAI.hosts[id];
+export function isAtBuiltInPosition(id: string, [lon, lat]: LonLat): boolean {
+  const home = MUMBAI_ATLAS.hosts[id];
   return home !== undefined && home[0] === lon && home[1] === lat;
 }
 
@@ -68,32 +68,32 @@ export function isAtHome(id: string, [lon, lat]: LonLat): boolean {
  * Returns whether the client is exactly at the position that the built-in Mumbai map predefines for
  * its id.
  */
-export function livesAsDrawn({ id, lon, lat }: ClientSettings): boolean {
-  const at = MUMBAI.clients[id]?.at;
+export function isClientAtBuiltInPosition({ id, lon, lat }: ClientSettings): boolean {
+  const at = MUMBAI_ATLAS.clients[id]?.at;
   return at !== undefined && at[0] === lon && at[1] === lat;
 }
 
-export function isDrawnTopology(scenario: Scenario): boolean {
+export function isBuiltInMumbaiTopology(scenario: Scenario): boolean {
   const { fibres } = scenario;
-  const hosts = nodesOf(scenario);
+  const hosts = mapNodePositions(scenario);
   const phones = scenario.clients.filter((client) => client.workload === undefined).slice(0, 2);
   const same = (ids: readonly string[], known: readonly string[]): boolean =>
     ids.length === known.length && ids.every((id) => known.includes(id));
   return (
-    same(Object.keys(hosts), Object.keys(MUMBAI.hosts)) &&
-    Object.entries(hosts).every(([id, at]) => isAtHome(id, at)) &&
-    fibres.length === MUMBAI.cables.length &&
-    fibres.every((fibre) => drawnRoute(fibre) !== undefined) &&
-    phones.every(livesAsDrawn)
+    same(Object.keys(hosts), Object.keys(MUMBAI_ATLAS.hosts)) &&
+    Object.entries(hosts).every(([id, at]) => isAtBuiltInPosition(id, at)) &&
+    fibres.length === MUMBAI_ATLAS.cables.length &&
+    fibres.every((fibre) => findBuiltInCable(fibre) !== undefined) &&
+    phones.every(isClientAtBuiltInPosition)
   );
 }
 
-export function drawnRoute({
+export function findBuiltInCable({
   id,
   a,
   b,
 }: Scenario['fibres'][number]): MapAtlas['cables'][number] | undefined {
-  return MUMBAI.cables.find((cable) => cable.fibre === id && cable.a === a && cable.b === b);
+  return MUMBAI_ATLAS.cables.find((cable) => cable.fibre === id && cable.a === a && cable.b === b);
 }
 
 /**
@@ -112,7 +112,7 @@ const MUMBAI_SLOWDOWN = 25;
 export function cableSlowdownOf({ fibres }: Scenario): number | null {
   const isSlowed = fibres.some(
     (fibre) =>
-      drawnRoute(fibre) && 'min' in fibre.latency && fibre.latency.min >= MIN_SLOWED_LATENCY,
+      findBuiltInCable(fibre) && 'min' in fibre.latency && fibre.latency.min >= MIN_SLOWED_LATENCY,
   );
   return isSlowed ? MUMBAI_SLOWDOWN : null;
 }
@@ -121,5 +121,5 @@ export function cableSlowdownOf({ fibres }: Scenario): number | null {
  * Returns whether the scenario's sites have no real locations. Such sites get placeholder
  * coordinates north of India, and are drawn like India's cities but without land.
  */
-export const isDiagram = ({ sites }: Scenario): boolean =>
+export const hasPlaceholderLocations = ({ sites }: Scenario): boolean =>
   sites.every(({ lon, lat }) => lat > 45 && Math.abs(lon - 80) < 10);

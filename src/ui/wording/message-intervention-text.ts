@@ -1,11 +1,11 @@
 import { runsUserCode } from '../../engine/internal.ts';
-import type { Intervention, MessageName } from '../../engine/internal.ts';
+import type { Intervention, MessageSelector } from '../../engine/internal.ts';
 import type { UntimedIntervention } from '../../app/state/state.ts';
 import { personName } from '../text/names.ts';
 import type { FaultTextContext } from './fault-text-context.ts';
 
 /** Names a network message for display, by its kind and the client or hosts involved. */
-export function messageText(context: FaultTextContext, message: MessageName): string {
+export function messageText(context: FaultTextContext, message: MessageSelector): string {
   const { text, words, hostName } = context;
   const { class: messageClass, between, relayed, serves } = message;
   const clientName = personName(words, serves?.client ?? '');

@@ -4,22 +4,29 @@
  *
  * The screen and the summary for screen readers both use this content, so they cannot disagree.
  */
-import { LEAST_FOR_SHARE } from '../../engine/internal.ts';
+import { MIN_REQUESTS_FOR_PERCENTAGE } from '../../engine/internal.ts';
 import type { AmountRange, Availability, Mode, RecentOutcomes } from '../../engine/internal.ts';
-import { focusOf } from '../../app/run/focus.ts';
-import { hasLevels, isVoted } from '../../app/run/main-service.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
+import { hasConsistencyLevels, isConsensusMode } from '../../app/run/main-service.ts';
 import { hasScriptedClients } from '../../app/run/traffic.ts';
 import { rupees } from '../text/format.ts';
 import { placeName } from '../text/names.ts';
-import { isPredictable, levelsOf, mainService } from '../../worker/shared/groups.ts';
+import { followsQuorumRules, quorumSizesOf, mainService } from '../../worker/shared/groups.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
-import { showsAgreement } from './agreement.ts';
+import { agreesDespiteLostWrites } from './agreement.ts';
 import { anomalyText } from './anomaly-text.ts';
 import { hasPlainWallets } from './plain-wallets.ts';
 import { availabilityGrade, availabilityText, isOverdrawn, sumAvailability } from './figures.ts';
-import { LEAST_OF_KIND, laneColour, laneName, onlyKind, shareText, whenText } from './live.ts';
-import type { LiveWording } from './live.ts';
-import { compareKinds, neutralReason } from './outcomes.ts';
+import {
+  MIN_ANSWERS_PER_KIND,
+  laneColour,
+  laneName,
+  onlyServedKind,
+  answeredShareText,
+  timeWindowText,
+} from './live.ts';
+import type { LiveTextContext } from './live.ts';
+import { compareReadWriteAvailability, reasonForNeutralVerdict } from './outcomes.ts';
 import type { GradedText, Verdicts } from './outcomes.ts';
 
 /**
@@ -37,7 +44,7 @@ export interface MeterBar {
   readonly text: string;
 }
 
-export interface MeterReading {
+export interface MeterContent {
   readonly term: string;
   /**
    * A label that says what the percentage counts, and over which time. Empty if `statement` is
@@ -68,7 +75,7 @@ export interface MeterReading {
 }
 
 /** A run's metrics and mode, with the text needed to describe them. */
-export interface MeteredRun extends LiveWording {
+export interface MeteredRun extends LiveTextContext {
   readonly metrics: Metrics;
   readonly mode: Mode;
 }
@@ -87,10 +94,14 @@ const present = (notes: readonly (string | false | null | undefined)[]): string[
  */
 function guaranteesAvailability({ scenario, metrics, mode }: MeteredRun): boolean {
   const { hosts, policy, dynamo } = mainService(scenario);
-  if (!hasLevels(mode) || !isPredictable(scenario, mode) || !hasPlainWallets(scenario))
+  if (
+    !hasConsistencyLevels(mode) ||
+    !followsQuorumRules(scenario, mode) ||
+    !hasPlainWallets(scenario)
+  )
     return false;
   if (policy || dynamo?.maxAge !== undefined || metrics.replicaCount < hosts.length) return false;
-  const { read, write } = levelsOf(scenario, mode);
+  const { read, write } = quorumSizesOf(scenario, mode);
   const { answered, closed } = metrics.wholeRun.availability;
   // Also require that every request was really answered. Overload, or a client that reaches no
   // replica, can leave requests unanswered under any settings.
@@ -134,7 +145,11 @@ function placeBars({ words, text, scenario, metrics }: MeteredRun): MeterBar[] {
   return [
     ...(unserved.length > MAX_PLACE_BARS ? [together] : unserved),
     { ...others, name: text.availability.others },
-  ].map((place) => ({ name: place.name, share: shareOf(place), text: shareText(text, place) }));
+  ].map((place) => ({
+    name: place.name,
+    share: shareOf(place),
+    text: answeredShareText(text, place),
+  }));
 }
 
 function availabilityBars(run: MeteredRun): MeterBar[] {
@@ -142,9 +157,9 @@ function availabilityBars(run: MeteredRun): MeterBar[] {
   const { lanes } = metrics.live.now;
   if (lanes.length < 2) return placeBars(run);
   return lanes.map((lane) => {
-    const only = onlyKind(lane);
+    const only = onlyServedKind(lane);
     const nothing = lane.down > 0 ? text.availability.allDown : '–';
-    const counted = lane.closed > 0 ? shareText(text, lane) : nothing;
+    const counted = lane.closed > 0 ? answeredShareText(text, lane) : nothing;
     return {
       name: laneName(run, lane),
       colour: laneColour(metrics, lane),
@@ -165,8 +180,8 @@ function availabilityNotes({ words, text, scenario, metrics }: MeteredRun): stri
   // flight.
   const hasBacklog = waiting > Math.max(10, closed / 10);
   return present([
-    Math.min(reads.closed, writes.closed) >= LEAST_OF_KIND &&
-      compareKinds(reads, writes) &&
+    Math.min(reads.closed, writes.closed) >= MIN_ANSWERS_PER_KIND &&
+      compareReadWriteAvailability(reads, writes) &&
       byKind[hasPlainWallets(scenario) ? 'payments' : 'writes']({
         reads: availabilityText(reads),
         writes: availabilityText(writes),
@@ -186,9 +201,12 @@ function availabilityNotes({ words, text, scenario, metrics }: MeteredRun): stri
  */
 function glossOf(run: MeteredRun, total: number, ofMany: string, ofFew: string): string {
   const { now } = run.metrics.live;
-  const isFew = total > 0 && total < LEAST_FOR_SHARE;
+  const isFew = total > 0 && total < MIN_REQUESTS_FOR_PERCENTAGE;
   if (isFew && !now.window) return ofFew;
-  return run.text.counted({ what: isFew ? ofFew : ofMany, when: lowerFirst(whenText(run, now)) });
+  return run.text.counted({
+    what: isFew ? ofFew : ofMany,
+    when: lowerFirst(timeWindowText(run, now)),
+  });
 }
 
 const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
@@ -200,7 +218,7 @@ const AVAILABILITY_TONES = {
   none: 'plain',
 } as const;
 
-export function availabilityMeter(run: MeteredRun): MeterReading {
+export function availabilityMeter(run: MeteredRun): MeterContent {
   const { term, gloss, ofFew } = run.text.availability;
   const { now } = run.metrics.live;
   const verdict = availabilityVerdict(run);
@@ -229,7 +247,7 @@ function lossText({ text, scenario, metrics }: MeteredRun, withAmount: boolean):
   const { count, excess } = metrics.live.erased;
   if (count === 0) return null;
   const { erased, tooHigh, tooLow } = text.consistency;
-  const isMoney = hasPlainWallets(scenario) && focusOf(scenario).valueKind === 'rupees';
+  const isMoney = hasPlainWallets(scenario) && displayedDataOf(scenario).valueKind === 'rupees';
   const loss = erased[isMoney ? 'payments' : 'writes']({ count });
   if (!withAmount || !isMoney || !excess) return loss;
   // Use a no-break space to keep the count on the same line as its noun.
@@ -252,12 +270,12 @@ function explanationOf(run: MeteredRun, isScripted: boolean): string | null {
   const { words, scenario, metrics, mode } = run;
   const text = run.text.consistency;
   const { judged } = metrics.live;
-  const { merges, isRegister } = focusOf(scenario);
+  const { merges, isRegister } = displayedDataOf(scenario);
   if (metrics.oversold) return words.verdict.paidFrom(metrics.oversold);
   if (isOverdrawn(scenario, metrics)) return text.belowZero;
-  if (merges) return isVoted(mode) ? text.ordered : text.merging;
+  if (merges) return isConsensusMode(mode) ? text.ordered : text.merging;
   if (!isRegister) return text.unchecked;
-  const reason = neutralReason(metrics, judged);
+  const reason = reasonForNeutralVerdict(metrics, judged);
   // Skip the reason 'unpromised' here, because the meter shows it as its hint.
   if (reason) return reason === 'unpromised' ? null : text.reasons[reason];
   if (judged.verdict === 'linearizable') return null;
@@ -299,7 +317,7 @@ interface ConsistencyFacts {
   readonly isScripted: boolean;
 }
 
-export interface ConsistencyReading extends MeterReading {
+export interface ConsistencyMeterContent extends MeterContent {
   /** The sentence that states the correct balance, or null if the balance is not wrong. */
   readonly shouldBe: string | null;
   /** True if the checker has something to explain. */
@@ -326,7 +344,7 @@ function consistencyBars(run: MeteredRun): MeterBar[] {
       name: laneName(run, lane),
       colour: laneColour(run.metrics, lane),
       share: shareOf(counts),
-      text: counts.closed > 0 ? shareText(run.text, counts) : '–',
+      text: counts.closed > 0 ? answeredShareText(run.text, counts) : '–',
     };
   });
 }
@@ -334,18 +352,18 @@ function consistencyBars(run: MeteredRun): MeterBar[] {
 export function consistencyMeter(
   run: MeteredRun,
   { verdicts, expectedBalance, isPhoneWrong, isScripted }: ConsistencyFacts,
-): ConsistencyReading {
+): ConsistencyMeterContent {
   const { scenario, metrics, mode } = run;
   const text = run.text.consistency;
   const { now, judged } = metrics.live;
-  const { merges, isRegister, settings } = focusOf(scenario);
+  const { merges, isRegister, settings } = displayedDataOf(scenario);
   const hasAnomalies = metrics.wholeRun.anomalies > 0;
   // Call the balance wrong only with further evidence. If no answer has been wrong, a replica with
   // a different balance is merely lagging.
   const isBalanceWrong =
-    !!expectedBalance && (hasAnomalies || isPhoneWrong || (merges && !isVoted(mode)));
+    !!expectedBalance && (hasAnomalies || isPhoneWrong || (merges && !isConsensusMode(mode)));
   const verdict = consistencyVerdict(run, verdicts, isBalanceWrong);
-  const isAgreed = showsAgreement(metrics);
+  const isAgreed = agreesDespiteLostWrites(metrics);
   const common = {
     term: text.term,
     verdict,
@@ -357,7 +375,7 @@ export function consistencyMeter(
       isRegister && verdicts.brokenInvariant,
       lossText(run, isAgreed),
       judged.anomalies > 0 ? anomaliesText(run) : explanationOf(run, isScripted),
-      isVoted(mode) && settings.raft?.reads === 'local' && text.localReads,
+      isConsensusMode(mode) && settings.raft?.reads === 'local' && text.localReads,
     ]),
   };
   const withoutFigure = { ...common, share: null, bars: [] };
@@ -368,7 +386,7 @@ export function consistencyMeter(
     const isBroken = verdicts.brokenInvariant !== null || verdict.grade === 'bad';
     return {
       ...withoutFigure,
-      gloss: merges ? text[isVoted(mode) ? 'orderedGloss' : 'mergingGloss'] : '',
+      gloss: merges ? text[isConsensusMode(mode) ? 'orderedGloss' : 'mergingGloss'] : '',
       tone: isBroken ? 'stale' : 'plain',
       statement: verdicts.brokenInvariant ?? (merges ? verdicts.convergence.text : null),
     };
@@ -376,7 +394,8 @@ export function consistencyMeter(
   const counts = notAnomalous(now.answers);
   const isClean = counts.closed > 0 && verdict.grade === 'good';
   const hasAgreed = now.answers.agreed > 0;
-  const isUnpromised = common.notes.length === 0 && neutralReason(metrics, judged) === 'unpromised';
+  const isUnpromised =
+    common.notes.length === 0 && reasonForNeutralVerdict(metrics, judged) === 'unpromised';
   const few = text.ofFew({ right: counts.answered, count: counts.closed });
   return {
     ...common,

@@ -3,13 +3,16 @@
  * machine, leader or step of a request, which may not exist when the run is replayed with other
  * settings.
  */
-import { latestMiss } from '../../engine/internal.ts';
-import type { MissedMeaning } from '../../engine/internal.ts';
+import { latestMissedIntervention } from '../../engine/internal.ts';
+import type { MissedIntervention } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 import { placeName } from '../text/names.ts';
 import type { CaptionedRun } from './caption-facts.ts';
 
-export function missText(words: Messages, { intervention, misses, leader }: MissedMeaning): string {
+export function missedTargetText(
+  words: Messages,
+  { intervention, misses, leader }: MissedIntervention,
+): string {
   const { miss: text } = words;
   if (misses.includes('no-leader') && 'host' in intervention)
     return text.notYetLeader({ host: placeName(words, intervention.host) });
@@ -25,12 +28,12 @@ export function missText(words: Messages, { intervention, misses, leader }: Miss
  * Returns the explanation for the latest fault in the dashboard's time window that missed its
  * target, or null if no fault did.
  */
-export function missOnScreen(
+export function latestMissedTargetText(
   words: Messages,
   { run, summary: { resolution, outcomes, absentTarget } }: Pick<CaptionedRun, 'run' | 'summary'>,
 ): string | null {
-  const miss = resolution && latestMiss(run, resolution, outcomes.window.since);
+  const miss = resolution && latestMissedIntervention(run, resolution, outcomes.window.since);
   if (absentTarget !== undefined)
     return words.miss.absent({ host: placeName(words, absentTarget) });
-  return miss ? missText(words, miss) : null;
+  return miss ? missedTargetText(words, miss) : null;
 }

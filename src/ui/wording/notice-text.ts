@@ -2,7 +2,7 @@ import type { Mode } from '../../engine/internal.ts';
 import type { Notice } from '../../app/state/state.ts';
 import type { Messages } from '../text/en.ts';
 import { list } from '../text/format.ts';
-import { fibreName, inGroupName, personName, placeName } from '../text/names.ts';
+import { fibreName, sideNameInSentence, personName, placeName } from '../text/names.ts';
 
 export function noticeText(words: Messages, notice: Notice): string {
   const { notices } = words;
@@ -28,7 +28,7 @@ export function noticeText(words: Messages, notice: Notice): string {
       return (
         notices.reroutedOneMore({
           ...rerouted,
-          joinedRegion: inGroupName(words, text('joins')),
+          joinedRegion: sideNameInSentence(words, text('joins')),
         }) + passing
       );
     case 'newSeed':

@@ -11,8 +11,8 @@ import { availabilityText, sumAvailability } from './figures.ts';
 import { verdictsOf } from './outcomes.ts';
 import { sideId, sideName } from './sides.ts';
 import { mainService } from '../../worker/shared/groups.ts';
-import { isVoted } from '../../app/run/main-service.ts';
-import { LEAST_FOR_OUTAGE } from './caption-facts.ts';
+import { isConsensusMode } from '../../app/run/main-service.ts';
+import { MIN_REQUESTS_FOR_OUTAGE } from './caption-facts.ts';
 
 interface MeasuredMode {
   readonly mode: Mode;
@@ -74,7 +74,7 @@ function nameWithDifferences(
   const differences = [
     theirs !== ours && text.replicas({ theirs, ours }),
     bug !== undefined && !isSafeguardBug(bug) && text.bug,
-    isVoted(mode) && service.raft?.reads === 'local' && text.localReads,
+    isConsensusMode(mode) && service.raft?.reads === 'local' && text.localReads,
   ].filter(Boolean);
   return differences.length > 0 ? `${name} (${differences.join('; ')})` : name;
 }
@@ -104,7 +104,7 @@ export function otherModeText(
   // With background traffic, wait for more requests before reporting an outage. The first to finish
   // are quick refusals, or failures during an election.
   const hasTraffic = scenario.clients.some(({ workload }) => workload);
-  if (availability.answered === 0 && hasTraffic && availability.closed < LEAST_FOR_OUTAGE)
+  if (availability.answered === 0 && hasTraffic && availability.closed < MIN_REQUESTS_FOR_OUTAGE)
     return null;
   const answers = answersText(words, text, scenario, outcomes);
   const said = { mode, answers };

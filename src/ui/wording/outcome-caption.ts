@@ -7,22 +7,22 @@ import { windowLabel } from './outcome-parts.ts';
 import type { Messages } from '../text/en.ts';
 import { rupees } from '../text/format.ts';
 import { personName } from '../text/names.ts';
-import { unansweredText } from '../text/scoreboard.ts';
-import { focusOf } from '../../app/run/focus.ts';
-import { currentMode, isVoted } from '../../app/run/main-service.ts';
+import { unansweredCountText } from '../text/scoreboard.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
+import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
 import { isPlayground } from '../../app/state/destinations.ts';
-import { levelsOf, mainService } from '../../worker/shared/groups.ts';
-import { outcomesIn } from '../../worker/shared/metrics.ts';
-import { isRepaired, sinceLatestFault } from './caption-facts.ts';
+import { quorumSizesOf, mainService } from '../../worker/shared/groups.ts';
+import { selectedOutcomes } from '../../worker/shared/metrics.ts';
+import { isRepaired, availabilitySinceLatestFault } from './caption-facts.ts';
 import { hasPlainWallets } from './plain-wallets.ts';
-import type { Headlined, CaptionedRun } from './caption-facts.ts';
+import type { HeadlineAndLine, CaptionedRun } from './caption-facts.ts';
 import { availabilityText } from './figures.ts';
-import { showsAgreement } from './agreement.ts';
+import { agreesDespiteLostWrites } from './agreement.ts';
 import { anomalyText } from './anomaly-text.ts';
-import { amountAsked } from './phone-text.ts';
+import { requestedAmountOf } from './phone-text.ts';
 
 const shownOutcomes = ({ summary, showWholeRun = false }: CaptionedRun) =>
-  outcomesIn(summary, showWholeRun);
+  selectedOutcomes(summary, showWholeRun);
 
 /** Formats amounts as a sum, such as "₹400 + ₹300" or "3 × ₹400 + ₹300". */
 function sumText(amounts: readonly number[]): string {
@@ -54,7 +54,7 @@ export function ownAnomalyText(words: Messages, state: CaptionedRun): string | n
   const clientName = personName(words, state.scenario.clients[client]!.id);
   return words.caption.paidFromStale({
     clientName,
-    amount: amountAsked(record),
+    amount: requestedAmountOf(record),
     startBalance: record.seen?.data ?? 0,
   });
 }
@@ -65,10 +65,10 @@ export function ownAnomalyText(words: Messages, state: CaptionedRun): string | n
  */
 function weaknessOf(state: CaptionedRun): 'lag' | 'race' | 'localSerial' | null {
   const mode = currentMode(state);
-  if (isVoted(mode) || runsUserCode(mode)) return null;
+  if (isConsensusMode(mode) || runsUserCode(mode)) return null;
   const serial = serialLevelIn(mainService(state.scenario), mode);
   if (serial === 'LOCAL_SERIAL') return 'localSerial';
-  const { write, read, standIns } = levelsOf(state.scenario, mode);
+  const { write, read, standIns } = quorumSizesOf(state.scenario, mode);
   const overlap =
     !standIns &&
     write.where === 'anywhere' &&
@@ -118,7 +118,7 @@ export function unansweredSinceText(
   { caption }: Messages,
   state: Pick<CaptionedRun, 'summary'>,
 ): string {
-  const { answered, closed } = sinceLatestFault(state);
+  const { answered, closed } = availabilitySinceLatestFault(state);
   if (answered === closed) return '';
   return answered === 0 ? caption.allUnanswered : caption.unanswered;
 }
@@ -163,13 +163,13 @@ function faultImpactText(words: Messages, { summary }: CaptionedRun): string {
   const price = caption.price({
     during: windowLabel(words, window),
     share: availabilityText(availability),
-    counts: hasCounts ? `, ${unansweredText(words, paid)}` : '',
+    counts: hasCounts ? `, ${unansweredCountText(words, paid)}` : '',
   });
   const toDown = caption.toDownReplica({ requestCount: down, isAdditional: hasCounts });
   return [availability.closed > 0 && price, down > 0 && toDown].filter(Boolean).join(' ');
 }
 
-function repairedCaption(words: Messages, state: CaptionedRun): Headlined {
+function repairedCaption(words: Messages, state: CaptionedRun): HeadlineAndLine {
   const { headline, caption, free } = words;
   const { convergedAt, agree, outcomes } = state.summary;
   const { window, lostWrite, anomalies, example } = shownOutcomes(state);
@@ -185,7 +185,7 @@ function repairedCaption(words: Messages, state: CaptionedRun): Headlined {
     // Blame last-write-wins only after network faults. Other faults lose writes in other ways, such
     // as a crash before the disk has synced.
     const isByConflict =
-      !isVoted(currentMode(state)) &&
+      !isConsensusMode(currentMode(state)) &&
       window.faults.every((kind) => /partition|cut|block|hold/.test(kind));
     // The second line must explain the headline. If conflicts lost several writes, naming that
     // cause says more than describing one of them.
@@ -240,7 +240,7 @@ function healthyNews(state: CaptionedRun) {
  * Returns the kind of anomaly that the headline names. Returns null if it names none, in which case
  * the caption describes an example instead.
  */
-export function announcedAnomaly(state: CaptionedRun): 'lostWrite' | 'staleRead' | null {
+export function headlineAnomalyKind(state: CaptionedRun): 'lostWrite' | 'staleRead' | null {
   const { kind, until } = state.summary.outcomes.window;
   if (kind === 'fault' && until === null) return null;
   const { staleRead, lostWrite } = shownOutcomes(state);
@@ -248,17 +248,17 @@ export function announcedAnomaly(state: CaptionedRun): 'lostWrite' | 'staleRead'
   if (isAboutRepair) return lostWrite > 0 ? 'lostWrite' : null;
   if (cause !== 'lag' || isOwn) return null;
   // While the meter says that the replicas agree, the caption reports the lost writes rather than the stale reads.
-  if (lostWrite > 0 && showsAgreement(state.summary)) return 'lostWrite';
+  if (lostWrite > 0 && agreesDespiteLostWrites(state.summary)) return 'lostWrite';
   return staleRead > 0 ? 'staleRead' : null;
 }
 
 /** Returns the caption for when every replica is running and can reach every other replica. */
-export function healthyCaption(words: Messages, state: CaptionedRun): Headlined {
+export function healthyCaption(words: Messages, state: CaptionedRun): HeadlineAndLine {
   const { headline, caption, free } = words;
   const { summary, scenario } = state;
-  const { key, settings } = focusOf(scenario);
+  const { key, settings } = displayedDataOf(scenario);
   const { heartbeat, electionTimeoutMin: minTimeout } = raftTiming(settings.raft);
-  if (isVoted(currentMode(state)) && heartbeat >= minTimeout)
+  if (isConsensusMode(currentMode(state)) && heartbeat >= minTimeout)
     return [headline.rareHeartbeats, caption.rareHeartbeats({ heartbeat, minTimeout })];
 
   const { example, lostWrite } = shownOutcomes(state);
@@ -268,8 +268,8 @@ export function healthyCaption(words: Messages, state: CaptionedRun): Headlined 
   if (cause === 'race' && own !== null && lostWrite > 0 && example!.op.f !== 'read')
     return [headline.race, caption.lostUpdate({ explanation: own })];
   if (cause === 'race') return [headline.race, own ?? free.race];
-  if (announcedAnomaly(state) === 'lostWrite') return [headline.lostToLag, free.race];
-  if (announcedAnomaly(state) === 'staleRead') return [headline.lag, free.lag];
+  if (headlineAnomalyKind(state) === 'lostWrite') return [headline.lostToLag, free.race];
+  if (headlineAnomalyKind(state) === 'staleRead') return [headline.lag, free.lag];
   if (cause !== null) return [headline.anomalies, own ?? free[cause]];
   // Ignore an anomaly from before a mode switch, because it says nothing about the current mode.
   const isCurrent = example && (!summary.epoch.switched || example.dueAt >= summary.epoch.since);

@@ -28,7 +28,7 @@ export function windowLabel(
 }
 
 /** Returns the name of a time window for a report. A fault's window includes its duration. */
-export function windowName(
+export function windowLabelWithDuration(
   words: OutcomeMessages,
   window: OutcomeWindow,
   now: Micros,
@@ -87,7 +87,7 @@ const nonZero = (
  * Formats the number of finished requests, followed by the count of each outcome. The counts add up
  * to the total.
  */
-export function outcomeSum(words: OutcomeMessages, outcomes: OutcomeCounts): string {
+export function outcomeBreakdownText(words: OutcomeMessages, outcomes: OutcomeCounts): string {
   const aside = (figure: Figure): string =>
     nonZero(words, outcomes, [figure])
       .map((text) => ` (${text})`)

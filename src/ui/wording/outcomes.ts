@@ -12,11 +12,11 @@ import type {
 import type { Messages } from '../text/en.ts';
 import { windowLabel as plainWindowLabel } from './outcome-parts.ts';
 import { shortPlaceName } from '../text/names.ts';
-import { focusOf } from '../../app/run/focus.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 import { availabilityGrade, isOverdrawn } from './figures.ts';
-import type { Grade } from './figures.ts';
-import { readsIn } from '../../worker/shared/metrics.ts';
+import type { MetricGrade } from './figures.ts';
+import { readAvailabilityIn } from '../../worker/shared/metrics.ts';
 
 export { anomalyParts, lossText } from './outcome-parts.ts';
 
@@ -37,12 +37,12 @@ export function windowLabel(words: Messages, window: OutcomeWindow, isWholeRun =
 }
 
 /** Grades the window's availability. The grade is never `good` while requests are overdue. */
-export function outcomeGrade({ availability, overdue }: Outcomes): Grade {
+export function outcomeGrade({ availability, overdue }: Outcomes): MetricGrade {
   const grade = availabilityGrade(availability);
   return overdue > 0 && grade !== 'bad' ? 'partial' : grade;
 }
 
-const GRADES: Readonly<Record<OutcomeVerdict, Grade>> = {
+const GRADES: Readonly<Record<OutcomeVerdict, MetricGrade>> = {
   linearizable: 'good',
   notLinearizable: 'bad',
   lostWrite: 'bad',
@@ -52,7 +52,7 @@ const GRADES: Readonly<Record<OutcomeVerdict, Grade>> = {
 };
 
 export interface GradedText {
-  readonly grade: Grade;
+  readonly grade: MetricGrade;
   readonly text: string;
 }
 
@@ -82,13 +82,13 @@ export function verdictsOf(
   { verdict, lostWrite, atRisk }: Outcomes,
   { hasOtherBreach = false, isOrdered = false } = {},
 ): Verdicts {
-  const { merges, isRegister, settings } = focusOf(scenario);
+  const { merges, isRegister, settings } = displayedDataOf(scenario);
   const hasAnomaly = GRADES[verdict] === 'bad';
   const breaksInvariant = metrics.breaksInvariant && verdict !== 'noAnomaly' && !hasAnomaly;
   const brokenInvariant =
     (metrics.oversold && text.oversold) ??
     (isOverdrawn(scenario, metrics) ? text.overdrawn : breaksInvariant ? text.broken : null);
-  const graded = (grade: Grade, said: string): GradedText => ({
+  const graded = (grade: MetricGrade, said: string): GradedText => ({
     grade:
       grade === 'good' && (brokenInvariant !== null || hasOtherBreach || hasAnomaly)
         ? 'none'
@@ -124,11 +124,11 @@ export function verdictsOf(
  * Returns why a window without anomalies is not graded green, for example because no request was
  * answered or the settings give no guarantee. Returns null if there is no such reason.
  */
-export function neutralReason(metrics: Metrics, outcomes: Outcomes) {
+export function reasonForNeutralVerdict(metrics: Metrics, outcomes: Outcomes) {
   const { verdict, requests } = outcomes;
   if (verdict === 'noAnswers' && requests > 0) return 'unanswered';
   if (verdict !== 'linearizable' || metrics.promisesLinearizability) return null;
-  if (readsIn(metrics, outcomes).answered > 0) return 'unpromised';
+  if (readAvailabilityIn(metrics, outcomes).answered > 0) return 'unpromised';
   return metrics.reads.wholeRun.answered > 0 ? 'unreadInWindow' : 'unread';
 }
 
@@ -137,7 +137,7 @@ export function neutralReason(metrics: Metrics, outcomes: Outcomes) {
  * significant, and otherwise null. `only` names the kind that is served, if the other kind is
  * unavailable.
  */
-export function compareKinds(reads: Availability, writes: Availability) {
+export function compareReadWriteAvailability(reads: Availability, writes: Availability) {
   if (reads.closed === 0 || writes.closed === 0) return null;
   const gap = Math.abs(reads.answered / reads.closed - writes.answered / writes.closed);
   const share = (reads.answered + writes.answered) / (reads.closed + writes.closed);

@@ -1,24 +1,32 @@
 import { parentOperation } from '../../engine/internal.ts';
-import type { LogEvent, OperationId, OperationRecord, Scenario } from '../../engine/internal.ts';
+import type {
+  EventLogLine,
+  OperationId,
+  OperationRecord,
+  Scenario,
+} from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 import { list } from '../text/format.ts';
-import type { InsideMessages } from '../text/inspector/en/index.ts';
+import type { InspectorMessages } from '../text/inspector/en/index.ts';
 import { fibreName, personName } from '../text/names.ts';
-import { amountAsked, wordsOf, writeVerb } from './phone-text.ts';
-import type { Places } from './places.ts';
+import { requestedAmountOf, messagesForRequest, writeVerb } from './phone-text.ts';
+import type { HostLookup } from './places.ts';
 
 /**
  * What is needed to build the event log's sentences: the translated text, the scenario and the
  * names of its places.
  */
-export interface TextContext {
+export interface EventLogTextContext {
   readonly words: Messages;
-  readonly inspectorText: InsideMessages;
+  readonly inspectorText: InspectorMessages;
   readonly scenario: Scenario;
-  readonly places: Places;
+  readonly places: HostLookup;
 }
 
-export function nameOfClient({ words, scenario }: TextContext, record: OperationRecord): string {
+export function nameOfClient(
+  { words, scenario }: EventLogTextContext,
+  record: OperationRecord,
+): string {
   return personName(words, scenario.clients[record.client]?.id ?? '');
 }
 
@@ -26,17 +34,20 @@ export function nameOfClient({ words, scenario }: TextContext, record: Operation
  * Returns the event log's sentences for the kind of data, such as money or seats, that `record`
  * acts on.
  */
-export function feedOf({ words, inspectorText }: TextContext, record: OperationRecord) {
-  const { subject } = wordsOf(words, record);
+export function eventLogMessagesFor(
+  { words, inspectorText }: EventLogTextContext,
+  record: OperationRecord,
+) {
+  const { subject } = messagesForRequest(words, record);
   return subject ? inspectorText.feedAbout(subject) : inspectorText.feed;
 }
 
 /** Names an operation, e.g. "Asha's payment of Rs 400". */
-export function operationName(context: TextContext, record: OperationRecord): string {
-  const { whose } = feedOf(context, record);
+export function operationName(context: EventLogTextContext, record: OperationRecord): string {
+  const { whose } = eventLogMessagesFor(context, record);
   const clientName = nameOfClient(context, record);
   if (record.op.f === 'read') return whose.check({ clientName });
-  return whose[writeVerb(record)]({ clientName, amount: amountAsked(record) });
+  return whose[writeVerb(record)]({ clientName, amount: requestedAmountOf(record) });
 }
 
 /**
@@ -44,10 +55,10 @@ export function operationName(context: TextContext, record: OperationRecord): st
  * refers to.
  */
 export class SentenceParts {
-  private readonly context: TextContext;
-  private readonly event: LogEvent;
+  private readonly context: EventLogTextContext;
+  private readonly event: EventLogLine;
 
-  constructor(context: TextContext, line: LogEvent) {
+  constructor(context: EventLogTextContext, line: EventLogLine) {
     this.context = context;
     this.event = line;
   }
@@ -124,7 +135,7 @@ export class SentenceParts {
   }
 }
 
-export type EventOfKind<K extends LogEvent['event']['kind']> = Extract<
-  LogEvent['event'],
+export type EventOfKind<K extends EventLogLine['event']['kind']> = Extract<
+  EventLogLine['event'],
   { kind: K }
 >;

@@ -1,5 +1,5 @@
-import type { Happening, Ballot, PaxosNote } from '../../engine/internal.ts';
-import type { SentenceParts, TextContext } from './parts.ts';
+import type { RunEvent, Ballot, PaxosNote } from '../../engine/internal.ts';
+import type { SentenceParts, EventLogTextContext } from './parts.ts';
 
 /** Formats a Paxos ballot as a sortable decimal: "2902.04" is number 2902 from the fourth replica. */
 export const ballotNumber = ([number, proposer]: Ballot): string =>
@@ -12,11 +12,10 @@ export const ballotNumber = ([number, proposer]: Ballot): string =>
 export const ballotText = (ballot: Ballot, nameOf: (replica: number) => string): string =>
   ballot[1] < 0 ? ballotNumber(ballot) : `${ballotNumber(ballot)} (${nameOf(ballot[1])})`;
 
-export const isPaxosNote = (event: Happening): event is PaxosNote =>
-  event.kind.startsWith('paxos-');
+export const isPaxosNote = (event: RunEvent): event is PaxosNote => event.kind.startsWith('paxos-');
 
 export function paxosSentence(
-  { inspectorText }: TextContext,
+  { inspectorText }: EventLogTextContext,
   parts: SentenceParts,
   note: PaxosNote,
 ): string {

@@ -1,12 +1,12 @@
 /** Builds the caption that explains what happened to a payment of the user's that got no answer. */
 import { SECOND } from '../../engine/internal.ts';
 import type { PaymentEffect } from '../../engine/internal.ts';
-import { currentMode, isVoted } from '../../app/run/main-service.ts';
+import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
 import type { Messages } from '../text/en.ts';
 import { personName, placeName } from '../text/names.ts';
-import { subjectOf } from './caption-facts.ts';
-import type { CaptionedRun, Headlined } from './caption-facts.ts';
-import { amountAsked } from './phone-text.ts';
+import { hostsAsSubject } from './caption-facts.ts';
+import type { CaptionedRun, HeadlineAndLine } from './caption-facts.ts';
+import { requestedAmountOf } from './phone-text.ts';
 
 /**
  * How long the caption is shown after the payment times out, and again after a repair, which may
@@ -17,12 +17,13 @@ const CAPTION_DURATION = 8 * SECOND;
 function reasonText(words: Messages, state: CaptionedRun, effect: PaymentEffect): string {
   const { why: text } = words.unanswered;
   const host = 'host' in effect ? placeName(words, effect.host) : '';
-  const facts = { host, ...subjectOf(words, 'hosts' in effect ? effect.hosts : []) };
-  const reason = text[effect.why === 'held' && isVoted(currentMode(state)) ? 'inLog' : effect.why];
+  const facts = { host, ...hostsAsSubject(words, 'hosts' in effect ? effect.hosts : []) };
+  const reason =
+    text[effect.why === 'held' && isConsensusMode(currentMode(state)) ? 'inLog' : effect.why];
   return typeof reason === 'string' ? reason : reason(facts);
 }
 
-export function unansweredCaption(words: Messages, state: CaptionedRun): Headlined | null {
+export function unansweredCaption(words: Messages, state: CaptionedRun): HeadlineAndLine | null {
   const { run, scenario, summary } = state;
   if (!summary.unansweredPayment) return null;
   const { operation, effect } = summary.unansweredPayment;
@@ -36,7 +37,7 @@ export function unansweredCaption(words: Messages, state: CaptionedRun): Headlin
   const since = Math.max(operation.finishedAt, outcomes.window.until ?? 0);
   const isNews = effect.result !== 'open' && time - since < CAPTION_DURATION;
   if (!isAwaited && !isNews) return null;
-  const payment = { clientName: personName(words, client), amount: amountAsked(operation) };
+  const payment = { clientName: personName(words, client), amount: requestedAmountOf(operation) };
   // Add a note if the meter does not count this payment. Otherwise it could show 100 % beside a
   // request that got no answer.
   const isUncounted = operation.invokedAt < outcomes.window.since && state.showWholeRun !== true;

@@ -4,11 +4,11 @@
  */
 import { ANOMALY_OUTCOMES } from '../../engine/internal.ts';
 import type { AmountRange } from '../../engine/internal.ts';
-import type { Phone } from '../../app/state/state.ts';
+import type { PhoneState } from '../../app/state/state.ts';
 import type { Messages } from '../text/en.ts';
 import { rupees } from '../text/format.ts';
-import type { MarkKind } from '../kit/icons/icons.tsx';
-import { contradicts, isCurrentButWrong } from './expected-balance.ts';
+import type { OutcomeMarkKind } from '../kit/icons/icons.tsx';
+import { hasUnexpectedBalance, isCurrentButWrong } from './expected-balance.ts';
 import { balanceInReply } from './phone-text.ts';
 import type { PhoneResultText } from './phone-text.ts';
 
@@ -22,21 +22,21 @@ export interface PhoneAnswer {
   readonly detail: string;
 }
 
-const isAnomalous = ({ judged }: Phone): boolean =>
+const isAnomalous = ({ judged }: PhoneState): boolean =>
   ANOMALY_OUTCOMES.some((anomaly) => anomaly === judged?.outcome);
 
 /**
  * Returns the icon for a phone's last result. A tick is replaced if the answer was not right, or if
  * its balance differs from `shouldBe`.
  */
-export function judgedMark(
-  phone: Phone,
-  mark: MarkKind,
+export function judgedResultIcon(
+  phone: PhoneState,
+  mark: OutcomeMarkKind,
   shouldBe: AmountRange | undefined,
-): MarkKind {
+): OutcomeMarkKind {
   if (mark !== 'paid' && mark !== 'checked') return mark;
   if (phone.judged?.outcome === 'agreed' || isCurrentButWrong(phone, shouldBe)) return 'agreed';
-  return isAnomalous(phone) || contradicts(phone, shouldBe) ? 'stale' : mark;
+  return isAnomalous(phone) || hasUnexpectedBalance(phone, shouldBe) ? 'stale' : mark;
 }
 
 /**
@@ -48,7 +48,7 @@ export function judgedMark(
  */
 export function phoneAnswer(
   words: Messages,
-  phone: Phone,
+  phone: PhoneState,
   ticket: PhoneResultText,
   shouldBe: AmountRange | undefined,
 ): PhoneAnswer {
@@ -62,7 +62,7 @@ export function phoneAnswer(
 
   const text = words.phone.answer;
   const correction =
-    contradicts(phone, shouldBe) && shouldBe!.least === shouldBe!.most
+    hasUnexpectedBalance(phone, shouldBe) && shouldBe!.least === shouldBe!.most
       ? text.shouldBe({ balance: rupees(shouldBe!.least) })
       : judged.shouldBe === undefined
         ? null

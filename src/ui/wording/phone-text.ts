@@ -7,17 +7,17 @@ import type {
   Change,
   Micros,
   OperationRecord,
-  Replacement,
+  OverwriteRequest,
   DisplayValue,
 } from '../../engine/internal.ts';
 import { upperFirst } from '../text/datatypes/record.ts';
 import type { Messages } from '../text/en.ts';
 import { placeName, shortPlaceName } from '../text/names.ts';
 import { signText } from '../kit/value-text.ts';
-import type { MarkKind } from '../kit/icons/icons.tsx';
+import type { OutcomeMarkKind } from '../kit/icons/icons.tsx';
 
 export interface PhoneResultText {
-  readonly mark: MarkKind;
+  readonly mark: OutcomeMarkKind;
   readonly headline: string;
   readonly detail: string;
   /** Text that names the replica that refused the request, in a full and a short form. Null if no replica refused it. */
@@ -25,7 +25,7 @@ export interface PhoneResultText {
 }
 
 /** Returns the amount of a change in rupees; 0 for a custom operation without an amount. */
-export const amountIn = (change: Change | Replacement): number =>
+export const amountOfChange = (change: Change | OverwriteRequest): number =>
   change.kind === 'act' ? Number(change.fields['amount'] ?? 0) : change.amount;
 
 /**
@@ -33,7 +33,7 @@ export const amountIn = (change: Change | Replacement): number =>
  * are payments.
  */
 export const changeVerb = (change: Change): 'pay' | 'add' =>
-  change.kind === 'pay' || (change.kind === 'act' && amountIn(change) > 0) ? 'pay' : 'add';
+  change.kind === 'pay' || (change.kind === 'act' && amountOfChange(change) > 0) ? 'pay' : 'add';
 
 export const writeVerb = ({ op }: Pick<OperationRecord, 'op'>): 'pay' | 'add' | 'write' =>
   op.f === 'update' ? changeVerb(op.change) : 'write';
@@ -42,22 +42,24 @@ export const writeVerb = ({ op }: Pick<OperationRecord, 'op'>): 'pay' | 'add' | 
  * Returns the translated text for the kind of data that a request acts on, which may differ from
  * the data on display.
  */
-export const wordsOf = (words: Messages, request: Pick<OperationRecord, 'service' | 'op'>) =>
-  words.about?.(request) ?? words;
+export const messagesForRequest = (
+  words: Messages,
+  request: Pick<OperationRecord, 'service' | 'op'>,
+) => words.about?.(request) ?? words;
 
-export const requestVerb = (change: Change | Replacement): 'pay' | 'add' | 'set' =>
+export const requestVerb = (change: Change | OverwriteRequest): 'pay' | 'add' | 'set' =>
   change.kind === 'set' ? 'set' : changeVerb(change);
 
 /** Returns the amount in rupees that an operation requests; 0 for a read. */
-export function amountAsked({ op }: Pick<OperationRecord, 'op'>): number {
-  if (op.f === 'update') return amountIn(op.change);
+export function requestedAmountOf({ op }: Pick<OperationRecord, 'op'>): number {
+  if (op.f === 'update') return amountOfChange(op.change);
   return op.f === 'read' ? 0 : (op.data ?? 0);
 }
 
 /** Returns the text that labels a request on the map. */
 export function requestLabel(words: Messages, request: OperationRecord): string {
-  const { map } = wordsOf(words, request);
-  return request.op.f === 'read' ? map.check : map.request({ amount: amountAsked(request) });
+  const { map } = messagesForRequest(words, request);
+  return request.op.f === 'read' ? map.check : map.request({ amount: requestedAmountOf(request) });
 }
 
 /** Returns the balance reported in an operation's reply, or null if the reply has none. */
@@ -103,18 +105,18 @@ const refusal = (words: Messages, host: string): PhoneResultText['refusedBy'] =>
  * Describes an operation's result for its client. `shown` is the last value that the client saw, and is needed only for
  * non-numeric data.
  */
-export function ticketText(
+export function operationResultText(
   page: Messages,
   operation: OperationRecord,
   host: string,
   shown: DisplayValue | null = null,
 ): PhoneResultText {
-  const words = wordsOf(page, operation);
+  const words = messagesForRequest(page, operation);
   const { outcome: text } = words;
   const pays = operation.op.f !== 'read';
   const balance = balanceInReply(operation);
   const ticket = (
-    mark: MarkKind,
+    mark: OutcomeMarkKind,
     headline: string,
     detail: string,
     refusedBy: PhoneResultText['refusedBy'] = null,
@@ -132,7 +134,7 @@ export function ticketText(
     case null:
       return ticket(
         'sent',
-        pays ? text.paying({ amount: amountAsked(operation) }) : text.checking,
+        pays ? text.paying({ amount: requestedAmountOf(operation) }) : text.checking,
         text.sent,
       );
     case 'ok':
@@ -153,7 +155,7 @@ export function ticketText(
         text.declined,
         balance === null
           ? ''
-          : text.onlyLeft({ balanceLeft: balance, requestedAmount: amountAsked(operation) }),
+          : text.onlyLeft({ balanceLeft: balance, requestedAmount: requestedAmountOf(operation) }),
       );
     case 'failed':
       return ticket(
@@ -172,7 +174,7 @@ export function ticketText(
 }
 
 /** Formats a result for use inside a sentence, without a final full stop. */
-export const ticketClause = ({
+export const resultAsClause = ({
   headline,
   detail,
 }: Pick<PhoneResultText, 'headline' | 'detail'>): string =>
@@ -191,7 +193,7 @@ export const ageText = (
   now: Micros,
 ): string => phone.agoShort({ age: Math.max(0, now - finishedAt - ((now - finishedAt) % SECOND)) });
 
-export const unansweredName = (
+export const unansweredOutcomeName = (
   { outcomes }: Messages,
   { outcome }: Pick<OperationRecord, 'outcome'>,
 ): string => outcomes.result[outcome === 'failed' ? 'refused' : 'timedOut'];

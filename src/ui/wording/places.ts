@@ -6,7 +6,7 @@ import type { Scenario } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 import { placeName } from '../text/names.ts';
 
-export interface Places {
+export interface HostLookup {
   /** Returns the host id of the replica with this scenario-wide index (slot), or null if there is none. */
   readonly hostOfSlot: (slot: number) => string | null;
   /** Returns the host of a service's replica `id`. `slot` is the global index of any replica in that service. */
@@ -14,7 +14,7 @@ export interface Places {
   readonly hostName: (host: string | null) => string;
 }
 
-export function placesOf(words: Messages, scenario: Scenario): Places {
+export function createHostLookup(words: Messages, scenario: Scenario): HostLookup {
   const services = Object.values(scenario.services).map(({ hosts }) => hosts);
   const slots = services.flatMap((hosts) => hosts.map((host) => ({ host, hosts })));
   const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));

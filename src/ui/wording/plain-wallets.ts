@@ -1,5 +1,5 @@
-import { focusOf } from '../../app/run/focus.ts';
-import { agreesOnBlocks } from '../../engine/internal.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
+import { isBlockchainMode } from '../../engine/internal.ts';
 import type { Scenario } from '../../engine/internal.ts';
 
 /**
@@ -7,6 +7,6 @@ import type { Scenario } from '../../engine/internal.ts';
  * playground.
  */
 export function hasPlainWallets(scenario: Scenario): boolean {
-  const { keys, mode } = focusOf(scenario).settings;
-  return Object.keys(scenario.services).length === 1 && !keys && !agreesOnBlocks(mode);
+  const { keys, mode } = displayedDataOf(scenario).settings;
+  return Object.keys(scenario.services).length === 1 && !keys && !isBlockchainMode(mode);
 }

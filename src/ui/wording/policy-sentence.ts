@@ -1,15 +1,15 @@
-import type { RuleInForce } from '../../engine/internal.ts';
-import type { EventOfKind, SentenceParts, TextContext } from './parts.ts';
+import type { ActivePolicyRule } from '../../engine/internal.ts';
+import type { EventOfKind, SentenceParts, EventLogTextContext } from './parts.ts';
 
 /** Formats the consistency levels that a policy rule sets, such as "ONE" or "R ONE, W QUORUM"; '' if it sets none. */
-export function ruleLevels({ read, write }: Pick<RuleInForce, 'read' | 'write'>): string {
+export function ruleLevels({ read, write }: Pick<ActivePolicyRule, 'read' | 'write'>): string {
   if (typeof read === 'string' && read === write) return read;
   return [read && `R ${read}`, write && `W ${write}`].filter(Boolean).join(', ');
 }
 
 /** Describes a policy change: the signals that a replica observed, and the action that its policy took. */
 export function policySentence(
-  { inspectorText }: TextContext,
+  { inspectorText }: EventLogTextContext,
   parts: SentenceParts,
   { rule, seen: { load, late, silent } }: EventOfKind<'policy-changed'>,
 ): string {

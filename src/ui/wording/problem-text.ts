@@ -4,7 +4,7 @@
  */
 
 import { LIMITS } from '../../engine/internal.ts';
-import type { Scenario, Problem, InterventionCause } from '../../engine/internal.ts';
+import type { Scenario, Problem, InterventionWarningCause } from '../../engine/internal.ts';
 import type { Notice } from '../../app/state/state.ts';
 import type { Messages } from '../text/en.ts';
 import { count, exactSeconds } from '../text/format.ts';
@@ -17,9 +17,9 @@ import {
   exactTime,
   problemText,
 } from '../text/problems.ts';
-import type { Amount, WarningLike } from '../text/problems.ts';
-import { shownIn, unitOf } from './units.ts';
-import { wordsAt } from './words-at.ts';
+import type { FieldValueFormatter, WarningLike } from '../text/problems.ts';
+import { formatInUnit, displayUnitOf } from './units.ts';
+import { editorMessagesAt } from './words-at.ts';
 import { protocolProblemText } from '../text/protocol-problem.ts';
 
 export interface ProblemTextContext {
@@ -64,7 +64,7 @@ function thingAt(
   return editorText.things[list as keyof Things]({ name });
 }
 
-export const thingName = (
+export const scenarioItemName = (
   words: Messages,
   editorText: EditorMessages,
   draft: Scenario,
@@ -107,11 +107,11 @@ function fieldName(context: ProblemTextContext, path: string, nameOf: NameOf): s
 
 /** Returns a formatter for the field at `path`, in display units (e.g. ms or s rather than microseconds). */
 const amountAt =
-  (path: string): Amount =>
+  (path: string): FieldValueFormatter =>
   (number, isTime) => {
-    const unit = unitOf(path);
-    if (unit === 'percent') return `${shownIn(unit, number)} %`;
-    if (unit === 'kB') return `${shownIn(unit, number)}\u00a0kB`;
+    const unit = displayUnitOf(path);
+    if (unit === 'percent') return `${formatInUnit(unit, number)} %`;
+    if (unit === 'kB') return `${formatInUnit(unit, number)}\u00a0kB`;
     return unit === 'none' && !isTime ? count(number) : exactTime(number);
   };
 
@@ -143,13 +143,13 @@ export const draftProblemText = (
   problem: Problem,
 ): string =>
   describeProblem(
-    { ...context, text: wordsAt(context.text, draft, problem.path) },
+    { ...context, text: editorMessagesAt(context.text, draft, problem.path) },
     problem,
     namesIn(draft),
   );
 
 /** Explains why a share link or file was rejected: a sentence, followed by the invalid field's path. */
-export function refusalText(context: ProblemTextContext, { parameters }: Notice): string {
+export function rejectedInputText(context: ProblemTextContext, { parameters }: Notice): string {
   const { kind, field, name, withName, line, column, ...rest } = parameters;
   const path = String(field ?? '');
   // In a run file, scenario paths have the prefix "scenario.".
@@ -184,7 +184,7 @@ function interventionText(context: ProblemTextContext, { parameters }: Notice): 
   const text = interventionWarningText(context.problems, {
     kind: String(kind),
     at: Number(at),
-    cause: cause as InterventionCause,
+    cause: cause as InterventionWarningCause,
     hosts: (JSON.parse(String(hosts)) as string[]).map((id) => placeName(context.words, id)),
   });
   return withOthers(context, text, Number(others));
@@ -201,12 +201,12 @@ function newerEngineText({ problems }: ProblemTextContext, { parameters }: Notic
  * Returns the text of a notice about opening a link or a file, such as why it was rejected or what
  * was skipped.
  */
-export function openedText(context: ProblemTextContext, notice: Notice): string {
+export function openingNoticeText(context: ProblemTextContext, notice: Notice): string {
   const { problems, text: editorText } = context;
   if (notice.problem) return protocolProblemText(problems, notice.problem);
   if (notice.key === 'olderEngine') {
     if (!('kind' in notice.parameters)) return problems.olderEngine;
-    return `${problems.olderEngine} ${openedText(context, { ...notice, key: 'file' })}`;
+    return `${problems.olderEngine} ${openingNoticeText(context, { ...notice, key: 'file' })}`;
   }
   if (notice.key === 'newerEngine') return newerEngineText(context, notice);
   if (notice.key === 'intervention') return interventionText(context, notice);
@@ -240,7 +240,7 @@ export function openedText(context: ProblemTextContext, notice: Notice): string 
   const { kind, others, ...parameters } = notice.parameters;
   if (others === undefined) {
     return problems[notice.key === 'link' ? 'link' : 'file']({
-      reason: refusalText(context, notice),
+      reason: rejectedInputText(context, notice),
     });
   }
   const text = scenarioWarningText(context, { kind: String(kind), parameters });

@@ -5,11 +5,11 @@
 import { resolveServiceInMode, isSerial } from '../../engine/internal.ts';
 import { upperFirst } from '../text/datatypes/record.ts';
 import type { Messages } from '../text/en.ts';
-import { currentMode, hasNumbers } from '../../app/run/main-service.ts';
-import { isPredictable, levelsOf, mainService } from '../../worker/shared/groups.ts';
-import { HEADLINE_LENGTH, workingHosts, workingSides } from './caption-facts.ts';
+import { currentMode, showsQuorumLevels } from '../../app/run/main-service.ts';
+import { followsQuorumRules, quorumSizesOf, mainService } from '../../worker/shared/groups.ts';
+import { MAX_HEADLINE_LENGTH, workingHosts, workingSides } from './caption-facts.ts';
 import { hasPlainWallets } from './plain-wallets.ts';
-import type { CaptionedRun, Headlined } from './caption-facts.ts';
+import type { CaptionedRun, HeadlineAndLine } from './caption-facts.ts';
 import { causeWithoutFault } from './outcome-caption.ts';
 import { sideId, sideName, sideTitle } from './sides.ts';
 
@@ -48,13 +48,13 @@ function plainQuorums(state: CaptionedRun) {
   const mode = currentMode(state);
   const service = mainService(scenario);
   const isDecidedByLevels =
-    hasNumbers(scenario, mode) &&
+    showsQuorumLevels(scenario, mode) &&
     hasPlainWallets(scenario) &&
-    isPredictable(scenario, mode) &&
+    followsQuorumRules(scenario, mode) &&
     !service.policy &&
     service.dynamo?.maxAge === undefined;
   if (!isDecidedByLevels) return null;
-  const { read, write, standIns } = levelsOf(scenario, mode);
+  const { read, write, standIns } = quorumSizesOf(scenario, mode);
   const isPlain =
     read.where === 'anywhere' &&
     write.where === 'anywhere' &&
@@ -79,7 +79,7 @@ function headlineOf(
     otherwise: string,
   ): string => {
     const text = side?.name && !second && upperFirst(sentence({ sideName: side.name }));
-    return text && text.length <= HEADLINE_LENGTH ? text : otherwise;
+    return text && text.length <= MAX_HEADLINE_LENGTH ? text : otherwise;
   };
   const { distinctValueCount: balanceCount = 1 } = state.summary;
   if (paying.length === sides.length)
@@ -102,7 +102,7 @@ function headlineOf(
  * Returns the caption for a partition that is the only fault, or null if R and W alone do not
  * explain what each side can do.
  */
-export function quorumCaption(words: Messages, state: CaptionedRun): Headlined | null {
+export function quorumCaption(words: Messages, state: CaptionedRun): HeadlineAndLine | null {
   const quorums = plainQuorums(state);
   const sides = quorums ? sidesOf(words, state) : [];
   if (!quorums || sides.length < 2) return null;

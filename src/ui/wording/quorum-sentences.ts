@@ -4,16 +4,16 @@
 import { majorityOf } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 import { shardsOf } from '../../app/run/focus.ts';
-import { currentMode, hasLevels, isVoted } from '../../app/run/main-service.ts';
-import { levelsOf, mainService, votesOf } from '../../worker/shared/groups.ts';
-import { refusalsOf, subjectOf, without, workingHosts } from './caption-facts.ts';
+import { currentMode, hasConsistencyLevels, isConsensusMode } from '../../app/run/main-service.ts';
+import { quorumSizesOf, mainService, countVoters } from '../../worker/shared/groups.ts';
+import { refusalsOf, hostsAsSubject, withoutHosts, workingHosts } from './caption-facts.ts';
 import type { CaptionedRun } from './caption-facts.ts';
 import { hasDelays } from '../../worker/shared/situation.ts';
 
 /** Returns the number of voters, and how many of them form a majority. */
-export function majorityIn({ summary: { groups, downHosts } }: CaptionedRun) {
+export function majorityQuorumOf({ summary: { groups, downHosts } }: CaptionedRun) {
   const { voterSets, hosts } = groups.at(-1)!;
-  const { total } = votesOf(voterSets, without(hosts, downHosts));
+  const { total } = countVoters(voterSets, withoutHosts(hosts, downHosts));
   return { kind: 'majority', need: majorityOf(total), total } as const;
 }
 
@@ -26,10 +26,10 @@ export function lostQuorum(state: CaptionedRun) {
   const refusals = refusalsOf(state);
   const hasOneSize = !mainService(state.scenario).policy && shardsOf(state.scenario).length === 0;
   if (refusals.length === 0 || !refusals.every(Boolean) || !hasOneSize) return null;
-  if (isVoted(mode)) return majorityIn(state);
-  if (!hasLevels(mode)) return null;
+  if (isConsensusMode(mode)) return majorityQuorumOf(state);
+  if (!hasConsistencyLevels(mode)) return null;
   const kind = refusals.includes('writes') ? 'write' : 'read';
-  const { need, total, where } = levelsOf(state.scenario, mode)[kind];
+  const { need, total, where } = quorumSizesOf(state.scenario, mode)[kind];
   return where === 'anywhere' ? ({ kind, need, total } as const) : null;
 }
 
@@ -37,14 +37,16 @@ export function lostQuorum(state: CaptionedRun) {
  * Returns a sentence about the replicas that lack a quorum, or null if every working replica has
  * its quorums.
  */
-export function shortageText(words: Messages, state: CaptionedRun): string | null {
+export function missingQuorumText(words: Messages, state: CaptionedRun): string | null {
   const { shortage } = words;
   const { groups, downHosts, refusedByHost, mostPeers = 0 } = state.summary;
   const lost = lostQuorum(state);
-  if (lost?.total === 1 && isVoted(currentMode(state))) return shortage.noPrimary;
+  if (lost?.total === 1 && isConsensusMode(currentMode(state))) return shortage.noPrimary;
   if (lost) {
     const mostUp = Math.max(
-      ...groups.map(({ voterSets, hosts }) => votesOf(voterSets, without(hosts, downHosts)).have),
+      ...groups.map(
+        ({ voterSets, hosts }) => countVoters(voterSets, withoutHosts(hosts, downHosts)).have,
+      ),
     );
     const needs = shortage.needs(lost);
     const have = mostPeers;
@@ -56,9 +58,9 @@ export function shortageText(words: Messages, state: CaptionedRun): string | nul
   const all = lacking('all');
   const writes = lacking('writes');
   if (all.length + writes.length === 0) return null;
-  const subject = subjectOf(words, [...all, ...writes]);
+  const subject = hostsAsSubject(words, [...all, ...writes]);
   const hasLeader = [...all, ...writes].includes(state.summary.leader ?? '');
-  if (isVoted(currentMode(state)) && !hasLeader) return shortage.noLeader(subject);
+  if (isConsensusMode(currentMode(state)) && !hasLeader) return shortage.noLeader(subject);
   return shortage[writes.length > 0 ? 'noWriteQuorum' : 'noQuorum'](subject);
 }
 
@@ -71,7 +73,7 @@ export function missedHeartbeatsText(words: Messages, state: CaptionedRun): stri
   const hosts = workingHosts(state).filter(
     (host) => hostsMissingHeartbeats.includes(host) && !refusedByHost?.[host],
   );
-  return hosts.length > 0 ? words.shortage.missedHeartbeats(subjectOf(words, hosts)) : null;
+  return hosts.length > 0 ? words.shortage.missedHeartbeats(hostsAsSubject(words, hosts)) : null;
 }
 
 /**
@@ -84,7 +86,7 @@ export function slownessText(words: Messages, state: CaptionedRun): string | nul
     (host) => unansweredByHost?.[host] && !refusedByHost?.[host],
   );
   return late.length > 0 && hasDelays(faults)
-    ? (missedHeartbeatsText(words, state) ?? words.shortage.tooSlow(subjectOf(words, late)))
+    ? (missedHeartbeatsText(words, state) ?? words.shortage.tooSlow(hostsAsSubject(words, late)))
     : null;
 }
 
@@ -95,10 +97,13 @@ export function slownessText(words: Messages, state: CaptionedRun): string | nul
 export function fewReplicasText(words: Messages, state: CaptionedRun): string | null {
   const mode = currentMode(state);
   const { replicaHosts } = state.summary;
-  if (!hasLevels(mode) || replicaHosts.length >= mainService(state.scenario).hosts.length)
+  if (
+    !hasConsistencyLevels(mode) ||
+    replicaHosts.length >= mainService(state.scenario).hosts.length
+  )
     return null;
   const { standIns, fewReplicas } = words.shortage;
-  return levelsOf(state.scenario, mode).standIns
+  return quorumSizesOf(state.scenario, mode).standIns
     ? standIns
-    : fewReplicas(subjectOf(words, replicaHosts));
+    : fewReplicas(hostsAsSubject(words, replicaHosts));
 }

@@ -1,9 +1,9 @@
-import { focusOf } from '../../app/run/focus.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
 import type { RaftNote } from '../../engine/internal.ts';
-import type { SentenceParts, TextContext } from './parts.ts';
+import type { SentenceParts, EventLogTextContext } from './parts.ts';
 
 export function raftSentence(
-  { inspectorText, scenario }: TextContext,
+  { inspectorText, scenario }: EventLogTextContext,
   parts: SentenceParts,
   note: RaftNote,
 ): string {
@@ -19,7 +19,7 @@ export function raftSentence(
     case 'became-leader': {
       const { term, votes } = note;
       if (note.promoted) return text.promoted({ place, term });
-      const totalReplicas = note.of ?? focusOf(scenario).settings.hosts.length;
+      const totalReplicas = note.of ?? displayedDataOf(scenario).settings.hosts.length;
       return text['became-leader']({ place, term, votes, totalReplicas });
     }
     case 'stepped-down':

@@ -9,7 +9,7 @@
  * does not apply, and a more general caption is used.
  */
 import {
-  agreesOnBlocks,
+  isBlockchainMode,
   isSerial,
   raftTiming,
   runsUserCode,
@@ -19,23 +19,28 @@ import {
 import type { Messages } from '../text/en.ts';
 import { placeName } from '../text/names.ts';
 import { shardsOf } from '../../app/run/focus.ts';
-import { currentMode, hasLevels, isVoted } from '../../app/run/main-service.ts';
-import type { Group, State } from '../../app/state/state.ts';
+import { currentMode, hasConsistencyLevels, isConsensusMode } from '../../app/run/main-service.ts';
+import type { PartitionSide, State } from '../../app/state/state.ts';
 import { isPlayground } from '../../app/state/destinations.ts';
-import { enabledBugs, isPredictable, mainService, votesOf } from '../../worker/shared/groups.ts';
+import {
+  enabledBugs,
+  followsQuorumRules,
+  mainService,
+  countVoters,
+} from '../../worker/shared/groups.ts';
 import {
   cutOffName,
-  decidingSide,
-  namesOf,
+  majoritySide,
+  hostNameList,
   refusalsOf,
   isOutageMeasured,
-  sinceLatestFault,
+  availabilitySinceLatestFault,
   workingHosts,
   workingSides,
-  without,
+  withoutHosts,
 } from './caption-facts.ts';
 import { hasPlainWallets } from './plain-wallets.ts';
-import type { Headlined, CaptionedRun } from './caption-facts.ts';
+import type { HeadlineAndLine, CaptionedRun } from './caption-facts.ts';
 import {
   causeWithoutFault,
   faultEffectText,
@@ -48,19 +53,19 @@ import { plainCaption } from './caption-text.ts';
 import { faultCaption } from './fault-caption.ts';
 import { quorumCaption } from './quorum-caption.ts';
 import { sideId, sideName } from './sides.ts';
-import { faultsInForce, isOneWay } from './fault-sentences.ts';
+import { describeActiveFaults, isOneWay } from './fault-sentences.ts';
 import type { NamedFault } from './fault-sentences.ts';
 import {
   lostQuorum,
-  majorityIn,
+  majorityQuorumOf,
   missedHeartbeatsText,
-  shortageText,
+  missingQuorumText,
   fewReplicasText,
   slownessText,
 } from './quorum-sentences.ts';
-import { missOnScreen } from './miss-text.ts';
+import { latestMissedTargetText } from './miss-text.ts';
 import { unansweredCaption } from './payment-caption.ts';
-import type { Situation } from '../../worker/shared/situation.ts';
+import type { FaultEffects } from '../../worker/shared/situation.ts';
 
 /**
  * How long after a fault the caption is only about the election. An election that is still going on
@@ -94,18 +99,18 @@ function freeText(words: Messages, state: CaptionState, namesOnlyFaults: boolean
   return hasPlainWallets(state.scenario) ? plainCaption(headline, line) : plainCaption(line);
 }
 
-export function runCaption(words: Messages, state: CaptionedRun): Headlined {
+export function runCaption(words: Messages, state: CaptionedRun): HeadlineAndLine {
   const own = hasPlainWallets(state.scenario) ? unansweredCaption(words, state) : null;
   const [headline, line] = own ?? situationCaption(words, state);
-  const miss = missOnScreen(words, state);
+  const miss = latestMissedTargetText(words, state);
   if (miss === null) return [headline, line];
   if (!hasPlainWallets(state.scenario)) return [miss, `${miss} ${line}`];
   const both = `${headline} ${line}`;
   return [miss, both.length > LINE_LENGTH ? headline : both];
 }
 
-function situationCaption(words: Messages, state: CaptionedRun): Headlined {
-  const faults = faultsInForce(words, state);
+function situationCaption(words: Messages, state: CaptionedRun): HeadlineAndLine {
+  const faults = describeActiveFaults(words, state);
   const { time, faultsChangedAt } = state.summary;
   const splitBrain = splitBrainCaption(words, state);
   if (splitBrain) return splitBrain;
@@ -117,13 +122,13 @@ function situationCaption(words: Messages, state: CaptionedRun): Headlined {
   const urgent = election ?? load;
   if (urgent) return [urgent[0], sentencesOf(faults)];
   const { heartbeat, electionTimeoutMin } = raftTiming(mainService(state.scenario).raft);
-  if (isVoted(currentMode(state)) && heartbeat >= electionTimeoutMin && !lostQuorum(state))
+  if (isConsensusMode(currentMode(state)) && heartbeat >= electionTimeoutMin && !lostQuorum(state))
     return [words.headline.rareHeartbeats, sentencesOf(faults)];
   // Handle faults on hosts without a replica separately. The captions below would wrongly treat
   // such a host, which only forwards requests or stores hints, as a replica.
   const { groups, downHosts, replicaHosts } = state.summary;
   const hitsOthers =
-    without(downHosts, replicaHosts).length > 0 ||
+    withoutHosts(downHosts, replicaHosts).length > 0 ||
     groups.some(({ replicaCount }) => replicaCount === 0);
   const few = hitsOthers && isPlayground(state.run) && fewReplicasText(words, state);
   if (few) {
@@ -134,7 +139,7 @@ function situationCaption(words: Messages, state: CaptionedRun): Headlined {
   }
   const alone = oneFaultCaption(words, state, faults);
   if (alone) return [alone[0], ownAnomalyText(words, state) ?? alone[1]];
-  const { answered, closed } = sinceLatestFault(state);
+  const { answered, closed } = availabilitySinceLatestFault(state);
   const own = answered === closed ? ownAnomalyText(words, state) : null;
   return [combinedHeadline(words, state, faults), own ?? combinedLine(words, state, faults)];
 }
@@ -147,7 +152,7 @@ function oneFaultCaption(
   words: Messages,
   state: CaptionedRun,
   faults: readonly NamedFault[],
-): Headlined | null {
+): HeadlineAndLine | null {
   const { headline, free } = words;
   const { kind } = faults[0]!;
   if (faults.some((fault) => fault.kind !== kind)) return null;
@@ -205,27 +210,30 @@ function combinedLine(words: Messages, state: CaptionedRun, faults: readonly Nam
   const causes = faults.filter(({ kind }) => /partition|down|block/.test(kind));
   const isOutage = causes.length > 0 && refusalsOf(state).every((refused) => refused === 'all');
   const named = sentencesOf(isOutage ? causes : faults);
-  const shortage = [shortageText(words, state), slownessText(words, state)]
+  const shortage = [missingQuorumText(words, state), slownessText(words, state)]
     .filter(Boolean)
     .join(' ');
   const line = shortage ? `${named} ${shortage}` : withEffect(words, state, named);
   return line.length > LINE_LENGTH ? named : line;
 }
 
-function splitBrainCaption(words: Messages, { summary }: CaptionedRun): Headlined | null {
+function splitBrainCaption(words: Messages, { summary }: CaptionedRun): HeadlineAndLine | null {
   const primaries = Object.entries(summary.replication ?? {}).flatMap(([host, now]) =>
     now.role === 'primary' && now.primaryCount > 1 ? [host] : [],
   );
   if (primaries.length === 0) return null;
   return [
     words.headline.splitBrain,
-    words.free.splitBrain({ primaryNames: namesOf(words, primaries) }),
+    words.free.splitBrain({ primaryNames: hostNameList(words, primaries) }),
   ];
 }
 
-function doubleVoteCaption(words: Messages, vote: NonNullable<Situation['doubleVote']>): Headlined {
+function doubleVoteCaption(
+  words: Messages,
+  vote: NonNullable<FaultEffects['doubleVote']>,
+): HeadlineAndLine {
   const name = placeName(words, vote.host);
-  const names = namesOf(words, [vote.first, vote.second]);
+  const names = hostNameList(words, [vote.first, vote.second]);
   const facts = { name, names, term: vote.term };
   return [words.headline.votedTwice(facts), words.caption.votedTwice(facts)];
 }
@@ -234,7 +242,7 @@ function doubleVoteCaption(words: Messages, vote: NonNullable<Situation['doubleV
  * Returns the caption for an election, but only in the playground, which slows elections down
  * enough for the user to read it.
  */
-function electionCaption(words: Messages, state: CaptionedRun): Headlined | null {
+function electionCaption(words: Messages, state: CaptionedRun): HeadlineAndLine | null {
   const { election } = state.summary;
   if (!election || !isPlayground(state.run)) return null;
   const { headline, caption } = words;
@@ -258,7 +266,7 @@ function electionCaption(words: Messages, state: CaptionedRun): Headlined | null
 function loadCaption(
   { headline, caption }: Messages,
   { summary, scenario }: CaptionedRun,
-): Headlined | null {
+): HeadlineAndLine | null {
   if (!hasPlainWallets(scenario)) return null;
   if (summary.congestion?.queueRejections.some(({ isRecent }) => isRecent))
     return [headline.overloaded, caption.overloaded];
@@ -269,7 +277,7 @@ function loadCaption(
   ];
 }
 
-function partitionCaption(words: Messages, state: CaptionedRun): Headlined | null {
+function partitionCaption(words: Messages, state: CaptionedRun): HeadlineAndLine | null {
   const { free, headline } = words;
   const { scenario } = state;
   const sides = workingSides(state);
@@ -278,9 +286,9 @@ function partitionCaption(words: Messages, state: CaptionedRun): Headlined | nul
   const lineWith = (...sentences: string[]) => [free.cutOff({ cutName }), ...sentences].join(' ');
   if (enabledBugs(scenario).length > 0) return [headline.partition, lineWith(free.mistaken)];
   if (runsUserCode(currentMode(state))) return [headline.partition, lineWith(free.userCode)];
-  if (!isVoted(currentMode(state))) return leaderlessCaption(words, state, lineWith, sides);
+  if (!isConsensusMode(currentMode(state))) return leaderlessCaption(words, state, lineWith, sides);
   if (shardsOf(scenario).length > 0) return [headline.partition, lineWith(free.sharded)];
-  const decides = decidingSide(state);
+  const decides = majoritySide(state);
   const readsGoOn = refusalsOf(state).includes('writes');
   // A single voter is a primary. It needs no other replica's vote, however few replicas are on its
   // side.
@@ -292,7 +300,7 @@ function partitionCaption(words: Messages, state: CaptionedRun): Headlined | nul
     return [headline.primary, lineWith(alone, readsGoOn ? free.othersStale : free.othersRefuse)];
   }
   if (readsGoOn) return [headline.partition, lineWith(free.localReads)];
-  if (!decides) return [headline.nobody, free.cpNobody(majorityIn(state))];
+  if (!decides) return [headline.nobody, free.cpNobody(majorityQuorumOf(state))];
   const others = sides.filter((side) => side !== decides).map((side) => sideId(scenario, side));
   const minoritySide = sideName(words, scenario, others, 'sentence');
   const outage = leaderlessText(words, state);
@@ -307,8 +315,8 @@ function leaderlessCaption(
   words: Messages,
   state: CaptionedRun,
   lineWith: (sentence: string) => string,
-  sides: readonly Group[],
-): Headlined {
+  sides: readonly PartitionSide[],
+): HeadlineAndLine {
   const { free, headline, caption } = words;
   const { distinctValueCount = 1 } = state.summary;
   const { dynamo, mode } = mainService(state.scenario);
@@ -328,7 +336,7 @@ function leaderlessCaption(
   }
   if (dynamo?.maxAge !== undefined) return [headline.partition, free.tooStale];
   if (refusals.every((refused) => refused === 'all')) {
-    if (agreesOnBlocks(mode)) return [headline.nobody, free.everySideWaits];
+    if (isBlockchainMode(mode)) return [headline.nobody, free.everySideWaits];
     const lost = lostQuorum(state);
     const size = lost ? ` ${words.shortage.needs(lost)}` : '';
     return [headline.nobody, free.tunableNobody + size];
@@ -346,13 +354,13 @@ function leaderlessCaption(
   return [title, lineWith(isRace ? free.tunableRace : free.tunable)];
 }
 
-function crashCaption(words: Messages, state: CaptionedRun): Headlined | null {
+function crashCaption(words: Messages, state: CaptionedRun): HeadlineAndLine | null {
   const { headline, free, shortage } = words;
   const { hosts } = mainService(state.scenario);
   const working = workingHosts(state);
-  const down = without(hosts, working);
-  const votes = isVoted(currentMode(state));
-  const { have: workingCount, total: totalReplicas } = votesOf(
+  const down = withoutHosts(hosts, working);
+  const votes = isConsensusMode(currentMode(state));
+  const { have: workingCount, total: totalReplicas } = countVoters(
     state.summary.groups.at(-1)?.voterSets ?? [hosts],
     working,
   );
@@ -361,7 +369,7 @@ function crashCaption(words: Messages, state: CaptionedRun): Headlined | null {
   const hitsOthers = state.summary.downHosts.length > down.length;
   if (hitsOthers || (votes && totalReplicas === 1 && hosts.length > 1)) return null;
   const line = free.outOfAction({
-    placeNames: namesOf(words, down),
+    placeNames: hostNameList(words, down),
     isPlural: down.length > 1,
     workingCount,
     totalReplicas,
@@ -380,7 +388,7 @@ function crashCaption(words: Messages, state: CaptionedRun): Headlined | null {
   }
   // Say that the service continues only if its behaviour is predictable. With an injected bug or
   // the user's code, no refusals are reported even if they occur.
-  const goesOn = !refusals.some(Boolean) && isPredictable(state.scenario, currentMode(state));
+  const goesOn = !refusals.some(Boolean) && followsQuorumRules(state.scenario, currentMode(state));
   const outage = goesOn && state.summary.outcomes.anomalies === 0 && leaderlessText(words, state);
   // Check whether the leader was paused. The map then shows two leaders, which the caption must
   // explain.
@@ -391,7 +399,9 @@ function crashCaption(words: Messages, state: CaptionedRun): Headlined | null {
     down.length === 1 &&
     fault?.kind === 'pause' &&
     (fault.meant?.leaderOf !== undefined || fault.meant?.ledBy?.host === down[0]);
-  const who = isPausedLeader ? words.caption.pausedLeader({ name: namesOf(words, down) }) : line;
+  const who = isPausedLeader
+    ? words.caption.pausedLeader({ name: hostNameList(words, down) })
+    : line;
   return [
     headline[goesOn ? 'restGoOn' : 'down']({ downCount: down.length }),
     outage ? `${who} ${outage}` : withEffect(words, state, line),
@@ -405,7 +415,7 @@ function blockCaption(
   words: Messages,
   state: CaptionedRun,
   faults: readonly NamedFault[],
-): Headlined | null {
+): HeadlineAndLine | null {
   const { headline, caption } = words;
   if (refusalsOf(state).every(Boolean)) return null;
   const { blocked, held } = state.summary.faults;
@@ -414,6 +424,8 @@ function blockCaption(
   // Mention the failure detector, which explains why replicas also diverge in the direction that
   // still works.
   const isSuspected =
-    isPlayground(state.run) && hasLevels(currentMode(state)) && !refusalsOf(state).some(Boolean);
+    isPlayground(state.run) &&
+    hasConsistencyLevels(currentMode(state)) &&
+    !refusalsOf(state).some(Boolean);
   return [headline.oneWay, isSuspected ? `${sentencesOf(faults)} ${caption.suspected}` : line];
 }

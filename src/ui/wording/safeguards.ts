@@ -17,7 +17,7 @@ export const safeguardNames = (words: Messages, ids: readonly SafeguardId[]): st
  * Returns the safeguards that the run's own settings switch off. Safeguards that the scenario
  * itself lacks are not included.
  */
-export function switchedOff(
+export function safeguardsSwitchedOff(
   state: Pick<State, 'run' | 'scenario' | 'mode' | 'summary'>,
   mode = currentMode(state),
 ): SafeguardId[] {
@@ -33,5 +33,9 @@ export function switchedOff(
  * Formats a mode with its disabled safeguards, such as "CP without PreVote", or just "without
  * PreVote" if `mode` is omitted.
  */
-export const withoutText = (words: Messages, ids: readonly SafeguardId[], mode = ''): string =>
+export const modeWithoutSafeguardsText = (
+  words: Messages,
+  ids: readonly SafeguardId[],
+  mode = '',
+): string =>
   ids.length === 0 ? mode : words.mode.without({ mode, names: safeguardNames(words, ids) }).trim();

@@ -1,20 +1,26 @@
 /** Turns log events into sentences. An event kind without a sentence is a compile error. */
-import type { LogEvent, Mode, OperationId } from '../../engine/internal.ts';
-import { amountAsked, ticketClause, ticketText, wordsOf, writeVerb } from './phone-text.ts';
+import type { EventLogLine, Mode, OperationId } from '../../engine/internal.ts';
+import {
+  requestedAmountOf,
+  resultAsClause,
+  operationResultText,
+  messagesForRequest,
+  writeVerb,
+} from './phone-text.ts';
 import { evidenceContext, violationText } from './evidence.ts';
 import { blockSentence, isBlockNote } from './block-sentence.ts';
 import { callSentence } from './call-sentence.ts';
 import { dynamoSentence } from './dynamo-sentence.ts';
-import { feedOf, SentenceParts, nameOfClient } from './parts.ts';
-import type { EventOfKind, TextContext } from './parts.ts';
+import { eventLogMessagesFor, SentenceParts, nameOfClient } from './parts.ts';
+import type { EventOfKind, EventLogTextContext } from './parts.ts';
 import { isPaxosNote, paxosSentence } from './paxos-sentence.ts';
 import { policySentence } from './policy-sentence.ts';
 import { raftSentence } from './raft-sentence.ts';
-import { touchedSentence } from './touched.ts';
-import { askedHost } from './client-location.ts';
+import { messageInterventionSentence } from './touched.ts';
+import { hostOfOperation } from './client-location.ts';
 
 /** Describes a log event, including where it happened. The time and repeat count are shown separately. */
-export function sentenceOf(context: TextContext, line: LogEvent): string {
+export function logEventSentence(context: EventLogTextContext, line: EventLogLine): string {
   const { events: text } = context.inspectorText.feed;
   const parts = new SentenceParts(context, line);
   const place = parts.placeName;
@@ -77,7 +83,7 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
     case 'died':
       return deathSentence(context, parts, note);
     case 'touched':
-      return touchedSentence(context, parts, note);
+      return messageInterventionSentence(context, parts, note);
     case 'restarted':
       return text.restarted({ place });
     case 'crashed':
@@ -94,9 +100,9 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
     case 'write-lost': {
       const { version, cause } = note.write;
       const record = parts.operationRecord(version);
-      return (record ? feedOf(context, record).events : text)['write-lost']({
+      return (record ? eventLogMessagesFor(context, record).events : text)['write-lost']({
         clientName: record ? nameOfClient(context, record) : '',
-        amount: record ? amountAsked(record) : (note.write.data ?? 0),
+        amount: record ? requestedAmountOf(record) : (note.write.data ?? 0),
         cause: context.inspectorText.feed.lostCause[cause],
       });
     }
@@ -106,7 +112,7 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
 }
 
 function deathSentence(
-  { inspectorText, places }: TextContext,
+  { inspectorText, places }: EventLogTextContext,
   parts: SentenceParts,
   death: EventOfKind<'died'>,
 ): string {
@@ -132,28 +138,32 @@ function deathSentence(
 }
 
 function invokedSentence(
-  context: TextContext,
-  line: LogEvent,
+  context: EventLogTextContext,
+  line: EventLogLine,
   parts: SentenceParts,
   id: OperationId,
 ): string {
   const record = parts.operationRecord(id);
   const place = parts.placeName;
   if (!record) return context.inspectorText.feed.whose.unnamed;
-  const { invoked } = feedOf(context, record).events;
+  const { invoked } = eventLogMessagesFor(context, record).events;
   const clientName = nameOfClient(context, record);
   const crowd = !record.byHand && line.count > 1;
   if (record.op.f === 'read') {
     return crowd ? invoked.crowdChecks({ place }) : invoked.check({ place, clientName });
   }
   if (crowd) return invoked.crowdPays({ place });
-  const asked = wordsOf(context.words, record).operations[writeVerb(record)];
-  return invoked.write({ place, clientName, request: asked({ amount: amountAsked(record) }) });
+  const asked = messagesForRequest(context.words, record).operations[writeVerb(record)];
+  return invoked.write({
+    place,
+    clientName,
+    request: asked({ amount: requestedAmountOf(record) }),
+  });
 }
 
 function answeredSentence(
-  context: TextContext,
-  line: LogEvent,
+  context: EventLogTextContext,
+  line: EventLogLine,
   parts: SentenceParts,
   id: OperationId,
 ): string {
@@ -166,8 +176,8 @@ function answeredSentence(
   if (record.outcome === 'unknown') {
     return crowd ? answered.crowdNothing({ place }) : answered.nothing({ clientName });
   }
-  const host = askedHost(context.scenario, record);
-  const ticket = ticketText(context.words, record, host);
+  const host = hostOfOperation(context.scenario, record);
+  const ticket = operationResultText(context.words, record, host);
   if (crowd) return answered.crowd({ place, reply: ticket.headline });
-  return answered.namedClient({ clientName, reply: ticketClause(ticket) });
+  return answered.namedClient({ clientName, reply: resultAsClause(ticket) });
 }

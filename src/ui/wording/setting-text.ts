@@ -1,4 +1,4 @@
-import { CLEARING_INTERVAL, FLOOR_LIMIT } from '../../engine/internal.ts';
+import { CLEARING_INTERVAL, OFFLINE_SALE_LIMIT_RUPEES } from '../../engine/internal.ts';
 import type { KeySettings, Scenario } from '../../engine/internal.ts';
 import { duration, rupees } from '../text/format.ts';
 
@@ -9,7 +9,7 @@ export function fillInSettings(sentence: string | undefined, { services }: Scena
       .flatMap(({ keys = {} }) => Object.values(keys))
       .find((keys) => keys.kind === kind);
   return sentence
-    ?.replaceAll('$limit', rupees(Number(first('terminal')?.limit ?? FLOOR_LIMIT)))
+    ?.replaceAll('$limit', rupees(Number(first('terminal')?.limit ?? OFFLINE_SALE_LIMIT_RUPEES)))
     .replaceAll(
       '$batch',
       duration(first('clearing')?.every ?? CLEARING_INTERVAL).replace('.0', ''),

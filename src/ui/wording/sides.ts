@@ -3,18 +3,18 @@
  * direction.
  */
 
-import { sidesOf, isMajority } from '../../engine/internal.ts';
-import type { Scenario, Side } from '../../engine/internal.ts';
+import { partitionSidesOf, isMajority } from '../../engine/internal.ts';
+import type { Scenario, HostSide } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 import { list } from '../text/format.ts';
-import { groupName, inGroupName, placeName } from '../text/names.ts';
+import { sideNameForTitle, sideNameInSentence, placeName } from '../text/names.ts';
 import { isAcrossIndia } from './map-choice.ts';
 
 /**
  * Returns a function that gives a site's city. It gives the site's own id instead if the site has no hosts, or if the
  * scenario has only one city.
  */
-export function cityIn({ sites, hosts }: Scenario): (place: string) => string {
+export function createCityLookup({ sites, hosts }: Scenario): (place: string) => string {
   const machines = new Set(hosts.map(({ site }) => site));
   const cities = new Map(sites.map(({ id, region }) => [id, region]));
   const isOne = new Set(cities.values()).size < 2;
@@ -24,16 +24,16 @@ export function cityIn({ sites, hosts }: Scenario): (place: string) => string {
 const hasCities = ({ sites }: Scenario): boolean =>
   new Set(sites.flatMap(({ region }) => region ?? [])).size > 1;
 
-export const DIRECTIONS = ['north', 'south', 'east', 'west'];
+export const COMPASS_DIRECTIONS = ['north', 'south', 'east', 'west'];
 
 /**
  * Returns the sites of a side that the engine names by a compass direction. A country's map lists
  * these sites instead, because "north" there would suggest a whole territory.
  */
 function sitesOfSide(scenario: Scenario, id: string): string[] | undefined {
-  if (!DIRECTIONS.includes(id)) return undefined;
+  if (!COMPASS_DIRECTIONS.includes(id)) return undefined;
   const side = scenario.cuts
-    .flatMap(({ fibres }) => sidesOf(scenario, fibres))
+    .flatMap(({ fibres }) => partitionSidesOf(scenario, fibres))
     .find(({ name }) => name === id);
   const region = scenario.sites.filter((site) => site.region === id).map((site) => site.id);
   const hosts = scenario.hosts.filter(
@@ -45,7 +45,7 @@ function sitesOfSide(scenario: Scenario, id: string): string[] | undefined {
 /** A partition side's title lists at most this many places. With more, it shows the first place and "+N". */
 const MAX_NAMES = 5;
 
-type HostedSide = Pick<Side, 'name' | 'hosts'>;
+type HostedSide = Pick<HostSide, 'name' | 'hosts'>;
 
 /**
  * Returns the id from which a side's display name is made. A side with only one site uses that
@@ -58,7 +58,7 @@ export function sideId({ hosts, cuts }: Scenario, side: HostedSide): string {
   const sites = new Set(
     listed ?? hosts.filter(({ id }) => side.hosts.includes(id)).map(({ site }) => site),
   );
-  return DIRECTIONS.includes(side.name) && sites.size === 1 ? [...sites][0]! : side.name;
+  return COMPASS_DIRECTIONS.includes(side.name) && sites.size === 1 ? [...sites][0]! : side.name;
 }
 
 /** Names partition sides by their places. A split city shows its share of hosts, e.g. "Mumbai (1/3)". */
@@ -68,9 +68,9 @@ export function sideName(
   ids: readonly string[],
   within: 'title' | 'sentence' = 'title',
 ): string {
-  const nameOf = within === 'title' ? groupName : inGroupName;
+  const nameOf = within === 'title' ? sideNameForTitle : sideNameInSentence;
   if (!hasCities(scenario) && !isAcrossIndia(scenario)) return nameOf(words, ...ids);
-  const cityOf = cityIn(scenario);
+  const cityOf = createCityLookup(scenario);
   const names = ids.flatMap((id) => {
     const sites = isAcrossIndia(scenario) ? sitesOfSide(scenario, id) : undefined;
     const places = sites ?? id.split('+');

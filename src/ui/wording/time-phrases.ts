@@ -3,25 +3,25 @@
  * versions of a run), and the text for a single step.
  */
 
-import type { LogEvent, Intervention, Run } from '../../engine/internal.ts';
+import type { EventLogLine, Intervention, Run } from '../../engine/internal.ts';
 import { runDifference, modeOfRun } from '../../app/run/branch-tree.ts';
 import type { BranchNode } from '../../app/run/branch-tree.ts';
-import { isTuned } from '../../app/run/main-service.ts';
+import { isTunableMode } from '../../app/run/main-service.ts';
 import type { StepQueryResult } from '../../app/state/state.ts';
-import { exactMoment, list } from '../text/format.ts';
-import type { TimeMessages } from '../time-line/axis/text/en.ts';
+import { simTimeToHundredths, list } from '../text/format.ts';
+import type { TimelinePanelMessages } from '../time-line/axis/text/en.ts';
 import { cutName, fibreName, personName } from '../text/names.ts';
 import { interventionStatusText } from './intervention-text.ts';
-import { amountIn } from './phone-text.ts';
-import { capital } from './fault-text-context.ts';
+import { amountOfChange } from './phone-text.ts';
+import { capitalize } from './fault-text-context.ts';
 import type { FaultTextContext } from './fault-text-context.ts';
-import type { TextContext } from './parts.ts';
-import { sentenceOf } from './sentence.ts';
-import { levelsName, numbersName } from './time-numbers.ts';
+import type { EventLogTextContext } from './parts.ts';
+import { logEventSentence } from './sentence.ts';
+import { quorumLevelsName, settingsDifferenceName } from './time-numbers.ts';
 
 export interface TimelineTextContext {
-  readonly text: TimeMessages;
-  readonly eventLogContext: TextContext;
+  readonly text: TimelinePanelMessages;
+  readonly eventLogContext: EventLogTextContext;
   readonly faultContext: FaultTextContext;
 }
 
@@ -48,7 +48,7 @@ export function interventionPhrase(
   const clientName = personName(words, intervention.client);
   return intervention.request.kind === 'check'
     ? words.undone.check({ clientName })
-    : words.undone.amount({ clientName, amount: amountIn(intervention.request.change) });
+    : words.undone.amount({ clientName, amount: amountOfChange(intervention.request.change) });
 }
 
 /** Maximum number of log sentences shown for one instant; the first ones are the most informative. */
@@ -90,11 +90,11 @@ export function branchDisplayName(
     case 'mode': {
       const mode = modeOfRun(run) ?? 'cp';
       // Name a branch in tunable mode by its quorum levels, since several branches may use that mode.
-      const levels = isTuned(mode) ? levelsName(context, run) : null;
+      const levels = isTunableMode(mode) ? quorumLevelsName(context, run) : null;
       return also(levels ?? called.mode({ mode: words.rules[mode].technicalName }));
     }
     case 'settings':
-      return also(numbersName(context, onScreen, run));
+      return also(settingsDifferenceName(context, onScreen, run));
     case 'seed':
       return also(called.seed({ seed: run.seed }));
     case null:
@@ -117,7 +117,9 @@ export function branchDisplayNames(
       : branchDisplayName(context, onScreen, branch),
   );
   const timed = names.map((name, i) =>
-    isUnique(name, i, names) ? name : `${name} · ${exactMoment(branches[i]!.forkPoint?.at ?? 0)}`,
+    isUnique(name, i, names)
+      ? name
+      : `${name} · ${simTimeToHundredths(branches[i]!.forkPoint?.at ?? 0)}`,
   );
   return timed.map((name, i) =>
     isUnique(name, i, timed) ? name : `${name} · ${branches[i]!.number}`,
@@ -159,7 +161,10 @@ function interventionDifference(
 }
 
 /** Describes a log event. If the event cuts or heals a predefined partition, uses that partition's name. */
-function lineText({ eventLogContext, faultContext }: TimelineTextContext, line: LogEvent): string {
+function lineText(
+  { eventLogContext, faultContext }: TimelineTextContext,
+  line: EventLogLine,
+): string {
   const { kind } = line.event;
   if (kind === 'cut' || kind === 'healed') {
     const cables = cutNamed(
@@ -168,11 +173,11 @@ function lineText({ eventLogContext, faultContext }: TimelineTextContext, line: 
     );
     if (cables !== null) return eventLogContext.inspectorText.feed.events[kind]({ cables });
   }
-  return sentenceOf(eventLogContext, line);
+  return logEventSentence(eventLogContext, line);
 }
 
 /** Describes the log events at time `at`, or the interventions at that time if nothing was logged. */
-export function steppedText(
+export function describeStep(
   context: TimelineTextContext,
   { at, lines }: StepQueryResult,
   interventions: readonly Intervention[],
@@ -182,6 +187,6 @@ export function steppedText(
   const sentences = (telling.length > 0 ? telling : lines).map((line) => lineText(context, line));
   const done = interventions
     .filter((intervention) => intervention.at === at)
-    .map((intervention) => `${capital(interventionPhrase(context, intervention))}.`);
+    .map((intervention) => `${capitalize(interventionPhrase(context, intervention))}.`);
   return [...new Set(sentences.length > 0 ? sentences : done)].slice(0, MAX_SENTENCES).join(' ');
 }

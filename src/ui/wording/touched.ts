@@ -1,14 +1,14 @@
-import type { Happening } from '../../engine/internal.ts';
-import type { SentenceParts, TextContext } from './parts.ts';
+import type { RunEvent } from '../../engine/internal.ts';
+import type { SentenceParts, EventLogTextContext } from './parts.ts';
 
 /**
  * Returns the event log's sentence for a message that the user dropped, held, released or
  * duplicated.
  */
-export function touchedSentence(
-  { inspectorText }: TextContext,
+export function messageInterventionSentence(
+  { inspectorText }: EventLogTextContext,
   parts: SentenceParts,
-  { action, messageClass, serves }: Extract<Happening, { readonly kind: 'touched' }>,
+  { action, messageClass, serves }: Extract<RunEvent, { readonly kind: 'touched' }>,
 ): string {
   const { touched, messages, background } = inspectorText.feed.events;
   const messageName =

@@ -1,5 +1,5 @@
 /** Display units. Files store microseconds, bytes and fractions; the UI shows ms or s, kB and percent. */
-import { shortTime } from '../text/format.ts';
+import { shortDuration } from '../text/format.ts';
 
 export type DisplayUnit = 'ms' | 's' | 'kB' | 'percent' | 'none';
 
@@ -27,26 +27,26 @@ const UNITS: Readonly<Record<string, DisplayUnit>> = {
   readShare: 'percent',
 };
 
-export function unitOf(path: string): DisplayUnit {
+export function displayUnitOf(path: string): DisplayUnit {
   return UNITS[path.slice(path.lastIndexOf('.') + 1)] ?? 'none';
 }
 
-export function shownIn(unit: DisplayUnit, value: number): string {
+export function formatInUnit(unit: DisplayUnit, value: number): string {
   if (unit === 'none') return String(value);
   if (unit === 'percent') return String(Math.round(value * 100 * SHARES) / SHARES);
   return String(value / IN_FILE[unit]);
 }
 
-export function fromUnit(unit: DisplayUnit, number: number): number {
+export function fromDisplayUnit(unit: DisplayUnit, number: number): number {
   if (unit === 'none') return number;
   if (unit === 'percent') return Math.round((number / 100) * SHARES) / SHARES;
   return Math.round(number * IN_FILE[unit]);
 }
 
 /** Formats two durations in short form. If rounding makes them look equal, the longer one is shown exactly. */
-export function shortTimes(less: number, more: number): readonly [string, string] {
-  const short = shortTime(less);
-  const long = shortTime(more);
+export function distinctShortTimes(less: number, more: number): readonly [string, string] {
+  const short = shortDuration(less);
+  const long = shortDuration(more);
   const alike = short === long && more > less;
   return [short, alike ? `${Math.round(more) / 1000}\u00a0ms` : long];
 }

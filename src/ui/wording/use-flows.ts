@@ -1,7 +1,7 @@
 /** Lazy-loads text that only some runs need: multi-step payments, summed values, queues, several services. */
 import { useMemo } from 'react';
-import type { SystemText, Trail, Language } from '../../engine/internal.ts';
-import { focusOf } from '../../app/run/focus.ts';
+import type { SystemText, PaymentSnapshot, Language } from '../../engine/internal.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
 import type { RunSummary, State } from '../../app/state/state.ts';
 import { loadFlowWords } from '../text/flows/load.ts';
 import { useApp, useScreen, useShell } from '../kit/context.ts';
@@ -17,7 +17,7 @@ export async function loadFlows(language: Language) {
 }
 
 export function needsFlowWords({ scenario, summary }: State): boolean {
-  const { isFlow, isSumOfWrites } = focusOf(scenario);
+  const { isFlow, isSumOfWrites } = displayedDataOf(scenario);
   const hasQueues =
     summary.congestion !== undefined ||
     Object.values(scenario.services).some(({ serviceMicros }) => serviceMicros);
@@ -43,7 +43,7 @@ export function useFlowWords() {
 }
 
 /** Returns the client and id of the most recently started multi-step transaction (`Flow`). */
-export function latestOf({ flows }: RunSummary): { client: string; id: number } | undefined {
+export function latestFlowOf({ flows }: RunSummary): { client: string; id: number } | undefined {
   const [latest] = Object.entries(flows?.trails ?? {}).toSorted(
     ([, a], [, b]) => b.operation.invokedIndex - a.operation.invokedIndex,
   );
@@ -54,11 +54,11 @@ export function latestOf({ flows }: RunSummary): { client: string; id: number } 
  * Returns the client whose transaction is traced. That is the client that started the latest
  * transaction, unless the user has picked another client since then.
  */
-export function followedIn(
+export function tracedClientOf(
   summary: RunSummary,
   chosen: Screen['followedPayment'],
 ): string | undefined {
-  const latest = latestOf(summary);
+  const latest = latestFlowOf(summary);
   const isChosen =
     chosen &&
     chosen.latestPaymentId === latest?.id &&
@@ -67,9 +67,9 @@ export function followedIn(
 }
 
 /** Returns the progress record of the multi-step payment that is being traced, if any. */
-export function useTrail(): Trail | undefined {
+export function useTracedPayment(): PaymentSnapshot | undefined {
   const chosen = useScreen((screen) => screen.followedPayment);
-  return useApp(({ summary }) => summary.flows?.trails[followedIn(summary, chosen) ?? '']);
+  return useApp(({ summary }) => summary.flows?.trails[tracedClientOf(summary, chosen) ?? '']);
 }
 
 /**

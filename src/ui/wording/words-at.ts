@@ -20,7 +20,11 @@ function valueKindAt({ services, clients, timeline }: Scenario, path: string): S
   return service && key !== undefined ? valueKindOfKey(service, key) : 'rupees';
 }
 
-export function wordsAt(messages: EditorMessages, draft: Scenario, path: string): EditorMessages {
+export function editorMessagesAt(
+  messages: EditorMessages,
+  draft: Scenario,
+  path: string,
+): EditorMessages {
   const valueKind = valueKindAt(draft, path);
   if (valueKind === 'rupees') return messages;
   const { fields, asks, things, wallets } = messages.forValueKind(valueKind);

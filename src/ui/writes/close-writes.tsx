@@ -7,7 +7,7 @@ import { ToolIcon } from '../kit/icons/icons.tsx';
  * Renders the button that closes the grid of writes on screens where the grid covers the map, such
  * as a phone. The browser's Back button also closes the grid.
  */
-export function CloseWrites() {
+export function CloseWritesButton() {
   const { app, words } = useShell();
   const { setShowWrites } = app.actions;
   useEffect(() => {

@@ -1,5 +1,5 @@
 import { inLesson, inOpening, isRecording } from '../../app/player/guided.ts';
-import { focusOf } from '../../app/run/focus.ts';
+import { displayedDataOf } from '../../app/run/focus.ts';
 import { isPlayground } from '../../app/state/destinations.ts';
 import type { State } from '../../app/state/state.ts';
 import { useApp, useScreen } from '../kit/context.ts';
@@ -10,9 +10,9 @@ import { useAcrossRuns } from '../compare/compared-apps.ts';
  * Returns true if the run needs a special picture instead of the grid of writes, because it has a
  * blockchain, multi-step payments, a waiting room, or a value that is a sum of writes.
  */
-export const hasOwnMechanism = ({ scenario, summary }: State): boolean =>
+export const needsSpecialMechanismView = ({ scenario, summary }: State): boolean =>
   (summary.blockTree ?? summary.flows ?? scenario.waitingRoom) !== undefined ||
-  focusOf(scenario).isSumOfWrites;
+  displayedDataOf(scenario).isSumOfWrites;
 
 /**
  * Returns true for a user's scenario that belongs to no system (a model of a real service). It
@@ -22,11 +22,11 @@ export const isPlainScenario = ({ run: { scenario } }: State): boolean =>
   typeof scenario !== 'string' && scenario.system === undefined;
 
 /** Returns true if the grid of each replica's writes is available for the run on screen. */
-export const showsWrites = (state: State): boolean =>
+export const isWritesGridAvailable = (state: State): boolean =>
   (isPlayground(state.run) || isPlainScenario(state)) &&
   !(inOpening(state) || inLesson(state) || isRecording(state)) &&
   (!state.codeEditor || state.summary.isDeclaredRaft === true) &&
-  !hasOwnMechanism(state);
+  !needsSpecialMechanismView(state);
 
 export const hasManyHosts = ({ scenario }: State): boolean => scenario.hosts.length > 5;
 
@@ -34,7 +34,7 @@ export const hasManyHosts = ({ scenario }: State): boolean => scenario.hosts.len
  * Returns true if the map and the grid of writes are shown as two tabs, because the compared runs
  * have no height for both.
  */
-export function useWritesTab(): boolean {
+export function useIsWritesGridInTab(): boolean {
   const isCompact = useBreakpoint('compact');
   const isPresenterView = useScreen((screen) => screen.isPresenterView);
   // Check all compared runs, so that their columns use the same arrangement even if their numbers
@@ -43,7 +43,7 @@ export function useWritesTab(): boolean {
   return useApp(
     (state) =>
       state.comparedRuns.length > 0 &&
-      showsWrites(state) &&
+      isWritesGridAvailable(state) &&
       (isCompact || isPresenterView || isTall),
   );
 }

@@ -1,7 +1,7 @@
-import { currentMode, isTuned, isVoted } from '../../app/run/main-service.ts';
+import { currentMode, isTunableMode, isConsensusMode } from '../../app/run/main-service.ts';
 import type { Mechanism } from '../../engine/internal.ts';
 import { useApp, useScreen } from '../kit/context.ts';
-import { LazyMechanism } from '../mechanism/lazy-mechanism.tsx';
+import { LazyMechanismView } from '../mechanism/lazy-mechanism.tsx';
 
 const BY_WRITE: Mechanism = { view: 'log', by: 'write' };
 const FORK: Mechanism = { view: 'values' };
@@ -10,18 +10,18 @@ const FORK: Mechanism = { view: 'values' };
  * Shows every replica's writes as a grid. In AP mode without background traffic there are too few
  * writes for a grid, so it shows how the replicas' values diverge instead.
  */
-export function Writes() {
+export function ReplicaWritesView() {
   const isFork = useApp((state) => {
     const mode = currentMode(state);
     return (
-      !isVoted(mode) &&
+      !isConsensusMode(mode) &&
       !state.summary.isDeclaredRaft &&
-      !isTuned(mode) &&
+      !isTunableMode(mode) &&
       !state.scenario.clients.some(({ workload }) => workload)
     );
   });
   // Presenter view always uses the grid, because the sentences of the values view do not fit in its
   // large font.
   const isPresenterView = useScreen((screen) => screen.isPresenterView);
-  return <LazyMechanism mechanism={isFork && !isPresenterView ? FORK : BY_WRITE} />;
+  return <LazyMechanismView mechanism={isFork && !isPresenterView ? FORK : BY_WRITE} />;
 }

@@ -6,17 +6,17 @@
 import { useRef } from 'react';
 import type { CSSProperties } from 'react';
 import {
-  marginOf,
+  firstOperationColumn,
   operationText,
   printTextbookHistory,
   textWithoutGaps,
 } from '../../tools/model.ts';
-import type { Rung, TextbookHistory } from '../../tools/model.ts';
+import type { ConsistencyModelVerdict, TextbookHistory } from '../../tools/model.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
 import { useMeasured, widthAndFontSize } from '../../ui/kit/use-measured.ts';
 import { orderMarks } from './order-marks.ts';
 import type { OrderMark } from './order-marks.ts';
-import type { TypedHistory } from './state.ts';
+import type { HistoryEditor } from './state.ts';
 import type { HistoryMessages } from './text/en.ts';
 import { useBarMoves } from './use-bar-moves.ts';
 
@@ -39,7 +39,7 @@ function tighterText(history: TextbookHistory): string | null {
  * out of view.
  */
 function Axis(props: {
-  readonly typed: TypedHistory;
+  readonly typed: HistoryEditor;
   readonly history: TextbookHistory;
   readonly text: HistoryMessages;
   readonly isCutOff: boolean;
@@ -81,12 +81,12 @@ function MarkLines(props: {
   );
 }
 
-export function Bars(props: {
-  readonly typed: TypedHistory;
+export function HistoryBars(props: {
+  readonly typed: HistoryEditor;
   readonly history: TextbookHistory;
   readonly text: HistoryMessages;
   /** The result of checking the selected consistency model, or null if no model is selected. */
-  readonly rung: Rung | null;
+  readonly rung: ConsistencyModelVerdict | null;
   /** True if the order in `rung` respects real time. */
   readonly isLinearization: boolean;
 }) {
@@ -97,7 +97,7 @@ export function Bars(props: {
     width: 640,
     fontSizePx: 16,
   });
-  const firstColumn = Math.min(marginOf(history), operations[0]!.start) - 1;
+  const firstColumn = Math.min(firstOperationColumn(history), operations[0]!.start) - 1;
   const columns = Math.max(...operations.map(({ end }) => end)) + SPARE_COLUMNS - firstColumn;
   const fitting = Math.min(
     Math.max(width / columns, COLUMN_WIDTH.least * fontSizePx),

@@ -5,7 +5,7 @@
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { OperationRecord } from '../../engine/internal.ts';
-import { ladderOfRecords } from '../../tools/model.ts';
+import { checkModelsOfRecords } from '../../tools/model.ts';
 import type { LadderModel } from '../../tools/model.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
@@ -14,7 +14,7 @@ import { personName } from '../../ui/text/names.ts';
 import { keyName, valueText } from '../labels.ts';
 import type { BoardView } from '../model/viewer.ts';
 import { whiteboardOf } from '../state.ts';
-import { LadderView } from './ladder.tsx';
+import { ConsistencyModelList } from './ladder.tsx';
 import type { HistoryMessages } from './text/en.ts';
 import { loadHistoryMessages } from './text/load.ts';
 
@@ -37,7 +37,7 @@ function BoardLadder({ view, text }: { readonly view: BoardView; readonly text: 
   const { violation, session } = consistency;
   const { records, ladder } = useMemo(
     () =>
-      ladderOfRecords(
+      checkModelsOfRecords(
         view.records,
         ({ id }) => violation?.wrongValue !== undefined && violation.blame === id,
       ),
@@ -54,7 +54,7 @@ function BoardLadder({ view, text }: { readonly view: BoardView; readonly text: 
   }));
   return (
     <div className="board-ladder">
-      <LadderView
+      <ConsistencyModelList
         ladder={ladder}
         names={{ text, processes, operations }}
         selected={selected}
@@ -67,7 +67,7 @@ function BoardLadder({ view, text }: { readonly view: BoardView; readonly text: 
   );
 }
 
-export function BoardLadderSheet() {
+export function BoardConsistencyModelsSheet() {
   const { app } = useShell();
   const text = usePanelChunk(loadHistoryMessages);
   const view = useStore(whiteboardOf(app).store, (state) => state.view);

@@ -2,7 +2,7 @@
  * Encodes the text of a history that the user typed, both as a URL query parameter and as a saved
  * file in "My work".
  */
-import { orNull } from '../../app/my-work/library.ts';
+import { tryOrNull } from '../../app/my-work/library.ts';
 import type { WorkContent } from '../../app/state/work.ts';
 import { compress, decompress, fromBase64Url, toBase64Url } from '../../formats/link/bytes.ts';
 import { TEXTBOOK_LIMITS } from '../../tools/model.ts';
@@ -37,11 +37,11 @@ export function decodeHistory(value: string): string | null {
  * Returns the history's title, which is the comment on its first line, or an empty string if there
  * is no such comment.
  */
-export const titleIn = (text: string): string =>
+export const historyTitle = (text: string): string =>
   /^\s*(?:#+|\/\/) *(.*)/.exec(text)?.[1]!.trim() ?? '';
 
-export function workContentOf(text: string): WorkContent {
-  const title = titleIn(text) || text.trim().replaceAll(/\s+/g, ' ');
+export function historyWorkContent(text: string): WorkContent {
+  const title = historyTitle(text) || text.trim().replaceAll(/\s+/g, ' ');
   return {
     kind: 'history',
     title: title.slice(0, MAX_TITLE_LENGTH),
@@ -49,9 +49,9 @@ export function workContentOf(text: string): WorkContent {
   };
 }
 
-/** Returns null unless `file` is a saved history, as `workContentOf` writes it. */
+/** Returns null unless `file` is a saved history, as `historyWorkContent` writes it. */
 export const historyInFile = (file: string): string | null =>
-  orNull(() => {
+  tryOrNull(() => {
     const { kind, text } = JSON.parse(file) as Record<string, unknown>;
     return kind === 'history' && typeof text === 'string' ? text : null;
   });

@@ -4,14 +4,18 @@
  */
 import { Fragment } from 'react';
 import { LADDER_MODELS } from '../../tools/model.ts';
-import type { Ladder, LadderModel, Rung } from '../../tools/model.ts';
-import { SHORT_TERMS } from '../../ui/consistency/text/terms.ts';
-import { announced } from '../../ui/kit/announced.ts';
+import type {
+  ConsistencyModelVerdicts,
+  LadderModel,
+  ConsistencyModelVerdict,
+} from '../../tools/model.ts';
+import { SHORT_MODEL_TERMS } from '../../ui/consistency/text/terms.ts';
+import { announcementProps } from '../../ui/kit/announced.ts';
 import type { HistoryMessages } from './text/en.ts';
 import './ladder.css';
 
 const MARKS = { ok: '✓', violated: '✕', unknown: '?' } as const;
-const NAMES = { ...SHORT_TERMS, pram: 'PRAM (FIFO)' } as const;
+const NAMES = { ...SHORT_MODEL_TERMS, pram: 'PRAM (FIFO)' } as const;
 
 interface Names {
   readonly text: HistoryMessages;
@@ -40,7 +44,13 @@ function Operations(props: {
   );
 }
 
-function Evidence({ names, rung }: { readonly names: Names; readonly rung: Rung }) {
+function Evidence({
+  names,
+  rung,
+}: {
+  readonly names: Names;
+  readonly rung: ConsistencyModelVerdict;
+}) {
   const { text, processes } = names;
   if (rung.verdict === 'unknown') return <p>{text.undecided[rung.why]}</p>;
   if (rung.verdict === 'violated')
@@ -65,8 +75,8 @@ function Evidence({ names, rung }: { readonly names: Names; readonly rung: Rung 
   );
 }
 
-export function LadderView(props: {
-  readonly ladder: Ladder;
+export function ConsistencyModelList(props: {
+  readonly ladder: ConsistencyModelVerdicts;
   readonly names: Names;
   readonly selected: LadderModel | null;
   readonly onSelect: (model: LadderModel | null) => void;
@@ -77,7 +87,7 @@ export function LadderView(props: {
     .map((model) => `${NAMES[model]}: ${text.verdicts[ladder[model].verdict]}.`)
     .join(' ');
   return (
-    <div className="ladder" {...announced({ text: summary, order: 'caption' })}>
+    <div className="ladder" {...announcementProps({ text: summary, order: 'caption' })}>
       {LADDER_MODELS.map((model) => {
         const rung = ladder[model];
         const isSelected = model === selected;

@@ -6,7 +6,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import {
   assumedZeroKeys,
-  ladderOfTextbook,
+  checkModelsOfTextbook,
   operationText,
   textWithRealTime,
 } from '../../tools/model.ts';
@@ -16,20 +16,20 @@ import { useShell } from '../../ui/kit/context.ts';
 import { Checkbox } from '../../ui/kit/inputs.tsx';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { panelTitle } from '../../ui/kit/registry.ts';
-import { usePageDrawn } from '../../ui/kit/use-page-drawn.ts';
-import { SystemRows } from '../systems/system-rows.tsx';
-import { Bars } from './bars.tsx';
-import { titleIn } from './formats.ts';
-import { LadderView } from './ladder.tsx';
-import { HISTORY_PAGE, typedHistoryOf } from './state.ts';
-import type { TypedHistory } from './state.ts';
-import { TextField } from './text-field.tsx';
+import { useReportPageDrawn } from '../../ui/kit/use-page-drawn.ts';
+import { SystemAnswerList } from '../systems/system-rows.tsx';
+import { HistoryBars } from './bars.tsx';
+import { historyTitle } from './formats.ts';
+import { ConsistencyModelList } from './ladder.tsx';
+import { HISTORY_PAGE, historyEditorOf } from './state.ts';
+import type { HistoryEditor } from './state.ts';
+import { HistoryTextField } from './text-field.tsx';
 import type { HistoryMessages } from './text/en.ts';
 import { loadHistoryMessages } from './text/load.ts';
 import './page.css';
 
 interface PartProps {
-  readonly typed: TypedHistory;
+  readonly typed: HistoryEditor;
   readonly history: TextbookHistory;
   readonly text: HistoryMessages;
 }
@@ -66,7 +66,7 @@ function Assumptions({ typed, history, text }: PartProps) {
 function HistoryAnalysis({ typed, history, text }: PartProps) {
   const isOutdated = useStore(typed.store, ({ problem }) => problem !== null);
   const [chosen, setChosen] = useState<LadderModel | null>();
-  const ladder = useMemo(() => ladderOfTextbook(history), [history]);
+  const ladder = useMemo(() => checkModelsOfTextbook(history), [history]);
   const strongest = history.isTimed ? 'linearizable' : 'sequential';
   const selected = chosen === undefined ? strongest : chosen;
   const rung = selected && ladder[selected];
@@ -77,7 +77,7 @@ function HistoryAnalysis({ typed, history, text }: PartProps) {
   return (
     <>
       <div className="history-picture" inert={isOutdated}>
-        <Bars
+        <HistoryBars
           typed={typed}
           history={history}
           text={text}
@@ -89,7 +89,7 @@ function HistoryAnalysis({ typed, history, text }: PartProps) {
       <div className="history-side" data-slide="grows" inert={isOutdated}>
         <section aria-labelledby="history-ladder">
           <h3 id="history-ladder">{text.ladder}</h3>
-          <LadderView
+          <ConsistencyModelList
             ladder={ladder}
             names={{ text, processes: history.processes, operations }}
             selected={selected}
@@ -97,7 +97,7 @@ function HistoryAnalysis({ typed, history, text }: PartProps) {
           />
         </section>
         <div data-slide="omit">
-          <SystemRows history={history} />
+          <SystemAnswerList history={history} />
         </div>
       </div>
     </>
@@ -106,14 +106,14 @@ function HistoryAnalysis({ typed, history, text }: PartProps) {
 
 export function HistoryPage() {
   const { app, language } = useShell();
-  const typed = typedHistoryOf(app);
+  const typed = historyEditorOf(app);
   const text = usePanelChunk(loadHistoryMessages);
   const history = useStore(typed.store, (state) => state.history);
-  const title = useStore(typed.store, (state) => titleIn(state.text));
+  const title = useStore(typed.store, (state) => historyTitle(state.text));
   const main = useRef<HTMLElement>(null);
   useLayoutEffect(() => typed.attach(), [typed]);
   useEffect(() => main.current?.focus({ preventScroll: true }), []);
-  usePageDrawn(text !== null);
+  useReportPageDrawn(text !== null);
   return (
     <main
       ref={main}
@@ -127,7 +127,7 @@ export function HistoryPage() {
       <h2 id="page-title" data-slide={title ? undefined : 'omit'}>
         {title || panelTitle(HISTORY_PAGE, language)}
       </h2>
-      {text && <TextField typed={typed} text={text} />}
+      {text && <HistoryTextField typed={typed} text={text} />}
       {text && history && <HistoryAnalysis typed={typed} history={history} text={text} />}
     </main>
   );

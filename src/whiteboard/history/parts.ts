@@ -2,14 +2,14 @@
  * Collects everything that `feature.ts` loads lazily from this folder. Each `import()` in that file
  * adds to the initial download, so these exports share a single import.
  */
-import { BoardLadderSheet } from './board-ladder.tsx';
+import { BoardConsistencyModelsSheet } from './board-ladder.tsx';
 import { HistoryPage } from './page.tsx';
-import { openHistory, shareContent, workForm } from './state.ts';
+import { openHistory, historyShareContent, historyWorkItemOpener } from './state.ts';
 
-export const parts = {
+export const historyExports = {
   page: HistoryPage,
-  sheet: BoardLadderSheet,
+  sheet: BoardConsistencyModelsSheet,
   open: openHistory,
-  shareContent,
-  workForm,
+  shareContent: historyShareContent,
+  workForm: historyWorkItemOpener,
 };

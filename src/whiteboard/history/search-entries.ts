@@ -1,4 +1,4 @@
-import { WHITEBOARD } from '../../app/state/board.ts';
+import { WHITEBOARD_PANEL_ID } from '../../app/state/board.ts';
 import type { Language } from '../../ui/text/load.ts';
 import { panelTitle } from '../../ui/kit/registry.ts';
 import type { SearchEntry } from '../../ui/kit/search-entry.ts';
@@ -28,7 +28,7 @@ export async function searchEntries(language: Language): Promise<SearchEntry[]> 
       summary: search.logs,
       aliases: ['type Raft logs', 'Raft figure 7', 'election restriction exercise'],
       open({ app }) {
-        app.actions.openPanel(WHITEBOARD);
+        app.actions.openPanel(WHITEBOARD_PANEL_ID);
         import('../state.ts').then(
           ({ whiteboardOf }) => whiteboardOf(app).showLogsForm(true),
           app.actions.reportPanelLoadFailure,

@@ -8,14 +8,14 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { App } from '../../app/state/app.ts';
-import { addressOf } from '../../app/state/destinations.ts';
-import { openPageAt, placeOn, setPlaceOn } from '../../app/state/page-place.ts';
+import { pageQueryParameter } from '../../app/state/destinations.ts';
+import { openPageAt, pageLocationInUrl, setPageLocationInUrl } from '../../app/state/page-place.ts';
 import { perApp } from '../../app/state/per-app.ts';
 import type { WorkDocument, WorkItem } from '../../app/state/work.ts';
 import { parseTextbookHistory } from '../../tools/model.ts';
 import type { TextbookHistory, TextbookProblem } from '../../tools/model.ts';
-import type { PageContent, WorkItemOpener } from '../../ui/kit/feature.ts';
-import { decodeHistory, encodeHistory, historyInFile, workContentOf } from './formats.ts';
+import type { ShareablePageContent, WorkItemOpener } from '../../ui/kit/feature.ts';
+import { decodeHistory, encodeHistory, historyInFile, historyWorkContent } from './formats.ts';
 
 export const HISTORY_PAGE = 'typed-history';
 
@@ -52,7 +52,7 @@ function read(text: string, last: TextbookHistory | null): HistoryState {
   };
 }
 
-export class TypedHistory {
+export class HistoryEditor {
   readonly store = createStore<HistoryState>(() => read(EXAMPLE, null));
   private readonly app: App;
   private document: WorkDocument | null = null;
@@ -67,7 +67,7 @@ export class TypedHistory {
    * the page opens. Returns a cleanup function.
    */
   readonly attach = (): (() => void) => {
-    const place = placeOn(HISTORY_PAGE);
+    const place = pageLocationInUrl(HISTORY_PAGE);
     const linked = decodeHistory(place);
     if (place === '' || linked !== this.store.getState().text) this.show(linked ?? EXAMPLE);
     this.store.setState({ isLinkDamaged: place !== '' && linked === null });
@@ -86,7 +86,7 @@ export class TypedHistory {
    */
   show(text: string, item?: WorkItem): void {
     const { work } = this.app;
-    const { text: file } = workContentOf(text);
+    const { text: file } = historyWorkContent(text);
     const saved = item ?? work.list().find((other) => other.text === file);
     this.document = saved ? work.open(saved) : null;
     this.store.setState(read(text, null));
@@ -114,7 +114,7 @@ export class TypedHistory {
     this.addressTimer = undefined;
     const { page } = this.app.store.getState();
     const place = encodeHistory(this.store.getState().text);
-    if (page === HISTORY_PAGE && place !== null) setPlaceOn(HISTORY_PAGE, place);
+    if (page === HISTORY_PAGE && place !== null) setPageLocationInUrl(HISTORY_PAGE, place);
   };
 
   private change(text: string, undoStack: readonly string[]): void {
@@ -124,32 +124,32 @@ export class TypedHistory {
     const isTooLong = this.store.getState().problem?.kind === 'too-many-characters';
     if (this.app.store.getState().embedded || isTooLong || text.trim() === '') return;
     this.document ??= this.app.work.open();
-    this.document.save(workContentOf(text));
+    this.document.save(historyWorkContent(text));
   }
 }
 
-export const typedHistoryOf = perApp((app) => new TypedHistory(app));
+export const historyEditorOf = perApp((app) => new HistoryEditor(app));
 
 /**
  * Opens the history page with a text in textbook notation, or with the example if no text is given.
  */
 export function openHistory(app: App, text = EXAMPLE, item?: WorkItem): void {
-  typedHistoryOf(app).show(text, item);
+  historyEditorOf(app).show(text, item);
   openPageAt(app, HISTORY_PAGE, encodeHistory(text) ?? '');
 }
 
-export function shareContent(app: App): PageContent {
-  const { text } = typedHistoryOf(app).store.getState();
+export function historyShareContent(app: App): ShareablePageContent {
+  const { text } = historyEditorOf(app).store.getState();
   const place = encodeHistory(text);
-  const query = `?${addressOf(HISTORY_PAGE)}=${place}`;
+  const query = `?${pageQueryParameter(HISTORY_PAGE)}=${place}`;
   return { kind: 'history', link: place === null ? null : { query, fragment: '' } };
 }
 
-export const workForm: WorkItemOpener = {
+export const historyWorkItemOpener: WorkItemOpener = {
   kinds: ['history'],
   readFile(file) {
     const text = historyInFile(file);
-    return text === null || encodeHistory(text) === null ? null : workContentOf(text);
+    return text === null || encodeHistory(text) === null ? null : historyWorkContent(text);
   },
   open(app, item) {
     const text = item && historyInFile(item.text);
@@ -158,7 +158,7 @@ export const workForm: WorkItemOpener = {
     return null;
   },
   openQuery(app, query) {
-    const place = query.get(addressOf(HISTORY_PAGE));
+    const place = query.get(pageQueryParameter(HISTORY_PAGE));
     if (place) openPageAt(app, HISTORY_PAGE, place);
     return Boolean(place);
   },

@@ -3,10 +3,10 @@
  * notation.
  */
 import { useStore } from 'zustand';
-import { withExample } from '../../tools/model.ts';
+import { explainTextbookProblem } from '../../tools/model.ts';
 import type { TextbookProblem } from '../../tools/model.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
-import type { TypedHistory } from './state.ts';
+import type { HistoryEditor } from './state.ts';
 import type { HistoryMessages } from './text/en.ts';
 
 const NOTATION = [
@@ -22,7 +22,7 @@ const ROWS = { least: 3, most: 10 } as const;
 
 function Problem(props: { readonly text: HistoryMessages; readonly problem: TextbookProblem }) {
   const { place, problems, example } = props.text.textbook;
-  const problem = withExample(props.problem);
+  const problem = explainTextbookProblem(props.problem);
   return (
     <>
       <b>{place(problem)}:</b> {problems[problem.kind](problem)} {example}{' '}
@@ -31,7 +31,10 @@ function Problem(props: { readonly text: HistoryMessages; readonly problem: Text
   );
 }
 
-export function TextField(props: { readonly typed: TypedHistory; readonly text: HistoryMessages }) {
+export function HistoryTextField(props: {
+  readonly typed: HistoryEditor;
+  readonly text: HistoryMessages;
+}) {
   const { typed, text } = props;
   const { text: value, problem, isLinkDamaged } = useStore(typed.store);
   return (

@@ -5,10 +5,10 @@
 import { useRef, useState } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
 import { textAfterMove } from '../../tools/model.ts';
-import type { Grip, Move, TextbookHistory } from '../../tools/model.ts';
-import type { TypedHistory } from './state.ts';
+import type { DragHandle, OperationMove, TextbookHistory } from '../../tools/model.ts';
+import type { HistoryEditor } from './state.ts';
 
-type Bar = Pick<Move, 'process' | 'position'>;
+type Bar = Pick<OperationMove, 'process' | 'position'>;
 
 /**
  * A drag in progress. Each update is applied to the history as it was when the drag began, so bars
@@ -17,7 +17,7 @@ type Bar = Pick<Move, 'process' | 'position'>;
 interface Drag {
   readonly history: TextbookHistory;
   readonly startX: number;
-  move: Move;
+  move: OperationMove;
   hasMoved: boolean;
 }
 
@@ -33,7 +33,7 @@ const KEY_COLUMNS: Readonly<Record<string, number>> = {
  * normally `fittingColumnPx`, but it is frozen during a drag.
  */
 export function useBarMoves(
-  typed: TypedHistory,
+  typed: HistoryEditor,
   history: TextbookHistory,
   fittingColumnPx: number,
 ) {
@@ -53,7 +53,7 @@ export function useBarMoves(
       clientX,
     }: PointerEvent<HTMLElement>) {
       if (button !== 0) return;
-      const grip = ((target as HTMLElement).dataset['grip'] ?? 'whole') as Grip;
+      const grip = ((target as HTMLElement).dataset['grip'] ?? 'whole') as DragHandle;
       const move = { ...bar, grip, columns: 0 };
       drag.current = { history, startX: clientX, move, hasMoved: false };
       setHeldColumnPx(columnPx);

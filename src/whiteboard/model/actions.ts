@@ -5,24 +5,24 @@
  * action is translated into ordinary interventions, such as releasing one message, so a board is
  * replayed and checked like any other run.
  *
- * Each action is one step, which occupies its own slot of `STEP` simulated microseconds. A slot is
+ * Each action is one step, which occupies its own slot of `STEP_MICROS` simulated microseconds. A slot is
  * divided into substeps: the action happens in the first, and the replies to a delivered message
  * arrive in the following substeps.
  */
 import type { Flight } from '../../engine/kernel/ports.ts';
 import type { Micros } from '../../engine/model.ts';
-import type { ClientRequest, Intervention, MessageName } from '../../engine/scenario/types.ts';
+import type { ClientRequest, Intervention, MessageSelector } from '../../engine/scenario/types.ts';
 import type { Simulation } from '../../engine/simulation/simulation.ts';
 import { LIMITS } from '../../engine/validation/limits.ts';
 import {
-  blockOf,
-  deliverable,
-  flightNamed,
+  deliveryBlocker,
+  deliverableFlights,
+  findFlightByName,
   isReplyTo,
-  nameAmong,
+  nameOfWaitingFlight,
   waitingFlights,
 } from './messages.ts';
-import { SERVICE, STEP, SUBSTEP } from './scenario.ts';
+import { BOARD_SERVICE_ID, STEP_MICROS, SUBSTEP_MICROS } from './scenario.ts';
 import { BOARD_KEYS, MODE_TRAITS, boardLanes, clientIdsOf, replicaIdsOf } from './settings.ts';
 import type { BoardSettings } from './settings.ts';
 import {
@@ -30,10 +30,10 @@ import {
   blockedPairs,
   cutFibres,
   hasCut,
-  hostAskedBy,
+  hostContactedBy,
   isUp,
   openRequestOf,
-  replicaOn,
+  replicaOnHost,
   requestsOf,
 } from './situation.ts';
 import { runningTimers } from './timers.ts';
@@ -56,8 +56,8 @@ export type BoardAction =
    * request, or to its next request if none is open.
    */
   | { readonly kind: 'give-up' | 'lose-answer'; readonly client: string }
-  | { readonly kind: 'deliver'; readonly message: MessageName; readonly holdsReply?: boolean }
-  | { readonly kind: 'drop'; readonly message: MessageName }
+  | { readonly kind: 'deliver'; readonly message: MessageSelector; readonly holdsReply?: boolean }
+  | { readonly kind: 'drop'; readonly message: MessageSelector }
   /**
    * Partitions the clients and replicas in `side` from all others. If `sparesClients` is set, only
    * the replicas are partitioned, and every client can still reach every replica.
@@ -82,13 +82,13 @@ export interface BoardStep {
 /**
  * The maximum number of replies that can be delivered within one step, at one reply per substep.
  */
-export const MOST_REPLIES = STEP / SUBSTEP - 1;
+export const MAX_REPLIES_PER_STEP = STEP_MICROS / SUBSTEP_MICROS - 1;
 
 /**
  * A board's settings together with its simulation, which is all that is needed to perform an
  * action.
  */
-export interface Stage {
+export interface BoardSimulation {
   readonly settings: BoardSettings;
   readonly simulation: Simulation;
 }
@@ -100,12 +100,12 @@ type Untimed<One = Intervention> = One extends Intervention ? Omit<One, 'at'> : 
  * or unreachable.
  */
 function connectClient(
-  { settings, simulation }: Stage,
+  { settings, simulation }: BoardSimulation,
   client: string,
   replica?: string,
 ): Untimed[] | null {
   if (MODE_TRAITS[settings.mode].clientsCoordinate) return [];
-  const asked = hostAskedBy(simulation, client);
+  const asked = hostContactedBy(simulation, client);
   const host = replica ?? asked;
   if (!isUp(simulation, host) || areCutApart(simulation, client, host)) return null;
   return host === asked ? [] : [{ kind: 'move', client, host }];
@@ -121,7 +121,7 @@ function isValid(request: ClientRequest): boolean {
 }
 
 function clientInterventions(
-  stage: Stage,
+  stage: BoardSimulation,
   action: Extract<BoardAction, { client: string }>,
 ): Untimed[] | null {
   const { simulation, settings } = stage;
@@ -164,11 +164,11 @@ function losesAnswer({ run }: Simulation, client: string, operation: number): bo
 }
 
 function hostInterventions(
-  { simulation, settings }: Stage,
+  { simulation, settings }: BoardSimulation,
   action: ActionOf<'crash' | 'restart' | 'promote' | 'clock'>,
 ): Untimed[] | null {
   const { host } = action;
-  const replica = replicaOn(simulation, host);
+  const replica = replicaOnHost(simulation, host);
   if (!replica) return null;
   if (action.kind === 'clock') {
     const { offset } = action;
@@ -181,12 +181,12 @@ function hostInterventions(
     return null;
   if (action.kind !== 'promote') return [{ kind: action.kind, host }];
   return MODE_TRAITS[settings.mode].promotes && simulation.facts(replica.slot)?.role !== 'leader'
-    ? [{ kind: 'takeover', service: SERVICE, host }]
+    ? [{ kind: 'takeover', service: BOARD_SERVICE_ID, host }]
     : null;
 }
 
 function cutInterventions(
-  { simulation, settings }: Stage,
+  { simulation, settings }: BoardSimulation,
   { side, sparesClients }: ActionOf<'cut'>,
 ): Untimed[] | null {
   const crosses = (a: string, b: string): boolean => side.includes(a) !== side.includes(b);
@@ -213,15 +213,15 @@ const timerFor = (simulation: Simulation, { host, timer, serves, peer }: ActionO
 /**
  * Returns the interventions that carry out the action, or null if the action is not possible now.
  */
-export function interventionsFor(stage: Stage, action: BoardAction): Untimed[] | null {
+export function interventionsFor(stage: BoardSimulation, action: BoardAction): Untimed[] | null {
   const { simulation } = stage;
   if ('client' in action) return clientInterventions(stage, action);
   switch (action.kind) {
     case 'deliver':
     case 'drop': {
       const { kind, message } = action;
-      const flight = flightNamed(simulation, message);
-      if (!flight || (kind === 'deliver' && blockOf(simulation, flight))) return null;
+      const flight = findFlightByName(simulation, message);
+      if (!flight || (kind === 'deliver' && deliveryBlocker(simulation, flight))) return null;
       return [{ kind: 'message', action: kind === 'drop' ? 'drop' : 'release', message }];
     }
     case 'cut':
@@ -248,7 +248,7 @@ export function interventionsFor(stage: Stage, action: BoardAction): Untimed[] |
  * Returns the clients and replicas on each side of the current partition. The side of the first
  * lane comes first. If the partition affects only replicas, the clients are on neither side.
  */
-export function sidesOfCut({ settings, simulation }: Stage): [string[], string[]] {
+export function sidesOfCut({ settings, simulation }: BoardSimulation): [string[], string[]] {
   const lanes = blockedPairs(simulation).length > 0 ? replicaIdsOf(settings) : boardLanes(settings);
   const others = lanes.filter((lane) => areCutApart(simulation, lanes[0]!, lane));
   return [lanes.filter((lane) => !others.includes(lane)), others];
@@ -258,53 +258,57 @@ export function sidesOfCut({ settings, simulation }: Stage): [string[], string[]
  * Returns the action in canonical form, so that equivalent actions are recorded identically. Call
  * this after the action has been performed.
  */
-function canonicalAction(stage: Stage, action: BoardAction, holdsReply: boolean): BoardAction {
+function canonicalAction(
+  stage: BoardSimulation,
+  action: BoardAction,
+  holdsReply: boolean,
+): BoardAction {
   if (action.kind === 'cut') return { ...action, side: sidesOfCut(stage)[0] };
   if (action.kind === 'deliver')
     return { kind: 'deliver', message: action.message, ...(holdsReply && { holdsReply }) };
   if (action.kind !== 'request' && action.kind !== 'resend') return action;
   const { replica: _, ...rest } = action;
   if (MODE_TRAITS[stage.settings.mode].clientsCoordinate) return rest;
-  return { ...rest, replica: hostAskedBy(stage.simulation, action.client) };
+  return { ...rest, replica: hostContactedBy(stage.simulation, action.client) };
 }
 
 function play(simulation: Simulation, at: Micros, interventions: readonly Untimed[]): void {
   for (const intervention of interventions) simulation.replay({ ...intervention, at });
-  simulation.runUntil(at + SUBSTEP - 1);
+  simulation.runUntil(at + SUBSTEP_MICROS - 1);
 }
 
 /**
  * Performs the action without delivering any replies, and returns the time at which its step
  * begins. If the action is not possible, it returns null and changes nothing.
  */
-export function beginStep(stage: Stage, action: BoardAction): Micros | null {
+export function beginStep(stage: BoardSimulation, action: BoardAction): Micros | null {
   const { simulation } = stage;
   const interventions = interventionsFor(stage, action);
   if (!interventions) return null;
   const deadline = action.kind === 'timeout' ? timerFor(simulation, action)!.deadline : 0;
-  const at = STEP * Math.ceil(Math.max(simulation.now + 1, deadline) / STEP);
+  const at = STEP_MICROS * Math.ceil(Math.max(simulation.now + 1, deadline) / STEP_MICROS);
   play(simulation, at, interventions);
   return at;
 }
 
 export function releaseReply(simulation: Simulation, reply: Flight): void {
-  const message = nameAmong(simulation, waitingFlights(simulation), reply);
+  const message = nameOfWaitingFlight(simulation, waitingFlights(simulation), reply);
   play(simulation, simulation.now + 1, [{ kind: 'message', action: 'release', message }]);
 }
 
 /** Advances the stage's simulation by one step. Returns null, and changes nothing, if the action is not possible. */
-export function perform(stage: Stage, action: BoardAction): BoardStep | null {
+export function performStep(stage: BoardSimulation, action: BoardAction): BoardStep | null {
   const { simulation } = stage;
-  const delivered = action.kind === 'deliver' && flightNamed(simulation, action.message);
+  const delivered = action.kind === 'deliver' && findFlightByName(simulation, action.message);
   const firstId = simulation.messages.sent;
   const at = beginStep(stage, action);
   if (at === null) return null;
-  const replies = deliverable(simulation)
+  const replies = deliverableFlights(simulation)
     .filter((sent) => delivered && sent.id >= firstId && isReplyTo(delivered, sent))
-    .slice(0, MOST_REPLIES);
+    .slice(0, MAX_REPLIES_PER_STEP);
   const holdsReply = replies.length > 0 && action.kind === 'deliver' && action.holdsReply === true;
   if (!holdsReply) for (const reply of replies) releaseReply(simulation, reply);
-  const until = at + STEP - 1;
+  const until = at + STEP_MICROS - 1;
   simulation.runUntil(until);
   return { action: canonicalAction(stage, action, holdsReply), at, until };
 }

@@ -9,14 +9,14 @@ import { createSimulation } from '../../engine/run/create.ts';
 import type { Run } from '../../engine/scenario/types.ts';
 import type { SimulationOptions } from '../../engine/simulation/options.ts';
 import type { Simulation } from '../../engine/simulation/simulation.ts';
-import { perform } from './actions.ts';
-import type { BoardAction, BoardStep, Stage } from './actions.ts';
-import { deliverable, nameAmong, waitingFlights } from './messages.ts';
-import { STEP, emptyRun } from './scenario.ts';
+import { performStep } from './actions.ts';
+import type { BoardAction, BoardStep, BoardSimulation } from './actions.ts';
+import { deliverableFlights, nameOfWaitingFlight, waitingFlights } from './messages.ts';
+import { STEP_MICROS, emptyBoardRun } from './scenario.ts';
 import { BOARD_LIMITS, completeSettings } from './settings.ts';
 import type { BoardSettings } from './settings.ts';
 
-export interface Board extends Stage {
+export interface Board extends BoardSimulation {
   readonly run: Run;
   readonly steps: readonly BoardStep[];
   /** The same board without its last step. */
@@ -30,18 +30,18 @@ export type BoardResult =
 /** Simulates `run` up to the time of a board's first step. */
 export function startSimulation(run: Run, options: SimulationOptions): Simulation {
   const simulation = createSimulation({ ...run, interventions: [] }, options);
-  simulation.runUntil(STEP - 1);
+  simulation.runUntil(STEP_MICROS - 1);
   return simulation;
 }
 
-export function boardOn(run: Run, settings: BoardSettings): Board {
+export function createBoard(run: Run, settings: BoardSettings): Board {
   const simulation = startSimulation(run, { chronicle: false, notes: true });
   return { settings, simulation, run: simulation.run, steps: [], before: null };
 }
 
 export function emptyBoard(given: Partial<BoardSettings> = {}): Board {
   const settings = completeSettings(given);
-  return boardOn(emptyRun(settings), settings);
+  return createBoard(emptyBoardRun(settings), settings);
 }
 
 /**
@@ -53,23 +53,24 @@ export function openingBoard(): Board {
   return withStep(emptyBoard(), { kind: 'request', client: 'asha', replica: 'worli', request })!;
 }
 
-export const isFull = ({ steps }: Board): boolean => steps.length >= BOARD_LIMITS.steps;
+export const hasReachedStepLimit = ({ steps }: Board): boolean =>
+  steps.length >= BOARD_LIMITS.steps;
 
 /**
  * Returns a new board with the action added as a step, or null if the action is not possible or the
  * board has reached its step limit.
  */
 export function withStep(before: Board, action: BoardAction): Board | null {
-  if (isFull(before)) return null;
+  if (hasReachedStepLimit(before)) return null;
   const stage = { settings: before.settings, simulation: before.simulation.clone() };
-  const step = perform(stage, action);
+  const step = performStep(stage, action);
   const { run } = stage.simulation;
   return step && { ...stage, run, steps: [...before.steps, step], before };
 }
 
 function resultOf(before: Board, board: Board | null): BoardResult {
   if (board && board !== before) return { ok: true, board };
-  return { ok: false, why: isFull(before) ? 'too-many-steps' : 'not-possible' };
+  return { ok: false, why: hasReachedStepLimit(before) ? 'too-many-steps' : 'not-possible' };
 }
 
 export const applyAction = (board: Board, action: BoardAction): BoardResult =>
@@ -85,9 +86,9 @@ export function withDeliveries(start: Board, isDone?: (board: Board) => boolean)
   while (releases(board) < BOARD_LIMITS.deliveries) {
     if (isDone?.(board)) break;
     const { simulation } = board;
-    const [oldest] = deliverable(simulation);
+    const [oldest] = deliverableFlights(simulation);
     if (!oldest) break;
-    const message = nameAmong(simulation, waitingFlights(simulation), oldest);
+    const message = nameOfWaitingFlight(simulation, waitingFlights(simulation), oldest);
     const holdsReply = releases(board) + 1 === BOARD_LIMITS.deliveries;
     const next = withStep(board, { kind: 'deliver', message, holdsReply });
     if (!next) break;
@@ -98,7 +99,7 @@ export function withDeliveries(start: Board, isDone?: (board: Board) => boolean)
 
 export const deliverAll = (board: Board): BoardResult => resultOf(board, withDeliveries(board));
 
-export const actionsOn = ({ steps }: Board): BoardAction[] => steps.map(({ action }) => action);
+export const boardActions = ({ steps }: Board): BoardAction[] => steps.map(({ action }) => action);
 
 /** Returns the board as it was after its first `count` steps. */
 export function boardAt(board: Board, count: number): Board {

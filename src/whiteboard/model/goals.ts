@@ -2,18 +2,18 @@
  * The goals of the whiteboard's search and puzzles. A goal is a kind of consistency anomaly that a
  * run must show.
  */
-import { judgeOf } from '../../engine/analysis/judge-of.ts';
-import type { Guarantee } from '../../engine/checker/verdict.ts';
+import { createRequestJudge } from '../../engine/analysis/judge-of.ts';
+import type { SessionGuarantee } from '../../engine/checker/verdict.ts';
 import type { LostWrite, Measures } from '../../engine/measure/measures.ts';
 import type { Simulation } from '../../engine/simulation/simulation.ts';
-import type { Stage } from './actions.ts';
+import type { BoardSimulation } from './actions.ts';
 import { boardAt } from './board.ts';
 import type { Board } from './board.ts';
 
 type Test = (measures: Measures, simulation: Simulation) => boolean;
 
 const breaks =
-  (guarantee: Guarantee): Test =>
+  (guarantee: SessionGuarantee): Test =>
   (_, simulation) =>
     simulation.scenario.clients.some(
       (_client, at) => simulation.session(at)[guarantee].violations > 0,
@@ -23,12 +23,12 @@ const breaks =
  * Returns the lost writes that are real anomalies. A write that a concurrent write has overwritten
  * is excluded, because a valid order of the operations explains its loss.
  */
-export function wronglyLost(
+export function anomalousLostWrites(
   { lostWrites }: Measures,
   simulation: Simulation,
 ): readonly LostWrite[] {
   if (lostWrites.length === 0) return lostWrites;
-  const { judge } = judgeOf(simulation);
+  const { judge } = createRequestJudge(simulation);
   return lostWrites.filter(
     ({ version }) => !judge.isLegallyOverwritten(simulation.operation(version)!),
   );
@@ -37,7 +37,7 @@ export function wronglyLost(
 const GOALS = {
   /** Any violation or lost write, as in the whiteboard's consistency verdict. */
   anomaly: (measures, simulation) =>
-    measures.violations.length > 0 || wronglyLost(measures, simulation).length > 0,
+    measures.violations.length > 0 || anomalousLostWrites(measures, simulation).length > 0,
   violation: ({ violations }) => violations.length > 0,
   'stale-read': ({ violations }, simulation) =>
     violations.some(
@@ -46,7 +46,7 @@ const GOALS = {
     ),
   /** Two updates that are based on the same version, such as two payments from the same balance. */
   'lost-update': ({ violations }) => violations.some(({ kind }) => kind === 'fork'),
-  'lost-write': (measures, simulation) => wronglyLost(measures, simulation).length > 0,
+  'lost-write': (measures, simulation) => anomalousLostWrites(measures, simulation).length > 0,
   'read-your-writes': breaks('read-your-writes'),
   'monotonic-reads': breaks('monotonic-reads'),
   'monotonic-writes': breaks('monotonic-writes'),
@@ -60,17 +60,17 @@ export const BOARD_GOALS = Object.keys(GOALS) as readonly BoardGoal[];
  * Returns whether the goal can be judged from the clients' history alone. The other goals also
  * depend on the replicas' state.
  */
-export const followsFromHistory = (goal: BoardGoal): boolean =>
+export const isDecidedByHistoryAlone = (goal: BoardGoal): boolean =>
   goal === 'violation' || goal === 'stale-read' || goal === 'lost-update';
 
-export const meetsGoal = ({ simulation }: Stage, goal: BoardGoal): boolean =>
+export const meetsGoal = ({ simulation }: BoardSimulation, goal: BoardGoal): boolean =>
   GOALS[goal](simulation.measures(), simulation);
 
 /**
  * Returns the board as it was after the first step at which the goal is met, or null if the goal is
  * never met.
  */
-export function firstToMeet(board: Board, goal: BoardGoal): Board | null {
+export function firstBoardMeetingGoal(board: Board, goal: BoardGoal): Board | null {
   const index = board.steps.findIndex((_, at) => meetsGoal(boardAt(board, at + 1), goal));
   return index < 0 ? null : boardAt(board, index + 1);
 }

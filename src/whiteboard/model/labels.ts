@@ -63,7 +63,7 @@ export function withLabels(run: Run, labels: BoardLabels): Run {
  * the initial values and of the values that `requests` write. Callers reserve these numbers,
  * because a later write of such a number would look the same as the labelled value.
  */
-export function writesOfWords(
+export function writesReservedByLabels(
   { values }: BoardLabels,
   requests: readonly ClientRequest[],
 ): ClientRequest[] {
@@ -84,10 +84,10 @@ export function writesOfWords(
  * The key in `labels.values` under which the commands of user-typed Raft log entries are stored.
  * The commands are labels because the board only displays them and never executes them.
  */
-export const COMMANDS = 'log';
+export const LOG_COMMANDS_LABEL_KEY = 'log';
 
 /**
  * Returns the id of a Raft log entry. By Raft's Log Matching property, an index and a term identify
  * an entry.
  */
-export const entryId = (index: number, term: number): string => `${index}:${term}`;
+export const logEntryId = (index: number, term: number): string => `${index}:${term}`;

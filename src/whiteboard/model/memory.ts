@@ -12,14 +12,14 @@
  *
  * Both are forgotten when the user changes the requests.
  */
-import { isAlike } from '../../formats/lesson/exercise-rules.ts';
+import { isEqualIgnoringKeyOrder } from '../../formats/lesson/exercise-rules.ts';
 import type { Run } from '../../engine/scenario/types.ts';
 import type { ActionOf, BoardAction } from './actions.ts';
-import { actionsOn } from './board.ts';
+import { boardActions } from './board.ts';
 import type { Board } from './board.ts';
-import { boardOf, changeBoardSettings, replayActions } from './replay.ts';
+import { boardFromRun, changeBoardSettings, replayActions } from './replay.ts';
 import type { ReplayedBoard } from './replay.ts';
-import { CLIENTS, boardSettingsInUse } from './settings.ts';
+import { BOARD_CLIENT_IDS, boardSettingsInUse } from './settings.ts';
 import type { BoardSettings } from './settings.ts';
 
 /** A snapshot of the board at the time when the user switched away from a mode. */
@@ -38,18 +38,18 @@ export interface BoardMemory {
   readonly orders: readonly ModeOrder[];
 }
 
-export const NO_MEMORY: BoardMemory = { requests: [], orders: [] };
+export const EMPTY_BOARD_MEMORY: BoardMemory = { requests: [], orders: [] };
 
-export const requestsOn = (board: Board): ActionOf<'request'>[] =>
-  actionsOn(board).filter((action) => action.kind === 'request');
+export const boardRequests = (board: Board): ActionOf<'request'>[] =>
+  boardActions(board).filter((action) => action.kind === 'request');
 
 /**
  * Returns the board's requests, including those that a search or a change of settings has removed.
  * They are grouped by client.
  */
 export function rememberedRequests(board: Board, memory: BoardMemory): ActionOf<'request'>[] {
-  const onBoard = requestsOn(board);
-  return CLIENTS.flatMap((client) => {
+  const onBoard = boardRequests(board);
+  return BOARD_CLIENT_IDS.flatMap((client) => {
     const shown = onBoard.filter((request) => request.client === client);
     const remembered = memory.requests.filter((request) => request.client === client);
     return remembered.length > shown.length ? remembered : shown;
@@ -67,12 +67,13 @@ const isFault = (action: BoardAction): boolean =>
  * Returns the updated memory after the user has changed the board from `before` to `after` by
  * adding `action`, either at the end or at an earlier step.
  */
-export function memoryAfter(
+export function updateBoardMemory(
   memory: BoardMemory,
   change: { readonly before: Board; readonly after: Board; readonly action: BoardAction | null },
 ): BoardMemory {
   const { before, after, action } = change;
-  if (!isAlike(requestsOn(before), requestsOn(after))) return NO_MEMORY;
+  if (!isEqualIgnoringKeyOrder(boardRequests(before), boardRequests(after)))
+    return EMPTY_BOARD_MEMORY;
   if (!action || !isFault(action)) return memory;
   // Append the fault to the end of each other mode's saved run. Even if the fault was added at an
   // earlier step, those runs have no corresponding position.
@@ -90,7 +91,7 @@ const inUse = (settings: BoardSettings): Partial<BoardSettings> =>
  * keep their current values.
  */
 function resumeMode(order: ModeOrder, left: BoardSettings, changes: Partial<BoardSettings>) {
-  const { board } = boardOf(order.run)!;
+  const { board } = boardFromRun(order.run)!;
   const settings = { ...left, ...inUse(board.settings), ...inUse(left), ...changes };
   const start = changeBoardSettings(board, settings);
   const end = replayActions(start.board, order.faults);
@@ -106,7 +107,7 @@ function resumeMode(order: ModeOrder, left: BoardSettings, changes: Partial<Boar
  * returns to a mode that was shown before, its saved message order is restored and `isResumed` is
  * true.
  */
-export function changeRemembering(
+export function changeSettingsWithMemory(
   old: Board,
   memory: BoardMemory,
   changes: Partial<BoardSettings>,

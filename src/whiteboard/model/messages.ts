@@ -6,8 +6,8 @@ import { crossesCut } from '../../engine/kernel/interception.ts';
 import { isRelayed } from '../../engine/kernel/envelopes.ts';
 import type { Flight } from '../../engine/kernel/ports.ts';
 import type { HeldVersion, Key, Operation, OperationId } from '../../engine/model.ts';
-import type { MessageName } from '../../engine/scenario/types.ts';
-import { kindOfMessage } from '../../engine/simulation/message-name.ts';
+import type { MessageSelector } from '../../engine/scenario/types.ts';
+import { describeMessageTarget } from '../../engine/simulation/message-name.ts';
 import { typeOfMessage } from '../../engine/simulation/message-type.ts';
 import type { Simulation } from '../../engine/simulation/simulation.ts';
 import { isBlocked } from './situation.ts';
@@ -56,7 +56,7 @@ export interface WaitingMessage {
   /** The message's id in the trace. */
   readonly id: number;
   /** The name by which the `deliver` and `drop` actions refer to the message. */
-  readonly name: MessageName;
+  readonly name: MessageSelector;
   readonly from: string;
   readonly to: string;
   readonly purpose: MessagePurpose;
@@ -96,7 +96,7 @@ export const waitingFlights = (simulation: Simulation): readonly Flight[] =>
     .filter(({ status }) => status === 'waiting')
     .sort((a, b) => a.sentAt - b.sentAt || a.to - b.to);
 
-export function blockOf(
+export function deliveryBlocker(
   simulation: Simulation,
   { route, from, to }: Flight,
 ): WaitingMessage['blockedBy'] {
@@ -106,18 +106,18 @@ export function blockOf(
   return simulation.replicas[to]!.up ? null : 'crash';
 }
 
-export const deliverable = (simulation: Simulation): readonly Flight[] =>
-  waitingFlights(simulation).filter((flight) => !blockOf(simulation, flight));
+export const deliverableFlights = (simulation: Simulation): readonly Flight[] =>
+  waitingFlights(simulation).filter((flight) => !deliveryBlocker(simulation, flight));
 
 /**
  * Returns the name of `flight`, numbering it among the similar messages in `flights`. The result
- * equals that of `nameOfMessage`, which is too slow when hundreds of messages are waiting.
+ * equals that of `identifyMessage`, which is too slow when hundreds of messages are waiting.
  */
-export function nameAmong(
+export function nameOfWaitingFlight(
   simulation: Simulation,
   flights: readonly Flight[],
   flight: Flight,
-): MessageName {
+): MessageSelector {
   const { id, from, to, messageClass, serves } = flight;
   const relayed = isRelayed(flight, simulation.replicas);
   const nth = flights.filter(
@@ -129,14 +129,29 @@ export function nameAmong(
       other.messageClass === messageClass &&
       isRelayed(other, simulation.replicas) === relayed,
   ).length;
-  const name = kindOfMessage(simulation.scenario, { from, to, messageClass, serves, relayed });
+  const name = describeMessageTarget(simulation.scenario, {
+    from,
+    to,
+    messageClass,
+    serves,
+    relayed,
+  });
   return nth > 0 ? { ...name, nth } : name;
 }
 
-const textOf = ({ class: messageClass, between, relayed, serves, nth = 0 }: MessageName): string =>
+const textOf = ({
+  class: messageClass,
+  between,
+  relayed,
+  serves,
+  nth = 0,
+}: MessageSelector): string =>
   [messageClass, between, relayed, serves?.client, serves?.operation, nth].join();
 
-export function flightNamed(simulation: Simulation, name: MessageName): Flight | undefined {
+export function findFlightByName(
+  simulation: Simulation,
+  name: MessageSelector,
+): Flight | undefined {
   const { hosts } = simulation.scenario;
   const flights = waitingFlights(simulation).filter(
     ({ from, to, messageClass }) =>
@@ -144,7 +159,9 @@ export function flightNamed(simulation: Simulation, name: MessageName): Flight |
       hosts[from]!.id === name.between?.[0] &&
       hosts[to]!.id === name.between[1],
   );
-  return flights.find((flight) => textOf(nameAmong(simulation, flights, flight)) === textOf(name));
+  return flights.find(
+    (flight) => textOf(nameOfWaitingFlight(simulation, flights, flight)) === textOf(name),
+  );
 }
 
 /**
@@ -193,7 +210,7 @@ export function waitingMessages(simulation: Simulation): readonly WaitingMessage
     const isQuestion = ['read', 'value', 'ack', 'confirm-leader', 'prepare', 'promise'];
     return {
       id: flight.id,
-      name: nameAmong(simulation, flights, flight),
+      name: nameOfWaitingFlight(simulation, flights, flight),
       from: hosts[flight.from]!.id,
       to: hosts[flight.to]!.id,
       purpose,
@@ -203,7 +220,7 @@ export function waitingMessages(simulation: Simulation): readonly WaitingMessage
       values: valuesIn(flight.payload as Payload),
       isLate:
         Boolean(served?.outcome) && flight.carries.length === 0 && isQuestion.includes(purpose),
-      blockedBy: blockOf(simulation, flight),
+      blockedBy: deliveryBlocker(simulation, flight),
     };
   });
 }

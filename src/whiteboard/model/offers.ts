@@ -32,7 +32,7 @@ const PAYMENT = 400;
  */
 const CLOCK_OFFSETS: readonly Micros[] = [-60 * SECOND, 0, 60 * SECOND];
 
-export interface BoardOffers {
+export interface AvailableBoardActions {
   /**
    * Every action that is possible now. The list is empty once the board has reached its step limit.
    */
@@ -115,7 +115,10 @@ function cutsOf(settings: BoardSettings): ActionOf<'cut'>[] {
  * write has a fresh value, which neither the board nor any request in `reserved` has used.
  * `reserved` holds, for example, the requests of later steps.
  */
-export function boardOffers(board: Board, reserved: readonly ClientRequest[] = []): BoardOffers {
+export function availableBoardActions(
+  board: Board,
+  reserved: readonly ClientRequest[] = [],
+): AvailableBoardActions {
   const messages = waitingMessages(board.simulation);
   const isFull = board.steps.length >= BOARD_LIMITS.steps;
   const [first, others] = sidesOfCut(board);

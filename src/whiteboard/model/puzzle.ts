@@ -3,10 +3,10 @@
  * fixed. The player may make only the moves that the search tries, so no solution can be shorter
  * than the search's.
  */
-import { isAlike } from '../../formats/lesson/exercise-rules.ts';
+import { isEqualIgnoringKeyOrder } from '../../formats/lesson/exercise-rules.ts';
 import type { ActionOf, BoardAction } from './actions.ts';
 import type { Board } from './board.ts';
-import { firstToMeet } from './goals.ts';
+import { firstBoardMeetingGoal } from './goals.ts';
 import type { BoardGoal } from './goals.ts';
 import { completeSettings } from './settings.ts';
 import type { BoardSettings } from './settings.ts';
@@ -27,7 +27,7 @@ export interface Puzzle {
   readonly par: number | null;
 }
 
-export function puzzleAllows(
+export function isAllowedInPuzzle(
   { requests, allows }: Puzzle,
   earlier: readonly BoardAction[],
   action: BoardAction,
@@ -36,7 +36,7 @@ export function puzzleAllows(
   if (action.kind === 'request') {
     const isOwn = (other: BoardAction) =>
       other.kind === 'request' && other.client === action.client;
-    return isAlike(action, requests.filter(isOwn)[earlier.filter(isOwn).length]);
+    return isEqualIgnoringKeyOrder(action, requests.filter(isOwn)[earlier.filter(isOwn).length]);
   }
   if (action.kind === 'crash') return allows !== undefined && !used('crash');
   if (action.kind === 'promote') return used('crash') && !used('promote');
@@ -49,14 +49,16 @@ export function puzzleAllows(
  * Returns which of the puzzle's rules the board breaks: it has different `settings`, or a forbidden
  * `action`. Returns null if the board is a valid attempt.
  */
-export function puzzleFoul(puzzle: Puzzle, { settings, steps }: Board) {
-  if (!isAlike(settings, completeSettings(puzzle.settings))) return 'settings';
+export function brokenPuzzleRule(puzzle: Puzzle, { settings, steps }: Board) {
+  if (!isEqualIgnoringKeyOrder(settings, completeSettings(puzzle.settings))) return 'settings';
   const actions = steps.map(({ action }) => action);
-  const isFair = actions.every((action, at) => puzzleAllows(puzzle, actions.slice(0, at), action));
+  const isFair = actions.every((action, at) =>
+    isAllowedInPuzzle(puzzle, actions.slice(0, at), action),
+  );
   return isFair ? null : 'action';
 }
 
 /** Returns the number of steps after which the goal was first met, or null if it was never met. */
-export function solvedAfter({ goal }: Puzzle, board: Board): number | null {
-  return firstToMeet(board, goal)?.steps.length ?? null;
+export function stepsToSolve({ goal }: Puzzle, board: Board): number | null {
+  return firstBoardMeetingGoal(board, goal)?.steps.length ?? null;
 }

@@ -6,13 +6,25 @@
  * saved run stores interventions instead of actions, so they are grouped by time slot and converted
  * back into actions.
  */
-import { isAlike } from '../../formats/lesson/exercise-rules.ts';
+import { isEqualIgnoringKeyOrder } from '../../formats/lesson/exercise-rules.ts';
 import { resolveScenario } from '../../engine/run/resolve.ts';
 import type { Intervention, Run } from '../../engine/scenario/types.ts';
 import type { BoardAction } from './actions.ts';
-import { actionsOn, boardOn, emptyBoard, isFull, withDeliveries, withStep } from './board.ts';
+import {
+  boardActions,
+  createBoard,
+  emptyBoard,
+  hasReachedStepLimit,
+  withDeliveries,
+  withStep,
+} from './board.ts';
 import type { Board } from './board.ts';
-import { SERVICE, STEP, settingsOf, withBoardRules } from './scenario.ts';
+import {
+  BOARD_SERVICE_ID,
+  STEP_MICROS,
+  boardSettingsFromScenario,
+  withBoardProtocolOptions,
+} from './scenario.ts';
 import { isBoardRun } from '../../engine/scenario/board-run.ts';
 import { boardLanes, replicaIdsOf } from './settings.ts';
 import type { BoardSettings } from './settings.ts';
@@ -61,7 +73,7 @@ export function replayActions(
         : action.kind === 'timeout'
           ? renumbered(action)
           : action;
-    if (isFull(board)) overflow++;
+    if (hasReachedStepLimit(board)) overflow++;
     const next = withStep(board, named);
     if (action.kind === 'request') {
       const number = next ? requestsOf(board.simulation, action.client).length : -1;
@@ -121,7 +133,7 @@ function replayInMode(old: Board, start: Board): ReplayedBoard {
     const next = withStep(from, adapted);
     if (next) board = withDeliveries(next);
     else skipped++;
-    if (!next && isFull(from)) overflow++;
+    if (!next && hasReachedStepLimit(from)) overflow++;
   }
   return { board, skipped, overflow };
 }
@@ -130,7 +142,7 @@ function replayInMode(old: Board, start: Board): ReplayedBoard {
 export function changeBoardSettings(old: Board, changes: Partial<BoardSettings>): ReplayedBoard {
   const start = emptyBoard({ ...old.settings, ...changes });
   return start.settings.mode === old.settings.mode
-    ? replayActions(start, actionsOn(old))
+    ? replayActions(start, boardActions(old))
     : replayInMode(old, start);
 }
 
@@ -194,20 +206,20 @@ function actionOf(
  */
 function settingsOfRun(run: Run): BoardSettings | null {
   const scenario = isBoardRun(run) ? resolveScenario(run) : null;
-  return scenario?.ok ? settingsOf(scenario.value) : null;
+  return scenario?.ok ? boardSettingsFromScenario(scenario.value) : null;
 }
 
 function replayRun(run: Run, settings: BoardSettings): ReplayedBoard {
   const steps = new Map<number, Intervention[]>();
   for (const intervention of run.interventions) {
-    const slot = Math.floor(intervention.at / STEP);
+    const slot = Math.floor(intervention.at / STEP_MICROS);
     steps.set(slot, [...(steps.get(slot) ?? []), intervention]);
   }
-  let board = boardOn(run, settings);
+  let board = createBoard(run, settings);
   let overflow = 0;
   for (const step of steps.values()) {
     const action = actionOf(board, step);
-    if (isFull(board)) overflow++;
+    if (hasReachedStepLimit(board)) overflow++;
     board = (action && withStep(board, action)) ?? board;
   }
   return { board, skipped: steps.size - board.steps.length, overflow };
@@ -219,13 +231,13 @@ function replayRun(run: Run, settings: BoardSettings): ReplayedBoard {
  * that the board still opens completely. A run that is not a whiteboard run is also returned
  * unchanged.
  */
-export function withCurrentRules(run: Run): Run {
+export function upgradeBoardRun(run: Run): Run {
   const settings = settingsOfRun(run);
   const { scenario } = run;
   if (!settings || typeof scenario === 'string') return run;
-  const service = scenario.services[SERVICE];
-  if (!service || isAlike(withBoardRules(service), service)) return run;
-  const services = { ...scenario.services, [SERVICE]: withBoardRules(service) };
+  const service = scenario.services[BOARD_SERVICE_ID];
+  if (!service || isEqualIgnoringKeyOrder(withBoardProtocolOptions(service), service)) return run;
+  const services = { ...scenario.services, [BOARD_SERVICE_ID]: withBoardProtocolOptions(service) };
   const current = { ...run, scenario: { ...scenario, services } };
   return replayRun(current, settings).skipped > replayRun(run, settings).skipped ? run : current;
 }
@@ -234,7 +246,7 @@ export function withCurrentRules(run: Run): Run {
  * Rebuilds the board that a run was saved from, using the run's own scenario. Returns null if the
  * run is not a whiteboard run.
  */
-export function boardOf(run: Run): ReplayedBoard | null {
+export function boardFromRun(run: Run): ReplayedBoard | null {
   const settings = settingsOfRun(run);
-  return settings && replayRun(withCurrentRules(run), settings);
+  return settings && replayRun(upgradeBoardRun(run), settings);
 }

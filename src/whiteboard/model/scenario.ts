@@ -6,7 +6,7 @@ import { SECOND } from '../../engine/model.ts';
 import type { Micros } from '../../engine/model.ts';
 import type { DynamoScenarioSettings } from '../../engine/protocol/dynamo/settings-schema.ts';
 import type { RaftScenarioSettings } from '../../engine/protocol/raft/settings-schema.ts';
-import { BOARD_NAME, BOARD_START } from '../../engine/scenario/board-run.ts';
+import { BOARD_SCENARIO_NAME, BOARD_START_MICROS } from '../../engine/scenario/board-run.ts';
 import { ENGINE_REVISION } from '../../engine/scenario/types.ts';
 import type { Run, Scenario, ServiceSettings } from '../../engine/scenario/types.ts';
 import { LIMITS } from '../../engine/validation/limits.ts';
@@ -22,18 +22,18 @@ import {
 import type { BoardMode, BoardSettings, StartingLog } from './settings.ts';
 
 /** The id of the only service in a whiteboard's scenario. */
-export const SERVICE = 'main';
+export const BOARD_SERVICE_ID = 'main';
 /**
  * The simulated duration of one step, in microseconds. Every step begins at a multiple of this
  * duration.
  */
-export const STEP: Micros = 4000;
+export const STEP_MICROS: Micros = 4000;
 /**
  * The time between the replies within one step, in microseconds. Each reply gets its own
  * millisecond, because that is the resolution of Paxos's ballots and of the clock that a
  * user-written protocol sees.
  */
-export const SUBSTEP: Micros = 1000;
+export const SUBSTEP_MICROS: Micros = 1000;
 const LATENCY = { kind: 'constant', micros: 10 } as const;
 
 /**
@@ -41,7 +41,7 @@ const LATENCY = { kind: 'constant', micros: 10 } as const;
  * takes in total. A protocol's time-based decisions therefore depend only on which timers the user
  * fires, and never on the number of steps in between.
  */
-export const RECENTLY: Micros = SECOND;
+export const MIN_TIMEOUT_MICROS: Micros = SECOND;
 const TIMEOUT: Micros = 2 * SECOND;
 
 type Protocol = Omit<ServiceSettings, 'hosts' | 'initial'>;
@@ -54,10 +54,10 @@ function raftWith(settings: BoardSettings, own: RaftScenarioSettings): Protocol 
   return {
     mode: 'cp',
     raft: {
-      electionTimeoutMin: RECENTLY,
+      electionTimeoutMin: MIN_TIMEOUT_MICROS,
       electionTimeoutMax: TIMEOUT,
       heartbeat: TIMEOUT,
-      leaderSearchTimeout: RECENTLY,
+      leaderSearchTimeout: MIN_TIMEOUT_MICROS,
       start: Object.fromEntries(start),
       ...(!settings.deduplication && { bug: 'no-dedupe' }),
       ...own,
@@ -91,7 +91,7 @@ function logsIn({ hosts, raft }: ServiceSettings): StartingLog[] {
 
 const dynamoWith = (settings: BoardSettings): DynamoScenarioSettings => ({
   heartbeat: TIMEOUT,
-  suspectAfter: RECENTLY,
+  suspectAfter: MIN_TIMEOUT_MICROS,
   readTimeout: TIMEOUT,
   rawTimestamps: !settings.raisedTimestamps,
   hintedHandoff: settings.hintedHandoff,
@@ -144,7 +144,7 @@ const PROTOCOLS: Readonly<Record<BoardMode, (settings: BoardSettings) => Protoco
  *
  * Boards that were saved by earlier releases lack these options.
  */
-export function withBoardRules(service: ServiceSettings): ServiceSettings {
+export function withBoardProtocolOptions(service: ServiceSettings): ServiceSettings {
   const { raft, dynamo, write } = service;
   if (raft?.checkQuorum) return { ...service, raft: { stickyLeader: true, ...raft } };
   if (!dynamo) return service;
@@ -164,11 +164,11 @@ function boardScenario(settings: BoardSettings): Scenario {
   const hosts = clientsCoordinate ? [...replicas, ...clients] : replicas;
   return {
     version: 1,
-    name: BOARD_NAME,
+    name: BOARD_SCENARIO_NAME,
     duration: LIMITS.played,
     detectionDelay: 0,
     transport: 'datagram',
-    manualFrom: BOARD_START,
+    manualFrom: BOARD_START_MICROS,
     // Place the sites close together, so that the tiny latencies are not faster than light.
     sites: lanes.map((id, at) => ({
       id,
@@ -180,7 +180,7 @@ function boardScenario(settings: BoardSettings): Scenario {
     ),
     hosts: hosts.map((id) => ({ id, site: id })),
     services: {
-      [SERVICE]: withBoardRules({
+      [BOARD_SERVICE_ID]: withBoardProtocolOptions({
         ...PROTOCOLS[settings.mode](settings),
         hosts,
         initial: { ...BOARD_KEYS },
@@ -189,7 +189,7 @@ function boardScenario(settings: BoardSettings): Scenario {
     clients: clients.map((id) => ({
       id,
       site: id,
-      service: SERVICE,
+      service: BOARD_SERVICE_ID,
       host: clientsCoordinate ? id : replicas[0]!,
       access: LATENCY,
       deadline: LIMITS.timer,
@@ -201,7 +201,7 @@ function boardScenario(settings: BoardSettings): Scenario {
   };
 }
 
-export const emptyRun = (settings: BoardSettings): Run => ({
+export const emptyBoardRun = (settings: BoardSettings): Run => ({
   scenario: boardScenario(settings),
   settings: [],
   seed: 1,
@@ -211,18 +211,19 @@ export const emptyRun = (settings: BoardSettings): Run => ({
 
 /** Returns the simulated time at which a board's last step ends. */
 export const endOfBoard = ({ interventions }: Run): Micros =>
-  STEP * (Math.floor(Math.max(0, ...interventions.map(({ at }) => at)) / STEP) + 1) - 1;
+  STEP_MICROS * (Math.floor(Math.max(0, ...interventions.map(({ at }) => at)) / STEP_MICROS) + 1) -
+  1;
 
 /** Returns the number of a board's steps that have begun by `time`. */
-export const stepsUntil = ({ interventions }: Run, time: Micros): number =>
-  new Set(interventions.flatMap(({ at }) => (at <= time ? Math.floor(at / STEP) : []))).size;
+export const countStepsUntil = ({ interventions }: Run, time: Micros): number =>
+  new Set(interventions.flatMap(({ at }) => (at <= time ? Math.floor(at / STEP_MICROS) : []))).size;
 
 /**
  * Recovers the settings from which a board's scenario was built. Returns null if the scenario's
  * hosts, clients, links or keys do not match those of a board.
  */
-export function settingsOf(scenario: Scenario): BoardSettings | null {
-  const service = scenario.services[SERVICE];
+export function boardSettingsFromScenario(scenario: Scenario): BoardSettings | null {
+  const service = scenario.services[BOARD_SERVICE_ID];
   if (!service) return null;
   const { raft, dynamo, custom, read, write, readRepair } = service;
   const clients = scenario.clients.length;

@@ -94,13 +94,23 @@ export const BOARD_LIMITS = {
  */
 export const BOARD_KEYS = { x: 0, y: 0, counter: 0, wallet: 500 } as const;
 /** The keys that are not money. */
-export const PLAIN_BOARD_KEYS = ['x', 'y', 'counter'];
+export const NON_MONEY_BOARD_KEYS = ['x', 'y', 'counter'];
 
-export const REPLICAS = ['worli', 'bkc', 'vashi', 'andheri', 'nariman-point', 'dadar', 'borivali'];
-export const CLIENTS = ['asha', 'ravi', 'meera', 'kabir'];
+export const BOARD_REPLICA_IDS = [
+  'worli',
+  'bkc',
+  'vashi',
+  'andheri',
+  'nariman-point',
+  'dadar',
+  'borivali',
+];
+export const BOARD_CLIENT_IDS = ['asha', 'ravi', 'meera', 'kabir'];
 
-export const replicaIdsOf = ({ replicas }: BoardSettings): string[] => REPLICAS.slice(0, replicas);
-export const clientIdsOf = ({ clients }: BoardSettings): string[] => CLIENTS.slice(0, clients);
+export const replicaIdsOf = ({ replicas }: BoardSettings): string[] =>
+  BOARD_REPLICA_IDS.slice(0, replicas);
+export const clientIdsOf = ({ clients }: BoardSettings): string[] =>
+  BOARD_CLIENT_IDS.slice(0, clients);
 
 /**
  * Returns the ids of all clients and replicas in the order in which they are drawn: the first

@@ -6,22 +6,22 @@ import type { OperationRecord } from '../../engine/history/history.ts';
 import type { ReplicaView } from '../../engine/kernel/ports.ts';
 import { clientOf, ordinalOf } from '../../engine/model.ts';
 import type { OperationId } from '../../engine/model.ts';
-import type { MessageName } from '../../engine/scenario/types.ts';
+import type { MessageSelector } from '../../engine/scenario/types.ts';
 import type { Simulation } from '../../engine/simulation/simulation.ts';
 
 /** Identifies a request by its client and its index among that client's requests. */
-export type RequestName = NonNullable<MessageName['serves']>;
+export type RequestName = NonNullable<MessageSelector['serves']>;
 
 export const requestNameOf = ({ scenario }: Simulation, id: OperationId): RequestName => ({
   client: scenario.clients[clientOf(id)]!.id,
   operation: ordinalOf(id),
 });
 
-export const replicaOn = (simulation: Simulation, host: string): ReplicaView | undefined =>
+export const replicaOnHost = (simulation: Simulation, host: string): ReplicaView | undefined =>
   simulation.replicas[simulation.scenario.hosts.findIndex(({ id }) => id === host)];
 
 export const isUp = (simulation: Simulation, host: string): boolean =>
-  replicaOn(simulation, host)?.up ?? false;
+  replicaOnHost(simulation, host)?.up ?? false;
 
 export const cutFibres = ({ scenario, cuts }: Simulation) =>
   scenario.fibres.filter((_, at) => cuts[at]! >= 0);
@@ -57,7 +57,7 @@ export const openRequestOf = (
   requestsOf(simulation, client).find(({ outcome }) => outcome === null);
 
 /** Returns the host to which the client last sent a request. */
-export function hostAskedBy({ run, scenario }: Simulation, client: string): string {
+export function hostContactedBy({ run, scenario }: Simulation, client: string): string {
   const move = run.interventions.findLast(
     (intervention) => intervention.kind === 'move' && intervention.client === client,
   );

@@ -3,8 +3,8 @@ import type { Replica } from '../../engine/kernel/replica.ts';
 import type { Micros } from '../../engine/model.ts';
 import { runsUserCode } from '../../engine/scenario/presets.ts';
 import type { Simulation } from '../../engine/simulation/simulation.ts';
-import { SERVICE } from './scenario.ts';
-import { replicaOn, requestNameOf } from './situation.ts';
+import { BOARD_SERVICE_ID } from './scenario.ts';
+import { replicaOnHost, requestNameOf } from './situation.ts';
 import type { RequestName } from './situation.ts';
 
 /**
@@ -28,7 +28,7 @@ export interface RunningTimer {
 export function timerNameOf(simulation: Simulation, kernelName: string): TimerName {
   // For a user-written protocol, strip the suffix of the simulator's timer name, which is the time
   // at which the timer was set.
-  if (runsUserCode(simulation.scenario.services[SERVICE]!.mode))
+  if (runsUserCode(simulation.scenario.services[BOARD_SERVICE_ID]!.mode))
     return { timer: kernelName.replace(/\/\d+$/, '') };
   const [, peer] = /^suspect:(\d+)$/.exec(kernelName) ?? [];
   if (peer) return { timer: 'suspect', peer: simulation.scenario.hosts[Number(peer)]?.id ?? '' };
@@ -43,7 +43,7 @@ export function timerNameOf(simulation: Simulation, kernelName: string): TimerNa
  * due after the end of the run, are left out.
  */
 export function runningTimers(simulation: Simulation, host: string): readonly RunningTimer[] {
-  const replica = replicaOn(simulation, host) as Replica | undefined;
+  const replica = replicaOnHost(simulation, host) as Replica | undefined;
   if (!replica?.state) return [];
   const { protocol, state, slot } = replica;
   const isIdle = (name: string): boolean =>

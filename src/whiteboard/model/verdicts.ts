@@ -6,20 +6,20 @@
  * on a copy of the board.
  */
 import { explainViolation } from '../../engine/checker/contradiction.ts';
-import type { Explained } from '../../engine/checker/contradiction.ts';
+import type { ViolationExplanation } from '../../engine/checker/contradiction.ts';
 import type { SessionViolation, Violation } from '../../engine/checker/verdict.ts';
 import type { OperationRecord } from '../../engine/history/history.ts';
 import type { LostWrite } from '../../engine/measure/measures.ts';
 import { formsMajority } from '../../engine/measure/voters.ts';
-import type { Operation, OperationId, Outcome, Why } from '../../engine/model.ts';
+import type { Operation, OperationId, Outcome, OutcomeReason } from '../../engine/model.ts';
 import { ProtocolError } from '../../engine/protocol/custom/problem.ts';
 import type { Simulation } from '../../engine/simulation/simulation.ts';
 import { withDeliveries } from './board.ts';
 import type { Board } from './board.ts';
-import { wronglyLost } from './goals.ts';
-import { SERVICE } from './scenario.ts';
+import { anomalousLostWrites } from './goals.ts';
+import { BOARD_SERVICE_ID } from './scenario.ts';
 import { replicaIdsOf } from './settings.ts';
-import { areCutApart, hostAskedBy, isBlocked, isUp, replicaOn } from './situation.ts';
+import { areCutApart, hostContactedBy, isBlocked, isUp, replicaOnHost } from './situation.ts';
 
 /**
  * The reason why a request is still open:
@@ -40,7 +40,7 @@ export interface BoardRequest {
   readonly op: Operation;
   /** How the request ended, or null while it is open. */
   readonly outcome: Outcome | null;
-  readonly why: Why | null;
+  readonly why: OutcomeReason | null;
   /** The value that the request read, if any. */
   readonly read: number | null;
   /** The value that the request wrote, if any. */
@@ -54,7 +54,7 @@ export interface BoardRequest {
 }
 
 export interface BoardViolation
-  extends Explained, Pick<Violation, 'kind' | 'key' | 'blame' | 'wrongValue'> {
+  extends ViolationExplanation, Pick<Violation, 'kind' | 'key' | 'blame' | 'wrongValue'> {
   /**
    * The request that conflicts with the blamed request. For two updates of the same version, it is
    * the other update. Otherwise it is a request that ended before the blamed request began,
@@ -108,8 +108,8 @@ function haveQuorum(
 ): boolean {
   const live = hosts.filter((host) => isUp(simulation, host));
   if (!live.includes(asked)) return false;
-  const abilities = simulation.abilities(SERVICE, op.key, live);
-  const replicas = live.map((host) => replicaOn(simulation, host)!);
+  const abilities = simulation.abilities(BOARD_SERVICE_ID, op.key, live);
+  const replicas = live.map((host) => replicaOnHost(simulation, host)!);
   if (!abilities) return formsMajority(replicas, op.key);
   // `abilities` and `live` are both in the order of the service's hosts, so the same index works
   // for both.
@@ -140,7 +140,7 @@ type Wait = Pick<BoardRequest, 'wait' | 'outOfReach'>;
 
 /** Finds out why a request would remain unanswered even after "Deliver all". */
 function obstacleOf({ settings, simulation }: Board, op: Operation, client: string): Wait {
-  const asked = hostAskedBy(simulation, client);
+  const asked = hostContactedBy(simulation, client);
   const hosts = simulation.scenario.hosts.map((host) => host.id);
   // Find the hosts that the request can reach. If a partition affects only replicas, that depends
   // on the contacted replica and not on the client.
@@ -231,7 +231,7 @@ export function boardVerdicts(board: Board): BoardVerdicts {
       violation: latest ? toBoardViolation(simulation, latest, session) : null,
       blamed: [...new Set(violations.map(({ blame }) => blame))],
       session: session ?? null,
-      lostWrites: wronglyLost(measures, simulation),
+      lostWrites: anomalousLostWrites(measures, simulation),
     },
     availability: {
       asked: requests.length,

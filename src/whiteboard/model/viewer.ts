@@ -8,17 +8,29 @@
  */
 import { PUZZLES } from '../puzzles/index.ts';
 import type { PuzzleId } from '../puzzles/index.ts';
-import { BOARD_START, diagramOf, replayOf } from '../../engine/internal.ts';
-import { NO_MEMORY, changeRemembering, memoryAfter, rememberedRequests } from './memory.ts';
-import { actionsOn, applyAction, boardAt, deliverAll, emptyBoard, openingBoard } from './board.ts';
-import { labelsOfRun, tidyLabels, withLabels, writesOfWords } from './labels.ts';
+import { BOARD_START_MICROS, diagramOf, replayFromStart } from '../../engine/internal.ts';
+import {
+  EMPTY_BOARD_MEMORY,
+  changeSettingsWithMemory,
+  updateBoardMemory,
+  rememberedRequests,
+} from './memory.ts';
+import {
+  boardActions,
+  applyAction,
+  boardAt,
+  deliverAll,
+  emptyBoard,
+  openingBoard,
+} from './board.ts';
+import { labelsOfRun, tidyLabels, withLabels, writesReservedByLabels } from './labels.ts';
 import { boardLanes } from './settings.ts';
-import { boardOf, replayActions } from './replay.ts';
-import { boardOffers } from './offers.ts';
+import { boardFromRun, replayActions } from './replay.ts';
+import { availableBoardActions } from './offers.ts';
 import { raftServers } from './raft/logs.ts';
 import { boardVerdicts } from './verdicts.ts';
-import { isAlike } from '../../formats/lesson/exercise-rules.ts';
-import { puzzleAllows, puzzleFoul, solvedAfter } from './puzzle.ts';
+import { isEqualIgnoringKeyOrder } from '../../formats/lesson/exercise-rules.ts';
+import { isAllowedInPuzzle, brokenPuzzleRule, stepsToSolve } from './puzzle.ts';
 import type {
   Diagram,
   DiagramFault,
@@ -31,7 +43,7 @@ import type { ActionOf, BoardAction } from './actions.ts';
 import type { Board } from './board.ts';
 import type { BoardLabels } from './labels.ts';
 import type { BoardMemory } from './memory.ts';
-import type { BoardOffers } from './offers.ts';
+import type { AvailableBoardActions } from './offers.ts';
 import type { BoardSettings } from './settings.ts';
 import type { BoardVerdicts } from './verdicts.ts';
 import type { RaftServer } from './raft/logs.ts';
@@ -94,7 +106,7 @@ export interface BoardView extends BoardScript {
   readonly requests: readonly ActionOf<'request'>[];
   readonly whole: TimedRun;
   readonly step: number;
-  readonly offers: BoardOffers;
+  readonly offers: AvailableBoardActions;
   readonly verdicts: BoardVerdicts;
   /** The history of operations, in the form that the consistency checkers use. */
   readonly records: Simulation['history'];
@@ -129,23 +141,24 @@ interface Shown extends ReplayedBoard {
 function applyChange(start: Shown, change: BoardChange, isPuzzle: boolean): Shown | null {
   const { board: whole, step, memory } = start;
   if (change.kind === 'set')
-    return { ...changeRemembering(whole, memory, change.changes), step: Infinity };
+    return { ...changeSettingsWithMemory(whole, memory, change.changes), step: Infinity };
   const shown = boardAt(whole, step);
-  const later = isPuzzle ? [] : actionsOn(whole).slice(step);
+  const later = isPuzzle ? [] : boardActions(whole).slice(step);
   const result = change.kind === 'act' ? applyAction(shown, change.action) : deliverAll(shown);
   if (!result.ok) return null;
   // Remove later steps whose message has just been delivered or dropped. Those steps have only
   // moved, so they must not be counted as skipped.
-  const made = actionsOn(result.board).slice(step);
+  const made = boardActions(result.board).slice(step);
   const rest = later.filter(
-    (laterAction) => !('message' in laterAction && made.some((own) => isAlike(own, laterAction))),
+    (laterAction) =>
+      !('message' in laterAction && made.some((own) => isEqualIgnoringKeyOrder(own, laterAction))),
   );
   const replayed = replayActions(result.board, rest, shown);
   const action = change.kind === 'act' ? change.action : null;
   return {
     ...replayed,
     step: result.board.steps.length,
-    memory: memoryAfter(memory, { before: whole, after: replayed.board, action }),
+    memory: updateBoardMemory(memory, { before: whole, after: replayed.board, action }),
   };
 }
 
@@ -155,7 +168,7 @@ function applyChange(start: Shown, change: BoardChange, isPuzzle: boolean): Show
  */
 function buildDiagram(
   { simulation, run, settings }: Board,
-  { messages }: BoardOffers,
+  { messages }: AvailableBoardActions,
   recordings: Map<string, unknown>,
   key = 'x',
 ): Diagram {
@@ -169,11 +182,11 @@ function buildDiagram(
   const cached = <T>(name: string, compute: () => T): T =>
     (recordings.get(name) ?? recordings.set(name, compute()).get(name)) as T;
   return diagramOf(
-    { simulation, replay: { ...replayOf(run), advance }, cached },
+    { simulation, replay: { ...replayFromStart(run), advance }, cached },
     {
       service: Object.keys(simulation.scenario.services)[0]!,
       key,
-      from: BOARD_START,
+      from: BOARD_START_MICROS,
       lanes: boardLanes(settings),
       keeps: ids.filter((id) => !late.has(id)),
       shows: ['elections', 'defeats', 'repairs', 'sides', 'appends', 'verdict'],
@@ -227,16 +240,22 @@ function withProof(diagram: Diagram, { consistency: { violation } }: BoardVerdic
 function lastMessageOf({ steps, before }: Board): WaitingMessage | null {
   const action = steps.at(-1)?.action;
   if (!before || !action || !('message' in action)) return null;
-  return boardOffers(before).messages.find(({ name }) => isAlike(name, action.message)) ?? null;
+  return (
+    availableBoardActions(before).messages.find(({ name }) =>
+      isEqualIgnoringKeyOrder(name, action.message),
+    ) ?? null
+  );
 }
 
-function asPuzzle(id: PuzzleId, shown: Board, offers: BoardOffers): Partial<BoardView> {
-  const earlier = actionsOn(shown);
-  const actions = offers.actions.filter((action) => puzzleAllows(PUZZLES[id], earlier, action));
+function asPuzzle(id: PuzzleId, shown: Board, offers: AvailableBoardActions): Partial<BoardView> {
+  const earlier = boardActions(shown);
+  const actions = offers.actions.filter((action) =>
+    isAllowedInPuzzle(PUZZLES[id], earlier, action),
+  );
   return {
     puzzle: id,
     offers: { ...offers, actions },
-    solvedAfter: solvedAfter(PUZZLES[id], shown),
+    solvedAfter: stepsToSolve(PUZZLES[id], shown),
   };
 }
 
@@ -260,36 +279,39 @@ export function createBoardViewer() {
   const recordings = new Map<string, unknown>();
   function boardFrom(source: BoardSource): ReplayedBoard | null {
     if (source === 'opening') return { board: openingBoard(), skipped: 0, overflow: 0 };
-    if ('run' in source) return boardOf(source.run);
+    if ('run' in source) return boardFromRun(source.run);
     const replayed = boardFromScript(source);
-    return replayed.skipped > 0 && source.savedRun ? boardOf(source.savedRun) : replayed;
+    return replayed.skipped > 0 && source.savedRun ? boardFromRun(source.savedRun) : replayed;
   }
   function boardFromScript({ settings, actions }: BoardScript): ReplayedBoard {
     // Start from scratch if the settings have changed or the board was cleared. A cleared board
     // must not reuse the last board, whose scenario may come from an earlier release.
-    if (!last || actions.length === 0 || !isAlike(last.settings, settings))
+    if (!last || actions.length === 0 || !isEqualIgnoringKeyOrder(last.settings, settings))
       return replayActions(emptyBoard(settings), actions);
-    const known = actionsOn(last);
-    const differs = actions.findIndex((action, at) => !isAlike(action, known[at]));
+    const known = boardActions(last);
+    const differs = actions.findIndex((action, at) => !isEqualIgnoringKeyOrder(action, known[at]));
     const shared = differs < 0 ? actions.length : differs;
     return replayActions(boardAt(last, shared), actions.slice(shared));
   }
   return ({ source, step = Infinity, change }: BoardInput): BoardView[] => {
     const opened = boardFrom(source);
     if (!opened) return [];
-    const { puzzle, memory = NO_MEMORY } = source === 'opening' ? {} : source;
+    const { puzzle, memory = EMPTY_BOARD_MEMORY } = source === 'opening' ? {} : source;
     const start: Shown = { ...opened, step, memory };
     const result = change ? applyChange(start, change, Boolean(puzzle)) : start;
     if (!result) return [];
     const board = (last = result.board);
     const shown = boardAt(board, result.step);
     const requests = rememberedRequests(board, result.memory);
-    const isPuzzle = puzzle !== undefined && !puzzleFoul(PUZZLES[puzzle], board);
+    const isPuzzle = puzzle !== undefined && !brokenPuzzleRule(PUZZLES[puzzle], board);
     // Reserve the values that are already in use, so that a new write gets a fresh value. A puzzle
     // needs no such reservation, because its values are fixed and its later steps are discarded.
     const labels = labelsIn(source);
     const made = requests.map(({ request }) => request);
-    const offers = boardOffers(shown, isPuzzle ? [] : [...made, ...writesOfWords(labels, made)]);
+    const offers = availableBoardActions(
+      shown,
+      isPuzzle ? [] : [...made, ...writesReservedByLabels(labels, made)],
+    );
     const verdicts = boardVerdicts(shown);
     const key = puzzle && PUZZLES[puzzle].requests[0].request.key;
     if (shown.before?.simulation !== lastDrawn) recordings.clear();
@@ -297,7 +319,7 @@ export function createBoardViewer() {
     return [
       {
         settings: board.settings,
-        actions: actionsOn(board),
+        actions: boardActions(board),
         labels,
         memory: result.memory,
         requests,

@@ -4,7 +4,7 @@
  */
 import type { ClientRequest } from '../../engine/scenario/types.ts';
 import type { Puzzle } from '../model/puzzle.ts';
-import { PAY, read, write } from './requests.ts';
+import { PAYMENT_REQUEST, readRequest, writeRequest } from './requests.ts';
 
 const by = (client: string, request: ClientRequest, replica?: string) =>
   ({ kind: 'request', client, request, ...(replica && { replica }) }) as const;
@@ -12,41 +12,41 @@ const by = (client: string, request: ClientRequest, replica?: string) =>
 export const PUZZLES = {
   'stale-read': {
     settings: { mode: 'ap', clients: 2 },
-    requests: [by('asha', write(), 'worli'), by('ravi', read(), 'vashi')],
+    requests: [by('asha', writeRequest(), 'worli'), by('ravi', readRequest(), 'vashi')],
     goal: 'stale-read',
     par: 2,
   },
   'new-then-old': {
     settings: { mode: 'primary', clients: 2 },
     requests: [
-      by('asha', write(), 'worli'),
-      by('ravi', read(), 'bkc'),
-      by('ravi', read(), 'vashi'),
+      by('asha', writeRequest(), 'worli'),
+      by('ravi', readRequest(), 'bkc'),
+      by('ravi', readRequest(), 'vashi'),
     ],
     goal: 'monotonic-reads',
     par: 4,
   },
   'spend-twice': {
     settings: { mode: 'tunable', clients: 2 },
-    requests: [by('asha', PAY), by('ravi', PAY)],
+    requests: [by('asha', PAYMENT_REQUEST), by('ravi', PAYMENT_REQUEST)],
     goal: 'lost-update',
     par: 10,
   },
   'quorum-read': {
     settings: { mode: 'tunable' },
-    requests: [by('asha', write()), by('ravi', read()), by('meera', read())],
+    requests: [by('asha', writeRequest()), by('ravi', readRequest()), by('meera', readRequest())],
     goal: 'stale-read',
     par: 8,
   },
   'raft-read': {
     settings: { mode: 'cp', clients: 2 },
-    requests: [by('asha', write(), 'worli'), by('ravi', read(), 'vashi')],
+    requests: [by('asha', writeRequest(), 'worli'), by('ravi', readRequest(), 'vashi')],
     goal: 'stale-read',
     par: null,
   },
   'lost-write': {
     settings: { mode: 'primary', clients: 1 },
-    requests: [by('asha', write(), 'worli')],
+    requests: [by('asha', writeRequest(), 'worli')],
     allows: { crash: true },
     goal: 'lost-write',
     par: 3,
@@ -57,5 +57,5 @@ export type PuzzleId = keyof typeof PUZZLES;
 
 export const PUZZLE_IDS = Object.keys(PUZZLES) as readonly PuzzleId[];
 
-export const puzzleIdIn = (text: string | null): PuzzleId | undefined =>
+export const parsePuzzleId = (text: string | null): PuzzleId | undefined =>
   PUZZLE_IDS.find((id) => id === text);

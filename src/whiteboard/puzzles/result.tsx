@@ -5,19 +5,19 @@
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import { hasPanel } from '../../app/state/panels.ts';
-import { markSolved } from './solved.ts';
+import { markPuzzleSolved } from './solved.ts';
 import { PUZZLES, PUZZLE_IDS } from './index.ts';
 import type { PuzzleId } from './index.ts';
 import type { PuzzleMessages } from './text/en.ts';
 import { loadPuzzleText } from './text/load.ts';
-import { announced } from '../../ui/kit/announced.ts';
+import { announcementProps } from '../../ui/kit/announced.ts';
 import { Button, LinkButton } from '../../ui/kit/buttons.tsx';
 import { useShell } from '../../ui/kit/context.ts';
 import { TAKES_FOCUS } from '../../ui/kit/focus.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import { useBoard, useBoardState } from '../context.ts';
-import { useConsistency } from '../verdicts.tsx';
+import { useConsistencyVerdict } from '../verdicts.tsx';
 
 interface Props {
   readonly id: PuzzleId;
@@ -32,7 +32,7 @@ function Outcome(props: {
 }) {
   return (
     <div className="puzzle-result" data-right={props.isRight}>
-      <p {...announced({ order: 'details' })}>
+      <p {...announcementProps({ order: 'details' })}>
         <b>{props.headline}</b> {props.detail}
       </p>
       <div data-slide="omit">{props.children}</div>
@@ -52,12 +52,12 @@ function NextPuzzleButton({ id, text }: Props) {
 
 function Solved({ id, text, steps }: Props & { readonly steps: number }) {
   const { actions, storage } = useShell().app;
-  const { detail } = useConsistency();
+  const { detail } = useConsistencyVerdict();
   // Count the puzzle as solved only if the learner made the moves. A solution that was opened from
   // somebody else's link has an empty undo stack.
   const isOwn = useBoardState(({ undoStack }) => undoStack.length > 0);
   useEffect(() => {
-    if (isOwn) markSolved(storage, id);
+    if (isOwn) markPuzzleSolved(storage, id);
   }, [storage, id, isOwn]);
   return (
     <Outcome
@@ -88,7 +88,7 @@ function ImpossibilityCheck({ id, text }: Props) {
       onResult(result) {
         if (result.kind === 'searching') return;
         setStates(result.kind === 'none' ? result.states : 'failed');
-        if (result.kind === 'none') markSolved(storage, id);
+        if (result.kind === 'none') markPuzzleSolved(storage, id);
       },
       onError: () => setStates('failed'),
     });

@@ -1,4 +1,4 @@
-import { readMark, writeMark } from '../../app/persistence/marks.ts';
+import { readProgressMark, writeProgressMark } from '../../app/persistence/marks.ts';
 import type { Storage } from '../../app/state/storage.ts';
 
 /**
@@ -7,8 +7,8 @@ import type { Storage } from '../../app/state/storage.ts';
  */
 const markOf = (puzzle: string): string => `finished-puzzle-${puzzle}`;
 
-export const isSolved = (storage: Storage, puzzle: string): boolean =>
-  readMark(storage, markOf(puzzle)) === '1';
+export const isPuzzleSolved = (storage: Storage, puzzle: string): boolean =>
+  readProgressMark(storage, markOf(puzzle)) === '1';
 
-export const markSolved = (storage: Storage, puzzle: string): void =>
-  writeMark(storage, markOf(puzzle));
+export const markPuzzleSolved = (storage: Storage, puzzle: string): void =>
+  writeProgressMark(storage, markOf(puzzle));

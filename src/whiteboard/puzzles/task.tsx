@@ -7,12 +7,12 @@ import { PUZZLES, PUZZLE_IDS } from './index.ts';
 import type { PuzzleId } from './index.ts';
 import { loadPuzzleText } from './text/load.ts';
 import type { ActionOf } from '../model.ts';
-import { announced } from '../../ui/kit/announced.ts';
+import { announcementProps } from '../../ui/kit/announced.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
 import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { useBoard, useBoardState } from '../context.ts';
-import { Verdicts } from '../verdicts.tsx';
+import { BoardVerdictsPanel } from '../verdicts.tsx';
 import { PuzzleResult } from './result.tsx';
 import './puzzles.css';
 
@@ -36,7 +36,7 @@ export function PuzzleTask({ id }: { readonly id: PuzzleId }) {
         >
           <ToolIcon kind="close" />
         </button>
-        <p {...announced({ order: 'caption' })}>{task}</p>
+        <p {...announcementProps({ order: 'caption' })}>{task}</p>
         <div data-slide="omit">
           {text.steps({ steps: view.solvedAfter ?? view.step })}
           {view.solvedAfter === null && !isClaimed && (
@@ -46,7 +46,7 @@ export function PuzzleTask({ id }: { readonly id: PuzzleId }) {
       </section>
       {!isCompact && (
         <PuzzleResult id={id}>
-          <Verdicts />
+          <BoardVerdictsPanel />
         </PuzzleResult>
       )}
     </>

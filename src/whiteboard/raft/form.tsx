@@ -32,7 +32,7 @@ function problemText({ raft }: BoardMessages, problem: LogsProblem): string {
   return 'line' in problem ? `${raft.line(problem)} ${sentence}` : sentence;
 }
 
-export function LogsForm({ onClose }: { readonly onClose: () => void }) {
+export function RaftLogsDialog({ onClose }: { readonly onClose: () => void }) {
   const { board, text } = useBoard();
   const { buttons } = useMessages();
   const id = useId();

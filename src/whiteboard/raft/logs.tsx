@@ -3,15 +3,20 @@
  * servers would vote for it.
  */
 import type { CSSProperties } from 'react';
-import { CellKey, FLAG, termLook, widthFor } from '../../ui/log-grid/cell.tsx';
+import {
+  LogLegendEntry,
+  LEADER_FLAG_ICON,
+  appearanceForTerm,
+  minCellWidth,
+} from '../../ui/log-grid/cell.tsx';
 import { LogGrid } from '../../ui/log-grid/log-grid.tsx';
-import type { GridCell, GridColumn } from '../../ui/log-grid/log-grid.tsx';
+import type { LogGridCell, LogGridColumn } from '../../ui/log-grid/log-grid.tsx';
 import { useAvailableWidth } from '../../ui/log-grid/use-available-width.ts';
 import { useBoard, useBoardState } from '../context.ts';
 import type { BoardContext } from '../context.ts';
-import { writeText } from '../labels.ts';
+import { writeOperationText } from '../labels.ts';
 import type { BoardEntry, RaftServer } from '../model/raft/logs.ts';
-import { COMMANDS, entryId } from '../model/labels.ts';
+import { LOG_COMMANDS_LABEL_KEY, logEntryId } from '../model/labels.ts';
 import './raft.css';
 
 /** The preferred width of a log entry, in em. */
@@ -24,18 +29,18 @@ const GAP_WIDTH = 1;
  */
 const MAX_COLUMNS = 24;
 
-function cellOf(context: BoardContext, entry: BoardEntry, index: number): GridCell {
+function cellOf(context: BoardContext, entry: BoardEntry, index: number): LogGridCell {
   const { view, text } = context;
   const { term, request, isNoOp, isCommitted } = entry;
   const op = view.verdicts.requests.find(({ id }) => id === request)?.op;
   const command = op
-    ? writeText(context, op).replaceAll(' ', '')
+    ? writeOperationText(context, op).replaceAll(' ', '')
     : isNoOp
       ? text.raft.noOp
-      : view.labels.values?.[COMMANDS]?.[entryId(index, term)];
+      : view.labels.values?.[LOG_COMMANDS_LABEL_KEY]?.[logEntryId(index, term)];
   const state = isCommitted ? text.raft.committed : text.raft.uncommitted;
   return {
-    ...termLook(term, isCommitted ? 'confirmed' : 'waiting'),
+    ...appearanceForTerm(term, isCommitted ? 'confirmed' : 'waiting'),
     badge: command,
     name: [text.raft.term({ term }), command, state].filter(Boolean).join(', '),
   };
@@ -47,12 +52,12 @@ const sum = (widths: readonly number[]): number => widths.reduce((all, width) =>
  * Fits the latest entries into `availableWidth` em. If space is short, it first hides the entries'
  * commands, and then the oldest entries.
  */
-function fittedColumns(logs: readonly (readonly GridCell[])[], availableWidth: number) {
+function fittedColumns(logs: readonly (readonly LogGridCell[])[], availableWidth: number) {
   const length = Math.max(1, ...logs.map((log) => log.length));
   const indexes = Array.from({ length }, (_, at) => at + 1).slice(-MAX_COLUMNS);
   const widthsOf = (rows: typeof logs): number[] =>
     indexes.map((index) =>
-      Math.max(...rows.map((log) => widthFor(log[index - 1] ?? { text: '1' }))),
+      Math.max(...rows.map((log) => minCellWidth(log[index - 1] ?? { text: '1' }))),
     );
   const bare = logs.map((log) => log.map((cell) => ({ ...cell, badge: undefined })));
   const rows = sum(widthsOf(logs)) <= availableWidth ? logs : bare;
@@ -94,7 +99,7 @@ function ServerName({ server: { id, role } }: { readonly server: RaftServer }) {
   const isPressed = useBoardState(({ candidate }) => candidate === id);
   const name = (
     <>
-      {role === 'leader' && FLAG}
+      {role === 'leader' && LEADER_FLAG_ICON}
       {nameOf(id)}
     </>
   );
@@ -125,7 +130,7 @@ function Grid() {
   const logs = servers.map(({ log }) => log.map((entry, at) => cellOf(context, entry, at + 1)));
   const { rows, first, widths, free } = fittedColumns(logs, availableWidth);
   const gap = first > 1 ? [{ id: 'gap', kind: 'gap', width: GAP_WIDTH } as const] : [];
-  const columns: GridColumn[] = [
+  const columns: LogGridColumn[] = [
     ...gap,
     ...widths.map((width, at) => {
       const index = first + at;
@@ -158,8 +163,8 @@ function Grid() {
       <p>
         <span aria-hidden="true">{text.raft.title}</span>
         <span className="board-log-keys" aria-hidden="true">
-          <CellKey shape="confirmed">{text.raft.committed}</CellKey>
-          <CellKey shape="waiting">{text.raft.uncommitted}</CellKey>
+          <LogLegendEntry shape="confirmed">{text.raft.committed}</LogLegendEntry>
+          <LogLegendEntry shape="waiting">{text.raft.uncommitted}</LogLegendEntry>
         </span>
         {hasNoOp && <span>{text.raft.whyNoOp}</span>}
       </p>
@@ -171,7 +176,7 @@ function Grid() {
  * Shows the Raft logs if the board has any. A slide includes them only if the board is about the
  * logs or an election.
  */
-export function Logs() {
+export function RaftLogs() {
   const { view, isSlide } = useBoard();
   const candidate = useBoardState((state) => state.candidate);
   const isSubject =

@@ -2,7 +2,7 @@
  * Describes Raft's elections on the whiteboard: who is the leader, who could win an election, and
  * who would vote for a given server.
  */
-import { announced } from '../../ui/kit/announced.ts';
+import { announcementProps } from '../../ui/kit/announced.ts';
 import { Button, QuietButton } from '../../ui/kit/buttons.tsx';
 import { useMessages } from '../../ui/kit/context.ts';
 import { list } from '../../ui/text/format.ts';
@@ -12,7 +12,7 @@ import type { Vote } from '../model/raft/election.ts';
 import type { RaftServer } from '../model/raft/logs.ts';
 import type { BoardView } from '../model/viewer.ts';
 import type { BoardMessages } from '../text/en.ts';
-import { Verdicts } from '../verdicts.tsx';
+import { BoardVerdictsPanel } from '../verdicts.tsx';
 
 const isAboutElection = ({ servers, settings, actions }: BoardView): boolean =>
   servers.length > 0 &&
@@ -89,7 +89,7 @@ function votesText({ view, text, nameOf }: BoardContext, { id, role, election }:
   return { tone: 'bad', headline: `✕ ${text.raft.loses({ name, term })}`, detail };
 }
 
-export function Votes({ candidate }: { readonly candidate: string }) {
+export function ElectionVotes({ candidate }: { readonly candidate: string }) {
   const context = useBoard();
   const { board, view, text, nameOf } = context;
   const { buttons } = useMessages();
@@ -98,7 +98,7 @@ export function Votes({ candidate }: { readonly candidate: string }) {
   const timeOut = (): void => board.act({ kind: 'timeout', host: candidate, timer: 'election' });
   return (
     <section className="board-votes" aria-label={text.raft.whoVotes({ name: nameOf(candidate) })}>
-      <div {...announced({ order: 'caption' })}>
+      <div {...announcementProps({ order: 'caption' })}>
         <p>
           <b data-tone={tone}>{headline}</b> {detail}
         </p>
@@ -131,7 +131,7 @@ function Leadership() {
     <div className="board-verdicts">
       <section aria-label={text.raft.election}>
         <h3>{text.raft.election}</h3>
-        <p {...announced({ order: 'caption' })}>
+        <p {...announcementProps({ order: 'caption' })}>
           <b>{leaders.length > 0 ? leaders.join(', ') : text.raft.noLeader}</b>{' '}
           <span>
             {leaders.length === 0 && (isElectionRunning(view) ? text.raft.running : couldWin)}
@@ -147,11 +147,11 @@ function Leadership() {
  * election and has no requests to check, it shows the state of the election instead of the
  * verdicts.
  */
-export function Outcome() {
+export function BoardOutcome() {
   const { view, isCompact } = useBoard();
   const candidate = useBoardState((state) => state.candidate);
   const hidesResults = useBoardState((state) => state.hidesResults);
-  if (candidate && !isCompact) return <Votes candidate={candidate} />;
+  if (candidate && !isCompact) return <ElectionVotes candidate={candidate} />;
   const isElection = view.verdicts.requests.length === 0 && isAboutElection(view);
-  return isElection && !hidesResults ? <Leadership /> : <Verdicts />;
+  return isElection && !hidesResults ? <Leadership /> : <BoardVerdictsPanel />;
 }

@@ -5,7 +5,7 @@
  */
 import { operationText } from '../../tools/model.ts';
 import type { TextbookHistory } from '../../tools/model.ts';
-import type { SystemProgress } from '../model/history/search.ts';
+import type { HistorySearchProgress } from '../model/history/search.ts';
 import type { BoardLabels } from '../model/labels.ts';
 import type { SystemRowsText } from './text/en.ts';
 
@@ -14,8 +14,8 @@ interface Subject {
   readonly labels: BoardLabels;
 }
 
-export function detailsOf(
-  answer: SystemProgress,
+export function answerDetailsText(
+  answer: HistorySearchProgress,
   { history, labels }: Subject,
   text: SystemRowsText,
 ): string {
@@ -40,5 +40,5 @@ export function detailsOf(
     .join(' ');
 }
 
-export const assumptionsOf = (hasSlowClock: boolean, text: SystemRowsText): string =>
+export const searchAssumptionsText = (hasSlowClock: boolean, text: SystemRowsText): string =>
   `${text.assumptions} ${text.clocks[hasSlowClock ? 'oneSlow' : 'correct']}`;

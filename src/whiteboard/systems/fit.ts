@@ -6,11 +6,11 @@
  * with 0 for the initial value. The original names and values are kept as the board's labels. Equal
  * values get the same number, so a read may have seen any of the writes of its value.
  */
-import { initialValueOf, keysOf, precedes, valueOf } from '../../tools/model.ts';
+import { initialValueOf, textbookKeysOf, precedes, operationValueOf } from '../../tools/model.ts';
 import type { TextbookHistory } from '../../tools/model.ts';
 import type { BoardLabels } from '../model/labels.ts';
-import { BOARD_LIMITS, CLIENTS, PLAIN_BOARD_KEYS } from '../model/settings.ts';
-import type { Target } from '../model/history/target.ts';
+import { BOARD_LIMITS, BOARD_CLIENT_IDS, NON_MONEY_BOARD_KEYS } from '../model/settings.ts';
+import type { TargetHistory } from '../model/history/target.ts';
 
 /**
  * The limits that a history must meet to fit on a board: the number of processes, the number of
@@ -18,7 +18,7 @@ import type { Target } from '../model/history/target.ts';
  */
 const FIT_LIMITS = {
   processes: BOARD_LIMITS.maxClients,
-  keys: PLAIN_BOARD_KEYS.length,
+  keys: NON_MONEY_BOARD_KEYS.length,
   characters: 60,
 };
 
@@ -29,7 +29,7 @@ interface Misfit {
 }
 
 type FittedHistory =
-  | { readonly ok: true; readonly target: Target; readonly labels: BoardLabels }
+  | { readonly ok: true; readonly target: TargetHistory; readonly labels: BoardLabels }
   | { readonly ok: false; readonly misfit: Misfit };
 
 /**
@@ -37,8 +37,10 @@ type FittedHistory =
  * that name, and the other keys get the remaining board keys.
  */
 function boardKeysFor(keys: readonly string[]): Map<string, string> {
-  const free = PLAIN_BOARD_KEYS.filter((key) => !keys.includes(key));
-  return new Map(keys.map((key) => [key, PLAIN_BOARD_KEYS.includes(key) ? key : free.shift()!]));
+  const free = NON_MONEY_BOARD_KEYS.filter((key) => !keys.includes(key));
+  return new Map(
+    keys.map((key) => [key, NON_MONEY_BOARD_KEYS.includes(key) ? key : free.shift()!]),
+  );
 }
 
 /**
@@ -48,7 +50,7 @@ function boardKeysFor(keys: readonly string[]): Map<string, string> {
 function numbersFor(history: TextbookHistory, key: string): Map<string | null, number> {
   const initial = initialValueOf(history, key).value;
   const own = history.operations.filter((operation) => operation.key === key);
-  const values = [...new Set(own.map((operation) => valueOf(history, operation)))].filter(
+  const values = [...new Set(own.map((operation) => operationValueOf(history, operation)))].filter(
     (value) => value !== initial,
   );
   const areNumbers = values.every((value) => /^[1-9]\d{0,5}$/.test(value ?? ''));
@@ -67,12 +69,12 @@ function wordFor(value: string | null): string {
   return value.trim() === '' ? `"${value}"` : value;
 }
 
-export function fitHistory(history: TextbookHistory): FittedHistory {
+export function fitHistoryToBoard(history: TextbookHistory): FittedHistory {
   const { operations } = history;
   const processes = history.processes.filter((name) =>
     operations.some(({ process }) => process === name),
   );
-  const keys = keysOf(history);
+  const keys = textbookKeysOf(history);
   const numbers = new Map(keys.map((key) => [key, numbersFor(history, key)]));
   const words = [...numbers.values()].flatMap((ofKey) => Array.from(ofKey.keys(), wordFor));
   const counts = {
@@ -91,7 +93,7 @@ export function fitHistory(history: TextbookHistory): FittedHistory {
       index: operations.indexOf(operation),
       kind: operation.kind,
       key: boardKeys.get(operation.key)!,
-      value: numbers.get(operation.key)!.get(valueOf(history, operation))!,
+      value: numbers.get(operation.key)!.get(operationValueOf(history, operation))!,
       after: byClient.map(
         (others) => others.filter((other) => precedes(history, other, operation)).length,
       ),
@@ -99,7 +101,7 @@ export function fitHistory(history: TextbookHistory): FittedHistory {
     })),
   );
   const names = Object.fromEntries([
-    ...processes.map((name, client) => [CLIENTS[client]!, name] as const),
+    ...processes.map((name, client) => [BOARD_CLIENT_IDS[client]!, name] as const),
     ...keys.map((key) => [boardKeys.get(key)!, key] as const),
   ]);
   const values = Object.fromEntries(

@@ -5,15 +5,20 @@
  */
 import { useId, useState } from 'react';
 import type { TextbookHistory } from '../../tools/model.ts';
-import { announced } from '../../ui/kit/announced.ts';
+import { announcementProps } from '../../ui/kit/announced.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
 import { useShell } from '../../ui/kit/context.ts';
 import { Checkbox } from '../../ui/kit/inputs.tsx';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
-import { HISTORY_SYSTEMS, clientsWithAwaitedWrite, fitHistory, usesClocks } from '../model.ts';
-import type { BoardLabels, HistorySystem, SystemProgress, Target } from '../model.ts';
+import {
+  HISTORY_SYSTEMS,
+  clientsWithAwaitedWrite,
+  fitHistoryToBoard,
+  usesClocks,
+} from '../model.ts';
+import type { BoardLabels, HistorySystem, HistorySearchProgress, TargetHistory } from '../model.ts';
 import { whiteboardOf } from '../state.ts';
-import { assumptionsOf, detailsOf } from './details.ts';
+import { searchAssumptionsText, answerDetailsText } from './details.ts';
 import type { SystemRowsText } from './text/en.ts';
 import { loadSystemRowsText } from './text/load.ts';
 import { useSystemAnswers } from './use-system-answers.ts';
@@ -28,7 +33,7 @@ interface Shared {
 
 interface RowProps extends Shared {
   readonly system: HistorySystem;
-  readonly answer: SystemProgress | undefined;
+  readonly answer: HistorySearchProgress | undefined;
   readonly interruption: Interruption | null;
 }
 
@@ -40,7 +45,7 @@ function Row({ system, answer, interruption, history, labels, text }: RowProps) 
   const kind = cutShort ? 'undecided' : reached;
   const details = cutShort
     ? text[cutShort]
-    : answer && detailsOf(answer, { history, labels }, text);
+    : answer && answerDetailsText(answer, { history, labels }, text);
   return (
     <li data-answer={kind}>
       <span>{name}</span> <strong>{text.answers[kind]}</strong> <p>{details}</p>
@@ -59,7 +64,7 @@ function Row({ system, answer, interruption, history, labels, text }: RowProps) 
   );
 }
 
-function Rows({ target, history, labels, text }: Shared & { readonly target: Target }) {
+function Rows({ target, history, labels, text }: Shared & { readonly target: TargetHistory }) {
   const [slowClock, setSlowClock] = useState(false);
   const [openWrite, setOpenWrite] = useState(false);
   const { answers, isComplete, interruption, stop, resume } = useSystemAnswers(target, {
@@ -85,7 +90,7 @@ function Rows({ target, history, labels, text }: Shared & { readonly target: Tar
           {interruption ? text.again : text.stop}
         </LinkButton>
       )}
-      <ul {...(isComplete && announced({ order: 'details', text: summary }))}>
+      <ul {...(isComplete && announcementProps({ order: 'details', text: summary }))}>
         {HISTORY_SYSTEMS.map((system) => (
           <Row
             key={system}
@@ -108,16 +113,16 @@ function Rows({ target, history, labels, text }: Shared & { readonly target: Tar
           {text.allowOpenWrite}
         </Checkbox>
       )}
-      {refusing.length > 0 && <p>{assumptionsOf(slowClock, text)}</p>}
+      {refusing.length > 0 && <p>{searchAssumptionsText(slowClock, text)}</p>}
     </>
   );
 }
 
-export function SystemRows({ history }: { readonly history: TextbookHistory }) {
+export function SystemAnswerList({ history }: { readonly history: TextbookHistory }) {
   const text = usePanelChunk(loadSystemRowsText);
   const titleId = useId();
   if (!text) return null;
-  const fit = fitHistory(history);
+  const fit = fitHistoryToBoard(history);
   return (
     <section className="system-rows" aria-labelledby={titleId}>
       <h3 id={titleId}>{text.title}</h3>

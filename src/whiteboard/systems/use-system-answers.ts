@@ -8,7 +8,7 @@
  */
 import { useEffect, useEffectEvent, useState } from 'react';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
-import type { HistorySystem, Relaxations, SystemProgress, Target } from '../model.ts';
+import type { HistorySystem, Relaxations, HistorySearchProgress, TargetHistory } from '../model.ts';
 
 /**
  * The order in which the systems are searched. Fast searches come first, so that they do not wait
@@ -18,14 +18,14 @@ const SEARCH_ORDER: readonly HistorySystem[] = ['cp', 'ap', 'primary', 'quorum',
 const DEBOUNCE_MS = 150;
 const MAX_REMEMBERED = 50;
 
-type Answers = Readonly<Partial<Record<HistorySystem, SystemProgress>>>;
+type Answers = Readonly<Partial<Record<HistorySystem, HistorySearchProgress>>>;
 
 export type Interruption = 'stopped' | 'failed';
 
 const unansweredIn = (answers: Answers): HistorySystem[] =>
   SEARCH_ORDER.filter((system) => (answers[system]?.kind ?? 'searching') === 'searching');
 
-export function useSystemAnswers(target: Target, allows: Relaxations) {
+export function useSystemAnswers(target: TargetHistory, allows: Relaxations) {
   const question = JSON.stringify([target, allows]);
   const [runner] = useState(() => createTaskRunner({ maxWorkers: 1, keepAlive: true }));
   const [known, setKnown] = useState<ReadonlyMap<string, Answers>>(new Map());
@@ -36,7 +36,7 @@ export function useSystemAnswers(target: Target, allows: Relaxations) {
   const interruption = interrupted?.question === question ? interrupted.why : null;
   const isComplete = unansweredIn(answers).length === 0;
 
-  const remember = (asked: string, system: HistorySystem, progress: SystemProgress): void =>
+  const remember = (asked: string, system: HistorySystem, progress: HistorySearchProgress): void =>
     setKnown((before) => {
       const others = [...before].filter(([other]) => other !== asked).slice(-MAX_REMEMBERED);
       return new Map(others).set(asked, { ...before.get(asked), [system]: progress });

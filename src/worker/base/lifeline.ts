@@ -8,10 +8,10 @@
 const HELD = 'held';
 
 /** Returns a random lock name, because lock names are shared by all tabs. */
-export const lifelineName = (): string => `cap-local ${Math.random()}`;
+export const newLivenessLockName = (): string => `cap-local ${Math.random()}`;
 
 /** Holds a Web Lock until the worker dies, so that the page can detect its death. Call in the worker at startup. */
-export function holdLifeline(
+export function holdLivenessLock(
   worker: Pick<Worker, 'postMessage'> & { readonly name: string },
 ): void {
   const held = navigator.locks?.request(worker.name, () => {
@@ -33,7 +33,7 @@ export function closeWorker(worker: Worker): void {
  * Dispatches an `error` event on `worker` when the worker dies. Call in the page, with the name of
  * the worker's lock.
  */
-export function watchLifeline(worker: Worker, name: string): void {
+export function watchLivenessLock(worker: Worker, name: string): void {
   // Ignore events from a worker that was closed on purpose, or its exit would look like a crash.
   const suppressIfClosed = (event: Event): void => {
     if (closed.has(worker)) event.stopImmediatePropagation();

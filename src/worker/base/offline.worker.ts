@@ -2,7 +2,7 @@
  * The service worker, which caches the app's files and serves them offline.
  *
  * Each build has its own cache. Nothing is downloaded in advance until the page sends an
- * `OfflineWish`, a request that names a language and says whether to cache the whole app or only
+ * `OfflineCacheRequest`, a request that names a language and says whether to cache the whole app or only
  * the playground. Files are checked against the digests that the build injects, so that a cache
  * does not mix two builds. The app's HTML page is cached only after its scripts, so that a cached
  * page can always start.
@@ -10,7 +10,7 @@
  * A new build repeats the latest request, and copies unchanged files from the older caches. It
  * activates when the page asks for that, or once all tabs are closed.
  */
-import type { OfflineFile, OfflineProgress, OfflineWish } from '../shared/offline.ts';
+import type { OfflineFile, OfflineProgress, OfflineCacheRequest } from '../shared/offline.ts';
 
 declare const self: ServiceWorkerGlobalScope;
 /**
@@ -76,10 +76,10 @@ async function obtain(file: OfflineFile): Promise<Response> {
   throw new Error(`${file.url} is missing, or of another build`);
 }
 
-const wishIn = async (cacheName: string): Promise<OfflineWish | undefined> =>
+const wishIn = async (cacheName: string): Promise<OfflineCacheRequest | undefined> =>
   (await caches.match(WISH_URL, { cacheName }))?.json();
 
-async function save(wish: OfflineWish, report?: (progress: OfflineProgress) => void) {
+async function save(wish: OfflineCacheRequest, report?: (progress: OfflineProgress) => void) {
   const cache = await caches.open(currentCache);
   const isWhole = wish.isWhole || (await wishIn(currentCache))?.isWhole === true;
   await cache.put(WISH_URL, new Response(JSON.stringify({ ...wish, isWhole })));
@@ -205,7 +205,9 @@ self.addEventListener('message', (event) => {
   if (event.data === 'activate') event.waitUntil(takeOver());
   if (!port) return;
   const report = (progress: OfflineProgress) => port.postMessage(progress);
-  saving = saving.then(() => save(event.data as OfflineWish, report)).catch(() => undefined);
+  saving = saving
+    .then(() => save(event.data as OfflineCacheRequest, report))
+    .catch(() => undefined);
   event.waitUntil(saving);
 });
 self.addEventListener('fetch', (event) => {

@@ -1,5 +1,5 @@
 /** All web workers are created here, because the CSP requires their script URLs to pass a Trusted Types policy. */
-import { lifelineName, watchLifeline } from './lifeline.ts';
+import { newLivenessLockName, watchLivenessLock } from './lifeline.ts';
 
 /** The subset of Trusted Types used here; TypeScript's DOM library does not declare them yet. */
 interface Factory {
@@ -25,9 +25,9 @@ function trusted(url: string | URL): string {
  * finds worker entries by `new Worker(new URL(…))`.
  */
 export const Worker = function openWorker(url: URL, options?: WorkerOptions) {
-  const name = `${options?.name} ${lifelineName()}`;
+  const name = `${options?.name} ${newLivenessLockName()}`;
   const worker = new globalThis.Worker(trusted(url), { ...options, name });
-  watchLifeline(worker, name);
+  watchLivenessLock(worker, name);
   return worker;
 } as unknown as typeof globalThis.Worker;
 

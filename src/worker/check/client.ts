@@ -1,10 +1,10 @@
-import type { FromJudge, ToJudge } from '../../entries/checker.ts';
+import type { CheckerReply, CheckerRequest } from '../../entries/checker.ts';
 import { startWorker } from '../base/open.ts';
-import { connect } from '../base/connect.ts';
-import type { Connection, OpenConnection } from '../base/connect.ts';
+import { connectToWorker } from '../base/connect.ts';
+import type { WorkerConnection, OpenWorkerConnection } from '../base/connect.ts';
 
-export type CheckerChannel = Connection<ToJudge>;
-export type OpenJudge = OpenConnection<ToJudge, FromJudge>;
+export type CheckerChannel = WorkerConnection<CheckerRequest>;
+export type OpenCheckerWorker = OpenWorkerConnection<CheckerRequest, CheckerReply>;
 
-export const openJudge: OpenJudge = (onMessage, died) =>
-  connect(startWorker('check'), onMessage, died);
+export const openCheckerWorker: OpenCheckerWorker = (onMessage, died) =>
+  connectToWorker(startWorker('check'), onMessage, died);

@@ -1,4 +1,4 @@
-import { isRegisterAt, modelReportOf, valueRulesIn } from '../../engine/internal.ts';
+import { isRegisterKey, modelReportOf, valueRulesOfScenario } from '../../engine/internal.ts';
 import type {
   ConsistencyModel,
   ReplicaConvergence,
@@ -32,7 +32,7 @@ export function explainedReportOfRun(
   // The consistency models apply only to registers, so skip operations on other data types.
   const positions = [...all.keys()].filter((index) => {
     const { service, op } = all[index]!;
-    return isRegisterAt(scenario.services[service]!, op.key);
+    return isRegisterKey(scenario.services[service]!, op.key);
   });
   const history = positions.length === all.length ? all : positions.map((index) => all[index]!);
   const operations = history.map(
@@ -48,7 +48,7 @@ export function explainedReportOfRun(
       end: finishedIndex < 0 ? Infinity : finishedIndex,
     }),
   );
-  const options = { convergence, valueRules: valueRulesIn(scenario) };
+  const options = { convergence, valueRules: valueRulesOfScenario(scenario) };
   const report = withExplanations(modelReportOf(history, options), (proof) =>
     explainCausal(proof, operations),
   );

@@ -1,10 +1,15 @@
-import { domainOfRun, judgeRecordedDomain, operationsOf } from '../../engine/internal.ts';
-import type { DomainJudged, RecordedHistory, Simulation, Verdict } from '../../engine/internal.ts';
+import { judgeDomainOfRun, judgeRecordedDomain, operationsOf } from '../../engine/internal.ts';
+import type {
+  DomainJudgements,
+  RecordedHistory,
+  Simulation,
+  Verdict,
+} from '../../engine/internal.ts';
 import { operationDescriber } from '../../formats/history/explain.ts';
 import type { ExplainedRecordOperation } from '../../formats/history/explain.ts';
 
-type DomainInvariantKey = keyof DomainJudged;
-type First = NonNullable<NonNullable<DomainJudged[DomainInvariantKey]>['first']>;
+type DomainInvariantKey = keyof DomainJudgements;
+type First = NonNullable<NonNullable<DomainJudgements[DomainInvariantKey]>['first']>;
 
 export interface InvariantReport {
   readonly invariant: DomainInvariantKey;
@@ -20,19 +25,19 @@ export interface InvariantReport {
   readonly details: readonly ExplainedRecordOperation[];
 }
 
-export function invariantsOfRun(
+export function checkRunInvariants(
   run: Pick<Simulation, 'history' | 'scenario'>,
 ): readonly InvariantReport[] {
-  return toReports(domainOfRun(run), () => []);
+  return toReports(judgeDomainOfRun(run), () => []);
 }
 
-export function invariantsOfImported(history: RecordedHistory): readonly InvariantReport[] {
+export function checkImportedInvariants(history: RecordedHistory): readonly InvariantReport[] {
   const describe = operationDescriber(operationsOf(history.events));
   return toReports(judgeRecordedDomain(history), (places) => places.map(describe));
 }
 
 function toReports(
-  judged: DomainJudged,
+  judged: DomainJudgements,
   describe: (places: readonly number[]) => readonly ExplainedRecordOperation[],
 ): readonly InvariantReport[] {
   return Object.entries(judged).map(

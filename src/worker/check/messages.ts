@@ -1,14 +1,14 @@
 /** Messages between the page and the checker worker about the current run. The worker handles one request at a time. */
 import type { ReplicaConvergence, OperationRecord, Run, Scenario } from '../../engine/internal.ts';
 import type { Explanation } from '../../formats/history/explain.ts';
-import type { WrittenFormat } from '../../formats/history/write.ts';
+import type { HistoryFileFormat } from '../../formats/history/write.ts';
 import type { ListDelta } from '../shared/summary-delta.ts';
 import type { ExplainedModelReport } from './explained-report.ts';
 import type { InvariantReport } from './invariant-results.ts';
 
-export type { Explanation, WrittenFormat };
+export type { Explanation, HistoryFileFormat };
 
-export type RunQuestion =
+export type RunCheckRequest =
   /** Updates the worker's copy of the current run's operations, which later requests use. */
   | { readonly kind: 'operations'; readonly delta: ListDelta<OperationRecord> }
   /** Exports the current run's client history as a file. */
@@ -16,7 +16,7 @@ export type RunQuestion =
       readonly kind: 'write';
       readonly scenario: Scenario;
       readonly run: Run;
-      readonly format: WrittenFormat;
+      readonly format: HistoryFileFormat;
     }
   /** Checks the current run against every consistency model. */
   | {
@@ -34,6 +34,6 @@ export interface HistoryReport {
   readonly invariants: readonly InvariantReport[];
 }
 
-export type RunAnswer =
+export type RunCheckReply =
   | { readonly kind: 'report'; readonly report: HistoryReport }
   | { readonly kind: 'written'; readonly text: Blob };

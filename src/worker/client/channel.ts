@@ -1,18 +1,18 @@
 import { startWorker } from '../base/open.ts';
-import type { FromWorker, ToWorker } from '../shared/messages.ts';
-import { connect } from '../base/connect.ts';
+import type { FromWorkerMessage, ToWorkerMessage } from '../shared/messages.ts';
+import { connectToWorker } from '../base/connect.ts';
 
 export interface WorkerChannel {
-  readonly post: (message: ToWorker, transfer: ArrayBuffer[]) => void;
+  readonly post: (message: ToWorkerMessage, transfer: ArrayBuffer[]) => void;
   readonly close: () => void;
 }
 
-export type OpenChannel = (
-  onMessage: (message: FromWorker) => void,
+export type OpenWorkerChannel = (
+  onMessage: (message: FromWorkerMessage) => void,
   died: () => void,
 ) => WorkerChannel;
 
-export const openWorker: OpenChannel = (onMessage, died) => {
-  const { ask, close } = connect<ToWorker>(startWorker('run'), onMessage, died);
+export const openRunWorker: OpenWorkerChannel = (onMessage, died) => {
+  const { ask, close } = connectToWorker<ToWorkerMessage>(startWorker('run'), onMessage, died);
   return { post: ask, close };
 };

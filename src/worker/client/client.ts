@@ -10,23 +10,23 @@
  * deterministic, the new worker reaches the same state.
  */
 import { protocolSourcesIn } from '../../engine/internal.ts';
-import type { Micros, Run, Scenario, OpenTaskWorker } from '../../engine/internal.ts';
+import type { Micros, Run, Scenario, TaskWorkerFactory } from '../../engine/internal.ts';
 import type { Branch } from '../shared/summary-types.ts';
-import { AHEAD } from '../shared/messages.ts';
-import { FeedReceiver } from '../shared/feed-delta.ts';
+import { LOOKAHEAD_TIME } from '../shared/messages.ts';
+import { EventLogReceiver } from '../shared/feed-delta.ts';
 import { decodeFrame } from '../shared/frame.ts';
 import type { EngineListener } from './listener.ts';
-import type { WorkerChannel, OpenChannel } from './channel.ts';
+import type { WorkerChannel, OpenWorkerChannel } from './channel.ts';
 import { withFocus } from '../shared/focus.ts';
 import type {
   SimulationCost,
-  FromWorker,
+  FromWorkerMessage,
   PlayKind,
   UntimedIntervention,
   RunId,
   RunQuery,
   RunCheckpoint,
-  ToWorker,
+  ToWorkerMessage,
 } from '../shared/messages.ts';
 import { SummaryReceiver } from '../shared/summary-delta.ts';
 import { Watchdog } from './watchdog.ts';
@@ -47,7 +47,7 @@ interface LoadedRun {
 }
 
 export class EngineClient {
-  private readonly openChannel: OpenChannel;
+  private readonly openChannel: OpenWorkerChannel;
   /**
    * Receives the run's events. The listener is replaced when a prefetched run becomes the displayed
    * run.
@@ -78,12 +78,12 @@ export class EngineClient {
   private spareBuffer: Float64Array | null = null;
   /** Decodes delta-encoded run summaries. It must receive every summary, even for a run that has been replaced. */
   private readonly summaryReceiver = new SummaryReceiver();
-  private eventLog = new FeedReceiver();
+  private eventLog = new EventLogReceiver();
   /**
    * The unanswered queries about the current run. They are sent again if the worker is replaced.
    */
   private readonly pendingQueries = new Map<RunQuery['kind'], RunQuery>();
-  private readonly replays = new Map<number, Parameters<OpenTaskWorker>>();
+  private readonly replays = new Map<number, Parameters<TaskWorkerFactory>>();
   private lastReplayId = 0;
   /** Which panels are open. This is sent again for every new worker and run. */
   subscriptions = { eventLog: false, inspector: false };
@@ -103,7 +103,7 @@ export class EngineClient {
   /** True if the worker has abandoned the current run after an error. */
   hasFailed = false;
 
-  constructor(openChannel: OpenChannel, listener: EngineListener) {
+  constructor(openChannel: OpenWorkerChannel, listener: EngineListener) {
     this.openChannel = openChannel;
     this.listener = listener;
     this.connect();
@@ -252,7 +252,7 @@ export class EngineClient {
    * Opens a channel for running replay tasks in this run's worker. Closing the channel ends those
    * tasks, but not the worker.
    */
-  readonly openReplays: OpenTaskWorker = (...listeners) => {
+  readonly openReplays: TaskWorkerFactory = (...listeners) => {
     const envelope = { type: 'replay', runId: this.runId, replayId: ++this.lastReplayId } as const;
     if (!this.channel) throw new Error('the run has no worker');
     this.replays.set(envelope.replayId, listeners);
@@ -329,13 +329,13 @@ export class EngineClient {
     }
   }
 
-  private post(message: ToWorker, transfer: ArrayBuffer[] = []): void {
+  private post(message: ToWorkerMessage, transfer: ArrayBuffer[] = []): void {
     if (this.unsentMessages) this.unsentMessages.push([message, transfer]);
     else this.channel?.post(message, transfer);
   }
 
   private subscribeEventLog(open: boolean): void {
-    this.eventLog = new FeedReceiver();
+    this.eventLog = new EventLogReceiver();
     this.post({ type: 'watch', runId: this.runId, open });
   }
 
@@ -351,7 +351,7 @@ export class EngineClient {
     );
   }
 
-  private makeCurrent(hosted: LoadedRun, message: ToWorker): void {
+  private makeCurrent(hosted: LoadedRun, message: ToWorkerMessage): void {
     this.currentRun = hosted;
     this.hasFailed = false;
     this.lastAnsweredId = this.lastRequestId;
@@ -382,7 +382,7 @@ export class EngineClient {
     this.listener.onWorkerReplaced();
   }
 
-  private onMessage(message: FromWorker): void {
+  private onMessage(message: FromWorkerMessage): void {
     // Any message proves that the worker is alive. `fetching` (it is downloading code) extends the timeout.
     this.watchdog.onMessage(message.type === 'fetching');
     if (message.type === 'replayed') return this.replays.get(message.replayId)?.[0](message.reply);
@@ -428,14 +428,14 @@ export class EngineClient {
     }
   }
 
-  private onFrameMessage(current: LoadedRun, message: FromWorker & { type: 'frame' }): void {
+  private onFrameMessage(current: LoadedRun, message: FromWorkerMessage & { type: 'frame' }): void {
     this.isFramePending = false;
     const frame = decodeFrame(message.packedFrame);
     this.simulationCost = message.cost;
-    // Count a new worker as recovered once it has simulated `AHEAD` past the time at which the
+    // Count a new worker as recovered once it has simulated `LOOKAHEAD_TIME` past the time at which the
     // previous worker died. After a rewind, measure from the playhead instead.
     const hasCaughtUp =
-      message.lookahead.until >= Math.min(this.frameTimeAtCrash, frame.time) + AHEAD;
+      message.lookahead.until >= Math.min(this.frameTimeAtCrash, frame.time) + LOOKAHEAD_TIME;
     if (hasCaughtUp || this.watchdog.hasRunLong) this.watchdog.recovered();
     this.spareBuffer = message.packedFrame;
     const playedUntil = Math.max(current.checkpoint.playedUntil, frame.time);

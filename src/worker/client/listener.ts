@@ -7,7 +7,7 @@ import type {
   Lookahead,
 } from '../shared/messages.ts';
 import type { Metrics } from '../shared/metrics.ts';
-import type { Feed, ServiceInspection, RunSummary } from '../shared/summary-types.ts';
+import type { EventLog, ServiceInspection, RunSummary } from '../shared/summary-types.ts';
 
 export interface EngineListener {
   readonly onLoaded: (scenario: Scenario) => void;
@@ -17,7 +17,7 @@ export interface EngineListener {
    */
   readonly onFrame: (frame: Frame, lookahead: Lookahead, settled: boolean) => void;
   readonly onSummary: (summary: RunSummary) => void;
-  readonly onEventLog: (feed: Feed) => void;
+  readonly onEventLog: (feed: EventLog) => void;
   readonly onInspection: (inside: ServiceInspection) => void;
   readonly onIntervened: (result: InterventionResult) => void;
   /** Reports progress while seeking: the simulation has reached `time`, but not yet the target. */
@@ -32,7 +32,7 @@ export interface EngineListener {
 
 const ignore = (): void => undefined;
 
-export const IGNORE_ALL: EngineListener = {
+export const NOOP_ENGINE_LISTENER: EngineListener = {
   onLoaded: ignore,
   onFrame: ignore,
   onSummary: ignore,

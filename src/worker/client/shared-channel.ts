@@ -2,8 +2,8 @@
  * Lets several clients share one engine worker. The worker already distinguishes runs by id, so
  * this only has to keep the clients' run ids distinct.
  */
-import type { FromWorker, RunId } from '../shared/messages.ts';
-import type { OpenChannel, WorkerChannel } from './channel.ts';
+import type { FromWorkerMessage, RunId } from '../shared/messages.ts';
+import type { OpenWorkerChannel, WorkerChannel } from './channel.ts';
 
 /**
  * The size of each client's range of run ids. Every client numbers its runs from 1, so each
@@ -12,7 +12,7 @@ import type { OpenChannel, WorkerChannel } from './channel.ts';
 const IDS_PER_CLIENT = 2 ** 24;
 
 interface Client {
-  readonly onMessage: (message: FromWorker) => void;
+  readonly onMessage: (message: FromWorkerMessage) => void;
   readonly died: () => void;
 }
 
@@ -20,12 +20,12 @@ interface Client {
  * Wraps `open` so that all channels use one worker. The worker starts when the first channel opens,
  * and ends when the last closes. If the worker dies, every client's `died` is called.
  */
-export function sharedChannel(open: OpenChannel): OpenChannel {
+export function sharedChannel(open: OpenWorkerChannel): OpenWorkerChannel {
   const clients = new Map<number, Client>();
   let worker: WorkerChannel | null = null;
   let nextBase = 0;
 
-  const route = (message: FromWorker): void => {
+  const route = (message: FromWorkerMessage): void => {
     const runId = message.runId % IDS_PER_CLIENT;
     // Send `fetching` to every client. A download delays the replies to all of them, and the other
     // clients would mistake the delay for a hang.

@@ -4,7 +4,7 @@
  * background tasks. Messages that arrive while the role's code is loading are handled afterwards,
  * in order.
  */
-import { holdLifeline } from '../base/lifeline.ts';
+import { holdLivenessLock } from '../base/lifeline.ts';
 import { createMessageHandler } from '../run/run.worker.ts';
 import type { WorkerRole } from '../base/trusted.ts';
 
@@ -20,7 +20,7 @@ const ROLES: Record<
   tasks: () => import('../tasks/tasks.worker.ts'),
 };
 
-holdLifeline(self);
+holdLivenessLock(self);
 
 const listening = ROLES[self.name.split(' ')[0] as WorkerRole]().then((role) =>
   role.createMessageHandler(),

@@ -10,8 +10,8 @@ import type {
 } from '../shared/messages.ts';
 import { countOutcomes, playedInterventions } from '../../engine/internal.ts';
 import type { OperationId, OperationRecord, Simulation } from '../../engine/internal.ts';
-import { groupsIn } from '../shared/groups.ts';
-import { shownKey } from './picture.ts';
+import { currentPartitionSides } from '../shared/groups.ts';
+import { displayedKeyOf } from './picture.ts';
 
 /** A history up to some time, and the acknowledged writes lost by then. */
 export interface HistoryPrefix {
@@ -55,7 +55,7 @@ export function differingOperations(
 }
 
 /** Compares two simulations, which must be at the same simulated time. */
-export function differences(current: Simulation, other: Simulation): BranchDifferences {
+export function compareSimulations(current: Simulation, other: Simulation): BranchDifferences {
   return {
     operations: differingOperations(historyPrefixOf(current), historyPrefixOf(other)),
     inCurrentRun: comparedStateOf(current),
@@ -82,7 +82,7 @@ function isDiverged(simulation: Simulation): boolean {
   const healed = playedInterventions(scenario, run).flatMap((intervention) =>
     intervention.kind === 'heal' && intervention.at <= now ? intervention.fibres : [],
   );
-  const sides = groupsIn(simulation, cut.length > 0 ? cut : healed, scenario, {
+  const sides = currentPartitionSides(simulation, cut.length > 0 ? cut : healed, scenario, {
     ignoresStaleness: true,
   });
   return sides.length > 1 && sides.some(({ ability }) => ability === 'answers-alone');
@@ -90,7 +90,7 @@ function isDiverged(simulation: Simulation): boolean {
 
 function comparedStateOf(simulation: Simulation): ComparedRunState {
   const { anomalies } = countOutcomes(simulation).wholeRun;
-  const key = shownKey(simulation.scenario);
+  const key = displayedKeyOf(simulation.scenario);
   return {
     violationCount: anomalies,
     isDiverged: isDiverged(simulation),

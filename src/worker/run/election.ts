@@ -11,26 +11,26 @@ import type {
   CustomInspection,
   LeaderlessGap,
 } from '../../engine/internal.ts';
-import { focusOf } from '../shared/focus.ts';
-import { hasVoterMajority, votesOf } from '../shared/groups.ts';
+import { displayedDataOf } from '../shared/focus.ts';
+import { hasVoterMajority, countVoters } from '../shared/groups.ts';
 import type { Lookahead } from '../shared/messages.ts';
-import type { Ballot, Election, Situation } from '../shared/situation.ts';
-import { reachIn } from './reach.ts';
+import type { CandidateVotes, Election, FaultEffects } from '../shared/situation.ts';
+import { reachabilityOf } from './reach.ts';
 
 /** How long a leader counts as newly elected. */
 const NEWLY_ELECTED_FOR: Micros = 3_000_000;
 
 function electorateOf(simulation: Simulation) {
-  const { service, key, settings } = focusOf(simulation.scenario);
+  const { service, key, settings } = displayedDataOf(simulation.scenario);
   const live = simulation.replicas
     .filter(({ state, up, paused }) => state && up && !paused)
     .map(({ slot, id }) => ({ slot, host: settings.hosts[id]! }));
   const hosts = live.map(({ host }) => host);
-  const { peersOf } = reachIn(simulation);
+  const { peersOf } = reachabilityOf(simulation);
   const voters = simulation.deciders(service, key, hosts);
   const canWin = ({ host }: { host: string }): boolean =>
     hasVoterMajority(voters, peersOf(host, hosts));
-  const need = majorityOf(votesOf(voters, hosts).total);
+  const need = majorityOf(countVoters(voters, hosts).total);
   return { live, canWin, need };
 }
 
@@ -44,7 +44,7 @@ function receivesHeartbeats(
   follower: string,
 ): boolean {
   const { blocked, held } = simulation.faults;
-  const { sideOf } = reachIn(simulation);
+  const { sideOf } = reachabilityOf(simulation);
   return live.some(
     ({ slot, host }) =>
       simulation.facts(slot)?.role === 'leader' &&
@@ -55,16 +55,16 @@ function receivesHeartbeats(
 
 /** Returns the latest period in which the displayed service had no leader. */
 export const leaderlessGapOf = (simulation: Simulation): LeaderlessGap | undefined =>
-  simulation.leaderlessGap(focusOf(simulation.scenario).service);
+  simulation.leaderlessGap(displayedDataOf(simulation.scenario).service);
 
 /**
  * Returns the election that is in progress or has just ended. Returns null if there is an
  * established leader, or if no candidate can win, as in a minority partition.
  */
-export function electionOf(simulation: Simulation): Election | null {
+export function currentElection(simulation: Simulation): Election | null {
   const { scenario, moments, now } = simulation;
   if (Object.keys(scenario.services).length > 1) return null;
-  const { service, settings } = focusOf(scenario);
+  const { service, settings } = displayedDataOf(scenario);
   const { heartbeat, electionTimeoutMin } = raftTiming(settings.raft);
   const isRaft = modePreset(simulation.mode(service)).agreesBy === 'log';
   if (!isRaft || heartbeat >= electionTimeoutMin) return null;
@@ -113,7 +113,7 @@ export function electionOf(simulation: Simulation): Election | null {
  * Returns each candidate's vote count. Candidates that cannot reach a majority are omitted, because
  * they start a futile campaign several times a second.
  */
-export function ballotsOf(simulation: Simulation, election: Election): Ballot[] {
+export function candidateVoteCounts(simulation: Simulation, election: Election): CandidateVotes[] {
   if (election.phase === 'waiting') return [];
   const { need } = election;
   if (election.phase === 'elected')
@@ -133,7 +133,7 @@ export function ballotsOf(simulation: Simulation, election: Election): Ballot[] 
  * for any other protocol. A vote counts as soon as it is cast, even if the candidate has not
  * received it.
  */
-export function declaredBallotsOf(simulation: Simulation): Ballot[] | null {
+export function customProtocolVoteCounts(simulation: Simulation): CandidateVotes[] | null {
   const declares = simulation.replicas.some(
     ({ protocol, state }) => state && protocol.agreesBy !== 'log' && protocol.log?.(state),
   );
@@ -156,10 +156,10 @@ export function declaredBallotsOf(simulation: Simulation): Ballot[] | null {
  * Returns the replica that voted for two candidates in its current term, which only an injected bug
  * can cause. Returns an empty object if there is none.
  */
-export function doubleVoteIn(simulation: Simulation): Pick<Situation, 'doubleVote'> {
+export function findDoubleVote(simulation: Simulation): Pick<FaultEffects, 'doubleVote'> {
   const { moments, scenario, replicas } = simulation;
   if (!moments.doubleVote || Object.keys(scenario.services).length > 1) return {};
-  const { hosts, raft } = focusOf(scenario).settings;
+  const { hosts, raft } = displayedDataOf(scenario).settings;
   const { slot, first, second } = moments.doubleVote;
   const { term } = second;
   // Report a double vote only if a bug is injected. Terms restart after a mode switch, so in a
@@ -172,8 +172,8 @@ export function doubleVoteIn(simulation: Simulation): Pick<Situation, 'doubleVot
 /**
  * Returns the stage of the election in progress, from which the page chooses the playback speed.
  */
-export function electionOutlook(simulation: Simulation): Pick<Lookahead, 'election'> {
-  const phase = electionOf(simulation)?.phase;
+export function electionLookahead(simulation: Simulation): Pick<Lookahead, 'election'> {
+  const phase = currentElection(simulation)?.phase;
   if (phase === undefined || phase === 'elected') return {};
   // Count the election as voting only while vote messages are in flight. After a split vote, the
   // candidates just wait for their next timeout.

@@ -5,11 +5,11 @@ import type {
   OperationRecord,
   Scenario,
   Simulation,
-  FlowsSeen,
+  FlowsSnapshot,
 } from '../../engine/internal.ts';
-import type { ServiceSign, Holdings } from '../shared/summary-types.ts';
-import { isFlow, shardsOf, valueKindOfKey } from '../shared/focus.ts';
-import type { Focus } from '../shared/focus.ts';
+import type { ServiceLabel, HostDetails } from '../shared/summary-types.ts';
+import { isFlowKey, shardsOf, valueKindOfKey } from '../shared/focus.ts';
+import type { DisplayedData } from '../shared/focus.ts';
 
 /**
  * Picks the key to display for a service. That is `inView` if the service has that key, or else a
@@ -30,10 +30,14 @@ function shownKeyOf(
  * Returns the values for the map labels of hosts that do not show the displayed key, such as the
  * hosts of other services.
  */
-function serviceSignsOf(simulation: Simulation, focus: Focus, flows: FlowsSeen | undefined) {
+function serviceSignsOf(
+  simulation: Simulation,
+  focus: DisplayedData,
+  flows: FlowsSnapshot | undefined,
+) {
   const { scenario, replicas } = simulation;
   const ids = Object.keys(scenario.services);
-  const signs = new Map<string, ServiceSign>();
+  const signs = new Map<string, ServiceLabel>();
   for (const { slot, host: index, service: serviceIndex } of replicas) {
     const host = scenario.hosts[index]!.id;
     const serviceId = ids[serviceIndex]!;
@@ -43,7 +47,7 @@ function serviceSignsOf(simulation: Simulation, focus: Focus, flows: FlowsSeen |
     const key = isWanted ? shownKeyOf(scenario, serviceId, focus.key) : undefined;
     if (key === undefined) continue;
     const settings = scenario.services[serviceId]!;
-    const valueKind = isFlow(settings, key) ? 'unfinished' : valueKindOfKey(settings, key);
+    const valueKind = isFlowKey(settings, key) ? 'unfinished' : valueKindOfKey(settings, key);
     const value =
       valueKind === 'unfinished' ? flows?.unfinished[slot] : simulation.held(slot, key)?.data;
     signs.set(host, { serviceId, key, valueKind, value: value ?? null });
@@ -68,7 +72,11 @@ function contributionsOf({ services }: Scenario, key: Key, asked: readonly Opera
  * Returns the amount that each replica is missing. A replica is listed only if it lacks writes that
  * finished at least a second ago.
  */
-function missingAmountsOf(simulation: Simulation, focus: Focus, asked: readonly OperationRecord[]) {
+function missingAmountsOf(
+  simulation: Simulation,
+  focus: DisplayedData,
+  asked: readonly OperationRecord[],
+) {
   const { scenario, replicas, now } = simulation;
   const { key, service, settings } = focus;
   const settled = asked.filter(({ finishedAt }) => now - finishedAt >= SECOND);
@@ -86,7 +94,7 @@ function missingAmountsOf(simulation: Simulation, focus: Focus, asked: readonly 
   );
 }
 
-function belowZeroOf({ scenario, replicas }: Simulation, focus: Focus) {
+function belowZeroOf({ scenario, replicas }: Simulation, focus: DisplayedData) {
   const index = Object.keys(scenario.services).indexOf(focus.service);
   return Object.fromEntries(
     replicas.flatMap(({ service, host, state, protocol }) => {
@@ -101,12 +109,12 @@ function belowZeroOf({ scenario, replicas }: Simulation, focus: Focus) {
  * Computes what the map shows about each host, such as the writes that it lacks. `focus` identifies the displayed key,
  * and `asked` lists the operations on it.
  */
-export function holdingsOf(
+export function hostDetailsOf(
   simulation: Simulation,
-  focus: Focus,
+  focus: DisplayedData,
   asked: readonly OperationRecord[],
-  flows: FlowsSeen | undefined,
-): Holdings {
+  flows: FlowsSnapshot | undefined,
+): HostDetails {
   return {
     ...serviceSignsOf(simulation, focus, flows),
     ...(focus.isSumOfWrites && {

@@ -8,7 +8,7 @@
  */
 import type { Intervention, Micros, OperationId, Simulation } from '../../engine/internal.ts';
 import type { Lookahead } from '../shared/messages.ts';
-import { electionOutlook } from './election.ts';
+import { electionLookahead } from './election.ts';
 import { userOperationMap, servesUserOperation } from './picture.ts';
 
 class EventTimes {
@@ -35,7 +35,7 @@ const TRAILING_MESSAGES_TIME: Micros = 1_000_000;
 /** How often to check for a leader change. Leaders change rarely, so there is no need to check more often. */
 const LEADERS_EVERY: Micros = 20_000;
 
-export class Horizon {
+export class UpcomingEvents {
   private readonly userMoments = new EventTimes();
   private readonly otherMoments = new EventTimes();
   /**
@@ -105,7 +105,7 @@ export class Horizon {
     const flights = userOps.size > 0 ? shown.flights(0) : [];
     return {
       until,
-      ...electionOutlook(shown),
+      ...electionLookahead(shown),
       userOperationOpen: [...userOps.values()].some((record) => record.outcome === null),
       userMessageInFlight: flights.some(
         (f) => f.status === 'flying' && servesUserOperation(f, userOps),

@@ -4,9 +4,9 @@
  */
 import {
   Replayer,
-  beforeFaults,
-  escapedFault,
-  latestMiss,
+  watchBeforeFaults,
+  findEscapedFault,
+  latestMissedIntervention,
   leaderOf,
   replayRows,
 } from '../../engine/internal.ts';
@@ -15,12 +15,12 @@ import type {
   Run,
   Simulation,
   EscapedFault,
-  MissedMeaning,
-  Replay,
+  MissedIntervention,
+  WatchedReplay,
 } from '../../engine/internal.ts';
 import { measureMetrics } from './run-figures.ts';
 import type { ShownOutcomes, ShownPeriod } from '../shared/metrics.ts';
-import { focusOf } from '../shared/focus.ts';
+import { displayedDataOf } from '../shared/focus.ts';
 
 export interface LayoutRowsInput {
   readonly runs: readonly Run[];
@@ -46,7 +46,7 @@ export interface LayoutRow extends Pick<
    * Set if the fault could not be applied as the user meant it in this layout, for example to the
    * leader.
    */
-  readonly miss: MissedMeaning | null;
+  readonly miss: MissedIntervention | null;
   /**
    * Set if a fault does not fit this layout: the layout lacks the targeted host, or adds a host
    * that the fault does not cover. The row is then not comparable, and must not be scored.
@@ -79,10 +79,10 @@ function expectsMoreRequests(
 }
 
 const leaderIn = (simulation: Simulation) =>
-  leaderOf(simulation, focusOf(simulation.scenario).service);
+  leaderOf(simulation, displayedDataOf(simulation.scenario).service);
 
 function rowOf(
-  { simulation, seen: { before } }: Replay<{ before: ReadonlyMap<Micros, string | null> }>,
+  { simulation, seen: { before } }: WatchedReplay<{ before: ReadonlyMap<Micros, string | null> }>,
   seenHosts: readonly string[],
 ): LayoutRow {
   const { outcomes, periods } = measureMetrics(simulation);
@@ -103,14 +103,14 @@ function rowOf(
       up && !paused ? [] : simulation.scenario.hosts[host]!.id,
     ),
     leader: window.kind === 'run' ? leaderIn(simulation) : (before.get(window.since) ?? null),
-    miss: latestMiss(simulation.run, simulation.resolution, window.since),
-    escaped: escapedFault(simulation, window.since, seenHosts),
+    miss: latestMissedIntervention(simulation.run, simulation.resolution, window.since),
+    escaped: findEscapedFault(simulation, window.since, seenHosts),
     hasFewRequests,
     isTooEarly: hasFewRequests && expectsMoreRequests(simulation, outcomes),
   };
 }
 
-const WATCH = beforeFaults(leaderIn, measureMetrics);
+const WATCH = watchBeforeFaults(leaderIn, measureMetrics);
 
 export const createLayoutMeasurer =
   (replayer = new Replayer()) =>

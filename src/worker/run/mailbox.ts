@@ -8,20 +8,20 @@
 import {
   composeSimulation,
   interventionNeedsFullEngine,
-  plainParts,
-  plainRaft,
+  raftOnlyEngineParts,
+  scenarioForRaftOnlyEngine,
   loadSandboxFor,
   mumbai,
   needsSandbox,
 } from '../../engine/internal.ts';
 import type { Run, Simulation } from '../../engine/internal.ts';
-import type { FromWorker, ToWorker } from '../shared/messages.ts';
-import { serve } from './serve.ts';
-import type { ServePorts } from './serve.ts';
+import type { FromWorkerMessage, ToWorkerMessage } from '../shared/messages.ts';
+import { createRunHandler } from './serve.ts';
+import type { RunHandlerPorts } from './serve.ts';
 
 type CreateSimulation = (run: Run) => Simulation;
 
-export interface MailboxPorts extends Omit<ServePorts, 'createSimulation'> {
+export interface MailboxPorts extends Omit<RunHandlerPorts, 'createSimulation'> {
   /** Loads the full engine. A failed load is retried when the next run needs the full engine. */
   readonly loadFullEngine: () => Promise<CreateSimulation>;
   /**
@@ -31,37 +31,37 @@ export interface MailboxPorts extends Omit<ServePorts, 'createSimulation'> {
   readonly loadSystems?: () => Promise<unknown>;
 }
 
-export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
+export function createMailbox(ports: MailboxPorts): (message: ToWorkerMessage) => void {
   let fullEngine: CreateSimulation | null = null;
   let { loadSystems } = ports;
   /**
    * Returns true if the message needs the built-in systems and they are not loaded yet. They are a
    * large download, which the default Mumbai run does not need.
    */
-  const lacksSystems = (message: ToWorker): boolean =>
+  const lacksSystems = (message: ToWorkerMessage): boolean =>
     loadSystems !== undefined &&
     message.type === 'load' &&
     message.checkpoint.run.scenario !== mumbai.name;
   /**
    * The messages that are queued while code is being fetched, or null if no fetch is in progress.
    */
-  let waiting: ToWorker[] | null = null;
-  const post = (message: FromWorker): void => ports.post(message, []);
+  let waiting: ToWorkerMessage[] | null = null;
+  const post = (message: FromWorkerMessage): void => ports.post(message, []);
 
-  const handle = serve({
+  const handle = createRunHandler({
     ...ports,
     createSimulation: (run) => {
       // Until the full engine has loaded, use the Raft-only engine. It gives the same results but
       // does not support every intervention.
       if (fullEngine) return fullEngine(run);
-      const scenario = plainRaft(run);
+      const scenario = scenarioForRaftOnlyEngine(run);
       if (!scenario) throw new Error('this run needs more of the engine than is here');
-      return composeSimulation(run, scenario, plainParts);
+      return composeSimulation(run, scenario, raftOnlyEngineParts);
     },
   });
 
-  const fetchFor = async (message: ToWorker): Promise<void> => {
-    const queued: ToWorker[] = [];
+  const fetchFor = async (message: ToWorkerMessage): Promise<void> => {
+    const queued: ToWorkerMessage[] = [];
     waiting = queued;
     const { runId } = message;
     post({ type: 'fetching', runId });
@@ -88,7 +88,7 @@ export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
     }
   };
 
-  const receive = (message: ToWorker): void => {
+  const receive = (message: ToWorkerMessage): void => {
     if (waiting) waiting.push(message);
     else if (
       (!fullEngine && messageNeedsFullEngine(message)) ||
@@ -104,10 +104,10 @@ export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
   return receive;
 }
 
-const injectsFault = (message: ToWorker): boolean =>
+const injectsFault = (message: ToWorkerMessage): boolean =>
   message.type === 'intervene' && message.interventions.some(({ kind }) => kind !== 'invoke');
 
-function messageNeedsFullEngine(message: ToWorker): boolean {
+function messageNeedsFullEngine(message: ToWorkerMessage): boolean {
   if (message.type === 'load') {
     // Check the undone interventions too, since the user can redo them.
     return (
@@ -121,7 +121,7 @@ function messageNeedsFullEngine(message: ToWorker): boolean {
 /** True if `run` needs more than the Raft-only engine. Errors are ignored here, as starting the run reports them. */
 function needsFullEngine(run: Run): boolean {
   try {
-    return plainRaft(run) === null;
+    return scenarioForRaftOnlyEngine(run) === null;
   } catch {
     return false;
   }

@@ -3,16 +3,16 @@
  * other settings.
  */
 import {
-  isObserved,
-  isOfOtherRun,
+  needsObservers,
+  needsRerun,
   measurementsIn,
-  otherRun,
-  simulationFor,
+  runWithModeOrStrategy,
+  createSimulationForReadings,
 } from '../../engine/internal.ts';
-import type { Simulation, OtherRuns, Reading } from '../../engine/internal.ts';
-import { STRIDE } from './run-host.ts';
+import type { Simulation, RerunProvider, Reading } from '../../engine/internal.ts';
+import { SIMULATION_STEP } from './run-host.ts';
 
-type Measurement = Parameters<OtherRuns>[0];
+type Measurement = Parameters<RerunProvider>[0];
 
 export class OtherRunCache {
   private runs = new Map<string, Simulation>();
@@ -21,11 +21,14 @@ export class OtherRunCache {
    * Advances the reruns that these metrics (`readings`) need to the time of `simulation`, and drops any others. A rerun
    * is the same run with another mode or strategy.
    */
-  *catchUp(readings: readonly Reading[], simulation: Simulation): Generator<undefined, OtherRuns> {
+  *catchUp(
+    readings: readonly Reading[],
+    simulation: Simulation,
+  ): Generator<undefined, RerunProvider> {
     const wanted = new Map<string, Measurement[]>();
     const keyOf = (measurement: Measurement): string =>
-      JSON.stringify(otherRun(measurement, simulation));
-    for (const measurement of readings.flatMap(measurementsIn).filter(isOfOtherRun))
+      JSON.stringify(runWithModeOrStrategy(measurement, simulation));
+    for (const measurement of readings.flatMap(measurementsIn).filter(needsRerun))
       wanted.set(keyOf(measurement), [...(wanted.get(keyOf(measurement)) ?? []), measurement]);
     const { now } = simulation;
     const runs = new Map<string, Simulation>();
@@ -35,12 +38,12 @@ export class OtherRunCache {
         const { strategy: _, mode: __, ...rest } = measurement;
         return rest as Measurement;
       });
-      const key = `${isObserved(own)} ${run}`;
+      const key = `${needsObservers(own)} ${run}`;
       const cached = this.runs.get(key);
       const other =
         cached && cached.now <= now
           ? cached
-          : simulationFor(otherRun(measurements[0]!, simulation), own);
+          : createSimulationForReadings(runWithModeOrStrategy(measurements[0]!, simulation), own);
       runs.set(key, other);
       for (const measurement of measurements) simulations.set(measurement, other);
     }
@@ -48,7 +51,7 @@ export class OtherRunCache {
     for (const other of runs.values()) {
       while (other.now < now) {
         const before = other.now;
-        other.runUntil(Math.min(now, before + STRIDE));
+        other.runUntil(Math.min(now, before + SIMULATION_STEP));
         // Stop if the simulation made no progress, which means that the run has hit an engine
         // limit.
         if (other.now === before) break;

@@ -6,7 +6,7 @@
  * from before the client saw the value. For a CRDT, the data type decides whether a value lacks an
  * update. For a register, the code follows each version's chain of ancestors.
  */
-import { firstWhere, INITIAL } from '../../engine/internal.ts';
+import { binarySearchFirst, INITIAL_VERSION_ID } from '../../engine/internal.ts';
 import type {
   Key,
   Micros,
@@ -15,16 +15,16 @@ import type {
   Value,
   VersionId,
 } from '../../engine/internal.ts';
-import type { Focus } from '../shared/focus.ts';
-import { livingVersions, missedBy } from './versions.ts';
+import type { DisplayedData } from '../shared/focus.ts';
+import { latestAcknowledgedVersions, versionsMissingFrom } from './versions.ts';
 
 /**
  * Returns for how long the value that a client last saw (`known`) has been stale. Returns null if
  * the value includes every acknowledged write.
  */
-export function outOfDate(
+export function staleDurationOf(
   simulation: Simulation,
-  focus: Pick<Focus, 'service' | 'key' | 'merges'>,
+  focus: Pick<DisplayedData, 'service' | 'key' | 'merges'>,
   known: Value,
   seenAt: Micros,
 ): Micros | null {
@@ -40,7 +40,7 @@ export function outOfDate(
  */
 function notMergedSince(
   simulation: Simulation,
-  { service, key }: Pick<Focus, 'service' | 'key'>,
+  { service, key }: Pick<DisplayedData, 'service' | 'key'>,
   known: Value,
 ): Micros | null {
   const byReplica = new Map<number, OperationRecord[]>();
@@ -68,7 +68,7 @@ function notMergedSince(
  * earlier updates, so all updates after a missed update are missed too.
  */
 function firstOf<T>(all: readonly T[], isMissed: (update: T) => boolean): T {
-  return all[firstWhere(0, all.length - 1, (index) => isMissed(all[index]!))]!;
+  return all[binarySearchFirst(0, all.length - 1, (index) => isMissed(all[index]!))]!;
 }
 
 /**
@@ -84,13 +84,17 @@ const firstMissed = new WeakMap<Simulation, Map<string, Map<VersionId, Micros>>>
  * null if it lacks none.
  */
 function overwrittenSince(simulation: Simulation, key: Key, known: VersionId): Micros | null {
-  const missed = missedBy(simulation, known, livingVersions(simulation, key));
+  const missed = versionsMissingFrom(
+    simulation,
+    known,
+    latestAcknowledgedVersions(simulation, key),
+  );
   if (missed.length === 0) return null;
   const byKnown = firstMissed.get(simulation) ?? new Map<string, Map<VersionId, Micros>>();
   const name = `${known} ${key}`;
-  const walked = byKnown.get(name) ?? new Map([[INITIAL, Infinity]]);
+  const walked = byKnown.get(name) ?? new Map([[INITIAL_VERSION_ID, Infinity]]);
   firstMissed.set(simulation, byKnown.set(name, walked));
-  const own = new Set(chainOf(simulation, known, (at) => at === INITIAL).chain);
+  const own = new Set(chainOf(simulation, known, (at) => at === INITIAL_VERSION_ID).chain);
   const firstIn = (version: VersionId): Micros => {
     const { chain, end } = chainOf(simulation, version, (at) => walked.has(at));
     let first = walked.get(end) ?? Infinity;

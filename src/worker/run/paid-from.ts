@@ -1,16 +1,16 @@
 import type { Measures, OperationRecord, Simulation } from '../../engine/internal.ts';
-import type { Focus } from '../shared/focus.ts';
-import type { Group, RunSummary } from '../shared/summary-types.ts';
+import type { DisplayedData } from '../shared/focus.ts';
+import type { PartitionSide, RunSummary } from '../shared/summary-types.ts';
 
 /**
  * Returns the balance that each side of the current partition started from. It finds the side's
  * latest write, and follows the payments made on that side back to the balance that the first
  * payment read.
  */
-export function paidFromOf(
+export function startBalancesOf(
   simulation: Simulation,
-  { service, key, settings, isRegister }: Focus,
-  groups: readonly Group[],
+  { service, key, settings, isRegister }: DisplayedData,
+  groups: readonly PartitionSide[],
   { periods }: Measures,
 ): Pick<RunSummary, 'startBalanceBySide'> {
   const since = periods.at(-1)?.since;

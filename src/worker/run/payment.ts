@@ -2,9 +2,9 @@
  * Tracks the user's latest payment, for the caption and for the list of stages (stops) that the
  * payment has reached.
  */
-import { PaymentWatch, effectOf } from '../../engine/internal.ts';
+import { PaymentTracker, paymentEffectOf } from '../../engine/internal.ts';
 import type { Micros, OperationRecord, Simulation } from '../../engine/internal.ts';
-import type { Focus } from '../shared/focus.ts';
+import type { DisplayedData } from '../shared/focus.ts';
 import type { Lookahead } from '../shared/messages.ts';
 import type { PaymentProgress } from '../shared/payment.ts';
 import type { RunSummary } from '../shared/summary-types.ts';
@@ -12,7 +12,7 @@ import type { RunSummary } from '../shared/summary-types.ts';
 const isPayment = ({ op }: OperationRecord): boolean =>
   op.f === 'update' && op.change.kind === 'pay';
 
-const watchOf = (simulation: Simulation): PaymentWatch => simulation.observer(PaymentWatch)!;
+const watchOf = (simulation: Simulation): PaymentTracker => simulation.observer(PaymentTracker)!;
 
 function progressOf(simulation: Simulation, operation: OperationRecord): PaymentProgress {
   const watch = watchOf(simulation);
@@ -46,9 +46,9 @@ function progressOf(simulation: Simulation, operation: OperationRecord): Payment
  * Returns the progress of the user's latest payment, and what happened to a payment that got no
  * reply.
  */
-export function paymentOf(
+export function paymentSummaryOf(
   simulation: Simulation,
-  { service, key, valueKind, isFlow, isBehindFlows }: Focus,
+  { service, key, valueKind, isFlow, isBehindFlows }: DisplayedData,
 ): Pick<RunSummary, 'payment' | 'unansweredPayment'> {
   const { manualOperations } = simulation;
   const last = manualOperations.at(-1);
@@ -59,7 +59,7 @@ export function paymentOf(
     (record) => record.outcome === 'unknown' && isShown(record),
   );
   const effect =
-    operation && operation.finishedAt > last.invokedAt && effectOf(simulation, operation);
+    operation && operation.finishedAt > last.invokedAt && paymentEffectOf(simulation, operation);
   return {
     ...(isShown(last) && { payment: progressOf(simulation, last) }),
     ...(effect && { unansweredPayment: { operation, effect } }),
@@ -71,7 +71,7 @@ export function paymentOf(
  * payment. `shown` is the displayed simulation, and `ahead` is the look-ahead simulation. A timeout
  * also counts as a stop.
  */
-export function nextStopOf(shown: Simulation, ahead: Simulation): Pick<Lookahead, 'payment'> {
+export function paymentLookahead(shown: Simulation, ahead: Simulation): Pick<Lookahead, 'payment'> {
   const last = shown.manualOperations.at(-1);
   const later = last && isPayment(last) && ahead.operation(last.id);
   if (!later) return {};

@@ -3,11 +3,16 @@
  * value, and the position of each message in flight.
  */
 
-import { INITIAL, isRelayed, sidesOf, raftTiming } from '../../engine/internal.ts';
+import {
+  INITIAL_VERSION_ID,
+  isRelayed,
+  partitionSidesOf,
+  raftTiming,
+} from '../../engine/internal.ts';
 import type {
   Flight,
   Key,
-  Leg,
+  RouteLeg,
   Micros,
   OperationId,
   OperationRecord,
@@ -15,10 +20,10 @@ import type {
   Simulation,
   Value,
 } from '../../engine/internal.ts';
-import { messageKind } from '../shared/frame.ts';
-import type { FlightFrame, Frame, ReplicaFrame, Weight } from '../shared/frame.ts';
-import { focusOf } from '../shared/focus.ts';
-import { livingVersions, missedBy } from './versions.ts';
+import { toMessageKind } from '../shared/frame.ts';
+import type { FlightFrame, Frame, ReplicaFrame, MessageProminence } from '../shared/frame.ts';
+import { displayedDataOf } from '../shared/focus.ts';
+import { latestAcknowledgedVersions, versionsMissingFrom } from './versions.ts';
 
 /**
  * How long a cross on the map marks a dropped message. The duration is in simulated time, so that a
@@ -31,7 +36,7 @@ const CROSS_DURATION: Micros = 1_500_000;
  */
 const BACKGROUND_CROSS_DURATION: Micros = 300_000;
 
-export const shownKey = (scenario: Scenario): Key => focusOf(scenario).key;
+export const displayedKeyOf = (scenario: Scenario): Key => displayedDataOf(scenario).key;
 
 export function userOperationMap(simulation: Simulation): Map<OperationId, OperationRecord> {
   const userOps = new Map<OperationId, OperationRecord>();
@@ -49,7 +54,10 @@ export function servesUserOperation(
 /** The kinds of message that carry a reply towards the client, as opposed to replication traffic. */
 const REPLY_KINDS: ReadonlySet<string> = new Set(['reply', 'forward-reply', 'not-leader']);
 
-function prominenceOf(flight: Flight, userOps: ReadonlyMap<OperationId, unknown>): Weight {
+function prominenceOf(
+  flight: Flight,
+  userOps: ReadonlyMap<OperationId, unknown>,
+): MessageProminence {
   if (servesUserOperation(flight, userOps)) {
     return flight.messageClass === 'request' || REPLY_KINDS.has(flight.kind) ? 'hero' : 'related';
   }
@@ -57,7 +65,7 @@ function prominenceOf(flight: Flight, userOps: ReadonlyMap<OperationId, unknown>
 }
 
 /** Returns the route leg that a message is on at `now`. Waiting at a site counts as the start of the next leg. */
-function legAt(route: readonly Leg[], now: Micros): Leg | undefined {
+function legAt(route: readonly RouteLeg[], now: Micros): RouteLeg | undefined {
   return route.find((leg) => now < leg.exit) ?? route.at(-1);
 }
 
@@ -65,7 +73,7 @@ function legAt(route: readonly Leg[], now: Micros): Leg | undefined {
  * Returns a message's progress along one leg of its route, in thousandths. The progress is 0 before
  * the leg begins.
  */
-function progress(leg: Leg, now: Micros): number {
+function progress(leg: RouteLeg, now: Micros): number {
   if (now <= leg.enter) return 0;
   if (now >= leg.exit) return 1000;
   return ((now - leg.enter) * 1000) / (leg.exit - leg.enter);
@@ -109,7 +117,7 @@ function flightFrame(
   return {
     id: flight.id,
     messageClass: flight.messageClass,
-    kind: messageKind(flight.kind),
+    kind: toMessageKind(flight.kind),
     prominence,
     from: flight.from,
     to: flight.to,
@@ -130,14 +138,14 @@ type IsStale = (value: Value, host: number) => boolean;
 const USUAL_LAG: Micros = 400_000;
 
 function missingVersions(simulation: Simulation, key: Key): IsStale {
-  const living = livingVersions(simulation, key).map((version) => {
+  const living = latestAcknowledgedVersions(simulation, key).map((version) => {
     let write = simulation.operation(version);
     while (write?.seen && !write.byHand && write.finishedAt > simulation.now - USUAL_LAG)
       write = simulation.operation(write.seen.id);
-    return write?.id ?? INITIAL;
+    return write?.id ?? INITIAL_VERSION_ID;
   });
-  const due = living.filter((version) => version !== INITIAL);
-  return ({ id }) => missedBy(simulation, id, due).length > 0;
+  const due = living.filter((version) => version !== INITIAL_VERSION_ID);
+  return ({ id }) => versionsMissingFrom(simulation, id, due).length > 0;
 }
 
 /** Caches the results of `isLacking` across frames, because the check is slow for long texts. */
@@ -159,9 +167,9 @@ function isLacking(value: Value, other: Value, lacks: (value: Value, other: Valu
 function missingMerged(simulation: Simulation, scenario: Scenario): IsStale {
   const cut = scenario.fibres.filter((_, fibre) => simulation.cuts[fibre]! >= 0);
   if (cut.length === 0) return () => false;
-  const { service, key } = focusOf(scenario);
+  const { service, key } = displayedDataOf(scenario);
   const lacks = (value: Value, other: Value) => simulation.lacks(service, key, value, other);
-  const sides = sidesOf(
+  const sides = partitionSidesOf(
     scenario,
     cut.map(({ id }) => id),
   );
@@ -214,7 +222,7 @@ function electionTimeoutOf(
 
 function replicaFrames(simulation: Simulation, scenario: Scenario): ReplicaFrame[] {
   const { hosts } = scenario;
-  const { service, key, merges, settings } = focusOf(scenario);
+  const { service, key, merges, settings } = displayedDataOf(scenario);
   const { heartbeat } = raftTiming(settings.raft);
   const shown = Object.keys(scenario.services).indexOf(service);
   const misses = merges ? missingMerged(simulation, scenario) : missingVersions(simulation, key);
@@ -241,7 +249,7 @@ function replicaFrames(simulation: Simulation, scenario: Scenario): ReplicaFrame
   });
 }
 
-export function takePicture(
+export function captureFrame(
   simulation: Simulation,
   scenario: Scenario = simulation.scenario,
 ): Frame {

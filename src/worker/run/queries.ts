@@ -8,29 +8,40 @@
  * all pending queries.
  */
 import '../../entries/systems.ts';
-import { MechanismReader, casesOf, evaluate, listRequests } from '../../engine/internal.ts';
+import {
+  MechanismReader,
+  metricCasesOf,
+  evaluateReading,
+  listRequests,
+} from '../../engine/internal.ts';
 import type {
   Micros,
   Run,
   Simulation,
-  CaseGroup,
+  MetricCaseGroup,
   MechanismQuery,
   MechanismSnapshot,
   Reading,
   RequestList,
   RequestQuery,
 } from '../../engine/internal.ts';
-import { differences } from './differences.ts';
-import { measureMetrics, scopeOf } from './run-figures.ts';
+import { compareSimulations } from './differences.ts';
+import { measureMetrics, outcomeScopeOf } from './run-figures.ts';
 import { createSimulation } from './full-engine.ts';
 import { checkpointOf } from '../shared/messages.ts';
 import type { RunQueryResult, RunQuery } from '../shared/messages.ts';
 import { OtherRunCache } from './other-runs.ts';
-import { shownKey } from './picture.ts';
+import { displayedKeyOf } from './picture.ts';
 import { ReplayRunner } from './replay-runner.ts';
-import { RunHost, STRIDE } from './run-host.ts';
-import type { HostPorts } from './run-host.ts';
-import { EventTimeIndex, StepReader, stepCounts, nextStep, stepsOf } from './steps.ts';
+import { RunHost, SIMULATION_STEP } from './run-host.ts';
+import type { RunHostPorts } from './run-host.ts';
+import {
+  EventTimeIndex,
+  EventTimeReader,
+  countEventsPerColumn,
+  nextEventTime,
+  eventTimesOf,
+} from './steps.ts';
 
 /** The search for the next event simulates at most this far past what has been played. */
 const MAX_SEARCH_TIME: Micros = 60_000_000;
@@ -59,7 +70,7 @@ const isOfFrame = (request: Wanted): boolean =>
 
 /** Returns a string of all replicas' current versions of the displayed key, for comparison. */
 function versionsIn(simulation: Simulation): string {
-  const key = shownKey(simulation.scenario);
+  const key = displayedKeyOf(simulation.scenario);
   return simulation.replicas.map(({ slot }) => simulation.held(slot, key)?.id).join();
 }
 
@@ -70,7 +81,7 @@ export class QueryRunner {
    */
   static readonly Replays = ReplayRunner;
   private readonly host: RunHost;
-  private readonly ports: HostPorts;
+  private readonly ports: RunHostPorts;
   private readonly report: Report;
   /**
    * The pending jobs, at most one per kind of query. A newer query replaces the previous query of
@@ -91,7 +102,7 @@ export class QueryRunner {
   private readonly otherRuns = new OtherRunCache();
   private mechanisms: { readonly run: Run; readonly reader: MechanismReader } | null = null;
 
-  constructor(host: RunHost, ports: HostPorts, report: Report) {
+  constructor(host: RunHost, ports: RunHostPorts, report: Report) {
     this.host = host;
     this.ports = ports;
     this.report = report;
@@ -136,7 +147,11 @@ export class QueryRunner {
     else if (query.kind === 'differ') yield* this.compareBranch(query);
     else if (query.kind === 'played') yield* this.measurePlayed();
     else if (query.direction < 0) {
-      const at = nextStep(stepsOf(this.host.lookaheadSimulation)[query.stride], query.from, -1);
+      const at = nextEventTime(
+        eventTimesOf(this.host.lookaheadSimulation)[query.stride],
+        query.from,
+        -1,
+      );
       if (at === null) this.reportNoStep(query, query.stride === 'narrated' ? 0 : null);
       else this.reportStep(query, at, this.host.simulationAt(at));
     } else yield* this.findStep(query);
@@ -158,7 +173,7 @@ export class QueryRunner {
       kind,
       columnEdges,
       completeUntil,
-      counts: stepCounts(steps, columnEdges, completeUntil),
+      counts: countEventsPerColumn(steps, columnEdges, completeUntil),
     });
   }
 
@@ -186,12 +201,12 @@ export class QueryRunner {
     const { displayed, focusedScenario } = host;
     const simulation = replayed ?? displayed;
     const values: Record<string, number | null> = {};
-    const cases: Record<string, CaseGroup[]> = {};
+    const cases: Record<string, MetricCaseGroup[]> = {};
     const lists: Record<string, RequestList> = {};
     const mechanisms: Record<string, MechanismSnapshot> = {};
     for (const [i, json] of readings.entries()) {
       const request = requests[i]!;
-      if ('casesOf' in request) cases[json] = casesOf(request.casesOf, simulation);
+      if ('casesOf' in request) cases[json] = metricCasesOf(request.casesOf, simulation);
       else if ('mechanism' in request) {
         // Ignore a request for an unknown key. The previous scenario's component may send one more
         // request before it unmounts.
@@ -201,9 +216,9 @@ export class QueryRunner {
         lists[json] = listRequests(
           displayed,
           request.requestsOf,
-          scopeOf(displayed, focusedScenario),
+          outcomeScopeOf(displayed, focusedScenario),
         );
-      } else values[json] = evaluate(request, simulation, otherRuns).value;
+      } else values[json] = evaluateReading(request, simulation, otherRuns).value;
     }
     this.report({ kind, time, values, cases, requests: lists, mechanisms });
   }
@@ -219,8 +234,8 @@ export class QueryRunner {
     const { stride, from } = query;
     const { host } = this;
     const end = host.checkpoint.playedUntil + MAX_SEARCH_TIME;
-    const reader = new StepReader();
-    const known = nextStep(reader.read(host.lookaheadSimulation)[stride], from, 1);
+    const reader = new EventTimeReader();
+    const known = nextEventTime(reader.read(host.lookaheadSimulation)[stride], from, 1);
     if (known !== null) {
       this.reportStep(query, known, host.simulationAt(known));
       return;
@@ -229,7 +244,7 @@ export class QueryRunner {
     while (ahead.now < end) {
       const before = ahead.clone();
       yield* this.simulateTo(ahead, Math.min(end, ahead.now + SEARCH_CHUNK));
-      const at = nextStep(reader.read(ahead)[stride], from, 1);
+      const at = nextEventTime(reader.read(ahead)[stride], from, 1);
       if (at !== null) {
         yield* this.simulateTo(before, at);
         this.reportStep(query, at, before);
@@ -253,14 +268,14 @@ export class QueryRunner {
     const replay = this.host.simulationAt(from);
     const last = versionsIn(ahead);
     while (replay.now < ahead.now && versionsIn(replay) !== last) {
-      yield* this.simulateTo(replay, Math.min(ahead.now, replay.now + STRIDE));
+      yield* this.simulateTo(replay, Math.min(ahead.now, replay.now + SIMULATION_STEP));
     }
     return replay.now;
   }
 
   private *simulateTo(simulation: Simulation, time: Micros): Work {
     while (simulation.now < time) {
-      this.host.advance(simulation, Math.min(time, simulation.now + STRIDE));
+      this.host.advance(simulation, Math.min(time, simulation.now + SIMULATION_STEP));
       yield;
     }
   }
@@ -298,6 +313,6 @@ export class QueryRunner {
     const current =
       time <= lookaheadSimulation.now ? this.host.simulationAt(time) : lookaheadSimulation.clone();
     yield* this.simulateTo(current, time);
-    this.report({ kind, branch, time, ...differences(current, host.simulationAt(time)) });
+    this.report({ kind, branch, time, ...compareSimulations(current, host.simulationAt(time)) });
   }
 }

@@ -2,13 +2,19 @@
  * Replays the user's run with each combination of R and W, and measures each replay as the
  * dashboard would. Each combination gives one cell of a grid.
  */
-import { Replayer, beforeFaults, replayRows } from '../../engine/internal.ts';
-import type { Availability, Micros, Run, Simulation, Replay } from '../../engine/internal.ts';
-import { focusOf } from '../shared/focus.ts';
-import { outcomesIn, readsIn, mediansIn } from '../shared/metrics.ts';
-import type { Figures, ShownOutcomes } from '../shared/metrics.ts';
-import { reachIn } from './reach.ts';
-import { refusingIn } from './refusing.ts';
+import { Replayer, watchBeforeFaults, replayRows } from '../../engine/internal.ts';
+import type {
+  Availability,
+  Micros,
+  Run,
+  Simulation,
+  WatchedReplay,
+} from '../../engine/internal.ts';
+import { displayedDataOf } from '../shared/focus.ts';
+import { selectedOutcomes, readAvailabilityIn, medianLatenciesIn } from '../shared/metrics.ts';
+import type { DashboardFigures, ShownOutcomes } from '../shared/metrics.ts';
+import { reachabilityOf } from './reach.ts';
+import { predictRefusals } from './refusing.ts';
 import { measureMetrics } from './run-figures.ts';
 
 export interface QuorumCellsInput {
@@ -36,7 +42,7 @@ export interface QuorumCell extends Pick<
   readonly faults: ShownOutcomes['window']['faults'];
   readonly reads: Availability;
   readonly payments: Availability;
-  readonly medians: Figures['medians']['outcomes'];
+  readonly medians: DashboardFigures['medians']['outcomes'];
   /**
    * Which hosts could serve requests at the end of the fault's time window. The value is null if
    * there is no such window, or if its faults ended without a repair.
@@ -47,9 +53,9 @@ export interface QuorumCell extends Pick<
 }
 
 function servedIn(simulation: Simulation): Served {
-  const focus = focusOf(simulation.scenario);
-  const reach = reachIn(simulation);
-  const { refusedByHost = {} } = refusingIn(simulation, focus, reach);
+  const focus = displayedDataOf(simulation.scenario);
+  const reach = reachabilityOf(simulation);
+  const { refusedByHost = {} } = predictRefusals(simulation, focus, reach);
   const working = focus.settings.hosts.filter((host) => !reach.down.includes(host));
   return {
     readers: working.filter((host) => refusedByHost[host] !== 'all'),
@@ -59,14 +65,14 @@ function servedIn(simulation: Simulation): Served {
 }
 
 function cellOf(
-  { simulation, seen: { before } }: Replay<{ before: ReadonlyMap<Micros, Served> }>,
+  { simulation, seen: { before } }: WatchedReplay<{ before: ReadonlyMap<Micros, Served> }>,
   isWholeRun: boolean,
 ): QuorumCell {
   const metrics = measureMetrics(simulation);
-  const outcomes = outcomesIn(metrics, isWholeRun);
+  const outcomes = selectedOutcomes(metrics, isWholeRun);
   const { window, verdict, agreed, anomalies, staleRead, lostWrite, down, overdue } = outcomes;
   const { answered, closed } = outcomes.availability;
-  const reads = readsIn(metrics, outcomes);
+  const reads = readAvailabilityIn(metrics, outcomes);
   const served = window.until === null ? servedIn(simulation) : before.get(window.until);
   const { sides } = metrics.periods.findLast(({ since }) => since < (window.until ?? Infinity))!;
   return {
@@ -81,13 +87,13 @@ function cellOf(
     faults: metrics.outcomes.window.faults,
     reads,
     payments: { answered: answered - reads.answered, closed: closed - reads.closed },
-    medians: mediansIn(metrics, outcomes),
+    medians: medianLatenciesIn(metrics, outcomes),
     served: (window.kind === 'fault' && served) || null,
     sides: sides.map(({ name, hosts }) => ({ name, hosts })),
   };
 }
 
-const WATCH = beforeFaults(servedIn, measureMetrics);
+const WATCH = watchBeforeFaults(servedIn, measureMetrics);
 
 export const createQuorumMeasurer =
   (replayer = new Replayer()) =>

@@ -5,7 +5,7 @@
 import { siteComponents } from '../../engine/internal.ts';
 import type { Simulation } from '../../engine/internal.ts';
 
-export interface Reach {
+export interface Reachability {
   /** The hosts that have crashed or are paused. */
   readonly down: readonly string[];
   /**
@@ -26,7 +26,13 @@ export interface Reach {
   readonly peersOf: (host: string, among: readonly string[]) => string[];
 }
 
-export function reachIn({ scenario, replicas, cuts, faults, requests }: Simulation): Reach {
+export function reachabilityOf({
+  scenario,
+  replicas,
+  cuts,
+  faults,
+  requests,
+}: Simulation): Reachability {
   const { hosts, sites } = scenario;
   const down = replicas.flatMap(({ up, paused, host }) => (up && !paused ? [] : hosts[host]!.id));
   const cut = new Set(cuts.flatMap((where, index) => (where < 0 ? [] : index)));

@@ -6,9 +6,9 @@
 import {
   LIMITS,
   advanceSimulation,
-  asPlayed,
-  simulatedAlikeUntil,
-  withMeaning,
+  interventionAsPlayed,
+  simulationsIdenticalUntil,
+  withRecordedIntent,
 } from '../../engine/internal.ts';
 import type { Intervention, Micros, Simulation } from '../../engine/internal.ts';
 import type { PlayKind, Refusal, UntimedIntervention } from '../shared/messages.ts';
@@ -29,7 +29,7 @@ export interface RunOnScreen {
  * Returns extra interventions to record although they have no effect in this run. It is called only
  * if a requested intervention did have an effect.
  */
-export type FollowUp = (changed: Simulation) => readonly UntimedIntervention[];
+export type FollowUpInterventions = (changed: Simulation) => readonly UntimedIntervention[];
 
 type Recorded =
   | { readonly refusal: Refusal }
@@ -44,17 +44,17 @@ export function recordInterventions(
   now: Micros,
   requested: readonly UntimedIntervention[],
   play?: PlayKind,
-  followUp?: FollowUp,
+  followUp?: FollowUpInterventions,
 ): Recorded {
   const at = now + 1;
   const earlier = interventionsSoFar(displayed);
-  const alikeUntil = Math.min(now, simulatedAlikeUntil(listed, earlier));
+  const alikeUntil = Math.min(now, simulationsIdenticalUntil(listed, earlier));
   const changed = latestSimulationAt(alikeUntil).clone();
   advanceSimulation(changed, earlier, now);
   const scope = play && { service, isStepping: play === 'stepping' };
   let refusal: Refusal | null = null;
   for (const untimed of requested) {
-    const refused = changed.intervene(withMeaning(changed, { ...untimed, at }, scope));
+    const refused = changed.intervene(withRecordedIntent(changed, { ...untimed, at }, scope));
     refusal ??= refused;
   }
   if (changed.run.interventions.length === earlier.length)
@@ -73,7 +73,7 @@ export function recordInterventions(
 function interventionsSoFar({ run, played, resolution, now }: Simulation): Intervention[] {
   const resolved = played.interventions.length - resolution.transfers.length;
   const timeOf = (intervention: Intervention, index: number) =>
-    asPlayed(intervention, index, resolution).at;
+    interventionAsPlayed(intervention, index, resolution).at;
   const past = run.interventions
     .slice(0, resolved)
     .filter((intervention, i) => timeOf(intervention, i) <= now);

@@ -1,16 +1,20 @@
 /** Finds the replicas that cannot answer, because they reach no quorum or because of a policy. */
-import { ruleOf } from '../../engine/internal.ts';
+import { activePolicyRuleOf } from '../../engine/internal.ts';
 import type { ReadWriteAbility, Simulation } from '../../engine/internal.ts';
-import type { Focus } from '../shared/focus.ts';
+import type { DisplayedData } from '../shared/focus.ts';
 import { hasVoterMajority, enabledBugs } from '../shared/groups.ts';
-import type { Situation } from '../shared/situation.ts';
-import type { Reach } from './reach.ts';
+import type { FaultEffects } from '../shared/situation.ts';
+import type { Reachability } from './reach.ts';
 
 /**
  * Returns a function that computes whether `host` can serve reads and writes when it can reach only
  * the hosts in `helpers`.
  */
-function abilitiesIn(simulation: Simulation, { service, key, settings }: Focus, reach: Reach) {
+function abilitiesIn(
+  simulation: Simulation,
+  { service, key, settings }: DisplayedData,
+  reach: Reachability,
+) {
   const { hosts } = settings;
   const index = Object.keys(simulation.scenario.services).indexOf(service);
   const own = simulation.replicas.filter((replica) => replica.service === index);
@@ -33,17 +37,18 @@ function abilitiesIn(simulation: Simulation, { service, key, settings }: Focus, 
   };
 }
 
-export function refusingIn(
+export function predictRefusals(
   simulation: Simulation,
-  focus: Focus,
-  reach: Reach,
-): Pick<Situation, 'refusedByHost' | 'unansweredByHost'> {
+  focus: DisplayedData,
+  reach: Reachability,
+): Pick<FaultEffects, 'refusedByHost' | 'unansweredByHost'> {
   const { scenario } = simulation;
   const { hosts } = focus.settings;
   const index = Object.keys(scenario.services).indexOf(focus.service);
   const refusedByHost: Record<string, 'all' | 'writes'> = {};
   for (const { state, host, service } of simulation.replicas)
-    if (service === index && ruleOf(state)?.refuse) refusedByHost[scenario.hosts[host]!.id] = 'all';
+    if (service === index && activePolicyRuleOf(state)?.refuse)
+      refusedByHost[scenario.hosts[host]!.id] = 'all';
   const isFullyConnected = hosts.every(
     (host) => reach.heardBy(host, hosts).length === hosts.length,
   );

@@ -4,10 +4,10 @@
  */
 import { lostWritesIn } from '../../engine/internal.ts';
 import type { Measures, Micros, Scenario, Simulation } from '../../engine/internal.ts';
-import { focusOf } from '../shared/focus.ts';
-import { groupsIn } from '../shared/groups.ts';
+import { displayedDataOf } from '../shared/focus.ts';
+import { currentPartitionSides } from '../shared/groups.ts';
 import type { RunSummary } from '../shared/summary-types.ts';
-import { scopeOf } from './run-figures.ts';
+import { outcomeScopeOf } from './run-figures.ts';
 
 /** How long the map keeps showing a partition's sides after the repair. */
 const DISPLAY_DURATION: Micros = 15_000_000;
@@ -22,12 +22,12 @@ export function repairedSidesOf(
   const partition = periods.findLast(({ sides }) => sides.length > 1);
   const until = partition?.until ?? -Infinity;
   if (!partition || until < window.since || simulation.now > until + DISPLAY_DURATION) return {};
-  const { service, settings } = focusOf(scenario);
+  const { service, settings } = displayedDataOf(scenario);
   const cut = partition.cut.map((fibre) => scenario.fibres[fibre]!.id);
-  const lost = lostWritesIn(simulation, window, scopeOf(simulation, scenario).keySubset)
+  const lost = lostWritesIn(simulation, window, outcomeScopeOf(simulation, scenario).keySubset)
     .filter((operation) => operation.service === service)
     .sort((a, b) => Number(b.byHand) - Number(a.byHand) || a.invokedAt - b.invokedAt);
-  const sides = groupsIn(simulation, cut, scenario).map((group) => {
+  const sides = currentPartitionSides(simulation, cut, scenario).map((group) => {
     const own = lost.filter(({ replica }) => group.hosts.includes(settings.hosts[replica]!));
     return { ...group, lostWriteCount: own.length, exampleWrites: own.slice(0, MAX_EXAMPLES) };
   });

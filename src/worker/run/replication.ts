@@ -1,6 +1,6 @@
-import { branchOf, lagOf, rivalPrimaries } from '../../engine/internal.ts';
+import { branchRankOf, replicationLagOf, rivalPrimaries } from '../../engine/internal.ts';
 import type { Simulation } from '../../engine/internal.ts';
-import type { Focus } from '../shared/focus.ts';
+import type { DisplayedData } from '../shared/focus.ts';
 import type { ReplicationRole, RunSummary } from '../shared/summary-types.ts';
 
 /** Replication lag is reported in steps of 0.1 s, the precision shown on the map. */
@@ -12,14 +12,14 @@ const LAG_STEP = 100_000;
  */
 export function replicationOf(
   simulation: Simulation,
-  { service, key, settings }: Focus,
+  { service, key, settings }: DisplayedData,
 ): Pick<RunSummary, 'replication'> {
   const index = Object.keys(simulation.scenario.services).indexOf(service);
   const replicas = simulation.replicas.filter((replica) => replica.service === index);
   if (!replicas.every(({ protocol }) => protocol.branches && 'wanted' in protocol)) return {};
   const voters = settings.raft?.members ?? simulation.deciders(service, key, settings.hosts).flat();
   const hasLearners = settings.hosts.some((host) => !voters.includes(host));
-  if (!hasLearners && !replicas.some((replica) => branchOf(replica) > 0)) return {};
+  if (!hasLearners && !replicas.some((replica) => branchRankOf(replica) > 0)) return {};
   const rivals = rivalPrimaries(replicas);
   const roles = replicas.map((replica): [string, ReplicationRole] => {
     const host = settings.hosts[replica.id]!;
@@ -29,7 +29,7 @@ export function replicationOf(
         host,
         { role: 'primary', primaryCount: rivals.includes(replica) ? rivals.length : 1 },
       ];
-    const lag = lagOf(replica, replicas, simulation);
+    const lag = replicationLagOf(replica, replicas, simulation);
     return [
       host,
       { role: 'follower', lag: lag && { ...lag, time: lag.time - (lag.time % LAG_STEP) } },

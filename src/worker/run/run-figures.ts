@@ -1,15 +1,15 @@
 /** Computes the dashboard's metrics for the displayed service and key from a simulation. */
 import {
-  breaches,
-  countLive,
+  countInvariantBreaches,
+  countLiveOutcomes,
   countOutcomes,
   promisesLinearizability,
 } from '../../engine/internal.ts';
 import type { Measures, Scenario, Simulation, OutcomeScope } from '../../engine/internal.ts';
-import { focusOf, measuredPart } from '../shared/focus.ts';
+import { displayedDataOf, measuredKeyFilter } from '../shared/focus.ts';
 import { metricsFrom, shownPeriods } from '../shared/metrics.ts';
-import type { Figures, Metrics } from '../shared/metrics.ts';
-import { soldOf } from '../shared/sold.ts';
+import type { DashboardFigures, Metrics } from '../shared/metrics.ts';
+import { stockSalesOf } from '../shared/sold.ts';
 
 /**
  * Caches the key filter for each scenario's services. The engine counts incrementally only as long
@@ -28,12 +28,12 @@ const parts = new WeakMap<
 const FREE_PLAY = new Set(['mumbai', 'india', 'india-five-cities']);
 
 /** Returns the keys and the time window that the metrics cover. */
-export function scopeOf(simulation: Simulation, scenario: Scenario): OutcomeScope {
+export function outcomeScopeOf(simulation: Simulation, scenario: Scenario): OutcomeScope {
   const { services, shown } = scenario;
-  const { service, key } = focusOf(scenario);
+  const { service, key } = displayedDataOf(scenario);
   const name = `${service}/${key}`;
   if (parts.get(services)?.name !== name)
-    parts.set(services, { name, part: measuredPart(scenario) });
+    parts.set(services, { name, part: measuredKeyFilter(scenario) });
   return {
     keySubset: parts.get(services)!.part,
     namedWindow: shown?.window ?? simulation.scenario.shown?.window,
@@ -48,14 +48,18 @@ export function scopeOf(simulation: Simulation, scenario: Scenario): OutcomeScop
  */
 function breaksInvariant(simulation: Simulation, measures: Measures): boolean {
   return (simulation.scenario.invariants ?? []).some(
-    ({ name }) => breaches(name, { ...measures, violations: [] }, false) > 0,
+    ({ name }) => countInvariantBreaches(name, { ...measures, violations: [] }, false) > 0,
   );
 }
 
-export function figuresOf(simulation: Simulation, scenario: Scenario, measures: Measures): Figures {
-  const scope = scopeOf(simulation, scenario);
+export function measureFigures(
+  simulation: Simulation,
+  scenario: Scenario,
+  measures: Measures,
+): DashboardFigures {
+  const scope = outcomeScopeOf(simulation, scenario);
   const { outcomes, wholeRun, ...ofRun } = countOutcomes(simulation, scope);
-  const { service, key } = focusOf(scenario);
+  const { service, key } = displayedDataOf(scenario);
   const periods = shownPeriods(scenario, measures.periods);
   // Give each side the same order and colour as it had on the map.
   const partition = periods.findLast(
@@ -75,7 +79,7 @@ export function figuresOf(simulation: Simulation, scenario: Scenario, measures: 
     outcomes: { ...outcomes, sides },
     wholeRun: { ...wholeRun, sides: [] },
     ...ofRun,
-    ...countLive(simulation, scope),
+    ...countLiveOutcomes(simulation, scope),
     promisesLinearizability: promisesLinearizability(simulation, service, key),
     replicaCount: simulation.replicaHosts(service, key).length,
     breaksInvariant: breaksInvariant(simulation, measures),
@@ -87,10 +91,10 @@ export function figuresOf(simulation: Simulation, scenario: Scenario, measures: 
  * selects the service and key to measure.
  */
 export function measureMetrics(simulation: Simulation, scenario = simulation.scenario): Metrics {
-  const measures = simulation.measures(measuredPart(scenario));
-  const stockSales = soldOf(scenario, () => simulation.history);
+  const measures = simulation.measures(measuredKeyFilter(scenario));
+  const stockSales = stockSalesOf(scenario, () => simulation.history);
   return metricsFrom(
-    { ...measures, ...figuresOf(simulation, scenario, measures), stockSales },
+    { ...measures, ...measureFigures(simulation, scenario, measures), stockSales },
     measures,
   );
 }

@@ -15,23 +15,23 @@ import {
   ProtocolError,
   isSameExceptInterventions,
   interventionNeedsFullEngine,
-  sameUntil,
+  interventionsAgreeUntil,
   advanceSimulation,
   remainingRepairs,
-  repairInterventions,
-  simulatedAlikeUntil,
+  repairsForActiveFaults,
+  simulationsIdenticalUntil,
 } from '../../engine/internal.ts';
 import type { Intervention, Micros, Run, Scenario, Simulation } from '../../engine/internal.ts';
-import { AHEAD } from '../shared/messages.ts';
-import { endedBy, saveBranch } from '../shared/branches.ts';
+import { LOOKAHEAD_TIME } from '../shared/messages.ts';
+import { branchRestoredByUndo, saveBranch } from '../shared/branches.ts';
 import { encodeFrame } from '../shared/frame.ts';
 import { FrameAttachments } from './frame-attachments.ts';
-import { Horizon } from './horizon.ts';
+import { UpcomingEvents } from './horizon.ts';
 import { Keyframes } from './keyframes.ts';
-import { focusOf, withFocus } from '../shared/focus.ts';
-import { nextStopOf } from './payment.ts';
+import { displayedDataOf, withFocus } from '../shared/focus.ts';
+import { paymentLookahead } from './payment.ts';
 import { recordInterventions } from './record-interventions.ts';
-import type { FollowUp, RunOnScreen } from './record-interventions.ts';
+import type { FollowUpInterventions, RunOnScreen } from './record-interventions.ts';
 import type {
   InterventionResult,
   Refusal,
@@ -41,12 +41,12 @@ import type {
   UntimedIntervention,
   RunCheckpoint,
 } from '../shared/messages.ts';
-import { takePicture } from './picture.ts';
+import { captureFrame } from './picture.ts';
 import { SummaryThrottle } from './summary-throttle.ts';
 import type { Branch } from '../shared/summary-types.ts';
 import { lastUndoGroup } from '../shared/undo-group.ts';
 
-export interface HostPorts {
+export interface RunHostPorts {
   readonly createSimulation: (run: Run) => Simulation;
   /**
    * Returns the wall time in milliseconds. It is used only for time budgets and throttling, and
@@ -59,7 +59,7 @@ export interface HostPorts {
  * The step size for simulating ahead. It is shorter than any network hop, so that every message is
  * observed in flight.
  */
-export const STRIDE: Micros = 5_000;
+export const SIMULATION_STEP: Micros = 5_000;
 /** The worker simulates this far past the playhead at full priority, in case playback speeds up. */
 const URGENT_LOOKAHEAD: Micros = 1_000_000;
 /**
@@ -78,7 +78,7 @@ const TRAILING_SPAN: Micros = 3_000_000;
 const MAX_UNSHARED_OPERATIONS = 5000;
 
 export class RunHost {
-  private readonly ports: HostPorts;
+  private readonly ports: RunHostPorts;
   private run: Run;
   branches: readonly Branch[];
   private undone: RunCheckpoint['undone'];
@@ -99,7 +99,7 @@ export class RunHost {
    * simulation has found no such error.
    */
   private lastSafeTime: Micros = Infinity;
-  private readonly horizon = new Horizon();
+  private readonly horizon = new UpcomingEvents();
   private readonly attachments = new FrameAttachments();
   /** The service and key that the user chose to view, or null to use the scenario's default. */
   private focus: Scenario['shown'] | null = null;
@@ -108,7 +108,7 @@ export class RunHost {
    * Starts simulating the checkpoint's run. If the run cannot be simulated, throws the error from
    * `createSimulation`.
    */
-  constructor(checkpoint: RunCheckpoint, ports: HostPorts) {
+  constructor(checkpoint: RunCheckpoint, ports: RunHostPorts) {
     this.ports = ports;
     this.run = checkpoint.run;
     this.branches = checkpoint.branches;
@@ -177,7 +177,7 @@ export class RunHost {
     // The urgent work is to simulate `URGENT_LOOKAHEAD` past the playhead, and at least to the furthest time played (`playedUntil`).
     const soon = Math.max(this.playhead + URGENT_LOOKAHEAD, this.playedUntil);
     const limit = this.playhead < this.lastSafeTime ? this.lastSafeTime : Infinity;
-    const target = Math.min(limit, Math.max(this.playhead + AHEAD, soon));
+    const target = Math.min(limit, Math.max(this.playhead + LOOKAHEAD_TIME, soon));
     const begun = wallMs();
     let ms = begun;
     while (this.aheadSimulation.now < target) {
@@ -208,11 +208,11 @@ export class RunHost {
     this.playedUntil = Math.max(this.playedUntil, this.playhead);
     const { attachments, displayedSimulation, focusedScenario } = this;
     return {
-      packedFrame: encodeFrame(takePicture(displayedSimulation, focusedScenario), spare),
+      packedFrame: encodeFrame(captureFrame(displayedSimulation, focusedScenario), spare),
       ...attachments.take(displayedSimulation, focusedScenario, this.ports.wallMs, slowdown),
       lookahead: {
         ...this.horizon.lookahead(displayedSimulation, this.aheadSimulation.now),
-        ...nextStopOf(displayedSimulation, this.aheadSimulation),
+        ...paymentLookahead(displayedSimulation, this.aheadSimulation),
       },
     };
   }
@@ -246,7 +246,12 @@ export class RunHost {
   /** Repairs all faults that are active in the simulation at `time`. */
   repairAll(time: Micros, play?: PlayKind): InterventionResult {
     this.displayAt(Math.floor(time));
-    return this.record(time, repairInterventions(this.displayedSimulation), play, remainingRepairs);
+    return this.record(
+      time,
+      repairsForActiveFaults(this.displayedSimulation),
+      play,
+      remainingRepairs,
+    );
   }
 
   /**
@@ -257,7 +262,7 @@ export class RunHost {
     time: Micros,
     requested: readonly UntimedIntervention[],
     play?: PlayKind,
-    followUp?: FollowUp,
+    followUp?: FollowUpInterventions,
   ): InterventionResult {
     const now = Math.floor(time);
     this.useEngineFor(requested);
@@ -265,7 +270,7 @@ export class RunHost {
     const onScreen: RunOnScreen = {
       displayed: this.displayedSimulation,
       listed: this.run.interventions,
-      service: focusOf(this.focusedScenario).service,
+      service: displayedDataOf(this.focusedScenario).service,
       latestSimulationAt: (until) => this.latestSimulationAt(until),
     };
     const recorded = recordInterventions(onScreen, now, requested, play, followUp);
@@ -288,7 +293,7 @@ export class RunHost {
     const group = lastUndoGroup(this.run.interventions);
     const [first] = group;
     if (!first) return this.refused({ kind: 'changes-nothing' });
-    const ended = endedBy(group, this.checkpoint);
+    const ended = branchRestoredByUndo(group, this.checkpoint);
     this.leaveBranch(Math.floor(time));
     this.undone = [...this.undone, group];
     const requested = ended?.run.interventions ?? this.run.interventions.slice(0, -group.length);
@@ -312,8 +317,11 @@ export class RunHost {
   adoptInterventions(time: Micros, interventions: readonly Intervention[]): InterventionResult {
     const now = Math.floor(time);
     this.useEngineFor(interventions);
-    const alikeUntil = Math.min(now, simulatedAlikeUntil(this.run.interventions, interventions));
-    this.fork(now, Math.min(now, sameUntil(this.run.interventions, interventions)));
+    const alikeUntil = Math.min(
+      now,
+      simulationsIdenticalUntil(this.run.interventions, interventions),
+    );
+    this.fork(now, Math.min(now, interventionsAgreeUntil(this.run.interventions, interventions)));
     this.run = { ...this.run, interventions: [...interventions] };
     this.undone = [];
     this.keyframes.dropAfter(alikeUntil);
@@ -330,7 +338,10 @@ export class RunHost {
 
   /** Switches to `checkpoint`, reusing what was simulated up to the first intervention that differs. */
   switchToCheckpoint(checkpoint: RunCheckpoint): void {
-    const alikeUntil = simulatedAlikeUntil(this.run.interventions, checkpoint.run.interventions);
+    const alikeUntil = simulationsIdenticalUntil(
+      this.run.interventions,
+      checkpoint.run.interventions,
+    );
     this.run = checkpoint.run;
     this.keyframes.dropAfter(alikeUntil);
     if (this.aheadSimulation.now > alikeUntil)
@@ -378,7 +389,7 @@ export class RunHost {
   ): InterventionResult {
     const now = Math.floor(time);
     this.useEngineFor(interventions);
-    const alikeUntil = simulatedAlikeUntil(this.run.interventions, interventions);
+    const alikeUntil = simulationsIdenticalUntil(this.run.interventions, interventions);
     this.run = { ...this.run, interventions };
     this.keyframes.dropAfter(alikeUntil);
     this.continueFrom(this.keyframes.latestAtOrBefore(Math.min(alikeUntil, now)).clone(), now);
@@ -386,7 +397,7 @@ export class RunHost {
     return { refusal: null, checkpoint: this.checkpoint };
   }
 
-  /** Advances the look-ahead simulation by one `STRIDE` towards `target`. Returns the wall time afterwards. */
+  /** Advances the look-ahead simulation by one `SIMULATION_STEP` towards `target`. Returns the wall time afterwards. */
   private advanceOneStride(target: Micros, beforeMs: number): number {
     const { keyframes, aheadSimulation } = this;
     const { wallMs } = this.ports;
@@ -395,7 +406,10 @@ export class RunHost {
     const isAwaited =
       aheadSimulation.now < playhead &&
       playhead - this.displayedSimulation.now > MIN_SEEK_FOR_CLONE;
-    this.advance(aheadSimulation, Math.min(now + STRIDE, target, isAwaited ? playhead : Infinity));
+    this.advance(
+      aheadSimulation,
+      Math.min(now + SIMULATION_STEP, target, isAwaited ? playhead : Infinity),
+    );
     // The look-ahead simulation has caught up with the playhead. Display a clone rather than simulate twice.
     if (isAwaited && aheadSimulation.now === playhead)
       this.displayedSimulation = aheadSimulation.clone();

@@ -2,17 +2,17 @@
  * Connects the code that simulates a run to the worker's messaging and clock. The full engine and
  * the queries are lazy-loaded, since the first screen does not need them.
  */
-import { openMailbox } from './mailbox.ts';
-import type { ToWorker } from '../shared/messages.ts';
-import { createLater } from '../base/later.ts';
+import { createMailbox } from './mailbox.ts';
+import type { ToWorkerMessage } from '../shared/messages.ts';
+import { createTaskScheduler } from '../base/later.ts';
 
 declare const self: DedicatedWorkerGlobalScope;
 
-export function createMessageHandler(): (message: ToWorker) => void {
+export function createMessageHandler(): (message: ToWorkerMessage) => void {
   // Chain the queries' callbacks so that they run in order. Pending imports may resolve in any
   // order, and an older query must not replace a newer one.
   let lastQuery = Promise.resolve();
-  return openMailbox({
+  return createMailbox({
     loadFullEngine: async () => (await import('./full-engine.ts')).createSimulation,
     loadSystems: () => import('../../entries/systems.ts'),
     loadQueryRunner: (then) => {
@@ -24,6 +24,6 @@ export function createMessageHandler(): (message: ToWorker) => void {
     },
     wallMs: () => performance.now(),
     post: (message, transfer) => self.postMessage(message, transfer),
-    defer: createLater(),
+    defer: createTaskScheduler(),
   });
 }

@@ -6,7 +6,7 @@ import { modePreset } from '../../engine/internal.ts';
 import type { DynamoInspection, Simulation } from '../../engine/internal.ts';
 import type { RunSummary } from '../shared/summary-types.ts';
 
-export function safeguardAtWork(
+export function findActiveSafeguard(
   simulation: Simulation,
   { window: { kind, since, faults: kinds }, sides }: RunSummary['outcomes'],
 ): Pick<RunSummary, 'safeguard'> {

@@ -8,13 +8,13 @@
  */
 import { ProtocolError } from '../../engine/internal.ts';
 import type { Run, Simulation, TaskReply } from '../../engine/internal.ts';
-import { FeedSender } from '../shared/feed-delta.ts';
+import { EventLogSender } from '../shared/feed-delta.ts';
 import type {
   InterventionResult,
   RunQueryResult,
-  FromWorker,
+  FromWorkerMessage,
   RunId,
-  ToWorker,
+  ToWorkerMessage,
 } from '../shared/messages.ts';
 import { measureMetrics } from './run-figures.ts';
 import type { Metrics } from '../shared/metrics.ts';
@@ -23,10 +23,10 @@ import { SummarySender } from '../shared/summary-delta.ts';
 import type { QueryRunner } from './queries.ts';
 import type { ReplayRunner } from './replay-runner.ts';
 
-export interface ServePorts {
+export interface RunHandlerPorts {
   readonly createSimulation: (run: Run) => Simulation;
   readonly wallMs: () => number;
-  readonly post: (message: FromWorker, transfer: ArrayBuffer[]) => void;
+  readonly post: (message: FromWorkerMessage, transfer: ArrayBuffer[]) => void;
   /** Schedules a callback to run after pending messages have been handled. */
   readonly defer: (work: () => void) => void;
   /** Lazy-loads `QueryRunner` and passes it to `then`, or passes null if loading fails. */
@@ -53,7 +53,7 @@ interface HostedRun {
   readonly host: RunHost;
   isLookaheadStopped: boolean;
   readonly summarySender: SummarySender;
-  readonly eventLog: FeedSender;
+  readonly eventLog: EventLogSender;
   /** Answers the timeline's queries. It is created when the first query arrives. */
   queryRunner?: QueryRunner;
   /**
@@ -71,9 +71,9 @@ function progressOf(hosted: HostedRun, nowMs: number): { metrics?: Metrics } {
 }
 
 function answerFrame(
-  { post, wallMs }: ServePorts,
+  { post, wallMs }: RunHandlerPorts,
   hosted: HostedRun,
-  { runId, time, isSeek, spareBuffer, slowdown }: ToWorker & { type: 'frame' },
+  { runId, time, isSeek, spareBuffer, slowdown }: ToWorkerMessage & { type: 'frame' },
 ): void {
   const { host } = hosted;
   const reached = isSeek ? host.simulateTowards(time, FRAME_MS) : time;
@@ -100,7 +100,7 @@ function answerFrame(
   post({ type: 'frame', runId, ...frame, summary, eventLog, cost: simulationCost }, transfer);
 }
 
-type ChangeRequest = Extract<ToWorker, { readonly requestId: number }>;
+type ChangeRequest = Extract<ToWorkerMessage, { readonly requestId: number }>;
 
 function applyChange(host: RunHost, request: ChangeRequest): InterventionResult {
   if (request.type === 'intervene')
@@ -111,9 +111,9 @@ function applyChange(host: RunHost, request: ChangeRequest): InterventionResult 
 }
 
 function startQuery(
-  ports: ServePorts,
+  ports: RunHandlerPorts,
   hosted: HostedRun,
-  { runId, query }: ToWorker & { type: 'query' },
+  { runId, query }: ToWorkerMessage & { type: 'query' },
   keepWorking: () => void,
 ): void {
   ports.loadQueryRunner((Runner) => {
@@ -127,9 +127,9 @@ function startQuery(
 }
 
 function changeReplays(
-  ports: ServePorts,
+  ports: RunHandlerPorts,
   runners: Map<number, ReplayRunner>,
-  { runId, replayId, request }: ToWorker & { type: 'replay' },
+  { runId, replayId, request }: ToWorkerMessage & { type: 'replay' },
   keepWorking: () => void,
 ): void {
   const postReply = (reply: TaskReply): void =>
@@ -145,13 +145,13 @@ function changeReplays(
   });
 }
 
-function failureMessage(runId: RunId, error: unknown): FromWorker {
+function failureMessage(runId: RunId, error: unknown): FromWorkerMessage {
   const detail = error instanceof Error ? error.message : String(error);
   const ofUserCode = error instanceof ProtocolError && { problem: error.problem };
   return { type: 'trouble', runId, why: 'broke', detail, ...ofUserCode };
 }
 
-export function serve(ports: ServePorts): (message: ToWorker) => void {
+export function createRunHandler(ports: RunHandlerPorts): (message: ToWorkerMessage) => void {
   const runs = new Map<RunId, HostedRun>();
   const replays = new Map<number, ReplayRunner>();
   let scheduled = false;
@@ -186,11 +186,16 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
   };
 
   const register = (runId: RunId, host: RunHost, summarySender = new SummarySender()): void => {
-    runs.set(runId, { host, isLookaheadStopped: false, summarySender, eventLog: new FeedSender() });
+    runs.set(runId, {
+      host,
+      isLookaheadStopped: false,
+      summarySender,
+      eventLog: new EventLogSender(),
+    });
     ports.post({ type: 'loaded', runId, scenario: host.scenario }, []);
   };
 
-  const load = ({ runId, checkpoint, from = runId }: ToWorker & { type: 'load' }): void => {
+  const load = ({ runId, checkpoint, from = runId }: ToWorkerMessage & { type: 'load' }): void => {
     const previous = runs.get(from);
     runs.delete(from);
     const reused = previous?.host.canReuseFor(checkpoint.run) ? previous.host : undefined;
@@ -198,7 +203,7 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
     register(runId, reused ?? new RunHost(checkpoint, ports), previous?.summarySender);
   };
 
-  const answer = (hosted: HostedRun, message: ToWorker): void => {
+  const answer = (hosted: HostedRun, message: ToWorkerMessage): void => {
     const { host } = hosted;
     const { runId } = message;
     switch (message.type) {

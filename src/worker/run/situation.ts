@@ -1,32 +1,32 @@
 /**
- * Computes the `Situation`: the current effects of the active faults, such as which hosts cannot
+ * Computes the `FaultEffects`: the current effects of the active faults, such as which hosts cannot
  * answer, whether an election is running, and whether the sides of a partition disagree. The
  * captions and the map's labels are all built from this one result.
  */
 
 import { amountOf, expectedBalance, isSerial } from '../../engine/internal.ts';
 import type { ClientSettings, Micros, Simulation, OutcomeScope } from '../../engine/internal.ts';
-import type { Focus } from '../shared/focus.ts';
-import type { Situation } from '../shared/situation.ts';
-import type { Group } from '../shared/summary-types.ts';
+import type { DisplayedData } from '../shared/focus.ts';
+import type { FaultEffects } from '../shared/situation.ts';
+import type { PartitionSide } from '../shared/summary-types.ts';
 import {
-  ballotsOf,
-  declaredBallotsOf,
-  doubleVoteIn,
-  electionOf,
+  candidateVoteCounts,
+  customProtocolVoteCounts,
+  findDoubleVote,
+  currentElection,
   leaderlessGapOf,
 } from './election.ts';
-import { votesOf } from '../shared/groups.ts';
-import { reachIn } from './reach.ts';
-import type { Reach } from './reach.ts';
-import { refusingIn } from './refusing.ts';
-import { gaveUpIn, unansweredIn } from './unanswered.ts';
+import { countVoters } from '../shared/groups.ts';
+import { reachabilityOf } from './reach.ts';
+import type { Reachability } from './reach.ts';
+import { predictRefusals } from './refusing.ts';
+import { findHostsMissingHeartbeats, findUnresponsiveHosts } from './unanswered.ts';
 
 /** Returns the values that the running replicas hold, for each side of the partition. */
 function valuesBySide(
   simulation: Simulation,
-  { key }: Focus,
-  groups: readonly Group[],
+  { key }: DisplayedData,
+  groups: readonly PartitionSide[],
 ): number[][] {
   const { replicas, scenario } = simulation;
   return groups.map(({ hosts }) =>
@@ -57,7 +57,10 @@ const RECENT: Micros = 4_000_000;
  * Returns true if Paxos proposers have recently competed, and more recent requests timed out than
  * were answered.
  */
-function isContended({ moments, now, operations }: Simulation, { settings }: Focus): boolean {
+function isContended(
+  { moments, now, operations }: Simulation,
+  { settings }: DisplayedData,
+): boolean {
   if (moments.contendedAt === null || now - moments.contendedAt > RECENT) return false;
   let timedOut = 0;
   let answered = 0;
@@ -77,8 +80,8 @@ function isContended({ moments, now, operations }: Simulation, { settings }: Foc
  */
 function overspentIn(
   { manualOperations, scenario }: Simulation,
-  { key }: Focus,
-): Situation['overspent'] {
+  { key }: DisplayedData,
+): FaultEffects['overspent'] {
   // Report nothing if background clients can raise the balance, because a deposit between the
   // payments would make their total legitimate.
   if (
@@ -104,17 +107,22 @@ function overspentIn(
  * Works out which hosts cannot answer, from the quorums that they can still reach and from the
  * outcomes of the latest requests.
  */
-function quorumsIn(simulation: Simulation, focus: Focus, reach: Reach, since: Micros) {
+function quorumsIn(
+  simulation: Simulation,
+  focus: DisplayedData,
+  reach: Reachability,
+  since: Micros,
+) {
   const { service, key, settings } = focus;
-  const predicted = refusingIn(simulation, focus, reach);
-  const measured = unansweredIn(simulation, focus, since).unansweredByHost;
+  const predicted = predictRefusals(simulation, focus, reach);
+  const measured = findUnresponsiveHosts(simulation, focus, since).unansweredByHost;
   const votersReached = (host: string): number => {
     const peers = reach.peersOf(host, settings.hosts);
-    return votesOf(simulation.deciders(service, key, peers), peers).have;
+    return countVoters(simulation.deciders(service, key, peers), peers).have;
   };
   return {
     ...predicted,
-    ...gaveUpIn(simulation, focus, since),
+    ...findHostsMissingHeartbeats(simulation, focus, since),
     ...(measured && { unansweredByHost: { ...predicted.unansweredByHost, ...measured } }),
     ...(predicted.refusedByHost && { mostPeers: Math.max(...settings.hosts.map(votersReached)) }),
   };
@@ -128,10 +136,10 @@ const LATEST_REQUESTS = 200;
 
 function cutOffClientsIn(
   { scenario, operations }: Simulation,
-  { service, settings }: Focus,
-  { sideOfSite, sideOf }: Reach,
+  { service, settings }: DisplayedData,
+  { sideOfSite, sideOf }: Reachability,
   since: Micros,
-): Pick<Situation, 'strandedSites' | 'hostsCutFromClients'> {
+): Pick<FaultEffects, 'strandedSites' | 'hostsCutFromClients'> {
   if (new Set(sideOfSite).size < 2) return {};
   const hosted = new Set(settings.hosts.map(sideOf));
   const anyHosted = new Set(scenario.hosts.map(({ id }) => sideOf(id)));
@@ -154,18 +162,18 @@ function cutOffClientsIn(
   return { strandedSites, hostsCutFromClients: settings.hosts.filter((host) => asked.has(host)) };
 }
 
-export function situationOf(
+export function faultEffectsOf(
   simulation: Simulation,
-  focus: Focus,
-  groups: readonly Group[],
+  focus: DisplayedData,
+  groups: readonly PartitionSide[],
   part: OutcomeScope['keySubset'],
   faultsChangedAt: Micros,
-): Situation {
-  const reach = reachIn(simulation);
-  const election = electionOf(simulation);
+): FaultEffects {
+  const reach = reachabilityOf(simulation);
+  const election = currentElection(simulation);
   const overspent = overspentIn(simulation, focus);
   const gap = leaderlessGapOf(simulation);
-  const declared = declaredBallotsOf(simulation);
+  const declared = customProtocolVoteCounts(simulation);
   const sides = groups.length > 1 ? valuesBySide(simulation, focus, groups) : null;
   const distinctValueCount = sides && distinctCountOf(sides);
   const hasLoss = simulation.requests.lostWrites.some(({ key }) => key === focus.key);
@@ -187,11 +195,11 @@ export function situationOf(
     ...cutOffClientsIn(simulation, focus, reach, faultsChangedAt),
     ...(isWrong && { expectedBalance: balance }),
     ...(declared && { isDeclaredRaft: true, ballots: declared }),
-    ...(election && { election, ballots: ballotsOf(simulation, election) }),
+    ...(election && { election, ballots: candidateVoteCounts(simulation, election) }),
     // Omit the details until the leaderless period has ended. A duration that grew with every frame
     // would keep the page re-rendering.
     ...(gap && { leaderless: gap.endedAt ? gap : {} }),
-    ...doubleVoteIn(simulation),
+    ...findDoubleVote(simulation),
     ...(distinctValueCount !== null && { distinctValueCount }),
     ...(isContended(simulation, focus) && { isContended: true }),
     ...(overspent && { overspent }),

@@ -1,10 +1,10 @@
 /** Finds the event times that the timeline's Next and Previous buttons jump between. */
 import { bisectLeft } from 'd3-array';
-import type { StepKind, Stride } from '../shared/messages.ts';
+import type { TimelineEventKind, StepTarget } from '../shared/messages.ts';
 import { playedInterventions } from '../../engine/internal.ts';
 import type { Intervention, Micros, Simulation } from '../../engine/internal.ts';
 
-export type Steps = Readonly<Record<Stride, readonly Micros[]>>;
+export type EventTimesByKind = Readonly<Record<StepTarget, readonly Micros[]>>;
 
 /**
  * Returns the times at which an intervention starts or ends a fault. A storm (timed message loss)
@@ -21,7 +21,7 @@ function faultTimes(intervention: Intervention): readonly Micros[] {
  * Collects the event times that the user can step to. Each call to `read` returns only the times
  * that earlier calls did not return.
  */
-export class StepReader {
+export class EventTimeReader {
   private since: Micros = -1;
   private notesRead = 0;
   private leaderChangesRead = 0;
@@ -29,7 +29,7 @@ export class StepReader {
   /** The index of the first operation that may still be unfinished. */
   private firstPendingIndex = 0;
 
-  read(simulation: Simulation): Steps {
+  read(simulation: Simulation): EventTimesByKind {
     const { now, moments, history, played: run, scenario } = simulation;
     const { violations } = simulation.measures();
     const { since } = this;
@@ -72,12 +72,13 @@ export class StepReader {
   }
 }
 
-export const stepsOf = (simulation: Simulation): Steps => new StepReader().read(simulation);
+export const eventTimesOf = (simulation: Simulation): EventTimesByKind =>
+  new EventTimeReader().read(simulation);
 
 /** Accumulates a running simulation's event times, for the timeline's Next and Previous buttons. */
 export class EventTimeIndex {
-  private readonly reader = new StepReader();
-  private readonly times: Record<Stride, Micros[]> = {
+  private readonly reader = new EventTimeReader();
+  private readonly times: Record<StepTarget, Micros[]> = {
     event: [],
     decision: [],
     fault: [],
@@ -86,15 +87,15 @@ export class EventTimeIndex {
   };
 
   /** Returns the sorted event times for each kind of event. The arrays are reused: later calls append to them. */
-  read(simulation: Simulation): Steps {
+  read(simulation: Simulation): EventTimesByKind {
     const added = this.reader.read(simulation);
     for (const [stride, moments] of Object.entries(this.times))
-      for (const at of Float64Array.from(added[stride as Stride]).sort()) moments.push(at);
+      for (const at of Float64Array.from(added[stride as StepTarget]).sort()) moments.push(at);
     return this.times;
   }
 }
 
-export function nextStep(
+export function nextEventTime(
   moments: readonly Micros[],
   from: Micros,
   direction: 1 | -1,
@@ -111,11 +112,11 @@ export function nextStep(
  * Counts the events of each kind in each interval between consecutive `edges`, up to `until`. All times must be
  * ascending.
  */
-export function stepCounts(
-  steps: Steps,
+export function countEventsPerColumn(
+  steps: EventTimesByKind,
   edges: readonly Micros[],
   until: Micros,
-): Readonly<Record<StepKind, readonly number[]>> {
+): Readonly<Record<TimelineEventKind, readonly number[]>> {
   const count = (moments: readonly Micros[]): number[] => {
     const upTo = edges.map((edge) => bisectLeft(moments, Math.min(edge, Math.floor(until) + 1)));
     return upTo.slice(1).map((sum, column) => sum - upTo[column]!);

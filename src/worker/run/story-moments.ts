@@ -2,7 +2,7 @@
  * Computes the summaries for a run's story, its step-by-step narration: one for each narrated time,
  * and one for the end of the run in each other mode.
  */
-import { Replayer, during } from '../../engine/internal.ts';
+import { Replayer, runWithProgress } from '../../engine/internal.ts';
 import type { Micros, Run, Scenario, ReplayUpdate, ReplayWatch } from '../../engine/internal.ts';
 import { withFocus } from '../shared/focus.ts';
 import type { RunSummary } from '../shared/summary-types.ts';
@@ -23,14 +23,14 @@ export interface StoryMomentsInput {
   readonly shown: Scenario['shown'];
 }
 
-export const createMomentMeasurer = (replayer = new Replayer()) =>
+export const createStoryMomentMeasurer = (replayer = new Replayer()) =>
   function* ({ moments, shown }: StoryMomentsInput): Generator<ReplayUpdate<RunSummary>> {
     const ends = new Map(moments.map(({ run, at }) => [run, at]));
     const total = [...ends.values()].reduce((sum, at) => sum + at, 1);
     let finished = 0;
     for (const [index, { run, at }] of moments.entries()) {
       const update = (share: number) => ({ progress: (finished + share * at) / total });
-      const { simulation } = yield* during(replayer.replay(run, at, WATCH), update);
+      const { simulation } = yield* runWithProgress(replayer.replay(run, at, WATCH), update);
       const summary = takeSummary(simulation, withFocus(simulation.scenario, shown));
       // Omit the operation history, which the narration does not use and which is slow to copy.
       yield { ...update(1), measured: [index, structuredClone({ ...summary, operations: [] })] };

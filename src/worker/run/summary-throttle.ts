@@ -1,6 +1,6 @@
 /** Limits run summaries sent to the UI to five a second, or one a second if only details like the trace hash change. */
 import type { Micros, Scenario, Simulation } from '../../engine/internal.ts';
-import { measuredPart } from '../shared/focus.ts';
+import { measuredKeyFilter } from '../shared/focus.ts';
 import type { RunSummary } from '../shared/summary-types.ts';
 import { summaryKey, takeSummary } from './summary.ts';
 
@@ -16,7 +16,7 @@ const OPERATIONS_PER_MS = 60;
  */
 function intervalFor({ operations }: Simulation, scenario: Scenario): number {
   const wanted = Math.min(REFRESH_EVERY_MS, operations.length / OPERATIONS_PER_MS);
-  return wanted > SUMMARY_EVERY_MS && measuredPart(scenario) ? wanted : SUMMARY_EVERY_MS;
+  return wanted > SUMMARY_EVERY_MS && measuredKeyFilter(scenario) ? wanted : SUMMARY_EVERY_MS;
 }
 
 export class SummaryThrottle {

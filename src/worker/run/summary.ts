@@ -5,15 +5,15 @@
  */
 
 import {
-  asOf,
-  skippedIn,
+  dataFreshAt,
+  skippedRequestsIn,
   SECOND,
   judgedRequestOf,
   lastRequestsOf,
   playedInterventions,
   blockTreeOf,
-  AS_LISTED,
-  escapedFault,
+  EMPTY_RESOLUTION,
+  findEscapedFault,
   leaderOf,
   replicasSettingOf,
 } from '../../engine/internal.ts';
@@ -28,21 +28,26 @@ import type {
   Value,
   OutcomeScope,
 } from '../../engine/internal.ts';
-import { groupsIn, mainService } from '../shared/groups.ts';
-import { safeguardAtWork } from './safeguard-at-work.ts';
+import { currentPartitionSides, mainService } from '../shared/groups.ts';
+import { findActiveSafeguard } from './safeguard-at-work.ts';
 import { congestionOf } from './congestion.ts';
-import { situationOf } from './situation.ts';
-import { holdingsOf } from './holdings.ts';
-import { isAbout, phoneKeyOf, focusOf, measuredPart } from '../shared/focus.ts';
-import type { Focus } from '../shared/focus.ts';
-import { figuresOf, scopeOf } from './run-figures.ts';
-import type { Phone, RunSummary } from '../shared/summary-types.ts';
-import { soldOf } from '../shared/sold.ts';
-import { outOfDate } from './out-of-date.ts';
+import { faultEffectsOf } from './situation.ts';
+import { hostDetailsOf } from './holdings.ts';
+import {
+  focusOperationFilter,
+  phoneKeyOf,
+  displayedDataOf,
+  measuredKeyFilter,
+} from '../shared/focus.ts';
+import type { DisplayedData } from '../shared/focus.ts';
+import { measureFigures, outcomeScopeOf } from './run-figures.ts';
+import type { PhoneState, RunSummary } from '../shared/summary-types.ts';
+import { stockSalesOf } from '../shared/sold.ts';
+import { staleDurationOf } from './out-of-date.ts';
 import { repairedSidesOf } from './repair.ts';
 import { replicationOf } from './replication.ts';
-import { paidFromOf } from './paid-from.ts';
-import { paymentOf } from './payment.ts';
+import { startBalancesOf } from './paid-from.ts';
+import { paymentSummaryOf } from './payment.ts';
 
 function reportedValue(record: OperationRecord): Value | null {
   if (record.outcome === 'declined') return record.seen ?? null;
@@ -56,9 +61,9 @@ function phoneOf(
   simulation: Simulation,
   client: ClientSettings,
   index: ClientId,
-  focus: Focus,
+  focus: DisplayedData,
   part: OutcomeScope['keySubset'],
-): Phone {
+): PhoneState {
   const { key } = focus;
   const own = simulation.operations.ofClient(index);
   // Every client starts out knowing the initial value.
@@ -71,7 +76,7 @@ function phoneOf(
     if (!value) continue;
     known = value;
     repliedAt = record.finishedAt;
-    latest = asOf(record);
+    latest = dataFreshAt(record);
   }
   const lastOperation = own.findLast(({ op }) => op.key === key) ?? null;
   const judged = lastOperation?.outcome && judgedRequestOf(simulation, lastOperation, part);
@@ -92,12 +97,15 @@ function phoneOf(
       },
     }),
     ...(awaitsOtherKey && { awaitsOtherKey }),
-    staleFor: outOfDate(simulation, focus, known, repliedAt),
+    staleFor: staleDurationOf(simulation, focus, known, repliedAt),
     session: simulation.session(index),
   };
 }
 
-function displayValuesOf(simulation: Simulation, { key }: Focus): RunSummary['displayValues'] {
+function displayValuesOf(
+  simulation: Simulation,
+  { key }: DisplayedData,
+): RunSummary['displayValues'] {
   const services = Object.keys(simulation.scenario.services);
   // Two services may use the same key for different data types, so format with each replica's own service.
   const signs = simulation.replicas.map(({ slot, service }) => {
@@ -113,7 +121,7 @@ function displayValuesOf(simulation: Simulation, { key }: Focus): RunSummary['di
  */
 function readStatusesOf(
   simulation: Simulation,
-  { service, key, isDepartureBoard, settings }: Focus,
+  { service, key, isDepartureBoard, settings }: DisplayedData,
 ): Pick<RunSummary, 'readStatuses'> {
   const isAged =
     settings.dynamo?.reportsStaleness === true ||
@@ -135,7 +143,7 @@ function readStatusesOf(
 function absentTargetOf(simulation: Simulation, since: Micros): Pick<RunSummary, 'absentTarget'> {
   if (replicasSettingOf(simulation.run) === undefined) return {};
   const hosts = simulation.scenario.hosts.map(({ id }) => id);
-  const escaped = escapedFault(simulation, since, hosts);
+  const escaped = findEscapedFault(simulation, since, hosts);
   return escaped ? { absentTarget: escaped.host } : {};
 }
 
@@ -191,7 +199,7 @@ function interventionWarningsOf({
 
 function skippedOf(simulation: Simulation): Pick<RunSummary, 'skippedRequests'> {
   // A request scheduled for this very instant may still be sent, so do not count it as skipped.
-  const skipped = skippedIn(simulation).filter(({ at }) => at < simulation.now);
+  const skipped = skippedRequestsIn(simulation).filter(({ at }) => at < simulation.now);
   const [first] = skipped;
   return first
     ? { skippedRequests: { count: skipped.length, client: first.client, at: first.at } }
@@ -236,9 +244,9 @@ export function takeSummary(
   simulation: Simulation,
   scenario: Scenario = simulation.scenario,
 ): RunSummary {
-  const focus = focusOf(scenario);
+  const focus = displayedDataOf(scenario);
   const { service } = focus;
-  const part = measuredPart(scenario);
+  const part = measuredKeyFilter(scenario);
   const mode = simulation.mode(service);
   const measured = simulation.measures(part);
   const {
@@ -260,10 +268,12 @@ export function takeSummary(
     const fibre = scenario.fibres[index];
     if (fibre && where >= 0) cutPositions[fibre.id] = where;
   }
-  const groups = groupsIn(simulation, Object.keys(cutPositions), scenario);
-  const operations = part ? simulation.history.filter(isAbout(focus)) : simulation.history;
+  const groups = currentPartitionSides(simulation, Object.keys(cutPositions), scenario);
+  const operations = part
+    ? simulation.history.filter(focusOperationFilter(focus))
+    : simulation.history;
   const flows = focus.isFlow || focus.isBehindFlows ? simulation.flows?.seen(service) : undefined;
-  const figures = figuresOf(simulation, scenario, measured);
+  const figures = measureFigures(simulation, scenario, measured);
   return {
     ...figures,
     prefixHash: simulation.prefixHash(),
@@ -278,8 +288,8 @@ export function takeSummary(
     formalAvailability,
     freshness,
     epoch,
-    ...safeguardAtWork(simulation, figures.outcomes),
-    stockSales: soldOf(scenario, () => simulation.history),
+    ...findActiveSafeguard(simulation, figures.outcomes),
+    stockSales: stockSalesOf(scenario, () => simulation.history),
     cutPositions,
     cutSince: cutSinceOf(simulation),
     displayValues: displayValuesOf(simulation, focus),
@@ -287,7 +297,7 @@ export function takeSummary(
     ...replicationOf(simulation, focus),
     replicaHosts: simulation.replicaHosts(service, focus.key),
     groups,
-    ...paidFromOf(simulation, focus, groups, measured),
+    ...startBalancesOf(simulation, focus, groups, measured),
     ...repairedSidesOf(simulation, scenario, measured, figures.outcomes),
     ...skippedOf(simulation),
     ...interventionWarningsOf(simulation),
@@ -302,19 +312,19 @@ export function takeSummary(
     }),
     lastRequests: lastRequestsOf(simulation, part),
     ...(flows && { flows }),
-    ...holdingsOf(simulation, focus, operations, flows),
+    ...hostDetailsOf(simulation, focus, operations, flows),
     ...blockTreeOf(simulation, service),
-    ...situationOf(
+    ...faultEffectsOf(
       simulation,
       focus,
       groups,
-      scopeOf(simulation, scenario).keySubset,
+      outcomeScopeOf(simulation, scenario).keySubset,
       figures.faultsChangedAt,
     ),
     leader: leaderOf(simulation, service),
-    ...(simulation.resolution !== AS_LISTED && { resolution: simulation.resolution }),
+    ...(simulation.resolution !== EMPTY_RESOLUTION && { resolution: simulation.resolution }),
     ...absentTargetOf(simulation, figures.outcomes.window.since),
-    ...paymentOf(simulation, focus),
+    ...paymentSummaryOf(simulation, focus),
     meters: { ...measures, queueLengths: simulation.queues },
     quorumProgress: quorumProgressOf(simulation),
     faults: simulation.faults,

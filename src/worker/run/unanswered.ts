@@ -1,9 +1,9 @@
 import { isServed, LAYOUT_MAPS, SECOND } from '../../engine/internal.ts';
 import type { Micros, OperationRecord, Simulation } from '../../engine/internal.ts';
-import type { Focus } from '../shared/focus.ts';
+import type { DisplayedData } from '../shared/focus.ts';
 import type { RunSummary } from '../shared/summary-types.ts';
 import { leaderlessGapOf } from './election.ts';
-import { reachIn } from './reach.ts';
+import { reachabilityOf } from './reach.ts';
 import { hasDelays } from '../shared/situation.ts';
 
 /** Only requests that were sent within this time are examined. */
@@ -19,9 +19,9 @@ const IN_A_ROW = 3;
  * blocked, held or delayed, or while a forced takeover is pending, because then even a replica that
  * has a quorum may fail to answer.
  */
-export function unansweredIn(
+export function findUnresponsiveHosts(
   simulation: Simulation,
-  { service, settings }: Focus,
+  { service, settings }: DisplayedData,
   since: Micros = 0,
 ): Pick<RunSummary, 'unansweredByHost'> {
   const { operations, faults, now, scenario, run } = simulation;
@@ -35,7 +35,7 @@ export function unansweredIn(
   // narration.
   const isSlowed = LAYOUT_MAPS.has(run.scenario) && hasDelays(faults);
   if (faults.blocked.length + faults.held.length === 0 && !isTakingOver && !isSlowed) return {};
-  const { sideOf, sideOfSite } = reachIn(simulation);
+  const { sideOf, sideOfSite } = reachabilityOf(simulation);
   const ended = settings.hosts.map((): OperationRecord[] => []);
   for (let i = operations.length - 1; i >= 0; i--) {
     const operation = operations.at(i)!;
@@ -61,9 +61,9 @@ export function unansweredIn(
  * Finds the followers that recently failed requests for lack of a leader although the leader did
  * not change. The cause is a slow or lossy link, which makes them miss heartbeats.
  */
-export function gaveUpIn(
+export function findHostsMissingHeartbeats(
   simulation: Simulation,
-  { service, settings }: Focus,
+  { service, settings }: DisplayedData,
   since: Micros,
 ): Pick<RunSummary, 'hostsMissingHeartbeats'> {
   const { operations, faults, now, run } = simulation;

@@ -2,7 +2,7 @@
  * Decides which values the UI marks as stale. A value is stale if it does not derive from the
  * latest acknowledged writes.
  */
-import { INITIAL, agreesOnBlocks } from '../../engine/internal.ts';
+import { INITIAL_VERSION_ID, isBlockchainMode } from '../../engine/internal.ts';
 import type { Key, OperationRecord, Simulation, VersionId } from '../../engine/internal.ts';
 
 /**
@@ -44,21 +44,22 @@ function newestAcknowledged(simulation: Simulation, key: Key): OperationRecord |
  * Returns the newest acknowledged write of `key` in the run and, for each replica, the newest acknowledged write that
  * it has applied. A value is up to date only if it reflects all of them.
  */
-export function livingVersions(simulation: Simulation, key: Key): readonly VersionId[] {
+export function latestAcknowledgedVersions(simulation: Simulation, key: Key): readonly VersionId[] {
   const living = new Set<VersionId>();
   const newest = newestAcknowledged(simulation, key);
   // Include the newest acknowledged write, except on a blockchain, where it may have been rolled back.
-  if (newest && !agreesOnBlocks(simulation.mode(newest.service))) living.add(newest.id);
+  if (newest && !isBlockchainMode(simulation.mode(newest.service))) living.add(newest.id);
   for (const { slot } of simulation.replicas) {
-    let write = simulation.operation(simulation.held(slot, key)?.id ?? INITIAL);
-    while (write && write.outcome !== 'ok') write = simulation.operation(write.seen?.id ?? INITIAL);
+    let write = simulation.operation(simulation.held(slot, key)?.id ?? INITIAL_VERSION_ID);
+    while (write && write.outcome !== 'ok')
+      write = simulation.operation(write.seen?.id ?? INITIAL_VERSION_ID);
     if (write) living.add(write.id);
   }
   return [...living];
 }
 
 /** Returns the writes in `living` that are neither `version` nor one of its ancestors. */
-export const missedBy = (
+export const versionsMissingFrom = (
   simulation: Simulation,
   version: VersionId,
   living: readonly VersionId[],
@@ -71,7 +72,7 @@ export const missedBy = (
 function descends(simulation: Simulation, version: VersionId, ancestor: VersionId): boolean {
   const wanted = simulation.operation(ancestor);
   let at = version;
-  while (at !== INITIAL) {
+  while (at !== INITIAL_VERSION_ID) {
     if (at === ancestor) return true;
     const write = simulation.operation(at);
     if (!write) return false;
@@ -83,7 +84,7 @@ function descends(simulation: Simulation, version: VersionId, ancestor: VersionI
     if (!write.seen) return beganAfter(write, wanted);
     at = write.seen.id;
   }
-  return ancestor === INITIAL;
+  return ancestor === INITIAL_VERSION_ID;
 }
 
 const beganAfter = (later: OperationRecord, earlier: OperationRecord | undefined): boolean =>

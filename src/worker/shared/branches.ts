@@ -2,7 +2,7 @@ import {
   isSameRunPart,
   isSameExceptInterventions,
   isSameRun,
-  sameUntil,
+  interventionsAgreeUntil,
 } from '../../engine/internal.ts';
 import type { Intervention, Micros } from '../../engine/internal.ts';
 import type { RunCheckpoint } from './messages.ts';
@@ -33,7 +33,7 @@ export function saveBranch(
  * Finds the branch that undo returns to. That is the branch that was saved when the `newest`
  * interventions were applied.
  */
-export function endedBy(
+export function branchRestoredByUndo(
   newest: readonly Intervention[],
   checkpoint: RunCheckpoint,
 ): Branch | undefined {
@@ -46,7 +46,7 @@ export function endedBy(
     (branch) =>
       branch.leftAt === leftAt &&
       isSameExceptInterventions(branch.run, run) &&
-      sameUntil(interventions, branch.run.interventions) >= leftAt &&
+      interventionsAgreeUntil(interventions, branch.run.interventions) >= leftAt &&
       !branch.run.interventions.some((intervention) =>
         undone.some((removed) => isSameRunPart(intervention, removed)),
       ),

@@ -2,20 +2,20 @@
  * Delta encoding of the event log. The worker sends only new lines, and lines whose repeat count
  * has grown.
  */
-import type { LogEvent } from '../../engine/internal.ts';
-import type { Feed } from './summary-types.ts';
+import type { EventLogLine } from '../../engine/internal.ts';
+import type { EventLog } from './summary-types.ts';
 
-export interface FeedDelta {
+export interface EventLogDelta {
   /** The serial number of the oldest line that is still retained. */
   readonly firstSerial: number;
   readonly totalLength: number;
-  readonly changed: readonly LogEvent[];
+  readonly changed: readonly EventLogLine[];
 }
 
-export class FeedSender {
-  private sent = new Map<number, LogEvent>();
+export class EventLogSender {
+  private sent = new Map<number, EventLogLine>();
 
-  pack(lines: readonly LogEvent[]): FeedDelta {
+  pack(lines: readonly EventLogLine[]): EventLogDelta {
     const changed = lines.filter((line) => this.sent.get(line.serial) !== line);
     this.sent = new Map(lines.map((line) => [line.serial, line]));
     return { firstSerial: lines[0]?.serial ?? 0, totalLength: lines.length, changed };
@@ -27,12 +27,12 @@ export class FeedSender {
 }
 
 /** Rebuilds the event log from the worker's deltas. Create a new receiver when the run changes or the log opens. */
-export class FeedReceiver {
-  private lines = new Map<number, LogEvent>();
+export class EventLogReceiver {
+  private lines = new Map<number, EventLogLine>();
 
-  unpack({ firstSerial, totalLength, changed }: FeedDelta): Feed {
+  unpack({ firstSerial, totalLength, changed }: EventLogDelta): EventLog {
     const changedBySerial = new Map(changed.map((line) => [line.serial, line]));
-    const lines: LogEvent[] = [];
+    const lines: EventLogLine[] = [];
     for (let serial = firstSerial; serial < firstSerial + totalLength; serial++) {
       const line = changedBySerial.get(serial) ?? this.lines.get(serial);
       if (line) lines.push(line);

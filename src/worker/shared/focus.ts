@@ -2,7 +2,7 @@
  * Describes the focus, which is the data on display: one service, and those of its keys that hold
  * one kind of value, such as wallets. The map and the metrics cover only the focus.
  */
-import { keyGroupOf, valueKindOfKey } from '../../engine/internal.ts';
+import { keySettingsOf, valueKindOfKey } from '../../engine/internal.ts';
 import type {
   ClientSettings,
   Key,
@@ -15,7 +15,7 @@ import type {
 export { valueKindOfKey };
 export type { StoredValueKind };
 
-export interface Focus {
+export interface DisplayedData {
   readonly service: string;
   readonly key: Key;
   readonly settings: ServiceSettings;
@@ -47,7 +47,9 @@ export interface Focus {
 }
 
 /** The standard write operation for each kind of value, or null if there is none. */
-export const CHANGES: Readonly<Record<StoredValueKind, 'pay' | 'add' | 'set' | null>> = {
+export const WRITE_KIND_BY_VALUE_KIND: Readonly<
+  Record<StoredValueKind, 'pay' | 'add' | 'set' | null>
+> = {
   rupees: 'pay',
   seats: 'pay',
   pieces: 'pay',
@@ -62,7 +64,7 @@ export const CHANGES: Readonly<Record<StoredValueKind, 'pay' | 'add' | 'set' | n
   text: null,
 };
 
-const AUDITS: Readonly<Record<string, Focus['invariant']>> = {
+const AUDITS: Readonly<Record<string, DisplayedData['invariant']>> = {
   payments: 'moneyCreated',
   saga: 'moneyCreated',
   'two-phase': 'moneyCreated',
@@ -79,16 +81,16 @@ const TRANSFERS = /^(?:payments|saga|two-phase)$/;
 const SUMS = /^(?:counter|shares|ledger|account|clearing)$/;
 
 /** Returns true if the key's data type runs multi-step transactions across other services. */
-export const isFlow = (settings: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
-  FLOWS.test(keyGroupOf(settings, key)?.kind ?? '');
+export const isFlowKey = (settings: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
+  FLOWS.test(keySettingsOf(settings, key)?.kind ?? '');
 
-function focusFor(services: Scenario['services'], service: string, key: Key): Focus {
+function focusFor(services: Scenario['services'], service: string, key: Key): DisplayedData {
   const settings = services[service]!;
-  const { kind, flow, join = 'last-writer' } = keyGroupOf(settings, key) ?? {};
+  const { kind, flow, join = 'last-writer' } = keySettingsOf(settings, key) ?? {};
   const isBehindFlows =
     key.startsWith(`${service}:`) &&
-    !isFlow(settings, key) &&
-    Object.values(services).some((candidate) => isFlow(candidate, key));
+    !isFlowKey(settings, key) &&
+    Object.values(services).some((candidate) => isFlowKey(candidate, key));
   return {
     service,
     key,
@@ -96,7 +98,7 @@ function focusFor(services: Scenario['services'], service: string, key: Key): Fo
     valueKind: valueKindOfKey(settings, key),
     isDepartureBoard: kind === 'board',
     merges: join !== 'last-writer',
-    isFlow: isFlow(settings, key),
+    isFlow: isFlowKey(settings, key),
     isMoneyTransfer: flow?.request === 'pay-to' || TRANSFERS.test(kind ?? ''),
     isBehindFlows,
     isSumOfWrites: SUMS.test(kind ?? ''),
@@ -106,7 +108,7 @@ function focusFor(services: Scenario['services'], service: string, key: Key): Fo
   };
 }
 
-export function focusOf({ services, clients, shown }: Scenario): Focus {
+export function displayedDataOf({ services, clients, shown }: Scenario): DisplayedData {
   const service = shown?.service ?? Object.keys(services)[0] ?? '';
   const settings = services[service];
   if (!settings) throw new Error('a scenario has at least one service');
@@ -128,37 +130,37 @@ const areAllWallets = ({ services }: Scenario): boolean =>
  * Returns the keys that the user can choose to view. There is at most one for each service and kind
  * of value, such as rupees.
  */
-export const focusOptions = (scenario: Scenario): readonly Focus[] =>
-  areAllWallets(scenario) || focusOf(scenario).isMoneyTransfer
-    ? [focusOf(scenario)]
+export const focusOptions = (scenario: Scenario): readonly DisplayedData[] =>
+  areAllWallets(scenario) || displayedDataOf(scenario).isMoneyTransfer
+    ? [displayedDataOf(scenario)]
     : allFocusOptions(scenario);
 
-const allFocusOptions = ({ services }: Scenario): readonly Focus[] =>
+const allFocusOptions = ({ services }: Scenario): readonly DisplayedData[] =>
   Object.entries(services).flatMap(([service, settings]) => {
-    const seen = new Map<StoredValueKind, Focus>();
+    const seen = new Map<StoredValueKind, DisplayedData>();
     for (const key of Object.keys(settings.initial)) {
       const option = focusFor(services, service, key);
       // Offer no keys of card terminals or payment orders. These only forward payments, so the UI shows them with the
       // service that receives the payments.
-      const isFrontEnd = /terminal|orders/.test(keyGroupOf(settings, key)?.kind ?? '');
+      const isFrontEnd = /terminal|orders/.test(keySettingsOf(settings, key)?.kind ?? '');
       if (!isFrontEnd && !seen.has(option.valueKind)) seen.set(option.valueKind, option);
     }
     return [...seen.values()];
   });
 
 /** True if a request to `asked` reaches the viewed service, directly or through a front end such as a card terminal. */
-const isAsked = ({ service, hasFrontServices }: Focus, asked: string, key: Key): boolean =>
+const isAsked = ({ service, hasFrontServices }: DisplayedData, asked: string, key: Key): boolean =>
   asked === service || (hasFrontServices && key.startsWith(`${service}:`));
 
 /** When the displayed value is split over several services, returns those other than the displayed service. */
 export function shardsOf(scenario: Scenario): ServiceSettings[] {
-  const focus = focusOf(scenario);
+  const focus = displayedDataOf(scenario);
   return Object.entries(scenario.services).flatMap(([id, settings]) => {
     const isShard =
       id !== focus.service &&
       isAsked(focus, id, focus.key) &&
       Object.hasOwn(settings.initial, focus.key) &&
-      !isFlow(settings, focus.key) &&
+      !isFlowKey(settings, focus.key) &&
       scenario.clients.some(({ service }) => service === id);
     return isShard ? [settings] : [];
   });
@@ -169,7 +171,7 @@ export function shardsOf(scenario: Scenario): ServiceSettings[] {
  * and no client under the current settings.
  */
 export function isIdleShard(scenario: Scenario, id: string): boolean {
-  const { service, key, isSumOfWrites } = focusOf(scenario);
+  const { service, key, isSumOfWrites } = displayedDataOf(scenario);
   return (
     isSumOfWrites &&
     id !== service &&
@@ -182,7 +184,11 @@ export function isIdleShard(scenario: Scenario, id: string): boolean {
  * Returns the key that a user-controlled client acts on: its own key, unless the user is viewing another kind of value
  * (e.g. a count instead of rupees). In that case, returns the key being viewed.
  */
-export function phoneKeyOf(scenario: Scenario, focus: Focus, client: ClientSettings): Key | null {
+export function phoneKeyOf(
+  scenario: Scenario,
+  focus: DisplayedData,
+  client: ClientSettings,
+): Key | null {
   const { key, settings, valueKind } = focus;
   if (client.key === undefined || client.workload) return null;
   if (areAllWallets(scenario)) return client.key;
@@ -191,13 +197,13 @@ export function phoneKeyOf(scenario: Scenario, focus: Focus, client: ClientSetti
 }
 
 /** Returns a predicate that selects the operations on the displayed data. */
-export function isAbout(focus: Focus) {
-  const { has } = partOf(focus);
+export function focusOperationFilter(focus: DisplayedData) {
+  const { has } = focusKeyFilter(focus);
   return (operation: Pick<OperationRecord, 'service' | 'op'>): boolean =>
     isAsked(focus, operation.service, operation.op.key) && has(operation.op.key);
 }
 
-export function partOf({ service, settings, valueKind, hasFrontServices }: Focus) {
+export function focusKeyFilter({ service, settings, valueKind, hasFrontServices }: DisplayedData) {
   // Cache the result per key, because `has` is called for every operation in a history.
   const cache = new Map<Key, boolean>();
   const has = (key: Key): boolean => {
@@ -208,8 +214,10 @@ export function partOf({ service, settings, valueKind, hasFrontServices }: Focus
 }
 
 /** Returns a filter for the keys that the dashboard's metrics cover, or undefined if they cover all keys. */
-export function measuredPart(scenario: Scenario): ReturnType<typeof partOf> | undefined {
-  const focus = focusOf(scenario);
+export function measuredKeyFilter(
+  scenario: Scenario,
+): ReturnType<typeof focusKeyFilter> | undefined {
+  const focus = displayedDataOf(scenario);
   const isPart = focus.merges || focus.hasFrontServices || focusOptions(scenario).length > 1;
-  return isPart ? partOf(focus) : undefined;
+  return isPart ? focusKeyFilter(focus) : undefined;
 }

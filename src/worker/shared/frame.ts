@@ -3,13 +3,18 @@
  * page without copying. The array holds a header (time, prefixHash, and the numbers of replicas and
  * messages), followed by the fields of each replica and each message. `VOID` marks a missing value.
  */
-import type { MessageClass, Micros, OperationId, ReplicaFacts } from '../../engine/internal.ts';
+import type {
+  MessageClass,
+  Micros,
+  OperationId,
+  ReplicaStatusFacts,
+} from '../../engine/internal.ts';
 
 /**
  * How prominently the map draws a message. `hero` is a request of the user's or its reply.
  * `related` is a vote, or another message that serves such a request.
  */
-export type Weight = 'hero' | 'related' | 'background';
+export type MessageProminence = 'hero' | 'related' | 'background';
 
 /** The message kinds that the map can label with their protocol name. */
 const KINDS = [
@@ -65,13 +70,13 @@ export type MessageKind = (typeof KINDS)[number];
 
 const KIND_INDEX: ReadonlyMap<string, number> = new Map(KINDS.map((kind, index) => [kind, index]));
 
-export const messageKind = (kind: string): MessageKind => KINDS[KIND_INDEX.get(kind) ?? 0]!;
+export const toMessageKind = (kind: string): MessageKind => KINDS[KIND_INDEX.get(kind) ?? 0]!;
 
 export interface ReplicaFrame {
   readonly up: boolean;
   /** True if the replica keeps its state but processes nothing. Implies `up`. */
   readonly paused: boolean;
-  readonly role: ReplicaFacts['role'];
+  readonly role: ReplicaStatusFacts['role'];
   /** The replica's term if it is the leader or runs a user's Raft, otherwise 0. */
   readonly term: number;
   /**
@@ -95,7 +100,7 @@ export interface FlightFrame {
   readonly id: number;
   readonly messageClass: MessageClass;
   readonly kind: MessageKind;
-  readonly prominence: Weight;
+  readonly prominence: MessageProminence;
   /** The sender and the receiver. Each is a replica's index (slot), or -(c + 1) for client c. */
   readonly from: number;
   readonly to: number;

@@ -8,7 +8,7 @@ import {
   modePreset,
   protocolSettingsOf,
   resolveServiceInMode,
-  sidesOf,
+  partitionSidesOf,
   majorityOf,
   isMajority,
 } from '../../engine/internal.ts';
@@ -18,14 +18,15 @@ import type {
   ReadWriteAbility,
   Scenario,
   ServiceSettings,
-  Side,
+  HostSide,
   Simulation,
 } from '../../engine/internal.ts';
-import { shardsOf, focusOf } from './focus.ts';
-import type { Focus } from './focus.ts';
-import type { Group } from './summary-types.ts';
+import { shardsOf, displayedDataOf } from './focus.ts';
+import type { DisplayedData } from './focus.ts';
+import type { PartitionSide } from './summary-types.ts';
 
-export const mainService = (scenario: Scenario): ServiceSettings => focusOf(scenario).settings;
+export const mainService = (scenario: Scenario): ServiceSettings =>
+  displayedDataOf(scenario).settings;
 
 /** Returns the names of the injected bugs in effect. Bugs of protocols that are not in use are ignored. */
 export const enabledBugs = ({ services }: Scenario): readonly string[] =>
@@ -37,7 +38,7 @@ export const enabledBugs = ({ services }: Scenario): readonly string[] =>
  * Returns true if quorum rules alone predict which replicas can answer. That is not the case with
  * an injected bug or a user's own protocol.
  */
-export const isPredictable = (scenario: Scenario, mode: Mode): boolean =>
+export const followsQuorumRules = (scenario: Scenario, mode: Mode): boolean =>
   enabledBugs(scenario).length === 0 && !modePreset(mode).isUserCode;
 
 /** The quorum that a consistency level requires, such as 2 (`need`) of 3 (`total`) replicas. */
@@ -87,7 +88,7 @@ const isLocal = (level: ConsistencyLevelName | number): boolean =>
  */
 function storingHosts(scenario: Scenario): readonly string[] {
   const { clients } = scenario;
-  const { service: id, settings } = focusOf(scenario);
+  const { service: id, settings } = displayedDataOf(scenario);
   const { hosts, dynamo } = settings;
   if (dynamo?.coordinator !== 'outside') return hosts;
   const asked = new Set(clients.flatMap(({ service, host }) => (service === id ? [host] : [])));
@@ -95,7 +96,7 @@ function storingHosts(scenario: Scenario): readonly string[] {
 }
 
 /** Returns the read and write quorum sizes under `mode`, and whether the quorums are sloppy (`standIns`). */
-export function levelsOf(scenario: Scenario, mode: Mode) {
+export function quorumSizesOf(scenario: Scenario, mode: Mode) {
   const service = mainService(scenario);
   const { write, read, quorum } = resolveServiceInMode('', service, mode);
   const { n = Infinity, perRegion } = service.dynamo ?? {};
@@ -120,8 +121,8 @@ export function levelsOf(scenario: Scenario, mode: Mode) {
  * Returns how many of `hosts` are Raft voters (`have`), and the total number of voters. During joint consensus,
  * uses whichever of the two voter sets gives `hosts` the smaller margin of votes.
  */
-export function votesOf(
-  deciders: Group['voterSets'],
+export function countVoters(
+  deciders: PartitionSide['voterSets'],
   hosts: readonly string[],
 ): { readonly have: number; readonly total: number } {
   return deciders
@@ -134,13 +135,19 @@ export function votesOf(
     );
 }
 
-export function hasVoterMajority(deciders: Group['voterSets'], hosts: readonly string[]): boolean {
-  const { have, total } = votesOf(deciders, hosts);
+export function hasVoterMajority(
+  deciders: PartitionSide['voterSets'],
+  hosts: readonly string[],
+): boolean {
+  const { have, total } = countVoters(deciders, hosts);
   return isMajority(have, total);
 }
 
 /** Summarizes what one side of a partition can do. `isAlone` is true if no other side can accept payments. */
-function abilityOfSide(abilities: readonly ReadWriteAbility[], isAlone: boolean): Group['ability'] {
+function abilityOfSide(
+  abilities: readonly ReadWriteAbility[],
+  isAlone: boolean,
+): PartitionSide['ability'] {
   const reads = abilities.map(({ read }) => read);
   const pays = abilities.map(canPay);
   if (!pays.includes(false)) return isAlone ? 'can-decide' : 'answers-alone';
@@ -155,7 +162,7 @@ const canPay = ({ read, write }: ReadWriteAbility): boolean => read && write;
 interface PartitionFacts {
   /** The hosts that hold a replica of the key. */
   readonly replicaHosts: readonly string[];
-  readonly voterSetsFor: (hosts: readonly string[]) => Group['voterSets'];
+  readonly voterSetsFor: (hosts: readonly string[]) => PartitionSide['voterSets'];
   /**
    * Returns whether each host can serve reads and writes. Returns null if having a majority alone
    * decides that, as in Raft.
@@ -169,7 +176,7 @@ interface PartitionFacts {
  */
 function withLocalReads(
   simulation: Simulation,
-  { service, key, settings }: Focus,
+  { service, key, settings }: DisplayedData,
   hosts: readonly string[],
 ): readonly ReadWriteAbility[] | null {
   if (settings.raft?.reads !== 'local') return null;
@@ -190,7 +197,7 @@ function withLocalReads(
  */
 function withinStalenessBound(
   simulation: Simulation,
-  focus: Focus,
+  focus: DisplayedData,
   hosts: readonly string[],
 ): readonly ReadWriteAbility[] | null {
   const { service, key, settings } = focus;
@@ -215,15 +222,15 @@ function withinStalenessBound(
 }
 
 /** Returns the partition sides under `cut`, and whether each can read and write the displayed key. */
-export function groupsIn(
+export function currentPartitionSides(
   simulation: Simulation,
   cut: readonly string[],
   scenario: Scenario = simulation.scenario,
   { ignoresStaleness = false } = {},
-): Group[] {
-  const focus = focusOf(scenario);
+): PartitionSide[] {
+  const focus = displayedDataOf(scenario);
   const { service, key } = focus;
-  return groupsOf(scenario, cut, simulation.mode(service), {
+  return partitionSidesFor(scenario, cut, simulation.mode(service), {
     replicaHosts: simulation.replicaHosts(service, key),
     voterSetsFor: (hosts) => simulation.deciders(service, key, hosts),
     abilitiesFor: (hosts) =>
@@ -246,12 +253,12 @@ const INNER_COLOURS = [3, 4, 5] as const;
  * If two sides prefer the same colour, the smaller side takes an unused colour. Colours repeat only
  * if there are more than five sides.
  */
-export function patternsOf<S extends Side>(
+export function assignSideColours<S extends HostSide>(
   scenario: Scenario,
   sides: readonly S[],
-): ReadonlyMap<S, Group['sideColour']> {
+): ReadonlyMap<S, PartitionSide['sideColour']> {
   const service = mainService(scenario);
-  const replicasIn = ({ hosts }: Side): number =>
+  const replicasIn = ({ hosts }: HostSide): number =>
     hosts.filter((host) => service.hosts.includes(host)).length;
   const latitudeOf = (site: string): number => scenario.sites.find(({ id }) => id === site)!.lat;
   const northwards = scenario.hosts.toSorted((x, y) => latitudeOf(x.site) - latitudeOf(y.site));
@@ -260,7 +267,7 @@ export function patternsOf<S extends Side>(
   const innerSites = [...new Set(scenario.hosts.map(({ site }) => site))]
     .filter((site) => site !== south?.site && site !== north?.site)
     .toReversed();
-  const preferredBy = ({ hosts }: Side): Group['sideColour'] => {
+  const preferredBy = ({ hosts }: HostSide): PartitionSide['sideColour'] => {
     if (north && hosts.includes(north.id)) return 2;
     if (south && hosts.includes(south.id)) return 1;
     const sites = scenario.hosts.filter(({ id }) => hosts.includes(id)).map(({ site }) => site);
@@ -282,14 +289,14 @@ export function patternsOf<S extends Side>(
  * Returns the partition sides that cutting the links in `cut` would create, smallest first. Uses
  * the replicas' current state (`known`) if given, or else the scenario's settings.
  */
-export function groupsOf(
+export function partitionSidesFor(
   scenario: Scenario,
   cut: readonly string[],
   mode: Mode,
   known?: PartitionFacts,
-): Group[] {
+): PartitionSide[] {
   const service = mainService(scenario);
-  const sides = sidesOf(scenario, cut);
+  const sides = partitionSidesOf(scenario, cut);
   // True if the replicas' state is available (`known`) or the mode uses log-based consensus, and so has voters.
   const votes = known !== undefined || modePreset(mode).agreesBy === 'log';
   const { replicaHosts, voterSetsFor, abilitiesFor } = known ?? {
@@ -300,11 +307,14 @@ export function groupsOf(
   // Do not state what each side can serve if there is no partition, or if the prediction could be
   // wrong.
   const silent =
-    sides.length === 1 || !isPredictable(scenario, mode) || shardsOf(scenario).length > 0;
-  const colours = patternsOf(scenario, sides);
+    sides.length === 1 || !followsQuorumRules(scenario, mode) || shardsOf(scenario).length > 0;
+  const colours = assignSideColours(scenario, sides);
   const abilities = new Map(sides.map((side) => [side, silent ? null : abilitiesFor(side.hosts)]));
   const paying = sides.filter((side) => abilities.get(side)?.some(canPay));
-  const stated = (side: Side, deciders: Group['voterSets']): Group['ability'] => {
+  const stated = (
+    side: HostSide,
+    deciders: PartitionSide['voterSets'],
+  ): PartitionSide['ability'] => {
     const sideAbilities = abilities.get(side);
     if (sideAbilities)
       return sideAbilities.length > 0 ? abilityOfSide(sideAbilities, paying.length === 1) : 'none';

@@ -1,6 +1,6 @@
 /** Messages between the page, which owns the playhead, and the engine worker, which owns the simulation. */
 import type {
-  LogEvent,
+  EventLogLine,
   Intervention,
   Micros,
   InterventionRefusal,
@@ -8,7 +8,7 @@ import type {
   Scenario,
   OperationRecord,
   Outcome,
-  CaseGroup,
+  MetricCaseGroup,
   MechanismSnapshot,
   RequestList,
   ProtocolProblem,
@@ -16,14 +16,14 @@ import type {
   TaskRequest,
 } from '../../engine/internal.ts';
 import type { Branch, ServiceInspection, RunSummary } from './summary-types.ts';
-import type { FeedDelta } from './feed-delta.ts';
+import type { EventLogDelta } from './feed-delta.ts';
 import type { Metrics } from './metrics.ts';
 import type { SummaryDelta } from './summary-delta.ts';
 
 export type RunId = number;
 
 /** How far the simulation runs ahead of the playhead. */
-export const AHEAD: Micros = 5_000_000;
+export const LOOKAHEAD_TIME: Micros = 5_000_000;
 
 /** Everything needed to restore a run after a reload or a worker crash. */
 export interface RunCheckpoint {
@@ -58,7 +58,7 @@ export type UntimedIntervention = Intervention extends infer I
  */
 export type PlayKind = 'free' | 'stepping';
 
-export type ToWorker = { readonly runId: RunId } & RunRequest;
+export type ToWorkerMessage = { readonly runId: RunId } & RunRequest;
 
 type RunRequest =
   /**
@@ -131,7 +131,7 @@ export type RunQuery =
   | {
       readonly kind: 'step';
       readonly requestId: number;
-      readonly stride: Stride;
+      readonly stride: StepTarget;
       readonly from: Micros;
       readonly direction: 1 | -1;
     }
@@ -155,15 +155,15 @@ export interface TimelineCounts {
   readonly columnEdges: readonly Micros[];
   /** The counts are complete only up to this time; later events have not been played or simulated yet. */
   readonly completeUntil: Micros;
-  readonly counts: Readonly<Record<StepKind, readonly number[]>>;
+  readonly counts: Readonly<Record<TimelineEventKind, readonly number[]>>;
 }
 
 /** The result of stepping to the next or previous event. `at` is null if there is no such event. */
 export interface StepQueryResult {
-  readonly stride: Stride;
+  readonly stride: StepTarget;
   readonly direction: 1 | -1;
   readonly at: Micros | null;
-  readonly lines: readonly LogEvent[];
+  readonly lines: readonly EventLogLine[];
   /**
    * The time that presenter view jumps to if no event was found (`at` is null). When stepping back, this is the run's
    * start. When stepping forward, it is the last change to a replica's value.
@@ -172,7 +172,7 @@ export interface StepQueryResult {
 }
 
 /** The current run compared with a branch, both at `time`. */
-export interface Comparison extends BranchDifferences {
+export interface BranchComparison extends BranchDifferences {
   readonly branch: number;
   readonly time: Micros;
 }
@@ -180,13 +180,13 @@ export interface Comparison extends BranchDifferences {
 export type RunQueryResult =
   | ({ readonly kind: 'marks' } & TimelineCounts)
   | ({ readonly kind: 'step'; readonly requestId: number } & StepQueryResult)
-  | ({ readonly kind: 'differ' } & Comparison)
+  | ({ readonly kind: 'differ' } & BranchComparison)
   | {
       readonly kind: 'readings';
       readonly time: Micros;
       readonly values: Readonly<Record<string, number | null>>;
       readonly requests: Readonly<Record<string, RequestList>>;
-      readonly cases: Readonly<Record<string, readonly CaseGroup[]>>;
+      readonly cases: Readonly<Record<string, readonly MetricCaseGroup[]>>;
       readonly mechanisms: Readonly<Record<string, MechanismSnapshot>>;
     }
   | { readonly kind: 'played'; readonly metrics: Metrics }
@@ -219,7 +219,7 @@ export interface FrameAnswer {
    * Data for the event log and the inspector. Each is null unless its panel is open and the data
    * has changed.
    */
-  readonly eventLog: readonly LogEvent[] | null;
+  readonly eventLog: readonly EventLogLine[] | null;
   readonly inspection: ServiceInspection | null;
   /** True if the last run summary and all open panels' data are up to date for this frame. */
   readonly isUpToDate: boolean;
@@ -256,7 +256,7 @@ export interface SimulationCost {
   readonly simulatedUntil: Micros;
 }
 
-export type FromWorker = { readonly runId: RunId } & RunReply;
+export type FromWorkerMessage = { readonly runId: RunId } & RunReply;
 
 type RunReply =
   | { readonly type: 'loaded'; readonly scenario: Scenario }
@@ -264,7 +264,7 @@ type RunReply =
       readonly type: 'frame';
       /** The changes to the run summary, or null if nothing changed. */
       readonly summary: SummaryDelta | null;
-      readonly eventLog: FeedDelta | null;
+      readonly eventLog: EventLogDelta | null;
       readonly cost: SimulationCost;
     })
   /**
@@ -326,10 +326,10 @@ export interface BranchDifferences {
  * - fault: a fault begins or is repaired
  * - contradiction: a linearizability violation
  */
-export type StepKind = 'event' | 'decision' | 'fault' | 'contradiction';
+export type TimelineEventKind = 'event' | 'decision' | 'fault' | 'contradiction';
 
 /**
  * The kind of event that the user can step to. `narrated`, used in presenter view, means any reply, fault, violation or
  * intervention.
  */
-export type Stride = StepKind | 'narrated';
+export type StepTarget = TimelineEventKind | 'narrated';

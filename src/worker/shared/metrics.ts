@@ -1,35 +1,35 @@
-import { namedPeriods } from '../../engine/internal.ts';
+import { withNamedSides } from '../../engine/internal.ts';
 import type {
   LiveOutcomes,
   Measures,
   Micros,
-  NamedPeriod,
-  NamedSide,
+  PeriodWithNamedSides,
+  SideWithAvailability,
   Scenario,
   Availability,
   Outcomes,
-  OutcomeSecond,
+  OutcomesInSecond,
   RunOutcomes,
 } from '../../engine/internal.ts';
-import { patternsOf } from './groups.ts';
-import type { Group, RunSummary } from './summary-types.ts';
+import { assignSideColours } from './groups.ts';
+import type { PartitionSide, RunSummary } from './summary-types.ts';
 import type { StockSales } from './sold.ts';
 
-interface ShownSide extends NamedSide {
-  readonly sideColour: Group['sideColour'];
+interface ShownSide extends SideWithAvailability {
+  readonly sideColour: PartitionSide['sideColour'];
 }
 
 /** A period with unchanged network connectivity. More than one side means a partition. */
-export interface ShownPeriod extends NamedPeriod {
+export interface ShownPeriod extends PeriodWithNamedSides {
   readonly sides: readonly ShownSide[];
 }
 
 export type ShownOutcomes = Outcomes<ShownSide>;
 
 /** The counts and time series that the dashboard shows for a run. */
-export interface Figures extends RunOutcomes<ShownSide> {
+export interface DashboardFigures extends RunOutcomes<ShownSide> {
   readonly time: Micros;
-  readonly series: readonly OutcomeSecond[];
+  readonly series: readonly OutcomesInSecond[];
   readonly live: LiveOutcomes;
   /** The run so far, divided into periods of unchanged network connectivity. The last period is the current one. */
   readonly periods: readonly ShownPeriod[];
@@ -43,19 +43,21 @@ export interface Figures extends RunOutcomes<ShownSide> {
  * Returns the outcome counts for the whole run or for the latest fault's time window, as the user
  * has chosen.
  */
-export const outcomesIn = (
-  figures: Pick<Figures, 'outcomes' | 'wholeRun'>,
+export const selectedOutcomes = (
+  figures: Pick<DashboardFigures, 'outcomes' | 'wholeRun'>,
   isWholeRun: boolean,
 ): ShownOutcomes => (isWholeRun ? figures.wholeRun : figures.outcomes);
 
 /** Returns the availability of reads alone, over the same time window as the given outcomes. */
-export const readsIn = ({ reads }: Figures, { window }: Outcomes): Availability =>
-  window.kind === 'run' ? reads.wholeRun : reads.outcomes;
+export const readAvailabilityIn = (
+  { reads }: DashboardFigures,
+  { window }: Outcomes,
+): Availability => (window.kind === 'run' ? reads.wholeRun : reads.outcomes);
 
-export const mediansIn = ({ medians }: Figures, { window }: Outcomes) =>
+export const medianLatenciesIn = ({ medians }: DashboardFigures, { window }: Outcomes) =>
   window.kind === 'run' ? medians.wholeRun : medians.outcomes;
 
-export interface Metrics extends Figures, Pick<Measures, 'agree' | 'samples'> {
+export interface Metrics extends DashboardFigures, Pick<Measures, 'agree' | 'samples'> {
   /**
    * The amounts sold and available, if a stock counter (a CRDT) was oversold. Otherwise the value
    * is null.
@@ -66,16 +68,16 @@ export interface Metrics extends Figures, Pick<Measures, 'agree' | 'samples'> {
 }
 
 export function shownPeriods(scenario: Scenario, periods: Measures['periods']): ShownPeriod[] {
-  return namedPeriods(scenario, periods).map((period) => {
+  return withNamedSides(scenario, periods).map((period) => {
     // Order the sides smallest first, as on the map.
-    const sides = [...patternsOf(scenario, period.sides)]
+    const sides = [...assignSideColours(scenario, period.sides)]
       .toReversed()
       .map(([side, sideColour]) => ({ ...side, sideColour }));
     return { ...period, sides };
   });
 }
 
-type Source = Pick<RunSummary, keyof Figures | 'agree' | 'stockSales'>;
+type Source = Pick<RunSummary, keyof DashboardFigures | 'agree' | 'stockSales'>;
 type Meters = Pick<Measures, 'samples' | 'belowZero'>;
 
 export const metricsFrom = (source: Source, meters: Meters): Metrics => ({

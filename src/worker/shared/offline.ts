@@ -30,7 +30,7 @@ export interface OfflineFile {
 }
 
 /** The page's request to the service worker, which says what to cache. */
-export interface OfflineWish {
+export interface OfflineCacheRequest {
   /** The language whose files to cache, or null for all languages. */
   readonly language: string | null;
   /** True to cache the whole app, and false to cache only the playground. */

@@ -3,10 +3,10 @@
  * than structured cloning.
  *
  * Each record takes a fixed number of array elements. A part that is not a number, such as a
- * service name, is sent once as a template, and records refer to it by index. The `Packer` and the
- * `Unpacker` each keep the list of templates, so every batch must be unpacked, in order.
+ * service name, is sent once as a template, and records refer to it by index. The `RecordPacker` and the
+ * `RecordUnpacker` each keep the list of templates, so every batch must be unpacked, in order.
  */
-import { unboxed } from '../../engine/internal.ts';
+import { asSmallInteger } from '../../engine/internal.ts';
 import type { Operation, OperationRecord, Reply, Value } from '../../engine/internal.ts';
 
 /** A piece of an operation record that cannot be packed as numbers: its service name, operation or reply. */
@@ -27,7 +27,7 @@ export interface PackedRecords {
 }
 
 /** The number of array elements that one record takes. */
-export const NUMBERS = 18;
+export const NUMBERS_PER_RECORD = 18;
 const ABSENT = NaN;
 /** Limits the cache of parts that records share (templates), which could otherwise grow without bound. */
 const MAX_TEMPLATES = 20_000;
@@ -44,7 +44,7 @@ function templateOf(reply: Reply): Reply {
   return template;
 }
 
-export class Packer {
+export class RecordPacker {
   /**
    * Maps the JSON of each template already sent to its index. A template is a service name, operation or reply that
    * several records share.
@@ -65,7 +65,7 @@ export class Packer {
       templateIndexByJson.set(name, templateIndexByJson.size);
       return cachedTemplateCount + templates.push(part) - 1;
     };
-    const numbers = new Float64Array(NUMBERS * items.length);
+    const numbers = new Float64Array(NUMBERS_PER_RECORD * items.length);
     let end = 0;
     for (const [position, record] of items) {
       const { reply } = record;
@@ -94,16 +94,16 @@ export class Packer {
   }
 }
 
-export class Unpacker {
+export class RecordUnpacker {
   private readonly templates: Part[] = [];
 
-  /** Decodes one batch of operation records. Pass it all the batches of one `Packer`, in order. */
+  /** Decodes one batch of operation records. Pass it all the batches of one `RecordPacker`, in order. */
   unpack({ cachedTemplateCount, templates: added, unsharedParts, numbers }: PackedRecords): Item[] {
     const { templates } = this;
     templates.length = cachedTemplateCount;
     for (const template of added) templates.push(template);
     let offset = 0;
-    const next = (): number => unboxed(numbers[offset++]!);
+    const next = (): number => asSmallInteger(numbers[offset++]!);
     const maybe = (): number | undefined => {
       const number = next();
       return Number.isNaN(number) ? undefined : number;

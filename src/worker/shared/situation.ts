@@ -1,7 +1,7 @@
 import type { Micros, Simulation, AmountRange, LeaderlessGap } from '../../engine/internal.ts';
 
 /** The votes that a candidate has, and the majority that it needs. */
-export interface Ballot {
+export interface CandidateVotes {
   readonly host: string;
   readonly votes: number;
   readonly need: number;
@@ -30,7 +30,7 @@ export type Election =
  * The combined effects of the active faults. The caption and the labels of the sides and replicas
  * are all built from this object, so they cannot contradict each other.
  */
-export interface Situation {
+export interface FaultEffects {
   /** The hosts that have crashed or are paused. */
   readonly downHosts: readonly string[];
   /**
@@ -66,7 +66,7 @@ export interface Situation {
    * The vote counts of every candidate in `election`, or only of the winner once the election is
    * decided.
    */
-  readonly ballots?: readonly Ballot[];
+  readonly ballots?: readonly CandidateVotes[];
   /** A host that has voted for two candidates in its current term. */
   readonly doubleVote?: Readonly<Record<'host' | 'first' | 'second', string> & { term: number }>;
   /**

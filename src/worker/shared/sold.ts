@@ -1,5 +1,5 @@
 import type { OperationRecord, Scenario } from '../../engine/internal.ts';
-import { focusOf } from './focus.ts';
+import { displayedDataOf } from './focus.ts';
 
 export interface StockSales {
   readonly sold: number;
@@ -10,11 +10,11 @@ export interface StockSales {
  * Totals the sales of the displayed key. Returns null unless the key is a CRDT that counts a
  * limited stock.
  */
-export function soldOf(
+export function stockSalesOf(
   scenario: Scenario,
   history: () => readonly OperationRecord[],
 ): StockSales | null {
-  const { valueKind, merges, service, key, settings } = focusOf(scenario);
+  const { valueKind, merges, service, key, settings } = displayedDataOf(scenario);
   if ((valueKind !== 'seats' && valueKind !== 'pieces') || !merges) return null;
   const moved = { pay: 0, add: 0 };
   for (const { op, outcome, service: asked } of history()) {

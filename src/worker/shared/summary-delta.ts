@@ -7,9 +7,9 @@ import type {
   LostWrite,
   OperationRecord,
   Run,
-  OutcomeSecond,
+  OutcomesInSecond,
 } from '../../engine/internal.ts';
-import { Packer, Unpacker } from './packed.ts';
+import { RecordPacker, RecordUnpacker } from './packed.ts';
 import type { PackedRecords } from './packed.ts';
 import type { RunSummary } from './summary-types.ts';
 
@@ -24,7 +24,7 @@ export interface SummaryDelta extends Omit<RunSummary, keyof Lists> {
   readonly operations: { readonly length: number; readonly changed: PackedRecords };
   /** `Findings` as JSON, which parses several times faster than a structured clone of thousands of small objects. */
   readonly findings: string;
-  readonly series: ListDelta<OutcomeSecond>;
+  readonly series: ListDelta<OutcomesInSecond>;
 }
 
 export function listDelta<T>(
@@ -64,7 +64,7 @@ const isSameState = (sent: OperationRecord | undefined, now: OperationRecord): b
 
 export class SummarySender {
   private sent = EMPTY;
-  private readonly packer = new Packer();
+  private readonly packer = new RecordPacker();
   private run: Run | undefined;
 
   /**
@@ -92,7 +92,7 @@ export class SummarySender {
 
 export class SummaryReceiver {
   private lists = EMPTY;
-  private readonly unpacker = new Unpacker();
+  private readonly unpacker = new RecordUnpacker();
 
   unpack({ findings, ...delta }: SummaryDelta): RunSummary {
     const { lists } = this;

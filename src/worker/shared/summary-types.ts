@@ -1,6 +1,6 @@
 import type {
   DisplayValue,
-  LogEvent,
+  EventLogLine,
   Faults,
   FoundViolation,
   ReplicaInspection,
@@ -20,14 +20,14 @@ import type {
   Verdict,
   ReplicationLag,
   InterventionWarning,
-  FlowsSeen,
+  FlowsSnapshot,
   PolicyChange,
   BlockTree,
-  Resolution,
+  InterventionResolution,
 } from '../../engine/internal.ts';
 import type { StoredValueKind } from './focus.ts';
-import type { Figures } from './metrics.ts';
-import type { Situation } from './situation.ts';
+import type { DashboardFigures } from './metrics.ts';
+import type { FaultEffects } from './situation.ts';
 import type { StockSales } from './sold.ts';
 import type { PaymentProgress, UnansweredPayment } from './payment.ts';
 
@@ -55,7 +55,7 @@ export interface Branch {
  * One side of a partition: a set of hosts that can reach each other. If a run has only one side,
  * there is no partition.
  */
-export interface Group {
+export interface PartitionSide {
   /** The side's name, such as 'south', if the scenario defines one; otherwise the names of its sites. */
   readonly name: string;
   readonly hosts: readonly string[];
@@ -68,7 +68,7 @@ export interface Group {
   readonly ability: 'none' | 'can-decide' | 'cannot-decide' | 'only-checks' | 'answers-alone';
 }
 
-export interface RepairedSide extends Group {
+export interface RepairedSide extends PartitionSide {
   /**
    * The number of writes that this side acknowledged and that were lost in the measured time
    * window.
@@ -79,7 +79,7 @@ export interface RepairedSide extends Group {
 }
 
 /** The state of a user-controlled client, including facts that only the simulator knows. */
-export interface Phone {
+export interface PhoneState {
   readonly client: string;
   readonly name: string;
   readonly key: Key;
@@ -134,7 +134,7 @@ export type Meters = Omit<
 };
 
 /** Everything that the UI shows about a run, except the map's animation frames. */
-export interface RunSummary extends Situation, Holdings, Figures {
+export interface RunSummary extends FaultEffects, HostDetails, DashboardFigures {
   readonly prefixHash: number;
   /** A safeguard that has acted since the latest fault, and the host on which it acted. */
   readonly safeguard?: {
@@ -187,7 +187,7 @@ export interface RunSummary extends Situation, Holdings, Figures {
   readonly replication?: Readonly<Record<string, ReplicationRole>>;
   /** The hosts that hold a replica of the displayed key. */
   readonly replicaHosts: readonly string[];
-  readonly groups: readonly Group[];
+  readonly groups: readonly PartitionSide[];
   /**
    * The links that were cut and the sides of the latest partition. This is set only for a short
    * time after the partition is repaired.
@@ -230,7 +230,7 @@ export interface RunSummary extends Situation, Holdings, Figures {
   };
   /** The current mode if it was switched mid-run, otherwise null. */
   readonly switchedMode: Mode | null;
-  readonly phones: readonly Phone[];
+  readonly phones: readonly PhoneState[];
   /**
    * The request that each client completed last, by the client's index. The field is absent until
    * the worker first replies.
@@ -242,14 +242,14 @@ export interface RunSummary extends Situation, Holdings, Figures {
    * The state of the multi-step transactions. This is set only if the displayed service runs or
    * takes part in such transactions.
    */
-  readonly flows?: FlowsSeen;
+  readonly flows?: FlowsSnapshot;
   readonly blockTree?: BlockTree;
   readonly leader: string | null;
   /**
    * The hosts and times at which the interventions actually took effect. The field is absent as
    * long as every intervention took effect exactly as recorded.
    */
-  readonly resolution?: Resolution;
+  readonly resolution?: InterventionResolution;
   /**
    * A host that a fault in the measured time window targets, but that does not exist in the current
    * replica layout.
@@ -288,10 +288,10 @@ export type ReplicationRole =
  * The event log up to the playhead, oldest line first. The worker sends it only while its panel is
  * open.
  */
-export interface Feed {
+export interface EventLog {
   /** The serial number of the oldest retained line. Earlier lines were discarded. */
   readonly firstSerial: number;
-  readonly lines: readonly LogEvent[];
+  readonly lines: readonly EventLogLine[];
 }
 
 export interface InspectedReplica {
@@ -316,7 +316,7 @@ export interface ServiceInspection {
 }
 
 /** The map label of a host that coordinates transactions or runs a service other than the displayed one. */
-export interface ServiceSign {
+export interface ServiceLabel {
   readonly serviceId: string;
   readonly key: Key;
   /** The kind of value shown. With `unfinished`, the value is the number of transactions in progress. */
@@ -326,8 +326,8 @@ export interface ServiceSign {
 }
 
 /** Extra details that the map shows for each host. */
-export interface Holdings {
-  readonly serviceSigns?: Readonly<Record<string, ServiceSign>>;
+export interface HostDetails {
+  readonly serviceSigns?: Readonly<Record<string, ServiceLabel>>;
   /** Each host's contribution to a counter-like value: the sum of the acknowledged writes sent to that host. */
   readonly contributions?: Readonly<Record<string, number>>;
   /**

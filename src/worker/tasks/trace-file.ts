@@ -17,7 +17,7 @@ export interface TraceFileInput {
   readonly names: TraceNames;
 }
 
-export function traceFileOf({ run, format, from, until, names }: TraceFileInput): Blob {
+export function buildTraceFile({ run, format, from, until, names }: TraceFileInput): Blob {
   const trace = new ChromeTrace(names);
   const log = format === 'json' ? trace.log : new RunLog();
   const interventions = run.interventions.filter(({ at, meant }) => at <= until || meant);

@@ -4,7 +4,7 @@ import type { Mode, Run, Scenario } from '../../../src/engine/internal.ts';
 import type { LinkContent } from '../../../src/formats/link/link.ts';
 import { withFocus, focusOptions } from '../../../src/app/run/focus.ts';
 import { currentMode } from '../../../src/app/run/main-service.ts';
-import { switched } from '../../../src/app/run/tuning.ts';
+import { switchRunMode } from '../../../src/app/run/tuning.ts';
 import type { Metrics, State } from '../../../src/app/state/state.ts';
 import { measureMetrics } from '../../../src/worker/run/run-figures.ts';
 import { metricsOf } from '../../../src/worker/shared/metrics.ts';
@@ -43,7 +43,7 @@ function metricsAlone(run: Run, time: number, shown?: Scenario['shown']): Metric
 
 function expectOwnRun({ otherMode, run, savedTunableSettings, scenario }: State): void {
   if (!otherMode) return;
-  const other = switched(run, otherMode.mode, savedTunableSettings, scenario.shown).run;
+  const other = switchRunMode(run, otherMode.mode, savedTunableSettings, scenario.shown).run;
   expect(otherMode.metrics).toEqual(metricsAlone(other, otherMode.metrics.time, scenario.shown));
 }
 

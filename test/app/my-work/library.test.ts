@@ -1,18 +1,18 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { TARGETS } from '../../../src/tools/model.ts';
+import { KPI_TARGET_PRESETS } from '../../../src/tools/model.ts';
 import { draftText } from '../../../src/app/my-work/draft.ts';
 import { citiesDraft } from '../../../src/playground/editor/draft/draft.ts';
 import { editorOf } from '../../../src/playground/editor/state/editing.ts';
 import {
-  createDraft,
-  decisionText,
+  createDecisionDraft,
+  serializeDecisionFile,
 } from '../../../src/tools/test-layout/round-trips/state/decision-draft.ts';
-import { decisionStorageOf } from '../../../src/tools/test-layout/round-trips/state/decision-storage.ts';
-import { operateOf } from '../../../src/tools/test-layout/open-run/state.ts';
+import { getDecisionStorage } from '../../../src/tools/test-layout/round-trips/state/decision-storage.ts';
+import { getOperateController } from '../../../src/tools/test-layout/open-run/state.ts';
 import { NO_STORAGE } from '../../../src/app/persistence/saved.ts';
 import type { WorkLibrary } from '../../../src/app/state/work.ts';
 import { createWorkLibrary } from '../../../src/app/my-work/library.ts';
-import { importReleasedDrafts } from '../../../src/app/my-work/released-drafts.ts';
+import { importLegacyDrafts } from '../../../src/app/my-work/released-drafts.ts';
 import { readTargets } from '../../../src/tools/test-layout/open-run/targets.ts';
 import { released } from '../../released/fixture.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
@@ -94,13 +94,13 @@ test('released drafts stay until they have been moved, and do not return once de
     new Map(Object.entries(JSON.parse(released('storage.json')))),
   );
   quota.isFull = true;
-  importReleasedDrafts(one, storage);
+  importLegacyDrafts(one, storage);
   expect(one.list()).toHaveLength(2);
   quota.isFull = false;
-  importReleasedDrafts(other, storage);
+  importLegacyDrafts(other, storage);
   expect(titles(other)).toEqual(['Who can pay? कौन?', 'mumbai']);
   for (const { id } of other.list()) other.remove(id);
-  importReleasedDrafts(other, storage);
+  importLegacyDrafts(other, storage);
   expect(other.list()).toEqual([]);
 });
 
@@ -132,8 +132,8 @@ test('editing, running and editing again changes one item', () => {
 });
 
 test('the sites that a pasted table replaces are not offered as removed', () => {
-  const draft = createDraft();
-  const { removals } = decisionStorageOf(openTab().app, draft);
+  const draft = createDecisionDraft();
+  const { removals } = getDecisionStorage(openTab().app, draft);
   draft.read('Oslo,Riga,20');
   draft.read('Oslo,Rome,40\nOslo,Bern,30\nRome,Bern,20');
   expect(removals.getState().all).toEqual([]);
@@ -143,15 +143,15 @@ test('the sites that a pasted table replaces are not offered as removed', () => 
 
 test('removed sites come back with their round trips, and a file does not overwrite the decision', () => {
   const { app } = openTab();
-  const draft = createDraft();
-  const { removals, bringBack } = decisionStorageOf(app, draft);
+  const draft = createDecisionDraft();
+  const { removals, bringBack } = getDecisionStorage(app, draft);
   draft.setRoundTrip(0, 1, 77);
   const { file } = draft.store.getState();
   draft.removeSite(0);
   draft.removeSite(0);
   for (const site of removals.getState().all) bringBack(site);
   expect(draft.store.getState().file).toEqual(file);
-  draft.read(decisionText({ ...file, allPairs: true }));
+  draft.read(serializeDecisionFile({ ...file, allPairs: true }));
   draft.setRoundTrip(0, 1, 88);
   expect(new Set(app.work.list().map(({ text }) => JSON.parse(text).roundTripsMs[0][1]))).toEqual(
     new Set([77, 88]),
@@ -160,8 +160,8 @@ test('removed sites come back with their round trips, and a file does not overwr
 
 test('a table, even typed key by key, makes one new decision and spares the last one', () => {
   const { app } = openTab();
-  const draft = createDraft();
-  decisionStorageOf(app, draft);
+  const draft = createDecisionDraft();
+  getDecisionStorage(app, draft);
   draft.setRoundTrip(0, 1, 77);
   const [last] = app.work.list();
   for (const ms of [5, 54]) draft.read(`Source,Pune,Singapore\nPune,,52\nSingapore,${ms},\n`);
@@ -172,10 +172,10 @@ test('a table, even typed key by key, makes one new decision and spares the last
 
 test('choosing presets spares the user’s own targets', () => {
   const { app } = openTab();
-  const { store } = operateOf(app);
-  store.setState({ targets: { ...TARGETS.fintech, availability: 0.97 } });
+  const { store } = getOperateController(app);
+  store.setState({ targets: { ...KPI_TARGET_PRESETS.fintech, availability: 0.97 } });
   const [own] = app.work.list();
-  for (const targets of Object.values(TARGETS)) store.setState({ targets });
+  for (const targets of Object.values(KPI_TARGET_PRESETS)) store.setState({ targets });
   expect(app.work.list()).toContainEqual(own);
   expect(app.work.list()).toHaveLength(2);
 });

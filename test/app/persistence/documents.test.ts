@@ -4,11 +4,11 @@ import { ENGINE_REVISION } from '../../../src/engine/internal.ts';
 import type { Run } from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { encodeLink } from '../../../src/formats/link/link.ts';
-import { openText } from '../../../src/app/persistence/documents.ts';
+import { parseRunFileText } from '../../../src/app/persistence/documents.ts';
 import { en as editorText } from '../../../src/ui/text/editor/en.ts';
 import { en as words } from '../../../src/ui/text/en.ts';
 import { en as problems } from '../../../src/ui/text/problems/en.ts';
-import { openedText } from '../../../src/ui/wording/problem-text.ts';
+import { openingNoticeText } from '../../../src/ui/wording/problem-text.ts';
 import { ISLAND, ms, pay, runOf, simulated } from '../../engine/runs.ts';
 import { LARGE } from '../../worker/large.ts';
 import { openAppHarness, fragmentOf, linkOf } from '../app-harness.ts';
@@ -77,7 +77,7 @@ describe('a run too large for a share link', () => {
     expect(harness.app.actions.link({}).fragment).toBe('');
     expect(harness.state().notice).toBeNull();
     const { run } = harness.state();
-    const opened = openText(JSON.stringify(run));
+    const opened = parseRunFileText(JSON.stringify(run));
     expect(opened.ok && opened.link.run).toEqual(run);
   });
 });
@@ -97,7 +97,7 @@ describe('opening a scenario file or run file', () => {
     const parse = vi.spyOn(JSON, 'parse');
     const blank = ' '.repeat(LIMITS.text);
     for (const text of [JSON.stringify(mumbai), JSON.stringify(runOf({}))]) {
-      expect(openText(text + blank)).toMatchObject({ ok: false, notice: tooLarge });
+      expect(parseRunFileText(text + blank)).toMatchObject({ ok: false, notice: tooLarge });
     }
     expect(parse).not.toHaveBeenCalled();
     parse.mockRestore();
@@ -140,7 +140,7 @@ describe('opening a share link made with another revision of the simulation engi
     return harness;
   }
   const noticeOf = (harness: AppHarness): string =>
-    openedText({ words, text: editorText, problems }, harness.state().notice!);
+    openingNoticeText({ words, text: editorText, problems }, harness.state().notice!);
   const newer = ENGINE_REVISION + 1;
 
   test.each([

@@ -1,15 +1,19 @@
 // @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { NOTHING_SAVED, readSaved, writeSaved } from '../../../src/app/persistence/saved.ts';
-import type { Saved } from '../../../src/app/persistence/saved.ts';
+import {
+  DEFAULT_PREFERENCES,
+  readPreferences,
+  writePreferences,
+} from '../../../src/app/persistence/saved.ts';
+import type { SavedPreferences } from '../../../src/app/persistence/saved.ts';
 import { forAll } from '../../for-all.ts';
 import { BLOCKED_STORAGE, fakeStorage } from '../../ports/storage.ts';
 
 const memory = (text: string) => fakeStorage(new Map([['cap-local', text]]));
 
 test('saved preferences round-trip through storage', async () => {
-  const saved: fc.Arbitrary<Saved> = fc.record({
+  const saved: fc.Arbitrary<SavedPreferences> = fc.record({
     language: fc.constantFrom('en', 'hi-Latn', 'hi'),
     theme: fc.constantFrom('system', 'light', 'dark'),
     sound: fc.boolean(),
@@ -24,18 +28,18 @@ test('saved preferences round-trip through storage', async () => {
   });
   await forAll(saved, (value) => {
     const storage = fakeStorage();
-    writeSaved(storage, value);
-    expect(readSaved(storage)).toEqual(value);
+    writePreferences(storage, value);
+    expect(readPreferences(storage)).toEqual(value);
   });
 });
 
 test('corrupt or unavailable storage gives the default preferences', async () => {
-  expect(readSaved(BLOCKED_STORAGE)).toEqual(NOTHING_SAVED);
-  expect(() => writeSaved(BLOCKED_STORAGE, NOTHING_SAVED)).not.toThrow();
-  expect(readSaved(fakeStorage())).toEqual(NOTHING_SAVED);
-  expect(readSaved(memory('x'.repeat(1e6)))).toEqual(NOTHING_SAVED);
+  expect(readPreferences(BLOCKED_STORAGE)).toEqual(DEFAULT_PREFERENCES);
+  expect(() => writePreferences(BLOCKED_STORAGE, DEFAULT_PREFERENCES)).not.toThrow();
+  expect(readPreferences(fakeStorage())).toEqual(DEFAULT_PREFERENCES);
+  expect(readPreferences(memory('x'.repeat(1e6)))).toEqual(DEFAULT_PREFERENCES);
   await forAll(fc.oneof(fc.string(), fc.json()), (text) => {
-    const read = readSaved(memory(text));
+    const read = readPreferences(memory(text));
     expect(['en', 'hi-Latn', 'hi']).toContain(read.language);
     expect(typeof read.sound).toBe('boolean');
     expect(read.fragment === null || typeof read.fragment === 'string').toBe(true);
@@ -45,5 +49,9 @@ test('corrupt or unavailable storage gives the default preferences', async () =>
 test('an invalid saved field falls back to its default without affecting the others', () => {
   const odd = { theme: 7, sound: 'yes', speed: 1e9 };
   const text = JSON.stringify({ language: 'hi', ...odd, openingSeen: true });
-  expect(readSaved(memory(text))).toEqual({ ...NOTHING_SAVED, language: 'hi', openingSeen: true });
+  expect(readPreferences(memory(text))).toEqual({
+    ...DEFAULT_PREFERENCES,
+    language: 'hi',
+    openingSeen: true,
+  });
 });

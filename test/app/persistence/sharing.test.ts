@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { SECOND, runOf, ISLAND, pay } from '../../engine/runs.ts';
-import { RUN_END } from '../../../src/app/run/pacing.ts';
+import { MAX_RUN_TIME } from '../../../src/app/run/pacing.ts';
 import { LINK_DEFAULTS } from '../../../src/formats/link/link.ts';
 import type { LinkContent } from '../../../src/formats/link/link.ts';
 import { openAppHarness, fragmentOf, linkOf } from '../app-harness.ts';
@@ -90,7 +90,9 @@ describe('a share link', () => {
     harness.app.actions.seekAndPause(2 * SECOND);
     harness.until((state) => state.summary.time === 2 * SECOND);
     expect(lengthOf(linkOf(harness))).toBe(playedUntil);
-    expect(lengthOf({ ...LINK_DEFAULTS, run, playhead: SECOND, playedUntil: 1e15 })).toBe(RUN_END);
+    expect(lengthOf({ ...LINK_DEFAULTS, run, playhead: SECOND, playedUntil: 1e15 })).toBe(
+      MAX_RUN_TIME,
+    );
   });
 });
 

@@ -2,16 +2,20 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createWorkLibrary } from '../../../src/app/my-work/library.ts';
-import { openFragment, openText } from '../../../src/app/persistence/documents.ts';
-import { itemOfRun } from '../../../src/app/saved-runs/run-items.ts';
-import { openStored, runOfItem, storedText } from '../../../src/app/saved-runs/stored-run.ts';
+import { decodeFragment, parseRunFileText } from '../../../src/app/persistence/documents.ts';
+import { workItemOfRun } from '../../../src/app/saved-runs/run-items.ts';
+import {
+  decodeStoredRun,
+  storedRunOfItem,
+  encodeForStorage,
+} from '../../../src/app/saved-runs/stored-run.ts';
 import { LIMITS, mumbai, parseRun, resolveScenario } from '../../../src/engine/internal.ts';
 import type { Intervention, Run } from '../../../src/engine/internal.ts';
 import { restoreBackup } from '../../../src/playground/my-work/backup.ts';
-import { fileText } from '../../../src/playground/my-work/export.ts';
+import { itemFileText } from '../../../src/playground/my-work/export.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { BRANCHES_MAX } from '../../../src/formats/link/others.ts';
-import { TEXT_MAX } from '../../../src/formats/link/values.ts';
+import { MAX_LINK_TEXT_LENGTH } from '../../../src/formats/link/values.ts';
 import { commandJson } from '../../cli/command.ts';
 import { pay, runOf } from '../../engine/runs.ts';
 import { fakeStorage } from '../../ports/storage.ts';
@@ -75,7 +79,7 @@ const contents = (longestText: number, mostBranches: number) =>
     .record({
       run: runs,
       branchCount: seldom(0, 2, BRANCHES_MAX, BRANCHES_MAX + 1, mostBranches),
-      title: seldom(null, 'क'.repeat(TEXT_MAX), 'क'.repeat(longestText)),
+      title: seldom(null, 'क'.repeat(MAX_LINK_TEXT_LENGTH), 'क'.repeat(longestText)),
       savedTunableSettings: seldom([], [{ path: 'services.main.write', value: 'ALL' }]),
     })
     .map(({ branchCount, ...content }) => ({
@@ -95,38 +99,42 @@ const NUM_RUNS = { numRuns: sized(25, 1500) };
 test('a link is refused when it is written, or the page and the commands read it back equal', async () => {
   const outcomes = new Set<boolean>();
   const playheads = seldom(1, LIMITS.played, 0.5, -1);
-  const property = fc.property(contents(TEXT_MAX + 1, 64), playheads, (content, playhead) => {
-    const link = encodeLink({ ...content, playhead });
-    outcomes.add(link.ok);
-    if (!link.ok) return;
-    const read = decodeLink(link.value);
-    const opened = openFragment(link.value);
-    for (const back of [read.ok && read.value, opened.ok && opened.link])
-      expect({ savedTunableSettings: [], ...back }).toMatchObject({ ...content, playhead });
-  });
+  const property = fc.property(
+    contents(MAX_LINK_TEXT_LENGTH + 1, 64),
+    playheads,
+    (content, playhead) => {
+      const link = encodeLink({ ...content, playhead });
+      outcomes.add(link.ok);
+      if (!link.ok) return;
+      const read = decodeLink(link.value);
+      const opened = decodeFragment(link.value);
+      for (const back of [read.ok && read.value, opened.ok && opened.link])
+        expect({ savedTunableSettings: [], ...back }).toMatchObject({ ...content, playhead });
+    },
+  );
   await fc.assert(property, NUM_RUNS);
   expect(outcomes.size).toBe(2);
 });
 
 test('a run within the limits comes back equal from storage and from its exported file, at any size', async () => {
-  const valid = contents(TEXT_MAX, 64).filter(
+  const valid = contents(MAX_LINK_TEXT_LENGTH, 64).filter(
     ({ run }) => parseRun(run).ok && resolveScenario(run).ok,
   );
   const property = fc.property(valid, async (content) => {
     const storage = fakeStorage();
-    const text = storedText(content);
-    createWorkLibrary(storage).restore(itemOfRun({ id: 1, fragment: '', playhead: 5, text }));
+    const text = encodeForStorage(content);
+    createWorkLibrary(storage).restore(workItemOfRun({ id: 1, fragment: '', playhead: 5, text }));
     const [item] = createWorkLibrary(storage).list();
-    expect({ savedTunableSettings: [], ...openStored(runOfItem(item!)) }).toMatchObject({
+    expect({ savedTunableSettings: [], ...decodeStoredRun(storedRunOfItem(item!)) }).toMatchObject({
       ...content,
       playhead: 5,
     });
 
-    const file = fileText(item!);
-    const asRun = openText(file);
+    const file = itemFileText(item!);
+    const asRun = parseRunFileText(file);
     const work = createWorkLibrary(fakeStorage());
     await restoreBackup({ work, storage }, new Blob([file]));
-    const back = asRun.ok ? asRun.link : openStored(runOfItem(work.list()[0]!));
+    const back = asRun.ok ? asRun.link : decodeStoredRun(storedRunOfItem(work.list()[0]!));
     expect({ savedTunableSettings: [], ...back }).toMatchObject({ ...content, playhead: 5 });
   });
   await fc.assert(property, NUM_RUNS);
@@ -135,7 +143,7 @@ test('a run within the limits comes back equal from storage and from its exporte
 test('a link that a command writes past the page’s last minute opens there, and is marked as cut short', async () => {
   const { link } = await commandJson('simulate', 'mumbai', '--until', '601s');
   expect(decodeLink(link)).toMatchObject({ value: { playhead: 601_000_000 } });
-  expect(openFragment(link)).toMatchObject({
+  expect(decodeFragment(link)).toMatchObject({
     link: { playhead: LIMITS.played, prefixHash: null, isCutShort: true },
   });
 });

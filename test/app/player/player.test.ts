@@ -1,6 +1,6 @@
 // @everyday
 import { expect, onTestFinished, test } from 'vitest';
-import type { Script, Step } from '../../../src/app/player/script.ts';
+import type { Script, ScriptStep } from '../../../src/app/player/script.ts';
 import { blankRun } from '../../../src/app/run/initial.ts';
 import { lessonPayment } from '../../../src/formats/lesson/builders.ts';
 import { openingReadings } from '../../../src/playground/opening/readings.ts';
@@ -9,10 +9,10 @@ import { isScriptOver } from '../../../src/app/player/guided.ts';
 
 const run = blankRun('mumbai', 7);
 const START = 1_000_000;
-const LOAD: Step = { id: 'load', start: { run, at: START }, until: { after: 1000 } };
-const END: Step = { id: 'end', prompt: 'exit' };
+const LOAD: ScriptStep = { id: 'load', start: { run, at: START }, until: { after: 1000 } };
+const END: ScriptStep = { id: 'end', prompt: 'exit' };
 
-function playing(steps: readonly Step[], more: Partial<Script> = {}, frameMs = 100) {
+function playing(steps: readonly ScriptStep[], more: Partial<Script> = {}, frameMs = 100) {
   const harness = freePlay({ frameMs });
   onTestFinished(harness.app.stop);
   const { player } = harness.app;
@@ -28,7 +28,7 @@ function playing(steps: readonly Step[], more: Partial<Script> = {}, frameMs = 1
 }
 
 test('a step ends when its condition holds, at the same time at any frame rate and when skipped', () => {
-  const pay: Step = {
+  const pay: ScriptStep = {
     id: 'pay',
     actions: [lessonPayment('asha', 100)],
     until: { conditions: [['asha.outcome', 'is', 'ok']], checkInterval: 20_000 },
@@ -48,7 +48,7 @@ test('a step ends when its condition holds, at the same time at any frame rate a
 });
 
 test('a condition that never holds is given up after its timeout', () => {
-  const never: Step = {
+  const never: ScriptStep = {
     id: 'never',
     until: { conditions: [['waiting', 'is', 9]], timeout: 200_000 },
   };
@@ -57,7 +57,7 @@ test('a condition that never holds is given up after its timeout', () => {
   expect(state().guided?.stopAt).toBe(START + 1000 + 200_000);
 });
 
-const scene = (second: number): Step => ({
+const scene = (second: number): ScriptStep => ({
   id: String(second),
   start: { run, at: second * 1e6 },
   until: { at: (second + 1) * 1e6 },
@@ -79,7 +79,7 @@ test('pressing twice to skip a wait does not skip its result', () => {
 });
 
 test('a press kept from the step before does not skip a result that waits for one', () => {
-  const result: Step = { id: 'result', pauseMs: Infinity };
+  const result: ScriptStep = { id: 'result', pauseMs: Infinity };
   const { until, frames, state, player } = playing([LOAD, result, END], { inputMode: 'prompted' });
   until(({ guided }) => {
     if (guided?.index === 0) player.next();

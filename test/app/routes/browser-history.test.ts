@@ -4,7 +4,7 @@ import { renderHook } from '@testing-library/react';
 import { createElement } from 'react';
 import type { ReactNode } from 'react';
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { isPage, pageBehind } from '../../../src/app/state/destinations.ts';
+import { isPage, pageAfterOpening } from '../../../src/app/state/destinations.ts';
 import type { PanelId } from '../../../src/app/state/panels.ts';
 import type { AppPorts } from '../../../src/app/ports.ts';
 import type { ShellContext } from '../../../src/ui/kit/context.ts';
@@ -22,7 +22,7 @@ let listeners: ((now: object, before: object) => void)[] = [];
 function change(next: Partial<typeof page>): void {
   const before = stateNow();
   Object.assign(page, next);
-  derived.page = pageBehind(page.panel, derived.page);
+  derived.page = pageAfterOpening(page.panel, derived.page);
   for (const listener of listeners) listener(stateNow(), before);
 }
 const OPENING = 'opening';
@@ -98,7 +98,7 @@ async function load() {
   vi.resetModules();
   (await import('../../../src/ui/kit/registry.ts')).installFeatures(FEATURES);
   const { createBrowserApp } = await import('../../../src/app/browser.ts');
-  const { useBack } = await import('../../../src/ui/kit/panel/use-back.ts');
+  const { usePanelHistory } = await import('../../../src/ui/kit/panel/use-back.ts');
   const { Shell } = await import('../../../src/ui/kit/context.ts');
   const { PanelStackContext } = await import('../../../src/ui/kit/panel/panel-stack.ts');
   change({ panel: null });
@@ -122,7 +122,7 @@ async function load() {
       change({ panel });
       if (isPage(panel)) return () => change({ panel: null });
       previous = led;
-      const { unmount } = renderHook(useBack, { wrapper });
+      const { unmount } = renderHook(usePanelHistory, { wrapper });
       return () => {
         change({ panel: null });
         unmount();

@@ -3,19 +3,19 @@ import { BUILT_IN_SYSTEMS } from '../../../src/course/content/systems/index.ts';
 import {
   ENGINE_REVISION,
   resolveScenario,
-  writtenScenario,
-  borrowedSystem,
+  scenarioAsSaved,
+  closestBuiltInSystem,
 } from '../../../src/engine/internal.ts';
 import type { Mode, Run, Setting, SystemRecord } from '../../../src/engine/internal.ts';
 import {
-  changesTo,
-  choicesInView,
-  optionInForce,
-  slidersOf,
+  changesForOption,
+  choiceControlForView,
+  selectedOption,
+  sliderControls,
 } from '../../../src/app/run/choices.ts';
-import type { Chosen, Control } from '../../../src/app/run/choices.ts';
-import { focusOf, withFocus } from '../../../src/app/run/focus.ts';
-import { tuned } from '../../../src/app/run/tuning.ts';
+import type { ChoiceState, ChoiceControl } from '../../../src/app/run/choices.ts';
+import { displayedDataOf, withFocus } from '../../../src/app/run/focus.ts';
+import { applySettingChanges } from '../../../src/app/run/tuning.ts';
 import { sample, sized } from '../../tiers.ts';
 
 type View = SystemRecord['scenario']['shown'];
@@ -43,28 +43,28 @@ function stateOf(run: Run, view?: View) {
   RESOLVED.set(run, resolved);
   if (!resolved.ok) throw new Error(JSON.stringify(resolved.problem));
   const scenario = withFocus(resolved.value, view);
-  const summary = { switchedMode: null } as Chosen['summary'];
+  const summary = { switchedMode: null } as ChoiceState['summary'];
   return {
     run,
     savedTunableSettings: [],
     scenario,
-    mode: focusOf(scenario).settings.mode,
+    mode: displayedDataOf(scenario).settings.mode,
     summary,
   };
 }
 
-const controlsOf = (record: SystemRecord, run: Run, view?: View): Control[] => [
-  choicesInView(record, stateOf(run, view).scenario),
-  ...slidersOf(record, stateOf(run, view).scenario),
+const controlsOf = (record: SystemRecord, run: Run, view?: View): ChoiceControl[] => [
+  choiceControlForView(record, stateOf(run, view).scenario),
+  ...sliderControls(record, stateOf(run, view).scenario),
 ];
 
 const chosen = (record: SystemRecord, run: Run, view?: View) =>
-  controlsOf(record, run, view).map((control) => optionInForce(control, stateOf(run, view))?.id);
+  controlsOf(record, run, view).map((control) => selectedOption(control, stateOf(run, view))?.id);
 
-function choosing(run: Run, control: Control, id: string, view?: View): Run {
+function choosing(run: Run, control: ChoiceControl, id: string, view?: View): Run {
   const state = stateOf(run, view);
   const option = control.options.find((each) => each.id === id)!;
-  return tuned(state, ...changesTo(control, option, state), view).run;
+  return applySettingChanges(state, ...changesForOption(control, option, state), view).run;
 }
 
 const KIND = 'services.switch.keys.bank-.kind';
@@ -113,7 +113,7 @@ it('a system’s slider shows no selection if none of its positions matches the 
 it.each(BUILT_IN_SYSTEMS.map((record) => [record.scenario.name, record] as const))(
   'in the system %s, choosing an option in one control never changes the other controls',
   (_, record) => {
-    for (const { service, key } of record.views ?? [focusOf(record.scenario)]) {
+    for (const { service, key } of record.views ?? [displayedDataOf(record.scenario)]) {
       const view = { service, key };
       let run = runOf(record, {});
       const controls = controlsOf(record, run, view);
@@ -133,7 +133,7 @@ it.each(BUILT_IN_SYSTEMS.map((record) => [record.scenario.name, record] as const
 it('after a strategy is selected, moving one slider leaves the other sliders at the preset’s values', () => {
   const record = recordOf('upi');
   const run = runOf(record, { strategy: 'storm-breaker' });
-  const breaker = slidersOf(record, record.scenario).find(
+  const breaker = sliderControls(record, record.scenario).find(
     ({ sliderId }) => sliderId === 'breaker',
   )!;
   for (const before of [run, { ...run, scenario: stateOf(run).scenario, settings: [] }])
@@ -152,7 +152,7 @@ it('changing a system’s settings with a slider keeps the selected consistency 
   }));
   const record = { ...whatif, choices: ['cp', 'ap'], sliders: [{ id: 'network', steps }] };
   for (const { id } of steps) {
-    const run = choosing(runOf(record, {}, 'ap'), slidersOf(record, record.scenario)[0]!, id);
+    const run = choosing(runOf(record, {}, 'ap'), sliderControls(record, record.scenario)[0]!, id);
     expect(chosen(record, run)).toEqual(['ap', id]);
     expect(run.settings).toEqual([{ path: 'strategy', value: id }]);
   }
@@ -179,10 +179,10 @@ it.each([
   'a renamed copy of a system keeps the original’s UI controls (system %s, preset %s)',
   (name, strategy, expected) => {
     const original = recordOf(name).scenario;
-    const written = writtenScenario(runOf(recordOf(name), { strategy }));
+    const written = scenarioAsSaved(runOf(recordOf(name), { strategy }));
     if (!written.ok) throw new Error(written.problem.kind);
     const { strategies: _, invariants: __, ...copy } = { ...written.value, name: 'mine' };
-    const borrowed = borrowedSystem(copy)!;
+    const borrowed = closestBuiltInSystem(copy)!;
     expect([borrowed.builtIn, borrowed.record.demos]).toEqual([name, undefined]);
     const record = { ...borrowed.record, original };
     const run = { ...runOf(record, {}), scenario: copy };
@@ -194,7 +194,7 @@ it.each([
       for (const { id } of sample(control.options, isTried)) {
         const next = choosing(run, control, id);
         // Some options edit the scenario, so derive the controls again from the result, as the UI does.
-        const again = { ...borrowedSystem(next.scenario as typeof copy)!.record, original };
+        const again = { ...closestBuiltInSystem(next.scenario as typeof copy)!.record, original };
         expect(chosen(again, next)[index]).toBe(id);
       }
     }

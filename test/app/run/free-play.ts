@@ -1,5 +1,5 @@
 /** Acts on a run as the page does in free play, through the worker's own code. */
-import { NOTHING_SAVED } from '../../../src/app/persistence/saved.ts';
+import { DEFAULT_PREFERENCES } from '../../../src/app/persistence/saved.ts';
 import { initialState } from '../../../src/app/run/initial.ts';
 import type { State } from '../../../src/app/state/state.ts';
 import { createSimulation } from '../../../src/library.ts';
@@ -37,7 +37,7 @@ export const throughLink = (run: Run): Run =>
 export function stateAt(run: Run, playhead: number): State {
   const simulation = simulated(run, playhead);
   return {
-    ...initialState(NOTHING_SAVED, false),
+    ...initialState(DEFAULT_PREFERENCES, false),
     guided: null,
     scenario: simulation.scenario,
     summary: takeSummary(simulation),

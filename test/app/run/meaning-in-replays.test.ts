@@ -1,15 +1,15 @@
 // @everyday
 /** A replay changes one thing. The runs are the playground's, under light traffic. */
 import { describe, expect, test } from 'vitest';
-import { timeoutChanges } from '../../../src/app/run/election-timeouts.ts';
+import { electionTimeoutChanges } from '../../../src/app/run/election-timeouts.ts';
 import { layoutChanges, offeredLayouts } from '../../../src/app/run/layouts.ts';
-import { tuned } from '../../../src/app/run/tuning.ts';
+import { applySettingChanges } from '../../../src/app/run/tuning.ts';
 import {
   parseRun,
   resolveScenario,
   leaderOf,
   replicaLayoutOf,
-  resolvedRun,
+  runWithResolvedInterventions,
 } from '../../../src/engine/internal.ts';
 import type { Run } from '../../../src/engine/internal.ts';
 import { createLayoutMeasurer } from '../../../src/worker/run/layout-rows.ts';
@@ -25,7 +25,7 @@ import {
   stateAt,
   withTimeout,
 } from './free-play.ts';
-import { headlineOf } from '../../../src/playground/compare/headline.ts';
+import { comparisonHeadline } from '../../../src/playground/compare/headline.ts';
 import { en as compare } from '../../../src/ui/compare/text/en.ts';
 import { en } from '../../../src/ui/text/en.ts';
 import { draftOfRun } from '../../../src/playground/editor/draft/of-run.ts';
@@ -39,7 +39,8 @@ const downAt = (run: Run, time: number) => stateAt(run, time).summary.downHosts;
 
 const layoutsOf = (run: Run): Run[] =>
   offeredLayouts(valueOf(replicaLayoutOf(run))).map(
-    (layout) => tuned({ run, savedTunableSettings: [] }, layoutChanges(run, layout)).run,
+    (layout) =>
+      applySettingChanges({ run, savedTunableSettings: [] }, layoutChanges(run, layout)).run,
   );
 const rowsOf = (run: Run, until: number) =>
   [...createLayoutMeasurer()({ runs: layoutsOf(run), seenHosts: [], until })].flatMap(
@@ -57,8 +58,8 @@ describe('Crash the leader', () => {
       const first = after({ ...PLAYGROUND, seed }, 2 * SECOND, CRASH_LEADER);
       const victims = downAt(first, 3 * SECOND);
       for (const min of [400_000, SECOND, 2 * SECOND]) {
-        const changes = timeoutChanges(first, 'main', min);
-        const other = tuned({ run: first, savedTunableSettings: [] }, changes).run;
+        const changes = electionTimeoutChanges(first, 'main', min);
+        const other = applySettingChanges({ run: first, savedTunableSettings: [] }, changes).run;
         expect([leaderOf(simulated(other, 2 * SECOND), 'main')]).toEqual(victims);
         expect(downAt(other, 3 * SECOND)).toEqual(victims);
       }
@@ -125,7 +126,7 @@ describe('Crash the leader', () => {
   });
 
   test('is saved into a scenario with the machine that it hit', () => {
-    const resolved = resolvedRun(slow);
+    const resolved = runWithResolvedInterventions(slow);
     expect(draftOfRun(slow)!.timeline).toEqual(resolved.interventions);
     expect(resolved.interventions).toEqual([
       { kind: 'crash', at: FAULT + 1, host: downAt(slow, 9 * SECOND)[0] },
@@ -183,7 +184,7 @@ describe('a fault on a named machine', () => {
     expect(captionAt(one!, 9 * SECOND)[0]).toBe(said);
     for (const time of [FAULT + 1, 9 * SECOND]) {
       const states = [crash, one!].map((each) => stateAt(each, time));
-      expect(headlineOf({ words: en }, compare, states)).toContain(said);
+      expect(comparisonHeadline({ words: en }, compare, states)).toContain(said);
     }
   });
 

@@ -1,6 +1,6 @@
 /** A payment that is interrupted at one of its stops. */
 import { describe, expect, test } from 'vitest';
-import { interventionsToAdd, simulatedAlikeUntil } from '../../../src/engine/internal.ts';
+import { interventionsToAdd, simulationsIdenticalUntil } from '../../../src/engine/internal.ts';
 import type { Run } from '../../../src/engine/internal.ts';
 import { SECOND, ms, pay, runOf, simulated } from '../../engine/runs.ts';
 import { sized } from '../../tiers.ts';
@@ -14,7 +14,7 @@ import {
   throughLink,
   withPayment,
 } from './free-play.ts';
-import { headlineOf } from '../../../src/playground/compare/headline.ts';
+import { comparisonHeadline } from '../../../src/playground/compare/headline.ts';
 import { en as compare } from '../../../src/ui/compare/text/en.ts';
 import { en } from '../../../src/ui/text/en.ts';
 
@@ -175,7 +175,7 @@ describe('an action with a part that names no stop, in a replay that reaches the
   });
 
   test('makes the run differ from the stop on when that part is added', () => {
-    expect(simulatedAlikeUntil(stopped.interventions, interventions)).toBeLessThan(crash!.at);
+    expect(simulationsIdenticalUntil(stopped.interventions, interventions)).toBeLessThan(crash!.at);
   });
 
   test('cannot be completed in a simulation that is past the stop', () => {
@@ -188,7 +188,9 @@ test('Compare tells a timeout that was paid from one that was not', () => {
   const states = [0, 2].map((stop) =>
     stateAt(interrupted(PLAYGROUND, 3 * SECOND, stop), 7 * SECOND),
   );
-  expect(headlineOf({ words: en }, compare, states)).toMatch(/and was never paid.+yet was paid/);
+  expect(comparisonHeadline({ words: en }, compare, states)).toMatch(
+    /and was never paid.+yet was paid/,
+  );
 });
 
 test('a payment’s result is not forgotten while another phone pays again and again', () => {

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { RunView } from '../../../src/app/run/run-view.ts';
-import type { ViewPorts } from '../../../src/app/run/run-view.ts';
+import type { RunViewCallbacks } from '../../../src/app/run/run-view.ts';
 import type { RunSummary } from '../../../src/worker/shared/summary-types.ts';
 
 it('a seek keeps the summary of the seeks that it replaces, which the worker sends only once', () => {
-  const view = new RunView(() => ({ post() {}, close() {} }), {} as ViewPorts);
+  const view = new RunView(() => ({ post() {}, close() {} }), {} as RunViewCallbacks);
   const summary = { time: 9 } as RunSummary;
   view.startSeekInRun(9);
   view.queueUpdates({ summary });

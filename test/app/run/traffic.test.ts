@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { LIMITS, resolveScenario } from '../../../src/engine/internal.ts';
 import type { Run } from '../../../src/engine/internal.ts';
 import { IDLE_PAUSE_MS } from '../../../src/app/idle-pause.ts';
-import { openFragment } from '../../../src/app/lazy-code.ts';
+import { decodeFragment } from '../../../src/app/lazy-code.ts';
 import { STANDARD_SETTINGS, blankRun } from '../../../src/app/run/initial.ts';
 import { trafficChanges } from '../../../src/app/run/traffic.ts';
-import { tuned } from '../../../src/app/run/tuning.ts';
+import { applySettingChanges } from '../../../src/app/run/tuning.ts';
 import { fragmentOf, openAppHarness } from '../app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from '../app-harness.ts';
 import { simulated } from '../../engine/runs.ts';
@@ -91,7 +91,7 @@ describe('a run created without background client traffic', () => {
     'when opened from the old share link %s, the run keeps its own settings and gets no traffic beyond them',
     (name) => {
       const fragment = readFileSync(new URL(name, folder), 'utf8').trim().replace(/^.*#/, '');
-      const opened = openFragment(fragment);
+      const opened = decodeFragment(fragment);
       if (!opened.ok) throw new Error('the link does not open');
       const { state, until } = openAppHarness({ traffic: true, fragment });
       until(({ summary }) => summary.traceHash !== '');
@@ -117,7 +117,7 @@ describe('the background clients’ wallets', () => {
   );
   const runAt = (scenarioName: string, level: 'light' | 'heavy'): Run => {
     const run = blankRun(scenarioName, 7, 'ap');
-    return tuned({ run, savedTunableSettings: [] }, trafficChanges(run, level)).run;
+    return applySettingChanges({ run, savedTunableSettings: [] }, trafficChanges(run, level)).run;
   };
 
   it.each(levels)(

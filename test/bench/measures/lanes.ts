@@ -1,8 +1,8 @@
 /** The processor time of a long history's lanes, beyond that of its check. */
-import { marksOf } from '../../../src/engine/internal.ts';
+import { markAnomalies } from '../../../src/engine/internal.ts';
 import { judgeRecord } from '../../../src/tools/histories/formats/check.ts';
-import { lanesOfRecord } from '../../../src/tools/histories/formats/lanes.ts';
-import { RecordReader } from '../../../src/tools/histories/formats/reader.ts';
+import { historyTimelineLanes } from '../../../src/tools/histories/formats/lanes.ts';
+import { HistoryFileReader } from '../../../src/tools/histories/formats/reader.ts';
 import type { Figures } from '../rows.ts';
 
 function cpuMs(): number {
@@ -36,14 +36,14 @@ function longHistory(model: 'register' | 'set'): string {
 export function measure(): Figures {
   const times = (['register', 'set'] as const).map((model) => {
     const text = longHistory(model);
-    const reader = new RecordReader({ name: model, format: null, model: null });
+    const reader = new HistoryFileReader({ name: model, format: null, model: null });
     const record = [...reader.push(text), ...reader.end()][0]!;
     const judged = judgeRecord(record);
     // The check has counted the marks already, which is charged to the lanes too.
     const checked = cpuMs();
-    if (record.kind !== 'history' || !lanesOfRecord(record, judged))
+    if (record.kind !== 'history' || !historyTimelineLanes(record, judged))
       throw new Error('the history has no lanes');
-    marksOf(record.history);
+    markAnomalies(record.history);
     return cpuMs() - checked;
   });
   return { lanesMs: Math.round(Math.max(...times)) };

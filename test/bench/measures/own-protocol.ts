@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import {
   ENGINE_REVISION,
   createSimulation,
-  TRAFFIC,
+  TRAFFIC_SETTING_PATH,
   loadSandboxFor,
   withProtocol,
 } from '../../../src/engine/internal.ts';
@@ -18,7 +18,7 @@ export async function measure(root: string): Promise<Figures> {
   const run = withProtocol(
     {
       scenario: 'mumbai',
-      settings: [{ path: TRAFFIC, value: 'light' }],
+      settings: [{ path: TRAFFIC_SETTING_PATH, value: 'light' }],
       seed: 1,
       interventions: [],
       engineRevision: ENGINE_REVISION,

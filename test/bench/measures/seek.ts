@@ -7,7 +7,7 @@ import { runInNewContext } from 'node:vm';
 import { createSimulation, ENGINE_REVISION, LIMITS } from '../../../src/engine/internal.ts';
 import type { Micros, Run } from '../../../src/engine/internal.ts';
 import { encodeFrame } from '../../../src/worker/shared/frame.ts';
-import { takePicture } from '../../../src/worker/run/picture.ts';
+import { captureFrame } from '../../../src/worker/run/picture.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
 import type { Figures } from '../rows.ts';
 import { tenths, timed } from '../timing.ts';
@@ -69,7 +69,7 @@ function equalFrames(blocks: ReadonlyMap<Micros, Float64Array>): number {
   let equal = 0;
   for (const [time, block] of [...blocks].toSorted(([a], [b]) => a - b)) {
     simulation.runUntil(time);
-    const truth = encodeFrame(takePicture(simulation));
+    const truth = encodeFrame(captureFrame(simulation));
     if (truth.length === block.length && truth.every((value, i) => value === block[i])) equal++;
   }
   return equal;

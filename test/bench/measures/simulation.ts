@@ -2,7 +2,7 @@
 import {
   ENGINE_REVISION,
   SECOND,
-  TRAFFIC,
+  TRAFFIC_SETTING_PATH,
   countOutcomes,
   createSimulation,
 } from '../../../src/engine/internal.ts';
@@ -15,7 +15,7 @@ const runWith = (traffic: string): Run => ({
   scenario: 'mumbai',
   mode: 'ap',
   seed: 7,
-  settings: [{ path: TRAFFIC, value: traffic }],
+  settings: [{ path: TRAFFIC_SETTING_PATH, value: traffic }],
   interventions: [
     { kind: 'cut', at: 20 * SECOND, fibres: ISLAND },
     { kind: 'heal', at: 40 * SECOND, fibres: ISLAND },

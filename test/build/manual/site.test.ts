@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { manualFiles } from '../../../src/build/manual/files.ts';
-import { sourcesIn } from '../../../src/build/manual/plugin.ts';
+import { readManualSources } from '../../../src/build/manual/plugin.ts';
 import { createFinder } from '../../../src/build/manual/search/finder.ts';
 import { passagesOf } from '../../../src/build/manual/search/passages.ts';
-import { reference } from '../../../src/cli/reference/index.ts';
+import { generateManualSections } from '../../../src/cli/reference/index.ts';
 import { root } from '../../cli/command.ts';
 
-const SOURCES = sourcesIn(root, reference());
+const SOURCES = readManualSources(root, generateManualSections());
 
 function manualWith(page: string, contents = '- [Page](page.md)') {
   const texts: Record<string, string> = {

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { commandsFor } from '../../../src/cli/commands.ts';
-import { reference } from '../../../src/cli/reference/index.ts';
+import { createCommands } from '../../../src/cli/commands.ts';
+import { generateManualSections } from '../../../src/cli/reference/index.ts';
 import { schemaDescriptions } from '../../../src/cli/text/schema.ts';
 import { valueDescriptions } from '../../../src/cli/text/schema-values.ts';
 import { readingDescriptions, systemDescriptions } from '../../../src/cli/text/system-schema.ts';
 
-const { commands, scenario, system } = reference();
+const { commands, scenario, system } = generateManualSections();
 const tables = `${scenario}\n${system}`.replaceAll('\\', '').replaceAll('\u00a0', ' ');
 
 test('the reference has every command with all its options, in the order of the help', () => {
   const sections = commands!.split(/^## /m).slice(1);
-  for (const [at, { definition }] of commandsFor('dist').entries()) {
+  for (const [at, { definition }] of createCommands('dist').entries()) {
     expect(sections[at]).toMatch(new RegExp(`^${definition.name}\n`));
     for (const option of Object.keys(definition.options))
       expect(sections[at]).toContain(`- \`--${option}`);

@@ -1,7 +1,7 @@
 import { act, screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { describe, expect, it, vi } from 'vitest';
-import { lessonsOf } from '../../../src/course/lesson/lessons.ts';
+import { lessonControllerOf } from '../../../src/course/lesson/lessons.ts';
 import { currentLessonPlace, inOpening } from '../../../src/app/player/guided.ts';
 import { en as text } from '../../../src/course/ask/text/en.ts';
 import { hi as hindi } from '../../../src/course/ask/text/hi.ts';
@@ -17,7 +17,7 @@ const LOADED = { timeout: 60_000 };
 const searchFor = (query: string, language: 'en' | 'hi' = 'en') =>
   renderAt(`?ask=${encodeURIComponent(query)}`, {
     language,
-    prepare: ({ app }) => void lessonsOf(app, fakeLessonWorkers().open),
+    prepare: ({ app }) => void lessonControllerOf(app, fakeLessonWorkers().open),
   });
 
 const result = (name: RegExp) => screen.findByRole('button', { name }, LOADED);

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parseFigureQuery } from '../../../src/app/routes/figure-address.ts';
 import { essayFigures } from '../../../src/course/figure/run/essay-runs.ts';
-import { readFigure } from '../../../src/course/figure/run/figure-run.ts';
+import { parseFigureFragment } from '../../../src/course/figure/run/figure-run.ts';
 import { DIALS } from '../../../src/course/content/dials/dials.ts';
 import { dialRuns } from '../../../src/course/content/dials/runs.ts';
 import type { Micros, Run } from '../../../src/library.ts';
@@ -25,7 +25,7 @@ function figureOf(id: Id, change = {}, index = 0) {
   const staged = dial && dialRuns(dial, { ...DIALS[dial].stops[0], ...change })[index];
   const link = staged
     ? { run: staged.run, playhead: staged.until }
-    : readFigure(address.split('#')[1]).link;
+    : parseFigureFragment(address.split('#')[1]).link;
   const simulation = simulated(link.run, link.playhead);
   const { scenario, history } = simulation;
   const read = (name: string, run: Run = link.run, until: Micros = link.playhead) =>

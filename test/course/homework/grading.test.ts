@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { lessonsOf } from '../../../src/course/lesson/lessons.ts';
-import { pageIn } from '../../../src/app/state/destinations.ts';
-import { homeworkOf } from '../../../src/course/homework/state.ts';
+import { lessonControllerOf } from '../../../src/course/lesson/lessons.ts';
+import { pageInQuery } from '../../../src/app/state/destinations.ts';
+import { getHomeworkController } from '../../../src/course/homework/state.ts';
 import { challengeTasks, taskAddress } from '../../../src/course/homework/formats/task.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
 import { TASK, linkOf, solutionAt } from './formats/class.ts';
@@ -9,15 +9,15 @@ import { fakeTaskWorkers } from '../../ports/task-workers.ts';
 import '../../../src/entries/features.ts';
 
 test('a task’s link that names the search opens the page for protocols', () => {
-  expect(pageIn(taskAddress(challengeTasks()[0]!)!)).toBe('code');
+  expect(pageInQuery(taskAddress(challengeTasks()[0]!)!)).toBe('code');
 });
 
 test('grading continues after a stop with the students that have no grade yet', () => {
   const { app } = openAppHarness();
   onTestFinished(() => app.stop());
   const workers = fakeTaskWorkers();
-  lessonsOf(app, workers.open);
-  const homework = homeworkOf(app);
+  lessonControllerOf(app, workers.open);
+  const homework = getHomeworkController(app);
   const grading = () => homework.store.getState().grading;
   homework.setTask(TASK, 'Task');
   homework.grade(`Asha\t${linkOf(solutionAt(2_000_000))}\nRavi\t`);
@@ -39,8 +39,8 @@ test('an answer is graded again under another task', () => {
   const { app } = openAppHarness();
   onTestFinished(() => app.stop());
   const workers = fakeTaskWorkers();
-  lessonsOf(app, workers.open);
-  const homework = homeworkOf(app);
+  lessonControllerOf(app, workers.open);
+  const homework = getHomeworkController(app);
   const gradings = [TASK, challengeTasks()[0]!].map((task) => {
     homework.setTask(task, 'Task');
     homework.grade(`Asha\t${linkOf(solutionAt(2_000_000))}`);

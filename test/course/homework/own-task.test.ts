@@ -3,10 +3,10 @@ import { builtIn, SECOND } from '../../../src/engine/internal.ts';
 import { scenesOf } from '../../../src/formats/lesson/scenes.ts';
 import type { Intervention, Mode } from '../../../src/engine/internal.ts';
 import {
-  EMPTY_DRAFT,
-  judgedSample,
+  EMPTY_TASK_DRAFT,
+  decidingSample,
   makeOwnTask,
-  measure,
+  measureTeacherRun,
   suggestedGoal,
 } from '../../../src/course/homework/own-task.ts';
 import { createTaskRunner } from '../../../src/worker/tasks/client.ts';
@@ -30,17 +30,17 @@ it.each([
   ['a lost payment', 'ap', REPAIRED, 'lost'],
 ] as const)('the goal proposed after %s is accepted', async (_, mode, interventions, reading) => {
   const teacher = teacherOf(mode, [...interventions]);
-  const goal = suggestedGoal(await measure(runner, teacher));
+  const goal = suggestedGoal(await measureTeacherRun(runner, teacher));
   expect(goal.reading).toBe(reading);
-  const draft = { ...EMPTY_DRAFT, goals: [goal] };
+  const draft = { ...EMPTY_TASK_DRAFT, goals: [goal] };
   const task = await makeOwnTask(runner, teacher, draft, { language: 'en', title: 'Homework' });
   expect(task).toMatchObject({ step: 0 });
 });
 
 it('the value beside a goal is the judged one, even if the run on the map stops before it', async () => {
   const teacher = teacherOf('ap', REPAIRED);
-  const measured = await measure(runner, teacher);
+  const measured = await measureTeacherRun(runner, teacher);
   expect(measured.own.find(({ at }) => at === teacher.playhead)!.readings['lost']).toBe(0);
-  const judged = judgedSample(measured, [{ reading: 'lost', comparison: '>=', value: 1 }]);
+  const judged = decidingSample(measured, [{ reading: 'lost', comparison: '>=', value: 1 }]);
   expect(judged.readings['lost']).toBe(1);
 });

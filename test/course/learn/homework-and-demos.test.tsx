@@ -2,7 +2,7 @@ import { act, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { lessonOfDemo } from '../../../src/course/model.ts';
 import { gradeAnswer } from '../../../src/course/homework/formats/grade.ts';
-import { mapModel } from '../../../src/ui/map/run/map-model.ts';
+import { buildMapModel } from '../../../src/ui/map/run/map-model.ts';
 import { TASK, heal, linkOf, solutionAt } from '../homework/formats/class.ts';
 import { click } from '../../ui/shell/user.ts';
 import { renderLessonApp } from './render-lesson.ts';
@@ -62,6 +62,6 @@ it('a demo shows its title once, and the lost payment on the map after a repair'
   page.skip();
   await page.settle();
   const state = { ...page.ui.state(), storyMap: { clients: [], leaderName: '' } };
-  const { sideLabels } = mapModel(page.ui.words, state, [], true);
+  const { sideLabels } = buildMapModel(page.ui.words, state, [], true);
   expect(sideLabels.map(({ statement }) => statement?.full)).toContain('1 payment lost');
 });

@@ -1,34 +1,46 @@
 import { act, screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
-import { OPENING_MARK, readMark, writeMark } from '../../../src/app/persistence/marks.ts';
+import {
+  OPENING_MARK,
+  readProgressMark,
+  writeProgressMark,
+} from '../../../src/app/persistence/marks.ts';
 import { en as questions } from '../../../src/course/content/answers/text/questions/en.ts';
 import { describe, expect, it } from 'vitest';
 import type { Lesson } from '../../../src/formats/lesson/types.ts';
-import { FinishedLessons, solvedMark } from '../../../src/course/lesson/finished.ts';
-import { lessonsOf } from '../../../src/course/lesson/lessons.ts';
-import { isDone } from '../../../src/course/lesson/progress.ts';
+import { LessonCompletionTracker, solvedStepKey } from '../../../src/course/lesson/finished.ts';
+import { lessonControllerOf } from '../../../src/course/lesson/lessons.ts';
+import { isExerciseDone } from '../../../src/course/lesson/progress.ts';
 import { en as course } from '../../../src/course/path/text/en.ts';
-import { NUMBERED, builtInLesson, stopsOf } from '../../../src/course/lesson/talks.ts';
+import {
+  SELF_STUDY_LESSONS,
+  builtInLesson,
+  stepsOfTalk,
+} from '../../../src/course/lesson/talks.ts';
 import { renderLessonApp } from './render-lesson.ts';
 import { click, find } from '../../ui/shell/user.ts';
 import { inLesson } from '../../../src/app/player/guided.ts';
 
 const lastStepOf = (lesson: Lesson) => lesson.steps.length - 1;
 import { BLOCKED_STORAGE } from '../../ports/storage.ts';
-import { INTERVIEW, INTERVIEW_QUESTIONS, PATH } from '../../../src/course/content/chapters.ts';
+import {
+  INTERVIEW_ITEM,
+  INTERVIEW_QUESTIONS,
+  COURSE_PATH,
+} from '../../../src/course/content/chapters.ts';
 import { itemOfLesson } from '../../../src/course/content/classics/guided.ts';
 import { offerNextStep } from '../../../src/course/learn/course/offer.ts';
 import {
   hasEnded,
   isFinished,
   markFinished,
-  rehearsedMark,
+  rehearsedStorageKey,
 } from '../../../src/course/path/marks.ts';
-import { placeOn } from '../../../src/app/state/page-place.ts';
+import { pageLocationInUrl } from '../../../src/app/state/page-place.ts';
 import { en as words } from '../../../src/ui/text/en.ts';
 
 describe('the lessons of the course', () => {
-  const [first, second, third] = NUMBERED as [Lesson, Lesson, Lesson];
+  const [first, second, third] = SELF_STUDY_LESSONS as [Lesson, Lesson, Lesson];
 
   it('lead past one whose end was seen, which gets no tick for that', async () => {
     const { app, now, settle, start } = await renderLessonApp();
@@ -37,7 +49,7 @@ describe('the lessons of the course', () => {
     await start(third, lastStepOf(third), 20);
     act(() => app.actions.openPanel('learn'));
     expect(await find.page('Learn')).toHaveTextContent(
-      course.progress({ done: 0, total: PATH.length }),
+      course.progress({ done: 0, total: COURSE_PATH.length }),
     );
     expect(screen.getByRole('button', { name: new RegExp(course.unsolved) })).toHaveTextContent(
       'CP: refuse',
@@ -52,7 +64,7 @@ describe('the lessons of the course', () => {
 
   it('is solved only by answering the question and doing the task oneself', async () => {
     const { app, settle, skip, start } = await renderLessonApp();
-    const isSolved = () => new FinishedLessons(app.storage).isSolved(first);
+    const isSolved = () => new LessonCompletionTracker(app.storage).isSolved(first);
     await start(first, 3);
     click('Just show me');
     await settle();
@@ -90,10 +102,10 @@ describe('the lessons of the course', () => {
     const lesson = builtInLesson('beat')!;
     const stepIndex = lesson.steps.findIndex(({ exercise }) => exercise?.capProof);
     await start(lesson, stepIndex);
-    act(() => void lessonsOf(app).grader.showSolution());
+    act(() => void lessonControllerOf(app).grader.showSolution());
     await settle();
-    expect(isDone(now())).toBe(true);
-    expect(readMark(app.storage, solvedMark({ lesson, stepIndex }))).toBeNull();
+    expect(isExerciseDone(now())).toBe(true);
+    expect(readProgressMark(app.storage, solvedStepKey({ lesson, stepIndex }))).toBeNull();
   });
 
   it('takes the cut that a caption asks for from the map, and no other', async () => {
@@ -109,7 +121,7 @@ describe('the lessons of the course', () => {
   });
 
   it('keeps progress in memory when browser storage is blocked', () => {
-    const finished = new FinishedLessons(BLOCKED_STORAGE);
+    const finished = new LessonCompletionTracker(BLOCKED_STORAGE);
     finished.recordStep({ lesson: first, stepIndex: lastStepOf(first) }, 0);
     const ended = [first, second].map((one) => hasEnded(BLOCKED_STORAGE, itemOfLesson(one)));
     expect(ended).toEqual([true, false]);
@@ -142,7 +154,9 @@ it('the course offers the interview questions before any chapter is done', async
 it('Learn gives the progress and minutes, and for an interview a day for each chapter with every question once', async () => {
   const { ui, text } = await renderLessonApp();
   await ui.openPanel('learn');
-  expect(await screen.findByText(course.progress({ done: 0, total: PATH.length }))).toBeVisible();
+  expect(
+    await screen.findByText(course.progress({ done: 0, total: COURSE_PATH.length })),
+  ).toBeVisible();
   expect(screen.getByText(course.chapters.modes[0]!).parentElement).toHaveTextContent('15 min');
   click(course.toWeek);
   await ui.openPanel('glossary');
@@ -171,14 +185,14 @@ it('a question of the library closes to its open topic, with the focus on it', a
 
 it('only a learner who has played the opening is offered to skip what the first lesson repeats', async () => {
   const { app, start, settle, now } = await renderLessonApp();
-  await start(NUMBERED[0]!);
+  await start(SELF_STUDY_LESSONS[0]!);
   expect(screen.queryByText(course.skipOpening)).toBeNull();
-  writeMark(app.storage, OPENING_MARK);
-  await start(NUMBERED[0]!, 1);
-  await start(NUMBERED[0]!);
+  writeProgressMark(app.storage, OPENING_MARK);
+  await start(SELF_STUDY_LESSONS[0]!, 1);
+  await start(SELF_STUDY_LESSONS[0]!);
   click(course.skipOpening);
   await settle();
-  expect(NUMBERED[0]!.steps[now().stepIndex]!.exercise).toBeDefined();
+  expect(SELF_STUDY_LESSONS[0]!.steps[now().stepIndex]!.exercise).toBeDefined();
 });
 
 it('Learn’s search field takes its words to the search', async () => {
@@ -186,13 +200,13 @@ it('Learn’s search field takes its words to the search', async () => {
   await ui.openPanel('learn');
   const field = await screen.findByRole('searchbox', { name: course.search });
   await userEvent.type(field, 'quorum{Enter}');
-  expect([ui.state().page, placeOn('ask')]).toEqual(['ask', 'quorum']);
+  expect([ui.state().page, pageLocationInUrl('ask')]).toEqual(['ask', 'quorum']);
   history.replaceState(null, '', '/');
 });
 
 it('a learner who returns is offered the next step by its name, until they act on the map', async () => {
   const { app, ui, now, settle, text } = await renderLessonApp();
-  markFinished(app.storage, PATH[0]!);
+  markFinished(app.storage, COURSE_PATH[0]!);
   await act(() => offerNextStep(app));
   act(() => app.actions.cut(['harbour']));
   await settle();
@@ -202,13 +216,14 @@ it('a learner who returns is offered the next step by its name, until they act o
   expect(await screen.findByText(course.offer(text.lessons.always))).toBeVisible();
   click(words.buttons.continueLesson);
   await settle();
-  expect(now()).toMatchObject({ lesson: NUMBERED[1], stepIndex: 0 });
+  expect(now()).toMatchObject({ lesson: SELF_STUDY_LESSONS[1], stepIndex: 0 });
 });
 
 it('the interview gets its tick only when every answer was tried and compared with ours', async () => {
   const { app, ui, text } = await renderLessonApp();
   const { yourself, ours, covered, questions: all } = text.interview;
-  for (const id of INTERVIEW_QUESTIONS.slice(2)) writeMark(app.storage, rehearsedMark(id));
+  for (const id of INTERVIEW_QUESTIONS.slice(2))
+    writeProgressMark(app.storage, rehearsedStorageKey(id));
   await ui.openPanel('interview');
   for (const id of INTERVIEW_QUESTIONS.slice(0, 2)) {
     const card = within((await screen.findByText(all[id][0]!)).closest('details')!);
@@ -217,17 +232,17 @@ it('the interview gets its tick only when every answer was tried and compared wi
     expect(card.queryByText(covered)).toBeNull();
     press(yourself);
     press(ours);
-    expect(isFinished(app.storage, INTERVIEW)).toBe(false);
+    expect(isFinished(app.storage, INTERVIEW_ITEM)).toBe(false);
     press(covered);
   }
-  expect(isFinished(app.storage, INTERVIEW)).toBe(true);
+  expect(isFinished(app.storage, INTERVIEW_ITEM)).toBe(true);
   expect(INTERVIEW_QUESTIONS.toSorted()).toEqual(Object.keys(all).toSorted());
 });
 
 describe('the 20-minute talk', () => {
   it('ends after the proof, on a slide that Next does not leave and Back does', async () => {
     const { app, settle, start, text } = await renderLessonApp();
-    const { lesson, stepIndex } = stopsOf(20).at(-1)!;
+    const { lesson, stepIndex } = stepsOfTalk(20).at(-1)!;
     expect(lesson.id).toBe('beat');
     await start(lesson, stepIndex, 20);
     for (let press = 0; press < 2; press++) {

@@ -2,18 +2,18 @@ import { act, fireEvent } from '@testing-library/react';
 import { vi } from 'vitest';
 import type { Language } from '../../../src/engine/internal.ts';
 import type { Lesson } from '../../../src/formats/lesson/types.ts';
-import { lessonsOf } from '../../../src/course/lesson/lessons.ts';
-import { loadLearn } from '../../../src/course/lesson/views/text/load.ts';
+import { lessonControllerOf } from '../../../src/course/lesson/lessons.ts';
+import { loadLessonText } from '../../../src/course/lesson/views/text/load.ts';
 import type { AppHarness } from '../../app/app-harness.ts';
 import { renderApp } from '../../ui/shell/render-app.tsx';
 import { fakeLessonWorkers } from '../../ports/task-workers.ts';
-import { progressOf } from '../../../src/course/lesson/progress.ts';
+import { combineLessonProgress } from '../../../src/course/lesson/progress.ts';
 
 export const lessonMainButton = () => document.querySelector<HTMLElement>('.story-next')!;
 
 /** As `prepare`, it lets a lesson or an answer open. */
 export const withLessonWorkers = ({ app }: AppHarness): void =>
-  void lessonsOf(app, fakeLessonWorkers().open);
+  void lessonControllerOf(app, fakeLessonWorkers().open);
 
 export async function renderLessonApp(
   options: { language?: Language; fragment?: string; seeds?: boolean } = {},
@@ -23,11 +23,12 @@ export async function renderLessonApp(
   const ui = await renderApp({
     ...rest,
     free: options.fragment === undefined,
-    prepare: ({ app }) => void lessonsOf(app, open),
+    prepare: ({ app }) => void lessonControllerOf(app, open),
   });
   const { app } = ui.harness;
-  const lessons = lessonsOf(app);
-  const now = () => progressOf(lessons.grader.store.getState(), app.store.getState().guided);
+  const lessons = lessonControllerOf(app);
+  const now = () =>
+    combineLessonProgress(lessons.grader.store.getState(), app.store.getState().guided);
   /** The main button rests while a verdict is new. */
   const read = () => ui.until(({ guided }) => guided?.phase !== 'done' || !guided.isVerdictUnread);
   const settle = async () => {
@@ -52,5 +53,5 @@ export async function renderLessonApp(
   };
   await settle();
   await settle();
-  return { ui, app, lessons, now, settle, skip, start, text: await loadLearn(ui.language) };
+  return { ui, app, lessons, now, settle, skip, start, text: await loadLessonText(ui.language) };
 }

@@ -1,23 +1,23 @@
 // @vitest-environment happy-dom
 import { expect, onTestFinished, test } from 'vitest';
-import { lessonsOf } from '../../../src/course/lesson/lessons.ts';
-import { UNFINISHED_KEY } from '../../../src/app/persistence/saved.ts';
+import { lessonControllerOf } from '../../../src/course/lesson/lessons.ts';
+import { UNFINISHED_LESSON_KEY } from '../../../src/app/persistence/saved.ts';
 import { currentLessonPlace } from '../../../src/app/player/guided.ts';
-import { addressedQuestion } from '../../../src/app/routes/question-address.ts';
+import { questionIdInUrl } from '../../../src/app/routes/question-address.ts';
 import type { State } from '../../../src/app/state/state.ts';
 import { isScriptedBug } from '../../../src/engine/internal.ts';
 import { DATABASE_MODELS } from '../../../src/course/content/answers/database-models.ts';
 import { DATABASES, DATABASE_IDS } from '../../../src/course/content/answers/databases.ts';
 import {
   ANSWERS,
-  lessonIdOf,
+  lessonIdOfAnswer,
   lessonOfAnswer,
-  secondsOfAnswer,
+  answerDurationSeconds,
 } from '../../../src/course/content/answers/list.ts';
 import { QUESTION_IDS } from '../../../src/course/content/answers/questions.ts';
-import { BUGS } from '../../../src/engine/internal.ts';
+import { INJECTABLE_BUGS } from '../../../src/engine/internal.ts';
 import { SAFEGUARDS } from '../../../src/engine/safeguards/list.ts';
-import { openAddressedQuestion, openAnswer } from '../../../src/course/questions/open.ts';
+import { openQuestionFromUrl, openAnswer } from '../../../src/course/questions/open.ts';
 import { fakeLessonWorkers } from '../../ports/task-workers.ts';
 import { sample } from '../../tiers.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
@@ -28,7 +28,7 @@ const isStill = ({ guided, isSeeking }: State): boolean => guided?.phase === 'do
 function open(options: AppHarnessOptions = {}) {
   const harness = openAppHarness({ frameMs: 100, ...options });
   onTestFinished(() => harness.app.stop());
-  lessonsOf(harness.app, fakeLessonWorkers().open);
+  lessonControllerOf(harness.app, fakeLessonWorkers().open);
   return harness;
 }
 
@@ -36,7 +36,7 @@ test('every question, safeguard, bug with a scene and database model has an answ
   const subjects = [
     ...QUESTION_IDS.map((question) => ({ question })),
     ...SAFEGUARDS.map(({ id }) => ({ safeguard: id })),
-    ...BUGS.flatMap(({ name }) => (isScriptedBug(name) ? { bug: name } : [])),
+    ...INJECTABLE_BUGS.flatMap(({ name }) => (isScriptedBug(name) ? { bug: name } : [])),
     ...DATABASE_IDS.flatMap((database) =>
       Object.entries(DATABASES[database].settings).flatMap(([setting, model]) =>
         model ? { database, setting } : [],
@@ -64,16 +64,16 @@ test.each(ANSWERS)(
     }
     expect(steps[state().guided!.index]!.decisive).toBe(true);
     expect(presses).toBeLessThanOrEqual(3);
-    expect(secondsOfAnswer(answer.subject)).toBeLessThanOrEqual(15);
+    expect(answerDurationSeconds(answer.subject)).toBeLessThanOrEqual(15);
     // Share gives the address that the page has.
-    expect(addressedQuestion()).toBe(answer.id);
+    expect(questionIdInUrl()).toBe(answer.id);
 
     app.save();
     const reloaded = open({ fragment: address.fragment });
     history.replaceState(null, '', `#${address.fragment}`);
-    openAddressedQuestion(reloaded.app, answer.id);
+    openQuestionFromUrl(reloaded.app, answer.id);
     await Promise.resolve();
-    const place = { source: lessonIdOf(answer), step: presses };
+    const place = { source: lessonIdOfAnswer(answer), step: presses };
     expect(currentLessonPlace(reloaded.state())).toMatchObject(place);
   },
 );
@@ -88,7 +88,7 @@ test.each(sample(ANSWERS, ({ id }) => ['older-term', 'election-timeout'].include
       app.player.next();
       playedMs += until(isStill);
     }
-    expect(playedMs).toBeGreaterThan(900 * secondsOfAnswer(answer.subject));
+    expect(playedMs).toBeGreaterThan(900 * answerDurationSeconds(answer.subject));
     expect(playedMs).toBeLessThanOrEqual(15_000);
   },
 );
@@ -98,6 +98,6 @@ test('an answer leaves no mark of the course, and is not offered as an unfinishe
   openAnswer({ app }, { question: 'conflict' });
   until(({ guided }) => guided?.phase === 'done');
   app.save();
-  expect(saved.get(UNFINISHED_KEY)).toBeUndefined();
+  expect(saved.get(UNFINISHED_LESSON_KEY)).toBeUndefined();
   expect([...saved.keys(), ...tab.keys()].filter((key) => /always|conflict/.test(key))).toEqual([]);
 });

@@ -1,11 +1,17 @@
 /** Plays each task as a learner would: some moves at random, and then what the hint says. */
 import { expect, onTestFinished, test } from 'vitest';
-import { lessonsOf } from '../../../src/course/lesson/lessons.ts';
-import { isDone } from '../../../src/course/lesson/progress.ts';
+import { lessonControllerOf } from '../../../src/course/lesson/lessons.ts';
+import { isExerciseDone } from '../../../src/course/lesson/progress.ts';
 import { builtInLesson } from '../../../src/course/lesson/talks.ts';
-import { isTryOver, missOf, noteOf, pauseAt, pausesIn } from '../../../src/course/lesson/tries.ts';
+import {
+  hasAttemptFailed,
+  failureExplanationOf,
+  exerciseFeedbackOf,
+  exercisePauseAtPlayhead,
+  exercisePausesIn,
+} from '../../../src/course/lesson/tries.ts';
 import { LESSONS } from '../../../src/course/content/lessons/index.ts';
-import { allMet, readingsIn, SeededRandom } from '../../../src/engine/internal.ts';
+import { areAllConditionsMet, readingNamesIn, SeededRandom } from '../../../src/engine/internal.ts';
 import { LessonEvaluator } from '../../../src/course/model.ts';
 import type { Lesson } from '../../../src/formats/lesson/types.ts';
 import { isShown, openAppHarness } from '../../app/app-harness.ts';
@@ -38,7 +44,7 @@ function openTask(lesson: Lesson, stepIndex: number) {
   onTestFinished(app.stop);
   const { actions } = app;
   const { open, work } = fakeTaskWorkers(['lessonSteps']);
-  const lessons = lessonsOf(app, open);
+  const lessons = lessonControllerOf(app, open);
   const { grader } = lessons;
   const grading = grader.store.getState;
   const { allowed = [], buttons = [], settings = [], pauses } = lesson.steps[stepIndex]!.exercise!;
@@ -98,7 +104,7 @@ test.each(TASKS)(
       begin();
       for (const name of drawn) {
         move(name);
-        if (isDone(grading())) break;
+        if (isExerciseDone(grading())) break;
         const { run, playhead } = state();
         const { isTried, readings } = grading().latestJudgement!;
         // Until somebody has paid, and the sides have met again, the learner is still setting the try up.
@@ -106,30 +112,34 @@ test.each(TASKS)(
           readings['paid'] === 0 ||
           (caption === 'quicker' && readings['asha.outcome'] === null) ||
           (caption === 'earlierWins' && readings['largestSide'] !== 5);
-        const miss = missOf(grading());
-        if (!miss && (!isTried || isSettingUp || pauseAt(grading(), state()))) continue;
+        const miss = failureExplanationOf(grading());
+        if (!miss && (!isTried || isSettingUp || exercisePauseAtPlayhead(grading(), state())))
+          continue;
         expect(miss, `${name} of ${drawn.join()}: ${JSON.stringify(readings)}`).toBeDefined();
         const moment = { ...grading().scenes[index]!, run, until: playhead + 1 };
         expect(
-          allMet(miss!.if, new LessonEvaluator().read(readingsIn(miss!.if), moment, null)),
+          areAllConditionsMet(
+            miss!.if,
+            new LessonEvaluator().read(readingNamesIn(miss!.if), moment, null),
+          ),
         ).toBe(true);
       }
-      if (isDone(grading())) continue;
+      if (isExerciseDone(grading())) continue;
       grader.beforeHint();
       if (!exercise.solution) grader.tryAllSettings();
       watch();
       // Where time has stopped, the hint keeps the payment that is under way.
-      const passed = pauseAt(grading(), state())
-        ? pausesIn(grading(), state().run).filter(({ at }) => at <= state().playhead)
+      const passed = exercisePauseAtPlayhead(grading(), state())
+        ? exercisePausesIn(grading(), state().run).filter(({ at }) => at <= state().playhead)
         : [];
       const payer =
         passed.length > 0 &&
         state().summary.phones.find(({ lastOperation }) => lastOperation?.outcome === null)!.client;
       const left = HINTS[caption]!.split(' ');
       if (payer) left.splice(left.indexOf(payer), passed.length);
-      for (const name of left) if (!isDone(grading())) move(name);
+      for (const name of left) if (!isExerciseDone(grading())) move(name);
       expect(
-        isDone(grading()),
+        isExerciseDone(grading()),
         `${drawn.join()}: ${JSON.stringify(grading().latestJudgement)}`,
       ).toBe(true);
     }
@@ -149,9 +159,12 @@ test.each([
     const { grading, begin, move } = openTask(builtInLesson(id)!, index);
     begin();
     for (const name of wrong.split(' ')) move(name);
-    expect([noteOf(grading())?.caption, isTryOver(grading())]).toEqual([reason, true]);
+    expect([exerciseFeedbackOf(grading())?.caption, hasAttemptFailed(grading())]).toEqual([
+      reason,
+      true,
+    ]);
     for (const name of right.split(' ')) move(name);
-    expect(isDone(grading())).toBe(true);
+    expect(isExerciseDone(grading())).toBe(true);
   },
 );
 
@@ -160,7 +173,10 @@ test('stopping Asha’s own replica fails her payment, but does not solve the ta
   begin();
   move('3');
   move('asha');
-  expect([noteOf(grading())?.caption, isDone(grading())]).toEqual(['ownReplica', false]);
+  expect([exerciseFeedbackOf(grading())?.caption, isExerciseDone(grading())]).toEqual([
+    'ownReplica',
+    false,
+  ]);
 });
 
 test('a payment that failed before the third crash does not show that the majority is gone', () => {
@@ -169,11 +185,14 @@ test('a payment that failed before the third crash does not show that the majori
   move('0');
   moves.get('1')!();
   move('asha');
-  expect(noteOf(grading())?.caption).toBe('noLeaderYet');
+  expect(exerciseFeedbackOf(grading())?.caption).toBe('noLeaderYet');
   move('2');
-  expect([noteOf(grading())?.caption, isDone(grading())]).toEqual(['nowPay', false]);
+  expect([exerciseFeedbackOf(grading())?.caption, isExerciseDone(grading())]).toEqual([
+    'nowPay',
+    false,
+  ]);
   move('asha');
-  expect(isDone(grading())).toBe(true);
+  expect(isExerciseDone(grading())).toBe(true);
 });
 
 test('a hint keeps a payment that is under way', () => {
@@ -183,7 +202,7 @@ test('a hint keeps a payment that is under way', () => {
   grader.beforeHint();
   watch();
   for (const name of ['wait', '0', 'repair', 'asha']) move(name);
-  expect(isDone(grading())).toBe(true);
+  expect(isExerciseDone(grading())).toBe(true);
 });
 
 test('a lesson that is opened beside a comparison ends it, so that its caption has room', () => {
@@ -193,7 +212,7 @@ test('a lesson that is opened beside a comparison ends it, so that its caption h
   until(isShown);
   app.actions.compare([{ run: { ...state().run, mode: 'ap' }, savedTunableSettings: [] }]);
   until(({ comparedRuns }) => comparedRuns.length === 1);
-  const lessons = lessonsOf(app, fakeTaskWorkers(['lessonSteps']).open);
+  const lessons = lessonControllerOf(app, fakeTaskWorkers(['lessonSteps']).open);
   lessons.start({ lesson: builtInLesson('always')!, stepIndex: 0 });
   expect(state().comparedRuns).toEqual([]);
 });

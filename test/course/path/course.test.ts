@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { marksIn, mergeMarks } from '../../../src/course/path/backup.ts';
+import { exportProgressMarks, importProgressMarks } from '../../../src/course/path/backup.ts';
 import {
   CHAPTERS,
-  PATH,
-  chapterIn,
+  COURSE_PATH,
+  chapterFromQuery,
   chapterNumberOf,
   practiceItem,
   systemItem,
@@ -14,44 +14,50 @@ import {
   isFinished,
   markEnded,
   markFinished,
-  markPlace,
-  nextItem,
-  placeIn,
+  advanceResumeIndex,
+  nextCourseItem,
+  readResumeIndex,
 } from '../../../src/course/path/marks.ts';
-import { COURSE_SCENES, guidedId } from '../../../src/course/content/classics/guided.ts';
-import { practiceRecordIn, recordAnswer } from '../../../src/course/lesson/practice-record.ts';
-import { OPENING_MARK, writeMark } from '../../../src/app/persistence/marks.ts';
-import { FinishedLessons } from '../../../src/course/lesson/finished.ts';
+import { GUIDED_SCENES, guidedSceneId } from '../../../src/course/content/classics/guided.ts';
+import {
+  readPracticeRecord,
+  recordPracticeAnswer,
+} from '../../../src/course/lesson/practice-record.ts';
+import { OPENING_MARK, writeProgressMark } from '../../../src/app/persistence/marks.ts';
+import { LessonCompletionTracker } from '../../../src/course/lesson/finished.ts';
 import { builtInLesson } from '../../../src/course/lesson/talks.ts';
 import { builtInSystem, mainDemos } from '../../../src/engine/internal.ts';
-import { LessonEvaluator, walkLesson } from '../../../src/course/model.ts';
+import { LessonEvaluator, evaluateLessonSteps } from '../../../src/course/model.ts';
 import { scenesOf, withSeed } from '../../../src/formats/lesson/scenes.ts';
 import type { Lesson } from '../../../src/formats/lesson/types.ts';
-import { wordsOf } from '../../../src/course/model/lesson/schema.ts';
+import { textKeysOfStep } from '../../../src/course/model/lesson/schema.ts';
 import {
-  newChapterSitting,
-  storedChapterSitting,
+  startChapterQuiz,
+  restoreChapterQuiz,
 } from '../../../src/course/learn/practice/chapter-sitting.ts';
 import {
-  firstSceneOf,
-  measurementsOf,
+  sceneBeforeAnswer,
+  measurementTasksOf,
   rightOptions,
 } from '../../../src/course/learn/practice/question.ts';
 import {
-  KINDS,
+  QUESTION_KINDS,
   drawChapterSet,
   drawQuestion,
-  onTopic,
-  secondTryOf,
+  findQuestionOnTopic,
+  followUpQuestion,
 } from '../../../src/course/learn/practice/set.ts';
 import type { QuestionRef } from '../../../src/course/learn/practice/set.ts';
-import { createSitting } from '../../../src/course/learn/practice/sitting.ts';
+import { createQuizController } from '../../../src/course/learn/practice/sitting.ts';
 import { backupText, restoreBackup } from '../../../src/playground/my-work/backup.ts';
 import { LINK_LANGUAGES } from '../../../src/formats/link/link.ts';
-import { loadLearn } from '../../../src/course/lesson/views/text/load.ts';
-import { opensPart, predictionBefore } from '../../../src/course/systems/story/story-order.ts';
+import { loadLessonText } from '../../../src/course/lesson/views/text/load.ts';
+import {
+  isFirstDemoOfChapter,
+  predictionBefore,
+} from '../../../src/course/systems/story/story-order.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
-import { dialAt } from '../../../src/course/lesson/lesson-dials.ts';
+import { dialForStep } from '../../../src/course/lesson/lesson-dials.ts';
 
 const SEEDS = [1, 2, 3, 4, 5];
 
@@ -68,25 +74,25 @@ describe('presses of Next', () => {
   const pressesIn = (lesson: Lesson): string =>
     lesson.steps
       .map(({ gate, bet, exercise }, index) =>
-        (gate ?? bet ?? exercise ?? dialAt(lesson, index)) ? '!n' : 'n',
+        (gate ?? bet ?? exercise ?? dialForStep(lesson, index)) ? '!n' : 'n',
       )
       .join('');
   function pressesOf({ kind, id }: CourseItem): string {
     if (kind === 'practice' || kind === 'interview') return '!nn';
     if (kind === 'databases') return 'n';
-    if (kind !== 'system') return pressesIn(builtInLesson(guidedId(id)) ?? builtInLesson(id)!);
+    if (kind !== 'system') return pressesIn(builtInLesson(guidedSceneId(id)) ?? builtInLesson(id)!);
     const system = builtInSystem(id)!;
     // A demo's steps play by themselves.
     const demos = mainDemos(system).map(
       (demo) =>
-        `${opensPart(system, demo) ? 'n' : ''}${predictionBefore(system, demo) ? '!' : ''}n`,
+        `${isFirstDemoOfChapter(system, demo) ? 'n' : ''}${predictionBefore(system, demo) ? '!' : ''}n`,
     );
     return `${demos.join('')}n`;
   }
 
   test('never come five in a row on the path, even from one item into the next', () => {
-    const tooLong = PATH.filter((_, index) =>
-      PATH.slice(index, index + 2)
+    const tooLong = COURSE_PATH.filter((_, index) =>
+      COURSE_PATH.slice(index, index + 2)
         .map(pressesOf)
         .join('')
         .includes('nnnnn'),
@@ -99,10 +105,10 @@ describe('presses of Next', () => {
   });
 });
 
-describe.each(COURSE_SCENES)('the scene $id', (scene) => {
+describe.each(GUIDED_SCENES)('the scene $id', (scene) => {
   test('has one right answer to each question, the same on five seeds, which has not happened when it is asked', () => {
     const walks = [scene.run.seed, ...SEEDS].map((seed) =>
-      [...walkLesson(withSeed(scene, seed))].map(({ right }) => right),
+      [...evaluateLessonSteps(withSeed(scene, seed))].map(({ right }) => right),
     );
     expect(walks[0]!.map(({ length }) => length)).toEqual(
       scene.steps.map(({ bet }) => (bet ? 1 : 0)),
@@ -118,14 +124,16 @@ describe.each(COURSE_SCENES)('the scene $id', (scene) => {
   });
 
   test.each(LINK_LANGUAGES)('has its sentences in %s', async (language) => {
-    const texts: Record<string, object> = (await loadLearn(language)).lessons;
-    expect(scene.steps.flatMap(wordsOf).filter((key) => !(key in texts[scene.id]!))).toEqual([]);
+    const texts: Record<string, object> = (await loadLessonText(language)).lessons;
+    expect(scene.steps.flatMap(textKeysOfStep).filter((key) => !(key in texts[scene.id]!))).toEqual(
+      [],
+    );
   });
 });
 
 function rightIn(question: ReturnType<typeof drawQuestion>) {
   const evaluator = new LessonEvaluator();
-  const readings = measurementsOf(question).map(({ readingNames, moment }) =>
+  const readings = measurementTasksOf(question).map(({ readingNames, moment }) =>
     evaluator.read(readingNames, moment, null),
   );
   return rightOptions(question, readings);
@@ -147,20 +155,23 @@ test.each(CHAPTERS)(
 
 const answerTo = (ref: QuestionRef): string => rightIn(drawQuestion(ref))[0]!.id;
 
-test.each(KINDS)(
+test.each(QUESTION_KINDS)(
   'a missed question on %s comes back in its mode and on its lesson, at once and in the next set',
   (kind) => {
     const about = (ref: QuestionRef) => {
       const question = drawQuestion(ref);
-      return [question.lesson, question.chooses ?? firstSceneOf(question).setting.mode];
+      return [question.lesson, question.chooses ?? sceneBeforeAnswer(question).setting.mode];
     };
     for (let seed = 1; seed <= 12; seed++) {
       const storage = storageOf();
-      const sitting = createSitting(storage);
+      const sitting = createQuizController(storage);
       sitting.start([{ kind, seed }], null);
       sitting.answer({ option: '', isRight: false });
       const retry = sitting.store.getState()!.questions[1]!;
-      const later = onTopic({ kind, seed: 100 + seed }, practiceRecordIn(storage)[kind]!.topic);
+      const later = findQuestionOnTopic(
+        { kind, seed: 100 + seed },
+        readPracticeRecord(storage)[kind]!.topic,
+      );
       expect(retry.seed).not.toBe(seed);
       expect(about(later)).toEqual(about({ kind, seed }));
       const [lesson, mode] = about({ kind, seed });
@@ -171,38 +182,39 @@ test.each(KINDS)(
 
 test('a second try on latency under CP has the other answer', () => {
   for (const seed of SEEDS) {
-    const missed = onTopic({ kind: 'latency', seed }, 'sunny cp');
-    expect(answerTo(secondTryOf(missed, [missed]))).not.toBe(answerTo(missed));
+    const missed = findQuestionOnTopic({ kind: 'latency', seed }, 'sunny cp');
+    expect(answerTo(followUpQuestion(missed, [missed]))).not.toBe(answerTo(missed));
   }
 });
 
 describe('the marks', () => {
   test('lead past what is done, and at the end back to what was passed over', () => {
     const storage = storageOf();
-    markFinished(storage, PATH[1]!);
-    expect([undefined, PATH[0], PATH.at(-1)].map((item) => nextItem(storage, item))).toEqual([
-      PATH[0],
-      PATH[2],
-      PATH[0],
-    ]);
-    for (const item of PATH) markFinished(storage, item);
-    expect(nextItem(storage)).toBeUndefined();
+    markFinished(storage, COURSE_PATH[1]!);
+    expect(
+      [undefined, COURSE_PATH[0], COURSE_PATH.at(-1)].map((item) => nextCourseItem(storage, item)),
+    ).toEqual([COURSE_PATH[0], COURSE_PATH[2], COURSE_PATH[0]]);
+    for (const item of COURSE_PATH) markFinished(storage, item);
+    expect(nextCourseItem(storage)).toBeUndefined();
   });
 
   test('lead through the whole course without ticks, and then back to what lacks one', () => {
     const storage = storageOf();
-    for (const item of PATH) {
-      expect(nextItem(storage)).toBe(item);
-      markEnded(storage, item, item !== PATH[3]);
+    for (const item of COURSE_PATH) {
+      expect(nextCourseItem(storage)).toBe(item);
+      markEnded(storage, item, item !== COURSE_PATH[3]);
     }
-    expect([nextItem(storage, PATH.at(-1)), nextItem(storage)]).toEqual([undefined, PATH[3]]);
+    expect([nextCourseItem(storage, COURSE_PATH.at(-1)), nextCourseItem(storage)]).toEqual([
+      undefined,
+      COURSE_PATH[3],
+    ]);
   });
 
   test.each(['refuse', 'election-guided'])(
     'tick %s once its end was seen and all that it asks was done, in either order',
     (id) => {
       const lesson = builtInLesson(id)!;
-      const finished = new FinishedLessons(storageOf());
+      const finished = new LessonCompletionTracker(storageOf());
       for (const stepIndex of lesson.steps.keys()) finished.recordStep({ lesson, stepIndex }, 0);
       for (const [stepIndex, { bet, exercise }] of lesson.steps.entries()) {
         if (!bet && !exercise) continue;
@@ -215,7 +227,7 @@ describe('the marks', () => {
 
   test('tick a story that asks nothing only after each of its steps', () => {
     const lesson = builtInLesson('split-vote')!;
-    const finished = new FinishedLessons(storageOf());
+    const finished = new LessonCompletionTracker(storageOf());
     for (const stepIndex of [...lesson.steps.keys()].toReversed()) {
       expect(finished.has(lesson)).toBe(false);
       finished.recordStep({ lesson, stepIndex }, 0);
@@ -226,9 +238,9 @@ describe('the marks', () => {
   test('begin the AP lesson at its first task after the opening, and ask for nothing before that', () => {
     const storage = storageOf();
     const lesson = builtInLesson('always')!;
-    const finished = new FinishedLessons(storage);
+    const finished = new LessonCompletionTracker(storage);
     expect(finished.stepToResume(lesson)).toBe(0);
-    writeMark(storage, OPENING_MARK);
+    writeProgressMark(storage, OPENING_MARK);
     expect(lesson.steps[finished.stepToResume(lesson)]!.caption).toBe('loseOne');
     for (const [stepIndex, { exercise }] of lesson.steps.entries())
       if (exercise) finished.recordSolved({ lesson, stepIndex }, 0);
@@ -239,7 +251,7 @@ describe('the marks', () => {
     'tick a chapter’s questions if the second try was right: %s',
     (isRight) => {
       const storage = storageOf();
-      const sitting = newChapterSitting(storage, CHAPTERS[0]);
+      const sitting = startChapterQuiz(storage, CHAPTERS[0]);
       for (const result of [false, true, true, isRight]) {
         sitting.answer({ option: '', isRight: result });
         sitting.next();
@@ -251,12 +263,12 @@ describe('the marks', () => {
 
   test('keep the questions of a sitting that was saved before the chapter’s topics changed', () => {
     const storage = storageOf({ 'cap-local-place-practice-modes': '{"seed":5,"answers":[]}' });
-    const open = () => storedChapterSitting(storage, CHAPTERS[0])!;
+    const open = () => restoreChapterQuiz(storage, CHAPTERS[0])!;
     open().answer({ option: '', isRight: true });
     expect(open().store.getState()!.questions).toEqual([
-      onTopic({ kind: 'majority', seed: 5 }, 'refuse'),
-      onTopic({ kind: 'repair', seed: 6 }, 'always ap'),
-      onTopic({ kind: 'product', seed: 7 }, 'always'),
+      findQuestionOnTopic({ kind: 'majority', seed: 5 }, 'refuse'),
+      findQuestionOnTopic({ kind: 'repair', seed: 6 }, 'always ap'),
+      findQuestionOnTopic({ kind: 'product', seed: 7 }, 'always'),
     ]);
   });
 
@@ -264,49 +276,52 @@ describe('the marks', () => {
     const storage = storageOf();
     for (const { id, questions } of CHAPTERS) {
       expect(isFinished(storage, practiceItem(id))).toBe(false);
-      for (const [kind] of questions) recordAnswer(storage, kind, true, 1);
+      for (const [kind] of questions) recordPracticeAnswer(storage, kind, true, 1);
       expect(isFinished(storage, practiceItem(id))).toBe(true);
     }
   });
 
   test('bring back a chapter’s questions and answers, unless they are damaged', () => {
     const storage = storageOf();
-    const sitting = newChapterSitting(storage, CHAPTERS[0]);
+    const sitting = startChapterQuiz(storage, CHAPTERS[0]);
     sitting.answer({ option: 'both', isRight: false });
     sitting.next();
-    expect(storedChapterSitting(storage, CHAPTERS[0])!.store.getState()).toEqual(
+    expect(restoreChapterQuiz(storage, CHAPTERS[0])!.store.getState()).toEqual(
       sitting.store.getState(),
     );
     for (const damaged of ['{', 'null', '{"seed":1,"answers":[null]}'])
       expect(
-        storedChapterSitting(storageOf({ 'cap-local-place-practice-modes': damaged }), CHAPTERS[0]),
+        restoreChapterQuiz(storageOf({ 'cap-local-place-practice-modes': damaged }), CHAPTERS[0]),
       ).toBeNull();
   });
 
   test('travel in the file of Export everything, which undoes no progress', async () => {
     const from = openAppHarness({}).app;
     const to = openAppHarness({}).app;
-    const done = [PATH[1]!, systemItem('upi'), practiceItem('quorums')];
+    const done = [COURSE_PATH[1]!, systemItem('upi'), practiceItem('quorums')];
     for (const item of done) markFinished(from.storage, item);
-    markPlace(from.storage, systemItem('bank'), 2);
-    markPlace(from.storage, PATH[0]!, 1);
-    markPlace(to.storage, PATH[0]!, 3);
+    advanceResumeIndex(from.storage, systemItem('bank'), 2);
+    advanceResumeIndex(from.storage, COURSE_PATH[0]!, 1);
+    advanceResumeIndex(to.storage, COURSE_PATH[0]!, 3);
     await restoreBackup(to, new Blob([backupText(from)]));
     expect(done.filter((item) => isFinished(to.storage, item))).toEqual(done);
-    expect([systemItem('bank'), PATH[0]!].map((item) => placeIn(to.storage, item))).toEqual([2, 3]);
+    expect(
+      [systemItem('bank'), COURSE_PATH[0]!].map((item) => readResumeIndex(to.storage, item)),
+    ).toEqual([2, 3]);
     for (const app of [from, to]) app.stop();
   });
 
   test('are all that a file can write', () => {
     const storage = storageOf();
-    for (const data of [null, 7, { run: 'x', 'finished-refuse': {} }]) mergeMarks(storage, data);
-    expect([marksIn(storage), storage.getItem('cap-local-run')]).toEqual([{}, null]);
+    for (const data of [null, 7, { run: 'x', 'finished-refuse': {} }])
+      importProgressMarks(storage, data);
+    expect([exportProgressMarks(storage), storage.getItem('cap-local-run')]).toEqual([{}, null]);
   });
 });
 
 test('an address names a chapter by its number', () => {
   const ids = ['=chapter-3', '=chapter-0', '=chapter-7', ''].map(
-    (value) => chapterIn(`?learn${value}`, 'learn')?.id,
+    (value) => chapterFromQuery(`?learn${value}`, 'learn')?.id,
   );
   expect(ids).toEqual(['staleness', undefined, undefined, undefined]);
 });

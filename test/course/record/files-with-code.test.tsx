@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { loadSandboxFor, protocolSourceOf, withProtocol } from '../../../src/engine/internal.ts';
 import { CHALLENGES } from '../../../src/tools/model.ts';
 import { lessonOfDemo } from '../../../src/course/model.ts';
-import { workbenchOf } from '../../../src/tools/code/workbench.ts';
-import { contentOf } from '../../../src/course/record/demo-file.ts';
+import { getProtocolWorkbench } from '../../../src/tools/code/workbench.ts';
+import { demoWorkContent } from '../../../src/course/record/demo-file.ts';
 import { demoOfRun } from '../../../src/course/record/steps.ts';
 import { workForm } from '../../../src/course/record/work-form.ts';
 import { ms, pay, runOf } from '../../ui/shell/runs.ts';
@@ -19,14 +19,14 @@ it.each(['lesson', 'recording'])(
   async (kind) => {
     await loadSandboxFor(run);
     const { ui, app } = await renderLessonApp();
-    const workbench = workbenchOf(app);
+    const workbench = getProtocolWorkbench(app);
     await ui.openPanel('library');
     if (kind === 'lesson') {
       const file = new File([JSON.stringify(lessonOfDemo(demo, 'en', () => 'Pay'))], 'lesson.json');
       fireEvent.change(await screen.findByLabelText('Open a lesson file'), {
         target: { files: [file] },
       });
-    } else act(() => void workForm.open(app, app.work.add(contentOf(demo))));
+    } else act(() => void workForm.open(app, app.work.add(demoWorkContent(demo))));
     await waitFor(() => expect(ui.state().notice?.heldCode?.sources).toEqual([source]));
     act(() => workbench.openHeld(ui.state().notice!.heldCode!));
     expect(ui.state()).toMatchObject({ guided: null, page: null });

@@ -1,13 +1,13 @@
 import { act, fireEvent, screen, waitFor } from '@testing-library/react';
-import { migratedLesson } from '../../../src/engine/migrations/index.ts';
+import { migrateLesson } from '../../../src/engine/migrations/index.ts';
 import { expect, it } from 'vitest';
-import { parseLesson, walkLesson } from '../../../src/course/model.ts';
+import { parseLesson, evaluateLessonSteps } from '../../../src/course/model.ts';
 import { scenesOf } from '../../../src/formats/lesson/scenes.ts';
 import type { Lesson } from '../../../src/formats/lesson/types.ts';
 import { isRecording } from '../../../src/app/player/guided.ts';
-import { readDemo } from '../../../src/course/record/demo-file.ts';
+import { parseDemoFile } from '../../../src/course/record/demo-file.ts';
 import { recorderOf } from '../../../src/course/record/recorder.ts';
-import { EMPTY_STEP, joined, stepOfInterventions } from '../../../src/course/record/steps.ts';
+import { EMPTY_STEP, mergeSteps, stepOfInterventions } from '../../../src/course/record/steps.ts';
 import { workForm } from '../../../src/course/record/work-form.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import releasedLesson from '../../released/edbeb77c/lesson.json' with { type: 'json' };
@@ -69,7 +69,7 @@ it('each step of the link ends in the very run that its author saw', async () =>
   perform(() => fireEvent.click(lowerW));
   ui.settle();
   expect(ui.state().summary.traceHash).not.toBe(hashes.pop());
-  const results = [...walkLesson(await sharedLesson())];
+  const results = [...evaluateLessonSteps(await sharedLesson())];
   expect(results.slice(1).map(({ hash }) => hash)).toEqual([
     ...hashes,
     ui.state().summary.traceHash,
@@ -96,13 +96,13 @@ it('steps are reordered, inserted, joined and deleted with their captions, and U
   expect(names()).toEqual(['Asha: pay ₹100', 'Ravi: check', CUT]);
   perform(ui.actions.redo);
   expect(names()).toEqual(['Asha: pay ₹100 · Ravi: check', CUT]);
-  expect(app.work.list().map(({ text }) => readDemo(text)?.steps.length)).toEqual([3]);
+  expect(app.work.list().map(({ text }) => parseDemoFile(text)?.steps.length)).toEqual([3]);
 });
 
 it('joining two steps keeps the pause between them', () => {
   const first = stepOfInterventions([{ kind: 'cut', at: 1, fibres: ISLAND }]);
   const second = { ...stepOfInterventions([{ kind: 'heal', at: 1, fibres: ISLAND }]), delay: 500 };
-  const times = joined(first, second)?.interventions.map(({ after }) => after);
+  const times = mergeSteps(first, second)?.interventions.map(({ after }) => after);
   expect(times).toEqual([0, first.duration + 500]);
 });
 
@@ -174,7 +174,9 @@ it('a preview returns to the recorder, and a second recording leaves the first a
   fireEvent.click(await find.button('Start recording'));
   await settle();
   write('Title', 'Tuesday');
-  const saved = app.work.list().map(({ title, text }) => [title, readDemo(text)?.steps.length]);
+  const saved = app.work
+    .list()
+    .map(({ title, text }) => [title, parseDemoFile(text)?.steps.length]);
   expect(Object.fromEntries(saved)).toEqual({ '': 2, Tuesday: 1 });
 });
 
@@ -201,7 +203,7 @@ it('a released draft opens with its texts, question, reply and task, and makes t
     get.button('Share demo');
   });
   const lesson = await sharedLesson();
-  const old = migratedLesson(releasedLesson) as unknown as Lesson;
+  const old = migrateLesson(releasedLesson) as unknown as Lesson;
   const runsOf = (one: Lesson) => scenesOf(one).map(({ run, from }) => ({ run, from }));
   expect(runsOf(lesson).slice(1)).toEqual(runsOf(old));
   const words = lesson.text!.en!;

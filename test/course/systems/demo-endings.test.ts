@@ -2,11 +2,11 @@
 import { describe, expect, it } from 'vitest';
 import { OPENING_SEED } from '../../../src/app/run/first-run.ts';
 import { BUILT_IN_SYSTEMS } from '../../../src/course/content/systems/index.ts';
-import { loadText } from '../../../src/course/content/systems/load-text.ts';
+import { loadSystemText } from '../../../src/course/content/systems/load-text.ts';
 import { planDemo, readingsInTemplate } from '../../../src/engine/internal.ts';
 import type { SystemRecord } from '../../../src/engine/internal.ts';
 import { en } from '../../../src/ui/text/page/outcomes/en.ts';
-import { filled } from '../../../src/ui/text/readings.ts';
+import { fillMetricTemplate } from '../../../src/ui/text/readings.ts';
 import { sized } from '../../tiers.ts';
 
 const SEEDS = sized([OPENING_SEED], [OPENING_SEED, 1, 2, 3, 4]);
@@ -35,7 +35,7 @@ for (const system of BUILT_IN_SYSTEMS)
       it.each(SEEDS)(
         `every step of ${demo.id} fires with its figures measured, up to its ending (seed %i)`,
         async (seed) => {
-          const text = await loadText(scenario.name, 'en');
+          const text = await loadSystemText(scenario.name, 'en');
           const plan = planDemo({ system, demo, text, scenario: scenario.name, seed });
           expect(plan.missedStep).toBeNull();
           expect(
@@ -47,7 +47,7 @@ for (const system of BUILT_IN_SYSTEMS)
             const template = textKeys.map((key) => text[key]).join(' ');
             const names = readingsInTemplate(template);
             expect(names.filter((name) => (values[name] ?? null) === null)).toEqual([]);
-            return filled(en, template, system.readings, values);
+            return fillMetricTemplate(en, template, system.readings, values);
           });
           expect(sentences.at(-1)).toMatch(seed === OPENING_SEED ? expected[demo.id]! : /./);
         },

@@ -2,11 +2,11 @@ import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { en as gallery } from '../../../src/ui/systems/text/en.ts';
-import { loadText } from '../../../src/course/content/systems/load-text.ts';
+import { loadSystemText } from '../../../src/course/content/systems/load-text.ts';
 import { renderApp, renderStage } from '../../ui/shell/render-app.tsx';
 import { find, get } from '../../ui/shell/user.ts';
 
-const trains = await loadText('trains', 'en');
+const trains = await loadSystemText('trains', 'en');
 
 it('the gallery of systems opens by keyboard and loads the chosen one', async () => {
   const user = userEvent.setup();

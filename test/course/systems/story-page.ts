@@ -2,8 +2,8 @@
 import { act, fireEvent, waitFor } from '@testing-library/react';
 import { expect } from 'vitest';
 import type { Micros, DemoPlan } from '../../../src/engine/internal.ts';
-import { seekStep } from '../../../src/course/systems/story/demo-script.ts';
-import { storyOf } from '../../../src/course/systems/story/story.ts';
+import { seekDemoStep } from '../../../src/course/systems/story/demo-script.ts';
+import { storyControllerOf } from '../../../src/course/systems/story/story.ts';
 import { isShown } from '../../app/app-harness.ts';
 import type { RenderedApp } from '../../ui/shell/render-app.tsx';
 
@@ -18,11 +18,11 @@ export const tableRows = (): string[] =>
   );
 
 export const currentPlan = ({ shell }: RenderedApp): DemoPlan | undefined =>
-  storyOf(shell).store.getState().current?.plan;
+  storyControllerOf(shell).store.getState().current?.plan;
 
 /** Needs task workers that answer. */
 export async function startDemo(ui: RenderedApp, id: string): Promise<DemoPlan> {
-  const story = storyOf(ui.shell);
+  const story = storyControllerOf(ui.shell);
   const { system } = story.store.getState().source!;
   await act(async () => story.play(system.demos!.find((demo) => demo.id === id)!));
   await waitFor(() => expect(ui.state().guided?.script.id).toBe(id));
@@ -38,7 +38,7 @@ export function clickStep(ui: RenderedApp, index: number): void {
   const button = document.querySelectorAll('.story-track button')[index];
   // A demo of one step has no track.
   if (button) fireEvent.click(button);
-  else act(() => seekStep(ui.shell.app, currentPlan(ui)!, index));
+  else act(() => seekDemoStep(ui.shell.app, currentPlan(ui)!, index));
   arriveAt(ui, currentPlan(ui)!.steps[index]!.at);
 }
 
@@ -48,7 +48,7 @@ export const readVerdict = (ui: RenderedApp): void =>
 
 export function skipToEnd(ui: RenderedApp): void {
   const { steps, end } = currentPlan(ui)!;
-  act(() => seekStep(ui.shell.app, currentPlan(ui)!, steps.length));
+  act(() => seekDemoStep(ui.shell.app, currentPlan(ui)!, steps.length));
   arriveAt(ui, end.at);
   ui.settle();
 }

@@ -2,9 +2,9 @@ import { screen } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import { mumbai } from '../../../src/engine/internal.ts';
 import type { Scenario, Language } from '../../../src/engine/internal.ts';
-import { firstRun } from '../../../src/formats/scenario/run-file.ts';
+import { newRunOf } from '../../../src/formats/scenario/run-file.ts';
 import { encodeLink } from '../../../src/formats/link/link.ts';
-import { openText } from '../../../src/app/persistence/documents.ts';
+import { parseRunFileText } from '../../../src/app/persistence/documents.ts';
 import { renderApp } from '../../ui/shell/render-app.tsx';
 
 const demos = [{ id: 'visit', from: 0, host: 'atlantis', steps: [{ after: 0 }] }];
@@ -25,7 +25,7 @@ it.each<[Language, NonNullable<Scenario['system']>, RegExp]>([
   'the app shows a notice when it drops invalid system data from a share link: language %s, data %j',
   async (language, system, text) => {
     const page = await renderApp({ free: true, language });
-    const link = encodeLink({ run: firstRun({ ...mumbai, name: 'own', system }), playhead: 0 });
+    const link = encodeLink({ run: newRunOf({ ...mumbai, name: 'own', system }), playhead: 0 });
     page.actions.openLink(link.ok ? link.value : '');
     await vi.waitFor(
       () => {
@@ -38,7 +38,9 @@ it.each<[Language, NonNullable<Scenario['system']>, RegExp]>([
 );
 
 it('opening a system file fails with a notice if one of its metrics is named `constructor`', () => {
-  expect(openText(JSON.stringify({ version: 1, scenario: mumbai, readings }))).toMatchObject({
+  expect(
+    parseRunFileText(JSON.stringify({ version: 1, scenario: mumbai, readings })),
+  ).toMatchObject({
     notice: { parameters: { kind: 'out-of-range', field: 'readings.constructor' } },
   });
 });

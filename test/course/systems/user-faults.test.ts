@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { disableBugsChanges } from '../../../src/app/run/bugs.ts';
 import { enabledBugs } from '../../../src/app/run/fault-status.ts';
-import { tuned } from '../../../src/app/run/tuning.ts';
+import { applySettingChanges } from '../../../src/app/run/tuning.ts';
 import { BUILT_IN_SYSTEMS } from '../../../src/course/content/systems/index.ts';
-import { evaluate } from '../../../src/engine/internal.ts';
+import { evaluateReading } from '../../../src/engine/internal.ts';
 import { SECOND, resolved, runOf, simulated } from '../../engine/runs.ts';
 
 const under = (scenario: string, strategy: string) =>
@@ -19,7 +19,7 @@ test('orders in a stage are not counted as 0 while their coordinator is down', (
     host,
   }));
   const valueAt = (seconds: number) =>
-    evaluate(
+    evaluateReading(
       readings['no-lunch']!,
       simulated({ ...plain, interventions: crashes }, seconds * SECOND),
     ).value;
@@ -29,6 +29,10 @@ test('orders in a stage are not counted as 0 while their coordinator is down', (
 test('a bug that a strategy brings can be removed, and the rest of the strategy stays', () => {
   const run = under('upi', 'hasty');
   expect(enabledBugs(resolved(run))).toHaveLength(1);
-  const repaired = tuned({ run, savedTunableSettings: [] }, disableBugsChanges(run), undefined).run;
+  const repaired = applySettingChanges(
+    { run, savedTunableSettings: [] },
+    disableBugsChanges(run),
+    undefined,
+  ).run;
   expect(resolved(repaired).services).toEqual(resolved(under('upi', 'saga')).services);
 });

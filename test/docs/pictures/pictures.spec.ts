@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import sharp from 'sharp';
-import { STARTER } from '../../../src/cli/system-starter.ts';
+import { STARTER_SYSTEM_FILE } from '../../../src/cli/system-starter.ts';
 import type { RaftInspection } from '../../../src/engine/internal.ts';
 import { MUMBAI_CUTS } from '../../../src/engine/scenario/library/mumbai.ts';
 import { en as decide } from '../../../src/tools/test-layout/text/decide/en.ts';
@@ -229,7 +229,7 @@ test('the starter system', async ({ page }) => {
     const dropped = new DataTransfer();
     dropped.items.add(new File([text], 'mine.json'));
     return dropped;
-  }, STARTER);
+  }, STARTER_SYSTEM_FILE);
   await page.dispatchEvent('main', 'drop', { dataTransfer });
   await page.getByRole('button', { name: /Show me/ }).click();
   await expect(page.getByText(/is never wrong/).first()).toBeVisible(SLOW);

@@ -3,14 +3,14 @@ import type { Locator, Page } from '@playwright/test';
 import { CONSISTENCY_MODELS } from '../../../src/engine/internal.ts';
 import type { ConsistencyModel } from '../../../src/engine/internal.ts';
 import { en as judgeEn } from '../../../src/ui/consistency/text/en.ts';
-import type { JudgeMessages } from '../../../src/ui/consistency/text/en.ts';
+import type { CheckerMessages } from '../../../src/ui/consistency/text/en.ts';
 import { hiLatn as judgeHiLatn } from '../../../src/ui/consistency/text/hi-latn.ts';
 import { hi as judgeHi } from '../../../src/ui/consistency/text/hi.ts';
 import type { Language } from '../../../src/ui/text/load.ts';
 import { goTo } from './page.ts';
 
 export interface CheckerCatalogue {
-  readonly text: JudgeMessages;
+  readonly text: CheckerMessages;
 }
 
 export const CHECKER_CATALOGUES: Readonly<Record<Language, CheckerCatalogue>> = {

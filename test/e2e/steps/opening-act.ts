@@ -1,7 +1,12 @@
 /** Plays the opening with the caller's input actions, asserting each step's text and map state. */
 import { expect, test } from '@playwright/test';
 import { mumbai, MUMBAI_CUTS } from '../../../src/engine/scenario/library/mumbai.ts';
-import { groupName, personName, placeName, shortPlaceName } from '../../../src/ui/text/names.ts';
+import {
+  sideNameForTitle,
+  personName,
+  placeName,
+  shortPlaceName,
+} from '../../../src/ui/text/names.ts';
 import { rupees } from '../../../src/ui/text/format.ts';
 import * as on from './page.ts';
 import type { SignFacts, Visit } from './page.ts';
@@ -93,7 +98,7 @@ async function expectSideLabel(
 ): Promise<void> {
   const { words } = visit;
   const chip = on.chip(visit, group);
-  await expect(chip).toContainText(groupName(words, group));
+  await expect(chip).toContainText(sideNameForTitle(words, group));
   // On small screens the replica count in the side's label is shortened to "n/5".
   const expectShown = chip.filter({
     hasText: words.map.ofReplicas({ replicaCount, totalReplicas: 5 }),

@@ -9,7 +9,7 @@ import { LANGUAGE_CHOICES } from '../../../src/ui/text/load.ts';
 import type { Language } from '../../../src/ui/text/load.ts';
 import {
   fibreName,
-  homeName,
+  homePlaceName,
   personName,
   placeName,
   shortPlaceName,
@@ -19,7 +19,7 @@ import { CATALOGUES, presetLanguage } from './languages.ts';
 import { loadHomework } from '../../../src/course/homework/text/load.ts';
 import { PAGE_RECORDS, pageTitles } from './features.ts';
 import type { PanelId } from '../../../src/app/state/panels.ts';
-import { PLAYGROUNDS, addressOf } from '../../../src/app/state/destinations.ts';
+import { PLAYGROUNDS, pageQueryParameter } from '../../../src/app/state/destinations.ts';
 import { openFreePlay } from '../run-by-link.ts';
 
 export type Person = 'asha' | 'ravi';
@@ -101,7 +101,7 @@ export const phone = ({ page, words }: Visit, person: Person): Locator =>
   page.getByRole('region', {
     name: words.phone.of({
       clientName: personName(words, person),
-      place: homeName(words, person, ''),
+      place: homePlaceName(words, person, ''),
     }),
     exact: true,
   });
@@ -255,7 +255,7 @@ export async function freePlay(
 
 /** Opens a page by its address. */
 export async function openPage(page: Page, id: PanelId): Promise<Locator> {
-  await page.goto(`./?${addressOf(id)}`);
+  await page.goto(`./?${pageQueryParameter(id)}`);
   await page.waitForFunction(
     (wanted) => document.querySelector(`main.page[data-page=${wanted}]`),
     id,

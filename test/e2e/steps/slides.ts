@@ -3,7 +3,7 @@ import { test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import { loadSlidesMessages } from '../../../src/course/slides/text/load.ts';
 import type { Language } from '../../../src/ui/text/load.ts';
-import { loadShare } from '../../../src/ui/share/text/load.ts';
+import { loadShareMessages } from '../../../src/ui/share/text/load.ts';
 import { download } from './elements.ts';
 import { CATALOGUES } from './languages.ts';
 import { button } from './page.ts';
@@ -16,7 +16,7 @@ export const keep = (name: string, content: Buffer | string): void =>
 export async function openSlides(page: Page, language: Language = 'en') {
   const text = await loadSlidesMessages(language);
   await button({ page }, CATALOGUES[language].bar.share).click();
-  await page.getByText((await loadShare(language)).keep.title).click();
+  await page.getByText((await loadShareMessages(language)).keep.title).click();
   return {
     png: () => download(button({ page }, text.png)),
     svg: async () => (await download(button({ page }, text.svg))).toString(),

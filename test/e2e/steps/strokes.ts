@@ -3,7 +3,7 @@ import type { CDPSession, Frame, Page } from '@playwright/test';
 import type { CableCurve } from '../../../src/ui/map/render/cable-curve.ts';
 import { distance, lerpPoint } from '../../../src/ui/map/render/geometry.ts';
 import type { Point } from '../../../src/ui/map/render/geometry.ts';
-import { straightStroke } from '../../../src/ui/map/render/straight-stroke.ts';
+import { findStraightCutLine } from '../../../src/ui/map/render/straight-stroke.ts';
 
 /** How far a link-cutting drag extends beyond the first and last link that it crosses, in px. */
 const OVERSHOOT = 26;
@@ -66,7 +66,7 @@ export async function lineAcross(
   map = MAP,
 ): Promise<Point[]> {
   const { cables, nodes } = await rendered(page, map);
-  const stroke = straightStroke(cables, Object.values(nodes), fibres, OVERSHOOT);
+  const stroke = findStraightCutLine(cables, Object.values(nodes), fibres, OVERSHOOT);
   if (!stroke) throw new Error(`no straight line cuts exactly ${fibres.join(', ')}`);
   return along([stroke.from, stroke.to]);
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { casesOf, evaluate } from '../../../src/engine/internal.ts';
+import { metricCasesOf, evaluateReading } from '../../../src/engine/internal.ts';
 import type { Intervention, Run, Scenario } from '../../../src/engine/internal.ts';
 import { findingWarnings } from '../../../src/cli/findings-text.ts';
 import { reportText } from '../../../src/cli/text.ts';
@@ -99,8 +99,10 @@ describe('the invariant that payments neither create nor destroy money', () => {
       const { report, simulation } = reported('upi', interventions, under('saga'), 60_000);
       expect(report.money).toMatchObject({ made: 0, spentCredits });
       const spent = { measure: 'cancelledCreditSpent' } as const;
-      expect(evaluate(spent, simulation).value).toBe(spentCredits[0]?.rupees ?? 0);
-      expect(casesOf(spent, simulation).flatMap(({ listedCases }) => listedCases)).toMatchObject(
+      expect(evaluateReading(spent, simulation).value).toBe(spentCredits[0]?.rupees ?? 0);
+      expect(
+        metricCasesOf(spent, simulation).flatMap(({ listedCases }) => listedCases),
+      ).toMatchObject(
         spentCredits.map(({ account, rupees }) => ({ key: account, amount: rupees })),
       );
       const breaches = amount - 5000;

@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import {
   ANOMALY_OUTCOMES,
   SECOND,
-  countLive,
+  countLiveOutcomes,
   countOutcomes,
   nearestRankQuantile,
 } from '../../../src/engine/internal.ts';
@@ -23,7 +23,7 @@ const isAnswer = (one: Recounted): boolean =>
 export function expectLiveRecount(observed: ObservedRun, requests: readonly Recounted[]): void {
   const { simulation } = observed;
   const { scenario, now } = simulation;
-  const { series, live } = countLive(simulation);
+  const { series, live } = countLiveOutcomes(simulation);
   const counted = requests.filter(({ outcome, isOverdue }) => outcome !== 'waiting' || isOverdue);
   const endOf = ({ outcome, record, dueAt }: Recounted) =>
     outcome === 'waiting' ? now : (record?.finishedAt ?? dueAt);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { MODES, builtIn, countLive, countOutcomes } from '../../../src/engine/internal.ts';
+import { MODES, builtIn, countLiveOutcomes, countOutcomes } from '../../../src/engine/internal.ts';
 import { SeededRandom } from '../../../src/engine/dice.ts';
-import { drawFaults, repairOf } from '../../../src/tools/model/swarm/faults.ts';
+import { drawFaults, repairAllFaults } from '../../../src/tools/model/swarm/faults.ts';
 import { DEFAULT_PROFILE } from '../../../src/engine/bugs/profile.ts';
 import { availabilityGrade } from '../../../src/ui/wording/figures.ts';
 import { sized } from '../../tiers.ts';
@@ -10,7 +10,7 @@ import { ISLAND, SECOND, check, ms, partition, pay, simulated } from '../runs.ts
 const LIGHT = [{ path: 'traffic', value: 'round' }];
 const FREE_PLAY = { followsSides: true };
 const liveAt = (until: number, run: Parameters<typeof simulated>[0]) =>
-  countLive(simulated({ mode: 'cp', settings: LIGHT, ...run }, ms(until)), FREE_PLAY).live;
+  countLiveOutcomes(simulated({ mode: 'cp', settings: LIGHT, ...run }, ms(until)), FREE_PLAY).live;
 const shares = (lanes: readonly { answered: number; closed: number }[]) =>
   lanes.map(({ answered, closed }) => answered / closed);
 const CUT = partition(ISLAND, ms(3000), ms(9000));
@@ -24,13 +24,13 @@ test.each(
     const all = { fibres: fibres.map(({ id }) => id), hosts: hosts.map(({ id }) => id) };
     const profile = { ...DEFAULT_PROFILE, pace: SECOND };
     const faults = drawFaults(new SeededRandom(seed), all, profile, 10 * SECOND);
-    const interventions = [...faults, ...repairOf(all, 10 * SECOND)];
+    const interventions = [...faults, ...repairAllFaults(all, 10 * SECOND)];
     const run = { mode, seed, interventions, settings: LIGHT };
     const { history } = simulated(run, 30 * SECOND);
     const failed = history.filter(({ outcome }) => outcome === 'failed' || outcome === 'unknown');
     const answering = Math.max(10 * SECOND, ...failed.map(({ finishedAt }) => finishedAt));
     expect(answering).toBeLessThan(25 * SECOND);
-    const { now } = countLive(simulated(run, answering + 5 * SECOND + 1), FREE_PLAY).live;
+    const { now } = countLiveOutcomes(simulated(run, answering + 5 * SECOND + 1), FREE_PLAY).live;
     const grades = [now, ...now.lanes, ...now.byPlace].map(availabilityGrade);
     expect([grades[0], grades.includes('bad')]).toEqual(['good', false]);
   },
@@ -78,7 +78,7 @@ test('a write that waits for the repair is no answer during the partition, but o
   expect(shares(countOutcomes(simulation).outcomes.sides).toSorted((a, b) => a - b)).toEqual([
     0, 1,
   ]);
-  const { series, live } = countLive(simulation);
+  const { series, live } = countLiveOutcomes(simulation);
   const last = series.find(({ at }) => at === ms(8000))!;
   expect(live.lanes.map(({ id }) => Object.keys(last.lanes[id]!.marks))).toEqual([
     ['answered'],
@@ -127,7 +127,7 @@ test('a named window replaces the last five seconds, and agrees with its totals 
   const interventions = [...CUT, pay(ms(8990), 'asha', 1)];
   const simulation = simulated({ mode: 'cp', interventions, settings: LIGHT }, ms(20_000));
   const scope = { namedWindow: { since: ms(3000), until: ms(9000) } };
-  const { now } = countLive(simulation, scope).live;
+  const { now } = countLiveOutcomes(simulation, scope).live;
   expect(now).toMatchObject(countOutcomes(simulation, scope).outcomes.availability);
   expect(shares(now.lanes)).toEqual([1, 0]);
 });

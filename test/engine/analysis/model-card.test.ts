@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { mumbai, scenarioModelCard, plainRaft } from '../../../src/engine/internal.ts';
+import {
+  mumbai,
+  scenarioModelCard,
+  scenarioForRaftOnlyEngine,
+} from '../../../src/engine/internal.ts';
 import type {
   Flight,
   Intervention,
@@ -7,7 +11,7 @@ import type {
   Run,
   Scenario,
 } from '../../../src/engine/internal.ts';
-import type { Observer } from '../../../src/engine/kernel/ports.ts';
+import type { CloneableObserver } from '../../../src/engine/kernel/ports.ts';
 import { runOf } from '../runs.ts';
 import { resolved, simulationOf } from '../runs.ts';
 
@@ -16,7 +20,7 @@ const scenarioOf = (run: Partial<Run>): Scenario => resolved(runOf(run));
 function crossings(scenario: string): number[] {
   const taken: number[] = [];
   const { hosts } = scenarioOf({ scenario });
-  const observer: Observer = {
+  const observer: CloneableObserver = {
     clone: () => observer,
     delivered: ({ from, to, sentAt, dueAt }: Flight) => {
       const [a, b] = [from, to].map((slot) => simulation.replicas[slot]);
@@ -102,10 +106,10 @@ test.each<[LatencySpec, number, number | null]>([
 test('`plainRaft` returns null for a run that the small Raft-only engine cannot simulate, such as an AP run', () => {
   const members: Intervention = { kind: 'members', at: 5, service: 'main', hosts: ['bkc'] };
   const cut: Intervention = { kind: 'cut', at: 5, fibres: ['harbour'] };
-  expect(plainRaft(runOf({ mode: 'cp', interventions: [cut] }))).toEqual(
+  expect(scenarioForRaftOnlyEngine(runOf({ mode: 'cp', interventions: [cut] }))).toEqual(
     scenarioOf({ mode: 'cp' }),
   );
-  expect(plainRaft(runOf({ mode: 'cp', interventions: [members] }))).toBeNull();
-  expect(plainRaft(runOf({ mode: 'ap' }))).toBeNull();
-  expect(plainRaft(runOf({ scenario: 'india', mode: 'cp' }))).toBeNull();
+  expect(scenarioForRaftOnlyEngine(runOf({ mode: 'cp', interventions: [members] }))).toBeNull();
+  expect(scenarioForRaftOnlyEngine(runOf({ mode: 'ap' }))).toBeNull();
+  expect(scenarioForRaftOnlyEngine(runOf({ scenario: 'india', mode: 'cp' }))).toBeNull();
 });

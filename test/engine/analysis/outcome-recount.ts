@@ -1,5 +1,10 @@
 /** Recounts outcomes from the workloads' schedules, the history, the checkers' reports and the kernel's faults. */
-import { MARK, createSimulation, isRegisterAt, skippedIn } from '../../../src/engine/internal.ts';
+import {
+  OPERATION_FLAG,
+  createSimulation,
+  isRegisterKey,
+  skippedRequestsIn,
+} from '../../../src/engine/internal.ts';
 import type {
   Micros,
   OperationRecord,
@@ -8,7 +13,7 @@ import type {
   RequestOutcome,
 } from '../../../src/engine/internal.ts';
 import { KeyedRandom } from '../../../src/engine/kernel/random.ts';
-import { componentsOf } from '../../../src/engine/scenario/sides.ts';
+import { connectedComponentsOf } from '../../../src/engine/scenario/sides.ts';
 import { firstArrival, nextArrival } from '../../../src/engine/workload/schedule.ts';
 
 export interface Recounted {
@@ -55,7 +60,7 @@ export class ObservedRun {
       const down = simulation.replicas.filter(({ up, paused }) => !up || paused);
       const { hosts, fibres } = simulation.scenario;
       const cut = fibres.filter((_, fibre) => simulation.cuts[fibre]! >= 0).map(({ id }) => id);
-      const roots = [...componentsOf(simulation.scenario, new Set(cut)).values()];
+      const roots = [...connectedComponentsOf(simulation.scenario, new Set(cut)).values()];
       const sides = roots.map((root) => String(roots.indexOf(root)));
       this.states.push({ at, down: down.map(({ host }) => hosts[host]!.id), sides });
       if (this.window?.until !== null) {
@@ -156,12 +161,12 @@ function outcomesById(simulation: Simulation): Map<number, Recounted['outcome']>
     if (outcome === 'unknown') return 'timedOut';
     if (outcome === 'failed' && !blamed.has(id)) return 'refused';
     if (gone.has(id)) return 'lostWrite';
-    if (marks[at]! & MARK.stale) return 'staleRead';
+    if (marks[at]! & OPERATION_FLAG.stale) return 'staleRead';
     if (blamed.has(id)) return 'otherAnomaly';
     // lacking.property.test.ts recounts what an answer lacks, from the amounts.
     const lacked = simulation.requests.measurer.lackedBy(id);
     if (lacked) return lacked.surviving > 0 ? 'otherAnomaly' : 'agreed';
-    return isRegisterAt(simulation.scenario.services[service]!, op.key) ? 'correct' : 'unchecked';
+    return isRegisterKey(simulation.scenario.services[service]!, op.key) ? 'correct' : 'unchecked';
   };
   return new Map(simulation.history.map((one, at) => [one.id, outcomeOf(one, at)]));
 }
@@ -170,7 +175,7 @@ export function recount(observed: ObservedRun): Recounted[] {
   const { simulation } = observed;
   const { scenario, now } = simulation;
   const outcomes = outcomesById(simulation);
-  const skipped = skippedIn(simulation);
+  const skipped = skippedRequestsIn(simulation);
   const opening = scenario.timeline.find(
     (one) => one.kind === 'set' && one.path === 'waitingRoom.rate',
   );

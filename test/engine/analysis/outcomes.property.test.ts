@@ -7,16 +7,16 @@ import {
   REQUEST_OUTCOMES,
   SECOND,
   UNANSWERED_OUTCOMES,
-  countLive,
+  countLiveOutcomes,
   countOutcomes,
   listRequests,
-  runOf,
+  runOfSystem,
 } from '../../../src/engine/internal.ts';
 import type { Run, Simulation, Outcomes, RunOutcomes } from '../../../src/engine/internal.ts';
 import { OutcomeCounter } from '../../../src/engine/analysis/outcomes.ts';
 import { SeededRandom } from '../../../src/engine/dice.ts';
-import { drawRun } from '../../../src/tools/model/swarm/draw.ts';
-import { drawFaults, repairOf } from '../../../src/tools/model/swarm/faults.ts';
+import { drawSwarmRun } from '../../../src/tools/model/swarm/draw.ts';
+import { drawFaults, repairAllFaults } from '../../../src/tools/model/swarm/faults.ts';
 import { DEFAULT_PROFILE } from '../../../src/engine/bugs/profile.ts';
 import { expectLiveRecount } from './live-recount.ts';
 import { ObservedRun, evidentCause, recount } from './outcome-recount.ts';
@@ -131,7 +131,7 @@ function expectRecounts(run: Run, moments: readonly number[]): void {
   for (const moment of moments) {
     while (observed.simulation.now < moment * SECOND) {
       countOutcomes(observed.simulation);
-      countLive(observed.simulation);
+      countLiveOutcomes(observed.simulation);
       observed.runUntil(
         Math.min(moment * SECOND, observed.simulation.now + dice.between(1, SECOND)),
       );
@@ -142,7 +142,8 @@ function expectRecounts(run: Run, moments: readonly number[]): void {
 
 test.each(MODES.flatMap((mode) => seeds(sized(4, 60)).map((seed) => [mode, seed] as const)))(
   'in a drawn run under %s (seed %i), both windows, the strip and the figures of now equal a recount',
-  (mode, seed) => expectRecounts(drawRun(seed, { ...DEFAULT_PROFILE, modes: [mode] }), [15, 45]),
+  (mode, seed) =>
+    expectRecounts(drawSwarmRun(seed, { ...DEFAULT_PROFILE, modes: [mode] }), [15, 45]),
 );
 
 const SETUPS = BUILT_IN_SYSTEMS.flatMap((system, index) => {
@@ -156,7 +157,7 @@ const SETUPS = BUILT_IN_SYSTEMS.flatMap((system, index) => {
 test.each(SETUPS)(
   'in the system %s %j under drawn faults, both windows, the strip and the figures of now equal a recount',
   (_, setup, system, seed) => {
-    const run = runOf(system, setup, seed);
+    const run = runOfSystem(system, setup, seed);
     const { fibres, services } = new ObservedRun(run).simulation.scenario;
     const hosts = [...new Set(Object.values(services).flatMap((service) => service.hosts))];
     const breakable = { fibres: fibres.map(({ id }) => id), hosts };
@@ -167,7 +168,7 @@ test.each(SETUPS)(
       { ...DEFAULT_PROFILE, pace: SECOND / 2 },
       end * SECOND,
     );
-    const interventions = [...faults, ...repairOf(breakable, end * SECOND)];
+    const interventions = [...faults, ...repairAllFaults(breakable, end * SECOND)];
     expectRecounts({ ...run, interventions }, [end - 1, end + 2]);
   },
 );

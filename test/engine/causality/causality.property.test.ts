@@ -2,15 +2,15 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
-  FIRST_STAMP,
+  INITIAL_STAMP,
   compareStamps,
   compareVersions,
 } from '../../../src/engine/causality/stamp.ts';
 import type { Stamp } from '../../../src/engine/causality/stamp.ts';
 import {
-  NO_HISTORY,
+  EMPTY_VERSION_VECTOR,
   advanceVector,
-  compare,
+  compareVectors,
   dominates,
   joinVectors,
 } from '../../../src/engine/causality/version-vector.ts';
@@ -19,14 +19,14 @@ import { forAll } from '../../for-all.ts';
 
 const vector: fc.Arbitrary<VersionVector> = fc.array(fc.nat(3), { maxLength: 4 });
 const stamp: fc.Arbitrary<Stamp> = fc.tuple(fc.nat(3), fc.nat(3));
-const same = (a: VersionVector, b: VersionVector): boolean => compare(a, b) === 'equal';
+const same = (a: VersionVector, b: VersionVector): boolean => compareVectors(a, b) === 'equal';
 
 test('version vector join is idempotent, commutative and associative, with the empty vector as identity', async () => {
   await forAll(vector, vector, vector, (a, b, c) => {
     expect(same(joinVectors(a, a), a)).toBe(true);
     expect(same(joinVectors(a, b), joinVectors(b, a))).toBe(true);
     expect(same(joinVectors(joinVectors(a, b), c), joinVectors(a, joinVectors(b, c)))).toBe(true);
-    expect(same(joinVectors(a, NO_HISTORY), a)).toBe(true);
+    expect(same(joinVectors(a, EMPTY_VERSION_VECTOR), a)).toBe(true);
   });
 });
 
@@ -42,23 +42,23 @@ test('`dominates` is a partial order on version vectors', async () => {
   await forAll(vector, vector, vector, (a, b, c) => {
     expect(dominates(a, a)).toBe(true);
     if (dominates(a, b) && dominates(b, c)) expect(dominates(a, c)).toBe(true);
-    if (dominates(a, b) && dominates(b, a)) expect(compare(a, b)).toBe('equal');
+    if (dominates(a, b) && dominates(b, a)) expect(compareVectors(a, b)).toBe('equal');
   });
 });
 
 test('swapping the two version vectors passed to `compare` mirrors its result', async () => {
   const mirrored = { equal: 'equal', before: 'after', after: 'before', concurrent: 'concurrent' };
   await forAll(vector, vector, (a, b) => {
-    expect(compare(b, a)).toBe(mirrored[compare(a, b)]);
+    expect(compareVectors(b, a)).toBe(mirrored[compareVectors(a, b)]);
   });
 });
 
 test('incrementing a version vector gives a later one, and increments by two different replicas are concurrent', async () => {
   await forAll(vector, fc.nat(3), (from, replica) => {
     const next = advanceVector(from, replica, (from[replica] ?? 0) + 1);
-    expect(compare(next, from)).toBe('after');
+    expect(compareVectors(next, from)).toBe('after');
     const other = advanceVector(from, replica + 1, (from[replica + 1] ?? 0) + 1);
-    expect(compare(next, other)).toBe('concurrent');
+    expect(compareVectors(next, other)).toBe('concurrent');
   });
 });
 
@@ -69,7 +69,7 @@ test('timestamps are totally ordered, and all are greater than FIRST_STAMP', asy
     if (compareStamps(a, b) > 0 && compareStamps(b, c) > 0) {
       expect(compareStamps(a, c)).toBeGreaterThan(0);
     }
-    expect(compareStamps(a, FIRST_STAMP)).toBeGreaterThan(0);
+    expect(compareStamps(a, INITIAL_STAMP)).toBeGreaterThan(0);
   });
 });
 

@@ -3,12 +3,12 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hashIntegers, hashText32 } from '../../../src/engine/causality/hash.ts';
 import {
-  LEAF_DEPTH,
-  childrenOf,
+  MERKLE_LEAF_DEPTH,
+  merkleChildrenOf,
   differingNodes,
-  leafOf,
+  merkleLeafOf,
   merkleTree,
-  rootOf,
+  merkleRootOf,
 } from '../../../src/engine/causality/merkle.ts';
 import type { MerkleEntry } from '../../../src/engine/causality/merkle.ts';
 import { forAll } from '../../for-all.ts';
@@ -25,13 +25,13 @@ const entries: fc.Arbitrary<MerkleEntry[]> = fc.uniqueArray(
 /** Compares two Merkle trees from the root down. Returns the differing leaves and the count of nodes sent. */
 function exchange(a: readonly MerkleEntry[], b: readonly MerkleEntry[]) {
   const trees = [merkleTree(a), merkleTree(b)] as const;
-  let nodes = rootOf(trees[0]);
+  let nodes = merkleRootOf(trees[0]);
   let sent = nodes.length;
   for (let depth = 0; ; depth += 1) {
     const mine = trees[(depth + 1) % 2]!;
     const different = differingNodes(mine, depth, nodes);
-    if (depth === LEAF_DEPTH || different.length === 0) return { leaves: different, sent };
-    nodes = childrenOf(mine, depth, different);
+    if (depth === MERKLE_LEAF_DEPTH || different.length === 0) return { leaves: different, sent };
+    nodes = merkleChildrenOf(mine, depth, different);
     sent += nodes.length;
   }
 }
@@ -44,7 +44,7 @@ function differentLeaves(a: readonly MerkleEntry[], b: readonly MerkleEntry[]): 
     ...a.filter((entry) => !inB.has(text(entry))),
     ...b.filter((entry) => !inA.has(text(entry))),
   ];
-  return [...new Set(different.map(({ key }) => leafOf(key)))].sort((x, y) => x - y);
+  return [...new Set(different.map(({ key }) => merkleLeafOf(key)))].sort((x, y) => x - y);
 }
 
 test('a Merkle exchange finds exactly the leaves that differ', async () => {
@@ -66,7 +66,10 @@ test('Dynamo §4.7: a single differing key is found without walking the Merkle t
     stamp: [1, 0] as const,
   }));
   const behind = many.map((entry) => (entry.key === 'wallet-7' ? { ...entry, id: 0 } : entry));
-  expect(exchange(many, behind)).toEqual({ leaves: [leafOf('wallet-7')], sent: 1 + 4 + 4 + 4 });
+  expect(exchange(many, behind)).toEqual({
+    leaves: [merkleLeafOf('wallet-7')],
+    sent: 1 + 4 + 4 + 4,
+  });
 });
 
 test('hashIntegers is sensitive to bits above 32 and to element order', () => {

@@ -1,4 +1,4 @@
-import { CONSISTENCY_MODELS, WEAKER } from '../../../src/engine/checker/lattice.ts';
+import { CONSISTENCY_MODELS, IMPLIED_MODELS } from '../../../src/engine/checker/lattice.ts';
 import type { ConsistencyModel } from '../../../src/engine/checker/lattice.ts';
 import type { Verdict } from '../../../src/engine/checker/verdict.ts';
 
@@ -6,5 +6,6 @@ import type { Verdict } from '../../../src/engine/checker/verdict.ts';
 export const isConsistent = (verdicts: Readonly<Record<ConsistencyModel, Verdict>>): boolean =>
   CONSISTENCY_MODELS.every(
     (model) =>
-      verdicts[model] !== 'ok' || WEAKER[model].every((weaker) => verdicts[weaker] === 'ok'),
+      verdicts[model] !== 'ok' ||
+      IMPLIED_MODELS[model].every((weaker) => verdicts[weaker] === 'ok'),
   );

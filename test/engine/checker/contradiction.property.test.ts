@@ -2,16 +2,16 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   contradictionOf,
-  explainAmong,
+  findContradictionAmong,
   explainViolation,
 } from '../../../src/engine/checker/contradiction.ts';
-import { imported } from '../../../src/engine/checker/imported.ts';
+import { toOperationRecords } from '../../../src/engine/checker/imported.ts';
 import { orderingCycleOf } from '../../../src/engine/checker/search/cycle.ts';
 import type { HistoryEvent } from '../../../src/engine/history/history.ts';
 import { eventsOf } from '../../../src/engine/history/recorder.ts';
-import { INITIAL } from '../../../src/engine/internal.ts';
+import { INITIAL_VERSION_ID } from '../../../src/engine/internal.ts';
 import type {
-  JudgedEdge,
+  OrderingEdge,
   OrderCycle,
   Mode,
   OperationRecord,
@@ -58,7 +58,7 @@ function recordedBy(events: readonly HistoryEvent[]): RecordedOperation[] | null
         },
       ];
     });
-  const written = new Set([INITIAL, ...told.map(({ asked }) => asked)]);
+  const written = new Set([INITIAL_VERSION_ID, ...told.map(({ asked }) => asked)]);
   const real = told.every(({ type, f, asked, answered }) => {
     if (type !== 'ok' || f === 'write') return true;
     const saw = f === 'update' ? (answered as number[])[0] : answered;
@@ -76,7 +76,7 @@ test('an ordering cycle is found if and only if the history is not linearizable'
     const events = historyFrom(ns, { lies: 8, kinds });
     const told = recordedBy(events);
     if (!told) return;
-    const circle = orderingCycleOf('update-register', INITIAL, told, 0);
+    const circle = orderingCycleOf('update-register', INITIAL_VERSION_ID, told, 0);
     expect(circle.length === 0).toBe(linearizable(events));
     if (circle.length > 0) broken++;
     else whole++;
@@ -84,7 +84,10 @@ test('an ordering cycle is found if and only if the history is not linearizable'
   expect(Math.min(broken, whole)).toBeGreaterThan(100);
 });
 
-function isTrue({ from, to, why, reader, replaced }: JudgedEdge, all: readonly OperationRecord[]) {
+function isTrue(
+  { from, to, why, reader, replaced }: OrderingEdge,
+  all: readonly OperationRecord[],
+) {
   const a = all[from]!;
   const b = all[to]!;
   const wrote = b.op.f !== 'read' && b.outcome !== 'declined';
@@ -96,7 +99,9 @@ function isTrue({ from, to, why, reader, replaced }: JudgedEdge, all: readonly O
       return b.seen?.id === a.id && (why === 'update') === wrote;
     case 'overwrite':
       if (reader !== undefined) return all[reader]!.seen?.id === b.id;
-      return wrote && a.seen?.id === (replaced === undefined ? INITIAL : all[replaced]!.id);
+      return (
+        wrote && a.seen?.id === (replaced === undefined ? INITIAL_VERSION_ID : all[replaced]!.id)
+      );
     case 'session':
       return false;
   }
@@ -163,7 +168,7 @@ test('a violation is explained even when the explanation needs operations that t
     .flatMap((event) => checker.push(event) ?? [])
     .filter(({ kind }) => kind !== 'thin-air');
   const alone = found.filter(({ operations, blame }) =>
-    explainAmong(
+    findContradictionAmong(
       operations.flatMap((id) => recordOf(id) ?? []),
       blame,
     ),
@@ -182,14 +187,14 @@ test('the explanation of a linearizability violation begins with the operation t
   const updates = (count: number) =>
     Array.from({ length: count }, (_, at) => `A u x ${at} ${at + 1}`).join('\n');
   const after = (count: number, last: string) =>
-    explained(imported(litmus(`${updates(count)}\n${last}`))!.records);
+    explained(toOperationRecords(litmus(`${updates(count)}\n${last}`))!.records);
   const stale = after(1, 'B r x 0');
   expect(stale.contradiction).not.toBeNull();
   expect(stale.operations[0]).toBe(stale.violation.blame);
   const nobody = after(2, 'B r x 77');
   expect([nobody.operations, nobody.contradiction]).toEqual([nobody.violation.operations, null]);
   // Make the second update a payment that was declined because it read a stale balance.
-  const { records } = imported(litmus('A u x 0 1\nB u x 0 2'))!;
+  const { records } = toOperationRecords(litmus('A u x 0 1\nB u x 0 2'))!;
   const declined = records.map((record, at) =>
     at === 1 ? { ...record, outcome: 'declined' as const } : record,
   );
@@ -197,7 +202,7 @@ test('the explanation of a linearizability violation begins with the operation t
 });
 
 test('if there are several ordering cycles, `contradictionOf` picks the one that contains the given operation', () => {
-  const step = (from: number, to: number, why: JudgedEdge['why']): JudgedEdge => ({
+  const step = (from: number, to: number, why: OrderingEdge['why']): OrderingEdge => ({
     from,
     to,
     why,

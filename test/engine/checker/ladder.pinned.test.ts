@@ -1,9 +1,9 @@
 /** Checks that the fixed example runs and histories violate exactly their listed consistency models. */
 import { expect, test } from 'vitest';
-import { imported } from '../../../src/engine/checker/imported.ts';
+import { toOperationRecords } from '../../../src/engine/checker/imported.ts';
 import {
   CONSISTENCY_MODELS,
-  WEAKER,
+  IMPLIED_MODELS,
   createSimulation,
   modelReportOf,
   modelReportOfRecorded,
@@ -53,7 +53,7 @@ test.each(PINNED_HISTORIES)(
 );
 
 test('diverged replicas violate eventual consistency only once they have had time to converge', () => {
-  const { records } = imported(litmus('A w x 1'))!;
+  const { records } = toOperationRecords(litmus('A w x 1'))!;
   const convergence = { due: false, converged: false, forgotten: [] };
   const early = modelReportOf(records, { convergence });
   expect(early.rungs.eventual).toMatchObject({ verdict: 'unknown', why: 'unsettled' });
@@ -70,7 +70,7 @@ test('for each consistency model, some example history violates it but satisfies
       true,
       true,
     ]);
-    for (const weaker of WEAKER[stronger]) {
+    for (const weaker of IMPLIED_MODELS[stronger]) {
       const shown = breaking.some((broken) => !broken.includes(weaker));
       expect([stronger, weaker, shown]).toEqual([stronger, weaker, true]);
     }

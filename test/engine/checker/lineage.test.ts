@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { Lineage } from '../../../src/engine/checker/lineage.ts';
-import { INITIAL } from '../../../src/engine/model.ts';
+import { VersionLineage } from '../../../src/engine/checker/lineage.ts';
+import { INITIAL_VERSION_ID } from '../../../src/engine/model.ts';
 
-function descents(lineage: Lineage, versions: readonly number[]): string[] {
+function descents(lineage: VersionLineage, versions: readonly number[]): string[] {
   return versions.flatMap((a) =>
     versions
       .filter((b) => a !== b && lineage.relationOf(a, b) === 'ancestor')
@@ -11,8 +11,8 @@ function descents(lineage: Lineage, versions: readonly number[]): string[] {
 }
 
 test('in the version graph, linking two chains of versions makes each older version an ancestor of every newer one', () => {
-  const lineage = new Lineage();
-  lineage.setParent(1, INITIAL);
+  const lineage = new VersionLineage();
+  lineage.setParent(1, INITIAL_VERSION_ID);
   lineage.setParent(3, 2);
   lineage.setParent(4, 3);
   expect(descents(lineage, [1, 2, 3, 4])).toEqual(['2-3', '2-4', '3-4']);
@@ -21,7 +21,7 @@ test('in the version graph, linking two chains of versions makes each older vers
 });
 
 test('the version graph ignores a parent link that would create a cycle', () => {
-  const lineage = new Lineage();
+  const lineage = new VersionLineage();
   lineage.setParent(2, 1);
   lineage.setParent(1, 2);
   lineage.setParent(1, 1);
@@ -31,9 +31,9 @@ test('the version graph ignores a parent link that would create a cycle', () => 
 });
 
 test('when a version is given a second parent, the version graph keeps only the first', () => {
-  const lineage = new Lineage();
-  lineage.setParent(1, INITIAL);
-  lineage.setParent(2, INITIAL);
+  const lineage = new VersionLineage();
+  lineage.setParent(1, INITIAL_VERSION_ID);
+  lineage.setParent(2, INITIAL_VERSION_ID);
   lineage.setParent(3, 1);
   lineage.setParent(3, 2);
   expect(descents(lineage, [1, 2, 3])).toEqual(['1-3']);

@@ -1,11 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { imported } from '../../../src/engine/checker/imported.ts';
-import { convergenceOfReads } from '../../../src/engine/checker/weak/agreement.ts';
-import { proofOfLag, recencyOf } from '../../../src/engine/checker/weak/recency.ts';
+import { toOperationRecords } from '../../../src/engine/checker/imported.ts';
+import { judgeConvergenceFromReads } from '../../../src/engine/checker/weak/agreement.ts';
+import {
+  proofOfStaleRead,
+  checkBoundedStaleness,
+} from '../../../src/engine/checker/weak/recency.ts';
 import { eventsOf } from '../../../src/engine/history/recorder.ts';
 import {
   judgeLinearizable,
-  judgeRecorded,
+  judgeRecordedWeakModel,
   modelReportOfRecorded,
 } from '../../../src/engine/internal.ts';
 import type { ConsistencyModel, RecordedHistory, Verdict } from '../../../src/engine/internal.ts';
@@ -56,17 +59,23 @@ describe('inferring the reads-from relation of an imported history', () => {
 
 test('the checker gives a verdict on causal consistency only if each read has exactly one possible writer', () => {
   const sample = litmus('A w x 1\nB r x 1');
-  expect(judgeRecorded(sample, 'causal')).toMatchObject({ verdict: 'ok', why: null });
+  expect(judgeRecordedWeakModel(sample, 'causal')).toMatchObject({ verdict: 'ok', why: null });
   const twice = litmus('A w x 1\nC w x 1\nB r x 1');
-  expect(judgeRecorded(twice, 'causal')).toMatchObject({ verdict: 'unknown', why: 'undecided' });
+  expect(judgeRecordedWeakModel(twice, 'causal')).toMatchObject({
+    verdict: 'unknown',
+    why: 'undecided',
+  });
   // The second write of 1 starts after the read, so the writer is unique.
   const later = litmus('A w x 1\nB r x 1\nC w x 1');
-  expect(judgeRecorded(later, 'causal')).toMatchObject({ verdict: 'ok', why: null });
+  expect(judgeRecordedWeakModel(later, 'causal')).toMatchObject({ verdict: 'ok', why: null });
 });
 
 test('consistency models are not evaluated for a history of a data type other than a register, such as a queue', () => {
   const queue = { ...litmus('A w x 1'), model: 'queue' } as const;
-  expect([modelReportOfRecorded(queue), judgeRecorded(queue, 'causal')]).toEqual([null, null]);
+  expect([modelReportOfRecorded(queue), judgeRecordedWeakModel(queue, 'causal')]).toEqual([
+    null,
+    null,
+  ]);
 });
 
 test('if an update reads a value older than its own session’s last write, read-your-writes is violated', () => {
@@ -129,7 +138,8 @@ test('when one session writes twice, reading the second value and then the first
 });
 
 describe('checking that all reads after the last write agree', () => {
-  const agreement = (lines: string) => convergenceOfReads(imported(litmus(lines))!.records);
+  const agreement = (lines: string) =>
+    judgeConvergenceFromReads(toOperationRecords(litmus(lines))!.records);
 
   test('gives a verdict only if at least two reads follow the last write', () => {
     const one = agreement('A r x 0\nA w x 1\nB r x 1');
@@ -143,31 +153,33 @@ describe('checking that all reads after the last write agree', () => {
   });
 
   test('the convergence verdict is `unknown` after an update of unknown outcome, but `ok` after a declined update', () => {
-    const { records } = imported(litmus('A u x 0 1\nA r x 1\nB r x 1'))!;
+    const { records } = toOperationRecords(litmus('A u x 0 1\nA r x 1\nB r x 1'))!;
     const ended = (outcome: 'declined' | 'unknown') =>
-      convergenceOfReads(records.map((record, at) => (at === 0 ? { ...record, outcome } : record)))
-        .verdict;
+      judgeConvergenceFromReads(
+        records.map((record, at) => (at === 0 ? { ...record, outcome } : record)),
+      ).verdict;
     expect([ended('declined'), ended('unknown')]).toEqual(['ok', 'unknown']);
   });
 });
 
 test('a staleness proof names the oldest write that the read missed', () => {
-  const { records } = imported(litmus('A w x 1\nA w x 2\nA w x 3\nA w x 4\nB r x 2'))!;
-  expect(proofOfLag(records, 4)).toMatchObject({ operations: [1, 2, 4], blame: 4 });
-  const { records: first } = imported(litmus('A w x 1\nA w x 2\nB r x 1'))!;
-  expect(proofOfLag(first, 2)).toMatchObject({ operations: [0, 1, 2], support: [{}, {}] });
+  const { records } = toOperationRecords(litmus('A w x 1\nA w x 2\nA w x 3\nA w x 4\nB r x 2'))!;
+  expect(proofOfStaleRead(records, 4)).toMatchObject({ operations: [1, 2, 4], blame: 4 });
+  const { records: first } = toOperationRecords(litmus('A w x 1\nA w x 2\nB r x 1'))!;
+  expect(proofOfStaleRead(first, 2)).toMatchObject({ operations: [0, 1, 2], support: [{}, {}] });
   // The proof ignores failed writes, writes to other keys, and other reads.
-  const others = imported(litmus('A w y 1\nA w x 2\nA r x 2\nA w x 3\nB r x 0'))!.records;
+  const others = toOperationRecords(litmus('A w y 1\nA w x 2\nA r x 2\nA w x 3\nB r x 0'))!.records;
   const refused = others.map((other, at) =>
     at === 1 ? { ...other, outcome: 'failed' as const } : other,
   );
-  expect(proofOfLag(refused, 4)).toMatchObject({ operations: [3, 4], support: [] });
+  expect(proofOfStaleRead(refused, 4)).toMatchObject({ operations: [3, 4], support: [] });
 });
 
 test('the bounded staleness check accepts a read exactly at its bounds, and rejects one beyond either bound', () => {
-  const { records } = imported(litmus('A w x 1\nA w x 2\nB r x 0'))!;
+  const { records } = toOperationRecords(litmus('A w x 1\nA w x 2\nB r x 0'))!;
   const lookup = (id: number) => records.find((record) => record.id === id);
-  const first = (k: number, t: number) => recencyOf(eventsOf(records), lookup, { k, t }).first;
+  const first = (k: number, t: number) =>
+    checkBoundedStaleness(eventsOf(records), lookup, { k, t }).first;
   // The read is 2 writes (`k`) and 3 history events (`t`) behind. Those bounds pass; lowering either flags the read.
   expect([first(2, 3), first(1, 3), first(2, 2)]).toEqual([null, records[2]!.id, records[2]!.id]);
 });

@@ -1,11 +1,15 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { modelReportOf, modelReportOfRecorded } from '../../../src/engine/checker/model-report.ts';
-import { UNDER_CUT, CONSISTENCY_MODELS, WEAKER } from '../../../src/engine/checker/lattice.ts';
+import {
+  AVAILABILITY_UNDER_PARTITION,
+  CONSISTENCY_MODELS,
+  IMPLIED_MODELS,
+} from '../../../src/engine/checker/lattice.ts';
 import { isConsistent } from './consistent-verdicts.ts';
 import type { ConsistencyModel } from '../../../src/engine/checker/lattice.ts';
 import type { Verdict } from '../../../src/engine/checker/verdict.ts';
-import { WEAK_MODELS, WeakModels } from '../../../src/engine/checker/weak/models.ts';
+import { WEAK_MODELS, WeakModelChecker } from '../../../src/engine/checker/weak/models.ts';
 import { transactionsOfRecords } from '../../../src/engine/checker/weak/of-records.ts';
 import { litmus } from './litmus.ts';
 import { storeHistory } from './weak/histories.ts';
@@ -18,7 +22,7 @@ const numbers = fc.array(fc.nat(10_000), { minLength: 40, maxLength: 160, size: 
 describe('the hierarchy of consistency models', () => {
   test('each model’s availability under a partition matches Bailis et al., “Highly Available Transactions”', () => {
     const under = (availability: string) =>
-      CONSISTENCY_MODELS.filter((model) => UNDER_CUT[model] === availability);
+      CONSISTENCY_MODELS.filter((model) => AVAILABILITY_UNDER_PARTITION[model] === availability);
     expect(under('unavailable')).toEqual(['linearizable', 'sequential', 'bounded-staleness']);
     expect(under('sticky')).toEqual([
       'causal',
@@ -41,8 +45,10 @@ describe('the hierarchy of consistency models', () => {
   test('each model is listed after the models stronger than it, and is at least as available as they are under a partition', () => {
     const ranks = { unavailable: 0, sticky: 1, total: 2 };
     for (const model of CONSISTENCY_MODELS) {
-      for (const weaker of WEAKER[model]) {
-        expect(ranks[UNDER_CUT[weaker]]).toBeGreaterThanOrEqual(ranks[UNDER_CUT[model]]);
+      for (const weaker of IMPLIED_MODELS[model]) {
+        expect(ranks[AVAILABILITY_UNDER_PARTITION[weaker]]).toBeGreaterThanOrEqual(
+          ranks[AVAILABILITY_UNDER_PARTITION[model]],
+        );
         expect(CONSISTENCY_MODELS.indexOf(weaker)).toBeGreaterThan(
           CONSISTENCY_MODELS.indexOf(model),
         );
@@ -64,12 +70,12 @@ test('on random histories, satisfying a consistency model implies satisfying all
       expect([verdict, proof !== null]).toEqual([verdict, verdict === 'violated']);
     }
     // The report infers weaker models' verdicts from stronger ones, so check each model directly too.
-    const models = new WeakModels(transactionsOfRecords(records));
+    const models = new WeakModelChecker(transactionsOfRecords(records));
     for (const model of WEAK_MODELS) {
       expect([model, models.judge(model).verdict]).toEqual([model, verdicts[model]]);
     }
     for (const model of CONSISTENCY_MODELS) {
-      for (const weaker of WEAKER[model]) {
+      for (const weaker of IMPLIED_MODELS[model]) {
         if (verdicts[model] === 'violated' && verdicts[weaker] === 'ok') {
           apart.add(`${model} > ${weaker}`);
         }

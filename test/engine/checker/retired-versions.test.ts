@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import {
   RetiredVersions,
-  LONG_AGO,
-  NO_PROOF,
+  FORGOTTEN_EPOCH,
+  EMPTY_RETIREMENT_PROOF,
 } from '../../../src/engine/checker/retired-versions.ts';
-import { imported } from '../../../src/engine/checker/imported.ts';
+import { toOperationRecords } from '../../../src/engine/checker/imported.ts';
 import { PreSwitchVersions } from '../../../src/engine/checker/pre-switch-versions.ts';
 import { RegisterChecker } from '../../../src/engine/checker/register.ts';
 import { eventsOf } from '../../../src/engine/history/recorder.ts';
@@ -21,7 +21,7 @@ test('the linearizability checker keeps the details of recently overwritten vers
     writeFailed: false,
     nextInChain: null,
     firstCompletedOp: 0,
-    proof: NO_PROOF,
+    proof: EMPTY_RETIREMENT_PROOF,
   };
   const epochs = () => versions.map((version) => retired.find(version)?.epoch);
   versions.slice(0, 600).forEach((version) => retired.retire({ ...dead, version }, false));
@@ -29,13 +29,13 @@ test('the linearizability checker keeps the details of recently overwritten vers
   versions.slice(600).forEach((version) => retired.retire({ ...dead, version }, false));
   const firstWithEvidence = epochs().indexOf(3);
   expect(firstWithEvidence).toBeGreaterThan(400);
-  expect(epochs()).toEqual(versions.map((_, at) => (at < firstWithEvidence ? LONG_AGO : 3)));
+  expect(epochs()).toEqual(versions.map((_, at) => (at < firstWithEvidence ? FORGOTTEN_EPOCH : 3)));
   expect(retired.find(operationId(1, 100))).toBeUndefined();
 });
 
 test('the linearizability checker uses little memory over a long history, yet still detects a stale read', () => {
   const used = Array.from({ length: 200 }, (_, at) => `A u x ${at} ${at + 1}\nB r x ${at + 1}`);
-  const { records } = imported(litmus(`${used.join('\n')}\nC r x 150`))!;
+  const { records } = toOperationRecords(litmus(`${used.join('\n')}\nC r x 150`))!;
   const checker = new RegisterChecker();
   const found = eventsOf(records).map((event) => {
     expect(checker.size).toBeLessThan(20);
@@ -52,7 +52,7 @@ test('the linearizability checker uses little memory over a long history, yet st
 test('after a mode switch, reading a pre-switch value is a violation once a newer value has been written or read', () => {
   const firstBad = (drawing: string): number => {
     const checker = new RegisterChecker(new PreSwitchVersions());
-    const { records } = imported(asciiHistory('update-register', 0, drawing))!;
+    const { records } = toOperationRecords(asciiHistory('update-register', 0, drawing))!;
     return eventsOf(records).findIndex((event) => checker.push(event) !== null);
   };
   expect(firstBad('[] read → 0\n  [] write 1\n    [] read → 1')).toBe(-1);

@@ -3,10 +3,10 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SessionChecker } from '../../../src/engine/checker/sessions.ts';
 import type { VersionOrder } from '../../../src/engine/checker/sessions.ts';
-import type { Guarantee, SessionViolation } from '../../../src/engine/checker/verdict.ts';
+import type { SessionGuarantee, SessionViolation } from '../../../src/engine/checker/verdict.ts';
 import type { OperationRecord } from '../../../src/engine/history/history.ts';
 import { History } from '../../../src/engine/history/recorder.ts';
-import { INITIAL, operationId } from '../../../src/engine/model.ts';
+import { INITIAL_VERSION_ID, operationId } from '../../../src/engine/model.ts';
 import type { Operation, OperationId, Reply, VersionId } from '../../../src/engine/model.ts';
 import { forAll } from '../../for-all.ts';
 import { invocationOf } from '../history/history-records.ts';
@@ -62,7 +62,7 @@ class SessionDriver {
     return id;
   }
 
-  get kinds(): Guarantee[] {
+  get kinds(): SessionGuarantee[] {
     return this.found.map(({ guarantee }) => guarantee);
   }
 }
@@ -78,10 +78,16 @@ test('read-your-writes is `unknown` until the client reads after writing, and th
 describe('detecting session guarantee violations', () => {
   test('read-your-writes is violated if a client reads the balance from before its own acknowledged payment', () => {
     const driver = new SessionDriver();
-    const paid = driver.update(0, 'wallet', INITIAL);
-    const blame = driver.read(0, 'wallet', INITIAL);
+    const paid = driver.update(0, 'wallet', INITIAL_VERSION_ID);
+    const blame = driver.read(0, 'wallet', INITIAL_VERSION_ID);
     expect(driver.found).toMatchObject([
-      { guarantee: 'read-your-writes', blame, returned: INITIAL, expected: paid, via: null },
+      {
+        guarantee: 'read-your-writes',
+        blame,
+        returned: INITIAL_VERSION_ID,
+        expected: paid,
+        via: null,
+      },
     ]);
     expect(driver.found[0]!.basis).toBe('values');
     const status = driver.checker.status(0)['read-your-writes'];
@@ -90,9 +96,9 @@ describe('detecting session guarantee violations', () => {
 
   test('monotonic reads is violated when a client reads the balance after a payment, and then the older balance', () => {
     const driver = new SessionDriver();
-    const paid = driver.update(0, 'wallet', INITIAL);
+    const paid = driver.update(0, 'wallet', INITIAL_VERSION_ID);
     driver.read(1, 'wallet', paid);
-    const blame = driver.read(1, 'wallet', INITIAL);
+    const blame = driver.read(1, 'wallet', INITIAL_VERSION_ID);
     expect(driver.found).toMatchObject([
       { guarantee: 'monotonic-reads', client: 1, blame, expected: paid },
     ]);
@@ -100,10 +106,10 @@ describe('detecting session guarantee violations', () => {
 
   test('monotonic writes is violated when a client sees another client’s second write but not its first', () => {
     const driver = new SessionDriver();
-    const first = driver.update(0, 'wallet', INITIAL);
-    const second = driver.update(0, 'shop', INITIAL);
+    const first = driver.update(0, 'wallet', INITIAL_VERSION_ID);
+    const second = driver.update(0, 'shop', INITIAL_VERSION_ID);
     driver.read(1, 'shop', second);
-    const blame = driver.read(1, 'wallet', INITIAL);
+    const blame = driver.read(1, 'wallet', INITIAL_VERSION_ID);
     expect(driver.found).toMatchObject([
       { guarantee: 'monotonic-writes', client: 1, blame, expected: first, via: second },
     ]);
@@ -112,11 +118,11 @@ describe('detecting session guarantee violations', () => {
 
   test('“writes follow reads” is violated when a client sees a write but misses a value that the writer had read before it', () => {
     const driver = new SessionDriver();
-    const question = driver.update(0, 'wallet', INITIAL);
+    const question = driver.update(0, 'wallet', INITIAL_VERSION_ID);
     driver.read(1, 'wallet', question);
-    const reply = driver.update(1, 'shop', INITIAL);
+    const reply = driver.update(1, 'shop', INITIAL_VERSION_ID);
     driver.read(2, 'shop', reply);
-    const blame = driver.read(2, 'wallet', INITIAL);
+    const blame = driver.read(2, 'wallet', INITIAL_VERSION_ID);
     expect(driver.found).toMatchObject([
       { guarantee: 'writes-follow-reads', client: 2, blame, expected: question, via: reply },
     ]);
@@ -125,10 +131,10 @@ describe('detecting session guarantee violations', () => {
 
   test('a payment that sees a stale balance violates a session guarantee, even if the payment is declined', () => {
     const driver = new SessionDriver();
-    const paid = driver.update(0, 'wallet', INITIAL);
-    driver.update(0, 'wallet', INITIAL);
+    const paid = driver.update(0, 'wallet', INITIAL_VERSION_ID);
+    driver.update(0, 'wallet', INITIAL_VERSION_ID);
     const id = driver.ask(0, { f: 'update', key: 'wallet', change: { kind: 'pay', amount: 9 } });
-    driver.complete(id, { outcome: 'declined', seen: { id: INITIAL, data: 0 } });
+    driver.complete(id, { outcome: 'declined', seen: { id: INITIAL_VERSION_ID, data: 0 } });
     expect(driver.found.filter(({ expected }) => expected === paid)).toHaveLength(2);
     expect(driver.checker.latestViolations(1)).toEqual(driver.found.slice(-1));
     expect(driver.checker.latestViolations(9)).toEqual(driver.found);
@@ -139,9 +145,9 @@ describe('detecting session guarantee violations', () => {
       const driver = new SessionDriver();
       // The first read returns a version from before checking began, so the checker does not know its dependencies.
       driver.read(client, 'shop', operationId(0, 9));
-      driver.update(0, 'wallet', INITIAL);
-      driver.read(client, 'shop', driver.update(0, 'shop', INITIAL));
-      driver.read(client, 'wallet', INITIAL);
+      driver.update(0, 'wallet', INITIAL_VERSION_ID);
+      driver.read(client, 'shop', driver.update(0, 'shop', INITIAL_VERSION_ID));
+      driver.read(client, 'wallet', INITIAL_VERSION_ID);
       return driver.kinds;
     });
     expect(kinds).toEqual([['monotonic-writes'], []]);
@@ -151,16 +157,16 @@ describe('detecting session guarantee violations', () => {
 describe('session guarantees with failed or concurrent writes', () => {
   test('a client need not see its own write if that write failed or has an unknown outcome', () => {
     const driver = new SessionDriver();
-    driver.update(0, 'wallet', INITIAL, 'unknown');
-    driver.update(0, 'wallet', INITIAL, 'failed');
-    driver.read(0, 'wallet', INITIAL);
+    driver.update(0, 'wallet', INITIAL_VERSION_ID, 'unknown');
+    driver.update(0, 'wallet', INITIAL_VERSION_ID, 'failed');
+    driver.read(0, 'wallet', INITIAL_VERSION_ID);
     expect(driver.kinds).toEqual([]);
   });
 
   test('read-your-writes is unknown, not violated, if a client reads a version written concurrently with its own', () => {
     const driver = new SessionDriver();
-    const mine = driver.update(0, 'wallet', INITIAL);
-    const theirs = driver.update(1, 'wallet', INITIAL);
+    const mine = driver.update(0, 'wallet', INITIAL_VERSION_ID);
+    const theirs = driver.update(1, 'wallet', INITIAL_VERSION_ID);
     driver.read(0, 'wallet', theirs);
     expect(driver.kinds).toEqual([]);
     const status = driver.checker.status(0)['read-your-writes'];
@@ -177,8 +183,8 @@ describe('session guarantees with failed or concurrent writes', () => {
   test('if a client reads a version concurrent with its own write, the servers’ version order decides if read-your-writes holds', () => {
     for (const sign of [-1, 0, 1]) {
       const driver = new SessionDriver((a, b) => sign * (a - b));
-      driver.update(0, 'wallet', INITIAL);
-      const theirs = driver.update(1, 'wallet', INITIAL);
+      driver.update(0, 'wallet', INITIAL_VERSION_ID);
+      const theirs = driver.update(1, 'wallet', INITIAL_VERSION_ID);
       driver.read(0, 'wallet', theirs);
       // With `sign < 0`, the servers rank the version that client 0 read as older than its own write.
       expect(driver.found.map(({ basis }) => basis)).toEqual(sign < 0 ? ['versions'] : []);
@@ -192,7 +198,7 @@ describe('session guarantees with failed or concurrent writes', () => {
     const slow = driver.ask(0, { f: 'update', key: 'wallet', change: { kind: 'add', amount: 1 } });
     const next = driver.update(1, 'wallet', slow);
     driver.read(2, 'wallet', next);
-    driver.complete(slow, { seen: { id: INITIAL, data: 0 }, data: 1 });
+    driver.complete(slow, { seen: { id: INITIAL_VERSION_ID, data: 0 }, data: 1 });
     driver.read(2, 'wallet', slow);
     expect(driver.kinds).toEqual(['monotonic-reads']);
   });
@@ -217,7 +223,7 @@ function random(
   draws: readonly RandomStep[],
   ordered: boolean,
 ): SessionDriver & { stamps: Map<number, number> } {
-  const stamps = new Map<number, number>([[INITIAL, 0]]);
+  const stamps = new Map<number, number>([[INITIAL_VERSION_ID, 0]]);
   const stampOf = (id: VersionId): number => stamps.get(id)!;
   const order: VersionOrder = (a, b) => stampOf(a) - stampOf(b);
   const driver = new SessionDriver(ordered ? order : undefined) as SessionDriver & {
@@ -225,7 +231,7 @@ function random(
   };
   driver.stamps = stamps;
   const open = new Map<number, OperationId>();
-  const made: VersionId[][] = [[INITIAL], [INITIAL]];
+  const made: VersionId[][] = [[INITIAL_VERSION_ID], [INITIAL_VERSION_ID]];
   for (const { client, kind, key, pick, stamp } of draws) {
     const waiting = open.get(client);
     if (waiting === undefined) {
@@ -270,7 +276,7 @@ function oracle(records: readonly OperationRecord[], stamps: Map<number, number>
         .map(({ id, seen }) => [id, seen!.id]),
     );
     const descends = (version: VersionId, ancestor: VersionId): boolean => {
-      if (ancestor === INITIAL) return true;
+      if (ancestor === INITIAL_VERSION_ID) return true;
       for (let at: VersionId | undefined = version; at !== undefined; at = parent.get(at)) {
         if (at === ancestor) return true;
       }
@@ -298,7 +304,7 @@ function oracle(records: readonly OperationRecord[], stamps: Map<number, number>
     const others = readBy(client, invokedIndex, null)
       .map((id) => records.find((record) => record.id === id))
       .filter((write) => write !== undefined && write.client !== client) as OperationRecord[];
-    const found: Record<Guarantee, boolean> = {
+    const found: Record<SessionGuarantee, boolean> = {
       'read-your-writes': goesBack(written(client, invokedIndex)),
       'monotonic-reads': goesBack(readBy(client, invokedIndex, op.key)),
       'monotonic-writes': others.some((w) => goesBack(written(w.client, w.invokedIndex))),
@@ -333,11 +339,11 @@ test.each([
 
 test('events pushed to a cloned checker do not affect the original', () => {
   const driver = new SessionDriver();
-  driver.read(1, 'wallet', driver.update(0, 'wallet', INITIAL));
+  driver.read(1, 'wallet', driver.update(0, 'wallet', INITIAL_VERSION_ID));
   const { checker } = driver;
   const before = checker.status(1);
   driver.checker = checker.clone();
-  driver.read(1, 'wallet', INITIAL);
+  driver.read(1, 'wallet', INITIAL_VERSION_ID);
   expect(driver.checker.status(1)['monotonic-reads'].verdict).toBe('violated');
   expect(checker.status(1)).toEqual(before);
 });

@@ -1,11 +1,11 @@
 // @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { imported } from '../../../src/engine/checker/imported.ts';
+import { toOperationRecords } from '../../../src/engine/checker/imported.ts';
 import { StalenessMeter } from '../../../src/engine/checker/staleness.ts';
 import type { OperationRecord } from '../../../src/engine/history/history.ts';
 import { completionEvent, eventsOf, invokeEvent } from '../../../src/engine/history/recorder.ts';
-import { INITIAL } from '../../../src/engine/model.ts';
+import { INITIAL_VERSION_ID } from '../../../src/engine/model.ts';
 import { recordsFrom } from '../history/history-records.ts';
 import { litmus } from './litmus.ts';
 import { forAll } from '../../for-all.ts';
@@ -34,9 +34,9 @@ function definition(
 }
 
 test('a read whose reply has no version is not measured for staleness', () => {
-  const [record] = imported(litmus('A r x 0'))!.records;
+  const [record] = toOperationRecords(litmus('A r x 0'))!.records;
   const { version, ...silent } = completionEvent(record!);
-  expect(version).toBe(INITIAL);
+  expect(version).toBe(INITIAL_VERSION_ID);
   expect(new StalenessMeter().push(silent, record!, () => undefined)).toBeNull();
 });
 

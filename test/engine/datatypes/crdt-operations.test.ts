@@ -1,23 +1,23 @@
 import { expect, test } from 'vitest';
-import { breaches, parseRun, parseScenario } from '../../../src/engine/internal.ts';
+import { countInvariantBreaches, parseRun, parseScenario } from '../../../src/engine/internal.ts';
 import type {
   Change,
   Intervention,
   Mode,
-  Replacement,
+  OverwriteRequest,
   Run,
   Scenario,
   Simulation,
 } from '../../../src/engine/internal.ts';
-import { missingIn } from '../../../src/engine/money/missing.ts';
-import { MERGING } from '../../../src/course/content/systems/merging/index.ts';
+import { countMissingCrdtUpdates } from '../../../src/engine/money/missing.ts';
+import { MERGING_SYSTEM } from '../../../src/course/content/systems/merging/index.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { judgeRecord, recordVerdict } from '../../../src/tools/histories/formats/check.ts';
-import { runText } from '../../../src/formats/history/run-histories.ts';
+import { serializeRunHistories } from '../../../src/formats/history/run-histories.ts';
 import { read } from '../../tools/histories/formats/history-files.ts';
 import { ms, partition, runOf, simulated, switchTo, update } from '../runs.ts';
 
-const merging = MERGING.scenario;
+const merging = MERGING_SYSTEM.scenario;
 const friends: Scenario = {
   ...merging,
   strategies: {},
@@ -149,7 +149,7 @@ test('a CRDT counter converges but goes below zero when both sides of a partitio
   const measures = simulation.measures();
   const broken = (scenario.invariants ?? []).map(({ name }) => [
     name,
-    breaches(name, measures, true, () => missingIn(simulation)),
+    countInvariantBreaches(name, measures, true, () => countMissingCrdtUpdates(simulation)),
   ]);
   expect(Object.fromEntries(broken)).toEqual({
     converged: 0,
@@ -205,7 +205,7 @@ test('an exported history marks CRDT keys as unchecked and still includes the re
     { kind: 'invoke', at: ms(3000), client: 'kabir', request: { kind: 'check', key: 'list' } },
   ]);
   for (const format of ['jsonl', 'edn'] as const) {
-    const text = runText(simulation, format);
+    const text = serializeRunHistories(simulation, format);
     expect(text).toContain('diyas');
     const judged = read(text).map((record) => judgeRecord(record));
     expect(
@@ -272,7 +272,7 @@ test('each data type accepts only the merge rules and units that apply to it', (
 
 test('an intervention is accepted mid-run exactly when it would pass validation in a run file', () => {
   const simulation = played({ ...merging, timeline: [] }, ms(100), []);
-  const asks = (client: string, key: string, change: Replacement | Change): Intervention =>
+  const asks = (client: string, key: string, change: OverwriteRequest | Change): Intervention =>
     update(ms(200), client, key, change);
   const item = (name: string) => ({ kind: 'act', name, fields: { item: 'diyas' } }) as const;
   const requests = [

@@ -2,8 +2,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import * as counter from '../../../src/engine/datatypes/counter/state.ts';
-import { KINDS } from '../../../src/engine/datatypes/index.ts';
-import { siblings } from '../../../src/engine/datatypes/set/siblings.ts';
+import { DATA_KINDS } from '../../../src/engine/datatypes/index.ts';
+import { setWithSiblings } from '../../../src/engine/datatypes/set/siblings.ts';
 import * as set from '../../../src/engine/datatypes/set/state.ts';
 import type { ChangeTag } from '../../../src/engine/datatypes/record.ts';
 import * as text from '../../../src/engine/datatypes/text/state.ts';
@@ -21,44 +21,46 @@ interface Crdt<S extends object> {
 }
 
 const counts: Crdt<counter.PnCounter> = {
-  empty: counter.EMPTY,
-  join: counter.join,
-  act: (state, [replica], draw) => counter.add(state, replica, (draw % 7) - 2),
-  shown: counter.total,
+  empty: counter.EMPTY_PN_COUNTER,
+  join: counter.joinCounters,
+  act: (state, [replica], draw) => counter.addToCounter(state, replica, (draw % 7) - 2),
+  shown: counter.counterTotal,
 };
 
 const ITEMS = ['diyas', 'lamps', 'sweets'];
 const lists: Crdt<set.OrSet> = {
-  empty: set.EMPTY,
-  join: set.join,
+  empty: set.EMPTY_OR_SET,
+  join: set.joinOrSets,
   act: (state, tag, draw) => {
     const item = ITEMS[draw % ITEMS.length]!;
-    return draw % 5 < 3 ? set.add(state, item, tag) : set.remove(state, item, state);
+    return draw % 5 < 3
+      ? set.addToOrSet(state, item, tag)
+      : set.removeFromOrSet(state, item, state);
   },
-  shown: set.listed,
+  shown: set.itemsOfOrSet,
 };
 
 const pages: Crdt<text.TextCharacters> = {
   empty: [],
-  join: text.join,
+  join: text.joinTexts,
   act: (state, tag, draw) => {
-    const after = text.before(state, draw % (state.length + 1));
-    if (draw % 5 === 0 && after !== null) return text.remove(state, [after]);
-    return text.insert(state, [String.fromCodePoint(97 + (draw % 26))], after, tag);
+    const after = text.tagBeforePosition(state, draw % (state.length + 1));
+    if (draw % 5 === 0 && after !== null) return text.removeCharacters(state, [after]);
+    return text.insertCharacters(state, [String.fromCodePoint(97 + (draw % 26))], after, tag);
   },
-  shown: text.textOf,
+  shown: text.visibleTextOf,
 };
 
 /** A list that retains concurrent versions as siblings until the next write. */
 const versions: Crdt<Content> = {
-  empty: siblings.initial!(0),
-  join: siblings.join,
+  empty: setWithSiblings.initial!(0),
+  join: setWithSiblings.join,
   act: (state, [replica], draw) => {
     const item = ITEMS[draw % ITEMS.length]!;
     const name = draw % 5 < 3 ? 'add' : 'remove';
-    return siblings.change!(state, { kind: 'act', name, fields: { item } }, { replica })!;
+    return setWithSiblings.change!(state, { kind: 'act', name, fields: { item } }, { replica })!;
   },
-  shown: (state) => siblings.show!(state),
+  shown: (state) => setWithSiblings.show!(state),
 };
 
 /** Replica `by` makes a local change (`from` is null) or merges the state of replica `from`. */
@@ -112,29 +114,30 @@ laws('a list that keeps concurrent versions as siblings', versions);
 test('a merged counter counts each increment exactly once', () => {
   const alone = [0, 1, 2].map((city) =>
     Array.from({ length: 50 }).reduce<counter.PnCounter>(
-      (state) => counter.add(state, city, 1),
-      counter.EMPTY,
+      (state) => counter.addToCounter(state, city, 1),
+      counter.EMPTY_PN_COUNTER,
     ),
   );
-  const all = [...alone, ...alone, alone[1]!].reduce(counter.join);
-  expect(counter.total(all)).toBe(150);
+  const all = [...alone, ...alone, alone[1]!].reduce(counter.joinCounters);
+  expect(counter.counterTotal(all)).toBe(150);
 });
 
 test('an OR-set keeps a removed item only if another replica added it concurrently', () => {
-  const start = set.add(set.add(set.EMPTY, 'diyas', [0, 1]), 'sweets', [0, 2]);
-  const mumbai = set.remove(set.remove(start, 'diyas', start), 'sweets', start);
-  const delhi = set.add(start, 'diyas', set.nextTag(start, 1));
-  const bengaluru = set.add(start, 'lamps', set.nextTag(start, 2));
-  const all = [mumbai, delhi, bengaluru].reduce(set.join);
-  expect(set.listed(all)).toEqual(['diyas', 'lamps']);
-  expect(set.listed(set.join(all, start))).toEqual(['diyas', 'lamps']);
+  const start = set.addToOrSet(set.addToOrSet(set.EMPTY_OR_SET, 'diyas', [0, 1]), 'sweets', [0, 2]);
+  const mumbai = set.removeFromOrSet(set.removeFromOrSet(start, 'diyas', start), 'sweets', start);
+  const delhi = set.addToOrSet(start, 'diyas', set.nextOrSetTag(start, 1));
+  const bengaluru = set.addToOrSet(start, 'lamps', set.nextOrSetTag(start, 2));
+  const all = [mumbai, delhi, bengaluru].reduce(set.joinOrSets);
+  expect(set.itemsOfOrSet(all)).toEqual(['diyas', 'lamps']);
+  expect(set.itemsOfOrSet(set.joinOrSets(all, start))).toEqual(['diyas', 'lamps']);
 });
 
 describe('three replicas insert text concurrently at the same position', () => {
   const start = 'Diwali: '
     .split('')
     .reduce<text.TextCharacters>(
-      (letters, sign, i) => text.insert(letters, [sign], text.before(letters, i), [0, i + 1]),
+      (letters, sign, i) =>
+        text.insertCharacters(letters, [sign], text.tagBeforePosition(letters, i), [0, i + 1]),
       [],
     );
   const WORDS = ['laddoos ', 'diyas ', 'flowers '];
@@ -159,7 +162,10 @@ describe('three replicas insert text concurrently at the same position', () => {
       const cities = WORDS.map((word, city) =>
         typed(word).reduce<text.TextCharacters>(
           (letters, [sign, at], i) =>
-            text.insert(letters, [sign], text.before(letters, at), [city, 100 + i]),
+            text.insertCharacters(letters, [sign], text.tagBeforePosition(letters, at), [
+              city,
+              100 + i,
+            ]),
           start,
         ),
       );
@@ -168,15 +174,15 @@ describe('three replicas insert text concurrently at the same position', () => {
         [2, 0, 1],
         [1, 2, 0],
       ]) {
-        const all = order.map((i) => cities[i]!).reduce(text.join);
-        expect(text.textOf(all)).toBe('Diwali: laddoos diyas flowers ');
+        const all = order.map((i) => cities[i]!).reduce(text.joinTexts);
+        expect(text.visibleTextOf(all)).toBe('Diwali: laddoos diyas flowers ');
       }
     },
   );
 });
 
 test('editing a long text CRDT takes linear, not quadratic, time', () => {
-  const { change, initial } = KINDS.text;
+  const { change, initial } = DATA_KINDS.text;
   const COUNT = 480;
   const long = change(
     initial(0),
@@ -211,7 +217,7 @@ const confirmed = (words: string) =>
   ({ id: 1, change: writing(words), outcome: 'ok', from: 0, to: 1 }) as const;
 
 test('a text CRDT rejects an insert that would take it past 500 characters, tombstones included', () => {
-  const { change, initial } = KINDS.text;
+  const { change, initial } = DATA_KINDS.text;
   const full = change(initial(0), writing('é'.repeat(499)), { replica: 0 })!;
   expect(change(full, writing('ab'), { replica: 0 })).toBeNull();
   const last = change(full, writing('a'), { replica: 0 })!;
@@ -223,7 +229,7 @@ test('a text CRDT rejects an insert that would take it past 500 characters, tomb
 });
 
 describe('counting how many acknowledged characters a text CRDT has lost', () => {
-  const { change, initial, join, missing } = KINDS.text;
+  const { change, initial, join, missing } = DATA_KINDS.text;
   const page = (...words: readonly string[]) =>
     words.reduce((held, word) => change(held, writing(word), { replica: 0 })!, initial(0));
   const missingCount = (held: Content, ...words: readonly string[]) =>
@@ -256,7 +262,7 @@ describe('counting how many acknowledged characters a text CRDT has lost', () =>
 });
 
 test('inventory that is divided into per-replica quotas is never oversold, under any merges', async () => {
-  const { change, initial, join } = KINDS.shares;
+  const { change, initial, join } = DATA_KINDS.shares;
   const replicaCount = CITIES;
   await forAll(stepLists, (steps) => {
     const held = Array.from({ length: CITIES }, () => initial(10));

@@ -1,18 +1,18 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { KINDS } from '../../../src/engine/datatypes/index.ts';
-import type { Kind } from '../../../src/engine/datatypes/record.ts';
-import { MERGING } from '../../../src/course/content/systems/merging/index.ts';
+import { DATA_KINDS } from '../../../src/engine/datatypes/index.ts';
+import type { DataKind } from '../../../src/engine/datatypes/record.ts';
+import { MERGING_SYSTEM } from '../../../src/course/content/systems/merging/index.ts';
 import type { Run, Simulation } from '../../../src/library.ts';
 import { composeSimulation } from '../../../src/engine/simulation/compose.ts';
-import { kindsAmong } from '../../../src/engine/scenario/kinds.ts';
+import { createKindLookupFactory } from '../../../src/engine/scenario/kinds.ts';
 import { fullEngineParts } from '../../../src/engine/simulation/parts.ts';
 import '../../seeded.ts';
 import { ms, resolved, runOf } from '../runs.ts';
 import type { UntimedAction } from '../../course/content/systems/paytm/random-runs.ts';
 import { sized } from '../../tiers.ts';
 
-const { scenario: merging } = MERGING;
+const { scenario: merging } = MERGING_SYSTEM;
 const CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
 const PEOPLE = ['imran', 'priya', 'joseph'];
 /** For each host in `HOSTS`, the ids of the two network links to cut in order to isolate it. */
@@ -44,8 +44,8 @@ function runWith(mode: 'cp' | 'ap', seed: number): Run {
   });
 }
 
-function started(run: Run, shares: Kind): Simulation {
-  const parts = { ...fullEngineParts, kindsOf: kindsAmong({ ...KINDS, shares }) };
+function started(run: Run, shares: DataKind): Simulation {
+  const parts = { ...fullEngineParts, kindsOf: createKindLookupFactory({ ...DATA_KINDS, shares }) };
   return composeSimulation(run, resolved(run), parts, { measured: false });
 }
 
@@ -110,7 +110,7 @@ function play(run: Simulation, phases: readonly Phase[]): void {
   run.runUntil(ms(at + 3000));
 }
 
-const neverOversells = (shares: Kind) =>
+const neverOversells = (shares: DataKind) =>
   fc.assert(
     fc.property(plans, ({ mode, seed, phases }) => {
       const run = started(runWith(mode, seed), shares);
@@ -121,16 +121,16 @@ const neverOversells = (shares: Kind) =>
   );
 
 test('seats are never oversold under random partitions, crashes and mode switches', async () => {
-  await neverOversells(KINDS.shares);
+  await neverOversells(DATA_KINDS.shares);
 });
 
-const { move, join, ...rest } = KINDS.shares;
-test.each<[string, Kind]>([
+const { move, join, ...rest } = DATA_KINDS.shares;
+test.each<[string, DataKind]>([
   ['replicas take no snapshot at a mode switch', { ...rest, join: join! }],
   [
     'at a mode switch, each replica assumes that it already has every peer’s snapshot',
     {
-      ...KINDS.shares,
+      ...DATA_KINDS.shares,
       move: (content, moving) =>
         HOSTS.map((_, replica) => move!(content, { ...moving, replica })).reduce(join!),
     },
@@ -140,7 +140,7 @@ test.each<[string, Kind]>([
 });
 
 test('after a switch to CP in a partition, the majority can sell all seats except the isolated replica’s quota', () => {
-  const run = started(runWith('ap', 5), KINDS.shares);
+  const run = started(runWith('ap', 5), DATA_KINDS.shares);
   const go = (at: number, intervention: UntimedAction) =>
     run.replay({ ...intervention, at: ms(at) });
   const [, , around] = AROUND;

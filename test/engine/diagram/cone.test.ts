@@ -1,6 +1,11 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { futureOf, inFuture, inPast, pastOf } from '../../../src/engine/diagram/cone.ts';
+import {
+  causalFutureOf,
+  isInCausalFuture,
+  isInCausalPast,
+  causalPastOf,
+} from '../../../src/engine/diagram/cone.ts';
 import type { CausalHop } from '../../../src/engine/diagram/cone.ts';
 
 interface Event {
@@ -70,8 +75,8 @@ test('an event’s causal past and future match the definition of happens-before
       const comesBefore = closureOf(exchange);
       const chosen = events[at % events.length]!;
       const spot = { eventIndex: chosen.place, at: 0 };
-      const past = pastOf(hops, chosen.line, spot);
-      const future = futureOf(hops, chosen.line, spot);
+      const past = causalPastOf(hops, chosen.line, spot);
+      const future = causalFutureOf(hops, chosen.line, spot);
       for (const { line, place } of events) {
         if (place === chosen.place) continue;
         const before = comesBefore(place, chosen.place);
@@ -84,9 +89,11 @@ test('an event’s causal past and future match the definition of happens-before
       for (const hop of hops) {
         const { sent, delivered } = hop;
         const arrivedBefore = delivered !== null && comesBefore(delivered.eventIndex, chosen.place);
-        expect(inPast(past, hop)).toBe(arrivedBefore || delivered?.eventIndex === chosen.place);
+        expect(isInCausalPast(past, hop)).toBe(
+          arrivedBefore || delivered?.eventIndex === chosen.place,
+        );
         const sentAfter = comesBefore(chosen.place, sent.eventIndex);
-        expect(inFuture(future, hop)).toBe(sentAfter || sent.eventIndex === chosen.place);
+        expect(isInCausalFuture(future, hop)).toBe(sentAfter || sent.eventIndex === chosen.place);
       }
     }),
     { numRuns: 2000 },

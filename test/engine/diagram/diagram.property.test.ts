@@ -6,7 +6,7 @@ import {
   createSimulation,
   diagramOf,
   loadSandboxFor,
-  replayOf,
+  replayFromStart,
   withProtocol,
 } from '../../../src/engine/internal.ts';
 import { forAll } from '../../for-all.ts';
@@ -95,7 +95,7 @@ test.each(Object.entries(PROTOCOLS))(
         const { simulation, ends } = traced(run);
         const about = isScene ? { from: ms(900), shows: ['elections', 'defeats'] } : {};
         const diagram = diagramOf(
-          { simulation, replay: replayOf(run) },
+          { simulation, replay: replayFromStart(run) },
           { service: 'main', key: 'wallet', ...about },
         );
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { pays } from '../../../src/course/content/systems/upi/story.ts';
-import { TRAFFIC, diagramOf, replayOf } from '../../../src/engine/internal.ts';
+import { paymentBetween } from '../../../src/course/content/systems/upi/story.ts';
+import { TRAFFIC_SETTING_PATH, diagramOf, replayFromStart } from '../../../src/engine/internal.ts';
 import { ISLAND, check, ms, partition, pay, runOf } from '../runs.ts';
 
-const settings = [{ path: TRAFFIC, value: 'round' }];
+const settings = [{ path: TRAFFIC_SETTING_PATH, value: 'round' }];
 const CUT = { kind: 'cut', at: ms(6200), fibres: ISLAND };
 
 function drawn(changes, until, query = {}) {
-  const replay = replayOf(runOf(changes));
+  const replay = replayFromStart(runOf(changes));
   const simulation = replay.simulationAt(ms(until));
   const diagram = diagramOf({ simulation, replay }, { service: 'main', key: 'wallet', ...query });
   const nameOf = (lane) => diagram.lanes[lane].id;
@@ -125,7 +125,10 @@ it('shows an entry as stored before a read would return it', () => {
 });
 
 it('gives each service of a payment one lane, with its call and its account', () => {
-  const changes = { scenario: 'upi', interventions: [{ ...pays('meera', 'divya'), at: ms(3000) }] };
+  const changes = {
+    scenario: 'upi',
+    interventions: [{ ...paymentBetween('meera', 'divya'), at: ms(3000) }],
+  };
   const { names, marksOn, simulation } = drawn(changes, 6000, { service: 'switch' });
   const actOf = ({ request, call }) =>
     simulation.flows.way(request).find((hop) => hop.call === call).act;

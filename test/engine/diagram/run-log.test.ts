@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../../src/engine/internal.ts';
 import type { Flight, Run } from '../../../src/engine/internal.ts';
-import type { Observer } from '../../../src/engine/kernel/ports.ts';
+import type { CloneableObserver } from '../../../src/engine/kernel/ports.ts';
 import { RunLog } from '../../../src/engine/diagram/run-log.ts';
 import { runWith } from '../../playground/opening/opening-run.ts';
 
 /** Records which received message caused each sent one. Assumes no disk latency, so sends are immediate. */
-class Witness implements Observer {
+class Witness implements CloneableObserver {
   readonly after = new Map<number, number | null>();
   private taken: { readonly id: number; readonly slot: number } | null = null;
   private stepping: { readonly id: number; readonly slot: number } | null = null;

@@ -1,24 +1,24 @@
 // @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { imported } from '../../../src/engine/checker/imported.ts';
+import { toOperationRecords } from '../../../src/engine/checker/imported.ts';
 import { SessionChecker } from '../../../src/engine/checker/sessions.ts';
-import { ByOperation } from '../../../src/engine/history/by-operation.ts';
+import { OperationMap } from '../../../src/engine/history/by-operation.ts';
 import { eventsOf, History } from '../../../src/engine/history/recorder.ts';
 import { OperationMarks } from '../../../src/engine/measure/marks.ts';
-import { SessionRounds } from '../../../src/engine/measure/session-rounds.ts';
-import { Stamps, byStamp } from '../../../src/engine/measure/stamps.ts';
+import { BatchedSessionChecker } from '../../../src/engine/measure/session-rounds.ts';
+import { VersionTimestamps, compareTimestamps } from '../../../src/engine/measure/stamps.ts';
 import { clientOf, operationId } from '../../../src/engine/model.ts';
 import {
   cloneHints,
   dropHints,
-  noHints,
+  emptyHintStore,
   putHint,
 } from '../../../src/engine/protocol/dynamo/hints.ts';
 import { RecentWrites } from '../../../src/engine/protocol/dynamo/dedupe.ts';
-import { timerOf } from '../../../src/engine/protocol/dynamo/timer-name.ts';
+import { operationTimerName } from '../../../src/engine/protocol/dynamo/timer-name.ts';
 import type { Hint, DynamoVersion } from '../../../src/engine/protocol/dynamo/types.ts';
-import { createRegisters } from '../../../src/engine/protocol/state-machine/register.ts';
+import { createRegisterMachine } from '../../../src/engine/protocol/state-machine/register.ts';
 import { litmus } from '../checker/litmus.ts';
 import { forAll } from '../../for-all.ts';
 
@@ -29,7 +29,7 @@ const KIND = fc.constantFrom('put', 'put', 'put', 'drop', 'clone');
 test('`ByOperation`, a table keyed by operation id, behaves like a Map, with independent clones', async () => {
   const command = fc.record({ kind: KIND, on: fc.nat(4), id: idOf(20, 40) });
   await forAll(50, fc.array(command, { maxLength: 80, size: 'max' }), (commands) => {
-    const all = [{ kept: new ByOperation<number>(), model: new Map<number, number>() }];
+    const all = [{ kept: new OperationMap<number>(), model: new Map<number, number>() }];
     commands.forEach(({ kind, on, id }, item) => {
       const { kept: actual, model } = all[on % all.length]!;
       if (kind === 'clone') return void all.push({ kept: actual.clone(), model: new Map(model) });
@@ -51,7 +51,7 @@ test('`ByOperation`, a table keyed by operation id, behaves like a Map, with ind
 test('the hinted handoff store keeps one hint per (target replica, write) pair, oldest first', async () => {
   const command = fc.record({ kind: KIND, on: fc.nat(4), owner: fc.nat(1), id: idOf(1, 4) });
   await forAll(50, fc.array(command, { maxLength: 40, size: 'max' }), (commands) => {
-    const all = [{ hints: noHints(), model: [] as Hint[] }];
+    const all = [{ hints: emptyHintStore(), model: [] as Hint[] }];
     commands.forEach(({ kind, on, owner, id }, storedAt) => {
       const one = all[on % all.length]!;
       if (kind === 'clone') return void all.push({ ...one, hints: cloneHints(one.hints) });
@@ -74,15 +74,15 @@ test.each([
 ] as const)(
   'checking read-your-writes on blind writes needs timestamps: if they are supplied %s the check, the verdict is %s',
   (when, verdict) => {
-    const { records } = imported(litmus('B w x 1\nA w x 2\nA r x 1'))!;
-    const stamps = new Stamps();
+    const { records } = toOperationRecords(litmus('B w x 1\nA w x 2\nA r x 1'))!;
+    const stamps = new VersionTimestamps();
     const checker = new SessionChecker((a, b) => {
       const first = stamps.get(a);
       const second = stamps.get(b);
-      return first && second && byStamp(first, second);
+      return first && second && compareTimestamps(first, second);
     });
     const broken: number[] = [];
-    const rounds = new SessionRounds(checker, stamps, ({ id }) => broken.push(id));
+    const rounds = new BatchedSessionChecker(checker, stamps, ({ id }) => broken.push(id));
     const stamp = (): void => records.slice(0, 2).forEach(({ id }, at) => stamps.set(id, [at, 0]));
     if (when === 'before') stamp();
     for (const event of eventsOf(records)) {
@@ -130,11 +130,11 @@ test('the deduplication table keeps each client’s 16 latest writes, and a retr
 
 test('`timerOf` returns the right timer name for each operation id, even when two ids collide in its cache', () => {
   const ids = [operationId(0, 0), operationId(0, 1), operationId(256, 1), operationId(0, 1)];
-  expect(ids.map(timerOf)).toEqual(ids.map((id) => `operation/${id}`));
+  expect(ids.map(operationTimerName)).toEqual(ids.map((id) => `operation/${id}`));
 });
 
 test('replicas share the cached result of applying a log entry only if they held the same value beforehand', () => {
-  const machine = createRegisters({ a: 100 });
+  const machine = createRegisterMachine({ a: 100 });
   const paying = (ordinal: number, amount: number) => {
     const op = { f: 'update', key: 'a', change: { kind: 'pay', amount } } as const;
     return { id: operationId(0, ordinal), client: 0, op };

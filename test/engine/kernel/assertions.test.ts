@@ -5,17 +5,17 @@ import type { Intervention, Run } from '../../../src/library.ts';
 import { DeliveryFilter } from '../../../src/engine/kernel/delivery-filter.ts';
 import { EventQueue } from '../../../src/engine/kernel/event-queue.ts';
 import { Replica } from '../../../src/engine/kernel/replica.ts';
-import { Holdings } from '../../../src/engine/measure/lost-writes/holdings.ts';
+import { ReplicaHoldings } from '../../../src/engine/measure/lost-writes/holdings.ts';
 import { LossList } from '../../../src/engine/measure/lost-writes/loss-list.ts';
-import { LostWrites } from '../../../src/engine/measure/lost-writes/meter.ts';
-import { Suspects } from '../../../src/engine/measure/lost-writes/suspects.ts';
+import { LostWriteMeter } from '../../../src/engine/measure/lost-writes/meter.ts';
+import { SuspectedLosses } from '../../../src/engine/measure/lost-writes/suspects.ts';
 import { FibreNetwork } from '../../../src/engine/network/fibre-network.ts';
-import { KINDS } from '../../../src/engine/datatypes/index.ts';
+import { DATA_KINDS } from '../../../src/engine/datatypes/index.ts';
 import * as crdt from '../../../src/engine/protocol/dynamo/crdt-versions.ts';
 import * as versions from '../../../src/engine/protocol/dynamo/new-version.ts';
 import * as ballots from '../../../src/engine/protocol/dynamo/paxos/ballot.ts';
 import * as store from '../../../src/engine/protocol/dynamo/store.ts';
-import type { Coordination } from '../../../src/engine/protocol/dynamo/types.ts';
+import type { CoordinatedOperation } from '../../../src/engine/protocol/dynamo/types.ts';
 import { raftExtension } from '../../../src/engine/protocol/raft/extension.ts';
 import type { RaftContext, RaftState } from '../../../src/engine/protocol/raft/state.ts';
 import {
@@ -168,8 +168,10 @@ describe('Dynamo', () => {
     nodes.invoke(0, write(500));
     nodes.now += 1;
     nodes.invoke(1, write(400));
-    const { apply } = store;
-    vi.spyOn(store, 'apply').mockImplementation((step, version) => apply(step, version, true));
+    const { applyVersion } = store;
+    vi.spyOn(store, 'apply').mockImplementation((step, version) =>
+      applyVersion(step, version, true),
+    );
     nodes.deliver(0, 1, 'copy');
     return nodes;
   }
@@ -177,7 +179,7 @@ describe('Dynamo', () => {
   /** Has the coordinator count its own answer twice. */
   function countTwice(nodes: Cluster, id: number): void {
     const { coordinations } = nodes.state(0);
-    const twice = (one: Coordination): Coordination => {
+    const twice = (one: CoordinatedOperation): CoordinatedOperation => {
       if (one.kind === 'writing') return { ...one, acked: [0, 0] };
       if (one.kind === 'repairing') return { ...one, upToDate: [0, 0] };
       return { ...one, answers: [...one.answers, ...one.answers] };
@@ -193,7 +195,7 @@ describe('Dynamo', () => {
       'a merge drops a change',
       'stored-version-never-goes-back',
       () => {
-        const nodes = new Cluster(2, { ...ALWAYS_AN_ANSWER, kindOf: () => KINDS.counter });
+        const nodes = new Cluster(2, { ...ALWAYS_AN_ANSWER, kindOf: () => DATA_KINDS.counter });
         const add = { f: 'update', key: 'wallet', change: { kind: 'add', amount: 1 } } as const;
         for (const replica of [0, 1]) nodes.invoke(replica, add);
         vi.spyOn(crdt, 'joinVersions').mockImplementation((_, other) => other);
@@ -206,9 +208,9 @@ describe('Dynamo', () => {
       () => {
         const nodes = new Cluster(1, ALWAYS_AN_ANSWER);
         nodes.perform(0, write(500));
-        const { changedVersion } = versions;
-        vi.spyOn(versions, 'changedVersion').mockImplementation((step, request, op, seen) =>
-          changedVersion(step, request, op, seen, step.now),
+        const { applyUpdateToVersion } = versions;
+        vi.spyOn(versions, 'applyUpdateToVersion').mockImplementation((step, request, op, seen) =>
+          applyUpdateToVersion(step, request, op, seen, step.now),
         );
         nodes.now -= 1;
         nodes.invoke(0, pay(1));
@@ -263,7 +265,7 @@ describe('Dynamo', () => {
         const nodes = serial();
         proposePayment(nodes, 0, 1);
         nodes.exchange(0, 1, 'paxos-propose');
-        vi.spyOn(ballots, 'higherOf').mockImplementation((old) => old);
+        vi.spyOn(ballots, 'higherBallot').mockImplementation((old) => old);
         nodes.deliver(0, 2, 'paxos-commit');
       },
     ],
@@ -287,19 +289,19 @@ describe('the count of lost writes', () => {
       'an unanswered write may be lost',
       'only-a-confirmed-write-is-lost',
       'switch-after-a-concurrent-unanswered-payment.txt',
-      () => vi.spyOn(LostWrites.prototype, 'canBeLost').mockReturnValue(true),
+      () => vi.spyOn(LostWriteMeter.prototype, 'canBeLost').mockReturnValue(true),
     ],
     [
       'a lost write stays a suspect',
       'a-write-is-lost-once',
       'late-hint.txt',
-      () => vi.spyOn(Suspects.prototype, 'remove').mockReturnValue(),
+      () => vi.spyOn(SuspectedLosses.prototype, 'remove').mockReturnValue(),
     ],
     [
       'a replica’s copy is overlooked',
       'no-replica-includes-a-new-loss',
       'late-hint.txt',
-      () => vi.spyOn(Holdings.prototype, 'include').mockReturnValue(false),
+      () => vi.spyOn(ReplicaHoldings.prototype, 'include').mockReturnValue(false),
     ],
     [
       'a loss is never retracted',
@@ -311,7 +313,7 @@ describe('the count of lost writes', () => {
       'a replaced write is forgotten',
       'a-replaced-write-is-accounted-for',
       'payment-on-a-crashed-disk.txt',
-      () => vi.spyOn(Suspects.prototype, 'add').mockReturnValue(),
+      () => vi.spyOn(SuspectedLosses.prototype, 'add').mockReturnValue(),
     ],
   ])('stops the run if %s', (_, invariant, script, plant) => {
     plant();

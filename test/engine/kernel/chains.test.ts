@@ -1,7 +1,12 @@
 import { expect, test } from 'vitest';
-import { beginningOf, clientOf, followedBy, madeBy } from '../../../src/engine/internal.ts';
+import {
+  decodeChainOrigin,
+  clientOf,
+  receivingStepId,
+  sendingStepId,
+} from '../../../src/engine/internal.ts';
 import type { DynamoTimer, Flight, Mode, RaftTimer } from '../../../src/engine/internal.ts';
-import type { Observer } from '../../../src/engine/kernel/ports.ts';
+import type { CloneableObserver } from '../../../src/engine/kernel/ports.ts';
 import { runOf, simulated } from '../runs.ts';
 
 const TIMERS: readonly (RaftTimer | DynamoTimer)[] = [
@@ -14,7 +19,10 @@ const TIMERS: readonly (RaftTimer | DynamoTimer)[] = [
 
 function messagesOf(mode: Mode) {
   const flights: Flight[] = [];
-  const observer: Observer = { clone: () => observer, sent: (flight) => void flights.push(flight) };
+  const observer: CloneableObserver = {
+    clone: () => observer,
+    sent: (flight) => void flights.push(flight),
+  };
   const run = runOf({ scenario: 'mumbai-island-cut', mode });
   const simulation = simulated(run, 15_000_000, { observers: () => [observer] });
   return { flights, simulation };
@@ -27,12 +35,12 @@ test.each<Mode>(['cp', 'ap'])(
     const arrivals = new Map(
       flights
         .filter(({ status }) => status === 'delivered')
-        .map((flight) => [followedBy(flight), flight]),
+        .map((flight) => [receivingStepId(flight), flight]),
     );
     const begun = { attempt: 0, timer: 0, boot: 0 };
     for (const flight of flights) {
       const { cause, depth, from, sentAt, serves } = flight;
-      const before = arrivals.get(madeBy(flight));
+      const before = arrivals.get(sendingStepId(flight));
       expect(before === undefined).toBe(depth === 0);
       if (before) {
         expect(before).toMatchObject({ cause, to: from, depth: depth - 1 });
@@ -40,7 +48,7 @@ test.each<Mode>(['cp', 'ap'])(
         continue;
       }
       const own = [`operation/${serves}`, `operation/${serves}/more`];
-      const beginning = beginningOf(cause, [...TIMERS, ...own], simulation.replicas.length);
+      const beginning = decodeChainOrigin(cause, [...TIMERS, ...own], simulation.replicas.length);
       expect(beginning).not.toBeNull();
       begun[beginning!.kind]++;
       if (beginning!.kind === 'attempt') {

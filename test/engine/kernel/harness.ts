@@ -1,12 +1,17 @@
-import type { Delay } from '../../../src/engine/kernel/delay.ts';
+import type { DelayDistribution } from '../../../src/engine/kernel/delay.ts';
 import { Kernel } from '../../../src/engine/kernel/kernel.ts';
-import type { ClientOut, ClientPort, Flight, Observer } from '../../../src/engine/kernel/ports.ts';
+import type {
+  ClientActions,
+  ClientPort,
+  Flight,
+  CloneableObserver,
+} from '../../../src/engine/kernel/ports.ts';
 import type { KernelSpec, ResolvedIntervention } from '../../../src/engine/kernel/spec.ts';
-import { Streams } from '../../../src/engine/kernel/streams.ts';
+import { TcpStreams } from '../../../src/engine/kernel/streams.ts';
 import type {
   Input,
   MessageClass,
-  Out,
+  StepEffects,
   Protocol,
   ProtocolTypes,
   Reply,
@@ -21,7 +26,7 @@ interface ScriptedState {
 export type ReplicaScript = (
   state: ScriptedState,
   input: Input<ProtocolTypes>,
-  out: Out<ProtocolTypes>,
+  out: StepEffects<ProtocolTypes>,
 ) => void;
 
 /** A test message, identified by `kind`. `messageClass` defaults to 'copy', the class of replication messages. */
@@ -59,7 +64,7 @@ export const scriptedProtocol: Protocol<ProtocolTypes> = {
   hintsFor: () => [],
 };
 
-export class LoggingObserver implements Observer {
+export class LoggingObserver implements CloneableObserver {
   readonly lines: string[];
   readonly flights: Flight[] = [];
 
@@ -115,7 +120,7 @@ export class ScriptedClients implements ClientPort {
     return new ScriptedClients(this.lines);
   }
   start(): void {}
-  alarm(now: number, client: number, token: number, out: ClientOut): void {
+  alarm(now: number, client: number, token: number, out: ClientActions): void {
     this.lines.push(`${now} alarm ${token} of ${client}`);
     out.request(client, token, { id: token + 1, client, op: { f: 'read', key: 'k' } }, 0);
   }
@@ -135,7 +140,7 @@ export class ScriptedClients implements ClientPort {
   isOver(): boolean {
     return false;
   }
-  act(now: number, client: number, act: unknown, out: ClientOut): void {
+  act(now: number, client: number, act: unknown, out: ClientActions): void {
     this.lines.push(`${now} ${client} acts`);
     const { slot, id, at } = act as { slot: number; id: number; at?: number };
     if (at !== undefined) out.setAlarm(client, at, slot);
@@ -148,14 +153,14 @@ export interface KernelSetup {
   /** Number of sites. Default: one per host. */
   readonly sites?: number;
   /** Links as [a, b, latency in µs or a delay model, loss]. */
-  readonly fibres?: readonly (readonly [number, number, number | Delay, number?])[];
+  readonly fibres?: readonly (readonly [number, number, number | DelayDistribution, number?])[];
   readonly detectionDelay?: number;
   /** If true, lost messages are retransmitted, as in TCP. */
   readonly inStreams?: boolean;
   /** One replica script per host. A host's site is its index unless `hostSites` is given. */
   readonly acts: readonly ReplicaScript[];
   readonly hostSites?: readonly number[];
-  readonly disk?: Delay;
+  readonly disk?: DelayDistribution;
   readonly clockOffset?: number;
   /** Processing time per input. Default: none. */
   readonly serviceMicros?: number;
@@ -165,7 +170,7 @@ export interface KernelSetup {
   readonly recorder?: NonNullable<KernelSpec['onRandomDraw']>;
 }
 
-const constant = (micros: number): Delay => ({ kind: 'constant', micros });
+const constant = (micros: number): DelayDistribution => ({ kind: 'constant', micros });
 
 export function startKernel(setup: KernelSetup): {
   kernel: Kernel;
@@ -202,7 +207,7 @@ export function startKernel(setup: KernelSetup): {
       })),
       detectionDelay: setup.detectionDelay ?? 200_000,
     }),
-    ...(setup.inStreams && { streams: (core, port) => new Streams(core, port) }),
+    ...(setup.inStreams && { streams: (core, port) => new TcpStreams(core, port) }),
     clients,
     accessLinks: (setup.clientSites ?? []).map((site) => ({ site, delay: constant(10) })),
     observers: [watcher],

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { runOf, SECOND, simulated } from '../runs.ts';
 import type { OperationRecord } from '../../../src/engine/history/history.ts';
-import type { Flight, Observer } from '../../../src/engine/kernel/ports.ts';
+import type { Flight, CloneableObserver } from '../../../src/engine/kernel/ports.ts';
 import { createSimulation } from '../../../src/engine/run/create.ts';
 import type { SimulationOptions } from '../../../src/engine/simulation/options.ts';
 import { builtIn } from '../../../src/engine/run/built-in.ts';
@@ -28,7 +28,7 @@ function run(mode: Mode, serviceMicros: number, scenario = surge): Run {
   });
 }
 
-class Load implements Observer {
+class Load implements CloneableObserver {
   readonly inputs: number[] = [];
   readonly deaths: Flight[] = [];
 

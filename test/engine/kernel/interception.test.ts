@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { createSimulation, nameOfMessage } from '../../../src/engine/internal.ts';
+import { createSimulation, identifyMessage } from '../../../src/engine/internal.ts';
 import type {
   Flight,
   Intervention,
@@ -9,9 +9,9 @@ import type {
   Run,
   Simulation,
 } from '../../../src/engine/internal.ts';
-import type { Observer } from '../../../src/engine/kernel/ports.ts';
+import type { CloneableObserver } from '../../../src/engine/kernel/ports.ts';
 import { messagesInFlight } from '../../../src/engine/simulation/message-name.ts';
-import { drawRun } from '../../../src/tools/model/swarm/draw.ts';
+import { drawSwarmRun } from '../../../src/tools/model/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../../src/engine/bugs/profile.ts';
 import { decodeLink, encodeLink, LINK_DEFAULTS } from '../../../src/formats/link/link.ts';
 import { ms, pay, runOf, simulated, SECOND } from '../runs.ts';
@@ -50,7 +50,7 @@ function interveneOnMessage(
     });
     const message = all.find(({ id }) => id === flight?.id);
     if (!message) continue;
-    const made = act(at + 1, action, nameOfMessage(simulation.scenario, message, all));
+    const made = act(at + 1, action, identifyMessage(simulation.scenario, message, all));
     expect(simulation.intervene(made)).toBeNull();
     simulation.runUntil(made.at);
     return made;
@@ -129,7 +129,7 @@ describe.each<Mode>(['cp', 'ap'])(
       const simulation = begun();
       const all = messagesInFlight(simulation);
       const request = all.find(({ from }) => from === -1)!;
-      const hold = act(PAID_AT + 1, 'hold', nameOfMessage(simulation.scenario, request, all));
+      const hold = act(PAID_AT + 1, 'hold', identifyMessage(simulation.scenario, request, all));
       expect(simulation.intervene({ ...hold, duration: ms(300) })).toBeNull();
       simulation.runUntil(hold.at + ms(300) - 1);
       expect(balances(simulation)).not.toContain(500);
@@ -165,7 +165,7 @@ test('a Raft write commits everywhere despite dropped, duplicated and held Appen
 
 test('a message sent before a mode switch is discarded, and so is its duplicate', () => {
   const flights: Flight[] = [];
-  const observer: Observer = {
+  const observer: CloneableObserver = {
     clone: () => observer,
     died: (flight) => void flights.push(flight),
     delivered: (flight) => void flights.push(flight),
@@ -177,7 +177,7 @@ test('a message sent before a mode switch is discarded, and so is its duplicate'
   while (copies().length === 0) simulation.runUntil(simulation.now + ms(1));
   const all = messagesInFlight(simulation);
   const copy = all.find(({ id }) => id === copies()[0]!.id)!;
-  const message = nameOfMessage(simulation.scenario, copy, all);
+  const message = identifyMessage(simulation.scenario, copy, all);
   const at = simulation.now + 1;
   simulation.intervene({ kind: 'switch', at, service: 'main', mode: 'cp' });
   simulation.runUntil(at);
@@ -228,7 +228,7 @@ test('a run with random message interventions has the same hash when cloned or r
   });
   const drawn = fc.record({ seed: fc.nat(100_000), moments: fc.array(moment, { minLength: 3 }) });
   await forAll(RUNS, drawn, ({ seed, moments }) => {
-    const simulation = createSimulation(drawRun(seed, DEFAULT_PROFILE));
+    const simulation = createSimulation(drawSwarmRun(seed, DEFAULT_PROFILE));
     for (const { after, which, deed: action, lasts } of moments) {
       simulation.runUntil(simulation.now + after);
       const all = messagesInFlight(simulation);
@@ -237,7 +237,7 @@ test('a run with random message interventions has the same hash when cloned or r
       const made = act(
         simulation.now + 1,
         action,
-        nameOfMessage(simulation.scenario, message, all),
+        identifyMessage(simulation.scenario, message, all),
       );
       const duration = action === 'hold' && lasts !== undefined ? { duration: lasts } : {};
       const refusal = simulation.intervene({ ...made, ...duration });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../../src/library.ts';
 import type { Run } from '../../../src/library.ts';
-import type { Observer } from '../../../src/engine/kernel/ports.ts';
-import { drawRun } from '../../../src/tools/model/swarm/draw.ts';
+import type { CloneableObserver } from '../../../src/engine/kernel/ports.ts';
+import { drawSwarmRun } from '../../../src/tools/model/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../../src/engine/bugs/profile.ts';
 import { ms, pay, runOf } from '../runs.ts';
 import { sized } from '../../tiers.ts';
@@ -11,7 +11,7 @@ const SEEDS = sized(6, 100);
 const RUNS: readonly Run[] = [
   runOf({ scenario: 'india-dc-cut', mode: 'cp' }),
   runOf({ scenario: 'india-dc-cut', mode: 'tunable' }),
-  ...Array.from({ length: SEEDS }, (_, seed) => drawRun(seed + 1, DEFAULT_PROFILE)),
+  ...Array.from({ length: SEEDS }, (_, seed) => drawSwarmRun(seed + 1, DEFAULT_PROFILE)),
 ];
 const UNTIL = 15_000_000;
 
@@ -38,7 +38,7 @@ function checkNumbers(run: Run, until: number): string[] {
   const simulation = createSimulation(run, {
     measured: false,
     observers: (replicas) => {
-      const observer: Observer = {
+      const observer: CloneableObserver = {
         clone: () => observer,
         stepped(_now, slot, input) {
           if (input.kind !== 'deliver') return;

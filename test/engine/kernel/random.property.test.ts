@@ -1,13 +1,13 @@
 // @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { expected, sampleDelay } from '../../../src/engine/kernel/delay.ts';
-import type { Delay } from '../../../src/engine/kernel/delay.ts';
+import { expectedDelay, sampleDelay } from '../../../src/engine/kernel/delay.ts';
+import type { DelayDistribution } from '../../../src/engine/kernel/delay.ts';
 import {
   uniformInteger,
   KeyedRandom,
   mixHash,
-  purpose,
+  randomPurpose,
 } from '../../../src/engine/kernel/random.ts';
 import { exp, ln, power } from '../../../src/engine/kernel/exact-math.ts';
 import { forAll } from '../../for-all.ts';
@@ -78,19 +78,19 @@ test('`ln` and `exp` return exactly the recorded bit patterns, so results are th
 
 test('a keyed random draw depends on the seed and on every argument, but not on earlier draws', () => {
   const key: [number, number, number, number, number, number] = [1, 2, 3, 4, 5, 6];
-  const fresh = new KeyedRandom(7).uniform(purpose('p'), ...key);
+  const fresh = new KeyedRandom(7).uniform(randomPurpose('p'), ...key);
   const draws = new KeyedRandom(7);
-  for (let i = 0; i < 100; i++) draws.uniform(purpose('p'), i, 0, 0, 0, 0, 0);
-  expect(draws.uniform(purpose('p'), ...key)).toBe(fresh);
+  for (let i = 0; i < 100; i++) draws.uniform(randomPurpose('p'), i, 0, 0, 0, 0, 0);
+  expect(draws.uniform(randomPurpose('p'), ...key)).toBe(fresh);
   const others = key.map((_, i) => {
     const [entity, a, b, c, cause, index] = key.with(i, 9);
-    return draws.uniform(purpose('p'), entity!, a!, b!, c!, cause!, index!);
+    return draws.uniform(randomPurpose('p'), entity!, a!, b!, c!, cause!, index!);
   });
-  others.push(draws.uniform(purpose('q'), ...key));
-  others.push(new KeyedRandom(8).uniform(purpose('p'), ...key));
+  others.push(draws.uniform(randomPurpose('q'), ...key));
+  others.push(new KeyedRandom(8).uniform(randomPurpose('p'), ...key));
   // Arguments and seeds that differ only above their low 32 bits must also give different draws.
-  others.push(draws.uniform(purpose('p'), 1, 2, 3, 4, 5 + 2 ** 32, 6));
-  others.push(new KeyedRandom(7 + 2 ** 32).uniform(purpose('p'), ...key));
+  others.push(draws.uniform(randomPurpose('p'), 1, 2, 3, 4, 5 + 2 ** 32, 6));
+  others.push(new KeyedRandom(7 + 2 ** 32).uniform(randomPurpose('p'), ...key));
   expect(new Set([fresh, ...others]).size).toBe(others.length + 1);
 });
 
@@ -100,7 +100,7 @@ test('draws for adjacent keys are uniform and independent', () => {
   const cells = new Array<number>(256).fill(0);
   let previous = 0.5;
   for (let i = 0; i < count; i++) {
-    const value = draws.uniform(purpose('p'), 3, 0, 1, 2, i, 0);
+    const value = draws.uniform(randomPurpose('p'), 3, 0, 1, 2, i, 0);
     expect(value >= 0 && value < 1).toBe(true);
     cells[Math.floor(value * 16) * 16 + Math.floor(previous * 16)]!++;
     previous = value;
@@ -132,7 +132,7 @@ test('`uniformInteger` reaches both ends of its range and stays within it', () =
   ]).toEqual([3, 4, 5]);
 });
 
-const simple: fc.Arbitrary<Delay> = fc.oneof(
+const simple: fc.Arbitrary<DelayDistribution> = fc.oneof(
   fc.record({ kind: fc.constant('constant'), micros: fc.integer({ min: 1, max: 1e6 }) }),
   fc
     .tuple(fc.integer({ min: 1, max: 1e6 }), fc.nat(1e6))
@@ -160,7 +160,7 @@ test('a sampled delay is a whole number of microseconds, and never decreases as 
 });
 
 test('for each kind of delay distribution, the mean of many samples is close to the computed expected value', () => {
-  const delays: Delay[] = [
+  const delays: DelayDistribution[] = [
     { kind: 'constant', micros: 700 },
     { kind: 'uniform', min: 16_000, max: 18_000 },
     { kind: 'exponential', mean: 2000, min: 500 },
@@ -171,14 +171,14 @@ test('for each kind of delay distribution, the mean of many samples is close to 
   for (const delay of delays) {
     let sum = 0;
     for (let i = 0; i < 20_000; i++) {
-      sum += sampleDelay(delay, draws.uniform(purpose('p'), 0, 0, 0, 0, i, 0));
+      sum += sampleDelay(delay, draws.uniform(randomPurpose('p'), 0, 0, 0, 0, i, 0));
     }
-    expect(relative(sum / 20_000, expected(delay))).toBeLessThan(0.03);
+    expect(relative(sum / 20_000, expectedDelay(delay))).toBeLessThan(0.03);
   }
 });
 
 test('a mixture of delay distributions samples each component in proportion to its weight', () => {
-  const delay: Delay = {
+  const delay: DelayDistribution = {
     kind: 'mixture',
     parts: [
       { weight: 3, of: { kind: 'constant', micros: 1 } },

@@ -3,7 +3,7 @@ import type { ReplicaView } from '../../../src/engine/kernel/ports.ts';
 import { CrdtConsistencyMeter } from '../../../src/engine/measure/crdt-consistency.ts';
 import type { World } from '../../../src/engine/measure/world.ts';
 import type { VersionVector } from '../../../src/engine/causality/version-vector.ts';
-import { mergeHashOf } from '../../../src/engine/protocol/dynamo/crdt-versions.ts';
+import { hashVersionVector } from '../../../src/engine/protocol/dynamo/crdt-versions.ts';
 
 const world = {
   merges: () => true,
@@ -13,7 +13,7 @@ const world = {
 } as unknown as World;
 
 function fakeReplica(merged: VersionVector, data: number): ReplicaView {
-  const value = { id: 1, data, mark: mergeHashOf(merged) };
+  const value = { id: 1, data, mark: hashVersionVector(merged) };
   const protocol = {
     held: () => value,
     versions: () => [{ key: 'likes', value, stamp: [1, 0], merged }],
@@ -27,20 +27,20 @@ function unlike(...copies: readonly ReplicaView[]): CrdtConsistencyMeter['unlike
   return knowledge.unlike;
 }
 
-/** Finds two version vectors whose hashes (`mergeHashOf`) collide, which takes a few hundred thousand tries. */
+/** Finds two version vectors whose hashes (`hashVersionVector`) collide, which takes a few hundred thousand tries. */
 function collidingVectors(): readonly [VersionVector, VersionVector] {
   const seen = new Map<number, VersionVector>();
   for (let time = 1; ; time++) {
     const merged = [time, time * time];
-    const other = seen.get(mergeHashOf(merged));
+    const other = seen.get(hashVersionVector(merged));
     if (other) return [other, merged];
-    seen.set(mergeHashOf(merged), merged);
+    seen.set(hashVersionVector(merged), merged);
   }
 }
 
 test('CRDT replicas are not reported as inconsistent just because their version vectors’ hashes collide', () => {
   const [one, other] = collidingVectors();
-  expect(mergeHashOf(one)).toBe(mergeHashOf(other));
+  expect(hashVersionVector(one)).toBe(hashVersionVector(other));
   expect(unlike(fakeReplica(one, 5), fakeReplica(other, 6))).toBeNull();
   expect(unlike(fakeReplica(one, 5), fakeReplica([...one], 6))).toMatchObject({
     at: 1,

@@ -1,11 +1,11 @@
 /** Metrics test harness: three last-writer-wins replicas whose messages the test delivers or drops. */
-import { wallet } from '../../../src/engine/datatypes/wallet/record.ts';
+import { walletKind } from '../../../src/engine/datatypes/wallet/record.ts';
 import { History } from '../../../src/engine/history/recorder.ts';
 import type { LossReason, Flight, ReplicaView, Slot } from '../../../src/engine/kernel/ports.ts';
 import { Measurer } from '../../../src/engine/measure/measurer.ts';
-import { MissedWrites } from '../../../src/engine/measure/missed-writes.ts';
+import { MissedWriteTracker } from '../../../src/engine/measure/missed-writes.ts';
 import type { World } from '../../../src/engine/measure/world.ts';
-import { INITIAL, operationId } from '../../../src/engine/model.ts';
+import { INITIAL_VERSION_ID, operationId } from '../../../src/engine/model.ts';
 import type {
   HeldVersion,
   Key,
@@ -26,7 +26,7 @@ interface Store {
 }
 
 const KEY = 'wallet';
-const START: Value = { id: INITIAL, data: 600 };
+const START: Value = { id: INITIAL_VERSION_ID, data: 600 };
 
 /** A minimal last-writer-wins store: the only part of Dynamo that the measures inspect. */
 const lww: Protocol<ProtocolTypes> = {
@@ -74,7 +74,7 @@ const WORLD: World = {
 export class MeasureHarness {
   now = 1_000_000;
   history = new History();
-  measurer = new Measurer(WORLD, new MissedWrites(WORLD));
+  measurer = new Measurer(WORLD, new MissedWriteTracker(WORLD));
   private readonly views: MutableView[];
   private ordinals = [0, 0, 0];
   private flights = 0;
@@ -160,7 +160,8 @@ export class MeasureHarness {
     this.measurer.invoked(++this.now, client, { id, client, op });
     const held = lww.held(this.store(client), KEY);
     const seen = op.f === 'update' ? held : null;
-    const data = op.f === 'update' ? wallet.change(held, op.change, { replica: 0 })!.data : op.data;
+    const data =
+      op.f === 'update' ? walletKind.change(held, op.change, { replica: 0 })!.data : op.data;
     this.take(client, { key: KEY, value: { id, data }, stamp: [stamp, client], seen });
     this.measurer.responded(this.now, client, id);
     const left = data === null ? {} : { data };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { breaches } from '../../../src/engine/internal.ts';
+import { countInvariantBreaches } from '../../../src/engine/internal.ts';
 import type { Mode } from '../../../src/engine/internal.ts';
 import { simulated } from '../runs.ts';
 
@@ -9,9 +9,9 @@ const HEALED = 60_000_000;
 function brokenBy(mode: Mode, until: number, quiet: boolean) {
   const measures = simulated({ scenario: 'mumbai-island-cut', mode }, until).measures();
   return {
-    linearizable: breaches('linearizable', measures, quiet),
-    spentTwice: breaches('no-double-spend', measures, quiet),
-    apart: breaches('converged', measures, quiet),
+    linearizable: countInvariantBreaches('linearizable', measures, quiet),
+    spentTwice: countInvariantBreaches('no-double-spend', measures, quiet),
+    apart: countInvariantBreaches('converged', measures, quiet),
   };
 }
 

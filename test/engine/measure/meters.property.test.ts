@@ -2,10 +2,10 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { check, outage, pay, runOf, SECOND, simulated } from '../runs.ts';
 import type { OperationRecord } from '../../../src/engine/history/history.ts';
-import type { Flight, Observer, ReplicaView } from '../../../src/engine/kernel/ports.ts';
+import type { Flight, CloneableObserver, ReplicaView } from '../../../src/engine/kernel/ports.ts';
 import { ExactQuantiles } from '../../../src/engine/measure/quantiles.ts';
 import { latencies, nearestRankQuantile } from '../../../src/engine/measure/latency.ts';
-import { MARK } from '../../../src/engine/measure/measures.ts';
+import { OPERATION_FLAG } from '../../../src/engine/measure/measures.ts';
 import type { LatencySummary } from '../../../src/engine/measure/measures.ts';
 import { Sampler, SAMPLES_MAX } from '../../../src/engine/measure/sampler.ts';
 import type { OperationId, Request } from '../../../src/engine/model.ts';
@@ -49,7 +49,7 @@ test('incremental quantiles match those of a sorted array, even after cloning', 
 });
 
 /** Records independently which requests reached a replica, and whether that replica could reach a majority. */
-class Witness implements Observer {
+class Witness implements CloneableObserver {
   readonly received = new Map<OperationId, boolean>();
   serving = 0;
   private readonly replicas: () => readonly ReplicaView[];
@@ -139,12 +139,12 @@ test.each(['cp', 'ap', 'tunable'] as const)(
 
       const marked = (mark: number): OperationRecord[] =>
         history.filter((_, index) => (meters.marks[index]! & mark) !== 0);
-      expect(marked(MARK.total)).toEqual(received);
-      expect(marked(MARK.majority)).toEqual(majority);
-      expect(marked(MARK.sticky)).toEqual(sticky);
-      expect(marked(MARK.stale).length).toBe(meters.staleReads);
+      expect(marked(OPERATION_FLAG.total)).toEqual(received);
+      expect(marked(OPERATION_FLAG.majority)).toEqual(majority);
+      expect(marked(OPERATION_FLAG.sticky)).toEqual(sticky);
+      expect(marked(OPERATION_FLAG.stale).length).toBe(meters.staleReads);
       for (const { read: id } of meters.stale.latest) {
-        expect(marked(MARK.stale).map((record) => record.id)).toContain(id);
+        expect(marked(OPERATION_FLAG.stale).map((record) => record.id)).toContain(id);
       }
 
       expect(meters.stale.reads).toBe(meters.staleReads);
@@ -272,7 +272,11 @@ test('when a client’s read-your-writes guarantee is violated twice, its sessio
   expect(status).toMatchObject({ verdict: 'violated', violations: 2 });
   expect(status.first).toMatchObject({ blame: firstRead!.id, expected: paid!.id });
   const { marks, sessions } = simulation.measures();
-  expect([...marks].map((mark) => (mark & MARK.session) !== 0)).toEqual([false, true, true]);
+  expect([...marks].map((mark) => (mark & OPERATION_FLAG.session) !== 0)).toEqual([
+    false,
+    true,
+    true,
+  ]);
   expect(sessions.latest).toContainEqual(status.first);
 });
 

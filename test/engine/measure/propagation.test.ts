@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { operationId } from '../../../src/engine/internal.ts';
 import type { Flight } from '../../../src/engine/kernel/ports.ts';
-import { Propagation } from '../../../src/engine/measure/propagation.ts';
+import { PropagationTracker } from '../../../src/engine/measure/propagation.ts';
 
 test('the delivery records of replication messages survive a round trip through their packed numeric form', () => {
   const version = operationId(3, 1);
@@ -30,7 +30,7 @@ test('the delivery records of replication messages survive a round trip through 
   ];
   const flightOf = ({ messageId: id, from, to, sentAt, at: dueAt }: (typeof ended)[number]) =>
     ({ id, from, to, sentAt, dueAt, carries: [version] }) as unknown as Flight;
-  const carriage = new Propagation();
+  const carriage = new PropagationTracker();
   for (const one of ended) carriage.sent(flightOf(one));
   for (const one of ended)
     carriage.arrived(flightOf(one), version, one.at, one.supersededBy ?? version);

@@ -6,7 +6,7 @@ import { eventsOf, History } from '../../../src/engine/history/recorder.ts';
 import {
   AvailabilityMeter,
   overall,
-  worstPlace,
+  leastAvailableSite,
 } from '../../../src/engine/measure/availability.ts';
 import { latencies, nearestRankQuantile } from '../../../src/engine/measure/latency.ts';
 import { historyOf, recordsFrom } from '../history/history-records.ts';
@@ -42,7 +42,9 @@ test('outcome counts and availability match a recount of the history', async () 
     });
     expect(byPlace).toEqual([0, 1, 2].map((place) => recount(records, place)));
     const shares = byPlace.filter((c) => c.closed > 0).map((c) => c.answered / c.closed);
-    expect(worstPlace(byPlace)?.share ?? null).toBe(shares.length ? Math.min(...shares) : null);
+    expect(leastAvailableSite(byPlace)?.share ?? null).toBe(
+      shares.length ? Math.min(...shares) : null,
+    );
     const all = records.filter(({ outcome }) => outcome !== null);
     const yes = all.filter(({ outcome }) => outcome === 'ok' || outcome === 'declined').length;
     expect(overall(byPlace)).toBe(all.length === 0 ? null : yes / all.length);
@@ -179,5 +181,5 @@ test('an empty history counts as linearizable, and its availability is null', ()
   const measures = new MeasureHarness().measures();
   expect(measures).toMatchObject({ verdict: 'ok', staleReads: 0, agree: true, convergedAt: null });
   expect(overall(measures.byPlace)).toBeNull();
-  expect(worstPlace(measures.byPlace)).toBeNull();
+  expect(leastAvailableSite(measures.byPlace)).toBeNull();
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { countOutcomes, latestPartition, namedPeriods } from '../../../src/engine/internal.ts';
+import { countOutcomes, latestPartition, withNamedSides } from '../../../src/engine/internal.ts';
 import type {
   Intervention,
   OperationRecord,
@@ -15,7 +15,7 @@ const played = (run: Partial<Run>, until: number): Simulation =>
   simulated(runOf({ settings: TRAFFIC, ...run }), ms(until));
 
 const periodsOf = (simulation: Simulation) =>
-  namedPeriods(simulation.scenario, simulation.measures().periods);
+  withNamedSides(simulation.scenario, simulation.measures().periods);
 
 const cut = (at: number, fibres: readonly string[]): Intervention => ({
   kind: 'cut',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { MERGING } from '../../../src/course/content/systems/merging/index.ts';
+import { MERGING_SYSTEM } from '../../../src/course/content/systems/merging/index.ts';
 import { partitionedTrains } from '../systems/trains-run.ts';
 import { SECOND, simulated, simulationOf } from '../runs.ts';
 
@@ -14,7 +14,7 @@ test('when a metric is filtered to all keys of the run’s only service, it equa
 });
 
 test('per-key metrics show divergence only for the keys that are being written', () => {
-  const { scenario } = MERGING;
+  const { scenario } = MERGING_SYSTEM;
   const timeline = scenario.timeline.filter(({ kind }) => kind !== 'invoke');
   const simulation = simulated({ scenario: { ...scenario, timeline } }, 12 * SECOND);
   const of = (service: string, key: string) =>

@@ -2,9 +2,9 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { eventsOf } from '../../../src/engine/history/recorder.ts';
-import { INITIAL } from '../../../src/engine/internal.ts';
+import { INITIAL_VERSION_ID } from '../../../src/engine/internal.ts';
 import { LinearizabilityChecker } from '../../../src/engine/checker/linearizability.ts';
-import { readerOf } from '../../../src/engine/measure/violation-subject.ts';
+import { subjectOfViolation } from '../../../src/engine/measure/violation-subject.ts';
 import { historyOf } from '../history/history-records.ts';
 import { forAll } from '../../for-all.ts';
 
@@ -18,11 +18,11 @@ test('every violation, except a read of a never-written value, is traced to an o
       const violation = checker.push(event);
       if (!violation || violation.kind === 'thin-air') continue;
       counts[violation.kind]++;
-      const { reader, missedVersion } = readerOf(violation, history, () => undefined);
+      const { reader, missedVersion } = subjectOfViolation(violation, history, () => undefined);
       expect(reader?.seen).toBeDefined();
       expect(missedVersion).toBeDefined();
       expect(reader!.seen!.id).not.toBe(missedVersion);
-      if (missedVersion === INITIAL) continue;
+      if (missedVersion === INITIAL_VERSION_ID) continue;
       expect(history.operation(missedVersion!)!.invokedIndex).toBeLessThan(reader!.finishedIndex);
     }
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { MechanismReader, builtInSystem, evaluate } from '../../../src/engine/internal.ts';
+import { MechanismReader, builtInSystem, evaluateReading } from '../../../src/engine/internal.ts';
 import type {
   Intervention,
   Run,
@@ -7,10 +7,10 @@ import type {
   MechanismSnapshot,
 } from '../../../src/engine/internal.ts';
 import { MUMBAI_CABLES } from '../../../src/course/content/systems/bank/scenario.ts';
-import { orderBy } from '../../../src/course/content/systems/microservices/scenario.ts';
-import { runOf } from '../../../src/engine/systems/runs.ts';
-import { judgeSystem } from '../../../src/engine/systems/schema.ts';
-import { focusOf } from '../../../src/worker/shared/focus.ts';
+import { lunchOrderBy } from '../../../src/course/content/systems/microservices/scenario.ts';
+import { runOfSystem } from '../../../src/engine/systems/runs.ts';
+import { validateSystem } from '../../../src/engine/systems/schema.ts';
+import { displayedDataOf } from '../../../src/worker/shared/focus.ts';
 import { ISLAND, SECOND, check, ms, partition, pay, simulated } from '../runs.ts';
 
 const under = (
@@ -38,9 +38,12 @@ function watch<M extends Mechanism>(run: Partial<Run>, mechanism: M) {
   return (time: number) => {
     if (time < simulation.now) simulation = simulated(run, 0);
     simulation.runUntil(time);
-    const snapshot = reader.read(simulation, { ...focusOf(simulation.scenario), mechanism });
+    const snapshot = reader.read(simulation, {
+      ...displayedDataOf(simulation.scenario),
+      mechanism,
+    });
     const reading = (name: string) =>
-      evaluate(builtInSystem(simulation.scenario.name)!.readings[name]!, simulation).value;
+      evaluateReading(builtInSystem(simulation.scenario.name)!.readings[name]!, simulation).value;
     return {
       ...(snapshot as Extract<MechanismSnapshot, { view: M['view'] }>),
       simulation,
@@ -70,7 +73,7 @@ describe('the queue', () => {
 
   it('counts the payments that a retry had debited twice, as the reading does', () => {
     const system = builtInSystem('big-billion-days')!;
-    const at = watch(runOf(system, { variant: 'new-id' }, 1), {
+    const at = watch(runOfSystem(system, { variant: 'new-id' }, 1), {
       view: 'queue',
       service: 'pay',
       repeatedDebits: true,
@@ -244,7 +247,7 @@ describe('the lanes', () => {
     (kind, pair, values) => {
       const interventions: Intervention[] = [
         { kind: 'block', at: SECOND, pairs: [[...pair]] },
-        { ...orderBy('meera'), at: 2 * SECOND },
+        { ...lunchOrderBy('meera'), at: 2 * SECOND },
         { kind: 'unblock', at: 4 * SECOND, pairs: [[...pair]] },
       ];
       const at = watch({ scenario: 'microservices', interventions }, { view: 'lanes', by: 'call' });
@@ -367,7 +370,7 @@ it.each([
   [{ view: 'lanes', lanes: [{ id: 'a', client: 'nobody' }] }, 'lanes.0.client'],
   [{ view: 'lanes', lanes: [{ id: 'a' }, { id: 'a' }] }, 'lanes.1.id'],
 ])('a system with the mechanism %j is refused at %s', (mechanism, field) => {
-  const { problems } = judgeSystem({
+  const { problems } = validateSystem({
     version: 1,
     scenario: builtInSystem('trains')!.scenario,
     mechanism,

@@ -11,9 +11,9 @@ import type {
   DiagramSnapshot,
   TermsSnapshot,
 } from '../../../src/engine/internal.ts';
-import { NORTH_TO_SOUTH } from '../../../src/course/content/classics/builders.ts';
+import { HOSTS_NORTH_TO_SOUTH } from '../../../src/course/content/classics/builders.ts';
 import { mechanismAt } from '../../../src/course/lesson/lesson-steps.ts';
-import { focusOf } from '../../../src/worker/shared/focus.ts';
+import { displayedDataOf } from '../../../src/worker/shared/focus.ts';
 
 /** Like the worker, this tells a replayed simulation of each intervention only once it is due. */
 function watch(run: Run, mechanism: Mechanism) {
@@ -31,7 +31,7 @@ function watch(run: Run, mechanism: Mechanism) {
   const reader = new MechanismReader({ simulationAt, advance });
   return (time: Micros) => {
     const simulation = simulationAt(time);
-    return reader.read(simulation, { ...focusOf(simulation.scenario), mechanism });
+    return reader.read(simulation, { ...displayedDataOf(simulation.scenario), mechanism });
   };
 }
 
@@ -107,7 +107,7 @@ describe('the logs by term', () => {
       'two-leaders',
       3,
       {},
-      { view: 'terms', hosts: NORTH_TO_SOUTH, moments: [1_700_000] },
+      { view: 'terms', hosts: HOSTS_NORTH_TO_SOUTH, moments: [1_700_000] },
     ).end.panels.map(({ rows, columns }) => {
       const row = rows.findIndex(({ host }) => host === 'worli');
       return { ...rows[row], entries: columns.flatMap(({ cells }) => cells[row] ?? []) };

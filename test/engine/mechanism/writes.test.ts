@@ -6,12 +6,12 @@ import type {
   Mode,
   Run,
   Simulation,
-  CellState,
+  LogCellState,
   WritesSnapshot,
 } from '../../../src/engine/internal.ts';
-import { ByOperation } from '../../../src/engine/history/by-operation.ts';
+import { OperationMap } from '../../../src/engine/history/by-operation.ts';
 import { ChunkedList } from '../../../src/engine/history/chunked-list.ts';
-import type { Observer, ReplicaView } from '../../../src/engine/kernel/ports.ts';
+import type { CloneableObserver, ReplicaView } from '../../../src/engine/kernel/ports.ts';
 import type { RaftState } from '../../../src/engine/protocol/raft/state.ts';
 import { INDIA_CUTS } from '../../../src/engine/scenario/library/india.ts';
 import { MUMBAI_CUTS } from '../../../src/engine/scenario/library/mumbai.ts';
@@ -59,7 +59,7 @@ const ofPhone = ({ columns }: WritesSnapshot, phone: string) =>
     .map(({ cells }) => cells.map((cell) => cell?.state ?? '-').join(' '));
 
 /** Looks at the whole state of a replica after each of its steps. It shares no code with the recorder. */
-class Witness implements Observer {
+class Witness implements CloneableObserver {
   private readonly replicas: () => readonly ReplicaView[];
   private readonly parents = new Map<number, number>();
   /** By replica: the requests in its log or behind its version, now and at any time. */
@@ -114,7 +114,7 @@ class Witness implements Observer {
   }
 }
 
-const OUTCOMES: Partial<Record<CellState, readonly (string | null)[]>> = {
+const OUTCOMES: Partial<Record<LogCellState, readonly (string | null)[]>> = {
   confirmed: ['ok'],
   lost: ['ok'],
   declined: ['declined', 'failed'],
@@ -429,7 +429,7 @@ describe('the writes of every replica', () => {
       read(simulation);
       simulation.runUntil(time);
       const lookups = [
-        vi.spyOn(ByOperation.prototype, 'get'),
+        vi.spyOn(OperationMap.prototype, 'get'),
         vi.spyOn(ChunkedList.prototype, 'at'),
       ];
       const copies = vi.spyOn(ChunkedList.prototype, 'toArray');

@@ -3,9 +3,9 @@ import { runOf, SECOND, simulated, update } from '../runs.ts';
 import { parseScenario } from '../../../src/engine/internal.ts';
 import type { Intervention, Scenario, Setting, Simulation } from '../../../src/engine/internal.ts';
 import { parentOperation } from '../../../src/engine/model.ts';
-import { moneyIn, openIn } from '../../../src/engine/money/money.ts';
+import { moneyTotalsOf, openPaymentsIn } from '../../../src/engine/money/money.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
-import { upi } from '../../../src/course/content/systems/upi/scenario.ts';
+import { upiScenario } from '../../../src/course/content/systems/upi/scenario.ts';
 
 const PAID_AT = 3 * SECOND;
 const LINE = 'bank-bengaluru-line';
@@ -19,7 +19,7 @@ const pays = update(PAID_AT, 'meera', 'bank-mumbai:meera', {
 function played(
   until: number,
   interventions: readonly Intervention[] = [],
-  scenario: Scenario = upi,
+  scenario: Scenario = upiScenario,
   settings: Setting[] = [],
 ): Simulation {
   const all = [pays, ...interventions];
@@ -27,7 +27,7 @@ function played(
 }
 
 const balance = (simulation: Simulation, key: string): number | null | undefined => {
-  const service = Object.keys(upi.services).indexOf(key.split(':')[0]!);
+  const service = Object.keys(upiScenario.services).indexOf(key.split(':')[0]!);
   const slot = simulation.replicas.find((replica) => replica.service === service)!.slot;
   return simulation.held(slot, key)?.data;
 };
@@ -48,9 +48,15 @@ test('a payment debits the payer’s bank, credits the payee’s, and succeeds',
 });
 
 test('idle clients do not change a payment’s timing', () => {
-  const idle = Array.from({ length: 20 }, (_, i) => ({ ...upi.clients[1]!, id: `idle-${i}` }));
+  const idle = Array.from({ length: 20 }, (_, i) => ({
+    ...upiScenario.clients[1]!,
+    id: `idle-${i}`,
+  }));
   const alone = played(PAID_AT + SECOND).history[0]!;
-  const among = played(PAID_AT + SECOND, [], { ...upi, clients: [...upi.clients, ...idle] });
+  const among = played(PAID_AT + SECOND, [], {
+    ...upiScenario,
+    clients: [...upiScenario.clients, ...idle],
+  });
   expect(among.history[0]!.finishedAt).toBe(alone.finishedAt);
 });
 
@@ -73,16 +79,16 @@ test('a payment to a partitioned bank stays in transit and completes after the p
   const heal: Intervention = { kind: 'heal', at: 40 * SECOND, fibres: [LINE] };
   const during = played(30 * SECOND, [cut, heal]);
   expect(during.history[0]).toMatchObject({ outcome: 'unknown', why: 'timed-out' });
-  expect(moneyIn(during)).toMatchObject({ onTheWay: 300, made: 0 });
-  expect(openIn(during)).toHaveLength(1);
+  expect(moneyTotalsOf(during)).toMatchObject({ onTheWay: 300, made: 0 });
+  expect(openPaymentsIn(during)).toHaveLength(1);
   during.runUntil(110 * SECOND);
-  expect(moneyIn(during)).toMatchObject({ onTheWay: 0, made: 0 });
-  expect(openIn(during)).toEqual([]);
+  expect(moneyTotalsOf(during)).toMatchObject({ onTheWay: 0, made: 0 });
+  expect(openPaymentsIn(during)).toEqual([]);
   expect(balances(during)).toEqual([4700, 5300]);
 });
 
 test('a payment with insufficient funds is declined and moves no money', () => {
-  const poor = structuredClone(upi);
+  const poor = structuredClone(upiScenario);
   poor.services['bank-mumbai']!.initial['bank-mumbai:meera'] = 100;
   const simulation = played(PAID_AT + SECOND, [], poor);
   expect(simulation.history[0]).toMatchObject({ outcome: 'declined' });
@@ -99,7 +105,7 @@ test('a payment’s id can be recovered from the id of its call to a bank', () =
 
 test('validation rejects a payment coordinator in AP mode, an unknown bank and an unknown payee', () => {
   const refused = (change: (scenario: Scenario) => void): string => {
-    const scenario = structuredClone(upi);
+    const scenario = structuredClone(upiScenario);
     change(scenario);
     const parsed = parseScenario(scenario);
     return parsed.ok ? 'taken' : parsed.problem.path;
@@ -124,7 +130,7 @@ test('the engine refuses to switch the payment coordinator to AP mode, or to loa
   expect(
     simulation.intervene({ kind: 'switch', at, service: 'switch', mode: 'ap' }),
   ).not.toBeNull();
-  const purse = structuredClone(upi);
+  const purse = structuredClone(upiScenario);
   purse.services['switch']!.initial['purse'] = 100;
   const toPurse = structuredClone(pays);
   Object.assign(toPurse.request, {
@@ -140,15 +146,15 @@ test('the engine refuses to switch the payment coordinator to AP mode, or to loa
 test('two-phase commit aborts if a bank is unreachable', () => {
   const cut: Intervention = { kind: 'cut', at: SECOND, fibres: [LINE] };
   const settings = [{ path: 'services.switch.keys.bank-.kind', value: 'two-phase' }];
-  const { history } = played(PAID_AT + 10 * SECOND, [cut], upi, settings);
+  const { history } = played(PAID_AT + 10 * SECOND, [cut], upiScenario, settings);
   expect(history[0]).toMatchObject({ outcome: 'declined', why: 'returned' });
-  const owes = structuredClone(upi);
+  const owes = structuredClone(upiScenario);
   owes.services['bank-bengaluru']!.initial['bank-bengaluru:divya'] = -400;
   expect(balances(played(PAID_AT + SECOND, [], owes))).toEqual([4700, -100]);
 });
 
 test('a share link preserves a payment’s payee', () => {
-  const run = runOf({ scenario: upi, seed: 5, interventions: [pays] });
+  const run = runOf({ scenario: upiScenario, seed: 5, interventions: [pays] });
   const none = { prefixHash: null, firstContradiction: null, language: null };
   const link = encodeLink({ run, playhead: PAID_AT, ...none });
   const read = decodeLink(link.ok ? link.value : '');

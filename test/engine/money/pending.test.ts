@@ -14,12 +14,20 @@ import type {
   Setting,
   Simulation,
 } from '../../../src/engine/internal.ts';
-import { CHECKS, ANSWERS_LOST, upi } from '../../../src/course/content/systems/upi/scenario.ts';
+import {
+  STATUS_POLL_SCHEDULES,
+  LOST_REPLIES_PARTITION,
+  upiScenario,
+} from '../../../src/course/content/systems/upi/scenario.ts';
 import { isServed } from '../../../src/engine/history/history.ts';
-import { moneyIn, openIn, paymentsIn } from '../../../src/engine/money/money.ts';
+import {
+  moneyTotalsOf,
+  openPaymentsIn,
+  coordinatedPaymentsIn,
+} from '../../../src/engine/money/money.ts';
 import { PAYMENT_PROPERTIES } from '../../../src/tools/model/swarm/raft/payment-properties.ts';
 import type { SwarmConditions, SwarmObservation } from '../../../src/tools/model/swarm/property.ts';
-import { upiEvening } from '../../../src/course/content/systems/upi-evening/scenario.ts';
+import { upiEveningScenario } from '../../../src/course/content/systems/upi-evening/scenario.ts';
 import { forAll } from '../../for-all.ts';
 import { sized } from '../../tiers.ts';
 
@@ -50,7 +58,7 @@ const within = (path: string, values: object): Setting[] =>
 const runWith = (
   interventions: Intervention[],
   settings: Setting[] = [],
-  scenario: Scenario = upi,
+  scenario: Scenario = upiScenario,
 ): Run => runOf({ scenario, settings, seed: 5, interventions });
 
 const begun = (...run: Parameters<typeof runWith>): Simulation =>
@@ -61,8 +69,11 @@ function at(simulation: Simulation, seconds: number) {
   return simulation.flows!.seen('switch');
 }
 
-const { checks: _, ...unasked } = upi.services['switch']!;
-const withoutChecks: Scenario = { ...upi, services: { ...upi.services, switch: unasked } };
+const { checks: _, ...unasked } = upiScenario.services['switch']!;
+const withoutChecks: Scenario = {
+  ...upiScenario,
+  services: { ...upiScenario.services, switch: unasked },
+};
 
 describe('a client with a pending payment', () => {
   test('learns the outcome only after the payment coordinator knows it', () => {
@@ -78,7 +89,7 @@ describe('a client with a pending payment', () => {
       nextCheckAt: s(21),
     });
     const { id } = run.history[0]!;
-    expect(moneyIn(run)!.posted(id)).toMatchObject({ taken: true, given: false });
+    expect(moneyTotalsOf(run)!.posted(id)).toMatchObject({ taken: true, given: false });
     // The coordinator learns the outcome at 44 s, but the client does not poll again until 49 s.
     const known = at(run, 46).trails['meera']!;
     expect(known).toMatchObject({ stage: 'paid', lateReply: null, nextCheckAt: s(49) });
@@ -97,7 +108,7 @@ describe('a client with a pending payment', () => {
   });
 
   test('polls the payment’s status 90, 180 and 360 s after paying, then stops, under the UPI network’s schedule', () => {
-    const run = begun([cut(2), pay(3)], within('switch.checks', CHECKS.rule));
+    const run = begun([cut(2), pay(3)], within('switch.checks', STATUS_POLL_SCHEDULES.rule));
     const next = [20, 94, 184, 364].map((time) => at(run, time).trails['meera']!.nextCheckAt);
     expect(next).toEqual([s(93), s(183), s(363), null]);
   });
@@ -112,7 +123,7 @@ describe('a client with a pending payment', () => {
     expect(at(run, 25).trails['meera']!.lateReply).toBe('returned');
     const late = at(run, 40);
     expect(late.trails['meera']).toMatchObject({ stage: 'dropped', calls: [] });
-    expect(moneyIn(run)!.change(ADDRESS.meera)).toBe(0);
+    expect(moneyTotalsOf(run)!.change(ADDRESS.meera)).toBe(0);
   });
 
   test('learns the outcome from a manual status check if automatic checks are off', () => {
@@ -124,8 +135,8 @@ describe('a client with a pending payment', () => {
 
   test('still learns the outcome of its oldest payment by polling, after several newer payments have finished', () => {
     const impatient = {
-      ...upi,
-      clients: upi.clients.map((client) => ({ ...client, deadline: s(0.1) })),
+      ...upiScenario,
+      clients: upiScenario.clients.map((client) => ({ ...client, deadline: s(0.1) })),
     };
     const newer = [3.5, 4, 4.5, 5].map((time) => pay(time, 'meera', 'kabir'));
     const settings = within('switch.checks', { first: s(3) });
@@ -157,7 +168,7 @@ test('a circuit breaker reopens after a failed trial request, and closes after a
   expect(states).toEqual(['closed', 'open', 'half-open', 'open', 'closed']);
   const [, turnedAway, elsewhere] = run.history;
   expect(turnedAway).toMatchObject({ outcome: 'failed', why: 'breaker-open' });
-  expect(moneyIn(run)!.posted(turnedAway!.id).taken).toBe(false);
+  expect(moneyTotalsOf(run)!.posted(turnedAway!.id).taken).toBe(false);
   expect(elsewhere!.outcome).toBe('ok');
   const noted = run.notes.flatMap(({ note }) => (note.kind === 'breaker' ? [note['state']] : []));
   expect(noted).toEqual(['open', 'half-open', 'open', 'closed']);
@@ -173,7 +184,7 @@ test('a half-open circuit breaker rejects a second trial request while the first
 
 test('when retries flood one bank, a circuit breaker raises the availability of payments between other banks', () => {
   const [without, guarded] = ['storm', 'storm-breaker'].map((value) => {
-    const run = begun([], [{ path: 'strategy', value }], upiEvening);
+    const run = begun([], [{ path: 'strategy', value }], upiEveningScenario);
     run.runUntil(s(110));
     const isSilent = (id: number) => run.flows!.way(id).some(({ silentAt }) => silentAt !== null);
     const others = run.history
@@ -199,7 +210,7 @@ describe('a bank that can process one debit or credit per second', () => {
       'give',
       'undo',
     ]);
-    expect(moneyIn(run)!.change(ADDRESS.divya)).toBe(300);
+    expect(moneyTotalsOf(run)!.change(ADDRESS.divya)).toBe(300);
   });
 
   test('a payment is refused as `overload` when the coordinator is at its limit of concurrent calls to the bank', () => {
@@ -225,9 +236,9 @@ const trouble = fc
   .map(([ms, which, kind]): Intervention[] => {
     const from = ms * 1000;
     const to = s(22);
-    const host = upi.hosts[which % upi.hosts.length]!.id;
-    const fibres = [upi.fibres[which % upi.fibres.length]!.id];
-    const { pairs } = oneWayCutBlock(upi, ANSWERS_LOST);
+    const host = upiScenario.hosts[which % upiScenario.hosts.length]!.id;
+    const fibres = [upiScenario.fibres[which % upiScenario.fibres.length]!.id];
+    const { pairs } = oneWayCutBlock(upiScenario, LOST_REPLIES_PARTITION);
     return [
       outage(host, from, from + s(2)),
       partition(fibres, from, to),
@@ -247,18 +258,18 @@ test('under random faults, balances plus money in transit are conserved at all t
     const run = begun(interventions, [{ path: 'services.switch.keys.bank-.kind', value: kind }]);
     for (let now = s(1); now <= s(60); now += s(0.05)) {
       run.runUntil(now);
-      expect(moneyIn(run)?.made ?? 0).toBe(0);
+      expect(moneyTotalsOf(run)?.made ?? 0).toBe(0);
     }
-    expect(moneyIn(run)).toMatchObject({ onTheWay: 0, made: 0 });
-    expect(openIn(run)).toEqual([]);
+    expect(moneyTotalsOf(run)).toMatchObject({ onTheWay: 0, made: 0 });
+    expect(openPaymentsIn(run)).toEqual([]);
   });
 });
 
 describe('the payment properties that the randomized (swarm) tests check', () => {
   const broken = (simulation: Simulation): string[] => {
-    simulation.runUntil(upi.duration);
+    simulation.runUntil(upiScenario.duration);
     const seen = { simulation } as SwarmObservation;
-    const knobs = { scenario: upi } as SwarmConditions;
+    const knobs = { scenario: upiScenario } as SwarmConditions;
     return PAYMENT_PROPERTIES.filter(({ holds }) => !holds(seen, knobs)).map(({ name }) => name);
   };
 
@@ -272,20 +283,20 @@ describe('the payment properties that the randomized (swarm) tests check', () =>
   });
 
   test('a payment that was both credited and refunded violates the money conservation and atomicity properties', () => {
-    const { pairs } = oneWayCutBlock(upi, ANSWERS_LOST);
+    const { pairs } = oneWayCutBlock(upiScenario, LOST_REPLIES_PARTITION);
     const run = begun(
       [{ kind: 'block', at: s(2), pairs }, pay(3)],
       [{ path: 'strategy', value: 'hasty' }],
     );
     expect(broken(run)).toEqual(['no-rupee-made-or-gone', 'paid-once-or-not-at-all']);
-    expect(paymentsIn(run)).toMatchObject([{ stage: 'returned' }]);
+    expect(coordinatedPaymentsIn(run)).toMatchObject([{ stage: 'returned' }]);
   });
 });
 
 test('the simulator tracks a bank’s debit and refund of a payment even when the bank’s replies are lost', () => {
-  const { pairs } = oneWayCutBlock(upi, ANSWERS_LOST);
+  const { pairs } = oneWayCutBlock(upiScenario, LOST_REPLIES_PARTITION);
   const run = begun([{ kind: 'block', at: s(2), pairs }, pay(3, 'divya', 'meera')]);
-  const changes = [5, 25].map((time) => at(run, time) && moneyIn(run)!.change(ADDRESS.divya));
+  const changes = [5, 25].map((time) => at(run, time) && moneyTotalsOf(run)!.change(ADDRESS.divya));
   expect(changes).toEqual([-300, 0]);
 });
 
@@ -301,21 +312,24 @@ test('validation rejects a concurrency limit for an unknown service, and a rate 
 });
 
 test('a workload can select its payees by account name prefix, and validation rejects a prefix that matches no account', () => {
-  const resolved = resolveScenario(runWith([], [], upiEvening));
+  const resolved = resolveScenario(runWith([], [], upiEveningScenario));
   const payees = resolved.ok ? resolved.value.clients[3]!.workload!.payees! : [];
   expect([payees.length, payees[0], payees.at(-1)]).toEqual([
     160,
     'bank-delhi:delhi-1',
     'bank-bengaluru:bengaluru-80',
   ]);
-  const wrong = structuredClone(upiEvening);
+  const wrong = structuredClone(upiEveningScenario);
   wrong.clients[3]!.workload!.payees = ['bank-pune:'];
   expect(parseScenario(wrong)).toMatchObject({ problem: { path: 'clients.3.workload.payees.0' } });
 });
 
 test('without payment status polling, the `upi-evening` scenario reproduces its pinned trace hash', () => {
-  const { checks: __, ...before } = upiEvening.services['switch']!;
-  const scenario = { ...upiEvening, services: { ...upiEvening.services, switch: before } };
+  const { checks: __, ...before } = upiEveningScenario.services['switch']!;
+  const scenario = {
+    ...upiEveningScenario,
+    services: { ...upiEveningScenario.services, switch: before },
+  };
   const run = createSimulation({ ...runWith([], [], scenario), seed: 1 }, { measured: false });
   run.runUntil(scenario.duration);
   expect(run.traceHash()).toBe('f40233c5859cee80');

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createSimulation } from '../../../src/engine/internal.ts';
 import type { Flight, Run, Scenario } from '../../../src/engine/internal.ts';
 import type { RaftMessage } from '../../../src/engine/protocol/raft/messages.ts';
-import { bytes } from '../../../src/engine/protocol/raft/wire.ts';
+import { messageSizeInBytes } from '../../../src/engine/protocol/raft/wire.ts';
 import { parseScenario } from '../../../src/engine/scenario/schema.ts';
 import { simulated, valueOf } from '../runs.ts';
 import { clientAt, constant, scenarioFrom } from '../scenarios.ts';
@@ -129,7 +129,8 @@ test('a replica’s configured initial log and term survive a crash', () => {
 test('a link’s bandwidth adds a delay proportional to message size', () => {
   // 10 bytes per ms, so each byte adds 0.1 ms.
   const capacity = 10_000;
-  const onTheWire = (flight: Flight): number => bytes(flight.payload as RaftMessage) * 100;
+  const onTheWire = (flight: Flight): number =>
+    messageSizeInBytes(flight.payload as RaftMessage) * 100;
   const scenario = row({
     timeline: [{ kind: 'storm', at: 1_000_000, fibres: ['left'], duration: 1_000_000 }],
   });

@@ -2,14 +2,14 @@ import { describe, expect, it, test } from 'vitest';
 import { BUILT_IN } from '../../../src/course/content/systems/index.ts';
 import {
   builtIn,
-  asShippedExceptions,
+  settingsOverridingUpstreamDefaults,
   scenarioModelCard,
   mumbai,
   UPSTREAM_DEFAULTS,
   resolveScenario,
 } from '../../../src/engine/internal.ts';
 import type { Mode, Run, Scenario, ServiceSettings } from '../../../src/engine/internal.ts';
-import { ownNumbers } from '../../../src/engine/scenario/as-shipped.ts';
+import { overriddenUpstreamDefaults } from '../../../src/engine/scenario/as-shipped.ts';
 import { check, ISLAND, ms, pay, resolved, runOf, simulated } from '../runs.ts';
 
 const AS_SHIPPED = { path: 'asShipped', value: true } as const;
@@ -27,7 +27,7 @@ function writtenOut(
   mode: Mode,
 ): (Run['settings'][number] & { by: string })[] {
   const whole = scenarioOf({ scenario, mode, settings: [AS_SHIPPED] });
-  return ownNumbers(whole).map(({ original, path }) => {
+  return overriddenUpstreamDefaults(whole).map(({ original, path }) => {
     const value = path
       .split('.')
       .reduce<unknown>((at, name) => (at as Record<string, unknown>)[name], whole);
@@ -84,9 +84,9 @@ describe.each(MODES)(
         // Only one scenario overrides the real systems' defaults: in AP mode, `cassandra-india` sets its own read and
         // write levels.
         const own = scenario === 'cassandra-india' && mode === 'ap' ? ['read', 'write'] : [];
-        expect(asShippedExceptions(runOf({ scenario, mode })).map(({ path }) => path)).toEqual(
-          own.map((level) => `services.main.${level}`),
-        );
+        expect(
+          settingsOverridingUpstreamDefaults(runOf({ scenario, mode })).map(({ path }) => path),
+        ).toEqual(own.map((level) => `services.main.${level}`));
       }
     });
   },
@@ -145,7 +145,7 @@ describe('applying real databases’ defaults (`asShipped`) when some settings a
       electionTimeoutMin: 150_000,
       reads: 'follower',
     });
-    expect(asShippedExceptions(runOf({ scenario }))).toEqual([
+    expect(settingsOverridingUpstreamDefaults(runOf({ scenario }))).toEqual([
       { service: 'main', original: 'election', path: 'services.main.raft.heartbeat' },
     ]);
   });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lineOfNote } from '../../../src/engine/internal.ts';
+import { noteToEventLogLine } from '../../../src/engine/internal.ts';
 import type {
   DynamoInspection,
   Mode,
@@ -119,7 +119,7 @@ test.each<Mode>(['cp', 'ap'])(
         ({ first, count, event }) => first === time && count === 1 && event === note,
       );
       if (!logged) continue;
-      const line = lineOfNote({ time, slot, note }, recordOf);
+      const line = noteToEventLogLine({ time, slot, note }, recordOf);
       expect(line).toMatchObject({ slot, last: logged.last, all: logged.all });
       expect(line.operations.map(({ id }) => id)).toEqual(logged.operations.map(({ id }) => id));
       compared++;

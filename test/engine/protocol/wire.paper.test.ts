@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Reply, Request } from '../../../src/engine/model.ts';
 import type { DynamoMessage, DynamoVersion } from '../../../src/engine/protocol/dynamo/types.ts';
-import { walkOf } from '../../../src/engine/protocol/dynamo/ring.ts';
+import { preferenceListOf } from '../../../src/engine/protocol/dynamo/ring.ts';
 import * as dynamo from '../../../src/engine/protocol/dynamo/wire.ts';
 import type { RaftEntry } from '../../../src/engine/protocol/raft/log.ts';
 import type { RaftMessage } from '../../../src/engine/protocol/raft/messages.ts';
@@ -33,18 +33,20 @@ test('Raft: an overloaded host still handles heartbeats and votes, and refuses o
   const lost: RaftMessage = { kind: 'not-leader', id: 5 };
   const all = [append(0), vote, append(1), forward, answer, lost];
   expect(all.map((one) => raft.serviceMicros(one, WORK))).toEqual([0, 0, WORK, WORK, WORK, WORK]);
-  expect(all.map(raft.once)).toEqual([false, false, false, true, true, true]);
-  expect(raft.refusal(append(1))).toBeNull();
-  expect(raft.refusal(forward)).toEqual({ kind: 'forward-reply', id: 5, reply: overload });
+  expect(all.map(raft.mustNotBeDuplicated)).toEqual([false, false, false, true, true, true]);
+  expect(raft.overloadReplyTo(append(1))).toBeNull();
+  expect(raft.overloadReplyTo(forward)).toEqual({ kind: 'forward-reply', id: 5, reply: overload });
 });
 
 test('a Raft message grows with each log entry or snapshot item that it carries', () => {
-  const entry = raft.bytes(append(1)) - raft.bytes(append(0));
+  const entry = raft.messageSizeInBytes(append(1)) - raft.messageSizeInBytes(append(0));
   // An entry must take over 8 bytes, because it holds at least a term and a command.
   expect(entry).toBeGreaterThan(8);
-  expect(raft.bytes(append(3))).toBe(raft.bytes(append(0)) + 3 * entry);
-  expect(raft.bytes(snapshot([7, 8]))).toBe(raft.bytes(append(2)));
-  expect(raft.bytes({ kind: 'not-leader', id: 5 })).toBe(raft.bytes(append(0)));
+  expect(raft.messageSizeInBytes(append(3))).toBe(raft.messageSizeInBytes(append(0)) + 3 * entry);
+  expect(raft.messageSizeInBytes(snapshot([7, 8]))).toBe(raft.messageSizeInBytes(append(2)));
+  expect(raft.messageSizeInBytes({ kind: 'not-leader', id: 5 })).toBe(
+    raft.messageSizeInBytes(append(0)),
+  );
 });
 
 const HEARTBEAT: DynamoMessage = { kind: 'heartbeat', sentAt: 1000, echo: null, held: 0 };
@@ -55,10 +57,10 @@ test('Dynamo: a message’s kind determines its processing time, and whether an 
   const ack: DynamoMessage = { kind: 'copy-ack', operation: 5 };
   const all: DynamoMessage[] = [HEARTBEAT, ack, on, back];
   expect(all.map((one) => dynamo.serviceMicros(one, WORK))).toEqual([0, WORK, WORK, WORK]);
-  expect(all.map(dynamo.once)).toEqual([false, false, true, true]);
-  expect(all.map(dynamo.serves)).toEqual([0, 5, 5, 5]);
-  expect(dynamo.refusal(ack)).toBeNull();
-  expect(dynamo.refusal(on)).toEqual({ kind: 'pass-back', id: 5, reply: overload });
+  expect(all.map(dynamo.mustNotBeDuplicated)).toEqual([false, false, true, true]);
+  expect(all.map(dynamo.servedOperationId)).toEqual([0, 5, 5, 5]);
+  expect(dynamo.overloadReplyTo(ack)).toBeNull();
+  expect(dynamo.overloadReplyTo(on)).toEqual({ kind: 'pass-back', id: 5, reply: overload });
 });
 
 const version = (key: string, vector: readonly number[]): DynamoVersion => ({
@@ -71,7 +73,7 @@ const version = (key: string, vector: readonly number[]): DynamoVersion => ({
 
 test('a Dynamo message’s size grows with the number of versions or Merkle hashes that it carries', () => {
   const sent = (versions: readonly DynamoVersion[]): number =>
-    dynamo.bytes({ kind: 'handoff', versions });
+    dynamo.messageSizeInBytes({ kind: 'handoff', versions });
   const empty = sent([]);
   const one = version('a', []);
   const long = version('abc', []);
@@ -81,32 +83,32 @@ test('a Dynamo message’s size grows with the number of versions or Merkle hash
   expect(sent([long]) - sent([one])).toBe(2);
   expect(sent([known]) - sent([one])).toBe(16);
   expect(sent([one, one]) - sent([one])).toBe(sent([one]) - empty);
-  expect(dynamo.bytes(HEARTBEAT)).toBe(empty);
+  expect(dynamo.messageSizeInBytes(HEARTBEAT)).toBe(empty);
   const nodes = [0, 1, 2].map((index) => ({ index, hash: 7 }));
-  expect(dynamo.bytes({ kind: 'merkle', depth: 1, nodes }) - empty).toBe(24);
+  expect(dynamo.messageSizeInBytes({ kind: 'merkle', depth: 1, nodes }) - empty).toBe(24);
 });
 
 test('`carries` returns the ids of the writes that a Dynamo or Raft message replicates', () => {
   const held = version('a', []);
-  expect(dynamo.carries({ kind: 'copy', owner: 0, version: held })).toEqual([5]);
-  expect(dynamo.carries({ kind: 'read-reply', operation: 7, version: held })).toEqual([]);
+  expect(dynamo.carriedVersionIds({ kind: 'copy', owner: 0, version: held })).toEqual([5]);
+  expect(dynamo.carriedVersionIds({ kind: 'read-reply', operation: 7, version: held })).toEqual([]);
   const entries: RaftEntry[] = [
     { term: 1, kind: 'no-op' },
     { term: 1, kind: 'command', request },
     { term: 1, kind: 'no-op' },
     { term: 1, kind: 'command', request: { ...request, id: 6 } },
   ];
-  expect(raft.carries(appendOf(entries))).toEqual([5, 6]);
-  expect(raft.carries(appendOf(entries.slice(3)))).toEqual([6]);
-  expect(raft.carries(append(0))).toEqual([]);
-  expect(raft.carries(snapshot([7, 8]))).toEqual([7, 8]);
+  expect(raft.carriedVersionIds(appendOf(entries))).toEqual([5, 6]);
+  expect(raft.carriedVersionIds(appendOf(entries.slice(3)))).toEqual([6]);
+  expect(raft.carriedVersionIds(append(0))).toEqual([]);
+  expect(raft.carriedVersionIds(snapshot([7, 8]))).toEqual([7, 8]);
 });
 
 test('the `perRegion` setting gives each key exactly that many replicas in each region', () => {
   const regions = ['west', 'west', 'west', 'south', 'south', 'south'];
   const nodes = new Cluster(6, { regions, perRegion: 2 });
   for (const key of ['wallet', 'a', 'b', 'c']) {
-    const { owners, fallbacks } = walkOf(nodes.state(0).ring, key);
+    const { owners, fallbacks } = preferenceListOf(nodes.state(0).ring, key);
     const places = owners.map((owner) => regions[owner]).sort((a, b) => (a! < b! ? -1 : 1));
     expect(places).toEqual(['south', 'south', 'west', 'west']);
     expect(fallbacks).toHaveLength(2);

@@ -1,14 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { runOf as testRun, pay, SECOND, simulated } from '../runs.ts';
 import type { OperationRecord, Run, Simulation } from '../../../src/library.ts';
-import { evaluate, simulationFor } from '../../../src/engine/reading/evaluate.ts';
-import type { Filter, Reading } from '../../../src/engine/reading/types.ts';
-import { MERGING } from '../../../src/course/content/systems/merging/index.ts';
-import { PAYTM } from '../../../src/course/content/systems/paytm/index.ts';
-import { runOf } from '../../../src/engine/systems/runs.ts';
-import { TRAINS } from '../../../src/course/content/systems/trains/index.ts';
-import { UPI_EVENING } from '../../../src/course/content/systems/upi-evening/index.ts';
-import { UPI } from '../../../src/course/content/systems/upi/index.ts';
+import {
+  evaluateReading,
+  createSimulationForReadings,
+} from '../../../src/engine/reading/evaluate.ts';
+import type { OperationFilter, Reading } from '../../../src/engine/reading/types.ts';
+import { MERGING_SYSTEM } from '../../../src/course/content/systems/merging/index.ts';
+import { PAYTM_SYSTEM } from '../../../src/course/content/systems/paytm/index.ts';
+import { runOfSystem } from '../../../src/engine/systems/runs.ts';
+import { TRAINS_SYSTEM } from '../../../src/course/content/systems/trains/index.ts';
+import { UPI_EVENING_SYSTEM } from '../../../src/course/content/systems/upi-evening/index.ts';
+import { UPI_SYSTEM } from '../../../src/course/content/systems/upi/index.ts';
 
 type Test = (one: OperationRecord) => boolean;
 
@@ -16,7 +19,7 @@ function at(seconds: number, run: Run): Simulation {
   return simulated(run, seconds * SECOND, { chronicle: false });
 }
 const idsOf = (all: readonly OperationRecord[]) => all.map(({ id }) => id);
-const valueIn = (run: Simulation) => (reading: Reading) => evaluate(reading, run).value;
+const valueIn = (run: Simulation) => (reading: Reading) => evaluateReading(reading, run).value;
 const isOk: Test = ({ outcome }) => outcome === 'ok';
 const took = (one: OperationRecord) => one.finishedAt - one.invokedAt;
 const paid = ({ op }: OperationRecord) =>
@@ -25,7 +28,10 @@ const total = (all: readonly OperationRecord[]) => all.reduce((sum, one) => sum 
 
 function expectCount(run: Simulation, reading: Reading, wanted: readonly OperationRecord[]): void {
   expect(wanted.length).toBeGreaterThan(0);
-  expect(evaluate(reading, run)).toEqual({ value: wanted.length, operations: idsOf(wanted) });
+  expect(evaluateReading(reading, run)).toEqual({
+    value: wanted.length,
+    operations: idsOf(wanted),
+  });
 }
 
 const island = testRun({ scenario: 'mumbai-island-cut', mode: 'cp', seed: 3 });
@@ -43,7 +49,7 @@ describe('metrics computed from a run with a partition', () => {
   const hostOf = ({ replica }: OperationRecord) => services['main']!.hosts[replica]!;
   const isInCut: Test = ({ invokedAt: t }) => t >= 10 * SECOND && t < 30 * SECOND;
 
-  test.each<[Filter, Test]>([
+  test.each<[OperationFilter, Test]>([
     [{ site: sites[some.place]!.id }, ({ place }) => place === some.place],
     [{ client: [client, 'nobody'] }, (one) => one.client === some.client],
     [{ key: some.op.key }, ({ op }) => op.key === some.op.key],
@@ -83,7 +89,7 @@ describe('metrics computed from a run with a partition', () => {
       const covers = (time: number) =>
         times.filter((other) => other <= time).length * 100 >= percentile * times.length;
       const wanted = Math.min(...times.filter(covers));
-      const result = evaluate({ measure: 'latency', percentile }, run);
+      const result = evaluateReading({ measure: 'latency', percentile }, run);
       expect(result.value).toBe(wanted / 1000);
       expect(result.operations.map((id) => took(run.operation(id)!))).toEqual([wanted]);
     },
@@ -117,7 +123,7 @@ describe('metrics computed from a run with a partition', () => {
   test('a request that is still in flight is not counted', () => {
     const early = at((some.invokedAt + 1) / SECOND, island);
     expect(early.operation(some.id)!.outcome).toBeNull();
-    expect(evaluate({ measure: 'requests' }, early).operations).not.toContain(some.id);
+    expect(evaluateReading({ measure: 'requests' }, early).operations).not.toContain(some.id);
     const open = closed.filter((one) => one.invokedAt <= early.now && one.finishedAt > early.now);
     expectCount(early, { measure: 'open' }, open);
   });
@@ -149,7 +155,7 @@ describe('metrics computed from a run with a partition', () => {
 });
 
 describe('consistency metrics', () => {
-  const bounded = runOf(TRAINS, { variant: 'cut', strategy: 'say-how-old' }, 2);
+  const bounded = runOfSystem(TRAINS_SYSTEM, { variant: 'cut', strategy: 'say-how-old' }, 2);
   const run = at(45, bounded);
   const value = valueIn(run);
   const ofKey = run.history.filter((one) => one.op.key === 'expected' && isOk(one));
@@ -197,7 +203,7 @@ describe('consistency metrics', () => {
 
   test('a metric can report what the run would have measured with another strategy and the same seed', () => {
     const hash = run.traceHash();
-    const other = at(45, runOf(TRAINS, { variant: 'cut', strategy: 'wait' }, 2));
+    const other = at(45, runOfSystem(TRAINS_SYSTEM, { variant: 'cut', strategy: 'wait' }, 2));
     const refused = other.history.filter(({ outcome }) => /failed|unknown/.test(outcome ?? ''));
     expectCount(run, { measure: 'unanswered', strategy: 'wait' }, refused);
     expect(value({ measure: 'lostWrites', strategy: 'wait' })).toBe(0);
@@ -243,7 +249,9 @@ describe('metrics of consistency anomalies', () => {
 
   test('a metric with a `mode` option is measured by replaying the run in that mode', () => {
     const violations = { measure: 'violations' } as const;
-    expect(evaluate({ ...violations, mode: 'ap' }, cp)).toEqual(evaluate(violations, ap));
+    expect(evaluateReading({ ...violations, mode: 'ap' }, cp)).toEqual(
+      evaluateReading(violations, ap),
+    );
     expect(valueIn(ap)({ ...violations, mode: 'cp' })).toBe(0);
   });
 });
@@ -288,7 +296,7 @@ describe('metrics of a double spend: two payments from one balance of 600, made 
 
 describe('metrics that are computed from the replicas’ stored state', () => {
   test('a CRDT update counts as lost when the only replica that has it crashes', () => {
-    const run = runOf(MERGING, { variant: 'likes' }, 1);
+    const run = runOfSystem(MERGING_SYSTEM, { variant: 'likes' }, 1);
     const crash = { kind: 'crash', at: 12 * SECOND, host: 'delhi-1' } as const;
     const whole = at(13, run);
     const crashed = at(13, { ...run, interventions: [crash] });
@@ -302,7 +310,7 @@ describe('metrics that are computed from the replicas’ stored state', () => {
   });
 
   test('the `stored` metric gives a counter’s merged value, or its value at one replica if `host` is given', () => {
-    const run = at(14, runOf(MERGING, { variant: 'seats' }, 1));
+    const run = at(14, runOfSystem(MERGING_SYSTEM, { variant: 'seats' }, 1));
     const sold = run.history.filter(({ invokedAt }) => invokedAt < run.now - 1000);
     const inDelhi = sold.filter(({ replica }) => replica === 1);
     const taken = (all: readonly OperationRecord[]) => all.filter(isOk).length;
@@ -311,7 +319,7 @@ describe('metrics that are computed from the replicas’ stored state', () => {
   });
 
   test('concurrent list edits in three partitioned cities leave three sibling versions', () => {
-    const run = runOf(MERGING, { variant: 'list', strategy: 'decided-by-hand' }, 1);
+    const run = runOfSystem(MERGING_SYSTEM, { variant: 'list', strategy: 'decided-by-hand' }, 1);
     const siblings = (time: number) => valueIn(at(time, run))({ measure: 'siblings', key: 'list' });
     expect([siblings(30), siblings(44)]).toEqual([1, 3]);
     const early = valueIn(at(5, run));
@@ -326,7 +334,7 @@ describe('metrics that are computed from the replicas’ stored state', () => {
 describe('metrics of multi-step payments', () => {
   /** A run with a ₹300 payment at 3 s, whose payee's bank is unreachable until 25 s. */
   function payment(strategy?: string): Run {
-    const run = runOf(UPI, { variant: 'cut', ...(strategy && { strategy }) }, 1);
+    const run = runOfSystem(UPI_SYSTEM, { variant: 'cut', ...(strategy && { strategy }) }, 1);
     const heal = { kind: 'heal' as const, at: 25 * SECOND, fibres: ['bank-bengaluru-line'] };
     return { ...run, interventions: [heal] };
   }
@@ -370,9 +378,9 @@ describe('metrics of multi-step payments', () => {
   });
 
   test('the `moneyCreated` metric equals the rise in total balances when a timed-out payment is wrongly refunded', () => {
-    const [block] = UPI_EVENING.variants['answers-lost']!.timeline!;
-    const [paying] = UPI.variants['failover']!.timeline!;
-    const run = runOf(UPI, { strategy: 'hasty' }, 1);
+    const [block] = UPI_EVENING_SYSTEM.variants['answers-lost']!.timeline!;
+    const [paying] = UPI_SYSTEM.variants['failover']!.timeline!;
+    const run = runOfSystem(UPI_SYSTEM, { strategy: 'hasty' }, 1);
     const value = valueIn(at(20, { ...run, interventions: [{ ...block!, at: SECOND }, paying!] }));
     expect(value({ measure: 'stored', service: 'bank-*' })).toBe(15_300);
     expect(value({ measure: 'moneyCreated' })).toBe(300);
@@ -383,10 +391,13 @@ describe('metrics that reconcile payments with balances', () => {
   const of = (run: Simulation, key: string) => run.history.filter(({ op }) => op.key === key);
 
   test('reconciliation metrics identify wallet overdrafts and offline card payments that were later declined', () => {
-    const run = at(70, runOf(PAYTM, {}, 1));
+    const run = at(70, runOfSystem(PAYTM_SYSTEM, {}, 1));
     const value = valueIn(run);
     const overdraft = { measure: 'discrepancyAmount', kind: 'overdraft', key: 'wallet' } as const;
-    expect(evaluate(overdraft, run)).toEqual({ value: 100, operations: idsOf(of(run, 'wallet')) });
+    expect(evaluateReading(overdraft, run)).toEqual({
+      value: 100,
+      operations: idsOf(of(run, 'wallet')),
+    });
     expect([99, 100].map((above) => value({ ...overdraft, above }))).toEqual([100, 0]);
     expect(value({ measure: 'covered', key: 'wallet' })).toBe(300);
     const [online, offline] = of(run, 'cards:family');
@@ -397,14 +408,14 @@ describe('metrics that reconcile payments with balances', () => {
 
   test('`postingDelay` is the time from submitting a bank transfer until the account is debited', () => {
     const variants = { neft: { only: { service: ['neft', 'orders-*'] } } };
-    const run = runOf({ ...PAYTM, variants }, { variant: 'neft' }, 1);
+    const run = runOfSystem({ ...PAYTM_SYSTEM, variants }, { variant: 'neft' }, 1);
     const end = at(70, run);
-    const { value, operations } = evaluate({ measure: 'postingDelay' }, end);
+    const { value, operations } = evaluateReading({ measure: 'postingDelay' }, end);
     const again = at(0, run);
     const postedAt = new Map<number, number>();
     while (again.now < end.now) {
       again.runUntil(again.now + SECOND / 2);
-      for (const id of evaluate({ measure: 'posted' }, again).operations)
+      for (const id of evaluateReading({ measure: 'posted' }, again).operations)
         if (!postedAt.has(id)) postedAt.set(id, again.now);
     }
     const waits = operations.map((id) => postedAt.get(id)! - end.operation(id)!.invokedAt);
@@ -413,12 +424,12 @@ describe('metrics that reconcile payments with balances', () => {
   });
 
   test('under last-write-wins, the reported loss equals the acknowledged payments minus the actual debits', () => {
-    const run = at(70, runOf(PAYTM, { variant: 'wallet', strategy: 'later-wins' }, 1));
+    const run = at(70, runOfSystem(PAYTM_SYSTEM, { variant: 'wallet', strategy: 'later-wins' }, 1));
     const debited = Object.entries(run.scenario.services['wallet']!.initial).reduce(
       (sum, [key, first]) => sum + first - run.held(0, key)!.data!,
       0,
     );
-    const lost = evaluate({ measure: 'discrepancyAmount', kind: 'lost' }, run);
+    const lost = evaluateReading({ measure: 'discrepancyAmount', kind: 'lost' }, run);
     expect(lost.value).toBe(total(run.history.filter(isOk)) - debited);
     expect(total(lost.operations.map((id) => run.operation(id)!))).toBe(lost.value);
   });
@@ -426,8 +437,8 @@ describe('metrics that reconcile payments with balances', () => {
 
 test('consistency checkers are attached to a simulation only if a metric needs them', () => {
   const availability = { measure: 'availability' } as const;
-  const bare = simulationFor(island, [availability, { measure: 'ok' }]);
-  const observed = simulationFor(island, [
+  const bare = createSimulationForReadings(island, [availability, { measure: 'ok' }]);
+  const observed = createSimulationForReadings(island, [
     { op: 'plus', of: [availability, { measure: 'lostWrites' }] },
   ]);
   for (const run of [bare, observed]) run.runUntil(20 * SECOND);

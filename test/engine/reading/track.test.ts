@@ -1,16 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { createSimulation, judgeSystem, writtenSystem } from '../../../src/engine/internal.ts';
-import { evaluate } from '../../../src/engine/reading/evaluate.ts';
-import { DELIVERY } from '../../../src/course/content/systems/delivery/index.ts';
-import { runOf } from '../../../src/engine/systems/runs.ts';
+import { createSimulation, validateSystem, serializeSystem } from '../../../src/engine/internal.ts';
+import { evaluateReading } from '../../../src/engine/reading/evaluate.ts';
+import { DELIVERY_SYSTEM } from '../../../src/course/content/systems/delivery/index.ts';
+import { runOfSystem } from '../../../src/engine/systems/runs.ts';
 import { trackLength, trackPosition } from '../../../src/ui/systems/track-position.ts';
 import { SECOND } from '../runs.ts';
 
-const { scenario } = DELIVERY;
-const track = DELIVERY.track!;
+const { scenario } = DELIVERY_SYSTEM;
+const track = DELIVERY_SYSTEM.track!;
 
 describe('metrics computed from the sequence of values that each client reads', () => {
-  const run = createSimulation(runOf(DELIVERY, { variant: 'partition' }, 1), { chronicle: false });
+  const run = createSimulation(runOfSystem(DELIVERY_SYSTEM, { variant: 'partition' }, 1), {
+    chronicle: false,
+  });
   run.runUntil(115 * SECOND);
   const client = track.watcher;
   const reads = run.history.filter(
@@ -28,14 +30,14 @@ describe('metrics computed from the sequence of values that each client reads', 
       const value = Math.max(...steps.map((step) => sign * step));
       expect(value).toBeGreaterThan(10_000);
       const operations = [reads[steps.indexOf(sign * value) + 1]!.id];
-      expect(evaluate({ measure, client }, run)).toEqual({ value, operations });
+      expect(evaluateReading({ measure, client }, run)).toEqual({ value, operations });
     },
   );
 
   test('`longestUnchanged` is the longest time from the first read of a value to the first read of the next value', () => {
     const changes = reads.filter((_, i) => values[i] !== values[i - 1]);
     const gaps = changes.slice(1).map((change, i) => change.finishedAt - changes[i]!.finishedAt);
-    expect(evaluate({ measure: 'longestUnchanged', client }, run).value).toBe(
+    expect(evaluateReading({ measure: 'longestUnchanged', client }, run).value).toBe(
       Math.max(...gaps) / 1000,
     );
   });
@@ -49,7 +51,7 @@ describe('metrics computed from the sequence of values that each client reads', 
       const ages = reads
         .map((read, i) => read.finishedAt - writtenAt(values[i]!))
         .sort((a, b) => a - b);
-      const { value } = evaluate({ measure: 'valueAge', percentile, client }, run);
+      const { value } = evaluateReading({ measure: 'valueAge', percentile, client }, run);
       // Allow 1 ms of error, because a write stores its time in whole milliseconds.
       expect(
         Math.abs(value! - ages[Math.ceil((ages.length * percentile) / 100) - 1]! / 1000),
@@ -58,9 +60,9 @@ describe('metrics computed from the sequence of values that each client reads', 
   );
 
   test('`largestDrop` compares only reads by the same client, and `valueAge` is null for a client that never reads', () => {
-    expect(evaluate({ measure: 'largestDrop', to: 30 * SECOND }, run).value).toBe(0);
+    expect(evaluateReading({ measure: 'largestDrop', to: 30 * SECOND }, run).value).toBe(0);
     expect(
-      evaluate({ measure: 'valueAge', percentile: 50, client: track.client }, run).value,
+      evaluateReading({ measure: 'valueAge', percentile: 50, client: track.client }, run).value,
     ).toBeNull();
   });
 });
@@ -84,8 +86,8 @@ describe('a track: the route along which a client moves', () => {
   ])(
     'validation reports each invalid track field with its kind of problem (fields: %j, problems: %j)',
     (change, expected) => {
-      const file = writtenSystem({ ...DELIVERY, track: { ...track, ...change } });
-      const { problems } = judgeSystem(file, false);
+      const file = serializeSystem({ ...DELIVERY_SYSTEM, track: { ...track, ...change } });
+      const { problems } = validateSystem(file, false);
       expect(problems.map(({ path, kind }) => `${path} ${kind}`)).toEqual(expected);
     },
   );

@@ -5,12 +5,16 @@ import type { Intervention, Run } from '../../../src/library.ts';
 import { saferSettingsOf } from '../../../src/tools/model/survival/safer-settings.ts';
 import { SAFEGUARDS } from '../../../src/engine/safeguards/list.ts';
 import {
-  leaderTransfers,
+  transfersToKeepLeaders,
   createSafeguardMeasurer,
-  reseeded,
+  withSeedOffset,
 } from '../../../src/engine/safeguards/measure.ts';
-import { excessOf, harmsOf, worstFirst } from '../../../src/engine/safeguards/harm.ts';
-import { measureOutcome } from '../../../src/engine/safeguards/outcome.ts';
+import {
+  excessHarmOf,
+  significantHarmsOf,
+  compareByHarmPrevented,
+} from '../../../src/engine/safeguards/harm.ts';
+import { measureSafeguardOutcome } from '../../../src/engine/safeguards/outcome.ts';
 import { SAFEGUARD_SCENES } from '../../../src/course/content/answers/safeguards.ts';
 import { safeguardsOfRun, withSafeguards } from '../../../src/engine/safeguards/switch.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
@@ -24,7 +28,7 @@ const service = 'main';
 const scope = { service };
 const END = 15 * SECOND;
 function outcomeOf(run: Run, until: number) {
-  const slices = measureOutcome(new Replayer(), { run, until, service }, false);
+  const slices = measureSafeguardOutcome(new Replayer(), { run, until, service }, false);
   let slice = slices.next();
   while (!slice.done) slice = slices.next();
   return slice.value;
@@ -50,7 +54,7 @@ describe.each(SAFEGUARDS)('$id', ({ id, upstream }) => {
       const { until, on: run, off } = safeguardRuns(id, seed);
       const on = outcomeOf(run, until);
       expect(offIn(run)).toEqual(SAFEGUARD_SCENES[id].off ?? []);
-      const harms = harmsOf({ on, off: outcomeOf(off, until) });
+      const harms = significantHarmsOf({ on, off: outcomeOf(off, until) });
       // A customer must notice it.
       expect(harms.filter((harm) => harm !== 'behind' && harm !== 'newLeaders')).not.toEqual([]);
       expect(on).toMatchObject({ staleRead: 0, lostWrite: 0, otherAnomaly: 0 });
@@ -122,7 +126,7 @@ describe('with BKC leading', () => {
 
   test('CheckQuorum saves the most answers when the leader cannot hear', () => {
     expect(
-      rowsAfter({ kind: 'block', at, pairs: pairsTo('bkc') }).sort(worstFirst)[0],
+      rowsAfter({ kind: 'block', at, pairs: pairsTo('bkc') }).sort(compareByHarmPrevented)[0],
     ).toMatchObject({ id: 'checkQuorum', on: { answered: 111 }, off: { answered: 19 } });
   });
 
@@ -192,12 +196,12 @@ test('ReadIndex can be switched on where the scenario itself has the bug', () =>
 test('in drawn runs, a credited safeguard also matters on most of five seeds that were not tried', () => {
   const claims = Array.from({ length: sized(3, 200) }, (_, at) => drawnRun(at + 1)).flatMap((run) =>
     credited(run).map(({ id, alsoOff, harms, now }) => {
-      const transfers = leaderTransfers(run, service, now);
+      const transfers = transfersToKeepLeaders(run, service, now);
       const repeats = [1000, 2000, 3000, 4000, 5000].filter((offset) => {
         const without = (ids: typeof alsoOff) =>
-          outcomeOf(reseeded(withSafeguards(run, scope, ids, false), offset, transfers), END);
+          outcomeOf(withSeedOffset(withSafeguards(run, scope, ids, false), offset, transfers), END);
         const pair = { on: without(alsoOff), off: without([...alsoOff, id]) };
-        return harms.every((harm) => excessOf(harm, pair) > 0);
+        return harms.every((harm) => excessHarmOf(harm, pair) > 0);
       });
       return { seed: run.seed, id, harms, repeats: repeats.length };
     }),

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { BUILT_IN } from '../../../src/course/content/systems/index.ts';
 import { systemOf } from '../../../src/engine/internal.ts';
-import { firstRun, readRunFile } from '../../../src/formats/scenario/run-file.ts';
-import { textWarnings } from '../../../src/formats/scenario/text-warnings.ts';
+import { newRunOf, readRunFile } from '../../../src/formats/scenario/run-file.ts';
+import { systemTextWarnings } from '../../../src/formats/scenario/text-warnings.ts';
 import { unusedFieldWarnings } from '../../../src/formats/scenario/unused-fields.ts';
 import { ms, outcomes, resolved, simulated } from '../runs.ts';
 
@@ -107,7 +107,7 @@ test('a field that a mode button or a strategy can bring into effect gets no war
 test('no built-in scenario has a field without effect', () => {
   expect(
     BUILT_IN.flatMap(({ name }) =>
-      unusedFieldWarnings(firstRun(name)).map(({ path }) => `${name} ${path}`),
+      unusedFieldWarnings(newRunOf(name)).map(({ path }) => `${name} ${path}`),
     ),
   ).toEqual([]);
 });
@@ -124,7 +124,7 @@ test('text that the page would never show gets a warning', () => {
       text,
       ...more,
     });
-    return textWarnings(run, json).map(({ parameters }) => parameters['name']);
+    return systemTextWarnings(run, json).map(({ parameters }) => parameters['name']);
   };
   expect(warned({})).toEqual(Object.keys(text.en));
   expect(warned(withShop({ keys: { till: { kind: 'counter' } } }), { choices: ['fast'] })).toEqual([

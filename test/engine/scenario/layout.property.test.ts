@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { layoutChanges, offeredLayouts } from '../../../src/app/run/layouts.ts';
-import { tuned } from '../../../src/app/run/tuning.ts';
+import { applySettingChanges } from '../../../src/app/run/tuning.ts';
 import { builtIn, replicaLayoutOf } from '../../../src/engine/internal.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { createLayoutMeasurer } from '../../../src/worker/run/layout-rows.ts';
@@ -85,7 +85,8 @@ test('each row, measured in two goes, equals the run that its link opens', async
     fc.property(cases, (drawn) => {
       const run = runOf(drawn);
       const runs = offeredLayouts(valueOf(replicaLayoutOf(run))).map(
-        (layout) => tuned({ run, savedTunableSettings: [] }, layoutChanges(run, layout)).run,
+        (layout) =>
+          applySettingChanges({ run, savedTunableSettings: [] }, layoutChanges(run, layout)).run,
       );
       const measure = createLayoutMeasurer();
       const uncut = runs.map((one) => ({ ...one, interventions: [] }));

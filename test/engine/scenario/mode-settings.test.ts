@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { resolveScenario, writtenScenario } from '../../../src/engine/internal.ts';
+import { resolveScenario, scenarioAsSaved } from '../../../src/engine/internal.ts';
 import { MODE_PRESETS } from '../../../src/engine/protocol/modes.ts';
 import { runOf } from '../runs.ts';
 
@@ -18,7 +18,7 @@ test('a mode’s own settings reach the service, yield to the run’s, and are n
   const scenarios = [
     resolveScenario(run),
     resolveScenario({ ...run, settings }),
-    writtenScenario(run),
+    scenarioAsSaved(run),
   ];
   expect(scenarios.map(readsOf)).toEqual(['local', 'lease', undefined]);
 });

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { builtIn, nameProblem, parseScenario } from '../../../src/engine/internal.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
-import { problemsOf } from '../../../src/app/my-work/draft.ts';
-import { firstRun } from '../../../src/formats/scenario/run-file.ts';
-import { withName } from '../../../src/playground/editor/state/names.ts';
+import { draftProblems } from '../../../src/app/my-work/draft.ts';
+import { newRunOf } from '../../../src/formats/scenario/run-file.ts';
+import { withEntityName } from '../../../src/playground/editor/state/names.ts';
 import { simulated } from '../runs.ts';
 
 test.each(['Head Office', 'मुंबई सेंट्रल', 'Café 2', 'bkc', 'worli-2_a', 'क्\u200dष'])(
@@ -36,21 +36,21 @@ test('giving sites and clients names with Unicode or spaces keeps a scenario sha
     [{ kind: 'site', id: 'worli' }, 'वर्ली नाका'],
     [{ kind: 'client', id: 'asha' }, 'Asha Rao'],
   ] as const;
-  const scenario = named.reduce((draft, [thing, to]) => withName(draft, thing, to), mumbai);
-  expect(problemsOf(scenario)).toEqual([]);
+  const scenario = named.reduce((draft, [thing, to]) => withEntityName(draft, thing, to), mumbai);
+  expect(draftProblems(scenario)).toEqual([]);
   expect(scenario.hosts.map(({ id }) => id)).toContain('Head Office');
   expect(parseScenario(JSON.parse(JSON.stringify(scenario)))).toEqual({
     ok: true,
     value: scenario,
   });
   const run = {
-    ...firstRun(scenario),
+    ...newRunOf(scenario),
     settings: [{ path: 'hosts.Head Office.queue', value: 8 }],
   };
   const encoded = encodeLink({ run, playhead: 0 });
   if (!encoded.ok) throw new Error('no link');
   expect(decodeLink(encoded.value)).toMatchObject({ ok: true, value: { run } });
-  const hashes = [firstRun(scenario), firstRun(mumbai)].map((each) =>
+  const hashes = [newRunOf(scenario), newRunOf(mumbai)].map((each) =>
     simulated(each, 5_000_000).traceHash(),
   );
   expect(hashes[0]).toBe(hashes[1]);

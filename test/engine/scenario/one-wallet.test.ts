@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { builtIn, resolveScenario } from '../../../src/engine/internal.ts';
 import type { Setting } from '../../../src/engine/internal.ts';
-import { focusOf } from '../../../src/worker/shared/focus.ts';
+import { displayedDataOf } from '../../../src/worker/shared/focus.ts';
 import { SECOND, ms, runOf, simulated } from '../runs.ts';
 
 const LIGHT = [{ path: 'traffic', value: 'light' }];
@@ -12,7 +12,9 @@ describe.each(['mumbai', 'india'])('the playground’s traffic on %s', (scenario
 
   it('if light, mostly reads the phones’ wallet, while the sites take turns to pay once a second', () => {
     const { history, scenario: resolved } = simulated({ scenario, settings: LIGHT }, 16 * SECOND);
-    expect(new Set(history.map(({ op }) => op.key))).toEqual(new Set([focusOf(resolved).key]));
+    expect(new Set(history.map(({ op }) => op.key))).toEqual(
+      new Set([displayedDataOf(resolved).key]),
+    );
     const payments = history.filter(({ op }) => op.f === 'update');
     expect(payments.map(({ invokedAt }) => invokedAt)).toEqual(
       Array.from({ length: 15 }, (_, turn) => ms(1500) + turn * SECOND),
@@ -47,7 +49,7 @@ describe.each(['mumbai', 'india'])('the playground’s traffic on %s', (scenario
     const uses = new Map<string, number>();
     for (const { op } of simulation.history) uses.set(op.key, (uses.get(op.key) ?? 0) + 1);
     expect(uses.size).toBeGreaterThan(50);
-    expect(uses.get(focusOf(simulation.scenario).key)).toBe(Math.max(...uses.values()));
+    expect(uses.get(displayedDataOf(simulation.scenario).key)).toBe(Math.max(...uses.values()));
   });
 
   it.each(['cp', 'tunable'] as const)(

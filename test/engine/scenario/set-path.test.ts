@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../src/cli/simulate.ts';
+import { simulateCommand } from '../../../src/cli/simulate.ts';
 import { simulateRun } from '../../../src/cli/report.ts';
-import { resolveScenario, respelledRun } from '../../../src/engine/internal.ts';
+import { resolveScenario, normalizeRunSpelling } from '../../../src/engine/internal.ts';
 import type { Run, Scenario, Setting } from '../../../src/engine/internal.ts';
 import type { TimelineEntry } from '../../../src/engine/scenario/types.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
@@ -67,7 +67,7 @@ describe('a scripted scenario event that has an id', () => {
 
   test('the event can be rescheduled with `--set`, and disabled by a setting in a share link', async () => {
     const hash = async (run: Run, ...options: string[]) => {
-      const printed = await simulate([`#${linkOf(run)}`, '--json', ...options]);
+      const printed = await simulateCommand([`#${linkOf(run)}`, '--json', ...options]);
       return JSON.parse(typeof printed === 'string' ? printed : printed.text).traceHash;
     };
     const moved = hashOf(having({ ...toCp, at: ms(6000) }));
@@ -139,7 +139,7 @@ describe('a setting whose value is a list', () => {
     expect(problemOf(voting(['a', 'z']), { strategy: 'few' })).toMatchObject({
       path: `${MEMBERS}.1`,
     });
-    expect(respelledRun(runWith(voting(['A', ' b'])))).toEqual(runWith(voting(['a', 'b'])));
+    expect(normalizeRunSpelling(runWith(voting(['A', ' b'])))).toEqual(runWith(voting(['a', 'b'])));
     const renamed = renameInStrategies(voting(['a', 'b']), 'hosts', (id) =>
       id === 'a' ? null : 'x',
     );

@@ -3,11 +3,11 @@ import {
   parseScenario,
   resolveScenario,
   scenarioProblems,
-  writtenScenario,
+  scenarioAsSaved,
 } from '../../../src/engine/internal.ts';
 import type { Run, Setting } from '../../../src/engine/internal.ts';
-import { merging } from '../../../src/course/content/systems/merging/scenario.ts';
-import { trains } from '../../../src/course/content/systems/trains/scenario.ts';
+import { mergingScenario } from '../../../src/course/content/systems/merging/scenario.ts';
+import { trainsScenario } from '../../../src/course/content/systems/trains/scenario.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { resolved, runOf } from '../runs.ts';
 
@@ -15,7 +15,7 @@ const choose = (value: string): Setting => ({ path: 'strategy', value });
 const OLD = 'services.boards.dynamo.maxAge';
 
 const runWith = (settings: Setting[], more: Partial<Run> = {}): Run =>
-  runOf({ scenario: trains, seed: 1, settings, ...more });
+  runOf({ scenario: trainsScenario, seed: 1, settings, ...more });
 
 function boardsOf(settings: Setting[], more?: Partial<Run>) {
   const { mode, dynamo } = resolved(runWith(settings, more)).services['boards']!;
@@ -40,8 +40,8 @@ test('a run’s own mode and settings override those of its preset', () => {
 });
 
 test('every strategy of the trains scenario is valid', () => {
-  for (const name of Object.keys(trains.strategies!))
-    expect(writtenScenario(runWith([choose(name)])).ok).toBe(true);
+  for (const name of Object.keys(trainsScenario.strategies!))
+    expect(scenarioAsSaved(runWith([choose(name)])).ok).toBe(true);
 });
 
 test('a run fails validation if it selects an unknown or invalid preset of settings (a `strategy`)', () => {
@@ -50,7 +50,7 @@ test('a run fails validation if it selects an unknown or invalid preset of setti
     problem: { kind: 'unknown-reference', path: 'strategy', parameters: { id: 'hope' } },
   });
   const odd = [{ path: 'services.boards.read', value: 9 }];
-  const scenario = { ...trains, strategies: { ...trains.strategies, odd } };
+  const scenario = { ...trainsScenario, strategies: { ...trainsScenario.strategies, odd } };
   expect(resolveScenario(runWith([], { scenario })).ok).toBe(true);
   expect(resolveScenario(runWith([choose('odd')], { scenario })).ok).toBe(false);
 });
@@ -99,7 +99,7 @@ test.each<[string, Setting[], { kind: string; path: string }]>([
 ])(
   'scenario validation reports the path of an invalid setting in a preset: the preset sets %s',
   (_, odd, problem) => {
-    const scenario = { ...trains, strategies: { ...trains.strategies, odd } };
+    const scenario = { ...trainsScenario, strategies: { ...trainsScenario.strategies, odd } };
     expect(parseScenario(scenario)).toMatchObject({ ok: false, problem });
     expect(scenarioProblems(scenario)).toEqual([expect.objectContaining(problem)]);
   },
@@ -110,13 +110,13 @@ test('validation accepts a preset whose settings are valid together, even if one
     { path: 'clients.imran.service', value: 'likes' },
     { path: 'clients.imran.key', value: 'likes' },
   ];
-  const scenario = { ...merging, strategies: { ...merging.strategies, elsewhere } };
+  const scenario = { ...mergingScenario, strategies: { ...mergingScenario.strategies, elsewhere } };
   expect(parseScenario(scenario).ok).toBe(true);
 });
 
 test('validation rejects a scenario whose invariant refers to an undefined preset of settings', () => {
-  const { strategies: _, ...without } = trains;
-  expect(parseScenario(trains).ok).toBe(true);
+  const { strategies: _, ...without } = trainsScenario;
+  expect(parseScenario(trainsScenario).ok).toBe(true);
   expect(parseScenario(without)).toMatchObject({
     ok: false,
     problem: { kind: 'unknown-reference', parameters: { id: 'say-how-old' } },

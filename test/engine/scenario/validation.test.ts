@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { LIMITS } from '../../../src/engine/validation/limits.ts';
 import { BUILT_IN } from '../../../src/course/content/systems/index.ts';
 import { builtIn } from '../../../src/engine/run/built-in.ts';
-import { plainScenario } from '../../../src/engine/simulation/plain.ts';
+import { resolveDefaultScenario } from '../../../src/engine/simulation/plain.ts';
 import { resolveServices } from '../../../src/engine/scenario/presets.ts';
 import { parseRun, parseScenario } from '../../../src/engine/scenario/schema.ts';
 import { resolveScenario } from '../../../src/engine/run/resolve.ts';
@@ -400,15 +400,15 @@ describe('the shortcut that builds the opening’s scenario without schema valid
   const modes: readonly (Mode | undefined)[] = [undefined, 'cp', 'ap', 'tunable'];
   test.each(modes)('gives the same scenario as resolving it with validation (mode: %s)', (mode) => {
     const plain = runOf({ scenario: mumbai.name, ...(mode && { mode }) });
-    expect(resolveScenario(plain)).toEqual({ ok: true, value: plainScenario(plain) });
+    expect(resolveScenario(plain)).toEqual({ ok: true, value: resolveDefaultScenario(plain) });
   });
 
   test('returns null if the run has custom settings or uses any other scenario', () => {
     for (const { name } of BUILT_IN.filter(({ name }) => name !== mumbai.name))
-      expect(plainScenario(runOf({ scenario: name }))).toBeNull();
+      expect(resolveDefaultScenario(runOf({ scenario: name }))).toBeNull();
     const set = [{ path: 'services.main.read', value: 'ONE' }];
-    expect(plainScenario(runOf({ settings: set }))).toBeNull();
-    expect(plainScenario(runOf({ scenario: mumbai }))).toBeNull();
-    expect(plainScenario(runOf({ scenario: 'nowhere' }))).toBeNull();
+    expect(resolveDefaultScenario(runOf({ settings: set }))).toBeNull();
+    expect(resolveDefaultScenario(runOf({ scenario: mumbai }))).toBeNull();
+    expect(resolveDefaultScenario(runOf({ scenario: 'nowhere' }))).toBeNull();
   });
 });

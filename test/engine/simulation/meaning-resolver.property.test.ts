@@ -2,10 +2,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { layoutChanges, offeredLayouts } from '../../../src/app/run/layouts.ts';
-import { tuned } from '../../../src/app/run/tuning.ts';
+import { applySettingChanges } from '../../../src/app/run/tuning.ts';
 import {
   createSimulation,
-  repairInterventions,
+  repairsForActiveFaults,
   replicaLayoutOf,
 } from '../../../src/engine/internal.ts';
 import type { Run, Simulation } from '../../../src/engine/internal.ts';
@@ -39,7 +39,8 @@ const setting = (field: string, value) => (run: Run) => ({
 });
 const layoutsOf = (run: Run): Run[] =>
   offeredLayouts(valueOf(replicaLayoutOf(run))).map(
-    (layout) => tuned({ run, savedTunableSettings: [] }, layoutChanges(run, layout)).run,
+    (layout) =>
+      applySettingChanges({ run, savedTunableSettings: [] }, layoutChanges(run, layout)).run,
   );
 const CHANGES = {
   cp: (run) => ({ ...run, mode: 'cp' }),
@@ -193,7 +194,7 @@ test(
         checkMeanings(replay, end, met);
         const whole = simulated(replay, end);
         expect(hostOf(replay).simulationAt(end).traceHash()).toBe(whole.traceHash());
-        if (wasRepaired) expect(repairInterventions(whole)).toEqual([]);
+        if (wasRepaired) expect(repairsForActiveFaults(whole)).toEqual([]);
       }),
       { numRuns: RUNS },
     );

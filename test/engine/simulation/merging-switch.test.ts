@@ -6,11 +6,11 @@ import type {
   Scenario,
   Simulation,
 } from '../../../src/engine/internal.ts';
-import { missingIn } from '../../../src/engine/money/missing.ts';
-import { MERGING } from '../../../src/course/content/systems/merging/index.ts';
+import { countMissingCrdtUpdates } from '../../../src/engine/money/missing.ts';
+import { MERGING_SYSTEM } from '../../../src/course/content/systems/merging/index.ts';
 import { ms, simulationOf, switchTo, update } from '../runs.ts';
 
-const merging = MERGING.scenario;
+const merging = MERGING_SYSTEM.scenario;
 const { hosts } = merging.services['shared']!;
 /** The id of the client attached to each of the three hosts, in the order of `hosts`. */
 const FRIENDS = ['meera', 'kabir', 'divya'];
@@ -82,7 +82,7 @@ test.each([1, 2, 3, 4, 5, 6])(
     expect(list.split('\n')).toEqual(expect.arrayContaining(['diyas', 'lamps']));
     expect(page.replace('laddoos ', '')).toBe('Diwali: flowers ');
     expect([shown(run, 'list'), shown(run, 'page')]).toEqual([list, page].map(everywhere));
-    expect(missingIn(run)).toBe(0);
+    expect(countMissingCrdtUpdates(run)).toBe(0);
   },
 );
 

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { compareStamps } from '../../../src/engine/causality/stamp.ts';
 import type { Stamp } from '../../../src/engine/causality/stamp.ts';
-import { compare } from '../../../src/engine/causality/version-vector.ts';
+import { compareVectors } from '../../../src/engine/causality/version-vector.ts';
 import { operationId } from '../../../src/engine/model.ts';
 import type { HeldVersion, Key } from '../../../src/engine/model.ts';
 import { dynamoConfig } from '../../../src/engine/protocol/dynamo/config.ts';
-import { inherit } from '../../../src/engine/protocol/dynamo/inherit.ts';
+import { journalAfterSwitchToDynamo } from '../../../src/engine/protocol/dynamo/inherit.ts';
 import { exportVersions } from '../../../src/engine/protocol/raft/handover.ts';
 import type { RaftEntry } from '../../../src/engine/protocol/raft/log.ts';
-import { createMerging } from '../../../src/engine/protocol/raft/merging.ts';
-import { createRegisters } from '../../../src/engine/protocol/state-machine/register.ts';
+import { createMergingStateMachine } from '../../../src/engine/protocol/raft/merging.ts';
+import { createRegisterMachine } from '../../../src/engine/protocol/state-machine/register.ts';
 import { Cluster } from '../../trace/raft/cluster.ts';
 
 function payment(client: number, amount: number): RaftEntry {
@@ -30,7 +30,7 @@ test('on a mode switch, the state that a Raft replica hands over includes its un
   const message = { kind: 'append-entries', term: 3, prevLogIndex: 0, prevLogTerm: 0 } as const;
   cluster.inject(0, 1, { ...message, entries, leaderCommit: 0, round: 1, serves: 0 });
   expect(cluster.value(1)).toBe(500);
-  expect(exportVersions(cluster.state(1), createRegisters(initial))).toEqual([
+  expect(exportVersions(cluster.state(1), createRegisterMachine(initial))).toEqual([
     {
       key: 'x',
       value: { id: operationId(0, 0), data: 400 },
@@ -50,7 +50,10 @@ test('when Raft exports its state at a mode switch, versions not yet in its log 
   cluster.deliver(0, 1);
   // A forwarded pre-switch version belongs to no client operation, so `serves` returns operation id 0.
   expect(cluster.protocol.serves(cluster.take(1, 0, 'forward').message)).toBe(0);
-  const left = exportVersions(cluster.state(1), createMerging(createRegisters({}), [0, 1]));
+  const left = exportVersions(
+    cluster.state(1),
+    createMergingStateMachine(createRegisterMachine({}), [0, 1]),
+  );
   expect(left.map(({ key, value }) => [key, value.data])).toEqual([
     ['x', 7],
     ['y', 9],
@@ -64,8 +67,8 @@ test('when Raft exports its state at a mode switch, versions not yet in its log 
 
 test('version vectors derived from a Raft log preserve the log’s order', () => {
   const versions = [5, 7].map((index): HeldVersion => ({ ...version('x', 1), stamp: [1, index] }));
-  const [earlier, later] = inherit(0, dynamoConfig([0, 1, 2]), versions, 0).map((record) =>
-    record.kind === 'applied' ? record.version.vector : [],
+  const [earlier, later] = journalAfterSwitchToDynamo(0, dynamoConfig([0, 1, 2]), versions, 0).map(
+    (record) => (record.kind === 'applied' ? record.version.vector : []),
   );
-  expect(compare(later!, earlier!)).toBe('after');
+  expect(compareVectors(later!, earlier!)).toBe('after');
 });

@@ -8,13 +8,13 @@ import type {
   Run,
   Simulation,
 } from '../../../src/engine/internal.ts';
-import type { Observer } from '../../../src/engine/kernel/ports.ts';
+import type { CloneableObserver } from '../../../src/engine/kernel/ports.ts';
 import type { DynamoState } from '../../../src/engine/protocol/dynamo/types.ts';
 import type { RaftState } from '../../../src/engine/protocol/raft/state.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { fullEngineParts } from '../../../src/engine/simulation/parts.ts';
 import type { FullEngineParts } from '../../../src/engine/simulation/plain-parts.ts';
-import { groupsIn } from '../../../src/worker/shared/groups.ts';
+import { currentPartitionSides } from '../../../src/worker/shared/groups.ts';
 import { check, ISLAND, ms, outcomes, pay, resolved, runOf, simulated, switchTo } from '../runs.ts';
 import { forAll } from '../../for-all.ts';
 
@@ -177,7 +177,7 @@ test.each([
     const all = (kind: 'pause' | 'resume', time: number) =>
       mumbai.hosts.map(({ id: host }): Intervention => ({ kind, at: time, host }));
     const kinds = { before: new Set<string>(), since: new Set<string>() };
-    const watcher: Observer = {
+    const watcher: CloneableObserver = {
       clone: () => watcher,
       delivered({ from, to, kind, dueAt }) {
         if (from >= 0 && to >= 0) kinds[dueAt < at ? 'before' : 'since'].add(kind);
@@ -224,14 +224,14 @@ describe('a switch to AP during a partition, when custom quorums are too large f
   test('makes the minority side available if the run began in tunable mode, because the quorums are reset', () => {
     const simulation = after('tunable');
     expect(outcomes(simulation)).toEqual(['failed', 'ok', 'ok']);
-    const [south] = groupsIn(simulation, ISLAND);
+    const [south] = currentPartitionSides(simulation, ISLAND);
     expect(south).toMatchObject({ name: 'south', ability: 'answers-alone' });
   });
 
   test('leaves the minority side unavailable if the run began in CP mode, because the quorums are kept', () => {
     const simulation = after('cp');
     expect(outcomes(simulation)).toEqual(['failed', 'failed', 'failed']);
-    const [south] = groupsIn(simulation, ISLAND);
+    const [south] = currentPartitionSides(simulation, ISLAND);
     expect(south).toMatchObject({ name: 'south', ability: 'cannot-decide' });
   });
 });

@@ -1,8 +1,8 @@
 /** Tests that validating a system does bounded work, measured as the number of scenario variants that it builds. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
-import { fileOf, systemOf } from '../../../src/engine/systems/carried.ts';
-import { judgeSystem } from '../../../src/engine/systems/schema.ts';
+import { toSystemFile, systemOf } from '../../../src/engine/systems/carried.ts';
+import { validateSystem } from '../../../src/engine/systems/schema.ts';
 import { SetupResolver } from '../../../src/engine/systems/setup-resolver.ts';
 
 beforeEach(() => void vi.spyOn(SetupResolver.prototype, 'resolve'));
@@ -41,7 +41,7 @@ test('validation rejects a system with more than 128 distinct configurations, an
   }));
   expect(systemOf({ ...mumbai, system: { demos } })).toBeUndefined();
   expect(resolutions()).toBe(128);
-  expect(judgeSystem(fileOf(mumbai, { demos })).problems).toEqual([
+  expect(validateSystem(toSystemFile(mumbai, { demos })).problems).toEqual([
     { kind: 'too-large', path: '', parameters: { limit: 128, of: 'setups' } },
   ]);
 });

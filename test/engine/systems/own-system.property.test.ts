@@ -1,20 +1,25 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { BUILT_IN_SYSTEMS } from '../../../src/course/content/systems/index.ts';
-import { loadText } from '../../../src/course/content/systems/load-text.ts';
-import { resolveScenario, systemOf, textIn, withoutVariant } from '../../../src/engine/internal.ts';
+import { loadSystemText } from '../../../src/course/content/systems/load-text.ts';
+import {
+  resolveScenario,
+  systemOf,
+  systemTextInLanguage,
+  baseScenarioOf,
+} from '../../../src/engine/internal.ts';
 import type { Run, Scenario } from '../../../src/engine/internal.ts';
-import { firstRun } from '../../../src/formats/scenario/run-file.ts';
-import { systemText } from '../../../src/formats/scenario/system-file.ts';
+import { newRunOf } from '../../../src/formats/scenario/run-file.ts';
+import { serializeSystemFile } from '../../../src/formats/scenario/system-file.ts';
 import { playableRun } from '../../../src/engine/systems/playable-run.ts';
 import { encodeLink } from '../../../src/formats/link/link.ts';
 import { draftFromRun, draftText } from '../../../src/app/my-work/draft.ts';
-import { draftLink, reducedIn } from '../../../src/playground/editor/draft/draft.ts';
+import { draftLink, prunedSystemFields } from '../../../src/playground/editor/draft/draft.ts';
 import { removeEntity } from '../../../src/playground/editor/draft/edits.ts';
-import { withName } from '../../../src/playground/editor/state/names.ts';
+import { withEntityName } from '../../../src/playground/editor/state/names.ts';
 import {
-  openFragment,
-  openText,
+  decodeFragment,
+  parseRunFileText,
   runFileText,
   type OpenResult,
 } from '../../../src/app/persistence/documents.ts';
@@ -32,21 +37,21 @@ function runIn(opened: OpenResult): Run {
 }
 const recordIn = (opened: OpenResult) => systemOf(runIn(opened).scenario)?.record;
 
-const RUN = runIn(openText(FILE));
-const RECORD = recordIn(openText(FILE))!;
+const RUN = runIn(parseRunFileText(FILE));
+const RECORD = recordIn(parseRunFileText(FILE))!;
 const DRAFT = draftFromRun(RUN)!;
 
 test('a system is unchanged after it is saved and reopened as a run file, an editor draft or a share link', () => {
-  expect(openText(FILE)).not.toHaveProperty('warning');
+  expect(parseRunFileText(FILE)).not.toHaveProperty('warning');
   expect(RECORD.text?.en?.['name']).toBe('Cricket score');
-  expect(recordIn(openText(runFileText(RUN, 1)))).toEqual(RECORD);
-  expect(recordIn(openText(draftText(DRAFT)))).toEqual(RECORD);
-  expect(recordIn(openFragment(draftLink(DRAFT)))).toEqual(RECORD);
+  expect(recordIn(parseRunFileText(runFileText(RUN, 1)))).toEqual(RECORD);
+  expect(recordIn(parseRunFileText(draftText(DRAFT)))).toEqual(RECORD);
+  expect(recordIn(decodeFragment(draftLink(DRAFT)))).toEqual(RECORD);
 });
 
 test('the system data embedded in a scenario does not affect the simulation', () => {
   const { system: _, ...plain } = RUN.scenario as Scenario;
-  const [carrying, bare] = [RUN, firstRun(plain)].map((run) =>
+  const [carrying, bare] = [RUN, newRunOf(plain)].map((run) =>
     simulated(run, 5_000_000).traceHash(),
   );
   expect(carrying).toBe(bare);
@@ -54,7 +59,7 @@ test('the system data embedded in a scenario does not affect the simulation', ()
 });
 
 test('a system file is not treated as a built-in system just because it has the same name', () => {
-  const opened = openText(FILE.replace('"cricket"', '"trains"'));
+  const opened = parseRunFileText(FILE.replace('"cricket"', '"trains"'));
   expect(recordIn(opened)?.text).toEqual(RECORD.text);
   expect(systemOf(runIn(opened).scenario)?.builtIn).toBeUndefined();
   expect(systemOf({ ...RECORD.scenario, name: 'trains' })).toBeUndefined();
@@ -62,7 +67,7 @@ test('a system file is not treated as a built-in system just because it has the 
 
 test('a saved run with invalid system data is rejected, naming the field', () => {
   expect(
-    openText(runFileText(RUN).replace('"reading":"stale-reads"', '"reading":"x"')),
+    parseRunFileText(runFileText(RUN).replace('"reading":"stale-reads"', '"reading":"x"')),
   ).toMatchObject({
     notice: { parameters: { field: 'scenario.system.scoreboard.1.reading', id: 'x' } },
   });
@@ -70,8 +75,8 @@ test('a saved run with invalid system data is rejected, naming the field', () =>
 
 test('if a system has no text in the requested language, its text in another language is used', () => {
   const texts = { hi: { name: 'स्कोर', about: 'क्या?' }, 'hi-Latn': { name: 'Score' } };
-  expect(textIn(texts, 'en')).toEqual({ name: 'Score', about: 'क्या?' });
-  expect(textIn(texts, 'hi')).toEqual(texts.hi);
+  expect(systemTextInLanguage(texts, 'en')).toEqual({ name: 'Score', about: 'क्या?' });
+  expect(systemTextInLanguage(texts, 'hi')).toEqual(texts.hi);
 });
 
 test.each([
@@ -80,23 +85,23 @@ test.each([
   { kind: 'service', id: 'boards' },
   { kind: 'wallet', id: 'runs', serviceId: 'boards' },
 ] as const)('a system’s demos are updated when a $what is renamed', (thing) => {
-  const draft = withName(DRAFT, thing, 'other');
-  expect(reducedIn(draft)).toEqual([]);
-  const { demos } = recordIn(openText(draftText(draft)))!;
+  const draft = withEntityName(DRAFT, thing, 'other');
+  expect(prunedSystemFields(draft)).toEqual([]);
+  const { demos } = recordIn(parseRunFileText(draftText(draft)))!;
   expect(demos).toHaveLength(RECORD.demos!.length);
   expect(JSON.stringify(demos)).toContain('other');
 });
 
 test.each([
   ['a file', DRAFT, ['demos']],
-  ['a built-in example', draftFromRun(firstRun('trains'))!, ['demos', 'prediction']],
+  ['a built-in example', draftFromRun(newRunOf('trains'))!, ['demos', 'prediction']],
 ])(
   'deleting a client from a system opened from %s removes only the demos that need that client',
   (_, whole, reduced) => {
-    expect(reducedIn(whole)).toEqual([]);
+    expect(prunedSystemFields(whole)).toEqual([]);
     const draft = removeEntity(whole, 'client', 'kabir');
-    expect(reducedIn(draft)).toEqual(reduced);
-    const record = recordIn(openText(draftText(draft)))!;
+    expect(prunedSystemFields(draft)).toEqual(reduced);
+    const record = recordIn(parseRunFileText(draftText(draft)))!;
     expect(record.demos).toEqual([]);
     expect(record.scoreboard).toHaveLength(4);
   },
@@ -110,7 +115,7 @@ test('when a system has too much text for a share link, it is rejected with an e
         .slice(3, 12),
     ).join('');
   const more = Array.from({ length: 100 }, (_, i) => `"said.${i}": "${noise(50 * i)}",`);
-  const run = runIn(openText(FILE.replace('"en": {', `"en": { ${more.join('')}`)));
+  const run = runIn(parseRunFileText(FILE.replace('"en": {', `"en": { ${more.join('')}`)));
   expect(encodeLink({ run, playhead: 0 })).toMatchObject({
     problem: { kind: 'too-large', parameters: { limit: 16_000 } },
   });
@@ -125,7 +130,7 @@ test.each([
   (entry, kind, name) => {
     const file = FILE.replace('"name": "Cricket score",', (first) => `${first}\n${entry},`);
     const line = file.split('\n').indexOf(`${entry},`) + 1;
-    expect(openText(file)).toMatchObject({
+    expect(parseRunFileText(file)).toMatchObject({
       warning: { parameters: { kind, name, line, others: 0 } },
     });
   },
@@ -134,8 +139,8 @@ test.each([
 test.each(sample(BUILT_IN_SYSTEMS, ({ scenario }) => isSmall(scenario)))(
   'every text entry of the system $scenario.name is used',
   async (record) => {
-    const text = { en: await loadText(record.scenario.name, 'en') };
-    const opened = openText(systemText({ ...record, text }));
+    const text = { en: await loadSystemText(record.scenario.name, 'en') };
+    const opened = parseRunFileText(serializeSystemFile({ ...record, text }));
     expect(opened.ok && opened.warning?.parameters['name']).toBeUndefined();
   },
 );
@@ -143,10 +148,10 @@ test.each(sample(BUILT_IN_SYSTEMS, ({ scenario }) => isSmall(scenario)))(
 test('a share link to a modified version of a system still contains the original scenario', () => {
   const record = { ...RECORD, variants: { whole: { timeline: [] } } };
   const cell = playableRun(record, RUN, { strategy: 'wait', variant: 'whole' });
-  const opened = openText(runFileText(cell));
+  const opened = parseRunFileText(runFileText(cell));
   const link = opened.ok ? encodeLink(opened.link) : opened;
-  const { scenario } = runIn(openFragment('value' in link ? link.value : ''));
-  expect(withoutVariant(scenario)).toEqual(RUN.scenario);
+  const { scenario } = runIn(decodeFragment('value' in link ? link.value : ''));
+  expect(baseScenarioOf(scenario)).toEqual(RUN.scenario);
   expect(systemOf(scenario)?.record.text).toEqual(RECORD.text);
   expect(draftFromRun(cell)!.system).toEqual(DRAFT.system);
 });

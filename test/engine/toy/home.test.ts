@@ -4,7 +4,7 @@ import type { Intervention, Mode, Run, Simulation } from '../../../src/engine/in
 import { MODE_PRESETS } from '../../../src/engine/protocol/modes.ts';
 import { fullEngineParts } from '../../../src/engine/simulation/parts.ts';
 import type { FullEngineParts } from '../../../src/engine/simulation/plain-parts.ts';
-import { groupsIn } from '../../../src/worker/shared/groups.ts';
+import { currentPartitionSides } from '../../../src/worker/shared/groups.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
 import { checkpointAt } from '../../playground/opening/opening-run.ts';
 import { check, ISLAND, ms, pay, resolved, runOf, switchTo } from '../runs.ts';
@@ -42,7 +42,7 @@ test('with a custom protocol that keeps a single replica, a client cut off from 
   const answers = simulation.manualOperations.map(({ outcome }) => outcome);
   expect(new Set(answers)).toEqual(new Set(['ok', 'unknown']));
   expect(simulation.replicaHosts('main', 'wallet')).toHaveLength(1);
-  const replicaCount = groupsIn(simulation, ISLAND).map((side) => side.replicaCount);
+  const replicaCount = currentPartitionSides(simulation, ISLAND).map((side) => side.replicaCount);
   expect(new Set(replicaCount)).toEqual(new Set([0, 1]));
 });
 

@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import type {
   HeldVersion,
-  Out,
+  StepEffects,
   Protocol,
   ProtocolTypes,
   ReplicaId,
@@ -13,7 +13,7 @@ import type {
   Request,
 } from '../../../src/engine/model.ts';
 import type { ProtocolRecord, ModePreset } from '../../../src/engine/protocol/record.ts';
-import { createRegisters } from '../../../src/engine/protocol/state-machine/register.ts';
+import { createRegisterMachine } from '../../../src/engine/protocol/state-machine/register.ts';
 import type { RegisterMachineState } from '../../../src/engine/protocol/state-machine/register.ts';
 
 type Message =
@@ -41,13 +41,13 @@ const HOME = 0;
 const NOTHING = { id: 0, data: null };
 
 function apply(state: State, request: Request, { initial }: Config): Reply {
-  const machine = createRegisters(initial);
+  const machine = createRegisterMachine(initial);
   if (request.op.f === 'read')
     return { ...machine.read(state.registers, request.op), answeredBy: [HOME] };
   return { ...machine.apply(state.registers, request, ++state.applied, 0), answeredBy: [HOME] };
 }
 
-function answered(state: State, request: Request, config: Config, out: Out<Types>): Reply {
+function answered(state: State, request: Request, config: Config, out: StepEffects<Types>): Reply {
   const reply = apply(state, request, config);
   if (request.op.f !== 'read') out.persist({ kind: 'applied', request });
   return reply;
@@ -57,7 +57,11 @@ const protocol: Protocol<Types> = {
   name: 'home',
   agreesBy: 'log',
   boot: (self, config, journal) => {
-    const state: State = { self, registers: createRegisters(config.initial).initial(), applied: 0 };
+    const state: State = {
+      self,
+      registers: createRegisterMachine(config.initial).initial(),
+      applied: 0,
+    };
     for (const record of journal) {
       if (record.kind === 'applied') apply(state, record.request, config);
       else

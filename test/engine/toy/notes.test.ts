@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { composeSimulation } from '../../../src/engine/internal.ts';
 import type { Intervention, Mode, Run, Simulation } from '../../../src/engine/internal.ts';
-import { kindsAmong } from '../../../src/engine/scenario/kinds.ts';
+import { createKindLookupFactory } from '../../../src/engine/scenario/kinds.ts';
 import { fullEngineParts } from '../../../src/engine/simulation/parts.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
 import { checkpointAt } from '../../playground/opening/opening-run.ts';
@@ -9,7 +9,7 @@ import { check, ms, pay, resolved, runOf } from '../runs.ts';
 import { notes } from './notes.ts';
 
 /** Registers the toy data type under the name `wallet`, because scenarios can name only built-in types. */
-const parts = { ...fullEngineParts, kindsOf: kindsAmong({ wallet: notes }) };
+const parts = { ...fullEngineParts, kindsOf: createKindLookupFactory({ wallet: notes }) };
 
 function composed(run: Run): Simulation {
   const scenario = resolved(run);

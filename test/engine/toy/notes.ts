@@ -1,5 +1,5 @@
-/** A toy data type, a purse of banknotes that gives no change. It shows that a new type needs only one `Kind` object. */
-import type { Kind } from '../../../src/engine/datatypes/record.ts';
+/** A toy data type, a purse of banknotes that gives no change. It shows that a new type needs only one `DataKind` object. */
+import type { DataKind } from '../../../src/engine/datatypes/record.ts';
 import type { Content } from '../../../src/engine/model.ts';
 
 const VALUES = [500, 200, 100, 50] as const;
@@ -33,7 +33,7 @@ function without(notes: readonly number[], amount: number): readonly number[] | 
   return open === 0 ? left : null;
 }
 
-export const notes: Kind = {
+export const notes: DataKind = {
   name: 'notes',
   initial: (written) => purse(inNotes(written)),
   change: (seen, change) => {

@@ -1,16 +1,16 @@
 // @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { ClientOut } from '../../../src/engine/kernel/ports.ts';
+import type { ClientActions } from '../../../src/engine/kernel/ports.ts';
 import type { OperationRecord } from '../../../src/engine/history/history.ts';
 import type { Reply, Request } from '../../../src/engine/model.ts';
 import { amountOf, operationId } from '../../../src/engine/model.ts';
 import { SimulatedClients } from '../../../src/engine/workload/clients.ts';
 import type { ClientConfig } from '../../../src/engine/workload/client-config.ts';
-import type { OpenLoop } from '../../../src/engine/workload/schedule.ts';
+import type { OpenLoopWorkload } from '../../../src/engine/workload/schedule.ts';
 import { forAll } from '../../for-all.ts';
 
-const CROWD: OpenLoop = {
+const CROWD: OpenLoopWorkload = {
   gapMin: 300_000,
   gapMax: 500_000,
   start: 0,
@@ -57,7 +57,7 @@ class ClientHarness {
     attempt: number,
   ) => { after: number; reply: Reply } | null;
   private events: Event[] = [];
-  private readonly out: ClientOut;
+  private readonly out: ClientActions;
 
   constructor(
     configs: readonly ClientConfig[],

@@ -3,15 +3,18 @@ import { operationsOf } from '../../../src/engine/internal.ts';
 import type { Witness } from '../../../src/engine/internal.ts';
 import { explainHistory, explainUnproven } from '../../../src/formats/history/explain.ts';
 import { judgeRecord } from '../../../src/tools/histories/formats/check.ts';
-import { loadRecords } from '../../../src/ui/text/history-io/load.ts';
+import { loadHistoryIoMessages } from '../../../src/ui/text/history-io/load.ts';
 import { LANGUAGE_CHOICES } from '../../../src/ui/text/load.ts';
-import { explanationSentences, letter } from '../../../src/ui/text/history-io/explanation-text.ts';
+import {
+  explanationSentences,
+  operationLetter,
+} from '../../../src/ui/text/history-io/explanation-text.ts';
 import { read } from '../../tools/histories/formats/history-files.ts';
 import { didRead, didWrite, eventsOfRows } from '../../engine/history/history-rows.ts';
 import type { Row } from '../../engine/history/history-rows.ts';
 
 const all = await Promise.all(
-  LANGUAGE_CHOICES.map(async ({ id }) => [id, await loadRecords(id)] as const),
+  LANGUAGE_CHOICES.map(async ({ id }) => [id, await loadHistoryIoMessages(id)] as const),
 );
 const words = all[0]![1];
 
@@ -153,6 +156,6 @@ describe('the causal consistency check', () => {
 
 describe('the text that explains a history’s violation', () => {
   it('operation labels continue past Z with A1, B1 and so on', () => {
-    expect([0, 25, 26, 53].map(letter)).toEqual(['A', 'Z', 'A1', 'B2']);
+    expect([0, 25, 26, 53].map(operationLetter)).toEqual(['A', 'Z', 'A1', 'B2']);
   });
 });

@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { BUILT_IN } from '../../../src/course/content/systems/index.ts';
 import { LIMITS, resolveScenario } from '../../../src/engine/internal.ts';
 import { parseScenario, scenarioProblems } from '../../../src/engine/scenario/schema.ts';
-import { openText } from '../../../src/app/persistence/documents.ts';
-import { refusalText } from '../../../src/ui/wording/problem-text.ts';
+import { parseRunFileText } from '../../../src/app/persistence/documents.ts';
+import { rejectedInputText } from '../../../src/ui/wording/problem-text.ts';
 import { en as says } from '../../../src/ui/text/editor/en.ts';
 import { en } from '../../../src/ui/text/en.ts';
 import { en as problems } from '../../../src/ui/text/problems/en.ts';
@@ -132,7 +132,7 @@ test(`among ${FILES.toLocaleString('en')} corrupted scenario files, the error fo
   let refusals = 0;
   await fc.assert(
     fc.property(fc.oneof(inBytes, inOneField), ({ text, at }) => {
-      const opened = openText(text);
+      const opened = parseRunFileText(text);
       if (opened.ok) {
         // Some corruptions leave the file valid; `resolveScenario` must then accept it too.
         expect(resolveScenario(opened.link.run).ok).toBe(true);
@@ -147,7 +147,7 @@ test(`among ${FILES.toLocaleString('en')} corrupted scenario files, the error fo
       harness.app.actions.openFile(text);
       const { notice, run, scenario, fatalError, summary } = harness.state();
       expect(notice).toEqual(opened.notice);
-      const sentence = refusalText({ words: en, text: says, problems }, opened.notice);
+      const sentence = rejectedInputText({ words: en, text: says, problems }, opened.notice);
       if (kind === 'not-json') expect(Object.keys(problems.flaws)).toContain(why);
       else expect(sentence).toContain(String(field || problems.whole));
       expect(sentence.length).toBeLessThan(CHARACTERS.problem);
@@ -303,7 +303,7 @@ describe('opening an invalid scenario file', () => {
   test.each(ABSURD)(
     'a file with %s is rejected, and the error gives the field’s path',
     (_, file, kind, field) => {
-      expect(openText(JSON.stringify(file))).toMatchObject({
+      expect(parseRunFileText(JSON.stringify(file))).toMatchObject({
         ok: false,
         notice: { key: 'file', parameters: { kind, field } },
       });
@@ -316,7 +316,7 @@ describe('opening an invalid scenario file', () => {
         ? '{"kind":"constant","micros":1}'
         : `{"kind":"mixture","parts":[{"weight":1,"of":${deep(depth - 1)}}]}`;
     const text = JSON.stringify({ ...RICH, crossRegionDelay: '@' }).replace('"@"', deep(2_000));
-    const opened = openText(text);
+    const opened = parseRunFileText(text);
     expect(opened).toMatchObject({ ok: false, notice: { parameters: { kind: 'too-large' } } });
     expect(opened.ok ? '' : opened.notice.parameters['field']).toMatch(/^crossRegionDelay\./);
     expect(text.length).toBeLessThan(LIMITS.text);
@@ -324,7 +324,7 @@ describe('opening an invalid scenario file', () => {
 
   test('a __proto__ key is rejected and does not pollute Object.prototype', () => {
     const text = JSON.stringify(RICH).replace('{', '{"__proto__":{"polluted":true},');
-    const opened = openText(text);
+    const opened = parseRunFileText(text);
     expect(opened.ok).toBe(false);
     expect(Object.hasOwn(Object.prototype, 'polluted')).toBe(false);
   });

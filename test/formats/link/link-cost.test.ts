@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
 import { mumbai } from '../../../src/library.ts';
 import type { Run, Scenario } from '../../../src/library.ts';
-import { BRANCHES_MAX, COMPARED_MAX } from '../../../src/formats/link/others.ts';
+import { BRANCHES_MAX, MAX_COMPARED_RUNS } from '../../../src/formats/link/others.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import type { LinkContent } from '../../../src/formats/link/link.ts';
 import { branchTree } from '../../../src/app/run/branch-tree.ts';
@@ -43,7 +43,7 @@ function longLink(name: string, others: boolean): string {
   const link = encodeLink({
     run,
     playhead: 1,
-    ...(others && { branches, comparedRuns: runs(COMPARED_MAX) }),
+    ...(others && { branches, comparedRuns: runs(MAX_COMPARED_RUNS) }),
   });
   if (!link.ok) throw new Error(`${link.problem.kind} at ${link.problem.field}`);
   return link.value;
@@ -95,7 +95,7 @@ test('encoding a share link or listing its branches does not serialize the same 
   // Allow one serialization for the main scenario, one per compared run, and one for the share link itself.
   const texts = countSerializations(() => ({ times } = countValidations(() => encodeLink(again))));
   expect(times).toBe(0);
-  expect(texts).toBeLessThanOrEqual(1 + COMPARED_MAX + 1);
+  expect(texts).toBeLessThanOrEqual(1 + MAX_COMPARED_RUNS + 1);
   // Name the branches, because an unnamed branch without interventions would not be listed.
   const apart = held.branches.map((branch, i) =>
     structuredClone({ ...branch, id: i + 1, name: `${i}` }),

@@ -1,17 +1,17 @@
 import * as fc from 'fast-check';
-import { migratedRun } from '../../../src/engine/migrations/index.ts';
+import { migrateRun } from '../../../src/engine/migrations/index.ts';
 import { deflateSync } from 'fflate';
 import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Kind } from '../../../src/engine/datatypes/record.ts';
-import { KINDS } from '../../../src/engine/datatypes/index.ts';
+import type { DataKind } from '../../../src/engine/datatypes/record.ts';
+import { DATA_KINDS } from '../../../src/engine/datatypes/index.ts';
 import { builtIn } from '../../../src/engine/run/built-in.ts';
 import { parseRun } from '../../../src/engine/scenario/schema.ts';
 import { resolveScenario } from '../../../src/engine/run/resolve.ts';
 import { ENGINE_REVISION } from '../../../src/engine/scenario/types.ts';
 import type { Intervention, Run, Scenario } from '../../../src/engine/scenario/types.ts';
 import { toBase64Url } from '../../../src/formats/link/bytes.ts';
-import { BRANCHES_MAX, COMPARED_MAX } from '../../../src/formats/link/others.ts';
+import { BRANCHES_MAX, MAX_COMPARED_RUNS } from '../../../src/formats/link/others.ts';
 import {
   LINK_LENGTH_MAX,
   LINK_DEFAULTS,
@@ -162,7 +162,7 @@ const link: fc.Arbitrary<LinkContent> = run.chain((first) =>
       fc.record({ name: text, run: otherOf(first), leftAt: moment, shownUntil: moment }),
       { maxLength: 3 },
     ),
-    comparedRuns: fc.array(otherOf(first), { maxLength: COMPARED_MAX }),
+    comparedRuns: fc.array(otherOf(first), { maxLength: MAX_COMPARED_RUNS }),
     title: text,
     lesson: fc.constantFrom(null, { source: 'pending', step: 3, talkMinutes: 20 }),
     playing: fc.boolean(),
@@ -196,7 +196,7 @@ function busy(count: number): LinkContent {
 }
 
 test('operations and their fields keep the positions by which links name them: add new ones at the end', () => {
-  const operations = Object.entries<Kind>(KINDS).flatMap(([kind, { acts = [] }]) =>
+  const operations = Object.entries<DataKind>(DATA_KINDS).flatMap(([kind, { acts = [] }]) =>
     acts.map(
       ({ name, fields }, at) =>
         `${kind} ${at}: ${name}(${fields.map((field) => field.name).join(', ')})`,
@@ -275,7 +275,7 @@ describe('encoding and decoding a share link', () => {
 
   test('encoding fails if the compared runs are too many or invalid, or if the title is too long', () => {
     const { run: first } = busy(2);
-    const comparedRuns = Array<Run>(COMPARED_MAX + 1).fill(first);
+    const comparedRuns = Array<Run>(MAX_COMPARED_RUNS + 1).fill(first);
     expect(encodeLink({ ...busy(2), comparedRuns })).toMatchObject({
       problem: { field: 'compare' },
     });
@@ -313,16 +313,16 @@ describe('share links from earlier releases', () => {
       );
       const branches = recorded.branches?.map((branch) => ({
         ...branch,
-        run: migratedRun(branch.run),
+        run: migrateRun(branch.run),
       }));
       expect(decodeLink(fragment)).toEqual({
         ok: true,
         value: {
           ...LINK_DEFAULTS,
           ...recorded,
-          run: migratedRun(recorded.run),
+          run: migrateRun(recorded.run),
           ...(branches && { branches }),
-          comparedRuns: comparedRuns.map((run) => migratedRun(run)),
+          comparedRuns: comparedRuns.map((run) => migrateRun(run)),
         },
       });
     },

@@ -4,14 +4,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { sourceRun } from '../../../src/cli/source.ts';
+import { loadRunArgument } from '../../../src/cli/source.ts';
 import { ENGINE_REVISION, resolveScenario } from '../../../src/library.ts';
 import type { Run } from '../../../src/library.ts';
 import { readRunFile } from '../../../src/formats/scenario/run-file.ts';
 import { compress, toBase64Url } from '../../../src/formats/link/bytes.ts';
 import { DICTIONARY_1 } from '../../../src/formats/link/dictionary.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
-import { openStored } from '../../../src/app/saved-runs/stored-run.ts';
+import { decodeStoredRun } from '../../../src/app/saved-runs/stored-run.ts';
 import { CLI_WORDS } from '../../../src/cli/text/index.ts';
 import { runOf } from '../../engine/runs.ts';
 import { triangle } from '../../engine/small.ts';
@@ -41,7 +41,7 @@ function stockOf(run: Run): unknown {
 }
 
 const openSaved = (run: Run) =>
-  openStored({ id: 1, fragment: '', playhead: 0, text: JSON.stringify(run) });
+  decodeStoredRun({ id: 1, fragment: '', playhead: 0, text: JSON.stringify(run) });
 
 const MERGED = { kind: 'shares', join: 'merge' };
 const CHOSEN = [{ path: 'strategy', value: 'other' }];
@@ -102,7 +102,7 @@ test('the `simulate` command migrates a share link or run file from an older eng
   const file = join(folder, 'run.json');
   writeFileSync(file, JSON.stringify(old({ scenario: SHARES })));
   for (const what of [RELEASED, file]) {
-    const { run, warnings } = await sourceRun(what, CLI_WORDS.en);
+    const { run, warnings } = await loadRunArgument(what, CLI_WORDS.en);
     expect(resolveScenario(run).ok).toBe(true);
     expect(warnings.map(({ text }) => text)).toEqual([CLI_WORDS.en.problems.olderEngine]);
   }

@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { BUILT_IN } from '../../../src/course/content/systems/index.ts';
 import { LIMITS, mumbai, parseScenario } from '../../../src/engine/internal.ts';
 import type { Scenario } from '../../../src/engine/internal.ts';
-import { decoded } from '../../../src/formats/scenario/decode.ts';
+import { decodeFileText } from '../../../src/formats/scenario/decode.ts';
 import { readJson } from '../../../src/formats/scenario/json.ts';
 import { readRunFile } from '../../../src/formats/scenario/run-file.ts';
 import { LANGUAGE_CHOICES } from '../../../src/ui/text/load.ts';
-import { loadProblems } from '../../../src/ui/text/problems/load.ts';
+import { loadProblemMessages } from '../../../src/ui/text/problems/load.ts';
 import { problemText } from '../../../src/ui/text/problems.ts';
 import { RICH } from '../../formats/link/rich.ts';
 import { isSmall, sized } from '../../tiers.ts';
@@ -29,7 +29,7 @@ const windows = (text: string): Uint8Array =>
   Uint8Array.from(text, (letter) => (letter === '–' ? 0x96 : letter.charCodeAt(0)));
 
 async function scenarioIn(bytes: Uint8Array): Promise<unknown> {
-  const read = readRunFile(await decoded(bytes));
+  const read = readRunFile(await decodeFileText(bytes));
   return read.ok ? read.file.run.scenario : read.problem;
 }
 
@@ -102,15 +102,15 @@ describe('parsing a scenario file with malformed JSON', () => {
       if (read.ok) return;
       for (const { id } of LANGUAGE_CHOICES) {
         const { kind, parameters } = read.problem;
-        const message = problemText(await loadProblems(id), { kind, field: '', parameters });
+        const message = problemText(await loadProblemMessages(id), { kind, field: '', parameters });
         expect(message).not.toMatch(/undefined|\[object/);
-        expect(message).not.toBe((await loadProblems(id))['not-json']);
+        expect(message).not.toBe((await loadProblemMessages(id))['not-json']);
       }
     },
   );
 
   test('the test inputs cover every kind of syntax error for which the app has an error message', async () => {
-    const { flaws } = await loadProblems('en');
+    const { flaws } = await loadProblemMessages('en');
     expect(new Set(FLAWED.map(([, why]) => why))).toEqual(new Set(Object.keys(flaws)));
   });
 

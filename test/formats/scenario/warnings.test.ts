@@ -1,12 +1,12 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { BUILT_IN } from '../../../src/course/content/systems/index.ts';
-import { builtIn, writtenScenario } from '../../../src/engine/internal.ts';
+import { builtIn, scenarioAsSaved } from '../../../src/engine/internal.ts';
 import type { Scenario } from '../../../src/engine/internal.ts';
 import { scenarioWarnings } from '../../../src/formats/scenario/warnings.ts';
 import { readRunFile } from '../../../src/formats/scenario/run-file.ts';
 import { citiesDraft, smallDraft } from '../../../src/playground/editor/draft/draft.ts';
-import { loadProblems } from '../../../src/ui/text/problems/load.ts';
+import { loadProblemMessages } from '../../../src/ui/text/problems/load.ts';
 import { fileWarningText } from '../../../src/ui/text/problems.ts';
 import { RICH } from '../../formats/link/rich.ts';
 import { constant } from '../../engine/scenarios.ts';
@@ -15,7 +15,7 @@ import type { Fibre } from '../../../src/engine/scenario/types.ts';
 const FOLDER = new URL('../../tools/model/laboratory/scenarios/', import.meta.url);
 const published = readdirSync(FOLDER).map((name): Scenario => {
   const read = readRunFile(readFileSync(new URL(name, FOLDER), 'utf8'));
-  const written = read.ok && writtenScenario(read.file.run);
+  const written = read.ok && scenarioAsSaved(read.file.run);
   if (!written || !written.ok) throw new Error(name);
   return written.value;
 });
@@ -40,7 +40,7 @@ test('warns when a link’s latency is below what the speed of light allows, and
   const [doubt, ...others] = scenarioWarnings(slipped);
   expect(others).toEqual([]);
   expect(doubt).toMatchObject({ kind: 'too-fast', path: 'fibres.0.latency.micros' });
-  expect(fileWarningText(await loadProblems('en'), doubt!)).toMatch(
+  expect(fileWarningText(await loadProblemMessages('en'), doubt!)).toMatch(
     /^mumbai–delhi, 1,1\d\d.km, takes at least 5\.6.ms one way in fibre; is it 15.ms\?$/,
   );
 });

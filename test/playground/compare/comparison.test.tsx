@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { en as says } from '../../../src/ui/compare/text/en.ts';
 import { en as mistakes } from '../../../src/ui/text/bugs/en.ts';
 import { en as room } from '../../../src/course/teach/presenter/text/en.ts';
-import { shortTime } from '../../../src/ui/text/format.ts';
-import { countLive } from '../../../src/engine/internal.ts';
+import { shortDuration } from '../../../src/ui/text/format.ts';
+import { countLiveOutcomes } from '../../../src/engine/internal.ts';
 import { builtIn } from '../../../src/library.ts';
-import { levelsInForce } from '../../../src/ui/wording/caption-text.ts';
+import { quorumLevelsOfMode } from '../../../src/ui/wording/caption-text.ts';
 import { sharePercentText } from '../../../src/ui/wording/figures.ts';
 import { renderApp } from '../../ui/shell/render-app.tsx';
 import type { RenderedApp } from '../../ui/shell/render-app.tsx';
@@ -93,7 +93,7 @@ test('a comparison during a partition shows each mode’s availability, consiste
   const { app } = ui.harness;
   for (const [index, { store }] of [app, ...app.comparedApps()].entries()) {
     const n = index + 1;
-    const { live } = countLive(simulated(store.getState().run, ui.state().playhead));
+    const { live } = countLiveOutcomes(simulated(store.getState().run, ui.state().playhead));
     expect(row(n, 'availability')).toHaveTextContent(n === 2 ? /South 100 %/ : /South 0 %/);
     expect(row(n, 'consistency')).toHaveTextContent(n === 2 ? 'Not linearizable' : 'Linearizable');
     const { right, agreed, anomalous } = live.now.answers;
@@ -101,7 +101,7 @@ test('a comparison during a partition shows each mode’s availability, consiste
       sharePercentText((right + agreed) / (right + agreed + anomalous)),
     );
     expect(row(n, 'latency')).toHaveTextContent('cables slowed 25 times');
-    expect(row(n, 'latency').querySelector('b').textContent).toBe(shortTime(live.now.p50!));
+    expect(row(n, 'latency').querySelector('b').textContent).toBe(shortDuration(live.now.p50!));
   }
 });
 
@@ -233,7 +233,7 @@ test('in a side-by-side comparison, custom R and W apply to the run in Tunable m
   system(1).getByRole('button', { name: /^Settings, system 1: N.5, R.2, W.1/ });
   expect(system(3).getByRole('combobox')).toHaveValue('ap');
   const [, swift] = ui.harness.app.comparedApps();
-  expect(levelsInForce(swift!.store.getState().scenario, 'ap')).toMatchObject({
+  expect(quorumLevelsOfMode(swift!.store.getState().scenario, 'ap')).toMatchObject({
     writes: { need: 1 },
     reads: { need: 1 },
   });

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { builtIn } from '../../../src/engine/internal.ts';
 import type { Intervention, Mode, Run } from '../../../src/engine/internal.ts';
 import { initialSummary } from '../../../src/app/run/initial.ts';
-import { headlineOf } from '../../../src/playground/compare/headline.ts';
+import { comparisonHeadline } from '../../../src/playground/compare/headline.ts';
 import { loadCompareMessages } from '../../../src/ui/compare/text/load.ts';
 import { loadWords } from '../../../src/ui/text/load.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { ISLAND, pay, simulated, SECOND } from '../../engine/runs.ts';
 import { runOf } from '../../ui/shell/runs.ts';
 
-type System = Parameters<typeof headlineOf>[2][number];
+type System = Parameters<typeof comparisonHeadline>[2][number];
 
 const CUT: Intervention = { kind: 'cut', at: 3 * SECOND, fibres: ISLAND };
 
@@ -31,7 +31,7 @@ function played(modes: readonly Mode[], seconds: number, changes: Partial<Run>):
 }
 
 async function headline(systems: readonly System[], language: 'en' | 'hi' | 'hi-Latn' = 'en') {
-  const text = headlineOf(
+  const text = comparisonHeadline(
     { words: await loadWords(language) },
     await loadCompareMessages(language),
     systems,

@@ -1,7 +1,7 @@
 import { act } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import type { Scenario } from '../../../src/library.ts';
-import { unfinishedDraft } from '../../../src/app/my-work/draft.ts';
+import { parseDraft } from '../../../src/app/my-work/draft.ts';
 import { editorOf } from '../../../src/playground/editor/state/editing.ts';
 import type { Storage } from '../../../src/app/state/storage.ts';
 import { en } from '../../../src/ui/text/editor/en.ts';
@@ -106,7 +106,7 @@ it.each(['number', 'string'] as const)(
   async (what) => {
     const ui = await renderApp({ free: true });
     const plain: Scenario = { ...RICH, invariants: [] };
-    const draft = unfinishedDraft(withInvalidFields(plain, what))!;
+    const draft = parseDraft(withInvalidFields(plain, what))!;
     expect(draft).not.toBeNull();
     act(() => editorOf(ui.harness.app).replace(draft));
     const panel = await openEditorPanel(ui);

@@ -1,17 +1,22 @@
 import { act, fireEvent, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { BUILT_IN } from '../../../src/course/content/systems/index.ts';
-import { needsLog } from '../../../src/engine/internal.ts';
+import { needsReplicatedLog } from '../../../src/engine/internal.ts';
 import { removeEntity } from '../../../src/playground/editor/draft/edits.ts';
-import { problemsOf } from '../../../src/app/my-work/draft.ts';
+import { draftProblems } from '../../../src/app/my-work/draft.ts';
 import {
   EDITOR_INTERVENTION_KINDS,
   defaultIntervention,
   suggestIntervention,
 } from '../../../src/playground/editor/new-intervention.ts';
-import { frameAround, placeAt, pointOf, shows } from '../../../src/playground/editor/map-frame.ts';
+import {
+  boundsAround,
+  coordinatesAt,
+  toMapPoint,
+  isWithinBounds,
+} from '../../../src/playground/editor/map-frame.ts';
 import { en } from '../../../src/ui/text/editor/en.ts';
-import { merging as MERGING } from '../../../src/course/content/systems/merging/scenario.ts';
+import { mergingScenario as MERGING } from '../../../src/course/content/systems/merging/scenario.ts';
 import { RICH } from '../../formats/link/rich.ts';
 import { renderEditor, unfold } from './editor-harness.tsx';
 import { change, click, get } from '../../ui/shell/user.ts';
@@ -27,13 +32,15 @@ it('for each kind of timeline event, the editor creates a valid default event in
       );
       if (!next) {
         const isRaftOnly =
-          scenario.name === 'bank' || Object.values(scenario.services).every(needsLog);
+          scenario.name === 'bank' || Object.values(scenario.services).every(needsReplicatedLog);
         const hasOneRule = kind === 'switch' && isRaftOnly;
         expect(hasOneRule || (needsPhone && scenario.clients.length === 0)).toBe(true);
         continue;
       }
       const timeline = [...scenario.timeline, next];
-      expect.soft(problemsOf({ ...scenario, timeline }), `${kind} in ${scenario.name}`).toEqual([]);
+      expect
+        .soft(draftProblems({ ...scenario, timeline }), `${kind} in ${scenario.name}`)
+        .toEqual([]);
     }
   }
 });
@@ -59,7 +66,7 @@ it('an event in the scenario editor’s timeline can be changed to any kind', as
   for (const kind of EDITOR_INTERVENTION_KINDS.slice(1)) {
     change(within(line).getByLabelText(en.fields.act), kind);
     expect(draft().timeline[0]!.kind).toBe(kind);
-    expect(problemsOf(draft())).toEqual([]);
+    expect(draftProblems(draft())).toEqual([]);
     // Besides the kind selector, there is at least one field for the intervention's target.
     expect(line.querySelectorAll('select, input[type=checkbox]').length).toBeGreaterThan(1);
   }
@@ -121,7 +128,7 @@ it('in the scenario editor, a client can be switched between manual control and 
   const before = draft();
   const by = field(en.byItself);
   fireEvent.click(by);
-  expect(problemsOf(draft())).toEqual([]);
+  expect(draftProblems(draft())).toEqual([]);
   change(field(en.fields.gapMin), '900');
   change(field(en.fields.readShare), '25');
   expect(draft().clients[0]!.workload).toMatchObject({
@@ -130,7 +137,7 @@ it('in the scenario editor, a client can be switched between manual control and 
     keys: ['wallet'],
   });
   change(field(en.fields.gapMin), '3000');
-  expect(problemsOf(draft())).toMatchObject([{ path: 'clients.0.workload.gapMin' }]);
+  expect(draftProblems(draft())).toMatchObject([{ path: 'clients.0.workload.gapMin' }]);
   fireEvent.click(by);
   expect(draft().clients).toEqual(before.clients);
 });
@@ -146,7 +153,7 @@ it('in the scenario editor, a host’s clock offset and disk latency can be set 
     clockOffset: -250_000,
     disk: { kind: 'uniform' },
   });
-  expect(problemsOf(draft())).toEqual([]);
+  expect(draftProblems(draft())).toEqual([]);
   change(field(en.fields.clockOffset), '');
   fireEvent.click(field(en.disk));
   expect(draft().hosts[2]).toEqual({ id: 'bkc', site: 'bkc' });
@@ -161,7 +168,7 @@ it('the editor lets a network link use each latency distribution, and shows its 
   for (const law of ['constant', 'exponential', 'pareto', 'uniform', 'mixture'] as const) {
     change(kind, law);
     expect(latency().kind).toBe(law);
-    expect(problemsOf(draft())).toEqual([]);
+    expect(draftProblems(draft())).toEqual([]);
   }
   expect(panel).toHaveTextContent(en.part({ partNumber: 1, messagePercent: '90' }));
   expect(panel).toHaveTextContent(/Latency: p50 2\d\sms, p99 \d/);
@@ -181,7 +188,7 @@ it('the editor lets a network link use each latency distribution, and shows its 
   expect(draft().fibres.find(({ id }) => id === 'harbour')!.capacity).toBe(12_500);
   fireEvent.click(field(en.reverse));
   expect(draft().fibres.find(({ id }) => id === 'harbour')!.reverse).toEqual(latency());
-  expect(problemsOf(draft())).toEqual([]);
+  expect(draftProblems(draft())).toEqual([]);
 });
 
 it('the editor can add a predefined partition (a named cut), rename it, change its links and name its sides', async () => {
@@ -205,7 +212,7 @@ it('the editor can add a predefined partition (a named cut), rename it, change i
   change(name, 'tip');
   fireEvent.blur(name);
   expect(cut().id).toBe('tip');
-  expect(problemsOf(draft())).toEqual([]);
+  expect(draftProblems(draft())).toEqual([]);
 });
 
 it('in the scenario editor, renaming a link to a name already in use takes effect only once that name is free', async () => {
@@ -272,18 +279,18 @@ it('removing a site in the scenario editor reports the dependent items that were
 
 it('the editor’s minimap shows every site, at a position that converts back to the site’s longitude and latitude', () => {
   for (const { sites } of BUILT_IN) {
-    const frame = frameAround(sites);
+    const frame = boundsAround(sites);
     for (const site of sites) {
-      expect(shows(frame, site)).toBe(true);
-      const { x, y } = pointOf(frame, site);
-      const again = placeAt(frame, x, y);
+      expect(isWithinBounds(frame, site)).toBe(true);
+      const { x, y } = toMapPoint(frame, site);
+      const again = coordinatesAt(frame, x, y);
       expect(again.lon).toBeCloseTo(site.lon, 3);
       expect(again.lat).toBeCloseTo(site.lat, 3);
     }
   }
   for (const sites of [[], [{ lon: 180, lat: 90 }], [{ lon: -180, lat: -90 }]]) {
-    const frame = frameAround(sites);
-    const { lon, lat } = placeAt(frame, 1e6, -1e6);
+    const frame = boundsAround(sites);
+    const { lon, lat } = coordinatesAt(frame, 1e6, -1e6);
     expect(Math.abs(lon)).toBeLessThanOrEqual(180);
     expect(Math.abs(lat)).toBeLessThanOrEqual(90);
   }
@@ -321,23 +328,23 @@ it('the editor for a scripted request offers only the operations and fields that
   change(field(en.ownFields.text), 'lamps');
   expect(fields()).toEqual({ kind: 'act', name: 'add', fields: { item: 'lamps' } });
   change(field(en.ownFields.text), '');
-  expect(problemsOf(draft())).toHaveLength(1);
+  expect(draftProblems(draft())).toHaveLength(1);
   // The key "page" holds text, which does not support `add`. Selecting it must reset the request to a read.
   change(field(en.forValueKind('list').fields.key), 'page');
   expect(now()).toMatchObject({ request: { kind: 'check', key: 'page' } });
-  expect(problemsOf(draft())).toEqual([]);
+  expect(draftProblems(draft())).toEqual([]);
   change(field(en.fields.change), 'act:insert');
   change(field(en.ownFields.place), '4');
   change(field(en.ownFields.text), 'oil ');
   expect(fields()).toEqual({ kind: 'act', name: 'insert', fields: { at: 4, text: 'oil ' } });
-  expect(problemsOf(draft())).toEqual([]);
+  expect(draftProblems(draft())).toEqual([]);
   change(field(en.fields.client), 'sunita');
   // The likes counter is a CRDT, so the editor offers no operation that overwrites it.
   expect(asks()).toEqual(['check', 'pay', 'add']);
   change(field(en.fields.change), 'add');
   change(field(en.forValueKind('likes').fields.amount), '3');
   expect(now()).toMatchObject({ request: { key: 'likes', change: { kind: 'add', amount: 3 } } });
-  expect(problemsOf(draft())).toEqual([]);
+  expect(draftProblems(draft())).toEqual([]);
 });
 
 it('the editor does not mention wallets or rupees when a counter holds likes or seats', async () => {

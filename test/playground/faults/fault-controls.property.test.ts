@@ -1,20 +1,25 @@
 // @everyday
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MUMBAI } from '../../../src/ui/map/atlas/mumbai.ts';
-import type { MessageName } from '../../../src/engine/internal.ts';
+import { MUMBAI_ATLAS } from '../../../src/ui/map/atlas/mumbai.ts';
+import type { MessageSelector } from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { groupHostPairs } from '../../../src/playground/faults/group-pairs.ts';
 import { interventionStatusText } from '../../../src/ui/wording/intervention-text.ts';
 import { hostIsolation, linkStateBetween } from '../../../src/ui/faults/connectivity.ts';
 import { faultTextContext } from '../../../src/ui/wording/fault-text-context.ts';
 import type { FaultTextContext } from '../../../src/ui/wording/fault-text-context.ts';
-import { allFrom, allTo, bothWays, describeHostPairs } from '../../../src/ui/wording/host-pairs.ts';
+import {
+  pairsFromHost,
+  pairsToHost,
+  pairsBothWays,
+  describeHostPairs,
+} from '../../../src/ui/wording/host-pairs.ts';
 import type { DirectedHostPair } from '../../../src/ui/wording/host-pairs.ts';
-import { setIntervention, settingOf } from '../../../src/app/run/fault-settings.ts';
+import { buildSetIntervention, setTargetOfPath } from '../../../src/app/run/fault-settings.ts';
 import { distance } from '../../../src/ui/map/render/geometry.ts';
-import { layOut } from '../../../src/ui/map/render/layout.ts';
-import { fibresUnder } from '../../../src/ui/map/render/fault-marks.ts';
+import { layOutMap } from '../../../src/ui/map/render/layout.ts';
+import { fibresInCircle } from '../../../src/ui/map/render/fault-marks.ts';
 import { loadFaultMessages } from '../../../src/ui/faults/text/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../src/ui/text/load.ts';
 import type { UntimedIntervention } from '../../../src/worker/shared/messages.ts';
@@ -36,9 +41,9 @@ const mutable = (pairs: readonly DirectedHostPair[]): [string, string][] =>
   pairs.map(([a, b]) => [a, b]);
 const PAIR_SETS: readonly (readonly DirectedHostPair[])[] = [
   [['worli', 'bkc']],
-  bothWays('worli', 'bkc'),
-  allFrom('worli', HOSTS),
-  allTo('worli', HOSTS),
+  pairsBothWays('worli', 'bkc'),
+  pairsFromHost('worli', HOSTS),
+  pairsToHost('worli', HOSTS),
   PAIRS.slice(0, 7),
 ];
 const SERVES = { client: 'asha', operation: 0 };
@@ -46,13 +51,13 @@ const BETWEEN = { between: ['worli', 'bkc'] as [string, string] };
 /**
  * A sample of every class of message: client requests and replies (direct or relayed), and replica-to-replica messages.
  */
-const MESSAGES: readonly MessageName[] = [
+const MESSAGES: readonly MessageSelector[] = [
   { class: 'request', serves: SERVES },
   { class: 'answer', serves: SERVES },
   { class: 'request', ...BETWEEN, relayed: true, serves: SERVES },
   { class: 'answer', ...BETWEEN, relayed: true, serves: SERVES },
   ...(['request', 'copy', 'vote', 'answer', 'beat', 'repair'] as const).flatMap(
-    (messageClass): MessageName[] => [
+    (messageClass): MessageSelector[] => [
       { class: messageClass, ...BETWEEN, serves: SERVES },
       { class: messageClass, ...BETWEEN },
     ],
@@ -63,9 +68,9 @@ const INTERVENTIONS: readonly UntimedIntervention[] = [
   { kind: 'skew', host: 'bkc', offset: 2_000_000 },
   { kind: 'skew', host: 'bkc', offset: -2_000_000 },
   { kind: 'skew', host: 'bkc', offset: 0 },
-  ...[0, 20_000].map((by) => setIntervention('disk', 'vashi', by)),
-  ...[0, 0.05].map((of) => setIntervention('loss', 'harbour', of)),
-  ...[0, 100_000].map((by) => setIntervention('extra', 'harbour', by)),
+  ...[0, 20_000].map((by) => buildSetIntervention('disk', 'vashi', by)),
+  ...[0, 0.05].map((of) => buildSetIntervention('loss', 'harbour', of)),
+  ...[0, 100_000].map((by) => buildSetIntervention('extra', 'harbour', by)),
   ...(['block', 'unblock', 'hold', 'release'] as const).flatMap((kind) =>
     PAIR_SETS.map((pairs): UntimedIntervention => ({ kind, pairs: mutable(pairs) })),
   ),
@@ -135,10 +140,10 @@ describe('one-way network blocks, given as (from, to) pairs of hosts', () => {
     await forAll(somePairs, fc.constantFrom(...HOSTS), (blocked, host) => {
       const faults = { blocked, held: [], fibres: {}, hosts: {}, moved: {} };
       const network = { faults, groups: [] };
-      const heard = allFrom(host, HOSTS).some(
+      const heard = pairsFromHost(host, HOSTS).some(
         ([, to]) => linkStateBetween(network, [], host, to) === 'hears',
       );
-      const hears = allTo(host, HOSTS).some(
+      const hears = pairsToHost(host, HOSTS).some(
         ([from]) => linkStateBetween(network, [], from, host) === 'hears',
       );
       const { kind } = hostIsolation(network, host, HOSTS);
@@ -151,9 +156,9 @@ describe('one-way network blocks, given as (from, to) pairs of hosts', () => {
 it('`settingOf` parses a `set` intervention’s path into the setting and the link or host that it applies to', async () => {
   const fraction = fc.double({ min: 0, max: 1, noNaN: true });
   await forAll(fc.constantFrom('loss', 'extra', 'disk'), fraction, (what, value) => {
-    const intervention = setIntervention(what, 'harbour', value);
+    const intervention = buildSetIntervention(what, 'harbour', value);
     if (intervention.kind !== 'set') throw new Error('no setting');
-    expect(settingOf(intervention.path)).toEqual({ what, id: 'harbour' });
+    expect(setTargetOfPath(intervention.path)).toEqual({ what, id: 'harbour' });
     expect(Math.abs(intervention.value - value)).toBeLessThanOrEqual(what === 'loss' ? 5e-7 : 0.5);
     expect(Number((intervention.value * 1e6).toFixed(6)) % 1).toBe(0);
   });
@@ -161,13 +166,13 @@ it('`settingOf` parses a `set` intervention’s path into the setting and the li
 
 it('the draggable storm (an area of packet loss) affects exactly the links within its radius', async () => {
   const signs = HOSTS.map((host) => ({ host, name: host, shortName: host, value: '600' }));
-  const layout = layOut(MUMBAI, { width: 704, height: 659 }, signs, 'wide');
+  const layout = layOutMap(MUMBAI_ATLAS, { width: 704, height: 659 }, signs, 'wide');
   const at = fc.record({
     x: fc.double({ min: 0, max: 704, noNaN: true }),
     y: fc.double({ min: 0, max: 659, noNaN: true }),
   });
   await forAll(at, fc.integer({ min: 10, max: 200 }), (middle, radius) => {
-    const under = fibresUnder(layout, middle, radius);
+    const under = fibresInCircle(layout, middle, radius);
     for (const { fibre, points } of layout.cables) {
       const nearest = Math.min(...points.map((point) => distance(point, middle)));
       // `nearest` is measured at sample points, and the link's curve may come closer between them. Allow 12 px for

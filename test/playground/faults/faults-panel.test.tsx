@@ -1,10 +1,10 @@
 import { fireEvent, waitFor, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { loadWords } from '../../../src/ui/text/load.ts';
-import { mapModel } from '../../../src/ui/map/run/map-model.ts';
+import { buildMapModel } from '../../../src/ui/map/run/map-model.ts';
 import type { Faults } from '../../../src/engine/internal.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
-import { share } from '../../../src/ui/faults/text/amounts.ts';
+import { formatPercent } from '../../../src/ui/faults/text/amounts.ts';
 import { renderFreePlay } from '../../ui/shell/render-app.tsx';
 import type { RenderedApp } from '../../ui/shell/render-app.tsx';
 import { change, click, get, press, textsByRole, undo } from '../../ui/shell/user.ts';
@@ -213,7 +213,7 @@ it('the table of network links shows a link’s own loss rate combined with temp
     return textsByRole('cell', row);
   };
   const loss = (): string | null | undefined => cells()[2];
-  expect(loss()).toBe(share(0));
+  expect(loss()).toBe(formatPercent(0));
   const { intervene } = ui.actions;
   intervene({ kind: 'set', path: 'fibres.coast-road.loss', value: 0.2 });
   ui.until(({ run }) => run.interventions.length === 1);
@@ -221,7 +221,7 @@ it('the table of network links shows a link’s own loss rate combined with temp
   ui.until(({ run }) => run.interventions.length === 2);
   expect(faults(ui).fibres['coast-road']?.loss).toBe(0.2);
   expect(cells()[0]).toContain('in a storm');
-  expect(loss()).toBe(share(0.25));
+  expect(loss()).toBe(formatPercent(0.25));
   const now = get.region('Active faults', panel);
   expect(now).toHaveTextContent(/Coast road is in a storm · \d/);
 });
@@ -276,7 +276,7 @@ it('the faults panel can transfer leadership and force a failover, and the map�
   await ui.expectAnnounced('Takeover: Vashi becomes primary with the log that it has.');
   ui.settleAfter(({ summary }) => summary.replication?.[host]?.role === 'follower');
   expect(leader()).toBe('vashi');
-  const { signs } = mapModel(await loadWords('en'), ui.state(), [], false);
+  const { signs } = buildMapModel(await loadWords('en'), ui.state(), [], false);
   const labelOf = (id: string) => signs.find((sign) => sign.host === id)!.ariaLabel;
   // With five labels on the map, each replica's status is abbreviated.
   expect(labelOf('vashi')).toMatch(/, primary$/);

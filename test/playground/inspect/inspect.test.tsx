@@ -1,7 +1,7 @@
 import { act, fireEvent, screen } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import { MUMBAI_CABLES } from '../../../src/course/content/systems/bank/scenario.ts';
-import { exactMoment } from '../../../src/ui/text/format.ts';
+import { simTimeToHundredths } from '../../../src/ui/text/format.ts';
 import { findInspect, inspect, listedRequests } from './inspect.ts';
 import { renderFreePlay, renderOpened, renderStage } from '../../ui/shell/render-app.tsx';
 import type { RenderedApp } from '../../ui/shell/render-app.tsx';
@@ -97,7 +97,7 @@ test('the keyboard reaches both ends of a long list, of which few rows are drawn
     press('Home', grid());
     press('ArrowDown', grid());
     ui.settle();
-    expect(selectedRow().firstChild?.textContent).toBe(exactMoment(second.invokedAt));
+    expect(selectedRow().firstChild?.textContent).toBe(simTimeToHundredths(second.invokedAt));
     expect(grid()).toHaveAttribute('aria-activedescendant', selectedRow().id);
     press('End', grid());
     ui.settle();

@@ -6,7 +6,7 @@ import type { RenderedApp } from '../../ui/shell/render-app.tsx';
 import { change, click, find, get, press, textsByRole, textsOf } from '../../ui/shell/user.ts';
 import { openSettings } from '../what-if/what-if.ts';
 import { inspect } from './inspect.ts';
-import { messages as messagesTab } from '../../../src/playground/inspect/messages/tab.ts';
+import { messagesTab } from '../../../src/playground/inspect/messages/tab.ts';
 import { chosenSettings } from '../../app/chosen-settings.ts';
 
 const lines = (panel: HTMLElement): string[] => textsOf(within(panel).queryAllByRole('listitem'));

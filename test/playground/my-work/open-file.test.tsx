@@ -1,19 +1,19 @@
 import { act, fireEvent, screen, waitFor } from '@testing-library/react';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { historyCheckOf } from '../../../src/tools/histories/history-check.ts';
-import { readDraft } from '../../../src/tools/code/protocol-draft.ts';
+import { getHistoryCheck } from '../../../src/tools/histories/history-check.ts';
+import { parseProtocolDraft } from '../../../src/tools/code/protocol-draft.ts';
 import { runFileText } from '../../../src/app/persistence/documents.ts';
 import { WORK_KINDS } from '../../../src/app/state/work.ts';
 import type { WorkItem } from '../../../src/app/state/work.ts';
 import { createSimulation } from '../../../src/engine/internal.ts';
-import { homeworkOf } from '../../../src/course/homework/state.ts';
-import { fileText } from '../../../src/playground/my-work/export.ts';
+import { getHomeworkController } from '../../../src/course/homework/state.ts';
+import { itemFileText } from '../../../src/playground/my-work/export.ts';
 import { listenForFileDrops } from '../../../src/playground/my-work/file-drop-listener.ts';
 import { en as text } from '../../../src/playground/my-work/text/en.ts';
-import { runText } from '../../../src/formats/history/run-histories.ts';
+import { serializeRunHistories } from '../../../src/formats/history/run-histories.ts';
 import { SHIVIZ_PARSER } from '../../../src/formats/history/shiviz.ts';
-import { workContentOf } from '../../../src/whiteboard/history/formats.ts';
+import { historyWorkContent } from '../../../src/whiteboard/history/formats.ts';
 import { renderAt } from '../../ui/shell/render-app.tsx';
 import type { RenderedApp } from '../../ui/shell/render-app.tsx';
 import { runOf } from '../../ui/shell/runs.ts';
@@ -24,7 +24,7 @@ const BACKUP = released('3ac960a0f/my-work.json');
 const ITEMS = [BACKUP, released('00d30214f/my-work.json')].flatMap(
   (file) => (JSON.parse(file) as { items: WorkItem[] }).items,
 );
-const HISTORY = { ...ITEMS[0]!, ...workContentOf('P1: W(x)a') };
+const HISTORY = { ...ITEMS[0]!, ...historyWorkContent('P1: W(x)a') };
 const itemOf = (kind: string): WorkItem => [...ITEMS, HISTORY].find((item) => item.kind === kind)!;
 const RUN = runOf({ seed: 77 });
 const simulation = createSimulation(RUN);
@@ -45,7 +45,7 @@ const runsSeed: Check = (ui) => expect([ui.state().page, ui.state().run.seed]).t
 const editsCode: Check = (ui) => expect(ui.state().codeEditor).not.toBeNull();
 const checksHistory: Check = (ui, name) => {
   expect(ui.state().page).toBe('histories');
-  expect(historyCheckOf(ui.harness.app).store.getState().file?.name).toBe(name);
+  expect(getHistoryCheck(ui.harness.app).store.getState().file?.name).toBe(name);
 };
 const isForOtherPrograms: Check = (_, name) =>
   expect(screen.getByRole('alert').textContent).toBe(text.unknownFile({ name }));
@@ -70,26 +70,27 @@ const FILES: [name: string, content: string, check: Check][] = [
   // A damaged item is exported as it is stored, so that it can be repaired by hand.
   ...WORK_KINDS.filter((kind) => kind !== 'damaged').map((kind): (typeof FILES)[number] => [
     `${kind}.json`,
-    fileText(itemOf(kind)),
+    itemFileText(itemOf(kind)),
     CHECK_BY_KIND[kind]!,
   ]),
   ['cap-local-work.json', BACKUP, () => screen.getByText(text.restored({ added: 8, known: 0 }))],
   ['mumbai-at-2s.json', runFileText(RUN, 2_000_000), runsSeed],
   ['renamed.txt', `\uFEFF${JSON.stringify(RUN, null, 2).replaceAll('\n', '\r\n')}`, runsSeed],
-  ['always-answer.js', readDraft(itemOf('protocol').text)!.source, editsCode],
+  ['always-answer.js', parseProtocolDraft(itemOf('protocol').text)!.source, editsCode],
   ['raft-election.js', 'function onStart(node) {}', editsCode],
   [
     'lesson.json',
     readFileSync('src/docs/example-lesson.json', 'utf8'),
     (ui) => expect(ui.state().guided?.script.kind).toBe('lesson'),
   ],
-  ['history.jsonl', runText(simulation, 'jsonl'), checksHistory],
-  ['history.json', runText(simulation, 'jsonl'), checksHistory],
-  ['history.edn', runText(simulation, 'edn'), checksHistory],
+  ['history.jsonl', serializeRunHistories(simulation, 'jsonl'), checksHistory],
+  ['history.json', serializeRunHistories(simulation, 'jsonl'), checksHistory],
+  ['history.edn', serializeRunHistories(simulation, 'edn'), checksHistory],
   [
     'grades.csv',
     released('1b45c7b0a/task-class.csv'),
-    (ui) => expect(homeworkOf(ui.harness.app).store.getState().grading.status).toBe('waiting'),
+    (ui) =>
+      expect(getHomeworkController(ui.harness.app).store.getState().grading.status).toBe('waiting'),
   ],
   ['mumbai-at-2s.csv', 'Measure,Value\r\nRequests,12', isForOtherPrograms],
   ['report.html', '<!doctype html><title>Report</title>', isForOtherPrograms],
@@ -120,7 +121,7 @@ describe.each<[string, (ui: RenderedApp, file: File) => Promise<void> | void]>([
     'takes %s to its own reader',
     async (name, content, check) => {
       const ui = await renderAt('?tools');
-      historyCheckOf(ui.harness.app, () => ({ ask: () => undefined, close: () => undefined }));
+      getHistoryCheck(ui.harness.app, () => ({ ask: () => undefined, close: () => undefined }));
       await open(ui, new File([content], name));
       await waitFor(() => {
         act(() => ui.harness.frame());

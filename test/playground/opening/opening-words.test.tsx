@@ -7,7 +7,7 @@ import { renderApp } from '../../ui/shell/render-app.tsx';
 import type { RenderedApp } from '../../ui/shell/render-app.tsx';
 import { get, textsOf } from '../../ui/shell/user.ts';
 import { stepIdOf } from '../../app/guided.ts';
-import { promptOf } from '../../../src/app/player/guided.ts';
+import { currentPrompt } from '../../../src/app/player/guided.ts';
 
 const caption = () =>
   (document.querySelector('.caption')?.textContent ?? '').replaceAll('\u00a0₹', ' ₹');
@@ -30,15 +30,15 @@ function captions(ui: RenderedApp): Map<string, string> {
   for (;;) {
     ui.until((state) => {
       note(state);
-      return promptOf(state) !== null;
+      return currentPrompt(state) !== null;
     });
     expect(caption()).toContain([...said.values()].at(-1));
-    const prompt = promptOf(ui.state());
+    const prompt = currentPrompt(ui.state());
     if (prompt === 'exit') return said;
     act(() => ui.actions.proceed());
     ui.until((state) => {
       note(state);
-      return promptOf(state) !== prompt;
+      return currentPrompt(state) !== prompt;
     });
   }
 }
@@ -120,7 +120,7 @@ describe('the opening', () => {
   it('in CP mode, shows a refused payment as failed and leaves it out of the list of operations', async () => {
     const ui = await renderApp();
     ui.until((state) => {
-      if (promptOf(state) !== null && stepIdOf(state) !== 'rule') ui.actions.proceed();
+      if (currentPrompt(state) !== null && stepIdOf(state) !== 'rule') ui.actions.proceed();
       return stepIdOf(state) === 'rule';
     });
     ui.settle();
@@ -135,11 +135,11 @@ describe('the opening', () => {
     const ui = await renderApp();
     const labels: Partial<Record<string, string>> = {};
     ui.until((state) => {
-      if (stepIdOf(state) && promptOf(state) !== null && promptOf(state) !== 'exit') {
+      if (stepIdOf(state) && currentPrompt(state) !== null && currentPrompt(state) !== 'exit') {
         labels[stepIdOf(state)!] ??= 'seen';
         ui.actions.proceed();
       }
-      return promptOf(state) === 'exit';
+      return currentPrompt(state) === 'exit';
     });
     expect(Object.keys(labels)).toEqual([
       'cut',
@@ -158,7 +158,7 @@ describe('the opening’s questions that ask the user to predict an outcome', ()
     const ui = await renderApp({});
     const goOn = (to: string): void => {
       while (stepIdOf(ui.state()) !== to) {
-        ui.until((state) => promptOf(state) !== null || stepIdOf(state) === to);
+        ui.until((state) => currentPrompt(state) !== null || stepIdOf(state) === to);
         if (stepIdOf(ui.state()) !== to) act(() => ui.actions.proceed());
       }
     };
@@ -168,7 +168,7 @@ describe('the opening’s questions that ask the user to predict an outcome', ()
     };
     goOn('ask');
     await bet('Will it be paid?', 'Yes');
-    expect(promptOf(ui.state())).toBe('pay');
+    expect(currentPrompt(ui.state())).toBe('pay');
     goOn('refused');
     expect(screen.queryByRole('group', { name: 'Will it be paid?' })).toBeNull();
     ui.until(({ guided }) => guided?.readings['asha.outcome'] === 'failed');
@@ -178,7 +178,7 @@ describe('the opening’s questions that ask the user to predict an outcome', ()
     act(() => ui.harness.app.store.setState({ guided: { ...guided, readings } }));
     expect(screen.queryByText(/The run says/)).toBeNull();
     act(() => ui.harness.app.store.setState({ guided }));
-    ui.until((state) => promptOf(state) === 'next');
+    ui.until((state) => currentPrompt(state) === 'next');
     act(() => ui.actions.proceed());
     ui.until(({ guided: now }) => now?.readings['ravi.outcome'] === 'ok');
     expect(screen.queryByText(/The run says/)).toBeNull();

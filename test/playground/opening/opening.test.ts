@@ -6,9 +6,9 @@ import type { AppHarness, AppHarnessOptions } from '../../app/app-harness.ts';
 import { simulated } from '../../engine/runs.ts';
 import type { Prompt } from '../../../src/app/player/script.ts';
 import { LessonEvaluator } from '../../../src/course/model/lesson/walk.ts';
-import { readingOf } from '../../../src/course/model/lesson/reading-names.ts';
+import { parseReadingName } from '../../../src/course/model/lesson/reading-names.ts';
 import { stepIdOf } from '../../app/guided.ts';
-import { promptOf, isScriptOver } from '../../../src/app/player/guided.ts';
+import { currentPrompt, isScriptOver } from '../../../src/app/player/guided.ts';
 import { sized } from '../../tiers.ts';
 
 const SOUTH = ['nariman-point', 'worli'];
@@ -47,7 +47,7 @@ const leaderSideOf = (state: State) =>
 const asks =
   (what: Prompt) =>
   (state: State): boolean =>
-    promptOf(state) === what;
+    currentPrompt(state) === what;
 const atStep =
   (name: string) =>
   (state: State): boolean =>
@@ -66,7 +66,7 @@ function playThrough(
   const unsubscribe = harness.app.store.subscribe(see);
   harness.until((state) => {
     if (stop(state)) return true;
-    if (promptOf(state) && promptOf(state) !== 'exit') harness.app.actions.proceed();
+    if (currentPrompt(state) && currentPrompt(state) !== 'exit') harness.app.actions.proceed();
     return false;
   }, 120_000);
   unsubscribe();
@@ -78,7 +78,7 @@ test('with reduced motion, every press of Next advances the opening, even if the
   const { proceed } = harness.app.actions;
   harness.until(({ summary }) => summary.time > 0);
   let presses = 0;
-  while (promptOf(harness.state()) !== 'cut') {
+  while (currentPrompt(harness.state()) !== 'cut') {
     const { playhead } = harness.state();
     const before = stepIdOf(harness.state());
     proceed();
@@ -100,7 +100,7 @@ describe('the opening, played with its fixed random seed', () => {
       harness.frames(500);
       expect(harness.state()).toMatchObject({ guided: { step: { id }, prompt: 'next' } });
       actions.proceed();
-      screen += harness.until((state) => promptOf(state) !== 'next');
+      screen += harness.until((state) => currentPrompt(state) !== 'next');
     };
 
     expect(harness.state()).toMatchObject({
@@ -330,7 +330,7 @@ describe('user input during the opening', () => {
     const { app, state, until } = harness;
     app.store.setState({ isPresenterPaced: true });
     const shown = () => {
-      until((state) => promptOf(state) !== null);
+      until((state) => currentPrompt(state) !== null);
       // Let the worker's pending updates arrive. The opening stays on its step, as it is waiting for a button press.
       harness.frames(40);
       const { guided, mode, playhead, summary } = state();
@@ -345,7 +345,7 @@ describe('user input during the opening', () => {
       };
     };
     const texts = [shown()];
-    while (promptOf(state()) !== 'exit') {
+    while (currentPrompt(state()) !== 'exit') {
       app.actions.proceed();
       harness.frame();
       texts.push(shown());
@@ -369,13 +369,15 @@ describe('user input during the opening', () => {
     proceed();
     harness.until(atStep('verdict'));
     undo();
-    harness.until((state) => promptOf(state) === 'mode' && state.mode === 'cp');
+    harness.until((state) => currentPrompt(state) === 'mode' && state.mode === 'cp');
     settle();
     undo();
-    harness.until((state) => promptOf(state) === 'pay' && state.summary.operations.length === 2);
+    harness.until(
+      (state) => currentPrompt(state) === 'pay' && state.summary.operations.length === 2,
+    );
     settle();
     undo();
-    harness.until((state) => promptOf(state) === 'cut' && state.summary.groups.length === 1);
+    harness.until((state) => currentPrompt(state) === 'cut' && state.summary.groups.length === 1);
     expect(harness.state().canUndo).toBe(false);
     expect(playThrough(harness)).toEqual(STEP_IDS.slice(STEP_IDS.indexOf('cut')));
   });
@@ -401,8 +403,8 @@ test('wherever the opening waits, the readings that lessons also name have the e
   const evaluator = new LessonEvaluator();
   let compared = 0;
   playThrough(harness, (state) => {
-    if (promptOf(state) === null) return false;
-    const names = Object.keys(readingsOf(state)).filter((name) => readingOf(name));
+    if (currentPrompt(state) === null) return false;
+    const names = Object.keys(readingsOf(state)).filter((name) => parseReadingName(name));
     const moment = { run: state.run, until: state.guided!.stopAt!, shown: null };
     expect(readingsOf(state)).toMatchObject(evaluator.read(names, moment, null));
     compared += names.length;

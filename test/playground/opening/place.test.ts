@@ -1,13 +1,16 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { inOpening, isScriptOver, promptOf } from '../../../src/app/player/guided.ts';
+import { inOpening, isScriptOver, currentPrompt } from '../../../src/app/player/guided.ts';
 import type { State } from '../../../src/app/state/state.ts';
-import { keepPlace } from '../../../src/playground/opening/place.ts';
-import { PLACE_KEY, watchPlace } from '../../../src/playground/opening/watch-place.ts';
+import { persistOpeningPosition } from '../../../src/playground/opening/place.ts';
+import {
+  OPENING_POSITION_KEY,
+  watchOpeningPosition,
+} from '../../../src/playground/opening/watch-place.ts';
 import { isShown, openAppHarness } from '../../app/app-harness.ts';
 import type { AppHarness } from '../../app/app-harness.ts';
 import { stepIdOf } from '../../app/guided.ts';
 
-const isPrompted = (state: State): boolean => promptOf(state) !== null && isShown(state);
+const isPrompted = (state: State): boolean => currentPrompt(state) !== null && isShown(state);
 
 function settle(harness: AppHarness): AppHarness {
   harness.until(isPrompted);
@@ -22,7 +25,7 @@ function open(before?: Pick<AppHarness, 'saved' | 'tab'>): AppHarness {
     frameMs: 100,
   });
   onTestFinished(() => harness.app.stop());
-  keepPlace(harness.app, inOpening(harness.state()));
+  persistOpeningPosition(harness.app, inOpening(harness.state()));
   return harness;
 }
 
@@ -47,7 +50,7 @@ test('an opening that is reloaded at every prompt shows what an unbroken one doe
     for (const one of [unbroken, reloaded]) proceed(one);
   }
   expect(onScreen(reloaded)).toEqual(onScreen(unbroken));
-  expect(reloaded.tab.get(PLACE_KEY)).toBe('');
+  expect(reloaded.tab.get(OPENING_POSITION_KEY)).toBe('');
 });
 
 test('after a reload, Undo returns to the prompt before', () => {
@@ -72,10 +75,10 @@ test('an opening that was started again resumes on a reload, and not on another 
 
 test('Skip wins over a place whose code arrives after it', async () => {
   const { app, state, tab } = openAppHarness({ tab: settle(open()).tab });
-  watchPlace(app);
+  watchOpeningPosition(app);
   app.actions.skipOpening();
   await vi.dynamicImportSettled();
-  expect([inOpening(state()), tab.get(PLACE_KEY)]).toEqual([false, '']);
+  expect([inOpening(state()), tab.get(OPENING_POSITION_KEY)]).toEqual([false, '']);
 });
 
 test.each([
@@ -84,6 +87,6 @@ test.each([
   ['of another engine', /"engineRevision":\d+/, '"engineRevision":1'],
 ])('a place that is %s starts the opening afresh', (_, part, replacement) => {
   const { saved, tab } = settle(open());
-  tab.set(PLACE_KEY, tab.get(PLACE_KEY)!.replace(part, replacement));
+  tab.set(OPENING_POSITION_KEY, tab.get(OPENING_POSITION_KEY)!.replace(part, replacement));
   expect(stepIdOf(open({ saved, tab }).state())).toBe('hello');
 });

@@ -1,11 +1,11 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { RECORDED_FIGURES as figures } from '../../../src/playground/protocols/recorded-figures.ts';
+import { RECORDED_DURATIONS_S as figures } from '../../../src/playground/protocols/recorded-figures.ts';
 import { expect, test } from 'vitest';
 import { resolveScenario, scenarioModelCard } from '../../../src/engine/internal.ts';
 import type { Mode } from '../../../src/engine/internal.ts';
-import { duration, span } from '../../../src/ui/text/format.ts';
-import { loadInside } from '../../../src/ui/text/inspector/load.ts';
+import { duration, durationRange } from '../../../src/ui/text/format.ts';
+import { loadInspectorMessages } from '../../../src/ui/text/inspector/load.ts';
 import { PROTOCOL_UI } from '../../../src/playground/protocols/index.ts';
 import { root } from '../../cli/command.ts';
 import { ms } from '../../engine/runs.ts';
@@ -49,7 +49,7 @@ test('every request that a cut-off etcd did not answer timed out', () => {
   for (const { error } of failures) expect(error).toContain('timeout');
 });
 
-const words = await loadInside('en');
+const words = await loadInspectorMessages('en');
 const { raft, dynamo } = words.modelCard;
 
 function comparisonUnder(mode: Mode, changes: Record<string, number | boolean>) {
@@ -72,7 +72,7 @@ test('Raft is compared by the election timeout in force, and is said to refuse o
       least: figures.etcdFailover[0],
       most: figures.etcdFailover[1],
       others: figures.othersFailover,
-      timeout: span(ms(least), ms(2 * least)),
+      timeout: durationRange(ms(least), ms(2 * least)),
     });
   expect(comparisonUnder('cp', {})).toEqual([failover(150), raft.recorded.refusal]);
   expect(comparisonUnder('cp', { asShipped: true })).toEqual([failover(1000)]);

@@ -4,25 +4,32 @@ import { builtIn } from '../../../src/library.ts';
 import type { OperationRecord } from '../../../src/library.ts';
 import { branchTree } from '../../../src/app/run/branch-tree.ts';
 import type { OperationDifference } from '../../../src/app/state/state.ts';
-import { paired, sorted } from '../../../src/playground/timeline/differing.ts';
+import {
+  pairMatchingRequests,
+  categorizeDifferences,
+} from '../../../src/playground/timeline/differing.ts';
 import { branchDisplayNames } from '../../../src/ui/wording/time-phrases.ts';
 import type { TimelineTextContext } from '../../../src/ui/wording/time-phrases.ts';
-import { COLUMNS, evenScale, foldedScale } from '../../../src/ui/time-line/axis/scale.ts';
+import {
+  TIMELINE_COLUMN_COUNT,
+  linearTimelineScale,
+  collapsedTimelineScale,
+} from '../../../src/ui/time-line/axis/scale.ts';
 import { en } from '../../../src/ui/text/en.ts';
 import { en as says } from '../../../src/ui/time-line/axis/text/en.ts';
-import { stepCounts } from '../../../src/worker/run/steps.ts';
+import { countEventsPerColumn } from '../../../src/worker/run/steps.ts';
 import { ISLAND, ms, pay, runOf } from '../../engine/runs.ts';
 
 const SPAN = 300_000_000;
 
 test('on a five-minute timeline with idle time collapsed, user actions less than 0.5 s apart get distinct positions', () => {
   const acts = [18_000_000, 18_200_000, 18_450_000, 56_000_000];
-  const places = acts.map(foldedScale(SPAN, acts).x);
+  const places = acts.map(collapsedTimelineScale(SPAN, acts).x);
   for (const [i, place] of places.slice(1).entries()) {
     expect(place - places[i]!).toBeGreaterThan(3);
   }
   // For comparison: on a linear time scale, the first three interventions would be drawn at almost the same position.
-  const { x } = evenScale(SPAN);
+  const { x } = linearTimelineScale(SPAN);
   expect(x(acts[2]!) - x(acts[0]!)).toBeLessThan(0.2);
 });
 
@@ -30,16 +37,20 @@ test('the timeline scale that collapses idle time is monotonic and invertible', 
   const moments = fc.array(fc.integer({ min: 1, max: SPAN }), { maxLength: 30 });
   await fc.assert(
     fc.property(moments, moments, (acts, happened) => {
-      const scale = foldedScale(SPAN, acts);
+      const scale = collapsedTimelineScale(SPAN, acts);
       const ascending = happened.toSorted((a, b) => a - b);
       const places = ascending.map(scale.x);
       expect(places).toEqual(places.toSorted((a, b) => a - b));
       // Allows 10 µs of rounding error where the scale is most compressed.
       for (const at of acts) expect(Math.abs(scale.timeAtX(scale.x(at)) - at)).toBeLessThan(10);
-      expect(scale.columnEdges).toHaveLength(COLUMNS + 1);
+      expect(scale.columnEdges).toHaveLength(TIMELINE_COLUMN_COUNT + 1);
       const none = { event: [], decision: [], fault: [], contradiction: [], narrated: [] };
       const inside = happened.filter((at) => at < scale.columnEdges.at(-1)!);
-      const { event } = stepCounts({ ...none, event: inside }, scale.columnEdges, Infinity);
+      const { event } = countEventsPerColumn(
+        { ...none, event: inside },
+        scale.columnEdges,
+        Infinity,
+      );
       expect(event.reduce((sum, n) => sum + n, 0)).toBe(inside.length);
     }),
     { numRuns: 300 },
@@ -101,15 +112,15 @@ test('comparing two timeline branches pairs up payments with the same client and
     inOtherRun: paid(1, at, 300),
     outcomes: ['absent', fate],
   });
-  const [one] = paired([there(4), here(5)]);
+  const [one] = pairMatchingRequests([there(4), here(5)]);
   expect(one).toMatchObject({ outcomes: ['declined', 'ok'] });
-  expect(sorted([there(4), here(5)]).succeeds).toEqual([one]);
+  expect(categorizeDifferences([there(4), here(5)]).succeeds).toEqual([one]);
   // The payment at time 5 is paired with the other branch's nearest payment, at time 4. The one at time 1 stays
   // unpaired.
-  expect(paired([there(1), there(4), here(5)])).toEqual([there(1), one]);
-  expect(paired([there(4), here(5, 400)])).toHaveLength(2);
-  expect(paired([there(4), here(5, 300, 0)])).toHaveLength(2);
-  expect(paired([there(4, 'declined'), here(5)])).toEqual([]);
+  expect(pairMatchingRequests([there(1), there(4), here(5)])).toEqual([there(1), one]);
+  expect(pairMatchingRequests([there(4), here(5, 400)])).toHaveLength(2);
+  expect(pairMatchingRequests([there(4), here(5, 300, 0)])).toHaveLength(2);
+  expect(pairMatchingRequests([there(4, 'declined'), here(5)])).toEqual([]);
 });
 
 test('comparing two timeline branches distinguishes refused payments from payments that were acknowledged but lost', () => {
@@ -126,7 +137,7 @@ test('comparing two timeline branches distinguishes refused payments from paymen
     // A payment with an unknown outcome may still have taken effect, so it is classified as `other`, not as `fails`.
     other: fared('ok', 'unknown'),
   };
-  const sorts = sorted(Object.values(list));
+  const sorts = categorizeDifferences(Object.values(list));
   expect(sorts).toEqual(
     Object.fromEntries(Object.entries(list).map(([sort, one]) => [sort, [one]])),
   );

@@ -2,9 +2,9 @@ import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, test } from 'vitest';
 import { preload } from '../../../src/ui/kit/lazy.ts';
-import { loadCatalogues } from '../../../src/ui/wording/time-kit.ts';
-import { exactMoment } from '../../../src/ui/text/format.ts';
-import { loadTime } from '../../../src/ui/time-line/axis/text/load.ts';
+import { loadTimelineCatalogues } from '../../../src/ui/wording/time-kit.ts';
+import { simTimeToHundredths } from '../../../src/ui/text/format.ts';
+import { loadTimelinePanelMessages } from '../../../src/ui/time-line/axis/text/load.ts';
 import { ISLAND } from '../../engine/runs.ts';
 import { renderApp } from '../../ui/shell/render-app.tsx';
 import type { RenderedApp } from '../../ui/shell/render-app.tsx';
@@ -15,7 +15,7 @@ await import('../../../src/playground/timeline/time-panel.tsx');
 
 async function partitionedRun(language: 'en' | 'hi-Latn' | 'hi' = 'en'): Promise<RenderedApp> {
   const ui = await renderApp({ free: true, language });
-  await preload(loadCatalogues, language);
+  await preload(loadTimelineCatalogues, language);
   ui.until((state) => state.playhead > 1_500_000);
   ui.actions.cut(ISLAND);
   ui.until((state) => state.summary.groups.length === 2);
@@ -28,7 +28,7 @@ async function partitionedRun(language: 'en' | 'hi-Latn' | 'hi' = 'en'): Promise
 
 test('arrow, Home and End keys move the playhead without changing the run', async () => {
   const ui = await partitionedRun();
-  const text = await loadTime('en');
+  const text = await loadTimelinePanelMessages('en');
   const user = userEvent.setup();
   const { run, playhead } = ui.state();
   const slider = await screen.findByRole('slider', { name: text.slider });
@@ -53,7 +53,7 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
   'in the language %s, the timeline panel can compare, rename and reopen an alternative branch of the run',
   async (language) => {
     const ui = await partitionedRun(language);
-    const text = await loadTime(language);
+    const text = await loadTimelinePanelMessages(language);
     const user = userEvent.setup();
     await user.keyboard('t');
     const panel = await find.dialog(text.title);
@@ -64,7 +64,7 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
     await press(text.before.fault);
     expect(ui.state().playhead).toBe(ui.state().run.interventions[0]!.at);
     expect(within(panel).getByRole('status').textContent).toContain(
-      exactMoment(ui.state().playhead),
+      simTimeToHundredths(ui.state().playhead),
     );
     ui.actions.repairAll();
     ui.settle();
@@ -93,7 +93,7 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
 
 test('cutting a link after rewinding shows a notice that a new timeline branch begins', async () => {
   const ui = await partitionedRun();
-  const text = await loadTime('en');
+  const text = await loadTimelinePanelMessages('en');
   const { actions } = ui;
   await screen.findByRole('slider', { name: text.slider });
   const before = ui.state().run.interventions[0]!.at - 100_000;

@@ -1,6 +1,6 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
-import { BUGS, builtIn, isSafeguardBug } from '../../../src/engine/internal.ts';
+import { INJECTABLE_BUGS, builtIn, isSafeguardBug } from '../../../src/engine/internal.ts';
 import type { Run } from '../../../src/engine/internal.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import { en as words } from '../../../src/ui/text/en.ts';
@@ -29,7 +29,7 @@ it('the bug injection panel describes every applicable bug, listing the current 
   const { panel } = await renderBugsPanel();
   const radios = within(panel).getAllByRole('radio', { hidden: true });
   // Leave out the bugs that need a special datatype or Tendermint, since this scenario uses neither.
-  const possible = BUGS.filter(
+  const possible = INJECTABLE_BUGS.filter(
     ({ name, kind, protocol }) =>
       !isSafeguardBug(name) && kind === undefined && protocol !== 'tendermint',
   );

@@ -1,12 +1,12 @@
 import { screen } from '@testing-library/react';
 import { expect } from 'vitest';
-import type { ToWorker } from '../../../src/worker/shared/messages.ts';
+import type { ToWorkerMessage } from '../../../src/worker/shared/messages.ts';
 import type { RenderedApp } from '../../ui/shell/render-app.tsx';
 
 /** Give `onPost` to the app. `open` then holds the replays that its workers have been told to keep. */
 export function watchReplays() {
   const open = new Set<number>();
-  const onPost = (message: ToWorker): void => {
+  const onPost = (message: ToWorkerMessage): void => {
     if (message.type === 'replay') open[message.request ? 'add' : 'delete'](message.replayId);
   };
   return { open, onPost };

@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import type { Intervention } from '../../../src/library.ts';
-import { totals } from '../../../src/playground/share/export/metrics.ts';
+import { totalsTable } from '../../../src/playground/share/export/metrics.ts';
 import { en as lanes } from '../../../src/ui/compare/text/en.ts';
 import { en as meters } from '../../../src/playground/inspect/metrics/text/en.ts';
 import { renderApp } from '../../ui/shell/render-app.tsx';
@@ -57,7 +57,7 @@ it('after a mid-run switch from CP to AP, “About this run” and the exports n
   act(() => openPanel('about'));
   await screen.findByText(/a Dynamo-style cluster runs in this page/);
   const { words } = ui;
-  const rule = totals({ words, metricsText: meters, state: ui.state() }).find(
+  const rule = totalsTable({ words, metricsText: meters, state: ui.state() }).find(
     ([name]) => name === 'rule',
   );
   expect(rule).toContain('ap');

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { CHALLENGES, CHALLENGE_RULES, testChallenge } from '../../../src/tools/model.ts';
 import { loadSandbox } from '../../../src/engine/protocol/custom/load.ts';
-import { coverageSentences, faultsText } from '../../../src/tools/code/coverage-text.ts';
+import { coverageSentences, injectedFaultsText } from '../../../src/tools/code/coverage-text.ts';
 import { en } from '../../../src/tools/code/text/en.ts';
 
 beforeAll(loadSandbox);
@@ -15,7 +15,7 @@ function passOf(challenge: string): string {
 }
 
 test('a challenge names only the faults that its test has', () => {
-  const stated = (challenge: string) => faultsText(en, CHALLENGE_RULES[challenge].faults);
+  const stated = (challenge: string) => injectedFaultsText(en, CHALLENGE_RULES[challenge].faults);
   expect(stated('converge')).not.toMatch(/duplicates|pause|crash/);
   expect(stated('raft-replication')).toMatch(/duplicates; pauses\.$/);
   expect(stated('survive-a-crash')).toContain('one crash and restart in a run');

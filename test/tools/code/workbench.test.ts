@@ -3,12 +3,12 @@ import { withProtocol } from '../../../src/engine/internal.ts';
 import { CHALLENGES, testChallenge } from '../../../src/tools/model.ts';
 import { loadSandbox } from '../../../src/engine/protocol/custom/load.ts';
 import { savedDrafts } from '../../../src/tools/code/protocol-draft.ts';
-import { STARTER_COMMENTS, starterOf } from '../../../src/tools/code/starter.ts';
+import { STARTER_COMMENTS, localizedStarterCode } from '../../../src/tools/code/starter.ts';
 import {
   failingRunOf,
   isTestProblem,
-  problemOf,
-  workbenchOf,
+  currentCodeProblem,
+  getProtocolWorkbench,
 } from '../../../src/tools/code/workbench.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
 import { runOf } from '../../ui/shell/runs.ts';
@@ -22,7 +22,7 @@ const B = `// B\n${solution}`;
 function open() {
   const { app } = openAppHarness();
   onTestFinished(() => app.stop());
-  const workbench = workbenchOf(app);
+  const workbench = getProtocolWorkbench(app);
   const link = { run: withProtocol(runOf({}), A), challenge };
   return {
     app,
@@ -101,9 +101,9 @@ function onTimer(node) { node.missing(); }`;
   expect(play.mock.calls[0]![0].steps).toMatchObject([
     { start: { at: 0 }, until: { at: failing.at - 2 } },
   ]);
-  expect(problemOf(workbench.store.getState())?.cause).toBe('exception');
+  expect(currentCodeProblem(workbench.store.getState())?.cause).toBe('exception');
   workbench.edit(solution);
-  expect(problemOf(workbench.store.getState())).toBeNull();
+  expect(currentCodeProblem(workbench.store.getState())).toBeNull();
 });
 
 it.each([
@@ -127,7 +127,7 @@ it('the run of an error stays on the map until the playhead reaches the error', 
   const harness = openAppHarness();
   const { app } = harness;
   onTestFinished(() => app.stop());
-  const workbench = workbenchOf(app);
+  const workbench = getProtocolWorkbench(app);
   const source = 'function onRequest(node) { node.missing(); }';
   const result = [...testChallenge({ challenge, custom: { source } })].at(-1)!;
   const failing = failingRunOf(result)!;
@@ -151,7 +151,7 @@ it('the cause of a test’s error is not offered for another error', async () =>
   expect(isTestProblem(workbench.store.getState())).toBe(true);
   workbench.edit(`${source} }`);
   await workbench.check();
-  expect(problemOf(workbench.store.getState())).not.toBeNull();
+  expect(currentCodeProblem(workbench.store.getState())).not.toBeNull();
   expect(isTestProblem(workbench.store.getState())).toBe(false);
 });
 
@@ -170,7 +170,7 @@ it('a failure puts its run on the map at the failing step, and leaves it there w
 it.each(CHALLENGES)('the starter of $id has every comment translated, and the same code', (one) => {
   const comment = /(?<=\/\/ ).*/g;
   for (const language of ['hi', 'hi-Latn'] as const) {
-    const translated = starterOf(one.id, language);
+    const translated = localizedStarterCode(one.id, language);
     expect(translated.match(comment)).toEqual(STARTER_COMMENTS[one.id][language]);
     expect(translated.replace(comment, '')).toBe(one.starter.replace(comment, ''));
   }

@@ -2,7 +2,7 @@ import { act, fireEvent, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { EXPERIMENTS, customExperiment } from '../../../src/tools/model.ts';
 import { laboratoryOf } from '../../../src/tools/laboratory/state.ts';
-import { printedText, subjectText } from '../../../src/tools/laboratory/texts.ts';
+import { publishedValueText, experimentRowLabel } from '../../../src/tools/laboratory/texts.ts';
 import { measureExperiment } from '../../../src/tools/laboratory/task.ts';
 import { en as says } from '../../../src/tools/laboratory/text/en.ts';
 import { loadLaboratory } from '../../../src/tools/laboratory/text/load.ts';
@@ -26,9 +26,9 @@ it('each published result in the experiments panel has a complete, unique label 
     expect(Object.keys(words.experiments)).toEqual(EXPERIMENTS.map((experiment) => experiment.id));
     for (const { published } of EXPERIMENTS) {
       const output = published.map((row) => [
-        subjectText(words, row),
+        experimentRowLabel(words, row),
         'r' in row.subject ? words.quorums(row.subject) : '',
-        printedText(words, row, row.value),
+        publishedValueText(words, row, row.value),
       ]);
       for (const parts of output) expect(parts.join(' ')).not.toMatch(/undefined|NaN|\[object/);
       expect(new Set(output.map(([what, quorums]) => `${what}${quorums}`)).size).toBe(
@@ -40,7 +40,7 @@ it('each published result in the experiments panel has a complete, unique label 
 
 it('the experiments panel formats published figures as the papers print them', () => {
   const printed = EXPERIMENTS.flatMap(({ published }) =>
-    published.map((row) => printedText(says, row, row.value).replace('\u00a0', ' ')),
+    published.map((row) => publishedValueText(says, row, row.value).replace('\u00a0', ' ')),
   );
   expect(printed).toEqual(
     expect.arrayContaining(['97.4 %', '112.65 ms', '0.059 %', '33.33 %', 'refused']),

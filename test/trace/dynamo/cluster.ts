@@ -20,7 +20,7 @@ import type { DynamoNote } from '../../../src/engine/protocol/dynamo/notes.ts';
 import type {
   DynamoConfig,
   DynamoMessage,
-  DynamoRecord,
+  DynamoJournalRecord,
   DynamoState,
   DynamoTimer,
   DynamoTypes,
@@ -36,7 +36,7 @@ export interface Flight {
 type Effect =
   | { readonly kind: 'send'; readonly flight: Flight }
   | { readonly kind: 'respond'; readonly id: OperationId; readonly reply: Reply }
-  | { readonly kind: 'persist'; readonly record: DynamoRecord; readonly wait: boolean };
+  | { readonly kind: 'persist'; readonly record: DynamoJournalRecord; readonly wait: boolean };
 
 export const MS = 1000;
 export { SECOND } from '../../engine/runs.ts';
@@ -81,7 +81,7 @@ export class Cluster {
   /** State by replica; undefined while the replica is crashed. */
   readonly states: (DynamoState | undefined)[];
   /** Records synced to disk, by replica. */
-  readonly journals: DynamoRecord[][];
+  readonly journals: DynamoJournalRecord[][];
   /** For each replica, the effects (such as sends) that are waiting until an earlier journal record is synced to disk. */
   readonly outboxes: Effect[][];
   readonly timers: Map<DynamoTimer, Micros>[];

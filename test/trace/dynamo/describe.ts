@@ -1,8 +1,8 @@
-import { INITIAL, amountOf, clientOf, ordinalOf } from '../../../src/engine/model.ts';
+import { INITIAL_VERSION_ID, amountOf, clientOf, ordinalOf } from '../../../src/engine/model.ts';
 import type { Micros, Operation, OperationId, Reply, Value } from '../../../src/engine/model.ts';
 import type { DynamoNote } from '../../../src/engine/protocol/dynamo/notes.ts';
 import type {
-  DynamoRecord,
+  DynamoJournalRecord,
   DynamoTimer,
   DynamoVersion,
 } from '../../../src/engine/protocol/dynamo/types.ts';
@@ -13,7 +13,7 @@ import type { Flight } from './cluster.ts';
 
 /** Formats an operation id: `c1.0` is the first operation of client 1. */
 export function id(of: OperationId): string {
-  return of === INITIAL ? 'initial' : `c${clientOf(of)}.${ordinalOf(of)}`;
+  return of === INITIAL_VERSION_ID ? 'initial' : `c${clientOf(of)}.${ordinalOf(of)}`;
 }
 
 const value = (of: Value): string => `${of.data ?? 'nothing'}(${id(of.id)})`;
@@ -106,7 +106,7 @@ export function flight({ from, to, message }: Flight): string {
   return `${head} ${id(message.operation)}`;
 }
 
-export function record(of: DynamoRecord): string {
+export function record(of: DynamoJournalRecord): string {
   if (of.kind === 'applied') return `applied ${version(of.version)}`;
   if (of.kind === 'paxos-ballot') return `paxos-ballot ${ballot(of.ballot)}`;
   if (of.kind === 'paxos-acceptor') {

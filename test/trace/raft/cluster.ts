@@ -6,21 +6,21 @@ import type {
   Key,
   Micros,
   Operation,
-  Out,
+  StepEffects,
   Protocol,
   ReplicaId,
   Reply,
 } from '../../../src/engine/model.ts';
 import type { RaftBug } from '../../../src/engine/protocol/raft/bugs.ts';
 import { raftExtension } from '../../../src/engine/protocol/raft/extension.ts';
-import { createJoiningRaft } from '../../../src/engine/protocol/raft/joining.ts';
+import { createRaftAfterSwitch } from '../../../src/engine/protocol/raft/joining.ts';
 import type {
   RaftMessage,
   CallNote,
   RaftNote,
-  RaftRecord,
+  RaftJournalRecord,
   RaftTimer,
-  Snapshot,
+  RaftSnapshot,
 } from '../../../src/engine/protocol/raft/messages.ts';
 import { createRaft } from '../../../src/engine/protocol/raft/raft.ts';
 import { raftConfig } from '../../../src/engine/protocol/raft/settings.ts';
@@ -30,7 +30,7 @@ import type {
   RaftSettings,
 } from '../../../src/engine/protocol/raft/settings.ts';
 import type { RaftState, RaftTypes } from '../../../src/engine/protocol/raft/state.ts';
-import { createRegisters } from '../../../src/engine/protocol/state-machine/register.ts';
+import { createRegisterMachine } from '../../../src/engine/protocol/state-machine/register.ts';
 import { RaftInvariants } from '../../../src/tools/model/swarm/raft/invariants.ts';
 
 export interface Envelope {
@@ -41,7 +41,7 @@ export interface Envelope {
 
 export interface Seat {
   state: RaftState | null;
-  journal: RaftRecord[];
+  journal: RaftJournalRecord[];
   /** Number of journal records that are durable. */
   synced: number;
   /** Number of journal records that must be synced before blocked messages and replies are released. */
@@ -50,7 +50,7 @@ export interface Seat {
   diskHeld: boolean;
   readonly blocked: (() => void)[];
   /** The latest journal record not yet on disk. When it reaches the disk, the replica receives a `synced` input. */
-  announced: RaftRecord | null;
+  announced: RaftJournalRecord | null;
   readonly timers: Map<RaftTimer, readonly [Micros, Micros]>;
 }
 
@@ -60,7 +60,7 @@ export interface ClusterOptions {
   readonly settings?: RaftSettings;
   readonly bug?: RaftBug;
   /** Each replica's journal at first boot. */
-  readonly journals?: readonly (readonly RaftRecord[])[];
+  readonly journals?: readonly (readonly RaftJournalRecord[])[];
   readonly past?: RaftInitialState;
   /** The key versions that each replica already holds. Simulates switching to Raft from another protocol mid-run. */
   readonly brings?: readonly (readonly HeldVersion[])[];
@@ -89,11 +89,11 @@ export class Cluster {
 
   constructor({ size, initial = { x: 0 }, settings = {}, bug, ...before }: ClusterOptions) {
     const { journals, past, brings } = before;
-    const machine = createRegisters(initial);
+    const machine = createRegisterMachine(initial);
     const members = Array.from({ length: size }, (_, id) => id);
     this.brings = brings;
     this.protocol = brings
-      ? createJoiningRaft(machine, members, raftExtension)
+      ? createRaftAfterSwitch(machine, members, raftExtension)
       : createRaft(machine, raftExtension);
     const config = raftConfig(members, { ...settings, ...(bug && { bug }) });
     this.config = { ...config, ...(past && { past }) };
@@ -287,7 +287,7 @@ export class Cluster {
     this.invariants.observe(id, state);
   }
 
-  private out(id: ReplicaId): Out<RaftTypes> {
+  private out(id: ReplicaId): StepEffects<RaftTypes> {
     const seat = this.seat(id);
     const waits = (): boolean => seat.diskHeld && seat.synced < seat.awaited;
     const leave = (effect: () => void): void => {
@@ -358,7 +358,9 @@ function fields({ kind, ...rest }: { readonly kind: string }): string {
   return kind + pairs.join('');
 }
 
-function describeEntries(entries: Extract<RaftRecord, { kind: 'entries' }>['entries']): string {
+function describeEntries(
+  entries: Extract<RaftJournalRecord, { kind: 'entries' }>['entries'],
+): string {
   const one = (entry: (typeof entries)[number]): string => {
     if (entry.kind === 'command') return name(entry.request.id);
     if (entry.kind === 'no-op') return entry.kind;
@@ -387,12 +389,12 @@ function describeMessage(message: RaftMessage): string {
   return fields(message);
 }
 
-function describeSnapshot({ index, last, sessions }: Snapshot): string {
+function describeSnapshot({ index, last, sessions }: RaftSnapshot): string {
   const answered = sessions.map(([, { id }]) => name(id)).join(' ');
   return `index=${index}/${last.term} sessions=[${answered}]`;
 }
 
-function describeRecord(record: RaftRecord): string {
+function describeRecord(record: RaftJournalRecord): string {
   if (record.kind === 'snapshot') {
     const { kind, term, votedFor, snapshot, first, entries } = record;
     const kept = `log from=${first} ${describeEntries(entries)}`;

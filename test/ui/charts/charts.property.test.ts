@@ -3,13 +3,21 @@ import { expect, test } from 'vitest';
 import { SECOND, simulated } from '../../engine/runs.ts';
 import { createSimulation, ENGINE_REVISION } from '../../../src/engine/internal.ts';
 import type { Intervention, Mode, Run } from '../../../src/engine/internal.ts';
-import { bandsOf } from '../../../src/ui/charts/bands.ts';
-import { closedByColumn, columnAt, columnsOf } from '../../../src/ui/charts/buckets.ts';
-import { faultStripRows, plotOf } from '../../../src/playground/inspect/metrics/charts/plot.ts';
-import { divergenceSeries, latencySeries, messagesOf } from '../../../src/ui/charts/series.ts';
+import { faultTimeBands } from '../../../src/ui/charts/bands.ts';
+import {
+  finishedOperationsByColumn,
+  columnIndexAt,
+  timeBucketsUpTo,
+} from '../../../src/ui/charts/buckets.ts';
+import { faultStripRows, layOutPlot } from '../../../src/playground/inspect/metrics/charts/plot.ts';
+import {
+  divergenceSeries,
+  latencySeries,
+  messageRateSeries,
+} from '../../../src/ui/charts/series.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { forAll } from '../../for-all.ts';
-import { spread } from '../../../src/ui/kit/chart/layout.ts';
+import { spreadLabels } from '../../../src/ui/kit/chart/layout.ts';
 
 function crowd(mode: Mode, interventions: Intervention[] = []): Run {
   const more = { settings: [], seed: 5, interventions, engineRevision: ENGINE_REVISION };
@@ -18,7 +26,7 @@ function crowd(mode: Mode, interventions: Intervention[] = []): Run {
 
 test('a chart covers all elapsed time with at most 60 columns, each a power of two seconds wide', async () => {
   await forAll(fc.nat(10_000 * SECOND), fc.nat(10_000 * SECOND), (now, other) => {
-    const columns = columnsOf(now);
+    const columns = timeBucketsUpTo(now);
     const { columnDuration, elapsedCount, drawnColumnCount } = columns;
     expect(Math.log2(columnDuration / SECOND) % 1).toBe(0);
     expect(elapsedCount).toBeLessThanOrEqual(60);
@@ -26,7 +34,7 @@ test('a chart covers all elapsed time with at most 60 columns, each a power of t
     expect(elapsedCount * columnDuration).toBeGreaterThanOrEqual(now);
     expect((elapsedCount - 1) * columnDuration).toBeLessThanOrEqual(now);
     const at = Math.min(other, now);
-    const column = columnAt(columns, at);
+    const column = columnIndexAt(columns, at);
     expect(column).toBeLessThan(elapsedCount);
     expect(at).toBeGreaterThanOrEqual(column * columnDuration);
     expect(at).toBeLessThanOrEqual((column + 1) * columnDuration);
@@ -41,9 +49,9 @@ test.each(['cp', 'ap', 'tunable'] as const)(
     for (const now of [0.4, 7.3, 19.9, 34, 61.7, 75].map((seconds) => seconds * SECOND)) {
       simulation.runUntil(now);
       const { operations, meters } = takeSummary(simulation);
-      const columns = columnsOf(now);
+      const columns = timeBucketsUpTo(now);
       const closed = operations.filter(({ outcome }) => outcome !== null);
-      const byColumn = closedByColumn(columns, operations);
+      const byColumn = finishedOperationsByColumn(columns, operations);
       expect(byColumn.flat().length).toBe(closed.length);
 
       const sum = (values: readonly number[]): number => values.reduce((all, n) => all + n, 0);
@@ -63,7 +71,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
         }
       });
 
-      const { sent, dropped } = messagesOf(columns, meters.samples);
+      const { sent, dropped } = messageRateSeries(columns, meters.samples);
       // Each chart column is a rate in messages/s. Summed over time, the rates must equal the simulation's totals.
       const whole = Math.floor(now / columns.columnDuration);
       until.runUntil(whole * columns.columnDuration);
@@ -111,7 +119,7 @@ test('a chart shows a kind of fault as ongoing exactly while a fault of that kin
     const run: Run = { ...crowd('ap', interventions), scenario: 'mumbai' };
     const simulation = simulated(run, now);
     const { cutPositions, faults } = takeSummary(simulation);
-    const bands = bandsOf(simulation.scenario, run, now);
+    const bands = faultTimeBands(simulation.scenario, run, now);
     const broken = {
       cut: Object.keys(cutPositions).length > 0,
       down: simulation.replicas.some(({ up }) => !up),
@@ -143,7 +151,7 @@ test('in a chart, a crash ends the shading for a pause, and a clock reset ends t
     { kind: 'skew', at: 6 * SECOND, host: 'bkc', offset: 500_000 },
   ];
   const run: Run = { ...crowd('ap', interventions), scenario };
-  expect(bandsOf(scenario, run, 9 * SECOND)).toEqual([
+  expect(faultTimeBands(scenario, run, 9 * SECOND)).toEqual([
     { kind: 'down', from: 2 * SECOND, to: 4 * SECOND, isActive: false },
     { kind: 'paused', from: 1 * SECOND, to: 2 * SECOND, isActive: false },
     { kind: 'skew', from: 5 * SECOND, to: 6 * SECOND, isActive: false },
@@ -157,8 +165,8 @@ test('a chart’s ticks and bars stay within the plot, and labels do not overlap
     fc.array(fc.integer({ min: 40, max: 140 }), { minLength: 1, maxLength: 3 }),
     fc.nat(5000),
     (width, now, wanted, greatest) => {
-      const columns = columnsOf(now);
-      const plot = plotOf(
+      const columns = timeBucketsUpTo(now);
+      const plot = layOutPlot(
         columns,
         {
           width,
@@ -179,12 +187,12 @@ test('a chart’s ticks and bars stay within the plot, and labels do not overlap
       }
       expect(plot.y.scale(greatest)).toBeGreaterThanOrEqual(plot.top);
       expect(plot.y.ticks.every((tick) => Number.isInteger(tick))).toBe(true);
-      const placed = spread(wanted, 140).toSorted((a, b) => a - b);
+      const placed = spreadLabels(wanted, 140).toSorted((a, b) => a - b);
       placed.forEach((y, i) => {
         expect(y).toBeLessThanOrEqual(140);
         if (i > 0) expect(y - placed[i - 1]!).toBeGreaterThanOrEqual(14.999);
       });
-      const bands = bandsOf(
+      const bands = faultTimeBands(
         mumbaiScenario,
         {
           ...crowd('ap', [{ kind: 'cut', at: 1, fibres: ['harbour'] }]),

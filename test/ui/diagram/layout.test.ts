@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest';
 import { mechanismAt } from '../../../src/course/lesson/lesson-steps.ts';
 import { CLASSIC_SCENES } from '../../../src/course/content/classics/index.ts';
-import { MechanismReader, replayOf } from '../../../src/engine/internal.ts';
+import { MechanismReader, replayFromStart } from '../../../src/engine/internal.ts';
 import { scenesOf } from '../../../src/formats/lesson/scenes.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../src/ui/text/load.ts';
-import { evenAxis } from '../../../src/ui/diagram/axis.ts';
-import { fitted } from '../../../src/ui/diagram/fit.ts';
+import { evenlySpacedAxis } from '../../../src/ui/diagram/axis.ts';
+import { fitDiagrams } from '../../../src/ui/diagram/fit.ts';
 import { loadDiagramText } from '../../../src/ui/diagram/text/load.ts';
-import { focusOf } from '../../../src/worker/shared/focus.ts';
+import { displayedDataOf } from '../../../src/worker/shared/focus.ts';
 
 const SNAPSHOTS = CLASSIC_SCENES.flatMap((lesson) =>
   scenesOf(lesson).flatMap(({ run, until }, step) => {
     const mechanism = mechanismAt(lesson, step);
     if (mechanism?.view !== 'sequence') return [];
-    const replay = replayOf(run);
+    const replay = replayFromStart(run);
     const simulation = replay.simulationAt(until);
     const snapshot = new MechanismReader(replay).read(simulation, {
-      ...focusOf(simulation.scenario),
+      ...displayedDataOf(simulation.scenario),
       mechanism,
     });
     return { name: `${lesson.id} ${step + 1}`, snapshot };
@@ -48,7 +48,7 @@ test.each(LANGUAGE_CHOICES.map(({ id }) => id))(
         { width: 690, height: 600 },
         { width: 344, height: 290 },
       ].flatMap((box) =>
-        fitted(context, diagrams, box, { span, hasHeadings: true })
+        fitDiagrams(context, diagrams, box, { span, hasHeadings: true })
           .layouts.flatMap(overlapsIn)
           .map((text) => `${name}, ${box.width}: ${text}`),
       ),
@@ -61,12 +61,12 @@ test('time runs down on a phone, and to the right on a desk', async () => {
   const context = { words: await loadWords('en'), text: await loadDiagramText('en') };
   const { diagrams, span } = SNAPSHOTS.find(({ name }) => name === 'strict-quorum 3').snapshot;
   const directionIn = (width, height) =>
-    fitted(context, diagrams, { width, height }, { span }).layouts[0].direction;
+    fitDiagrams(context, diagrams, { width, height }, { span }).layouts[0].direction;
   expect([directionIn(344, 320), directionIn(690, 600)]).toEqual(['down', 'right']);
 });
 
 test('steps are evenly spaced, but for those that a label holds apart', () => {
-  const { positionOf } = evenAxis([0, 1, 1000, 1001, 9000], [[1000, 1001, 6]], 12);
+  const { positionOf } = evenlySpacedAxis([0, 1, 1000, 1001, 9000], [[1000, 1001, 6]], 12);
   const [a, b, c, d] = [
     [0, 1],
     [1, 1000],

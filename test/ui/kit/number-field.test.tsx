@@ -5,10 +5,10 @@ import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { expect, test, vi } from 'vitest';
 import { useStore } from 'zustand';
-import { Answers } from '../../../src/tools/test-layout/round-trips/answers.tsx';
-import { draft } from '../../../src/tools/test-layout/round-trips/state/draft.ts';
+import { DecisionForm as Answers } from '../../../src/tools/test-layout/round-trips/answers.tsx';
+import { decisionDraft } from '../../../src/tools/test-layout/round-trips/state/draft.ts';
 import { en } from '../../../src/tools/test-layout/text/decide/en.ts';
-import { NUMBER_FIELD } from '../../../src/ui/text/number-field.ts';
+import { NUMBER_FIELD_MESSAGES } from '../../../src/ui/text/number-field.ts';
 import { Shell } from '../../../src/ui/kit/context.ts';
 import type { ShellContext } from '../../../src/ui/kit/context.ts';
 import { NumberField } from '../../../src/ui/kit/number-field.tsx';
@@ -22,7 +22,7 @@ vi.mock('../../../src/tools/test-layout/round-trips/removed-sites.tsx', () => ({
   RemovedSites: () => null,
 }));
 
-const says = NUMBER_FIELD.en;
+const says = NUMBER_FIELD_MESSAGES.en;
 const shell = { language: 'en' } as ShellContext;
 const render = (content: ReactNode) => renderBare(<Shell value={shell}>{content}</Shell>);
 const field = () => screen.getByRole('spinbutton');
@@ -200,7 +200,7 @@ test('in a field of any unit, typed key by key, the whole text counts or none of
 }, 600_000);
 
 function DecisionForm() {
-  const { file } = useStore(draft.store);
+  const { file } = useStore(decisionDraft.store);
   return <Answers text={en} file={file} table={null} selectedSites={[]} keyCount={60} />;
 }
 
@@ -215,8 +215,8 @@ test('text that a field of Test a layout refuses leaves the whole form as it was
   const texts = await fc.sample(typedText, { numRuns: fields.length * sized(2, 40), seed: 1 });
   for (const [nth, typed] of texts.entries()) {
     const input = fields[nth % fields.length]!;
-    const before = draft.store.getState().file;
+    const before = decisionDraft.store.getState().file;
     if (!expectWholeTextOrNone(input, unitOf(input.labels![0]!.textContent), typed))
-      expect(draft.store.getState().file).toBe(before);
+      expect(decisionDraft.store.getState().file).toBe(before);
   }
 }, 600_000);

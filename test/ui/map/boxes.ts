@@ -1,22 +1,25 @@
 /** The boxes of a map as the page computes them, and what is wrong with them. */
 import type { MapAtlas } from '../../../src/ui/map/atlas/mumbai.ts';
-import { joinedChips, signTextOf } from '../../../src/ui/map/components/map-selectors.ts';
-import { collapsedLayout, detailsOf } from '../../../src/ui/map/render/collapsed.ts';
 import {
-  contains,
+  withJunctionsInSideLabels,
+  signTextOf,
+} from '../../../src/ui/map/components/map-selectors.ts';
+import { collapsedLayout, findCollapsibleItems } from '../../../src/ui/map/render/collapsed.ts';
+import {
+  containsRect,
   gapBetween,
-  grown,
-  overlaps,
+  inflateRect,
+  rectsOverlap,
   squareAround,
 } from '../../../src/ui/map/render/geometry.ts';
 import type { Rect, Size } from '../../../src/ui/map/render/geometry.ts';
-import { placeLabels, shapesOf } from '../../../src/ui/map/render/labels.ts';
-import { layOut } from '../../../src/ui/map/render/layout.ts';
+import { placeLabels, labelPlacementInputs } from '../../../src/ui/map/render/labels.ts';
+import { layOutMap } from '../../../src/ui/map/render/layout.ts';
 import type { LayoutKind, MapLayout, PresenterScale } from '../../../src/ui/map/render/layout.ts';
 import type { MapModel, TagShape } from '../../../src/ui/map/render/map-model.ts';
 import { nodeBoxes, pinBox, withMovedClients } from '../../../src/ui/map/render/pins.ts';
 import * as plates from '../../../src/ui/map/render/plates.ts';
-import { badgeOf, casingOf } from '../../../src/ui/map/render/sign-box.ts';
+import { statusBadgeRects, signBorderRect } from '../../../src/ui/map/render/sign-box.ts';
 
 export interface MapFrame extends Size {
   readonly overlays?: readonly Rect[];
@@ -40,18 +43,18 @@ export function layoutOf(atlas: MapAtlas, model: MapModel, frame: MapFrame): Map
   const moved = model.clients.flatMap(({ client, movedToHost }) =>
     movedToHost ? [[client, movedToHost] as const] : [],
   );
-  const layout = layOut(atlas, { width, height }, texts, kind, presenter, overlays);
+  const layout = layOutMap(atlas, { width, height }, texts, kind, presenter, overlays);
   return withMovedClients(layout, new Map(moved));
 }
 
 export const withoutRacks = (layout: MapLayout, model: MapModel): MapLayout =>
-  collapsedLayout(layout, detailsOf(layout, model, { nodes: [], clients: [] }));
+  collapsedLayout(layout, findCollapsibleItems(layout, model, { nodes: [], clients: [] }));
 
 /** Nodes within this many drawing units are one city, which a counter or a rack's label names as a whole. */
 const CITY = 4;
 
 export function boxesOf(layout: MapLayout, whole: MapModel, tags: readonly TagShape[] = []): Box[] {
-  const shapes = shapesOf(joinedChips(whole, layout), tags);
+  const shapes = labelPlacementInputs(withJunctionsInSideLabels(whole, layout), tags);
   const labels = placeLabels(layout, shapes, plates);
   const nodes = Object.entries(layout.nodes).map(([host, at]) => ({
     host,
@@ -81,11 +84,11 @@ export function boxesOf(layout: MapLayout, whole: MapModel, tags: readonly TagSh
   const label = (id: string, names: Omit<Box, 'id' | 'rect'>): Box[] =>
     labels.has(id) ? [{ id, rect: labels.get(id)!.rect, ...names }] : [];
   const badges = layout.signs.flatMap((sign) =>
-    badgeOf(sign, layout.unitPx).map((rect) => ({ host: sign.host, rect })),
+    statusBadgeRects(sign, layout.unitPx).map((rect) => ({ host: sign.host, rect })),
   );
   const frames = layout.signs.map(({ host, rect }) => ({
     host,
-    rect: casingOf(rect, layout.unitPx),
+    rect: signBorderRect(rect, layout.unitPx),
   }));
   const replicas = [...frames, ...boardNodes, ...badges];
   const subjects = {
@@ -143,16 +146,16 @@ export function faultsOf(layout: MapLayout, boxes: readonly Box[]): string[] {
     ...layout.overlays.map((rect) => ({ id: 'a control', rect })),
   ];
   const badges = layout.signs.flatMap((sign) =>
-    badgeOf(sign, layout.unitPx).map((rect) => ({ id: `badge ${sign.host}`, rect })),
+    statusBadgeRects(sign, layout.unitPx).map((rect) => ({ id: `badge ${sign.host}`, rect })),
   );
   return boxes.flatMap(({ id, rect, own = [], others = [], needsMargin }, i) => {
-    const inner = grown(rect, -SLACK);
+    const inner = inflateRect(rect, -SLACK);
     const gapTo = (things: readonly Rect[]) =>
       Math.min(...things.map((thing) => gapBetween(thing, rect)));
     return [
-      ...(contains(viewport, inner) ? [] : [`${id} leaves the map`]),
+      ...(containsRect(viewport, inner) ? [] : [`${id} leaves the map`]),
       ...[...fixed, ...(/^(board|pin) /.test(id) ? [] : badges), ...boxes.slice(0, i)]
-        .filter((other) => overlaps(other.rect, inner))
+        .filter((other) => rectsOverlap(other.rect, inner))
         .map((other) => `${id} covers ${other.id}`),
       ...(own.length > 0 && gapTo(others) + SLACK < gapTo(own)
         ? [`${id} is nearer to another`]

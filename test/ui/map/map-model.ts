@@ -1,8 +1,8 @@
-import { MUMBAI } from '../../../src/ui/map/atlas/mumbai.ts';
+import { MUMBAI_ATLAS } from '../../../src/ui/map/atlas/mumbai.ts';
 import type { MapModel } from '../../../src/ui/map/render/map-model.ts';
 
 export const MODEL: MapModel = {
-  signs: Object.keys(MUMBAI.hosts).map((host) => ({
+  signs: Object.keys(MUMBAI_ATLAS.hosts).map((host) => ({
     host,
     name: host,
     shortName: host,
@@ -13,7 +13,7 @@ export const MODEL: MapModel = {
     ariaLabel: `${host}: 600 rupees`,
     dimmed: false,
   })),
-  cables: MUMBAI.cables.map(({ fibre }) => ({
+  cables: MUMBAI_ATLAS.cables.map(({ fibre }) => ({
     fibre,
     name: fibre,
     state: 'normal',

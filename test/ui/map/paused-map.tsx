@@ -1,6 +1,6 @@
 import { render } from '@testing-library/react';
 import { createStore } from 'zustand/vanilla';
-import { NOTHING_SAVED } from '../../../src/app/persistence/saved.ts';
+import { DEFAULT_PREFERENCES } from '../../../src/app/persistence/saved.ts';
 import { initialState } from '../../../src/app/run/initial.ts';
 import type { App } from '../../../src/app/state/app.ts';
 import type { State } from '../../../src/app/state/state.ts';
@@ -9,15 +9,15 @@ import { en } from '../../../src/ui/text/en.ts';
 import { loadWords } from '../../../src/ui/text/load.ts';
 import { Shell } from '../../../src/ui/kit/context.ts';
 import { createScreen } from '../../../src/ui/kit/screen.ts';
-import { mapModel } from '../../../src/ui/map/run/map-model.ts';
+import { buildMapModel } from '../../../src/ui/map/run/map-model.ts';
 import { LiveMap } from '../../../src/ui/map/run/map-wiring.tsx';
-import { takePicture } from '../../../src/worker/run/picture.ts';
+import { captureFrame } from '../../../src/worker/run/picture.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { simulated } from '../shell/runs.ts';
 
 /** Returns a stub app that shows a run paused at the simulated time `until`. */
 export function appAt(mode: Mode, more: Partial<Run>, until = 5e6, shown: Partial<State> = {}) {
-  const initial = initialState(NOTHING_SAVED, false);
+  const initial = initialState(DEFAULT_PREFERENCES, false);
   const run: Run = {
     ...initial.run,
     scenario: 'mumbai',
@@ -37,7 +37,7 @@ export function appAt(mode: Mode, more: Partial<Run>, until = 5e6, shown: Partia
     summary,
     ...shown,
   };
-  const frame = takePicture(simulation);
+  const frame = captureFrame(simulation);
   const app = {
     store: createStore(() => state),
     actions: { reportPanelLoadFailure: () => undefined, requestTimeline: () => undefined },
@@ -48,7 +48,7 @@ export function appAt(mode: Mode, more: Partial<Run>, until = 5e6, shown: Partia
 }
 
 export const modelOf = ({ state, frame }: ReturnType<typeof appAt>, more = {}) =>
-  mapModel(en, { ...state, ...more }, frame.replicas, false);
+  buildMapModel(en, { ...state, ...more }, frame.replicas, false);
 
 export async function show({ app }: ReturnType<typeof appAt>, language: State['language'] = 'en') {
   const shell = { app, words: await loadWords(language), language, screen: createScreen() };

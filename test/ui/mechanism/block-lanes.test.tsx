@@ -3,13 +3,13 @@ import { expect, it } from 'vitest';
 import { SECOND, pay, runOf, simulated } from '../../engine/runs.ts';
 import type { Intervention } from '../../../src/library.ts';
 import {
-  BYZANTINE,
-  LONGER_PARTITION,
-  MAJORITY,
-  ONLY_THROUGH_MUMBAI,
+  BYZANTINE_HOST_SETTING,
+  LONGER_PARTITION_SETTING,
+  PLAIN_MAJORITY_BUG_SETTING,
+  BLOCK_DELHI_BENGALURU,
 } from '../../../src/course/content/systems/ledgers/scenario.ts';
 import { OPENING_SEED } from '../../../src/app/run/first-run.ts';
-import { blockLanes } from '../../../src/ui/mechanism/block-lanes.ts';
+import { layOutBlockLanes } from '../../../src/ui/mechanism/block-lanes.ts';
 import { blockTags } from '../../../src/ui/map/run/block-tags.ts';
 import { en } from '../../../src/ui/text/blocks/en.ts';
 import { LiveMap } from '../../../src/ui/map/run/map-wiring.tsx';
@@ -36,7 +36,7 @@ function lanesAt(
   return {
     simulation,
     slice: summary,
-    ...blockLanes(summary.blockTree!, summary, (host) => Number(!DELHI.includes(host))),
+    ...layOutBlockLanes(summary.blockTree!, summary, (host) => Number(!DELHI.includes(host))),
   };
 }
 
@@ -66,13 +66,13 @@ it('after a partition heals, the blockchain view shows the losing fork as discar
 });
 
 it('the blockchain view shows a long discarded fork even if the winning fork is far ahead', () => {
-  const [lost, won] = lanesAt(135, [LONGER_PARTITION], [], OPENING_SEED).lanes;
+  const [lost, won] = lanesAt(135, [LONGER_PARTITION_SETTING], [], OPENING_SEED).lanes;
   expect(lost).toMatchObject({ isDiscarded: true });
   expect(won!.height - lost!.height).toBeGreaterThan(20);
 });
 
 it('on a small map, the badge of a Byzantine replica names its city', () => {
-  const { slice: summary } = lanesAt(1, [VOTES, BYZANTINE]);
+  const { slice: summary } = lanesAt(1, [VOTES, BYZANTINE_HOST_SETTING]);
   const signs = [
     { host: 'delhi-1', shortName: 'Delhi' },
     { host: 'mumbai-1', shortName: 'Mumbai' },
@@ -82,15 +82,19 @@ it('on a small map, the badge of a Byzantine replica names its city', () => {
 
 it('the blockchain view has a separate row for each isolated group of replicas, and omits the Byzantine replica', () => {
   const interventions = [
-    { ...ONLY_THROUGH_MUMBAI, at: 1 } as Intervention,
+    { ...BLOCK_DELHI_BENGALURU, at: 1 } as Intervention,
     pay(SECOND, 'kabir', 400),
     pay(SECOND, 'divya', 300),
   ];
-  expect(lanesAt(5, [VOTES, BYZANTINE], interventions).lanes).toMatchObject([
+  expect(lanesAt(5, [VOTES, BYZANTINE_HOST_SETTING], interventions).lanes).toMatchObject([
     { hosts: DELHI, tally: { have: 4, need: 5 } },
     { hosts: { length: 3 }, tally: { have: 4, need: 5 } },
   ]);
-  const { trunk, lanes } = lanesAt(5, [VOTES, BYZANTINE, MAJORITY], interventions);
+  const { trunk, lanes } = lanesAt(
+    5,
+    [VOTES, BYZANTINE_HOST_SETTING, PLAIN_MAJORITY_BUG_SETTING],
+    interventions,
+  );
   expect([trunk.length, ...lanes.map(({ blocks }) => blocks[0]?.height)]).toEqual([1, 1, 1]);
 });
 

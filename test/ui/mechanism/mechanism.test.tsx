@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { act, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { BUILT_IN_SYSTEMS } from '../../../src/course/content/systems/index.ts';
-import { loadText } from '../../../src/course/content/systems/load-text.ts';
+import { loadSystemText } from '../../../src/course/content/systems/load-text.ts';
 import { builtInSystem, mechanismTextKeys } from '../../../src/engine/internal.ts';
 import type { Intervention, Mechanism } from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
-import { scenarioCarrying } from '../../../src/engine/systems/carried.ts';
+import { scenarioWithEmbeddedSystem } from '../../../src/engine/systems/carried.ts';
 import { defaultMechanism } from '../../../src/ui/mechanism/default-mechanism.ts';
 import { ISLAND, SECOND, check, pay } from '../../engine/runs.ts';
 import { renderApp, renderStage } from '../shell/render-app.tsx';
@@ -22,7 +22,7 @@ const TIMELINE: Intervention[] = [
 async function open(mode: 'cp' | 'ap', mechanism: Mechanism, text = {}, timeline = TIMELINE) {
   const services = { main: { ...mumbai.services['main']!, mode } };
   const app = await renderStage(
-    scenarioCarrying({
+    scenarioWithEmbeddedSystem({
       scenario: { ...mumbai, name: 'own', services, timeline },
       mechanism,
       variants: {},
@@ -151,7 +151,7 @@ it('every built-in system names a mechanism, and has no text for one that it nev
     const shown = [system, ...(system.demos ?? [])].flatMap(({ mechanism }) =>
       mechanism ? mechanismTextKeys(mechanism, places) : [],
     );
-    const written = Object.keys(await loadText(name, 'en')).filter((key) =>
+    const written = Object.keys(await loadSystemText(name, 'en')).filter((key) =>
       key.startsWith('mechanism.'),
     );
     expect(system.mechanism, name).toBeDefined();

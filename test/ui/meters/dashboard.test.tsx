@@ -2,13 +2,13 @@
 import { act, fireEvent, screen, within, waitFor } from '@testing-library/react';
 import { describe, expect, test } from 'vitest';
 import type { RunReport } from '../../../src/cli/report.ts';
-import { simulate } from '../../../src/cli/simulate.ts';
+import { simulateCommand } from '../../../src/cli/simulate.ts';
 import { builtIn, createSimulation } from '../../../src/engine/internal.ts';
 import type { Availability, Intervention, Mode, Run } from '../../../src/engine/internal.ts';
 import { PLAYGROUNDS } from '../../../src/app/state/destinations.ts';
-import { Alternatives } from '../../../src/app/compare/alternatives.ts';
+import { OtherModeRuns } from '../../../src/app/compare/alternatives.ts';
 import { availabilityGrade, availabilityText } from '../../../src/ui/wording/figures.ts';
-import { amountAsked } from '../../../src/ui/wording/phone-text.ts';
+import { requestedAmountOf } from '../../../src/ui/wording/phone-text.ts';
 import { exactSeconds } from '../../../src/ui/text/format.ts';
 import { measureMetrics } from '../../../src/worker/run/run-figures.ts';
 import { renderApp, renderFreePlay } from '../shell/render-app.tsx';
@@ -57,7 +57,7 @@ async function pausedAt(until: number, run: Partial<Run>): Promise<RenderedApp> 
 async function simulated(ui: RenderedApp, ...options: string[]): Promise<RunReport> {
   const { fragment } = ui.actions.link({});
   const until = `${exactSeconds(ui.state().playhead)}s`;
-  const printed = await simulate([`#${fragment}`, '--json', '--until', until, ...options]);
+  const printed = await simulateCommand([`#${fragment}`, '--json', '--until', until, ...options]);
   return JSON.parse(typeof printed === 'string' ? printed : printed.text) as RunReport;
 }
 
@@ -235,7 +235,7 @@ test('when Raft serves reads locally, the dashboard says “Local reads may be s
   const ui = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
   const run = runOf({ scenario: 'whatsapp' });
   expect(
-    new Alternatives({
+    new OtherModeRuns({
       run,
       savedTunableSettings: [],
       focus: null,
@@ -423,7 +423,7 @@ test('in CP mode, unticking “Same run under AP” hides the dashboard’s comp
 
 test('the dashboard does not compare a run with another mode if the run switches mode partway through', () => {
   const otherModeUnder = (value: string) =>
-    new Alternatives({
+    new OtherModeRuns({
       run: runOf({ scenario: 'monsoon-2023', settings: [{ path: 'strategy', value }] }),
       savedTunableSettings: [],
       focus: null,
@@ -520,7 +520,7 @@ test('after a repair that lost writes the meter has no percentage, until a secon
   });
   const { operations, lostWrites } = ui.state().summary;
   const lost = operations.filter(({ id }) => lostWrites.some(({ version }) => version === id));
-  const excess = lost.reduce((sum, payment) => sum + amountAsked(payment), 0);
+  const excess = lost.reduce((sum, payment) => sum + requestedAmountOf(payment), 0);
   const erased = `${lost.length} payments erased`;
   expect(figure('Consistency')).toBe('Replicas agree.');
   expect(notes('Consistency')).toEqual([`₹${excess} too high: ${erased}.`]);

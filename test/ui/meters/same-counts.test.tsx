@@ -1,13 +1,13 @@
 import { act, render, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import type { RunReport } from '../../../src/cli/report.ts';
-import { simulate } from '../../../src/cli/simulate.ts';
+import { simulateCommand } from '../../../src/cli/simulate.ts';
 import { LESSONS } from '../../../src/course/content/lessons/index.ts';
-import { incidentIn } from '../../../src/tools/model.ts';
+import { simulateIncident } from '../../../src/tools/model.ts';
 import type { Mode } from '../../../src/engine/internal.ts';
-import { wordingIn } from '../../../src/cli/incident.ts';
-import { summaryOf } from '../../../src/tools/reports/operate/incident-report.ts';
-import { rendered } from '../../../src/tools/reports/report-view.tsx';
+import { cliWordingFor } from '../../../src/cli/incident.ts';
+import { incidentSummary } from '../../../src/tools/reports/operate/incident-report.ts';
+import { renderReportNode } from '../../../src/tools/reports/report-view.tsx';
 import { renderLessonApp } from '../../course/learn/render-lesson.ts';
 import { renderApp } from '../shell/render-app.tsx';
 import type { RenderedApp } from '../shell/render-app.tsx';
@@ -56,7 +56,7 @@ test.each([
       settings: [{ path: 'traffic', value: 'light' }],
     });
     act(() => ui.actions.setShowWholeRun(isWholeRun));
-    const printed = await simulate([
+    const printed = await simulateCommand([
       `#${ui.actions.link({}).fragment}`,
       '--json',
       '--until',
@@ -87,8 +87,8 @@ test.each([
     ])
       expect(totals.textContent).toContain(part);
 
-    const incident = incidentIn({ run: ui.state().run, until: UNTIL })!;
-    const { container } = render(rendered(summaryOf(wordingIn('en'), incident)));
+    const incident = simulateIncident({ run: ui.state().run, until: UNTIL })!;
+    const { container } = render(renderReportNode(incidentSummary(cliWordingFor('en'), incident)));
     const line = within(container).getByText(isWholeRun ? 'So far' : new RegExp(`^${name}`))
       .parentElement!.textContent;
     expectSame(

@@ -1,6 +1,6 @@
 import { act, fireEvent, screen, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { tunableOf } from '../../../src/app/run/tunable.ts';
+import { describeTunableService } from '../../../src/app/run/tunable.ts';
 import { renderStage } from '../shell/render-app.tsx';
 import type { RenderedApp } from '../shell/render-app.tsx';
 import { change, find, get } from '../shell/user.ts';
@@ -52,7 +52,7 @@ test('the mode selector and quorum settings apply to the service being viewed', 
   act(() => ui.actions.setMode('cp'));
   await ui.eventually(() => expect(modes()).toEqual(['ap', 'cp']));
   const { run, savedTunableSettings, scenario } = ui.state();
-  expect(tunableOf(run, savedTunableSettings, scenario.shown)).toMatchObject({
+  expect(describeTunableService(run, savedTunableSettings, scenario.shown)).toMatchObject({
     serviceId: 'shared',
     mode: 'cp',
   });

@@ -1,7 +1,7 @@
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { FROM_DELHI } from '../../../src/course/content/systems/adaptive/scenario.ts';
+import { HOST_PAIRS_FROM_DELHI } from '../../../src/course/content/systems/adaptive/scenario.ts';
 import { LiveMap } from '../../../src/ui/map/run/map-wiring.tsx';
 import { renderStage } from '../shell/render-app.tsx';
 import { ms } from '../shell/runs.ts';
@@ -11,7 +11,7 @@ it('the map shows each city’s consistency level as set by the adaptive policy,
   const { actions } = page;
   actions.changeSettings([{ path: 'strategy', value: 'by-silence' }]);
   page.until(({ run, seekStatus }) => run.settings.length > 0 && seekStatus === null);
-  actions.intervene({ kind: 'block', pairs: FROM_DELHI });
+  actions.intervene({ kind: 'block', pairs: HOST_PAIRS_FROM_DELHI });
   page.until(({ run }) => run.interventions.length > 0);
   actions.play(false);
   const later = page.state().run.interventions[0]!.at + ms(1500);

@@ -4,13 +4,13 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Intervention, Mode, OperationRecord } from '../../../src/engine/internal.ts';
 import { MUMBAI_CUTS } from '../../../src/engine/scenario/library/mumbai.ts';
-import { explainedIn, splitIn } from '../../../src/ui/proof/explained.ts';
+import { chooseExplanationSubject, findDivergedBalances } from '../../../src/ui/proof/explained.ts';
 import { explainOverwrite, explainSplit } from '../../../src/ui/proof/balances.ts';
-import { overwriteOf } from '../../../src/ui/proof/overwrite.ts';
+import { traceOverwrite } from '../../../src/ui/proof/overwrite.ts';
 import { TwoBalancesPicture } from '../../../src/ui/proof/two-balances.tsx';
-import type { TwoBalances } from '../../../src/ui/proof/two-balances.tsx';
+import type { TwoBalancesData } from '../../../src/ui/proof/two-balances.tsx';
 import { evidenceContext } from '../../../src/ui/wording/evidence.ts';
-import { amountAsked } from '../../../src/ui/wording/phone-text.ts';
+import { requestedAmountOf } from '../../../src/ui/wording/phone-text.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { EN, HI, HI_LATN, check, ms, pay, runOf, simulated } from '../shell/runs.ts';
 import { sized } from '../../tiers.ts';
@@ -61,7 +61,10 @@ const rupeesIn = (text = ''): number[] =>
 const sumOf = (amounts: readonly number[]) => amounts.reduce((sum, one) => sum + one, 0);
 
 /** Does the sums as a reader would, from the printed figures alone. Returns all of those. */
-function expectSums(text: NonNullable<typeof EN.text.overwrite>, balances: TwoBalances): number[] {
+function expectSums(
+  text: NonNullable<typeof EN.text.overwrite>,
+  balances: TwoBalancesData,
+): number[] {
   const { container } = render(<TwoBalancesPicture text={text} {...balances} />);
   const printed = (selector: string, within: Element = container) =>
     [...within.querySelectorAll(selector)].flatMap((one) => rupeesIn(one.textContent));
@@ -91,7 +94,7 @@ const paidBy = (history: readonly OperationRecord[], until: number): number =>
       .filter(
         ({ op, outcome, finishedAt }) => op.f !== 'read' && outcome === 'ok' && finishedAt <= until,
       )
-      .map(amountAsked),
+      .map(requestedAmountOf),
   );
 
 test('the sums of See why add up, during a cut and after its repair', async () => {
@@ -114,13 +117,14 @@ test('the sums of See why add up, during a cut and after its repair', async () =
           lock: 'none',
         } as const;
         const evidence = evidenceContext(words, scenario, summary.operations);
-        const explained = explainedIn(state);
-        const overwrite = explained.lost && overwriteOf(evidence, summary.periods, explained.lost);
+        const explained = chooseExplanationSubject(state);
+        const overwrite =
+          explained.lost && traceOverwrite(evidence, summary.periods, explained.lost);
         if (overwrite) {
           expectSums(text, explainOverwrite(text, evidence, overwrite).balances);
           met.add('lost');
         }
-        const split = splitIn(explained, evidence, summary);
+        const split = findDivergedBalances(explained, evidence, summary);
         if (!split) {
           // With unanswered payments, the replies may not show where a balance came from.
           const isAnswered = history.every(({ outcome }) => outcome !== 'unknown');

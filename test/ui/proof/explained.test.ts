@@ -2,12 +2,12 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Intervention, Mode } from '../../../src/engine/internal.ts';
-import { explainedIn } from '../../../src/ui/proof/explained.ts';
-import { overwriteOf } from '../../../src/ui/proof/overwrite.ts';
+import { chooseExplanationSubject } from '../../../src/ui/proof/explained.ts';
+import { traceOverwrite } from '../../../src/ui/proof/overwrite.ts';
 import { runProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
 import { evidenceContext } from '../../../src/ui/wording/evidence.ts';
 import type { EvidenceContext } from '../../../src/ui/wording/evidence.ts';
-import { amountAsked } from '../../../src/ui/wording/phone-text.ts';
+import { requestedAmountOf } from '../../../src/ui/wording/phone-text.ts';
 import { runCaption } from '../../../src/ui/wording/run-caption.ts';
 import type { CaptionedRun } from '../../../src/ui/wording/caption-facts.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
@@ -69,7 +69,7 @@ function expectProofToAgree(state: CaptionedRun, violation: Parameters<typeof ru
     const { headline, cause, orderSentences, diagram, operations } = proof;
     expect(orderSentences).not.toBeNull();
     expect(diagram.bars.map(({ role }) => role)).not.toContain('origin');
-    const total = operations.reduce((sum, one) => sum + amountAsked(one), 0);
+    const total = operations.reduce((sum, one) => sum + requestedAmountOf(one), 0);
     const drawn = [...diagram.bars.flatMap((bar) => rupeesIn(bar.text)), total];
     const said = [headline, cause, ...Object.values(orderSentences!)].join(' ');
     expect(drawn, said).toEqual(expect.arrayContaining(rupeesIn(said)));
@@ -93,7 +93,7 @@ test('See why explains what the headline announces, with the user’s own reques
     const evidence = evidenceContext(EN.words, scenario, summary.operations);
     const isOwn = (id: number | undefined) => evidence.operations.get(id ?? -1)?.byHand === true;
     const [headline] = runCaption(EN.words, state);
-    const { lost, violation, unproved } = explainedIn(state);
+    const { lost, violation, unproved } = chooseExplanationSubject(state);
     // The user's own answer is explained even if it lacks a payment in a way that no short proof shows.
     if (unproved) {
       expect([isOwn(unproved.record!.id), typeof unproved.shouldBe]).toEqual([true, 'number']);
@@ -116,7 +116,7 @@ test('See why explains what the headline announces, with the user’s own reques
     // No reply says where a payment that timed out started from.
     if (!lost || evidence.operations.get(lost.replacedBy)!.outcome === 'unknown') return;
 
-    const { cause, startBalance, ...chains } = overwriteOf(evidence, summary.periods, lost)!;
+    const { cause, startBalance, ...chains } = traceOverwrite(evidence, summary.periods, lost)!;
     const erased = chainTo(evidence, lost.version, startBalance);
     const kept = chainTo(evidence, lost.replacedBy, startBalance);
     if (cause !== 'partition')
@@ -159,7 +159,7 @@ test('after a repair, See why explains the repair’s loss rather than a later r
   const summary = takeSummary(simulation);
   expect(summary.lostWrites).toHaveLength(2);
   const state = { run, scenario, summary, mode: 'ap', playhead: ms(15_000), lock: 'none' } as const;
-  expect(explainedIn(state).lost).toBe(summary.lostWrites[0]);
+  expect(chooseExplanationSubject(state).lost).toBe(summary.lostWrites[0]);
 });
 
 test('a lost payment’s picture has the balances that the two sides showed at the repair, and names the user’s payment', () => {
@@ -176,7 +176,7 @@ test('a lost payment’s picture has the balances that the two sides showed at t
   const simulation = simulated(run, ms(30_000));
   const { operations, periods, lostWrites } = takeSummary(simulation);
   const evidence = evidenceContext(EN.words, simulation.scenario, operations);
-  const { lost, retained } = overwriteOf(evidence, periods, lostWrites[0]!)!;
+  const { lost, retained } = traceOverwrite(evidence, periods, lostWrites[0]!)!;
   expect([lost.balance, retained.balance]).toEqual([lastAt([0, 1]), lastAt([2, 3, 4])]);
   expect(retained.payment.byHand).toBe(true);
 });
@@ -196,5 +196,8 @@ test('during a partition, See why explains an answer that the partition made sta
     'lag',
   );
   const state = { run, scenario, summary, mode: 'ap', playhead: ms(6000), lock: 'none' } as const;
-  expect(explainedIn(state).violation?.cause).toMatchObject({ kind: 'cut', missed: payment.id });
+  expect(chooseExplanationSubject(state).violation?.cause).toMatchObject({
+    kind: 'cut',
+    missed: payment.id,
+  });
 });

@@ -9,7 +9,7 @@ import { validVersion } from '../../../src/playground/inspect/why/proof/valid-re
 import { buildProofDiagram } from '../../../src/ui/proof/picture.ts';
 import type { ProofDiagramModel } from '../../../src/ui/proof/picture.ts';
 import { ProofPicture } from '../../../src/ui/proof/proof-picture.tsx';
-import { recordPicture } from '../../../src/tools/histories/record-picture.tsx';
+import { buildViolationDiagram } from '../../../src/tools/histories/record-picture.tsx';
 import { runProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
 import { evidenceContext } from '../../../src/ui/wording/evidence.ts';
 import { layOutProof } from '../../../src/ui/map/render/proof-layout.ts';
@@ -176,7 +176,7 @@ describe('the diagram that proves a linearizability violation in an imported his
   const { explanation, judgement } = judged;
 
   it('labels operations with the same letters as the explanation text', () => {
-    const picture = recordPicture(EN.text, recordsEn, explanation, judgement.firstBad);
+    const picture = buildViolationDiagram(EN.text, recordsEn, explanation, judgement.firstBad);
     expect(picture.rows).toEqual(['Process 0', 'Process 1']);
     expect(picture.bars.map(({ text, role }) => [text, role])).toEqual([
       ['B: write 1', 'clash'],
@@ -184,7 +184,7 @@ describe('the diagram that proves a linearizability violation in an imported his
     ]);
     expect(picture.marker?.text).toBe('certain since event 3');
     expectNoOverlap(picture);
-    expectNoOverlap(recordPicture(HI.text, recordsHi, explanation, judgement.firstBad));
+    expectNoOverlap(buildViolationDiagram(HI.text, recordsHi, explanation, judgement.firstBad));
   });
 });
 

@@ -2,7 +2,7 @@ import { act, screen } from '@testing-library/react';
 import type { ComponentType } from 'react';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Feature } from '../../../src/ui/kit/feature.ts';
-import { failedParts } from '../../../src/ui/kit/guard.tsx';
+import { renderFailureStore } from '../../../src/ui/kit/guard.tsx';
 import { installFeatures } from '../../../src/ui/kit/registry.ts';
 import { FEATURES, FEATURE_BY_NAME } from '../../../src/entries/features.ts';
 import { renderFreePlay } from './render-app.tsx';
@@ -22,7 +22,7 @@ const load = async (): Promise<ComponentType> => Part;
 afterEach(() => {
   isBroken = true;
   installFeatures(FEATURES);
-  failedParts.setState({ failures: [] });
+  renderFailureStore.setState({ failures: [] });
   vi.restoreAllMocks();
 });
 

@@ -2,11 +2,11 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { BUILT_IN_SYSTEMS } from '../../../src/course/content/systems/index.ts';
-import { PICTURES } from '../../../src/course/systems/pictures.tsx';
+import { GALLERY_PICTURES } from '../../../src/course/systems/pictures.tsx';
 import { en as editorText } from '../../../src/ui/text/editor/en.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import { editorOf } from '../../../src/playground/editor/state/editing.ts';
-import { NUMBERED } from '../../../src/course/lesson/talks.ts';
+import { SELF_STUDY_LESSONS } from '../../../src/course/lesson/talks.ts';
 import { renderApp, renderFreePlay } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { renderLessonApp } from '../../course/learn/render-lesson.ts';
@@ -92,7 +92,7 @@ it('the key ? closes its sheet and stays on the page', async () => {
 
 it('a lesson’s list of steps leads to Inspect', async () => {
   const { ui, start } = await renderLessonApp();
-  await start(NUMBERED[0]!, 0);
+  await start(SELF_STUDY_LESSONS[0]!, 0);
   click('Inspect', await ui.openPanel('parts'));
   expect(await screen.findByRole('tab', { name: 'Replicas' })).toBeVisible();
 });
@@ -132,7 +132,7 @@ it('Share gives a page its own address, and the editor its draft unless that has
 });
 
 it('every system of the gallery has a picture', () => {
-  expect(PICTURES.map(({ system }) => system).toSorted()).toEqual(
+  expect(GALLERY_PICTURES.map(({ system }) => system).toSorted()).toEqual(
     BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name).toSorted(),
   );
 });

@@ -1,15 +1,15 @@
 // @everyday
 import { act, screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import { panelIds, panelOf, registerPanels } from '../../../src/app/state/panels.ts';
+import { panelIds, panelContainingTab, registerPanels } from '../../../src/app/state/panels.ts';
 import { renderApp } from './render-app.tsx';
-import { loadOf } from '../../../src/ui/panel-host.tsx';
+import { panelLoader } from '../../../src/ui/panel-host.tsx';
 
 const ids = panelIds();
 
 describe('the panel registry', () => {
   it.each(ids)('resolves %s to a component', async (id) => {
-    expect(await loadOf(panelOf(id))('en')).toBeTypeOf('function');
+    expect(await panelLoader(panelContainingTab(id))('en')).toBeTypeOf('function');
   });
 
   it('refuses two panels with one id', () => {

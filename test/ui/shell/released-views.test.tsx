@@ -2,8 +2,8 @@
 import { act, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { en as comparison } from '../../../src/ui/compare/text/en.ts';
-import { isPage, pageIn } from '../../../src/app/state/destinations.ts';
-import { panelOf, successorOf } from '../../../src/app/state/panels.ts';
+import { isPage, pageInQuery } from '../../../src/app/state/destinations.ts';
+import { panelContainingTab, resolveStoredPanelId } from '../../../src/app/state/panels.ts';
 import type { PanelId } from '../../../src/app/state/panels.ts';
 import { renderFreePlay } from './render-app.tsx';
 import { press } from './user.ts';
@@ -33,8 +33,9 @@ const RELEASED = new Map([
 
 it('each of the 46 released panel ids has a successor, and an unknown id has none', () => {
   expect(RELEASED.size).toBe(46);
-  for (const [id, view] of RELEASED) expect(panelOf(successorOf(id)!), id).toBe(view);
-  expect(['', 'constructor', 'gone'].map(successorOf)).toEqual([null, null, null]);
+  for (const [id, view] of RELEASED)
+    expect(panelContainingTab(resolveStoredPanelId(id)!), id).toBe(view);
+  expect(['', 'constructor', 'gone'].map(resolveStoredPanelId)).toEqual([null, null, null]);
 });
 
 it.each([
@@ -50,13 +51,13 @@ it.each([
     dispatchEvent(new PopStateEvent('popstate'));
     history.replaceState(null, '');
   });
-  const role = isPage(successorOf(id)) ? 'main' : 'dialog';
+  const role = isPage(resolveStoredPanelId(id)) ? 'main' : 'dialog';
   expect(await screen.findByRole(role, { name })).toBeVisible();
 });
 
 it('the released addresses name the same pages', () => {
   const addresses = ['?systems', '?learn', '?operate', '?decide=1.x', '?lab', '?glossary=quorum'];
-  expect(addresses.map(pageIn)).toEqual([
+  expect(addresses.map(pageInQuery)).toEqual([
     'systems',
     'learn',
     'operate',

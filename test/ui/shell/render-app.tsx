@@ -5,11 +5,11 @@ import type { ReactNode } from 'react';
 import { expect, onTestFinished } from 'vitest';
 import { attachKeys } from '../../../src/ui/shell/keys/attach-keys.ts';
 import { enterPresenterOnPageDown } from '../../../src/course/teach/presenter/presenter.ts';
-import { fetchPanels } from '../../../src/ui/shell/preload.ts';
+import { preloadCommonPanels } from '../../../src/ui/shell/preload.ts';
 import { AppShell } from '../../../src/ui/shell/app-shell.tsx';
 import { loadSystem } from '../../../src/ui/systems/load-system.ts';
-import { SCENARIO_OPENS_AT } from '../../../src/app/run/first-run.ts';
-import { storyOf } from '../../../src/course/systems/story/story.ts';
+import { SCENARIO_START_TIME } from '../../../src/app/run/first-run.ts';
+import { storyControllerOf } from '../../../src/course/systems/story/story.ts';
 import { createScreen } from '../../../src/ui/kit/screen.ts';
 import type { Micros, Run, Language } from '../../../src/engine/internal.ts';
 import { isPage } from '../../../src/app/state/destinations.ts';
@@ -18,7 +18,7 @@ import { loadWords } from '../../../src/ui/text/load.ts';
 import { fragmentOf, isShown, openAppHarness } from '../../app/app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from '../../app/app-harness.ts';
 import { click, find } from './user.ts';
-import { promptOf } from '../../../src/app/player/guided.ts';
+import { currentPrompt } from '../../../src/app/player/guided.ts';
 
 export type RenderedApp = Awaited<ReturnType<typeof renderApp>>;
 
@@ -36,10 +36,10 @@ type Options = AppHarnessOptions & {
 /** Plays the opening to its end. Its run is the same at any frame rate, so most of the time passes in long frames. */
 export function playThrough(ui: RenderedApp): void {
   ui.until(() => {
-    if (promptOf(ui.state()) === 'exit') return true;
-    if (promptOf(ui.state()) !== null) ui.harness.app.actions.proceed();
+    if (currentPrompt(ui.state()) === 'exit') return true;
+    if (currentPrompt(ui.state()) !== null) ui.harness.app.actions.proceed();
     ui.harness.frame(LONG_FRAME_MS);
-    return promptOf(ui.state()) === 'exit';
+    return currentPrompt(ui.state()) === 'exit';
   });
 }
 
@@ -84,8 +84,8 @@ export async function renderStage(
   options: Options = {},
 ): Promise<RenderedApp> {
   const ui = await renderOpened(stage, options);
-  if (storyOf(ui.shell).store.getState().isAtQuestion)
-    act(() => ui.actions.seekAndPause(SCENARIO_OPENS_AT));
+  if (storyControllerOf(ui.shell).store.getState().isAtQuestion)
+    act(() => ui.actions.seekAndPause(SCENARIO_START_TIME));
   act(() => ui.actions.play(true));
   return ui;
 }
@@ -121,7 +121,7 @@ export async function renderApp(options: Options = {}) {
   options.prepare?.(harness);
   const language = options.language ?? 'en';
   const words = await loadWords(language);
-  await fetchPanels(language);
+  await preloadCommonPanels(language);
   if (options.free === true) harness.app.actions.skipOpening();
   harness.frame();
   const shown = createScreen();

@@ -4,7 +4,7 @@ import '@testing-library/jest-dom/vitest';
 import { createRequire } from 'node:module';
 import { cleanup, configure } from '@testing-library/react';
 import { afterAll, afterEach, beforeAll, vi } from 'vitest';
-import { fetchPanels } from '../../../src/ui/shell/preload.ts';
+import { preloadCommonPanels } from '../../../src/ui/shell/preload.ts';
 import { installFeatures } from '../../../src/ui/kit/registry.ts';
 import { FEATURES } from '../../../src/entries/features.ts';
 
@@ -21,7 +21,7 @@ configure({
 });
 
 // Preloads the panels, as the real page does after the first interaction.
-beforeAll(() => fetchPanels('en'));
+beforeAll(() => preloadCommonPanels('en'));
 // Files share one window, and an address that the last file left, such as `?practice`, would open over this one's screen.
 beforeAll(() => globalThis.history?.replaceState(null, '', '/'));
 afterEach(cleanup);

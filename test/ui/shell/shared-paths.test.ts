@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { sharePaths } from '../../../src/ui/shell/shared-paths.ts';
+import { deduplicateSvgPaths } from '../../../src/ui/shell/shared-paths.ts';
 
 const LONG = `M0 0${'L1.5 2.5'.repeat(20)}Z`;
 
 test('a repeated SVG path is defined once and referenced by <use> elements that keep their attributes', () => {
-  const shared = sharePaths(
+  const shared = deduplicateSvgPaths(
     `<svg class="map-layer" viewBox="0 0 9 9"><clipPath id="c"><path d="${LONG}"></path></clipPath>` +
       `<path class="coast" d="${LONG}" stroke-width="2"></path><path class="short" d="M0 0Z"></path></svg>`,
     0,

@@ -1,7 +1,7 @@
 /** A browser test of `npm run prove` also builds the page without the products' folders. */
 import { act, screen } from '@testing-library/react';
 import { afterEach, expect, test, vi } from 'vitest';
-import { failedParts } from '../../../src/ui/kit/guard.tsx';
+import { renderFailureStore } from '../../../src/ui/kit/guard.tsx';
 import { allPages, installFeatures } from '../../../src/ui/kit/registry.ts';
 import { FEATURES, FEATURE_BY_NAME } from '../../../src/entries/features.ts';
 import { stubTaskWorkers } from '../../ports/task-workers.ts';
@@ -31,7 +31,7 @@ test.each(Object.entries(FEATURE_ENTRIES))(
         [...links, ...controls].map(({ outerHTML }) => outerHTML),
         where,
       ).toEqual([]);
-      expect(failedParts.getState().failures, where).toEqual([]);
+      expect(renderFailureStore.getState().failures, where).toEqual([]);
     };
 
     playThrough(ui);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { trains } from '../../../src/course/content/systems/trains/scenario.ts';
+import { trainsScenario } from '../../../src/course/content/systems/trains/scenario.ts';
 import { loadRewording } from '../../../src/ui/text/datatypes/page/index.ts';
 import { loadWords } from '../../../src/ui/text/load.ts';
 import {
@@ -9,7 +9,7 @@ import {
   placeName,
   shortPlaceName,
 } from '../../../src/ui/text/names.ts';
-import { withNames } from '../../../src/ui/systems/system-names.ts';
+import { withSystemNames } from '../../../src/ui/systems/system-names.ts';
 
 it('a system’s text can rename its places, links and clients', async () => {
   const text = {
@@ -17,7 +17,7 @@ it('a system’s text can rename its places, links and clients', async () => {
     'person.kabir': 'Zoya',
     'person.dadar-#': '<b>Fan</b> #',
   };
-  const words = withNames(await loadWords('en'), text, trains);
+  const words = withSystemNames(await loadWords('en'), text, trainsScenario);
   expect(shortPlaceName(words, 'mumbai-central')).toBe('Pune');
   expect(fibreName(words, 'mumbai-central-dadar')).toBe('Pune-Dadar');
   expect(placeName(words, 'andheri')).toBe('Andheri');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { BUILT_IN_SYSTEMS } from '../../../src/course/content/systems/index.ts';
-import { loadText } from '../../../src/course/content/systems/load-text.ts';
-import { SECOND, createSimulation, runOf } from '../../../src/engine/internal.ts';
+import { loadSystemText } from '../../../src/course/content/systems/load-text.ts';
+import { SECOND, createSimulation, runOfSystem } from '../../../src/engine/internal.ts';
 import type {
   Demo,
   Intervention,
@@ -9,32 +9,32 @@ import type {
   OperationRecord,
   Scenario,
 } from '../../../src/engine/internal.ts';
-import { loadInside } from '../../../src/ui/text/inspector/load.ts';
+import { loadInspectorMessages } from '../../../src/ui/text/inspector/load.ts';
 import { loadWords } from '../../../src/ui/text/load.ts';
-import { loadProof } from '../../../src/ui/proof/text/load.ts';
-import { askedText, startText } from '../../../src/ui/proof/operations.tsx';
+import { loadProofMessages } from '../../../src/ui/proof/text/load.ts';
+import { operationRequestText, updateStartValueText } from '../../../src/ui/proof/operations.tsx';
 import { loadSystemWords } from '../../../src/ui/systems/system-words.ts';
 import { operationName } from '../../../src/ui/wording/parts.ts';
-import { ticketText } from '../../../src/ui/wording/phone-text.ts';
-import { placesOf } from '../../../src/ui/wording/places.ts';
-import { isFlow } from '../../../src/worker/shared/focus.ts';
+import { operationResultText } from '../../../src/ui/wording/phone-text.ts';
+import { createHostLookup } from '../../../src/ui/wording/places.ts';
+import { isFlowKey } from '../../../src/worker/shared/focus.ts';
 
 const systemNamed = (name: string) =>
   BUILT_IN_SYSTEMS.find((system) => system.scenario.name === name)!;
 
 /** The page's words for a system, and what its views say of a request. */
 async function wording(name: string, scenario: Scenario, language: Language = 'en') {
-  const system = { record: systemNamed(name), text: await loadText(name, language) };
+  const system = { record: systemNamed(name), text: await loadSystemText(name, language) };
   const words = (await loadSystemWords(language))(await loadWords(language), system, scenario);
-  const proof = await loadProof(language, words.subject);
-  const inspectorText = await loadInside(language, words.subject);
-  const context = { words, inspectorText, scenario, places: placesOf(words, scenario) };
+  const proof = await loadProofMessages(language, words.subject);
+  const inspectorText = await loadInspectorMessages(language, words.subject);
+  const context = { words, inspectorText, scenario, places: createHostLookup(words, scenario) };
   const describeRequest = (request: OperationRecord) => {
-    const { headline, detail } = ticketText(words, request, '');
+    const { headline, detail } = operationResultText(words, request, '');
     return {
-      asked: askedText(words, proof, request),
+      asked: operationRequestText(words, proof, request),
       named: operationName(context, request),
-      told: [headline, detail, startText(words, request)].filter(Boolean).join('; '),
+      told: [headline, detail, updateStartValueText(words, request)].filter(Boolean).join('; '),
     };
   };
   return { words, describeRequest };
@@ -53,7 +53,7 @@ function sample(name: string, setup: Setup, seconds = 10) {
     .filter(({ fibres }) => fibres.length > 0)
     .map(({ fibres }): Intervention => ({ kind: 'cut', at: 7 * SECOND, fibres }));
   const simulation = createSimulation({
-    ...runOf(system, setup, 1),
+    ...runOfSystem(system, setup, 1),
     interventions: [...byHand, ...cuts],
   });
   simulation.runUntil(seconds * SECOND);
@@ -91,7 +91,7 @@ it.each(BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name))(
         const { asked, named, told } = describeRequest(request);
         const isDeposit = op.f === 'update' && op.change.kind === 'add' && asked.includes('₹');
         if (!isDeposit) for (const text of [asked, named, told]) expect(text).not.toMatch(INTERNAL);
-        if (isFlow(scenario.services[service]!, op.key))
+        if (isFlowKey(scenario.services[service]!, op.key))
           expect(told).not.toMatch(/left|now|started/);
         if (why === 'returned') expect(told).not.toMatch(/enough/);
       }

@@ -1,10 +1,17 @@
 // @everyday
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { count, duration, factor, list, moment, rupees } from '../../../src/ui/text/format.ts';
-import { loadProblems } from '../../../src/ui/text/problems/load.ts';
+import {
+  count,
+  duration,
+  formatSpeed,
+  list,
+  formatSimTime,
+  rupees,
+} from '../../../src/ui/text/format.ts';
+import { loadProblemMessages } from '../../../src/ui/text/problems/load.ts';
 import { loadWords } from '../../../src/ui/text/load.ts';
-import { groupName, personName, placeName } from '../../../src/ui/text/names.ts';
+import { sideNameForTitle, personName, placeName } from '../../../src/ui/text/names.ts';
 import { problemText } from '../../../src/ui/text/problems.ts';
 import { forAll } from '../../for-all.ts';
 
@@ -31,9 +38,9 @@ describe('formatting of numbers, amounts and other values in UI text', () => {
     expect(duration(90_000_000)).toBe('90.0\u00a0s');
     expect(duration(600_000_000)).toBe('10\u00a0min');
     expect(duration(10_800_000_000)).toBe('3\u00a0h');
-    expect(moment(14_060_000)).toBe('14.1\u00a0s');
-    expect(factor(0.04)).toBe('1/25');
-    expect(factor(10)).toBe('10x');
+    expect(formatSimTime(14_060_000)).toBe('14.1\u00a0s');
+    expect(formatSpeed(0.04)).toBe('1/25');
+    expect(formatSpeed(10)).toBe('10x');
   });
 
   it('joins list items with commas and a conjunction', () => {
@@ -50,14 +57,14 @@ describe('the display names of places, clients and partition sides', () => {
     expect(placeName(words, 'nashik')).toBe('nashik');
     expect(placeName(words, 'constructor')).toBe('constructor');
     expect(personName(words, 'customer-7')).toBe('ग्राहक 7');
-    expect(groupName(words, 'south')).toBe('साउथ');
-    expect(groupName(words, 'worli+bkc')).toBe('वर्ली और BKC');
+    expect(sideNameForTitle(words, 'south')).toBe('साउथ');
+    expect(sideNameForTitle(words, 'worli+bkc')).toBe('वर्ली और BKC');
   });
 });
 
 describe('validation error messages', () => {
   it('a message names the invalid field, even for an unknown kind of error', async () => {
-    const problems = await loadProblems('en');
+    const problems = await loadProblemMessages('en');
     const rendered = (kind: string, field: string, parameters = {}) =>
       problemText(problems, { kind, field, parameters });
     expect(rendered('missing', 'sites.0.lat')).toContain('sites.0.lat');

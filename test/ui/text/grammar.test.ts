@@ -5,21 +5,21 @@ import * as hi from '../../../src/ui/text/grammar/hi.ts';
 import { en as summary } from '../../../src/ui/summary/text/en.ts';
 
 test.each([
-  [en.cablesCut, 'A cable is cut', 'Two cables are cut'],
-  [hiLatn.cablesCut, 'Ek cable kati hai', '2 cables kati hain'],
-  [hi.cablesCut, 'एक केबल कटी है', '2 केबल कटी हैं'],
+  [en.cablesCutClause, 'A cable is cut', 'Two cables are cut'],
+  [hiLatn.cablesCutClause, 'Ek cable kati hai', '2 cables kati hain'],
+  [hi.cablesCutClause, 'एक केबल कटी है', '2 केबल कटी हैं'],
 ])('the verb agrees with the number of cut cables (%#)', (cablesCut, one, two) => {
   expect([cablesCut(1), cablesCut(2)]).toEqual([one, two]);
 });
 
 test.each([
-  [en.isCutOff, 'BKC', 'BKC is cut off.'],
-  [en.isCutOff, 'BKC and Vashi', 'BKC and Vashi are cut off.'],
-  [en.isCutOff, 'The western suburbs', 'The western suburbs are cut off.'],
-  [hiLatn.isApart, 'Bengaluru', 'Bengaluru baaki se alag hai.'],
-  [hiLatn.isApart, 'BKC aur Vashi', 'BKC aur Vashi baaki se alag hain.'],
-  [hi.isApart, 'वाशी', 'वाशी बाक़ी से अलग है।'],
-  [hi.isApart, 'वरली और वाशी', 'वरली और वाशी बाक़ी से अलग हैं।'],
+  [en.cutOffSentence, 'BKC', 'BKC is cut off.'],
+  [en.cutOffSentence, 'BKC and Vashi', 'BKC and Vashi are cut off.'],
+  [en.cutOffSentence, 'The western suburbs', 'The western suburbs are cut off.'],
+  [hiLatn.cutOffSentence, 'Bengaluru', 'Bengaluru baaki se alag hai.'],
+  [hiLatn.cutOffSentence, 'BKC aur Vashi', 'BKC aur Vashi baaki se alag hain.'],
+  [hi.cutOffSentence, 'वाशी', 'वाशी बाक़ी से अलग है।'],
+  [hi.cutOffSentence, 'वरली और वाशी', 'वरली और वाशी बाक़ी से अलग हैं।'],
 ])('the verb agrees with the places that are cut off (%#)', (say, places, sentence) => {
   expect(say(places)).toBe(sentence);
 });

@@ -1,9 +1,9 @@
 import { sum } from 'd3';
 import { expect, test } from 'vitest';
-import { MODES, SECOND, countLive, countOutcomes } from '../../../src/engine/internal.ts';
-import { drawRun } from '../../../src/tools/model/swarm/draw.ts';
+import { MODES, SECOND, countLiveOutcomes, countOutcomes } from '../../../src/engine/internal.ts';
+import { drawSwarmRun } from '../../../src/tools/model/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../../src/engine/bugs/profile.ts';
-import { drawLane, resolutionOf } from '../../../src/ui/time-line/stretches.ts';
+import { computeLaneDrawing, timeLineResolution } from '../../../src/ui/time-line/stretches.ts';
 import type { StretchKind } from '../../../src/ui/time-line/stretches.ts';
 import { ObservedRun, recount } from '../../engine/analysis/outcome-recount.ts';
 import type { Recounted } from '../../engine/analysis/outcome-recount.ts';
@@ -25,15 +25,17 @@ function kindOf(observed: ObservedRun, request: Recounted): StretchKind | 'lost'
 test.each(MODES.flatMap((mode) => SEEDS.map((seed) => [mode, seed] as const)))(
   'in a drawn run under %s (seed %i), the stretches and marks agree with the outcomes',
   (mode, seed) => {
-    const observed = new ObservedRun(drawRun(seed, { ...DEFAULT_PROFILE, modes: [mode] }));
+    const observed = new ObservedRun(drawSwarmRun(seed, { ...DEFAULT_PROFILE, modes: [mode] }));
     observed.runUntil(END);
-    const { series, live } = countLive(observed.simulation);
+    const { series, live } = countLiveOutcomes(observed.simulation);
     const { wholeRun, faultyStretches } = countOutcomes(observed.simulation);
     const requests = recount(observed)
       .filter(({ outcome, isOverdue }) => outcome !== 'waiting' || isOverdue)
       .map((request) => ({ ...request, kind: kindOf(observed, request) }));
     const edges = live.bands.flatMap(({ window }) => [window.since, window.until ?? Infinity]);
-    const lanes = live.lanes.map(({ id }) => drawLane(series, id, edges, resolutionOf(END)));
+    const lanes = live.lanes.map(({ id }) =>
+      computeLaneDrawing(series, id, edges, timeLineResolution(END)),
+    );
     const stretches = lanes.flatMap((lane) => lane.stretches);
 
     for (const kind of ['right', 'agreed', 'stale', 'refused'] as const) {

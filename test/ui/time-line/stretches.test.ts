@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../src/engine/internal.ts';
-import type { OutcomeCell, OutcomeSecond } from '../../../src/engine/internal.ts';
-import { drawLane, resolutionOf } from '../../../src/ui/time-line/stretches.ts';
+import type { LaneOutcomes, OutcomesInSecond } from '../../../src/engine/internal.ts';
+import { computeLaneDrawing, timeLineResolution } from '../../../src/ui/time-line/stretches.ts';
 
 /** `.` is a second of right answers, `s` of stale ones, `m` of both, and `x` of refusals. */
-const MARKS: Record<string, OutcomeCell['marks']> = {
+const MARKS: Record<string, LaneOutcomes['marks']> = {
   '.': { answered: 5 },
   s: { wrong: 5 },
   m: { answered: 4, wrong: 1 },
@@ -15,10 +15,13 @@ function stretchesOf(seconds: string): string[] {
   const series = Array.from(seconds, (letter, index) => ({
     at: index * SECOND,
     lanes: { 0: { marks: MARKS[letter], own: [] } },
-  })) as unknown as OutcomeSecond[];
-  return drawLane(series, 0, [], resolutionOf(seconds.length * SECOND)).stretches.map(
-    ({ from, to, parts }) => `${from / SECOND}-${to / SECOND} ${parts.join('+')}`,
-  );
+  })) as unknown as OutcomesInSecond[];
+  return computeLaneDrawing(
+    series,
+    0,
+    [],
+    timeLineResolution(seconds.length * SECOND),
+  ).stretches.map(({ from, to, parts }) => `${from / SECOND}-${to / SECOND} ${parts.join('+')}`);
 }
 
 test.each([

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { showsAgreement } from '../../../src/ui/wording/agreement.ts';
+import { agreesDespiteLostWrites } from '../../../src/ui/wording/agreement.ts';
 import { measureMetrics } from '../../../src/worker/run/run-figures.ts';
 import { ISLAND, SECOND, partition, runOf, simulated } from '../../engine/runs.ts';
 
@@ -10,7 +10,7 @@ test('after a repair under the default traffic, lag never interrupts “Replicas
   const simulation = simulated(runOf({ mode: 'ap', settings: traffic('round'), interventions }), 0);
   for (let time = 16 * SECOND; time <= 70 * SECOND; time += SECOND / 2) {
     simulation.runUntil(time);
-    expect(showsAgreement(measureMetrics(simulation)), `at ${time} µs`).toBe(true);
+    expect(agreesDespiteLostWrites(measureMetrics(simulation)), `at ${time} µs`).toBe(true);
   }
 });
 
@@ -18,5 +18,5 @@ test('under heavy traffic, whose races make a quarter of the answers wrong, the 
   const run = runOf({ mode: 'tunable', settings: traffic('heavy') });
   const metrics = measureMetrics(simulated(run, 4 * SECOND));
   expect(metrics.live.erased.count).toBeGreaterThan(0);
-  expect(showsAgreement(metrics)).toBe(false);
+  expect(agreesDespiteLostWrites(metrics)).toBe(false);
 });

@@ -4,15 +4,18 @@ import { india } from '../../../src/engine/scenario/library/india.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import type { State } from '../../../src/app/state/state.ts';
 import { initialState } from '../../../src/app/run/initial.ts';
-import { NOTHING_SAVED } from '../../../src/app/persistence/saved.ts';
+import { DEFAULT_PREFERENCES } from '../../../src/app/persistence/saved.ts';
 import { captionText } from '../../../src/ui/wording/run-caption.ts';
-import { countryAtlasOf } from '../../../src/ui/map/components/country-atlas.ts';
-import { citySigns } from '../../../src/ui/map/components/city-signs.ts';
-import { mapModel } from '../../../src/ui/map/run/map-model.ts';
+import { buildCountryAtlas } from '../../../src/ui/map/components/country-atlas.ts';
+import { mergeCitySigns } from '../../../src/ui/map/components/city-signs.ts';
+import { buildMapModel } from '../../../src/ui/map/run/map-model.ts';
 import { stableMapSummary } from '../../../src/ui/map/run/stable-summary.ts';
-import { atlasOf } from '../../../src/ui/map/components/scenario-atlas.ts';
-import { joinedChips, unreachable } from '../../../src/ui/map/components/map-selectors.ts';
-import { layOut } from '../../../src/ui/map/render/layout.ts';
+import { buildCityAtlas } from '../../../src/ui/map/components/scenario-atlas.ts';
+import {
+  withJunctionsInSideLabels,
+  unreachableHosts,
+} from '../../../src/ui/map/components/map-selectors.ts';
+import { layOutMap } from '../../../src/ui/map/render/layout.ts';
 import { textWidth } from '../../../src/ui/map/render/text-width.ts';
 import { misplacedNodes } from '../map/misplaced-nodes.ts';
 import { en } from '../../../src/ui/text/en.ts';
@@ -57,7 +60,7 @@ function pageOf(scenario: Scenario, fibres: readonly string[], crashed: readonly
   const simulation = simulated(run, 1000);
   const { mode } = scenario.services['main']!;
   const summary = takeSummary(simulation);
-  const first = initialState(NOTHING_SAVED, false);
+  const first = initialState(DEFAULT_PREFERENCES, false);
   const state: State = { ...first, guided: null, scenario, run, mode, summary, playhead: 1000 };
   const { main, secondLine } = captionText(en, state);
   return { state, text: secondLine ?? main };
@@ -111,7 +114,7 @@ test.each([en, hiLatn, hi])(
   'in the opening, the label on each side of a partition is wide enough for every status text (language %#)',
   (words) => {
     const { state } = pageOf(mumbai, mumbai.cuts[0]!.fibres);
-    for (const { widestStatement } of mapModel(
+    for (const { widestStatement } of buildMapModel(
       words,
       { ...state, guided: openingAt('parted') },
       [],
@@ -136,7 +139,7 @@ test('on the map, a host that has no replica is labelled “no replica” and is
     stale: i !== 3,
   }));
   const known = { ...state, summary: { ...state.summary, replicaHosts } };
-  const { signs } = mapModel(en, known, replicas, false);
+  const { signs } = buildMapModel(en, known, replicas, false);
   expect(signs.slice(0, 3).map(({ ariaLabel }) => ariaLabel)).toEqual([
     'Mumbai 1: no replica',
     'Mumbai 2: ₹600, stale',
@@ -148,7 +151,7 @@ test('on the map, a host that has no replica is labelled “no replica” and is
     delhi: ['delhi-1', 'delhi-2', 'delhi-3'],
     bengaluru: ['bengaluru-1', 'bengaluru-2', 'bengaluru-3'],
   };
-  expect(citySigns(en, signs, cities).map(({ value }) => value)).toEqual([
+  expect(mergeCitySigns(en, signs, cities).map(({ value }) => value)).toEqual([
     'differ',
     'differ',
     'no replica',
@@ -158,23 +161,23 @@ test('on the map, a host that has no replica is labelled “no replica” and is
 test('on the map, a second host at a site is labelled with its own id', () => {
   const hosts = [...mumbai.hosts, { id: 'night-shift', site: 'andheri' }];
   const { state } = pageOf({ ...mumbai, hosts }, []);
-  const names = mapModel(en, state, [], false).signs.map(({ name }) => name);
+  const names = buildMapModel(en, state, [], false).signs.map(({ name }) => name);
   expect(names.slice(3)).toEqual(['Andheri', 'Vashi', 'night-shift']);
 });
 
 test('when a city hosts both a saga coordinator and a database, its map label shows the database’s value', () => {
-  const [sign] = mapModel(en, pageOf(mumbai, []).state, [], false).signs;
+  const [sign] = buildMapModel(en, pageOf(mumbai, []).state, [], false).signs;
   const signs = [
     { ...sign!, host: 'app', value: '3', isFlow: true },
     { ...sign!, host: 'database', value: '₹100', isOtherService: true },
   ];
-  expect(citySigns(en, signs, { mumbai: ['app', 'database'] })[0]!.value).toBe('₹100');
+  expect(mergeCitySigns(en, signs, { mumbai: ['app', 'database'] })[0]!.value).toBe('₹100');
 });
 
 test('on the map, a host that no service uses is labelled as having no replica', () => {
   const hosts = [...mumbai.hosts, { id: 'spare', site: 'andheri' }];
   const { state } = pageOf({ ...mumbai, hosts }, []);
-  const values = mapModel(en, state, [], false).signs.map(({ value }) => value);
+  const values = buildMapModel(en, state, [], false).signs.map(({ value }) => value);
   expect(values.slice(-2)).toEqual(['₹600', 'no replica']);
 });
 
@@ -209,7 +212,7 @@ describe('whether a side of a partition has a majority depends only on its votin
     expect(text).toMatch(
       /^Network partition: Mumbai, Kolkata, Chennai and Bengaluru have no majority/,
     );
-    const { sideLabels } = mapModel(en, { ...state, guided: ANY_LESSON }, [], false);
+    const { sideLabels } = buildMapModel(en, { ...state, guided: ANY_LESSON }, [], false);
     expect(
       sideLabels.map(({ replicaCountText, statement }) => [replicaCountText, statement?.full]),
     ).toEqual([
@@ -220,7 +223,7 @@ describe('whether a side of a partition has a majority depends only on its votin
 
   test('a primary, which decides alone, is not said to have a quorum', () => {
     const { state } = pageOf(voters(['delhix']), ['mumbai-delhi', 'delhi-kolkata']);
-    const { sideLabels } = mapModel(en, { ...state, guided: ANY_LESSON }, [], false);
+    const { sideLabels } = buildMapModel(en, { ...state, guided: ANY_LESSON }, [], false);
     expect(sideLabels.map(({ statement }) => statement?.full)).toEqual([
       'is serving',
       'must refuse',
@@ -264,28 +267,28 @@ describe('shading the map by partition side', () => {
   };
 
   test.each([
-    ['five cities', ring(CITIES), countryAtlasOf, ['mumbai-delhi', 'delhi-kolkata']],
-    ['racks in three cities', inRacks, countryAtlasOf, ['mumbai-delhi', 'delhi-kolkata']],
-    ['sites in one city', ring(METRO), atlasOf, ['worli-bkc', 'thane-worli']],
+    ['five cities', ring(CITIES), buildCountryAtlas, ['mumbai-delhi', 'delhi-kolkata']],
+    ['racks in three cities', inRacks, buildCountryAtlas, ['mumbai-delhi', 'delhi-kolkata']],
+    ['sites in one city', ring(METRO), buildCityAtlas, ['worli-bkc', 'thane-worli']],
   ])('puts every host in its own side’s area, on a map of %s', (_, scenario, drawn, fibres) => {
     const atlas = drawn(scenario);
     const { state } = pageOf(scenario, fibres);
-    const model = mapModel(en, state, [], false, atlas);
+    const model = buildMapModel(en, state, [], false, atlas);
     const texts = model.signs.map(({ host, name, value }) => ({
       host,
       name,
       shortName: name,
       value,
     }));
-    const layout = layOut(atlas, SIZE, texts);
+    const layout = layOutMap(atlas, SIZE, texts);
     expect(layout.cables).toHaveLength(scenario.fibres.length);
-    const { sideLabels } = joinedChips(model, layout);
+    const { sideLabels } = withJunctionsInSideLabels(model, layout);
     expect(sideLabels).toHaveLength(2);
     expect(misplacedNodes(layout, sideLabels)).toEqual([]);
     // The first two hosts share a site, so cutting links must not separate them.
     const [first, second] = scenario.hosts;
-    expect(unreachable(layout, first!.id, new Set(fibres)).has(second!.id)).toBe(false);
+    expect(unreachableHosts(layout, first!.id, new Set(fibres)).has(second!.id)).toBe(false);
     // The pointer may still rest on a board of the scenario before.
-    expect(unreachable(layout, 'elsewhere', new Set(fibres)).size).toBe(0);
+    expect(unreachableHosts(layout, 'elsewhere', new Set(fibres)).size).toBe(0);
   });
 });

@@ -4,7 +4,7 @@ import { india } from '../../../src/engine/scenario/library/india.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { interventionStatusText } from '../../../src/ui/wording/intervention-text.ts';
 import { faultTextContext } from '../../../src/ui/wording/fault-text-context.ts';
-import { homeOf, hostAt } from '../../../src/ui/wording/client-location.ts';
+import { clientHomeName, hostForClientAt } from '../../../src/ui/wording/client-location.ts';
 import { en } from '../../../src/ui/text/en.ts';
 import { en as hands } from '../../../src/ui/faults/text/en.ts';
 
@@ -14,7 +14,7 @@ test('dragging a client onto a city connects it to a replica in that city, prefe
   for (const client of india.clients) {
     const own = india.hosts.find(({ id }) => id === client.host);
     for (const city of ['mumbai', 'delhi', 'bengaluru']) {
-      const host = hostAt(across, client.id, city);
+      const host = hostForClientAt(across, client.id, city);
       const region = india.sites.find(
         ({ id }) => id === india.hosts.find((one) => one.id === host)?.site,
       )?.region;
@@ -22,11 +22,11 @@ test('dragging a client onto a city connects it to a replica in that city, prefe
       const home = india.sites.find(({ id }) => id === own?.site)?.region;
       if (home === city) expect(host).toBe(client.host);
     }
-    expect(hostAt(across, client.id, client.site)).toBe(client.host);
-    expect(hostAt(across, client.id, 'delhi-2')).toBe('delhi-2');
+    expect(hostForClientAt(across, client.id, client.site)).toBe(client.host);
+    expect(hostForClientAt(across, client.id, 'delhi-2')).toBe('delhi-2');
   }
-  expect(hostAt(across, 'nobody', 'delhi')).toBeNull();
-  expect(hostAt({ scenario: mumbai }, 'asha', 'nowhere')).toBeNull();
+  expect(hostForClientAt(across, 'nobody', 'delhi')).toBeNull();
+  expect(hostForClientAt({ scenario: mumbai }, 'asha', 'nowhere')).toBeNull();
 });
 
 test('when a client moves back home, the status message names its home site rather than its replica’s site', () => {
@@ -53,8 +53,8 @@ test('when a client moves back home, the status message names its home site rath
 test('a client’s home site comes from its location in the scenario, not from its name', () => {
   const [asha, ravi] = mumbai.clients;
   if (!asha || !ravi) throw new Error('the Mumbai scenario must have two clients');
-  expect([homeOf(en, asha), homeOf(en, ravi)]).toEqual(['Churchgate', 'Andheri']);
+  expect([clientHomeName(en, asha), clientHomeName(en, ravi)]).toEqual(['Churchgate', 'Andheri']);
   const { lon: _lon, lat: _lat, ...other } = asha;
-  expect(homeOf(en, { ...other, site: 'vashi', host: 'vashi' })).toBe('Vashi');
-  expect(homeOf(en, { ...ravi, site: 'pune', lon: 73.86, lat: 18.52 })).toBe('Pune');
+  expect(clientHomeName(en, { ...other, site: 'vashi', host: 'vashi' })).toBe('Vashi');
+  expect(clientHomeName(en, { ...ravi, site: 'pune', lon: 73.86, lat: 18.52 })).toBe('Pune');
 });

@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import type { Language } from '../../../src/engine/internal.ts';
-import { mapModel } from '../../../src/ui/map/run/map-model.ts';
+import { buildMapModel } from '../../../src/ui/map/run/map-model.ts';
 import { stableMapSummary } from '../../../src/ui/map/run/stable-summary.ts';
 import { renderStage } from '../shell/render-app.tsx';
 import type { RenderedApp } from '../shell/render-app.tsx';
@@ -50,7 +50,7 @@ test('a list item removed during a partition is removed on all replicas after th
       summary.displayValues?.every((sign) => !sign || sign.items.length > 0) === true,
   );
   expect(steady(ui.state().summary)).not.toBe(empty);
-  const drawn = mapModel(ui.words, ui.state(), [], false).signs;
+  const drawn = buildMapModel(ui.words, ui.state(), [], false).signs;
   expect(drawn.map(({ value }) => value)).toContain('marigolds, 2 kg');
   expect(drawn[0]!.ariaLabel).toContain('marigolds, 2 kg');
   fireEvent.click(await find.button('Kabir: Look up'));

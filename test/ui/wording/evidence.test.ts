@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { INITIAL } from '../../../src/engine/internal.ts';
+import { INITIAL_VERSION_ID } from '../../../src/engine/internal.ts';
 import type { LossReason, Run, Value } from '../../../src/engine/internal.ts';
 import { runProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
 import { evidenceContext, violationText } from '../../../src/ui/wording/evidence.ts';
@@ -286,7 +286,7 @@ describe('the explanation of a violation in a hand-built history', () => {
       stage.complete(stage.invoke(1, { f: 'read', key: 'wallet' }), { seen, answeredBy: [1] });
     };
     look({ id: paid, data: 500 });
-    look({ id: INITIAL, data: 600 });
+    look({ id: INITIAL_VERSION_ID, data: 600 });
     expect(said(stage)[0]).toBe('Ravi saw ₹500, later the older ₹600.');
   });
 

@@ -4,7 +4,7 @@ import type { Intervention, Mode } from '../../../src/engine/internal.ts';
 import { en as dashboard } from '../../../src/ui/meters/text/en.ts';
 import { en } from '../../../src/ui/text/en.ts';
 import { otherModeText } from '../../../src/ui/wording/other-mode-text.ts';
-import { neutralReason, verdictsOf } from '../../../src/ui/wording/outcomes.ts';
+import { reasonForNeutralVerdict, verdictsOf } from '../../../src/ui/wording/outcomes.ts';
 import { measureMetrics } from '../../../src/worker/run/run-figures.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { ISLAND, SECOND, pay, simulated } from '../../engine/runs.ts';
@@ -47,12 +47,12 @@ test.each<[Mode, Fields, string | null]>([
   expect(verdictsOf(en, scenario, metrics, outcomes).consistency).toEqual(
     reason ? { grade: 'none', text: soFar } : { grade: 'good', text: linearizable },
   );
-  expect(neutralReason(metrics, outcomes)).toBe(reason);
+  expect(reasonForNeutralVerdict(metrics, outcomes)).toBe(reason);
 });
 
 test('a fault in which nobody was answered says so', () => {
   const { metrics, outcomes } = measured('cp', [CUT, CRASH], { traffic });
-  expect(neutralReason(metrics, outcomes)).toBe('unanswered');
+  expect(reasonForNeutralVerdict(metrics, outcomes)).toBe('unanswered');
 });
 
 test('reads and payments are shown apart only where they fare differently', () => {

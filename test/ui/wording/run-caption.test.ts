@@ -5,7 +5,7 @@ import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { en } from '../../../src/ui/text/en.ts';
 import { hiLatn } from '../../../src/ui/text/hi-latn.ts';
 import { hi } from '../../../src/ui/text/hi.ts';
-import { NOTHING_SAVED } from '../../../src/app/persistence/saved.ts';
+import { DEFAULT_PREFERENCES } from '../../../src/app/persistence/saved.ts';
 import { initialState } from '../../../src/app/run/initial.ts';
 import { captionText, runCaption } from '../../../src/ui/wording/run-caption.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
@@ -252,7 +252,7 @@ function captionsOf(settings: Setting[], ...times: number[]) {
   const interventions = [...PARTITION, ...bothPay(9000)].toSorted((a, b) => a.at - b.at);
   const run = runOf({ mode: 'ap', settings, interventions });
   const simulation = simulationOf(run);
-  const state = { ...initialState(NOTHING_SAVED, false), scenario: simulation.scenario, run };
+  const state = { ...initialState(DEFAULT_PREFERENCES, false), scenario: simulation.scenario, run };
   return times.map(ms).map((playhead) => {
     simulation.runUntil(playhead);
     return captionText(en, {

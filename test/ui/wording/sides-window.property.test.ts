@@ -15,7 +15,7 @@ import type {
   OutcomeScope,
 } from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
-import { measureMetrics, scopeOf } from '../../../src/worker/run/run-figures.ts';
+import { measureMetrics, outcomeScopeOf } from '../../../src/worker/run/run-figures.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import {
   ISLAND,
@@ -89,7 +89,7 @@ test('a replica that is said to refuse has no answer in the window shown, whatev
       const simulation = simulationOf(run(mode, interventions, quorums));
       for (const { at: time } of interventions) {
         simulation.runUntil(time + STEP - 1);
-        const scope = scopeOf(simulation, simulation.scenario);
+        const scope = outcomeScopeOf(simulation, simulation.scenario);
         expect(answersOfRefusers(simulation, scope)).toEqual([]);
         refusals += countOutcomes(simulation, scope).outcomes.refused;
       }

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { builtIn, sidesOf } from '../../../src/engine/internal.ts';
+import { builtIn, partitionSidesOf } from '../../../src/engine/internal.ts';
 import { sideTitle } from '../../../src/ui/wording/sides.ts';
 import { en } from '../../../src/ui/text/en.ts';
 
 const india = builtIn('india')!;
 const mumbai = builtIn('mumbai')!;
 const called = (scenario: typeof india, cut: readonly string[]): string[] =>
-  sidesOf(scenario, cut).map((side) => sideTitle(en, scenario, side));
+  partitionSidesOf(scenario, cut).map((side) => sideTitle(en, scenario, side));
 
 describe('the sides of a partition, as labelled in the UI', () => {
   it('each side is named by its cities, with a host count for a city that is split', () => {

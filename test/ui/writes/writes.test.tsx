@@ -2,7 +2,7 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Run } from '../../../src/library.ts';
 import { BREAKPOINTS } from '../../../src/ui/kit/breakpoints.ts';
-import { MechanismPlace } from '../../../src/ui/map/run/mechanism-place.tsx';
+import { DiagramBelowMap } from '../../../src/ui/map/run/mechanism-place.tsx';
 import { ISLAND, SECOND, check, ms, partition, pay, runOf } from '../../engine/runs.ts';
 import { renderApp } from '../shell/render-app.tsx';
 import { click, openBarMenu, press, textsOf } from '../shell/user.ts';
@@ -18,7 +18,7 @@ async function open(run: Partial<Run>, time: number, size: 'wide' | 'compact' = 
   vi.stubGlobal('matchMedia', (query: string) =>
     Object.assign(new EventTarget(), { matches: query === BREAKPOINTS[size] }),
   );
-  const ui = await renderApp({ free: true, map: <MechanismPlace /> });
+  const ui = await renderApp({ free: true, map: <DiagramBelowMap /> });
   const whole = runOf({ seed: 2, settings: TRAFFIC, interventions: STORY, ...run });
   act(() => ui.actions.showRun(whole, time));
   ui.until(({ summary }) => summary.time >= time);

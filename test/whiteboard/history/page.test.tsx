@@ -1,7 +1,10 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { decodeHistory, encodeHistory } from '../../../src/whiteboard/history/formats.ts';
-import { shareContent, workForm } from '../../../src/whiteboard/history/state.ts';
+import {
+  historyShareContent,
+  historyWorkItemOpener,
+} from '../../../src/whiteboard/history/state.ts';
 import { en as text } from '../../../src/whiteboard/history/text/en.ts';
 import { whiteboardOf } from '../../../src/whiteboard/state.ts';
 import { stubTaskWorkers } from '../../ports/task-workers.ts';
@@ -64,12 +67,12 @@ test('a changed history is one item of My work, and is in the address and the li
   type(`# Quiz 2\n${STALE}`);
   fireEvent.focusOut(field());
   expect(app.work.list()).toMatchObject([{ kind: 'history', title: 'Quiz 2' }]);
-  expect(shareContent(app).link!.query).toBe(location.search);
+  expect(historyShareContent(app).link!.query).toBe(location.search);
   expect(decodeHistory(new URLSearchParams(location.search).get('history')!)).toBe(field().value);
   const [item] = app.work.list();
-  act(() => void workForm.open(app));
+  act(() => void historyWorkItemOpener.open(app));
   expect(field().value).not.toContain('Quiz');
-  act(() => void workForm.open(app, item));
+  act(() => void historyWorkItemOpener.open(app, item));
   expect(screen.getByRole('heading', { name: 'Quiz 2' })).toBeDefined();
 });
 

@@ -3,8 +3,8 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { createSimulation, loadSandboxFor } from '../../../src/engine/internal.ts';
 import {
   applyAction,
-  boardOf,
-  boardOffers,
+  boardFromRun,
+  availableBoardActions,
   boardSettingsInUse,
   boardVerdicts,
   changeBoardSettings,
@@ -19,7 +19,7 @@ import type {
 import { linkTo } from '../../../src/formats/link/link-to.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import { createBoardViewer } from '../../../src/whiteboard/model/viewer.ts';
-import { ladderOfRecords } from '../../../src/tools/model.ts';
+import { checkModelsOfRecords } from '../../../src/tools/model.ts';
 import { forAll } from '../../for-all.ts';
 import { sized } from '../../tiers.ts';
 import { exampleProtocol } from './staging.ts';
@@ -71,7 +71,7 @@ type Choices = typeof choices extends fc.Arbitrary<infer Value> ? Value : never;
 
 function drawn(start: Board, picks: Choices): Board {
   return picks.reduce((board, [kind, index, holdsReply]) => {
-    const offered = boardOffers(board).actions.filter((action) => action.kind === kind);
+    const offered = availableBoardActions(board).actions.filter((action) => action.kind === kind);
     const action = offered[index % offered.length];
     if (!action) return board;
     const hash = board.simulation.traceHash();
@@ -90,7 +90,7 @@ describe.each(MODES)('over drawn actions under %s', (mode) => {
     await forAll(RUNS, settings, choices, (given, picks) => {
       const board = drawn(emptyBoard({ ...given, mode }), picks);
       const { isLinearizable, violation } = boardVerdicts(board).consistency;
-      const { ladder } = ladderOfRecords(
+      const { ladder } = checkModelsOfRecords(
         board.simulation.history,
         ({ id }) => violation?.wrongValue !== undefined && violation.blame === id,
       );
@@ -121,7 +121,7 @@ describe.each(MODES)('over drawn actions under %s', (mode) => {
       expect(simulation.traceHash()).toBe(board.simulation.traceHash());
       expect(simulation.history).toEqual(board.simulation.history);
 
-      const reopened = boardOf(link.value.run)!;
+      const reopened = boardFromRun(link.value.run)!;
       expect(reopened.skipped).toBe(0);
       expect(reopened.board.steps).toEqual(board.steps);
       expect(reopened.board.run).toEqual(board.run);

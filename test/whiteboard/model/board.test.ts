@@ -4,8 +4,8 @@ import {
   BOARD_LIMITS,
   applyAction,
   boardAt,
-  boardOf,
-  boardOffers,
+  boardFromRun,
+  availableBoardActions,
   boardVerdicts,
   deliverAll,
   emptyBoard,
@@ -14,7 +14,7 @@ import {
 import type { Scenario } from '../../../src/engine/internal.ts';
 import type { Board, BoardAction } from '../../../src/whiteboard/model.ts';
 import { linkTo } from '../../../src/formats/link/link-to.ts';
-import { firstRun } from '../../../src/formats/scenario/run-file.ts';
+import { newRunOf } from '../../../src/formats/scenario/run-file.ts';
 import { commandJson } from '../../cli/command.ts';
 import {
   all,
@@ -30,7 +30,8 @@ import {
 } from './staging.ts';
 
 const cp = set({ mode: 'cp' });
-const purposes = (board: Board) => boardOffers(board).messages.map(({ purpose }) => purpose);
+const purposes = (board: Board) =>
+  availableBoardActions(board).messages.map(({ purpose }) => purpose);
 
 describe('a delivery', () => {
   test('brings its reply back, unless replies are held', () => {
@@ -47,7 +48,7 @@ describe('a delivery', () => {
 
   test('is blocked by a later cut until the repair, while a message sent across the cut is lost', () => {
     const board = staged([cut('asha', 'worli'), write('asha', 'worli')], openingBoard());
-    const { messages } = boardOffers(board);
+    const { messages } = availableBoardActions(board);
     expect(messages.map(({ blockedBy }) => blockedBy)).toEqual(['cut', 'cut']);
     expect(deliverAll(board)).toEqual({ ok: false, why: 'not-possible' });
     const release = { kind: 'message', action: 'release', message: messages[0]!.name } as const;
@@ -60,7 +61,10 @@ describe('a delivery', () => {
 
   test('waits for a crashed receiver to restart', () => {
     const board = press({ kind: 'crash', host: 'bkc' })(openingBoard());
-    expect(boardOffers(board).messages.map(({ blockedBy }) => blockedBy)).toEqual(['crash', null]);
+    expect(availableBoardActions(board).messages.map(({ blockedBy }) => blockedBy)).toEqual([
+      'crash',
+      null,
+    ]);
     const restarted = staged([press({ kind: 'restart', host: 'bkc' }), all], board);
     expect(restarted.simulation.held(1, 'x')?.data).toBe(1);
   });
@@ -141,7 +145,7 @@ test('Deliver all stops after 50 messages', () => {
   const board = staged(Array.from({ length: 20 }, () => write('asha', 'worli')));
   const delivered = all(board);
   expect(delivered.run.interventions.length - board.run.interventions.length).toBe(50);
-  expect(boardOffers(delivered).messages).toHaveLength(15);
+  expect(availableBoardActions(delivered).messages).toHaveLength(15);
   expect(boardAt(delivered, 21).steps).toEqual(delivered.steps.slice(0, 21));
 });
 
@@ -153,7 +157,7 @@ test('a full board offers nothing and refuses, and its link replays on the comma
     read('ravi', 'vashi'),
   ];
   const board = staged(Array.from({ length: BOARD_LIMITS.steps / 4 }, () => round).flat());
-  expect(boardOffers(board)).toMatchObject({ actions: [], isFull: true });
+  expect(availableBoardActions(board)).toMatchObject({ actions: [], isFull: true });
   expect(applyAction(board, { kind: 'crash', host: 'bkc' })).toEqual({
     ok: false,
     why: 'too-many-steps',
@@ -173,16 +177,16 @@ test('numbers are brought into their ranges', () => {
 test('only the run of a board opens as one, and what a board cannot do is counted as skipped', () => {
   const { run } = openingBoard();
   const scenario = run.scenario as Scenario;
-  expect(boardOf(firstRun('mumbai'))).toBeNull();
+  expect(boardFromRun(newRunOf('mumbai'))).toBeNull();
   expect(
-    boardOf({ ...run, scenario: { ...scenario, fibres: scenario.fibres.slice(1) } }),
+    boardFromRun({ ...run, scenario: { ...scenario, fibres: scenario.fibres.slice(1) } }),
   ).toBeNull();
   const interventions = [...run.interventions, { kind: 'pause', at: 9000, host: 'bkc' } as const];
-  expect(boardOf({ ...run, interventions })).toMatchObject({ skipped: 1 });
+  expect(boardFromRun({ ...run, interventions })).toMatchObject({ skipped: 1 });
 });
 
 test('in an ordinary run, a timeout fires a timer early, and a client can give up', () => {
-  const simulation = createSimulation(firstRun('mumbai'));
+  const simulation = createSimulation(newRunOf('mumbai'));
   simulation.runUntil(1_000_000);
   const slot = simulation.replicas.findIndex(
     (replica) => simulation.facts(replica.slot)?.role === 'follower',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import { linkTo } from '../../../src/formats/link/link-to.ts';
-import { boardOf, withLabels } from '../../../src/whiteboard/model.ts';
+import { boardFromRun, withLabels } from '../../../src/whiteboard/model.ts';
 import { read, staged, write } from './staging.ts';
 
 const { run, simulation } = staged([write('asha', 'worli'), read('ravi', 'vashi')]);
@@ -11,7 +11,7 @@ test('labels travel in a link, and do not change the trace', () => {
   const link = decodeLink(linkTo({ run: withLabels(run, labels), until: simulation.now })!);
   if (!link.ok) throw new Error(link.problem.kind);
   expect(link.value.run.scenario).toMatchObject({ labels });
-  expect(boardOf(link.value.run)!.board.simulation.traceHash()).toBe(simulation.traceHash());
+  expect(boardFromRun(link.value.run)!.board.simulation.traceHash()).toBe(simulation.traceHash());
 });
 
 test('labels are put on one line, and blank ones leave the run as it was', () => {

@@ -1,12 +1,12 @@
 /**
  * A search that merges no two states and skips no step: it tries every order of a board's actions on the simulator. It
- * shares only the board's own `perform` with the reduced search.
+ * shares only the board's own `performStep` with the reduced search.
  */
-import { boardOf, requestsOn } from '../../../src/whiteboard/model.ts';
+import { boardFromRun, boardRequests } from '../../../src/whiteboard/model.ts';
 import type { Simulation } from '../../../src/engine/internal.ts';
 import type { BoardAction, BoardSearch } from '../../../src/whiteboard/model.ts';
-import { perform } from '../../../src/whiteboard/model/actions.ts';
-import type { Stage } from '../../../src/whiteboard/model/actions.ts';
+import { performStep } from '../../../src/whiteboard/model/actions.ts';
+import type { BoardSimulation } from '../../../src/whiteboard/model/actions.ts';
 import { startSimulation } from '../../../src/whiteboard/model/board.ts';
 import { waitingMessages } from '../../../src/whiteboard/model/messages.ts';
 import { runningTimers } from '../../../src/whiteboard/model/timers.ts';
@@ -29,7 +29,7 @@ export const historyText = ({ history }: Simulation): string =>
 
 function actionsAfter(
   search: Required<Pick<BoardSearch, 'requests' | 'allows'>>,
-  { simulation }: Stage,
+  { simulation }: BoardSimulation,
   done: readonly BoardAction[],
 ): BoardAction[] {
   const { requests, allows } = search;
@@ -85,19 +85,19 @@ export function* plainSearch(
   search: BoardSearch,
   steps: number,
   measured = false,
-): Generator<Stage> {
-  const { board } = boardOf(search.run)!;
-  const { requests = requestsOn(board), allows = {} } = search;
+): Generator<BoardSimulation> {
+  const { board } = boardFromRun(search.run)!;
+  const { requests = boardRequests(board), allows = {} } = search;
   const start = {
     settings: board.settings,
     simulation: startSimulation(search.run, { measured, chronicle: false }),
   };
-  for (const { action } of board.steps) perform(start, action);
-  function* from(stage: Stage, done: readonly BoardAction[]): Generator<Stage> {
+  for (const { action } of board.steps) performStep(start, action);
+  function* from(stage: BoardSimulation, done: readonly BoardAction[]): Generator<BoardSimulation> {
     if (done.length === steps) return;
     for (const action of actionsAfter({ requests, allows }, stage, done)) {
       const next = { ...stage, simulation: stage.simulation.clone() };
-      const step = perform(next, action);
+      const step = performStep(next, action);
       // Holding a reply where there is none is the same step as delivering.
       if (!step || ('holdsReply' in action && !('holdsReply' in step.action))) continue;
       yield next;

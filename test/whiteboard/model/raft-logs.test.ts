@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import { linkTo } from '../../../src/formats/link/link-to.ts';
-import { boardOf, emptyBoard } from '../../../src/whiteboard/model.ts';
+import { boardFromRun, emptyBoard } from '../../../src/whiteboard/model.ts';
 import type { Board } from '../../../src/whiteboard/model.ts';
 import { raftServers } from '../../../src/whiteboard/model/raft/logs.ts';
 import { readTypedLogs } from '../../../src/whiteboard/model/raft/typed-logs.ts';
@@ -55,7 +55,7 @@ describe('figure 7 of the Raft paper', () => {
     expect(raftServers(after)[0]!.log.every(({ isCommitted }) => isCommitted)).toBe(true);
     expect(answersOf(after)).toEqual(['ok']);
     const link = decodeLink(linkTo({ run: after.run, until: after.simulation.now })!);
-    const opened = boardOf(link.ok ? link.value.run : board.run)!.board;
+    const opened = boardFromRun(link.ok ? link.value.run : board.run)!.board;
     expect(opened.settings).toEqual(after.settings);
     expect(opened.simulation.traceHash()).toBe(after.simulation.traceHash());
   });

@@ -3,14 +3,18 @@ import { beforeAll, expect, test } from 'vitest';
 import { loadSandboxFor } from '../../../src/engine/internal.ts';
 import {
   BOARD_GOALS,
-  boardOf,
+  boardFromRun,
   emptyBoard,
   meetsGoal,
   replayActions,
 } from '../../../src/whiteboard/model.ts';
 import type { BoardAction, BoardSearch, BoardSettings } from '../../../src/whiteboard/model.ts';
-import { breadthFirst } from '../../../src/whiteboard/model/search/breadth-first.ts';
-import { actionsOf, eventsOf, playEvent } from '../../../src/whiteboard/model/search/paths.ts';
+import { breadthFirstSearch } from '../../../src/whiteboard/model/search/breadth-first.ts';
+import {
+  pathToActions,
+  pathEvents,
+  playEvent,
+} from '../../../src/whiteboard/model/search/paths.ts';
 import { StateSpace } from '../../../src/whiteboard/model/search/space.ts';
 import type { SearchState } from '../../../src/whiteboard/model/search/space.ts';
 import { waitingFlights } from '../../../src/whiteboard/model/messages.ts';
@@ -102,7 +106,7 @@ function plainly<Found>(
 }
 
 function spaceOf({ run, requests, allows }: Drawn) {
-  const { board } = boardOf(run)!;
+  const { board } = boardFromRun(run)!;
   const stage = () => ({ settings: board.settings, simulation: board.simulation.clone() });
   return { board, stage, space: new StateSpace(board, requests, allows) };
 }
@@ -117,11 +121,13 @@ function reducedHistories(search: Drawn, maxSteps: number): Set<string> {
   const reached = new Map<number, string>();
   const isGoal = ({ history, path }: SearchState): boolean => {
     if (reached.has(history.id)) return false;
-    const { simulation } = replayActions(board, actionsOf(stage(), path)).board;
+    const { simulation } = replayActions(board, pathToActions(stage(), path)).board;
     reached.set(history.id, historyText(simulation));
     return false;
   };
-  Array.from(breadthFirst(space, { isGoal, isFinal: () => false, maxStates: Infinity, maxSteps }));
+  Array.from(
+    breadthFirstSearch(space, { isGoal, isFinal: () => false, maxStates: Infinity, maxSteps }),
+  );
   return new Set(['', ...reached.values()]);
 }
 
@@ -163,11 +169,11 @@ test.each(CASES)(
         let state = space.initial;
         for (const choice of walk) {
           const successors = space.successors(state).filter((next) => next !== null);
-          const played = eventsOf(state.path).length;
+          const played = pathEvents(state.path).length;
           const next = successors[choice % successors.length];
           if (!next) break;
           state = next;
-          for (const event of eventsOf(state.path).slice(played))
+          for (const event of pathEvents(state.path).slice(played))
             expect(playEvent(real, event)).toBe(true);
           const flights = waitingFlights(real.simulation);
           expect(state.messages.map((part, at) => (part ?? flights[at]!).to)).toEqual(

@@ -4,7 +4,12 @@ import {
   judgeLinearizable,
   loadSandboxFor,
 } from '../../../src/engine/internal.ts';
-import { boardOf, boardVerdicts, meetsGoal, searchBoard } from '../../../src/whiteboard/model.ts';
+import {
+  boardFromRun,
+  boardVerdicts,
+  meetsGoal,
+  searchBoard,
+} from '../../../src/whiteboard/model.ts';
 import type { BoardSearch } from '../../../src/whiteboard/model.ts';
 import { runHistories } from '../../../src/formats/history/run-histories.ts';
 import { sample, sized } from '../../tiers.ts';
@@ -27,7 +32,7 @@ const SLOW = 300_000;
 function storyOf(search: BoardSearch): string[] {
   const result = resultOf(search);
   if (result.kind !== 'found') throw new Error(result.kind);
-  const { board, skipped } = boardOf(result.run)!;
+  const { board, skipped } = boardFromRun(result.run)!;
   expect([board.steps.map(({ action }) => action), skipped]).toEqual([result.actions, 0]);
   expect(result.depth).toBe(result.actions.length - 1);
   expect(meetsGoal(board, search.goal ?? 'violation')).toBe(true);
@@ -173,7 +178,7 @@ test("an error in a user's code ends the search, with the steps that lead to it"
   );
   if (result.kind !== 'error') throw new Error(result.kind);
   expect(result.problem).toMatchObject({ host: 'bkc' });
-  expect(boardOf(result.run)!.board.steps).toHaveLength(result.actions.length - 1);
+  expect(boardFromRun(result.run)!.board.steps).toHaveLength(result.actions.length - 1);
 });
 
 test('a clock that was wrong for a while is searched as wrong, and only at the board’s own pace', () => {

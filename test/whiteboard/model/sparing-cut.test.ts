@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import { linkTo } from '../../../src/formats/link/link-to.ts';
 import {
-  actionsOn,
-  boardOf,
-  boardOffers,
+  boardActions,
+  boardFromRun,
+  availableBoardActions,
   boardVerdicts,
   replayActions,
 } from '../../../src/whiteboard/model.ts';
@@ -23,9 +23,9 @@ test('one client reaches both sides of the cut, and gets a stale answer under AP
 });
 
 test('a message that would cross it waits for the repair', () => {
-  expect(boardOffers(PROOF).messages).toMatchObject([{ to: 'vashi', blockedBy: 'cut' }]);
+  expect(availableBoardActions(PROOF).messages).toMatchObject([{ to: 'vashi', blockedBy: 'cut' }]);
   const held = staged([write('asha', 'worli'), cutOffVashi, all]);
-  expect(boardOffers(held).messages).toMatchObject([{ to: 'vashi', blockedBy: 'cut' }]);
+  expect(availableBoardActions(held).messages).toMatchObject([{ to: 'vashi', blockedBy: 'cut' }]);
   const repaired = staged([press({ kind: 'heal' }), all, read('asha', 'vashi')], held);
   expect(answersOf(repaired)).toEqual(['ok', 1]);
 });
@@ -34,7 +34,7 @@ test('it is drawn as one line between the replicas, and outlasts a link', () => 
   const healed = staged([press({ kind: 'heal' })], PROOF);
   const link = decodeLink(linkTo({ run: healed.run, until: healed.simulation.now })!);
   if (!link.ok) throw new Error(link.problem.kind);
-  expect(actionsOn(boardOf(link.value.run)!.board)).toEqual(actionsOn(healed));
+  expect(boardActions(boardFromRun(link.value.run)!.board)).toEqual(boardActions(healed));
   const [view] = createBoardViewer()({ source: { run: healed.run } });
   const { at: from } = healed.steps[0]!;
   expect(view!.diagram.faults).toEqual([

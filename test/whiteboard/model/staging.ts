@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import {
   applyAction,
-  boardOffers,
+  availableBoardActions,
   boardVerdicts,
   changeBoardSettings,
   deliverAll,
@@ -37,7 +37,7 @@ const fits = (actual: unknown, wanted: unknown): boolean =>
 export const press =
   (wanted: { readonly kind: BoardAction['kind']; readonly [field: string]: unknown }): Press =>
   (board) => {
-    const action = boardOffers(board).actions.find((one) => fits(one, wanted));
+    const action = availableBoardActions(board).actions.find((one) => fits(one, wanted));
     if (!action) throw new Error(`not offered: ${JSON.stringify(wanted)}`);
     return boardIn(applyAction(board, action));
   };
@@ -56,7 +56,7 @@ export const add = ask('change', 'counter');
 export const deliver =
   (from: string, to: string, purpose?: MessagePurpose, holdsReply = false): Press =>
   (board) => {
-    const { messages } = boardOffers(board);
+    const { messages } = availableBoardActions(board);
     const found = messages.findLast((message) =>
       fits(message, { from, to, ...(purpose && { purpose }) }),
     );

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { loadSandboxFor } from '../../../src/engine/internal.ts';
 import {
-  boardOf,
-  boardOffers,
+  boardFromRun,
+  availableBoardActions,
   boardVerdicts,
   changeBoardSettings,
   openingBoard,
@@ -181,7 +181,7 @@ test('a write that a concurrent one overwrites is not lost', () => {
 
 test('on the opening board, one read at Vashi is stale', () => {
   const board = openingBoard();
-  expect(boardOffers(board).messages).toMatchObject([
+  expect(availableBoardActions(board).messages).toMatchObject([
     { from: 'worli', to: 'bkc', purpose: 'write', values: [{ key: 'x', data: 1 }] },
     { from: 'worli', to: 'vashi', purpose: 'write', values: [{ key: 'x', data: 1 }] },
   ]);
@@ -195,7 +195,9 @@ test('in the quorum read, Asha waits for a delivery, and two read requests are l
   expect(board.steps).toHaveLength(8);
   expect(requests[0]!.wait).toBe('messages');
   expect(availability).toEqual({ asked: 3, answered: 2, unanswered: 0 });
-  expect(boardOffers(board).messages.map(({ purpose, isLate }) => [purpose, isLate])).toEqual([
+  expect(
+    availableBoardActions(board).messages.map(({ purpose, isLate }) => [purpose, isLate]),
+  ).toEqual([
     ['write', false],
     ['write', false],
     ['read', true],
@@ -300,7 +302,7 @@ test("a user's protocol is stepped by its own messages and timers, and reopens f
     write('asha', 'worli'),
     timeOut('worli', 'gossip'),
   ]);
-  expect(boardOffers(gossiped).messages).toMatchObject([
+  expect(availableBoardActions(gossiped).messages).toMatchObject([
     { to: 'bkc', kind: 'gossip', writes: [{ key: 'x', data: 1 }] },
     { to: 'vashi', kind: 'gossip' },
   ]);
@@ -310,5 +312,5 @@ test("a user's protocol is stepped by its own messages and timers, and reopens f
   );
   expect(answersOf(board)).toEqual(['ok', 1, 0]);
   expect(boardVerdicts(board).consistency.isLinearizable).toBe(false);
-  expect(boardOf(board.run)?.board.steps).toEqual(board.steps);
+  expect(boardFromRun(board.run)?.board.steps).toEqual(board.steps);
 });

@@ -3,10 +3,10 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   BOARD_LIMITS,
-  actionsOn,
+  boardActions,
   applyAction,
-  boardOf,
-  boardOffers,
+  boardFromRun,
+  availableBoardActions,
   boardVerdicts,
   deliverAll,
   emptyBoard,
@@ -32,7 +32,9 @@ import {
 /** Draws the kind of an action first, since most of the offered actions are requests. */
 function drawnBoard(start: Board, picks: readonly (readonly [number, number])[]): Board {
   return picks.reduce((board, [kindPick, actionPick]) => {
-    const kinds = [...Map.groupBy(boardOffers(board).actions, ({ kind }) => kind).values()];
+    const kinds = [
+      ...Map.groupBy(availableBoardActions(board).actions, ({ kind }) => kind).values(),
+    ];
     const actions = kinds[kindPick % kinds.length]!;
     const result = applyAction(board, actions[actionPick % actions.length]);
     return result.ok ? result.board : board;
@@ -70,7 +72,7 @@ function asReleased({ run }: Board): Run {
 
 describe.each([
   ['a new board', (board: Board) => board],
-  ['a board from the last release', (board: Board) => boardOf(asReleased(board))!.board],
+  ['a board from the last release', (board: Board) => boardFromRun(asReleased(board))!.board],
 ])('on %s', (_, reopened) => {
   test('a heartbeat makes a replica suspect nobody', () => {
     const steps = [set({ mode: 'tunable' }), timeOut('asha', 'heartbeat'), write('asha'), all];
@@ -110,7 +112,7 @@ test('without PreVote, no message is called a pre-vote', () => {
     timeOut('bkc', 'gather'),
   ]);
   const purposes = [board.before!, board].flatMap((shown) =>
-    boardOffers(shown).messages.map(({ purpose }) => purpose),
+    availableBoardActions(shown).messages.map(({ purpose }) => purpose),
   );
   expect(purposes).toContain('probe');
   expect(purposes).not.toContain('pre-vote-request');
@@ -128,9 +130,11 @@ test.each([
       deliver('worli', 'vashi'),
     ]);
     const campaign = staged([timeOut('bkc', 'election')], board);
-    const { name } = boardOffers(campaign).messages.findLast(({ to }) => to === 'vashi')!;
+    const { name } = availableBoardActions(campaign).messages.findLast(({ to }) => to === 'vashi')!;
     const asked = replayActions(campaign, [{ kind: 'deliver', message: name, holdsReply: true }]);
-    const reply = boardOffers(asked.board).messages.findLast(({ from }) => from === 'vashi');
+    const reply = availableBoardActions(asked.board).messages.findLast(
+      ({ from }) => from === 'vashi',
+    );
     expect(reply?.purpose).toBe(kind);
   },
 );
@@ -142,6 +146,6 @@ test('steps beyond the limit are counted apart from those that cannot happen', (
     offset: 1000 * (step + 1),
   }));
   const replayed = replayActions(emptyBoard(), [{ kind: 'heal' }, ...clocks]);
-  expect(actionsOn(replayed.board)).toHaveLength(BOARD_LIMITS.steps);
+  expect(boardActions(replayed.board)).toHaveLength(BOARD_LIMITS.steps);
   expect(replayed).toMatchObject({ skipped: 3, overflow: 2 });
 });

@@ -1,14 +1,14 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
-  actionsOn,
+  boardActions,
   applyAction,
-  boardOf,
-  boardOffers,
+  boardFromRun,
+  availableBoardActions,
   meetsGoal,
 } from '../../../src/whiteboard/model.ts';
 import type { Board, BoardSettings } from '../../../src/whiteboard/model.ts';
-import { memoryIn } from '../../../src/whiteboard/storage.ts';
+import { parseBoardMemory } from '../../../src/whiteboard/storage.ts';
 import { createBoardViewer } from '../../../src/whiteboard/model/viewer.ts';
 import type { BoardView } from '../../../src/whiteboard/model/viewer.ts';
 import { resultOf } from './searches.ts';
@@ -21,7 +21,7 @@ const viewOf = ({ run }: Board, step = Infinity) =>
 /** Changes settings after a reload, which keeps only the run and the stored memory. */
 function changed({ whole, memory }: BoardView, changes: Partial<BoardSettings>): BoardView {
   const stored = JSON.stringify(memory);
-  const source = { run: whole.run, memory: memoryIn(JSON.parse(stored)) };
+  const source = { run: whole.run, memory: parseBoardMemory(JSON.parse(stored)) };
   return createBoardViewer()({ source, change: { kind: 'set', changes } })[0]!;
 }
 
@@ -78,13 +78,13 @@ test('a search finds a violation on every board that shows one, however small it
   await forAll(10, fc.constantFrom('ap', 'primary'), choices, (mode, picks) => {
     let board = staged([set({ mode }), write('asha', 'worli'), read('ravi', 'bkc')]);
     for (const pick of picks) {
-      const { actions } = boardOffers(board);
+      const { actions } = availableBoardActions(board);
       const result = applyAction(board, actions[pick % actions.length]!);
       if (result.ok) board = result.board;
     }
     expect(meetsGoal(board, 'anomaly')).toBe(true);
     const result = resultOf({ run: board.run, maxStates: 1 });
-    expect(result).toMatchObject({ kind: 'found', actions: actionsOn(board).slice(0, 2) });
+    expect(result).toMatchObject({ kind: 'found', actions: boardActions(board).slice(0, 2) });
   });
 });
 
@@ -137,10 +137,10 @@ test('a board whose steps depend on the last release’s heartbeats opens whole,
   const restart = press({ kind: 'restart', host: 'bkc' });
   const board = staged(
     [crash, timeOut('worli', 'heartbeat'), write('asha', 'worli'), restart, all],
-    boardOf(released)!.board,
+    boardFromRun(released)!.board,
   );
   const { settings, actions, whole } = viewOf(board);
   expect(createBoardViewer()({ source: { settings, actions } })[0]!.skipped).toBeGreaterThan(0);
   const [undone] = createBoardViewer()({ source: { settings, actions, savedRun: whole.run } });
-  expect(undone!.actions).toEqual(actionsOn(board));
+  expect(undone!.actions).toEqual(boardActions(board));
 });

@@ -1,14 +1,14 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { judgeRecord } from '../../../src/tools/histories/formats/check.ts';
-import { runText } from '../../../src/formats/history/run-histories.ts';
+import { serializeRunHistories } from '../../../src/formats/history/run-histories.ts';
 import { createHistoryCheck } from '../../../src/tools/histories/history-check.ts';
 import type {
   HistoryCheck,
   HistoryCheckState,
 } from '../../../src/tools/histories/history-check.ts';
-import { runFile, sendOperations } from '../../../src/app/jobs/run-file.ts';
-import type { WrittenFormat } from '../../../src/app/jobs/run-file.ts';
-import type { ToJudge } from '../../../src/entries/checker.ts';
+import { exportHistoryFile, sendOperations } from '../../../src/app/jobs/run-file.ts';
+import type { HistoryFileFormat } from '../../../src/app/jobs/run-file.ts';
+import type { CheckerRequest } from '../../../src/entries/checker.ts';
 import { ISLAND, ms, pay, runOf, simulated } from '../../engine/runs.ts';
 import { read } from '../../tools/histories/formats/history-files.ts';
 import { fakeCheckWorkers } from '../../ports/workers.ts';
@@ -162,7 +162,7 @@ describe('exporting the current run as a history file', () => {
     ],
   });
 
-  test.each<WrittenFormat>(['jsonl', 'edn'])(
+  test.each<HistoryFileFormat>(['jsonl', 'edn'])(
     'the %s export matches the CLI’s output and gets the same verdict as the app’s live checker',
     async (format) => {
       const { app, until: played, state } = openAppHarness();
@@ -170,10 +170,10 @@ describe('exporting the current run as a history file', () => {
       played(({ playhead, summary }) => playhead > ms(4000) && summary.violations.length > 0);
       app.actions.seekAndPause(ms(3800));
       played(({ summary, playhead }) => playhead === ms(3800) && summary.time === playhead);
-      const file = await runFile(app, format, fakeCheckWorkers().open);
+      const file = await exportHistoryFile(app, format, fakeCheckWorkers().open);
       expect(file.name).toBe(`mumbai-seed-7.${format}`);
       const text = await file.text();
-      expect(text).toBe(runText(simulated(run, ms(3800)), format));
+      expect(text).toBe(serializeRunHistories(simulated(run, ms(3800)), format));
       const [record] = read(text);
       expect(judgeRecord(record!)).toMatchObject({
         judgement: { verdict: state().summary.verdict },
@@ -186,7 +186,7 @@ describe('exporting the current run as a history file', () => {
   test('sends a large history to the worker in chunks, then only the changes', async () => {
     const crowd = simulated(runOf({ settings: [{ path: 'crowd.size', value: 12 }] }), ms(3000));
     const before = Array.from({ length: 200 }, () => crowd.history).flat();
-    const asked: ToJudge[] = [];
+    const asked: CheckerRequest[] = [];
     await sendOperations((question) => asked.push(question), [], before);
     const sizes = (): number[] =>
       asked.map((each) => (each.kind === 'operations' ? each.delta.changed.length : -1));

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { watchConsistency } from '../../../src/playground/inspect/why/run-consistency.ts';
 import type { RunConsistencyReport } from '../../../src/playground/inspect/why/run-consistency.ts';
-import type { ToJudge } from '../../../src/entries/checker.ts';
-import type { OpenJudge } from '../../../src/worker/check/client.ts';
+import type { CheckerRequest } from '../../../src/entries/checker.ts';
+import type { OpenCheckerWorker } from '../../../src/worker/check/client.ts';
 import { fakeCheckWorkers } from '../../ports/workers.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
 
@@ -21,10 +21,10 @@ test('the consistency report is recomputed only after new operations', async () 
   pay(1);
 
   const harness = fakeCheckWorkers();
-  const asked: ToJudge[] = [];
-  const open: OpenJudge = (hear, died) => {
+  const asked: CheckerRequest[] = [];
+  const open: OpenCheckerWorker = (hear, died) => {
     const judge = harness.open(hear, died);
-    const ask = (question: ToJudge): void => {
+    const ask = (question: CheckerRequest): void => {
       asked.push(question);
       judge.ask(question);
     };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { SECOND, runOf } from '../../engine/runs.ts';
 import { createSimulation } from '../../../src/library.ts';
-import { trains } from '../../../src/course/content/systems/trains/scenario.ts';
+import { trainsScenario } from '../../../src/course/content/systems/trains/scenario.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 
 const looks = (at: number) =>
@@ -11,7 +11,7 @@ const looks = (at: number) =>
 function phonesUnder(strategy: string) {
   const cut = { kind: 'cut' as const, at: 20 * SECOND, fibres: ['dadar-andheri'] };
   const run = runOf({
-    scenario: { ...trains, timeline: [cut] },
+    scenario: { ...trainsScenario, timeline: [cut] },
     settings: [{ path: 'strategy', value: strategy }],
     seed: 3,
     interventions: [15, 27, 38].map((at) => looks(at * SECOND)),

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createSimulation, operationId } from '../../../src/engine/internal.ts';
 import type { OperationRecord, Run } from '../../../src/engine/internal.ts';
-import { differences, differingOperations } from '../../../src/worker/run/differences.ts';
+import { compareSimulations, differingOperations } from '../../../src/worker/run/differences.ts';
 import type { ComparedOutcome } from '../../../src/worker/shared/messages.ts';
 import type { HistoryPrefix } from '../../../src/worker/run/differences.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
@@ -110,7 +110,7 @@ test('the operations whose outcomes differ between two runs match those found by
     operations: simulation.history,
     lostWriteIds: new Set(simulation.measures().lostWrites.map(({ version }) => version)),
   }));
-  const { operations } = differences(late, early);
+  const { operations } = compareSimulations(late, early);
   expect(operations.length).toBeGreaterThan(0);
   expect(linesOf(operations)).toEqual(bruteForce(sides[0]!, sides[1]!));
 });
@@ -131,7 +131,7 @@ test('forking a run without changing it reproduces the original run, for 50 rand
     host.advance(fork, forkedAt + later);
     const straight = simulated(run, forkedAt + later);
     expect(fork.prefixHash()).toBe(straight.prefixHash());
-    expect(differences(fork, straight).operations).toEqual([]);
+    expect(compareSimulations(fork, straight).operations).toEqual([]);
   }
   expect(OPENING_INTERVENTIONS.length).toBeGreaterThan(0);
 });

@@ -2,25 +2,25 @@ import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../../src/library.ts';
 import type { Intervention, Run } from '../../../src/library.ts';
 import { EngineClient } from '../../../src/worker/client/client.ts';
-import { IGNORE_ALL } from '../../../src/worker/client/listener.ts';
+import { NOOP_ENGINE_LISTENER } from '../../../src/worker/client/listener.ts';
 import type { EngineListener } from '../../../src/worker/client/listener.ts';
-import { openMailbox } from '../../../src/worker/run/mailbox.ts';
+import { createMailbox } from '../../../src/worker/run/mailbox.ts';
 import type {
-  FromWorker,
+  FromWorkerMessage,
   UntimedIntervention,
-  ToWorker,
+  ToWorkerMessage,
 } from '../../../src/worker/shared/messages.ts';
 import { runWith, checkpointAt } from '../../playground/opening/opening-run.ts';
 
 const plain = runWith('cp', []);
 const strange: Run = { ...plain, settings: [{ path: 'crowd.size', value: 3 }] };
 
-const load = (runId: number, run: Run): ToWorker => ({
+const load = (runId: number, run: Run): ToWorkerMessage => ({
   type: 'load',
   runId,
   checkpoint: checkpointAt(run),
 });
-const frame = (runId: number): ToWorker & { type: 'frame' } => ({
+const frame = (runId: number): ToWorkerMessage & { type: 'frame' } => ({
   type: 'frame',
   runId,
   time: 0,
@@ -28,7 +28,7 @@ const frame = (runId: number): ToWorker & { type: 'frame' } => ({
   spareBuffer: null,
 });
 
-const intervene = (time: number, ...interventions: UntimedIntervention[]): ToWorker => ({
+const intervene = (time: number, ...interventions: UntimedIntervention[]): ToWorkerMessage => ({
   type: 'intervene',
   runId: 1,
   requestId: 1,
@@ -61,8 +61,8 @@ function wire() {
 
 function opened() {
   const line = wire();
-  const posted: FromWorker[] = [];
-  const hear = openMailbox({
+  const posted: FromWorkerMessage[] = [];
+  const hear = createMailbox({
     loadFullEngine: line.loadFullEngine,
     wallMs: () => 0,
     post: (message) => posted.push(message),
@@ -220,10 +220,13 @@ describe('the page’s `EngineClient`, while its worker is downloading the lazy-
     const line = wire();
     let lines = 0;
     const failures: string[] = [];
-    const heard: EngineListener = { ...IGNORE_ALL, onRunFailed: (_, why) => failures.push(why) };
+    const heard: EngineListener = {
+      ...NOOP_ENGINE_LISTENER,
+      onRunFailed: (_, why) => failures.push(why),
+    };
     const page = new EngineClient((hear) => {
       lines++;
-      const post = openMailbox({
+      const post = createMailbox({
         loadFullEngine: line.loadFullEngine,
         wallMs: () => 0,
         post: hear,
@@ -264,9 +267,9 @@ describe('the page’s `EngineClient`, while its worker is downloading the lazy-
 });
 
 test('the built-in systems are fetched once, and only for a run on another scenario than Mumbai', async () => {
-  const posted: FromWorker[] = [];
+  const posted: FromWorkerMessage[] = [];
   let fetches = 0;
-  const hear = openMailbox({
+  const hear = createMailbox({
     loadFullEngine: async () => createSimulation,
     loadSystems: async () => fetches++,
     wallMs: () => 0,

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Simulation } from '../../../src/library.ts';
 import { EngineClient } from '../../../src/worker/client/client.ts';
-import { IGNORE_ALL } from '../../../src/worker/client/listener.ts';
+import { NOOP_ENGINE_LISTENER } from '../../../src/worker/client/listener.ts';
 import { Keyframes } from '../../../src/worker/run/keyframes.ts';
-import type { OpenChannel } from '../../../src/worker/client/channel.ts';
-import { NUMBERS } from '../../../src/worker/shared/packed.ts';
+import type { OpenWorkerChannel } from '../../../src/worker/client/channel.ts';
+import { NUMBERS_PER_RECORD } from '../../../src/worker/shared/packed.ts';
 import { SummaryReceiver, SummarySender } from '../../../src/worker/shared/summary-delta.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { ISLAND, ms, runOf, simulated } from '../../engine/runs.ts';
@@ -47,7 +47,7 @@ test('after re-simulating the same run, only new operation records are sent to t
   const later = sliceAt(ms(3500));
   const news = sender.pack(later, RUN);
   const ended = early.operations.filter(({ outcome }) => outcome !== null).length;
-  expect(news.operations.changed.numbers.length / NUMBERS).toBeLessThanOrEqual(
+  expect(news.operations.changed.numbers.length / NUMBERS_PER_RECORD).toBeLessThanOrEqual(
     later.operations.length - ended,
   );
   expect(receiver.unpack(news)).toEqual(later);
@@ -84,12 +84,12 @@ test('the longer the history, the fewer simulation snapshots (keyframes) are kep
 });
 
 test('the time allowed for the worker to reply grows with the size of the history', () => {
-  const hearers: Parameters<OpenChannel>[0][] = [];
-  const openChannel: OpenChannel = (hear) => {
+  const hearers: Parameters<OpenWorkerChannel>[0][] = [];
+  const openChannel: OpenWorkerChannel = (hear) => {
     hearers.push(hear);
     return { post: () => undefined, close: () => undefined };
   };
-  const client = new EngineClient(openChannel, IGNORE_ALL);
+  const client = new EngineClient(openChannel, NOOP_ENGINE_LISTENER);
   client.load(checkpointAt(RUN));
   hearers[0]?.({
     type: 'reached',

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { SECOND, simulated } from '../../engine/runs.ts';
 import type { ChangeFields, Intervention, Run, Scenario } from '../../../src/engine/internal.ts';
-import { merging } from '../../../src/course/content/systems/merging/scenario.ts';
-import { trains } from '../../../src/course/content/systems/trains/scenario.ts';
-import { takePicture } from '../../../src/worker/run/picture.ts';
+import { mergingScenario } from '../../../src/course/content/systems/merging/scenario.ts';
+import { trainsScenario } from '../../../src/course/content/systems/trains/scenario.ts';
+import { captureFrame } from '../../../src/worker/run/picture.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 
-const APART = merging.cuts[0]!.fibres;
+const APART = mergingScenario.cuts[0]!.fibres;
 
 const act = (at: number, client: string, key: string, name: string, fields: ChangeFields) =>
   ({
@@ -17,9 +17,9 @@ const act = (at: number, client: string, key: string, name: string, fields: Chan
   }) as const;
 
 const friends: Scenario = {
-  ...merging,
+  ...mergingScenario,
   timeline: [],
-  clients: merging.clients.filter(({ workload }) => !workload),
+  clients: mergingScenario.clients.filter(({ workload }) => !workload),
 };
 
 function at(scenario: Scenario, seconds: number, key: string, interventions: Intervention[]) {
@@ -30,7 +30,7 @@ function at(scenario: Scenario, seconds: number, key: string, interventions: Int
   )!;
   const shown = { ...simulation.scenario, shown: { service, key } };
   const { phones } = takeSummary(simulation, shown);
-  const { replicas } = takePicture(simulation, shown);
+  const { replicas } = captureFrame(simulation, shown);
   return {
     phone: (client: string) => phones.find((phone) => phone.client === client)!,
     stale: replicas.filter(({ value }) => value !== null).map(({ stale }) => stale),
@@ -69,11 +69,11 @@ test('the UI shows the outcome of a client’s last request only if that request
     client: 'announcer',
     request: { kind: 'change', key: 'platform', change: { kind: 'set', amount: 2 } },
   };
-  const platform = at(trains, 3.5, 'platform', [said]).phone('announcer');
+  const platform = at(trainsScenario, 3.5, 'platform', [said]).phone('announcer');
   expect(platform).toMatchObject({ balance: 2, lastOperation: { outcome: 'ok' } });
-  expect(at(trains, 3.5, 'expected', [said]).phone('announcer')).toMatchObject({
+  expect(at(trainsScenario, 3.5, 'expected', [said]).phone('announcer')).toMatchObject({
     lastOperation: null,
   });
-  const open = at(trains, 3.001, 'expected', [said]).phone('announcer');
+  const open = at(trainsScenario, 3.001, 'expected', [said]).phone('announcer');
   expect(open).toMatchObject({ lastOperation: null, awaitsOtherKey: true });
 });

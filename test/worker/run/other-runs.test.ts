@@ -1,6 +1,11 @@
 import { expect, it } from 'vitest';
 import { SECOND } from '../../engine/runs.ts';
-import { createSimulation, builtInSystem, evaluate, runOf } from '../../../src/engine/internal.ts';
+import {
+  createSimulation,
+  builtInSystem,
+  evaluateReading,
+  runOfSystem,
+} from '../../../src/engine/internal.ts';
 import type { Run, Simulation, Reading } from '../../../src/engine/internal.ts';
 import { playableRun } from '../../../src/engine/systems/playable-run.ts';
 import { OtherRunCache } from '../../../src/worker/run/other-runs.ts';
@@ -16,7 +21,7 @@ function simulated(run: Run, seconds: number): Simulation {
 
 /** A run in which the Andheri site is partitioned at 3 s and the mode switches to AP at 5 s. */
 const early: Run = {
-  ...runOf(monsoon, {}, 1),
+  ...runOfSystem(monsoon, {}, 1),
   settings: [
     { path: 'timeline.first-cut.at', value: 3 * SECOND },
     { path: 'timeline.second-cut.at', value: 3 * SECOND },
@@ -33,7 +38,9 @@ it('a what-if metric’s cached simulation is reused as time advances, and rebui
     const work = cache.catchUp([handsOff], simulation);
     let step = work.next();
     while (!step.done) step = work.next();
-    expect(evaluate(handsOff, simulation, step.value)).toEqual(evaluate(handsOff, simulation));
+    expect(evaluateReading(handsOff, simulation, step.value)).toEqual(
+      evaluateReading(handsOff, simulation),
+    );
     return step.value(handsOff, simulation);
   });
   expect(others[1]).toBe(others[0]);
@@ -42,10 +49,10 @@ it('a what-if metric’s cached simulation is reused as time advances, and rebui
 
 it('a what-if metric reruns the simulation with another strategy, but keeps the run’s other settings', () => {
   const simulation = simulated(early, 10);
-  const value = (reading: Reading) => evaluate(reading, simulation).value;
+  const value = (reading: Reading) => evaluateReading(reading, simulation).value;
   const settings = [...early.settings.slice(0, 2), { path: 'strategy', value: 'hands-off' }];
   const own = { measure: 'unanswered', service: 'orders' } as const;
-  expect(value(handsOff)).toBe(evaluate(own, simulated({ ...early, settings }, 10)).value);
+  expect(value(handsOff)).toBe(evaluateReading(own, simulated({ ...early, settings }, 10)).value);
   expect(value(handsOff)).toBeGreaterThan(value(own)! + 10);
 });
 
@@ -56,7 +63,7 @@ it('a metric can be limited to recent operations (`last`) and multiplied by a co
   );
   expect(recent.length).toBeGreaterThan(30);
   const reading: Reading = { op: 'times', of: [{ measure: 'requests', last: 2 * SECOND }, 20] };
-  expect(evaluate(reading, simulation).value).toBe(20 * recent.length);
+  expect(evaluateReading(reading, simulation).value).toBe(20 * recent.length);
 });
 
 it.each(whatif.grid!.columns)(
@@ -68,9 +75,10 @@ it.each(whatif.grid!.columns)(
       { strategy: 'low-satellites', variant },
     );
     expect(run.scenario).toBe('whatif');
-    const [opened, claimed] = [run, runOf(whatif, { strategy: 'low-satellites', variant }, 1)].map(
-      (one) => simulated(one, 0).scenario,
-    );
+    const [opened, claimed] = [
+      run,
+      runOfSystem(whatif, { strategy: 'low-satellites', variant }, 1),
+    ].map((one) => simulated(one, 0).scenario);
     expect(opened).toEqual(claimed);
   },
 );
@@ -80,7 +88,7 @@ it.each([whatif, monsoon])(
   (system) => {
     const clients = system.scenario.clients.filter(({ workload }) => workload);
     expect(clients.length).toBeLessThan(system.scenario.clients.length);
-    const run = runOf(system, {}, 1);
+    const run = runOfSystem(system, {}, 1);
     const { strategies: _, invariants: __, ...rest } = system.scenario;
     const without = { ...run, scenario: { ...rest, clients } };
     expect(simulated(run, 3).traceHash()).toBe(simulated(without, 3).traceHash());

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SECOND, runOf } from '../../engine/runs.ts';
-import { upi } from '../../../src/course/content/systems/upi/scenario.ts';
+import { upiScenario } from '../../../src/course/content/systems/upi/scenario.ts';
 import { hostOf } from '../../playground/opening/opening-run.ts';
 
 const ADDRESS = 'bank-mumbai:meera';
@@ -10,7 +10,7 @@ test('in the UPI payments system, only the replicas of the payment coordinator s
   const change = { kind: 'act', name: 'pay-to', fields } as const;
   const request = { kind: 'change', key: ADDRESS, change } as const;
   const interventions = [{ kind: 'invoke', at: SECOND, client: 'meera', request } as const];
-  const host = hostOf(runOf({ scenario: upi, seed: 1, interventions }));
+  const host = hostOf(runOf({ scenario: upiScenario, seed: 1, interventions }));
   host.simulateAhead(50);
   const { summary } = host.frame(2 * SECOND, Infinity);
   const signs = summary?.displayValues ?? [];

@@ -2,10 +2,10 @@ import { expect, test, vi } from 'vitest';
 import { builtIn, createSimulation } from '../../../src/library.ts';
 import type { Run } from '../../../src/library.ts';
 import { advanceSimulation } from '../../../src/engine/simulation/advance.ts';
-import type { RunQueryResult, Stride } from '../../../src/worker/shared/messages.ts';
-import { takePicture } from '../../../src/worker/run/picture.ts';
-import { RunHost, STRIDE } from '../../../src/worker/run/run-host.ts';
-import { StepReader, stepsOf } from '../../../src/worker/run/steps.ts';
+import type { RunQueryResult, StepTarget } from '../../../src/worker/shared/messages.ts';
+import { captureFrame } from '../../../src/worker/run/picture.ts';
+import { RunHost, SIMULATION_STEP } from '../../../src/worker/run/run-host.ts';
+import { EventTimeReader, eventTimesOf } from '../../../src/worker/run/steps.ts';
 import { QueryRunner } from '../../../src/worker/run/queries.ts';
 import { pay, simulated } from '../../engine/runs.ts';
 import {
@@ -18,13 +18,13 @@ const sorted = (times: readonly number[]): readonly number[] => times.toSorted((
 
 test('reading a run’s event times incrementally gives the same result as reading them at once', () => {
   const simulation = createSimulation(runWith('ap', OPENING_INTERVENTIONS));
-  const reader = new StepReader();
-  const pieces: ReturnType<typeof stepsOf>[] = [];
+  const reader = new EventTimeReader();
+  const pieces: ReturnType<typeof eventTimesOf>[] = [];
   while (simulation.now < 6_000_000) {
     simulation.runUntil(simulation.now + 130_000);
     pieces.push(reader.read(simulation));
   }
-  const whole = stepsOf(simulation);
+  const whole = eventTimesOf(simulation);
   for (const kind of ['event', 'decision', 'fault', 'contradiction'] as const) {
     expect(whole[kind].length).toBeGreaterThan(0);
     expect(sorted(pieces.flatMap((piece) => piece[kind]))).toEqual(sorted(whole[kind]));
@@ -37,7 +37,7 @@ test('stepping by `decision` stops at every leader change, and stepping by `even
   const { notes } = simulation;
   const led = notes.filter(({ note }) => note.kind === 'became-leader').map(({ time }) => time);
   expect(led.length).toBeGreaterThan(0);
-  const { decision, event } = stepsOf(simulation);
+  const { decision, event } = eventTimesOf(simulation);
   expect(decision).toEqual(expect.arrayContaining(led));
   expect(event).toEqual(expect.arrayContaining(notes.map(({ time }) => time)));
 });
@@ -50,7 +50,7 @@ interface Search {
 }
 
 /** Searches for the next event of kind `by` after `from`. The run has already been played up to `from + back`. */
-function searched(run: Run, from: number, stride: Stride = 'fault', back = 0): Search {
+function searched(run: Run, from: number, stride: StepTarget = 'fault', back = 0): Search {
   let wall = 0;
   const ports = { createSimulation, wallMs: () => wall++ };
   const host = new RunHost({ ...checkpointAt(run, from), playedUntil: from + back }, ports);
@@ -91,7 +91,7 @@ test('the search for the next event finds a distant event without blocking the w
     lines,
     fallbackTime: null,
   });
-  expect(longest).toBeLessThanOrEqual(10 * STRIDE);
+  expect(longest).toBeLessThanOrEqual(10 * SIMULATION_STEP);
 });
 
 test('a search for the next event that finds nothing simulates no stretch of time twice', () => {
@@ -106,13 +106,13 @@ test('the search for the next event stops at its time limit, even if an event fo
   const settings = [{ path: 'services.main.write', value: 5 }];
   const run = { ...runWith('tunable', []), scenario, settings };
   const straight = createSimulation(run);
-  const heard = () => takePicture(straight).replicas.filter(({ value }) => value === 300).length;
+  const heard = () => captureFrame(straight).replicas.filter(({ value }) => value === 300).length;
   straight.runUntil(61_000_000);
   while (heard() < 2) straight.runUntil(straight.now + 100);
   const fallbackTime = straight.now;
   // Precondition: an event occurs just after the time limit `fallbackTime`. A search that overran the limit would find it.
   const back = 500;
-  straight.runUntil(fallbackTime - back + STRIDE);
+  straight.runUntil(fallbackTime - back + SIMULATION_STEP);
   expect(heard()).toBeGreaterThan(2);
   const { found } = searched(run, fallbackTime - 60_000_000 - back, 'narrated', back);
   expect(found).toMatchObject({ kind: 'step', at: null, fallbackTime });

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { openFragment } from '../../../src/app/persistence/documents.ts';
-import { setIntervention } from '../../../src/app/run/fault-settings.ts';
+import { decodeFragment } from '../../../src/app/persistence/documents.ts';
+import { buildSetIntervention } from '../../../src/app/run/fault-settings.ts';
 import type { UntimedIntervention } from '../../../src/app/state/state.ts';
-import { repairInterventions } from '../../../src/engine/simulation/repair-all.ts';
+import { repairsForActiveFaults } from '../../../src/engine/simulation/repair-all.ts';
 import { openAppHarness, type AppHarness } from '../../app/app-harness.ts';
 import { simulated } from '../../engine/runs.ts';
 
@@ -12,9 +12,9 @@ const BROKEN: readonly UntimedIntervention[] = [
   { kind: 'crash', host: 'worli' },
   { kind: 'pause', host: 'bkc' },
   { kind: 'skew', host: 'vashi', offset: 2_000_000 },
-  setIntervention('disk', 'andheri', 20_000),
-  setIntervention('loss', 'coast-road', 0.2),
-  setIntervention('extra', 'coast-road', 100_000),
+  buildSetIntervention('disk', 'andheri', 20_000),
+  buildSetIntervention('loss', 'coast-road', 0.2),
+  buildSetIntervention('extra', 'coast-road', 100_000),
   { kind: 'block', pairs: [['worli', 'bkc']] },
   { kind: 'hold', pairs: [['bkc', 'worli']] },
 ];
@@ -36,7 +36,7 @@ function settle(harness: AppHarness, count: number): void {
 function pendingRepairs(harness: AppHarness): UntimedIntervention[] {
   const { run, playhead } = harness.state();
   const simulation = simulated(run, playhead);
-  return repairInterventions(simulation);
+  return repairsForActiveFaults(simulation);
 }
 
 test('“Repair” fixes all faults as a single undoable step', async () => {
@@ -122,7 +122,7 @@ test('a share link copied right after an intervention, undo or redo never carrie
   const honest = (): void => {
     let linksWithHash = 0;
     for (let i = 0; i < 12; i++) {
-      const opened = openFragment(actions.link({}).fragment);
+      const opened = decodeFragment(actions.link({}).fragment);
       if (!opened.ok) throw new Error('a bad link');
       const { run, playhead, prefixHash } = opened.link;
       if (prefixHash !== null) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../../src/library.ts';
 import { RunLog } from '../../../src/engine/diagram/run-log.ts';
-import { takePicture } from '../../../src/worker/run/picture.ts';
+import { captureFrame } from '../../../src/worker/run/picture.ts';
 import { ms, pay, runOf } from '../../engine/runs.ts';
 
 const FIBRE = 'coast-road';
@@ -29,7 +29,7 @@ test('a lost message is marked where it was lost and reappears only when retrans
   const { from, to } = lost;
   const isSame = (one: { from: number; to: number; serves: number }): boolean =>
     one.from === from && one.to === to && one.serves === paid!.id;
-  expect(takePicture(simulation).flights.filter(isSame)).toMatchObject([
+  expect(captureFrame(simulation).flights.filter(isSame)).toMatchObject([
     { id: lost.id, isDropped: true, fibre, positionPerMille: lost.death!.where },
   ]);
   const again = simulation.flights(0).find(isSame)!;
@@ -37,7 +37,7 @@ test('a lost message is marked where it was lost and reappears only when retrans
   // A heartbeat can trigger the retransmission early, so advance in small steps until it is sent.
   while (again.sentAt >= simulation.now) simulation.runUntil(simulation.now + ms(1));
   const leaves = again.sentAt;
-  const flying = takePicture(simulation).flights.filter(
+  const flying = captureFrame(simulation).flights.filter(
     (flight) => isSame(flight) && !flight.isDropped,
   );
   expect(flying).toMatchObject([{ id: again.id, fibre }]);

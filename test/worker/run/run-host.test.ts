@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import {
   composeSimulation,
   createSimulation,
-  plainParts,
-  plainRaft,
+  raftOnlyEngineParts,
+  scenarioForRaftOnlyEngine,
 } from '../../../src/engine/internal.ts';
 import type { Run } from '../../../src/engine/internal.ts';
 import { decodeFrame } from '../../../src/worker/shared/frame.ts';
@@ -72,7 +72,7 @@ describe('stepping a run frame by frame', () => {
       createSimulation: (wanted) => {
         const isFirst = composed.length === 0;
         const made = isFirst
-          ? composeSimulation(wanted, plainRaft(wanted)!, plainParts)
+          ? composeSimulation(wanted, scenarioForRaftOnlyEngine(wanted)!, raftOnlyEngineParts)
           : createSimulation(wanted);
         composed.push(made.whole);
         return made;

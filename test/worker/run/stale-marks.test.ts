@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../../src/engine/internal.ts';
 import type { Mode } from '../../../src/engine/internal.ts';
-import { takePicture } from '../../../src/worker/run/picture.ts';
+import { captureFrame } from '../../../src/worker/run/picture.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { ISLAND, pay, runOf, SECOND, simulated } from '../../engine/runs.ts';
 
@@ -17,7 +17,7 @@ function behind(mode: Mode, seconds: number) {
     ],
   });
   const simulation = simulated(run, seconds * SECOND);
-  const { replicas } = takePicture(simulation);
+  const { replicas } = captureFrame(simulation);
   const { phones } = takeSummary(simulation);
   const ages = phones.map(({ client, staleFor: by }) => [
     client,
@@ -50,7 +50,8 @@ test('live replicas are marked stale if they lack an acknowledged payment that o
     ],
   });
   const simulation = createSimulation(run);
-  const misses = (): number => takePicture(simulation).replicas.filter(({ stale }) => stale).length;
+  const misses = (): number =>
+    captureFrame(simulation).replicas.filter(({ stale }) => stale).length;
   // Sample the replicas every 10 ms, so that one sample falls between the payment's write and its acknowledgement.
   for (let at = 3 * SECOND; at < 4 * SECOND; at += SECOND / 100) {
     simulation.runUntil(at);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { builtIn } from '../../../src/engine/internal.ts';
 import type { Scenario, ServiceSettings } from '../../../src/engine/internal.ts';
-import { levelsOf } from '../../../src/worker/shared/groups.ts';
+import { quorumSizesOf } from '../../../src/worker/shared/groups.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { runOf, simulated } from '../../engine/runs.ts';
 import { hostOf } from '../../playground/opening/opening-run.ts';
@@ -62,12 +62,12 @@ describe('when the page displays the second of two services', () => {
   });
 
   test('quorum sizes are based on the hosts of the second service, not the first', () => {
-    const { write } = levelsOf({ ...withSavings({ hosts }), shown }, 'tunable');
+    const { write } = quorumSizesOf({ ...withSavings({ hosts }), shown }, 'tunable');
     expect(write.total).toBe(3);
   });
 
   test('coordinator-only hosts are left out of the replica count', () => {
     const outside = withSavings({ dynamo: { coordinator: 'outside' } });
-    expect(levelsOf({ ...outside, shown }, 'tunable').write.total).toBe(main.hosts.length - 1);
+    expect(quorumSizesOf({ ...outside, shown }, 'tunable').write.total).toBe(main.hosts.length - 1);
   });
 });

@@ -1,14 +1,14 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { EVENT_LOG_LINES } from '../../../src/engine/event-log/event-log.ts';
+import { MAX_EVENT_LOG_LINES } from '../../../src/engine/event-log/event-log.ts';
 import { createSimulation } from '../../../src/engine/internal.ts';
 import type {
   DynamoInspection,
-  LogEvent,
+  EventLogLine,
   Intervention,
   Run,
 } from '../../../src/engine/internal.ts';
-import { FeedReceiver, FeedSender } from '../../../src/worker/shared/feed-delta.ts';
+import { EventLogReceiver, EventLogSender } from '../../../src/worker/shared/feed-delta.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
 import { simulated } from '../../engine/runs.ts';
 import {
@@ -28,11 +28,11 @@ function watched(run: Run, wallMs = clockOf(250)): RunHost {
   return host;
 }
 
-function straight(run: Run, until: number): readonly LogEvent[] {
+function straight(run: Run, until: number): readonly EventLogLine[] {
   return simulated(run, until).chronicle;
 }
 
-function feedAt(host: RunHost, time: number): readonly LogEvent[] {
+function feedAt(host: RunHost, time: number): readonly EventLogLine[] {
   const { eventLog } = host.frame(time, Infinity);
   if (!eventLog) throw new Error('no feed came along');
   return eventLog;
@@ -89,7 +89,7 @@ test('a full event log keeps only the newest events, and seeking back restores t
   const run: Run = { ...runWith('ap', []), scenario: 'mumbai-island-cut' };
   const host = watched(run);
   const late = feedAt(host, 30_000_000);
-  expect(late.length).toBe(EVENT_LOG_LINES);
+  expect(late.length).toBe(MAX_EVENT_LOG_LINES);
   expect(late[0]?.serial).toBeGreaterThan(0);
   expect(late.at(-1)?.last).toBeGreaterThan(29_000_000);
   expect(feedAt(host, 12_000_000)).toEqual(straight(run, 12_000_000));
@@ -144,8 +144,8 @@ test('opening the event log and inspector does not change the run', () => {
 
 test('the main thread reconstructs the event log from deltas after any sequence of seeks', async () => {
   const host = watched(runWith('ap'));
-  const sender = new FeedSender();
-  const receiver = new FeedReceiver();
+  const sender = new EventLogSender();
+  const receiver = new EventLogReceiver();
   await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 4_000_000 }), { maxLength: 6 }), (looks) => {
       for (const time of looks) {
@@ -162,7 +162,7 @@ test('the main thread reconstructs the event log from deltas after any sequence 
 
 test('the worker does not resend unchanged log events to the main thread', () => {
   const host = watched(runWith('cp', []));
-  const sender = new FeedSender();
+  const sender = new EventLogSender();
   const first = sender.pack(feedAt(host, 1_000_000));
   expect(first.changed.length).toBe(first.totalLength);
   const next = sender.pack(feedAt(host, 1_050_000));

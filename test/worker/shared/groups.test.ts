@@ -11,21 +11,26 @@ import type {
   ServiceSettings,
 } from '../../../src/engine/internal.ts';
 import { createSimulation } from '../../../src/engine/run/create.ts';
-import type { Group } from '../../../src/worker/shared/summary-types.ts';
+import type { PartitionSide } from '../../../src/worker/shared/summary-types.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { ms, pay, runOf, simulated } from '../../engine/runs.ts';
-import { groupsIn, groupsOf, levelsOf, votesOf } from '../../../src/worker/shared/groups.ts';
+import {
+  currentPartitionSides,
+  partitionSidesFor,
+  quorumSizesOf,
+  countVoters,
+} from '../../../src/worker/shared/groups.ts';
 
 const cut = (id: string): string[] => mumbai.cuts.find((named) => named.id === id)?.fibres ?? [];
 
-function sidesIn(scenario: Scenario, fibres: readonly string[], mode?: Mode): Group[] {
+function sidesIn(scenario: Scenario, fibres: readonly string[], mode?: Mode): PartitionSide[] {
   const simulation = createSimulation(runOf({ scenario, ...(mode && { mode }) }));
-  return groupsIn(simulation, fibres);
+  return currentPartitionSides(simulation, fibres);
 }
 
 test('each predefined partition produces exactly its two named sides', () => {
   for (const named of mumbai.cuts) {
-    const groups = groupsOf(mumbai, named.fibres, 'cp');
+    const groups = partitionSidesFor(mumbai, named.fibres, 'cp');
     expect(groups.map(({ name, hosts }) => ({ name, hosts: [...hosts].sort() }))).toEqual(
       named.groups.map(({ name, hosts }) => ({ name, hosts: [...hosts].sort() })),
     );
@@ -33,10 +38,10 @@ test('each predefined partition produces exactly its two named sides', () => {
 });
 
 test('without a partition, all replicas form one group, which gets no availability label', () => {
-  expect(groupsOf(mumbai, [], 'cp')).toMatchObject([
+  expect(partitionSidesFor(mumbai, [], 'cp')).toMatchObject([
     { replicaCount: 5, totalReplicas: 5, ability: 'none' },
   ]);
-  expect(groupsOf(mumbai, ['harbour'], 'ap')).toMatchObject([{ ability: 'none' }]);
+  expect(partitionSidesFor(mumbai, ['harbour'], 'ap')).toMatchObject([{ ability: 'none' }]);
 });
 
 test('the replica count on each side of a partition includes only the hosts that store the displayed key', () => {
@@ -61,7 +66,7 @@ test('coordinator-only hosts do not count as replicas', () => {
   const asked = new Set(mumbai.clients.map(({ host }) => host)).size;
   const total = main.hosts.length - asked;
   expect(asked).toBeGreaterThan(1);
-  expect(levelsOf(scenario, 'tunable').write).toMatchObject({
+  expect(quorumSizesOf(scenario, 'tunable').write).toMatchObject({
     need: Math.floor(total / 2) + 1,
     total,
   });
@@ -125,15 +130,15 @@ test('under Raft, only the current voters count towards a partition side’s maj
     raft: { members: ['nariman-point', 'worli', 'vashi'] },
   };
   const scenario: Scenario = { ...mumbai, services: { main } };
-  const summarize = (groups: readonly Group[]): unknown =>
+  const summarize = (groups: readonly PartitionSide[]): unknown =>
     groups.map(({ name, ability, replicaCount, voterSets, hosts }) => [
       name,
       ability,
       replicaCount,
-      votesOf(voterSets, hosts),
+      countVoters(voterSets, hosts),
     ]);
   const island = cut('island-city');
-  expect(summarize(groupsOf(scenario, island, 'cp'))).toEqual([
+  expect(summarize(partitionSidesFor(scenario, island, 'cp'))).toEqual([
     ['south', 'can-decide', 2, { have: 2, total: 3 }],
     ['north', 'cannot-decide', 3, { have: 1, total: 3 }],
   ]);
@@ -155,7 +160,10 @@ test('under Raft, only the current voters count towards a partition side’s maj
 test('a side keeps its colour whatever its size, and whatever else is cut', () => {
   const colours = (...cuts: string[]) =>
     Object.fromEntries(
-      groupsOf(mumbai, cuts.flatMap(cut), 'cp').map(({ name, sideColour }) => [name, sideColour]),
+      partitionSidesFor(mumbai, cuts.flatMap(cut), 'cp').map(({ name, sideColour }) => [
+        name,
+        sideColour,
+      ]),
     );
   expect(colours('island-city')).toEqual({ north: 2, south: 1 });
   expect(colours('western-suburbs')).toEqual({ north: 2, south: 1 });
@@ -167,7 +175,7 @@ test('each of five cities has a colour of its own, whichever others are cut off 
   const { scenario } = simulated({ scenario: 'india-five-cities' }, 0);
   const coloursOf = (cities: readonly string[]) => {
     const fibres = scenario.fibres.filter(({ a, b }) => cities.includes(a) || cities.includes(b));
-    const groups = groupsOf(
+    const groups = partitionSidesFor(
       scenario,
       fibres.map(({ id }) => id),
       'cp',
@@ -183,7 +191,7 @@ test('each of five cities has a colour of its own, whichever others are cut off 
 });
 
 test('splitting five replicas into groups of 2, 2 and 1 leaves no side with a majority', () => {
-  const groups = groupsOf(mumbai, [...cut('island-city'), ...cut('navi-mumbai')], 'cp');
+  const groups = partitionSidesFor(mumbai, [...cut('island-city'), ...cut('navi-mumbai')], 'cp');
   expect(groups.map(({ replicaCount }) => replicaCount)).toEqual([1, 2, 2]);
   expect(new Set(groups.map(({ sideColour }) => sideColour)).size).toBe(3);
   expect(groups.every(({ ability }) => ability === 'cannot-decide')).toBe(true);
@@ -194,7 +202,7 @@ test('two hosts are on the same side of a partition if and only if uncut links c
   const ids = mumbai.fibres.map(({ id }) => id);
   await fc.assert(
     fc.property(fc.subarray(ids), (fibres) => {
-      const groups = groupsOf(mumbai, fibres, 'cp');
+      const groups = partitionSidesFor(mumbai, fibres, 'cp');
       expect(groups.flatMap(({ hosts }) => hosts).sort()).toEqual(
         mumbai.hosts.map(({ id }) => id).sort(),
       );
@@ -257,7 +265,7 @@ test('an isolated rack has no local quorum, but the rest of its city does', () =
 
 test('a consistency level determines how many replicas must answer, and in which regions', () => {
   const asks = (read: ConsistencyLevelName, write: ConsistencyLevelName) =>
-    levelsOf(under({ read, write }), 'tunable');
+    quorumSizesOf(under({ read, write }), 'tunable');
   expect(asks('QUORUM', 'ALL')).toEqual({
     read: { need: 5, total: 9, where: 'anywhere' },
     write: { need: 9, total: 9, where: 'anywhere' },
@@ -269,10 +277,10 @@ test('a consistency level determines how many replicas must answer, and in which
     standIns: false,
   });
   const three = under({ quorum: 'sloppy', dynamo: { perRegion: 1 } });
-  expect(levelsOf(three, 'tunable').standIns).toBe(true);
+  expect(quorumSizesOf(three, 'tunable').standIns).toBe(true);
   // With a single region, local levels count all replicas.
   const main = { ...mumbai.services['main']!, read: 'LOCAL_QUORUM' as const };
-  expect(levelsOf({ ...mumbai, services: { main } }, 'tunable').read).toEqual({
+  expect(quorumSizesOf({ ...mumbai, services: { main } }, 'tunable').read).toEqual({
     need: 3,
     total: 5,
     where: 'anywhere',

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { createSimulation, MARK } from '../../../src/engine/internal.ts';
+import { createSimulation, OPERATION_FLAG } from '../../../src/engine/internal.ts';
 import type {
   FoundViolation,
   Intervention,
@@ -11,7 +11,11 @@ import type {
 } from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { initialSummary } from '../../../src/app/run/initial.ts';
-import { NUMBERS, Packer, Unpacker } from '../../../src/worker/shared/packed.ts';
+import {
+  NUMBERS_PER_RECORD,
+  RecordPacker,
+  RecordUnpacker,
+} from '../../../src/worker/shared/packed.ts';
 import { SummaryReceiver, SummarySender } from '../../../src/worker/shared/summary-delta.ts';
 import type { SummaryDelta } from '../../../src/worker/shared/summary-delta.ts';
 import type { RunSummary } from '../../../src/worker/shared/summary-types.ts';
@@ -64,7 +68,7 @@ const lossOf = (version: number, at: number): LostWrite => ({
 const itemsSent = ({ operations, findings }: SummaryDelta): number =>
   (JSON.parse(findings) as { changed: unknown[] }[]).reduce(
     (n, list) => n + list.changed.length,
-    operations.changed.numbers.length / NUMBERS,
+    operations.changed.numbers.length / NUMBERS_PER_RECORD,
   );
 
 const step = fc.record({
@@ -158,7 +162,7 @@ test('the main thread rebuilds the full run summary from the deltas that the wor
   const { operations, violations, lostWrites, meters } = end;
   for (const list of [violations, lostWrites]) expect(list.length).toBeGreaterThan(50);
   expect(meters.marks.length).toBe(operations.length);
-  expect(meters.marks.some((mark) => (mark & MARK.stale) !== 0)).toBe(true);
+  expect(meters.marks.some((mark) => (mark & OPERATION_FLAG.stale) !== 0)).toBe(true);
   // Each operation is sent twice (invoked, completed), and each violation or lost write at most twice.
   expect(sent).toBeLessThanOrEqual(
     2 * operations.length + 2 * (violations.length + lostWrites.length),
@@ -191,9 +195,9 @@ test('operation records with every kind of reply are unchanged after being packe
     const { outcome, why, seen, data } = reply;
     return [at, { ...record(at, 5), byHand: at === 1, outcome, reply, why, seen, data }];
   });
-  const packed = structuredClone(new Packer().pack(items));
+  const packed = structuredClone(new RecordPacker().pack(items));
   expect(packed.unsharedParts).toHaveLength(3);
-  expect(new Unpacker().unpack(packed)).toStrictEqual(items);
+  expect(new RecordUnpacker().unpack(packed)).toStrictEqual(items);
 });
 
 test('operation records survive packing and unpacking even when the packer’s cache of repeated parts is full', () => {
@@ -201,9 +205,9 @@ test('operation records survive packing and unpacking even when the packer’s c
     at,
     { ...record(at, -1), op: { f: 'read', key: `wallet-${at}` } },
   ]);
-  const packed = new Packer().pack(items);
+  const packed = new RecordPacker().pack(items);
   expect(packed.templates).toHaveLength(20_000);
-  const arrived = new Unpacker().unpack(packed);
+  const arrived = new RecordUnpacker().unpack(packed);
   expect(arrived.every(([at, { op }], i) => at === i && op.key === `wallet-${i}`)).toBe(true);
   expect(arrived).toHaveLength(items.length);
 });

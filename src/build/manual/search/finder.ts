@@ -1,7 +1,7 @@
 import MiniSearch from 'minisearch';
 import type { Passage } from './passages.ts';
 
-export interface Hit extends Passage {
+export interface ManualSearchHit extends Passage {
   /**
    * An excerpt around the first match, in three parts: the text before, the match, and the text
    * after.
@@ -18,7 +18,11 @@ const AFTER = 110;
  */
 const PHRASE_BOOST = 5;
 
-function excerptOf(text: string, phrase: RegExp, terms: readonly string[]): Hit['excerpt'] {
+function excerptOf(
+  text: string,
+  phrase: RegExp,
+  terms: readonly string[],
+): ManualSearchHit['excerpt'] {
   const match =
     phrase.exec(text) ??
     [...text.matchAll(WORD)].find(([word]) => terms.includes(word.toLowerCase()));
@@ -38,7 +42,7 @@ function excerptOf(text: string, phrase: RegExp, terms: readonly string[]): Hit[
  * Indexes the passages and returns a search function. The function finds the passages that contain
  * every word of a query, best first. A query word may be incomplete or contain a typo.
  */
-export function createFinder(passages: readonly Passage[]): (query: string) => Hit[] {
+export function createFinder(passages: readonly Passage[]): (query: string) => ManualSearchHit[] {
   const index = new MiniSearch<Passage & { id: number }>({
     fields: ['title', 'heading', 'text', 'page'],
     extractField: (passage, field) =>

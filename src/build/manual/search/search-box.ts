@@ -5,7 +5,7 @@
 // oxlint-disable-next-line typescript/triple-slash-reference -- The rest of this folder runs in Node.
 /// <reference lib="dom" />
 import { createFinder } from './finder.ts';
-import type { Hit } from './finder.ts';
+import type { ManualSearchHit } from './finder.ts';
 import { passagesOf } from './passages.ts';
 
 const MAX_HITS = 10;
@@ -59,14 +59,19 @@ function element<Tag extends keyof HTMLElementTagNameMap>(
   return made;
 }
 
-function itemOf({ href, page, heading, excerpt: [before, match, after] }: Hit): HTMLElement {
+function itemOf({
+  href,
+  page,
+  heading,
+  excerpt: [before, match, after],
+}: ManualSearchHit): HTMLElement {
   const title = element('b', heading ? `${page} › ${heading}` : page);
   const link = element('a', title, ' ', element('small', before, element('mark', match), after));
   link.href = href;
   return element('li', link);
 }
 
-function summaryOf({ length }: readonly Hit[]): string {
+function summaryOf({ length }: readonly ManualSearchHit[]): string {
   if (length === 0) return 'Nothing found. Try fewer words.';
   if (length > MAX_HITS) return `The best ${MAX_HITS} of ${length} results`;
   return length === 1 ? '1 result' : `${length} results`;

@@ -9,14 +9,14 @@
  */
 import { max, sum } from 'd3-array';
 import { DATABASE_IDS } from '../../content/answers/databases.ts';
-import { isConcept, termsOf } from './terms.ts';
+import { isConcept, indexTermsOfText } from './terms.ts';
 
 /**
  * Concepts that occur in questions about any aspect of running a database. They are weak evidence
  * that the app covers a question.
  */
 const EVERYDAY_TERMS = new Set(
-  termsOf(
+  indexTermsOfText(
     `${DATABASE_IDS.join(' ')} mysql database relational replica replication leader follower client network error wrong
     old new two three four five version add read write crash recover log latency kill forward lack transaction example`,
   ),
@@ -60,7 +60,7 @@ const POINTS = {
 const TOP_MATCH_COUNT = 3;
 
 /** Returns whether the search results are close enough to the question to count as an answer. */
-export function isClose(evidence: Evidence): boolean {
+export function isQuestionCovered(evidence: Evidence): boolean {
   const { words, terms, matched, isKnown, hasSymptom, hasOtherSubject } = evidence;
   const matchedCount =
     max(matched.slice(0, TOP_MATCH_COUNT), (matchedTerms) => matchedTerms.length) ?? 0;

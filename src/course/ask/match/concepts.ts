@@ -6,7 +6,7 @@
  * be listed. A word or phrase may belong to only one concept, and the longest matching phrase wins.
  */
 
-export const CONCEPTS = {
+export const CONCEPT_SYNONYMS = {
   error: 'exception, unsuccessful, एरर',
   wrong: 'incorrect, galat, ग़लत',
   old: 'older, previous, earlier, former, prior, deposed, purana, purani, purane, pichhle, पुराना, पुरानी, पुराने, पिछले',

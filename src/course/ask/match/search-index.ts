@@ -16,12 +16,16 @@ import { least } from 'd3-array';
 import MiniSearch from 'minisearch';
 import type { SearchResult } from 'minisearch';
 import type { SearchEntry, SearchKind } from '../../../ui/kit/search-entry.ts';
-import { SIGN_WORDS, explanationsOf, namesOtherSubject } from '../symptoms/recognize.ts';
-import { isClose } from './closeness.ts';
-import { Spelling } from './spelling.ts';
-import { isConcept, termsIn, termsOf, wordsOf } from './terms.ts';
+import {
+  SYMPTOM_CUE_WORDS,
+  findSymptomExplanations,
+  mentionsUncoveredSubject,
+} from '../symptoms/recognize.ts';
+import { isQuestionCovered } from './closeness.ts';
+import { SpellingCorrector } from './spelling.ts';
+import { isConcept, indexTermsOfWords, indexTermsOfText, splitSearchWords } from './terms.ts';
 
-export const LONGEST_QUERY = 500;
+export const MAX_QUERY_LENGTH = 500;
 const MAX_HITS = 8;
 /** The maximum number of results for a question that the app does not cover. */
 const MAX_UNCOVERED_HITS = 3;
@@ -71,7 +75,7 @@ interface Hit {
   readonly part: number | null;
 }
 
-export interface Results {
+export interface SearchResults {
   readonly hits: readonly Hit[];
   /** False if no hit is close enough to be an answer. */
   readonly isCovered: boolean;
@@ -102,7 +106,7 @@ interface Document {
 }
 
 /** Returns the key that identifies an entry in all languages, such as "question/retry". */
-export const keyOf = ({ kind, id }: SearchEntry): string => `${kind}/${id}`;
+export const searchEntryKey = ({ kind, id }: SearchEntry): string => `${kind}/${id}`;
 
 const weightOf = ({ kind }: Document): number => (ANSWER_KINDS.includes(kind) ? 1 : 0.5);
 
@@ -172,7 +176,7 @@ export class SearchIndex {
   private readonly documents: Document[] = [];
   /** The terms of all titles, aliases and wordings. */
   private readonly subjects = new Set<string>();
-  private readonly spelling = new Spelling(SIGN_WORDS);
+  private readonly spelling = new SpellingCorrector(SYMPTOM_CUE_WORDS);
   private readonly index = new MiniSearch<Record<string, string | number>>({
     fields: Object.keys(BOOSTS),
     tokenize: (terms) => terms.split(SEPARATOR),
@@ -189,8 +193,10 @@ export class SearchIndex {
   add(entry: SearchEntry, wordings: readonly string[] = []): void {
     const { kind, title, aliases = [], parts = [] } = entry;
     const read = (sentences: readonly string[] = []): string[] =>
-      sentences.flatMap((sentence) => termsIn(this.spelling.learn(wordsOf(sentence))));
-    const names = [title, ...aliases].map(wordsOf);
+      sentences.flatMap((sentence) =>
+        indexTermsOfWords(this.spelling.learn(splitSearchWords(sentence))),
+      );
+    const names = [title, ...aliases].map(splitSearchWords);
     const partTerms = parts.map(({ summary, text = [] }) => read([summary, ...text]));
     const own = { title: read([title]), summary: read([entry.summary]), text: read(entry.text) };
     const fields = {
@@ -207,25 +213,27 @@ export class SearchIndex {
       ),
     });
     this.documents.push({
-      key: keyOf(entry),
+      key: searchEntryKey(entry),
       kind,
-      names: [...names, ...wordings.map(wordsOf)].map((words) => words.join(' ')),
+      names: [...names, ...wordings.map(splitSearchWords)].map((words) => words.join(' ')),
       partNames: parts.map((part) => part.aliases?.map(normalizeName) ?? []),
-      defines: kind === 'term' ? names.map((words) => termsIn(words).join()) : [],
+      defines: kind === 'term' ? names.map((words) => indexTermsOfWords(words).join()) : [],
       passages: [Object.values(own).flat(), ...partTerms].map((terms) => new Set(terms)),
       stepTexts: parts
         .filter(({ step }) => step !== undefined)
-        .map(({ summary, text = [] }) => ` ${[summary, ...text].flatMap(wordsOf).join(' ')}`),
+        .map(
+          ({ summary, text = [] }) => ` ${[summary, ...text].flatMap(splitSearchWords).join(' ')}`,
+        ),
     });
   }
 
-  search(query: string): Results {
-    const typed = wordsOf(query.slice(0, LONGEST_QUERY));
+  search(query: string): SearchResults {
+    const typed = splitSearchWords(query.slice(0, MAX_QUERY_LENGTH));
     const isUnfinished = /[\p{L}\p{M}]$/u.test(query);
     const words = typed.map((word, at) =>
       this.spelling.correct(word, isUnfinished && at === typed.length - 1),
     );
-    const terms = [...new Set(termsIn(words))];
+    const terms = [...new Set(indexTermsOfWords(words))];
     const phrase = typed.join(' ');
     const having = (test: (document: Document) => boolean) =>
       this.documents.filter(test).toSorted(byKey);
@@ -240,14 +248,14 @@ export class SearchIndex {
     // which BM25 never sees.
     const prefixMatches = having(({ names }) => phrase.length > 1 && names[0]!.startsWith(phrase));
     const databases = having(
-      ({ kind, names }) => kind === 'database' && terms.includes(termsOf(names[0]!)[0]!),
+      ({ kind, names }) => kind === 'database' && terms.includes(indexTermsOfText(names[0]!)[0]!),
     );
     const found = this.index.search(terms.join(SEPARATOR));
     const isOfOurField =
       terms.some((term) => isConcept(term) || this.subjects.has(term)) ||
       terms.every((term) => found.some(({ match }) => Object.hasOwn(match, term)));
     const matches = isOfOurField ? found : [];
-    const explanations = explanationsOf({ words, terms });
+    const explanations = findSymptomExplanations({ words, terms });
     const ranked = this.rank(matches, explanations);
     const distinct = (all: readonly Document[]): Document[] =>
       all.filter(({ key }, at) => all.findIndex((other) => other.key === key) === at);
@@ -269,13 +277,13 @@ export class SearchIndex {
     const isCovered =
       named.length + prefixMatches.length > 0 ||
       step !== undefined ||
-      isClose({
+      isQuestionCovered({
         words,
         terms,
         matched: matches.map(({ queryTerms }) => queryTerms),
         isKnown: (term) => isConcept(term) || this.subjects.has(term),
         hasSymptom: explanations.size > 0,
-        hasOtherSubject: namesOtherSubject({ words, terms }),
+        hasOtherSubject: mentionsUncoveredSubject({ words, terms }),
       });
     const partOf = (document: Document): Hit['part'] => {
       if (named.some(({ key }) => key === document.key)) return null;

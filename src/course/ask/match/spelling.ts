@@ -1,7 +1,7 @@
 /** Corrects misspelt words, and completes the word that is being typed. */
 import MiniSearch from 'minisearch';
 import { STOP_WORDS } from './stop-words.ts';
-import { CONCEPT_WORDS, stemOf, wordsOf } from './terms.ts';
+import { CONCEPT_WORDS, stemOf, splitSearchWords } from './terms.ts';
 
 const MIN_CORRECTED_LENGTH = 5;
 const MIN_LENGTH_FOR_TWO_ERRORS = 9;
@@ -17,7 +17,7 @@ const swapsOf = (word: string): string[] =>
     (_, at) => word.slice(0, at) + word[at + 1]! + word[at]! + word.slice(at + 2),
   );
 
-export class Spelling {
+export class SpellingCorrector {
   private readonly knownStems = new Set<string>();
   /**
    * The words to which a typo may be corrected: concepts, words of titles, and stop words. If every
@@ -32,7 +32,7 @@ export class Spelling {
 
   constructor(knownWords: readonly string[]) {
     this.learn(knownWords);
-    this.addTargets([...CONCEPT_WORDS, ...wordsOf(STOP_WORDS)]);
+    this.addTargets([...CONCEPT_WORDS, ...splitSearchWords(STOP_WORDS)]);
   }
 
   /** Records words as correctly spelt, so that they are never corrected, and returns them. */

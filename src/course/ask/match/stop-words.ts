@@ -83,4 +83,5 @@ export const STOP_PHRASES = ['in terms of', 'figure out', 'have read', 'lead to'
  * Words that mean "there is no quorum" when they come shortly before a word for quorum. `t` is what
  * remains of “can’t” or “doesn’t” after splitting at the apostrophe.
  */
-export const NEGATIONS = 'no not t cannot without unable lose loses losing lost loss bina बिना';
+export const QUORUM_NEGATIONS =
+  'no not t cannot without unable lose loses losing lost loss bina बिना';

@@ -6,14 +6,14 @@
  * letters and numbers are dropped, and any other word contributes its stem. Questions and entries
  * must both pass through these steps, so that "master dies" matches "the leader crashes".
  */
-import { CONCEPTS } from './concepts.ts';
-import { NEGATIONS, STOP_PHRASES, STOP_WORDS } from './stop-words.ts';
+import { CONCEPT_SYNONYMS } from './concepts.ts';
+import { QUORUM_NEGATIONS, STOP_PHRASES, STOP_WORDS } from './stop-words.ts';
 
 /**
  * Splits text into lower-case words. Accents and the Devanagari nukta are removed and the
  * chandrabindu becomes an anusvara, because many keyboards lack these marks.
  */
-export const wordsOf = (text: string): string[] =>
+export const splitSearchWords = (text: string): string[] =>
   text
     .normalize('NFKD')
     // Drop the number from machine names such as “node1”.
@@ -79,7 +79,7 @@ const STEMS = new Map<string, string>();
 export const stemOf = (word: string): string =>
   STEMS.get(word) ?? STEMS.set(word, computeStem(word)).get(word)!;
 
-const stemsOf = (text: string): string[] => wordsOf(text).map(stemOf);
+const stemsOf = (text: string): string[] => splitSearchWords(text).map(stemOf);
 
 /**
  * Returns the index term for a concept. The `#` prefix keeps it from colliding with a plain word.
@@ -88,13 +88,13 @@ export const termOfConcept = (concept: string): string => `#${concept}`;
 
 export const isConcept = (term: string): boolean => term.startsWith('#');
 
-const CONCEPT_PHRASES = Object.entries(CONCEPTS).flatMap(([concept, synonyms]) =>
+const CONCEPT_PHRASES = Object.entries(CONCEPT_SYNONYMS).flatMap(([concept, synonyms]) =>
   [concept, ...synonyms.split(', ')]
     .filter(Boolean)
     .map((phrase) => [phrase, termOfConcept(concept)] as const),
 );
 
-export const CONCEPT_WORDS = CONCEPT_PHRASES.flatMap(([phrase]) => wordsOf(phrase));
+export const CONCEPT_WORDS = CONCEPT_PHRASES.flatMap(([phrase]) => splitSearchWords(phrase));
 
 /**
  * Maps each known phrase, written as its space-separated stems, to its index term. A stop phrase
@@ -118,9 +118,9 @@ const STOP_STEMS = new Set(stemsOf(STOP_WORDS));
  * The stop words, unstemmed. They are checked separately because a stop word may have the same stem
  * as a concept, as “case” and CAS do.
  */
-const EXACT_STOP_WORDS = new Set(wordsOf(STOP_WORDS));
+const EXACT_STOP_WORDS = new Set(splitSearchWords(STOP_WORDS));
 
-const NEGATING = new Set(wordsOf(NEGATIONS));
+const NEGATING = new Set(splitSearchWords(QUORUM_NEGATIONS));
 /**
  * How many words before a word for quorum are searched for a negation, as in “cannot replicate to
  * the majority”.
@@ -130,7 +130,7 @@ const QUORUM = termOfConcept('quorum');
 const MINORITY = termOfConcept('minority');
 
 /** Converts words to index terms. A negated quorum also yields the concept "minority". */
-export function termsIn(words: readonly string[]): string[] {
+export function indexTermsOfWords(words: readonly string[]): string[] {
   const stems = words.map(stemOf);
   const terms: string[] = [];
   for (let at = 0; at < stems.length;) {
@@ -153,4 +153,5 @@ export function termsIn(words: readonly string[]): string[] {
   return terms;
 }
 
-export const termsOf = (text: string): string[] => termsIn(wordsOf(text));
+export const indexTermsOfText = (text: string): string[] =>
+  indexTermsOfWords(splitSearchWords(text));

@@ -3,9 +3,9 @@
  * is a combination of signs, which are groups of cue words defined in signs.ts. A question
  * describes a symptom if it contains all of the symptom's signs.
  */
-import type { Sign } from './signs.ts';
+import type { SymptomSign } from './signs.ts';
 
-type Symptom = readonly [signs: readonly Sign[], entries: readonly string[]];
+type Symptom = readonly [signs: readonly SymptomSign[], entries: readonly string[]];
 
 const OWN_WRITE = ['question/own-write', 'story/board-own-write', 'question/follower-read'];
 const TWO_LEADERS = ['question/split-brain', 'term/splitBrain', 'question/force-new-leader'];

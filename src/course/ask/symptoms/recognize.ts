@@ -6,18 +6,20 @@
  * was saved" or "it is not seen", from the cue words in signs.ts. A symptom (see list.ts) is a
  * combination of signs, which may appear in any order and in any of the three languages.
  */
-import { isConcept, stemOf, wordsOf } from '../match/terms.ts';
+import { isConcept, stemOf, splitSearchWords } from '../match/terms.ts';
 import { SYMPTOMS } from './list.ts';
-import { OTHER_SUBJECTS, SIGNS } from './signs.ts';
-import type { Sign } from './signs.ts';
+import { UNCOVERED_SUBJECTS, SYMPTOM_SIGNS } from './signs.ts';
+import type { SymptomSign } from './signs.ts';
 
 /**
  * English negations, which apply to the words that follow them. `t` is what remains of “can’t” or
  * “doesn’t” after splitting at the apostrophe.
  */
-const NEGATIONS = new Set(wordsOf('no not t never cannot cant dont doesnt didnt isnt wont unable'));
+const NEGATIONS = new Set(
+  splitSearchWords('no not t never cannot cant dont doesnt didnt isnt wont unable'),
+);
 /** Hindi negations, which may come before or after the verb that they negate. */
-const HINDI_NEGATIONS = new Set(wordsOf('nahi nahin nhi नहीं'));
+const HINDI_NEGATIONS = new Set(splitSearchWords('nahi nahin nhi नहीं'));
 /** How many words after a negation count as negated, as in “may not be visible”. */
 const NEGATION_REACH = 3;
 
@@ -33,7 +35,7 @@ const DECAY = 0.7;
  */
 const phraseOf = (words: readonly string[]): string => ` ${words.map(stemOf).join(' ')} `;
 
-export interface Question {
+export interface TokenizedQuestion {
   readonly words: readonly string[];
   readonly terms: readonly string[];
 }
@@ -42,10 +44,11 @@ export interface Question {
  * Returns a predicate for whether a question contains any of the comma-separated cues. signs.ts
  * describes their syntax.
  */
-function testFor(list: string): (question: Question) => boolean {
+function testFor(list: string): (question: TokenizedQuestion) => boolean {
   const cues = list.split(/,\s+/);
   const concepts = cues.filter(isConcept);
-  const phrasesOf = (some: string[]): string[] => some.map((cue) => phraseOf(wordsOf(cue)));
+  const phrasesOf = (some: string[]): string[] =>
+    some.map((cue) => phraseOf(splitSearchWords(cue)));
   const negated = phrasesOf(cues.filter((cue) => cue.startsWith('!')));
   const plain = phrasesOf(cues.filter((cue) => !/^[!#]/.test(cue)));
   const hasAny = (phrases: readonly string[], words: readonly string[]): boolean => {
@@ -68,27 +71,29 @@ function negatedBy(words: readonly string[], at: number): readonly string[] {
   return HINDI_NEGATIONS.has(words[at]!) ? words.slice(Math.max(0, at - 2), end) : [];
 }
 
-const SIGN_TESTS = Object.entries(SIGNS).map(
-  ([sign, cues]) => [sign as Sign, testFor(cues)] as const,
+const SIGN_TESTS = Object.entries(SYMPTOM_SIGNS).map(
+  ([sign, cues]) => [sign as SymptomSign, testFor(cues)] as const,
 );
 
 /**
  * All words that occur in cues. The spelling corrector must treat them as known, so that it does
  * not change them.
  */
-export const SIGN_WORDS = wordsOf([...Object.values(SIGNS), OTHER_SUBJECTS].join(' '));
+export const SYMPTOM_CUE_WORDS = splitSearchWords(
+  [...Object.values(SYMPTOM_SIGNS), UNCOVERED_SUBJECTS].join(' '),
+);
 
 /**
  * Returns whether the question mentions a subject that the app does not cover, such as deadlocks or
  * TLS.
  */
-export const namesOtherSubject = testFor(OTHER_SUBJECTS);
+export const mentionsUncoveredSubject = testFor(UNCOVERED_SUBJECTS);
 
 /**
  * Returns the keys of the search entries that explain the question's symptoms, each with a weight.
  * The weight is the number of signs in the symptom, reduced for less likely causes.
  */
-export function explanationsOf(question: Question): Map<string, number> {
+export function findSymptomExplanations(question: TokenizedQuestion): Map<string, number> {
   const shown = new Set(SIGN_TESTS.filter(([, test]) => test(question)).map(([sign]) => sign));
   const evidence = new Map<string, number>();
   for (const [signs, entries] of SYMPTOMS) {

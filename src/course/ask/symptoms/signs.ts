@@ -12,7 +12,7 @@
  */
 
 // prettier-ignore
-export const SIGNS = {
+export const SYMPTOM_SIGNS = {
   // Signs for what the user did
   saved: '#write, #read your writes, save, put, post, create, added, set, upload, submit, change, commit, stored, publish, delete, register, signup, badla, badli, banaya, daala, सेव, बदला, बदली, बदलने, बनाया, डाला, पोस्ट, sign up, creation, deletion, upsert, index, remove, produce, putting, setting',
   action: '#payment, #write, #booking, #transaction, #counter, order, message, request, event, job, task, email, record, row, process, execute, apply, sent, deliver, create, bill, purchase, command, reply, ऑर्डर, मैसेज, रिक्वेस्ट, webhook, notification, item, document, entry, consume, receive, run, trigger, call',
@@ -76,13 +76,13 @@ export const SIGNS = {
   job: 'cron, cronjob, scheduler, scheduled, singleton',
 } as const;
 
-export type Sign = keyof typeof SIGNS;
+export type SymptomSign = keyof typeof SYMPTOM_SIGNS;
 
 /**
  * Cue words for related subjects that the app does not cover. Questions about them use much of the
  * app's vocabulary, so they would otherwise seem to be answered.
  */
-export const OTHER_SUBJECTS = `deadlock, oom, oomkilled, out of memory, memory leak, memory usage, memory exhausted, heap,
+export const UNCOVERED_SUBJECTS = `deadlock, oom, oomkilled, out of memory, memory leak, memory usage, memory exhausted, heap,
   cpu, disk full, disk space, disk usage, no space, bloat, vacuum, tombstone, resurrect, mysqldump,
   authentication, authorization, password, permission, access denied, oauth, ssl, tls, certificate, cors, dns,
   install, compile, build, syntax, schema, foreign key, column, slow query, query is slow, rebalance, query plan, full table scan, create an index, secondary index,

@@ -12,5 +12,5 @@ const FILES: Readonly<Record<Language, () => Promise<{ readonly default: Wording
   hi: () => import('./hi.json'),
 };
 
-export const loadWordings = async (language: Language): Promise<Wordings> =>
+export const loadSearchWordings = async (language: Language): Promise<Wordings> =>
   (await FILES[language]()).default;

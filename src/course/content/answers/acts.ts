@@ -12,11 +12,11 @@ import {
 import type { Intervention } from '../../../engine/scenario/types.ts';
 
 /** The id of the Mumbai scenario's only service, which stores the wallet. */
-export const SERVICE = 'main';
+export const WALLET_SERVICE = 'main';
 const key = 'wallet';
 export const HOSTS = MUMBAI_SITES.map(({ id }) => id);
 /** The two hosts south of the creek that divides Mumbai. */
-export const SOUTH = ['nariman-point', 'worli'];
+export const SOUTH_HOSTS = ['nariman-point', 'worli'];
 
 /**
  * The replica to which the client Asha sends her requests. The client Ravi uses the replica at
@@ -24,60 +24,64 @@ export const SOUTH = ['nariman-point', 'worli'];
  */
 export const NARIMAN_POINT = 'nariman-point';
 
-export const micros = (seconds: number): Micros => Math.round(seconds * SECOND);
+export const secondsToMicros = (seconds: number): Micros => Math.round(seconds * SECOND);
 
 /**
  * Makes `host` the leader. With `transfer`, the current leader hands over its leadership. With
  * `takeover`, the host is promoted without an election.
  */
-export const promotes = (
+export const promoteAt = (
   kind: 'transfer' | 'takeover',
   time: number,
   host: string,
-): Intervention => ({ kind, at: micros(time), service: SERVICE, host });
+): Intervention => ({ kind, at: secondsToMicros(time), service: WALLET_SERVICE, host });
 
 /** Changes the Raft membership so that all five hosts are voters. */
-export const everyoneVotes = (time: number): Intervention => ({
+export const makeAllVotersAt = (time: number): Intervention => ({
   kind: 'members',
-  at: micros(time),
-  service: SERVICE,
+  at: secondsToMicros(time),
+  service: WALLET_SERVICE,
   hosts: HOSTS,
 });
 
 /** Makes `client` pay `amount` rupees from the wallet. */
-export const pays = (time: number, client: string, amount = 100): Intervention => ({
+export const payAt = (time: number, client: string, amount = 100): Intervention => ({
   kind: 'invoke',
-  at: micros(time),
+  at: secondsToMicros(time),
   client,
   request: { kind: 'change', key, change: { kind: 'pay', amount } },
 });
 
 /** Makes `client` read the wallet's balance. */
-export const checks = (time: number, client: string): Intervention => ({
+export const readBalanceAt = (time: number, client: string): Intervention => ({
   kind: 'invoke',
-  at: micros(time),
+  at: secondsToMicros(time),
   client,
   request: { kind: 'check', key },
 });
 
 /** Makes `client` send its requests to `host` from `time` on. */
-export const moves = (time: number, client: string, host: string): Intervention => ({
+export const moveClientAt = (time: number, client: string, host: string): Intervention => ({
   kind: 'move',
-  at: micros(time),
+  at: secondsToMicros(time),
   client,
   host,
 });
 
 export const crash = (time: number, ...hosts: string[]): Intervention[] =>
-  hosts.map((host) => ({ kind: 'crash', at: micros(time), host }));
+  hosts.map((host) => ({ kind: 'crash', at: secondsToMicros(time), host }));
 
 export const restart = (time: number, ...hosts: string[]): Intervention[] =>
-  hosts.map((host) => ({ kind: 'restart', at: micros(time), host }));
+  hosts.map((host) => ({ kind: 'restart', at: secondsToMicros(time), host }));
 
 /** Cuts or repairs all cables between `sites` and the other sites. */
-export const cables = (kind: 'cut' | 'heal', time: number, ...sites: string[]): Intervention => ({
+export const cablesAround = (
+  kind: 'cut' | 'heal',
+  time: number,
+  ...sites: string[]
+): Intervention => ({
   kind,
-  at: micros(time),
+  at: secondsToMicros(time),
   fibres: MUMBAI_FIBRES.filter(({ a, b }) => sites.includes(a) !== sites.includes(b)).map(
     ({ id }) => id,
   ),
@@ -87,23 +91,27 @@ export const cables = (kind: 'cut' | 'heal', time: number, ...sites: string[]): 
  * Cuts or repairs the cables across Mumbai's creek. The cut leaves the client Asha with two
  * replicas and the client Ravi with three.
  */
-export const creek = (kind: 'cut' | 'heal', time: number): Intervention => ({
+export const creekCables = (kind: 'cut' | 'heal', time: number): Intervention => ({
   kind,
-  at: micros(time),
+  at: secondsToMicros(time),
   fibres: MUMBAI_CUTS[0]!.fibres,
 });
 
 /** Drops all messages to `host`. The host's own messages are still delivered. */
-export const cannotHear = (time: number, host: string): Intervention => ({
+export const blockMessagesTo = (time: number, host: string): Intervention => ({
   kind: 'block',
-  at: micros(time),
+  at: secondsToMicros(time),
   pairs: HOSTS.filter((from) => from !== host).map((from) => [from, host]),
 });
 
 /** Drops the messages between `host` and `others`, in both directions. */
-export const apart = (time: number, host: string, ...others: string[]): Intervention => ({
+export const blockMessagesBetween = (
+  time: number,
+  host: string,
+  ...others: string[]
+): Intervention => ({
   kind: 'block',
-  at: micros(time),
+  at: secondsToMicros(time),
   pairs: others.flatMap((other): [string, string][] => [
     [host, other],
     [other, host],
@@ -113,9 +121,9 @@ export const apart = (time: number, host: string, ...others: string[]): Interven
 /** Makes each fsync on `host` take `seconds`, from `time` on. */
 export const slowDisk = (time: number, host: string, seconds: number): Intervention => ({
   kind: 'set',
-  at: micros(time),
+  at: secondsToMicros(time),
   path: `hosts.${host}.disk`,
-  value: micros(seconds),
+  value: secondsToMicros(seconds),
 });
 
 /**
@@ -123,12 +131,15 @@ export const slowDisk = (time: number, host: string, seconds: number): Intervent
  * candidate first on every seed. `timeouts` has the timeouts of specific hosts, and `others`
  * applies to the remaining hosts. Both are in seconds.
  */
-export function electionTimers(timeouts: Readonly<Record<string, number>>, others: number) {
+export function fixedElectionTimeouts(timeouts: Readonly<Record<string, number>>, others: number) {
   return {
-    'raft.electionTimeoutMin': micros(Math.min(...Object.values(timeouts))),
-    'raft.electionTimeoutMax': micros(others),
+    'raft.electionTimeoutMin': secondsToMicros(Math.min(...Object.values(timeouts))),
+    'raft.electionTimeoutMax': secondsToMicros(others),
     ...Object.fromEntries(
-      HOSTS.map((host) => [`raft.start.${host}.timeout`, micros(timeouts[host] ?? others)]),
+      HOSTS.map((host) => [
+        `raft.start.${host}.timeout`,
+        secondsToMicros(timeouts[host] ?? others),
+      ]),
     ),
   };
 }

@@ -2,25 +2,39 @@
  * Builders for the assertions of scenes (short scripted runs). A step's assertions must hold for
  * its caption to be true. A `reading` is the name of a metric of the run, such as `bkc.term`.
  */
-import type { Condition, ReadingValue } from '../../../formats/lesson/types.ts';
+import type { ReadingCondition, ReadingValue } from '../../../formats/lesson/types.ts';
 
-export { paid, unanswered } from '../../../formats/lesson/builders.ts';
+export { lastWriteSucceeded, lastWriteUnanswered } from '../../../formats/lesson/builders.ts';
 
-export const is = (reading: string, value: ReadingValue): Condition => [reading, 'is', value];
-export const atLeast = (reading: string, value: number): Condition => [reading, '>=', value];
-export const atMost = (reading: string, value: number): Condition => [reading, '<=', value];
+export const metricIs = (reading: string, value: ReadingValue): ReadingCondition => [
+  reading,
+  'is',
+  value,
+];
+export const metricAtLeast = (reading: string, value: number): ReadingCondition => [
+  reading,
+  '>=',
+  value,
+];
+export const metricAtMost = (reading: string, value: number): ReadingCondition => [
+  reading,
+  '<=',
+  value,
+];
 
 /**
  * Asserts that the client's last read returned `balance`. Pass null for a read that got no reply.
  */
-export const sees = (client: string, balance: number | null) => is(`${client}.lastRead`, balance);
-export const leads = (host: string) => is(`${host}.leads`, true);
+export const lastReadIs = (client: string, balance: number | null) =>
+  metricIs(`${client}.lastRead`, balance);
+export const hostIsLeader = (host: string) => metricIs(`${host}.leads`, true);
 /** Asserts that `count` replicas had stored the client's latest write when that write ended. */
-export const storedAt = (client: string, count: number) => is(`${client}.copies`, count);
+export const writeHasCopies = (client: string, count: number) =>
+  metricIs(`${client}.copies`, count);
 /** Asserts that the client's latest write has no outcome yet. */
-export const waits = (client: string) => is(`${client}.outcome`, null);
+export const writeIsPending = (client: string) => metricIs(`${client}.outcome`, null);
 
-export const LINEARIZABLE = is('violations', 0);
-export const VIOLATED = atLeast('violations', 1);
-export const STALE = atLeast('stale', 1);
-export const LOST = atLeast('lost', 1);
+export const LINEARIZABLE = metricIs('violations', 0);
+export const NOT_LINEARIZABLE = metricAtLeast('violations', 1);
+export const HAS_STALE_READ = metricAtLeast('stale', 1);
+export const HAS_LOST_WRITE = metricAtLeast('lost', 1);

@@ -3,11 +3,26 @@
  * (a short scripted run) in which a partition leaves the client Asha with two of the five replicas.
  * The model also lists the behaviour that this run shows.
  */
-import type { Condition } from '../../../formats/lesson/types.ts';
+import type { ReadingCondition } from '../../../formats/lesson/types.ts';
 import { SECOND } from '../../../engine/model.ts';
-import { NARIMAN_POINT, checks, creek, everyoneVotes, pays, promotes } from './acts.ts';
-import { LINEARIZABLE, LOST, STALE, is, paid, sees, unanswered } from './claims.ts';
-import { onMap, step } from './script.ts';
+import {
+  NARIMAN_POINT,
+  readBalanceAt,
+  creekCables,
+  makeAllVotersAt,
+  payAt,
+  promoteAt,
+} from './acts.ts';
+import {
+  LINEARIZABLE,
+  HAS_LOST_WRITE,
+  HAS_STALE_READ,
+  metricIs,
+  lastWriteSucceeded,
+  lastReadIs,
+  lastWriteUnanswered,
+} from './claims.ts';
+import { mapOnlyStep, scriptStep } from './script.ts';
 import type { SceneScript } from './script.ts';
 
 interface DatabaseModel {
@@ -33,20 +48,28 @@ interface DatabaseModel {
 
 const MAJORITY_HOST = 'bkc';
 
-const CUT = onMap(2.9, [creek('cut', 2)], is('largestSide', 3));
+const CUT = mapOnlyStep(2.9, [creekCables('cut', 2)], metricIs('largestSide', 3));
 /**
  * The requests during the partition. Ravi pays on the majority side. Then Asha, whose side has
  * missed that payment, reads and pays.
  */
-const REQUESTS = [pays(3.5, 'ravi'), checks(4, 'asha'), pays(4.5, 'asha', 200)];
-const REFUSES = [paid('ravi'), sees('asha', null), unanswered('asha')];
-const READS_ONLY = [paid('ravi'), sees('asha', 600), STALE, unanswered('asha')];
+const REQUESTS = [payAt(3.5, 'ravi'), readBalanceAt(4, 'asha'), payAt(4.5, 'asha', 200)];
+const REFUSES = [lastWriteSucceeded('ravi'), lastReadIs('asha', null), lastWriteUnanswered('asha')];
+const READS_ONLY = [
+  lastWriteSucceeded('ravi'),
+  lastReadIs('asha', 600),
+  HAS_STALE_READ,
+  lastWriteUnanswered('asha'),
+];
 
 const LEADER_CUT_OFF = { leader: NARIMAN_POINT, shows: [], deeper: 'refuse' } as const;
-const cutOff = (...assertions: Condition[]) => [CUT, step(5.7, REQUESTS, ...assertions)];
-const afterRace = (...assertions: Condition[]) => [
-  step(1.9, [pays(1, 'asha', 50), pays(1, 'ravi', 20)], is('paid', 2)),
-  step(4.8, [creek('cut', 2), REQUESTS], ...REFUSES, ...assertions),
+const cutOff = (...assertions: ReadingCondition[]) => [
+  CUT,
+  scriptStep(5.7, REQUESTS, ...assertions),
+];
+const afterRace = (...assertions: ReadingCondition[]) => [
+  scriptStep(1.9, [payAt(1, 'asha', 50), payAt(1, 'ravi', 20)], metricIs('paid', 2)),
+  scriptStep(4.8, [creekCables('cut', 2), REQUESTS], ...REFUSES, ...assertions),
 ];
 
 /**
@@ -58,7 +81,7 @@ const primaryAt = (host: string) => ({
   'raft.reads': 'local',
   [`raft.start.${host}.elapsed`]: SECOND,
 });
-const FAILOVER = promotes('takeover', 3, MAJORITY_HOST);
+const FAILOVER = promoteAt('takeover', 3, MAJORITY_HOST);
 
 export const DATABASE_MODELS = {
   majority: {
@@ -76,12 +99,12 @@ export const DATABASE_MODELS = {
       // quorum.
       steps: [
         CUT,
-        step(
+        scriptStep(
           5.7,
-          [REQUESTS, checks(5.2, 'ravi')],
-          sees('ravi', 500),
-          sees('asha', null),
-          unanswered('asha'),
+          [REQUESTS, readBalanceAt(5.2, 'ravi')],
+          lastReadIs('ravi', 500),
+          lastReadIs('asha', null),
+          lastWriteUnanswered('asha'),
           LINEARIZABLE,
         ),
       ],
@@ -98,7 +121,10 @@ export const DATABASE_MODELS = {
     scene: {
       ...LEADER_CUT_OFF,
       service: { 'raft.reads': 'local', 'raft.maxAge': 3 * SECOND, 'raft.whenStale': 'refuse' },
-      steps: [CUT, step(5.8, [REQUESTS, checks(5.5, 'asha')], ...REFUSES, STALE)],
+      steps: [
+        CUT,
+        scriptStep(5.8, [REQUESTS, readBalanceAt(5.5, 'asha')], ...REFUSES, HAS_STALE_READ),
+      ],
     },
   },
   standby: {
@@ -121,12 +147,12 @@ export const DATABASE_MODELS = {
       deeper: 'two-leaders',
       steps: [
         CUT,
-        step(
+        scriptStep(
           6.7,
-          [FAILOVER, REQUESTS, creek('heal', 5.5)],
-          is('paid', 2),
-          LOST,
-          is('worli.value', 500),
+          [FAILOVER, REQUESTS, creekCables('heal', 5.5)],
+          metricIs('paid', 2),
+          HAS_LOST_WRITE,
+          metricIs('worli.value', 500),
         ),
       ],
     },
@@ -142,12 +168,12 @@ export const DATABASE_MODELS = {
         CUT,
         // Model a primary that stops accepting writes: once every replica is a voter, the old
         // primary reaches too few voters to confirm a write.
-        step(
+        scriptStep(
           7.7,
-          [FAILOVER, REQUESTS, everyoneVotes(5), pays(6, 'asha', 50), creek('heal', 6.5)],
-          is('asha.confirmed', 200),
-          unanswered('asha'),
-          LOST,
+          [FAILOVER, REQUESTS, makeAllVotersAt(5), payAt(6, 'asha', 50), creekCables('heal', 6.5)],
+          metricIs('asha.confirmed', 200),
+          lastWriteUnanswered('asha'),
+          HAS_LOST_WRITE,
         ),
       ],
     },
@@ -162,7 +188,13 @@ export const DATABASE_MODELS = {
       deeper: 'always',
       steps: [
         CUT,
-        step(6.7, [REQUESTS, creek('heal', 5.5)], is('paid', 2), LOST, is('andheri.value', 400)),
+        scriptStep(
+          6.7,
+          [REQUESTS, creekCables('heal', 5.5)],
+          metricIs('paid', 2),
+          HAS_LOST_WRITE,
+          metricIs('andheri.value', 400),
+        ),
       ],
     },
   },
@@ -170,7 +202,7 @@ export const DATABASE_MODELS = {
     cutOffSide: 'refuses',
     anomalies: 'lostUpdates',
     opens: 'race',
-    scene: { mode: 'tunable', shows: [], deeper: 'lock', steps: afterRace(is('lost', 1)) },
+    scene: { mode: 'tunable', shows: [], deeper: 'lock', steps: afterRace(metricIs('lost', 1)) },
   },
   paxos: {
     cutOffSide: 'refuses',
@@ -181,7 +213,7 @@ export const DATABASE_MODELS = {
       service: { read: 'SERIAL', write: 'SERIAL' },
       shows: [],
       deeper: 'lock',
-      steps: afterRace(is('lost', 0), LINEARIZABLE),
+      steps: afterRace(metricIs('lost', 0), LINEARIZABLE),
     },
   },
 } as const satisfies Readonly<Record<string, DatabaseModel>>;

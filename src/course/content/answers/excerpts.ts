@@ -5,20 +5,25 @@
 import { CLASSIC_SCENES } from '../classics/index.ts';
 import { LESSONS } from '../lessons/index.ts';
 import { scenesOf } from '../../../formats/lesson/scenes.ts';
-import type { Condition, EventDetail, Lesson, LessonStep } from '../../../formats/lesson/types.ts';
+import type {
+  ReadingCondition,
+  EventDetail,
+  Lesson,
+  LessonStep,
+} from '../../../formats/lesson/types.ts';
 import type { Run } from '../../../engine/scenario/types.ts';
 import {
   LINEARIZABLE,
-  LOST,
-  VIOLATED,
-  atLeast,
-  storedAt,
-  is,
-  leads,
-  paid,
-  unanswered,
+  HAS_LOST_WRITE,
+  NOT_LINEARIZABLE,
+  metricAtLeast,
+  writeHasCopies,
+  metricIs,
+  hostIsLeader,
+  lastWriteSucceeded,
+  lastWriteUnanswered,
 } from './claims.ts';
-import { pacedOver } from './script.ts';
+import { stepTiming } from './script.ts';
 
 /**
  * A step taken from a lesson: its number, counted from 1, and optional replacements for its
@@ -34,7 +39,7 @@ type PickedStep = readonly [
 ];
 
 /** A scene that consists of selected steps of a lesson. */
-export interface Excerpt {
+export interface LessonExcerpt {
   /** The id of the lesson from which the steps are taken. */
   readonly deeper: string;
   /**
@@ -44,7 +49,7 @@ export interface Excerpt {
   readonly picks: readonly PickedStep[];
 }
 
-const asserts = (...assertions: Condition[]) => ({ assertions });
+const asserts = (...assertions: ReadingCondition[]) => ({ assertions });
 const events = (shows: EventDetail[], ...runs: string[]) => ({
   figure: {
     kind: 'events',
@@ -55,25 +60,33 @@ const events = (shows: EventDetail[], ...runs: string[]) => ({
 });
 const BOTH = ['run1', 'run2'];
 
-const TWO_LEADERS = [2, asserts(is('leaders', 2), is('worli.term', 1), is('bkc.term', 2))] as const;
+const TWO_LEADERS = [
+  2,
+  asserts(metricIs('leaders', 2), metricIs('worli.term', 1), metricIs('bkc.term', 2)),
+] as const;
 const ONE_COMMITS = [
   3,
-  asserts(is('leaders', 2), storedAt('asha', 2), storedAt('ravi', 3), paid('ravi')),
+  asserts(
+    metricIs('leaders', 2),
+    writeHasCopies('asha', 2),
+    writeHasCopies('ravi', 3),
+    lastWriteSucceeded('ravi'),
+  ),
 ] as const;
-const BOTH_PAID = asserts(is('paid', 2), VIOLATED);
+const BOTH_PAID = asserts(metricIs('paid', 2), NOT_LINEARIZABLE);
 
-export const EXCERPTS = {
+export const LESSON_EXCERPTS = {
   cutOff: {
     names: ['CP'],
     deeper: 'refuse',
     picks: [
-      [3, asserts(is('largestSide', 4), is('andheri.value', 'bkc.value'))],
+      [3, asserts(metricIs('largestSide', 4), metricIs('andheri.value', 'bkc.value'))],
       [
         4,
         {
           caption: 'aSide',
           ...events(['verdict']),
-          ...asserts(unanswered('ravi'), paid('asha'), LINEARIZABLE),
+          ...asserts(lastWriteUnanswered('ravi'), lastWriteSucceeded('asha'), LINEARIZABLE),
         },
       ],
     ],
@@ -81,21 +94,21 @@ export const EXCERPTS = {
   fault: {
     deeper: 'refuse',
     picks: [
-      [1, asserts(is('largestSide', 5))],
-      [3, asserts(is('largestSide', 4), is('andheri.value', 'bkc.value'))],
+      [1, asserts(metricIs('largestSide', 5))],
+      [3, asserts(metricIs('largestSide', 4), metricIs('andheri.value', 'bkc.value'))],
     ],
   },
   choice: {
     deeper: 'story',
     names: ['CP', 'AP'],
     picks: [
-      [2, asserts(is('largestSide', 3))],
+      [2, asserts(metricIs('largestSide', 3))],
       [
         3,
         {
           caption: 'step2',
           ...events(['verdict']),
-          ...asserts(unanswered('asha'), paid('ravi'), LINEARIZABLE),
+          ...asserts(lastWriteUnanswered('asha'), lastWriteSucceeded('ravi'), LINEARIZABLE),
         },
       ],
       [4, { ...events(['verdict'], ...BOTH), ...BOTH_PAID }],
@@ -103,26 +116,38 @@ export const EXCERPTS = {
   },
   twoLeaders: {
     deeper: 'two-leaders',
-    picks: [[1, asserts(leads('worli'), is('largestSide', 3))], TWO_LEADERS, ONE_COMMITS],
+    picks: [
+      [1, asserts(hostIsLeader('worli'), metricIs('largestSide', 3))],
+      TWO_LEADERS,
+      ONE_COMMITS,
+    ],
   },
   stepsDown: {
     deeper: 'two-leaders',
     picks: [
       TWO_LEADERS,
       ONE_COMMITS,
-      [4, asserts(is('leaders', 1), is('worli.term', 2), unanswered('asha'), is('agree', true))],
+      [
+        4,
+        asserts(
+          metricIs('leaders', 1),
+          metricIs('worli.term', 2),
+          lastWriteUnanswered('asha'),
+          metricIs('agree', true),
+        ),
+      ],
     ],
   },
   splitVote: {
     deeper: 'split-vote',
     picks: [
-      [1, asserts(is('andheri.term', 1), is('worli.term', 1))],
+      [1, asserts(metricIs('andheri.term', 1), metricIs('worli.term', 1))],
       [
         2,
         asserts(
-          is('leaders', 0),
-          atLeast('andheri.refusedVotes', 1),
-          atLeast('worli.refusedVotes', 1),
+          metricIs('leaders', 0),
+          metricAtLeast('andheri.refusedVotes', 1),
+          metricAtLeast('worli.refusedVotes', 1),
         ),
       ],
     ],
@@ -130,19 +155,30 @@ export const EXCERPTS = {
   elected: {
     deeper: 'election',
     picks: [
-      [1, asserts(leads('bkc'))],
-      [2, asserts(is('leaders', 0))],
-      [3, asserts(is('leaders', 0), is('vashi.term', 2))],
-      [4, asserts(leads('vashi'))],
+      [1, asserts(hostIsLeader('bkc'))],
+      [2, asserts(metricIs('leaders', 0))],
+      [3, asserts(metricIs('leaders', 0), metricIs('vashi.term', 2))],
+      [4, asserts(hostIsLeader('vashi'))],
     ],
   },
   olderTerm: {
     deeper: 'figure-8',
     picks: [
-      [1, asserts(is('S1.term', 2), is('S2.lastIndex', 2), is('S3.lastIndex', 1))],
-      [2, asserts(leads('S5'), is('S5.term', 3))],
-      [3, asserts(leads('S1'), is('S1.term', 4), is('S3.lastIndex', 2))],
-      [6, asserts(leads('S5'), is('S5.term', 5), is('S2.lastIndex', 3), is('S3.lastIndex', 3))],
+      [
+        1,
+        asserts(metricIs('S1.term', 2), metricIs('S2.lastIndex', 2), metricIs('S3.lastIndex', 1)),
+      ],
+      [2, asserts(hostIsLeader('S5'), metricIs('S5.term', 3))],
+      [3, asserts(hostIsLeader('S1'), metricIs('S1.term', 4), metricIs('S3.lastIndex', 2))],
+      [
+        6,
+        asserts(
+          hostIsLeader('S5'),
+          metricIs('S5.term', 5),
+          metricIs('S2.lastIndex', 3),
+          metricIs('S3.lastIndex', 3),
+        ),
+      ],
     ],
   },
   staleFollower: { deeper: 'match-result', picks: [[1], [2], [3]] },
@@ -150,7 +186,7 @@ export const EXCERPTS = {
   overlap: {
     deeper: 'lock',
     picks: [
-      [1, { figure: null, ...asserts(paid('asha')) }],
+      [1, { figure: null, ...asserts(lastWriteSucceeded('asha')) }],
       [2, { caption: 'step2', figure: { kind: 'quorums', title: 'inTurn' } }],
     ],
   },
@@ -166,7 +202,7 @@ export const EXCERPTS = {
   race: {
     deeper: 'lock',
     picks: [
-      [3, { figure: null, ...asserts(is('paid', 2)) }],
+      [3, { figure: null, ...asserts(metricIs('paid', 2)) }],
       [5, { caption: 'noLock', ...events(['verdict']), ...BOTH_PAID }],
     ],
   },
@@ -179,7 +215,7 @@ export const EXCERPTS = {
         6,
         {
           ...events(['verdict'], ...BOTH),
-          ...asserts(is('paid', 1), is('waiting', 0), LINEARIZABLE),
+          ...asserts(metricIs('paid', 1), metricIs('waiting', 0), LINEARIZABLE),
         },
       ],
     ],
@@ -188,13 +224,13 @@ export const EXCERPTS = {
     deeper: 'always',
     names: ['Last write wins'],
     picks: [
-      [2, asserts(is('paid', 2), is('agree', false))],
+      [2, asserts(metricIs('paid', 2), metricIs('agree', false))],
       [
         4,
         {
           caption: 'step2',
           ...events(['stamps', 'end']),
-          ...asserts(LOST, is('worli.value', 200)),
+          ...asserts(HAS_LOST_WRITE, metricIs('worli.value', 200)),
         },
       ],
     ],
@@ -202,8 +238,8 @@ export const EXCERPTS = {
   merged: {
     deeper: 'likes',
     picks: [
-      [1, { caption: 'step1', ...asserts(is('agree', false)) }],
-      [3, { caption: 'keptApart', ...asserts(is('agree', true), is('lost', 0)) }],
+      [1, { caption: 'step1', ...asserts(metricIs('agree', false)) }],
+      [3, { caption: 'keptApart', ...asserts(metricIs('agree', true), metricIs('lost', 0)) }],
     ],
   },
   timedOut: {
@@ -214,14 +250,18 @@ export const EXCERPTS = {
         {
           caption: 'notTaken',
           figure: { kind: 'tries', title: 'oneTap' },
-          ...asserts(unanswered('asha'), is('ravi.lastRead', 600)),
+          ...asserts(lastWriteUnanswered('asha'), metricIs('ravi.lastRead', 600)),
         },
       ],
       [
         3,
         {
           caption: 'step2',
-          ...asserts(unanswered('asha'), is('ravi.lastRead', 400), is('before.ravi.lastRead', 600)),
+          ...asserts(
+            lastWriteUnanswered('asha'),
+            metricIs('ravi.lastRead', 400),
+            metricIs('before.ravi.lastRead', 600),
+          ),
         },
       ],
     ],
@@ -233,10 +273,10 @@ export const EXCERPTS = {
       [7, { caption: 'step2' }],
     ],
   },
-} as const satisfies Readonly<Record<string, Excerpt>>;
+} as const satisfies Readonly<Record<string, LessonExcerpt>>;
 
 /** Builds a lesson with the given id from the steps that the excerpt picks. */
-export function lessonOfExcerpt(id: string, { deeper, picks }: Excerpt): Lesson {
+export function lessonOfExcerpt(id: string, { deeper, picks }: LessonExcerpt): Lesson {
   const lesson = [...LESSONS, ...CLASSIC_SCENES].find((candidate) => candidate.id === deeper)!;
   const scenes = scenesOf(lesson);
   const steps = picks.map(([number, changes], index): LessonStep => {
@@ -268,7 +308,7 @@ export function lessonOfExcerpt(id: string, { deeper, picks }: Excerpt): Lesson 
       },
       startsAt: from,
       ...(shown && { shown }),
-      ...pacedOver(until - from),
+      ...stepTiming(until - from),
       assertions: conditions!,
       mechanism: mechanism && ['sequence', 'terms'].includes(mechanism.view) ? mechanism : null,
       ...(figure && { figure }),

@@ -3,33 +3,33 @@
  */
 import {
   NARIMAN_POINT,
-  SOUTH,
-  apart,
-  cables,
-  checks,
+  SOUTH_HOSTS,
+  blockMessagesBetween,
+  cablesAround,
+  readBalanceAt,
   crash,
-  creek,
-  electionTimers,
-  micros,
-  pays,
-  promotes,
+  creekCables,
+  fixedElectionTimeouts,
+  secondsToMicros,
+  payAt,
+  promoteAt,
   restart,
   slowDisk,
 } from './acts.ts';
 import {
   LINEARIZABLE,
-  LOST,
-  STALE,
-  atLeast,
-  atMost,
-  storedAt,
-  is,
-  leads,
-  paid,
-  sees,
-  unanswered,
+  HAS_LOST_WRITE,
+  HAS_STALE_READ,
+  metricAtLeast,
+  metricAtMost,
+  writeHasCopies,
+  metricIs,
+  hostIsLeader,
+  lastWriteSucceeded,
+  lastReadIs,
+  lastWriteUnanswered,
 } from './claims.ts';
-import { again, onMap, step } from './script.ts';
+import { replayStep, mapOnlyStep, scriptStep } from './script.ts';
 import type { SceneScript } from './script.ts';
 
 /**
@@ -38,7 +38,7 @@ import type { SceneScript } from './script.ts';
  */
 const SINGLE_VOTER = { 'raft.members': [NARIMAN_POINT] };
 const SLOW_LEADER = {
-  ...electionTimers({ bkc: 0.2, andheri: 0.3 }, 0.6),
+  ...fixedElectionTimeouts({ bkc: 0.2, andheri: 0.3 }, 0.6),
   'raft.diskStallsLeader': true,
 };
 /**
@@ -46,70 +46,74 @@ const SLOW_LEADER = {
  * out if BKC fails. `least` is Andheri's timeout, in seconds.
  */
 const timeouts = (least: number) => ({
-  ...electionTimers({ andheri: least }, 2 * least),
-  'raft.start.bkc.elapsed': micros(2 * least),
+  ...fixedElectionTimeouts({ andheri: least }, 2 * least),
+  'raft.start.bkc.elapsed': secondsToMicros(2 * least),
 });
 const forwarding = {
   view: 'sequence',
-  from: micros(1.99),
-  span: micros(0.12),
+  from: secondsToMicros(1.99),
+  span: secondsToMicros(0.12),
   rows: ['asha', NARIMAN_POINT, 'bkc', 'worli', 'andheri'],
 } as const;
 
 export const LEADER_SCENES = {
   'majority-enough': {
-    service: electionTimers({ [NARIMAN_POINT]: 0.2, bkc: 0.4 }, 1),
+    service: fixedElectionTimeouts({ [NARIMAN_POINT]: 0.2, bkc: 0.4 }, 1),
     shows: ['elections'],
     deeper: 'refuse',
     steps: [
-      step(
+      scriptStep(
         1.3,
-        [crash(0.9, 'andheri', 'vashi'), pays(1, 'asha')],
-        paid('asha'),
-        storedAt('asha', 3),
+        [crash(0.9, 'andheri', 'vashi'), payAt(1, 'asha')],
+        lastWriteSucceeded('asha'),
+        writeHasCopies('asha', 3),
       ),
-      step(
+      scriptStep(
         2.3,
-        [crash(1.35, ...SOUTH), restart(1.35, 'andheri', 'vashi'), checks(2.1, 'ravi')],
-        leads('bkc'),
-        sees('ravi', 500),
+        [
+          crash(1.35, ...SOUTH_HOSTS),
+          restart(1.35, 'andheri', 'vashi'),
+          readBalanceAt(2.1, 'ravi'),
+        ],
+        hostIsLeader('bkc'),
+        lastReadIs('ravi', 500),
       ),
     ],
   },
   'election-restriction': {
-    service: electionTimers({ [NARIMAN_POINT]: 0.25, bkc: 0.35, andheri: 0.45 }, 1),
+    service: fixedElectionTimeouts({ [NARIMAN_POINT]: 0.25, bkc: 0.35, andheri: 0.45 }, 1),
     off: ['preVote'],
     // Give Asha's requests a very short deadline, so that she can send three payments in quick
     // succession.
-    settings: { 'clients.asha.deadline': micros(0.015) },
+    settings: { 'clients.asha.deadline': secondsToMicros(0.015) },
     since: 1.79,
     shows: ['elections', 'defeats', 'logs'],
     deeper: 'election',
     steps: [
       {
         mechanism: { view: 'terms' },
-        ...step(
+        ...scriptStep(
           1.78,
           [
-            cables('cut', 0.9, NARIMAN_POINT),
-            [0.91, 0.93, 0.95].map((time) => pays(time, 'asha')),
+            cablesAround('cut', 0.9, NARIMAN_POINT),
+            [0.91, 0.93, 0.95].map((time) => payAt(time, 'asha')),
             crash(1, NARIMAN_POINT),
-            cables('heal', 1.5, NARIMAN_POINT),
-            pays(1.55, 'ravi'),
+            cablesAround('heal', 1.5, NARIMAN_POINT),
+            payAt(1.55, 'ravi'),
           ],
-          leads('bkc'),
-          paid('ravi'),
+          hostIsLeader('bkc'),
+          lastWriteSucceeded('ravi'),
         ),
       },
-      step(
+      scriptStep(
         2.15,
         [crash(1.8, 'bkc'), restart(1.8, NARIMAN_POINT)],
-        is(`${NARIMAN_POINT}.refusedVotes`, 3),
-        is(`${NARIMAN_POINT}.lastIndex`, 4),
-        is('andheri.lastIndex', 3),
-        is('leaders', 0),
+        metricIs(`${NARIMAN_POINT}.refusedVotes`, 3),
+        metricIs(`${NARIMAN_POINT}.lastIndex`, 4),
+        metricIs('andheri.lastIndex', 3),
+        metricIs('leaders', 0),
       ),
-      step(2.45, [], leads('andheri'), is('lost', 0)),
+      scriptStep(2.45, [], hostIsLeader('andheri'), metricIs('lost', 0)),
     ],
   },
   latency: {
@@ -121,44 +125,65 @@ export const LEADER_SCENES = {
     shows: ['times'],
     deeper: 'sunny',
     steps: [
-      step(2.2, [pays(2, 'asha')], paid('asha'), atLeast('asha.waitedMs', 60)),
-      again({ mode: 'ap' }, paid('asha'), atMost('asha.waitedMs', 9)),
+      scriptStep(
+        2.2,
+        [payAt(2, 'asha')],
+        lastWriteSucceeded('asha'),
+        metricAtLeast('asha.waitedMs', 60),
+      ),
+      replayStep({ mode: 'ap' }, lastWriteSucceeded('asha'), metricAtMost('asha.waitedMs', 9)),
     ],
   },
   'committed-entry': {
-    service: electionTimers({ [NARIMAN_POINT]: 0.2, andheri: 0.4 }, 1),
+    service: fixedElectionTimeouts({ [NARIMAN_POINT]: 0.2, andheri: 0.4 }, 1),
     shows: ['elections', 'values'],
     deeper: 'election',
     steps: [
-      onMap(
+      mapOnlyStep(
         1.2,
         [
-          pays(1, 'asha'),
-          { kind: 'crash', at: micros(1.05), host: NARIMAN_POINT, losesMessages: true },
+          payAt(1, 'asha'),
+          { kind: 'crash', at: secondsToMicros(1.05), host: NARIMAN_POINT, losesMessages: true },
         ],
-        paid('asha'),
-        is('andheri.value', 600),
-        is('worli.value', 600),
+        lastWriteSucceeded('asha'),
+        metricIs('andheri.value', 600),
+        metricIs('worli.value', 600),
       ),
-      step(1.95, [checks(1.8, 'ravi')], leads('andheri'), sees('ravi', 500)),
+      scriptStep(
+        1.95,
+        [readBalanceAt(1.8, 'ravi')],
+        hostIsLeader('andheri'),
+        lastReadIs('ravi', 500),
+      ),
     ],
   },
   'uncommitted-entry': {
-    service: electionTimers({ [NARIMAN_POINT]: 0.2, worli: 0.4 }, 1),
+    service: fixedElectionTimeouts({ [NARIMAN_POINT]: 0.2, worli: 0.4 }, 1),
     shows: ['elections'],
     deeper: 'figure-8',
     steps: [
-      onMap(
+      mapOnlyStep(
         1.15,
-        [creek('cut', 0.99), pays(1, 'asha'), crash(1.05, NARIMAN_POINT), creek('heal', 1.1)],
-        storedAt('asha', 2),
+        [
+          creekCables('cut', 0.99),
+          payAt(1, 'asha'),
+          crash(1.05, NARIMAN_POINT),
+          creekCables('heal', 1.1),
+        ],
+        writeHasCopies('asha', 2),
       ),
-      step(2.2, [checks(2.05, 'ravi')], leads('worli'), unanswered('asha'), sees('ravi', 500)),
-      again(
-        { service: electionTimers({ [NARIMAN_POINT]: 0.2, andheri: 0.4 }, 1) },
-        leads('andheri'),
-        unanswered('asha'),
-        sees('ravi', 600),
+      scriptStep(
+        2.2,
+        [readBalanceAt(2.05, 'ravi')],
+        hostIsLeader('worli'),
+        lastWriteUnanswered('asha'),
+        lastReadIs('ravi', 500),
+      ),
+      replayStep(
+        { service: fixedElectionTimeouts({ [NARIMAN_POINT]: 0.2, andheri: 0.4 }, 1) },
+        hostIsLeader('andheri'),
+        lastWriteUnanswered('asha'),
+        lastReadIs('ravi', 600),
       ),
     ],
   },
@@ -168,21 +193,31 @@ export const LEADER_SCENES = {
     shows: [],
     deeper: 'refuse',
     steps: [
-      step(2.3, [crash(2, NARIMAN_POINT), pays(2.1, 'ravi')], paid('ravi'), storedAt('ravi', 3)),
-      step(3.3, [crash(2.4, 'worli'), pays(3.1, 'ravi')], is('largestSide', 2), unanswered('ravi')),
-      again(
+      scriptStep(
+        2.3,
+        [crash(2, NARIMAN_POINT), payAt(2.1, 'ravi')],
+        lastWriteSucceeded('ravi'),
+        writeHasCopies('ravi', 3),
+      ),
+      scriptStep(
+        3.3,
+        [crash(2.4, 'worli'), payAt(3.1, 'ravi')],
+        metricIs('largestSide', 2),
+        lastWriteUnanswered('ravi'),
+      ),
+      replayStep(
         {
           settings: { replicas: 3 },
           interventions: [
             crash(2, NARIMAN_POINT),
-            pays(2.1, 'ravi'),
+            payAt(2.1, 'ravi'),
             crash(2.4, 'vashi'),
-            pays(3.1, 'ravi'),
+            payAt(3.1, 'ravi'),
           ],
         },
-        is('paid', 1),
-        is('largestSide', 1),
-        unanswered('ravi'),
+        metricIs('paid', 1),
+        metricIs('largestSide', 1),
+        lastWriteUnanswered('ravi'),
       ),
     ],
   },
@@ -192,8 +227,17 @@ export const LEADER_SCENES = {
     shows: [],
     deeper: 'down',
     steps: [
-      step(2.9, [crash(2, ...SOUTH), pays(2.7, 'ravi')], is('largestSide', 2), unanswered('ravi')),
-      again({ settings: { replicas: 5 } }, paid('ravi'), storedAt('ravi', 3)),
+      scriptStep(
+        2.9,
+        [crash(2, ...SOUTH_HOSTS), payAt(2.7, 'ravi')],
+        metricIs('largestSide', 2),
+        lastWriteUnanswered('ravi'),
+      ),
+      replayStep(
+        { settings: { replicas: 5 } },
+        lastWriteSucceeded('ravi'),
+        writeHasCopies('ravi', 3),
+      ),
     ],
   },
   'more-replicas': {
@@ -203,8 +247,17 @@ export const LEADER_SCENES = {
     shows: ['times'],
     deeper: 'sunny',
     steps: [
-      step(2.15, [pays(2, 'asha')], paid('asha'), atLeast('asha.waitedMs', 48)),
-      again({ settings: { replicas: 5 } }, paid('asha'), atMost('asha.waitedMs', 47)),
+      scriptStep(
+        2.15,
+        [payAt(2, 'asha')],
+        lastWriteSucceeded('asha'),
+        metricAtLeast('asha.waitedMs', 48),
+      ),
+      replayStep(
+        { settings: { replicas: 5 } },
+        lastWriteSucceeded('asha'),
+        metricAtMost('asha.waitedMs', 47),
+      ),
     ],
   },
   'lost-quorum': {
@@ -212,13 +265,17 @@ export const LEADER_SCENES = {
     shows: [],
     deeper: 'down',
     steps: [
-      step(
+      scriptStep(
         2.8,
-        [crash(2, 'bkc', 'vashi', 'worli'), pays(2.6, 'asha'), checks(2.6, 'ravi')],
-        unanswered('asha'),
-        sees('ravi', null),
+        [crash(2, 'bkc', 'vashi', 'worli'), payAt(2.6, 'asha'), readBalanceAt(2.6, 'ravi')],
+        lastWriteUnanswered('asha'),
+        lastReadIs('ravi', null),
       ),
-      again({ service: { 'raft.reads': 'local' } }, unanswered('asha'), sees('ravi', 600)),
+      replayStep(
+        { service: { 'raft.reads': 'local' } },
+        lastWriteUnanswered('asha'),
+        lastReadIs('ravi', 600),
+      ),
     ],
   },
   'force-new-leader': {
@@ -226,24 +283,28 @@ export const LEADER_SCENES = {
     shows: [],
     deeper: 'down',
     steps: [
-      step(
+      scriptStep(
         2.3,
-        [crash(2, 'andheri', 'vashi'), pays(2.1, 'asha')],
-        paid('asha'),
-        storedAt('asha', 3),
+        [crash(2, 'andheri', 'vashi'), payAt(2.1, 'asha')],
+        lastWriteSucceeded('asha'),
+        writeHasCopies('asha', 3),
       ),
-      step(
+      scriptStep(
         3.2,
-        [crash(2.4, 'bkc', ...SOUTH), restart(2.4, 'andheri', 'vashi'), checks(3, 'ravi')],
-        is('leaders', 0),
-        sees('ravi', null),
+        [
+          crash(2.4, 'bkc', ...SOUTH_HOSTS),
+          restart(2.4, 'andheri', 'vashi'),
+          readBalanceAt(3, 'ravi'),
+        ],
+        metricIs('leaders', 0),
+        lastReadIs('ravi', null),
       ),
-      step(
+      scriptStep(
         3.8,
-        [promotes('takeover', 3.3, 'andheri'), checks(3.6, 'ravi')],
-        leads('andheri'),
-        sees('ravi', 600),
-        STALE,
+        [promoteAt('takeover', 3.3, 'andheri'), readBalanceAt(3.6, 'ravi')],
+        hostIsLeader('andheri'),
+        lastReadIs('ravi', 600),
+        HAS_STALE_READ,
       ),
     ],
   },
@@ -252,14 +313,24 @@ export const LEADER_SCENES = {
     shows: ['end'],
     deeper: 'two-leaders',
     steps: [
-      step(
+      scriptStep(
         2.4,
-        [cables('cut', 2, NARIMAN_POINT), pays(2.2, 'asha', 400)],
-        paid('asha'),
-        storedAt('asha', 1),
+        [cablesAround('cut', 2, NARIMAN_POINT), payAt(2.2, 'asha', 400)],
+        lastWriteSucceeded('asha'),
+        writeHasCopies('asha', 1),
       ),
-      onMap(2.9, [promotes('takeover', 2.5, 'bkc')], leads('bkc'), is('bkc.value', 600)),
-      step(3.6, [cables('heal', 3, NARIMAN_POINT)], LOST, is(`${NARIMAN_POINT}.value`, 600)),
+      mapOnlyStep(
+        2.9,
+        [promoteAt('takeover', 2.5, 'bkc')],
+        hostIsLeader('bkc'),
+        metricIs('bkc.value', 600),
+      ),
+      scriptStep(
+        3.6,
+        [cablesAround('heal', 3, NARIMAN_POINT)],
+        HAS_LOST_WRITE,
+        metricIs(`${NARIMAN_POINT}.value`, 600),
+      ),
     ],
   },
   relational: {
@@ -267,18 +338,18 @@ export const LEADER_SCENES = {
     shows: ['verdict'],
     deeper: 'beat',
     steps: [
-      step(
+      scriptStep(
         3.4,
-        [cables('cut', 2, NARIMAN_POINT), pays(2.8, 'asha'), checks(3.2, 'ravi')],
-        unanswered('asha'),
+        [cablesAround('cut', 2, NARIMAN_POINT), payAt(2.8, 'asha'), readBalanceAt(3.2, 'ravi')],
+        lastWriteUnanswered('asha'),
         LINEARIZABLE,
       ),
-      again(
+      replayStep(
         { service: { ...SINGLE_VOTER, 'raft.reads': 'local' } },
-        paid('asha'),
-        storedAt('asha', 1),
-        sees('ravi', 600),
-        STALE,
+        lastWriteSucceeded('asha'),
+        writeHasCopies('asha', 1),
+        lastReadIs('ravi', 600),
+        HAS_STALE_READ,
       ),
     ],
   },
@@ -287,14 +358,19 @@ export const LEADER_SCENES = {
     shows: ['elections', 'times'],
     deeper: 'election',
     steps: [
-      onMap(2.15, [crash(2, 'bkc'), pays(2.02, 'asha')], is('leaders', 0), is('paid', 0)),
-      step(
+      mapOnlyStep(
+        2.15,
+        [crash(2, 'bkc'), payAt(2.02, 'asha')],
+        metricIs('leaders', 0),
+        metricIs('paid', 0),
+      ),
+      scriptStep(
         3.3,
-        [pays(3.1, 'ravi')],
-        unanswered('asha'),
-        paid('ravi'),
-        atLeast('electedAfterMs', 150),
-        atMost('electedAfterMs', 1000),
+        [payAt(3.1, 'ravi')],
+        lastWriteUnanswered('asha'),
+        lastWriteSucceeded('ravi'),
+        metricAtLeast('electedAfterMs', 150),
+        metricAtMost('electedAfterMs', 1000),
       ),
     ],
   },
@@ -303,16 +379,16 @@ export const LEADER_SCENES = {
     shows: ['elections', 'defeats', 'times'],
     deeper: 'election',
     steps: [
-      step(3, [crash(2, 'bkc')], is('leaders', 1), atMost('electedAfterMs', 600)),
-      again(
+      scriptStep(3, [crash(2, 'bkc')], metricIs('leaders', 1), metricAtMost('electedAfterMs', 600)),
+      replayStep(
         { service: timeouts(2), until: 4.5 },
-        is('leaders', 1),
-        atLeast('electedAfterMs', 1900),
+        metricIs('leaders', 1),
+        metricAtLeast('electedAfterMs', 1900),
       ),
-      again(
+      replayStep(
         { service: timeouts(0.01), interventions: [] },
-        is('leaders', 0),
-        atLeast('andheri.term', 10),
+        metricIs('leaders', 0),
+        metricAtLeast('andheri.term', 10),
       ),
     ],
   },
@@ -322,10 +398,19 @@ export const LEADER_SCENES = {
     deeper: 'sunny',
     steps: [
       {
-        ...step(2.03, [pays(2, 'asha')], leads('bkc'), storedAt('asha', 1), is('paid', 0)),
+        ...scriptStep(
+          2.03,
+          [payAt(2, 'asha')],
+          hostIsLeader('bkc'),
+          writeHasCopies('asha', 1),
+          metricIs('paid', 0),
+        ),
         mechanism: forwarding,
       },
-      { ...step(2.11, [], leads('bkc'), paid('asha')), mechanism: forwarding },
+      {
+        ...scriptStep(2.11, [], hostIsLeader('bkc'), lastWriteSucceeded('asha')),
+        mechanism: forwarding,
+      },
     ],
   },
   'leader-transfer': {
@@ -333,17 +418,17 @@ export const LEADER_SCENES = {
     shows: ['elections', 'times'],
     deeper: 'election',
     steps: [
-      step(
+      scriptStep(
         3.2,
-        [crash(2, 'vashi'), pays(2.1, 'asha')],
-        unanswered('asha'),
-        atLeast('electedAfterMs', 150),
+        [crash(2, 'vashi'), payAt(2.1, 'asha')],
+        lastWriteUnanswered('asha'),
+        metricAtLeast('electedAfterMs', 150),
       ),
-      again(
-        { interventions: [promotes('transfer', 2, 'bkc'), pays(2.1, 'asha')] },
-        leads('bkc'),
-        paid('asha'),
-        atMost('electedAfterMs', 140),
+      replayStep(
+        { interventions: [promoteAt('transfer', 2, 'bkc'), payAt(2.1, 'asha')] },
+        hostIsLeader('bkc'),
+        lastWriteSucceeded('asha'),
+        metricAtMost('electedAfterMs', 140),
       ),
     ],
   },
@@ -352,17 +437,26 @@ export const LEADER_SCENES = {
     shows: ['elections'],
     deeper: 'down',
     steps: [
-      onMap(1.3, [slowDisk(1, 'bkc', 2), pays(1.1, 'asha')], leads('bkc'), is('largestSide', 5)),
-      step(1.8, [], leads('andheri'), is('largestSide', 5)),
+      mapOnlyStep(
+        1.3,
+        [slowDisk(1, 'bkc', 2), payAt(1.1, 'asha')],
+        hostIsLeader('bkc'),
+        metricIs('largestSide', 5),
+      ),
+      scriptStep(1.8, [], hostIsLeader('andheri'), metricIs('largestSide', 5)),
     ],
   },
   'crashed-or-slow': {
-    service: electionTimers({ bkc: 0.2, andheri: 0.3 }, 0.6),
+    service: fixedElectionTimeouts({ bkc: 0.2, andheri: 0.3 }, 0.6),
     shows: ['elections', 'times'],
     deeper: 'down',
     steps: [
-      step(1.6, [crash(1, 'bkc')], leads('andheri'), is('bkc.value', null)),
-      again({ interventions: [cables('cut', 1, 'bkc')] }, leads('andheri'), is('bkc.value', 600)),
+      scriptStep(1.6, [crash(1, 'bkc')], hostIsLeader('andheri'), metricIs('bkc.value', null)),
+      replayStep(
+        { interventions: [cablesAround('cut', 1, 'bkc')] },
+        hostIsLeader('andheri'),
+        metricIs('bkc.value', 600),
+      ),
     ],
   },
   'partial-partition': {
@@ -370,8 +464,19 @@ export const LEADER_SCENES = {
     shows: ['elections', 'defeats'],
     deeper: 'two-leaders',
     steps: [
-      step(2.7, [apart(2, 'bkc', ...SOUTH)], leads('bkc'), atLeast('worli.refusedVotes', 2)),
-      step(2.9, [pays(2.75, 'ravi')], leads('bkc'), paid('ravi'), storedAt('ravi', 3)),
+      scriptStep(
+        2.7,
+        [blockMessagesBetween(2, 'bkc', ...SOUTH_HOSTS)],
+        hostIsLeader('bkc'),
+        metricAtLeast('worli.refusedVotes', 2),
+      ),
+      scriptStep(
+        2.9,
+        [payAt(2.75, 'ravi')],
+        hostIsLeader('bkc'),
+        lastWriteSucceeded('ravi'),
+        writeHasCopies('ravi', 3),
+      ),
     ],
   },
 } as const satisfies Readonly<Record<string, SceneScript>>;

@@ -13,12 +13,12 @@ import { DATABASE_MODELS } from './database-models.ts';
 import type { DatabaseModelId } from './database-models.ts';
 import { DATABASES, DATABASE_IDS } from './databases.ts';
 import type { DatabaseId } from './databases.ts';
-import { EXCERPTS, lessonOfExcerpt } from './excerpts.ts';
-import type { Excerpt } from './excerpts.ts';
+import { LESSON_EXCERPTS, lessonOfExcerpt } from './excerpts.ts';
+import type { LessonExcerpt } from './excerpts.ts';
 import { LEADER_SCENES } from './leaders.ts';
 import { LOCK_SCENES } from './locks.ts';
 import { ANSWER_PREFIX } from '../../../formats/lesson/answer-prefix.ts';
-import { QUESTIONS, QUESTION_IDS } from './questions.ts';
+import { SCENE_BY_QUESTION, QUESTION_IDS } from './questions.ts';
 import type { QuestionId } from './questions.ts';
 import { QUORUM_SCENES } from './quorums.ts';
 import { READ_SCENES } from './reads.ts';
@@ -33,7 +33,7 @@ const SCENES = {
   ...QUORUM_SCENES,
   ...SAFEGUARD_SCENES,
   ...BUG_SCENES,
-  ...EXCERPTS,
+  ...LESSON_EXCERPTS,
 };
 
 export type SceneId = keyof typeof SCENES;
@@ -69,7 +69,7 @@ const answer = (subject: AnswerSubject, scene: Answer['scene']): Answer => ({
 });
 
 export const ANSWERS: readonly Answer[] = [
-  ...QUESTION_IDS.map((question) => answer({ question }, QUESTIONS[question])),
+  ...QUESTION_IDS.map((question) => answer({ question }, SCENE_BY_QUESTION[question])),
   ...(Object.keys(SAFEGUARD_SCENES) as SafeguardId[]).map((id) => answer({ safeguard: id }, id)),
   ...(Object.keys(BUG_SCENES) as ScriptedBug[]).map((bug) => answer({ bug }, bug)),
   ...DATABASE_IDS.flatMap((database) =>
@@ -80,22 +80,24 @@ export const ANSWERS: readonly Answer[] = [
 ];
 
 /** Returns the definition of the scene that the answer plays. */
-export const sceneNamed = ({ subject, scene }: Answer): SceneScript | Excerpt =>
+export const sceneOfAnswer = ({ subject, scene }: Answer): SceneScript | LessonExcerpt =>
   'database' in subject
     ? DATABASE_MODELS[scene as DatabaseModelId].scene
     : SCENES[scene as SceneId];
 
-export const answerAt = (id: string): Answer | undefined =>
+export const findAnswerById = (id: string): Answer | undefined =>
   ANSWERS.find((candidate) => candidate.id === id);
 
-export const lessonIdOf = ({ id }: Answer): string => ANSWER_PREFIX + id;
+export const lessonIdOfAnswer = ({ id }: Answer): string => ANSWER_PREFIX + id;
 
 /**
  * Returns the answer that the lesson with this id plays, or undefined if the lesson is not an
  * answer.
  */
-export const answerOf = (lessonId: string): Answer | undefined =>
-  lessonId.startsWith(ANSWER_PREFIX) ? answerAt(lessonId.slice(ANSWER_PREFIX.length)) : undefined;
+export const findAnswerByLessonId = (lessonId: string): Answer | undefined =>
+  lessonId.startsWith(ANSWER_PREFIX)
+    ? findAnswerById(lessonId.slice(ANSWER_PREFIX.length))
+    : undefined;
 
 /**
  * Caches each answer's lesson. Built-in lessons are recognised by object identity, so a lesson must
@@ -104,16 +106,16 @@ export const answerOf = (lessonId: string): Answer | undefined =>
 const lessons = new Map<Answer, Lesson>();
 
 export function lessonOfAnswer(source: Answer): Lesson {
-  const id = lessonIdOf(source);
-  const scene = sceneNamed(source);
+  const id = lessonIdOfAnswer(source);
+  const scene = sceneOfAnswer(source);
   if (!lessons.has(source))
     lessons.set(source, 'picks' in scene ? lessonOfExcerpt(id, scene) : lessonOfScript(id, scene));
   return lessons.get(source)!;
 }
 
 /** Returns how long the subject's answer takes to play, in real seconds. */
-export function secondsOfAnswer(subject: AnswerSubject): number {
-  const { steps } = lessonOfAnswer(answerAt(answerIdOf(subject))!);
+export function answerDurationSeconds(subject: AnswerSubject): number {
+  const { steps } = lessonOfAnswer(findAnswerById(answerIdOf(subject))!);
   return Math.round(
     steps.reduce((sum, { duration = 0, speed = 1 }) => sum + duration / speed / SECOND, 0),
   );

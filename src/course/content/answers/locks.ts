@@ -3,13 +3,20 @@
  * lock is modelled as paying the wallet's whole balance, which only one client should be able to
  * do.
  */
-import { NARIMAN_POINT, cables, micros, pays, promotes } from './acts.ts';
-import { LINEARIZABLE, is, leads, paid, storedAt, unanswered } from './claims.ts';
-import { again, step } from './script.ts';
+import { NARIMAN_POINT, cablesAround, secondsToMicros, payAt, promoteAt } from './acts.ts';
+import {
+  LINEARIZABLE,
+  metricIs,
+  hostIsLeader,
+  lastWriteSucceeded,
+  writeHasCopies,
+  lastWriteUnanswered,
+} from './claims.ts';
+import { replayStep, scriptStep } from './script.ts';
 import type { SceneScript } from './script.ts';
 
-const ASHA_LOCKS = [cables('cut', 2, NARIMAN_POINT), pays(2.2, 'asha', 600)];
-const RAVI_LOCKS = pays(3.7, 'ravi', 600);
+const ASHA_LOCKS = [cablesAround('cut', 2, NARIMAN_POINT), payAt(2.2, 'asha', 600)];
+const RAVI_LOCKS = payAt(3.7, 'ravi', 600);
 
 export const LOCK_SCENES = {
   'lock-holders': {
@@ -22,32 +29,32 @@ export const LOCK_SCENES = {
     shows: ['verdict'],
     deeper: 'two-leaders',
     steps: [
-      step(2.4, ASHA_LOCKS, paid('asha'), storedAt('asha', 1)),
-      step(
+      scriptStep(2.4, ASHA_LOCKS, lastWriteSucceeded('asha'), writeHasCopies('asha', 1)),
+      scriptStep(
         4,
-        [promotes('takeover', 2.5, 'andheri'), RAVI_LOCKS],
-        leads('andheri'),
-        paid('asha'),
-        paid('ravi'),
+        [promoteAt('takeover', 2.5, 'andheri'), RAVI_LOCKS],
+        hostIsLeader('andheri'),
+        lastWriteSucceeded('asha'),
+        lastWriteSucceeded('ravi'),
       ),
-      again(
+      replayStep(
         {
           service: { 'raft.members': [NARIMAN_POINT, 'andheri', 'vashi'] },
           interventions: [...ASHA_LOCKS, RAVI_LOCKS],
           until: 4,
         },
-        unanswered('asha'),
-        paid('ravi'),
-        is('leaders', 2),
+        lastWriteUnanswered('asha'),
+        lastWriteSucceeded('ravi'),
+        metricIs('leaders', 2),
       ),
       {
-        mechanism: { view: 'terms', moments: [micros(4)] },
-        ...step(
+        mechanism: { view: 'terms', moments: [secondsToMicros(4)] },
+        ...scriptStep(
           4.5,
-          [cables('heal', 4.1, NARIMAN_POINT)],
-          is('leaders', 1),
-          is(`${NARIMAN_POINT}.leads`, false),
-          is('paid', 1),
+          [cablesAround('heal', 4.1, NARIMAN_POINT)],
+          metricIs('leaders', 1),
+          metricIs(`${NARIMAN_POINT}.leads`, false),
+          metricIs('paid', 1),
           LINEARIZABLE,
         ),
       },

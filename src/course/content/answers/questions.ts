@@ -8,7 +8,7 @@ import type { SceneId } from './list.ts';
  * Maps the id of each question to the scene (a short scripted run) that demonstrates its answer.
  * The ids appear in URLs.
  */
-export const QUESTIONS = {
+export const SCENE_BY_QUESTION = {
   'partition-or-shard': 'fault',
   'during-partition': 'choice',
   'available-or-tolerant': 'cutOff',
@@ -83,6 +83,6 @@ export const QUESTIONS = {
   retry: 'retried',
 } as const satisfies Readonly<Record<string, SceneId>>;
 
-export type QuestionId = keyof typeof QUESTIONS;
+export type QuestionId = keyof typeof SCENE_BY_QUESTION;
 
-export const QUESTION_IDS = Object.keys(QUESTIONS) as readonly QuestionId[];
+export const QUESTION_IDS = Object.keys(SCENE_BY_QUESTION) as readonly QuestionId[];

@@ -2,9 +2,25 @@
  * Scenes (short scripted runs) that answer common questions about consistency levels, such as
  * QUORUM.
  */
-import { HOSTS, SOUTH, cables, checks, crash, creek, pays, restart } from './acts.ts';
-import { STALE, storedAt, is, paid, sees, unanswered } from './claims.ts';
-import { again, step } from './script.ts';
+import {
+  HOSTS,
+  SOUTH_HOSTS,
+  cablesAround,
+  readBalanceAt,
+  crash,
+  creekCables,
+  payAt,
+  restart,
+} from './acts.ts';
+import {
+  HAS_STALE_READ,
+  writeHasCopies,
+  metricIs,
+  lastWriteSucceeded,
+  lastReadIs,
+  lastWriteUnanswered,
+} from './claims.ts';
+import { replayStep, scriptStep } from './script.ts';
 import type { SceneScript } from './script.ts';
 
 const atLevel = (level: string) => ({ service: { read: level, write: level } });
@@ -13,7 +29,7 @@ const atLevel = (level: string) => ({ service: { read: level, write: level } });
  * A payment that is stored on only one replica. That replica is cut off after the payment has read
  * from a quorum, but before the write reaches the other replicas.
  */
-export const STRANDED_PAYMENT = [pays(1, 'ravi'), cables('cut', 1.06, 'andheri')];
+export const PAYMENT_ON_ONE_REPLICA = [payAt(1, 'ravi'), cablesAround('cut', 1.06, 'andheri')];
 
 export const QUORUM_SCENES = {
   'replicas-down': {
@@ -23,13 +39,13 @@ export const QUORUM_SCENES = {
     shows: [],
     deeper: 'quorum',
     steps: [
-      step(
+      scriptStep(
         2.1,
-        [crash(1, 'andheri', 'vashi'), pays(1.8, 'asha')],
-        paid('asha'),
-        storedAt('asha', 3),
+        [crash(1, 'andheri', 'vashi'), payAt(1.8, 'asha')],
+        lastWriteSucceeded('asha'),
+        writeHasCopies('asha', 3),
       ),
-      again(atLevel('ALL'), unanswered('asha')),
+      replayStep(atLevel('ALL'), lastWriteUnanswered('asha')),
     ],
   },
   'failed-write': {
@@ -37,8 +53,17 @@ export const QUORUM_SCENES = {
     shows: ['end'],
     deeper: 'pending',
     steps: [
-      step(2.1, STRANDED_PAYMENT, unanswered('ravi'), storedAt('ravi', 1)),
-      step(3.2, [cables('heal', 2.2, 'andheri'), checks(3, 'ravi')], sees('ravi', 500)),
+      scriptStep(
+        2.1,
+        PAYMENT_ON_ONE_REPLICA,
+        lastWriteUnanswered('ravi'),
+        writeHasCopies('ravi', 1),
+      ),
+      scriptStep(
+        3.2,
+        [cablesAround('heal', 2.2, 'andheri'), readBalanceAt(3, 'ravi')],
+        lastReadIs('ravi', 500),
+      ),
     ],
   },
   'returning-replica': {
@@ -47,9 +72,19 @@ export const QUORUM_SCENES = {
     shows: [],
     deeper: 'boards',
     steps: [
-      step(2.1, [crash(1, 'andheri'), pays(1.8, 'asha')], paid('asha'), is('andheri.value', null)),
-      step(2.3, [restart(2.2, 'andheri'), checks(2.205, 'ravi')], sees('ravi', 600), STALE),
-      again({ service: { read: 'QUORUM' } }, sees('ravi', 500)),
+      scriptStep(
+        2.1,
+        [crash(1, 'andheri'), payAt(1.8, 'asha')],
+        lastWriteSucceeded('asha'),
+        metricIs('andheri.value', null),
+      ),
+      scriptStep(
+        2.3,
+        [restart(2.2, 'andheri'), readBalanceAt(2.205, 'ravi')],
+        lastReadIs('ravi', 600),
+        HAS_STALE_READ,
+      ),
+      replayStep({ service: { read: 'QUORUM' } }, lastReadIs('ravi', 500)),
     ],
   },
   'write-at-one': {
@@ -59,18 +94,18 @@ export const QUORUM_SCENES = {
     shows: ['end'],
     deeper: 'quorum',
     steps: [
-      step(
+      scriptStep(
         1.3,
-        [cables('cut', 1, 'andheri'), pays(1.1, 'ravi')],
-        paid('ravi'),
-        storedAt('ravi', 1),
+        [cablesAround('cut', 1, 'andheri'), payAt(1.1, 'ravi')],
+        lastWriteSucceeded('ravi'),
+        writeHasCopies('ravi', 1),
       ),
-      step(
+      scriptStep(
         2.6,
-        [crash(1.4, 'andheri'), restart(1.7, 'andheri'), cables('heal', 1.7, 'andheri')],
-        is('lost', 1),
-        is('andheri.value', 600),
-        is('agree', true),
+        [crash(1.4, 'andheri'), restart(1.7, 'andheri'), cablesAround('heal', 1.7, 'andheri')],
+        metricIs('lost', 1),
+        metricIs('andheri.value', 600),
+        metricIs('agree', true),
       ),
     ],
   },
@@ -78,14 +113,23 @@ export const QUORUM_SCENES = {
     mode: 'tunable',
     ...atLevel('LOCAL_QUORUM'),
     settings: Object.fromEntries(
-      HOSTS.map((site) => [`sites.${site}.region`, SOUTH.includes(site) ? 'south' : 'north']),
+      HOSTS.map((site) => [`sites.${site}.region`, SOUTH_HOSTS.includes(site) ? 'south' : 'north']),
     ),
     shows: [],
     deeper: 'quorum',
     steps: [
-      step(2.3, [creek('cut', 1), pays(1.8, 'asha'), pays(2, 'ravi')], paid('asha'), paid('ravi')),
-      again(atLevel('QUORUM'), unanswered('asha'), paid('ravi')),
-      again({ service: { write: 'EACH_QUORUM' } }, unanswered('asha'), unanswered('ravi')),
+      scriptStep(
+        2.3,
+        [creekCables('cut', 1), payAt(1.8, 'asha'), payAt(2, 'ravi')],
+        lastWriteSucceeded('asha'),
+        lastWriteSucceeded('ravi'),
+      ),
+      replayStep(atLevel('QUORUM'), lastWriteUnanswered('asha'), lastWriteSucceeded('ravi')),
+      replayStep(
+        { service: { write: 'EACH_QUORUM' } },
+        lastWriteUnanswered('asha'),
+        lastWriteUnanswered('ravi'),
+      ),
     ],
   },
 } as const satisfies Readonly<Record<string, SceneScript>>;

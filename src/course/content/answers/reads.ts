@@ -1,45 +1,67 @@
 /** Scenes (short scripted runs) that answer common questions about reads in Raft. */
 import { SECOND } from '../../../engine/model.ts';
-import { NARIMAN_POINT, cables, checks, electionTimers, moves, pays } from './acts.ts';
-import { LINEARIZABLE, STALE, is, paid, sees } from './claims.ts';
-import { again, step } from './script.ts';
+import {
+  NARIMAN_POINT,
+  cablesAround,
+  readBalanceAt,
+  fixedElectionTimeouts,
+  moveClientAt,
+  payAt,
+} from './acts.ts';
+import {
+  LINEARIZABLE,
+  HAS_STALE_READ,
+  metricIs,
+  lastWriteSucceeded,
+  lastReadIs,
+} from './claims.ts';
+import { replayStep, scriptStep } from './script.ts';
 import type { SceneScript } from './script.ts';
 
 export const READ_SCENES = {
   'reads-in-log': {
-    service: electionTimers({ bkc: 0.2 }, 0.6),
+    service: fixedElectionTimeouts({ bkc: 0.2 }, 0.6),
     shows: ['logs'],
     deeper: 'sunny',
     steps: [
-      step(1.3, [checks(1, 'ravi'), pays(1.15, 'asha')], paid('asha'), is('bkc.lastIndex', 2)),
-      step(
+      scriptStep(
+        1.3,
+        [readBalanceAt(1, 'ravi'), payAt(1.15, 'asha')],
+        lastWriteSucceeded('asha'),
+        metricIs('bkc.lastIndex', 2),
+      ),
+      scriptStep(
         1.7,
-        [checks(1.35, 'ravi'), checks(1.5, 'asha')],
-        sees('ravi', 500),
-        sees('asha', 500),
-        is('bkc.lastIndex', 2),
+        [readBalanceAt(1.35, 'ravi'), readBalanceAt(1.5, 'asha')],
+        lastReadIs('ravi', 500),
+        lastReadIs('asha', 500),
+        metricIs('bkc.lastIndex', 2),
       ),
     ],
   },
   'lagging-follower': {
-    service: { ...electionTimers({ [NARIMAN_POINT]: 0.2 }, 0.4), 'raft.reads': 'local' },
+    service: { ...fixedElectionTimeouts({ [NARIMAN_POINT]: 0.2 }, 0.4), 'raft.reads': 'local' },
     settings: { replicas: 3 },
     shows: [],
     deeper: 'match-result',
     steps: [
-      step(
+      scriptStep(
         1.125,
-        [cables('cut', 0.99, 'andheri'), pays(1, 'asha'), checks(1.1, 'asha')],
-        paid('asha'),
-        sees('asha', 500),
+        [cablesAround('cut', 0.99, 'andheri'), payAt(1, 'asha'), readBalanceAt(1.1, 'asha')],
+        lastWriteSucceeded('asha'),
+        lastReadIs('asha', 500),
       ),
-      step(
+      scriptStep(
         1.3,
-        [cables('heal', 1.13, 'andheri'), moves(1.13, 'asha', 'andheri'), checks(1.135, 'asha')],
-        sees('asha', 600),
-        STALE,
+        [
+          cablesAround('heal', 1.13, 'andheri'),
+          moveClientAt(1.13, 'asha', 'andheri'),
+          readBalanceAt(1.135, 'asha'),
+        ],
+        lastReadIs('asha', 600),
+        HAS_STALE_READ,
       ),
-      again({ service: { 'raft.session': true } }, sees('asha', 500), LINEARIZABLE),
+      replayStep({ service: { 'raft.session': true } }, lastReadIs('asha', 500), LINEARIZABLE),
     ],
   },
   'knows-stale': {
@@ -48,14 +70,14 @@ export const READ_SCENES = {
     shows: [],
     deeper: 'boards',
     steps: [
-      step(
+      scriptStep(
         2.6,
-        [cables('cut', 2, 'andheri'), pays(2.2, 'asha'), checks(2.5, 'ravi')],
-        paid('asha'),
-        sees('ravi', 600),
-        STALE,
+        [cablesAround('cut', 2, 'andheri'), payAt(2.2, 'asha'), readBalanceAt(2.5, 'ravi')],
+        lastWriteSucceeded('asha'),
+        lastReadIs('ravi', 600),
+        HAS_STALE_READ,
       ),
-      step(3.5, [checks(3.3, 'ravi')], sees('ravi', null)),
+      scriptStep(3.5, [readBalanceAt(3.3, 'ravi')], lastReadIs('ravi', null)),
     ],
   },
 } as const satisfies Readonly<Record<string, SceneScript>>;

@@ -2,24 +2,42 @@
  * Scenes (short scripted runs) that show why each protocol safeguard, such as PreVote, is needed.
  * Each scene plays first with the safeguard and then without it.
  */
-import type { Condition } from '../../../formats/lesson/types.ts';
+import type { ReadingCondition } from '../../../formats/lesson/types.ts';
 import { SECOND } from '../../../engine/model.ts';
 import type { SafeguardId } from '../../../engine/safeguards/list.ts';
-import { HOSTS, cables, cannotHear, checks, crash, pays, restart } from './acts.ts';
-import { LOST, STALE, VIOLATED, atLeast, is, leads, paid, sees, unanswered } from './claims.ts';
-import { STRANDED_PAYMENT } from './quorums.ts';
-import { again, step } from './script.ts';
+import {
+  HOSTS,
+  cablesAround,
+  blockMessagesTo,
+  readBalanceAt,
+  crash,
+  payAt,
+  restart,
+} from './acts.ts';
+import {
+  HAS_LOST_WRITE,
+  HAS_STALE_READ,
+  NOT_LINEARIZABLE,
+  metricAtLeast,
+  metricIs,
+  hostIsLeader,
+  lastWriteSucceeded,
+  lastReadIs,
+  lastWriteUnanswered,
+} from './claims.ts';
+import { PAYMENT_ON_ONE_REPLICA } from './quorums.ts';
+import { replayStep, scriptStep } from './script.ts';
 import type { SceneScript } from './script.ts';
 
 /** A payment that the replica at Andheri misses, because it is cut off at the time. */
-export const MISSED_PAYMENT = [
-  cables('cut', 2, 'andheri'),
-  pays(3, 'asha'),
-  cables('heal', 4, 'andheri'),
+export const PAYMENT_MISSED_BY_REPLICA = [
+  cablesAround('cut', 2, 'andheri'),
+  payAt(3, 'asha'),
+  cablesAround('heal', 4, 'andheri'),
 ];
 
-const without = (id: SafeguardId, ...assertions: Condition[]) =>
-  again({ off: [id] }, ...assertions);
+const without = (id: SafeguardId, ...assertions: ReadingCondition[]) =>
+  replayStep({ off: [id] }, ...assertions);
 
 export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
   preVote: {
@@ -27,16 +45,16 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
     shows: ['elections', 'defeats'],
     deeper: 'election',
     steps: [
-      step(
+      scriptStep(
         2.4,
-        [cannotHear(2, 'vashi')],
-        leads('bkc'),
-        atLeast('vashi.refusedVotes', 3),
-        is('vashi.term', 'bkc.term'),
+        [blockMessagesTo(2, 'vashi')],
+        hostIsLeader('bkc'),
+        metricAtLeast('vashi.refusedVotes', 3),
+        metricIs('vashi.term', 'bkc.term'),
       ),
       // Check BKC's term to show that BKC was deposed, since a leader's term rises only after it
       // steps down. Checking who leads would not work, because on some seeds BKC is elected again.
-      without('preVote', atLeast('bkc.term', 3)),
+      without('preVote', metricAtLeast('bkc.term', 3)),
     ],
   },
   checkQuorum: {
@@ -44,8 +62,13 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
     shows: ['elections'],
     deeper: 'two-leaders',
     steps: [
-      step(4.6, [cannotHear(2, 'bkc'), pays(3.5, 'asha')], is('bkc.leads', false), paid('asha')),
-      without('checkQuorum', leads('bkc'), unanswered('asha')),
+      scriptStep(
+        4.6,
+        [blockMessagesTo(2, 'bkc'), payAt(3.5, 'asha')],
+        metricIs('bkc.leads', false),
+        lastWriteSucceeded('asha'),
+      ),
+      without('checkQuorum', hostIsLeader('bkc'), lastWriteUnanswered('asha')),
     ],
   },
   readIndex: {
@@ -54,14 +77,14 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
     shows: [],
     deeper: 'two-leaders',
     steps: [
-      step(
+      scriptStep(
         4.6,
-        [cables('cut', 2, 'andheri'), pays(3, 'asha'), checks(3.5, 'ravi')],
-        is('leaders', 2),
-        paid('asha'),
-        sees('ravi', null),
+        [cablesAround('cut', 2, 'andheri'), payAt(3, 'asha'), readBalanceAt(3.5, 'ravi')],
+        metricIs('leaders', 2),
+        lastWriteSucceeded('asha'),
+        lastReadIs('ravi', null),
       ),
-      without('readIndex', leads('andheri'), sees('ravi', 600), STALE),
+      without('readIndex', hostIsLeader('andheri'), lastReadIs('ravi', 600), HAS_STALE_READ),
     ],
   },
   // BKC is made the leader because it is about equally far from all other replicas. Its last
@@ -71,8 +94,8 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
     shows: ['elections', 'defeats'],
     deeper: 'split-vote',
     steps: [
-      step(3.5, [crash(2, 'bkc')], is('leaders', 1)),
-      without('randomTimeouts', is('leaders', 0), atLeast('andheri.term', 5)),
+      scriptStep(3.5, [crash(2, 'bkc')], metricIs('leaders', 1)),
+      without('randomTimeouts', metricIs('leaders', 0), metricAtLeast('andheri.term', 5)),
     ],
   },
   raisedTimestamps: {
@@ -80,18 +103,23 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
     shows: ['stamps'],
     deeper: 'always',
     steps: [
-      step(
+      scriptStep(
         3.3,
         [
           { kind: 'skew', at: 1.9 * SECOND, host: 'andheri', offset: 60 * SECOND },
-          pays(2, 'ravi'),
-          pays(3, 'asha', 200),
+          payAt(2, 'ravi'),
+          payAt(3, 'asha', 200),
         ],
-        is('paid', 2),
-        is('lost', 0),
-        is('andheri.value', 300),
+        metricIs('paid', 2),
+        metricIs('lost', 0),
+        metricIs('andheri.value', 300),
       ),
-      without('raisedTimestamps', is('paid', 2), is('lostToClock', 1), is('andheri.value', 500)),
+      without(
+        'raisedTimestamps',
+        metricIs('paid', 2),
+        metricIs('lostToClock', 1),
+        metricIs('andheri.value', 500),
+      ),
     ],
   },
   readRepair: {
@@ -100,18 +128,18 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
     shows: ['repairs'],
     deeper: 'strict-quorum',
     steps: [
-      step(
+      scriptStep(
         3.7,
         [
-          STRANDED_PAYMENT,
-          cables('heal', 2.5, 'andheri'),
-          checks(3.2, 'ravi'),
-          checks(3.5, 'asha'),
+          PAYMENT_ON_ONE_REPLICA,
+          cablesAround('heal', 2.5, 'andheri'),
+          readBalanceAt(3.2, 'ravi'),
+          readBalanceAt(3.5, 'asha'),
         ],
-        sees('ravi', 500),
-        sees('asha', 500),
+        lastReadIs('ravi', 500),
+        lastReadIs('asha', 500),
       ),
-      without('readRepair', sees('ravi', 500), sees('asha', 600), VIOLATED),
+      without('readRepair', lastReadIs('ravi', 500), lastReadIs('asha', 600), NOT_LINEARIZABLE),
     ],
   },
   hintedHandoff: {
@@ -120,8 +148,13 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
     shows: ['repairs'],
     deeper: 'boards',
     steps: [
-      step(5.1, [MISSED_PAYMENT, checks(5, 'ravi')], paid('asha'), sees('ravi', 500)),
-      without('hintedHandoff', sees('ravi', 600), STALE),
+      scriptStep(
+        5.1,
+        [PAYMENT_MISSED_BY_REPLICA, readBalanceAt(5, 'ravi')],
+        lastWriteSucceeded('asha'),
+        lastReadIs('ravi', 500),
+      ),
+      without('hintedHandoff', lastReadIs('ravi', 600), HAS_STALE_READ),
     ],
   },
   antiEntropy: {
@@ -130,8 +163,13 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
     shows: ['repairs'],
     deeper: 'boards',
     steps: [
-      step(7.1, [MISSED_PAYMENT, checks(7, 'ravi')], paid('asha'), sees('ravi', 500)),
-      without('antiEntropy', sees('ravi', 600), STALE),
+      scriptStep(
+        7.1,
+        [PAYMENT_MISSED_BY_REPLICA, readBalanceAt(7, 'ravi')],
+        lastWriteSucceeded('asha'),
+        lastReadIs('ravi', 500),
+      ),
+      without('antiEntropy', lastReadIs('ravi', 600), HAS_STALE_READ),
     ],
   },
   hedgedRequests: {
@@ -140,8 +178,8 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
     shows: ['times'],
     deeper: 'quorum',
     steps: [
-      step(3.2, [crash(2, 'worli'), checks(2.1, 'asha')], sees('asha', 600)),
-      without('hedgedRequests', sees('asha', null), is('largestSide', 4)),
+      scriptStep(3.2, [crash(2, 'worli'), readBalanceAt(2.1, 'asha')], lastReadIs('asha', 600)),
+      without('hedgedRequests', lastReadIs('asha', null), metricIs('largestSide', 4)),
     ],
   },
   syncBeforeAck: {
@@ -149,13 +187,13 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
     shows: [],
     deeper: 'down',
     steps: [
-      step(
+      scriptStep(
         3.2,
-        [pays(1, 'asha'), crash(1.5, ...HOSTS), restart(2, ...HOSTS), checks(3, 'ravi')],
-        paid('asha'),
-        sees('ravi', 500),
+        [payAt(1, 'asha'), crash(1.5, ...HOSTS), restart(2, ...HOSTS), readBalanceAt(3, 'ravi')],
+        lastWriteSucceeded('asha'),
+        lastReadIs('ravi', 500),
       ),
-      without('syncBeforeAck', paid('asha'), sees('ravi', 600), LOST),
+      without('syncBeforeAck', lastWriteSucceeded('asha'), lastReadIs('ravi', 600), HAS_LOST_WRITE),
     ],
   },
 };

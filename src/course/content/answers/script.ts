@@ -6,19 +6,24 @@
  * from its start with a changed setup, to show what caused the result. Times in a script are in
  * simulated seconds.
  */
-import type { Condition, EventDetail, Lesson, LessonStep } from '../../../formats/lesson/types.ts';
+import type {
+  ReadingCondition,
+  EventDetail,
+  Lesson,
+  LessonStep,
+} from '../../../formats/lesson/types.ts';
 import type { Micros } from '../../../engine/model.ts';
 import type { SafeguardId } from '../../../engine/safeguards/list.ts';
 import { withSafeguards } from '../../../engine/safeguards/switch.ts';
 import { ENGINE_REVISION } from '../../../engine/scenario/types.ts';
 import type { Intervention, Mode, Run, Setting } from '../../../engine/scenario/types.ts';
-import { SERVICE, micros, promotes } from './acts.ts';
+import { WALLET_SERVICE, secondsToMicros, promoteAt } from './acts.ts';
 
 type Settings = Readonly<Record<string, Setting['value']>>;
 type Interventions = readonly (Intervention | readonly Intervention[])[];
 
 /** The consistency mode and the settings of a scene's run. */
-export interface Setup {
+export interface SceneSetup {
   readonly mode?: Mode;
   /**
    * Settings of the wallet's service, keyed by their path within the service, such as `raft.reads`.
@@ -37,15 +42,15 @@ export interface StepScript {
    * If set, the step replays the scene from its start with these changes. `interventions` and
    * `until` then default to the values of the first run.
    */
-  readonly restart?: Setup;
-  readonly assertions: readonly Condition[];
+  readonly restart?: SceneSetup;
+  readonly assertions: readonly ReadingCondition[];
   /**
    * A view to show instead of the space-time diagram. If it is null, the step shows only the map.
    */
   readonly mechanism?: LessonStep['mechanism'];
 }
 
-export interface SceneScript extends Setup {
+export interface SceneScript extends SceneSetup {
   /**
    * The name of the scenario. The default is Mumbai. Scenes about latency use India instead,
    * because Mumbai's cables are artificially slow.
@@ -70,23 +75,26 @@ export interface SceneScript extends Setup {
 }
 
 /** Returns a step that applies the interventions and plays the run up to the time `until`. */
-export const step = (
+export const scriptStep = (
   until: number,
   interventions: Interventions,
-  ...assertions: Condition[]
+  ...assertions: ReadingCondition[]
 ): StepScript => ({
   until,
   interventions,
   assertions,
 });
 
-/** Returns a step like `step`, but one that shows only the map and no space-time diagram. */
-export const onMap: typeof step = (...all) => ({ ...step(...all), mechanism: null });
+/** Returns a step like `scriptStep`, but one that shows only the map and no space-time diagram. */
+export const mapOnlyStep: typeof scriptStep = (...all) => ({
+  ...scriptStep(...all),
+  mechanism: null,
+});
 
 /** Returns a step that replays the scene from its start with the given changes. */
-export const again = (
-  { interventions, until, ...change }: Setup & Pick<StepScript, 'interventions' | 'until'>,
-  ...assertions: Condition[]
+export const replayStep = (
+  { interventions, until, ...change }: SceneSetup & Pick<StepScript, 'interventions' | 'until'>,
+  ...assertions: ReadingCondition[]
 ): StepScript => ({
   restart: change,
   assertions,
@@ -106,19 +114,22 @@ const STEP_SECONDS = 3;
  * Returns a step's simulated duration, with the playback speed at which the step takes
  * `STEP_SECONDS`.
  */
-export const pacedOver = (duration: Micros): Pick<LessonStep, 'duration' | 'speed'> =>
-  duration > 0 ? { duration, speed: duration / micros(STEP_SECONDS) } : {};
+export const stepTiming = (duration: Micros): Pick<LessonStep, 'duration' | 'speed'> =>
+  duration > 0 ? { duration, speed: duration / secondsToMicros(STEP_SECONDS) } : {};
 
-function runOf(script: SceneScript, change: Setup = {}): Lesson['run'] {
-  const pathsOf = ({ settings, service = {} }: Setup) => ({
+function runOf(script: SceneScript, change: SceneSetup = {}): Lesson['run'] {
+  const pathsOf = ({ settings, service = {} }: SceneSetup) => ({
     ...settings,
     ...Object.fromEntries(
-      Object.entries(service).map(([field, value]) => [`services.${SERVICE}.${field}`, value]),
+      Object.entries(service).map(([field, value]) => [
+        `services.${WALLET_SERVICE}.${field}`,
+        value,
+      ]),
     ),
   });
   const all = Object.entries({ ...pathsOf(script), ...pathsOf(change) });
   const mode = change.mode ?? script.mode ?? 'cp';
-  const interventions = script.leader ? [promotes('transfer', 1, script.leader)] : [];
+  const interventions = script.leader ? [promoteAt('transfer', 1, script.leader)] : [];
   const written = { scenario: script.scenario ?? 'mumbai', mode, seed: 1, interventions };
   const run: Run = {
     ...written,
@@ -126,7 +137,10 @@ function runOf(script: SceneScript, change: Setup = {}): Lesson['run'] {
     engineRevision: ENGINE_REVISION,
   };
   const off = [...(script.off ?? []), ...(change.off ?? [])];
-  return { ...written, settings: withSafeguards(run, { service: SERVICE }, off, false).settings };
+  return {
+    ...written,
+    settings: withSafeguards(run, { service: WALLET_SERVICE }, off, false).settings,
+  };
 }
 
 /**
@@ -140,14 +154,16 @@ export function lessonOfScript(id: string, script: SceneScript): Lesson {
   const steps = script.steps.map((stepScript, index): LessonStep => {
     const { assertions, mechanism, until = firstRun.at(-1)!.until! } = stepScript;
     const from =
-      stepScript.restart || index === 0 ? startsAt : micros(script.steps[index - 1]!.until!);
+      stepScript.restart || index === 0
+        ? startsAt
+        : secondsToMicros(script.steps[index - 1]!.until!);
     const runCount =
       1 + script.steps.slice(0, index + 1).filter((earlier) => earlier.restart).length;
     const runs = Array.from({ length: runCount }, (_, run) => `run${run + 1}`);
     const figure = {
       kind: 'events',
       title: runs.at(-1)!,
-      since: script.since ? micros(script.since) : startsAt,
+      since: script.since ? secondsToMicros(script.since) : startsAt,
       shows: script.shows,
     } as const;
     return {
@@ -159,7 +175,7 @@ export function lessonOfScript(id: string, script: SceneScript): Lesson {
           after: Math.max(0, at - from - 1),
         }),
       ),
-      ...pacedOver(micros(until) - from),
+      ...stepTiming(secondsToMicros(until) - from),
       assertions,
       mechanism: mechanism ?? null,
       ...(mechanism === undefined && { figure: { ...figure, ...(runCount > 1 && { runs }) } }),

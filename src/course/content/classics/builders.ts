@@ -3,7 +3,7 @@
  * from papers and books.
  */
 
-import { cable, ms } from '../../../engine/scenario/common.ts';
+import { uniformLatencyFibre, ms } from '../../../engine/scenario/common.ts';
 import { mumbai } from '../../../engine/scenario/library/mumbai.ts';
 import type { Fibre, Scenario, Site } from '../../../engine/scenario/types.ts';
 import type { LessonIntervention, LessonStep } from '../../../formats/lesson/types.ts';
@@ -12,7 +12,7 @@ import type { LessonIntervention, LessonStep } from '../../../formats/lesson/typ
  * Returns the timing of a step that covers `millis` of simulated time and takes `seconds` of real
  * time to play.
  */
-export const lasting = (
+export const playedInSeconds = (
   millis: number,
   seconds: number,
 ): Pick<LessonStep, 'duration' | 'speed'> => ({
@@ -24,24 +24,24 @@ export const lasting = (
 const KEY = 'x';
 
 /** Returns the service fields that define a single register with the initial value 0. */
-export const register = (unit?: 'score') => ({
+export const singleRegister = (unit?: 'score') => ({
   initial: { [KEY]: 0 },
   keys: { [KEY]: { kind: 'board' as const, ...(unit && { unit }) } },
 });
 
-export const write = (client: string, amount: number): LessonIntervention => ({
+export const registerWrite = (client: string, amount: number): LessonIntervention => ({
   kind: 'invoke',
   client,
   request: { kind: 'change', key: KEY, change: { kind: 'set', amount } },
 });
 
-export const read = (client: string): LessonIntervention => ({
+export const registerRead = (client: string): LessonIntervention => ({
   kind: 'invoke',
   client,
   request: { kind: 'check', key: KEY },
 });
 
-export const client = (id: string, host: string, accessMillis: number) => ({
+export const registerClient = (id: string, host: string, accessMillis: number) => ({
   id,
   site: host,
   service: 'main',
@@ -55,11 +55,11 @@ export const client = (id: string, host: string, accessMillis: number) => ({
  * Returns a network link with a latency of about `millis`. The latency varies by 0.2 ms, which is
  * too little to reorder a scene's events.
  */
-export const link = (a: string, b: string, millis: number): Fibre =>
-  cable(`${a}-${b}`, a, b, ms(millis) - 100, ms(millis) + 100);
+export const fibreBetween = (a: string, b: string, millis: number): Fibre =>
+  uniformLatencyFibre(`${a}-${b}`, a, b, ms(millis) - 100, ms(millis) + 100);
 
 /** Returns the base of a scenario, with one host at each site and no scheduled events. */
-export const scenarioOn = (name: string, sites: Site[], fibres: Fibre[]) => ({
+export const baseScenario = (name: string, sites: Site[], fibres: Fibre[]) => ({
   version: 1 as const,
   name,
   duration: ms(60_000),
@@ -75,17 +75,17 @@ export const scenarioOn = (name: string, sites: Site[], fibres: Fibre[]) => ({
  * Settings for Raft as the original paper describes it. PreVote and CheckQuorum are off, because
  * they come from Ongaro's later dissertation.
  */
-export const PAPER_RAFT = { preVote: false, checkQuorum: false };
+export const ORIGINAL_RAFT_SETTINGS = { preVote: false, checkQuorum: false };
 
 type Starts = Record<string, { elapsed?: number; timeout?: number }>;
 
 export const raftInMumbai = (name: string, { start }: { readonly start: Starts }): Scenario => ({
   ...mumbai,
   name,
-  services: { main: { ...mumbai.services['main']!, raft: { ...PAPER_RAFT, start } } },
+  services: { main: { ...mumbai.services['main']!, raft: { ...ORIGINAL_RAFT_SETTINGS, start } } },
 });
 
 /** An initial timer state with which a Raft replica's election timeout expires immediately. */
 export const TIMES_OUT_FIRST = { elapsed: ms(300) };
 
-export const NORTH_TO_SOUTH = ['andheri', 'bkc', 'vashi', 'worli', 'nariman-point'];
+export const HOSTS_NORTH_TO_SOUTH = ['andheri', 'bkc', 'vashi', 'worli', 'nariman-point'];

@@ -1,49 +1,63 @@
 /** Two short lessons on Raft's leader election, after Ongaro and Ousterhout (2014), section 5.2. */
 import { ms } from '../../../engine/scenario/common.ts';
-import { SEED, at } from '../../../formats/lesson/builders.ts';
+import { LESSON_SEED, afterMs } from '../../../formats/lesson/builders.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
-import { NORTH_TO_SOUTH, TIMES_OUT_FIRST, lasting, raftInMumbai } from './builders.ts';
+import {
+  HOSTS_NORTH_TO_SOUTH,
+  TIMES_OUT_FIRST,
+  playedInSeconds,
+  raftInMumbai,
+} from './builders.ts';
 
 const votes = (from: number, span: number) =>
-  ({ view: 'sequence', by: 'vote', from: ms(from), span: ms(span), rows: NORTH_TO_SOUTH }) as const;
+  ({
+    view: 'sequence',
+    by: 'vote',
+    from: ms(from),
+    span: ms(span),
+    rows: HOSTS_NORTH_TO_SOUTH,
+  }) as const;
 
 /**
  * A lesson that shows a successful election. The election timeouts are random, so the steps'
  * durations are tuned to this seed.
  */
-export const election: Lesson = {
+export const electionLesson: Lesson = {
   version: 1,
   id: 'election',
-  run: { scenario: raftInMumbai('election', { start: { bkc: TIMES_OUT_FIRST } }), seed: SEED },
+  run: {
+    scenario: raftInMumbai('election', { start: { bkc: TIMES_OUT_FIRST } }),
+    seed: LESSON_SEED,
+  },
   startsAt: ms(1000),
   steps: [
-    { caption: 'heartbeats', mechanism: votes(1000, 360), ...lasting(100, 3) },
+    { caption: 'heartbeats', mechanism: votes(1000, 360), ...playedInSeconds(100, 3) },
     {
       caption: 'crash',
-      interventions: [at(0, { kind: 'crash', host: 'bkc' })],
-      ...lasting(170, 4),
+      interventions: [afterMs(0, { kind: 'crash', host: 'bkc' })],
+      ...playedInSeconds(170, 4),
     },
-    { caption: 'candidate', ...lasting(33, 3) },
-    { caption: 'majority', mechanism: votes(1275, 75), ...lasting(36, 3), decisive: true },
+    { caption: 'candidate', ...playedInSeconds(33, 3) },
+    { caption: 'majority', mechanism: votes(1275, 75), ...playedInSeconds(36, 3), decisive: true },
     { caption: 'afterwards' },
   ],
 };
 
-export const splitVote: Lesson = {
+export const splitVoteLesson: Lesson = {
   version: 1,
   id: 'split-vote',
   run: {
     scenario: raftInMumbai('split-vote', {
       start: { andheri: TIMES_OUT_FIRST, worli: TIMES_OUT_FIRST },
     }),
-    seed: SEED,
+    seed: LESSON_SEED,
     interventions: [{ kind: 'crash', at: 1, host: 'bkc' }],
   },
   startsAt: 1,
   steps: [
-    { caption: 'two', mechanism: votes(0, 100), ...lasting(10, 1.5) },
-    { caption: 'split', ...lasting(85, 5), decisive: true },
-    { caption: 'again', mechanism: votes(0, 280), ...lasting(150, 5) },
+    { caption: 'two', mechanism: votes(0, 100), ...playedInSeconds(10, 1.5) },
+    { caption: 'split', ...playedInSeconds(85, 5), decisive: true },
+    { caption: 'again', mechanism: votes(0, 280), ...playedInSeconds(150, 5) },
     { caption: 'afterwards' },
   ],
 };

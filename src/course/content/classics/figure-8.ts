@@ -5,9 +5,15 @@
  */
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
-import { SEED, at } from '../../../formats/lesson/builders.ts';
+import { LESSON_SEED, afterMs } from '../../../formats/lesson/builders.ts';
 import type { Lesson, LessonIntervention } from '../../../formats/lesson/types.ts';
-import { PAPER_RAFT, lasting, link, register, scenarioOn } from './builders.ts';
+import {
+  ORIGINAL_RAFT_SETTINGS,
+  playedInSeconds,
+  fibreBetween,
+  singleRegister,
+  baseScenario,
+} from './builders.ts';
 
 const SITES = [
   { id: 'S1', lon: 72.85, lat: 19.13 },
@@ -20,18 +26,18 @@ const HOSTS = SITES.map(({ id }) => id);
 const LONG_TIMEOUT = { timeout: ms(3000) };
 
 const scenario: Scenario = {
-  ...scenarioOn(
+  ...baseScenario(
     'figure-8',
     SITES,
-    HOSTS.flatMap((a, index) => HOSTS.slice(index + 1).map((b) => link(a, b, 10))),
+    HOSTS.flatMap((a, index) => HOSTS.slice(index + 1).map((b) => fibreBetween(a, b, 10))),
   ),
   services: {
     main: {
       mode: 'cp',
       hosts: HOSTS,
-      ...register(),
+      ...singleRegister(),
       raft: {
-        ...PAPER_RAFT,
+        ...ORIGINAL_RAFT_SETTINGS,
         // Send one entry per message. Otherwise S3 would receive the entries of terms 2 and 4
         // together.
         maxEntries: 1,
@@ -60,13 +66,13 @@ const between =
 const block = between('block');
 const unblock = between('unblock');
 
-export const figure8: Lesson = {
+export const raftFigure8Lesson: Lesson = {
   version: 1,
   id: 'figure-8',
   map: false,
   run: {
     scenario,
-    seed: SEED,
+    seed: LESSON_SEED,
     // Before the lesson starts, S2 leads term 1 and commits index 1. Restarting S2 ends that term.
     interventions: [
       { ...crash('S2'), at: ms(95) },
@@ -79,39 +85,43 @@ export const figure8: Lesson = {
       caption: 'a',
       mechanism: { view: 'terms', moments: [ms(330), ms(630), ms(1125)] },
       interventions: [
-        at(35, block('S1', 'S3', 'S4', 'S5')),
-        at(65, unblock('S1', 'S3', 'S4', 'S5')),
+        afterMs(35, block('S1', 'S3', 'S4', 'S5')),
+        afterMs(65, unblock('S1', 'S3', 'S4', 'S5')),
       ],
-      ...lasting(70, 3),
+      ...playedInSeconds(70, 3),
     },
     {
       caption: 'b',
       interventions: [
-        at(0, crash('S1')),
-        at(275, block('S5', 'S2', 'S3', 'S4')),
-        at(295, unblock('S5', 'S2', 'S3', 'S4')),
+        afterMs(0, crash('S1')),
+        afterMs(275, block('S5', 'S2', 'S3', 'S4')),
+        afterMs(295, unblock('S5', 'S2', 'S3', 'S4')),
       ],
-      ...lasting(300, 4),
+      ...playedInSeconds(300, 4),
     },
     {
       caption: 'c',
       interventions: [
-        at(0, crash('S5')),
-        at(10, restart('S1')),
-        at(425, block('S1', 'S2', 'S4')),
-        at(465, block('S1', 'S3')),
-        at(485, unblock('S1', 'S2', 'S4')),
-        at(494, unblock('S1', 'S3')),
+        afterMs(0, crash('S5')),
+        afterMs(10, restart('S1')),
+        afterMs(425, block('S1', 'S2', 'S4')),
+        afterMs(465, block('S1', 'S3')),
+        afterMs(485, unblock('S1', 'S2', 'S4')),
+        afterMs(494, unblock('S1', 'S3')),
       ],
-      ...lasting(495, 5),
+      ...playedInSeconds(495, 5),
     },
     {
       caption: 'd',
-      interventions: [at(0, crash('S1')), at(10, restart('S5')), at(625, restart('S1'))],
-      ...lasting(665, 6),
+      interventions: [
+        afterMs(0, crash('S1')),
+        afterMs(10, restart('S5')),
+        afterMs(625, restart('S1')),
+      ],
+      ...playedInSeconds(665, 6),
       decisive: true,
     },
     { caption: 'rule' },
-    { caption: 'afterwards', ...lasting(120, 2) },
+    { caption: 'afterwards', ...playedInSeconds(120, 2) },
   ],
 };

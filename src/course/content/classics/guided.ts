@@ -4,7 +4,7 @@
  * result.
  */
 import { CLASSIC_SCENES } from './index.ts';
-import type { Condition, Lesson, LessonStep } from '../../../formats/lesson/types.ts';
+import type { ReadingCondition, Lesson, LessonStep } from '../../../formats/lesson/types.ts';
 import type { CourseItem } from '../chapters.ts';
 
 const SUFFIX = '-guided';
@@ -16,7 +16,7 @@ const ACTION = { gate: 'press' } as const;
  */
 const prediction = (
   result: string,
-  options: Record<string, Condition[]>,
+  options: Record<string, ReadingCondition[]>,
   question = 'ask',
 ): LessonStep => ({
   caption: `${result}Before`,
@@ -24,14 +24,14 @@ const prediction = (
   bet: { question, options: Object.entries(options).map(([label, all]) => ({ label, if: all })) },
 });
 
-const bobSees = (value: number | null): Condition[] => [['bob.lastRead', 'is', value]];
+const bobSees = (value: number | null): ReadingCondition[] => [['bob.lastRead', 'is', value]];
 const REGISTER = { zero: bobSees(0), one: bobSees(1), nothing: bobSees(null) };
 
 /**
  * Returns the options for predicting Bob's read. The diagram already shows the values of Bob's
  * replicas, so the options also ask whether the read violates linearizability.
  */
-const judgedRead = (newest: number): Record<string, Condition[]> => ({
+const judgedRead = (newest: number): Record<string, ReadingCondition[]> => ({
   fresh: [...bobSees(newest), ['violations', 'is', 0]],
   allowed: [...bobSees(0), ['violations', 'is', 0]],
   violation: [...bobSees(0), ['violations', '>=', 1]],
@@ -76,12 +76,12 @@ const CHANGES: Readonly<Record<string, Readonly<Record<string, LessonStep>>>> = 
   proof: { read: prediction('read', REGISTER) },
 };
 
-export const guidedId = (scene: string): string => `${scene}${SUFFIX}`;
+export const guidedSceneId = (scene: string): string => `${scene}${SUFFIX}`;
 
-export const COURSE_SCENES: readonly Lesson[] = CLASSIC_SCENES.filter(({ id }) => CHANGES[id]).map(
+export const GUIDED_SCENES: readonly Lesson[] = CLASSIC_SCENES.filter(({ id }) => CHANGES[id]).map(
   (scene) => ({
     ...scene,
-    id: guidedId(scene.id),
+    id: guidedSceneId(scene.id),
     steps: scene.steps.map((step) => ({ ...step, ...CHANGES[scene.id]![step.caption!] })),
   }),
 );

@@ -3,19 +3,19 @@
  * links refer to them by id.
  */
 import type { Lesson } from '../../../formats/lesson/types.ts';
-import { election, splitVote } from './elections.ts';
-import { figure8 } from './figure-8.ts';
-import { matchResult } from './match-result.ts';
-import { proof } from './proof.ts';
-import { strictQuorum } from './strict-quorum.ts';
-import { twoLeaders } from './two-leaders.ts';
+import { electionLesson, splitVoteLesson } from './elections.ts';
+import { raftFigure8Lesson } from './figure-8.ts';
+import { matchResultLesson } from './match-result.ts';
+import { capProofLesson } from './proof.ts';
+import { strictQuorumLesson } from './strict-quorum.ts';
+import { twoLeadersLesson } from './two-leaders.ts';
 
 export const CLASSIC_SCENES: readonly Lesson[] = [
-  proof,
-  matchResult,
-  strictQuorum,
-  election,
-  splitVote,
-  twoLeaders,
-  figure8,
+  capProofLesson,
+  matchResultLesson,
+  strictQuorumLesson,
+  electionLesson,
+  splitVoteLesson,
+  twoLeadersLesson,
+  raftFigure8Lesson,
 ];

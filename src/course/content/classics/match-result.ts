@@ -4,29 +4,37 @@
  */
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
-import { SEED, at } from '../../../formats/lesson/builders.ts';
+import { LESSON_SEED, afterMs } from '../../../formats/lesson/builders.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
-import { client, lasting, link, read, register, scenarioOn, write } from './builders.ts';
+import {
+  registerClient,
+  playedInSeconds,
+  fibreBetween,
+  registerRead,
+  singleRegister,
+  baseScenario,
+  registerWrite,
+} from './builders.ts';
 
 const HOSTS = ['replica-1', 'replica-2', 'replica-3'];
 /** The score 1–0, encoded as a number. */
 const ONE_NIL = 10;
 
 const scenario: Scenario = {
-  ...scenarioOn(
+  ...baseScenario(
     'match-result',
     [
       { id: 'replica-1', lon: 72.83, lat: 19.02 },
       { id: 'replica-2', lon: 72.99, lat: 19.13 },
       { id: 'replica-3', lon: 73.03, lat: 19.01 },
     ],
-    HOSTS.slice(1).map((follower) => link('replica-1', follower, 15)),
+    HOSTS.slice(1).map((follower) => fibreBetween('replica-1', follower, 15)),
   ),
   services: {
     main: {
       mode: 'cp',
       hosts: HOSTS,
-      ...register('score'),
+      ...singleRegister('score'),
       raft: {
         reads: 'local',
         // Use long election timeouts, so that the lagging follower does not conclude that the
@@ -38,14 +46,14 @@ const scenario: Scenario = {
       },
     },
   },
-  clients: ['referee', 'alice', 'bob'].map((id, index) => client(id, HOSTS[index]!, 20)),
+  clients: ['referee', 'alice', 'bob'].map((id, index) => registerClient(id, HOSTS[index]!, 20)),
 };
 
-export const matchResult: Lesson = {
+export const matchResultLesson: Lesson = {
   version: 1,
   id: 'match-result',
   map: false,
-  run: { scenario, seed: SEED },
+  run: { scenario, seed: LESSON_SEED },
   startsAt: ms(1100),
   steps: [
     {
@@ -57,10 +65,10 @@ export const matchResult: Lesson = {
         rows: ['referee', ...HOSTS, 'alice', 'bob'],
       },
       interventions: [
-        at(0, { kind: 'set', path: 'fibres.replica-1-replica-3.extra', value: ms(300) }),
-        at(20, write('referee', ONE_NIL)),
+        afterMs(0, { kind: 'set', path: 'fibres.replica-1-replica-3.extra', value: ms(300) }),
+        afterMs(20, registerWrite('referee', ONE_NIL)),
       ],
-      ...lasting(115, 4),
+      ...playedInSeconds(115, 4),
       assertions: [
         ['referee.outcome', 'is', 'ok'],
         ['replica-2.value', 'is', ONE_NIL],
@@ -69,21 +77,25 @@ export const matchResult: Lesson = {
     },
     {
       caption: 'alice',
-      interventions: [at(20, read('alice'))],
-      ...lasting(75, 2.5),
+      interventions: [afterMs(20, registerRead('alice'))],
+      ...playedInSeconds(75, 2.5),
       assertions: [['alice.lastRead', 'is', ONE_NIL]],
     },
     {
       caption: 'bob',
-      interventions: [at(20, read('bob'))],
-      ...lasting(80, 2.5),
+      interventions: [afterMs(20, registerRead('bob'))],
+      ...playedInSeconds(80, 2.5),
       decisive: true,
       assertions: [
         ['bob.lastRead', 'is', 0],
         ['violations', '>=', 1],
       ],
     },
-    { caption: 'tooLate', ...lasting(140, 2.5), assertions: [['replica-3.value', 'is', ONE_NIL]] },
+    {
+      caption: 'tooLate',
+      ...playedInSeconds(140, 2.5),
+      assertions: [['replica-3.value', 'is', ONE_NIL]],
+    },
     { caption: 'afterwards' },
   ],
 };

@@ -4,28 +4,36 @@
  */
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
-import { SEED, at, cut } from '../../../formats/lesson/builders.ts';
+import { LESSON_SEED, afterMs, cutFibres } from '../../../formats/lesson/builders.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
-import { client, lasting, link, read, register, scenarioOn, write } from './builders.ts';
+import {
+  registerClient,
+  playedInSeconds,
+  fibreBetween,
+  registerRead,
+  singleRegister,
+  baseScenario,
+  registerWrite,
+} from './builders.ts';
 
 const scenario: Scenario = {
-  ...scenarioOn(
+  ...baseScenario(
     'proof',
     [
       { id: 'G1', lon: 72.8225, lat: 18.9756 },
       { id: 'G2', lon: 73.02, lat: 19.05 },
     ],
-    [link('G1', 'G2', 30)],
+    [fibreBetween('G1', 'G2', 30)],
   ),
-  services: { main: { mode: 'ap', hosts: ['G1', 'G2'], ...register() } },
-  clients: [client('writer', 'G1', 20), client('bob', 'G2', 20)],
+  services: { main: { mode: 'ap', hosts: ['G1', 'G2'], ...singleRegister() } },
+  clients: [registerClient('writer', 'G1', 20), registerClient('bob', 'G2', 20)],
 };
 
-export const proof: Lesson = {
+export const capProofLesson: Lesson = {
   version: 1,
   id: 'proof',
   map: false,
-  run: { scenario, seed: SEED },
+  run: { scenario, seed: LESSON_SEED },
   startsAt: ms(1000),
   steps: [
     {
@@ -37,13 +45,13 @@ export const proof: Lesson = {
         rows: ['writer', 'G1', 'G2', 'bob'],
         without: 'writer',
       },
-      interventions: [at(0, cut(['G1-G2']))],
-      ...lasting(20, 1),
+      interventions: [afterMs(0, cutFibres(['G1-G2']))],
+      ...playedInSeconds(20, 1),
     },
     {
       caption: 'write',
-      interventions: [at(5, write('writer', 1))],
-      ...lasting(65, 3),
+      interventions: [afterMs(5, registerWrite('writer', 1))],
+      ...playedInSeconds(65, 3),
       assertions: [
         ['writer.outcome', 'is', 'ok'],
         ['G2.value', 'is', 0],
@@ -51,8 +59,8 @@ export const proof: Lesson = {
     },
     {
       caption: 'read',
-      interventions: [at(15, read('bob'))],
-      ...lasting(85, 3),
+      interventions: [afterMs(15, registerRead('bob'))],
+      ...playedInSeconds(85, 3),
       decisive: true,
       assertions: [
         ['bob.lastRead', 'is', 0],

@@ -4,9 +4,17 @@
  */
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
-import { SEED, at } from '../../../formats/lesson/builders.ts';
+import { LESSON_SEED, afterMs } from '../../../formats/lesson/builders.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
-import { client, lasting, link, read, register, scenarioOn, write } from './builders.ts';
+import {
+  registerClient,
+  playedInSeconds,
+  fibreBetween,
+  registerRead,
+  singleRegister,
+  baseScenario,
+  registerWrite,
+} from './builders.ts';
 
 const REPLICAS = ['replica-1', 'replica-2', 'replica-3'];
 /**
@@ -16,7 +24,7 @@ const REPLICAS = ['replica-1', 'replica-2', 'replica-3'];
 const CLIENTS = ['writer', 'alice', 'bob'];
 
 const scenario: Scenario = {
-  ...scenarioOn(
+  ...baseScenario(
     'strict-quorum',
     [
       { id: 'writer', lon: 72.82, lat: 19.06 },
@@ -27,11 +35,11 @@ const scenario: Scenario = {
       { id: 'bob', lon: 73.16, lat: 19.0 },
     ],
     [
-      ...REPLICAS.map((replica) => link('writer', replica, 20)),
-      link('alice', 'replica-1', 24),
-      link('alice', 'replica-2', 16),
-      link('bob', 'replica-2', 24),
-      link('bob', 'replica-3', 16),
+      ...REPLICAS.map((replica) => fibreBetween('writer', replica, 20)),
+      fibreBetween('alice', 'replica-1', 24),
+      fibreBetween('alice', 'replica-2', 16),
+      fibreBetween('bob', 'replica-2', 24),
+      fibreBetween('bob', 'replica-3', 16),
     ],
   ),
   services: {
@@ -41,11 +49,11 @@ const scenario: Scenario = {
       read: 2,
       write: 3,
       readRepair: 'off',
-      ...register(),
+      ...singleRegister(),
       dynamo: { n: 3, coordinator: 'outside', suspectAfter: ms(5000), antiEntropyInterval: 0 },
     },
   },
-  clients: CLIENTS.map((id) => client(id, id, 1)),
+  clients: CLIENTS.map((id) => registerClient(id, id, 1)),
 };
 
 /**
@@ -54,16 +62,16 @@ const scenario: Scenario = {
  */
 const slowWrite = [
   ...REPLICAS.slice(1).map((replica) =>
-    at(0, { kind: 'set', path: `fibres.writer-${replica}.extra`, value: ms(430) }),
+    afterMs(0, { kind: 'set', path: `fibres.writer-${replica}.extra`, value: ms(430) }),
   ),
-  at(15, write('writer', 1)),
+  afterMs(15, registerWrite('writer', 1)),
 ];
 
-export const strictQuorum: Lesson = {
+export const strictQuorumLesson: Lesson = {
   version: 1,
   id: 'strict-quorum',
   map: false,
-  run: { scenario, seed: SEED },
+  run: { scenario, seed: LESSON_SEED },
   startsAt: ms(1000),
   steps: [
     {
@@ -75,7 +83,7 @@ export const strictQuorum: Lesson = {
         rows: ['writer', ...REPLICAS, 'alice', 'bob'],
       },
       interventions: slowWrite,
-      ...lasting(60, 2.5),
+      ...playedInSeconds(60, 2.5),
       assertions: [
         ['replica-1.value', 'is', 1],
         ['replica-2.value', 'is', 0],
@@ -84,14 +92,14 @@ export const strictQuorum: Lesson = {
     },
     {
       caption: 'alice',
-      interventions: [at(10, read('alice'))],
-      ...lasting(100, 3),
+      interventions: [afterMs(10, registerRead('alice'))],
+      ...playedInSeconds(100, 3),
       assertions: [['alice.lastRead', 'is', 1]],
     },
     {
       caption: 'bob',
-      interventions: [at(20, read('bob'))],
-      ...lasting(120, 3),
+      interventions: [afterMs(20, registerRead('bob'))],
+      ...playedInSeconds(120, 3),
       decisive: true,
       assertions: [
         ['bob.lastRead', 'is', 0],
@@ -102,8 +110,8 @@ export const strictQuorum: Lesson = {
       caption: 'writeBack',
       restart: true,
       run: { settings: [{ path: 'services.main.readRepair', value: 'blocking' }] },
-      interventions: [...slowWrite, at(70, read('alice'))],
-      ...lasting(160, 5),
+      interventions: [...slowWrite, afterMs(70, registerRead('alice'))],
+      ...playedInSeconds(160, 5),
       assertions: [
         ['alice.lastRead', 'is', 1],
         ['replica-2.value', 'is', 1],
@@ -111,8 +119,8 @@ export const strictQuorum: Lesson = {
     },
     {
       caption: 'bobAgain',
-      interventions: [at(20, read('bob'))],
-      ...lasting(120, 3),
+      interventions: [afterMs(20, registerRead('bob'))],
+      ...playedInSeconds(120, 3),
       decisive: true,
       assertions: [
         ['bob.lastRead', 'is', 1],

@@ -4,16 +4,16 @@
  */
 import { ms } from '../../../engine/scenario/common.ts';
 import {
-  ISLAND,
-  SEED,
-  at,
-  cut,
-  heal,
+  ISLAND_FIBRES,
+  LESSON_SEED,
+  afterMs,
+  cutFibres,
+  healFibres,
   lessonPayment,
-  paid,
+  lastWriteSucceeded,
 } from '../../../formats/lesson/builders.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
-import { TIMES_OUT_FIRST, lasting, raftInMumbai } from './builders.ts';
+import { TIMES_OUT_FIRST, playedInSeconds, raftInMumbai } from './builders.ts';
 
 const scenario = raftInMumbai('two-leaders', {
   start: {
@@ -25,32 +25,39 @@ const scenario = raftInMumbai('two-leaders', {
   },
 });
 
-export const twoLeaders: Lesson = {
+export const twoLeadersLesson: Lesson = {
   version: 1,
   id: 'two-leaders',
-  run: { scenario, seed: SEED },
+  run: { scenario, seed: LESSON_SEED },
   startsAt: ms(1000),
   steps: [
     {
       caption: 'cut',
       mechanism: null,
-      interventions: [at(0, cut(ISLAND))],
-      ...lasting(100, 2),
+      interventions: [afterMs(0, cutFibres(ISLAND_FIBRES))],
+      ...playedInSeconds(100, 2),
       figure: { kind: 'leaders', title: 'oneLeader' },
     },
-    { caption: 'elected', ...lasting(350, 4), figure: { kind: 'leaders', title: 'twoAtOnce' } },
+    {
+      caption: 'elected',
+      ...playedInSeconds(350, 4),
+      figure: { kind: 'leaders', title: 'twoAtOnce' },
+    },
     {
       caption: 'writes',
-      interventions: [at(0, lessonPayment('asha', 400)), at(20, lessonPayment('ravi', 300))],
-      ...lasting(250, 5),
+      interventions: [
+        afterMs(0, lessonPayment('asha', 400)),
+        afterMs(20, lessonPayment('ravi', 300)),
+      ],
+      ...playedInSeconds(250, 5),
       figure: { kind: 'leaders', title: 'oneCommits' },
       decisive: true,
-      assertions: [paid('ravi'), ['waiting', 'is', 1]],
+      assertions: [lastWriteSucceeded('ravi'), ['waiting', 'is', 1]],
     },
     {
       caption: 'replaced',
-      interventions: [at(0, heal(ISLAND))],
-      ...lasting(500, 5),
+      interventions: [afterMs(0, healFibres(ISLAND_FIBRES))],
+      ...playedInSeconds(500, 5),
       figure: { kind: 'leaders', title: 'repaired' },
       decisive: true,
       assertions: [

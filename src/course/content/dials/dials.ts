@@ -79,7 +79,7 @@ export type AnyDialPosition = PositionOn<Axes>;
 export const dialAxes = (id: DialId): Axes => DIALS[id].axes;
 
 /** Returns a string that identifies the position among the dial's positions. */
-export const dialKey = (id: DialId, position: AnyDialPosition): string =>
+export const dialPositionKey = (id: DialId, position: AnyDialPosition): string =>
   Object.keys(dialAxes(id))
     .map((axis) => position[axis])
     .join(' ');

@@ -3,36 +3,36 @@
  * No outcome is written here. All outcomes come from simulating the runs.
  */
 import {
-  ISLAND,
-  SEED,
-  STARTS,
-  at,
-  cut,
-  heal,
+  ISLAND_FIBRES,
+  LESSON_SEED,
+  LESSON_START_TIME,
+  afterMs,
+  cutFibres,
+  healFibres,
   lessonPayment,
   lessonRead,
 } from '../../../formats/lesson/builders.ts';
-import { scheduled } from '../../../formats/lesson/scenes.ts';
+import { scheduleInterventions } from '../../../formats/lesson/scenes.ts';
 import type { TimedLessonIntervention } from '../../../formats/lesson/types.ts';
 import { ENGINE_REVISION } from '../../../engine/scenario/types.ts';
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Mode, Run, Setting } from '../../../engine/scenario/types.ts';
-import { dialKey, dialPositions } from './dials.ts';
+import { dialPositionKey, dialPositions } from './dials.ts';
 import type { AnyDialPosition, DialId, DialPosition } from './dials.ts';
-import { measureRun } from '../../model/dial/measure.ts';
+import { measureDialRun } from '../../model/dial/measure.ts';
 import type { DialResult, DialRun } from '../../model/dial/measure.ts';
 import {
-  MANY_COPIES,
-  ONE_COPY,
-  SLOW_SOUTHWARDS,
-  STRICT_QUORUM,
-  TWO_COPIES,
-  withCables,
+  THREE_REPLICA_SCENARIO,
+  ONE_REPLICA_SCENARIO,
+  ASYMMETRIC_LATENCY_SCENARIO,
+  STRICT_QUORUM_SCENARIO,
+  TWO_REPLICA_SCENARIO,
+  scenarioWithCableLatency,
 } from './scenarios.ts';
 
 /**
  * Returns a function that builds runs on the given scenario, from a duration in ms and a list of
- * interventions. Times count from `STARTS`, when Raft already has a leader.
+ * interventions. Times count from `LESSON_START_TIME`, when Raft already has a leader.
  */
 const runBuilder =
   (scenario: Run['scenario'], mode: Mode, service: Record<string, Setting['value']> = {}) =>
@@ -40,20 +40,20 @@ const runBuilder =
     run: {
       scenario,
       mode,
-      seed: SEED,
+      seed: LESSON_SEED,
       settings: Object.entries(service).map(([name, value]) => ({
         path: `services.main.${name}`,
         value,
       })),
-      interventions: scheduled(
-        STARTS,
+      interventions: scheduleInterventions(
+        LESSON_START_TIME,
         interventions.toSorted((a, b) => a.after - b.after),
       ),
       engineRevision: ENGINE_REVISION,
     },
-    // Start 1 µs later, because `scheduled` delays each intervention by 1 µs.
-    from: STARTS + 1,
-    until: STARTS + ms(millis),
+    // Start 1 µs later, because `scheduleInterventions` delays each intervention by 1 µs.
+    from: LESSON_START_TIME + 1,
+    until: LESSON_START_TIME + ms(millis),
   });
 
 const RAVI_PAYS = lessonPayment('ravi', 100);
@@ -72,8 +72,8 @@ function readAfterPayment(
   millis: number,
   earliest: (paid: DialResult) => number = () => 0,
 ): DialRun {
-  const payment = at(0, RAVI_PAYS);
-  const paid = measureRun(buildRun(millis / 2, payment));
+  const payment = afterMs(0, RAVI_PAYS);
+  const paid = measureDialRun(buildRun(millis / 2, payment));
   const after = Math.max(paid.requests[0]!.end + 1, earliest(paid));
   return buildRun(millis, payment, { ...ASHA_READS, after });
 }
@@ -90,38 +90,49 @@ function justAheadOfTheWrite({ replicas, diagram }: DialResult): number {
 
 const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
   'one-copy': ({ readAt }) => [
-    runBuilder(ONE_COPY, 'cp')(240, at(62, RAVI_PAYS), at(readAt, ASHA_READS)),
+    runBuilder(ONE_REPLICA_SCENARIO, 'cp')(
+      240,
+      afterMs(62, RAVI_PAYS),
+      afterMs(readAt, ASHA_READS),
+    ),
   ],
 
   'stale-read': ({ mode, readAt }) => [
-    runBuilder(MANY_COPIES, mode)(240, at(36, RAVI_PAYS), at(readAt, ASHA_READS)),
+    runBuilder(THREE_REPLICA_SCENARIO, mode)(
+      240,
+      afterMs(36, RAVI_PAYS),
+      afterMs(readAt, ASHA_READS),
+    ),
   ],
 
   payments({ mode, cables, ravi, asha }) {
     const buildRun = runBuilder('mumbai', mode);
     const interventions = [
-      at(0, cut(ISLAND)),
-      at(600, paysOrReads('ravi', ravi)),
-      at(800, paysOrReads('asha', asha)),
+      afterMs(0, cutFibres(ISLAND_FIBRES)),
+      afterMs(600, paysOrReads('ravi', ravi)),
+      afterMs(800, paysOrReads('asha', asha)),
     ];
     return [
       cables === 'cut'
         ? buildRun(1000, ...interventions)
-        : buildRun(2000, ...interventions, at(1100, heal(ISLAND))),
+        : buildRun(2000, ...interventions, afterMs(1100, healFibres(ISLAND_FIBRES))),
     ];
   },
 
   proof({ reply }) {
     const answer = typeof reply === 'number' && { replyValue: reply };
     const interventions = [
-      at(0, cut([TWO_COPIES.fibres[0]!.id])),
-      ...(reply === 'none' ? [] : [at(70, { kind: 'answer', client: 'asha', ...answer })]),
-      at(70, ASHA_READS),
+      afterMs(0, cutFibres([TWO_REPLICA_SCENARIO.fibres[0]!.id])),
+      ...(reply === 'none' ? [] : [afterMs(70, { kind: 'answer', client: 'asha', ...answer })]),
+      afterMs(70, ASHA_READS),
     ];
     // Until the user has chosen the replica's reply, stop both runs just before the read arrives.
     const end = reply === 'none' ? 81.9 : 110;
-    const buildRun = runBuilder(TWO_COPIES, 'ap');
-    return [buildRun(end, ...interventions), buildRun(end, ...interventions, at(36, RAVI_PAYS))];
+    const buildRun = runBuilder(TWO_REPLICA_SCENARIO, 'ap');
+    return [
+      buildRun(end, ...interventions),
+      buildRun(end, ...interventions, afterMs(36, RAVI_PAYS)),
+    ];
   },
 
   // Model a primary with asynchronous replication as Raft with a single voter.
@@ -131,57 +142,61 @@ const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
       ...(way === 'follower' && { 'raft.reads': 'local' }),
     })(
       3500,
-      at(0, cut(ISLAND)),
-      at(600, lessonPayment('ravi', 400)),
+      afterMs(0, cutFibres(ISLAND_FIBRES)),
+      afterMs(600, lessonPayment('ravi', 400)),
       ...(way === 'promote'
-        ? [at(800, { kind: 'takeover', service: 'main', host: 'nariman-point' })]
+        ? [afterMs(800, { kind: 'takeover', service: 'main', host: 'nariman-point' })]
         : []),
-      at(1200, ASHA_READS),
-      at(2300, lessonPayment('asha', 300)),
+      afterMs(1200, ASHA_READS),
+      afterMs(2300, lessonPayment('asha', 300)),
     ),
   ],
 
   overlap: ({ write, read }) => [
     readAfterPayment(
-      runBuilder(SLOW_SOUTHWARDS, 'tunable', { write, read, readRepair: 'off' }),
+      runBuilder(ASYMMETRIC_LATENCY_SCENARIO, 'tunable', { write, read, readRepair: 'off' }),
       700,
     ),
   ],
 
   'second-read': ({ readRepair, readAt }) => [
-    runBuilder(STRICT_QUORUM, 'tunable', { readRepair })(
+    runBuilder(STRICT_QUORUM_SCENARIO, 'tunable', { readRepair })(
       280,
-      at(14, RAVI_PAYS),
+      afterMs(14, RAVI_PAYS),
       // Slow down two links only after the payment has read the balance, so that only its write is
       // delayed.
       ...['bkc', 'nariman-point'].flatMap((host) => {
         const path = `fibres.vashi-${host}.extra`;
         return [
-          at(28, { kind: 'set', path, value: ms(160) }),
-          at(32, { kind: 'set', path, value: 0 }),
+          afterMs(28, { kind: 'set', path, value: ms(160) }),
+          afterMs(32, { kind: 'set', path, value: 0 }),
         ];
       }),
-      at(54, ASHA_READS),
-      at(readAt, lessonRead('meera')),
+      afterMs(54, ASHA_READS),
+      afterMs(readAt, lessonRead('meera')),
     ),
   ],
 
   distance: ({ cable }) =>
     (['ap', 'cp'] as const).map((mode) =>
-      readAfterPayment(runBuilder(withCables(cable), mode), 200 + 10 * cable, justAheadOfTheWrite),
+      readAfterPayment(
+        runBuilder(scenarioWithCableLatency(cable), mode),
+        200 + 10 * cable,
+        justAheadOfTheWrite,
+      ),
     ),
 };
 
 export const dialRuns = (id: DialId, position: AnyDialPosition): DialRun[] =>
   RUNS[id](position as never);
 
-/** The results of a dial's runs at every position, keyed by `dialKey`. */
-export type DialTable = Readonly<Record<string, readonly DialResult[]>>;
+/** The results of a dial's runs at every position, keyed by `dialPositionKey`. */
+export type DialResultTable = Readonly<Record<string, readonly DialResult[]>>;
 
-export const measureDial = (id: DialId): DialTable =>
+export const measureDial = (id: DialId): DialResultTable =>
   Object.fromEntries(
     dialPositions(id).map((position) => [
-      dialKey(id, position),
-      dialRuns(id, position).map(measureRun),
+      dialPositionKey(id, position),
+      dialRuns(id, position).map(measureDialRun),
     ]),
   );

@@ -2,7 +2,7 @@
  * The scenarios of the dials (interactive figures). Latencies are constant, so that an outcome
  * changes only when the user moves a control.
  */
-import { scenarioOn } from '../classics/builders.ts';
+import { baseScenario } from '../classics/builders.ts';
 import { ms } from '../../../engine/scenario/common.ts';
 import { MUMBAI_SITES, mumbai } from '../../../engine/scenario/library/mumbai.ts';
 import type { Fibre, Scenario } from '../../../engine/scenario/types.ts';
@@ -40,7 +40,7 @@ function inRow(name: string, hosts: string[], cables: readonly number[], access:
     start: { [hosts[1]!]: { elapsed: TIMEOUT } },
   };
   return {
-    ...scenarioOn(name, sitesOf(hosts), fibres),
+    ...baseScenario(name, sitesOf(hosts), fibres),
     services: { main: { ...WALLET, hosts, raft, dynamo: QUIET_DYNAMO } },
     clients: mumbai.clients.map((client) => ({
       ...client,
@@ -52,20 +52,21 @@ function inRow(name: string, hosts: string[], cables: readonly number[], access:
 
 const THREE = ['andheri', 'bkc', 'nariman-point'];
 
-export const MANY_COPIES = inRow('many-copies', THREE, [42, 12], 8);
+export const THREE_REPLICA_SCENARIO = inRow('many-copies', THREE, [42, 12], 8);
 
 const SHORT_ROW = inRow('one-copy', THREE, [20, 16], 8);
 
 /** A scenario in which both clients use the same single replica. */
-export const ONE_COPY: Scenario = {
+export const ONE_REPLICA_SCENARIO: Scenario = {
   ...SHORT_ROW,
   hosts: [{ id: 'bkc', site: 'bkc' }],
   services: { main: { ...WALLET, hosts: ['bkc'] } },
   clients: SHORT_ROW.clients.map((client) => ({ ...client, host: 'bkc' })),
 };
 
-export const TWO_COPIES = inRow('two-copies', ['andheri', 'nariman-point'], [30], 12);
-export const withCables = (millis: number) => inRow('distance', THREE, [millis, millis], 1.5);
+export const TWO_REPLICA_SCENARIO = inRow('two-copies', ['andheri', 'nariman-point'], [30], 12);
+export const scenarioWithCableLatency = (millis: number) =>
+  inRow('distance', THREE, [millis, millis], 1.5);
 
 const FIVE = inRow(
   'quorums',
@@ -78,7 +79,7 @@ const FIVE = inRow(
  * A chain of five replicas whose links are slow towards the client Asha and fast in the other
  * direction. So her read can query every replica before Ravi's write crosses one more link.
  */
-export const SLOW_SOUTHWARDS: Scenario = {
+export const ASYMMETRIC_LATENCY_SCENARIO: Scenario = {
   ...FIVE,
   fibres: FIVE.fibres.map((original) => ({ ...original, reverse: constant(1) })),
 };
@@ -90,8 +91,8 @@ const BORIVALI = { id: 'borivali', lon: 72.8567, lat: 19.2307 };
  * A scenario with N = 3, W = 3 and R = 2. As in the lesson `strict-quorum`, each client has its own
  * coordinator, which stores no data.
  */
-export const STRICT_QUORUM: Scenario = {
-  ...scenarioOn(
+export const STRICT_QUORUM_SCENARIO: Scenario = {
+  ...baseScenario(
     'second-read',
     [...sitesOf([...THREE, 'vashi', 'worli']), BORIVALI],
     [

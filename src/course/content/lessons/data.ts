@@ -5,7 +5,14 @@
 
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
-import { SEED, VALUES, at, lessonRead, cut, heal } from '../../../formats/lesson/builders.ts';
+import {
+  LESSON_SEED,
+  VALUES_VIEW,
+  afterMs,
+  lessonRead,
+  cutFibres,
+  healFibres,
+} from '../../../formats/lesson/builders.ts';
 
 const INTERCITY_CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
 const SEATS = 'services.seats.keys.seats.kind';
@@ -43,10 +50,10 @@ const OVERSOLD = [
 const NEWEST = { kind: 'newest', title: 'newest' } as const;
 const strategy = (value: string) => [{ path: 'strategy', value }];
 
-export const likes: Lesson = {
+export const likesLesson: Lesson = {
   version: 1,
   id: 'likes',
-  run: { scenario: 'merging', settings: FANS_STOP, seed: SEED },
+  run: { scenario: 'merging', settings: FANS_STOP, seed: LESSON_SEED },
   // Start the lesson before the first like, so that no like replicates between cities before the partition.
   startsAt: ms(1000),
   steps: [
@@ -55,7 +62,7 @@ export const likes: Lesson = {
       mechanism: null,
       shown: { service: 'likes', key: 'likes' },
       gate: 'press',
-      interventions: [at(0, cut(INTERCITY_CABLES))],
+      interventions: [afterMs(0, cutFibres(INTERCITY_CABLES))],
       duration: ms(4000),
     },
     {
@@ -69,7 +76,7 @@ export const likes: Lesson = {
       caption: 'repaired',
       result: 'converged',
       gate: 'press',
-      interventions: [at(0, heal(INTERCITY_CABLES))],
+      interventions: [afterMs(0, healFibres(INTERCITY_CABLES))],
       duration: ms(3000),
       assertions: [['agree', 'is', true]],
       figure: { kind: 'sum', title: 'sum' },
@@ -91,7 +98,7 @@ export const likes: Lesson = {
     },
     {
       caption: 'seats',
-      mechanism: VALUES,
+      mechanism: VALUES_VIEW,
       result: 'oversold',
       assertions: OVERSOLD,
       restart: true,
@@ -99,7 +106,7 @@ export const likes: Lesson = {
       startsAt: ms(11_500),
       run: { settings: [{ path: SEATS, value: 'counter' }] },
       shown: { service: 'seats', key: 'seats' },
-      interventions: [at(0, cut(INTERCITY_CABLES))],
+      interventions: [afterMs(0, cutFibres(INTERCITY_CABLES))],
       duration: ms(2000),
       exercise: {
         goal: ALL_SELL_SAFELY,
@@ -137,7 +144,10 @@ export const likes: Lesson = {
       startsAt: ms(11_500),
       run: { settings: [...SHARES, ...UNEVEN_DEMAND], interventions: [] },
       gate: 'press',
-      interventions: [at(0, cut(INTERCITY_CABLES)), at(2500, heal(INTERCITY_CABLES))],
+      interventions: [
+        afterMs(0, cutFibres(INTERCITY_CABLES)),
+        afterMs(2500, healFibres(INTERCITY_CABLES)),
+      ],
       duration: ms(5500),
     },
     {
@@ -163,17 +173,17 @@ export const likes: Lesson = {
 const NORTH = ['dadar-andheri'];
 const kabirLooks = lessonRead('kabir', 'expected');
 
-export const boards: Lesson = {
+export const departureBoardsLesson: Lesson = {
   version: 1,
   id: 'boards',
-  run: { scenario: 'trains', settings: strategy('wait'), seed: SEED },
+  run: { scenario: 'trains', settings: strategy('wait'), seed: LESSON_SEED },
   startsAt: ms(5000),
   steps: [
     {
       caption: 'line',
       mechanism: null,
       gate: 'press',
-      interventions: [at(0, cut(NORTH)), at(600, kabirLooks)],
+      interventions: [afterMs(0, cutFibres(NORTH)), afterMs(600, kabirLooks)],
       duration: ms(7000),
     },
     { caption: 'waits', assertions: [['borivali.value', 'is', null]], figure: NEWEST },
@@ -191,7 +201,7 @@ export const boards: Lesson = {
       restart: true,
       run: { settings: strategy('wait') },
       gate: 'press',
-      interventions: [at(0, cut(['mumbai-central-dadar']))],
+      interventions: [afterMs(0, cutFibres(['mumbai-central-dadar']))],
       duration: ms(7000),
       figure: NEWEST,
       bet: {

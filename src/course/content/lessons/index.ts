@@ -1,21 +1,21 @@
 /** The built-in lessons in teaching order. Share links refer to them by id. */
 import type { Lesson } from '../../../formats/lesson/types.ts';
-import { boards, likes } from './data.ts';
-import { lock, quorum, sunny } from './tradeoffs.ts';
-import { alwaysLesson, refuseLesson, introLesson } from './modes.ts';
-import { pendingLesson } from './pending.ts';
-import { beat, down } from './silence.ts';
+import { departureBoardsLesson, likesLesson } from './data.ts';
+import { quorumIsNotLockLesson, quorumLesson, latencyCostLesson } from './tradeoffs.ts';
+import { alwaysAnswerLesson, refuseRequestsLesson, introLesson } from './modes.ts';
+import { pendingPaymentLesson } from './pending.ts';
+import { beatTheTheoremLesson, crashOrPartitionLesson } from './silence.ts';
 
 export const LESSONS: readonly Lesson[] = [
-  refuseLesson,
-  alwaysLesson,
-  likes,
-  boards,
-  pendingLesson,
-  sunny,
-  quorum,
-  lock,
-  down,
-  beat,
+  refuseRequestsLesson,
+  alwaysAnswerLesson,
+  likesLesson,
+  departureBoardsLesson,
+  pendingPaymentLesson,
+  latencyCostLesson,
+  quorumLesson,
+  quorumIsNotLockLesson,
+  crashOrPartitionLesson,
+  beatTheTheoremLesson,
   introLesson,
 ];

@@ -6,19 +6,19 @@
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
 import {
-  ISLAND,
-  LANES,
-  STARTS,
-  VALUES,
-  at,
-  cut,
-  heal,
-  inMumbai,
-  paid,
+  ISLAND_FIBRES,
+  LANES_VIEW,
+  LESSON_START_TIME,
+  VALUES_VIEW,
+  afterMs,
+  cutFibres,
+  healFibres,
+  mumbaiLessonRun,
+  lastWriteSucceeded,
   lessonPayment,
-  unanswered,
+  lastWriteUnanswered,
 } from '../../../formats/lesson/builders.ts';
-import { replayed } from './replayed.ts';
+import { finishedRunStep } from './replayed.ts';
 import { DOUBLE_SPEND } from '../../../playground/opening/double-spend.ts';
 
 const ANDHERI = ['western-line', 'airoli'];
@@ -28,46 +28,61 @@ const REACH = { kind: 'reach', title: 'reach' } as const;
 
 const THREE_SIDES = {
   interventions: [
-    at(0, cut(ISLAND)),
-    at(500, cut(ANDHERI)),
-    at(1700, lessonPayment('asha', 100)),
-    at(1800, lessonPayment('ravi', 300)),
+    afterMs(0, cutFibres(ISLAND_FIBRES)),
+    afterMs(500, cutFibres(ANDHERI)),
+    afterMs(1700, lessonPayment('asha', 100)),
+    afterMs(1800, lessonPayment('ravi', 300)),
   ],
   duration: ms(2100),
 };
 
-export const refuseLesson: Lesson = {
+export const refuseRequestsLesson: Lesson = {
   version: 1,
   id: 'refuse',
-  run: inMumbai('cp'),
-  startsAt: STARTS,
+  run: mumbaiLessonRun('cp'),
+  startsAt: LESSON_START_TIME,
   steps: [
     {
       caption: 'five',
       mechanism: null,
       gate: 'press',
-      interventions: [at(0, lessonPayment('asha', 100))],
+      interventions: [afterMs(0, lessonPayment('asha', 100))],
       duration: ms(200),
-      assertions: [paid('asha')],
+      assertions: [lastWriteSucceeded('asha')],
     },
-    { caption: 'agreed', assertions: [paid('asha')], figure: REACH },
+    { caption: 'agreed', assertions: [lastWriteSucceeded('asha')], figure: REACH },
     {
       caption: 'cutOff',
-      interventions: [at(0, cut(ANDHERI))],
+      interventions: [afterMs(0, cutFibres(ANDHERI))],
       duration: ms(1200),
       assertions: [['largestSide', 'is', 4]],
     },
     {
       caption: 'bothTry',
-      interventions: [at(0, lessonPayment('ravi', 300)), at(100, lessonPayment('asha', 100))],
+      interventions: [
+        afterMs(0, lessonPayment('ravi', 300)),
+        afterMs(100, lessonPayment('asha', 100)),
+      ],
       duration: ms(400),
       figure: REACH,
       bet: {
         question: 'whoIsPaid',
         options: [
-          { label: 'ashaOnly', if: [paid('asha'), unanswered('ravi')], explanation: 'aSide' },
-          { label: 'both', if: [paid('asha'), paid('ravi')], feedback: 'twoYeses' },
-          { label: 'nobody', if: [unanswered('asha'), unanswered('ravi')], feedback: 'aSide' },
+          {
+            label: 'ashaOnly',
+            if: [lastWriteSucceeded('asha'), lastWriteUnanswered('ravi')],
+            explanation: 'aSide',
+          },
+          {
+            label: 'both',
+            if: [lastWriteSucceeded('asha'), lastWriteSucceeded('ravi')],
+            feedback: 'twoYeses',
+          },
+          {
+            label: 'nobody',
+            if: [lastWriteUnanswered('asha'), lastWriteUnanswered('ravi')],
+            feedback: 'aSide',
+          },
         ],
       },
     },
@@ -81,13 +96,17 @@ export const refuseLesson: Lesson = {
         solution: THREE_SIDES,
         notes: [{ if: [['largestSide', '<=', 2]], caption: 'noMajority' }],
         misses: [{ if: [['largestSide', '>=', 3]], caption: 'stillMajority' }],
-        buttons: [cut(ISLAND), cut(ANDHERI), cut(NAVI)],
+        buttons: [cutFibres(ISLAND_FIBRES), cutFibres(ANDHERI), cutFibres(NAVI)],
       },
     },
     {
       caption: 'afterwards',
-      ...replayed(THREE_SIDES),
-      assertions: [['largestSide', '<=', 2], unanswered('asha'), unanswered('ravi')],
+      ...finishedRunStep(THREE_SIDES),
+      assertions: [
+        ['largestSide', '<=', 2],
+        lastWriteUnanswered('asha'),
+        lastWriteUnanswered('ravi'),
+      ],
       figure: REACH,
     },
   ],
@@ -102,12 +121,15 @@ const shows = (rupees: number) =>
   ] as const;
 
 const PAY_AND_REPAIR = [
-  at(500, lessonPayment('asha', 400)),
-  at(900, lessonPayment('ravi', 300)),
-  at(1500, heal(ISLAND)),
+  afterMs(500, lessonPayment('asha', 400)),
+  afterMs(900, lessonPayment('ravi', 300)),
+  afterMs(1500, healFibres(ISLAND_FIBRES)),
 ];
 const BOTH_PAY = [lessonPayment('asha', 400), lessonPayment('ravi', 300)];
-const LOST_PAYMENT = { interventions: [at(0, cut(ISLAND)), ...PAY_AND_REPAIR], duration: ms(4500) };
+const LOST_PAYMENT = {
+  interventions: [afterMs(0, cutFibres(ISLAND_FIBRES)), ...PAY_AND_REPAIR],
+  duration: ms(4500),
+};
 const CLOCK_AHEAD = { kind: 'skew', host: 'nariman-point', offset: ms(120_000) } as const;
 
 const ONE_PAID = ['paid', 'is', 1] as const;
@@ -124,34 +146,37 @@ const NO_CONFLICT = [
   },
 ] as const;
 
-export const alwaysLesson: Lesson = {
+export const alwaysAnswerLesson: Lesson = {
   version: 1,
   id: 'always',
-  run: inMumbai('ap', FIVE_HUNDRED),
-  startsAt: STARTS,
+  run: mumbaiLessonRun('ap', FIVE_HUNDRED),
+  startsAt: LESSON_START_TIME,
   steps: [
     {
       caption: 'otherRule',
       mechanism: null,
       gate: 'press',
-      interventions: [at(0, cut(ISLAND))],
+      interventions: [afterMs(0, cutFibres(ISLAND_FIBRES))],
       duration: ms(500),
     },
     {
       caption: 'bothPay',
-      mechanism: VALUES,
+      mechanism: VALUES_VIEW,
       gate: 'press',
-      interventions: [at(0, lessonPayment('asha', 400)), at(50, lessonPayment('ravi', 300))],
+      interventions: [
+        afterMs(0, lessonPayment('asha', 400)),
+        afterMs(50, lessonPayment('ravi', 300)),
+      ],
       duration: ms(200),
     },
     {
       caption: 'bothPaid',
-      assertions: [paid('asha'), paid('ravi')],
+      assertions: [lastWriteSucceeded('asha'), lastWriteSucceeded('ravi')],
     },
     {
       caption: 'repaired',
       gate: 'press',
-      interventions: [at(0, heal(ISLAND))],
+      interventions: [afterMs(0, healFibres(ISLAND_FIBRES))],
       duration: ms(3000),
       bet: {
         question: 'whatIsLeft',
@@ -184,19 +209,22 @@ export const alwaysLesson: Lesson = {
             caption: 'notMet',
           },
         ],
-        buttons: [cut(ISLAND), ...BOTH_PAY],
+        buttons: [cutFibres(ISLAND_FIBRES), ...BOTH_PAY],
       },
     },
     {
       caption: 'withoutCut',
-      mechanism: LANES,
+      mechanism: LANES_VIEW,
       restart: true,
       exercise: {
         goal: [LOSES],
         allowed: ['asha', 'ravi'],
         hint: 'quickly',
         solution: {
-          interventions: [at(0, lessonPayment('asha', 400)), at(10, lessonPayment('ravi', 300))],
+          interventions: [
+            afterMs(0, lessonPayment('asha', 400)),
+            afterMs(10, lessonPayment('ravi', 300)),
+          ],
           duration: ms(500),
         },
         notes: [{ if: [LOSES], caption: 'inTransit' }],
@@ -207,15 +235,18 @@ export const alwaysLesson: Lesson = {
     },
     {
       caption: 'earlierWins',
-      mechanism: VALUES,
+      mechanism: VALUES_VIEW,
       restart: true,
-      interventions: [at(0, cut(ISLAND))],
+      interventions: [afterMs(0, cutFibres(ISLAND_FIBRES))],
       duration: ms(300),
       exercise: {
         goal: [['lostToClock', '>=', 1]],
         allowed: ['cut', 'heal', 'skew', 'asha', 'ravi'],
         hint: 'clockAhead',
-        solution: { interventions: [at(0, CLOCK_AHEAD), ...PAY_AND_REPAIR], duration: ms(4500) },
+        solution: {
+          interventions: [afterMs(0, CLOCK_AHEAD), ...PAY_AND_REPAIR],
+          duration: ms(4500),
+        },
         notes: [{ if: [['lostToClock', '>=', 1]], caption: 'lookedNewer' }],
         misses: [
           { if: [LOSES], caption: 'laterWon', ends: true },
@@ -234,8 +265,8 @@ export const alwaysLesson: Lesson = {
     },
     {
       caption: 'afterwards',
-      ...replayed(LOST_PAYMENT),
-      assertions: [paid('asha'), paid('ravi'), LOSES],
+      ...finishedRunStep(LOST_PAYMENT),
+      assertions: [lastWriteSucceeded('asha'), lastWriteSucceeded('ravi'), LOSES],
     },
   ],
 };
@@ -246,14 +277,14 @@ export const alwaysLesson: Lesson = {
 export const introLesson: Lesson = {
   version: 1,
   id: 'story',
-  run: inMumbai('cp', FIVE_HUNDRED),
-  startsAt: STARTS,
+  run: mumbaiLessonRun('cp', FIVE_HUNDRED),
+  startsAt: LESSON_START_TIME,
   steps: [
     { caption: 'wallet', mechanism: null },
     {
       caption: 'southOff',
       gate: 'press',
-      interventions: [at(0, cut(DOUBLE_SPEND.cutFibres))],
+      interventions: [afterMs(0, cutFibres(DOUBLE_SPEND.cutFibres))],
       duration: ms(1200),
       bet: {
         question: 'whoCanPay',
@@ -267,13 +298,16 @@ export const introLesson: Lesson = {
     {
       caption: 'shePays',
       gate: 'press',
-      interventions: [at(0, DOUBLE_SPEND.minorityPays), at(100, DOUBLE_SPEND.majorityPays)],
+      interventions: [
+        afterMs(0, DOUBLE_SPEND.minorityPays),
+        afterMs(100, DOUBLE_SPEND.majorityPays),
+      ],
       duration: ms(400),
       figure: REACH,
       bet: {
         question: 'isPaid',
         options: [
-          { label: 'yes', if: [paid('asha')], feedback: 'notGuessed' },
+          { label: 'yes', if: [lastWriteSucceeded('asha')], feedback: 'notGuessed' },
           { label: 'no', if: [DOUBLE_SPEND.minorityRefused], explanation: 'notGuessed' },
           { label: 'pending', if: [['asha.outcome', 'is', 'unknown']], feedback: 'notGuessed' },
         ],
@@ -281,14 +315,14 @@ export const introLesson: Lesson = {
     },
     {
       caption: 'otherRule',
-      mechanism: VALUES,
+      mechanism: VALUES_VIEW,
       run: { mode: DOUBLE_SPEND.secondMode },
-      assertions: [paid('asha'), paid('ravi')],
+      assertions: [lastWriteSucceeded('asha'), lastWriteSucceeded('ravi')],
     },
     {
       caption: 'repaired',
       gate: 'press',
-      interventions: [at(0, heal(DOUBLE_SPEND.cutFibres))],
+      interventions: [afterMs(0, healFibres(DOUBLE_SPEND.cutFibres))],
       duration: ms(3000),
       bet: {
         question: 'whatIsLeft',
@@ -299,6 +333,9 @@ export const introLesson: Lesson = {
         ],
       },
     },
-    { caption: 'afterwards', assertions: [paid('asha'), paid('ravi'), LOSES] },
+    {
+      caption: 'afterwards',
+      assertions: [lastWriteSucceeded('asha'), lastWriteSucceeded('ravi'), LOSES],
+    },
   ],
 };

@@ -3,32 +3,32 @@
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Lesson, LessonStep } from '../../../formats/lesson/types.ts';
 import {
-  ISLAND,
-  STARTS,
-  at,
+  ISLAND_FIBRES,
+  LESSON_START_TIME,
+  afterMs,
   lessonRead,
-  cut,
-  heal,
-  inMumbai,
-  paid,
+  cutFibres,
+  healFibres,
+  mumbaiLessonRun,
+  lastWriteSucceeded,
   lessonPayment,
-  unanswered,
+  lastWriteUnanswered,
 } from '../../../formats/lesson/builders.ts';
-import { replayed } from './replayed.ts';
+import { finishedRunStep } from './replayed.ts';
 
 const cutAfter = (millis: number) => [
-  at(0, lessonPayment('asha', 200)),
-  at(millis, cut(ISLAND)),
-  at(1200, lessonRead('ravi')),
+  afterMs(0, lessonPayment('asha', 200)),
+  afterMs(millis, cutFibres(ISLAND_FIBRES)),
+  afterMs(1200, lessonRead('ravi')),
 ];
 const PENDING = ['asha.outcome', 'is', 'unknown'] as const;
 
 const PAYS_TWICE = {
   interventions: [
-    at(0, lessonPayment('asha', 200)),
-    at(40, cut(ISLAND)),
-    at(1500, heal(ISLAND)),
-    at(3000, lessonPayment('asha', 200)),
+    afterMs(0, lessonPayment('asha', 200)),
+    afterMs(40, cutFibres(ISLAND_FIBRES)),
+    afterMs(1500, healFibres(ISLAND_FIBRES)),
+    afterMs(3000, lessonPayment('asha', 200)),
   ],
   duration: ms(3500),
 };
@@ -73,11 +73,11 @@ const BOTH_RETRIES = {
   runs: ['newIdRun', 'sameIdRun'],
 } as const;
 
-export const pendingLesson: Lesson = {
+export const pendingPaymentLesson: Lesson = {
   version: 1,
   id: 'pending',
-  run: inMumbai('cp'),
-  startsAt: STARTS,
+  run: mumbaiLessonRun('cp'),
+  startsAt: LESSON_START_TIME,
   steps: [
     {
       caption: 'tap',
@@ -124,13 +124,17 @@ export const pendingLesson: Lesson = {
         allowed: ['asha', 'ravi', 'cut', 'heal'],
         hint: 'again',
         solution: PAYS_TWICE,
-        notes: [{ if: [paid('asha'), ...DEBITED_TWICE], caption: 'debitedTwice' }],
+        notes: [{ if: [lastWriteSucceeded('asha'), ...DEBITED_TWICE], caption: 'debitedTwice' }],
         misses: [
           { if: [['ravi.debited', '>=', 1]], caption: 'raviPaid', ends: true },
           { if: [['asha.outcome', 'is', null]], caption: 'payFirst', ends: true },
-          { if: [unanswered('asha'), ['asha.debited', 'is', 0]], caption: 'tooEarly', ends: true },
           {
-            if: [paid('asha'), ['asha.debited', 'is', 'asha.confirmed']],
+            if: [lastWriteUnanswered('asha'), ['asha.debited', 'is', 0]],
+            caption: 'tooEarly',
+            ends: true,
+          },
+          {
+            if: [lastWriteSucceeded('asha'), ['asha.debited', 'is', 'asha.confirmed']],
             caption: 'tooLate',
             ends: true,
           },
@@ -142,12 +146,12 @@ export const pendingLesson: Lesson = {
           { client: 'asha', after: ms(10), caption: 'onItsWay' },
           { client: 'asha', after: ms(40), caption: 'atLeader' },
         ],
-        buttons: [cut(ISLAND), lessonPayment('asha', 200), lessonPayment('ravi', 200)],
+        buttons: [cutFibres(ISLAND_FIBRES), lessonPayment('asha', 200), lessonPayment('ravi', 200)],
       },
     },
     {
       caption: 'afterwards',
-      ...replayed(PAYS_TWICE),
+      ...finishedRunStep(PAYS_TWICE),
       assertions: DEBITED_TWICE,
       figure: { kind: 'tries', title: 'twoTaps' },
     },
@@ -167,7 +171,7 @@ export const pendingLesson: Lesson = {
     },
     {
       caption: 'idempotent',
-      ...replayed(REPLY_LOST),
+      ...finishedRunStep(REPLY_LOST),
       assertions: PAID_ONCE,
       comparesWith: 5,
       figure: BOTH_RETRIES,

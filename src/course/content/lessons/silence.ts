@@ -3,22 +3,22 @@
  * beat the CAP theorem (`beat`).
  */
 
-import { CITY_ACCESS, cable, ms } from '../../../engine/scenario/common.ts';
+import { CITY_ACCESS_LATENCY, uniformLatencyFibre, ms } from '../../../engine/scenario/common.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
 import {
-  ISLAND,
-  SEED,
-  STARTS,
-  at,
+  ISLAND_FIBRES,
+  LESSON_SEED,
+  LESSON_START_TIME,
+  afterMs,
   lessonRead,
-  cut,
-  inMumbai,
-  paid,
+  cutFibres,
+  mumbaiLessonRun,
+  lastWriteSucceeded,
   lessonPayment,
-  unanswered,
+  lastWriteUnanswered,
 } from '../../../formats/lesson/builders.ts';
-import { replayed } from './replayed.ts';
+import { finishedRunStep } from './replayed.ts';
 
 const ASHAS_HOST = 'nariman-point';
 const OTHERS = ['worli', 'bkc', 'andheri', 'vashi'];
@@ -31,26 +31,29 @@ const LEADERS_CABLES = ['mahim-causeway', 'dadar-sion-rail', 'western-line', 'si
 
 const BOTH_SIDES_PAY = {
   interventions: [
-    at(0, cut(ISLAND)),
-    at(1500, lessonPayment('asha', 400)),
-    at(1700, lessonPayment('ravi', 500)),
+    afterMs(0, cutFibres(ISLAND_FIBRES)),
+    afterMs(1500, lessonPayment('asha', 400)),
+    afterMs(1700, lessonPayment('ravi', 500)),
   ],
   duration: ms(2000),
 };
 
-export const down: Lesson = {
+export const crashOrPartitionLesson: Lesson = {
   version: 1,
   id: 'down',
-  run: inMumbai('cp'),
-  startsAt: STARTS,
+  run: mumbaiLessonRun('cp'),
+  startsAt: LESSON_START_TIME,
   steps: [
     {
       caption: 'stops',
       result: 'replaced',
-      assertions: [paid('asha')],
+      assertions: [lastWriteSucceeded('asha')],
       mechanism: null,
       gate: 'press',
-      interventions: [at(0, { kind: 'crash', host: 'bkc' }), at(1200, lessonPayment('asha', 100))],
+      interventions: [
+        afterMs(0, { kind: 'crash', host: 'bkc' }),
+        afterMs(1200, lessonPayment('asha', 100)),
+      ],
       duration: ms(1500),
     },
     {
@@ -58,9 +61,12 @@ export const down: Lesson = {
       result: 'goesOn',
       restart: true,
       gate: 'press',
-      interventions: [at(0, cut(LEADERS_CABLES)), at(1200, lessonPayment('asha', 100))],
+      interventions: [
+        afterMs(0, cutFibres(LEADERS_CABLES)),
+        afterMs(1200, lessonPayment('asha', 100)),
+      ],
       duration: ms(1500),
-      assertions: [paid('asha')],
+      assertions: [lastWriteSucceeded('asha')],
       figure: { kind: 'silence', title: 'whichOne' },
     },
     {
@@ -68,8 +74,8 @@ export const down: Lesson = {
       restart: true,
       gate: 'press',
       interventions: [
-        at(0, { kind: 'block', pairs: OTHERS.map((host) => [host, ASHAS_HOST]) }),
-        at(1200, lessonPayment('asha', 100)),
+        afterMs(0, { kind: 'block', pairs: OTHERS.map((host) => [host, ASHAS_HOST]) }),
+        afterMs(1200, lessonPayment('asha', 100)),
       ],
       duration: ms(1500),
     },
@@ -83,8 +89,8 @@ export const down: Lesson = {
       restart: true,
       gate: 'press',
       interventions: [
-        at(0, { kind: 'block', pairs: OTHERS.map((host) => [ASHAS_HOST, host]) }),
-        at(1200, lessonPayment('asha', 100)),
+        afterMs(0, { kind: 'block', pairs: OTHERS.map((host) => [ASHAS_HOST, host]) }),
+        afterMs(1200, lessonPayment('asha', 100)),
       ],
       duration: ms(2300),
       figure: { kind: 'paths', title: 'oneWay', runs: ['cannotHear', 'notHeard'] },
@@ -93,7 +99,7 @@ export const down: Lesson = {
         options: [
           { label: 'pending', if: [['asha.outcome', 'is', 'unknown']], explanation: 'believes' },
           { label: 'failed', if: [['asha.outcome', 'is', 'failed']], feedback: 'believes' },
-          { label: 'paid', if: [paid('asha')], feedback: 'noYes' },
+          { label: 'paid', if: [lastWriteSucceeded('asha')], feedback: 'noYes' },
         ],
       },
     },
@@ -101,20 +107,22 @@ export const down: Lesson = {
       caption: 'stopThem',
       restart: true,
       exercise: {
-        goal: [['largestSide', '<=', 2], unanswered('asha')],
+        goal: [['largestSide', '<=', 2], lastWriteUnanswered('asha')],
         allowed: ['crash', 'restart', 'asha', 'ravi'],
         hint: 'twoNoHarm',
         solution: {
           interventions: [
-            ...MAJORITY.map((host, index) => at(300 * index, { kind: 'crash', host })),
-            at(1800, lessonPayment('asha', 100)),
+            ...MAJORITY.map((host, index) => afterMs(300 * index, { kind: 'crash', host })),
+            afterMs(1800, lessonPayment('asha', 100)),
           ],
           duration: ms(2100),
         },
-        notes: [{ if: [['largestSide', '<=', 2], unanswered('asha')], caption: 'noMajority' }],
+        notes: [
+          { if: [['largestSide', '<=', 2], lastWriteUnanswered('asha')], caption: 'noMajority' },
+        ],
         misses: [
           { if: [['largestSide', '>=', 3], ASHAS_HOST_IS_DOWN], caption: 'ownReplica' },
-          { if: [['largestSide', '>=', 3], unanswered('asha')], caption: 'noLeaderYet' },
+          { if: [['largestSide', '>=', 3], lastWriteUnanswered('asha')], caption: 'noLeaderYet' },
           { if: [['largestSide', '>=', 3]], caption: 'stillMajority' },
           { if: [['largestSide', '<=', 2]], caption: 'nowPay' },
         ],
@@ -133,25 +141,33 @@ export const down: Lesson = {
       run: {
         interventions: MAJORITY.map((host) => ({
           kind: 'crash',
-          at: STARTS,
+          at: LESSON_START_TIME,
           host,
         })),
       },
-      interventions: [at(0, lessonPayment('asha', 100)), at(200, lessonPayment('ravi', 300))],
+      interventions: [
+        afterMs(0, lessonPayment('asha', 100)),
+        afterMs(200, lessonPayment('ravi', 300)),
+      ],
       duration: ms(500),
       exercise: {
-        goal: [paid('asha'), paid('ravi')],
+        goal: [lastWriteSucceeded('asha'), lastWriteSucceeded('ravi')],
         allowed: ['changeMode'],
         hint: 'otherRule',
         solution: { mode: 'ap' },
-        notes: [{ if: [paid('asha'), paid('ravi')], caption: 'atAPrice' }],
-        misses: [{ if: [unanswered('asha')], caption: 'needsMore' }],
+        notes: [
+          { if: [lastWriteSucceeded('asha'), lastWriteSucceeded('ravi')], caption: 'atAPrice' },
+        ],
+        misses: [{ if: [lastWriteUnanswered('asha')], caption: 'needsMore' }],
       },
     },
     {
       caption: 'onlyCutOff',
-      ...replayed({
-        interventions: [at(0, cut(ISLAND)), at(1500, lessonPayment('asha', 100))],
+      ...finishedRunStep({
+        interventions: [
+          afterMs(0, cutFibres(ISLAND_FIBRES)),
+          afterMs(1500, lessonPayment('asha', 100)),
+        ],
         duration: ms(2000),
       }),
       assertions: [
@@ -162,8 +178,8 @@ export const down: Lesson = {
     },
     {
       caption: 'afterwards',
-      ...replayed(BOTH_SIDES_PAY, { mode: 'ap' }),
-      assertions: [paid('asha'), paid('ravi')],
+      ...finishedRunStep(BOTH_SIDES_PAY, { mode: 'ap' }),
+      assertions: [lastWriteSucceeded('asha'), lastWriteSucceeded('ravi')],
       figure: { kind: 'writes', title: 'bothGoOn' },
     },
   ],
@@ -182,7 +198,7 @@ const twoCities: Scenario = {
   duration: ms(60_000),
   detectionDelay: ms(200),
   sites: CITIES,
-  fibres: [cable('mumbai-delhi', 'mumbai', 'delhi', 19_500, 20_500)],
+  fibres: [uniformLatencyFibre('mumbai-delhi', 'mumbai', 'delhi', 19_500, 20_500)],
   hosts: CITIES.map(({ id }) => ({ id, site: id })),
   services: {
     main: { mode: 'ap', switchable: true, hosts: ['mumbai', 'delhi'], initial: { wallet: 500 } },
@@ -192,7 +208,7 @@ const twoCities: Scenario = {
     site: CITIES[index]!.id,
     service: 'main',
     host: CITIES[index]!.id,
-    access: CITY_ACCESS,
+    access: CITY_ACCESS_LATENCY,
     deadline: ms(1000),
     key: 'wallet',
     // Move client Ravi west, so that Delhi's value label does not cover his marker on a small map.
@@ -206,32 +222,32 @@ const HAS_CORRECT_PAIR = ['correctPairs', '>=', 1] as const;
 
 const WORLDS = { kind: 'paths', title: 'worlds', runs: ['first', 'second'] } as const;
 
-export const beat: Lesson = {
+export const beatTheTheoremLesson: Lesson = {
   version: 1,
   id: 'beat',
-  run: { scenario: twoCities, seed: SEED },
-  startsAt: STARTS,
+  run: { scenario: twoCities, seed: LESSON_SEED },
+  startsAt: LESSON_START_TIME,
   steps: [
     {
       caption: 'twoMachines',
       mechanism: null,
       gate: 'press',
-      interventions: [at(0, cut(CABLE))],
+      interventions: [afterMs(0, cutFibres(CABLE))],
       duration: ms(100),
     },
     {
       caption: 'shePays',
       result: 'toldOld',
-      assertions: [paid('asha'), ['ravi.lastRead', 'is', 500]],
+      assertions: [lastWriteSucceeded('asha'), ['ravi.lastRead', 'is', 500]],
       gate: 'press',
-      interventions: [at(0, lessonPayment('asha', 400)), at(100, lessonRead('ravi'))],
+      interventions: [afterMs(0, lessonPayment('asha', 400)), afterMs(100, lessonRead('ravi'))],
       duration: ms(200),
     },
     {
       caption: 'secondWorld',
       result: 'sheDoesNot',
       restart: true,
-      interventions: [at(0, cut(CABLE)), at(200, lessonRead('ravi'))],
+      interventions: [afterMs(0, cutFibres(CABLE)), afterMs(200, lessonRead('ravi'))],
       duration: ms(300),
       assertions: [['delhi.value', 'is', 'before.delhi.value']],
       figure: WORLDS,
@@ -259,16 +275,16 @@ export const beat: Lesson = {
     { caption: 'choose', exercise: { goal: [HAS_CORRECT_PAIR], allowed: [], capProof: true } },
     {
       caption: 'afterwards',
-      ...replayed({
+      ...finishedRunStep({
         interventions: [
-          at(0, cut(CABLE)),
-          at(100, lessonPayment('asha', 400)),
-          at(200, lessonRead('ravi')),
+          afterMs(0, cutFibres(CABLE)),
+          afterMs(100, lessonPayment('asha', 400)),
+          afterMs(200, lessonRead('ravi')),
         ],
         duration: ms(300),
       }),
       assertions: [
-        paid('asha'),
+        lastWriteSucceeded('asha'),
         ['ravi.lastRead', 'is', 500],
         ['stale', 'is', 1],
         ['correctPairs', 'is', 0],

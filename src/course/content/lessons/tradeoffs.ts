@@ -6,19 +6,19 @@
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
 import {
-  ISLAND,
-  LANES,
-  SEED,
-  STARTS,
-  at,
+  ISLAND_FIBRES,
+  LANES_VIEW,
+  LESSON_SEED,
+  LESSON_START_TIME,
+  afterMs,
   lessonRead,
-  cut,
-  inMumbai,
-  paid,
+  cutFibres,
+  mumbaiLessonRun,
+  lastWriteSucceeded,
   lessonPayment,
-  unanswered,
+  lastWriteUnanswered,
 } from '../../../formats/lesson/builders.ts';
-import { replayed } from './replayed.ts';
+import { finishedRunStep } from './replayed.ts';
 
 const LINEARIZABLE = ['violations', 'is', 0] as const;
 
@@ -35,11 +35,11 @@ const CUSTOMERS = [
 
 const INDIA = 'india-five-cities';
 
-export const sunny: Lesson = {
+export const latencyCostLesson: Lesson = {
   version: 1,
   id: 'sunny',
-  run: { scenario: INDIA, mode: 'ap', settings: CUSTOMERS, seed: SEED },
-  startsAt: STARTS,
+  run: { scenario: INDIA, mode: 'ap', settings: CUSTOMERS, seed: LESSON_SEED },
+  startsAt: LESSON_START_TIME,
   steps: [
     {
       caption: 'noCut',
@@ -78,26 +78,32 @@ export const sunny: Lesson = {
     },
     {
       caption: 'quicker',
-      mechanism: LANES,
+      mechanism: LANES_VIEW,
       restart: true,
       // Keep this exercise on the Mumbai scenario. It can be set as homework, and students' saved
       // answers are runs on Mumbai.
       run: { scenario: 'mumbai', settings: [] },
       shown: { service: 'main', key: 'wallet' },
       exercise: {
-        goal: [paid('asha'), ['asha.waitedMs', '<=', 50]],
+        goal: [lastWriteSucceeded('asha'), ['asha.waitedMs', '<=', 50]],
         allowed: ['asha', 'ravi', 'move'],
         hint: 'toTheLeader',
-        notes: [{ if: [paid('asha'), ['asha.waitedMs', '<=', 50]], caption: 'oneTrip' }],
+        notes: [
+          { if: [lastWriteSucceeded('asha'), ['asha.waitedMs', '<=', 50]], caption: 'oneTrip' },
+        ],
         misses: [
           { if: [['ravi.confirmed', '>=', 1]], caption: 'raviPaid', ends: true },
-          { if: [paid('asha'), ['asha.waitedMs', '>=', 51]], caption: 'tooSlow', ends: true },
+          {
+            if: [lastWriteSucceeded('asha'), ['asha.waitedMs', '>=', 51]],
+            caption: 'tooSlow',
+            ends: true,
+          },
           { if: [['asha.outcome', 'is', 'declined']], caption: 'spent', ends: true },
         ],
         solution: {
           interventions: [
-            at(0, { kind: 'move', client: 'asha', host: 'bkc' }),
-            at(300, lessonPayment('asha', 400)),
+            afterMs(0, { kind: 'move', client: 'asha', host: 'bkc' }),
+            afterMs(300, lessonPayment('asha', 400)),
           ],
           duration: ms(600),
         },
@@ -111,7 +117,7 @@ export const sunny: Lesson = {
     },
     {
       caption: 'afterwards',
-      ...replayed({ duration: ms(6000) }, { scenario: INDIA, settings: CUSTOMERS }),
+      ...finishedRunStep({ duration: ms(6000) }, { scenario: INDIA, settings: CUSTOMERS }),
       shown: { service: 'main', key: 'family-1' },
       comparesWith: 1,
       assertions: [['extraWriteMs', '>=', 1], LINEARIZABLE],
@@ -131,30 +137,33 @@ const W_AND_R = [
   { label: 'r', path: READ, values: QUORUM_SIZES },
 ];
 
-const OUT_OF_REACH = { if: [unanswered('asha')], caption: 'outOfReach' };
+const OUT_OF_REACH = { if: [lastWriteUnanswered('asha')], caption: 'outOfReach' };
 
-export const quorum: Lesson = {
+export const quorumLesson: Lesson = {
   version: 1,
   id: 'quorum',
-  run: inMumbai('tunable', ...levels(3, 3)),
-  startsAt: STARTS,
+  run: mumbaiLessonRun('tunable', ...levels(3, 3)),
+  startsAt: LESSON_START_TIME,
   steps: [
     {
       caption: 'wAndR',
       mechanism: null,
       gate: 'press',
-      interventions: [at(0, cut(ISLAND))],
+      interventions: [afterMs(0, cutFibres(ISLAND_FIBRES))],
       duration: ms(1200),
     },
     {
       caption: 'threeAndThree',
       gate: 'press',
-      interventions: [at(0, lessonPayment('asha', 400)), at(150, lessonPayment('ravi', 300))],
+      interventions: [
+        afterMs(0, lessonPayment('asha', 400)),
+        afterMs(150, lessonPayment('ravi', 300)),
+      ],
       duration: ms(400),
     },
     {
       caption: 'southRefused',
-      assertions: [unanswered('asha'), paid('ravi')],
+      assertions: [lastWriteUnanswered('asha'), lastWriteSucceeded('ravi')],
       figure: { kind: 'reach', title: 'reachThree' },
     },
     {
@@ -163,9 +172,12 @@ export const quorum: Lesson = {
       startsAt: ms(2200),
       run: {
         settings: levels(1, 5),
-        interventions: [{ kind: 'cut', at: STARTS, fibres: ISLAND }],
+        interventions: [{ kind: 'cut', at: LESSON_START_TIME, fibres: ISLAND_FIBRES }],
       },
-      interventions: [at(0, lessonPayment('asha', 400)), at(150, lessonPayment('ravi', 300))],
+      interventions: [
+        afterMs(0, lessonPayment('asha', 400)),
+        afterMs(150, lessonPayment('ravi', 300)),
+      ],
       duration: ms(400),
       figure: { kind: 'reach', title: 'reachFive' },
       bet: {
@@ -173,22 +185,32 @@ export const quorum: Lesson = {
         options: [
           {
             label: 'nobody',
-            if: [unanswered('asha'), unanswered('ravi')],
+            if: [lastWriteUnanswered('asha'), lastWriteUnanswered('ravi')],
             explanation: 'mostNotAll',
           },
-          { label: 'north', if: [unanswered('asha'), paid('ravi')], feedback: 'mostNotAll' },
-          { label: 'everybody', if: [paid('asha'), paid('ravi')], feedback: 'readsFirst' },
+          {
+            label: 'north',
+            if: [lastWriteUnanswered('asha'), lastWriteSucceeded('ravi')],
+            feedback: 'mostNotAll',
+          },
+          {
+            label: 'everybody',
+            if: [lastWriteSucceeded('asha'), lastWriteSucceeded('ravi')],
+            feedback: 'readsFirst',
+          },
         ],
       },
     },
     {
       caption: 'paySouth',
       exercise: {
-        goal: [paid('asha')],
+        goal: [lastWriteSucceeded('asha')],
         allowed: [],
         hint: 'twoCopies',
         solution: { settings: levels(2, 2) },
-        notes: [{ if: [paid('asha'), paid('ravi')], caption: 'overspent' }],
+        notes: [
+          { if: [lastWriteSucceeded('asha'), lastWriteSucceeded('ravi')], caption: 'overspent' },
+        ],
         misses: [OUT_OF_REACH],
         settings: W_AND_R,
       },
@@ -197,22 +219,28 @@ export const quorum: Lesson = {
       caption: 'andRight',
       run: { settings: levels(2, 2) },
       exercise: {
-        goal: [paid('asha'), LINEARIZABLE],
+        goal: [lastWriteSucceeded('asha'), LINEARIZABLE],
         allowed: [],
         hint: 'tryAll',
-        misses: [OUT_OF_REACH, { if: [paid('asha'), paid('ravi')], caption: 'overspent' }],
+        misses: [
+          OUT_OF_REACH,
+          { if: [lastWriteSucceeded('asha'), lastWriteSucceeded('ravi')], caption: 'overspent' },
+        ],
         settings: W_AND_R,
       },
     },
     {
       caption: 'afterwards',
-      assertions: [paid('asha'), paid('ravi'), ['agree', 'is', false]],
+      assertions: [lastWriteSucceeded('asha'), lastWriteSucceeded('ravi'), ['agree', 'is', false]],
       figure: { kind: 'levels', title: 'everySetting' },
     },
   ],
 };
 
-const CONCURRENT_PAYMENTS = [at(0, lessonPayment('asha', 400)), at(0, lessonPayment('ravi', 300))];
+const CONCURRENT_PAYMENTS = [
+  afterMs(0, lessonPayment('asha', 400)),
+  afterMs(0, lessonPayment('ravi', 300)),
+];
 
 /** Settings for Paxos (SERIAL). Client deadlines are raised, because the proposer that loses the race must retry. */
 const SERIAL = [
@@ -220,17 +248,17 @@ const SERIAL = [
   ...['asha', 'ravi'].map((id) => ({ path: `clients.${id}.deadline`, value: ms(2000) })),
 ];
 
-export const lock: Lesson = {
+export const quorumIsNotLockLesson: Lesson = {
   version: 1,
   id: 'lock',
-  run: inMumbai('tunable', ...levels(3, 3)),
-  startsAt: STARTS,
+  run: mumbaiLessonRun('tunable', ...levels(3, 3)),
+  startsAt: LESSON_START_TIME,
   steps: [
     {
       caption: 'overlap',
       mechanism: null,
       gate: 'press',
-      interventions: [at(0, lessonPayment('asha', 100)), at(120, lessonRead('ravi'))],
+      interventions: [afterMs(0, lessonPayment('asha', 100)), afterMs(120, lessonRead('ravi'))],
       duration: ms(300),
       figure: { kind: 'quorums', title: 'inTurn' },
     },
@@ -280,7 +308,7 @@ export const lock: Lesson = {
     },
     {
       caption: 'conditional',
-      mechanism: LANES,
+      mechanism: LANES_VIEW,
       restart: true,
       run: { mode: 'tunable', settings: SERIAL },
       gate: 'press',

@@ -2,24 +2,33 @@
  * Defines the whiteboard's stories. A story is a short lesson in which messages are delivered one
  * at a time, in a scripted order. Share links refer to the stories by id.
  */
-import type { Condition, Lesson } from '../../../formats/lesson/types.ts';
+import type { ReadingCondition, Lesson } from '../../../formats/lesson/types.ts';
 import { SECOND } from '../../../engine/model.ts';
-import { STEP, ADD, read, write } from '../../../whiteboard/model.ts';
-import { ask, deliver, lessonOfStory, move } from './script.ts';
+import {
+  STEP_MICROS,
+  INCREMENT_REQUEST,
+  readRequest,
+  writeRequest,
+} from '../../../whiteboard/model.ts';
+import { requestMove, deliveryMove, lessonOfStory, storyMove } from './script.ts';
 import type { StoryScript } from './script.ts';
 
-const sees = (client: string, value: number): Condition => [`${client}.lastRead`, 'is', value];
-const holds = (host: string, value: number): Condition => [`${host}.value`, 'is', value];
-const confirmed = (client: string): Condition => [`${client}.outcome`, 'is', 'ok'];
-const VIOLATION: Condition = ['violations', '>=', 1];
-const LINEARIZABLE: Condition = ['violations', 'is', 0];
+const sees = (client: string, value: number): ReadingCondition => [
+  `${client}.lastRead`,
+  'is',
+  value,
+];
+const holds = (host: string, value: number): ReadingCondition => [`${host}.value`, 'is', value];
+const confirmed = (client: string): ReadingCondition => [`${client}.outcome`, 'is', 'ok'];
+const VIOLATION: ReadingCondition = ['violations', '>=', 1];
+const LINEARIZABLE: ReadingCondition = ['violations', 'is', 0];
 
 /**
  * Returns a move that cuts the client Asha and the replica Worli off from the clients and replicas
  * in `others`.
  */
 const cutFrom = (...others: string[]) =>
-  move({
+  storyMove({
     kind: 'cut',
     fibres: ['asha', 'worli'].flatMap((lane) => others.map((other) => `${lane}-${other}`)),
   });
@@ -29,16 +38,20 @@ const cutFrom = (...others: string[]) =>
  * receive it in the given order. In the tunable mode, a client contacts the replicas directly.
  */
 const deliveredTo = (kind: 'copy' | 'request', client: string, ...replicas: string[]) => [
-  ask(client, kind === 'copy' ? write() : read()),
-  ...replicas.map((replica) => deliver(kind, [client, replica], client)),
+  requestMove(client, kind === 'copy' ? writeRequest() : readRequest()),
+  ...replicas.map((replica) => deliveryMove(kind, [client, replica], client)),
 ];
 
 const SCRIPTS = {
   'board-proof': {
     settings: { replicas: 2, clients: 2 },
     steps: {
-      write: [[cutFrom('bkc', 'ravi'), ask('asha', write())], confirmed('asha'), holds('bkc', 0)],
-      read: [[ask('ravi', read(), 'bkc')], sees('ravi', 0), VIOLATION],
+      write: [
+        [cutFrom('bkc', 'ravi'), requestMove('asha', writeRequest())],
+        confirmed('asha'),
+        holds('bkc', 0),
+      ],
+      read: [[requestMove('ravi', readRequest(), 'bkc')], sees('ravi', 0), VIOLATION],
     },
   },
   'board-quorum-read': {
@@ -53,42 +66,53 @@ const SCRIPTS = {
     settings: { mode: 'primary' },
     steps: {
       write: [
-        [ask('asha', write()), deliver('copy', ['worli', 'bkc'], 'asha')],
+        [requestMove('asha', writeRequest()), deliveryMove('copy', ['worli', 'bkc'], 'asha')],
         confirmed('asha'),
         holds('bkc', 1),
         holds('vashi', 0),
       ],
-      ravi: [[ask('ravi', read(), 'bkc')], sees('ravi', 1), LINEARIZABLE],
-      meera: [[ask('meera', read(), 'vashi')], sees('meera', 0), VIOLATION],
+      ravi: [[requestMove('ravi', readRequest(), 'bkc')], sees('ravi', 1), LINEARIZABLE],
+      meera: [[requestMove('meera', readRequest(), 'vashi')], sees('meera', 0), VIOLATION],
     },
   },
   'board-own-write': {
     settings: { mode: 'primary', clients: 1 },
     steps: {
-      write: [[ask('asha', write())], confirmed('asha'), holds('bkc', 0), holds('vashi', 0)],
-      missed: [[ask('asha', read(), 'bkc')], sees('asha', 0), VIOLATION],
-      seen: [[deliver('copy', ['worli', 'bkc'], 'asha'), ask('asha', read())], sees('asha', 1)],
-      gone: [[ask('asha', read(), 'vashi')], sees('asha', 0)],
+      write: [
+        [requestMove('asha', writeRequest())],
+        confirmed('asha'),
+        holds('bkc', 0),
+        holds('vashi', 0),
+      ],
+      missed: [[requestMove('asha', readRequest(), 'bkc')], sees('asha', 0), VIOLATION],
+      seen: [
+        [deliveryMove('copy', ['worli', 'bkc'], 'asha'), requestMove('asha', readRequest())],
+        sees('asha', 1),
+      ],
+      gone: [[requestMove('asha', readRequest(), 'vashi')], sees('asha', 0)],
     },
   },
   'board-answer-first': {
     settings: {},
     steps: {
       question: [
-        [ask('asha', write()), deliver('copy', ['worli', 'bkc'], 'asha')],
+        [requestMove('asha', writeRequest()), deliveryMove('copy', ['worli', 'bkc'], 'asha')],
         holds('bkc', 1),
         holds('vashi', 0),
       ],
       answer: [
-        [ask('ravi', read(), 'bkc'), ask('ravi', write('y'))],
+        [requestMove('ravi', readRequest(), 'bkc'), requestMove('ravi', writeRequest('y'))],
         sees('ravi', 1),
         confirmed('ravi'),
       ],
       overtakes: [
-        [deliver('copy', ['bkc', 'vashi'], 'ravi', 1), ask('meera', read('y'), 'vashi')],
+        [
+          deliveryMove('copy', ['bkc', 'vashi'], 'ravi', 1),
+          requestMove('meera', readRequest('y'), 'vashi'),
+        ],
         sees('meera', 1),
       ],
-      missed: [[ask('meera', read())], sees('meera', 0), VIOLATION],
+      missed: [[requestMove('meera', readRequest())], sees('meera', 0), VIOLATION],
     },
   },
   'board-read-repair': {
@@ -96,7 +120,7 @@ const SCRIPTS = {
     steps: {
       write: [deliveredTo('copy', 'asha', 'worli', 'bkc'), confirmed('asha'), holds('vashi', 0)],
       read: [deliveredTo('request', 'ravi', 'bkc', 'vashi'), sees('ravi', 1), holds('vashi', 0)],
-      repair: [[deliver('repair', ['ravi', 'vashi'])], holds('vashi', 1), LINEARIZABLE],
+      repair: [[deliveryMove('repair', ['ravi', 'vashi'])], holds('vashi', 1), LINEARIZABLE],
     },
   },
   'board-retry': {
@@ -105,18 +129,22 @@ const SCRIPTS = {
     steps: {
       lost: [
         [
-          move({
+          storyMove({
             kind: 'message',
             action: 'drop',
             message: { class: 'answer', serves: { client: 'asha', operation: 0 } },
           }),
-          ask('asha', ADD),
+          requestMove('asha', INCREMENT_REQUEST),
         ],
         holds('worli', 1),
         ['waiting', 'is', 1],
       ],
-      again: [[move({ kind: 'resend', client: 'asha' })], holds('worli', 2), confirmed('asha')],
-      twice: [[ask('ravi', read('counter'))], sees('ravi', 2), VIOLATION],
+      again: [
+        [storyMove({ kind: 'resend', client: 'asha' })],
+        holds('worli', 2),
+        confirmed('asha'),
+      ],
+      twice: [[requestMove('ravi', readRequest('counter'))], sees('ravi', 2), VIOLATION],
     },
   },
   'board-deposed-leader': {
@@ -125,27 +153,33 @@ const SCRIPTS = {
       cut: [[cutFrom('bkc', 'vashi', 'ravi')], ['worli.leads', 'is', true]],
       elected: [
         [
-          { ...move({ kind: 'timeout', host: 'bkc', timer: 'election' }), at: 2 * SECOND + STEP },
-          deliver('vote', ['bkc', 'vashi']),
-          deliver('copy', ['bkc', 'vashi']),
+          {
+            ...storyMove({ kind: 'timeout', host: 'bkc', timer: 'election' }),
+            at: 2 * SECOND + STEP_MICROS,
+          },
+          deliveryMove('vote', ['bkc', 'vashi']),
+          deliveryMove('copy', ['bkc', 'vashi']),
         ],
         ['bkc.leads', 'is', true],
         ['worli.leads', 'is', true],
       ],
       write: [
-        [ask('ravi', write(), 'bkc'), deliver('copy', ['bkc', 'vashi'], 'ravi')],
+        [
+          requestMove('ravi', writeRequest(), 'bkc'),
+          deliveryMove('copy', ['bkc', 'vashi'], 'ravi'),
+        ],
         confirmed('ravi'),
         holds('worli', 0),
       ],
-      stale: [[ask('asha', read())], sees('asha', 0), VIOLATION],
+      stale: [[requestMove('asha', readRequest())], sees('asha', 0), VIOLATION],
     },
   },
 } satisfies Readonly<Record<string, StoryScript>>;
 
 export type StoryId = keyof typeof SCRIPTS;
 
-export const STORIES: readonly Lesson[] = Object.entries<StoryScript>(SCRIPTS).map(([id, script]) =>
-  lessonOfStory(id, script),
+export const WHITEBOARD_STORIES: readonly Lesson[] = Object.entries<StoryScript>(SCRIPTS).map(
+  ([id, script]) => lessonOfStory(id, script),
 );
 
 /**
@@ -159,7 +193,7 @@ export const STORY_OF_SCENE: Readonly<Record<string, StoryId>> = {
 };
 
 /** The stories that do not duplicate a classic scene. */
-export const LISTED_STORIES = STORIES.filter(
+export const STANDALONE_STORIES = WHITEBOARD_STORIES.filter(
   ({ id }) => !Object.values<string>(STORY_OF_SCENE).includes(id),
 );
 

@@ -3,23 +3,27 @@
  * does not simulate anything, so a test checks that playing the same steps on the whiteboard
  * produces the same run.
  */
-import type { Condition, Lesson, LessonIntervention } from '../../../formats/lesson/types.ts';
+import type {
+  ReadingCondition,
+  Lesson,
+  LessonIntervention,
+} from '../../../formats/lesson/types.ts';
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
-import type { ClientRequest, MessageName } from '../../../engine/scenario/types.ts';
-import { BOARD_START } from '../../../engine/scenario/board-run.ts';
+import type { ClientRequest, MessageSelector } from '../../../engine/scenario/types.ts';
+import { BOARD_START_MICROS } from '../../../engine/scenario/board-run.ts';
 import {
-  SERVICE,
-  STEP,
-  SUBSTEP,
-  emptyRun,
+  BOARD_SERVICE_ID,
+  STEP_MICROS,
+  SUBSTEP_MICROS,
+  emptyBoardRun,
   boardLanes,
   completeSettings,
 } from '../../../whiteboard/model.ts';
 import type { BoardSettings } from '../../../whiteboard/model.ts';
 
 /** One step on the whiteboard, such as sending a request or delivering a message. */
-export interface Move {
+export interface StoryMove {
   readonly interventions: readonly LessonIntervention[];
   /** The delivery of the reply, which follows shortly after the interventions. */
   readonly reply?: LessonIntervention;
@@ -34,23 +38,23 @@ export interface StoryScript {
   readonly settings: Partial<BoardSettings>;
   readonly key?: string;
   /** The moves and assertions of each lesson step, keyed by the text key of the step's caption. */
-  readonly steps: Readonly<Record<string, readonly [readonly Move[], ...Condition[]]>>;
+  readonly steps: Readonly<Record<string, readonly [readonly StoryMove[], ...ReadingCondition[]]>>;
 }
 
-export const move = (...interventions: LessonIntervention[]): Move => ({ interventions });
+export const storyMove = (...interventions: LessonIntervention[]): StoryMove => ({ interventions });
 
 /**
  * Returns a move in which `client` sends a request to `host`. If `host` is omitted, the client uses
  * the same host as before.
  */
-export const ask = (client: string, request: ClientRequest, host?: string): Move =>
-  move(...(host ? [{ kind: 'move', client, host } as const] : []), {
+export const requestMove = (client: string, request: ClientRequest, host?: string): StoryMove =>
+  storyMove(...(host ? [{ kind: 'move', client, host } as const] : []), {
     kind: 'invoke',
     client,
     request,
   });
 
-const REPLIES: Partial<Record<MessageName['class'], MessageName['class']>> = {
+const REPLIES: Partial<Record<MessageSelector['class'], MessageSelector['class']>> = {
   copy: 'answer',
   request: 'answer',
   vote: 'vote',
@@ -60,21 +64,21 @@ const REPLIES: Partial<Record<MessageName['class'], MessageName['class']>> = {
  * Returns a move that delivers a message and then its reply. `client` and `operation` identify the
  * client request to which the message belongs.
  */
-export function deliver(
-  kind: MessageName['class'],
+export function deliveryMove(
+  kind: MessageSelector['class'],
   [from, to]: [string, string],
   client?: string,
   operation = 0,
-): Move {
+): StoryMove {
   const serves = client && { serves: { client, operation } };
-  const release = (name: MessageName): LessonIntervention => ({
+  const release = (name: MessageSelector): LessonIntervention => ({
     kind: 'message',
     action: 'release',
     message: { ...name, ...serves },
   });
   const reply = REPLIES[kind];
   return {
-    ...move(release({ class: kind, between: [from, to] })),
+    ...storyMove(release({ class: kind, between: [from, to] })),
     ...(reply && { reply: release({ class: reply, between: [to, from] }) }),
   };
 }
@@ -84,34 +88,34 @@ const MOVE_SECONDS = 0.4;
 
 export function lessonOfStory(id: string, { settings, key = 'x', steps }: StoryScript): Lesson {
   const complete = completeSettings(settings);
-  const { scenario, seed } = emptyRun(complete);
-  let next = STEP;
+  const { scenario, seed } = emptyBoardRun(complete);
+  let next = STEP_MICROS;
   const written = Object.entries(steps).map(([caption, [moves, ...assertions]], index, all) => {
     const start = moves[0]?.at ?? next;
-    next = start + moves.length * STEP;
+    next = start + moves.length * STEP_MICROS;
     const interventions = moves.flatMap(({ interventions: own, reply }, position) => [
-      ...own.map((intervention) => ({ ...intervention, after: position * STEP })),
-      ...(reply ? [{ ...reply, after: position * STEP + SUBSTEP }] : []),
+      ...own.map((intervention) => ({ ...intervention, after: position * STEP_MICROS })),
+      ...(reply ? [{ ...reply, after: position * STEP_MICROS + SUBSTEP_MICROS }] : []),
     ]);
     return {
       caption,
       startsAt: start - 1,
       interventions,
       duration: next - start,
-      speed: STEP / SECOND / MOVE_SECONDS,
+      speed: STEP_MICROS / SECOND / MOVE_SECONDS,
       assertions,
       ...(index === all.length - 1 && { decisive: true as const }),
     };
   });
   const rows = boardLanes(complete);
-  const mechanism = { view: 'sequence', from: BOARD_START, span: next, rows } as const;
-  const first = { ...written[0], shown: { service: SERVICE, key }, mechanism };
+  const mechanism = { view: 'sequence', from: BOARD_START_MICROS, span: next, rows } as const;
+  const first = { ...written[0], shown: { service: BOARD_SERVICE_ID, key }, mechanism };
   return {
     version: 1,
     id,
     map: false,
     run: { scenario, seed },
-    startsAt: STEP - 1,
+    startsAt: STEP_MICROS - 1,
     steps: [first, ...written.slice(1)],
   };
 }

@@ -3,50 +3,50 @@
  * registers them with the engine, so package.json lists the file under `sideEffects`.
  */
 import { registerSystems } from '../../../engine/run/built-in.ts';
-import { ADAPTIVE } from './adaptive/index.ts';
-import { BANK } from './bank/index.ts';
-import { BIG_BILLION_DAYS } from './big-billion-days/index.ts';
-import { CASSANDRA_INDIA } from './cassandra-india/index.ts';
-import { DELIVERY } from './delivery/index.ts';
-import { EDGE } from './edge/index.ts';
-import { FLIPKART } from './flipkart/index.ts';
-import { LEDGERS } from './ledgers/index.ts';
-import { IRCTC } from './irctc/index.ts';
-import { MERGING } from './merging/index.ts';
-import { MICROSERVICES } from './microservices/index.ts';
-import { MIGRATION } from './migration/index.ts';
-import { MONSOON } from './monsoon-2023/index.ts';
-import { PAYTM } from './paytm/index.ts';
+import { ADAPTIVE_SYSTEM } from './adaptive/index.ts';
+import { BANK_SYSTEM } from './bank/index.ts';
+import { BIG_BILLION_DAYS_SYSTEM } from './big-billion-days/index.ts';
+import { CASSANDRA_INDIA_SYSTEM } from './cassandra-india/index.ts';
+import { DELIVERY_SYSTEM } from './delivery/index.ts';
+import { EDGE_SYSTEM } from './edge/index.ts';
+import { FLIPKART_SYSTEM } from './flipkart/index.ts';
+import { LEDGERS_SYSTEM } from './ledgers/index.ts';
+import { IRCTC_SYSTEM } from './irctc/index.ts';
+import { MERGING_SYSTEM } from './merging/index.ts';
+import { MICROSERVICES_SYSTEM } from './microservices/index.ts';
+import { MIGRATION_SYSTEM } from './migration/index.ts';
+import { MONSOON_SYSTEM } from './monsoon-2023/index.ts';
+import { PAYTM_SYSTEM } from './paytm/index.ts';
 import type { SystemRecord } from '../../../engine/systems/system.ts';
-import { NETWORK_TIERS } from './tiers/index.ts';
-import { TRAINS } from './trains/index.ts';
-import { UPI_EVENING } from './upi-evening/index.ts';
-import { UPI } from './upi/index.ts';
-import { WHATIF } from './whatif/index.ts';
-import { WHATSAPP } from './whatsapp/index.ts';
+import { NETWORK_TIERS_SYSTEM } from './tiers/index.ts';
+import { TRAINS_SYSTEM } from './trains/index.ts';
+import { UPI_EVENING_SYSTEM } from './upi-evening/index.ts';
+import { UPI_SYSTEM } from './upi/index.ts';
+import { WHATIF_SYSTEM } from './whatif/index.ts';
+import { WHATSAPP_SYSTEM } from './whatsapp/index.ts';
 
 /** The systems shown in the gallery and the CLI. Append only: share links refer to them by position. */
 export const BUILT_IN_SYSTEMS: readonly SystemRecord[] = [
-  TRAINS,
-  MERGING,
-  UPI,
-  UPI_EVENING,
-  PAYTM,
-  WHATIF,
-  MONSOON,
-  CASSANDRA_INDIA,
-  DELIVERY,
-  FLIPKART,
-  MICROSERVICES,
-  ADAPTIVE,
-  LEDGERS,
-  IRCTC,
-  BIG_BILLION_DAYS,
-  BANK,
-  MIGRATION,
-  EDGE,
-  WHATSAPP,
-  NETWORK_TIERS,
+  TRAINS_SYSTEM,
+  MERGING_SYSTEM,
+  UPI_SYSTEM,
+  UPI_EVENING_SYSTEM,
+  PAYTM_SYSTEM,
+  WHATIF_SYSTEM,
+  MONSOON_SYSTEM,
+  CASSANDRA_INDIA_SYSTEM,
+  DELIVERY_SYSTEM,
+  FLIPKART_SYSTEM,
+  MICROSERVICES_SYSTEM,
+  ADAPTIVE_SYSTEM,
+  LEDGERS_SYSTEM,
+  IRCTC_SYSTEM,
+  BIG_BILLION_DAYS_SYSTEM,
+  BANK_SYSTEM,
+  MIGRATION_SYSTEM,
+  EDGE_SYSTEM,
+  WHATSAPP_SYSTEM,
+  NETWORK_TIERS_SYSTEM,
 ];
 
 /**

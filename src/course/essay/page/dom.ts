@@ -36,9 +36,9 @@ Object.assign(globalThis, {
  * The size, in px, that every element reports as its `clientWidth` and `clientHeight`. The
  * simulated DOM does no layout, so the prerenderer sets this before it renders a figure.
  */
-export const measured = { width: 0, height: 0 };
+export const fakeElementSize = { width: 0, height: 0 };
 
 Object.defineProperties(window.HTMLElement.prototype, {
-  clientWidth: { get: () => measured.width },
-  clientHeight: { get: () => measured.height },
+  clientWidth: { get: () => fakeElementSize.width },
+  clientHeight: { get: () => fakeElementSize.height },
 });

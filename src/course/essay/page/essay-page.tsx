@@ -8,9 +8,9 @@ import { rupees } from '../../../ui/text/format.ts';
 import { LANGUAGE_CHOICES } from '../../../ui/text/load.ts';
 import type { Language } from '../../../ui/text/load.ts';
 import { shortPlaceName } from '../../../ui/text/names.ts';
-import { SCISSORS } from '../../../ui/map/components/map-cables.tsx';
+import { SCISSORS_PATH } from '../../../ui/map/components/map-cables.tsx';
 import { Essay } from '../essay.tsx';
-import { ESSAY_PAGES } from '../files.ts';
+import { ESSAY_FILE_NAMES } from '../files.ts';
 import './essay-page.css';
 
 type Props = Pick<ComponentProps<typeof Essay>, 'text' | 'renderFigure'> & {
@@ -24,7 +24,7 @@ export function EssayPage({ words, language, ...props }: Props) {
     <>
       <header className="essay-head">
         <div className="essay-bar">
-          <a href="../../../ui/shell/">
+          <a href="../">
             <img src="../icon.svg" alt="" width="24" height="24" />
             {words.app.name}
           </a>
@@ -32,7 +32,7 @@ export function EssayPage({ words, language, ...props }: Props) {
             {LANGUAGE_CHOICES.map(({ id, name }) => (
               <a
                 key={id}
-                href={`./${ESSAY_PAGES[id]}`}
+                href={`./${ESSAY_FILE_NAMES[id]}`}
                 hrefLang={id}
                 aria-current={id === language ? 'page' : undefined}
               >
@@ -50,7 +50,7 @@ export function EssayPage({ words, language, ...props }: Props) {
         <Cable words={words} />
       </header>
       <main>
-        <Essay {...props} siteUrl="../../../ui/shell/" Heading="h2" />
+        <Essay {...props} siteUrl="../" Heading="h2" />
       </main>
     </>
   );
@@ -69,7 +69,7 @@ function Cable({ words }: { readonly words: Messages }) {
       <path d="M110 34Q170 54 236 38M284 28Q350 12 410 34" strokeWidth="3" strokeDasharray="7 8" />
       <g className="map-cut" transform="translate(260 33) scale(1.35)">
         <circle r="13" />
-        <path d={SCISSORS} />
+        <path d={SCISSORS_PATH} />
       </g>
       {BOARDS.map(({ x, place, value, fill }) => (
         <g key={place} transform={`translate(${x})`}>

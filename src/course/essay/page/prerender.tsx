@@ -7,7 +7,7 @@
  * advanced by hand until the markup stops changing, and the interactive parts are then stripped
  * from a copy.
  */
-import { measured } from './dom.ts';
+import { fakeElementSize } from './dom.ts';
 import '../../content/systems/index.ts';
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
@@ -16,20 +16,20 @@ import { DIALS } from '../../content/dials/dials.ts';
 import { measureDial } from '../../content/dials/runs.ts';
 import { createSimulation } from '../../../engine/internal.ts';
 import type { DialId } from '../../content/dials/dials.ts';
-import type { DialTable } from '../../content/dials/runs.ts';
+import type { DialResultTable } from '../../content/dials/runs.ts';
 import { essayFigures } from '../../figure/run/essay-runs.ts';
 import type { FigurePorts } from '../../figure/run/figure-run.ts';
 import type { Language } from '../../../ui/text/load.ts';
-import { ESSAY_PAGES } from '../files.ts';
+import { ESSAY_FILE_NAMES } from '../files.ts';
 import { loadEssayText } from '../text/load.ts';
-import { MeasuredDial } from '../../figure/dial/dial-figure.tsx';
+import { PrecomputedDial } from '../../figure/dial/dial-figure.tsx';
 import { Figure, loadFigureHost } from '../../figure/figure.tsx';
 import type { FigureHost } from '../../figure/figure.tsx';
 import { QueryRunner } from '../../../worker/run/queries.ts';
-import { serve } from '../../../worker/run/serve.ts';
-import { isDrawn } from './drawn.ts';
+import { createRunHandler } from '../../../worker/run/serve.ts';
+import { isFigureDrawn } from './drawn.ts';
 import { EssayPage } from './essay-page.tsx';
-import { SILENT } from '../../../ui/kit/announced.ts';
+import { NOT_ANNOUNCED } from '../../../ui/kit/announced.ts';
 
 /** The size of a figure's picture in px, at the full column width and on a phone. */
 const SIZES = { wide: { width: 678, height: 415 }, narrow: { width: 360, height: 289 } };
@@ -55,7 +55,7 @@ const ports: FigurePorts = {
     return () => ticks.delete(tick);
   },
   openChannel: (onMessage) => {
-    const sendToWorker = serve({
+    const sendToWorker = createRunHandler({
       createSimulation,
       wallMs: () => 0,
       post: (message) => pendingTasks.push(() => onMessage(message)),
@@ -79,7 +79,7 @@ async function settle(box: Element, address: string): Promise<void> {
     while (pendingTasks.length > 0) pendingTasks.shift()!();
     // oxlint-disable-next-line no-await-in-loop
     await new Promise((resolve) => setTimeout(resolve));
-    quiet = isDrawn(box) && box.innerHTML === before ? quiet + 1 : 0;
+    quiet = isFigureDrawn(box) && box.innerHTML === before ? quiet + 1 : 0;
     before = box.innerHTML;
   }
 }
@@ -123,7 +123,7 @@ async function renderStill(host: FigureHost, address: string) {
 async function mapStills(host: FigureHost, address: string) {
   const stills: ReactNode[] = [];
   for (const [width, size] of Object.entries(SIZES)) {
-    Object.assign(measured, size);
+    Object.assign(fakeElementSize, size);
     // oxlint-disable-next-line no-await-in-loop
     const markup = { __html: await renderStill(host, address) };
     stills.push(
@@ -138,7 +138,7 @@ async function mapStills(host: FigureHost, address: string) {
   return stills;
 }
 
-const tables: Partial<Record<DialId, DialTable>> = {};
+const tables: Partial<Record<DialId, DialResultTable>> = {};
 
 /**
  * Renders the static pictures of a dial (a figure with a slider). If the dial's initial position
@@ -150,7 +150,7 @@ function dialStills(host: FigureHost, id: DialId) {
   return [...new Set([DIALS[id].printed, 0])].map((stop) => (
     <div key={stop} className={stop === 0 ? 'essay-still' : 'essay-printed'}>
       <div className="run-figure">
-        <MeasuredDial host={host} id={id} stop={stop} table={table} isPrinted={stop > 0} />
+        <PrecomputedDial host={host} id={id} stop={stop} table={table} isPrinted={stop > 0} />
       </div>
     </div>
   ));
@@ -158,7 +158,7 @@ function dialStills(host: FigureHost, id: DialId) {
 
 async function renderPage(language: Language) {
   const text = await loadEssayText(language);
-  const host = await loadFigureHost(language, ports, '../../../ui/shell/');
+  const host = await loadFigureHost(language, ports, '../');
   const stills = new Map<string, ReactNode>();
   for (const [id, figure] of Object.entries(essayFigures()))
     if ('dial' in figure) stills.set(id, dialStills(host, figure.dial));
@@ -172,7 +172,7 @@ async function renderPage(language: Language) {
       renderFigure={(figure, id) => (
         <>
           {stills.get(id)}
-          <output {...SILENT} className="essay-waiting">
+          <output {...NOT_ANNOUNCED} className="essay-waiting">
             <span>{host.dialText.gettingReady}</span>
           </output>
           <div className="essay-live" data-figure={JSON.stringify(figure)} />
@@ -182,9 +182,9 @@ async function renderPage(language: Language) {
   );
   const { description, preview } = text;
   const title = `${text.title} ${text.subtitle}`;
-  return { language, address: ESSAY_PAGES[language], title, description, preview, body };
+  return { language, address: ESSAY_FILE_NAMES[language], title, description, preview, body };
 }
 
-export async function essayPages() {
+export async function renderEssayPages() {
   return [await renderPage('en'), await renderPage('hi-Latn'), await renderPage('hi')];
 }

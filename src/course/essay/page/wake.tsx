@@ -13,8 +13,8 @@ import type { Language } from '../../../ui/text/load.ts';
 import { LiveFigure } from '../live-figure.tsx';
 import { loadFigureHost } from '../../figure/figure.tsx';
 import type { FigureHost } from '../../figure/figure.tsx';
-import { whenNear } from '../../figure/when-near.ts';
-import { isDrawn } from './drawn.ts';
+import { observeNearViewport } from '../../figure/when-near.ts';
+import { isFigureDrawn } from './drawn.ts';
 import { attachAnnouncer } from '../../../ui/shell/access/announcer.ts';
 
 const CONTROLS = 'button, a, input';
@@ -53,7 +53,7 @@ function mountLiveFigure(live: HTMLElement, shown: EssayFigure, host: FigureHost
   // Replace the still only once the live figure is drawn. If the simulation fails, the figure keeps
   // showing its static picture.
   const drawing = new MutationObserver(() => {
-    if (!isDrawn(live)) return;
+    if (!isFigureDrawn(live)) return;
     drawing.disconnect();
     // Wait two frames, because the map positions its labels in a separate task.
     requestAnimationFrame(() =>
@@ -75,17 +75,17 @@ async function loadStyles(): Promise<void> {
   await new Promise((resolve) => link.addEventListener('load', resolve));
 }
 
-export async function wakeFigures(): Promise<void> {
+export async function activateEssayFigures(): Promise<void> {
   const language = document.documentElement.lang as Language;
   const [host] = await Promise.all([
-    loadFigureHost(language, browserFigurePorts(), '../../../ui/shell/'),
+    loadFigureHost(language, browserFigurePorts(), '../'),
     loadStyles(),
   ]);
   attachAnnouncer();
   const places = [...document.querySelectorAll<HTMLElement>('.essay-live')];
   const figures = places.map(({ dataset }) => JSON.parse(dataset['figure']!) as EssayFigure);
   for (const [index, live] of places.entries())
-    whenNear(live, () => {
+    observeNearViewport(live, () => {
       // Start computing the results of this figure and of the next one, if they are dials (figures
       // with a slider). A phone needs seconds to simulate all positions of a dial, so this hides
       // the wait behind the reading time.

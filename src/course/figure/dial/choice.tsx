@@ -1,20 +1,20 @@
 import { dialAxes } from '../../content/dials/dials.ts';
 import type { DialResult } from '../../model.ts';
-import type { Dial, Outcome } from './dial.ts';
-import { Marked } from './frame.tsx';
+import type { Dial, DialOutcome } from './dial.ts';
+import { OutcomeBadge } from './frame.tsx';
 
 /**
  * A row of buttons that selects the value of one parameter (`axis`) of an interactive figure. If
  * `outcome` is given, each button also shows the outcome of its value once the reader has tried
  * that value.
  */
-export function Choice(props: {
+export function DialChoice(props: {
   readonly dial: Dial;
   readonly axis: string;
   readonly label: string;
   /** The button label for each value. A value that is not listed gets no button. */
   readonly names: Readonly<Record<string, string>>;
-  readonly outcome?: (results: readonly DialResult[]) => Outcome;
+  readonly outcome?: (results: readonly DialResult[]) => DialOutcome;
 }) {
   const { dial, axis, names, outcome } = props;
   const values = dialAxes(dial.id)[axis]!.filter((value) => value in names);
@@ -28,7 +28,8 @@ export function Choice(props: {
           data-untried={!dial.hasTried({ [axis]: value }) || undefined}
           onClick={() => dial.move({ [axis]: value })}
         >
-          {names[value]} {outcome && <Marked {...outcome(dial.resultsAt({ [axis]: value }))} />}
+          {names[value]}{' '}
+          {outcome && <OutcomeBadge {...outcome(dial.resultsAt({ [axis]: value }))} />}
         </button>
       ))}
     </fieldset>

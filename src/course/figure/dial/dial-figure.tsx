@@ -5,31 +5,31 @@
  */
 import { useEffect, useState } from 'react';
 import type { ComponentType } from 'react';
-import { DIALS, dialKey } from '../../content/dials/dials.ts';
+import { DIALS, dialPositionKey } from '../../content/dials/dials.ts';
 import type { AnyDialPosition, DialId } from '../../content/dials/dials.ts';
-import type { DialTable } from '../../content/dials/runs.ts';
-import { keepTrying } from '../../../ui/kit/retry.ts';
-import type { Dial, ViewProps } from './dial.ts';
-import { Distance } from './distance-view.tsx';
+import type { DialResultTable } from '../../content/dials/runs.ts';
+import { retryWithBackoff } from '../../../ui/kit/retry.ts';
+import type { Dial, DialViewProps } from './dial.ts';
+import { DistanceDial } from './distance-view.tsx';
 import type { DialHost } from './host.ts';
-import { Overlap } from './overlap-view.tsx';
-import { Proof } from './proof-view.tsx';
-import { OneCopy, SecondRead, StaleRead } from './read-views.tsx';
-import { Payments, SingleLeader } from './side-views.tsx';
+import { OverlapDial } from './overlap-view.tsx';
+import { ProofDial } from './proof-view.tsx';
+import { OneCopyDial, SecondReadDial, StaleReadDial } from './read-views.tsx';
+import { PaymentsDial, SingleLeaderDial } from './side-views.tsx';
 import '../figure.css';
 import './dial.css';
 import './timeline.css';
 import './pictures.css';
 
-const VIEWS: { readonly [Id in DialId]: ComponentType<ViewProps<Id>> } = {
-  'one-copy': OneCopy,
-  'stale-read': StaleRead,
-  payments: Payments,
-  proof: Proof,
-  'single-leader': SingleLeader,
-  overlap: Overlap,
-  'second-read': SecondRead,
-  distance: Distance,
+const VIEWS: { readonly [Id in DialId]: ComponentType<DialViewProps<Id>> } = {
+  'one-copy': OneCopyDial,
+  'stale-read': StaleReadDial,
+  payments: PaymentsDial,
+  proof: ProofDial,
+  'single-leader': SingleLeaderDial,
+  overlap: OverlapDial,
+  'second-read': SecondReadDial,
+  distance: DistanceDial,
 };
 
 interface Props {
@@ -50,26 +50,28 @@ interface Props {
  * Renders a dial from its precomputed table of results. With `isPrinted`, all preset positions
  * count as tried, so that their outcomes are visible on paper.
  */
-export function MeasuredDial({
+export function PrecomputedDial({
   host,
   id,
   stop = 0,
   table,
   isPrinted,
-}: Props & { readonly table: DialTable; readonly isPrinted?: boolean }) {
+}: Props & { readonly table: DialResultTable; readonly isPrinted?: boolean }) {
   const start: AnyDialPosition = DIALS[id].stops[stop]!;
   const [state, setState] = useState({
     start,
     position: start,
-    tried: new Set((isPrinted ? DIALS[id].stops : [start]).map((preset) => dialKey(id, preset))),
+    tried: new Set(
+      (isPrinted ? DIALS[id].stops : [start]).map((preset) => dialPositionKey(id, preset)),
+    ),
   });
   const move = (change: AnyDialPosition) =>
     setState((before) => {
       const position = { ...before.position, ...change };
-      return { start, position, tried: new Set(before.tried).add(dialKey(id, position)) };
+      return { start, position, tried: new Set(before.tried).add(dialPositionKey(id, position)) };
     });
   if (state.start !== start) move(start);
-  const keyAt = (change: AnyDialPosition) => dialKey(id, { ...state.position, ...change });
+  const keyAt = (change: AnyDialPosition) => dialPositionKey(id, { ...state.position, ...change });
   const dial: Dial = {
     id,
     host,
@@ -90,10 +92,10 @@ export function MeasuredDial({
 export function DialFigure(props: Props) {
   const { id } = props;
   const { tables, text, dialText } = props.host;
-  const [table, setTable] = useState<DialTable | 'failed'>();
+  const [table, setTable] = useState<DialResultTable | 'failed'>();
   useEffect(
     () =>
-      keepTrying(() =>
+      retryWithBackoff(() =>
         tables(id).then(setTable, (error: unknown) => {
           setTable('failed');
           throw error;
@@ -101,7 +103,7 @@ export function DialFigure(props: Props) {
       ),
     [tables, id],
   );
-  if (typeof table === 'object') return <MeasuredDial {...props} table={table} />;
+  if (typeof table === 'object') return <PrecomputedDial {...props} table={table} />;
   return (
     <p className="dial-waiting" aria-busy={!table} role={table && 'alert'}>
       {table ? text.problems.crashed : dialText.measuring}

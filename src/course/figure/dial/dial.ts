@@ -5,7 +5,7 @@
  */
 import type { AnyDialPosition, DialId, DialPosition } from '../../content/dials/dials.ts';
 import type { DialResult } from '../../model.ts';
-import type { Grade } from '../../../ui/wording/figures.ts';
+import type { MetricGrade } from '../../../ui/wording/figures.ts';
 import type { DialHost } from './host.ts';
 
 export interface Dial {
@@ -19,16 +19,16 @@ export interface Dial {
   readonly move: (change: AnyDialPosition) => void;
 }
 
-export interface ViewProps<Id extends DialId> {
+export interface DialViewProps<Id extends DialId> {
   readonly dial: Dial & { readonly position: DialPosition<Id> };
 }
 
 /**
  * A short verdict to display, such as "Linearizable", with the grade that sets its colour and icon.
  */
-export interface Outcome {
-  readonly grade: Grade;
+export interface DialOutcome {
+  readonly grade: MetricGrade;
   readonly text: string;
 }
 
-export const percent = (share: number): string => `${Number((100 * share).toFixed(2))}%`;
+export const cssPercent = (share: number): string => `${Number((100 * share).toFixed(2))}%`;

@@ -5,12 +5,12 @@
  */
 import { DIALS } from '../../content/dials/dials.ts';
 import type { DialResult } from '../../model.ts';
-import { shortTime } from '../../../ui/text/format.ts';
-import { percent } from './dial.ts';
-import type { ViewProps } from './dial.ts';
-import { Frame, OpenRun } from './frame.tsx';
-import { requestOf } from './outcomes.ts';
-import { Slider } from './slider.tsx';
+import { shortDuration } from '../../../ui/text/format.ts';
+import { cssPercent } from './dial.ts';
+import type { DialViewProps } from './dial.ts';
+import { DialFrame, OpenDialRunLink } from './frame.tsx';
+import { firstRequestOfClient } from './outcomes.ts';
+import { DialSlider } from './slider.tsx';
 
 const CABLES = DIALS.distance.axes.cable;
 const COSTS = ['wait', 'stale'] as const;
@@ -21,37 +21,37 @@ const COSTS = ['wait', 'stale'] as const;
  * time from the end of the write to the read is the staleness window.
  */
 function costsOf(result: DialResult) {
-  const payment = requestOf(result, 'ravi');
-  const read = requestOf(result, 'asha');
+  const payment = firstRequestOfClient(result, 'ravi');
+  const read = firstRequestOfClient(result, 'asha');
   return {
     wait: payment.end - payment.start,
     stale: read.isViolation ? read.start - payment.end : 0,
   };
 }
 
-export function Distance({ dial }: ViewProps<'distance'>) {
+export function DistanceDial({ dial }: DialViewProps<'distance'>) {
   const { distance: text, protocols } = dial.host.dialText;
   const { cable } = dial.position;
   const all = CABLES.map((delay) => dial.resultsAt({ cable: delay }).map(costsOf));
   const most = Math.max(...all.flat().flatMap(({ wait, stale }) => [wait, stale]));
-  const x = (millis: number) => percent(millis / CABLES.at(-1)!);
-  const y = (micros: number) => percent(1 - micros / most);
+  const x = (millis: number) => cssPercent(millis / CABLES.at(-1)!);
+  const y = (micros: number) => cssPercent(1 - micros / most);
   const runs = dial.results.map((result, index) => {
     const costs = costsOf(result);
-    const wait = text.waits({ time: shortTime(costs.wait) });
+    const wait = text.waits({ time: shortDuration(costs.wait) });
     const stale =
-      costs.stale > 0 ? text.staleFor({ time: shortTime(costs.stale) }) : text.neverStale;
+      costs.stale > 0 ? text.staleFor({ time: shortDuration(costs.stale) }) : text.neverStale;
     return { result, costs, name: Object.values(protocols)[index]!, texts: { wait, stale } };
   });
-  const value = text.cable({ time: shortTime(1000 * cable) });
+  const value = text.cable({ time: shortDuration(1000 * cable) });
   return (
-    <Frame
+    <DialFrame
       dial={dial}
       line={
         runs[0]!.costs.stale > 0
           ? text.line({
-              window: shortTime(runs[0]!.costs.stale),
-              wait: shortTime(runs[1]!.costs.wait - runs[0]!.costs.wait),
+              window: shortDuration(runs[0]!.costs.stale),
+              wait: shortDuration(runs[1]!.costs.wait - runs[0]!.costs.wait),
             })
           : text.near
       }
@@ -84,11 +84,11 @@ export function Distance({ dial }: ViewProps<'distance'>) {
             </div>
             <p>
               <small>{text.axis}</small>
-              <OpenRun dial={dial} result={result} />
+              <OpenDialRunLink dial={dial} result={result} />
             </p>
           </div>
         ))}
-        <Slider
+        <DialSlider
           dial={dial}
           axis="cable"
           label={text.label}
@@ -105,8 +105,8 @@ export function Distance({ dial }: ViewProps<'distance'>) {
               <i key={id} />
             ))}
           </div>
-        </Slider>
+        </DialSlider>
       </div>
-    </Frame>
+    </DialFrame>
   );
 }

@@ -6,11 +6,11 @@ import type { ReactNode } from 'react';
 import type { DialResult } from '../../model.ts';
 import { runFragment } from '../run/essay-runs.ts';
 import { GradeMark } from '../../../ui/meters/grade-mark.tsx';
-import { OpenLink } from '../open-link.tsx';
-import type { Dial, Outcome } from './dial.ts';
+import { OpenInAppLink } from '../open-link.tsx';
+import type { Dial, DialOutcome } from './dial.ts';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
 
-export function Marked({ grade, text }: Outcome) {
+export function OutcomeBadge({ grade, text }: DialOutcome) {
   return (
     <b className="dial-outcome" data-grade={grade}>
       <GradeMark grade={grade} /> <span>{text}</span>{' '}
@@ -18,19 +18,25 @@ export function Marked({ grade, text }: Outcome) {
   );
 }
 
-export function OpenRun({ dial, result }: { readonly dial: Dial; readonly result: DialResult }) {
-  return <OpenLink host={dial.host} fragment={runFragment(result.run, result.until)} />;
+export function OpenDialRunLink({
+  dial,
+  result,
+}: {
+  readonly dial: Dial;
+  readonly result: DialResult;
+}) {
+  return <OpenInAppLink host={dial.host} fragment={runFragment(result.run, result.until)} />;
 }
 
 /**
  * Lays out a dial around its picture (`children`). A dial that shows several runs omits `verdicts`,
  * and renders a verdict and an _Open_ link beside each run's picture instead.
  */
-export function Frame(props: {
+export function DialFrame(props: {
   readonly dial: Dial;
   readonly line: string;
   readonly controls?: ReactNode;
-  readonly verdicts?: readonly Outcome[];
+  readonly verdicts?: readonly DialOutcome[];
   readonly children: ReactNode;
 }) {
   const { dial, controls, verdicts } = props;
@@ -46,10 +52,10 @@ export function Frame(props: {
           <>
             <p className="run-figure-verdicts">
               {verdicts.map((verdict, index) => (
-                <Marked key={index} {...verdict} />
+                <OutcomeBadge key={index} {...verdict} />
               ))}
             </p>
-            <OpenRun dial={dial} result={dial.results[0]!} />
+            <OpenDialRunLink dial={dial} result={dial.results[0]!} />
           </>
         )}
       </div>

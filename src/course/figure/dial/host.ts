@@ -1,8 +1,8 @@
 /**
  * The texts and services that a dial (a figure with a slider) needs from the page that contains it.
  */
-import type { DialTables } from '../../lesson/dial-tables.ts';
-import { loadDashboard } from '../../../ui/meters/text/load.ts';
+import type { DialTableLoader } from '../../lesson/dial-tables.ts';
+import { loadDashboardMessages } from '../../../ui/meters/text/load.ts';
 import { loadWords } from '../../../ui/text/load.ts';
 import type { Language } from '../../../ui/text/load.ts';
 import { loadDiagramText } from '../../../ui/diagram/text/load.ts';
@@ -14,7 +14,7 @@ export async function loadDialTexts(language: Language) {
     loadWords(language),
     loadFigureText(language),
     loadDialText(language),
-    loadDashboard(language),
+    loadDashboardMessages(language),
     loadDiagramText(language),
   ]);
   return { words, text, dialText, balanceText, diagramText };
@@ -23,5 +23,5 @@ export async function loadDialTexts(language: Language) {
 export interface DialHost extends Awaited<ReturnType<typeof loadDialTexts>> {
   /** The base URL of the app. The _Open_ link appends the run's URL fragment to it. */
   readonly siteUrl: string;
-  readonly tables: DialTables;
+  readonly tables: DialTableLoader;
 }

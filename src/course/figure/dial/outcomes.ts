@@ -5,12 +5,12 @@
 import type { DialRequest, DialResult } from '../../model.ts';
 import { rupees } from '../../../ui/text/format.ts';
 import { resultName } from '../../../ui/text/scoreboard.ts';
-import type { Outcome } from './dial.ts';
+import type { DialOutcome } from './dial.ts';
 import type { DialHost } from './host.ts';
 
 type Replica = DialResult['replicas'][number];
 
-export const requestOf = ({ requests }: DialResult, client: string): DialRequest =>
+export const firstRequestOfClient = ({ requests }: DialResult, client: string): DialRequest =>
   requests.find((request) => request.client === client)!;
 
 export const balanceAt = ({ values }: Replica, time = Infinity): number =>
@@ -18,26 +18,30 @@ export const balanceAt = ({ values }: Replica, time = Infinity): number =>
 
 export const openingBalance = ({ replicas }: DialResult): number => replicas[0]!.values[0]!.balance;
 
-export const replyText = ({ seen }: DialRequest): string => (seen === null ? '?' : rupees(seen));
+export const replyBalanceText = ({ seen }: DialRequest): string =>
+  seen === null ? '?' : rupees(seen);
 
-export function outcomeOf({ words, text, dialText }: DialHost, request: DialRequest): Outcome {
+export function requestOutcomeLabel(
+  { words, text, dialText }: DialHost,
+  request: DialRequest,
+): DialOutcome {
   const { amount, result, isViolation } = request;
   if (result === 'waiting') return { grade: 'none', text: '?' };
   if (result === 'declined') return { grade: 'none', text: text.tags.declined };
   if (result !== 'ok' && result !== 'stale')
     return { grade: result === 'atRisk' ? 'partial' : 'bad', text: resultName(words, result) };
   if (amount > 0) return { grade: 'good', text: dialText.confirmed };
-  return { grade: isViolation ? 'bad' : 'good', text: replyText(request) };
+  return { grade: isViolation ? 'bad' : 'good', text: replyBalanceText(request) };
 }
 
 /**
  * Returns the linearizability verdict, which is final because the run is complete. A linearizable
  * run is graded as good (green) only if the settings guarantee linearizability in every run.
  */
-export const consistencyOf = (
+export const consistencyVerdict = (
   { words }: DialHost,
   { isLinearizable, promisesLinearizability }: DialResult,
-): Outcome =>
+): DialOutcome =>
   isLinearizable
     ? {
         grade: promisesLinearizability ? 'good' : 'none',
@@ -45,14 +49,14 @@ export const consistencyOf = (
       }
     : { grade: 'bad', text: words.outcomes.verdict.notLinearizable };
 
-export const availabilityOf = ({ text }: DialHost, { isAvailable }: DialResult): Outcome =>
+export const availabilityVerdict = ({ text }: DialHost, { isAvailable }: DialResult): DialOutcome =>
   isAvailable ? { grade: 'good', text: text.available } : { grade: 'bad', text: text.notAvailable };
 
 /**
  * Returns a verdict that names which of C (consistency) and A (availability) were violated in any
  * of the runs, or "C, A" if both held.
  */
-export function lettersLost({ dialText }: DialHost, results: readonly DialResult[]): Outcome {
+export function capVerdict({ dialText }: DialHost, results: readonly DialResult[]): DialOutcome {
   const letters = [
     ...(results.every((result) => result.isLinearizable) ? [] : ['C']),
     ...(results.every((result) => result.isAvailable) ? [] : ['A']),

@@ -7,10 +7,16 @@ import { DIALS } from '../../content/dials/dials.ts';
 import { rupees } from '../../../ui/text/format.ts';
 import { GradeMark } from '../../../ui/meters/grade-mark.tsx';
 import { QuorumGrid } from '../../../ui/quorum-grid/quorum-grid.tsx';
-import type { ViewProps } from './dial.ts';
-import { Frame } from './frame.tsx';
-import { balanceAt, openingBalance, outcomeOf, requestOf, replyText } from './outcomes.ts';
-import { Slider } from './slider.tsx';
+import type { DialViewProps } from './dial.ts';
+import { DialFrame } from './frame.tsx';
+import {
+  balanceAt,
+  openingBalance,
+  requestOutcomeLabel,
+  firstRequestOfClient,
+  replyBalanceText,
+} from './outcomes.ts';
+import { DialSlider } from './slider.tsx';
 
 const LETTERS = { write: 'W', read: 'R' };
 
@@ -18,7 +24,7 @@ const LETTERS = { write: 'W', read: 'R' };
  * The clickable grid of outcomes for each W and R. It is hidden from screen readers, because the
  * sliders offer the same choices accessibly.
  */
-function Grid({ dial }: ViewProps<'overlap'>) {
+function Grid({ dial }: DialViewProps<'overlap'>) {
   return (
     <div className="dial-grid" aria-hidden="true">
       <QuorumGrid
@@ -26,7 +32,10 @@ function Grid({ dial }: ViewProps<'overlap'>) {
         replicaCount={dial.results[0]!.replicas.length}
         renderCell={({ read, write }) => {
           const results = dial.resultsAt({ write, read });
-          const { grade } = outcomeOf(dial.host, requestOf(results[0]!, 'asha'));
+          const { grade } = requestOutcomeLabel(
+            dial.host,
+            firstRequestOfClient(results[0]!, 'asha'),
+          );
           const content = (
             <span role="presentation" onClick={() => dial.move({ write, read })}>
               <GradeMark grade={grade} />
@@ -39,14 +48,14 @@ function Grid({ dial }: ViewProps<'overlap'>) {
   );
 }
 
-export function Overlap({ dial }: ViewProps<'overlap'>) {
+export function OverlapDial({ dial }: DialViewProps<'overlap'>) {
   const { host, position } = dial;
   const text = host.dialText.overlap;
   const result = dial.results[0]!;
-  const read = requestOf(result, 'asha');
-  const reply = text[read.isViolation ? 'toldStale' : 'told']({ value: replyText(read) });
+  const read = firstRequestOfClient(result, 'asha');
+  const reply = text[read.isViolation ? 'toldStale' : 'told']({ value: replyBalanceText(read) });
   const slider = (axis: 'write' | 'read') => (
-    <Slider
+    <DialSlider
       dial={dial}
       axis={axis}
       label={LETTERS[axis]}
@@ -54,16 +63,16 @@ export function Overlap({ dial }: ViewProps<'overlap'>) {
       isReversed={axis === 'read'}
     >
       <b>{text[axis](position)}</b>
-    </Slider>
+    </DialSlider>
   );
   return (
-    <Frame
+    <DialFrame
       dial={dial}
       line={text[read.isViolation ? 'misses' : 'meets']({
         ...position,
         count: result.replicas.length,
       })}
-      verdicts={[{ ...outcomeOf(host, read), text: reply }]}
+      verdicts={[{ ...requestOutcomeLabel(host, read), text: reply }]}
     >
       <div className="dial-overlap">
         <div>
@@ -90,6 +99,6 @@ export function Overlap({ dial }: ViewProps<'overlap'>) {
         <small>{text.unluckiest}</small>
         <Grid dial={dial} />
       </div>
-    </Frame>
+    </DialFrame>
   );
 }

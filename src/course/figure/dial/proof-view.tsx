@@ -5,17 +5,23 @@
 import { DIALS } from '../../content/dials/dials.ts';
 import type { DialResult } from '../../model.ts';
 import { rupees } from '../../../ui/text/format.ts';
-import { Choice } from './choice.tsx';
-import type { ViewProps } from './dial.ts';
-import { Frame, Marked, OpenRun } from './frame.tsx';
-import { availabilityOf, consistencyOf, lettersLost, requestOf, replyText } from './outcomes.ts';
-import { RowNames, Timeline } from './timeline.tsx';
+import { DialChoice } from './choice.tsx';
+import type { DialViewProps } from './dial.ts';
+import { DialFrame, OutcomeBadge, OpenDialRunLink } from './frame.tsx';
+import {
+  availabilityVerdict,
+  consistencyVerdict,
+  capVerdict,
+  firstRequestOfClient,
+  replyBalanceText,
+} from './outcomes.ts';
+import { DialTimelineRowNames, DialTimeline } from './timeline.tsx';
 
 /** The id of the replica that the reader plays. */
 const READER = 'nariman-point';
 const REPLIES = DIALS.proof.axes.reply.filter((reply) => reply !== 'none');
 
-export function Proof({ dial }: ViewProps<'proof'>) {
+export function ProofDial({ dial }: DialViewProps<'proof'>) {
   const { host, results } = dial;
   const text = host.dialText.proof;
   const [unpaid] = results as [DialResult];
@@ -26,44 +32,47 @@ export function Proof({ dial }: ViewProps<'proof'>) {
     : text.tryAnother;
   const names = REPLIES.map((reply) => [reply, reply === 'refuse' ? text.refuse : rupees(reply)]);
   return (
-    <Frame
+    <DialFrame
       dial={dial}
       line={
         isOpen
           ? text.ask
-          : `${text[fault]({ value: replyText(requestOf(unpaid, 'asha')) })} ${ending}`
+          : `${text[fault]({ value: replyBalanceText(firstRequestOfClient(unpaid, 'asha')) })} ${ending}`
       }
       controls={
-        <Choice
+        <DialChoice
           dial={dial}
           axis="reply"
           label={text.label}
           names={Object.fromEntries(names)}
-          outcome={(both) => lettersLost(host, both)}
+          outcome={(both) => capVerdict(host, both)}
         />
       }
     >
       <div className="dial-two-runs">
-        <RowNames host={host} result={unpaid} reader={READER} />
+        <DialTimelineRowNames host={host} result={unpaid} reader={READER} />
         {results.map((result, index) => (
           <div key={index} className="dial-run">
             <b>{text.runs[index]}</b>
-            <Timeline host={host} result={result} reader={READER} width={15}>
+            <DialTimeline host={host} result={result} reader={READER} width={15}>
               <div className="dial-known" />
-            </Timeline>
+            </DialTimeline>
             <p>
               <span>
                 {!isOpen && (
-                  <Marked
-                    {...(result.isAvailable ? consistencyOf : availabilityOf)(host, result)}
+                  <OutcomeBadge
+                    {...(result.isAvailable ? consistencyVerdict : availabilityVerdict)(
+                      host,
+                      result,
+                    )}
                   />
                 )}
               </span>
-              <OpenRun dial={dial} result={result} />
+              <OpenDialRunLink dial={dial} result={result} />
             </p>
           </div>
         ))}
       </div>
-    </Frame>
+    </DialFrame>
   );
 }

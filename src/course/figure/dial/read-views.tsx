@@ -6,13 +6,19 @@ import { dialAxes } from '../../content/dials/dials.ts';
 import type { DialRequest } from '../../model.ts';
 import { duration, rupees } from '../../../ui/text/format.ts';
 import { personName } from '../../../ui/text/names.ts';
-import { Choice } from './choice.tsx';
-import { percent } from './dial.ts';
-import type { Dial, ViewProps } from './dial.ts';
-import { Frame } from './frame.tsx';
-import { consistencyOf, openingBalance, outcomeOf, requestOf, replyText } from './outcomes.ts';
-import { Slider } from './slider.tsx';
-import { RowNames, Timeline } from './timeline.tsx';
+import { DialChoice } from './choice.tsx';
+import { cssPercent } from './dial.ts';
+import type { Dial, DialViewProps } from './dial.ts';
+import { DialFrame } from './frame.tsx';
+import {
+  consistencyVerdict,
+  openingBalance,
+  requestOutcomeLabel,
+  firstRequestOfClient,
+  replyBalanceText,
+} from './outcomes.ts';
+import { DialSlider } from './slider.tsx';
+import { DialTimelineRowNames, DialTimeline } from './timeline.tsx';
 
 /**
  * Renders a timeline with a slider that moves the read of the last client in `readers`.
@@ -28,90 +34,96 @@ function DraggedRead(props: {
   const { host } = dial;
   const { dialText: text } = host;
   const result = dial.results[0]!;
-  const read = requestOf(result, readers.at(-1)!);
+  const read = firstRequestOfClient(result, readers.at(-1)!);
   const reader = personName(host.words, read.client);
   const span = result.until - result.from;
   const times = dialAxes(dial.id)['readAt'] as readonly number[];
   return (
     <div className="dial-over-time">
-      <RowNames host={host} result={result} />
+      <DialTimelineRowNames host={host} result={result} />
       <small className="dial-track-name">{text.ifAsked}</small>
-      <Slider
+      <DialSlider
         dial={dial}
         axis="readAt"
         label={text.whenReads({ reader })}
-        valueText={`${duration(read.start)}: ${outcomeOf(host, read).text}, ${consistencyOf(host, result).text}`}
+        valueText={`${duration(read.start)}: ${requestOutcomeLabel(host, read).text}, ${consistencyVerdict(host, result).text}`}
         share={(1000 * (times[0]! + times.at(-1)!)) / span}
-        outcome={([candidate]) => outcomeOf(host, requestOf(candidate!, read.client))}
+        outcome={([candidate]) =>
+          requestOutcomeLabel(host, firstRequestOfClient(candidate!, read.client))
+        }
       >
-        <Timeline host={host} result={result}>
-          <div className="dial-since" style={{ left: percent(announcing.end / span) }}>
+        <DialTimeline host={host} result={result}>
+          <div className="dial-since" style={{ left: cssPercent(announcing.end / span) }}>
             <small>
               {announcing.amount === 0 &&
-                `${text.overlap.told({ value: replyText(announcing) })}: `}
+                `${text.overlap.told({ value: replyBalanceText(announcing) })}: `}
               {text.tooOld({ value: rupees(openingBalance(result)) })}
             </small>
           </div>
           <small className="dial-axis">{text.time}</small>
-        </Timeline>
-      </Slider>
+        </DialTimeline>
+      </DialSlider>
     </div>
   );
 }
 
-export function OneCopy({ dial }: ViewProps<'one-copy'>) {
+export function OneCopyDial({ dial }: DialViewProps<'one-copy'>) {
   const text = dial.host.dialText.oneCopy;
   const result = dial.results[0]!;
-  const read = requestOf(result, 'asha');
+  const read = firstRequestOfClient(result, 'asha');
   return (
-    <Frame
+    <DialFrame
       dial={dial}
       line={text[read.seen === openingBalance(result) ? 'readFirst' : 'paidFirst']({
-        value: replyText(read),
+        value: replyBalanceText(read),
       })}
-      verdicts={[consistencyOf(dial.host, result)]}
+      verdicts={[consistencyVerdict(dial.host, result)]}
     >
-      <DraggedRead dial={dial} readers={['asha']} announcing={requestOf(result, 'ravi')} />
-    </Frame>
+      <DraggedRead
+        dial={dial}
+        readers={['asha']}
+        announcing={firstRequestOfClient(result, 'ravi')}
+      />
+    </DialFrame>
   );
 }
 
-export function StaleRead({ dial }: ViewProps<'stale-read'>) {
+export function StaleReadDial({ dial }: DialViewProps<'stale-read'>) {
   const { dialText: text } = dial.host;
   const result = dial.results[0]!;
-  const payment = requestOf(result, 'ravi');
-  const read = requestOf(result, 'asha');
+  const payment = firstRequestOfClient(result, 'ravi');
+  const read = firstRequestOfClient(result, 'asha');
   const order = read.end < payment.start ? 'before' : read.start < payment.end ? 'during' : 'after';
   return (
-    <Frame
+    <DialFrame
       dial={dial}
-      line={text.staleRead[read.isViolation ? 'stale' : order]({ value: replyText(read) })}
-      controls={<Choice dial={dial} axis="mode" label={text.mode} names={text.protocols} />}
-      verdicts={[consistencyOf(dial.host, result)]}
+      line={text.staleRead[read.isViolation ? 'stale' : order]({ value: replyBalanceText(read) })}
+      controls={<DialChoice dial={dial} axis="mode" label={text.mode} names={text.protocols} />}
+      verdicts={[consistencyVerdict(dial.host, result)]}
     >
       <DraggedRead dial={dial} readers={['asha']} announcing={payment} />
-    </Frame>
+    </DialFrame>
   );
 }
 
-export function SecondRead({ dial }: ViewProps<'second-read'>) {
+export function SecondReadDial({ dial }: DialViewProps<'second-read'>) {
   const text = dial.host.dialText.secondRead;
   const result = dial.results[0]!;
-  const first = requestOf(result, 'asha');
-  const second = requestOf(result, 'meera');
+  const first = firstRequestOfClient(result, 'asha');
+  const second = firstRequestOfClient(result, 'meera');
   const fresh = dial.position.readRepair === 'off' ? 'after' : 'writtenBack';
   const order = second.start < first.end ? 'during' : fresh;
   return (
-    <Frame
+    <DialFrame
       dial={dial}
       line={text[second.isViolation ? 'older' : order]({
-        first: replyText(first),
-        value: replyText(second),
+        first: replyBalanceText(first),
+        value: replyBalanceText(second),
       })}
-      controls={<Choice dial={dial} axis="readRepair" label={text.label} names={text.names} />}
-      verdicts={[consistencyOf(dial.host, result)]}
+      controls={<DialChoice dial={dial} axis="readRepair" label={text.label} names={text.names} />}
+      verdicts={[consistencyVerdict(dial.host, result)]}
     >
       <DraggedRead dial={dial} readers={['asha', 'meera']} announcing={first} />
-    </Frame>
+    </DialFrame>
   );
 }

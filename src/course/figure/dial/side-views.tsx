@@ -2,26 +2,26 @@
 import type { DialResult } from '../../model.ts';
 import { rupees } from '../../../ui/text/format.ts';
 import { personName } from '../../../ui/text/names.ts';
-import { Choice } from './choice.tsx';
-import type { Dial, ViewProps } from './dial.ts';
-import { Frame } from './frame.tsx';
+import { DialChoice } from './choice.tsx';
+import type { Dial, DialViewProps } from './dial.ts';
+import { DialFrame } from './frame.tsx';
 import type { DialHost } from './host.ts';
 import {
-  availabilityOf,
+  availabilityVerdict,
   balanceAt,
-  consistencyOf,
-  lettersLost,
+  consistencyVerdict,
+  capVerdict,
   openingBalance,
-  outcomeOf,
-  requestOf,
-  replyText,
+  requestOutcomeLabel,
+  firstRequestOfClient,
+  replyBalanceText,
 } from './outcomes.ts';
-import { Sides, paidIn } from './sides.tsx';
-import { Slider } from './slider.tsx';
+import { PartitionSides, totalConfirmedPayments } from './sides.tsx';
+import { DialSlider } from './slider.tsx';
 
 const verdictsOf = ({ host, results: [result] }: Dial) => [
-  availabilityOf(host, result!),
-  consistencyOf(host, result!),
+  availabilityVerdict(host, result!),
+  consistencyVerdict(host, result!),
 ];
 
 function paymentsLine(
@@ -29,7 +29,7 @@ function paymentsLine(
   result: DialResult,
 ): string {
   const lost = result.requests.find((request) => request.result === 'lost');
-  const asha = requestOf(result, 'asha');
+  const asha = firstRequestOfClient(result, 'asha');
   if (lost)
     return text.lost({
       payer: personName(words, lost.client),
@@ -39,23 +39,23 @@ function paymentsLine(
   if (!result.isAvailable) return result.isPartitioned ? text.refused : text.caughtUp;
   if (result.isLinearizable) return text.lucky;
   return asha.amount > 0
-    ? text.diverged({ value: replyText(asha) })
-    : text.stale({ value: replyText(asha) });
+    ? text.diverged({ value: replyBalanceText(asha) })
+    : text.stale({ value: replyBalanceText(asha) });
 }
 
-export function Payments({ dial }: ViewProps<'payments'>) {
+export function PaymentsDial({ dial }: DialViewProps<'payments'>) {
   const { host, position } = dial;
   const { dialText: text } = host;
   const tick = (amount: number) => (amount > 0 ? rupees(amount) : text.reads);
   const isCut = position.cables === 'cut';
   return (
-    <Frame
+    <DialFrame
       dial={dial}
       line={paymentsLine(host, dial.results[0]!)}
       verdicts={verdictsOf(dial)}
       controls={
         <>
-          <Choice dial={dial} axis="mode" label={text.mode} names={text.payments.modes} />
+          <DialChoice dial={dial} axis="mode" label={text.mode} names={text.payments.modes} />
           <button
             type="button"
             className="dial-repair"
@@ -67,53 +67,53 @@ export function Payments({ dial }: ViewProps<'payments'>) {
         </>
       }
     >
-      <Sides
+      <PartitionSides
         dial={dial}
         renderControl={(client, requests) => {
           const outcome = ([result]: readonly DialResult[]) =>
-            outcomeOf(host, requestOf(result!, client));
+            requestOutcomeLabel(host, firstRequestOfClient(result!, client));
           return (
-            <Slider
+            <DialSlider
               dial={dial}
               outcome={outcome}
               tick={tick}
               axis={client}
               label={text.payments.amount({ payer: personName(host.words, client) })}
-              valueText={`${tick(position[client])}: ${outcome(dial.results).text}, ${consistencyOf(host, dial.results[0]!).text}`}
+              valueText={`${tick(position[client])}: ${outcome(dial.results).text}, ${consistencyVerdict(host, dial.results[0]!).text}`}
             >
               {requests}
-            </Slider>
+            </DialSlider>
           );
         }}
       />
-    </Frame>
+    </DialFrame>
   );
 }
 
-export function SingleLeader({ dial }: ViewProps<'single-leader'>) {
+export function SingleLeaderDial({ dial }: DialViewProps<'single-leader'>) {
   const text = dial.host.dialText.singleLeader;
   const result = dial.results[0]!;
   const line = text[dial.position.way]({
-    value: replyText(requestOf(result, 'asha')),
-    paid: rupees(paidIn(result)),
+    value: replyBalanceText(firstRequestOfClient(result, 'asha')),
+    paid: rupees(totalConfirmedPayments(result)),
     amount: rupees(openingBalance(result)),
   });
   return (
-    <Frame
+    <DialFrame
       dial={dial}
       line={line}
       verdicts={verdictsOf(dial)}
       controls={
-        <Choice
+        <DialChoice
           dial={dial}
           axis="way"
           label={text.label}
           names={text.names}
-          outcome={(results) => lettersLost(dial.host, results)}
+          outcome={(results) => capVerdict(dial.host, results)}
         />
       }
     >
-      <Sides dial={dial} />
-    </Frame>
+      <PartitionSides dial={dial} />
+    </DialFrame>
   );
 }

@@ -5,11 +5,11 @@
 import type { ReactNode } from 'react';
 import type { DialResult } from '../../model.ts';
 import { rupees } from '../../../ui/text/format.ts';
-import { groupName, personName } from '../../../ui/text/names.ts';
-import { percent } from './dial.ts';
+import { sideNameForTitle, personName } from '../../../ui/text/names.ts';
+import { cssPercent } from './dial.ts';
 import type { Dial } from './dial.ts';
-import { Marked } from './frame.tsx';
-import { balanceAt, openingBalance, outcomeOf } from './outcomes.ts';
+import { OutcomeBadge } from './frame.tsx';
+import { balanceAt, openingBalance, requestOutcomeLabel } from './outcomes.ts';
 
 const SIDES = [
   { side: 'north', client: 'ravi', hosts: ['andheri', 'bkc', 'vashi'] },
@@ -25,13 +25,13 @@ const SCALE = 800;
 const confirmedPayments = ({ requests }: DialResult) =>
   requests.filter((request) => request.amount > 0 && request.isConfirmed);
 
-export const paidIn = (result: DialResult): number =>
+export const totalConfirmedPayments = (result: DialResult): number =>
   confirmedPayments(result).reduce((sum, { amount }) => sum + amount, 0);
 
 function Account({ dial: { host, results } }: { readonly dial: Dial }) {
   const result = results[0]!;
   const opening = openingBalance(result);
-  const left = opening - paidIn(result);
+  const left = opening - totalConfirmedPayments(result);
   const isShown = result.replicas.some((replica) => balanceAt(replica) === left);
   const balance = host.balanceText[left < 0 ? 'overspent' : 'shouldBe']({
     amount: rupees(Math.abs(left)),
@@ -40,24 +40,24 @@ function Account({ dial: { host, results } }: { readonly dial: Dial }) {
     <div className="dial-account">
       <small>{host.dialText.confirmedOf({ amount: rupees(opening) })}</small>
       <div>
-        <i style={{ width: percent(opening / SCALE) }} />
+        <i style={{ width: cssPercent(opening / SCALE) }} />
         {confirmedPayments(result).map(({ client, amount, result: status }) => (
           <span
             key={client}
             data-client={client}
             data-lost={status === 'lost' || undefined}
-            style={{ width: percent(amount / SCALE) }}
+            style={{ width: cssPercent(amount / SCALE) }}
           >
             <small>{personName(host.words, client)}</small> <b>{rupees(amount)}</b>{' '}
           </span>
         ))}
       </div>
-      <Marked grade={left < 0 ? 'bad' : isShown ? 'none' : 'partial'} text={balance} />
+      <OutcomeBadge grade={left < 0 ? 'bad' : isShown ? 'none' : 'partial'} text={balance} />
     </div>
   );
 }
 
-export function Sides(props: {
+export function PartitionSides(props: {
   readonly dial: Dial;
   /** Wraps a customer's requests in the control that changes them. */
   readonly renderControl?: (client: 'ravi' | 'asha', requests: ReactNode) => ReactNode;
@@ -82,7 +82,7 @@ export function Sides(props: {
           <div key={side} className="dial-side">
             <p className="dial-board" data-client={client}>
               <b>
-                {groupName(words, side)}{' '}
+                {sideNameForTitle(words, side)}{' '}
                 {replicas.some(({ isLeader }) => isLeader) && <small>{words.map.leader} </small>}
               </b>
               <strong>{rupees(balanceAt(replicas[0]!))} </strong>
@@ -100,7 +100,7 @@ export function Sides(props: {
                         ? text.pay({ payer: name, amount: rupees(request.amount) })
                         : text.read({ reader: name })}{' '}
                     </span>
-                    <Marked {...outcomeOf(host, request)} />
+                    <OutcomeBadge {...requestOutcomeLabel(host, request)} />
                   </p>
                 ))}
               </div>,

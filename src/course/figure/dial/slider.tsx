@@ -6,17 +6,17 @@ import { useRef } from 'react';
 import type { ReactNode } from 'react';
 import { dialAxes } from '../../content/dials/dials.ts';
 import type { DialResult } from '../../model.ts';
-import { percent } from './dial.ts';
-import type { Dial, Outcome } from './dial.ts';
-import { Marked } from './frame.tsx';
-import { useDrag } from './use-drag.ts';
+import { cssPercent } from './dial.ts';
+import type { Dial, DialOutcome } from './dial.ts';
+import { OutcomeBadge } from './frame.tsx';
+import { useHorizontalDrag } from './use-drag.ts';
 
 /**
  * Merges consecutive equal outcomes into segments of the track. `length` is the number of values in
  * a segment.
  */
-function mergeIntoSegments(outcomes: readonly Outcome[]) {
-  const segments: (Outcome & { length: number })[] = [];
+function mergeIntoSegments(outcomes: readonly DialOutcome[]) {
+  const segments: (DialOutcome & { length: number })[] = [];
   for (const outcome of outcomes) {
     const last = segments.at(-1);
     if (last?.grade === outcome.grade && last.text === outcome.text) last.length += 1;
@@ -25,7 +25,7 @@ function mergeIntoSegments(outcomes: readonly Outcome[]) {
   return segments;
 }
 
-export function Slider(props: {
+export function DialSlider(props: {
   readonly dial: Dial;
   readonly axis: string;
   readonly label: string;
@@ -35,7 +35,7 @@ export function Slider(props: {
    * Returns the outcome to show on the track for the results of one value. If it is omitted, the
    * track is plain.
    */
-  readonly outcome?: (results: readonly DialResult[]) => Outcome;
+  readonly outcome?: (results: readonly DialResult[]) => DialOutcome;
   /** Returns the label to show below the track for a value. */
   readonly tick?: (value: number) => string;
   /** The width of the track, as a fraction of the component's width. The default is 1. */
@@ -51,7 +51,7 @@ export function Slider(props: {
   const index = values.indexOf(dial.position[axis]!);
   const moveTo = (next: number) =>
     dial.move({ [axis]: values[Math.max(0, Math.min(values.length - 1, next))]! });
-  const drag = useDrag((x) => {
+  const drag = useHorizontalDrag((x) => {
     const { left, right, width } = input.current!.getBoundingClientRect();
     // In presenter view, do not focus the slider, because it would capture the arrow keys that a
     // presentation remote sends.
@@ -59,30 +59,30 @@ export function Slider(props: {
     moveTo(Math.floor((values.length * (isReversed ? right - x : x - left)) / width));
   });
   const outcomes = outcome ? values.map((value) => outcome(dial.resultsAt({ [axis]: value }))) : [];
-  const place = percent((index + 0.5) / values.length);
+  const place = cssPercent((index + 0.5) / values.length);
   return (
     <div className="dial-slider" data-axis={axis} {...drag}>
       {props.children}
       <div
         className="dial-rail"
         dir={isReversed ? 'rtl' : undefined}
-        style={{ width: percent(share) }}
+        style={{ width: cssPercent(share) }}
       >
         <div className="dial-track" aria-hidden="true">
           {mergeIntoSegments(outcomes).map(({ length, ...segment }, at) => (
             <span
               key={at}
               data-grade={segment.grade}
-              style={{ width: percent(length / values.length) }}
+              style={{ width: cssPercent(length / values.length) }}
             >
-              <Marked {...segment} />
+              <OutcomeBadge {...segment} />
             </span>
           ))}
           {!outcome && <i style={{ width: place }} />}
         </div>
         {/*
          * The native range input serves keyboards and screen readers. Pointers are handled by
-         * `useDrag` instead, because the native input would jump when a finger scrolls over it.
+         * `useHorizontalDrag` instead, because the native input would jump when a finger scrolls over it.
          */}
         <input
           ref={input}

@@ -7,10 +7,10 @@ import type { ReactNode } from 'react';
 import type { Diagram } from '../../../engine/internal.ts';
 import type { DialResult } from '../../model.ts';
 import { useMeasured } from '../../../ui/kit/use-measured.ts';
-import { LaneNames, Sentences } from '../../../ui/diagram/diagram.tsx';
-import { labelsOf } from '../../../ui/diagram/labels.ts';
-import { layoutOf } from '../../../ui/diagram/layout.ts';
-import { Plot } from '../../../ui/diagram/plot.tsx';
+import { LaneNames, DiagramSentenceList } from '../../../ui/diagram/diagram.tsx';
+import { diagramLabels } from '../../../ui/diagram/labels.ts';
+import { layOutDiagram } from '../../../ui/diagram/layout.ts';
+import { DiagramPlot } from '../../../ui/diagram/plot.tsx';
 import type { DialHost } from './host.ts';
 
 interface Props {
@@ -32,7 +32,7 @@ function contextOf({
   return { words, text: diagramText, names };
 }
 
-export const RowNames = (props: Props) => (
+export const DialTimelineRowNames = (props: Props) => (
   <LaneNames context={contextOf(props)} diagram={props.result.diagram} isRoomy />
 );
 
@@ -43,14 +43,14 @@ function sizeInEm(element: HTMLElement) {
   return width > 0 && height > 0 ? { width, height } : null;
 }
 
-export function Timeline(
+export function DialTimeline(
   props: Props & { readonly width?: number; readonly children?: ReactNode },
 ) {
   const diagram: Diagram = props.result.diagram;
   const context = contextOf(props);
   const box = useRef<HTMLDivElement>(null);
   const { width, height } = useMeasured(box, sizeInEm, { width: props.width ?? 34, height: 14 });
-  const layout = layoutOf(diagram, labelsOf(context, diagram), {
+  const layout = layOutDiagram(diagram, diagramLabels(context, diagram), {
     direction: 'right',
     length: width,
     pitch: height / diagram.lanes.length,
@@ -60,8 +60,8 @@ export function Timeline(
   return (
     <div ref={box} className="dial-timeline">
       {props.children}
-      <Plot context={context} diagram={diagram} layout={layout} />
-      <Sentences context={context} diagram={diagram} />
+      <DiagramPlot context={context} diagram={diagram} layout={layout} />
+      <DiagramSentenceList context={context} diagram={diagram} />
     </div>
   );
 }

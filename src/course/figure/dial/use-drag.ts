@@ -10,7 +10,7 @@ const MIN_DRAG_PX = 5;
  * then it may be scrolling the page, in which case the browser cancels the pointer. The element
  * needs `touch-action: pan-y`.
  */
-export function useDrag(onDrag: (clientX: number) => void) {
+export function useHorizontalDrag(onDrag: (clientX: number) => void) {
   const press = useRef<{ x: number; y: number; isDragging: boolean } | null>(null);
   return {
     onPointerDown(event: PointerEvent) {

@@ -1,9 +1,9 @@
-import { openWorker } from '../../../worker/client/channel.ts';
+import { openRunWorker } from '../../../worker/client/channel.ts';
 import { sharedChannel } from '../../../worker/client/shared-channel.ts';
-import { everyFrame } from '../../../app/frames.ts';
+import { onEveryFrame } from '../../../app/frames.ts';
 import type { FigurePorts } from './figure-run.ts';
 
-const openChannel = sharedChannel(openWorker);
+const openChannel = sharedChannel(openRunWorker);
 
 /**
  * Returns the browser services that a figure needs. All figures in a document share one simulation
@@ -11,6 +11,6 @@ const openChannel = sharedChannel(openWorker);
  */
 export const browserFigurePorts = (): FigurePorts => ({
   openChannel,
-  everyFrame,
+  everyFrame: onEveryFrame,
   reducedMotion: matchMedia('(prefers-reduced-motion: reduce)').matches,
 });

@@ -6,7 +6,11 @@ import { ENGINE_REVISION, mumbai } from '../../../engine/internal.ts';
 import type { DialId } from '../../content/dials/dials.ts';
 import type { Intervention, Micros, Mode, Run } from '../../../engine/internal.ts';
 import { encodeLink } from '../../../formats/link/link.ts';
-import { CURTAIN, OPENING_SEED, SCENARIO_OPENS_AT } from '../../../app/run/first-run.ts';
+import {
+  PLAYBACK_START_TIME,
+  OPENING_SEED,
+  SCENARIO_START_TIME,
+} from '../../../app/run/first-run.ts';
 import { figureQuery } from '../../../app/routes/figure-address.ts';
 
 const ms = (millis: number): Micros => millis * 1000;
@@ -21,7 +25,7 @@ const reads = (client: string) =>
   ({ kind: 'invoke', client, request: { kind: 'check', key: 'wallet' } }) as const;
 
 const { fibres, where } = mumbai.cuts[0]!;
-const CUT: Intervention = { kind: 'cut', at: CURTAIN, fibres, where: where! };
+const CUT: Intervention = { kind: 'cut', at: PLAYBACK_START_TIME, fibres, where: where! };
 
 const runOf = (
   mode: Mode | null,
@@ -68,4 +72,4 @@ export const essayFigures = () =>
 
 /** Returns the URL fragment that opens the built-in system with the given name. */
 export const systemFragment = (name: string): string =>
-  runFragment(runOf(null, [], name), SCENARIO_OPENS_AT);
+  runFragment(runOf(null, [], name), SCENARIO_START_TIME);

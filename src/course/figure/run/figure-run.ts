@@ -17,9 +17,9 @@ import { createTaskRunner } from '../../../worker/tasks/client.ts';
 import { createApp } from '../../../app/create-app.ts';
 import * as code from '../../../app/lazy-code.ts';
 import { compileLessonStep, showsDiagram } from '../../lesson/lesson-steps.ts';
-import { lessonAt } from '../../lesson/lessons.ts';
+import { resolveLinkedLesson } from '../../lesson/lessons.ts';
 import { NO_STORAGE } from '../../../app/persistence/saved.ts';
-import type { Script, Step } from '../../../app/player/script.ts';
+import type { Script, ScriptStep } from '../../../app/player/script.ts';
 import type { AppPorts } from '../../../app/ports.ts';
 import type { App } from '../../../app/state/app.ts';
 import type { State } from '../../../app/state/state.ts';
@@ -38,13 +38,13 @@ export interface FigureContent {
  * contains a user-written protocol. Such code may run only after an explicit click in the
  * playground, where the user can read it first.
  */
-export function readFigure(fragment: string): FigureContent | 'damaged' | 'holdsCode' {
-  const opened = code.openFragment(fragment);
+export function parseFigureFragment(fragment: string): FigureContent | 'damaged' | 'holdsCode' {
+  const opened = code.decodeFragment(fragment);
   if (!opened.ok) return 'damaged';
   const { link } = opened;
   if (protocolSourcesIn(link).length > 0) return 'holdsCode';
   if (!link.lesson) return { fragment, link, lesson: null };
-  const parsed = lessonAt(link.lesson);
+  const parsed = resolveLinkedLesson(link.lesson);
   return parsed.ok ? { fragment, link, lesson: parsed.value } : 'damaged';
 }
 
@@ -55,12 +55,12 @@ const AFTER_REQUEST: Micros = 200_000;
  */
 const AFTER_FAULT: Micros = 1_500_000;
 
-export const isRequestOpen = ({ summary }: Pick<State, 'summary'>): boolean =>
+export const hasPendingRequest = ({ summary }: Pick<State, 'summary'>): boolean =>
   summary.phones.some(({ lastOperation }) => lastOperation?.outcome === null);
 
 /** Returns true if nothing more will happen in the run unless the reader acts. */
-export function isAtRest(state: State): boolean {
-  if (state.guided || hasTraffic(state) || isRequestOpen(state)) return false;
+export function isRunSettled(state: State): boolean {
+  if (state.guided || hasTraffic(state) || hasPendingRequest(state)) return false;
   if (state.seekStatus !== null || state.summary.time === 0) return false;
   return playedInterventions(state.scenario, state.run).every(
     ({ kind, at }) => state.playhead >= at + (kind === 'invoke' ? AFTER_REQUEST : AFTER_FAULT),
@@ -109,7 +109,7 @@ export class FigureRun {
     if (link.playing && !app.store.getState().reducedMotion) this.replay(link.playhead);
     app.store.subscribe((now, before) => {
       const hasPlayed = now.playing && before.playing && now.playhead > before.playhead;
-      if (hasPlayed && now.run === before.run && isAtRest(now)) app.actions.play(false);
+      if (hasPlayed && now.run === before.run && isRunSettled(now)) app.actions.play(false);
     });
     if (lesson) {
       const runner = createTaskRunner();
@@ -173,7 +173,7 @@ export class FigureRun {
   setMode(mode: Mode): void {
     const { store, actions } = this.app;
     const { run, savedTunableSettings, scenario, playhead } = store.getState();
-    const next = code.switched(run, mode, savedTunableSettings, scenario.shown);
+    const next = code.switchRunMode(run, mode, savedTunableSettings, scenario.shown);
     actions.showRun(next.run, playhead);
     store.setState({ savedTunableSettings: next.savedTunableSettings });
     // Keep playing, because a request that had finished may still be pending in the new mode.
@@ -183,7 +183,7 @@ export class FigureRun {
   /** Resumes playback. If the run has already played out, restarts from its first intervention. */
   play(): void {
     const state = this.app.store.getState();
-    this.replay(isAtRest(state) ? code.playbackStart(state) : state.playhead);
+    this.replay(isRunSettled(state) ? code.playbackStart(state) : state.playhead);
   }
 
   private replay(from: Micros): void {
@@ -202,7 +202,7 @@ export class FigureRun {
 
   private scriptOf(lesson: Lesson): Script {
     const scenes = scenesOf(lesson);
-    const steps = this.stepIndexes.map((stepIndex): Step => {
+    const steps = this.stepIndexes.map((stepIndex): ScriptStep => {
       const scene = scenes[stepIndex]!;
       const compiled = compileLessonStep({ lesson, stepIndex }, scene, 0);
       // Drop the step's prompts and prediction question. In a figure, each click simply plays one

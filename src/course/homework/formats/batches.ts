@@ -4,7 +4,7 @@
  */
 import { protocolSourceOf } from '../../../engine/internal.ts';
 import { decodeLink } from '../../../formats/link/link.ts';
-import { linksIn } from './submissions.ts';
+import { findLinkFragments } from './submissions.ts';
 import type { HomeworkTask } from './task.ts';
 
 /** The answers that one worker grades together. */
@@ -23,7 +23,7 @@ export interface GradeBatch {
  * code.
  */
 function protocolSourceOfAnswer(answer: string): string | undefined {
-  const [fragment] = linksIn(answer);
+  const [fragment] = findLinkFragments(answer);
   const link = fragment === undefined ? null : decodeLink(fragment);
   return link?.ok ? protocolSourceOf(link.value.run) : undefined;
 }
@@ -33,7 +33,7 @@ function protocolSourceOfAnswer(answer: string): string | undefined {
  * code is the same, and any other answer gets its own batch. The code must match exactly, because
  * even a line break can change its behaviour.
  */
-export function batchesOf(task: HomeworkTask, answers: readonly string[]): GradeBatch[] {
+export function groupIntoBatches(task: HomeworkTask, answers: readonly string[]): GradeBatch[] {
   const batches = new Map<string | number, GradeBatch & { answers: string[] }>();
   for (const answer of new Set(answers)) {
     const source = 'challenge' in task ? protocolSourceOfAnswer(answer) : undefined;

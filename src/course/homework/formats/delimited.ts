@@ -80,7 +80,7 @@ const SAMPLED_LINES = 5000;
  * puts the links into cells of their own, and then the one that gives the most rows of equal
  * length.
  */
-export function delimitedText(
+export function detectDelimiter(
   lines: string,
   declared: string | undefined,
   hasLink: (text: string) => boolean,

@@ -8,25 +8,29 @@
  */
 import {
   PUZZLES,
-  boardOf,
+  boardFromRun,
   emptyBoard,
-  puzzleFoul,
-  solvedAfter,
-  withCurrentRules,
+  brokenPuzzleRule,
+  stepsToSolve,
+  upgradeBoardRun,
 } from '../../../whiteboard/model.ts';
-import { ENGINE_REVISION, isMet, protocolSourceOf } from '../../../engine/internal.ts';
-import { conductIn, isAlike, canonicalJson } from '../../../formats/lesson/exercise-rules.ts';
+import { ENGINE_REVISION, isConditionMet, protocolSourceOf } from '../../../engine/internal.ts';
+import {
+  checkExerciseRules,
+  isEqualIgnoringKeyOrder,
+  canonicalJson,
+} from '../../../formats/lesson/exercise-rules.ts';
 import { scenesOf } from '../../../formats/lesson/scenes.ts';
 import { CHALLENGES, testChallenge } from '../../../tools/model.ts';
-import { judgeAttempt } from '../../model.ts';
-import type { Condition, ReadingValue } from '../../../engine/internal.ts';
+import { judgeExerciseAttempt } from '../../model.ts';
+import type { ReadingCondition, ReadingValue } from '../../../engine/internal.ts';
 import type { ChallengeInput, Counterexample } from '../../../tools/model.ts';
 import type { Exercise } from '../../../formats/lesson/types.ts';
 import { decodeLink, encodeLink } from '../../../formats/link/link.ts';
 import type { LinkContent } from '../../../formats/link/link.ts';
 import type { GradeBatch } from './batches.ts';
-import { linksIn } from './submissions.ts';
-import { leftOutOf, lessonOf, taskAddress, taskAt } from './task.ts';
+import { findLinkFragments } from './submissions.ts';
+import { omittedTestPart, resolveLesson, taskAddress, exerciseTaskAt } from './task.ts';
 import type { ExerciseTask, HomeworkTask, PuzzleTask } from './task.ts';
 
 export type GradeReason =
@@ -55,7 +59,10 @@ export interface Grade {
   /**
    * The goal's conditions that did not hold at the end of the run, each with the measured value.
    */
-  readonly missed?: readonly { readonly condition: Condition; readonly value: ReadingValue }[];
+  readonly missed?: readonly {
+    readonly condition: ReadingCondition;
+    readonly value: ReadingValue;
+  }[];
   /**
    * True if the task in the student's link differs from the teacher's task. This does not affect
    * the verdict.
@@ -83,7 +90,7 @@ function testCode(input: ChallengeInput): Grade {
   if (result.kind === 'failed')
     return { reason: 'testFailed', failure: result.counterexample.kind };
   if (result.kind !== 'passed') return { reason: 'codeError' };
-  if (!leftOutOf(input)) return { reason: 'testsPassed' };
+  if (!omittedTestPart(input)) return { reason: 'testsPassed' };
   // The task uses a reduced test, which incorrect code can pass, so run the full test too. If only
   // the full test fails, the student has still met the task as it was set, and the decision is left
   // to the teacher.
@@ -104,7 +111,7 @@ export function* gradeBatch({ task, answers }: GradeBatch): Generator<readonly [
 export const gradeAnswer = (input: GradeInput): Grade => gradeWith(testCode, input);
 
 function gradeWith(test: TestCode, { task, answer }: GradeInput): Grade {
-  const [fragment, second] = linksIn(answer);
+  const [fragment, second] = findLinkFragments(answer);
   if (fragment === undefined) return { reason: answer === '' ? 'empty' : 'notALink' };
   if (second !== undefined) return { reason: 'severalLinks' };
   const link = decodeLink(fragment);
@@ -152,11 +159,12 @@ function gradePuzzle(task: PuzzleTask, { run }: LinkContent, fragment: string): 
   const puzzle = PUZZLES[task.puzzle];
   const assignedRun = emptyBoard(puzzle.settings).run;
   const withoutSteps = { ...run, interventions: [], engineRevision: ENGINE_REVISION };
-  if (!isAlike(withCurrentRules(withoutSteps), assignedRun)) return { reason: 'otherRun' };
-  const { board, skipped } = boardOf({ ...assignedRun, interventions: run.interventions })!;
-  if (skipped > 0 || puzzleFoul(puzzle, board)) return { reason: 'notAllowed' };
+  if (!isEqualIgnoringKeyOrder(upgradeBoardRun(withoutSteps), assignedRun))
+    return { reason: 'otherRun' };
+  const { board, skipped } = boardFromRun({ ...assignedRun, interventions: run.interventions })!;
+  if (skipped > 0 || brokenPuzzleRule(puzzle, board)) return { reason: 'notAllowed' };
   if (board.steps.length === 0) return { reason: 'untouched' };
-  const steps = solvedAfter(puzzle, board);
+  const steps = stepsToSolve(puzzle, board);
   // The grade gets no fingerprint. A puzzle has so few short solutions that equal solutions are no
   // evidence of copying.
   return {
@@ -171,7 +179,7 @@ function gradePuzzle(task: PuzzleTask, { run }: LinkContent, fragment: string): 
  * of its texts.
  */
 function rulesOf(task: ExerciseTask) {
-  const lesson = lessonOf(task);
+  const lesson = resolveLesson(task);
   const { goal, allowed, maxInterventions, settings } = lesson.steps[task.step]!.exercise!;
   const exercise: Exercise = {
     goal,
@@ -186,13 +194,13 @@ function gradeExercise(task: ExerciseTask, link: LinkContent): Grade {
   const rules = rulesOf(task);
   const { exercise, scene } = rules;
   const run = { ...link.run, engineRevision: ENGINE_REVISION };
-  const linkedTask = taskAt(link.lesson);
-  const isTaskChanged = linkedTask.ok && !isAlike(rulesOf(linkedTask.task), rules);
-  if (run.seed !== scene.run.seed || !isAlike(run.scenario, scene.run.scenario))
+  const linkedTask = exerciseTaskAt(link.lesson);
+  const isTaskChanged = linkedTask.ok && !isEqualIgnoringKeyOrder(rulesOf(linkedTask.task), rules);
+  if (run.seed !== scene.run.seed || !isEqualIgnoringKeyOrder(run.scenario, scene.run.scenario))
     return { reason: 'otherRun', isTaskChanged };
 
-  const { interventionCount: actions, foul } = conductIn(exercise, scene.run, run);
-  const isUntouched = isAlike(run, scene.run);
+  const { interventionCount: actions, foul } = checkExerciseRules(exercise, scene.run, run);
+  const isUntouched = isEqualIgnoringKeyOrder(run, scene.run);
   const gradeAt = (playhead: number, reason: GradeReason): Grade => {
     const address = taskAddress(task, { run: link.run, playhead });
     return {
@@ -204,11 +212,11 @@ function gradeExercise(task: ExerciseTask, link: LinkContent): Grade {
     };
   };
   if (foul) return gradeAt(link.playhead, foul === 'too-many' ? 'tooManyActions' : 'notAllowed');
-  const { isSolved, at, readings } = judgeAttempt(exercise, scene, run, link.playhead);
+  const { isSolved, at, readings } = judgeExerciseAttempt(exercise, scene, run, link.playhead);
   if (isSolved) return gradeAt(at, 'goalReached');
   if (isUntouched) return gradeAt(at, 'untouched');
   const missed = exercise.goal
-    .filter((condition) => !isMet(condition, readings))
+    .filter((condition) => !isConditionMet(condition, readings))
     .map((condition) => ({ condition, value: readings[condition[0]] ?? null }));
   return { ...gradeAt(at, 'goalMissed'), missed };
 }

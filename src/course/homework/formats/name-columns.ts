@@ -94,7 +94,7 @@ export interface NameColumns {
   readonly isCertain: boolean;
 }
 
-export function nameColumnsOf(header: readonly string[], linkColumn: number): NameColumns {
+export function findNameColumns(header: readonly string[], linkColumn: number): NameColumns {
   const all = header.flatMap((cell, at) => {
     const heading = cell
       .replace(/(?<=[a-z])(?=[A-Z])|_/g, ' ')

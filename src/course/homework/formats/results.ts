@@ -3,9 +3,9 @@ import { group, sum } from 'd3-array';
 import type { HomeworkMessages } from '../text/en.ts';
 import { problemText } from '../../../ui/text/problems.ts';
 import type { ProblemMessages } from '../../../ui/text/problems/en.ts';
-import { csvOf } from '../../../formats/csv.ts';
+import { toCsv } from '../../../formats/csv.ts';
 import type { Grade, GradeReason } from './grade.ts';
-import { SUBMISSION_LIMITS, linksIn } from './submissions.ts';
+import { SUBMISSION_LIMITS, findLinkFragments } from './submissions.ts';
 import type { Submission, Submissions, SubmissionsProblem } from './submissions.ts';
 import type { HomeworkTask, TaskProblem } from './task.ts';
 
@@ -58,7 +58,7 @@ export function gradedRows({ rows }: Submissions, grades: readonly Grade[]): Gra
  * Returns the verdicts for which the summary shows a count. `undecided` is included only if it
  * occurs, because it is possible only for a task with a reduced test.
  */
-export const verdictsFor = (rows: readonly GradedRow[]): HomeworkVerdict[] =>
+export const verdictsToCount = (rows: readonly GradedRow[]): HomeworkVerdict[] =>
   VERDICTS.filter(
     (candidate) => candidate !== 'undecided' || rows.some(({ verdict }) => verdict === candidate),
   );
@@ -67,7 +67,7 @@ export const verdictsFor = (rows: readonly GradedRow[]): HomeworkVerdict[] =>
  * Returns sentences that explain how the class list was parsed: which line is its header, which
  * lines were skipped, and which columns the names came from.
  */
-export function readingNotes(
+export function listParsingNotes(
   { links }: HomeworkMessages,
   { header, skippedLines, nameColumns }: Submissions,
 ): string[] {
@@ -83,13 +83,13 @@ export function readingNotes(
  * Returns a note that explains why some students who submitted the same link are not marked as
  * identical, or null if there are no such students.
  */
-export function exemptionNote(
+export function sameLinkNote(
   { results }: HomeworkMessages,
   task: HomeworkTask,
   rows: readonly GradedRow[],
 ): string | null {
   const exempt = rows.filter(({ fingerprint }) => fingerprint === undefined);
-  const byLink = group(exempt, ({ answer }) => linksIn(answer).join());
+  const byLink = group(exempt, ({ answer }) => findLinkFragments(answer).join());
   byLink.delete('');
   const count = sum(byLink.values(), ({ length }) => (length > 1 ? length : 0));
   if (count === 0) return null;
@@ -105,7 +105,10 @@ const NAMES_LISTED = 3;
  * Lists the other students who submitted the same solution: the first few by name, and the rest as
  * a count.
  */
-export function identicalText(text: HomeworkMessages, { identical, line }: GradedRow): string {
+export function identicalSubmittersText(
+  text: HomeworkMessages,
+  { identical, line }: GradedRow,
+): string {
   const names = identical
     .slice(0, NAMES_LISTED + 1)
     .filter((other) => other.line !== line)
@@ -116,9 +119,13 @@ export function identicalText(text: HomeworkMessages, { identical, line }: Grade
 }
 
 /** A function that describes a goal condition that the student's run did not meet. */
-export type DescribeMiss = (miss: NonNullable<Grade['missed']>[number]) => string;
+export type DescribeMissedCondition = (miss: NonNullable<Grade['missed']>[number]) => string;
 
-export function detailsText(text: HomeworkMessages, row: Grade, describe: DescribeMiss): string {
+export function gradeDetailsText(
+  text: HomeworkMessages,
+  row: Grade,
+  describe: DescribeMissedCondition,
+): string {
   const reason = text.reasons[row.reason];
   return [
     typeof reason === 'string' ? reason : reason({ count: row.actions ?? 0 }),
@@ -139,19 +146,19 @@ export function resultsCsv(
   text: HomeworkMessages,
   { header }: Submissions,
   rows: readonly GradedRow[],
-  describe: DescribeMiss,
+  describe: DescribeMissedCondition,
 ): string | null {
   const { name, link, verdict, details, identical } = text.results;
   const length = Math.max(header?.cells.length ?? 0, ...rows.map(({ cells }) => cells.length));
   const padded = (cells: readonly string[]) => Array.from({ length }, (_, at) => cells[at] ?? '');
   const head = [...(header ? padded(header.cells) : [name, link]), verdict, details, identical];
-  const csv = csvOf([
+  const csv = toCsv([
     head,
     ...rows.map((row) => [
       ...(header ? padded(row.cells) : [row.name, row.answer]),
       text.verdicts[row.verdict],
-      detailsText(text, row, describe),
-      identicalText(text, row),
+      gradeDetailsText(text, row, describe),
+      identicalSubmittersText(text, row),
     ]),
   ]);
   const { columns, bytes } = SUBMISSION_LIMITS;

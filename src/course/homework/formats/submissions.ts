@@ -8,9 +8,9 @@
  * Rows without a link are kept, so that missing homework appears in the results.
  */
 import { csvRows } from '../../../formats/scenario/csv-rows.ts';
-import { decoded } from '../../../formats/scenario/decode.ts';
-import { delimitedText } from './delimited.ts';
-import { IDENTITY, NAME, nameColumnsOf } from './name-columns.ts';
+import { decodeFileText } from '../../../formats/scenario/decode.ts';
+import { detectDelimiter } from './delimited.ts';
+import { IDENTITY, NAME, findNameColumns } from './name-columns.ts';
 
 export const SUBMISSION_LIMITS = {
   rows: 2000,
@@ -62,7 +62,7 @@ type Result<Value = Submissions> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly problem: SubmissionsProblem };
 
-export type ListText = Result<string>;
+export type ClassListTextResult = Result<string>;
 
 interface Row {
   readonly line: number;
@@ -84,7 +84,7 @@ const refused = (problem: SubmissionsProblem): Result => ({ ok: false, problem }
 const LINK = /(?:#|%23)(\d{1,6}\.[\w-]{4,})|(?<!\S)(1\.[\w-]{24,})/g;
 
 /** Returns the URL fragment of each distinct share link in a text. */
-export const linksIn = (text: string): string[] => [
+export const findLinkFragments = (text: string): string[] => [
   ...new Set(Array.from(text.matchAll(LINK), ([, fragment, bare]) => (fragment ?? bare)!)),
 ];
 
@@ -185,7 +185,7 @@ function linkColumnsOf(rows: readonly Row[]): number[] {
  * names came, or nothing if the choice was obvious.
  */
 function nameReader(header: Row | null, linkColumn: number) {
-  const { choices, named, isCertain } = nameColumnsOf(header?.cells ?? [], linkColumn);
+  const { choices, named, isCertain } = findNameColumns(header?.cells ?? [], linkColumn);
   const used = new Set<number>();
   const withoutAddresses = (cells: readonly string[]): string =>
     cells
@@ -243,11 +243,11 @@ function isNoStudent(row: Row, linkColumn: number): boolean {
  * Returns the text of a class list's file. An .xlsx workbook is converted to CSV, and the code for
  * that is loaded only when needed.
  */
-export async function listTextOf(bytes: Uint8Array): Promise<ListText> {
+export async function readClassListFile(bytes: Uint8Array): Promise<ClassListTextResult> {
   if (String.fromCharCode(...bytes.subarray(0, 4)) !== 'PK\u0003\u0004')
-    return { ok: true, value: await decoded(bytes) };
-  const { workbookText } = await import('./workbook.ts');
-  return workbookText(bytes);
+    return { ok: true, value: await decodeFileText(bytes) };
+  const { workbookToCsv } = await import('./workbook.ts');
+  return workbookToCsv(bytes);
 }
 
 /**
@@ -262,7 +262,7 @@ export function readSubmissions(given: string, column?: string): Result {
     .replace(/^\uFEFF/, '')
     .replace(/\r\n?/g, '\n')
     .replace(/^(sep=.|```\w*)$/gim, '');
-  const { text, delimiter, strayLine } = delimitedText(
+  const { text, delimiter, strayLine } = detectDelimiter(
     lines,
     /^\uFEFF?sep=(.)/i.exec(given)?.[1],
     hasLink,

@@ -3,9 +3,9 @@
  * only wraps that link.
  */
 import { LESSONS } from '../../content/lessons/index.ts';
-import { PUZZLES, PUZZLE_IDS, puzzleIdIn } from '../../../whiteboard/model.ts';
+import { PUZZLES, PUZZLE_IDS, parsePuzzleId } from '../../../whiteboard/model.ts';
 import type { PuzzleId } from '../../../whiteboard/model.ts';
-import { migratedLesson } from '../../../engine/internal.ts';
+import { migrateLesson } from '../../../engine/internal.ts';
 import { parseLesson } from '../../model.ts';
 import { scenesOf } from '../../../formats/lesson/scenes.ts';
 import { CHALLENGES, CHALLENGE_RULES } from '../../../tools/model.ts';
@@ -14,9 +14,9 @@ import type { Lesson } from '../../../formats/lesson/types.ts';
 import type { ChallengeInput } from '../../../tools/model.ts';
 import { queryIn } from '../../../formats/link/address.ts';
 import { decodeLink, encodeLink } from '../../../formats/link/link.ts';
-import type { LessonPlace, LinkContent, LinkProblem } from '../../../formats/link/link.ts';
+import type { LessonPosition, LinkContent, LinkProblem } from '../../../formats/link/link.ts';
 import { readShortFragment } from '../../../formats/link/short-address.ts';
-import { readMigrated } from '../../../formats/scenario/migrated-json.ts';
+import { parseMigratedJson } from '../../../formats/scenario/migrated-json.ts';
 
 export interface ExerciseTask {
   /**
@@ -69,7 +69,7 @@ const searchLevelOf = (task: ChallengeInput): number =>
   !task.search ? 0 : testsLiveness(task) && !task.search.safetyOnly ? 2 : 1;
 
 /** Returns the part of the full test that a task omits, or null if it omits nothing. */
-export const leftOutOf = ({ search }: ChallengeInput) =>
+export const omittedTestPart = ({ search }: ChallengeInput) =>
   search ? (search.safetyOnly ? 'liveness' : null) : 'search';
 
 /**
@@ -103,20 +103,20 @@ const invalid = (cause: Problem | LinkProblem): TaskResult<never> => ({
   problem: { kind: 'invalid', cause },
 });
 
-export const lessonOf = ({ source }: Pick<ExerciseTask, 'source'>): Lesson =>
+export const resolveLesson = ({ source }: Pick<ExerciseTask, 'source'>): Lesson =>
   typeof source === 'string' ? LESSONS.find(({ id }) => id === source)! : source;
 
 /**
  * Returns the exercises of a lesson that can be set as homework. The CAP proof is left out: it is
  * complete only when the student has tried every answer, and a link cannot show that.
  */
-export const exercisesIn = (source: ExerciseTask['source']): ExerciseTask[] =>
-  lessonOf({ source }).steps.flatMap(({ exercise }, step) =>
+export const exerciseTasksOfLesson = (source: ExerciseTask['source']): ExerciseTask[] =>
+  resolveLesson({ source }).steps.flatMap(({ exercise }, step) =>
     exercise && !exercise.capProof ? [{ source, step }] : [],
   );
 
 function chosenExercise(source: ExerciseTask['source'], step?: number): TaskResult<ExerciseTask> {
-  const all = exercisesIn(source);
+  const all = exerciseTasksOfLesson(source);
   const task = all.length === 1 ? all[0] : all.find((exercise) => exercise.step === step);
   if (task) return { ok: true, task };
   return all.length === 0 ? NO_TASK : { ok: false, problem: { kind: 'severalTasks' } };
@@ -126,7 +126,7 @@ function chosenExercise(source: ExerciseTask['source'], step?: number): TaskResu
  * Returns the exercise that a link's lesson and step refer to. The step is ignored if the lesson
  * has only one exercise.
  */
-export function taskAt(place: LessonPlace | null): TaskResult<ExerciseTask> {
+export function exerciseTaskAt(place: LessonPosition | null): TaskResult<ExerciseTask> {
   if (!place) return NO_TASK;
   const { source, step } = place;
   if (typeof source === 'string')
@@ -146,7 +146,7 @@ export function taskAddress(
   if ('puzzle' in task) return `?whiteboard=${task.puzzle}`;
   if ('challenge' in task)
     return `?code=${task.challenge}${task.search ? `&search=${searchLevelOf(task)}` : ''}`;
-  const { run, from } = scenesOf(lessonOf(task))[task.step]!;
+  const { run, from } = scenesOf(resolveLesson(task))[task.step]!;
   const link = encodeLink({ run, playhead: from, ...attempt, lesson: { ...task, talkMinutes: 0 } });
   return link.ok ? `#${link.value}` : null;
 }
@@ -171,22 +171,24 @@ export function readTaskFile(text: string): { title: string; link: string } | nu
 export function readTask(given: string): TaskResult {
   const text = (readTaskFile(given)?.link ?? given).trim();
   if (text.includes('{')) {
-    const lesson = readMigrated(given, migratedLesson, parseLesson);
+    const lesson = parseMigratedJson(given, migrateLesson, parseLesson);
     return lesson.ok ? chosenExercise(lesson.value) : invalid(lesson.problem);
   }
   const query = queryIn(text);
   const challenge = query.get('code');
   if (challenge)
     return challengeTaskById(challenge, Number(/^[12]$/.exec(query.get('search') ?? '')));
-  const named = puzzleIdIn(query.get('whiteboard'));
+  const named = parsePuzzleId(query.get('whiteboard'));
   if (named) {
     const task = puzzleTasks().find(({ puzzle }) => puzzle === named);
     return task ? { ok: true, task } : NO_TASK;
   }
   const short = readShortFragment(text);
-  if (short) return taskAt(short.lesson);
+  if (short) return exerciseTaskAt(short.lesson);
   const link = decodeLink(text);
   if (!link.ok) return invalid(link.problem);
   const { value } = link;
-  return value.challenge === undefined ? taskAt(value.lesson) : challengeTaskById(value.challenge);
+  return value.challenge === undefined
+    ? exerciseTaskAt(value.lesson)
+    : challengeTaskById(value.challenge);
 }

@@ -5,8 +5,8 @@
 import { strFromU8, unzipSync, zipSync } from 'fflate';
 import Papa from 'papaparse';
 import readWorkbook from 'read-excel-file/universal';
-import { linksIn } from './submissions.ts';
-import type { ListText } from './submissions.ts';
+import { findLinkFragments } from './submissions.ts';
+import type { ClassListTextResult } from './submissions.ts';
 
 const MAX_UNPACKED_BYTES = 64_000_000;
 /**
@@ -57,7 +57,7 @@ const textOf = (cell: unknown): string =>
  * Returns, as CSV, the sheet that contains links. Reports a problem if several sheets contain
  * links.
  */
-export async function workbookText(bytes: Uint8Array): Promise<ListText> {
+export async function workbookToCsv(bytes: Uint8Array): Promise<ClassListTextResult> {
   try {
     const stored = repackWithinLimits(bytes);
     if (!stored) return { ok: false, problem: { kind: 'tooLarge' } };
@@ -66,7 +66,7 @@ export async function workbookText(bytes: Uint8Array): Promise<ListText> {
         sheet,
         text: Papa.unparse(data.map((row) => row.map(textOf))),
       }))
-      .filter(({ text }) => linksIn(text).length > 0);
+      .filter(({ text }) => findLinkFragments(text).length > 0);
     if (sheets.length <= 1) return { ok: true, value: sheets[0]?.text ?? '' };
     const names = sheets.map(({ sheet }) => sheet).join(', ');
     return { ok: false, problem: { kind: 'severalSheets', names } };

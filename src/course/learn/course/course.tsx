@@ -6,37 +6,37 @@
 import { useState } from 'react';
 import {
   CHAPTERS,
-  INTERVIEW,
-  PATH,
-  chapterIn,
-  indexOnPath,
-  nameOf,
+  INTERVIEW_ITEM,
+  COURSE_PATH,
+  chapterFromQuery,
+  indexInCourse,
+  courseItemKey,
 } from '../../content/chapters.ts';
 import type { ChapterItem, CourseItem } from '../../content/chapters.ts';
-import { hasEnded, isFinished, nextItem, placeIn } from '../../path/marks.ts';
-import { readMark, writeMark } from '../../../app/persistence/marks.ts';
-import { openItem } from '../../path/navigation.ts';
+import { hasEnded, isFinished, nextCourseItem, readResumeIndex } from '../../path/marks.ts';
+import { readProgressMark, writeProgressMark } from '../../../app/persistence/marks.ts';
+import { openCourseItem } from '../../path/navigation.ts';
 import { openPuzzle } from '../../../app/state/open-puzzle.ts';
 import { builtInLesson } from '../../lesson/talks.ts';
 import type { PuzzleId } from '../../../whiteboard/model.ts';
 import { loadPuzzleText } from '../../../whiteboard/model.ts';
-import { loadShare } from '../../../ui/share/text/load.ts';
+import { loadShareMessages } from '../../../ui/share/text/load.ts';
 import { LinkButton } from '../../../ui/kit/buttons.tsx';
 import { useShell } from '../../../ui/kit/context.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
 import { useLazy } from '../../../ui/kit/lazy.ts';
 import { panelTitle } from '../../../ui/kit/registry.ts';
 import type { CourseMessages } from '../../path/text/en.ts';
-import { useLessons } from '../../lesson/views/kit.ts';
+import { useLessonController } from '../../lesson/views/kit.ts';
 import type { LessonTextProps } from '../../lesson/views/kit.ts';
-import { titleOf } from '../../lesson/views/lesson-text.ts';
+import { lessonTitle } from '../../lesson/views/lesson-text.ts';
 import { ShareLink } from '../../../ui/share/share-link.tsx';
-import { Tick } from '../../lesson/views/tick.tsx';
+import { GoalStatusIcon } from '../../lesson/views/tick.tsx';
 import { InterviewQuestion } from '../interview-page.tsx';
 import { SearchField } from '../search-field.tsx';
 import { loadSystemTitles } from './titles.ts';
-import { MINUTES, WEEK, minutesOf } from './plan.ts';
-import type { Part } from './plan.ts';
+import { MINUTES_PER_ITEM, ONE_WEEK_PLAN, estimatedMinutes } from './plan.ts';
+import type { CourseSection } from './plan.ts';
 import '../../../ui/share/share.css';
 import './course.css';
 
@@ -47,52 +47,52 @@ interface CourseProps extends LessonTextProps {
   readonly text: CourseMessages;
 }
 
-export function Course({ text, textContext }: CourseProps) {
+export function CourseOverview({ text, textContext }: CourseProps) {
   const { app, language } = useShell();
   const systemNames = useLazy(loadSystemTitles);
   const puzzles = useLazy(loadPuzzleText)?.puzzles;
-  const [isWeek, setWeek] = useState(() => readMark(app.storage, WEEK_MARK) === '1');
+  const [isWeek, setWeek] = useState(() => readProgressMark(app.storage, WEEK_MARK) === '1');
   const titleOfItem = ({ kind, id }: ChapterItem): string => {
     if (kind === 'puzzle') return puzzles?.[id as PuzzleId].title ?? '…';
     if (kind === 'system') return systemNames?.[id] ?? '…';
     if (kind === 'databases') return panelTitle('databases', language);
     if (kind === 'practice') return text.questions;
-    return kind === 'interview' ? text.toInterview : titleOf(textContext, builtInLesson(id)!);
+    return kind === 'interview' ? text.toInterview : lessonTitle(textContext, builtInLesson(id)!);
   };
-  const linked = chapterIn(location.search, 'learn');
-  const latest = nextItem(app.storage);
+  const linked = chapterFromQuery(location.search, 'learn');
+  const latest = nextCourseItem(app.storage);
   const open = linked?.items.filter((item) => !hasEnded(app.storage, item)) ?? [];
   const next = open.find((item) => item === latest) ?? open[0] ?? latest;
-  const parts: readonly Part[] = isWeek ? WEEK : CHAPTERS;
+  const parts: readonly CourseSection[] = isWeek ? ONE_WEEK_PLAN : CHAPTERS;
   const current = next && parts.find(({ items }) => items.includes(next));
-  const done = PATH.filter((item) => isFinished(app.storage, item)).length;
-  const hasBegun = PATH.some(
-    (item) => hasEnded(app.storage, item) || placeIn(app.storage, item) > 0,
+  const done = COURSE_PATH.filter((item) => isFinished(app.storage, item)).length;
+  const hasBegun = COURSE_PATH.some(
+    (item) => hasEnded(app.storage, item) || readResumeIndex(app.storage, item) > 0,
   );
   const invitation = (item: CourseItem): string => {
     if (hasEnded(app.storage, item)) return text.finishOff;
-    return `${hasBegun ? text.resume : text.start} · ${text.minutes({ minutes: MINUTES[item.kind] })}`;
+    return `${hasBegun ? text.resume : text.start} · ${text.minutes({ minutes: MINUTES_PER_ITEM[item.kind] })}`;
   };
   return (
     <div className="learn course">
       <button
         type="button"
         className="course-continue"
-        onClick={() => (next ? openItem(app, next) : app.actions.openPanel('practice'))}
+        onClick={() => (next ? openCourseItem(app, next) : app.actions.openPanel('practice'))}
       >
         <span>{next ? invitation(next) : text.complete}</span>{' '}
         <b>
           {next ? titleOfItem(next) : text.keepPractising}
           <ToolIcon kind="onward" />
         </b>
-        <i style={{ backgroundSize: `${(100 * done) / PATH.length}%` }} />{' '}
-        <small>{text.progress({ done, total: PATH.length })}</small>
+        <i style={{ backgroundSize: `${(100 * done) / COURSE_PATH.length}%` }} />{' '}
+        <small>{text.progress({ done, total: COURSE_PATH.length })}</small>
       </button>
       <SearchField prompt={text.search} />
       <div className="course-links">
         <LinkButton
           onClick={() => {
-            writeMark(app.storage, WEEK_MARK, isWeek ? '0' : '1');
+            writeProgressMark(app.storage, WEEK_MARK, isWeek ? '0' : '1');
             setWeek(!isWeek);
           }}
         >
@@ -123,7 +123,7 @@ export function Course({ text, textContext }: CourseProps) {
 }
 
 interface ChapterProps extends CourseProps {
-  readonly part: Part;
+  readonly part: CourseSection;
   readonly number: number;
   readonly next: CourseItem | undefined;
   readonly isOpen: boolean;
@@ -134,9 +134,9 @@ interface ChapterProps extends CourseProps {
 function Chapter(props: ChapterProps) {
   const { text, textContext, part, number, isWeek } = props;
   const { app } = useShell();
-  const { finished } = useLessons();
+  const { finished } = useLessonController();
   const [isShared, setShared] = useState(false);
-  const share = useLazy(isShared ? loadShare : null);
+  const share = useLazy(isShared ? loadShareMessages : null);
   const title = part.id === 'rehearsal' ? text.rehearsal : text.chapters[part.id][0]!;
   const isDone = (item: ChapterItem) => isFinished(app.storage, item);
   const done = part.items.filter(isDone).length;
@@ -157,40 +157,40 @@ function Chapter(props: ChapterProps) {
     <details open={props.isOpen}>
       <summary>
         {done === total ? (
-          <Tick status="met" label={text.done} />
+          <GoalStatusIcon status="met" label={text.done} />
         ) : (
           <span className="course-number">{number}</span>
         )}{' '}
         <b>{isWeek ? `${text.day({ number })}: ${title}` : title}</b>{' '}
         <small>
           {done > 0 && done < total && `${done}/${total} · `}
-          {isLeftOpen ? text.unsolved : text.shortMinutes({ minutes: minutesOf(part) })}
+          {isLeftOpen ? text.unsolved : text.shortMinutes({ minutes: estimatedMinutes(part) })}
         </small>
         <ToolIcon kind="down" />
       </summary>
       <div className="course-items">
         {[...part.items, ...part.optional].map((item) => (
           <button
-            key={nameOf(item)}
+            key={courseItemKey(item)}
             type="button"
             className="course-item"
             aria-current={item === props.next ? 'step' : undefined}
             onClick={() =>
-              item.kind === 'puzzle' ? openPuzzle(app, item.id) : openItem(app, item)
+              item.kind === 'puzzle' ? openPuzzle(app, item.id) : openCourseItem(app, item)
             }
           >
-            {isDone(item) && <Tick status="met" label={text.done} />}
+            {isDone(item) && <GoalStatusIcon status="met" label={text.done} />}
             <span>
               <small>
                 {text.kinds[item.kind]}
-                {item.kind === 'scene' && indexOnPath(item) < 0 && ` · ${text.optional}`}
+                {item.kind === 'scene' && indexInCourse(item) < 0 && ` · ${text.optional}`}
                 {unfinishedNote(item) && ` · ${unfinishedNote(item)}`}
               </small>{' '}
               {props.titleOfItem(item)}
             </span>
           </button>
         ))}
-        {part.items.includes(INTERVIEW) && isWeek && (
+        {part.items.includes(INTERVIEW_ITEM) && isWeek && (
           <button
             type="button"
             className="course-item"

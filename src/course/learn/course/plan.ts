@@ -2,21 +2,28 @@
  * Estimates how long the course takes, and divides it into a one-week plan for interview
  * preparation.
  */
-import { CHAPTERS, INTERVIEW } from '../../content/chapters.ts';
+import { CHAPTERS, INTERVIEW_ITEM } from '../../content/chapters.ts';
 import type { ChapterItem, CourseChapter, CourseItem } from '../../content/chapters.ts';
-import type { QuestionId } from '../interview-page.tsx';
+import type { InterviewQuestionId } from '../interview-page.tsx';
 
 /** A section of the course overview: a chapter, or one day of the one-week plan. */
-export interface Part {
+export interface CourseSection {
   readonly id: CourseChapter['id'] | 'rehearsal';
   readonly items: readonly CourseItem[];
   readonly optional: readonly ChapterItem[];
   /** Interview questions to answer aloud. */
-  readonly aloud?: readonly QuestionId[];
+  readonly aloud?: readonly InterviewQuestionId[];
 }
 
 /** The estimated minutes for each kind of course item, assuming half a minute per screen. */
-export const MINUTES = { lesson: 4, scene: 2, system: 4, databases: 3, practice: 3, interview: 12 };
+export const MINUTES_PER_ITEM = {
+  lesson: 4,
+  scene: 2,
+  system: 4,
+  databases: 3,
+  practice: 3,
+  interview: 12,
+};
 const ALOUD_MINUTES = 2;
 const SET_OF_TEN_MINUTES = 10;
 
@@ -24,7 +31,7 @@ const SET_OF_TEN_MINUTES = 10;
  * A second interview question for each chapter. The one-week plan asks it in addition to the
  * question with which the chapter ends.
  */
-const ALSO_ALOUD: Readonly<Record<CourseChapter['id'], QuestionId>> = {
+const ALSO_ALOUD: Readonly<Record<CourseChapter['id'], InterviewQuestionId>> = {
   modes: 'both',
   crdts: 'example',
   staleness: 'spanner',
@@ -37,17 +44,17 @@ const ALSO_ALOUD: Readonly<Record<CourseChapter['id'], QuestionId>> = {
  * The seven days of the one-week plan: one day per chapter, and a final day to rehearse the
  * interview.
  */
-export const WEEK: readonly Part[] = [
+export const ONE_WEEK_PLAN: readonly CourseSection[] = [
   ...CHAPTERS.map(({ id, items, interview }) => ({
     id,
-    items: items.filter((item) => item !== INTERVIEW),
+    items: items.filter((item) => item !== INTERVIEW_ITEM),
     optional: [],
     aloud: [interview, ALSO_ALOUD[id]],
   })),
-  { id: 'rehearsal', items: [INTERVIEW], optional: [] },
+  { id: 'rehearsal', items: [INTERVIEW_ITEM], optional: [] },
 ];
 
-export const minutesOf = ({ id, items, aloud = [] }: Part): number =>
-  items.reduce((sum, { kind }) => sum + MINUTES[kind], 0) +
+export const estimatedMinutes = ({ id, items, aloud = [] }: CourseSection): number =>
+  items.reduce((sum, { kind }) => sum + MINUTES_PER_ITEM[kind], 0) +
   aloud.length * ALOUD_MINUTES +
   (id === 'rehearsal' ? SET_OF_TEN_MINUTES : 0);

@@ -6,7 +6,7 @@ import { Button } from '../../../ui/kit/buttons.tsx';
 import { useShell } from '../../../ui/kit/context.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
 import { openAnswer } from '../../questions/open.ts';
-import { rowsOf } from './rows.ts';
+import { settingRowsOf } from './rows.ts';
 
 /**
  * Lists a database's consistency settings, with the behaviour of each during a partition. Each row
@@ -20,7 +20,7 @@ export function DatabaseSettings(props: {
   const shell = useShell();
   return (
     <ul className="database-settings">
-      {rowsOf(text, database).map(({ id, name, effect, model }, index) => (
+      {settingRowsOf(text, database).map(({ id, name, effect, model }, index) => (
         <li key={id}>
           <div className="database-setting">
             <h3>

@@ -7,35 +7,35 @@
  * - `?databases=wallet` lists the settings that were linearizable in every recording.
  */
 import { useEffect, useRef } from 'react';
-import { REAL_DATABASES } from '../../content/chapters.ts';
-import { isLatest, markEnded } from '../../path/marks.ts';
+import { REAL_DATABASES_ITEM } from '../../content/chapters.ts';
+import { isLastOpenedItem, markEnded } from '../../path/marks.ts';
 import { continueCourse } from '../../path/navigation.ts';
 import { DATABASES } from '../../content/answers/databases.ts';
 import { list } from '../../../ui/text/format.ts';
 import { Button } from '../../../ui/kit/buttons.tsx';
 import { useShell } from '../../../ui/kit/context.ts';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
-import { useOnwardLabel } from '../../path/use-onward-label.ts';
-import { roughTime } from '../../../ui/lanes/lanes.tsx';
-import { LearnPage } from '../learn-page.tsx';
-import { Documented } from './documented.tsx';
-import { RecordingsPicture } from './picture.tsx';
-import { LeaderChoice, PlaceLink, usePlace } from './place-controls.tsx';
-import type { Place } from './place-controls.tsx';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
+import { useNextItemLabel } from '../../path/use-onward-label.ts';
+import { formatRoundedDuration } from '../../../ui/lanes/lanes.tsx';
+import { LearnPageLayout } from '../learn-page.tsx';
+import { UnrecordedDatabases } from './documented.tsx';
+import { RecordingsChart } from './picture.tsx';
+import { LeaderSideChoice, DatabasesViewLink, useDatabasesNavigation } from './place-controls.tsx';
+import type { DatabasesNavigation } from './place-controls.tsx';
 import { RecordingPage } from './recording-page.tsx';
 import {
   RECORDED_SETTINGS,
   RECORDINGS,
-  UNRECORDED,
-  recordingAt,
-  recordingOf,
+  UNRECORDED_DATABASES,
+  findRecordingByName,
+  findRecording,
 } from './recordings.ts';
-import type { Side } from './recordings.ts';
-import { findingOf, nameOf } from './sentences.ts';
+import type { PartitionSide } from './recordings.ts';
+import { recordingResult, databaseAndSettingName } from './sentences.ts';
 import { loadRecordingWords } from './text/load.ts';
 import type { RecordingWords } from './text/load.ts';
-import { WALLET, Wallet } from './wallet.tsx';
+import { WALLET_VIEW_NAME, WalletAdvice } from './wallet.tsx';
 import './databases.css';
 
 export function DatabasesPage() {
@@ -45,12 +45,17 @@ export function DatabasesPage() {
 
 function Databases({ words }: { readonly words: RecordingWords }) {
   const { app } = useShell();
-  const place = usePlace();
-  const recording = recordingAt(place.name);
-  const isWallet = place.name === WALLET;
-  const introduction = words.text.lead({ cut: roughTime(RECORDINGS[0]!.lanes.faultMs!) });
+  const place = useDatabasesNavigation();
+  const recording = findRecordingByName(place.name);
+  const isWallet = place.name === WALLET_VIEW_NAME;
+  const introduction = words.text.lead({
+    cut: formatRoundedDuration(RECORDINGS[0]!.lanes.faultMs!),
+  });
   return (
-    <LearnPage title={words.databases.title} {...(!recording && !isWallet && { introduction })}>
+    <LearnPageLayout
+      title={words.databases.title}
+      {...(!recording && !isWallet && { introduction })}
+    >
       {recording ? (
         <RecordingPage
           key={recording.database + recording.setting}
@@ -59,34 +64,40 @@ function Databases({ words }: { readonly words: RecordingWords }) {
           recording={recording}
         />
       ) : isWallet ? (
-        <Wallet words={words} place={place} />
+        <WalletAdvice words={words} place={place} />
       ) : (
         <Overview words={words} place={place} />
       )}
-      {isLatest(app.storage, REAL_DATABASES) && <ContinueCourseButton />}
-    </LearnPage>
+      {isLastOpenedItem(app.storage, REAL_DATABASES_ITEM) && <ContinueCourseButton />}
+    </LearnPageLayout>
   );
 }
 
-function Overview({ words, place }: { readonly words: RecordingWords; readonly place: Place }) {
+function Overview({
+  words,
+  place,
+}: {
+  readonly words: RecordingWords;
+  readonly place: DatabasesNavigation;
+}) {
   const { text } = words;
   // Ignore a setting in the address, because a database without a recording shows all its settings
   // together.
   const opened = place.name.toLowerCase().split('-')[0]!;
-  const leader: Side = opened === 'majority' ? opened : 'minority';
-  const shown = RECORDED_SETTINGS.flatMap((setting) => recordingOf(setting, leader) ?? []);
+  const leader: PartitionSide = opened === 'majority' ? opened : 'minority';
+  const shown = RECORDED_SETTINGS.flatMap((setting) => findRecording(setting, leader) ?? []);
   const losers = shown
-    .filter((recording) => findingOf(recording) === 'lost')
-    .map((loser) => nameOf(text, loser));
+    .filter((recording) => recordingResult(recording) === 'lost')
+    .map((loser) => databaseAndSettingName(text, loser));
   const lost = losers.length;
-  const clean = shown.filter((recording) => findingOf(recording) === 'none').length;
+  const clean = shown.filter((recording) => recordingResult(recording) === 'none').length;
   const names = list(
-    UNRECORDED.map((id) => DATABASES[id].name),
+    UNRECORDED_DATABASES.map((id) => DATABASES[id].name),
     text.and,
   );
   const picture = useRef<HTMLDivElement>(null);
   // When the user returns from a recording, move the focus to that recording's row.
-  const previousId = recordingAt(place.before)?.id;
+  const previousId = findRecordingByName(place.before)?.id;
   useEffect(() => {
     if (previousId)
       picture.current?.querySelector<HTMLElement>(`a[href$="=${previousId}"]`)?.focus();
@@ -100,30 +111,30 @@ function Overview({ words, place }: { readonly words: RecordingWords; readonly p
             {lost > 0 && <small>{text.lostBy({ names: list(losers, text.and) })} </small>}
             <small>
               {text.notRecorded({ names })}{' '}
-              <PlaceLink to={WALLET} onNavigate={place.visit}>
+              <DatabasesViewLink to={WALLET_VIEW_NAME} onNavigate={place.visit}>
                 {text.wallet.link}
-              </PlaceLink>
+              </DatabasesViewLink>
             </small>
           </p>
           <details className="database-note">
             <summary>
               {text.workload} <u>{text.terms}</u>
             </summary>
-            {linkTerms(text.meanings)}
+            {linkGlossaryTerms(text.meanings)}
           </details>
         </div>
-        <LeaderChoice text={text} leader={leader} onChange={place.replace} />
+        <LeaderSideChoice text={text} leader={leader} onChange={place.replace} />
       </div>
       <div ref={picture}>
-        <RecordingsPicture
+        <RecordingsChart
           words={words}
           leader={leader}
           settings={RECORDED_SETTINGS}
           onOpen={place.visit}
         />
       </div>
-      <p>{linkTerms(words.databases.introduction)}</p>
-      <Documented
+      <p>{linkGlossaryTerms(words.databases.introduction)}</p>
+      <UnrecordedDatabases
         words={words}
         opened={opened}
         onToggle={(id) => place.replace(id === opened ? '' : id)}
@@ -138,16 +149,16 @@ function Overview({ words, place }: { readonly words: RecordingWords; readonly p
  */
 function ContinueCourseButton() {
   const { app } = useShell();
-  const onwardLabel = useOnwardLabel();
+  const onwardLabel = useNextItemLabel();
   return (
     <div className="databases-onward">
       <Button
         onClick={() => {
-          markEnded(app.storage, REAL_DATABASES, false);
-          continueCourse(app, REAL_DATABASES);
+          markEnded(app.storage, REAL_DATABASES_ITEM, false);
+          continueCourse(app, REAL_DATABASES_ITEM);
         }}
       >
-        {onwardLabel(REAL_DATABASES)}
+        {onwardLabel(REAL_DATABASES_ITEM)}
       </Button>
     </div>
   );

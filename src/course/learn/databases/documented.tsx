@@ -6,12 +6,12 @@ import { useEffect, useRef } from 'react';
 import { DATABASES } from '../../content/answers/databases.ts';
 import type { DatabaseId } from '../../content/answers/databases.ts';
 import type { DatabaseMessages } from './text/settings/en.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { DatabaseSettings } from './database-settings.tsx';
-import { UNRECORDED } from './recordings.ts';
+import { UNRECORDED_DATABASES } from './recordings.ts';
 import type { RecordingWords } from './text/load.ts';
 
-export function Documented(props: {
+export function UnrecordedDatabases(props: {
   readonly words: RecordingWords;
   readonly opened: string;
   readonly onToggle: (id: DatabaseId) => void;
@@ -29,7 +29,7 @@ export function Documented(props: {
   return (
     <>
       <h3>{text.documented}</h3>
-      {UNRECORDED.map((id) => (
+      {UNRECORDED_DATABASES.map((id) => (
         <details key={id} className="panel-row learn-fold database" open={id === opened}>
           <summary
             ref={id === opened ? summary : null}
@@ -46,8 +46,8 @@ export function Documented(props: {
           {id === opened && (
             <>
               <DatabaseSettings text={databases} database={id} />
-              <p className="database-note">{linkTerms(databases.databases[id].model)}</p>
-              <Sources text={databases} database={id} />
+              <p className="database-note">{linkGlossaryTerms(databases.databases[id].model)}</p>
+              <DatabaseSourceLinks text={databases} database={id} />
             </>
           )}
         </details>
@@ -57,7 +57,10 @@ export function Documented(props: {
 }
 
 /** Links to the documentation pages on which a database's description is based. */
-export function Sources(props: { readonly text: DatabaseMessages; readonly database: DatabaseId }) {
+export function DatabaseSourceLinks(props: {
+  readonly text: DatabaseMessages;
+  readonly database: DatabaseId;
+}) {
   return (
     <p className="database-note database-sources">
       {props.text.sources}{' '}

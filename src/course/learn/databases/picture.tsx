@@ -7,11 +7,22 @@ import { Fragment } from 'react';
 import type { CSSProperties } from 'react';
 import { DATABASES } from '../../content/answers/databases.ts';
 import type { LanePair } from '../../../engine/internal.ts';
-import { CutAxis, LaneLegend, LaneNames, LanePairView } from '../../../ui/lanes/lanes.tsx';
-import { PlaceLink } from './place-controls.tsx';
-import { SIDES, recordingOf, sideOf } from './recordings.ts';
-import type { RecordedSetting, Side } from './recordings.ts';
-import { glossOf, labelOf, shareOf, shortFinding, toneOf } from './sentences.ts';
+import {
+  PartitionAxis,
+  LaneLegend,
+  ReadWriteLaneLabels,
+  LanePairView,
+} from '../../../ui/lanes/lanes.tsx';
+import { DatabasesViewLink } from './place-controls.tsx';
+import { PARTITION_SIDES, findRecording, lanesOfSide } from './recordings.ts';
+import type { RecordedSetting, PartitionSide } from './recordings.ts';
+import {
+  resultNote,
+  settingLabel,
+  answeredPercent,
+  shortResultText,
+  resultColourKey,
+} from './sentences.ts';
 import type { RecordingWords } from './text/load.ts';
 import './picture.css';
 
@@ -21,7 +32,7 @@ const KINDS = ['reads', 'writes'] as const;
 interface PictureProps {
   readonly words: RecordingWords;
   readonly settings: readonly RecordedSetting[];
-  readonly leader: Side;
+  readonly leader: PartitionSide;
   /**
    * If given, each row's name is a link to that recording's page, and this is called when the link
    * is followed.
@@ -29,9 +40,9 @@ interface PictureProps {
   readonly onOpen?: (place: string) => void;
 }
 
-export function RecordingsPicture(props: PictureProps) {
+export function RecordingsChart(props: PictureProps) {
   const { words, settings, leader } = props;
-  const all = settings.flatMap((setting) => recordingOf(setting, leader)?.lanes ?? []);
+  const all = settings.flatMap((setting) => findRecording(setting, leader)?.lanes ?? []);
   return (
     <div className="recorded">
       <div className="recorded-head">
@@ -39,10 +50,10 @@ export function RecordingsPicture(props: PictureProps) {
         <small className="recorded-key" aria-hidden="true">
           %: {words.text.costGlosses.availability}
         </small>
-        {SIDES.map((side) => (
+        {PARTITION_SIDES.map((side) => (
           <div key={side} data-side={side} aria-hidden="true">
             <b>{words.text.heads[side]}</b>
-            {all[0] && <CutAxis text={words.lanes} lanes={all[0]} />}
+            {all[0] && <PartitionAxis text={words.lanes} lanes={all[0]} />}
           </div>
         ))}
         {COSTS.map((cost) => (
@@ -51,7 +62,7 @@ export function RecordingsPicture(props: PictureProps) {
               <b>{words.text.costs[cost]}</b> <span>{words.text.costGlosses[cost]}</span>
             </div>
             {cost === 'availability' &&
-              SIDES.map((side) => (
+              PARTITION_SIDES.map((side) => (
                 <span key={side} data-side={side}>
                   {words.text.sides[side]}
                 </span>
@@ -78,10 +89,10 @@ function Row(
 ) {
   const { words, setting, leader, onOpen, isFirst } = props;
   const { text, lanes } = words;
-  const recording = recordingOf(setting, leader);
+  const recording = findRecording(setting, leader);
   const name = (
     <span className="recorded-name">
-      <b>{DATABASES[setting.database].name}</b> <span>{labelOf(text, setting)}</span>
+      <b>{DATABASES[setting.database].name}</b> <span>{settingLabel(text, setting)}</span>
     </span>
   );
   if (!recording) {
@@ -92,31 +103,31 @@ function Row(
       </li>
     );
   }
-  const finding = shortFinding(words, recording);
+  const finding = shortResultText(words, recording);
   const style = { '--finding-letters': finding.length } as CSSProperties;
   return (
     <li className="recorded-row" data-first={isFirst} style={style}>
       {onOpen ? (
-        <PlaceLink to={recording.id} onNavigate={onOpen}>
+        <DatabasesViewLink to={recording.id} onNavigate={onOpen}>
           {name}
-        </PlaceLink>
+        </DatabasesViewLink>
       ) : (
         name
       )}
-      <b className="recorded-finding" data-finding={toneOf(recording)}>
+      <b className="recorded-finding" data-finding={resultColourKey(recording)}>
         {finding}
       </b>
-      <small className="recorded-gloss">{glossOf(words, recording)}</small>
-      <LaneNames text={lanes} />
-      {SIDES.map((side) => (
+      <small className="recorded-gloss">{resultNote(words, recording)}</small>
+      <ReadWriteLaneLabels text={lanes} />
+      {PARTITION_SIDES.map((side) => (
         <Fragment key={side}>
           <LanePairView
             text={lanes}
             name={text.sides[side]}
-            pair={sideOf(recording, side)}
+            pair={lanesOfSide(recording, side)}
             faults={recording.lanes.faults}
           />
-          <AnsweredPercentages words={words} side={side} pair={sideOf(recording, side)} />
+          <AnsweredPercentages words={words} side={side} pair={lanesOfSide(recording, side)} />
         </Fragment>
       ))}
     </li>
@@ -129,16 +140,16 @@ function Row(
  */
 function AnsweredPercentages(props: {
   readonly words: RecordingWords;
-  readonly side: Side;
+  readonly side: PartitionSide;
   readonly pair: LanePair;
 }) {
   const { words, side, pair } = props;
   return (
     <div className="time-lane-names recorded-shares" data-side={side} aria-hidden="true">
       {KINDS.map((kind) => (
-        <span key={kind} data-all={shareOf(pair[kind]) === 100}>
+        <span key={kind} data-all={answeredPercent(pair[kind]) === 100}>
           <span>{words.lanes.lanes[kind]} </span>
-          {shareOf(pair[kind])}%
+          {answeredPercent(pair[kind])}%
         </span>
       ))}
     </div>

@@ -5,18 +5,18 @@
  */
 import { useEffect, useReducer, useRef } from 'react';
 import type { ReactNode } from 'react';
-import { REAL_DATABASES } from '../../content/chapters.ts';
+import { REAL_DATABASES_ITEM } from '../../content/chapters.ts';
 import { markFinished } from '../../path/marks.ts';
-import { visitPage } from '../../../app/routes/browser-history.ts';
-import { placeOn, setPlaceOn } from '../../../app/state/page-place.ts';
+import { pushPageEntry } from '../../../app/routes/browser-history.ts';
+import { pageLocationInUrl, setPageLocationInUrl } from '../../../app/state/page-place.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { NavigationLink } from '../../../ui/navigation/link.tsx';
 import { Radio } from '../../../ui/kit/inputs.tsx';
-import { SIDES } from './recordings.ts';
-import type { Side } from './recordings.ts';
+import { PARTITION_SIDES } from './recordings.ts';
+import type { PartitionSide } from './recordings.ts';
 import type { RecordingMessages } from './text/en.ts';
 
-export interface Place {
+export interface DatabasesNavigation {
   /** The name of the current view, which is the value of `?databases=` in the address. */
   readonly name: string;
   /** The name of the view that was shown before the current one. */
@@ -30,30 +30,33 @@ export interface Place {
   readonly visit: (name: string) => void;
 }
 
-type Places = Pick<Place, 'name' | 'before'>;
+type Places = Pick<DatabasesNavigation, 'name' | 'before'>;
 
 const movedTo = (now: Places, name: string): Places =>
   now.name === name ? now : { name, before: now.name };
 
-export function usePlace(): Place {
+export function useDatabasesNavigation(): DatabasesNavigation {
   const { app } = useShell();
   const isEmbedded = useApp(({ embedded }) => embedded);
-  const [{ name, before }, show] = useReducer(movedTo, { name: placeOn('databases'), before: '' });
+  const [{ name, before }, show] = useReducer(movedTo, {
+    name: pageLocationInUrl('databases'),
+    before: '',
+  });
   useEffect(() => {
-    const follow = (): void => show(placeOn('databases'));
+    const follow = (): void => show(pageLocationInUrl('databases'));
     addEventListener('popstate', follow);
     return () => removeEventListener('popstate', follow);
   }, []);
   const replace = (next: string): void => {
-    setPlaceOn('databases', next);
+    setPageLocationInUrl('databases', next);
     // Opening any view marks this page as finished in the course.
-    markFinished(app.storage, REAL_DATABASES);
+    markFinished(app.storage, REAL_DATABASES_ITEM);
     show(next);
   };
   const visit = (next: string): void => {
     // Do not add a history entry when the app is embedded, because the Back button belongs to the
     // host page.
-    if (!isEmbedded) visitPage(location.href);
+    if (!isEmbedded) pushPageEntry(location.href);
     replace(next);
   };
   return { name, before, replace, visit };
@@ -72,7 +75,7 @@ export function useHeadingInView() {
   return heading;
 }
 
-export function PlaceLink(props: {
+export function DatabasesViewLink(props: {
   readonly to: string;
   readonly onNavigate: (name: string) => void;
   readonly children: ReactNode;
@@ -89,16 +92,16 @@ export function PlaceLink(props: {
   );
 }
 
-export function LeaderChoice(props: {
+export function LeaderSideChoice(props: {
   readonly text: RecordingMessages;
-  readonly leader: Side;
-  readonly onChange: (leader: Side) => void;
+  readonly leader: PartitionSide;
+  readonly onChange: (leader: PartitionSide) => void;
 }) {
   const { text, leader, onChange } = props;
   return (
     <div className="databases-leader" role="radiogroup" aria-labelledby="databases-leader">
       <span id="databases-leader">{text.leaderWith}</span>
-      {SIDES.map((side) => (
+      {PARTITION_SIDES.map((side) => (
         <Radio
           key={side}
           className="databases-side"

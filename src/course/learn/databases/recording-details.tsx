@@ -3,18 +3,18 @@
  * file, the results of repeated runs, its settings, and what the product's documentation promises.
  */
 import { useState } from 'react';
-import { provided } from '../../../ui/kit/registry.ts';
+import { findFeatureService } from '../../../ui/kit/registry.ts';
 import { HAS_RECORDING_FILES, fetchRecording } from '../../../app/jobs/recording-file.ts';
 import { hasPanel } from '../../../app/state/panels.ts';
-import { MARKS } from '../../../engine/internal.ts';
+import { ANOMALY_MARKS } from '../../../engine/internal.ts';
 import { QuietButton } from '../../../ui/kit/buttons.tsx';
 import { useShell } from '../../../ui/kit/context.ts';
 import { FactTable, RowTable } from '../../../ui/kit/facts.tsx';
-import type { Fact } from '../../../ui/kit/facts.tsx';
+import type { FactRow } from '../../../ui/kit/facts.tsx';
 import { saveFile } from '../../../ui/kit/save-file.ts';
-import { Sources } from './documented.tsx';
+import { DatabaseSourceLinks } from './documented.tsx';
 import type { Recording } from './recordings.ts';
-import { outageOf } from './sentences.ts';
+import { formatOutage } from './sentences.ts';
 import type { RecordingWords } from './text/load.ts';
 
 interface DetailProps {
@@ -38,7 +38,7 @@ function withSettings(name: string, settings: Recording['serverSettings']) {
 export function RecordingDetails(props: DetailProps) {
   const { text, databases } = props.words;
   const { database, runs, shipped, ...recording } = props.recording;
-  const facts: Fact[] = [
+  const facts: FactRow[] = [
     [text.date, recording.recordedOn],
     [text.server, withSettings(recording.server, recording.serverSettings)],
     [text.driver, withSettings(recording.driver, recording.driverSettings)],
@@ -48,8 +48,8 @@ export function RecordingDetails(props: DetailProps) {
     cells: [
       id === shipped ? text.shown(id + 1) : id + 1,
       run.isLinearizable ? text.yes : text.no,
-      outageOf(text, run),
-      ...MARKS.map((mark) => run[mark]),
+      formatOutage(text, run),
+      ...ANOMALY_MARKS.map((mark) => run[mark]),
     ],
   }));
   return (
@@ -63,13 +63,13 @@ export function RecordingDetails(props: DetailProps) {
           text.run,
           text.linearizable,
           text.columns.outageMs,
-          ...MARKS.map((mark) => text.columns[mark]),
+          ...ANOMALY_MARKS.map((mark) => text.columns[mark]),
         ]}
         rows={rows}
       />
       <h4>{text.promise}</h4>
       <p>{databases.databases[database].summary}</p>
-      <Sources text={databases} database={database} />
+      <DatabaseSourceLinks text={databases} database={database} />
       <h4>{text.setUp}</h4>
       <p>{text.experiment}</p>
       <FactTable caption={text.setUp} facts={facts} />
@@ -93,7 +93,9 @@ function HistoryButtons({ words: { text, lanes }, recording }: DetailProps) {
       <div className="recording-why">
         {hasPanel('histories') && (
           <QuietButton
-            onClick={() => void withFile((file) => provided('checkHistoryFile')?.(app, file))}
+            onClick={() =>
+              void withFile((file) => findFeatureService('checkHistoryFile')?.(app, file))
+            }
           >
             {text.check}
           </QuietButton>

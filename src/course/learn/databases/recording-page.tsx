@@ -6,31 +6,36 @@ import { DATABASES } from '../../content/answers/databases.ts';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
 import { Button, QuietButton } from '../../../ui/kit/buttons.tsx';
 import { useShell } from '../../../ui/kit/context.ts';
-import { provided } from '../../../ui/kit/registry.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
+import { findFeatureService } from '../../../ui/kit/registry.ts';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { HistoryLanes } from '../../../ui/lanes/lanes.tsx';
 import { openAnswer } from '../../questions/open.ts';
-import { LeaderChoice, PlaceLink, useHeadingInView } from './place-controls.tsx';
-import type { Place } from './place-controls.tsx';
+import { LeaderSideChoice, DatabasesViewLink, useHeadingInView } from './place-controls.tsx';
+import type { DatabasesNavigation } from './place-controls.tsx';
 import { RecordingDetails } from './recording-details.tsx';
-import { RECORDED_SETTINGS, SIDES, modelOf, recordingOf } from './recordings.ts';
-import type { Recording, Side } from './recordings.ts';
-import { rowsOf } from './rows.ts';
 import {
-  answersOf,
-  explanationOf,
-  findingOf,
-  headlineOf,
-  labelOf,
-  latencyOf,
-  spreadOf,
-  toneOf,
+  RECORDED_SETTINGS,
+  PARTITION_SIDES,
+  simulatedModelOf,
+  findRecording,
+} from './recordings.ts';
+import type { Recording, PartitionSide } from './recordings.ts';
+import { settingRowsOf } from './rows.ts';
+import {
+  describeAvailability,
+  explainResult,
+  recordingResult,
+  recordingHeadline,
+  settingLabel,
+  formatMedianLatencies,
+  describeRepetitions,
+  resultColourKey,
 } from './sentences.ts';
 import type { RecordingWords } from './text/load.ts';
 
 interface RecordingProps {
   readonly words: RecordingWords;
-  readonly place: Place;
+  readonly place: DatabasesNavigation;
   readonly recording: Recording;
 }
 
@@ -40,7 +45,7 @@ export function RecordingPage(props: RecordingProps) {
   const { database, setting, leader, lanes, server } = recording;
   const heading = useHeadingInView();
   const sides = Object.fromEntries(
-    SIDES.map((side) => [
+    PARTITION_SIDES.map((side) => [
       side,
       side === leader ? text.withLeader(text.heads[side]) : text.heads[side],
     ]),
@@ -53,39 +58,43 @@ export function RecordingPage(props: RecordingProps) {
   ]
     .join(' ')
     .trim();
-  const { name, effect } = rowsOf(words.databases, database).find(({ id }) => id === setting)!;
+  const { name, effect } = settingRowsOf(words.databases, database).find(
+    ({ id }) => id === setting,
+  )!;
   return (
     <section className="recording">
       <div className="databases-lead">
         <div>
-          <PlaceLink to={leader === 'majority' ? leader : ''} onNavigate={place.visit}>
+          <DatabasesViewLink to={leader === 'majority' ? leader : ''} onNavigate={place.visit}>
             <span aria-hidden="true">‹ </span>
             {text.back}
-          </PlaceLink>
+          </DatabasesViewLink>
           <h3 ref={heading} tabIndex={-1}>
-            {DATABASES[database].name}, {labelOf(text, recording)}
+            {DATABASES[database].name}, {settingLabel(text, recording)}
           </h3>
         </div>
         <PresentButton label={text.present} />
-        {leader !== 'none' && SIDES.every((side) => recordingOf(recording, side)) && (
-          <LeaderChoice
+        {leader !== 'none' && PARTITION_SIDES.every((side) => findRecording(recording, side)) && (
+          <LeaderSideChoice
             text={text}
             leader={leader}
-            onChange={(side) => place.replace(recordingOf(recording, side)!.id)}
+            onChange={(side) => place.replace(findRecording(recording, side)!.id)}
           />
         )}
       </div>
       <HistoryLanes text={words.lanes} lanes={lanes} sides={sides} />
-      <p className="recording-headline" data-finding={toneOf(recording)} {...ANNOUNCED}>
-        {headlineOf(words, recording)}
+      <p className="recording-headline" data-finding={resultColourKey(recording)} {...ANNOUNCED}>
+        {recordingHeadline(words, recording)}
       </p>
-      <p>{linkTerms(explanationOf(words, recording))}</p>
+      <p>{linkGlossaryTerms(explainResult(words, recording))}</p>
       <OffenceSteps {...props} />
-      <p>{answersOf(text, recording)}</p>
-      <p>{`${text.wallet.latency}: ${latencyOf(text, recording)}`}</p>
+      <p>{describeAvailability(text, recording)}</p>
+      <p>{`${text.wallet.latency}: ${formatMedianLatencies(text, recording)}`}</p>
       {note && <p className="recording-note">{note}</p>}
       <p className="database-note">
-        {[text.recordedOn({ server }), notes[database], spreadOf(words, recording)].join(' ')}
+        {[text.recordedOn({ server }), notes[database], describeRepetitions(words, recording)].join(
+          ' ',
+        )}
       </p>
       <p className="database-note">
         <b>{text.byDocumentation({ name })}</b> {effect}
@@ -99,7 +108,7 @@ export function RecordingPage(props: RecordingProps) {
 
 function PresentButton({ label }: { readonly label: string }) {
   const shell = useShell();
-  const present = provided('enterPresenterView');
+  const present = findFeatureService('enterPresenterView');
   return (
     present && (
       <QuietButton className="recording-present only-wide" onClick={() => present(shell)}>
@@ -131,7 +140,7 @@ function OffenceSteps({ words: { text }, recording: { offence } }: RecordingProp
 }
 
 /**
- * Maps the anomalies of a simulated model to the matching result of a recording, as `findingOf`
+ * Maps the anomalies of a simulated model to the matching result of a recording, as `recordingResult`
  * returns it.
  */
 const MODEL_FINDINGS = {
@@ -144,15 +153,15 @@ const MODEL_FINDINGS = {
 function SeeWhy({ words: { text, databases }, recording }: RecordingProps) {
   const shell = useShell();
   const { database, setting, leader } = recording;
-  const model = modelOf(recording);
+  const model = simulatedModelOf(recording);
   if (!model) return null;
-  const modelled: Side = 'leaderWith' in model ? model.leaderWith : 'minority';
+  const modelled: PartitionSide = 'leaderWith' in model ? model.leaderWith : 'minority';
   const isElsewhere = leader !== 'none' && leader !== modelled;
   const unlike: Partial<Record<string, string>> = databases.unlikeModel;
   const difference = isElsewhere
     ? text.modelLeader({ placement: text.placements[modelled] })
     : unlike[`${database}-${setting}`];
-  const isAlike = !difference && MODEL_FINDINGS[model.anomalies] === findingOf(recording);
+  const isAlike = !difference && MODEL_FINDINGS[model.anomalies] === recordingResult(recording);
   return (
     <div className="recording-why">
       <Button onClick={() => openAnswer(shell, { database, setting })}>
@@ -169,15 +178,15 @@ function OtherSettings({ words: { text }, place, recording }: RecordingProps) {
   const leader = recording.leader === 'majority' ? 'majority' : 'minority';
   const others = RECORDED_SETTINGS.filter(
     ({ database, setting }) => database === recording.database && setting !== recording.setting,
-  ).flatMap((setting) => recordingOf(setting, leader) ?? []);
+  ).flatMap((setting) => findRecording(setting, leader) ?? []);
   if (others.length === 0) return null;
   return (
     <p className="database-note database-sources">
       {text.others}{' '}
       {others.map((other) => (
-        <PlaceLink key={other.id} to={other.id} onNavigate={place.visit}>
-          {labelOf(text, other)}
-        </PlaceLink>
+        <DatabasesViewLink key={other.id} to={other.id} onNavigate={place.visit}>
+          {settingLabel(text, other)}
+        </DatabasesViewLink>
       ))}
     </p>
   );

@@ -7,14 +7,14 @@ import { DATABASE_MODELS } from '../../content/answers/database-models.ts';
 import { DATABASES, DATABASE_IDS } from '../../content/answers/databases.ts';
 import type { DatabaseModelId } from '../../content/answers/database-models.ts';
 import type { DatabaseId } from '../../content/answers/databases.ts';
-import type { Verdict, LanePair, Lanes, Mark } from '../../../engine/internal.ts';
+import type { Verdict, LanePair, LaneChart, AnomalyMark } from '../../../engine/internal.ts';
 
 /** The two sides of the partition. */
-export const SIDES = ['minority', 'majority'] as const;
-export type Side = (typeof SIDES)[number];
+export const PARTITION_SIDES = ['minority', 'majority'] as const;
+export type PartitionSide = (typeof PARTITION_SIDES)[number];
 
 /** The measurements of one recorded run: its count of each kind of anomaly, and its outage. */
-export interface RecordedRun extends Readonly<Record<Mark, number>> {
+export interface RecordedRun extends Readonly<Record<AnomalyMark, number>> {
   /**
    * How long the majority side could not write after the partition began, or null if it never wrote
    * again.
@@ -27,7 +27,7 @@ interface Offence {
   readonly value: number;
   readonly steps: readonly {
     readonly act: 'confirmed' | 'unconfirmed' | 'shows' | 'lacks' | 'final';
-    readonly side: Side | null;
+    readonly side: PartitionSide | null;
     readonly atMs: number;
   }[];
 }
@@ -38,7 +38,7 @@ export interface Recording extends RecordedRun {
   readonly database: DatabaseId;
   readonly setting: string;
   /** The side of the partition that the leader was on, or 'none' for a leaderless database. */
-  readonly leader: Side | 'none';
+  readonly leader: PartitionSide | 'none';
   readonly recordedOn: string;
   readonly server: string;
   readonly driver: string;
@@ -51,7 +51,7 @@ export interface Recording extends RecordedRun {
   readonly runs: readonly (RecordedRun & { readonly isLinearizable: boolean })[];
   readonly shipped: number;
   readonly verdict: Verdict;
-  readonly lanes: Lanes;
+  readonly lanes: LaneChart;
   readonly offence: Offence | null;
   /** The median latencies before the partition began. */
   readonly medianMs: Readonly<Record<'reads' | 'writes', number>>;
@@ -75,11 +75,11 @@ export const RECORDED_SETTINGS: readonly RecordedSetting[] = DATABASE_IDS.flatMa
 ).filter((setting) => recordingsOf(setting).length > 0);
 
 /** The settings that were linearizable in every recorded run, whichever side the leader was on. */
-export const ALWAYS_RIGHT = RECORDED_SETTINGS.filter((setting) =>
+export const ALWAYS_LINEARIZABLE_SETTINGS = RECORDED_SETTINGS.filter((setting) =>
   recordingsOf(setting).every(({ runs }) => runs.every((run) => run.isLinearizable)),
 );
 
-export const UNRECORDED: readonly DatabaseId[] = DATABASE_IDS.filter((id) =>
+export const UNRECORDED_DATABASES: readonly DatabaseId[] = DATABASE_IDS.filter((id) =>
   RECORDED_SETTINGS.every(({ database }) => database !== id),
 );
 
@@ -87,7 +87,10 @@ export const UNRECORDED: readonly DatabaseId[] = DATABASE_IDS.filter((id) =>
  * Returns the setting's recording with the leader on the given side. A leaderless database has one
  * recording, which is returned for both sides.
  */
-export const recordingOf = (setting: RecordedSetting, leader: Side): Recording | undefined =>
+export const findRecording = (
+  setting: RecordedSetting,
+  leader: PartitionSide,
+): Recording | undefined =>
   recordingsOf(setting).find(
     (recording) => recording.leader === leader || recording.leader === 'none',
   );
@@ -96,24 +99,24 @@ export const recordingOf = (setting: RecordedSetting, leader: Side): Recording |
  * Returns the recording that a name from the page's address refers to. The name may omit the
  * leader's side, or both the side and the setting. The first matching recording is then returned.
  */
-export function recordingAt(place: string): Recording | undefined {
-  const all = SIDES.flatMap((side) =>
-    RECORDED_SETTINGS.flatMap((setting) => recordingOf(setting, side) ?? []),
+export function findRecordingByName(place: string): Recording | undefined {
+  const all = PARTITION_SIDES.flatMap((side) =>
+    RECORDED_SETTINGS.flatMap((setting) => findRecording(setting, side) ?? []),
   );
   return all.find(({ id }) => `${id}-`.toLowerCase().startsWith(`${place.toLowerCase()}-`));
 }
 
-export const sideOf = ({ lanes }: Recording, side: Side): LanePair =>
+export const lanesOfSide = ({ lanes }: Recording, side: PartitionSide): LanePair =>
   lanes.pairs.find(({ name }) => name === side)!;
 
 /**
  * Returns the most serious kind of anomaly in the run, if there is any. Only one kind is reported,
  * because a read can be both stale and dirty, so the counts cannot be added up.
  */
-export const worstMark = (run: RecordedRun): Mark | undefined =>
+export const worstAnomaly = (run: RecordedRun): AnomalyMark | undefined =>
   (['lost', 'dirty', 'stale'] as const).find((mark) => run[mark] > 0);
 
-export function modelOf({ database, setting }: RecordedSetting) {
+export function simulatedModelOf({ database, setting }: RecordedSetting) {
   const models: Readonly<Record<string, DatabaseModelId | null>> = DATABASES[database].settings;
   const id = models[setting];
   return id ? DATABASE_MODELS[id] : null;
@@ -124,4 +127,4 @@ export function modelOf({ database, setting }: RecordedSetting) {
  * the case exactly when the setting's simulated model has no anomalies.
  */
 export const isPromisedLinearizable = (setting: RecordedSetting): boolean =>
-  modelOf(setting)?.anomalies === 'none';
+  simulatedModelOf(setting)?.anomalies === 'none';

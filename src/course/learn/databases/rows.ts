@@ -14,7 +14,7 @@ export interface SettingRow {
  * Returns the database's settings with their names and descriptions. The default setting comes
  * first.
  */
-export function rowsOf(text: DatabaseMessages, database: DatabaseId): SettingRow[] {
+export function settingRowsOf(text: DatabaseMessages, database: DatabaseId): SettingRow[] {
   const words: Record<string, Pick<SettingRow, 'name' | 'effect'>> = text.databases[database]
     .settings;
   return Object.entries<SettingRow['model']>(DATABASES[database].settings).map(([id, model]) => ({

@@ -3,45 +3,53 @@
  * the recording's measurements, so adding a recording needs no new text.
  */
 import { DATABASES } from '../../content/answers/databases.ts';
-import { MARKS } from '../../../engine/internal.ts';
+import { ANOMALY_MARKS } from '../../../engine/internal.ts';
 import type { Lane } from '../../../engine/internal.ts';
-import { roughTime } from '../../../ui/lanes/lanes.tsx';
-import { SIDES, isPromisedLinearizable, recordingOf, sideOf, worstMark } from './recordings.ts';
+import { formatRoundedDuration } from '../../../ui/lanes/lanes.tsx';
+import {
+  PARTITION_SIDES,
+  isPromisedLinearizable,
+  findRecording,
+  lanesOfSide,
+  worstAnomaly,
+} from './recordings.ts';
 import type { RecordedRun, RecordedSetting, Recording } from './recordings.ts';
 import type { RecordingMessages } from './text/en.ts';
 import type { RecordingWords } from './text/load.ts';
 
-export const labelOf = (text: RecordingMessages, { database, setting }: RecordedSetting): string =>
-  (text.labels as Record<string, string>)[`${database}-${setting}`] ?? setting;
+export const settingLabel = (
+  text: RecordingMessages,
+  { database, setting }: RecordedSetting,
+): string => (text.labels as Record<string, string>)[`${database}-${setting}`] ?? setting;
 
-export const nameOf = (text: RecordingMessages, setting: RecordedSetting): string =>
-  `${DATABASES[setting.database].name} (${labelOf(text, setting)})`;
+export const databaseAndSettingName = (text: RecordingMessages, setting: RecordedSetting): string =>
+  `${DATABASES[setting.database].name} (${settingLabel(text, setting)})`;
 
 /**
  * Returns the recording's main result: its worst kind of anomaly, 'other' for any other violation
  * of linearizability, or 'none'.
  */
-export const findingOf = (recording: Recording) =>
-  worstMark(recording) ?? (recording.verdict === 'ok' ? 'none' : 'other');
+export const recordingResult = (recording: Recording) =>
+  worstAnomaly(recording) ?? (recording.verdict === 'ok' ? 'none' : 'other');
 
 /**
  * Returns the value that selects the colour of a recording's result. A recording without anomalies
  * is green only if the product also promises linearizability.
  */
-export const toneOf = (recording: Recording) =>
-  findingOf(recording) === 'none' && !isPromisedLinearizable(recording)
+export const resultColourKey = (recording: Recording) =>
+  recordingResult(recording) === 'none' && !isPromisedLinearizable(recording)
     ? 'unpromised'
-    : findingOf(recording);
+    : recordingResult(recording);
 
-export function shortFinding({ text, lanes }: RecordingWords, recording: Recording): string {
-  const finding = findingOf(recording);
+export function shortResultText({ text, lanes }: RecordingWords, recording: Recording): string {
+  const finding = recordingResult(recording);
   if (finding === 'other') return text.wentBack;
   if (finding !== 'none') return lanes.marks[finding](recording[finding]);
   return isPromisedLinearizable(recording) ? text.linearizable : text.linearizableHere;
 }
 
-export function headlineOf({ text }: RecordingWords, recording: Recording): string {
-  const finding = findingOf(recording);
+export function recordingHeadline({ text }: RecordingWords, recording: Recording): string {
+  const finding = recordingResult(recording);
   if (finding === 'other' || finding === 'none') return text.headlines[finding];
   return text.headlines[finding](recording[finding]);
 }
@@ -52,36 +60,40 @@ export function headlineOf({ text }: RecordingWords, recording: Recording): stri
  */
 function otherPlacementOf(words: RecordingWords, recording: Recording) {
   const side = recording.leader === 'minority' ? 'majority' : 'minority';
-  const other = recordingOf(recording, side);
-  if (!other || findingOf(recording) !== 'none' || findingOf(other) === 'none') return null;
-  return { side, finding: shortFinding(words, other) };
+  const other = findRecording(recording, side);
+  if (!other || recordingResult(recording) !== 'none' || recordingResult(other) === 'none')
+    return null;
+  return { side, finding: shortResultText(words, other) };
 }
 
 /** Returns the short note that is shown under the result in a recording's row. */
-export function glossOf(words: RecordingWords, recording: Recording): string {
+export function resultNote(words: RecordingWords, recording: Recording): string {
   const { text } = words;
   const other = otherPlacementOf(words, recording);
   if (other) return text.elsewhere(other);
   const caveats: Partial<Record<string, string>> = text.caveats;
-  return caveats[`${recording.database}-${recording.setting}`] ?? text.glosses[toneOf(recording)];
+  return (
+    caveats[`${recording.database}-${recording.setting}`] ??
+    text.glosses[resultColourKey(recording)]
+  );
 }
 
 /**
  * Returns the percentage of requests that were answered during the partition. Rounding never
  * produces 0 or 100, which mean exactly none and exactly all.
  */
-export function shareOf({ askedInFault: asked, answeredInFault: answered }: Lane): number {
+export function answeredPercent({ askedInFault: asked, answeredInFault: answered }: Lane): number {
   if (answered === asked) return 100;
   return answered === 0 ? 0 : Math.min(99, Math.max(1, Math.round((100 * answered) / asked)));
 }
 
 function causeOf(text: RecordingMessages, recording: Recording): string {
-  const finding = findingOf(recording);
+  const finding = recordingResult(recording);
   if (finding === 'other') return text.causes.other;
   if (finding === 'none')
     return isPromisedLinearizable(recording) ? text.causes.promised : text.causes.notPromised;
   const kind = finding === 'lost' ? 'writes' : 'reads';
-  const sides = SIDES.filter((side) => sideOf(recording, side)[kind][finding] > 0);
+  const sides = PARTITION_SIDES.filter((side) => lanesOfSide(recording, side)[kind][finding] > 0);
   const where = sides.length === 1 ? sides[0]! : 'both';
   if (finding === 'lost' && where === 'minority' && recording.leader === 'minority')
     return text.causes.oldLeader;
@@ -99,8 +111,8 @@ function rangeOf(figures: readonly number[], word: (figure: number) => string): 
  * Describes the range of results over all repetitions of the experiment, since a single run may
  * have been lucky.
  */
-export function spreadOf({ text, lanes }: RecordingWords, { runs }: Recording): string {
-  const parts = MARKS.filter((mark) => runs.some((run) => run[mark] > 0)).map((mark) =>
+export function describeRepetitions({ text, lanes }: RecordingWords, { runs }: Recording): string {
+  const parts = ANOMALY_MARKS.filter((mark) => runs.some((run) => run[mark] > 0)).map((mark) =>
     rangeOf(
       runs.map((run) => run[mark]),
       lanes.marks[mark],
@@ -115,7 +127,7 @@ export function spreadOf({ text, lanes }: RecordingWords, { runs }: Recording): 
   const outages = runs.flatMap(({ outageMs }) => outageMs ?? []);
   // Format short outages in seconds too, so that both ends of the range have the same unit.
   const seconds = (ms: number) =>
-    ms < 1000 ? `${Math.round(ms / 100) / 10}\u00a0s` : roughTime(ms);
+    ms < 1000 ? `${Math.round(ms / 100) / 10}\u00a0s` : formatRoundedDuration(ms);
   if (outages.some((ms) => ms > 0)) parts.push(text.outageRange(rangeOf(outages, seconds)));
   if (outages.length < runs.length) parts.push(text.outageToEnd(runs.length - outages.length));
   return text.range({ runs: runs.length, figures: parts.join(', ') });
@@ -125,30 +137,30 @@ export function spreadOf({ text, lanes }: RecordingWords, { runs }: Recording): 
  * Explains the cause of the recording's anomaly or, if it has none, how much a clean recording
  * proves.
  */
-export function explanationOf(words: RecordingWords, recording: Recording): string {
+export function explainResult(words: RecordingWords, recording: Recording): string {
   const other = otherPlacementOf(words, recording);
   const cause = causeOf(words.text, recording);
   return other ? `${cause} ${words.text.withLeaderElsewhere(other)}` : cause;
 }
 
-export const outageOf = (text: RecordingMessages, { outageMs }: RecordedRun): string =>
-  outageMs === null ? text.never : roughTime(outageMs);
+export const formatOutage = (text: RecordingMessages, { outageMs }: RecordedRun): string =>
+  outageMs === null ? text.never : formatRoundedDuration(outageMs);
 
-export function latencyOf(text: RecordingMessages, { medianMs }: Recording): string {
+export function formatMedianLatencies(text: RecordingMessages, { medianMs }: Recording): string {
   const rounded = (ms: number): string => `${ms < 10 ? ms.toFixed(1) : Math.round(ms)}\u00a0ms`;
   return text.readsAndWrites({ reads: rounded(medianMs.reads), writes: rounded(medianMs.writes) });
 }
 
 /** Describes how many reads and writes each side of the partition answered. */
-export function answersOf(text: RecordingMessages, recording: Recording): string {
-  const answers = SIDES.map((side) => {
-    const { reads, writes } = sideOf(recording, side);
+export function describeAvailability(text: RecordingMessages, recording: Recording): string {
+  const answers = PARTITION_SIDES.map((side) => {
+    const { reads, writes } = lanesOfSide(recording, side);
     return text.answers[side]({ reads, writes });
   });
   const { outageMs } = recording;
   if (outageMs === null) answers.push(text.neverWrote);
-  else if (outageMs > 0) answers.push(text.wroteAgain(roughTime(outageMs)));
-  const { lost, answeredInFault } = sideOf(recording, 'minority').writes;
+  else if (outageMs > 0) answers.push(text.wroteAgain(formatRoundedDuration(outageMs)));
+  const { lost, answeredInFault } = lanesOfSide(recording, 'minority').writes;
   if (lost > answeredInFault) answers.push(text.lostAfterRepair(lost - answeredInFault));
   return answers.join(' ');
 }

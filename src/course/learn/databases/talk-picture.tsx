@@ -1,27 +1,31 @@
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
-import { RecordingsPicture } from './picture.tsx';
-import { RECORDED_SETTINGS, recordingOf } from './recordings.ts';
+import { RecordingsChart } from './picture.tsx';
+import { RECORDED_SETTINGS, findRecording } from './recordings.ts';
 import { loadRecordingWords } from './text/load.ts';
 
 /**
  * The database settings that each step of the lecture shows: first one setting per database, and
  * then all of MongoDB's. A projector has room for about five rows.
  */
-export const TALK_ROWS = [
+export const LECTURE_SETTINGS_BY_STEP = [
   RECORDED_SETTINGS.filter(
     (setting, index) =>
       RECORDED_SETTINGS[index - 1]?.database !== setting.database &&
-      recordingOf(setting, 'minority')?.leader === 'minority',
+      findRecording(setting, 'minority')?.leader === 'minority',
   ),
   RECORDED_SETTINGS.filter(({ database }) => database === 'mongodb'),
 ];
 
-export function TalkPicture({ stepIndex }: { readonly stepIndex: number }) {
+export function LectureRecordingsChart({ stepIndex }: { readonly stepIndex: number }) {
   const words = usePanelChunk(loadRecordingWords);
   return (
     <div className="system-mechanism lesson-view recorded-stage" data-diagram aria-busy={!words}>
       {words && (
-        <RecordingsPicture words={words} settings={TALK_ROWS[stepIndex]!} leader="minority" />
+        <RecordingsChart
+          words={words}
+          settings={LECTURE_SETTINGS_BY_STEP[stepIndex]!}
+          leader="minority"
+        />
       )}
     </div>
   );

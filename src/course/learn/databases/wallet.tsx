@@ -6,41 +6,48 @@
 import { DATABASES } from '../../content/answers/databases.ts';
 import { QuietButton } from '../../../ui/kit/buttons.tsx';
 import { useShell } from '../../../ui/kit/context.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { openAnswer } from '../../questions/open.ts';
-import { PlaceLink, useHeadingInView } from './place-controls.tsx';
-import type { Place } from './place-controls.tsx';
-import { ALWAYS_RIGHT, isPromisedLinearizable, recordingOf, sideOf } from './recordings.ts';
+import { DatabasesViewLink, useHeadingInView } from './place-controls.tsx';
+import type { DatabasesNavigation } from './place-controls.tsx';
+import {
+  ALWAYS_LINEARIZABLE_SETTINGS,
+  isPromisedLinearizable,
+  findRecording,
+  lanesOfSide,
+} from './recordings.ts';
 import type { RecordedSetting } from './recordings.ts';
-import { labelOf, latencyOf, outageOf, shareOf } from './sentences.ts';
+import { settingLabel, formatMedianLatencies, formatOutage, answeredPercent } from './sentences.ts';
 import type { RecordingWords } from './text/load.ts';
 
-export const WALLET = 'wallet';
+export const WALLET_VIEW_NAME = 'wallet';
 
 interface WalletProps {
   readonly words: RecordingWords;
-  readonly place: Place;
+  readonly place: DatabasesNavigation;
 }
 
-export function Wallet(props: WalletProps) {
+export function WalletAdvice(props: WalletProps) {
   const shell = useShell();
   const { text } = props.words;
   const { wallet } = text;
-  const unpromised = ALWAYS_RIGHT.filter((setting) => !isPromisedLinearizable(setting));
+  const unpromised = ALWAYS_LINEARIZABLE_SETTINGS.filter(
+    (setting) => !isPromisedLinearizable(setting),
+  );
   return (
     <section className="recording wallet">
-      <PlaceLink to="" onNavigate={props.place.visit}>
+      <DatabasesViewLink to="" onNavigate={props.place.visit}>
         <span aria-hidden="true">‹ </span>
         {text.back}
-      </PlaceLink>
+      </DatabasesViewLink>
       <h3 ref={useHeadingInView()} tabIndex={-1}>
         {wallet.title}
       </h3>
-      <p>{linkTerms(wallet.advice)}</p>
+      <p>{linkGlossaryTerms(wallet.advice)}</p>
       <p className="database-note">{wallet.notRecorded}</p>
       <h4>{wallet.promised}</h4>
-      <p>{linkTerms(wallet.promisedAdvice)}</p>
-      <Settings {...props} settings={ALWAYS_RIGHT.filter(isPromisedLinearizable)} />
+      <p>{linkGlossaryTerms(wallet.promisedAdvice)}</p>
+      <Settings {...props} settings={ALWAYS_LINEARIZABLE_SETTINGS.filter(isPromisedLinearizable)} />
       <div className="recording-why">
         <QuietButton onClick={() => openAnswer(shell, { question: 'double-spend' })}>
           {wallet.seeRace}
@@ -67,22 +74,25 @@ function Settings({
   return (
     <ul className="database-settings">
       {settings.map((setting) => {
-        const recording = recordingOf(setting, 'minority')!;
-        const { reads, writes } = sideOf(recording, 'minority');
+        const recording = findRecording(setting, 'minority')!;
+        const { reads, writes } = lanesOfSide(recording, 'minority');
         const costs = [
-          [text.wallet.latency, latencyOf(text, recording)],
+          [text.wallet.latency, formatMedianLatencies(text, recording)],
           [
             text.wallet.minority,
-            text.readsAndWrites({ reads: `${shareOf(reads)}%`, writes: `${shareOf(writes)}%` }),
+            text.readsAndWrites({
+              reads: `${answeredPercent(reads)}%`,
+              writes: `${answeredPercent(writes)}%`,
+            }),
           ],
-          [text.columns.outageMs, outageOf(text, recording)],
+          [text.columns.outageMs, formatOutage(text, recording)],
         ];
         return (
           <li key={recording.id}>
             <div className="database-setting">
-              <PlaceLink to={recording.id} onNavigate={place.visit}>
-                <b>{DATABASES[setting.database].name}</b>, {labelOf(text, setting)}
-              </PlaceLink>
+              <DatabasesViewLink to={recording.id} onNavigate={place.visit}>
+                <b>{DATABASES[setting.database].name}</b>, {settingLabel(text, setting)}
+              </DatabasesViewLink>
               <p>{debits[`${setting.database}-${setting.setting}`]}</p>
             </div>
             <dl>

@@ -1,7 +1,7 @@
 /** Language-independent glossary data: each term's name, source and example run. */
 import type { Intervention } from '../../../engine/internal.ts';
-import { mumbaiRun, pay, read, secondsToMicros } from './small-runs.ts';
-import type { Term } from '../../../ui/text/glossary-terms.ts';
+import { mumbaiRun, payAt, readBalanceAt, secondsToMicros } from './small-runs.ts';
+import type { GlossaryTerm } from '../../../ui/text/glossary-terms.ts';
 import type { GlossaryExample } from './examples.ts';
 
 type Source = readonly [authors: string, title: string, year: number];
@@ -60,22 +60,22 @@ const BUG = {
   'services.main.raft.checkQuorum': false,
 };
 
-const BOTH_PAY = [cut(1.5), pay(3, 'asha', 400), pay(3.2, 'ravi', 300)];
-const STALE = [cut(1.5), pay(3, 'asha', 400), read(3.2, 'ravi')];
-const MISSED = [cut(1.5), pay(3, 'asha', 400), heal(4)];
+const BOTH_PAY = [cut(1.5), payAt(3, 'asha', 400), payAt(3.2, 'ravi', 300)];
+const STALE = [cut(1.5), payAt(3, 'asha', 400), readBalanceAt(3.2, 'ravi')];
+const MISSED = [cut(1.5), payAt(3, 'asha', 400), heal(4)];
 const BUSY = mumbaiRun('cp', [cut(4)], TRAFFIC);
 /** Cutting these links leaves the leader connected to just one other replica. */
 const AROUND_LEADER = ['mahim-causeway', 'dadar-sion-rail', 'sion-panvel-bridge', 'airoli'];
 const TWO_LEADERS = mumbaiRun('cp', [cut(1.5, AROUND_LEADER), ...BOTH_PAY.slice(1)], BUG);
 /** An example run with two simultaneous payments from a balance that covers only one. */
-const CONTENDED = mumbaiRun('tunable', [pay(2, 'asha', 400), pay(2, 'ravi', 300)], {
+const CONTENDED = mumbaiRun('tunable', [payAt(2, 'asha', 400), payAt(2, 'ravi', 300)], {
   'services.main.read': 'SERIAL',
   'services.main.write': 'SERIAL',
 });
 const AFTER = secondsToMicros(4);
 
 // prettier-ignore
-export const ENTRIES: Readonly<Record<Term, Entry>> = {
+export const GLOSSARY_ENTRIES: Readonly<Record<GlossaryTerm, Entry>> = {
   cap: ['CAP theorem', SOURCES.gilbert, { lesson: 'beat', step: 0 }],
   consistency: ['Consistency, linearizable', SOURCES.herlihy, { run: BUSY }],
   availability: ['Availability', SOURCES.gilbert, { run: BUSY }],
@@ -86,7 +86,7 @@ export const ENTRIES: Readonly<Record<Term, Entry>> = {
   ca: ['“CA”', SOURCES.brewer, { run: mumbaiRun('tunable', [cut(4)], ALL_FIVE) }],
   pacelc: ['PACELC', SOURCES.abadi, { lesson: 'sunny', step: 0 }],
   replica: ['Replica', SOURCES.kleppmann, { lesson: 'refuse', step: 0 }],
-  mode: ['Mode', SOURCES.brewer, { run: mumbaiRun('cp', [cut(1.5), pay(3, 'asha', 400), toAp, pay(5, 'asha', 400)]) }],
+  mode: ['Mode', SOURCES.brewer, { run: mumbaiRun('cp', [cut(1.5), payAt(3, 'asha', 400), toAp, payAt(5, 'asha', 400)]) }],
   violation: ['Violation', SOURCES.herlihy, { run: mumbaiRun('ap', BOTH_PAY), from: AFTER, panel: 'why' }],
   staleRead: ['Stale read', SOURCES.pbs, { run: mumbaiRun('ap', STALE) }],
   latency: ['Latency, p50, p99', SOURCES.dean, { run: mumbaiRun('cp', [], TRAFFIC) }],
@@ -100,13 +100,13 @@ export const ENTRIES: Readonly<Record<Term, Entry>> = {
   crdt: ['CRDT', SOURCES.shapiro, { system: 'merging', demoId: 'together' }],
   hintedHandoff: ['Hinted handoff', SOURCES.dynamo, { run: mumbaiRun('ap', MISSED, NO_ROUNDS), panel: 'feed' }],
   readRepair: ['Read repair', SOURCES.dynamo, {
-    run: mumbaiRun('tunable', [cut(1.5), pay(3, 'ravi', 300), heal(4), read(6, 'asha')], { ...NO_HINTS, ...NO_ROUNDS }),
+    run: mumbaiRun('tunable', [cut(1.5), payAt(3, 'ravi', 300), heal(4), readBalanceAt(6, 'asha')], { ...NO_HINTS, ...NO_ROUNDS }),
     panel: 'feed',
   }],
   antiEntropy: ['Anti-entropy', SOURCES.demers, { run: mumbaiRun('ap', MISSED, NO_HINTS), panel: 'feed' }],
   leader: ['Leader', SOURCES.raft, { run: mumbaiRun('cp', [crash]) }],
   term: ['Term', SOURCES.raft, { run: mumbaiRun('cp', [crash]), panel: 'feed' }],
-  log: ['Log', SOURCES.raft, { run: mumbaiRun('cp', [pay(2, 'asha', 100), pay(3, 'ravi', 300)]), panel: 'inspector' }],
+  log: ['Log', SOURCES.raft, { run: mumbaiRun('cp', [payAt(2, 'asha', 100), payAt(3, 'ravi', 300)]), panel: 'inspector' }],
   splitBrain: ['Split brain', SOURCES.kleppmann, { run: TWO_LEADERS }],
   twoPhase: ['Two-phase commit (2PC)', SOURCES.gray, { system: 'upi', demoId: 'two-phase' }],
   saga: ['Saga', SOURCES.sagas, { system: 'upi', demoId: 'returned' }],
@@ -115,9 +115,9 @@ export const ENTRIES: Readonly<Record<Term, Entry>> = {
   rpo: ['RPO', SOURCES.nist],
   rto: ['RTO', SOURCES.nist],
   branch: ['Branch', SOURCES.hybinette, {
-    run: mumbaiRun('cp', [pay(3, 'asha', 400)]),
+    run: mumbaiRun('cp', [payAt(3, 'asha', 400)]),
     from: AFTER,
-    branches: [{ name: null, run: mumbaiRun('cp', [cut(1.5), pay(3, 'asha', 400)]), leftAt: AFTER, shownUntil: AFTER }],
+    branches: [{ name: null, run: mumbaiRun('cp', [cut(1.5), payAt(3, 'asha', 400)]), leftAt: AFTER, shownUntil: AFTER }],
     panel: 'time',
   }],
   bug: ['Injected bug', SOURCES.demillo, { run: TWO_LEADERS, panel: 'mistakes' }],

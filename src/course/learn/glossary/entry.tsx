@@ -1,36 +1,36 @@
-import type { Term } from '../../../ui/text/glossary-terms.ts';
+import type { GlossaryTerm } from '../../../ui/text/glossary-terms.ts';
 import type { GlossaryMessages } from './text/en.ts';
 import { useShell } from '../../../ui/kit/context.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { Button } from '../../../ui/kit/buttons.tsx';
-import { ENTRIES } from './entries.ts';
-import { openExample } from './examples.ts';
+import { GLOSSARY_ENTRIES } from './entries.ts';
+import { openGlossaryExample } from './examples.ts';
 import './glossary.css';
 
-export interface EntryProps {
+export interface GlossaryEntryProps {
   readonly text: GlossaryMessages;
-  readonly term: Term;
+  readonly term: GlossaryTerm;
 }
 
 /** A glossary entry's heading. `data-term` stops the term from being auto-linked inside its own entry. */
-export function Name({ text, term }: EntryProps) {
+export function GlossaryTermName({ text, term }: GlossaryEntryProps) {
   return (
     <>
       <dfn lang="en" data-term={term}>
-        {ENTRIES[term][0]}
+        {GLOSSARY_ENTRIES[term][0]}
       </dfn>{' '}
       <small>{text.entries[term][0]}</small>
     </>
   );
 }
 
-export function GlossaryEntry({ text, term }: EntryProps) {
+export function GlossaryEntry({ text, term }: GlossaryEntryProps) {
   const shell = useShell();
-  const [name, [authors, title, year], example] = ENTRIES[term];
+  const [name, [authors, title, year], example] = GLOSSARY_ENTRIES[term];
   const [, definition, watch] = text.entries[term];
   return (
     <div className="glossary-entry">
-      <p>{linkTerms(definition)}</p>
+      <p>{linkGlossaryTerms(definition)}</p>
       <p className="second">
         {text.source}{' '}
         <span lang="en">
@@ -47,7 +47,7 @@ export function GlossaryEntry({ text, term }: EntryProps) {
             onClick={({ currentTarget }) => {
               // Only `close` returns the focus to the term; unmounting the dialog does not.
               currentTarget.closest('dialog')?.close();
-              openExample(shell, example, watch);
+              openGlossaryExample(shell, example, watch);
               shell.screen.setState({ glossaryTerm: null });
             }}
           >

@@ -1,23 +1,30 @@
-import { lessonsOf } from '../../lesson/lessons.ts';
+import { lessonControllerOf } from '../../lesson/lessons.ts';
 import { builtInLesson } from '../../lesson/talks.ts';
-import { openSmallRun, type SmallRun } from './small-runs.ts';
+import { openExampleRun, type ExampleRun } from './small-runs.ts';
 import type { ShellContext } from '../../../ui/kit/context.ts';
-import { storyOf } from '../../systems/story/story.ts';
+import { storyControllerOf } from '../../systems/story/story.ts';
 
 export type GlossaryExample =
   | { readonly lesson: string; readonly step: number }
   | { readonly system: string; readonly demoId: string }
-  | SmallRun;
+  | ExampleRun;
 
 /**
  * Opens a glossary term's example, which is a lesson step, a system's demo or a short scripted run.
  * `watch` is the caption to show with a scripted run.
  */
-export function openExample(shell: ShellContext, example: GlossaryExample, watch: string): void {
+export function openGlossaryExample(
+  shell: ShellContext,
+  example: GlossaryExample,
+  watch: string,
+): void {
   const { app } = shell;
   if ('lesson' in example) {
-    lessonsOf(app).start({ lesson: builtInLesson(example.lesson)!, stepIndex: example.step });
+    lessonControllerOf(app).start({
+      lesson: builtInLesson(example.lesson)!,
+      stepIndex: example.step,
+    });
   } else if ('system' in example) {
-    storyOf(shell).openDemo(example.system, example.demoId);
-  } else openSmallRun(app, example, watch);
+    storyControllerOf(shell).openDemo(example.system, example.demoId);
+  } else openExampleRun(app, example, watch);
 }

@@ -5,9 +5,9 @@ import { encodeLink } from '../../../formats/link/link.ts';
 import type { LinkBranch } from '../../../formats/link/link.ts';
 import type { App } from '../../../app/state/app.ts';
 import type { PanelId } from '../../../app/state/state.ts';
-import { CURTAIN, OPENING_SCENARIO, OPENING_SEED } from '../../../app/run/first-run.ts';
+import { PLAYBACK_START_TIME, OPENING_SCENARIO, OPENING_SEED } from '../../../app/run/first-run.ts';
 
-export interface SmallRun {
+export interface ExampleRun {
   readonly run: Run;
   /** The simulated time at which playback starts. The default is just after the first election. */
   readonly from?: Micros;
@@ -34,13 +34,13 @@ export const mumbaiRun = (
   engineRevision: ENGINE_REVISION,
 });
 
-export const pay = (at: number, client: string, amount: number): Intervention => ({
+export const payAt = (at: number, client: string, amount: number): Intervention => ({
   kind: 'invoke',
   at: secondsToMicros(at),
   client,
   request: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
 });
-export const read = (at: number, client: string): Intervention => ({
+export const readBalanceAt = (at: number, client: string): Intervention => ({
   kind: 'invoke',
   at: secondsToMicros(at),
   client,
@@ -48,8 +48,8 @@ export const read = (at: number, client: string): Intervention => ({
 });
 
 /** Plays a short example run with `caption` over the map. Adds a history entry, so Back returns to the previous run. */
-export function openSmallRun({ actions }: App, small: SmallRun, caption: string): void {
-  const { run, from = CURTAIN, panel, branches = [] } = small;
+export function openExampleRun({ actions }: App, small: ExampleRun, caption: string): void {
+  const { run, from = PLAYBACK_START_TIME, panel, branches = [] } = small;
   const link = encodeLink({ run, playhead: from, branches });
   if (!link.ok) throw new Error('a small run must fit into a link');
   actions.openLink(link.value, caption, panel);

@@ -7,15 +7,15 @@ import { useShell } from '../../../ui/kit/context.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
 import { LinkButton, ToolButton } from '../../../ui/kit/buttons.tsx';
 import { usePopup } from '../../../ui/kit/popup/use-popup.ts';
-import { GlossaryEntry, Name } from './entry.tsx';
-import type { EntryProps } from './entry.tsx';
+import { GlossaryEntry, GlossaryTermName } from './entry.tsx';
+import type { GlossaryEntryProps } from './entry.tsx';
 
 export const loadTermDialog = async (language: Language) => ({
   TermDialog,
   text: await loadGlossary(language),
 });
 
-function TermDialog({ text, term }: EntryProps) {
+function TermDialog({ text, term }: GlossaryEntryProps) {
   const { app, screen, words } = useShell();
   const dialog = useRef<HTMLDialogElement>(null);
   const heading = `term-${term}`;
@@ -50,7 +50,7 @@ function TermDialog({ text, term }: EntryProps) {
       <div key={term}>
         <header role="none">
           <h2 id={heading} tabIndex={-1}>
-            <Name text={text} term={term} />
+            <GlossaryTermName text={text} term={term} />
           </h2>
           <ToolButton aria-label={words.buttons.close} onClick={close}>
             <ToolIcon kind="close" />

@@ -7,7 +7,7 @@ const loadTerm = async (language: ShellContext['language']) =>
   (await import('./term-dialog.tsx')).loadTermDialog(language);
 
 /** Lazy-loads the glossary dialog when a term is clicked. */
-export function TermPlace() {
+export function LazyTermDialog() {
   const { app, screen } = useShell();
   const glossaryTerm = useScreen((state) => state.glossaryTerm);
   const fail = useCallback(() => {

@@ -1,19 +1,19 @@
 /** Shows a lesson's prediction question (called a bet in the code), and afterwards its result. */
 
-import { readingsIn } from '../../../engine/internal.ts';
+import { readingNamesIn } from '../../../engine/internal.ts';
 import { builtInLesson } from '../../lesson/talks.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { Question, QuestionResult } from '../../../ui/story/question.tsx';
 import {
   betQuestionText,
-  gateText,
-  optionText,
+  stepActionLabel,
+  betOptionText,
   readingText,
   lessonTextOf,
 } from '../../lesson/views/lesson-text.ts';
-import type { StepProps } from './step.ts';
-import { SILENT } from '../../../ui/kit/announced.ts';
+import type { LessonStepProps } from './step.ts';
+import { NOT_ANNOUNCED } from '../../../ui/kit/announced.ts';
 
 /**
  * How many runs with other seeds must have finished before their results are shown. Agreement among
@@ -21,7 +21,7 @@ import { SILENT } from '../../../ui/kit/announced.ts';
  */
 const MIN_RUNS_SHOWN = 5;
 
-export function BetOptions({ textContext, progress, lesson, step }: StepProps) {
+export function PredictionOptions({ textContext, progress, lesson, step }: LessonStepProps) {
   const { player } = useShell().app;
   const scenario = useApp((state) => state.scenario);
   const { bet: text } = textContext.text;
@@ -29,15 +29,15 @@ export function BetOptions({ textContext, progress, lesson, step }: StepProps) {
   return (
     <Question
       question={betQuestionText(textContext, lesson, bet)}
-      options={bet.options.map((option) => optionText(textContext, lesson, option))}
+      options={bet.options.map((option) => betOptionText(textContext, lesson, option))}
       chosen={progress.chosenOption}
       onChoose={(index) => player.choose(index)}
-      confirmLabel={step.gate ? gateText(textContext, scenario, step) : text.show}
+      confirmLabel={step.gate ? stepActionLabel(textContext, scenario, step) : text.show}
     />
   );
 }
 
-export function BetResult({ textContext, progress, lesson, step }: StepProps) {
+export function PredictionResult({ textContext, progress, lesson, step }: LessonStepProps) {
   const { store, actions } = useShell().app;
   const { bet: text } = textContext.text;
   const { options, answer } = step.bet!;
@@ -63,16 +63,16 @@ export function BetResult({ textContext, progress, lesson, step }: StepProps) {
   return (
     <QuestionResult
       question={betQuestionText(textContext, lesson, step.bet!)}
-      chosen={own && optionText(textContext, lesson, own)}
+      chosen={own && betOptionText(textContext, lesson, own)}
       isRight={own === right}
-      answer={`${source}: ${optionText(textContext, lesson, right)}`}
+      answer={`${source}: ${betOptionText(textContext, lesson, right)}`}
     >
-      {reply && <p className="lesson-reply">{linkTerms(reply, isBuiltIn)}</p>}
+      {reply && <p className="lesson-reply">{linkGlossaryTerms(reply, isBuiltIn)}</p>}
       {answer === undefined && (
         <>
           <p className="lesson-evidence">
             <span>
-              {readingsIn(right.if)
+              {readingNamesIn(right.if)
                 .map((name) => readingText(textContext, name, marked.readings))
                 .join(' · ')}
             </span>{' '}
@@ -84,7 +84,7 @@ export function BetResult({ textContext, progress, lesson, step }: StepProps) {
            * Report how the step turns out with other seeds. The results arrive one by one, so
            * screen readers do not announce them.
            */}
-          <p className="lesson-seeds" {...SILENT}>
+          <p className="lesson-seeds" {...NOT_ANNOUNCED}>
             {otherSeedResults &&
               otherSeedResults.runs >= MIN_RUNS_SHOWN &&
               text.seeds(otherSeedResults)}

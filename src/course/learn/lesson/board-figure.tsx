@@ -3,19 +3,19 @@
  * picture stays the same when the learner presses "Try it yourself".
  */
 import { useEffect, useMemo, useState } from 'react';
-import { PLAIN_BOARD_KEYS, stepsUntil } from '../../../whiteboard/model.ts';
+import { NON_MONEY_BOARD_KEYS, countStepsUntil } from '../../../whiteboard/model.ts';
 import type { Diagram } from '../../../engine/internal.ts';
 import { useActions, useApp } from '../../../ui/kit/context.ts';
 import { SpaceTimeDiagram } from '../../../ui/diagram/diagram.tsx';
 import { lessonTextOf } from '../../lesson/views/lesson-text.ts';
 import { createTaskRunner } from '../../../worker/tasks/client.ts';
-import type { StepProps } from './step.ts';
+import type { LessonStepProps } from './step.ts';
 
-export function BoardFigure({ textContext, lesson }: StepProps) {
+export function WhiteboardFigure({ textContext, lesson }: LessonStepProps) {
   const { words, text } = textContext;
   const { reportPanelLoadFailure } = useActions();
   const run = useApp((state) => state.run);
-  const step = useApp((state) => stepsUntil(state.run, state.playhead));
+  const step = useApp((state) => countStepsUntil(state.run, state.playhead));
   const [runner] = useState(() => createTaskRunner({ maxWorkers: 1, keepAlive: true }));
   // Keep showing the previous diagram until the worker has computed the next one.
   const [drawn, setDrawn] = useState<{ readonly step: number; readonly diagram: Diagram }>();
@@ -27,7 +27,7 @@ export function BoardFigure({ textContext, lesson }: StepProps) {
     });
   }, [runner, run, step, reportPanelLoadFailure]);
   const context = useMemo(
-    () => ({ words, text: text.diagram, showsTimes: false, plainKeys: PLAIN_BOARD_KEYS }),
+    () => ({ words, text: text.diagram, showsTimes: false, plainKeys: NON_MONEY_BOARD_KEYS }),
     [words, text],
   );
   const runs = useMemo(() => drawn && [{ diagram: drawn.diagram }], [drawn]);

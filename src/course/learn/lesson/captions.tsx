@@ -1,41 +1,41 @@
-import { readingsIn } from '../../../engine/internal.ts';
+import { readingNamesIn } from '../../../engine/internal.ts';
 import { builtInLesson } from '../../lesson/talks.ts';
-import { noteOf, pauseAt } from '../../lesson/tries.ts';
+import { exerciseFeedbackOf, exercisePauseAtPlayhead } from '../../lesson/tries.ts';
 import { useApp } from '../../../ui/kit/context.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
-import { useLessons } from '../../lesson/views/kit.ts';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
+import { useLessonController } from '../../lesson/views/kit.ts';
 import {
   lessonTextOf,
   readingName,
   readingText,
   readingValueText,
-  stepText,
+  stepCaptionText,
 } from '../../lesson/views/lesson-text.ts';
 import { Conclusion, CurrentStep, EarlierSteps } from '../../../ui/story/steps.tsx';
-import { BetResult } from './bet.tsx';
-import { contentOf, hasDial, placeOf } from './step.ts';
-import type { StepProps } from './step.ts';
+import { PredictionResult } from './bet.tsx';
+import { stepContentKind, hasDial, stepCounterPosition } from './step.ts';
+import type { LessonStepProps } from './step.ts';
 
 /**
  * Lists the captions of the steps before the current step. Steps that played a different run are
  * left out, because the map no longer shows that run.
  */
-export function EarlierLessonSteps({ textContext, progress, lesson }: StepProps) {
-  const lessons = useLessons();
+export function EarlierLessonSteps({ textContext, progress, lesson }: LessonStepProps) {
+  const lessons = useLessonController();
   const scenario = useApp((state) => state.scenario);
   const { stepIndex: current, stepResults, talkMinutes } = progress;
   const first = lesson.steps.findLastIndex(
     (step, index) =>
       index <= current && (step.restart ?? step.run ?? lesson.steps[index - 1]?.exercise),
   );
-  const { stops } = placeOf(lesson, progress);
+  const { stops } = stepCounterPosition(lesson, progress);
   const steps = [...stops.entries()]
     .filter(
       ([, stop]) => stop.lesson === lesson && stop.stepIndex >= first && stop.stepIndex < current,
     )
     .map(([index, { stepIndex }]) => ({
       index,
-      text: stepText(
+      text: stepCaptionText(
         textContext,
         { lesson, step: lesson.steps[stepIndex]!, scenario, isDone: true },
         stepResults[stepIndex]?.readings ?? null,
@@ -46,38 +46,38 @@ export function EarlierLessonSteps({ textContext, progress, lesson }: StepProps)
   );
 }
 
-export function StepCaption(props: StepProps) {
+export function StepCaption(props: LessonStepProps) {
   const { textContext, progress, lesson, step } = props;
   const { lesson: text } = textContext.text;
   const scenario = useApp((state) => state.scenario);
   const { latestJudgement, stepResults, stepIndex } = progress;
   const result = stepResults[stepIndex];
-  const content = contentOf(props);
+  const content = stepContentKind(props);
   const isDone = progress.phase === 'done';
-  const note = noteOf(progress);
-  const pause = useApp((state) => pauseAt(progress, state)?.caption);
+  const note = exerciseFeedbackOf(progress);
+  const pause = useApp((state) => exercisePauseAtPlayhead(progress, state)?.caption);
   const isBuiltIn = builtInLesson(lesson.id) === lesson;
   const replacesLearnersRun =
     isBuiltIn && lesson.steps[stepIndex - 1]?.exercise && step.assertions && !hasDial(props);
   // A recorded demo opens with its title, which the heading already shows.
   const isTitle = step.caption === 'title' && lesson.id === 'demo';
-  const caption = linkTerms(
+  const caption = linkGlossaryTerms(
     (isTitle ? text.demoStart : null) ??
       lessonTextOf(textContext, lesson, pause) ??
       (note &&
-        stepText(
+        stepCaptionText(
           textContext,
           { lesson, step: { caption: note.caption, assertions: note.if }, scenario },
           latestJudgement!.readings,
         )) ??
-      stepText(textContext, { lesson, step, scenario, isDone }, result?.readings ?? null),
+      stepCaptionText(textContext, { lesson, step, scenario, isDone }, result?.readings ?? null),
     isBuiltIn,
   );
-  const evidence = readingsIn(step.assertions ?? []);
+  const evidence = readingNamesIn(step.assertions ?? []);
   return (
     <>
       <CurrentStep
-        index={content === 'conclusion' ? null : placeOf(lesson, progress).index}
+        index={content === 'conclusion' ? null : stepCounterPosition(lesson, progress).index}
         data-large={step.large}
       >
         {/*
@@ -102,7 +102,7 @@ export function StepCaption(props: StepProps) {
             <p className="story-caption">{caption}</p>
           )
         )}
-        {content === 'result' && <BetResult {...props} />}
+        {content === 'result' && <PredictionResult {...props} />}
         {isDone && result?.holds === false && (
           <p className="lesson-otherwise">
             <b>{text.otherwise}</b>{' '}

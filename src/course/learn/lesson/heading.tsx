@@ -1,32 +1,32 @@
 import { showsDiagram } from '../../lesson/lesson-steps.ts';
-import { dialAt } from '../../lesson/lesson-dials.ts';
-import { answerIn, builtInLesson } from '../../lesson/talks.ts';
-import { focusOf } from '../../../app/run/focus.ts';
-import { currentMode, isTuned } from '../../../app/run/main-service.ts';
+import { dialForStep } from '../../lesson/lesson-dials.ts';
+import { answerPlayedBy, builtInLesson } from '../../lesson/talks.ts';
+import { displayedDataOf } from '../../../app/run/focus.ts';
+import { currentMode, isTunableMode } from '../../../app/run/main-service.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
-import { useSubject } from '../../../ui/kit/use-subject.ts';
-import { useLessons } from '../../lesson/views/kit.ts';
-import { lessonTextOf, titleOf } from '../../lesson/views/lesson-text.ts';
-import { levelsInForce } from '../../../ui/wording/caption-text.ts';
+import { useScreenSubject } from '../../../ui/kit/use-subject.ts';
+import { useLessonController } from '../../lesson/views/kit.ts';
+import { lessonTextOf, lessonTitle } from '../../lesson/views/lesson-text.ts';
+import { quorumLevelsOfMode } from '../../../ui/wording/caption-text.ts';
 import { StageHeading } from '../../../ui/story/stage.tsx';
 import { AnswerText } from './answer.tsx';
-import { isNewRun, placeOf } from './step.ts';
-import type { StepProps } from './step.ts';
+import { isNewRun, stepCounterPosition } from './step.ts';
+import type { LessonStepProps } from './step.ts';
 
-export function LessonHeading(props: StepProps) {
+export function LessonHeading(props: LessonStepProps) {
   const { textContext, progress, lesson, step } = props;
   const { words, text } = textContext;
   const { app, system } = useShell();
-  const lessons = useLessons();
+  const lessons = useLessonController();
   const mode = useApp(currentMode);
   const scenario = useApp((state) => state.scenario);
-  const title = titleOf(textContext, lesson);
-  const { stops, index } = placeOf(lesson, progress);
-  useSubject(`${title} (${progress.stepIndex + 1})`);
+  const title = lessonTitle(textContext, lesson);
+  const { stops, index } = stepCounterPosition(lesson, progress);
+  useScreenSubject(`${title} (${progress.stepIndex + 1})`);
   const { technicalName, plainName } = words.rules[mode];
-  const { write } = focusOf(scenario).settings;
-  const { writes, reads } = levelsInForce(scenario, mode);
+  const { write } = displayedDataOf(scenario).settings;
+  const { writes, reads } = quorumLevelsOfMode(scenario, mode);
   // Prefer the short W and R notation of the captions, which also fits a phone's heading. It cannot
   // express a quorum per region, so such levels are written out.
   const quorums = [writes, reads].every(({ where }) => where === 'anywhere')
@@ -45,10 +45,10 @@ export function LessonHeading(props: StepProps) {
   // the learner chooses the replies. An answer to a common question names its runs in its diagram.
   const hasMode =
     !system &&
-    !answerIn(lesson) &&
+    !answerPlayedBy(lesson) &&
     !step.exercise?.capProof &&
     !showsDiagram(lesson, progress.stepIndex) &&
-    !dialAt(lesson, progress.stepIndex);
+    !dialForStep(lesson, progress.stepIndex);
   return (
     <StageHeading
       leaveLabel={text.lesson.leave}
@@ -67,7 +67,7 @@ export function LessonHeading(props: StepProps) {
           {hasMode && (
             <span className="lesson-mode">
               <b>{runName || technicalName}</b>{' '}
-              {!runName && <span>{isTuned(mode) ? levels : plainName}</span>}
+              {!runName && <span>{isTunableMode(mode) ? levels : plainName}</span>}
             </span>
           )}
           {isNewRun(progress) && (
@@ -77,7 +77,7 @@ export function LessonHeading(props: StepProps) {
       }
     >
       <h2>{title}</h2>
-      {answerIn(lesson) && <AnswerText {...props} />}
+      {answerPlayedBy(lesson) && <AnswerText {...props} />}
     </StageHeading>
   );
 }

@@ -1,27 +1,31 @@
-import { stepOf } from '../../lesson/progress.ts';
+import { currentLessonStep } from '../../lesson/progress.ts';
 import type { LessonProgress } from '../../lesson/progress.ts';
 import { isInputLocked } from '../../../app/player/guided.ts';
-import { anyBroken } from '../../../app/run/fault-status.ts';
+import { hasAnyFault } from '../../../app/run/fault-status.ts';
 import { useActions, useApp, useShell } from '../../../ui/kit/context.ts';
-import { Tool } from '../../../ui/bar/bar.tsx';
+import { BarButton } from '../../../ui/bar/bar.tsx';
 import { StageBar } from '../../../ui/story/stage.tsx';
-import { useLessonTextContext, useLessons, useProgress } from '../../lesson/views/kit.ts';
+import {
+  useLessonTextContext,
+  useLessonController,
+  useLessonProgress,
+} from '../../lesson/views/kit.ts';
 import type { LessonTextContext } from '../../lesson/views/lesson-text.ts';
-import { useMainAction } from './main-action.ts';
-import { placeOf } from './step.ts';
+import { useLessonMainAction } from './main-action.ts';
+import { stepCounterPosition } from './step.ts';
 
 export function LessonBar() {
   const textContext = useLessonTextContext();
   const { app, words } = useShell();
-  const progress = useProgress();
-  const lessons = useLessons();
-  const main = useMainAction(textContext);
+  const progress = useLessonProgress();
+  const lessons = useLessonController();
+  const main = useLessonMainAction(textContext);
   const isFree = !useApp(isInputLocked);
   const hasTimeLeft = useApp(({ guided, playhead }) => playhead < (guided?.stopAt ?? Infinity));
   if (!textContext) return <footer className="bar" />;
   const { lesson, refusalReason, talkMinutes } = progress;
   if (!lesson || refusalReason) return <StageBar main={main} onBack={undefined} place={null} />;
-  const { stops, index: current } = placeOf(lesson, progress);
+  const { stops, index: current } = stepCounterPosition(lesson, progress);
   const onGoTo = (index: number): void => lessons.start(stops[index]!, talkMinutes);
   return (
     <StageBar
@@ -43,19 +47,19 @@ function TaskTools({
   words: LessonTextContext['words'];
 }) {
   const actions = useActions();
-  const isBroken = useApp(({ summary }) => anyBroken(summary));
+  const isBroken = useApp(({ summary }) => hasAnyFault(summary));
   const isChanged = useApp(({ undoHistory }) => undoHistory.done.length > 0);
-  const may = stepOf(progress)?.exercise?.allowed;
+  const may = currentLessonStep(progress)?.exercise?.allowed;
   return (
     <>
-      <Tool
+      <BarButton
         icon="undo"
         label={words.bar.undo}
         disabled={!isChanged && !progress.latestJudgement?.conduct.interventionCount}
         onClick={actions.undo}
       />
       {(may?.includes('heal') ?? true) && (
-        <Tool
+        <BarButton
           icon="repair"
           label={words.bar.repairAll}
           disabled={!isBroken}

@@ -4,45 +4,45 @@
  */
 import { createElement, useEffect } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { stepOf } from '../../lesson/progress.ts';
+import { currentLessonStep } from '../../lesson/progress.ts';
 import type { LessonProgress, UnplayableReason } from '../../lesson/progress.ts';
 import { isActionAwaited, isInputLocked } from '../../../app/player/guided.ts';
-import { loadProblems } from '../../../ui/text/problems/load.ts';
+import { loadProblemMessages } from '../../../ui/text/problems/load.ts';
 import { problemText } from '../../../ui/text/problems.ts';
 import { useApp, useScreen, useShell } from '../../../ui/kit/context.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
 import { StageColumn } from '../../../ui/story/stage.tsx';
 import { StoryMeters } from '../../../ui/story/story-meters.tsx';
-import { useLessonTextContext, useProgress } from '../../lesson/views/kit.ts';
+import { useLessonTextContext, useLessonProgress } from '../../lesson/views/kit.ts';
 import type { LessonTextProps } from '../../lesson/views/kit.ts';
 import { lessonTextOf, readingText } from '../../lesson/views/lesson-text.ts';
-import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
-import { DeeperLink } from './answer.tsx';
-import { BetOptions } from './bet.tsx';
+import { metricsOf, selectedOutcomes } from '../../../worker/shared/metrics.ts';
+import { FullLessonLink } from './answer.tsx';
+import { PredictionOptions } from './bet.tsx';
 import { EarlierLessonSteps, StepCaption } from './captions.tsx';
 import { LessonHeading } from './heading.tsx';
 import { LessonDial } from './lesson-dial.tsx';
 import { LessonPhones } from './lesson-phones.tsx';
-import { useMainAction } from './main-action.ts';
-import { ReplyExercise } from './reply-exercise.tsx';
-import { SkipOpening } from './skip-opening.tsx';
-import { StaleNote } from './stale-note.tsx';
-import { contentOf, hasDial, isDiagram, mechanismOf } from './step.ts';
-import type { StepProps } from './step.ts';
-import { LessonTask } from './task.tsx';
-import { TryLink } from './try-link.tsx';
-import { UnderMap } from './under-map.tsx';
-import { useStoryMap } from './use-story-map.ts';
-import { TALK_END, answerIn, builtInLesson } from '../../lesson/talks.ts';
+import { useLessonMainAction } from './main-action.ts';
+import { CapProofExercise } from './reply-exercise.tsx';
+import { SkipToExerciseLink } from './skip-opening.tsx';
+import { StaleReplicaNote } from './stale-note.tsx';
+import { stepContentKind, hasDial, stepShowsDiagram, currentMechanismView } from './step.ts';
+import type { LessonStepProps } from './step.ts';
+import { LessonExercise } from './task.tsx';
+import { TryOnWhiteboardLink } from './try-link.tsx';
+import { ViewUnderMap } from './under-map.tsx';
+import { useSimplifiedLessonMap } from './use-story-map.ts';
+import { TALK_END_STEP_ID, answerPlayedBy, builtInLesson } from '../../lesson/talks.ts';
 import { RECORDINGS_LESSON } from '../../content/lessons/recordings.ts';
-import { TalkPicture } from '../databases/talk-picture.tsx';
-import { TalkEnd } from './talk-end.tsx';
+import { LectureRecordingsChart } from '../databases/talk-picture.tsx';
+import { LectureSummarySlide } from './talk-end.tsx';
 import './lesson.css';
 import './task.css';
 
 export { LessonBar as Bar } from './lesson-bar.tsx';
 
-const loadCode = async () => (await import('./task-code.tsx')).TaskCode;
+const loadCode = async () => (await import('./task-code.tsx')).ExerciseQrCode;
 
 /**
  * During a lecture's exercise, shows a QR code in the map's corner, so that the audience can do the
@@ -50,8 +50,8 @@ const loadCode = async () => (await import('./task-code.tsx')).TaskCode;
  */
 export function Corner() {
   const context = useLessonTextContext();
-  const progress = useProgress();
-  const exercise = stepOf(progress)?.exercise;
+  const progress = useLessonProgress();
+  const exercise = currentLessonStep(progress)?.exercise;
   const isForPairs =
     progress.talkMinutes > 0 &&
     exercise !== undefined &&
@@ -64,28 +64,30 @@ export function Corner() {
 /** Renders the lesson's side column and the view under the map. */
 export function Column() {
   const textContext = useLessonTextContext();
-  const progress = useProgress();
-  const main = useMainAction(textContext);
+  const progress = useLessonProgress();
+  const main = useLessonMainAction(textContext);
   const { lesson, refusalReason } = progress;
-  const step = stepOf(progress);
+  const step = currentLessonStep(progress);
   const isRecorded = lesson === RECORDINGS_LESSON;
-  const isTalkOver = useApp(({ guided, page }) => guided?.step.id === TALK_END && page === null);
+  const isTalkOver = useApp(
+    ({ guided, page }) => guided?.step.id === TALK_END_STEP_ID && page === null,
+  );
   usePhones(progress);
-  useStoryMap(progress);
+  useSimplifiedLessonMap(progress);
   const asksForCut = useApp((state) => isActionAwaited(state) && !!state.guided?.step.askedCables);
   useLessonLockNotice(textContext?.text.lesson[asksForCut ? 'otherCables' : 'led']);
   if (!textContext) return null;
   const props = !refusalReason && lesson && step ? { textContext, progress, lesson, step } : null;
   return (
     <>
-      {props && !hasDial(props) && !isRecorded && <UnderMap {...props} />}
-      {props && isRecorded && <TalkPicture stepIndex={progress.stepIndex} />}
+      {props && !hasDial(props) && !isRecorded && <ViewUnderMap {...props} />}
+      {props && isRecorded && <LectureRecordingsChart stepIndex={progress.stepIndex} />}
       {props && <LessonDial {...props} />}
-      {isTalkOver && <TalkEnd textContext={textContext} />}
+      {isTalkOver && <LectureSummarySlide textContext={textContext} />}
       <StageColumn
         className="lesson"
         data-phase={progress.phase}
-        data-content={props && contentOf(props)}
+        data-content={props && stepContentKind(props)}
         main={main}
         foot={props && <LessonMeters {...props} />}
       >
@@ -96,9 +98,9 @@ export function Column() {
   );
 }
 
-function Step(props: StepProps) {
+function Step(props: LessonStepProps) {
   const { textContext, progress, step } = props;
-  const content = contentOf(props);
+  const content = stepContentKind(props);
   const isPresenterView = useScreen((screen) => screen.isPresenterView);
   // Cite a built-in lesson's source only at its last step, once the idea has been explained. In the
   // presenter view, also cite it at the key step, because a lecturer may stop there.
@@ -109,7 +111,7 @@ function Step(props: StepProps) {
   const credit = isCited && !step.bet && lessonTextOf(textContext, props.lesson, 'credit');
   // Omit the clients' phones if a diagram already shows every request and its reply.
   const isDrawn =
-    mechanismOf(props)?.view === 'sequence' ||
+    currentMechanismView(props)?.view === 'sequence' ||
     hasDial(props) ||
     props.lesson === RECORDINGS_LESSON ||
     (step.figure?.kind === 'events' && progress.phase === 'done');
@@ -118,18 +120,18 @@ function Step(props: StepProps) {
       <LessonHeading {...props} />
       {content === 'caption' && !hasDial(props) && <EarlierLessonSteps {...props} />}
       <StepCaption {...props} />
-      <SkipOpening {...props} />
-      {content === 'bet' && <BetOptions key={progress.stepGeneration} {...props} />}
-      {content === 'task' && <LessonTask key={progress.stepGeneration} {...props} />}
-      {content === 'proof' && <ReplyExercise key={progress.stepGeneration} {...props} />}
+      <SkipToExerciseLink {...props} />
+      {content === 'bet' && <PredictionOptions key={progress.stepGeneration} {...props} />}
+      {content === 'task' && <LessonExercise key={progress.stepGeneration} {...props} />}
+      {content === 'proof' && <CapProofExercise key={progress.stepGeneration} {...props} />}
       {!['bet', 'proof', 'conclusion'].includes(content) &&
         !isDrawn &&
         !(step.figure?.runs && progress.phase === 'done') && <LessonPhones {...props} />}
-      {progress.phase === 'done' && !step.exercise && !step.figure && !isDiagram(props) && (
-        <StaleNote textContext={textContext} />
+      {progress.phase === 'done' && !step.exercise && !step.figure && !stepShowsDiagram(props) && (
+        <StaleReplicaNote textContext={textContext} />
       )}
-      {answerIn(props.lesson) && step.decisive && <DeeperLink {...props} />}
-      <TryLink {...props} />
+      {answerPlayedBy(props.lesson) && step.decisive && <FullLessonLink {...props} />}
+      <TryOnWhiteboardLink {...props} />
       {credit && <p className="lesson-credit">{credit}</p>}
     </>
   );
@@ -139,16 +141,19 @@ function Step(props: StepProps) {
  * Shows the meters of the run on the map. They are hidden if the step compares two runs, because
  * they would describe only one of them.
  */
-function LessonMeters(props: StepProps) {
+function LessonMeters(props: LessonStepProps) {
   const { step } = props;
   const hasRequests = useApp(
-    ({ summary, showWholeRun }) => outcomesIn(metricsOf(summary), showWholeRun).requests > 0,
+    ({ summary, showWholeRun }) => selectedOutcomes(metricsOf(summary), showWholeRun).requests > 0,
   );
   const comparesRuns =
     step.figure?.runs !== undefined ||
     step.figure?.kind === 'latency' ||
     step.exercise?.capProof === true;
-  return hasRequests && !answerIn(props.lesson) && !comparesRuns && !isDiagram(props) ? (
+  return hasRequests &&
+    !answerPlayedBy(props.lesson) &&
+    !comparesRuns &&
+    !stepShowsDiagram(props) ? (
     <StoryMeters />
   ) : (
     <div className="lesson-foot only-wide" />
@@ -160,7 +165,7 @@ function Refusal({
   unplayable,
 }: LessonTextProps & { readonly unplayable: UnplayableReason }) {
   const { lesson: text } = textContext.text;
-  const problems = useLazy(loadProblems);
+  const problems = useLazy(loadProblemMessages);
   const why = (): string | null => {
     if (unplayable.kind === 'failed') return text.failed;
     if (unplayable.kind === 'unfit') {

@@ -1,22 +1,27 @@
 import { builtInLesson } from '../../lesson/talks.ts';
-import type { Phone } from '../../../app/state/state.ts';
-import { moment } from '../../../ui/text/format.ts';
+import type { PhoneState } from '../../../app/state/state.ts';
+import { formatSimTime } from '../../../ui/text/format.ts';
 import { useActions, useApp, useScreen } from '../../../ui/kit/context.ts';
 import { shownPhones } from '../../../ui/kit/screen.ts';
-import { ClientBadge, TicketMark, usePhone } from '../../../ui/phones/phone-parts.tsx';
+import { ClientBadge, PhoneResultIcon, usePhoneDisplay } from '../../../ui/phones/phone-parts.tsx';
 import { Phones } from '../../../ui/phones/phones.tsx';
 import type { LessonTextProps } from '../../lesson/views/kit.ts';
 import { hasFlows } from '../../../ui/wording/has-flows.ts';
 import { isPhoneButton } from './step.ts';
-import type { StepProps } from './step.ts';
-import { SILENT } from '../../../ui/kit/announced.ts';
+import type { LessonStepProps } from './step.ts';
+import { NOT_ANNOUNCED } from '../../../ui/kit/announced.ts';
 
 /**
  * Shows the clients' phones during a lesson. The phones have all their buttons if a user-written
  * exercise allows requests, or if the scenario has multi-step transactions. Otherwise each client
  * gets a compact row with its latest reply.
  */
-export function LessonPhones({ textContext, progress, lesson, step: { exercise } }: StepProps) {
+export function LessonPhones({
+  textContext,
+  progress,
+  lesson,
+  step: { exercise },
+}: LessonStepProps) {
   const phones = useApp(({ summary }) => summary.phones);
   const screen = useScreen((state) => state);
   const isFlow = useApp(hasFlows);
@@ -54,21 +59,21 @@ function LastAnswer({
   textContext,
   phone,
   amount,
-}: LessonTextProps & { readonly phone: Phone; readonly amount: number | undefined }) {
+}: LessonTextProps & { readonly phone: PhoneState; readonly amount: number | undefined }) {
   const { words, text } = textContext;
   const actions = useActions();
-  const { name, ticket, label, style } = usePhone(phone);
+  const { name, ticket, label, style } = usePhoneDisplay(phone);
   const askedAt = phone.lastOperation?.invokedAt ?? 0;
-  const age = useApp(({ playhead }) => moment(Math.max(0, playhead - askedAt)));
+  const age = useApp(({ playhead }) => formatSimTime(Math.max(0, playhead - askedAt)));
   return (
     (ticket ?? amount) !== undefined && (
       <section aria-label={label} style={style} data-result={ticket?.mark}>
         <ClientBadge client={phone.client} />
         <b>{name}</b>{' '}
-        <output {...SILENT}>
+        <output {...NOT_ANNOUNCED}>
           {ticket && (
             <>
-              <TicketMark phone={phone} mark={ticket.mark} /> <b>{ticket.headline}</b>{' '}
+              <PhoneResultIcon phone={phone} mark={ticket.mark} /> <b>{ticket.headline}</b>{' '}
               <span>{ticket.detail}</span>
             </>
           )}

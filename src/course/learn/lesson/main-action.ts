@@ -1,16 +1,22 @@
 import { CLASSIC_SCENES } from '../../content/classics/index.ts';
 import type { Scenario } from '../../../engine/internal.ts';
-import { isDone, isHomework, owesAnswer, ownSolution, stepOf } from '../../lesson/progress.ts';
+import {
+  isExerciseDone,
+  isHomework,
+  hasUnshownSolution,
+  learnerSolution,
+  currentLessonStep,
+} from '../../lesson/progress.ts';
 import type { LessonProgress } from '../../lesson/progress.ts';
-import { endsOnTrying, stopBeside } from '../../lesson/talks.ts';
+import { endsWithTryItYourself, adjacentLessonStep } from '../../lesson/talks.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
-import { useLessons, useProgress } from '../../lesson/views/kit.ts';
-import { gateText } from '../../lesson/views/lesson-text.ts';
+import { useLessonController, useLessonProgress } from '../../lesson/views/kit.ts';
+import { stepActionLabel } from '../../lesson/views/lesson-text.ts';
 import type { LessonTextContext } from '../../lesson/views/lesson-text.ts';
 import type { CourseItem } from '../../content/chapters.ts';
 import { itemOfLesson } from '../../content/classics/guided.ts';
-import { useOnwardLabel } from '../../path/use-onward-label.ts';
-import type { MainAction } from '../../../ui/story/main-button.tsx';
+import { useNextItemLabel } from '../../path/use-onward-label.ts';
+import type { MainButtonAction } from '../../../ui/story/main-button.tsx';
 
 /**
  * Returns the label of the lesson's main button in the current state, and whether pressing the
@@ -22,27 +28,31 @@ function mainButtonLabel(
   scenario: Scenario,
   isSolutionPlaying: boolean,
   onward: ((ending: CourseItem) => string) | null,
-): Pick<MainAction, 'label' | 'isSkip'> {
+): Pick<MainButtonAction, 'label' | 'isSkip'> {
   const { text, words } = context;
   const { lesson, phase, chosenOption } = progress;
-  const step = stepOf(progress);
+  const step = currentLessonStep(progress);
   if (!lesson || !step || progress.refusalReason) return { label: text.lesson.leave };
   if (phase === 'playing' || isSolutionPlaying) return { label: text.lesson.skip, isSkip: true };
   if (phase === 'waiting') {
     if (step.bet && chosenOption === null) return { label: text.bet.justShow, isSkip: true };
-    return { label: step.gate ? gateText(context, scenario, step) : text.bet.show };
+    return { label: step.gate ? stepActionLabel(context, scenario, step) : text.bet.show };
   }
-  if (isHomework(lesson)) return { label: text.lesson.handIn, isSkip: !ownSolution(progress) };
-  if (owesAnswer(progress))
+  if (isHomework(lesson)) return { label: text.lesson.handIn, isSkip: !learnerSolution(progress) };
+  if (hasUnshownSolution(progress))
     return {
       label: step.exercise!.solution ? text.task.showSolution : text.bet.justShow,
       isSkip: true,
     };
-  if (step.exercise && !isDone(progress) && !progress.shownSolution)
+  if (step.exercise && !isExerciseDone(progress) && !progress.shownSolution)
     return { label: text.lesson.skipTask, isSkip: true };
-  const next = stopBeside({ lesson, stepIndex: progress.stepIndex }, progress.talkMinutes, 1);
+  const next = adjacentLessonStep(
+    { lesson, stepIndex: progress.stepIndex },
+    progress.talkMinutes,
+    1,
+  );
   if (next?.lesson === lesson) return { label: words.buttons.next };
-  if (endsOnTrying(lesson)) return { label: text.lesson.tryIt };
+  if (endsWithTryItYourself(lesson)) return { label: text.lesson.tryIt };
   if (onward) return { label: onward(itemOfLesson(lesson)) };
   if (next)
     return { label: CLASSIC_SCENES.includes(lesson) ? text.lesson.nextScene : text.lesson.next };
@@ -50,16 +60,18 @@ function mainButtonLabel(
 }
 
 /** Returns the label and the action of the lesson's main button, or null if no lesson is open. */
-export function useMainAction(textContext: LessonTextContext | null): MainAction | null {
+export function useLessonMainAction(
+  textContext: LessonTextContext | null,
+): MainButtonAction | null {
   const { player } = useShell().app;
-  const progress = useProgress();
+  const progress = useLessonProgress();
   const scenario = useApp((state) => state.scenario);
   const isSolutionPlaying = useApp(
     ({ playhead }) => playhead < (progress.shownSolution?.until ?? 0),
   );
   const isResting = useApp(({ guided }) => guided?.phase === 'done' && guided.isVerdictUnread);
-  const lessons = useLessons();
-  const onwardLabel = useOnwardLabel();
+  const lessons = useLessonController();
+  const onwardLabel = useNextItemLabel();
   if (!textContext || !(progress.lesson ?? progress.refusalReason)) return null;
   const onward = lessons.isSelfStudy() ? onwardLabel : null;
   return {

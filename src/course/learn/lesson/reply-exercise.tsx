@@ -3,15 +3,15 @@
  * executions: one with a payment and one without.
  */
 import { useState } from 'react';
-import { isSound } from '../../model.ts';
-import type { ProofReplies, ProofWorld } from '../../model.ts';
+import { isConsistentAndAvailable } from '../../model.ts';
+import type { ProofReplies, ProofExecution } from '../../model.ts';
 import { list } from '../../../ui/text/format.ts';
 import { personName, placeName } from '../../../ui/text/names.ts';
 import { useApp } from '../../../ui/kit/context.ts';
-import { useLessons } from '../../lesson/views/kit.ts';
-import { Tick } from '../../lesson/views/tick.tsx';
-import { useEntry } from './step.ts';
-import type { StepProps } from './step.ts';
+import { useLessonController } from '../../lesson/views/kit.ts';
+import { GoalStatusIcon } from '../../lesson/views/tick.tsx';
+import { useFocusOnMount } from './step.ts';
+import type { LessonStepProps } from './step.ts';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
 
 /**
@@ -19,8 +19,8 @@ import { ANNOUNCED } from '../../../ui/kit/announced.ts';
  * or neither.
  */
 function violationText(
-  { oneStory, refused }: ProofWorld,
-  { words, text }: StepProps['textContext'],
+  { oneStory, refused }: ProofExecution,
+  { words, text }: LessonStepProps['textContext'],
 ): string {
   const messages = text.desk;
   const names = refused.map((id) => personName(words, id));
@@ -31,11 +31,11 @@ function violationText(
   return lost.join(' ') || messages.sound;
 }
 
-export function ReplyExercise({ textContext, progress }: StepProps) {
+export function CapProofExercise({ textContext, progress }: LessonStepProps) {
   const { words, text: all } = textContext;
   const { desk: messages } = all;
-  const { grader } = useLessons();
-  const entry = useEntry<HTMLDivElement>();
+  const { grader } = useLessonController();
+  const entry = useFocusOnMount<HTMLDivElement>();
   const clients = useApp((state) => state.scenario.clients);
   // The learner's picks so far. Once both replies are picked, they are stored in the lesson's progress.
   const [begun, setBegun] = useState<Partial<ProofReplies>>({});
@@ -61,7 +61,7 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
   /** Returns true if the learner has already tried this pair of replies, and the pair failed. */
   const hasFailed = (replies: Partial<ProofReplies>): boolean =>
     progress.triedAnswerIndexes.includes(positionOf(replies)) &&
-    !judged[positionOf(replies)]!.worlds.every(isSound);
+    !judged[positionOf(replies)]!.worlds.every(isConsistentAndAvailable);
   const row = <Field extends keyof ProofReplies>(
     field: Field,
     label: string,
@@ -108,7 +108,9 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
         </div>
         <p className="lesson-seeds">
           {exercise ? messages.tried({ triedCount, combinationCount }) : all.bet.marking}{' '}
-          {isOver && !judged.some((pair) => pair.worlds.every(isSound)) && <b>{messages.none}</b>}
+          {isOver && !judged.some((pair) => pair.worlds.every(isConsistentAndAvailable)) && (
+            <b>{messages.none}</b>
+          )}
         </p>
       </div>
       {exercise && !isOver && (
@@ -137,7 +139,7 @@ function ReplyButton(props: {
       {props.label}
       {props.hasFailed && (
         <span className="lesson-tried" aria-hidden="true">
-          <Tick status="wrong" />
+          <GoalStatusIcon status="wrong" />
         </span>
       )}
     </button>
@@ -149,12 +151,12 @@ function WorldButton({
   progress,
   name,
   world,
-}: Pick<StepProps, 'textContext' | 'progress'> & {
+}: Pick<LessonStepProps, 'textContext' | 'progress'> & {
   readonly name: string;
-  readonly world: ProofWorld | undefined;
+  readonly world: ProofExecution | undefined;
 }) {
   const { desk: messages } = textContext.text;
-  const { grader } = useLessons();
+  const { grader } = useLessonController();
   return (
     <button
       type="button"
@@ -163,7 +165,10 @@ function WorldButton({
       onClick={() => grader.tryProofAnswer(progress.triedAnswerIndexes.at(-1)!, world?.pays)}
     >
       <b>
-        <Tick status={world ? (isSound(world) ? 'met' : 'wrong') : 'open'} /> {name}
+        <GoalStatusIcon
+          status={world ? (isConsistentAndAvailable(world) ? 'met' : 'wrong') : 'open'}
+        />{' '}
+        {name}
       </b>{' '}
       {world && violationText(world, textContext)}
       {world && (

@@ -1,22 +1,23 @@
-import { OPENING_MARK, readMark } from '../../../app/persistence/marks.ts';
-import { NUMBERED } from '../../lesson/talks.ts';
+import { OPENING_MARK, readProgressMark } from '../../../app/persistence/marks.ts';
+import { SELF_STUDY_LESSONS } from '../../lesson/talks.ts';
 import { LinkButton } from '../../../ui/kit/buttons.tsx';
 import { useShell } from '../../../ui/kit/context.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
 import { loadCourseText } from '../../path/text/load.ts';
-import { useLessons } from '../../lesson/views/kit.ts';
-import type { StepProps } from './step.ts';
+import { useLessonController } from '../../lesson/views/kit.ts';
+import type { LessonStepProps } from './step.ts';
 
 /**
  * Offers a link that skips to the first lesson's exercise. It is shown to learners who have seen
  * the app's opening demo, because the steps before the exercise repeat that demo.
  */
-export function SkipOpening({ lesson, progress }: StepProps) {
+export function SkipToExerciseLink({ lesson, progress }: LessonStepProps) {
   const { storage } = useShell().app;
-  const lessons = useLessons();
+  const lessons = useLessonController();
   const text = useLazy(loadCourseText);
-  const isAtStart = lesson === NUMBERED[0] && progress.stepIndex === 0 && lessons.isSelfStudy();
-  if (!text || !isAtStart || !readMark(storage, OPENING_MARK)) return null;
+  const isAtStart =
+    lesson === SELF_STUDY_LESSONS[0] && progress.stepIndex === 0 && lessons.isSelfStudy();
+  if (!text || !isAtStart || !readProgressMark(storage, OPENING_MARK)) return null;
   const skip = (): void => {
     const stepIndex = lesson.steps.findIndex(({ exercise }) => exercise);
     lessons.finished.recordSolved({ lesson, stepIndex: stepIndex - 1 }, 0);

@@ -1,5 +1,5 @@
 import { useApp, useShell } from '../../../ui/kit/context.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import type { LessonTextProps } from '../../lesson/views/kit.ts';
 import { useReplicas } from '../../../ui/wording/use-replicas.ts';
 
@@ -7,7 +7,7 @@ import { useReplicas } from '../../../ui/wording/use-replicas.ts';
  * A note shown while a replica holds a stale value. It explains that there is no violation until a read
  * returns that value.
  */
-export function StaleNote({ textContext }: LessonTextProps) {
+export function StaleReplicaNote({ textContext }: LessonTextProps) {
   const running = useReplicas(useShell().app).filter(({ up, value }) => up && value !== null);
   const isBehind = new Set(running.map(({ value }) => value)).size > 1;
   const isUnread = useApp(
@@ -16,5 +16,7 @@ export function StaleNote({ textContext }: LessonTextProps) {
       summary.wholeRun.anomalies === 0 &&
       !scenario.clients.some(({ workload }) => workload),
   );
-  return isUnread && <p className="lesson-stale">{linkTerms(textContext.text.figures.unread)}</p>;
+  return (
+    isUnread && <p className="lesson-stale">{linkGlossaryTerms(textContext.text.figures.unread)}</p>
+  );
 }

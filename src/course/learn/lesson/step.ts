@@ -1,13 +1,18 @@
 import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 import type { Lesson, LessonIntervention, LessonStep } from '../../../formats/lesson/types.ts';
-import { dialAt } from '../../lesson/lesson-dials.ts';
+import { dialForStep } from '../../lesson/lesson-dials.ts';
 import { mechanismAt, showsDiagram } from '../../lesson/lesson-steps.ts';
 import type { LessonProgress } from '../../lesson/progress.ts';
-import { answerIn, builtInLesson, indexOfStop, stopsOf } from '../../lesson/talks.ts';
+import {
+  answerPlayedBy,
+  builtInLesson,
+  indexOfLessonStep,
+  stepsOfTalk,
+} from '../../lesson/talks.ts';
 import type { LessonTextProps } from '../../lesson/views/kit.ts';
 
-export interface StepProps extends LessonTextProps {
+export interface LessonStepProps extends LessonTextProps {
   readonly progress: LessonProgress;
   readonly lesson: Lesson;
   readonly step: LessonStep;
@@ -17,7 +22,7 @@ export interface StepProps extends LessonTextProps {
  * Returns the kind of content that the lesson's side column currently shows: a prediction question
  * ('bet') or its 'result', an exercise ('task' or 'proof'), the 'conclusion', or a plain 'caption'.
  */
-export function contentOf({ step, progress: { phase, scenes, stepIndex } }: StepProps) {
+export function stepContentKind({ step, progress: { phase, scenes, stepIndex } }: LessonStepProps) {
   if (step.bet && phase !== 'playing') return phase === 'waiting' ? 'bet' : 'result';
   if (step.exercise && phase === 'done') return step.exercise.capProof ? 'proof' : 'task';
   return scenes[stepIndex]?.part === 'say' && !step.duration && !step.result
@@ -31,11 +36,11 @@ export function contentOf({ step, progress: { phase, scenes, stepIndex } }: Step
  */
 export function isNewRun({ lesson, scenes, stepIndex }: LessonProgress): boolean {
   if (!lesson?.steps[stepIndex]?.restart) return false;
-  return !answerIn(lesson) || scenes[stepIndex]!.from < (scenes[stepIndex - 1]?.until ?? 0);
+  return !answerPlayedBy(lesson) || scenes[stepIndex]!.from < (scenes[stepIndex - 1]?.until ?? 0);
 }
 
 /** Returns the view of the protocol's internals that the current step shows under the map. */
-export const mechanismOf = ({ lesson, progress }: StepProps) =>
+export const currentMechanismView = ({ lesson, progress }: LessonStepProps) =>
   mechanismAt(lesson, progress.stepIndex);
 
 /**
@@ -48,19 +53,19 @@ export const isPhoneButton = (lesson: Lesson, offer: LessonIntervention): boolea
 /**
  * Returns true if the current step shows a dial, which is an interactive figure with its own runs.
  */
-export const hasDial = ({ lesson, progress }: StepProps): boolean =>
-  dialAt(lesson, progress.stepIndex) !== undefined;
+export const hasDial = ({ lesson, progress }: LessonStepProps): boolean =>
+  dialForStep(lesson, progress.stepIndex) !== undefined;
 
-export const isDiagram = ({ lesson, progress }: StepProps) =>
+export const stepShowsDiagram = ({ lesson, progress }: LessonStepProps) =>
   showsDiagram(lesson, progress.stepIndex);
 
 /**
  * Returns the steps that the step counter covers, and the index of the current step among them. In
  * a lecture, these steps span several lessons.
  */
-export function placeOf(lesson: Lesson, { stepIndex, talkMinutes }: LessonProgress) {
-  const stops = stopsOf(talkMinutes);
-  const index = indexOfStop(stops, { lesson, stepIndex });
+export function stepCounterPosition(lesson: Lesson, { stepIndex, talkMinutes }: LessonProgress) {
+  const stops = stepsOfTalk(talkMinutes);
+  const index = indexOfLessonStep(stops, { lesson, stepIndex });
   if (index >= 0) return { stops, index };
   return {
     stops: lesson.steps.map((_, position) => ({ lesson, stepIndex: position })),
@@ -72,7 +77,7 @@ export function placeOf(lesson: Lesson, { stepIndex, talkMinutes }: LessonProgre
  * Returns a ref that focuses a container on mount. Focus does not go to a control inside, so that Enter still triggers
  * the lesson's main button.
  */
-export function useEntry<Part extends HTMLElement>(): RefObject<Part | null> {
+export function useFocusOnMount<Part extends HTMLElement>(): RefObject<Part | null> {
   const entry = useRef<Part>(null);
   useEffect(() => entry.current?.focus({ preventScroll: true }), []);
   return entry;

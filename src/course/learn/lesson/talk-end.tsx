@@ -2,18 +2,18 @@ import { useEffect, useRef } from 'react';
 import { Button, QuietButton } from '../../../ui/kit/buttons.tsx';
 import { useShell } from '../../../ui/kit/context.ts';
 import { TalkSummary } from '../../lesson/views/definitions.tsx';
-import { useLessons, useProgress } from '../../lesson/views/kit.ts';
+import { useLessonController, useLessonProgress } from '../../lesson/views/kit.ts';
 import type { LessonTextProps } from '../../lesson/views/kit.ts';
 
 /**
  * The last slide of a lecture. It summarises the lecture, and stays on screen while the audience
  * asks questions.
  */
-export function TalkEnd({ textContext }: LessonTextProps) {
+export function LectureSummarySlide({ textContext }: LessonTextProps) {
   const { card, lesson: text } = textContext.text;
   const { app, screen } = useShell();
-  const lessons = useLessons();
-  const { talkMinutes } = useProgress();
+  const lessons = useLessonController();
+  const { talkMinutes } = useLessonProgress();
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     if (!dialog.current!.open) dialog.current!.showModal();

@@ -1,19 +1,19 @@
 /** Shows an exercise's URL as a QR code, so that the audience can do the exercise on their phones. */
 import { useMemo } from 'react';
-import { fragmentOf } from '../../lesson/links.ts';
-import { useProgress } from '../../lesson/views/kit.ts';
+import { lessonStepFragment } from '../../lesson/links.ts';
+import { useLessonProgress } from '../../lesson/views/kit.ts';
 import type { LessonTextProps } from '../../lesson/views/kit.ts';
 import { isLocalOnly, usePageAddress } from '../../../ui/share/page-address.ts';
 import { qrDataUrl } from '../../../ui/share/share-qr.tsx';
 
-export function TaskCode({ textContext }: LessonTextProps) {
-  const { lesson, stepIndex } = useProgress();
+export function ExerciseQrCode({ textContext }: LessonTextProps) {
+  const { lesson, stepIndex } = useLessonProgress();
   const address = usePageAddress();
   const code = useMemo(
     () =>
       lesson &&
       !isLocalOnly(address) &&
-      qrDataUrl(`${address.url}#${fragmentOf({ lesson, stepIndex })}`),
+      qrDataUrl(`${address.url}#${lessonStepFragment({ lesson, stepIndex })}`),
     [address, lesson, stepIndex],
   );
   return (

@@ -5,31 +5,34 @@
 
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
-import { isMet, readingsIn, valueAt } from '../../../engine/internal.ts';
-import { settingCombinations, isAlike } from '../../../formats/lesson/exercise-rules.ts';
-import type { Condition } from '../../../engine/internal.ts';
-import type { Dimension, LessonIntervention } from '../../../formats/lesson/types.ts';
+import { isConditionMet, readingNamesIn, valueAtPath } from '../../../engine/internal.ts';
+import {
+  settingCombinations,
+  isEqualIgnoringKeyOrder,
+} from '../../../formats/lesson/exercise-rules.ts';
+import type { ReadingCondition } from '../../../engine/internal.ts';
+import type { ExerciseSetting, LessonIntervention } from '../../../formats/lesson/types.ts';
 import { builtInLesson } from '../../lesson/talks.ts';
-import { isHomework, isSpaceTried } from '../../lesson/progress.ts';
-import { isTryOver, pauseAt } from '../../lesson/tries.ts';
-import { hasOtherPayers } from '../../../app/run/other-payers.ts';
+import { isHomework, hasTriedAllSettings } from '../../lesson/progress.ts';
+import { hasAttemptFailed, exercisePauseAtPlayhead } from '../../lesson/tries.ts';
+import { hasBackgroundPayers } from '../../../app/run/other-payers.ts';
 import { useActions, useApp, useShell } from '../../../ui/kit/context.ts';
-import { shortTime } from '../../../ui/text/format.ts';
+import { shortDuration } from '../../../ui/text/format.ts';
 import { ModeRow, ModeToggle } from '../../../ui/mode/mode.tsx';
-import { useLessons } from '../../lesson/views/kit.ts';
-import { Tick } from '../../lesson/views/tick.tsx';
+import { useLessonController } from '../../lesson/views/kit.ts';
+import { GoalStatusIcon } from '../../lesson/views/tick.tsx';
 import {
   lessonActionText,
-  readingMeans,
+  readingExplanation,
   readingName,
   lessonTextOf,
   readingValueText,
-  wantedText,
+  requiredValueText,
 } from '../../lesson/views/lesson-text.ts';
-import { isPhoneButton, useEntry } from './step.ts';
-import type { StepProps } from './step.ts';
+import { isPhoneButton, useFocusOnMount } from './step.ts';
+import type { LessonStepProps } from './step.ts';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
-import { isTuned } from '../../../app/run/main-service.ts';
+import { isTunableMode } from '../../../app/run/main-service.ts';
 
 const HINT_AFTER_MS = 60_000;
 /** Offer "Try all" only if there are at least this many combinations of settings. Fewer are quicker to try by hand. */
@@ -41,7 +44,7 @@ const MIN_COMBINATIONS_FOR_TRY_ALL = 5;
  * replicas.
  */
 function goalName(
-  { textContext, step }: Pick<StepProps, 'textContext' | 'step'>,
+  { textContext, step }: Pick<LessonStepProps, 'textContext' | 'step'>,
   name: string,
 ): string {
   const { allowed } = step.exercise!;
@@ -52,7 +55,7 @@ function goalName(
     : readingName(textContext, name);
 }
 
-export function LessonTask(props: StepProps) {
+export function LessonExercise(props: LessonStepProps) {
   const { textContext, progress, lesson, step } = props;
   const { task: text } = textContext.text;
   const actions = useActions();
@@ -80,9 +83,11 @@ export function LessonTask(props: StepProps) {
   };
   // Offer the tunable mode only in lessons that use it, because other lessons have not introduced R
   // and W.
-  const isTunable = [lesson, ...lesson.steps].some(({ run }) => run?.mode && isTuned(run.mode));
+  const isTunable = [lesson, ...lesson.steps].some(
+    ({ run }) => run?.mode && isTunableMode(run.mode),
+  );
   const { store } = useShell().app;
-  const isPaused = useApp((state) => pauseAt(progress, state) !== undefined);
+  const isPaused = useApp((state) => exercisePauseAtPlayhead(progress, state) !== undefined);
   const isOpen = !progress.solution && !progress.shownSolution;
   return (
     <div className="lesson-below lesson-task">
@@ -154,9 +159,9 @@ export function LessonTask(props: StepProps) {
  * link. On a phone they appear only in homework, because a lesson's longer caption leaves no room
  * for them.
  */
-function TaskNotes({ textContext, lesson, step }: StepProps) {
+function TaskNotes({ textContext, lesson, step }: LessonStepProps) {
   const { task: text } = textContext.text;
-  const othersPay = useApp(hasOtherPayers);
+  const othersPay = useApp(hasBackgroundPayers);
   const mayCut = step.exercise!.allowed?.includes('cut') ?? true;
   return (
     (mayCut || othersPay) && (
@@ -173,10 +178,10 @@ function Aids({
   lesson,
   step,
   isOpen,
-}: StepProps & { readonly isOpen: boolean }) {
+}: LessonStepProps & { readonly isOpen: boolean }) {
   const { task: text } = textContext.text;
   const { player, actions } = useShell().app;
-  const { grader } = useLessons();
+  const { grader } = useLessonController();
   const { goal, hint, solution, settings: space = [] } = step.exercise!;
   const [open, setOpen] = useState<'hint' | 'means' | null>(null);
   useEffect(() => {
@@ -225,9 +230,10 @@ function Aids({
       <div className="lesson-aside" {...ANNOUNCED}>
         {open === 'hint' && isOpen && <p>{lessonTextOf(textContext, lesson, hint)}</p>}
         {open === 'means' &&
-          readingsIn(goal).map((name) => (
+          readingNamesIn(goal).map((name) => (
             <p key={name}>
-              <b>{goalName({ textContext, step }, name)}:</b> {readingMeans(textContext, name)}
+              <b>{goalName({ textContext, step }, name)}:</b>{' '}
+              {readingExplanation(textContext, name)}
             </p>
           ))}
       </div>
@@ -240,7 +246,7 @@ function GoalLine({
   progress,
   step,
   condition,
-}: StepProps & { readonly condition: Condition }) {
+}: LessonStepProps & { readonly condition: ReadingCondition }) {
   const { task: text } = textContext.text;
   const [name] = condition;
   const { latestJudgement, shownSolution, stepResults, stepIndex } = progress;
@@ -248,14 +254,14 @@ function GoalLine({
   // different run.
   const readings = (latestJudgement ?? (shownSolution ? null : stepResults[stepIndex]))?.readings;
   const value = readings?.[name] ?? null;
-  const met = readings !== undefined && isMet(condition, readings);
+  const met = readings !== undefined && isConditionMet(condition, readings);
   return (
     <li>
-      <Tick status={met ? 'met' : 'open'} label={met ? text.met : text.open} />
+      <GoalStatusIcon status={met ? 'met' : 'open'} label={met ? text.met : text.open} />
       <span>
         {goalName({ textContext, step }, name)}:{' '}
         <b>{value === null ? '–' : readingValueText(textContext, name, value)}</b>{' '}
-        <small>({text.goal({ targetValue: wantedText(textContext, condition) })})</small>
+        <small>({text.goal({ targetValue: requiredValueText(textContext, condition) })})</small>
       </span>
     </li>
   );
@@ -264,7 +270,7 @@ function GoalLine({
 /**
  * Lists the actions of the solution that is playing, and highlights each action when it happens.
  */
-function SolutionActions({ textContext, progress, step }: StepProps) {
+function SolutionActions({ textContext, progress, step }: LessonStepProps) {
   const scenario = useApp((state) => state.scenario);
   const { interventions = [] } = step.exercise!.solution!;
   const { until } = progress.scenes[progress.stepIndex]!;
@@ -278,7 +284,7 @@ function SolutionActions({ textContext, progress, step }: StepProps) {
       {inOrder.map((action, index) => (
         <li key={index} data-done={index < doneCount}>
           {lessonActionText(textContext, scenario, action)}{' '}
-          <small>{textContext.text.task.at({ time: shortTime(action.after) })}</small>
+          <small>{textContext.text.task.at({ time: shortDuration(action.after) })}</small>
         </li>
       ))}
     </ol>
@@ -290,7 +296,7 @@ function SolutionActions({ textContext, progress, step }: StepProps) {
  * trigger the main button, which would reveal the solution by accident.
  */
 function Goal({ isMet, children }: { readonly isMet: boolean; readonly children: ReactNode }) {
-  const entry = useEntry<HTMLUListElement>();
+  const entry = useFocusOnMount<HTMLUListElement>();
   return (
     <ul ref={entry} tabIndex={-1} className="lesson-goal" data-keeps-enter={!isMet || undefined}>
       {children}
@@ -298,7 +304,7 @@ function Goal({ isMet, children }: { readonly isMet: boolean; readonly children:
   );
 }
 
-function TaskStatus({ textContext, progress }: StepProps) {
+function TaskStatus({ textContext, progress }: LessonStepProps) {
   const { task: text, lesson } = textContext.text;
   const actions = useActions();
   const { solution, latestJudgement, settingsOutcomes } = progress;
@@ -308,9 +314,12 @@ function TaskStatus({ textContext, progress }: StepProps) {
     ({ run }) =>
       !latestJudgement &&
       !progress.shownSolution &&
-      !isAlike(run.interventions, progress.scenes[progress.stepIndex]!.run.interventions),
+      !isEqualIgnoringKeyOrder(
+        run.interventions,
+        progress.scenes[progress.stepIndex]!.run.interventions,
+      ),
   );
-  const lessons = useLessons();
+  const lessons = useLessonController();
   const lacksTick = lessons.isSelfStudy() && !lessons.finished.isSolved(progress.lesson!);
   const foul = latestJudgement?.conduct.foul;
   const solvingCount = settingsOutcomes?.filter(({ solves }) => solves).length ?? 0;
@@ -327,11 +336,11 @@ function TaskStatus({ textContext, progress }: StepProps) {
           </button>
         </>
       )}
-      {isTryOver(progress) && text.newTry}
+      {hasAttemptFailed(progress) && text.newTry}
       {foul && (foul === 'too-many' ? text.tooMany : text.notFree)}
       {!solution &&
         !foul &&
-        isSpaceTried(progress) &&
+        hasTriedAllSettings(progress) &&
         text.tried({ settingCount: settingsOutcomes!.length, solvingCount })}
     </output>
   );
@@ -342,12 +351,13 @@ function Choice({
   progress,
   lesson,
   dimension,
-}: StepProps & { readonly dimension: Dimension }) {
+}: LessonStepProps & { readonly dimension: ExerciseSetting }) {
   const actions = useActions();
   const { path, values, label } = dimension;
   const now = useApp(
     ({ run, scenario }) =>
-      run.settings.findLast((setting) => setting.path === path)?.value ?? valueAt(scenario, path),
+      run.settings.findLast((setting) => setting.path === path)?.value ??
+      valueAtPath(scenario, path),
   );
   const name = lessonTextOf(textContext, lesson, label) ?? label;
   return (

@@ -1,16 +1,16 @@
-import { STORIES } from '../../content/stories/index.ts';
+import { WHITEBOARD_STORIES } from '../../content/stories/index.ts';
 import { useApp } from '../../../ui/kit/context.ts';
 import { useBreakpoint } from '../../../ui/kit/use-breakpoint.ts';
 import { StepFigureView } from '../../lesson/views/figure.tsx';
 import { defaultMechanism } from '../../../ui/mechanism/default-mechanism.ts';
-import { LazyMechanism } from '../../../ui/mechanism/lazy-mechanism.tsx';
-import { BoardFigure } from './board-figure.tsx';
-import { contentOf, isDiagram, mechanismOf } from './step.ts';
-import type { StepProps } from './step.ts';
+import { LazyMechanismView } from '../../../ui/mechanism/lazy-mechanism.tsx';
+import { WhiteboardFigure } from './board-figure.tsx';
+import { stepContentKind, stepShowsDiagram, currentMechanismView } from './step.ts';
+import type { LessonStepProps } from './step.ts';
 
 /** Returns true if the view under the map would show something that the map does not. */
-function useAddsToMap(props: StepProps): boolean {
-  const mechanism = mechanismOf(props);
+function useAddsToMap(props: LessonStepProps): boolean {
+  const mechanism = currentMechanismView(props);
   const hasMap = props.lesson.map !== false || props.step.exercise !== undefined;
   return useApp(({ scenario, summary }) => {
     if (mechanism === null) return false;
@@ -27,30 +27,30 @@ function useAddsToMap(props: StepProps): boolean {
  * Renders the area under the map: the step's figure once the step has played, and otherwise its
  * view of the protocol. If there is neither, it renders nothing and the map takes the space.
  */
-export function UnderMap(props: StepProps) {
+export function ViewUnderMap(props: LessonStepProps) {
   const { progress, step } = props;
   const { phase, stepIndex, stepResults } = progress;
   const isCompact = useBreakpoint('compact');
   const addsToMap = useAddsToMap(props);
   const drawing = phase === 'done' && stepResults[stepIndex]?.drawing;
-  const mechanism = mechanismOf(props) ?? undefined;
+  const mechanism = currentMechanismView(props) ?? undefined;
   // A phone has room for either the view or the controls, but not both. It also omits the default
   // view, and shows only a view that the lesson's author chose.
   const hasControls =
-    step.exercise !== undefined || (contentOf(props) === 'bet' && !isDiagram(props));
+    step.exercise !== undefined || (stepContentKind(props) === 'bet' && !stepShowsDiagram(props));
   if (!drawing && (!addsToMap || (isCompact && (hasControls || !mechanism)))) return null;
   return (
     <div
       className="system-mechanism lesson-view"
-      data-diagram={isDiagram(props) || undefined}
+      data-diagram={stepShowsDiagram(props) || undefined}
       data-crowded={(drawing && step.bet && step.figure?.kind === 'paths') || undefined}
     >
       {drawing ? (
         <StepFigureView {...props} drawing={drawing} />
-      ) : STORIES.includes(props.lesson) ? (
-        <BoardFigure {...props} />
+      ) : WHITEBOARD_STORIES.includes(props.lesson) ? (
+        <WhiteboardFigure {...props} />
       ) : (
-        <LazyMechanism mechanism={mechanism} />
+        <LazyMechanismView mechanism={mechanism} />
       )}
     </div>
   );

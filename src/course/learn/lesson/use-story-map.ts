@@ -4,13 +4,13 @@ import type { LessonProgress } from '../../lesson/progress.ts';
 import { builtInLesson } from '../../lesson/talks.ts';
 import { useShell } from '../../../ui/kit/context.ts';
 import { useBreakpoint } from '../../../ui/kit/use-breakpoint.ts';
-import { lessonAtlas } from '../../../ui/story/story-atlas.ts';
+import { createLessonAtlasFitter } from '../../../ui/story/story-atlas.ts';
 
 /**
  * Simplifies the map during a lesson, and shows markers only for the clients that the lesson uses.
  * An open-ended exercise keeps the full map.
  */
-export function useStoryMap({ lesson, scenes, stepIndex }: LessonProgress): void {
+export function useSimplifiedLessonMap({ lesson, scenes, stepIndex }: LessonProgress): void {
   const { screen, words } = useShell();
   const leaderName = words.map.leader;
   const isCompact = useBreakpoint('compact');
@@ -29,7 +29,7 @@ export function useStoryMap({ lesson, scenes, stepIndex }: LessonProgress): void
     // Zoom the map to the replicas only in built-in lessons. A user-written lesson may be about a
     // site that has no replica.
     const fit = builtInLesson(lesson.id) === lesson && {
-      fitAtlas: lessonAtlas(clients, isCompact),
+      fitAtlas: createLessonAtlasFitter(clients, isCompact),
     };
     screen.setState({ storyMap: { clients, leaderName, boards, ...fit } });
     return () => screen.setState({ storyMap: null });

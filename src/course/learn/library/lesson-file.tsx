@@ -1,24 +1,24 @@
 import { useState } from 'react';
 import type { Problem } from '../../../engine/internal.ts';
-import { textOfFile } from '../../../app/persistence/documents.ts';
+import { readFileText } from '../../../app/persistence/documents.ts';
 import { readLessonText } from '../../lesson/links.ts';
-import { loadProblems } from '../../../ui/text/problems/load.ts';
+import { loadProblemMessages } from '../../../ui/text/problems/load.ts';
 import { problemText } from '../../../ui/text/problems.ts';
 import { useShell } from '../../../ui/kit/context.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
 import { FileButton } from '../../../ui/kit/inputs.tsx';
-import { useLessons } from '../../lesson/views/kit.ts';
+import { useLessonController } from '../../lesson/views/kit.ts';
 import type { LessonTextProps } from '../../lesson/views/kit.ts';
 
 /** A button that opens a lesson from a file, and reports why the file is invalid if it is. */
-export function LessonFile({ textContext }: LessonTextProps) {
+export function OpenLessonFileButton({ textContext }: LessonTextProps) {
   const { menu } = textContext.text;
   const { store } = useShell().app;
-  const lessons = useLessons();
+  const lessons = useLessonController();
   const [problem, setProblem] = useState<Problem | null>(null);
-  const problems = useLazy(problem && loadProblems);
+  const problems = useLazy(problem && loadProblemMessages);
   const open = async (file: File): Promise<void> => {
-    const text = await textOfFile(file);
+    const text = await readFileText(file);
     if (typeof text !== 'string') {
       store.setState({ notice: text.notice });
       return;

@@ -9,18 +9,18 @@ import type { LearnEntry } from '../../../ui/kit/search-entry.ts';
 import { QuietButton } from '../../../ui/kit/buttons.tsx';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
-import type { Load } from '../../../ui/kit/lazy.ts';
+import type { ChunkLoader } from '../../../ui/kit/lazy.ts';
 import { installedFeatures, panelTitle } from '../../../ui/kit/registry.ts';
 import type { CourseMessages } from '../../path/text/en.ts';
 import { loadCourseText } from '../../path/text/load.ts';
 import { useLessonTextContext } from '../../lesson/views/kit.ts';
-import { Tick } from '../../lesson/views/tick.tsx';
-import { LearnPage } from '../learn-page.tsx';
+import { GoalStatusIcon } from '../../lesson/views/tick.tsx';
+import { LearnPageLayout } from '../learn-page.tsx';
 import { SearchField } from '../search-field.tsx';
-import { LessonFile } from './lesson-file.tsx';
+import { OpenLessonFileButton } from './lesson-file.tsx';
 import '../course/course.css';
 
-const loadEntries: Load<LearnEntry[]> = async (language) => {
+const loadEntries: ChunkLoader<LearnEntry[]> = async (language) => {
   const all = installedFeatures().map(
     async (feature) => (await feature.loadLearnEntries?.(language)) ?? [],
   );
@@ -42,7 +42,7 @@ export function LibraryPage() {
     start();
   };
   return (
-    <LearnPage title={panelTitle('library', language)}>
+    <LearnPageLayout title={panelTitle('library', language)}>
       <div className="learn course-lists">
         <SearchField prompt={text.search} />
         {LEARN_KINDS.map((kind) => (
@@ -62,9 +62,9 @@ export function LibraryPage() {
         )}
         <QuietButton onClick={inNewEntry(actions.startOpening)}>{menu.replay}</QuietButton>
         <QuietButton onClick={inNewEntry(actions.startOpeningHopByHop)}>{menu.hops}</QuietButton>
-        <LessonFile textContext={textContext} />
+        <OpenLessonFileButton textContext={textContext} />
       </div>
-    </LearnPage>
+    </LearnPageLayout>
   );
 }
 
@@ -111,7 +111,7 @@ function Entries({ text, entries }: ListProps) {
     <div className="course-list-entries">
       {entries.map(({ id, title, hint, isDone, open }) => (
         <button key={id} type="button" className="course-item" onClick={() => open(shell)}>
-          {isDone?.(shell.app) && <Tick status="met" label={text.done} />}
+          {isDone?.(shell.app) && <GoalStatusIcon status="met" label={text.done} />}
           <span>
             {title} {hint && <small>{hint}</small>}
           </span>

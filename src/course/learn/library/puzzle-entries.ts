@@ -2,7 +2,7 @@
  * Builds an entry for each of the whiteboard's puzzles. Both the library page and the search use
  * these entries.
  */
-import { WHITEBOARD } from '../../../app/state/board.ts';
+import { WHITEBOARD_PANEL_ID } from '../../../app/state/board.ts';
 import { isFinished } from '../../path/marks.ts';
 import { openPuzzle } from '../../../app/state/open-puzzle.ts';
 import { hasPanel } from '../../../app/state/panels.ts';
@@ -11,8 +11,8 @@ import { PUZZLE_IDS, loadPuzzleText } from '../../../whiteboard/model.ts';
 import type { Language } from '../../../ui/text/load.ts';
 import type { LearnEntry, SearchEntry } from '../../../ui/kit/search-entry.ts';
 
-export async function puzzleEntries(language: Language): Promise<(LearnEntry & SearchEntry)[]> {
-  if (!hasPanel(WHITEBOARD)) return [];
+export async function loadPuzzleEntries(language: Language): Promise<(LearnEntry & SearchEntry)[]> {
+  if (!hasPanel(WHITEBOARD_PANEL_ID)) return [];
   const { puzzles, name } = await loadPuzzleText(language);
   return PUZZLE_IDS.map((id, index) => ({
     kind: 'puzzle',

@@ -13,11 +13,11 @@ import { useShell } from '../../../ui/kit/context.ts';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
 import { Page } from '../../../ui/kit/page.tsx';
 import { loadCourseText } from '../../path/text/load.ts';
-import { useOnwardLabel } from '../../path/use-onward-label.ts';
+import { useNextItemLabel } from '../../path/use-onward-label.ts';
 import { useLessonTextContext } from '../../lesson/views/kit.ts';
 import { InterviewQuestion } from '../interview-page.tsx';
-import { newChapterSitting, storedChapterSitting } from './chapter-sitting.ts';
-import { Score, SittingView } from './sitting-view.tsx';
+import { startChapterQuiz, restoreChapterQuiz } from './chapter-sitting.ts';
+import { QuizScore, QuizView } from './sitting-view.tsx';
 import type { PracticeMessages } from './text/en.ts';
 import { LessonLink } from './lesson-link.tsx';
 import { drawQuestion } from './set.ts';
@@ -32,15 +32,15 @@ export function ChapterQuestions({
   const { app } = useShell();
   const course = usePanelChunk(loadCourseText);
   const textContext = useLessonTextContext();
-  const onwardLabel = useOnwardLabel();
-  const drawNew = () => newChapterSitting(app.storage, chapter);
+  const onwardLabel = useNextItemLabel();
+  const drawNew = () => startChapterQuiz(app.storage, chapter);
   const [control, setControl] = useState(
-    () => storedChapterSitting(app.storage, chapter) ?? drawNew(),
+    () => restoreChapterQuiz(app.storage, chapter) ?? drawNew(),
   );
   const sitting = useStore(control.store)!;
   const onLeave = (): void => app.actions.openPanel('learn');
   if (sitting.index < sitting.questions.length)
-    return <SittingView text={text} sitting={sitting} control={control} onLeave={onLeave} />;
+    return <QuizView text={text} sitting={sitting} control={control} onLeave={onLeave} />;
   if (!course) return null;
   const item = practiceItem(chapter.id);
   const missedTwice = sitting.questions.filter(
@@ -63,7 +63,7 @@ export function ChapterQuestions({
       introduction={title}
     >
       <div className="practice-summary chapter-end">
-        <Score text={text} sitting={sitting} />
+        <QuizScore text={text} sitting={sitting} />
         <p className="chapter-point">
           <b>{course.remember}</b> {point}
         </p>

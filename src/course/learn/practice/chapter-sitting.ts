@@ -5,14 +5,14 @@
  */
 import { practiceItem } from '../../content/chapters.ts';
 import type { CourseChapter } from '../../content/chapters.ts';
-import { markEnded, placeMark } from '../../path/marks.ts';
-import { readMark, writeMark } from '../../../app/persistence/marks.ts';
-import { orNull } from '../../../app/my-work/library.ts';
+import { markEnded, resumeIndexStorageKey } from '../../path/marks.ts';
+import { readProgressMark, writeProgressMark } from '../../../app/persistence/marks.ts';
+import { tryOrNull } from '../../../app/my-work/library.ts';
 import type { Storage } from '../../../app/state/storage.ts';
 import { drawChapterSet, newSetNumber } from './set.ts';
 import type { ChapterTopics } from './set.ts';
-import { createSitting, withAnswer } from './sitting.ts';
-import type { Answer, SittingControl } from './sitting.ts';
+import { createQuizController, withAnswer } from './sitting.ts';
+import type { QuizAnswer, QuizController } from './sitting.ts';
 
 interface SavedSitting {
   readonly seed: number;
@@ -21,7 +21,7 @@ interface SavedSitting {
    * `FIRST_EDITION`.
    */
   readonly edition?: number;
-  readonly answers: readonly Answer[];
+  readonly answers: readonly QuizAnswer[];
   readonly chosen?: string;
 }
 
@@ -49,18 +49,22 @@ const FIRST_EDITION: Partial<Record<CourseChapter['id'], ChapterTopics>> = {
   ],
 };
 
-function sittingAt(storage: Storage, chapter: CourseChapter, saved: SavedSitting): SittingControl {
+function sittingAt(storage: Storage, chapter: CourseChapter, saved: SavedSitting): QuizController {
   const { seed, edition } = saved;
   const topics = (edition === undefined && FIRST_EDITION[chapter.id]) || chapter.questions;
   const item = practiceItem(chapter.id);
-  const control = createSitting(storage);
+  const control = createQuizController(storage);
   control.start(drawChapterSet({ questions: topics }, seed), null);
   control.store.setState(saved.answers.reduce(withAnswer, control.store.getState()!));
   control.next();
   control.choose(saved.chosen);
   control.store.subscribe((sitting) => {
     const { answers, chosen, questions, size } = sitting!;
-    writeMark(storage, placeMark(item), JSON.stringify({ seed, edition, answers, chosen }));
+    writeProgressMark(
+      storage,
+      resumeIndexStorageKey(item),
+      JSON.stringify({ seed, edition, answers, chosen }),
+    );
     // The chapter's questions count as passed if every second try was right. Each wrong first
     // answer adds a second try.
     const isEarned = answers.slice(size).every(({ isRight }) => isRight);
@@ -69,20 +73,20 @@ function sittingAt(storage: Storage, chapter: CourseChapter, saved: SavedSitting
   return control;
 }
 
-export const newChapterSitting = (storage: Storage, chapter: CourseChapter): SittingControl =>
+export const startChapterQuiz = (storage: Storage, chapter: CourseChapter): QuizController =>
   sittingAt(storage, chapter, { seed: newSetNumber(), edition: EDITION, answers: [] });
 
 /**
  * Restores the learner's saved attempt at the chapter's questions. Returns null if nothing is
  * stored, or if the stored data is damaged.
  */
-export const storedChapterSitting = (
+export const restoreChapterQuiz = (
   storage: Storage,
   chapter: CourseChapter,
-): SittingControl | null =>
-  orNull(() => {
+): QuizController | null =>
+  tryOrNull(() => {
     const saved: SavedSitting = JSON.parse(
-      readMark(storage, placeMark(practiceItem(chapter.id))) ?? '',
+      readProgressMark(storage, resumeIndexStorageKey(practiceItem(chapter.id))) ?? '',
     );
     return Number.isInteger(saved.seed) ? sittingAt(storage, chapter, saved) : null;
   });

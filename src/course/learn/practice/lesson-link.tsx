@@ -1,7 +1,7 @@
-import { NUMBERED } from '../../lesson/talks.ts';
+import { SELF_STUDY_LESSONS } from '../../lesson/talks.ts';
 import { NavigationLink } from '../../../ui/navigation/link.tsx';
-import { useLessonTextContext, useLessons } from '../../lesson/views/kit.ts';
-import { titleOf } from '../../lesson/views/lesson-text.ts';
+import { useLessonTextContext, useLessonController } from '../../lesson/views/kit.ts';
+import { lessonTitle } from '../../lesson/views/lesson-text.ts';
 import type { PracticeMessages } from './text/en.ts';
 import { useShell } from '../../../ui/kit/context.ts';
 import { hasEnded } from '../../path/marks.ts';
@@ -13,29 +13,29 @@ const chapterOf = (id: string): number => chapterNumberOf({ kind: 'lesson', id }
  * Returns the ids of the lessons that practice questions may assume as known: the lessons of the
  * first chapter, and every lesson that the learner has reached the end of.
  */
-export function useLessonsHad(): string[] {
+export function useKnownLessonIds(): string[] {
   const { storage } = useShell().app;
-  const ids = NUMBERED.map(({ id }) => id);
+  const ids = SELF_STUDY_LESSONS.map(({ id }) => id);
   return ids.filter((id) => chapterOf(id) === 1 || hasEnded(storage, { kind: 'lesson', id }));
 }
 
 /** Shows a note if a question is based on a lesson that the learner has not reached yet. */
-export function LessonAhead({
+export function UnreachedLessonNote({
   text,
   id,
 }: {
   readonly text: PracticeMessages;
   readonly id: string;
 }) {
-  if (useLessonsHad().includes(id)) return null;
+  if (useKnownLessonIds().includes(id)) return null;
   const number = chapterOf(id);
   return <p className="practice-ahead">{text.sitting.further({ number })}</p>;
 }
 
 export function LessonLink({ text, id }: { readonly text: PracticeMessages; readonly id: string }) {
   const context = useLessonTextContext();
-  const lessons = useLessons();
-  const lesson = NUMBERED.find((candidate) => candidate.id === id)!;
+  const lessons = useLessonController();
+  const lesson = SELF_STUDY_LESSONS.find((candidate) => candidate.id === id)!;
   return (
     context && (
       <NavigationLink
@@ -44,7 +44,7 @@ export function LessonLink({ text, id }: { readonly text: PracticeMessages; read
         className="practice-lesson"
         onNavigate={() => lessons.start({ lesson, stepIndex: 0 })}
       >
-        {text.sitting.lesson({ number: chapterOf(id), title: titleOf(context, lesson) })}
+        {text.sitting.lesson({ number: chapterOf(id), title: lessonTitle(context, lesson) })}
       </NavigationLink>
     )
   );

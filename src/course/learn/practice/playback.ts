@@ -4,11 +4,11 @@
  */
 import { createFigureApp } from '../../figure/run/figure-run.ts';
 import type { FigurePorts } from '../../figure/run/figure-run.ts';
-import type { Step } from '../../../app/player/script.ts';
+import type { ScriptStep } from '../../../app/player/script.ts';
 import type { App } from '../../../app/state/app.ts';
 import type { State } from '../../../app/state/state.ts';
-import { ASKED_AT, endOf, requestsEndOf, runOf } from './scene.ts';
-import type { Scene } from './scene.ts';
+import { FIRST_REQUEST_AT, sceneEndTime, requestsEndTime, runOfScene } from './scene.ts';
+import type { PracticeScene } from './scene.ts';
 
 /**
  * The playback speeds, in simulated seconds per real second. A request takes up to two real
@@ -17,7 +17,7 @@ import type { Scene } from './scene.ts';
 const REQUEST_SPEED = 0.15;
 const REPAIR_SPEED = 1.5;
 
-export class Playback {
+export class QuestionPlayback {
   readonly app: App;
 
   constructor(ports: FigurePorts) {
@@ -28,39 +28,44 @@ export class Playback {
    * Shows the scene just before its first request. The `answer` prompt keeps the map from marking
    * the replicas that would refuse, which would give away the answer.
    */
-  ask(scene: Scene): void {
-    this.perform([{ id: 'ask', start: { run: runOf(scene), at: ASKED_AT }, prompt: 'answer' }]);
+  ask(scene: PracticeScene): void {
+    this.perform([
+      { id: 'ask', start: { run: runOfScene(scene), at: FIRST_REQUEST_AT }, prompt: 'answer' },
+    ]);
   }
 
-  play(scene: Scene): void {
+  play(scene: PracticeScene): void {
     if (this.app.store.getState().reducedMotion) return this.showEnd(scene);
-    const run = runOf(scene);
-    const part = (id: string, from: number, at: number, speed: number): Step => ({
+    const run = runOfScene(scene);
+    const part = (id: string, from: number, at: number, speed: number): ScriptStep => ({
       id,
       start: { run, at: from },
       until: { at },
-      pauseMs: at === endOf(scene) ? Infinity : 0,
+      pauseMs: at === sceneEndTime(scene) ? Infinity : 0,
       onEnter: () => this.app.actions.setSpeed(speed),
     });
     this.perform([
-      part('requests', ASKED_AT, requestsEndOf(scene), REQUEST_SPEED),
-      ...(endOf(scene) > requestsEndOf(scene)
-        ? [part('repair', requestsEndOf(scene), endOf(scene), REPAIR_SPEED)]
+      part('requests', FIRST_REQUEST_AT, requestsEndTime(scene), REQUEST_SPEED),
+      ...(sceneEndTime(scene) > requestsEndTime(scene)
+        ? [part('repair', requestsEndTime(scene), sceneEndTime(scene), REPAIR_SPEED)]
         : []),
     ]);
   }
 
-  showEnd(scene: Scene): void {
+  showEnd(scene: PracticeScene): void {
     this.perform([
-      { id: 'end', start: { run: runOf(scene), at: endOf(scene) }, pauseMs: Infinity },
+      { id: 'end', start: { run: runOfScene(scene), at: sceneEndTime(scene) }, pauseMs: Infinity },
     ]);
   }
 
-  private perform(steps: readonly Step[]): void {
+  private perform(steps: readonly ScriptStep[]): void {
     this.app.player.play({ kind: 'lesson', id: 'practice', inputMode: 'locked', steps });
   }
 }
 
 /** Returns true once the playback shows the end of the scene. */
-export const isAtEnd = ({ guided, summary, seekStatus }: State, scene: Scene): boolean =>
-  guided?.phase === 'done' && seekStatus === null && summary.time >= endOf(scene);
+export const isSceneAtEnd = (
+  { guided, summary, seekStatus }: State,
+  scene: PracticeScene,
+): boolean =>
+  guided?.phase === 'done' && seekStatus === null && summary.time >= sceneEndTime(scene);

@@ -1,56 +1,56 @@
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { mumbai } from '../../../engine/internal.ts';
-import { dueKinds, practiceRecordIn } from '../../lesson/practice-record.ts';
-import { NUMBERED } from '../../lesson/talks.ts';
+import { questionKindsDueForReview, readPracticeRecord } from '../../lesson/practice-record.ts';
+import { SELF_STUDY_LESSONS } from '../../lesson/talks.ts';
 import { loadWords } from '../../../ui/text/load.ts';
 import type { Language } from '../../../ui/text/load.ts';
-import { loadShare } from '../../../ui/share/text/load.ts';
+import { loadShareMessages } from '../../../ui/share/text/load.ts';
 import { Button, LinkButton, QuietButton } from '../../../ui/kit/buttons.tsx';
 import { Shell, useShell } from '../../../ui/kit/context.ts';
-import type { PageContent } from '../../../ui/kit/feature.ts';
+import type { ShareablePageContent } from '../../../ui/kit/feature.ts';
 import { useLazy, usePanelChunk } from '../../../ui/kit/lazy.ts';
 import { PageSection } from '../../../ui/kit/page.tsx';
-import { drawnPlates } from '../../../ui/map/components/lazy-parts.tsx';
+import { mapOverlaysModule } from '../../../ui/map/components/lazy-parts.tsx';
 import { ShareLink } from '../../../ui/share/share-link.tsx';
-import { LearnPage } from '../learn-page.tsx';
-import { CP, reads } from './kinds/parts.ts';
-import { useLessonsHad } from './lesson-link.tsx';
-import { firstSceneOf } from './question.ts';
-import { PEOPLE } from './scene.ts';
-import type { Scene } from './scene.ts';
-import { SceneView, usePlayback } from './scene-view.tsx';
+import { LearnPageLayout } from '../learn-page.tsx';
+import { CP_SETTING, readBy } from './kinds/parts.ts';
+import { useKnownLessonIds } from './lesson-link.tsx';
+import { sceneBeforeAnswer } from './question.ts';
+import { PRACTICE_CLIENTS } from './scene.ts';
+import type { PracticeScene } from './scene.ts';
+import { QuestionSceneView, useQuestionPlayback } from './scene-view.tsx';
 import {
-  KINDS,
-  SET_SIZE,
+  QUESTION_KINDS,
+  QUESTIONS_PER_SET,
   drawNumberedSet,
   drawQuestion,
-  drawReachedSet,
+  drawSetForLessons,
   drawSet,
   newSetNumber,
-  onTopic,
-  setNumberIn,
+  findQuestionOnTopic,
+  setNumberFromQuery,
 } from './set.ts';
-import type { Kind, QuestionRef } from './set.ts';
-import { SittingView, Summary } from './sitting-view.tsx';
-import { sittingOf } from './own-sitting.ts';
+import type { QuestionKind, QuestionRef } from './set.ts';
+import { QuizView, QuizSummary } from './sitting-view.tsx';
+import { practiceQuizOf } from './own-sitting.ts';
 import type { PracticeMessages } from './text/en.ts';
 import { loadPracticeText } from './text/load.ts';
-import { chapterIn } from '../../content/chapters.ts';
-import { requestedItem } from '../../path/open-item.ts';
+import { chapterFromQuery } from '../../content/chapters.ts';
+import { requestedCourseItemStore } from '../../path/open-item.ts';
 import { ChapterQuestions } from './chapter-questions.tsx';
 import '../../../ui/share/share.css';
 import './practice.css';
 
 const load = (language: Language) =>
-  Promise.all([loadPracticeText(language), loadWords(language), drawnPlates.load()]);
+  Promise.all([loadPracticeText(language), loadWords(language), mapOverlaysModule.load()]);
 
 const queryOf = (setNumber: unknown): string =>
   typeof setNumber === 'number' ? `?practice=${setNumber}` : '?practice';
 
-export const shareContent = (): PageContent => ({
+export const practiceShareContent = (): ShareablePageContent => ({
   kind: 'plain',
-  link: { query: queryOf(setNumberIn(location.search)), fragment: '' },
+  link: { query: queryOf(setNumberFromQuery(location.search)), fragment: '' },
 });
 
 export function PracticePage() {
@@ -76,46 +76,47 @@ function Practice({ text }: { readonly text: PracticeMessages }) {
   const { app } = useShell();
   // Render again when another course item is requested. Moving from one chapter's questions to
   // another's changes only the address, which would not trigger a render.
-  useStore(requestedItem(app));
-  const control = sittingOf(app);
+  useStore(requestedCourseItemStore(app));
+  const control = practiceQuizOf(app);
   const { store, start, show } = control;
   const sitting = useStore(store);
-  const lessonsHad = useLessonsHad();
-  const chapter = chapterIn(location.search, 'practice');
+  const lessonsHad = useKnownLessonIds();
+  const chapter = chapterFromQuery(location.search, 'practice');
   if (chapter) return <ChapterQuestions key={chapter.id} text={text} chapter={chapter} />;
   const isOver = sitting?.index === sitting?.questions.length;
   if (sitting?.isOnScreen && !isOver)
-    return (
-      <SittingView text={text} sitting={sitting} control={control} onLeave={() => show(false)} />
-    );
-  const due = dueKinds(app.storage);
-  const dueCount = Math.min(SET_SIZE, KINDS.filter((kind) => due.includes(kind)).length);
-  const linked = setNumberIn(location.search);
+    return <QuizView text={text} sitting={sitting} control={control} onLeave={() => show(false)} />;
+  const due = questionKindsDueForReview(app.storage);
+  const dueCount = Math.min(
+    QUESTIONS_PER_SET,
+    QUESTION_KINDS.filter((kind) => due.includes(kind)).length,
+  );
+  const linked = setNumberFromQuery(location.search);
   const firstDue =
-    typeof linked === 'number' ? undefined : KINDS.find((kind) => due.includes(kind));
-  const record = practiceRecordIn(app.storage);
+    typeof linked === 'number' ? undefined : QUESTION_KINDS.find((kind) => due.includes(kind));
+  const record = readPracticeRecord(app.storage);
   const asMissed = (ref: QuestionRef) =>
-    due.includes(ref.kind) ? onTopic(ref, record[ref.kind]?.topic) : ref;
+    due.includes(ref.kind) ? findQuestionOnTopic(ref, record[ref.kind]?.topic) : ref;
   const startWhole = () => start(drawSet(newSetNumber(), due).map(asMissed), null);
   const startOwn = (): void => {
     const seed = newSetNumber();
-    const missed = KINDS.filter((kind) => due.includes(kind)).map((kind) =>
+    const missed = QUESTION_KINDS.filter((kind) => due.includes(kind)).map((kind) =>
       asMissed({ kind, seed }),
     );
-    start(drawReachedSet(seed, missed, lessonsHad), null);
+    start(drawSetForLessons(seed, missed, lessonsHad), null);
   };
-  const isLimited = typeof linked !== 'number' && lessonsHad.length < NUMBERED.length;
+  const isLimited = typeof linked !== 'number' && lessonsHad.length < SELF_STUDY_LESSONS.length;
   const startSet = (number: number) => start(drawNumberedSet(number), number);
   if (sitting?.isOnScreen)
     return (
-      <LearnPage title={text.page.title}>
-        <Summary text={text} sitting={sitting} onMore={startOwn} />
+      <LearnPageLayout title={text.page.title}>
+        <QuizSummary text={text} sitting={sitting} onMore={startOwn} />
         <ForClass text={text} onTry={startSet} />
-      </LearnPage>
+      </LearnPageLayout>
     );
   const Start = isOver ? Button : QuietButton;
   return (
-    <LearnPage title={text.page.title}>
+    <LearnPageLayout title={text.page.title}>
       <div className="practice-start">
         <Example key={firstDue} text={text} kind={firstDue} />
         <div>
@@ -146,7 +147,7 @@ function Practice({ text }: { readonly text: PracticeMessages }) {
           {text.page.toInterview}
         </QuietButton>
       </PageSection>
-    </LearnPage>
+    </LearnPageLayout>
   );
 }
 
@@ -156,15 +157,15 @@ const ISLAND = mumbai.cuts[0]!;
  * The default picture of the start page. It shows the partition from the app's opening demo, which
  * the learner has already seen.
  */
-const EXAMPLE: Scene = {
-  setting: CP,
+const EXAMPLE: PracticeScene = {
+  setting: CP_SETTING,
   layout: {
     cut: ISLAND.fibres,
     sides: ISLAND.groups.map(({ hosts }) => hosts),
     hostOf: { asha: 'nariman-point', ravi: 'andheri' },
   },
   initial: 600,
-  acts: PEOPLE.map(reads),
+  acts: PRACTICE_CLIENTS.map(readBy),
 };
 
 /**
@@ -176,12 +177,14 @@ function Example({
   kind,
 }: {
   readonly text: PracticeMessages;
-  readonly kind: Kind | undefined;
+  readonly kind: QuestionKind | undefined;
 }) {
   const [question] = useState(() => kind && drawQuestion({ kind, seed: 1 }));
-  const scene = question ? firstSceneOf(question) : EXAMPLE;
-  const playback = usePlayback((created) => created.ask(scene));
-  return <SceneView text={text} playback={playback} scene={scene} open={question?.chooses} />;
+  const scene = question ? sceneBeforeAnswer(question) : EXAMPLE;
+  const playback = useQuestionPlayback((created) => created.ask(scene));
+  return (
+    <QuestionSceneView text={text} playback={playback} scene={scene} open={question?.chooses} />
+  );
 }
 
 function ForClass(props: {
@@ -190,7 +193,7 @@ function ForClass(props: {
 }) {
   const { page, end } = props.text;
   const [number, setNumber] = useState<number | null>(null);
-  const share = useLazy(number === null ? null : loadShare);
+  const share = useLazy(number === null ? null : loadShareMessages);
   return (
     <PageSection title={page.forClass} hint={page.forClassMeans}>
       <div className="panel-buttons">

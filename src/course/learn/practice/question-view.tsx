@@ -8,27 +8,27 @@ import type { ReadingValues } from '../../../engine/internal.ts';
 import { personName, placeName } from '../../../ui/text/names.ts';
 import { Button, QuietButton } from '../../../ui/kit/buttons.tsx';
 import { useShell } from '../../../ui/kit/context.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import type { PageTaskRunner } from '../../../worker/tasks/client.ts';
-import { Tick } from '../../lesson/views/tick.tsx';
-import { LessonAhead, LessonLink } from './lesson-link.tsx';
-import { isAtEnd } from './playback.ts';
-import { firstSceneOf, measurementsOf, rightOptions } from './question.ts';
-import type { Option, Question, Wording } from './question.ts';
-import { SceneView, usePlayback } from './scene-view.tsx';
+import { GoalStatusIcon } from '../../lesson/views/tick.tsx';
+import { UnreachedLessonNote, LessonLink } from './lesson-link.tsx';
+import { isSceneAtEnd } from './playback.ts';
+import { sceneBeforeAnswer, measurementTasksOf, rightOptions } from './question.ts';
+import type { QuestionOption, PracticeQuestion, QuestionTextContext } from './question.ts';
+import { QuestionSceneView, useQuestionPlayback } from './scene-view.tsx';
 import { drawQuestion } from './set.ts';
 import type { QuestionRef } from './set.ts';
-import type { SittingControl } from './sitting.ts';
+import type { QuizController } from './sitting.ts';
 import type { PracticeMessages } from './text/en.ts';
 
 /**
  * Simulates each option's run in a worker, and returns the metrics of each run. Returns null until
  * they are ready, and 'failed' on an error.
  */
-function useReadings(runner: PageTaskRunner, question: Question) {
+function useReadings(runner: PageTaskRunner, question: PracticeQuestion) {
   const [readings, setReadings] = useState<readonly ReadingValues[] | 'failed' | null>(null);
   useEffect(() => {
-    runner.collect('lessonReadings', measurementsOf(question)).then(
+    runner.collect('lessonReadings', measurementTasksOf(question)).then(
       (results) => setReadings(results.flat()),
       () => setReadings('failed'),
     );
@@ -39,17 +39,17 @@ function useReadings(runner: PageTaskRunner, question: Question) {
 /** Moves the focus to an element when it appears, so that a screen reader reads it and Tab goes on from there. */
 const focusOnMount = (element: HTMLElement | null): void => element?.focus({ preventScroll: true });
 
-export function QuestionView(props: {
+export function PracticeQuestionView(props: {
   readonly text: PracticeMessages;
   readonly runner: PageTaskRunner;
-  readonly control: SittingControl;
+  readonly control: QuizController;
   readonly asked: QuestionRef;
   readonly chosenId: string | undefined;
 }) {
   const { text, asked, chosenId, control: sitting } = props;
   const { words } = useShell();
   const question = useMemo(() => drawQuestion(asked), [asked]);
-  const wording: Wording = {
+  const wording: QuestionTextContext = {
     text,
     nameOf: (person) => personName(words, person),
     placeOf: (host) => placeName(words, host),
@@ -57,12 +57,12 @@ export function QuestionView(props: {
   const readings = useReadings(props.runner, question);
   const chosen = question.options.find(({ id }) => id === chosenId);
   const [played, setPlayed] = useState(chosen);
-  const playback = usePlayback((created) =>
-    played ? created.showEnd(played.scene) : created.ask(firstSceneOf(question)),
+  const playback = useQuestionPlayback((created) =>
+    played ? created.showEnd(played.scene) : created.ask(sceneBeforeAnswer(question)),
   );
   const hasEnded = useStore(
     playback.app.store,
-    (state) => !!played && isAtEnd(state, played.scene),
+    (state) => !!played && isSceneAtEnd(state, played.scene),
   );
   const hasCrashed = useStore(playback.app.store, ({ fatalError }) => fatalError !== null);
   const measured = readings === 'failed' ? null : readings;
@@ -71,7 +71,7 @@ export function QuestionView(props: {
   useEffect(() => {
     if (chosen && isJudged) sitting.answer({ option: chosen.id, isRight: chosen === right });
   }, [sitting, chosen, isJudged, right]);
-  const play = (option: Option): void => {
+  const play = (option: QuestionOption): void => {
     if (!chosen) sitting.choose(option.id);
     setPlayed(option);
     playback.play(option.scene);
@@ -103,10 +103,10 @@ export function QuestionView(props: {
   };
   return (
     <>
-      <SceneView
+      <QuestionSceneView
         text={text}
         playback={playback}
-        scene={played?.scene ?? firstSceneOf(question)}
+        scene={played?.scene ?? sceneBeforeAnswer(question)}
         open={played ? undefined : question.chooses}
       />
       <div className="practice-panel">{panel()}</div>
@@ -115,20 +115,20 @@ export function QuestionView(props: {
 }
 
 interface PanelProps {
-  readonly question: Question;
-  readonly wording: Wording;
+  readonly question: PracticeQuestion;
+  readonly wording: QuestionTextContext;
 }
 
 function Asking({
   question,
   wording,
   onChoose,
-}: PanelProps & { readonly onChoose: (option: Option) => void }) {
+}: PanelProps & { readonly onChoose: (option: QuestionOption) => void }) {
   return (
     <>
       <div ref={focusOnMount} tabIndex={-1} className="practice-words">
-        <LessonAhead text={wording.text} id={question.lesson} />
-        <p>{linkTerms(question.story(wording))}</p>
+        <UnreachedLessonNote text={wording.text} id={question.lesson} />
+        <p>{linkGlossaryTerms(question.story(wording))}</p>
         <h3 id="practice-prompt">{question.prompt(wording)}</h3>
       </div>
       <fieldset className="practice-options" aria-labelledby="practice-prompt">
@@ -153,7 +153,7 @@ function Playing({
   wording,
   played,
   onSkip,
-}: PanelProps & { readonly played: Option; readonly onSkip: () => void }) {
+}: PanelProps & { readonly played: QuestionOption; readonly onSkip: () => void }) {
   const { sitting: text } = wording.text;
   const answer = played.label(wording);
   return (
@@ -174,15 +174,15 @@ function Playing({
 
 function Result(
   props: PanelProps &
-    Readonly<Record<'chosen' | 'played' | 'right', Option>> & {
+    Readonly<Record<'chosen' | 'played' | 'right', QuestionOption>> & {
       readonly readings: ReadingValues;
-      readonly onPlay: (option: Option) => void;
+      readonly onPlay: (option: QuestionOption) => void;
       readonly onNext: () => void;
     },
 ) {
   const { question, wording, chosen, played, right } = props;
   const { sitting: text } = wording.text;
-  const labelOf = (option: Option) => ({ answer: option.label(wording) });
+  const labelOf = (option: QuestionOption) => ({ answer: option.label(wording) });
   // Offer to play another option for comparison: first the right option, and after that the option
   // that follows it.
   const { options } = question;
@@ -195,7 +195,7 @@ function Result(
   const reason = question.why(wording, props.readings, played.scene).join(' ');
   const verdict = (
     <h3>
-      {chosen === right && <Tick status="met" />}{' '}
+      {chosen === right && <GoalStatusIcon status="met" />}{' '}
       {text[chosen === right ? 'right' : 'answer'](labelOf(right))}
     </h3>
   );
@@ -209,13 +209,13 @@ function Result(
         )}
         {chosen !== right && (
           <p className="practice-said">
-            <Tick status="wrong" label={wording.text.end.marks.wrong} />{' '}
+            <GoalStatusIcon status="wrong" label={wording.text.end.marks.wrong} />{' '}
             {text[question.chooses && played === chosen ? 'yourRun' : 'youSaid'](labelOf(chosen))}
             {mistake && <span className="practice-mistake">{mistake}</span>}
           </p>
         )}
         {!explainsMistake && verdict}
-        <p>{linkTerms(reason.replaceAll(' = ', '\u00a0=\u00a0'))}</p>
+        <p>{linkGlossaryTerms(reason.replaceAll(' = ', '\u00a0=\u00a0'))}</p>
         {explainsMistake && verdict}
         {whyRight && <p>{whyRight}</p>}
         {chosen !== right && <LessonLink text={wording.text} id={question.lesson} />}

@@ -12,25 +12,25 @@ import { personName } from '../../../ui/text/names.ts';
 import { Shell, useApp, useShell } from '../../../ui/kit/context.ts';
 import { createScreen } from '../../../ui/kit/screen.ts';
 import type { MapStageProps } from '../../../ui/map/components/map-stage.tsx';
-import { tagLayers } from '../../../ui/map/components/map-tags.tsx';
+import { storyTagLayers } from '../../../ui/map/components/map-tags.tsx';
 import type { FrameSource } from '../../../ui/map/components/use-painter.ts';
 import type { MapModel, TagModel } from '../../../ui/map/render/map-model.ts';
 import { missedPayment } from '../../figure/line.ts';
 import { LiveMap } from '../../../ui/map/run/map-wiring.tsx';
-import { useFocusedShell } from '../../../ui/systems/about.ts';
-import { Playback } from './playback.ts';
-import type { Question } from './question.ts';
-import { HOSTS, PEOPLE, requestsEndOf, sideOf } from './scene.ts';
-import type { Act, Person, Scene } from './scene.ts';
+import { useRewordedShell } from '../../../ui/systems/about.ts';
+import { QuestionPlayback } from './playback.ts';
+import type { PracticeQuestion } from './question.ts';
+import { HOSTS, PRACTICE_CLIENTS, requestsEndTime, hostsOnSideOf } from './scene.ts';
+import type { SceneRequest, Person, PracticeScene } from './scene.ts';
 import type { PracticeMessages } from './text/en.ts';
 
 /**
  * Creates and runs the player of a question's scenes for the lifetime of the component. `begin` is
  * called once, to show the first scene.
  */
-export function usePlayback(begin: (playback: Playback) => void): Playback {
+export function useQuestionPlayback(begin: (playback: QuestionPlayback) => void): QuestionPlayback {
   const [playback] = useState(() => {
-    const created = new Playback(browserFigurePorts());
+    const created = new QuestionPlayback(browserFigurePorts());
     begin(created);
     return created;
   });
@@ -43,17 +43,17 @@ export function usePlayback(begin: (playback: Playback) => void): Playback {
 
 interface SceneProps {
   readonly text: PracticeMessages;
-  readonly scene: Scene;
+  readonly scene: PracticeScene;
 }
 
-export function SceneView({
+export function QuestionSceneView({
   playback: { app },
   open,
   ...props
 }: SceneProps & {
-  readonly playback: Playback;
+  readonly playback: QuestionPlayback;
   /** The setting that the learner still has to choose. Its value is hidden until then. */
-  readonly open?: Question['chooses'];
+  readonly open?: PracticeQuestion['chooses'];
 }) {
   const { words, language } = useShell();
   const { setting, acts, leader } = props.scene;
@@ -65,7 +65,7 @@ export function SceneView({
     () => screen.setState({ storyMap: { clients: clients.split(','), leaderName } }),
     [screen, clients, leaderName],
   );
-  const shell = useFocusedShell(
+  const shell = useRewordedShell(
     useMemo(
       () => ({ app, words, language, screen, isFigure: true }),
       [app, words, language, screen],
@@ -149,8 +149,8 @@ const passingTags = (
 const requestOf = ({ phones }: State['summary'], person: Person) =>
   phones.find(({ client }) => client === person)?.lastOperation;
 
-const isRepaired = (scene: Scene, { time }: State['summary']): boolean =>
-  !!scene.repairs && time > requestsEndOf(scene);
+const isRepaired = (scene: PracticeScene, { time }: State['summary']): boolean =>
+  !!scene.repairs && time > requestsEndTime(scene);
 
 function SceneMap({ text, scene }: SceneProps) {
   const { app, words, isTextLoading } = useShell();
@@ -167,7 +167,7 @@ function SceneMap({ text, scene }: SceneProps) {
     ({ frameSource, model }: { frameSource: FrameSource; model: MapModel }) =>
       ({
         model: plainModel(text, words.map.refuses, refusers.split(','), model),
-        highlights: tagLayers(passingTags(text, app.store.getState().scenario, model)),
+        highlights: storyTagLayers(passingTags(text, app.store.getState().scenario, model)),
         onView: undefined,
         kind: 'phone',
         role: 'group',
@@ -193,7 +193,7 @@ function SceneMap({ text, scene }: SceneProps) {
 /** Returns the text for the outcome of a finished request, and whether that outcome is bad. */
 function replyOf(
   { text: { tags }, scene: { data } }: SceneProps,
-  act: Act,
+  act: SceneRequest,
   request: OperationRecord,
   { operations, recentRepair }: State['summary'],
 ): { readonly text: string; readonly isBad: boolean } {
@@ -213,7 +213,7 @@ function replyOf(
 }
 
 /** Returns the total amount of the confirmed payments or likes among `acts`. */
-const confirmedSum = (summary: State['summary'], acts: readonly Act[]): number =>
+const confirmedSum = (summary: State['summary'], acts: readonly SceneRequest[]): number =>
   sum(acts, (act) =>
     act.kind !== 'read' && requestOf(summary, act.by)?.outcome === 'ok' ? act.amount : 0,
   );
@@ -229,12 +229,12 @@ function sideNote(
   summary: State['summary'],
 ): string {
   const { layout, acts, initial, data, crashed = [] } = scene;
-  const side = scene.cutAfter && summary.groups.length <= 1 ? HOSTS : sideOf(layout, person);
+  const side = scene.cutAfter && summary.groups.length <= 1 ? HOSTS : hostsOnSideOf(layout, person);
   if (!isRepaired(scene, summary))
     return tags.reach({ size: side.filter((host) => !crashed.includes(host)).length });
   const sum = confirmedSum(
     summary,
-    acts.filter(({ by }) => sideOf(layout, by) === side),
+    acts.filter(({ by }) => hostsOnSideOf(layout, by) === side),
   );
   return tags.before({ value: data ? String(initial + sum) : rupees(initial - sum) });
 }
@@ -260,7 +260,11 @@ function People(props: SceneProps) {
         const alarm = act === acts.at(-1) && excess;
         return (
           <li key={act.by}>
-            <i aria-hidden="true" data-round={act.by === PEOPLE[0]} data-side={side?.sideColour}>
+            <i
+              aria-hidden="true"
+              data-round={act.by === PRACTICE_CLIENTS[0]}
+              data-side={side?.sideColour}
+            >
               {tags.initials[act.by]}
             </i>
             <b>

@@ -3,7 +3,7 @@
  * scene has Mumbai's five replicas, a partition, a consistency mode, and the requests of the two
  * clients, Asha and Ravi.
  */
-import { ENGINE_REVISION, mumbai, sidesOf, majorityOf } from '../../../engine/internal.ts';
+import { ENGINE_REVISION, mumbai, partitionSidesOf, majorityOf } from '../../../engine/internal.ts';
 import type {
   Intervention,
   KeySettings,
@@ -12,13 +12,13 @@ import type {
   SeededRandom,
 } from '../../../engine/internal.ts';
 
-export const PEOPLE = ['asha', 'ravi'] as const;
-export type Person = (typeof PEOPLE)[number];
+export const PRACTICE_CLIENTS = ['asha', 'ravi'] as const;
+export type Person = (typeof PRACTICE_CLIENTS)[number];
 
 export const HOSTS = mumbai.hosts.map(({ id }) => id);
-export const MAJORITY = majorityOf(HOSTS.length);
+export const MAJORITY_SIZE = majorityOf(HOSTS.length);
 
-export type Setting =
+export type ConsistencySetting =
   | { readonly mode: 'cp' | 'ap' }
   | { readonly mode: 'tunable'; readonly read: number; readonly write: number };
 
@@ -26,13 +26,13 @@ export type Setting =
  * A partition of the replicas: the cut cables, the hosts on each side, and the replica that each
  * person uses.
  */
-export interface Layout {
+export interface PartitionLayout {
   readonly cut: readonly string[];
   readonly sides: readonly (readonly string[])[];
   readonly hostOf: Readonly<Record<Person, string>>;
 }
 
-export type Act =
+export type SceneRequest =
   | { readonly kind: 'read'; readonly by: Person }
   | {
       readonly kind: 'pay' | 'add';
@@ -42,9 +42,9 @@ export type Act =
       readonly isConcurrent?: boolean;
     };
 
-export interface Scene {
-  readonly setting: Setting;
-  readonly layout: Layout;
+export interface PracticeScene {
+  readonly setting: ConsistencySetting;
+  readonly layout: PartitionLayout;
   readonly initial: number;
   /** The kind of data that is stored. If it is absent, the value is a wallet's balance. */
   readonly data?: KeySettings & { readonly unit: 'likes' | 'seats' };
@@ -56,7 +56,7 @@ export interface Scene {
    * the map then marks the leader.
    */
   readonly leader?: string;
-  readonly acts: readonly Act[];
+  readonly acts: readonly SceneRequest[];
   /** True if the partition heals after the requests. */
   readonly repairs?: boolean;
   /** If set, the partition starts this long after the first request, instead of before it. */
@@ -83,8 +83,8 @@ const isHardToSee = (side: readonly string[]): boolean =>
   side.join() === CROWDED_SITE ||
   (side.includes('nariman-point') && side.includes('vashi') && !side.includes('bkc'));
 
-function layoutsOf(fibres: readonly string[]): Layout[] {
-  const sides = sidesOf(mumbai, fibres).map(({ hosts }) => hosts);
+function layoutsOf(fibres: readonly string[]): PartitionLayout[] {
+  const sides = partitionSidesOf(mumbai, fibres).map(({ hosts }) => hosts);
   const isNeeded = ({ a, b }: { a: string; b: string }) =>
     !sides.some((side) => side.includes(a) && side.includes(b));
   // Reject cuts that make more than three sides. Also reject cuts that include a cable within a
@@ -100,36 +100,42 @@ function layoutsOf(fibres: readonly string[]): Layout[] {
   );
 }
 
-let layouts: readonly Layout[] | undefined;
+let layouts: readonly PartitionLayout[] | undefined;
 
 /**
  * Picks a random layout that satisfies `fits`. A layout divides the replicas into at most three
  * sides, and puts the two people at different replicas.
  */
-export function drawLayout(random: SeededRandom, fits: (layout: Layout) => boolean): Layout {
+export function randomLayout(
+  random: SeededRandom,
+  fits: (layout: PartitionLayout) => boolean,
+): PartitionLayout {
   layouts ??= mumbai.fibres
     .reduce<string[][]>((cuts, { id }) => cuts.flatMap((cut) => [cut, [...cut, id]]), [[]])
     .flatMap(layoutsOf);
   return random.oneOf(layouts.filter(fits));
 }
 
-export const sideOf = ({ sides, hostOf }: Layout, person: Person): readonly string[] =>
-  sides.find((side) => side.includes(hostOf[person]))!;
+export const hostsOnSideOf = (
+  { sides, hostOf }: PartitionLayout,
+  person: Person,
+): readonly string[] => sides.find((side) => side.includes(hostOf[person]))!;
 /** Returns the number of replicas on the person's side of the partition. */
-export const sizeOf = (layout: Layout, person: Person): number => sideOf(layout, person).length;
-export const areTogether = (layout: Layout): boolean =>
-  sideOf(layout, 'asha') === sideOf(layout, 'ravi');
-export const isWhole = ({ sides }: Layout): boolean => sides.length === 1;
+export const sideSizeOf = (layout: PartitionLayout, person: Person): number =>
+  hostsOnSideOf(layout, person).length;
+export const areClientsOnSameSide = (layout: PartitionLayout): boolean =>
+  hostsOnSideOf(layout, 'asha') === hostsOnSideOf(layout, 'ravi');
+export const hasNoPartition = ({ sides }: PartitionLayout): boolean => sides.length === 1;
 /** Returns true if there are exactly two sides, with one person on each. */
-export const isSplit = (layout: Layout): boolean =>
-  layout.sides.length === 2 && !areTogether(layout);
+export const areClientsSeparated = (layout: PartitionLayout): boolean =>
+  layout.sides.length === 2 && !areClientsOnSameSide(layout);
 
 const FAULTS_AT: Micros = 1_000_000;
 /**
  * The time of the first request. By then every replica has detected the faults, and a majority has
  * elected a leader.
  */
-export const ASKED_AT: Micros = 4_000_000;
+export const FIRST_REQUEST_AT: Micros = 4_000_000;
 /**
  * The time allowed for each request. It is longer than the slowest request takes, including its
  * replication to the other replicas.
@@ -140,19 +146,19 @@ const CONVERGENCE: Micros = 3_000_000;
 const AFTER_TIMEOUT: Micros = 1_100_000;
 const KEY = 'wallet';
 
-const startOf = (acts: readonly Act[], index: number): Micros =>
-  ASKED_AT +
+const startOf = (acts: readonly SceneRequest[], index: number): Micros =>
+  FIRST_REQUEST_AT +
   REQUEST_DURATION *
     acts.slice(1, index + 1).filter((act) => act.kind === 'read' || !act.isConcurrent).length;
 
-export const requestsEndOf = ({ acts }: Scene): Micros =>
+export const requestsEndTime = ({ acts }: PracticeScene): Micros =>
   startOf(acts, acts.length - 1) + REQUEST_DURATION;
-export const endOf = (scene: Scene): Micros =>
-  requestsEndOf(scene) + (scene.repairs || scene.cutAfter ? CONVERGENCE : 0);
+export const sceneEndTime = (scene: PracticeScene): Micros =>
+  requestsEndTime(scene) + (scene.repairs || scene.cutAfter ? CONVERGENCE : 0);
 
 export const CLOCK_LEAD_MINUTES = 2;
 
-function interventionsOf(scene: Scene): Intervention[] {
+function interventionsOf(scene: PracticeScene): Intervention[] {
   const { layout, crashed = [], fastClock, acts, cutAfter } = scene;
   const at = FAULTS_AT;
   const fibres = [...layout.cut];
@@ -174,13 +180,13 @@ function interventionsOf(scene: Scene): Intervention[] {
           ? { kind: 'check', key: KEY }
           : { kind: 'change', key: KEY, change: { kind: act.kind, amount: act.amount } },
     });
-  if (scene.repairs) all.push({ kind: 'heal', at: requestsEndOf(scene) + 1, fibres });
-  if (cutAfter) all.push({ kind: 'cut', at: ASKED_AT + cutAfter, fibres });
-  if (scene.retryId) all.push({ kind: 'heal', at: ASKED_AT + AFTER_TIMEOUT, fibres });
+  if (scene.repairs) all.push({ kind: 'heal', at: requestsEndTime(scene) + 1, fibres });
+  if (cutAfter) all.push({ kind: 'cut', at: FIRST_REQUEST_AT + cutAfter, fibres });
+  if (scene.retryId) all.push({ kind: 'heal', at: FIRST_REQUEST_AT + AFTER_TIMEOUT, fibres });
   return all;
 }
 
-export function runOf(scene: Scene): Run {
+export function runOfScene(scene: PracticeScene): Run {
   const { setting, initial, data, leader, retryId } = scene;
   const main = {
     ...setting,

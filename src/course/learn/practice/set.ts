@@ -8,40 +8,50 @@
  * answers.
  */
 import { SeededRandom } from '../../../engine/internal.ts';
-import { crash, latency, majority, quorum } from './kinds/availability.ts';
-import { product, survive } from './kinds/choices.ts';
-import { overlap, race, read } from './kinds/consistency.ts';
-import { clock, lost, merge, repair } from './kinds/repair.ts';
-import { retry, timeout } from './kinds/timeouts.ts';
-import { firstSceneOf, shuffled } from './question.ts';
-import type { Draw, Question } from './question.ts';
-import { PEOPLE, sizeOf } from './scene.ts';
+import {
+  drawCrashQuestion,
+  drawLatencyQuestion,
+  drawMajorityQuestion,
+  drawQuorumQuestion,
+} from './kinds/availability.ts';
+import { drawChooseModeQuestion, drawChooseQuorumsQuestion } from './kinds/choices.ts';
+import { drawOverlapQuestion, drawRaceQuestion, drawReadQuestion } from './kinds/consistency.ts';
+import {
+  drawClockSkewQuestion,
+  drawLostWriteQuestion,
+  drawMergeQuestion,
+  drawRepairQuestion,
+} from './kinds/repair.ts';
+import { drawRetryQuestion, drawTimeoutQuestion } from './kinds/timeouts.ts';
+import { sceneBeforeAnswer, shuffled } from './question.ts';
+import type { QuestionGenerator, PracticeQuestion } from './question.ts';
+import { PRACTICE_CLIENTS, sideSizeOf } from './scene.ts';
 
 /**
  * The generator of each kind of question, in the order in which a set on the whole course asks
  * them. Add a new kind at the end. The random numbers of the kinds that are not in `NUMBERED_KINDS`
  * depend on their order here, and saved attempts depend on those numbers.
  */
-export const DRAWS = {
-  majority,
-  read,
-  repair,
-  product,
-  merge,
-  timeout,
-  retry,
-  lost,
-  crash,
-  latency,
-  clock,
-  quorum,
-  overlap,
-  survive,
-  race,
+export const QUESTION_GENERATORS = {
+  majority: drawMajorityQuestion,
+  read: drawReadQuestion,
+  repair: drawRepairQuestion,
+  product: drawChooseModeQuestion,
+  merge: drawMergeQuestion,
+  timeout: drawTimeoutQuestion,
+  retry: drawRetryQuestion,
+  lost: drawLostWriteQuestion,
+  crash: drawCrashQuestion,
+  latency: drawLatencyQuestion,
+  clock: drawClockSkewQuestion,
+  quorum: drawQuorumQuestion,
+  overlap: drawOverlapQuestion,
+  survive: drawChooseQuorumsQuestion,
+  race: drawRaceQuestion,
 };
 
-export type Kind = keyof typeof DRAWS;
-export const KINDS = Object.keys(DRAWS) as Kind[];
+export type QuestionKind = keyof typeof QUESTION_GENERATORS;
+export const QUESTION_KINDS = Object.keys(QUESTION_GENERATORS) as QuestionKind[];
 
 /**
  * The kinds of question in a numbered set (`?practice=NUMBER`). Never change this list, because its
@@ -65,12 +75,12 @@ const NUMBERED_KINDS = [
 type NumberedKind = (typeof NUMBERED_KINDS)[number];
 
 /** Identifies a question. The same kind and seed always generate the same question. */
-export interface QuestionRef<Name extends string = Kind> {
+export interface QuestionRef<Name extends string = QuestionKind> {
   readonly kind: Name;
   readonly seed: number;
 }
 
-export const SET_SIZE = 10;
+export const QUESTIONS_PER_SET = 10;
 const ALWAYS_ASKED: readonly NumberedKind[] = ['majority', 'product'];
 
 /**
@@ -84,7 +94,7 @@ function chooseKinds<Name extends string>(
 ): QuestionRef<Name | NumberedKind>[] {
   const drawn = shuffled(new SeededRandom(seed), kinds);
   const wanted = [...missed, ...ALWAYS_ASKED, ...drawn];
-  const chosen = [...new Set(wanted)].slice(0, SET_SIZE);
+  const chosen = [...new Set(wanted)].slice(0, QUESTIONS_PER_SET);
   return [...new Set([...missed, ...kinds])]
     .filter((kind) => chosen.includes(kind))
     .map((kind) => ({ kind, seed }));
@@ -94,13 +104,15 @@ function chooseKinds<Name extends string>(
  * Returns the functions that generate questions and sets from the generators in `draws`. Kinds that
  * are not in `NUMBERED_KINDS` appear only in a learner's personal sets.
  */
-export function questionBank<Name extends string>(draws: Record<Name | NumberedKind, Draw>) {
+export function questionBank<Name extends string>(
+  draws: Record<Name | NumberedKind, QuestionGenerator>,
+) {
   const kinds = Object.keys(draws) as (keyof typeof draws)[];
   // Give each kind its own stream of random numbers. Newer kinds come last, so that adding a kind
   // does not change the streams of the others.
   const streams = [...new Set([...NUMBERED_KINDS, ...kinds])];
 
-  const drawQuestion = ({ kind, seed }: QuestionRef<keyof typeof draws>): Question => {
+  const drawQuestion = ({ kind, seed }: QuestionRef<keyof typeof draws>): PracticeQuestion => {
     const random = new SeededRandom(seed, streams.indexOf(kind) + 1);
     const question = draws[kind](random);
     return { ...question, options: shuffled(random, question.options) };
@@ -121,7 +133,8 @@ export function questionBank<Name extends string>(draws: Record<Name | NumberedK
   return { drawQuestion, drawNumberedSet, drawSet };
 }
 
-export const { drawQuestion, drawNumberedSet, drawSet } = questionBank<Kind>(DRAWS);
+export const { drawQuestion, drawNumberedSet, drawSet } =
+  questionBank<QuestionKind>(QUESTION_GENERATORS);
 
 const MAX_SET_NUMBER = 999_999;
 
@@ -132,7 +145,7 @@ export const newSetNumber = (): number =>
  * Returns the number in the query string `?practice=NUMBER`, null if there is none, or 'damaged' if
  * the value is not a valid set number.
  */
-export function setNumberIn(search: string): number | null | 'damaged' {
+export function setNumberFromQuery(search: string): number | null | 'damaged' {
   const text = new URLSearchParams(search).get('practice');
   if (!text) return null;
   return /^[1-9]\d*$/.test(text) && Number(text) <= MAX_SET_NUMBER ? Number(text) : 'damaged';
@@ -142,7 +155,7 @@ export function setNumberIn(search: string): number | null | 'damaged' {
  * Returns another question of the same kind. Its seed is above all set numbers, so it is not one of
  * a numbered set's ten questions.
  */
-export const retryOf = ({ kind, seed }: QuestionRef): QuestionRef => ({
+export const withNextSeed = ({ kind, seed }: QuestionRef): QuestionRef => ({
   kind,
   seed: seed + MAX_SET_NUMBER,
 });
@@ -151,9 +164,9 @@ export const retryOf = ({ kind, seed }: QuestionRef): QuestionRef => ({
  * Returns the question's topic: the id of its lesson, followed by its consistency mode or by the
  * setting that the learner has to choose.
  */
-export function topicOf(ref: QuestionRef): string {
+export function questionTopic(ref: QuestionRef): string {
   const question = drawQuestion(ref);
-  return `${question.lesson} ${question.chooses ?? firstSceneOf(question).setting.mode}`;
+  return `${question.lesson} ${question.chooses ?? sceneBeforeAnswer(question).setting.mode}`;
 }
 
 /**
@@ -164,7 +177,7 @@ export function topicOf(ref: QuestionRef): string {
 const MOST_DRAWS = 200;
 
 function firstFrom(ref: QuestionRef, fits: (tried: QuestionRef) => boolean): QuestionRef | null {
-  for (let tried = ref, draws = 0; draws < MOST_DRAWS; tried = retryOf(tried), draws++)
+  for (let tried = ref, draws = 0; draws < MOST_DRAWS; tried = withNextSeed(tried), draws++)
     if (fits(tried)) return tried;
   return null;
 }
@@ -173,20 +186,19 @@ function firstFrom(ref: QuestionRef, fits: (tried: QuestionRef) => boolean): Que
  * Returns the first question whose topic starts with `topic`, trying `ref` and then further seeds
  * of the same kind. Returns `ref` if none is found.
  */
-export const onTopic = (ref: QuestionRef, topic = ''): QuestionRef =>
-  firstFrom(ref, (tried) => topicOf(tried).startsWith(topic)) ?? ref;
+export const findQuestionOnTopic = (ref: QuestionRef, topic = ''): QuestionRef =>
+  firstFrom(ref, (tried) => questionTopic(tried).startsWith(topic)) ?? ref;
 
 /**
  * Returns a key for the facts from which the learner has to reason. Questions that differ only in
  * amounts or place names have the same key.
  */
 function premisesOf(ref: QuestionRef): string {
-  const { setting, data, layout, leader, fastClock, crashed, cutAfter, retryId } = firstSceneOf(
-    drawQuestion(ref),
-  );
+  const { setting, data, layout, leader, fastClock, crashed, cutAfter, retryId } =
+    sceneBeforeAnswer(drawQuestion(ref));
   if (cutAfter) return JSON.stringify([cutAfter, retryId]);
-  const people = PEOPLE.map((person) => [
-    sizeOf(layout, person),
+  const people = PRACTICE_CLIENTS.map((person) => [
+    sideSizeOf(layout, person),
     layout.hostOf[person] === leader,
     layout.hostOf[person] === fastClock,
   ]);
@@ -197,28 +209,30 @@ function premisesOf(ref: QuestionRef): string {
  * Returns the question to ask after a wrong answer to `missed`. It has the same lesson and mode. If
  * possible, its premises differ from those of every question in `asked`.
  */
-export function secondTryOf(missed: QuestionRef, asked: readonly QuestionRef[]): QuestionRef {
+export function followUpQuestion(missed: QuestionRef, asked: readonly QuestionRef[]): QuestionRef {
   const { lesson, secondTry } = drawQuestion(missed);
-  const topic = secondTry ? `${lesson} ${secondTry[1]}` : topicOf(missed);
-  const first = retryOf({ ...missed, kind: secondTry?.[0] ?? missed.kind });
+  const topic = secondTry ? `${lesson} ${secondTry[1]}` : questionTopic(missed);
+  const first = withNextSeed({ ...missed, kind: secondTry?.[0] ?? missed.kind });
   const known = new Set(asked.map(premisesOf));
   return (
-    firstFrom(first, (tried) => topicOf(tried) === topic && !known.has(premisesOf(tried))) ??
-    onTopic(first, topic)
+    firstFrom(first, (tried) => questionTopic(tried) === topic && !known.has(premisesOf(tried))) ??
+    findQuestionOnTopic(first, topic)
   );
 }
 
 /**
  * The questions of a chapter. Each is given as a kind of question and a prefix of its topic (see
- * `topicOf`).
+ * `questionTopic`).
  */
-export type ChapterTopics = readonly (readonly [kind: Kind, topic: string])[];
+export type ChapterTopics = readonly (readonly [kind: QuestionKind, topic: string])[];
 
 export const drawChapterSet = (
   { questions }: { readonly questions: ChapterTopics },
   seed: number,
 ): QuestionRef[] =>
-  questions.map(([kind, lesson], index) => onTopic({ kind, seed: seed + index }, lesson));
+  questions.map(([kind, lesson], index) =>
+    findQuestionOnTopic({ kind, seed: seed + index }, lesson),
+  );
 
 /**
  * Returns a key that is equal for questions that would feel like repeats. A question on choosing a
@@ -233,16 +247,18 @@ const situationOf = (ref: QuestionRef): string =>
  * The first lessons have fewer than ten kinds of question, so a kind may occur again with different
  * premises.
  */
-export function drawReachedSet(
+export function drawSetForLessons(
   seed: number,
   missed: readonly QuestionRef[],
   lessons: readonly string[],
 ): QuestionRef[] {
-  const set = missed.slice(0, SET_SIZE);
+  const set = missed.slice(0, QUESTIONS_PER_SET);
   // Leave out the kind `repair`, because the kind `lost` asks the same question with more varied
   // answers.
-  const kinds = shuffled(new SeededRandom(seed), KINDS).filter((kind) => kind !== 'repair');
-  for (let turn = 0; set.length < SET_SIZE && turn < MOST_DRAWS; turn++) {
+  const kinds = shuffled(new SeededRandom(seed), QUESTION_KINDS).filter(
+    (kind) => kind !== 'repair',
+  );
+  for (let turn = 0; set.length < QUESTIONS_PER_SET && turn < MOST_DRAWS; turn++) {
     const ref = { kind: kinds[turn % kinds.length]!, seed: seed + turn };
     const earlier = set.filter(({ kind }) => kind === ref.kind);
     const isKindsTurn = earlier.length <= Math.floor(turn / kinds.length);

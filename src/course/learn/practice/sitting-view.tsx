@@ -7,24 +7,24 @@ import { useShell } from '../../../ui/kit/context.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
 import { Page } from '../../../ui/kit/page.tsx';
 import { createTaskRunner } from '../../../worker/tasks/client.ts';
-import { Tick } from '../../lesson/views/tick.tsx';
+import { GoalStatusIcon } from '../../lesson/views/tick.tsx';
 import { LessonLink } from './lesson-link.tsx';
-import { QuestionView } from './question-view.tsx';
+import { PracticeQuestionView } from './question-view.tsx';
 import { drawQuestion } from './set.ts';
-import type { Answer, Sitting, SittingControl } from './sitting.ts';
+import type { QuizAnswer, QuizAttempt, QuizController } from './sitting.ts';
 import type { PracticeMessages } from './text/en.ts';
 
 interface SittingProps {
   readonly text: PracticeMessages;
-  readonly sitting: Sitting;
+  readonly sitting: QuizAttempt;
 }
 
-export function SittingView({
+export function QuizView({
   text,
   sitting,
   control,
   onLeave,
-}: SittingProps & { readonly control: SittingControl; readonly onLeave: () => void }) {
+}: SittingProps & { readonly control: QuizController; readonly onLeave: () => void }) {
   const [runner] = useState(() => createTaskRunner({ maxWorkers: 1, keepAlive: true }));
   useEffect(() => runner.stop, [runner]);
   const { questions, answers, index, size } = sitting;
@@ -41,7 +41,7 @@ export function SittingView({
             <ToolIcon kind="close" />
           </ToolButton>
         </div>
-        <QuestionView
+        <PracticeQuestionView
           key={index}
           text={text}
           runner={runner}
@@ -56,7 +56,7 @@ export function SittingView({
 
 function Marks(props: {
   readonly text: PracticeMessages;
-  readonly answers: readonly Answer[];
+  readonly answers: readonly QuizAnswer[];
   readonly total: number;
 }) {
   const { marks } = props.text.end;
@@ -64,23 +64,23 @@ function Marks(props: {
     <span className="practice-marks">
       {Array.from({ length: props.total }, (_, index) => {
         const answer = props.answers[index];
-        if (!answer) return <Tick key={index} status="open" />;
+        if (!answer) return <GoalStatusIcon key={index} status="open" />;
         return answer.isRight ? (
-          <Tick key={index} status="met" label={marks.right} />
+          <GoalStatusIcon key={index} status="met" label={marks.right} />
         ) : (
-          <Tick key={index} status="wrong" label={marks.wrong} />
+          <GoalStatusIcon key={index} status="wrong" label={marks.wrong} />
         );
       })}
     </span>
   );
 }
 
-const scoreOf = (answers: readonly Answer[]) => ({
+const scoreOf = (answers: readonly QuizAnswer[]) => ({
   right: answers.filter(({ isRight }) => isRight).length,
   total: answers.length,
 });
 
-export function Score({ text, sitting: { answers, size } }: SittingProps) {
+export function QuizScore({ text, sitting: { answers, size } }: SittingProps) {
   const retries = answers.slice(size);
   return (
     <>
@@ -91,7 +91,11 @@ export function Score({ text, sitting: { answers, size } }: SittingProps) {
   );
 }
 
-export function Summary({ text, sitting, onMore }: SittingProps & { readonly onMore: () => void }) {
+export function QuizSummary({
+  text,
+  sitting,
+  onMore,
+}: SittingProps & { readonly onMore: () => void }) {
   const { actions } = useShell().app;
   const { questions, answers, setNumber } = sitting;
   const missed = questions.filter((_, index) => !answers[index]!.isRight);
@@ -99,7 +103,7 @@ export function Summary({ text, sitting, onMore }: SittingProps & { readonly onM
   return (
     <div className="practice-summary">
       {setNumber !== null && <p className="second">{text.end.set({ number: setNumber })}</p>}
-      <Score text={text} sitting={sitting} />
+      <QuizScore text={text} sitting={sitting} />
       <p>{lessons.length > 0 ? text.end.comesBack({ count: lessons.length }) : text.end.perfect}</p>
       {lessons.map((id) => (
         <LessonLink key={id} text={text} id={id} />

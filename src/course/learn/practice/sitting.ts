@@ -3,24 +3,24 @@
  * question of the set that is answered wrongly, a similar question is appended as a second try.
  */
 import { createStore } from 'zustand/vanilla';
-import { recordAnswer } from '../../lesson/practice-record.ts';
-import { retryOf, secondTryOf, topicOf } from './set.ts';
+import { recordPracticeAnswer } from '../../lesson/practice-record.ts';
+import { withNextSeed, followUpQuestion, questionTopic } from './set.ts';
 import type { QuestionRef } from './set.ts';
 import type { Storage } from '../../../app/state/storage.ts';
 
-export interface Answer {
+export interface QuizAnswer {
   readonly option: string;
   readonly isRight: boolean;
 }
 
-export interface Sitting {
+export interface QuizAttempt {
   /** The set's number if the questions came from a link, or null for a personal set. */
   readonly setNumber: number | null;
   /** The set's questions, followed by a second try for each question that was answered wrongly. */
   readonly questions: readonly QuestionRef[];
   /** The number of questions in the set itself, without the second tries. */
   readonly size: number;
-  readonly answers: readonly Answer[];
+  readonly answers: readonly QuizAnswer[];
   /**
    * The id of the option chosen for the current question. It is cleared once the run has played and
    * the answer is recorded.
@@ -33,11 +33,12 @@ export interface Sitting {
   readonly isOnScreen: boolean;
 }
 
-export function withAnswer(sitting: Sitting, answer: Answer): Sitting {
+export function withAnswer(sitting: QuizAttempt, answer: QuizAnswer): QuizAttempt {
   const { questions, answers, size, setNumber } = sitting;
   const asked = questions[answers.length]!;
-  // A numbered set uses `retryOf`, because a published link must keep giving the same second tries.
-  const retry = () => (setNumber === null ? secondTryOf(asked, questions) : retryOf(asked));
+  // A numbered set uses `withNextSeed`, because a published link must keep giving the same second tries.
+  const retry = () =>
+    setNumber === null ? followUpQuestion(asked, questions) : withNextSeed(asked);
   const comesBack = !answer.isRight && answers.length < size;
   return {
     ...sitting,
@@ -47,9 +48,10 @@ export function withAnswer(sitting: Sitting, answer: Answer): Sitting {
   };
 }
 
-export function createSitting(storage: Storage) {
-  const store = createStore<Sitting | null>(() => null);
-  const update = (change: Partial<Sitting>) => store.setState({ ...store.getState()!, ...change });
+export function createQuizController(storage: Storage) {
+  const store = createStore<QuizAttempt | null>(() => null);
+  const update = (change: Partial<QuizAttempt>) =>
+    store.setState({ ...store.getState()!, ...change });
   return {
     store,
     start: (questions: readonly QuestionRef[], setNumber: number | null) =>
@@ -63,11 +65,11 @@ export function createSitting(storage: Storage) {
         isOnScreen: true,
       }),
     choose: (chosen: string | undefined) => update({ chosen }),
-    answer: (answer: Answer): void => {
+    answer: (answer: QuizAnswer): void => {
       const { questions, answers, index } = store.getState()!;
       if (answers[index]) return;
       const asked = questions[index]!;
-      recordAnswer(storage, asked.kind, answer.isRight, Date.now(), topicOf(asked));
+      recordPracticeAnswer(storage, asked.kind, answer.isRight, Date.now(), questionTopic(asked));
       update(withAnswer(store.getState()!, answer));
     },
     next: () => update({ index: store.getState()!.answers.length }),
@@ -75,4 +77,4 @@ export function createSitting(storage: Storage) {
   };
 }
 
-export type SittingControl = ReturnType<typeof createSitting>;
+export type QuizController = ReturnType<typeof createQuizController>;

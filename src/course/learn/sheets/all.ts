@@ -1,4 +1,4 @@
-export { CellsPanel } from './cells-panel.tsx';
+export { AllSettingsPanel } from './cells-panel.tsx';
 export { IntroPanel } from '../../lesson/views/definitions.tsx';
-export { PartsPanel } from './parts-panel.tsx';
+export { LessonMenuPanel } from './parts-panel.tsx';
 export { SolutionPanel } from './solution-panel.tsx';

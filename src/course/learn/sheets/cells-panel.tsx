@@ -1,22 +1,26 @@
 import { useEffect } from 'react';
-import { stepOf } from '../../lesson/progress.ts';
+import { currentLessonStep } from '../../lesson/progress.ts';
 import { Panel } from '../../../ui/kit/panel/panel.tsx';
-import { useLessonTextContext, useLessons, useProgress } from '../../lesson/views/kit.ts';
+import {
+  useLessonTextContext,
+  useLessonController,
+  useLessonProgress,
+} from '../../lesson/views/kit.ts';
 import { SettingsTable } from '../../lesson/views/settings-table.tsx';
-import { NoLesson } from './no-lesson.ts';
+import { ClosePanelOnMount } from './no-lesson.ts';
 
 /**
  * A panel that tries every combination of an exercise's settings, and shows the results in a table.
  */
-export function CellsPanel() {
+export function AllSettingsPanel() {
   const context = useLessonTextContext();
-  const { grader } = useLessons();
-  const { settings = [] } = stepOf(useProgress())?.exercise ?? {};
+  const { grader } = useLessonController();
+  const { settings = [] } = currentLessonStep(useLessonProgress())?.exercise ?? {};
   const hasSpace = settings.length > 0;
   useEffect(() => {
     if (hasSpace) grader.tryAllSettings();
   }, [grader, hasSpace]);
-  if (!hasSpace) return <NoLesson />;
+  if (!hasSpace) return <ClosePanelOnMount />;
   return (
     context && (
       <Panel title={context.text.task.allSettings}>

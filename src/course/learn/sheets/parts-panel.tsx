@@ -1,31 +1,35 @@
 import { Fragment } from 'react';
-import { fragmentOf } from '../../lesson/links.ts';
+import { lessonStepFragment } from '../../lesson/links.ts';
 import { useActions, useApp, useShell } from '../../../ui/kit/context.ts';
-import { provided } from '../../../ui/kit/registry.ts';
+import { findFeatureService } from '../../../ui/kit/registry.ts';
 import { Panel } from '../../../ui/kit/panel/panel.tsx';
-import { stepText, titleOf } from '../../lesson/views/lesson-text.ts';
+import { stepCaptionText, lessonTitle } from '../../lesson/views/lesson-text.ts';
 import { RowButton } from '../../../ui/kit/buttons.tsx';
-import { useLessonTextContext, useLessons, useProgress } from '../../lesson/views/kit.ts';
-import { LessonLink } from './lesson-link.tsx';
-import { NoLesson } from './no-lesson.ts';
+import {
+  useLessonTextContext,
+  useLessonController,
+  useLessonProgress,
+} from '../../lesson/views/kit.ts';
+import { LessonShareLink } from './lesson-link.tsx';
+import { ClosePanelOnMount } from './no-lesson.ts';
 
 /**
  * The lesson's menu. It lists the steps so that the learner can jump to one, and offers to share,
  * print or leave the lesson.
  */
-export function PartsPanel() {
+export function LessonMenuPanel() {
   const context = useLessonTextContext();
-  const lessons = useLessons();
+  const lessons = useLessonController();
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
   const shell = useShell();
-  const progress = useProgress();
+  const progress = useLessonProgress();
   const { lesson, scenes, stepIndex: here, talkMinutes, stepResults } = progress;
-  const present = provided('enterPresenterView');
-  if (!lesson) return <NoLesson />;
+  const present = findFeatureService('enterPresenterView');
+  if (!lesson) return <ClosePanelOnMount />;
   if (!context) return null;
   const { lesson: text, menu } = context.text;
-  const title = titleOf(context, lesson);
+  const title = lessonTitle(context, lesson);
   // Hide the captions of steps that follow the next prediction question, since they would reveal its answer.
   const bet = lesson.steps.findIndex((step, index) => step.bet && index >= here);
   const isRevealed = (index: number): boolean => bet < 0 || index <= bet;
@@ -53,7 +57,7 @@ export function PartsPanel() {
               onClick={() => lessons.start({ lesson, stepIndex: index }, talkMinutes)}
             >
               {isRevealed(index) || step.exercise
-                ? stepText(
+                ? stepCaptionText(
                     context,
                     { lesson, step, scenario, isDone: index < here },
                     stepResults[index]?.readings ?? null,
@@ -64,7 +68,7 @@ export function PartsPanel() {
         );
       })}
       <h3>{text.stepLink}</h3>
-      <LessonLink title={title} fragment={fragmentOf({ lesson, stepIndex: here })} />
+      <LessonShareLink title={title} fragment={lessonStepFragment({ lesson, stepIndex: here })} />
       <RowButton onClick={() => actions.openPanel('inspect')}>
         <b>{context.words.bar.inspect}</b>
       </RowButton>

@@ -1,6 +1,6 @@
-import { talkRows } from '../talks.ts';
+import { segmentsOfTalk } from '../talks.ts';
 import { Panel } from '../../../ui/kit/panel/panel.tsx';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { useLessonTextContext } from './kit.ts';
 import type { LessonTextProps } from './kit.ts';
 import './learn.css';
@@ -21,7 +21,7 @@ export function TalkIntro({ textContext }: LessonTextProps) {
   return (
     <div className="learn-card learn-intro">
       <p>{textContext.text.hall.replicas}</p>
-      <CapLetters textContext={textContext} />
+      <CapDefinitions textContext={textContext} />
       <p className="learn-choice">{textContext.text.hall.begin}</p>
     </div>
   );
@@ -37,7 +37,7 @@ export function TalkSummary({
 }: LessonTextProps & { readonly minutes: number }) {
   const { card } = textContext.text;
   const seen: Partial<Record<string, string[]>> = card.seen;
-  const terms = talkRows(minutes)
+  const terms = segmentsOfTalk(minutes)
     .map(({ id }) => seen[id])
     .filter((term) => term !== undefined);
   return (
@@ -48,8 +48,8 @@ export function TalkSummary({
   );
 }
 
-export function CapLetters({ textContext }: LessonTextProps) {
-  return linkTerms(
+export function CapDefinitions({ textContext }: LessonTextProps) {
+  return linkGlossaryTerms(
     <dl className="learn-letters">
       {Object.entries(textContext.text.card.letters).map(([letter, [word, means]]) => (
         <div key={letter}>
@@ -64,7 +64,7 @@ export function CapLetters({ textContext }: LessonTextProps) {
 }
 
 export function TermList({ terms }: { readonly terms: readonly (readonly string[])[] }) {
-  return linkTerms(
+  return linkGlossaryTerms(
     <dl className="learn-terms">
       {terms.map(([term, definition]) => (
         <div key={term}>

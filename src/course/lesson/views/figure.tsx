@@ -1,18 +1,18 @@
 import { Fragment } from 'react';
 import type { BoxRow, FigureData, FigureBox, QuorumRow } from '../../model.ts';
 import type { Lesson, LessonStep } from '../../../formats/lesson/types.ts';
-import { count, duration, exactMoment, rupees } from '../../../ui/text/format.ts';
+import { count, duration, simTimeToHundredths, rupees } from '../../../ui/text/format.ts';
 import { personName, shortPlaceName } from '../../../ui/text/names.ts';
 import { builtInLesson } from '../talks.ts';
 import { useApp } from '../../../ui/kit/context.ts';
 import { signText } from '../../../ui/kit/value-text.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { slowedCablesText } from '../../../ui/wording/latency.ts';
-import { Events } from './figures/events.tsx';
-import { Levels } from './figures/levels.tsx';
+import { EventsFigure } from './figures/events.tsx';
+import { QuorumLevelsFigure } from './figures/levels.tsx';
 import type { DrawingProps } from './figures/props.ts';
-import { Silence } from './figures/silence.tsx';
-import { Tries } from './figures/tries.tsx';
+import { SilentLeaderFigure } from './figures/silence.tsx';
+import { PaymentAttemptsFigure } from './figures/tries.tsx';
 import type { LessonTextProps } from './kit.ts';
 import { outcomeText, lessonTextOf } from './lesson-text.ts';
 import './figure.css';
@@ -33,23 +33,29 @@ export function StepFigureView({
        * screen readers.
        */}
       <figcaption className={drawing.as === 'events' && runs.length > 0 ? 'sr-only' : undefined}>
-        {linkTerms(
+        {linkGlossaryTerms(
           lessonTextOf(textContext, lesson, step.figure?.title),
           isBuiltIn && drawing.as !== 'events',
         )}
         {drawing.as === 'bars' && slowed && ` (${slowed})`}
       </figcaption>
       {drawing.as === 'events' && (
-        <Events textContext={textContext} runs={runs} {...drawing} step={step} />
+        <EventsFigure textContext={textContext} runs={runs} {...drawing} step={step} />
       )}
       {drawing.as === 'boxes' && <Boxes textContext={textContext} runs={runs} {...drawing} />}
       {drawing.as === 'grid' && <Grid textContext={textContext} runs={runs} {...drawing} />}
       {drawing.as === 'bars' && (
         <Bars textContext={textContext} runs={runs} isBuiltIn={isBuiltIn} {...drawing} />
       )}
-      {drawing.as === 'tries' && <Tries textContext={textContext} runs={runs} {...drawing} />}
-      {drawing.as === 'silence' && <Silence textContext={textContext} runs={runs} {...drawing} />}
-      {drawing.as === 'levels' && <Levels textContext={textContext} runs={runs} {...drawing} />}
+      {drawing.as === 'tries' && (
+        <PaymentAttemptsFigure textContext={textContext} runs={runs} {...drawing} />
+      )}
+      {drawing.as === 'silence' && (
+        <SilentLeaderFigure textContext={textContext} runs={runs} {...drawing} />
+      )}
+      {drawing.as === 'levels' && (
+        <QuorumLevelsFigure textContext={textContext} runs={runs} {...drawing} />
+      )}
     </figure>
   );
 }
@@ -94,7 +100,7 @@ function Boxes({ textContext, rows, runs }: DrawingProps<'boxes'>) {
       ? messages.payment({
           name: personName(textContext.words, payment.client),
           amount: rupees(payment.amount),
-          time: exactMoment(payment.at),
+          time: simTimeToHundredths(payment.at),
         })
       : runs[index];
   const [first = [], second = []] = rows.map(({ boxes }) => boxes);

@@ -1,6 +1,11 @@
-import { isNamed, readingsIn } from '../../../engine/internal.ts';
-import { LESSON_READINGS, readingOf } from '../../model.ts';
-import type { Condition, ReadingValue, Scenario, Language } from '../../../engine/internal.ts';
+import { isReadingName, readingNamesIn } from '../../../engine/internal.ts';
+import { LESSON_READINGS, parseReadingName } from '../../model.ts';
+import type {
+  ReadingCondition,
+  ReadingValue,
+  Scenario,
+  Language,
+} from '../../../engine/internal.ts';
 import type {
   Bet,
   BetOption,
@@ -37,11 +42,11 @@ export function lessonTextOf(
   return all.find((texts) => texts && Object.hasOwn(texts, key))?.[key] ?? null;
 }
 
-export const titleOf = (context: LessonTextContext, lesson: Lesson): string =>
+export const lessonTitle = (context: LessonTextContext, lesson: Lesson): string =>
   lessonTextOf(context, lesson, 'title') ?? context.text.lesson.untitled;
 
 function readingWords({ text }: LessonTextContext, name: string) {
-  const reading = readingOf(name)!;
+  const reading = parseReadingName(name)!;
   const [label, means] = text.readings[reading.kind];
   return { ...reading, ...LESSON_READINGS[reading.kind], label, means };
 }
@@ -56,7 +61,7 @@ export function readingName(context: LessonTextContext, name: string): string {
   return before ? text.before({ metricName }) : metricName;
 }
 
-export const readingMeans = (context: LessonTextContext, name: string): string =>
+export const readingExplanation = (context: LessonTextContext, name: string): string =>
   readingWords(context, name).means;
 
 export function outcomeText({ words: { outcome } }: LessonTextContext, value: string): string {
@@ -89,17 +94,24 @@ export const readingText = (
   `${readingName(context, name)}: ${readingValueText(context, name, readings[name] ?? null)}`;
 
 /** Describes the value that a condition requires, e.g. "at most 2". */
-export function wantedText(context: LessonTextContext, [name, is, to]: Condition): string {
+export function requiredValueText(
+  context: LessonTextContext,
+  [name, is, to]: ReadingCondition,
+): string {
   const { values } = context.text;
   const format = (target: ReadingValue): string => readingValueText(context, name, target);
   if (is === 'in') return list(to.map(format), values.or);
-  const value = isNamed(to) ? readingName(context, to) : format(to);
+  const value = isReadingName(to) ? readingName(context, to) : format(to);
   if (is === 'is') return value;
   return is === '>=' ? values.atLeast({ value }) : values.atMost({ value });
 }
 
-export const optionText = (context: LessonTextContext, lesson: Lesson, option: BetOption): string =>
-  lessonTextOf(context, lesson, option.label) ?? wantedText(context, option.if[0]!);
+export const betOptionText = (
+  context: LessonTextContext,
+  lesson: Lesson,
+  option: BetOption,
+): string =>
+  lessonTextOf(context, lesson, option.label) ?? requiredValueText(context, option.if[0]!);
 
 export const betQuestionText = (context: LessonTextContext, lesson: Lesson, bet: Bet): string =>
   lessonTextOf(context, lesson, bet.question) ??
@@ -145,7 +157,7 @@ export const replayText = (
   mode ? text.actions.replayUnder({ mode: words.rules[mode].technicalName }) : text.actions.replay;
 
 /** Returns the label for the action that the learner must take to start a step. */
-export function gateText(
+export function stepActionLabel(
   context: LessonTextContext,
   scenario: Scenario,
   { interventions = [] }: LessonStep,
@@ -160,7 +172,7 @@ export function gateText(
 }
 
 /** Returns a lesson step's caption with its metric values filled in. `readings` is null until they are computed. */
-export function stepText(
+export function stepCaptionText(
   context: LessonTextContext,
   {
     lesson,
@@ -179,7 +191,7 @@ export function stepText(
     return acts ?? (step.run ? replayText(context, step.run) : '');
   }
   return written.replaceAll(/\{([^{}]+)\}/g, (whole, name: string) => {
-    if (!readingsIn(step.assertions ?? []).includes(name)) return whole;
+    if (!readingNamesIn(step.assertions ?? []).includes(name)) return whole;
     return readings ? readingValueText(context, name, readings[name] ?? null) : '…';
   });
 }

@@ -1,11 +1,11 @@
-import { isMet } from '../../../engine/internal.ts';
+import { isConditionMet } from '../../../engine/internal.ts';
 import type { SettingsOutcome } from '../../model.ts';
-import { isSpaceTried, stepOf } from '../progress.ts';
+import { hasTriedAllSettings, currentLessonStep } from '../progress.ts';
 import { useActions } from '../../../ui/kit/context.ts';
-import { useProgress } from './kit.ts';
+import { useLessonProgress } from './kit.ts';
 import type { LessonTextProps } from './kit.ts';
-import { readingName, readingText, lessonTextOf, wantedText } from './lesson-text.ts';
-import { Tick } from './tick.tsx';
+import { readingName, readingText, lessonTextOf, requiredValueText } from './lesson-text.ts';
+import { GoalStatusIcon } from './tick.tsx';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
 
 /**
@@ -14,8 +14,8 @@ import { ANNOUNCED } from '../../../ui/kit/announced.ts';
  */
 export function SettingsTable({ textContext: context }: LessonTextProps) {
   const actions = useActions();
-  const progress = useProgress();
-  const { goal = [], settings: space = [] } = stepOf(progress)?.exercise ?? {};
+  const progress = useLessonProgress();
+  const { goal = [], settings: space = [] } = currentLessonStep(progress)?.exercise ?? {};
   const { lesson, settingsOutcomes } = progress;
   if (!lesson) return null;
   const { task: text } = context.text;
@@ -29,7 +29,7 @@ export function SettingsTable({ textContext: context }: LessonTextProps) {
   return (
     <>
       <output {...ANNOUNCED} className="panel-lead">
-        {isSpaceTried(progress)
+        {hasTriedAllSettings(progress)
           ? text.tried({ settingCount: settingsOutcomes!.length, solvingCount })
           : text.trying}
       </output>
@@ -40,7 +40,7 @@ export function SettingsTable({ textContext: context }: LessonTextProps) {
         {goal.map((condition, index) => (
           <li key={index}>
             {readingName(context, condition[0])} (
-            {text.goal({ targetValue: wantedText(context, condition) })})
+            {text.goal({ targetValue: requiredValueText(context, condition) })})
           </li>
         ))}
       </ol>
@@ -61,9 +61,9 @@ export function SettingsTable({ textContext: context }: LessonTextProps) {
             {nameOf(cell)}{' '}
             <span>
               {goal.map((condition, index) => (
-                <Tick
+                <GoalStatusIcon
                   key={index}
-                  status={isMet(condition, cell.readings) ? 'met' : 'wrong'}
+                  status={isConditionMet(condition, cell.readings) ? 'met' : 'wrong'}
                   label={readingText(context, condition[0], cell.readings)}
                 />
               ))}

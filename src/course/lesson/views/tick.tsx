@@ -2,7 +2,7 @@ import { OutcomeMark } from '../../../ui/kit/icons/icons.tsx';
 import './tick.css';
 
 /** A status icon: `met`, `open` (not met yet) or `wrong` (failed). Omit `label` if adjacent text says the same. */
-export function Tick(props: {
+export function GoalStatusIcon(props: {
   readonly status: 'met' | 'open' | 'wrong';
   readonly label?: string;
 }) {

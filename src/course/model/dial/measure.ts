@@ -3,13 +3,13 @@
  * dial's pictures need.
  */
 import { diagramOf } from '../../../engine/diagram/diagram.ts';
-import { replayOf } from '../../../engine/diagram/recording.ts';
+import { replayFromStart } from '../../../engine/diagram/recording.ts';
 import type { Diagram } from '../../../engine/diagram/types.ts';
-import { blamedIn, isUnanswered } from '../../../engine/mechanism/source.ts';
+import { violatingOperationIds, isUnanswered } from '../../../engine/mechanism/source.ts';
 import type { Micros } from '../../../engine/model.ts';
-import { paidBy } from '../../../engine/reading/debits.ts';
-import { sidesNow } from '../../../engine/reading/replica-view.ts';
-import { resultsOf } from '../../../engine/reading/results.ts';
+import { walletPaymentAmount } from '../../../engine/reading/debits.ts';
+import { partitionSidesOfSimulation } from '../../../engine/reading/replica-view.ts';
+import { requestResultsOf } from '../../../engine/reading/results.ts';
 import type { RequestResult } from '../../../engine/reading/results.ts';
 import type { Run } from '../../../engine/scenario/types.ts';
 import { promisesLinearizability } from '../../../engine/analysis/promises-linearizability.ts';
@@ -62,8 +62,8 @@ export interface DialResult extends DialRun {
 
 const WALLET = { service: 'main', key: 'wallet' };
 
-export function measureRun({ run, from, until }: DialRun): DialResult {
-  const replay = replayOf(run);
+export function measureDialRun({ run, from, until }: DialRun): DialResult {
+  const replay = replayFromStart(run);
   const simulation = replay.simulationAt(until);
   const { clients, services } = simulation.scenario;
   const { hosts } = services[WALLET.service]!;
@@ -77,15 +77,15 @@ export function measureRun({ run, from, until }: DialRun): DialResult {
     ...clients.flatMap(({ id }, client) => (reads(client) ? id : [])),
   ];
   const diagram = diagramOf({ simulation, replay }, { ...WALLET, from, until, lanes });
-  const blamed = blamedIn(simulation);
-  const results = resultsOf(simulation);
+  const blamed = violatingOperationIds(simulation);
+  const results = requestResultsOf(simulation);
   return {
     run,
     from,
     until,
     requests: simulation.history.map((record) => ({
       client: clients[record.client]!.id,
-      amount: paidBy(record),
+      amount: walletPaymentAmount(record),
       start: record.invokedAt - from,
       end: (record.outcome ? record.finishedAt : until) - from,
       result: results.resultOf(record),
@@ -102,7 +102,7 @@ export function measureRun({ run, from, until }: DialRun): DialResult {
       return kind === 'replica' ? { id, isLeader: states.at(-1)!.role === 'leader', values } : [];
     }),
     diagram,
-    isPartitioned: sidesNow(simulation).length > 1,
+    isPartitioned: partitionSidesOfSimulation(simulation).length > 1,
     isLinearizable: simulation.measures().verdict === 'ok',
     promisesLinearizability: promisesLinearizability(simulation, WALLET.service, WALLET.key),
     isAvailable: !simulation.history.some(isUnanswered),

@@ -4,8 +4,8 @@
  */
 import type { Micros } from '../../../engine/model.ts';
 import type { Run } from '../../../engine/scenario/types.ts';
-import { isReached, readingsFor } from './goals.ts';
-import { judgedMoments } from './judged-moments.ts';
+import { isGoalReached, readingNamesForExercise } from './goals.ts';
+import { goalCheckTimes } from './judged-moments.ts';
 import type { Scene } from '../../../formats/lesson/scenes.ts';
 import type { Exercise, LessonReadings } from '../../../formats/lesson/types.ts';
 import { LessonEvaluator } from './walk.ts';
@@ -17,22 +17,22 @@ export interface AttemptResult {
   readonly readings: LessonReadings;
 }
 
-export function judgeAttempt(
+export function judgeExerciseAttempt(
   exercise: Exercise,
   scene: Scene,
   run: Run,
   playhead: Micros,
 ): AttemptResult {
   const evaluator = new LessonEvaluator();
-  const names = readingsFor(exercise);
+  const names = readingNamesForExercise(exercise);
   let result!: AttemptResult;
-  for (const at of judgedMoments(scene.until, run, playhead)) {
+  for (const at of goalCheckTimes(scene.until, run, playhead)) {
     const readings = evaluator.read(
       names,
       { run, until: at + 1, shown: scene.shown },
       scene.before,
     );
-    result = { isSolved: isReached(exercise.goal, readings), at, readings };
+    result = { isSolved: isGoalReached(exercise.goal, readings), at, readings };
     if (result.isSolved) break;
   }
   return result;

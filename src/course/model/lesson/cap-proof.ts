@@ -5,8 +5,8 @@
  * linearizability.
  */
 import type { Micros } from '../../../engine/model.ts';
-import { findProofRequests, isSound } from './proof-world.ts';
-import type { ProofWorld } from './proof-world.ts';
+import { findProofRequests, isConsistentAndAvailable } from './proof-world.ts';
+import type { ProofExecution } from './proof-world.ts';
 import { holdsOnlyNumbers } from '../../../engine/scenario/key-operations.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
@@ -76,7 +76,7 @@ function worldOf(
     until,
     refused,
     oneStory: linearizable,
-  } satisfies ProofWorld;
+  } satisfies ProofExecution;
 }
 
 export interface ProofAttempt {
@@ -85,7 +85,7 @@ export interface ProofAttempt {
    * The two executions in the proof of the CAP theorem: one with a payment and one without. A replica on the other side
    * of the partition cannot tell them apart.
    */
-  readonly worlds: readonly ProofWorld[];
+  readonly worlds: readonly ProofExecution[];
 }
 
 /**
@@ -109,8 +109,8 @@ export const checkAllProofReplies = (setup: ProofSetup): readonly ProofAttempt[]
  */
 export function countSoundReplies(setup: ProofSetup, hears: boolean): number {
   const all = checkAllProofReplies(setup);
-  const isSoundUnpaid = ({ worlds }: ProofAttempt): boolean => isSound(worlds[1]!);
+  const isSoundUnpaid = ({ worlds }: ProofAttempt): boolean => isConsistentAndAvailable(worlds[1]!);
   return all
-    .filter(({ worlds }) => isSound(worlds[0]!))
+    .filter(({ worlds }) => isConsistentAndAvailable(worlds[0]!))
     .filter((attempt) => (hears ? all.some(isSoundUnpaid) : isSoundUnpaid(attempt))).length;
 }

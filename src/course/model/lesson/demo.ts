@@ -3,24 +3,24 @@
  * holds its own texts and only relative times, so that steps can be reordered.
  */
 import * as v from 'valibot';
-import { migratedDemo } from '../../../engine/migrations/index.ts';
+import { migrateDemo } from '../../../engine/migrations/index.ts';
 import type { Micros } from '../../../engine/model.ts';
 import { parseScenario } from '../../../engine/scenario/schema.ts';
 import type { ShownData } from '../../../engine/scenario/types.ts';
 import { resolveScenario } from '../../../engine/run/resolve.ts';
-import { integer, listSchema } from '../../../engine/validation/fields.ts';
+import { integerInRange, listSchema } from '../../../engine/validation/fields.ts';
 import { LIMITS } from '../../../engine/validation/limits.ts';
 import { parseShape } from '../../../engine/validation/shape.ts';
-import { shownData } from '../../../engine/validation/shown.ts';
-import { readingOf } from './reading-names.ts';
+import { shownDataSchema } from '../../../engine/validation/shown.ts';
+import { parseReadingName } from './reading-names.ts';
 import { scenesOf } from '../../../formats/lesson/scenes.ts';
 import type { Scene } from '../../../formats/lesson/scenes.ts';
-import { LESSON_FIELDS } from './schema.ts';
+import { LESSON_FIELD_SCHEMAS } from './schema.ts';
 import { LESSON_LIMITS } from '../../../formats/lesson/types.ts';
 import type {
   Bet,
   BetOption,
-  Condition,
+  ReadingCondition,
   Lesson,
   LessonRun,
   LessonStep,
@@ -44,7 +44,7 @@ export interface RecordedStep {
   readonly run?: Partial<LessonRun>;
   readonly question?: DemoQuestion;
   /** The conditions to reach. If set, the step is an exercise that starts from a fresh run. */
-  readonly goal?: readonly Condition[];
+  readonly goal?: readonly ReadingCondition[];
 }
 
 export interface RecordedDemo {
@@ -137,7 +137,7 @@ export const isPlayableDemo = (demo: RecordedDemo): boolean =>
 export const MAX_DRAFT_STEPS = 100;
 
 const optional = v.exactOptional;
-const { time, conditions, untimedIntervention } = LESSON_FIELDS;
+const { time, conditions, untimedIntervention } = LESSON_FIELD_SCHEMAS;
 const text = v.pipe(v.string(), v.maxLength(LESSON_LIMITS.text));
 
 const question = v.pipe(
@@ -148,7 +148,7 @@ const question = v.pipe(
       LESSON_LIMITS.options,
       2,
     ),
-    answer: v.nullable(integer(0, LESSON_LIMITS.options)),
+    answer: v.nullable(integerInRange(0, LESSON_LIMITS.options)),
   }),
   v.check(({ options, answer }) => (answer ?? 0) < options.length),
 );
@@ -158,15 +158,15 @@ const step = v.strictObject({
   interventions: listSchema(v.looseObject({ after: time }), LIMITS.interventions),
   duration: time,
   delay: optional(time),
-  run: optional(LESSON_FIELDS.runChange),
+  run: optional(LESSON_FIELD_SCHEMAS.runChange),
   question: optional(question),
   goal: optional(conditions),
 });
 
 const demoSchema = v.object({
-  run: v.strictObject(LESSON_FIELDS.run),
+  run: v.strictObject(LESSON_FIELD_SCHEMAS.run),
   startsAt: time,
-  shown: optional(shownData),
+  shown: optional(shownDataSchema),
   steps: listSchema(step, MAX_DRAFT_STEPS, 1),
 });
 
@@ -175,7 +175,7 @@ const demoSchema = v.object({
  * Unfinished questions are allowed.
  */
 export function parseRecordedDemo(data: unknown): RecordedDemo | null {
-  const shape = parseShape(demoSchema, migratedDemo(data));
+  const shape = parseShape(demoSchema, migrateDemo(data));
   if (!shape.ok) return null;
   for (const { run } of [shape.value, ...shape.value.steps]) {
     if (typeof run?.scenario !== 'object') continue;
@@ -184,7 +184,7 @@ export function parseRecordedDemo(data: unknown): RecordedDemo | null {
     run.scenario = { ...scenario.value };
   }
   for (const { interventions, goal } of shape.value.steps) {
-    if (goal?.some(([name]) => readingOf(name) === null)) return null;
+    if (goal?.some(([name]) => parseReadingName(name) === null)) return null;
     for (const [index, { after, ...fields }] of interventions.entries()) {
       const parsed = parseShape(untimedIntervention, fields);
       if (!parsed.ok) return null;

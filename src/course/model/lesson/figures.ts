@@ -11,20 +11,24 @@ import type { Content, Micros, Outcome } from '../../../engine/model.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
 import { countOutcomes } from '../../../engine/analysis/outcomes.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
-import { paidBy } from '../../../engine/reading/debits.ts';
-import { displayedAt, runningReplicas, sidesNow } from '../../../engine/reading/replica-view.ts';
+import { walletPaymentAmount } from '../../../engine/reading/debits.ts';
+import {
+  displayedValueAt,
+  runningReplicas,
+  partitionSidesOfSimulation,
+} from '../../../engine/reading/replica-view.ts';
 import type { ObservedRun } from './short-forms.ts';
 import type { FigureKind } from '../../../formats/lesson/types.ts';
 import { majorityOf } from '../../../engine/quorum.ts';
 import { leaderOf } from '../../../engine/simulation/leader.ts';
 import type { RunEvents } from './figures/events.ts';
-import { levelsOf } from './figures/levels.ts';
-import type { LevelsCell } from './figures/levels.ts';
-import { paymentsIn } from './figures/replay.ts';
-import { silenceOf } from './figures/silence.ts';
-import type { Silence } from './figures/silence.ts';
-import { triesOf } from './figures/tries.ts';
-import type { TriesRun } from './figures/tries.ts';
+import { quorumLevelsFigureData } from './figures/levels.ts';
+import type { QuorumLevelsCell } from './figures/levels.ts';
+import { manualPaymentsIn } from './figures/replay.ts';
+import { silentLeaderFigureData } from './figures/silence.ts';
+import type { SilentLeaderData } from './figures/silence.ts';
+import { paymentAttemptsFigureData } from './figures/tries.ts';
+import type { PaymentAttemptsData } from './figures/tries.ts';
 
 export interface FigureBox {
   readonly is: 'payer' | 'reader' | 'replica' | 'read' | 'wrote' | 'sent' | 'site' | 'all';
@@ -61,9 +65,9 @@ export interface QuorumRow {
 
 export type FigureData =
   | { readonly as: 'events'; readonly rows: readonly RunEvents[] }
-  | { readonly as: 'tries'; readonly rows: readonly TriesRun[] }
-  | ({ readonly as: 'silence' } & Silence)
-  | { readonly as: 'levels'; readonly rows: readonly (readonly LevelsCell[])[] }
+  | { readonly as: 'tries'; readonly rows: readonly PaymentAttemptsData[] }
+  | ({ readonly as: 'silence' } & SilentLeaderData)
+  | { readonly as: 'levels'; readonly rows: readonly (readonly QuorumLevelsCell[])[] }
   | { readonly as: 'boxes'; readonly rows: readonly BoxRow[] }
   | { readonly as: 'grid'; readonly hosts: readonly string[]; readonly rows: readonly QuorumRow[] }
   | {
@@ -83,7 +87,9 @@ const clientOf = ({ simulation }: ObservedRun, operation: OperationRecord): stri
 const requestsIn = ({ history, key }: ObservedRun) => history.filter(({ op }) => op.key === key);
 const sideOf = (seen: ObservedRun, host: string): readonly string[] =>
   hostsOf(seen).filter((other) =>
-    sidesNow(seen.simulation).some(({ hosts }) => hosts.includes(host) && hosts.includes(other)),
+    partitionSidesOfSimulation(seen.simulation).some(
+      ({ hosts }) => hosts.includes(host) && hosts.includes(other),
+    ),
   );
 
 function valueOf({ simulation, service, key }: ObservedRun, content?: Content | null) {
@@ -102,7 +108,7 @@ function linkOf(seen: ObservedRun, from: string, to: string): 'whole' | 'cut' | 
 const replicaBox = (seen: ObservedRun, host: string): FigureBox => ({
   is: 'replica',
   of: host,
-  value: valueOf(seen, displayedAt(seen.simulation, seen, host)),
+  value: valueOf(seen, displayedValueAt(seen.simulation, seen, host)),
 });
 
 /**
@@ -125,7 +131,7 @@ function reachableReplicas(seen: ObservedRun): FigureData {
     custom: 1,
   }[mode];
   const running = runningReplicas(seen.simulation, seen.service).map(({ host }) => host);
-  const latest = new Map(paymentsIn(seen).map((payment) => [payment.client, payment]));
+  const latest = new Map(manualPaymentsIn(seen).map((payment) => [payment.client, payment]));
   const rows = [...latest.values()].map((payment) => ({
     client: clientOf(seen, payment),
     did: 'reached' as const,
@@ -186,14 +192,14 @@ function quorums(seen: ObservedRun): FigureData {
  */
 function writes(seen: ObservedRun): FigureData {
   const { agree, lostWrites } = seen.measures;
-  const confirmed = paymentsIn(seen).filter(({ outcome }) => outcome === 'ok');
+  const confirmed = manualPaymentsIn(seen).filter(({ outcome }) => outcome === 'ok');
   const rows = confirmed.map((payment): BoxRow => {
     const client = clientOf(seen, payment);
     const of = hostOf(seen, payment);
     const isLost = lostWrites.some(({ version }) => version === payment.id);
     const wrote = valueOf(seen, { data: payment.data ?? null });
     return {
-      payment: { client, amount: paidBy(payment), at: payment.invokedAt },
+      payment: { client, amount: walletPaymentAmount(payment), at: payment.invokedAt },
       boxes: [
         { is: 'read', of, value: valueOf(seen, payment.seen) },
         {
@@ -237,7 +243,7 @@ function newest(seen: ObservedRun): FigureData {
   const beyond = hostsOf(seen).filter((host) => !sideOf(seen, from).includes(host));
   const refused = last.outcome === 'failed' && { note: 'refused' as const };
   const boxes = beyond.slice(0, 3).map((host, index): FigureBox => {
-    const held = displayedAt(seen.simulation, seen, host);
+    const held = displayedValueAt(seen.simulation, seen, host);
     const isStale = last.outcome === 'ok' && held !== null && held.id !== last.id;
     const link = linkOf(seen, beyond[index - 1] ?? from, host);
     return { ...replicaBox(seen, host), link, ...(isStale && { note: 'stale' }) };
@@ -251,7 +257,7 @@ function newest(seen: ObservedRun): FigureData {
  * the leader if there is no read.
  */
 function paths(runs: readonly ObservedRun[]): FigureData {
-  const [payer] = runs.flatMap(paymentsIn);
+  const [payer] = runs.flatMap(manualPaymentsIn);
   if (!payer) return { as: 'boxes', rows: [] };
   const rows = runs.map((seen): BoxRow => {
     const { simulation, measures } = seen;
@@ -261,7 +267,7 @@ function paths(runs: readonly ObservedRun[]): FigureData {
     const near = hostOf(seen, payer);
     const far = read ? hostOf(seen, read) : (leader ?? near);
     const boxes: FigureBox[] = [
-      { is: 'payer', of: clientOf(seen, payer), value: paymentsIn(seen)[0]?.outcome ?? null },
+      { is: 'payer', of: clientOf(seen, payer), value: manualPaymentsIn(seen)[0]?.outcome ?? null },
       { ...replicaBox(seen, near), link: 'next' },
       {
         ...replicaBox(seen, far),
@@ -289,15 +295,18 @@ const latency = (runs: readonly ObservedRun[]): FigureData => ({
 
 const tries = (runs: readonly ObservedRun[]): FigureData => ({
   as: 'tries',
-  rows: runs.flatMap((seen) => triesOf(seen) ?? []),
+  rows: runs.flatMap((seen) => paymentAttemptsFigureData(seen) ?? []),
 });
 
 function silence(seen: ObservedRun): FigureData {
-  const worlds = silenceOf(seen);
+  const worlds = silentLeaderFigureData(seen);
   return worlds ? { as: 'silence', ...worlds } : { as: 'boxes', rows: [] };
 }
 
-const levels = (seen: ObservedRun): FigureData => ({ as: 'levels', rows: levelsOf(seen) });
+const levels = (seen: ObservedRun): FigureData => ({
+  as: 'levels',
+  rows: quorumLevelsFigureData(seen),
+});
 
 /** Computes a lesson diagram's data. `before` supplies the previous run for diagrams that compare two. */
 export function figureDataOf(

@@ -18,7 +18,7 @@ const ACTIONS_CHECKED = 20;
  * playhead in a shared link may be before or after the time of success, so the times around the
  * last actions are included too.
  */
-export function judgedMoments(start: Micros, run: Run, playhead: Micros): Micros[] {
+export function goalCheckTimes(start: Micros, run: Run, playhead: Micros): Micros[] {
   const aroundActions = run.interventions
     .filter(({ at }) => at > start)
     .slice(-ACTIONS_CHECKED)

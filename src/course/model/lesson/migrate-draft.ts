@@ -1,14 +1,21 @@
 /** Reads a version 1 draft of a lesson: the captions, prediction questions and task that a teacher added to a run. */
 import * as v from 'valibot';
-import { readingOf } from './reading-names.ts';
+import { parseReadingName } from './reading-names.ts';
 import { LESSON_LIMITS } from '../../../formats/lesson/types.ts';
-import { reading as named, renamedReading } from '../../../engine/migrations/old-names.ts';
-import { renamed } from '../../../engine/migrations/rename.ts';
+import {
+  READING_NAME_RENAMES as named,
+  migrateReadingName,
+} from '../../../engine/migrations/old-names.ts';
+import { applyRenames } from '../../../engine/migrations/rename.ts';
 
 const bet = {
   ask: 'question',
   reading: named,
-  replies: { to: 'feedback', each: {}, key: (id: string) => id.replace(/^[^,]+/, renamedReading) },
+  replies: {
+    to: 'feedback',
+    each: {},
+    key: (id: string) => id.replace(/^[^,]+/, migrateReadingName),
+  },
 };
 const OLD_NAMES = {
   acts: { to: 'steps', each: { fields: { say: 'caption', bet: { fields: bet } } } },
@@ -18,7 +25,7 @@ const OLD_NAMES = {
 const text = v.pipe(v.string(), v.maxLength(LESSON_LIMITS.text));
 const reading = v.pipe(
   text,
-  v.check((name) => readingOf(name) !== null),
+  v.check((name) => parseReadingName(name) !== null),
 );
 
 const goal = v.object({
@@ -45,6 +52,6 @@ const draft = v.object({
 export type LessonDraft = v.InferOutput<typeof draft>;
 
 export function parseLessonDraft(written: unknown): LessonDraft | null {
-  const data = renamed(written, { fields: OLD_NAMES });
+  const data = applyRenames(written, { fields: OLD_NAMES });
   return v.is(draft, data) ? data : null;
 }

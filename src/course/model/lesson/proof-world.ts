@@ -6,7 +6,7 @@ import type { Micros } from '../../../engine/model.ts';
 import type { Run } from '../../../engine/scenario/types.ts';
 
 /** One of the two executions that the CAP proof compares: with a payment (`pays`) or without. */
-export interface ProofWorld {
+export interface ProofExecution {
   readonly pays: boolean;
   readonly run: Run;
   readonly from: Micros;
@@ -31,5 +31,7 @@ export function findProofRequests({ interventions }: Run) {
   return null;
 }
 
-export const isSound = ({ refused, oneStory: linearizable }: ProofWorld): boolean =>
-  linearizable && refused.length === 0;
+export const isConsistentAndAvailable = ({
+  refused,
+  oneStory: linearizable,
+}: ProofExecution): boolean => linearizable && refused.length === 0;

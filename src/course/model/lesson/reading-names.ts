@@ -61,7 +61,7 @@ const isKind = (name: string): name is ReadingKind => Object.hasOwn(LESSON_READI
  * Parses a metric name such as `asha.outcome` or `before.stale`. Returns null if it is not a valid
  * name.
  */
-export function readingOf(name: string): LessonReading | null {
+export function parseReadingName(name: string): LessonReading | null {
   const before = name.startsWith(BEFORE);
   const own = before ? name.slice(BEFORE.length) : name;
   if (isKind(own))
@@ -73,7 +73,10 @@ export function readingOf(name: string): LessonReading | null {
   return isOwned ? { kind: second, subject: first, before } : null;
 }
 
-export function isReadable({ kind, subject }: LessonReading, scenario: Scenario): boolean {
+export function readingSubjectExists(
+  { kind, subject }: LessonReading,
+  scenario: Scenario,
+): boolean {
   const { of } = LESSON_READINGS[kind];
   if (of === 'run') return true;
   if (of === 'invariant') return INVARIANTS.some((name) => name === subject);

@@ -2,15 +2,15 @@
  * Computes the lesson metrics ("readings") that need the replicas' internal state: leaders, terms,
  * votes, and the number of copies of a write.
  */
-import { replicasOf } from '../../../engine/mechanism/source.ts';
+import { replicasByHost } from '../../../engine/mechanism/source.ts';
 import type { RaftNote } from '../../../engine/protocol/raft/messages.ts';
-import { restarted } from './figures/replay.ts';
+import { restartSimulation } from './figures/replay.ts';
 import type { ReadingKind } from './reading-names.ts';
 import type { ObservedRun } from './short-forms.ts';
 import type { ReadingValue } from '../../../formats/lesson/types.ts';
 
 function factsOf({ simulation, service }: ObservedRun, host: string) {
-  const replica = replicasOf(simulation, service).get(host);
+  const replica = replicasByHost(simulation, service).get(host);
   return replica && simulation.facts(replica.slot);
 }
 
@@ -26,7 +26,9 @@ const faultsOf = ({ simulation: { played, now } }: ObservedRun) =>
 function candidaciesOf(seen: ObservedRun) {
   const { simulation, service } = seen;
   const { hosts } = simulation.scenario.services[service]!;
-  const hostOf = new Map([...replicasOf(simulation, service)].map(([id, { slot }]) => [slot, id]));
+  const hostOf = new Map(
+    [...replicasByHost(simulation, service)].map(([id, { slot }]) => [slot, id]),
+  );
   const all: {
     host: string;
     term: number;
@@ -49,7 +51,7 @@ function candidaciesOf(seen: ObservedRun) {
     else if (note.kind === 'refused-vote') last.refusers.add(host);
     else if (note.kind === 'granted-vote') last.refusers.delete(host);
   };
-  restarted(seen, {}, { noted }).runUntil(simulation.now);
+  restartSimulation(seen, {}, { noted }).runUntil(simulation.now);
   return all;
 }
 
@@ -76,10 +78,10 @@ function copiesOf(seen: ObservedRun, client: string): number | null {
     ({ at, kind }) => at > invokedAt && ENDS_A_FAULT.includes(kind),
   );
   const limit = change && (outcome === null || outcome === 'unknown') ? change.at - 1 : Infinity;
-  const past = restarted(seen);
+  const past = restartSimulation(seen);
   past.runUntil(Math.min(limit, outcome ? finishedAt : simulation.now));
   const { writes } = past;
-  return [...replicasOf(past, service).values()].filter((replica) => {
+  return [...replicasByHost(past, service).values()].filter((replica) => {
     if (!replica.up || !writes.covers(replica.service)) return false;
     if (replica.protocol.agreesBy === 'log') {
       const { entries, first, length } = writes.ofReplica(replica.slot).log;
@@ -94,7 +96,7 @@ function copiesOf(seen: ObservedRun, client: string): number | null {
 export const REPLICA_READINGS = {
   leads,
   leaders: (seen) =>
-    [...replicasOf(seen.simulation, seen.service).keys()].filter((host) => leads(seen, host))
+    [...replicasByHost(seen.simulation, seen.service).keys()].filter((host) => leads(seen, host))
       .length,
   term: (seen, host) => factsOf(seen, host)?.term ?? null,
   lastIndex: (seen, host) => factsOf(seen, host)?.lastLogIndex ?? null,

@@ -8,54 +8,58 @@
  */
 import * as v from 'valibot';
 import {
-  id,
-  integer,
+  idSchema,
+  integerInRange,
   listSchema,
-  micros,
+  microsInRange,
   shortTextSchema,
-  word,
+  identifierSchema,
 } from '../../../engine/validation/fields.ts';
 import { LIMITS } from '../../../engine/validation/limits.ts';
-import { passed, refused } from '../../../engine/validation/problem.ts';
+import { validationSuccess, validationFailure } from '../../../engine/validation/problem.ts';
 import type { Parsed, Problem } from '../../../engine/validation/problem.ts';
 import { parseShape } from '../../../engine/validation/shape.ts';
-import { shownData } from '../../../engine/validation/shown.ts';
+import { shownDataSchema } from '../../../engine/validation/shown.ts';
 import {
-  intervention,
-  mode,
+  interventionSchema,
+  modeSchema,
   parseScenario,
-  setting,
-  interventions,
+  settingSchema,
+  plainInterventionSchema,
 } from '../../../engine/scenario/schema.ts';
 import { resolveScenario } from '../../../engine/run/resolve.ts';
 import type { Intervention, Scenario } from '../../../engine/scenario/types.ts';
-import { OUTCOMES, readingsIn } from '../../../engine/reading/conditions.ts';
-import { idsIn } from '../../../engine/reading/schema.ts';
+import { OUTCOMES, readingNamesIn } from '../../../engine/reading/conditions.ts';
+import { validIdsByFilterField } from '../../../engine/reading/schema.ts';
 import { mechanismProblems, mechanismSchema } from '../../../engine/mechanism/schema.ts';
-import { migratedLesson } from '../../../engine/migrations/index.ts';
-import { conditionsOf } from './goals.ts';
-import { isReadable, readingOf } from './reading-names.ts';
+import { migrateLesson } from '../../../engine/migrations/index.ts';
+import { conditionsOfStep } from './goals.ts';
+import { readingSubjectExists, parseReadingName } from './reading-names.ts';
 import {
-  conductIn,
+  checkExerciseRules,
   settingCombinations,
   permissionFor,
   withSettings,
 } from '../../../formats/lesson/exercise-rules.ts';
 import { scenesOf, solutionScene } from '../../../formats/lesson/scenes.ts';
 import type { Scene } from '../../../formats/lesson/scenes.ts';
-import { EVENT_DETAILS, FIGURES, LESSON_LIMITS as MOST } from '../../../formats/lesson/types.ts';
+import {
+  EVENT_DETAILS,
+  FIGURE_KINDS,
+  LESSON_LIMITS as MOST,
+} from '../../../formats/lesson/types.ts';
 import type { Bet, Lesson, LessonStep } from '../../../formats/lesson/types.ts';
 import { findProofRequests } from './proof-world.ts';
-import { ordered, unknown } from '../../../engine/validation/checks.ts';
+import { checkMinNotAboveMax, unknownReference } from '../../../engine/validation/checks.ts';
 import type { ValidationFailure } from '../../../engine/validation/checks.ts';
 
 /** The intervention kinds that an exercise can allow. Client requests are allowed separately, per client. */
-const ALLOWABLE_KINDS = interventions.options
+const ALLOWABLE_KINDS = plainInterventionSchema.options
   .flatMap(({ entries: { kind } }) => ('literal' in kind ? [kind.literal] : kind.options))
   .filter((kind) => kind !== 'invoke');
 
 const optional = v.exactOptional;
-const time = micros(0, LIMITS.played);
+const time = microsInRange(0, LIMITS.played);
 const value = v.union([
   v.pipe(v.number(), v.finite('number')),
   shortTextSchema,
@@ -81,7 +85,7 @@ const conditions = listSchema(condition, MOST.conditions, 1);
 const untimedIntervention = v.pipe(
   v.looseObject({ at: optional(v.never()) }),
   v.transform((fields): unknown => ({ ...fields, at: 1 })),
-  intervention,
+  interventionSchema,
   v.transform((timed: Intervention) => {
     const { at: _, ...rest } = timed;
     return rest;
@@ -90,11 +94,11 @@ const untimedIntervention = v.pipe(
 
 const run = {
   // An inline scenario is validated separately, because a union would hide its specific errors behind a generic one.
-  scenario: v.union([word, v.looseObject({})]),
-  mode: optional(mode),
-  settings: optional(listSchema(setting, LIMITS.settings)),
-  seed: integer(0, Number.MAX_SAFE_INTEGER),
-  interventions: optional(listSchema(intervention, MOST.interventions)),
+  scenario: v.union([identifierSchema, v.looseObject({})]),
+  mode: optional(modeSchema),
+  settings: optional(listSchema(settingSchema, LIMITS.settings)),
+  seed: integerInRange(0, Number.MAX_SAFE_INTEGER),
+  interventions: optional(listSchema(interventionSchema, MOST.interventions)),
 };
 
 const runChange = v.strictObject({
@@ -104,28 +108,28 @@ const runChange = v.strictObject({
 });
 
 /** The field schemas that the draft of a recorded demo shares with a lesson. */
-export const LESSON_FIELDS = { time, conditions, untimedIntervention, run, runChange };
+export const LESSON_FIELD_SCHEMAS = { time, conditions, untimedIntervention, run, runChange };
 
 const option = v.strictObject({
-  label: optional(word),
+  label: optional(identifierSchema),
   if: optional(listSchema(condition, MOST.conditions), []),
-  feedback: optional(word),
-  explanation: optional(word),
+  feedback: optional(identifierSchema),
+  explanation: optional(identifierSchema),
 });
 
 const dimension = v.strictObject({
-  label: word,
+  label: identifierSchema,
   path: shortTextSchema,
-  values: listSchema(v.union([word, integer(0, LIMITS.money)]), MOST.values, 1),
+  values: listSchema(v.union([identifierSchema, integerInRange(0, LIMITS.money)]), MOST.values, 1),
 });
 
 const timedInterventions = optional(listSchema(v.looseObject({ after: time }), MOST.interventions));
 
 const exercise = v.strictObject({
   goal: conditions,
-  allowed: optional(listSchema(id, LIMITS.clients)),
-  maxInterventions: optional(integer(0, LIMITS.interventions)),
-  hint: optional(word),
+  allowed: optional(listSchema(idSchema, LIMITS.clients)),
+  maxInterventions: optional(integerInRange(0, LIMITS.interventions)),
+  hint: optional(identifierSchema),
   solution: optional(
     v.strictObject({
       mode: run.mode,
@@ -134,15 +138,24 @@ const exercise = v.strictObject({
       duration: optional(time),
     }),
   ),
-  notes: optional(listSchema(v.strictObject({ if: conditions, caption: word }), MOST.notes)),
+  notes: optional(
+    listSchema(v.strictObject({ if: conditions, caption: identifierSchema }), MOST.notes),
+  ),
   misses: optional(
     listSchema(
-      v.strictObject({ if: conditions, caption: word, ends: optional(v.literal(true)) }),
+      v.strictObject({
+        if: conditions,
+        caption: identifierSchema,
+        ends: optional(v.literal(true)),
+      }),
       MOST.misses,
     ),
   ),
   pauses: optional(
-    listSchema(v.strictObject({ client: id, after: time, caption: word }), MOST.notes),
+    listSchema(
+      v.strictObject({ client: idSchema, after: time, caption: identifierSchema }),
+      MOST.notes,
+    ),
   ),
   buttons: optional(listSchema(untimedIntervention, MOST.buttons)),
   settings: optional(listSchema(dimension, MOST.dimensions)),
@@ -150,13 +163,13 @@ const exercise = v.strictObject({
 });
 
 const step = v.strictObject({
-  caption: optional(word),
-  result: optional(word),
+  caption: optional(identifierSchema),
+  result: optional(identifierSchema),
   large: optional(v.literal(true)),
   restart: optional(v.literal(true)),
   run: optional(runChange),
   startsAt: optional(time),
-  shown: optional(shownData),
+  shown: optional(shownDataSchema),
   gate: optional(v.literal('press')),
   interventions: timedInterventions,
   duration: optional(time),
@@ -165,32 +178,35 @@ const step = v.strictObject({
   assertions: optional(conditions),
   figure: optional(
     v.strictObject({
-      kind: v.picklist(FIGURES),
-      title: word,
-      runs: optional(listSchema(word, 3, 2)),
+      kind: v.picklist(FIGURE_KINDS),
+      title: identifierSchema,
+      runs: optional(listSchema(identifierSchema, 3, 2)),
       since: optional(time),
       shows: optional(listSchema(v.picklist(EVENT_DETAILS), EVENT_DETAILS.length)),
     }),
   ),
   bet: optional(
     v.strictObject({
-      question: optional(word),
+      question: optional(identifierSchema),
       options: listSchema(option, MOST.options, 2),
-      answer: optional(integer(0, MOST.options - 1)),
+      answer: optional(integerInRange(0, MOST.options - 1)),
     }),
   ),
   mechanism: optional(v.nullable(mechanismSchema)),
-  comparesWith: optional(integer(0, MOST.steps - 1)),
+  comparesWith: optional(integerInRange(0, MOST.steps - 1)),
   exercise: optional(exercise),
 });
 
 const words = optional(
-  v.pipe(v.record(word, v.pipe(v.string(), v.maxLength(MOST.text))), v.maxEntries(MOST.words)),
+  v.pipe(
+    v.record(identifierSchema, v.pipe(v.string(), v.maxLength(MOST.text))),
+    v.maxEntries(MOST.words),
+  ),
 );
 
 const lessonSchema = v.strictObject({
   version: v.literal(1),
-  id: word,
+  id: identifierSchema,
   run: v.strictObject(run),
   startsAt: time,
   map: optional(v.boolean()),
@@ -199,7 +215,7 @@ const lessonSchema = v.strictObject({
 });
 
 const within = (part: string, { kind, path, parameters }: Problem): ValidationFailure =>
-  refused(kind, path === '' ? part : `${part}.${path}`, parameters);
+  validationFailure(kind, path === '' ? part : `${part}.${path}`, parameters);
 
 /**
  * Validates the parts that `lessonSchema` accepts unchecked: inline scenarios and the steps'
@@ -227,11 +243,11 @@ function parseNestedParts(shape: v.InferOutput<typeof lessonSchema>): Parsed<Les
       interventions[position] = { after, ...read.value };
     }
   }
-  return passed(shape as unknown as Lesson);
+  return validationSuccess(shape as unknown as Lesson);
 }
 
 /** Returns the keys of all the texts that a step refers to. */
-export const wordsOf = ({
+export const textKeysOfStep = ({
   caption,
   result,
   figure,
@@ -262,26 +278,30 @@ function checkBet({ question, options, answer }: Bet): ValidationFailure | null 
   for (const [index, { label, if: tests }] of options.entries()) {
     const path = `bet.options.${index}`;
     if (answer === undefined) {
-      if (tests.length === 0) return refused('missing', `${path}.if`);
-    } else if (tests.length > 0) return refused('contradicts', `${path}.if`, either('bet.answer'));
-    else if (label === undefined) return refused('missing', `${path}.label`);
+      if (tests.length === 0) return validationFailure('missing', `${path}.if`);
+    } else if (tests.length > 0)
+      return validationFailure('contradicts', `${path}.if`, either('bet.answer'));
+    else if (label === undefined) return validationFailure('missing', `${path}.label`);
   }
   if (answer === undefined) return null;
-  if (question === undefined) return refused('missing', 'bet.question');
+  if (question === undefined) return validationFailure('missing', 'bet.question');
   const parameters = { expected: `<=${options.length - 1}`, received: String(answer) };
-  return answer < options.length ? null : refused('out-of-range', 'bet.answer', parameters);
+  return answer < options.length
+    ? null
+    : validationFailure('out-of-range', 'bet.answer', parameters);
 }
 
 function checkFields(
   { interventions = [], duration = 0, ...step }: LessonStep,
   scene: Scene,
 ): ValidationFailure | null {
-  if (step.bet && step.exercise) return refused('contradicts', 'bet', either('exercise'));
-  if (step.figure && step.exercise) return refused('contradicts', 'figure', either('exercise'));
-  if (step.figure?.runs && !scene.before) return refused('missing', 'restart');
+  if (step.bet && step.exercise) return validationFailure('contradicts', 'bet', either('exercise'));
+  if (step.figure && step.exercise)
+    return validationFailure('contradicts', 'figure', either('exercise'));
+  if (step.figure?.runs && !scene.before) return validationFailure('missing', 'restart');
   if (step.figure?.runs?.length === 3 && (step.figure.kind !== 'events' || !scene.earliest))
-    return refused('out-of-range', 'figure.runs', { expected: '2', received: '3' });
-  if (step.gate && interventions.length === 0) return refused('missing', 'interventions');
+    return validationFailure('out-of-range', 'figure.runs', { expected: '2', received: '3' });
+  if (step.gate && interventions.length === 0) return validationFailure('missing', 'interventions');
   return checkTimes({ interventions, duration }, scene.from);
 }
 
@@ -291,13 +311,13 @@ function checkTimes(
 ): ValidationFailure | null {
   const late = interventions.findIndex(({ after }) => after >= duration);
   if (late >= 0)
-    return refused('contradicts', `interventions.${late}.after`, {
+    return validationFailure('contradicts', `interventions.${late}.after`, {
       with: 'duration',
       how: 'above',
     });
   if (from + duration <= LIMITS.played) return null;
   const expected = `<=${LIMITS.played - from} µs`;
-  return refused('out-of-range', 'duration', { expected, received: String(duration) });
+  return validationFailure('out-of-range', 'duration', { expected, received: String(duration) });
 }
 
 const either = (other: string) => ({ with: other, how: 'either' });
@@ -308,20 +328,21 @@ function checkNames(
   scenario: Scenario,
 ): ValidationFailure | null {
   if (shown && !Object.hasOwn(scenario.services, shown.service))
-    return unknown('service', shown.service, 'shown');
+    return unknownReference('service', shown.service, 'shown');
   if (shown && !Object.hasOwn(scenario.services[shown.service]!.initial, shown.key))
-    return unknown('key', shown.key, 'shown');
-  const window = ordered(shown?.window?.since, shown?.window?.until, 'shown.window', [
+    return unknownReference('key', shown.key, 'shown');
+  const window = checkMinNotAboveMax(shown?.window?.since, shown?.window?.until, 'shown.window', [
     'since',
     'until',
   ]);
   if (window) return window;
-  for (const problem of mechanismProblems(step, idsIn([scenario]))) if (problem) return problem;
-  const unread = readingsIn(conditionsOf(step)).find((name) => {
-    const reading = readingOf(name);
-    return !reading || !isReadable(reading, scenario);
+  for (const problem of mechanismProblems(step, validIdsByFilterField([scenario])))
+    if (problem) return problem;
+  const unread = readingNamesIn(conditionsOfStep(step)).find((name) => {
+    const reading = parseReadingName(name);
+    return !reading || !readingSubjectExists(reading, scenario);
   });
-  return unread === undefined ? null : unknown('reading', unread, '');
+  return unread === undefined ? null : unknownReference('reading', unread, '');
 }
 
 /**
@@ -335,19 +356,23 @@ function checkExerciseActions(
 ): ValidationFailure | null {
   const { allowed: free, buttons = [], pauses = [], capProof } = exercise ?? {};
   const stray = pauses.find(({ client }) => !clients.some((candidate) => candidate.id === client));
-  if (stray) return unknown('client', stray.client, 'exercise.pauses');
+  if (stray) return unknownReference('client', stray.client, 'exercise.pauses');
   const names = ['changeMode', ...ALLOWABLE_KINDS, ...clients.map((client) => client.id)];
   const unknownName = free?.find((name) => !names.includes(name));
   if (unknownName !== undefined) {
     const expected = names.slice(0, 1 + ALLOWABLE_KINDS.length + 2).join(' | ');
     const parameters = { expected, received: unknownName };
-    return refused('out-of-range', 'exercise.allowed', parameters);
+    return validationFailure('out-of-range', 'exercise.allowed', parameters);
   }
   const barred = buttons.findIndex((button) => free && !free.includes(permissionFor(button)));
   if (barred >= 0)
-    return refused('contradicts', `exercise.buttons.${barred}`, either('exercise.allowed'));
+    return validationFailure(
+      'contradicts',
+      `exercise.buttons.${barred}`,
+      either('exercise.allowed'),
+    );
   const hasStakes = [scene, scene.before].some((moment) => moment && findProofRequests(moment.run));
-  return capProof && !hasStakes ? refused('missing', 'interventions') : null;
+  return capProof && !hasStakes ? validationFailure('missing', 'interventions') : null;
 }
 
 /**
@@ -369,14 +394,14 @@ function checkRuns({ exercise }: LessonStep, { run: own, until }: Scene): Parsed
 function checkSolution({ exercise }: LessonStep, scene: Scene): ValidationFailure | null {
   if (!exercise?.solution) return null;
   const path = 'exercise.solution';
-  if (exercise.capProof) return refused('contradicts', path, either('exercise.capProof'));
+  if (exercise.capProof) return validationFailure('contradicts', path, either('exercise.capProof'));
   const solved = solutionScene(exercise, scene)!.run;
   const checked = checkTimes(exercise.solution, scene.until) ?? resolveScenario(solved);
   if (!checked.ok) return within(path, checked.problem);
-  const { foul } = conductIn(exercise, scene.run, solved);
+  const { foul } = checkExerciseRules(exercise, scene.run, solved);
   return (
     foul &&
-    refused(
+    validationFailure(
       'contradicts',
       path,
       either(foul === 'too-many' ? 'exercise.maxInterventions' : 'exercise.allowed'),
@@ -394,12 +419,12 @@ function checkStep(
   const step = lesson.steps[index]!;
   // Only a step that restarts the run (`restart`) may start before the previous step's end.
   if (!step.restart && scene.from < (last?.until ?? 0))
-    return refused('contradicts', 'startsAt', {
+    return validationFailure('contradicts', 'startsAt', {
       with: `steps.${index - 1}.duration`,
       how: 'below',
     });
   if ((step.comparesWith ?? -1) >= index)
-    return refused('out-of-range', 'comparesWith', {
+    return validationFailure('out-of-range', 'comparesWith', {
       expected: `<${index}`,
       received: String(step.comparesWith),
     });
@@ -408,17 +433,17 @@ function checkStep(
   const scenario = checkRuns(step, scene);
   if (!scenario.ok) return scenario;
   const said = Object.values(lesson.text ?? {});
-  const unsaid = wordsOf(step).find((name) => !said.some((all) => Object.hasOwn(all, name)));
+  const unsaid = textKeysOfStep(step).find((name) => !said.some((all) => Object.hasOwn(all, name)));
   return unsaid === undefined
     ? (checkNames(step, scene, scenario.value) ??
         checkExerciseActions(step, scene, scenario.value) ??
         checkSolution(step, scene))
-    : unknown('text', unsaid, '');
+    : unknownReference('text', unsaid, '');
 }
 
-/** Validates a lesson's structure. Checking its answers takes a simulation, which `walkLesson` does. */
+/** Validates a lesson's structure. Checking its answers takes a simulation, which `evaluateLessonSteps` does. */
 export function parseLesson(data: unknown): Parsed<Lesson> {
-  const shape = parseShape(lessonSchema, migratedLesson(data));
+  const shape = parseShape(lessonSchema, migrateLesson(data));
   const lesson = shape.ok ? parseNestedParts(shape.value) : shape;
   if (!lesson.ok) return lesson;
   const scenes = scenesOf(lesson.value);

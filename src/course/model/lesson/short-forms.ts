@@ -1,18 +1,18 @@
 /** Maps lessons' short metric names, such as `delhi.answered`, to metric definitions. See docs/formats.md. */
 import type { OperationRecord } from '../../../engine/history/history.ts';
-import { breaches } from '../../../engine/measure/invariants.ts';
+import { countInvariantBreaches } from '../../../engine/measure/invariants.ts';
 import type { InvariantName } from '../../../engine/measure/invariants.ts';
 import type { Measures } from '../../../engine/measure/measures.ts';
 import { countOlderThanStated } from '../../../engine/measure/read-back.ts';
-import { evaluate } from '../../../engine/reading/evaluate.ts';
-import { sidesNow } from '../../../engine/reading/replica-view.ts';
+import { evaluateReading } from '../../../engine/reading/evaluate.ts';
+import { partitionSidesOfSimulation } from '../../../engine/reading/replica-view.ts';
 import { selectOperations } from '../../../engine/reading/select.ts';
 import type { Reading } from '../../../engine/reading/types.ts';
-import { missingIn } from '../../../engine/money/missing.ts';
-import { moneyIn } from '../../../engine/money/money.ts';
+import { countMissingCrdtUpdates } from '../../../engine/money/missing.ts';
+import { moneyTotalsOf } from '../../../engine/money/money.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import type { Intervention, ScenarioFocus, Scenario } from '../../../engine/scenario/types.ts';
-import { LESSON_READINGS, readingOf } from './reading-names.ts';
+import { LESSON_READINGS, parseReadingName } from './reading-names.ts';
 import type { ReadingKind } from './reading-names.ts';
 import { REPLICA_READINGS, isReplicaReading } from './replica-readings.ts';
 import type { RunMoment } from '../../../formats/lesson/scenes.ts';
@@ -38,7 +38,7 @@ function defaultFocusOf({ shown, services, clients }: Scenario): ScenarioFocus {
 }
 
 /** Captures the simulation's state for evaluating a lesson's metrics. It is valid until the simulation advances. */
-export function observe(simulation: Simulation, { run, shown }: RunMoment): ObservedRun {
+export function observeRun(simulation: Simulation, { run, shown }: RunMoment): ObservedRun {
   const { service, key } = shown ?? defaultFocusOf(simulation.scenario);
   const history = simulation.history.filter((operation) => operation.service === service);
   const measures = simulation.measures({ service, has: () => true });
@@ -49,7 +49,7 @@ export function observe(simulation: Simulation, { run, shown }: RunMoment): Obse
  * Returns the setup for the CAP proof exercise, from the current run (`seen`) or else the previous
  * one (`left`).
  */
-export const stakesOf = (seen: ObservedRun, left: ObservedRun | null): ProofSetup | null =>
+export const findProofSetup = (seen: ObservedRun, left: ObservedRun | null): ProofSetup | null =>
   proofSetupIn(seen.simulation) ?? (left && proofSetupIn(left.simulation));
 
 function lastCut({ simulation: { scenario, now }, interventions }: ObservedRun): number {
@@ -108,7 +108,7 @@ const isShortForm = (kind: ReadingKind): kind is keyof typeof SHORT_FORMS => kin
  * Evaluates a lesson metric. Milliseconds are rounded to the nearest whole number, and percentages are rounded down.
  */
 function valueOf(kind: keyof typeof SHORT_FORMS, seen: ObservedRun, id = ''): number | null {
-  const { value } = evaluate(SHORT_FORMS[kind](seen, id), seen.simulation);
+  const { value } = evaluateReading(SHORT_FORMS[kind](seen, id), seen.simulation);
   const { unit } = LESSON_READINGS[kind];
   if (value === null) return null;
   if (unit === 'percent') return Math.floor(100 * value + 1e-9);
@@ -122,7 +122,7 @@ function read(
   left: ObservedRun | null,
 ): ReadingValue {
   const { simulation, measures, history } = seen;
-  const isWhole = (): boolean => sidesNow(simulation).length === 1;
+  const isWhole = (): boolean => partitionSidesOfSimulation(simulation).length === 1;
   if (isShortForm(kind)) return valueOf(kind, seen, id);
   if (isReplicaReading(kind)) return REPLICA_READINGS[kind](seen, id);
   switch (kind) {
@@ -138,19 +138,19 @@ function read(
       return now === null || then === null ? null : now - then;
     }
     case 'correctPairs': {
-      const stakes = stakesOf(seen, left);
+      const stakes = findProofSetup(seen, left);
       return stakes && countSoundReplies(stakes, isWhole());
     }
     // Counts the violations of invariant `id`. Without a partition, even a brief disagreement between replicas counts
     // against the convergence invariant.
     case 'broken':
-      return breaches(
+      return countInvariantBreaches(
         id as InvariantName,
         measures,
         isWhole(),
-        () => missingIn(simulation),
+        () => countMissingCrdtUpdates(simulation),
         () => countOlderThanStated(history),
-        () => moneyIn(simulation)?.made ?? 0,
+        () => moneyTotalsOf(simulation)?.made ?? 0,
       );
   }
 }
@@ -159,13 +159,13 @@ function read(
  * Evaluates the named metrics on the current run (`seen`). Names that start with `before.` use the previous run
  * (`left`). A metric that cannot be evaluated is null.
  */
-export function readAll(
+export function evaluateLessonReadings(
   names: readonly string[],
   seen: ObservedRun,
   left: ObservedRun | null,
 ): LessonReadings {
   const readOne = (name: string): ReadingValue => {
-    const reading = readingOf(name);
+    const reading = parseReadingName(name);
     const from = reading?.before ? left : seen;
     if (!reading || !from) return null;
     return read(reading.kind, from, reading.subject, reading.before ? null : left);

@@ -11,12 +11,12 @@ import { createSimulation } from '../../../engine/run/create.ts';
 import { isSameExceptInterventions } from '../../../engine/scenario/same.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import type { Run, Setting } from '../../../engine/scenario/types.ts';
-import { allMet, readingsIn } from '../../../engine/reading/conditions.ts';
-import { conditionsOf } from './goals.ts';
+import { areAllConditionsMet, readingNamesIn } from '../../../engine/reading/conditions.ts';
+import { conditionsOfStep } from './goals.ts';
 import { figureDataOf } from './figures.ts';
-import { eventsOf } from './figures/events.ts';
+import { eventsFigureData } from './figures/events.ts';
 import type { FigureData } from './figures.ts';
-import { observe, readAll, stakesOf } from './short-forms.ts';
+import { observeRun, evaluateLessonReadings, findProofSetup } from './short-forms.ts';
 import type { ObservedRun } from './short-forms.ts';
 import { settingCombinations, withSettings } from '../../../formats/lesson/exercise-rules.ts';
 import { scenesOf } from '../../../formats/lesson/scenes.ts';
@@ -30,7 +30,7 @@ import type {
 } from '../../../formats/lesson/types.ts';
 import { checkAllProofReplies } from './cap-proof.ts';
 import type { ProofAttempt, ProofSetup } from './cap-proof.ts';
-import { simulatedAlikeUntil } from '../../../engine/scenario/meaning.ts';
+import { simulationsIdenticalUntil } from '../../../engine/scenario/meaning.ts';
 import { advanceSimulation } from '../../../engine/simulation/advance.ts';
 
 /** Simulates lesson runs, continuing the last simulation if the requested run only extends it. */
@@ -44,13 +44,16 @@ class LessonRunner {
       lastSimulated &&
       isSameExceptInterventions(lastSimulated.run, run) &&
       lastSimulated.simulation.now <=
-        Math.min(until, simulatedAlikeUntil(lastSimulated.run.interventions, run.interventions));
+        Math.min(
+          until,
+          simulationsIdenticalUntil(lastSimulated.run.interventions, run.interventions),
+        );
     const simulation = canContinue
       ? lastSimulated.simulation
       : createSimulation({ ...run, interventions: [] });
     advanceSimulation(simulation, run.interventions, until);
     this.lastSimulated = { run, simulation };
-    return observe(simulation, { run, until, shown });
+    return observeRun(simulation, { run, until, shown });
   }
 }
 
@@ -63,7 +66,11 @@ export class LessonEvaluator {
   read(names: readonly string[], moment: RunMoment, before: RunMoment | null): LessonReadings {
     const compares = names.some((name) => /^(before\.|extraWriteMs|correctPairs)/.test(name));
     const seen = this.currentRunner.simulateTo(moment);
-    return readAll(names, seen, before && compares ? this.previousRunner.simulateTo(before) : null);
+    return evaluateLessonReadings(
+      names,
+      seen,
+      before && compares ? this.previousRunner.simulateTo(before) : null,
+    );
   }
 
   hashAt(moment: RunMoment): string {
@@ -74,10 +81,12 @@ export class LessonEvaluator {
     const { kind } = figure;
     if (kind === 'events' || kind === 'leaders') {
       const others = figure.runs ? [earliest, before].filter((moment) => !!moment) : [];
-      const rows = others.map((other) => eventsOf(this.previousRunner.simulateTo(other), figure));
+      const rows = others.map((other) =>
+        eventsFigureData(this.previousRunner.simulateTo(other), figure),
+      );
       return {
         as: 'events',
-        rows: [...rows, eventsOf(this.currentRunner.simulateTo(moment), figure)],
+        rows: [...rows, eventsFigureData(this.currentRunner.simulateTo(moment), figure)],
       };
     }
     return figureDataOf(
@@ -88,7 +97,7 @@ export class LessonEvaluator {
   }
 
   proofSetup({ before, ...moment }: Scene): ProofSetup | null {
-    return stakesOf(
+    return findProofSetup(
       this.currentRunner.simulateTo(moment),
       before && this.previousRunner.simulateTo(before),
     );
@@ -121,19 +130,21 @@ const proofExerciseOf = (setup: ProofSetup | null): ProofExercise | null =>
     judged: checkAllProofReplies(setup),
   };
 
-export function markStep(
+export function evaluateLessonStep(
   step: LessonStep,
   scene: Scene,
   evaluator = new LessonEvaluator(),
 ): StepResult {
-  const readings = evaluator.read(readingsIn(conditionsOf(step)), scene, scene.before);
+  const readings = evaluator.read(readingNamesIn(conditionsOfStep(step)), scene, scene.before);
   const { options = [], answer } = step.bet ?? {};
   return {
     readings,
-    holds: allMet(step.assertions ?? [], readings),
+    holds: areAllConditionsMet(step.assertions ?? [], readings),
     right:
       answer === undefined
-        ? options.flatMap((option, index) => (allMet(option.if, readings) ? [index] : []))
+        ? options.flatMap((option, index) =>
+            areAllConditionsMet(option.if, readings) ? [index] : [],
+          )
         : [answer],
     hash: evaluator.hashAt(scene),
     desk: step.exercise?.capProof ? proofExerciseOf(evaluator.proofSetup(scene)) : null,
@@ -142,10 +153,10 @@ export function markStep(
 }
 
 /** Simulates a lesson, and yields the result of each step in order. */
-export function* walkLesson(lesson: Lesson): Generator<StepResult> {
+export function* evaluateLessonSteps(lesson: Lesson): Generator<StepResult> {
   const evaluator = new LessonEvaluator();
   for (const [index, scene] of scenesOf(lesson).entries())
-    yield markStep(lesson.steps[index]!, scene, evaluator);
+    yield evaluateLessonStep(lesson.steps[index]!, scene, evaluator);
 }
 
 export interface SettingsOutcome {
@@ -155,14 +166,14 @@ export interface SettingsOutcome {
 }
 
 /** Runs an exercise with every combination of its settings, and yields the outcome of each. */
-export function* trySpace(
+export function* trySettingCombinations(
   { goal, settings: space = [] }: Exercise,
   scene: Scene,
 ): Generator<SettingsOutcome> {
   const evaluator = new LessonEvaluator();
   for (const settings of settingCombinations(space)) {
     const moment = { ...scene, run: withSettings(scene.run, settings) };
-    const readings = evaluator.read(readingsIn(goal), moment, scene.before);
-    yield { settings, readings, solves: allMet(goal, readings) };
+    const readings = evaluator.read(readingNamesIn(goal), moment, scene.before);
+    yield { settings, readings, solves: areAllConditionsMet(goal, readings) };
   }
 }

@@ -4,7 +4,7 @@ import type { Claim } from '../../../engine/systems/system.ts';
  * The result of checking a system's expected result (a "claim") against the values measured in
  * several runs.
  */
-export interface Borne {
+export interface ClaimCheck {
   readonly holds: boolean;
   readonly mean: number;
   readonly least: number;
@@ -25,7 +25,10 @@ const MAX_OUTLIER_FRACTION = 0.03;
 const MIN_RUNS_FOR_MEAN = 100;
 
 /** Checks an expected result against the measured `values`, one per run. `values` must not be empty. */
-export function borneOut(claim: Pick<Claim, 'range' | 'mean'>, values: readonly number[]): Borne {
+export function checkClaim(
+  claim: Pick<Claim, 'range' | 'mean'>,
+  values: readonly number[],
+): ClaimCheck {
   const [least, most] = claim.range;
   const [low, high] = (values.length >= MIN_RUNS_FOR_MEAN && claim.mean) || claim.range;
   const lies = (value: number): boolean => value >= least && value <= most;

@@ -2,18 +2,28 @@
  * Measures the claims of a built-in system. A claim is an expected result, such as a range for the
  * availability under a given strategy.
  */
-import { evaluate, simulationFor } from '../../../engine/reading/evaluate.ts';
+import { evaluateReading, createSimulationForReadings } from '../../../engine/reading/evaluate.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
-import { runOf, variantOf } from '../../../engine/systems/runs.ts';
-import type { Claim, Poll, Setup, SystemRecord, Variant } from '../../../engine/systems/system.ts';
+import { runOfSystem, variantOf } from '../../../engine/systems/runs.ts';
+import type {
+  Claim,
+  PolledCondition,
+  SystemSetup,
+  SystemRecord,
+  SystemVariant,
+} from '../../../engine/systems/system.ts';
 import { leaderOf } from '../../../engine/simulation/leader.ts';
 
 const POLLS_MAX = 10_000;
 
 /** Runs until the polled metric equals `poll.equals`. Returns false at the run's end or after `POLLS_MAX` polls. */
-function runUntilPollMatches({ readings }: SystemRecord, run: Simulation, poll: Poll): boolean {
+function runUntilPollMatches(
+  { readings }: SystemRecord,
+  run: Simulation,
+  poll: PolledCondition,
+): boolean {
   const end = Math.min(run.scenario.duration, run.now + POLLS_MAX * poll.every);
-  while (evaluate(readings[poll.reading]!, run).value !== poll.equals) {
+  while (evaluateReading(readings[poll.reading]!, run).value !== poll.equals) {
     if (run.now >= end) return false;
     run.runUntil(run.now + poll.every);
   }
@@ -27,7 +37,7 @@ function runUntilPollMatches({ readings }: SystemRecord, run: Simulation, poll: 
 function crashLeader(
   system: SystemRecord,
   run: Simulation,
-  { service, when, restartAfter }: NonNullable<Variant['crashLeader']>,
+  { service, when, restartAfter }: NonNullable<SystemVariant['crashLeader']>,
 ): boolean {
   if (!runUntilPollMatches(system, run, when)) return false;
   const host = leaderOf(run, service);
@@ -62,19 +72,19 @@ function valueOf(system: SystemRecord, claim: Claim, begun: Simulation): number 
     if (at < run.now) return NaN;
     run.runUntil(at);
   }
-  return evaluate(system.readings[claim.reading]!, run).value ?? NaN;
+  return evaluateReading(system.readings[claim.reading]!, run).value ?? NaN;
 }
 
-const isSameSetup = (a: Setup, b: Setup): boolean =>
+const isSameSetup = (a: SystemSetup, b: SystemSetup): boolean =>
   a.variant === b.variant && a.strategy === b.strategy;
 
-export const distinct = (setups: readonly Setup[]): Setup[] =>
+export const distinctSetups = (setups: readonly SystemSetup[]): SystemSetup[] =>
   setups.filter((setup, at) => setups.findIndex((other) => isSameSetup(setup, other)) === at);
 
 /** Simulates one `setup` of a system and returns the value measured for each expected result, by id. */
 export function measureClaims(
   system: SystemRecord,
-  setup: Setup,
+  setup: SystemSetup,
   seed: number,
 ): Map<string, number> {
   const claims = system.claims.filter((claim) => isSameSetup(claim, setup));
@@ -82,7 +92,7 @@ export function measureClaims(
   const readings = [...claims, ...polls.filter((poll) => typeof poll === 'object')].map(
     ({ reading }) => system.readings[reading]!,
   );
-  const run = simulationFor(runOf(system, setup, seed), readings);
+  const run = createSimulationForReadings(runOfSystem(system, setup, seed), readings);
   const start = (claim: Claim): number => Math.min(startOf(system, claim), run.scenario.duration);
   const values = new Map<string, number>();
   for (const claim of claims.sort((a, b) => start(a) - start(b))) {

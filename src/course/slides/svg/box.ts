@@ -1,10 +1,16 @@
 /** Draws an element's CSS box as SVG: its unblurred shadows, background, borders and outline. */
-import { argumentsOf, painted, paintOf, pixels, split } from './css-values.ts';
-import { linearGradient } from './gradient.ts';
-import { group, placeOf, rounded, tag } from './markup.ts';
-import type { Definitions } from './markup.ts';
+import {
+  cssFunctionArguments,
+  paintAttributes,
+  parsePaint,
+  toPixels,
+  splitCssValue,
+} from './css-values.ts';
+import { defineLinearGradient } from './gradient.ts';
+import { svgGroup, rectAttributes, roundToHundredths, svgTag } from './markup.ts';
+import type { SvgDefinitions } from './markup.ts';
 
-export interface Box {
+export interface CssBox {
   readonly rect: DOMRect;
   readonly style: CSSStyleDeclaration;
 }
@@ -13,17 +19,17 @@ const CORNERS = ['top-left', 'top-right', 'bottom-right', 'bottom-left'];
 const SIDES = ['top', 'right', 'bottom', 'left'];
 
 const pathOf = (...parts: readonly (string | number)[]): string =>
-  parts.map((part) => (typeof part === 'number' ? rounded(part) : part)).join(' ');
+  parts.map((part) => (typeof part === 'number' ? roundToHundredths(part) : part)).join(' ');
 
 /**
  * Returns SVG path data for the box's rounded outline, shrunk by `inset` and shifted by `dx` and
  * `dy`.
  */
-export function edgeOf({ rect, style }: Box, inset = 0, dx = 0, dy = 0): string {
+export function boxOutlinePath({ rect, style }: CssBox, inset = 0, dx = 0, dy = 0): string {
   const shorter = Math.min(rect.width, rect.height);
   const [a = 0, b = 0, c = 0, d = 0] = CORNERS.map((corner) => {
-    const [radius = ''] = split(style.getPropertyValue(`border-${corner}-radius`), ' ');
-    const outer = Math.min(shorter / 2, pixels(radius, shorter));
+    const [radius = ''] = splitCssValue(style.getPropertyValue(`border-${corner}-radius`), ' ');
+    const outer = Math.min(shorter / 2, toPixels(radius, shorter));
     return outer && Math.max(0, outer - inset);
   });
   const left = rect.left + inset + dx;
@@ -40,11 +46,11 @@ export function edgeOf({ rect, style }: Box, inset = 0, dx = 0, dy = 0): string 
 /**
  * Returns SVG path data for the box's `clip-path: polygon()`, or null for any other `clip-path`.
  */
-export function polygonOf({ rect, style }: Box): string | null {
+export function clipPolygonPath({ rect, style }: CssBox): string | null {
   if (!style.clipPath.startsWith('polygon')) return null;
-  const points = argumentsOf(style.clipPath).flatMap((point) => {
-    const [x = '', y = ''] = split(point, ' ');
-    return [rect.x + pixels(x, rect.width), rect.y + pixels(y, rect.height)];
+  const points = cssFunctionArguments(style.clipPath).flatMap((point) => {
+    const [x = '', y = ''] = splitCssValue(point, ' ');
+    return [rect.x + toPixels(x, rect.width), rect.y + toPixels(y, rect.height)];
   });
   return pathOf('M', ...points, 'Z');
 }
@@ -53,63 +59,64 @@ export function polygonOf({ rect, style }: Box): string | null {
  * Draws the box's inset or outer shadows. Blurred shadows are left out, because they would need SVG
  * filters, which printing rasterizes.
  */
-function shadows(box: Box, isInset: boolean): string {
-  const drawn = split(box.style.boxShadow, ',').map((shadow) => {
-    const [colour = '', ...lengths] = split(shadow, ' ');
-    const [dx, dy, blur, spread = 0] = lengths.map((length) => pixels(length));
+function shadows(box: CssBox, isInset: boolean): string {
+  const drawn = splitCssValue(box.style.boxShadow, ',').map((shadow) => {
+    const [colour = '', ...lengths] = splitCssValue(shadow, ' ');
+    const [dx, dy, blur, spread = 0] = lengths.map((length) => toPixels(length));
     if (blur !== 0 || shadow.endsWith('inset') !== isInset) return '';
-    const d = edgeOf(box) + edgeOf(box, isInset ? spread : -spread, dx, dy);
-    return tag('path', { d, 'fill-rule': 'evenodd', ...painted('fill', colour) });
+    const d = boxOutlinePath(box) + boxOutlinePath(box, isInset ? spread : -spread, dx, dy);
+    return svgTag('path', { d, 'fill-rule': 'evenodd', ...paintAttributes('fill', colour) });
   });
   return drawn.toReversed().join('');
 }
 
-function gradients({ rect, style }: Box, definitions: Definitions): string {
-  const drawn = split(style.backgroundImage, ',').map((image, index) => {
+function gradients({ rect, style }: CssBox, definitions: SvgDefinitions): string {
+  const drawn = splitCssValue(style.backgroundImage, ',').map((image, index) => {
     if (!image.includes('linear-gradient(')) return '';
-    const layer = (list: string): string[] => split(split(list, ',')[index] ?? '', ' ');
+    const layer = (list: string): string[] =>
+      splitCssValue(splitCssValue(list, ',')[index] ?? '', ' ');
     const size = layer(style.backgroundSize.replaceAll('auto', '100%'));
-    const width = pixels(size[0] ?? '100%', rect.width);
-    const height = pixels(size[1] ?? '100%', rect.height);
+    const width = toPixels(size[0] ?? '100%', rect.width);
+    const height = toPixels(size[1] ?? '100%', rect.height);
     if (width * height === 0) return '';
     const [left = '', top = ''] = layer(style.backgroundPosition);
-    const x = rect.x + pixels(left, rect.width - width);
-    const tile = new DOMRect(x, rect.y + pixels(top, rect.height - height), width, height);
-    const fill = linearGradient(image, tile, definitions);
+    const x = rect.x + toPixels(left, rect.width - width);
+    const tile = new DOMRect(x, rect.y + toPixels(top, rect.height - height), width, height);
+    const fill = defineLinearGradient(image, tile, definitions);
     if (
       layer(style.backgroundRepeat)[0] === 'no-repeat' ||
       size.every((length) => length === '100%')
     )
-      return tag('rect', { ...placeOf(tile), fill });
+      return svgTag('rect', { ...rectAttributes(tile), fill });
     const transform = `translate(${-tile.x} ${-tile.y})`;
     const pattern = definitions.add(
       'pattern',
-      { ...placeOf(tile), patternUnits: 'userSpaceOnUse' },
-      tag('rect', { ...placeOf(tile), fill, transform }),
+      { ...rectAttributes(tile), patternUnits: 'userSpaceOnUse' },
+      svgTag('rect', { ...rectAttributes(tile), fill, transform }),
     );
-    return tag('rect', { ...placeOf(rect), fill: pattern });
+    return svgTag('rect', { ...rectAttributes(rect), fill: pattern });
   });
   return drawn.toReversed().join('');
 }
 
 function lineOf(style: CSSStyleDeclaration, property: string) {
   const read = (part: string): string => style.getPropertyValue(`${property}-${part}`);
-  const width = read('style') === 'none' ? 0 : pixels(read('width'));
+  const width = read('style') === 'none' ? 0 : toPixels(read('width'));
   const dash = { dashed: 3 * width, dotted: width }[read('style')];
-  const isSeen = width > 0 && paintOf(read('color')).opacity > 0;
+  const isSeen = width > 0 && parsePaint(read('color')).opacity > 0;
   const attributes = {
     fill: 'none',
-    ...painted('stroke', read('color')),
+    ...paintAttributes('stroke', read('color')),
     'stroke-width': width,
     'stroke-dasharray': dash !== undefined && `${dash} ${2 * width}`,
   };
-  return { width, draw: (d: string) => (isSeen ? tag('path', { d, ...attributes }) : '') };
+  return { width, draw: (d: string) => (isSeen ? svgTag('path', { d, ...attributes }) : '') };
 }
 
-function borders(box: Box, definitions: Definitions): string {
+function borders(box: CssBox, definitions: SvgDefinitions): string {
   const lines = SIDES.map((side) => lineOf(box.style, `border-${side}`));
   if (new Set(lines.map(({ draw }) => draw(''))).size === 1)
-    return lines[0]!.draw(edgeOf(box, lines[0]!.width / 2));
+    return lines[0]!.draw(boxOutlinePath(box, lines[0]!.width / 2));
   // The sides differ, so draw each separately. Mitred corners are drawn only for a box that is
   // mostly border, such as a CSS triangle.
   const { left, top, right, bottom, width, height } = box.rect;
@@ -137,22 +144,27 @@ function borders(box: Box, definitions: Definitions): string {
     const line = draw(straight[side]!);
     if (!line || depth > 2) return line;
     const mitre = `M${outer[side]} ${outer[next]} ${inner[next]} ${inner[side]}Z`;
-    return group({ 'clip-path': definitions.clipPath(mitre) }, line);
+    return svgGroup({ 'clip-path': definitions.clipPath(mitre) }, line);
   });
   return sides.join('');
 }
 
-export function drawBox(box: Box, definitions: Definitions): string {
+export function drawBox(box: CssBox, definitions: SvgDefinitions): string {
   const { rect, style } = box;
   if (rect.width * rect.height === 0) return '';
-  const hasColour = paintOf(style.backgroundColor).opacity > 0;
+  const hasColour = parsePaint(style.backgroundColor).opacity > 0;
   const inside = gradients(box, definitions) + shadows(box, true);
   const outline = lineOf(style, 'outline');
   return [
     shadows(box, false),
-    hasColour ? tag('path', { d: edgeOf(box), ...painted('fill', style.backgroundColor) }) : '',
-    inside && group({ 'clip-path': definitions.clipPath(edgeOf(box)) }, inside),
+    hasColour
+      ? svgTag('path', {
+          d: boxOutlinePath(box),
+          ...paintAttributes('fill', style.backgroundColor),
+        })
+      : '',
+    inside && svgGroup({ 'clip-path': definitions.clipPath(boxOutlinePath(box)) }, inside),
     borders(box, definitions),
-    outline.draw(edgeOf(box, -pixels(style.outlineOffset) - outline.width / 2)),
+    outline.draw(boxOutlinePath(box, -toPixels(style.outlineOffset) - outline.width / 2)),
   ].join('');
 }

@@ -1,6 +1,6 @@
 /** Parses computed CSS values (colours, lengths and transforms) for the SVG export of slides. */
 import { sum } from 'd3-array';
-import type { Attributes } from './markup.ts';
+import type { SvgAttributes } from './markup.ts';
 
 interface Paint {
   readonly colour: string;
@@ -12,7 +12,7 @@ const NOTHING: Paint = { colour: 'none', opacity: 0 };
 const hex = (part: number): string => Math.round(part).toString(16).padStart(2, '0');
 
 /** Splits a computed fill or stroke into a hex colour and an opacity, which any SVG viewer can read. */
-export function paintOf(value: string): Paint {
+export function parsePaint(value: string): Paint {
   const pattern = /^url\("?[^"#]*#([^")]+)"?\)/.exec(value);
   if (pattern) return { colour: `url(#${pattern[1]})`, opacity: 1 };
   const rgb = /^(ok)?l(ab|ch)\(/.test(value) ? inRgb(value) : value;
@@ -33,13 +33,13 @@ function inRgb(colour: string): string {
 }
 
 /** Returns the SVG attributes that fill or stroke a shape with a computed CSS colour. */
-export function painted(part: 'fill' | 'stroke', value: string): Attributes {
-  const { colour, opacity } = paintOf(value);
+export function paintAttributes(part: 'fill' | 'stroke', value: string): SvgAttributes {
+  const { colour, opacity } = parsePaint(value);
   return { [part]: colour, [`${part}-opacity`]: opacity > 0 && opacity < 1 && opacity };
 }
 
 /** Splits a CSS value at each separator that is outside parentheses. */
-export function split(value: string, separator: ',' | ' '): string[] {
+export function splitCssValue(value: string, separator: ',' | ' '): string[] {
   const parts = [''];
   let depth = 0;
   for (const letter of value) {
@@ -50,14 +50,14 @@ export function split(value: string, separator: ',' | ' '): string[] {
   return parts.map((part) => part.trim()).filter(Boolean);
 }
 
-export const argumentsOf = (call: string): string[] =>
-  split(call.slice(call.indexOf('(') + 1, -1), ',');
+export const cssFunctionArguments = (call: string): string[] =>
+  splitCssValue(call.slice(call.indexOf('(') + 1, -1), ',');
 
 /**
  * Converts a CSS length to px. It also accepts a percentage of `whole`, or a `calc()` that adds a
  * length and a percentage.
  */
-export function pixels(value: string, whole = 0): number {
+export function toPixels(value: string, whole = 0): number {
   const terms = value.replaceAll(' ', '').matchAll(/(-?[\d.]+(?:e[-+]?\d+)?)(%?)/g);
   return sum([...terms], ([, amount, percent]) => Number(amount) * (percent ? whole / 100 : 1));
 }
@@ -66,21 +66,21 @@ export function pixels(value: string, whole = 0): number {
  * Combines the `rotate`, `scale` and `transform` properties into one matrix, relative to the
  * element's transform origin.
  */
-export function matrixOf({ rotate, scale, transform }: CSSStyleDeclaration): DOMMatrix {
+export function cssTransformMatrix({ rotate, scale, transform }: CSSStyleDeclaration): DOMMatrix {
   const [x = 1, y = x] = scale === 'none' ? [] : scale.split(' ').map(Number);
-  return new DOMMatrix().rotate(pixels(rotate)).scale(x, y).multiply(new DOMMatrix(transform));
+  return new DOMMatrix().rotate(toPixels(rotate)).scale(x, y).multiply(new DOMMatrix(transform));
 }
 
 /**
  * Returns an SVG `transform` that applies the matrix around the element's `transform-origin`, which
  * is relative to `box`.
  */
-export function aboutOrigin(
+export function transformAroundOrigin(
   { a, b, c, d, e, f }: DOMMatrix,
   style: CSSStyleDeclaration,
   box: Pick<DOMRect, 'x' | 'y'>,
 ): string {
-  const [left = 0, top = 0] = style.transformOrigin.split(' ').map((part) => pixels(part));
+  const [left = 0, top = 0] = style.transformOrigin.split(' ').map((part) => toPixels(part));
   const x = box.x + left;
   const y = box.y + top;
   return `translate(${x} ${y}) matrix(${[a, b, c, d, e, f].join(' ')}) translate(${-x} ${-y})`;

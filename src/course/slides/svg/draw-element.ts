@@ -7,11 +7,11 @@
  * elements are collected as layers of their nearest stacking context, sorted by z-index, and
  * wrapped in the clip paths of the ancestors that they were lifted out of.
  */
-import { drawBox, edgeOf, polygonOf } from './box.ts';
-import type { Box } from './box.ts';
-import { aboutOrigin, matrixOf } from './css-values.ts';
-import { linearGradient } from './gradient.ts';
-import { Definitions, group, placeOf, tag } from './markup.ts';
+import { drawBox, boxOutlinePath, clipPolygonPath } from './box.ts';
+import type { CssBox } from './box.ts';
+import { transformAroundOrigin, cssTransformMatrix } from './css-values.ts';
+import { defineLinearGradient } from './gradient.ts';
+import { SvgDefinitions, svgGroup, rectAttributes, svgTag } from './markup.ts';
 import { svgSnapshot } from './svg-snapshot.ts';
 import { drawField, drawListMarker, drawText } from './text.ts';
 
@@ -23,7 +23,7 @@ interface Layer {
 }
 
 interface Context {
-  readonly definitions: Definitions;
+  readonly definitions: SvgDefinitions;
   readonly canvases: ReadonlyMap<Element, string>;
   /** The positioned elements of the nearest stacking context, in document order. */
   readonly layers: Layer[];
@@ -59,14 +59,14 @@ function drawPseudo(element: HTMLElement, which: 'before' | 'after', context: Co
   }
 }
 
-function drawContent(element: Styled, box: Box, context: Context): string {
+function drawContent(element: Styled, box: CssBox, context: Context): string {
   const { rect, style } = box;
   const ifVisible = (make: () => string): string => (style.visibility === 'visible' ? make() : '');
   if (element instanceof SVGSVGElement) return svgSnapshot(element, rect);
   if (element instanceof HTMLCanvasElement)
-    return ifVisible(() => tag('svg', placeOf(rect), context.canvases.get(element)));
+    return ifVisible(() => svgTag('svg', rectAttributes(rect), context.canvases.get(element)));
   if (element instanceof HTMLImageElement && element.src.startsWith('data:'))
-    return ifVisible(() => tag('image', { ...placeOf(rect), href: element.src }));
+    return ifVisible(() => svgTag('image', { ...rectAttributes(rect), href: element.src }));
   if (element instanceof HTMLInputElement || element instanceof HTMLSelectElement)
     return ifVisible(() => drawField(element, box));
   const isInView = (line: DOMRect) =>
@@ -89,16 +89,16 @@ function drawContent(element: Styled, box: Box, context: Context): string {
   ].join('');
 }
 
-function maskOf({ rect, style }: Box, definitions: Definitions): string | false {
+function maskOf({ rect, style }: CssBox, definitions: SvgDefinitions): string | false {
   if (!style.maskImage?.includes('linear-gradient(')) return false;
   // Make the gradient white, because a CSS mask uses alpha whereas an SVG mask uses luminance.
   const white = style.maskImage.replaceAll(/(rgba?\()\d+, \d+, \d+/g, '$1 255, 255, 255');
-  const fill = linearGradient(white, rect, definitions);
-  const place = placeOf(rect);
+  const fill = defineLinearGradient(white, rect, definitions);
+  const place = rectAttributes(rect);
   return definitions.add(
     'mask',
     { ...place, maskUnits: 'userSpaceOnUse' },
-    tag('rect', { ...place, fill }),
+    svgTag('rect', { ...place, fill }),
   );
 }
 
@@ -110,7 +110,7 @@ function drawUntransformed(element: Styled, outer: Context, isStacking: boolean)
     style.overflowY !== 'visible' &&
     element instanceof HTMLElement &&
     !/^(inline|contents)$/.test(style.display);
-  const clip = hidesOverflow && definitions.clipPath(edgeOf(box, element.clientTop));
+  const clip = hidesOverflow && definitions.clipPath(boxOutlinePath(box, element.clientTop));
   const own: Layer[] = [];
   const content = drawContent(element, box, {
     ...outer,
@@ -120,9 +120,9 @@ function drawUntransformed(element: Styled, outer: Context, isStacking: boolean)
     isStruck: outer.isStruck || style.textDecorationLine.includes('line-through'),
   });
   const rects = style.visibility === 'visible' ? [...element.getClientRects()] : [];
-  const layers = [{ zIndex: -0.5, markup: group({ 'clip-path': clip }, content) }, ...own];
-  const polygon = polygonOf(box);
-  return group(
+  const layers = [{ zIndex: -0.5, markup: svgGroup({ 'clip-path': clip }, content) }, ...own];
+  const polygon = clipPolygonPath(box);
+  return svgGroup(
     {
       opacity: style.opacity !== '1' && style.opacity,
       'clip-path': polygon !== null && definitions.clipPath(polygon),
@@ -142,12 +142,12 @@ function drawUntransformed(element: Styled, outer: Context, isStacking: boolean)
 function drawTransformed(element: Styled, matrix: DOMMatrix, context: Context): string {
   element.dataset['slideUpright'] = '';
   try {
-    const transform = aboutOrigin(
+    const transform = transformAroundOrigin(
       matrix,
       getComputedStyle(element),
       element.getBoundingClientRect(),
     );
-    return group({ transform }, drawUntransformed(element, { ...context, viewports: [] }, true));
+    return svgGroup({ transform }, drawUntransformed(element, { ...context, viewports: [] }, true));
   } finally {
     delete element.dataset['slideUpright'];
   }
@@ -161,7 +161,7 @@ function draw(element: Styled, context: Context): string {
   const style = getComputedStyle(element);
   const isForScreenReaders = style.clipPath === 'inset(50%)';
   if (style.display === 'none' || style.opacity === '0' || isForScreenReaders) return '';
-  const matrix = matrixOf(style);
+  const matrix = cssTransformMatrix(style);
   const isStacking =
     !matrix.isIdentity ||
     style.zIndex !== 'auto' ||
@@ -171,7 +171,7 @@ function draw(element: Styled, context: Context): string {
   const layer = { zIndex: Number(style.zIndex) || 0, markup: '' };
   context.layers.push(layer);
   layer.markup = context.clips.reduce(
-    (markup, clip) => group({ 'clip-path': clip }, markup),
+    (markup, clip) => svgGroup({ 'clip-path': clip }, markup),
     matrix.isIdentity
       ? drawUntransformed(element, context, isStacking)
       : drawTransformed(element, matrix, context),
@@ -183,9 +183,9 @@ function draw(element: Styled, context: Context): string {
  * Returns SVG markup that redraws `element` and its descendants. `canvases` supplies the markup for
  * each canvas inside it.
  */
-export function drawElement(element: HTMLElement, canvases: Context['canvases']): string {
-  const definitions = new Definitions();
+export function drawElementAsSvg(element: HTMLElement, canvases: Context['canvases']): string {
+  const definitions = new SvgDefinitions();
   const context = { definitions, canvases, layers: [], clips: [], viewports: [], isStruck: false };
   const markup = drawUntransformed(element, context, true);
-  return tag('defs', {}, definitions.markup) + markup;
+  return svgTag('defs', {}, definitions.markup) + markup;
 }

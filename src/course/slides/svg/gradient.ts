@@ -1,6 +1,6 @@
-import { argumentsOf, paintOf, pixels, split } from './css-values.ts';
-import { tag } from './markup.ts';
-import type { Definitions } from './markup.ts';
+import { cssFunctionArguments, parsePaint, toPixels, splitCssValue } from './css-values.ts';
+import { svgTag } from './markup.ts';
+import type { SvgDefinitions } from './markup.ts';
 
 const DEGREES: Readonly<Record<string, number>> = {
   'to top': 0,
@@ -13,20 +13,24 @@ const DEGREES: Readonly<Record<string, number>> = {
  * Converts a CSS linear gradient over `box` to an SVG definition, and returns the `url(#id)` that
  * refers to it.
  */
-export function linearGradient(value: string, box: DOMRect, definitions: Definitions): string {
-  const parts = argumentsOf(value);
+export function defineLinearGradient(
+  value: string,
+  box: DOMRect,
+  definitions: SvgDefinitions,
+): string {
+  const parts = cssFunctionArguments(value);
   const direction = /^to |deg$/.test(parts[0]!) ? parts.shift()! : 'to bottom';
-  const angle = ((DEGREES[direction] ?? pixels(direction)) * Math.PI) / 180;
+  const angle = ((DEGREES[direction] ?? toPixels(direction)) * Math.PI) / 180;
   const dx = Math.sin(angle);
   const dy = -Math.cos(angle);
   const length = Math.abs(box.width * dx) + Math.abs(box.height * dy);
   let reached = 0;
   const stops = parts.flatMap((part, index) => {
-    const [colour, ...places] = split(part, ' ');
+    const [colour, ...places] = splitCssValue(part, ' ');
     if (places.length === 0) places.push(`${(100 * index) / (parts.length - 1 || 1)}%`);
     return places.map((place) => {
-      reached = Math.max(reached, pixels(place, length));
-      return { ...paintOf(colour!), at: reached };
+      reached = Math.max(reached, toPixels(place, length));
+      return { ...parsePaint(colour!), at: reached };
     });
   });
   const repeats = value.startsWith('repeating');
@@ -35,7 +39,7 @@ export function linearGradient(value: string, box: DOMRect, definitions: Definit
   const y1 = box.y + (box.height - dy * length) / 2;
   const line = { x1, y1, x2: x1 + dx * period, y2: y1 + dy * period };
   const markup = stops.map(({ colour, opacity, at }) =>
-    tag('stop', {
+    svgTag('stop', {
       offset: (at / period).toFixed(4),
       'stop-color': opacity > 0 && colour,
       'stop-opacity': opacity,

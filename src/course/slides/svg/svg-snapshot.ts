@@ -1,6 +1,6 @@
 /** Snapshots an on-page SVG with its computed styles inlined, since the page's stylesheets are not exported. */
-import { aboutOrigin, matrixOf, paintOf } from './css-values.ts';
-import { placeOf, rounded, tag } from './markup.ts';
+import { transformAroundOrigin, cssTransformMatrix, parsePaint } from './css-values.ts';
+import { rectAttributes, roundToHundredths, svgTag } from './markup.ts';
 
 /** The stroke properties to inline. A property is omitted if it has the default value given here. */
 const STROKE_DEFAULTS: Readonly<Record<string, string>> = {
@@ -48,7 +48,7 @@ const plain = (value: string): string => value.replace(/(\d)px\b/g, '$1');
 function inlineStyle(copy: Element, style: CSSStyleDeclaration): boolean {
   let seen = false;
   for (const part of ['fill', 'stroke'] as const) {
-    const { colour, opacity } = paintOf(style.getPropertyValue(part));
+    const { colour, opacity } = parsePaint(style.getPropertyValue(part));
     const shown = opacity * Number(style.getPropertyValue(`${part}-opacity`) || 1);
     copy.removeAttribute(`${part}-opacity`);
     copy.setAttribute(part, shown === 0 ? 'none' : colour);
@@ -80,7 +80,7 @@ export function scaledPath(data: string, x: number, y: number): string {
       return token;
     }
     const isAcross = command === 'H' || (command !== 'V' && index++ % 2 === 0);
-    return ` ${rounded(Number(token) * (isAcross ? x : y))}`;
+    return ` ${roundToHundredths(Number(token) * (isAcross ? x : y))}`;
   });
 }
 
@@ -102,10 +102,10 @@ function unscaleStroke(shown: SVGGraphicsElement, copy: Element): void {
 }
 
 function inlineTransform(shown: SVGGraphicsElement, copy: Element, style: CSSStyleDeclaration) {
-  const matrix = matrixOf(style);
+  const matrix = cssTransformMatrix(style);
   if (!matrix.isIdentity) {
     const box = style.transformBox === 'fill-box' ? shown.getBBox() : { x: 0, y: 0 };
-    copy.setAttribute('transform', aboutOrigin(matrix, style, box));
+    copy.setAttribute('transform', transformAroundOrigin(matrix, style, box));
   }
   if (style.vectorEffect === 'non-scaling-stroke' && shown instanceof SVGGeometryElement)
     unscaleStroke(shown, copy);
@@ -137,10 +137,11 @@ function inlineStyles(shown: Element, copy: Element, defined = false): boolean {
     if (!inlineStyles(child, twin, inside)) twin.remove();
   }
   if (style.opacity !== '1' && style.opacity !== '') copy.setAttribute('opacity', style.opacity);
-  const clip = paintOf(style.clipPath).colour;
+  const clip = parsePaint(style.clipPath).colour;
   if (clip.startsWith('url')) copy.setAttribute('clip-path', clip);
   if (shown instanceof SVGGraphicsElement) inlineTransform(shown, copy, style);
-  if (copy.localName === 'stop') copy.setAttribute('stop-color', paintOf(style.stopColor).colour);
+  if (copy.localName === 'stop')
+    copy.setAttribute('stop-color', parsePaint(style.stopColor).colour);
   if (!SHAPES.has(copy.localName)) return defined || copy.childElementCount > 0;
   const isSeen = inlineStyle(copy, style);
   if (copy.localName === 'text' && copy.hasAttribute('paint-order')) separateHalo(copy);
@@ -151,10 +152,10 @@ export function svgSnapshot(shown: SVGSVGElement, box: DOMRect): string {
   const copy = shown.cloneNode(true) as SVGSVGElement;
   if (!inlineStyles(shown, copy)) return '';
   const writer = new XMLSerializer();
-  return tag(
+  return svgTag(
     'svg',
     {
-      ...placeOf(box),
+      ...rectAttributes(box),
       viewBox: shown.getAttribute('viewBox') ?? false,
       preserveAspectRatio: shown.getAttribute('preserveAspectRatio') ?? false,
       overflow: getComputedStyle(shown).overflowX === 'visible' && 'visible',

@@ -1,40 +1,40 @@
 /**
  * Draws the page's text as SVG, one line at a time, at the positions where the browser laid it out.
  */
-import { escaped } from '../../../ui/map/render/svg-context.ts';
-import type { Box } from './box.ts';
-import { painted, paintOf, pixels } from './css-values.ts';
-import { tag } from './markup.ts';
-import type { Attributes } from './markup.ts';
+import { escapeXml } from '../../../ui/map/render/svg-context.ts';
+import type { CssBox } from './box.ts';
+import { paintAttributes, parsePaint, toPixels } from './css-values.ts';
+import { svgTag } from './markup.ts';
+import type { SvgAttributes } from './markup.ts';
 
 let ruler: CanvasRenderingContext2D | undefined;
 
 /**
  * Returns the y coordinate of the baseline of a line of text that is vertically centred in `rect`.
  */
-function baselineOf({ rect, style }: Box): number {
+function baselineOf({ rect, style }: CssBox): number {
   ruler ??= document.createElement('canvas').getContext('2d')!;
   ruler.font = `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`;
   const { fontBoundingBoxAscent, fontBoundingBoxDescent } = ruler.measureText('x');
   return rect.y + (rect.height + fontBoundingBoxAscent - fontBoundingBoxDescent) / 2;
 }
 
-function drawLine(text: string, box: Box, more: Attributes): string {
+function drawLine(text: string, box: CssBox, more: SvgAttributes): string {
   const { rect, style } = box;
-  if (paintOf(style.color).opacity === 0) return '';
-  const attributes: Attributes = {
+  if (parsePaint(style.color).opacity === 0) return '';
+  const attributes: SvgAttributes = {
     x: rect.x,
     y: baselineOf(box),
     'font-family': style.fontFamily.includes('monospace') && style.fontFamily,
-    'font-size': pixels(style.fontSize),
+    'font-size': toPixels(style.fontSize),
     'font-weight': style.fontWeight,
     'font-style': style.fontStyle !== 'normal' && style.fontStyle,
-    'letter-spacing': pixels(style.letterSpacing) || false,
-    ...painted('fill', style.color),
+    'letter-spacing': toPixels(style.letterSpacing) || false,
+    ...paintAttributes('fill', style.color),
     ...more,
   };
   const shown = style.textTransform === 'uppercase' ? text.toUpperCase() : text;
-  return tag('text', attributes, escaped(shown));
+  return svgTag('text', attributes, escapeXml(shown));
 }
 
 function linesOf(node: Text): Range[] {
@@ -73,31 +73,31 @@ export function drawText(
  * Draws the value of a form field, which is not in any text node. Sliders are skipped, because
  * their labels show their values.
  */
-export function drawField(field: HTMLInputElement | HTMLSelectElement, box: Box): string {
+export function drawField(field: HTMLInputElement | HTMLSelectElement, box: CssBox): string {
   const { rect, style } = box;
-  const x = rect.x + field.clientLeft + pixels(style.paddingLeft);
+  const x = rect.x + field.clientLeft + toPixels(style.paddingLeft);
   if (field instanceof HTMLSelectElement)
     return drawLine(field.selectedOptions[0]?.label ?? '', box, { x });
   if (field.type === 'range') return '';
   if (field.type !== 'radio' && field.type !== 'checkbox') return drawLine(field.value, box, { x });
   if (style.appearance === 'none') return '';
-  return tag('circle', {
+  return svgTag('circle', {
     cx: rect.x + rect.width / 2,
     cy: rect.y + rect.height / 2,
     r: Math.min(rect.width, rect.height) / 3,
-    ...painted('stroke', style.color),
-    ...painted('fill', field.checked ? style.color : 'none'),
+    ...paintAttributes('stroke', style.color),
+    ...paintAttributes('fill', field.checked ? style.color : 'none'),
   });
 }
 
-export function drawListMarker(item: HTMLLIElement, { rect, style }: Box): string {
+export function drawListMarker(item: HTMLLIElement, { rect, style }: CssBox): string {
   if (style.display !== 'list-item' || style.listStyleType === 'none') return '';
   const number = [...item.parentElement!.children].indexOf(item) + 1;
   const line = new DOMRect(
-    rect.x - pixels(style.fontSize) / 3,
+    rect.x - toPixels(style.fontSize) / 3,
     rect.y,
     0,
-    pixels(style.lineHeight),
+    toPixels(style.lineHeight),
   );
   const marker = style.listStyleType === 'decimal' ? `${number}.` : '•';
   return drawLine(marker, { rect: line, style }, { 'text-anchor': 'end' });

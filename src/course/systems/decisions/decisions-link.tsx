@@ -1,6 +1,6 @@
 import { panelTitle } from '../../../ui/kit/registry.ts';
 import { useActions, useApp, useShell } from '../../../ui/kit/context.ts';
-import { storyTime } from '../../../ui/systems/story-clock.ts';
+import { formatStoryTime } from '../../../ui/systems/story-clock.ts';
 
 /**
  * True if the scenario has scripted events that the user can turn off. Also checks the original scenario, because the
@@ -20,7 +20,7 @@ export function DecisionsLink() {
   const { system, language } = useShell();
   const clock = system?.record.clock;
   const { openPanel } = useActions();
-  const time = useApp(({ playhead }) => clock && storyTime(clock, playhead));
+  const time = useApp(({ playhead }) => clock && formatStoryTime(clock, playhead));
   return (
     <>
       {time && <time>{time}</time>}

@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { pickReadings, readingsInTemplate, withResultParts } from '../../../engine/internal.ts';
 import type { Micros } from '../../../engine/internal.ts';
-import { changeDecision, decisionsOf, resetDecisions, wholeStoryOf } from './decisions.ts';
+import { changeDecision, decisionsOf, resetDecisions, fullScenarioRunOf } from './decisions.ts';
 import type { Decision } from './decisions.ts';
 import { duration, wholeSeconds } from '../../../ui/text/format.ts';
 import { loadDecisions } from './text/load.ts';
@@ -12,14 +12,14 @@ import { useActions, useApp, useShell } from '../../../ui/kit/context.ts';
 import { systemMessage } from '../../../ui/choices/controls.ts';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
 import { Panel } from '../../../ui/kit/panel/panel.tsx';
-import { storyTime } from '../../../ui/systems/story-clock.ts';
-import { filled } from '../../../ui/text/readings.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
+import { formatStoryTime } from '../../../ui/systems/story-clock.ts';
+import { fillMetricTemplate } from '../../../ui/text/readings.ts';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { useSampling } from '../../../ui/kit/use-sampling.ts';
 import { interventionPhrase } from '../../../ui/wording/time-phrases.ts';
-import { capital, faultTextContext } from '../../../ui/wording/fault-text-context.ts';
+import { capitalize, faultTextContext } from '../../../ui/wording/fault-text-context.ts';
 import { LinkButton, QuietButton } from '../../../ui/kit/buttons.tsx';
-import { useEnding } from '../use-ending.ts';
+import { useRunSummaryText } from '../use-ending.ts';
 import './decisions.css';
 
 export function DecisionsPanel() {
@@ -30,9 +30,9 @@ export function DecisionsPanel() {
   const run = useApp((state) => state.run);
   const scenario = useApp((state) => state.scenario);
   const decisions = useMemo(() => decisionsOf(run), [run]);
-  const wholeStory = useMemo(() => wholeStoryOf(run), [run]);
+  const wholeStory = useMemo(() => fullScenarioRunOf(run), [run]);
   const seen = useSeen(decisions);
-  const ending = useEnding();
+  const ending = useRunSummaryText();
   if (!text || !faultText) return null;
   const clock = shell.system?.record.clock;
   const faultContext = faultTextContext(shell.words, faultText, scenario);
@@ -47,9 +47,9 @@ export function DecisionsPanel() {
           })}
       </p>
       <div className="decisions-ending">
-        <p>{ending !== null && linkTerms(ending)}</p>
+        <p>{ending !== null && linkGlossaryTerms(ending)}</p>
         <LinkButton onClick={() => seekAndPause(scenario.duration)}>
-          {text.toEnd({ time: storyTime(clock, scenario.duration) })}
+          {text.toEnd({ time: formatStoryTime(clock, scenario.duration) })}
         </LinkButton>
         <LinkButton
           aria-disabled={reset.length === 0}
@@ -69,7 +69,7 @@ export function DecisionsPanel() {
             decision={decision}
             what={
               systemMessage(shell, `decision.${decision.id}`) ??
-              capital(interventionPhrase({ faultContext }, decision))
+              capitalize(interventionPhrase({ faultContext }, decision))
             }
             seen={seen(decision)}
             onChange={(to) => changeSettings([changeDecision(run, decision.id, to)])}
@@ -98,7 +98,7 @@ function useSeen(decisions: readonly Decision[]): (decision: Decision) => string
     const values =
       results[0]?.[times.indexOf(before(decision))] ??
       Object.fromEntries(Object.keys(readings).map((name) => [name, null]));
-    return template && filled(words, template, all, values);
+    return template && fillMetricTemplate(words, template, all, values);
   };
 }
 
@@ -127,7 +127,7 @@ function Row(props: {
     input.addEventListener('change', commit);
     return () => input.removeEventListener('change', commit);
   }, [onChange]);
-  const time = storyTime(clock, dragged ?? at);
+  const time = formatStoryTime(clock, dragged ?? at);
   return (
     <li data-off={off ? '' : undefined} data-past={isPast && !off ? '' : undefined}>
       <b className="decision-time">{time}</b>

@@ -1,5 +1,5 @@
 /** Operator decisions: scripted timeline entries attributed to a fictional person. The user can disable or move them. */
-import { withoutVariant, writtenScenario } from '../../../engine/internal.ts';
+import { baseScenarioOf, scenarioAsSaved } from '../../../engine/internal.ts';
 import type { Micros, Run, Scenario } from '../../../engine/internal.ts';
 import type { SettingChange } from '../../../app/state/state.ts';
 
@@ -10,7 +10,7 @@ const isDecision = (entry: Scenario['timeline'][number]): entry is Decision =>
 
 /** Returns the timeline's operator decisions (entries with `id` and `by`) in scenario order, including disabled ones. */
 export function decisionsOf(run: Run): Decision[] {
-  const written = writtenScenario(run);
+  const written = scenarioAsSaved(run);
   return written.ok ? written.value.timeline.filter(isDecision) : [];
 }
 
@@ -19,8 +19,8 @@ export function decisionsOf(run: Run): Decision[] {
  * free play the scripted faults are removed, so the operators' decisions, which respond to those
  * faults, would make no sense.
  */
-export function wholeStoryOf(run: Run): Run | null {
-  const scenario = withoutVariant(run.scenario);
+export function fullScenarioRunOf(run: Run): Run | null {
+  const scenario = baseScenarioOf(run.scenario);
   const isWhole = scenario === run.scenario && run.settings.length === 0;
   return isWhole ? null : { ...run, scenario, settings: [], interventions: [] };
 }

@@ -1,17 +1,17 @@
 import type { SystemRecord } from '../../../engine/internal.ts';
-import { choicesInView, optionInForce } from '../../../app/run/choices.ts';
+import { choiceControlForView, selectedOption } from '../../../app/run/choices.ts';
 import { mainService } from '../../../worker/shared/groups.ts';
-import { loadGallery } from '../../../ui/systems/text/load.ts';
+import { loadGalleryMessages } from '../../../ui/systems/text/load.ts';
 import type { GalleryMessages } from '../../../ui/systems/text/en.ts';
 import { useActions, useScreen, useShell, useMessages } from '../../../ui/kit/context.ts';
 import type { ShellContext } from '../../../ui/kit/context.ts';
-import { labelOf } from '../../../ui/choices/controls.ts';
+import { optionLabel } from '../../../ui/choices/controls.ts';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
 import { Panel } from '../../../ui/kit/panel/panel.tsx';
 import { useSystemText } from '../../../ui/systems/system.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
-import { useEnding } from '../use-ending.ts';
-import { provided } from '../../../ui/kit/registry.ts';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
+import { useRunSummaryText } from '../use-ending.ts';
+import { findFeatureService } from '../../../ui/kit/registry.ts';
 import './systems.css';
 
 interface Props {
@@ -26,15 +26,15 @@ function firstChoice(shell: ShellContext, record: SystemRecord): string {
   const { scenario } = record;
   const { mode } = mainService(scenario);
   const now = shell.app.store.getState();
-  const choices = choicesInView(record, scenario);
+  const choices = choiceControlForView(record, scenario);
   const run = { ...now.run, settings: [] };
   const summary = { ...now.summary, switchedMode: null };
-  const option = optionInForce(choices, { run, scenario, mode, summary });
-  return option ? labelOf(shell, choices, option).name : shell.words.rules[mode].technicalName;
+  const option = selectedOption(choices, { run, scenario, mode, summary });
+  return option ? optionLabel(shell, choices, option).name : shell.words.rules[mode].technicalName;
 }
 
 export function SystemPanel() {
-  const text = usePanelChunk(loadGallery);
+  const text = usePanelChunk(loadGalleryMessages);
   const words = useMessages();
   const shell = useShell();
   const { system } = shell;
@@ -43,7 +43,7 @@ export function SystemPanel() {
   if (!text) return null;
   const present = () => {
     openPanel(null);
-    provided('enterPresenterView')?.(shell);
+    findFeatureService('enterPresenterView')?.(shell);
   };
   const endings = system?.record.endings;
   return (
@@ -71,18 +71,18 @@ export function SystemPanel() {
 }
 
 function SoFar({ text }: Props) {
-  const ending = useEnding();
+  const ending = useRunSummaryText();
   return (
     <>
       <h3>{text.soFar}</h3>
-      <p className="panel-lead system-end">{ending !== null && linkTerms(ending)}</p>
+      <p className="panel-lead system-end">{ending !== null && linkGlossaryTerms(ending)}</p>
     </>
   );
 }
 
 function Sentence({ name }: { readonly name: string }) {
   const text = useSystemText(name);
-  return text !== null && linkTerms(text);
+  return text !== null && linkGlossaryTerms(text);
 }
 
 /** A table of common claims about the system (`said.N` texts) beside the simulated results (`measured.N`). */

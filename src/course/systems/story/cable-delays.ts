@@ -12,7 +12,7 @@ const SLOW_MS = 100;
  * Returns map labels with the one-way delay of each cable that is slow, or whose delay differs
  * between the system's main demos. Returns undefined if there is no such cable.
  */
-export function cableDelaysOf(
+export function cableDelayLabels(
   text: StoryMessages,
   system: SystemRecord,
   fibres: Scenario['fibres'],

@@ -3,27 +3,27 @@
  * current demo's steps and conclusion, and the table of results.
  */
 import type { DemoMoment } from '../../../engine/internal.ts';
-import { filled } from '../../../ui/text/readings.ts';
+import { fillMetricTemplate } from '../../../ui/text/readings.ts';
 import { useShell } from '../../../ui/kit/context.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { useBreakpoint } from '../../../ui/kit/use-breakpoint.ts';
 import { Conclusion, CurrentStep, EarlierSteps } from '../../../ui/story/steps.tsx';
-import { seekStep } from './demo-script.ts';
+import { seekDemoStep } from './demo-script.ts';
 import type { PlannedDemo } from './demo-script.ts';
 import { DemoTable } from './demo-table.tsx';
 import { ExerciseColumn } from './exercise-column.tsx';
 import { Prediction, PredictionResult, usePredictionResult } from './prediction.tsx';
-import { Summary } from './summary.tsx';
-import { useProgress, useStory } from './use-story.ts';
+import { SystemSummary } from './summary.tsx';
+import { useDemoProgress, useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
-import { opensPart } from './story-order.ts';
+import { isFirstDemoOfChapter } from './story-order.ts';
 
 export function DemoColumn({ text }: StoryProps) {
   const { current, chapter, isPredicting, isAtSummary, isAtExercise, message, system, demo } =
     useStory();
   const isCompact = useBreakpoint('compact');
   if (isAtExercise) return <ExerciseColumn text={text} />;
-  if (isAtSummary) return <Summary text={text} />;
+  if (isAtSummary) return <SystemSummary text={text} />;
   const table = <DemoTable text={text} chapter={chapter} />;
   if (current)
     return (
@@ -36,10 +36,10 @@ export function DemoColumn({ text }: StoryProps) {
     message(`chapter.${chapter?.id}.setting`) ?? message('setting') ?? message('summary') ?? '';
   // Hide the description of the setting when predicting a later strategy. That question says what
   // has changed, which the description would contradict.
-  const isAskedAgain = isPredicting && !opensPart(system, demo!);
+  const isAskedAgain = isPredicting && !isFirstDemoOfChapter(system, demo!);
   return (
     <>
-      {!isAskedAgain && <p className="story-setting">{linkTerms(setting)}</p>}
+      {!isAskedAgain && <p className="story-setting">{linkGlossaryTerms(setting)}</p>}
       {isPredicting ? <Prediction text={text} /> : !isCompact && table}
     </>
   );
@@ -49,13 +49,18 @@ function useSentences(): (moment: Pick<DemoMoment, 'textKeys' | 'values'>) => st
   const { system, message } = useStory();
   const { words } = useShell();
   return ({ textKeys, values }) =>
-    filled(words, textKeys.flatMap((key) => message(key) ?? []).join(' '), system.readings, values);
+    fillMetricTemplate(
+      words,
+      textKeys.flatMap((key) => message(key) ?? []).join(' '),
+      system.readings,
+      values,
+    );
 }
 
 function Steps({ text, demo, plan }: StoryProps & PlannedDemo) {
   const { app, words } = useShell();
   const { message } = useStory();
-  const { step, isAtEnd, isBetweenSteps, timeText } = useProgress();
+  const { step, isAtEnd, isBetweenSteps, timeText } = useDemoProgress();
   const sentences = useSentences();
   const result = usePredictionResult();
   const headline = sentences({ ...plan.end, textKeys: [`demo.${demo.id}.rule`] });
@@ -71,7 +76,11 @@ function Steps({ text, demo, plan }: StoryProps & PlannedDemo) {
   return (
     <>
       {!result && (
-        <EarlierSteps steps={earlier} limit={2} onGoTo={(index) => seekStep(app, plan, index)} />
+        <EarlierSteps
+          steps={earlier}
+          limit={2}
+          onGoTo={(index) => seekDemoStep(app, plan, index)}
+        />
       )}
       <CurrentStep
         index={moment && !showsEnding ? step : null}
@@ -81,7 +90,7 @@ function Steps({ text, demo, plan }: StoryProps & PlannedDemo) {
           <>
             {result && <PredictionResult text={text} {...result} />}
             <Conclusion headline={isMissed ? undefined : headline}>
-              {isMissed ? text.missedStep : linkTerms(ending)}
+              {isMissed ? text.missedStep : linkGlossaryTerms(ending)}
             </Conclusion>
           </>
         ) : moment ? (

@@ -3,7 +3,7 @@
  * are the simulated times that have a caption. The script has one step that plays up to each
  * moment, and a final step for the ending.
  */
-import type { Script, ScriptState, Step } from '../../../app/player/script.ts';
+import type { Script, ScriptState, ScriptStep } from '../../../app/player/script.ts';
 import type { App } from '../../../app/state/app.ts';
 import { isSameRun, SECOND } from '../../../engine/internal.ts';
 import type { Micros, Run, DemoMoment, DemoPlan, Demo } from '../../../engine/internal.ts';
@@ -36,31 +36,31 @@ function speedOver(length: Micros, wanted: number | null): number {
   return SPEEDS.find((speed) => seconds / speed <= SECONDS_BETWEEN.usual) ?? SPEEDS.at(-1)!;
 }
 
-export const momentsOf = ({ steps, end }: DemoPlan): DemoMoment[] => [...steps, end];
+export const demoMomentsOf = ({ steps, end }: DemoPlan): DemoMoment[] => [...steps, end];
 
 /**
  * Jumps to the step at `index` and pauses there. An index one past the last step means the demo's
  * ending.
  */
-export function seekStep({ player, actions }: App, plan: DemoPlan, index: number): void {
+export function seekDemoStep({ player, actions }: App, plan: DemoPlan, index: number): void {
   player.goTo(index);
-  actions.seekAndPause(momentsOf(plan)[index]!.at);
+  actions.seekAndPause(demoMomentsOf(plan)[index]!.at);
 }
 
 /**
  * Skips to the step after the one at index `shown`. Does nothing if the player is still seeking, or
  * has already reached that step.
  */
-export function skipAhead(app: App, plan: DemoPlan, shown: number): void {
+export function skipToNextDemoStep(app: App, plan: DemoPlan, shown: number): void {
   const { isSeeking, playing, playhead, guided } = app.store.getState();
   const index = shown + 1;
-  if (isSeeking || (guided!.index >= index && playhead === momentsOf(plan)[index]!.at)) return;
-  seekStep(app, plan, index);
+  if (isSeeking || (guided!.index >= index && playhead === demoMomentsOf(plan)[index]!.at)) return;
+  seekDemoStep(app, plan, index);
   app.actions.play(playing);
 }
 
-export function seekTime({ player, actions }: App, plan: DemoPlan, time: Micros): void {
-  player.goTo(momentsOf(plan).findIndex(({ at }) => at >= time));
+export function seekDemoTime({ player, actions }: App, plan: DemoPlan, time: Micros): void {
+  player.goTo(demoMomentsOf(plan).findIndex(({ at }) => at >= time));
   actions.seekAndPause(time);
 }
 
@@ -78,8 +78,8 @@ export function demoScript(
   hooks: { readonly onWatched: () => void; readonly onExit: () => void },
 ): Script {
   const { store, actions, player } = app;
-  const moments = momentsOf(plan);
-  const steps = moments.map(({ at, run, speed }, index): Step => {
+  const moments = demoMomentsOf(plan);
+  const steps = moments.map(({ at, run, speed }, index): ScriptStep => {
     const previous = moments[index - 1];
     // If the step uses a different run, jump straight to its moment. Playing up to it would leave
     // the previous caption over a run that it does not describe.
@@ -121,7 +121,7 @@ export function demoScript(
       const isInStep = playhead >= (moments[index - 1]?.at ?? 0) && playhead <= at;
       if (isInStep || playhead === before.playhead || now.violationMoment !== null) return;
       if (playhead > plan.end.at) player.stop();
-      else seekTime(app, plan, playhead);
+      else seekDemoTime(app, plan, playhead);
     },
     onExit() {
       actions.setSpeed('auto');
@@ -139,7 +139,7 @@ export function questionScript(
   { demo, plan }: PlannedDemo,
   hooks: { readonly onPlay: () => void; readonly onExit: () => void },
 ): Script {
-  const { run } = momentsOf(plan)[0]!;
+  const { run } = demoMomentsOf(plan)[0]!;
   return {
     kind: 'demo',
     id: demo.id,

@@ -1,11 +1,15 @@
-import { otherRun, pickReadings, readingsOfColumns } from '../../../engine/internal.ts';
+import {
+  runWithModeOrStrategy,
+  pickReadings,
+  readingsOfColumns,
+} from '../../../engine/internal.ts';
 import type { Demo } from '../../../engine/internal.ts';
 import { useApp } from '../../../ui/kit/context.ts';
 import { StrategyTable } from './strategy-table.tsx';
 import { useLiveRows } from './use-live-rows.ts';
 import { useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
-import { isMain } from './story-order.ts';
+import { isMainDemo } from './story-order.ts';
 
 type Chapter = ReturnType<typeof useStory>['chapter'];
 
@@ -42,12 +46,15 @@ export function DemoTable({ text, chapter }: StoryProps & { readonly chapter: Ch
   const current = isAtSummary ? null : playing;
   const isPartial = useApp(({ summary }) => summary.time !== playing?.plan.end.at);
   const { columns = [], demos: all = [] } = chapter ?? {};
-  const isFurther = !isAtSummary && latest !== null && !isMain(system, latest);
-  const demos = all.filter((demo) => isFurther || isMain(system, demo) || watched.has(demo.id));
+  const isFurther = !isAtSummary && latest !== null && !isMainDemo(system, latest);
+  const demos = all.filter((demo) => isFurther || isMainDemo(system, demo) || watched.has(demo.id));
   const compared = current ? comparedIn(current.demo) : [];
   const others = useLiveRows(
     compared.map((strategy) =>
-      otherRun({ strategy }, { run: current!.plan.end.run, scenario: system.scenario }),
+      runWithModeOrStrategy(
+        { strategy },
+        { run: current!.plan.end.run, scenario: system.scenario },
+      ),
     ),
     pickReadings(system.readings, readingsOfColumns(columns)),
   );

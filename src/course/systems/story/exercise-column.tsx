@@ -3,11 +3,11 @@
  * has been tried shows whether it meets the goal and what it costs.
  */
 import { useId } from 'react';
-import { filled } from '../../../ui/text/readings.ts';
+import { fillMetricTemplate } from '../../../ui/text/readings.ts';
 import { useMessages } from '../../../ui/kit/context.ts';
-import { LazyMechanism } from '../../../ui/mechanism/lazy-mechanism.tsx';
+import { LazyMechanismView } from '../../../ui/mechanism/lazy-mechanism.tsx';
 import { GradeMark } from '../../../ui/meters/grade-mark.tsx';
-import { useExercise } from './use-exercise.ts';
+import { useSystemExercise } from './use-exercise.ts';
 import { useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
@@ -15,8 +15,8 @@ import './exercise.css';
 
 export function ExercisePicture({ text }: StoryProps) {
   const { mechanism, options } = useStory().system.exercise!;
-  const { trial, results, status } = useExercise();
-  if (trial) return <LazyMechanism mechanism={mechanism} trial={trial} />;
+  const { trial, results, status } = useSystemExercise();
+  if (trial) return <LazyMechanismView mechanism={mechanism} trial={trial} />;
   if (status === 'failed') return <p className="exercise-progress">{text.notMeasured}</p>;
   return (
     <label className="exercise-progress">
@@ -30,11 +30,11 @@ export function ExerciseColumn({ text }: StoryProps) {
   const { story, system, message } = useStory();
   const { readings } = system;
   const { options, goal, price } = system.exercise!;
-  const { trial, results, chosen, tried, isRevealed, answers } = useExercise();
+  const { trial, results, chosen, tried, isRevealed, answers } = useSystemExercise();
   const words = useMessages();
   const group = useId();
   const sentence = (key: string): string =>
-    filled(words, message(`exercise.${key}`) ?? '', readings, trial!.values);
+    fillMetricTemplate(words, message(`exercise.${key}`) ?? '', readings, trial!.values);
   const isAnswer = answers?.includes(chosen);
   return (
     <>
@@ -44,7 +44,12 @@ export function ExerciseColumn({ text }: StoryProps) {
           const result = (isRevealed || tried.includes(at)) && results[at];
           const figure = (key: string, name: string) =>
             result &&
-            filled(words, message(`exercise.${key}`) ?? `{${name}}`, readings, result.values);
+            fillMetricTemplate(
+              words,
+              message(`exercise.${key}`) ?? `{${name}}`,
+              readings,
+              result.values,
+            );
           const grade = result && result.passes ? 'good' : 'bad';
           return (
             <label key={id}>

@@ -5,7 +5,7 @@ import { loadFlows } from '../../../ui/wording/use-flows.ts';
 import { loadSystemStage } from './load-stage.ts';
 
 /** Preloads the code for a system's page. Failures are ignored, since a chunk is fetched again when it is needed. */
-export async function fetchSystem(language: Language): Promise<void> {
+export async function preloadSystemPage(language: Language): Promise<void> {
   await Promise.allSettled([
     import('../sheet/system-panel.tsx'),
     preload(loadSystemStage, language),

@@ -3,13 +3,13 @@
  * start the run, and inject the fault that the demo showed.
  */
 import { useMemo } from 'react';
-import { freeRunOf, oneWayCutBlock } from '../../../engine/internal.ts';
-import type { FreeRun, Scenario } from '../../../engine/internal.ts';
-import { isBroken } from '../../../ui/bar/bar.tsx';
+import { freePlayRunOf, oneWayCutBlock } from '../../../engine/internal.ts';
+import type { FreePlayRun, Scenario } from '../../../engine/internal.ts';
+import { hasAnyActiveFault } from '../../../ui/bar/bar.tsx';
 import { useAcrossRuns } from '../../../ui/compare/compared-apps.ts';
 import { Button, QuietButton } from '../../../ui/kit/buttons.tsx';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
-import { pressBoth } from '../../../ui/kit/offered.ts';
+import { payFromBothPhones } from '../../../ui/kit/offered.ts';
 import type { Messages } from '../../../ui/text/en.ts';
 import { cutName, placeName } from '../../../ui/text/names.ts';
 import type { StoryMessages } from './text/en.ts';
@@ -20,7 +20,7 @@ function faultLabel(
   text: StoryMessages,
   words: Messages,
   scenario: Scenario,
-  fault: NonNullable<FreeRun['fault']>,
+  fault: NonNullable<FreePlayRun['fault']>,
 ): string {
   if (fault.kind === 'crash' || fault.kind === 'pause')
     return text[fault.kind]({ name: placeName(words, fault.host) });
@@ -37,22 +37,24 @@ function faultLabel(
   return named ? text.cutOff({ name: cutName(words, named.id) }) : text.cutNetwork;
 }
 
-export function FreeActions({ text }: StoryProps) {
+export function FreePlayActions({ text }: StoryProps) {
   const { app, screen, words } = useShell();
   const { actions } = app;
   const { source, system, demo } = useStory();
   const scenario = useApp((state) => state.scenario);
   const isUntouched = useApp(({ playing, run }) => !playing && run.interventions.length === 0);
-  const hasFault = useAcrossRuns(isBroken);
+  const hasFault = useAcrossRuns(hasAnyActiveFault);
   const fault = useMemo(
-    () => demo && freeRunOf(source!.system, source!, demo).fault,
+    () => demo && freePlayRunOf(source!.system, source!, demo).fault,
     [source, demo],
   );
   const { view } = demo?.mechanism ?? system.mechanism ?? {};
   return (
     <div className="story-actions">
       {view === 'order' ? (
-        <Button onClick={() => pressBoth(app, screen.getState())}>{words.bar.bothPay}</Button>
+        <Button onClick={() => payFromBothPhones(app, screen.getState())}>
+          {words.bar.bothPay}
+        </Button>
       ) : (
         isUntouched && <Button onClick={() => actions.play(true)}>{text.start}</Button>
       )}

@@ -4,22 +4,22 @@
  * requests.
  */
 import { useMemo } from 'react';
-import { choicesInView } from '../../../app/run/choices.ts';
-import type { Control } from '../../../app/run/choices.ts';
+import { choiceControlForView } from '../../../app/run/choices.ts';
+import type { ChoiceControl } from '../../../app/run/choices.ts';
 import { resolveScenario, pickReadings, readingsOfColumns } from '../../../engine/internal.ts';
 import type { Run } from '../../../engine/internal.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
-import { useChoiceKey } from '../../../ui/choices/controls.ts';
+import { useControlShortcuts } from '../../../ui/choices/controls.ts';
 import { Caption } from '../../../ui/caption/caption.tsx';
-import { Dials } from '../../../ui/mode/dials.tsx';
-import { ModeNumbers } from '../../../ui/mode/mode.tsx';
+import { SystemSliders } from '../../../ui/mode/dials.tsx';
+import { ModeDetails } from '../../../ui/mode/mode.tsx';
 import { Phones } from '../../../ui/phones/phones.tsx';
 import { useBreakpoint } from '../../../ui/kit/use-breakpoint.ts';
 import { StoryMeters } from '../../../ui/story/story-meters.tsx';
-import { useColumns, useMeteredColumns } from '../../../ui/systems/columns.tsx';
+import { useSystemColumns, useMeteredColumns } from '../../../ui/systems/columns.tsx';
 import { SystemMeters } from '../../../ui/systems/system-meters.tsx';
 import { DecisionsLink } from '../decisions/decisions-link.tsx';
-import { FreeActions } from './free-actions.tsx';
+import { FreePlayActions } from './free-actions.tsx';
 import { VariantSelect } from './variant-select.tsx';
 import { StrategyTable } from './strategy-table.tsx';
 import type { StrategyRow } from './strategy-table.tsx';
@@ -27,25 +27,25 @@ import { useLiveRows } from './use-live-rows.ts';
 import { useStrategies } from './use-strategies.ts';
 import type { StoryProps } from './use-story.ts';
 
-export function FreeColumn({ text }: StoryProps) {
+export function FreePlayColumn({ text }: StoryProps) {
   const { record } = useShell().system!;
   const scenario = useApp((state) => state.scenario);
-  const choices = useMemo(() => choicesInView(record, scenario), [record, scenario]);
+  const choices = useMemo(() => choiceControlForView(record, scenario), [record, scenario]);
   const metered = useMeteredColumns();
   const isCompact = useBreakpoint('compact');
-  useChoiceKey(choices);
+  useControlShortcuts(choices);
   return (
     <>
       <Caption namesOnlyFaults />
       {metered.length > 0 && <SystemMeters columns={metered} />}
       <LiveTable text={text} choices={choices} />
-      <FreeActions text={text} />
+      <FreePlayActions text={text} />
       <div className="mode">
-        <Dials record={record} maxSliders={isCompact ? 0 : 2}>
+        <SystemSliders record={record} maxSliders={isCompact ? 0 : 2}>
           <VariantSelect text={text} />
           <DecisionsLink />
-        </Dials>
-        {choices.options.some(({ mode }) => mode) && <ModeNumbers />}
+        </SystemSliders>
+        {choices.options.some(({ mode }) => mode) && <ModeDetails />}
       </div>
       <Phones />
       {metered.length === 0 && <StoryMeters hasDashboard={!isCompact} />}
@@ -70,9 +70,9 @@ function isValid(run: Run): boolean {
   return validity.get(run)!;
 }
 
-function LiveTable({ text, choices }: StoryProps & { readonly choices: Control }) {
+function LiveTable({ text, choices }: StoryProps & { readonly choices: ChoiceControl }) {
   const { record } = useShell().system!;
-  const columns = useColumns();
+  const columns = useSystemColumns();
   const strategies = useStrategies(text, choices);
   const others = strategies.filter(({ isCurrent }) => !isCurrent);
   const valid = others.filter(({ run }) => isValid(run));

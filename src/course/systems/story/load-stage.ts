@@ -1,9 +1,9 @@
 import type { Language } from '../../../engine/internal.ts';
 import { preload } from '../../../ui/kit/lazy.ts';
-import type { Subject } from '../../../ui/text/datatypes/record.ts';
+import type { ValueSubject } from '../../../ui/text/datatypes/record.ts';
 import { loadStoryMessages } from './text/load.ts';
 
-export async function loadSystemStage(language: Language, subject?: Subject) {
+export async function loadSystemStage(language: Language, subject?: ValueSubject) {
   const [stage] = await Promise.all([
     import('./system-stage.tsx'),
     preload(loadStoryMessages, language, subject),

@@ -1,24 +1,24 @@
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
-import type { MainAction } from '../../../ui/story/main-button.tsx';
-import { skipAhead } from './demo-script.ts';
+import type { MainButtonAction } from '../../../ui/story/main-button.tsx';
+import { skipToNextDemoStep } from './demo-script.ts';
 import { openSystem } from './open-system.ts';
 import { demoAfter } from './story-order.ts';
-import { useExercise } from './use-exercise.ts';
-import { useOrigin, useProgress, useStory } from './use-story.ts';
+import { useSystemExercise } from './use-exercise.ts';
+import { useSystemExit, useDemoProgress, useStory } from './use-story.ts';
 import type { StoryMessages } from './text/en.ts';
-import type { Load } from '../../../ui/kit/lazy.ts';
-import type { Texts } from '../../../ui/systems/load-system.ts';
+import type { ChunkLoader } from '../../../ui/kit/lazy.ts';
+import type { SystemTextsByName } from '../../../ui/systems/load-system.ts';
 import { systemItem } from '../../content/chapters.ts';
 import { hasEnded } from '../../path/marks.ts';
 import { continueCourse } from '../../path/navigation.ts';
 import type { Storage } from '../../../app/state/storage.ts';
 import { builtInSystem } from '../../../engine/internal.ts';
 import type { SystemRecord } from '../../../engine/internal.ts';
-import { useOnwardLabel } from '../../path/use-onward-label.ts';
+import { useNextItemLabel } from '../../path/use-onward-label.ts';
 
-const loadTexts: Load<Texts> = async (language) =>
-  (await import('../../../ui/systems/load-system.ts')).loadTexts(language);
+const loadTexts: ChunkLoader<SystemTextsByName> = async (language) =>
+  (await import('../../../ui/systems/load-system.ts')).loadAllSystemTexts(language);
 
 /**
  * Returns the next built-in system that the user has not played to its end, or undefined if there
@@ -37,16 +37,16 @@ function nextUnseen(storage: Storage, { nextSystem: first }: SystemRecord): stri
  * Returns the label and click handler of the main button on a system's page. The button leads
  * through the demos, the summary and the exercise, and then to the next system or course item.
  */
-export function useMainAction(text: StoryMessages): MainAction {
+export function useMainAction(text: StoryMessages): MainButtonAction {
   const { app, words } = useShell();
   const { story, system, current, pending, message, ...place } = useStory();
   const { isPredicting, prediction, predicted, isAtSummary, isAtExercise } = place;
-  const { answers, isSettled } = useExercise();
+  const { answers, isSettled } = useSystemExercise();
   const isLast = system.exercise ? isAtExercise && isSettled : isAtSummary;
   const reveals = isAtExercise && !isSettled;
-  const { courseItem } = useOrigin();
-  const onwardLabel = useOnwardLabel();
-  const { step, isAtEnd } = useProgress();
+  const { courseItem } = useSystemExit();
+  const onwardLabel = useNextItemLabel();
+  const { step, isAtEnd } = useDemoProgress();
   const isPlaying = useApp(({ playing }) => playing);
   const nextSystem = courseItem ? undefined : nextUnseen(app.storage, system);
   const texts = useLazy((current || isAtExercise) && nextSystem ? loadTexts : null);
@@ -77,7 +77,7 @@ export function useMainAction(text: StoryMessages): MainAction {
     });
   };
   const press = (): void => {
-    if (isUnderWay) skipAhead(app, current.plan, step);
+    if (isUnderWay) skipToNextDemoStep(app, current.plan, step);
     else if (reveals) story.trials.reveal(answers![0] ?? 0);
     else if (!isLast && isAtSummary) story.showExercise();
     else if (!isLast) story.proceed();

@@ -5,11 +5,11 @@ import { useState } from 'react';
 import { isModeless } from '../../../app/state/panels.ts';
 import { useApp } from '../../../ui/kit/context.ts';
 import { useBreakpoint } from '../../../ui/kit/use-breakpoint.ts';
-import { LazyMechanism } from '../../../ui/mechanism/lazy-mechanism.tsx';
+import { LazyMechanismView } from '../../../ui/mechanism/lazy-mechanism.tsx';
 import { Countdown } from './countdown.tsx';
 import { ExercisePicture } from './exercise-column.tsx';
-import { LATEST_QUESTION } from './story-times.ts';
-import { useIsDemoView, useStory } from './use-story.ts';
+import { LATEST_QUESTION_TIME } from './story-times.ts';
+import { useIsDemoServiceShown, useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
 import './picture.css';
 
@@ -17,9 +17,9 @@ import './picture.css';
  * Renders the mechanism diagram. A wide screen shows it beside or below the map. A phone shows
  * either the diagram or the map, with a switch between them.
  */
-export function Picture({ text }: StoryProps) {
+export function SystemMechanismPane({ text }: StoryProps) {
   const { system, demo, isFree, isAtQuestion, isAtSummary, isAtExercise } = useStory();
-  const isDemoView = useIsDemoView();
+  const isDemoView = useIsDemoServiceShown();
   const isCovered = useApp(({ panel }) => isModeless(panel));
   const isCompact = useBreakpoint('compact');
   // The user's choice lasts until the demo changes, or free play begins.
@@ -35,7 +35,7 @@ export function Picture({ text }: StoryProps) {
   // Hide the diagram at the opening question if it would give away the prediction, or would count
   // requests from long before the first demo starts.
   const isTooEarly =
-    isAtQuestion && (system.prediction !== undefined || (demo?.from ?? 0) > LATEST_QUESTION);
+    isAtQuestion && (system.prediction !== undefined || (demo?.from ?? 0) > LATEST_QUESTION_TIME);
   // Default to the map in free play, where the user cuts cables on it, and at the question. Also
   // prefer it to a diagram of the replicas' values, which the map's labels already show.
   const prefersMap = isFree || isAtQuestion || (mechanism?.view ?? 'values') === 'values';
@@ -54,7 +54,7 @@ export function Picture({ text }: StoryProps) {
         hidden={isTooEarly || (isCompact && showsMap)}
       >
         {isFree && !(isCompact && showsMap) && <Countdown />}
-        <LazyMechanism mechanism={mechanism} isFree={isFree} />
+        <LazyMechanismView mechanism={mechanism} isFree={isFree} />
       </div>
       {hasSwitch && (
         <fieldset className="picture-switch" aria-label={text.picture}>

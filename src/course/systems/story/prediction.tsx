@@ -2,11 +2,11 @@
  * The prediction question that a system asks before a demo, and the right answer as determined by
  * the simulation.
  */
-import { predictionAnsweredBy, rightOption } from '../../../engine/internal.ts';
+import { predictionAnsweredBy, correctOptionIndex } from '../../../engine/internal.ts';
 import { useMessages } from '../../../ui/kit/context.ts';
 import { Question, QuestionResult } from '../../../ui/story/question.tsx';
 import { useMainAction } from './main-action.ts';
-import { useProgress, useStory } from './use-story.ts';
+import { useDemoProgress, useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
 
 export function Prediction({ text }: StoryProps) {
@@ -29,13 +29,13 @@ export function Prediction({ text }: StoryProps) {
  */
 export function usePredictionResult() {
   const { system, current, predicted, isAtSummary, isAtExercise } = useStory();
-  const { isAtEnd } = useProgress();
+  const { isAtEnd } = useDemoProgress();
   if (!current || !isAtEnd || isAtSummary || isAtExercise) return null;
   const prediction = predictionAnsweredBy(system, current.demo);
   if (!prediction || current.plan.missedStep !== null) return null;
   const chosen = predicted[prediction.ask];
   if (chosen === undefined) return null;
-  const right = rightOption(prediction, current.plan.end.values);
+  const right = correctOptionIndex(prediction, current.plan.end.values);
   return { ...prediction, right, chosen };
 }
 

@@ -1,15 +1,20 @@
-import { Bar as PlainBar, FreeBar, InspectTool, Tool } from '../../../ui/bar/bar.tsx';
+import {
+  BottomBar as PlainBar,
+  PlaygroundBarContent,
+  InspectButton,
+  BarButton,
+} from '../../../ui/bar/bar.tsx';
 import { useMessages, useScreen, useShell } from '../../../ui/kit/context.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
 import { useLazy } from '../../../ui/kit/lazy.ts';
 import { Dropdown } from '../../../ui/kit/popup/dropdown.tsx';
 import { useBreakpoint } from '../../../ui/kit/use-breakpoint.ts';
-import { PageTools } from '../../../ui/navigation/page-tools.tsx';
+import { ShareAndSettingsButtons } from '../../../ui/navigation/page-tools.tsx';
 import { StageBar } from '../../../ui/story/stage.tsx';
-import { seekStep } from './demo-script.ts';
+import { seekDemoStep } from './demo-script.ts';
 import { useMainAction } from './main-action.ts';
 import { loadStoryMessages } from './text/load.ts';
-import { useProgress, useStory } from './use-story.ts';
+import { useDemoProgress, useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
 
 /**
@@ -22,7 +27,7 @@ export function Bar() {
   if (text && !isFree) return <DemoBar text={text} />;
   return (
     <PlainBar>
-      <FreeBar />
+      <PlaygroundBarContent />
     </PlainBar>
   );
 }
@@ -30,13 +35,13 @@ export function Bar() {
 function DemoBar({ text }: StoryProps) {
   const { app } = useShell();
   const { story, current, latest, isAtSummary, isAtExercise } = useStory();
-  const { step, isAtEnd } = useProgress();
+  const { step, isAtEnd } = useDemoProgress();
   const plan = isAtSummary || isAtExercise ? undefined : current?.plan;
   const canGoBack = plan ? step > 0 || isAtEnd : latest !== null || isAtExercise;
   const place = plan && {
     count: plan.steps.length,
     current: isAtEnd ? plan.steps.length : step,
-    onGoTo: (index: number) => seekStep(app, plan, index),
+    onGoTo: (index: number) => seekDemoStep(app, plan, index),
   };
   return (
     <StageBar
@@ -61,9 +66,9 @@ function Tools({ text }: StoryProps) {
   const isPresenterView = useScreen((screen) => screen.isPresenterView);
   const tools = (
     <>
-      <Tool icon="fault" label={text.tryYourself} onClick={() => story.tryYourself()} />
+      <BarButton icon="fault" label={text.tryYourself} onClick={() => story.tryYourself()} />
       {system.exercise && !isAtExercise && !isAtSummary && (
-        <Tool icon="onward" label={text.yourTurn} onClick={() => story.showExercise()} />
+        <BarButton icon="onward" label={text.yourTurn} onClick={() => story.showExercise()} />
       )}
     </>
   );
@@ -79,9 +84,9 @@ function Tools({ text }: StoryProps) {
       }
     >
       {tools}
-      {!isAtExercise && <InspectTool />}
+      {!isAtExercise && <InspectButton />}
       {/* Presenter view has no header, so the header's buttons go here. */}
-      {isPresenterView && <PageTools />}
+      {isPresenterView && <ShareAndSettingsButtons />}
     </Dropdown>
   );
 }

@@ -11,13 +11,16 @@ import {
 } from '../../../engine/internal.ts';
 import type { Demo, SystemRecord } from '../../../engine/internal.ts';
 
-export const isMain = (system: SystemRecord, demo: Demo): boolean =>
+export const isMainDemo = (system: SystemRecord, demo: Demo): boolean =>
   mainDemos(system).some(({ id }) => id === demo.id);
 
 /** Returns the optional demos that the summary screen offers, grouped by chapter. */
-export const furtherParts = (system: SystemRecord) =>
+export const optionalDemosByChapter = (system: SystemRecord) =>
   chaptersOf(system)
-    .map((chapter) => ({ chapter, demos: chapter.demos.filter((demo) => !isMain(system, demo)) }))
+    .map((chapter) => ({
+      chapter,
+      demos: chapter.demos.filter((demo) => !isMainDemo(system, demo)),
+    }))
     .filter(({ demos }) => demos.length > 0);
 
 /**
@@ -27,11 +30,12 @@ export const furtherParts = (system: SystemRecord) =>
 export function demoAfter(system: SystemRecord, demo: Demo | null): Demo | undefined {
   const isIt = ({ id }: Demo): boolean => id === demo?.id;
   const series =
-    furtherParts(system).find(({ demos }) => demos.some(isIt))?.demos ?? mainDemos(system);
+    optionalDemosByChapter(system).find(({ demos }) => demos.some(isIt))?.demos ??
+    mainDemos(system);
   return series[series.findIndex(isIt) + 1];
 }
 
-export const opensPart = (system: SystemRecord, { id }: Demo): boolean =>
+export const isFirstDemoOfChapter = (system: SystemRecord, { id }: Demo): boolean =>
   chapterOf(system, id)?.demos[0]!.id === id;
 
 /**
@@ -46,6 +50,6 @@ export function predictionBefore(system: SystemRecord, demo: Demo) {
 }
 
 /** Returns the clients that act in a demo, in order of first appearance. */
-export const actorsOf = ({ steps }: Demo): string[] => [
+export const demoClientIds = ({ steps }: Demo): string[] => [
   ...new Set(steps.flatMap(({ action }) => (action && 'client' in action ? action.client : []))),
 ];

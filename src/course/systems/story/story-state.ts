@@ -40,7 +40,7 @@ export interface StoryState {
   readonly watched: ReadonlyMap<string, DemoPlan>;
 }
 
-export const CLOSED: StoryState = {
+export const NO_STORY_OPEN: StoryState = {
   source: null,
   isAtQuestion: false,
   isPredicting: false,

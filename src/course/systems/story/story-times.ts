@@ -2,7 +2,7 @@
  * Computes the simulated times at which a system's opening question is shown and its free play
  * starts.
  */
-import { SCENARIO_OPENS_AT } from '../../../app/run/first-run.ts';
+import { SCENARIO_START_TIME } from '../../../app/run/first-run.ts';
 import type { Demo, SystemRecord } from '../../../engine/internal.ts';
 import { demoAfter } from './story-order.ts';
 
@@ -15,17 +15,17 @@ const LEAD_IN = 3_000_000;
  * The latest simulated time, in µs, at which the opening question is shown. Seeking further would
  * delay the page.
  */
-export const LATEST_QUESTION = 6_000_000;
+export const LATEST_QUESTION_TIME = 6_000_000;
 
 /**
  * Returns the simulated time at which the opening question is shown. This is just before the first
- * demo starts, so that leaders have been elected, but no later than `LATEST_QUESTION`.
+ * demo starts, so that leaders have been elected, but no later than `LATEST_QUESTION_TIME`.
  */
 export const questionTime = (first: Demo | undefined): number =>
-  Math.max(SCENARIO_OPENS_AT, Math.min(LATEST_QUESTION, (first?.from ?? 0) - 1000));
+  Math.max(SCENARIO_START_TIME, Math.min(LATEST_QUESTION_TIME, (first?.from ?? 0) - 1000));
 
-export const freeStartOf = ({ from }: Demo): number =>
-  Math.min(from, Math.max(SCENARIO_OPENS_AT, from - LEAD_IN));
+export const freePlayStartTime = ({ from }: Demo): number =>
+  Math.min(from, Math.max(SCENARIO_START_TIME, from - LEAD_IN));
 
-export const isAtStart = (system: SystemRecord, playhead: number): boolean =>
-  playhead <= SCENARIO_OPENS_AT || playhead === questionTime(demoAfter(system, null));
+export const isAtSystemStart = (system: SystemRecord, playhead: number): boolean =>
+  playhead <= SCENARIO_START_TIME || playhead === questionTime(demoAfter(system, null));

@@ -12,44 +12,56 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { App } from '../../../app/state/app.ts';
-import { readMark, writeMark } from '../../../app/persistence/marks.ts';
+import { readProgressMark, writeProgressMark } from '../../../app/persistence/marks.ts';
 import { perApp } from '../../../app/state/per-app.ts';
 import {
   isSameRun,
   resolveScenario,
   chapterOf,
-  freeRunOf,
+  freePlayRunOf,
   isSameRunPart,
   mainDemos,
   playableRun,
-  withoutVariant,
+  baseScenarioOf,
 } from '../../../engine/internal.ts';
-import { isAlike } from '../../../formats/lesson/exercise-rules.ts';
+import { isEqualIgnoringKeyOrder } from '../../../formats/lesson/exercise-rules.ts';
 import type { DemoInput, DemoPlan, Run, SystemRecord, Demo } from '../../../engine/internal.ts';
 import type { ShellContext } from '../../../ui/kit/context.ts';
-import { latestDemoOf } from '../../../ui/systems/latest-demo.ts';
+import { latestDemoStore } from '../../../ui/systems/latest-demo.ts';
 import { withPrices } from '../../../ui/systems/prices.ts';
-import { DemoPlans } from '../demo-plans.ts';
-import { demoScript, momentsOf, questionScript, seekStep, seekTime } from './demo-script.ts';
+import { DemoPlanCache } from '../demo-plans.ts';
+import {
+  demoScript,
+  demoMomentsOf,
+  questionScript,
+  seekDemoStep,
+  seekDemoTime,
+} from './demo-script.ts';
 import type { PlannedDemo } from './demo-script.ts';
-import { actorsOf, demoAfter, opensPart, predictionBefore } from './story-order.ts';
-import { CLOSED } from './story-state.ts';
+import { demoClientIds, demoAfter, isFirstDemoOfChapter, predictionBefore } from './story-order.ts';
+import { NO_STORY_OPEN } from './story-state.ts';
 import type { StoryState } from './story-state.ts';
-import { freeStartOf, isAtStart, questionTime } from './story-times.ts';
-import { Trials } from '../trials.ts';
+import { freePlayStartTime, isAtSystemStart, questionTime } from './story-times.ts';
+import { ExerciseTrials } from '../trials.ts';
 import { systemItem } from '../../content/chapters.ts';
 import type { CourseItem } from '../../content/chapters.ts';
-import { isLatest, markEnded, markPlace, placeIn, predictedMark } from '../../path/marks.ts';
-import { requestedItem } from '../../path/open-item.ts';
+import {
+  isLastOpenedItem,
+  markEnded,
+  advanceResumeIndex,
+  readResumeIndex,
+  predictedStorageKey,
+} from '../../path/marks.ts';
+import { requestedCourseItemStore } from '../../path/open-item.ts';
 
 type OpenSystem = NonNullable<ShellContext['system']>;
 
 class Story {
-  readonly store = createStore<StoryState>(() => CLOSED);
-  readonly trials = new Trials();
+  readonly store = createStore<StoryState>(() => NO_STORY_OPEN);
+  readonly trials = new ExerciseTrials();
   private readonly app: App;
   private readonly screen: ShellContext['screen'];
-  private readonly plans = new DemoPlans(() => {
+  private readonly plans = new DemoPlanCache(() => {
     if (this.store.getState().pending) this.app.actions.reportPanelLoadFailure();
     this.store.setState({ pending: null });
   });
@@ -64,10 +76,10 @@ class Story {
   constructor(app: App, screen: ShellContext['screen']) {
     this.app = app;
     this.screen = screen;
-    this.store.subscribe(({ latest }) => latestDemoOf(app).setState(latest, true));
+    this.store.subscribe(({ latest }) => latestDemoStore(app).setState(latest, true));
     // Reset when the course opens a system, so that the story restarts even if that system is
     // already open.
-    requestedItem(app).subscribe((item) => item?.kind === 'system' && this.close());
+    requestedCourseItemStore(app).subscribe((item) => item?.kind === 'system' && this.close());
     app.store.subscribe(({ run, playing, playhead, page, guided }, before) => {
       const { source, isAtQuestion, isAtSummary, isAtExercise, pending } = this.store.getState();
       if (!source) return;
@@ -87,14 +99,14 @@ class Story {
       if ((isAtSummary || isAtExercise) && playhead !== before.playhead)
         this.store.setState({ isAtSummary: false, isAtExercise: false });
       if (run !== before.run && !isSameRun(run, before.run)) {
-        if (!isSameRunPart(withoutVariant(run.scenario), source.scenario)) this.close();
+        if (!isSameRunPart(baseScenarioOf(run.scenario), source.scenario)) this.close();
         else if (guided?.step.id !== 'question')
           this.store.setState({ isAtQuestion: false, pending: null });
       } else if (page !== null && pending) this.store.setState({ pending: null });
       else if (
         isAtQuestion &&
         !guided &&
-        ((playing && !before.playing) || !isAtStart(source.system, playhead))
+        ((playing && !before.playing) || !isAtSystemStart(source.system, playhead))
       )
         this.store.setState({ isAtQuestion: false });
     });
@@ -109,7 +121,7 @@ class Story {
     const whole = base?.record ?? record;
     const prices = this.screen.getState().prices?.[whole.scenario.name] ?? {};
     const system = { ...whole, readings: withPrices(whole.readings, prices) };
-    const source = { system, text, scenario: withoutVariant(run.scenario), seed: run.seed };
+    const source = { system, text, scenario: baseScenarioOf(run.scenario), seed: run.seed };
     const before = this.store.getState().source;
     if (before && isSameRunPart({ ...before, text }, source)) return;
     this.plans.clear();
@@ -123,10 +135,11 @@ class Story {
       run.mode === undefined &&
       run.settings.length + run.interventions.length === 0 &&
       source.scenario === run.scenario;
-    if (isUntouched && (isAtStart(system, playhead) || (playing && !sharedRun)))
+    if (isUntouched && (isAtSystemStart(system, playhead) || (playing && !sharedRun)))
       this.showQuestion(first);
     else if (!playing || this.isOnCourse) this.resume(source);
-    if (requestedItem(this.app).getState()?.id === run.scenario) this.returnToPlace(system);
+    if (requestedCourseItemStore(this.app).getState()?.id === run.scenario)
+      this.returnToPlace(system);
     const { requested } = this;
     this.requested = null;
     const demo =
@@ -135,8 +148,8 @@ class Story {
   }
 
   private returnToPlace(system: SystemRecord): void {
-    requestedItem(this.app).setState(null, true);
-    const place = placeIn(this.app.storage, systemItem(system.scenario.name));
+    requestedCourseItemStore(this.app).setState(null, true);
+    const place = readResumeIndex(this.app.storage, systemItem(system.scenario.name));
     const demo = mainDemos(system)[place];
     if (place > 0 && demo) this.introduce(demo);
   }
@@ -155,7 +168,7 @@ class Story {
     this.awaitsFirstMove = false;
     this.plans.clear();
     this.trials.clear();
-    this.store.setState(CLOSED);
+    this.store.setState(NO_STORY_OPEN);
   }
 
   /**
@@ -169,7 +182,8 @@ class Story {
   private hasQuestion(demo: Demo): boolean {
     const { system, text } = this.store.getState().source!;
     const isIntroduced =
-      opensPart(system, demo) && `chapter.${chapterOf(system, demo.id)!.id}.setting` in text;
+      isFirstDemoOfChapter(system, demo) &&
+      `chapter.${chapterOf(system, demo.id)!.id}.setting` in text;
     return isIntroduced || predictionBefore(system, demo) !== undefined;
   }
 
@@ -188,7 +202,8 @@ class Story {
     const { source, latest, predicted } = this.store.getState();
     const { ask } = predictionBefore(source!.system, latest ?? demoAfter(source!.system, null)!)!;
     this.store.setState({ isPredicting: true, predicted: { ...predicted, [ask]: option } });
-    if (this.item && option !== null) writeMark(this.app.storage, predictedMark(this.item));
+    if (this.item && option !== null)
+      writeProgressMark(this.app.storage, predictedStorageKey(this.item));
   }
 
   /**
@@ -250,7 +265,7 @@ class Story {
   }
 
   private get isOnCourse(): boolean {
-    return this.item !== null && isLatest(this.app.storage, this.item);
+    return this.item !== null && isLastOpenedItem(this.app.storage, this.item);
   }
 
   private recordProgress(demo: Demo): void {
@@ -262,9 +277,9 @@ class Story {
     // The system counts as finished only if the learner has answered at least one prediction, or
     // none is asked.
     const asks = main.some((mainDemo) => predictionBefore(system, mainDemo));
-    const isEarned = !asks || readMark(app.storage, predictedMark(item)) !== null;
+    const isEarned = !asks || readProgressMark(app.storage, predictedStorageKey(item)) !== null;
     if (place === main.length) markEnded(app.storage, item, isEarned);
-    else markPlace(app.storage, item, place);
+    else advanceResumeIndex(app.storage, item, place);
   }
 
   private markWatched({ demo, plan }: PlannedDemo): void {
@@ -327,7 +342,7 @@ class Story {
     if (plan) {
       const isAtEnding = guided!.index >= plan.steps.length && playhead === plan.end.at;
       const previous = plan.steps.findLastIndex(({ at }) => isAtEnding || at < playhead);
-      seekStep(this.app, plan, Math.max(0, previous));
+      seekDemoStep(this.app, plan, Math.max(0, previous));
     }
     return plan !== undefined;
   }
@@ -345,7 +360,7 @@ class Story {
     player.stop();
     this.store.setState({ isAtQuestion: false, isAtExercise: false, pending: null, latest: demo });
     if (trial) actions.openRun(trial.run, trial.at);
-    else actions.openRun(freeRunOf(source!.system, source!, demo).run, freeStartOf(demo));
+    else actions.openRun(freePlayRunOf(source!.system, source!, demo).run, freePlayStartTime(demo));
     if (!trial) this.focusOn(demo);
     actions.play(false);
     this.awaitsFirstMove = true;
@@ -359,10 +374,10 @@ class Story {
     const { actions, store } = this.app;
     const { source } = this.store.getState();
     const { playhead, playing } = store.getState();
-    const { run } = freeRunOf(source!.system, source!, demo);
+    const { run } = freePlayRunOf(source!.system, source!, demo);
     const canReplay = resolveScenario(replayed).ok;
     this.store.setState({ latest: demo });
-    actions.openRun(canReplay ? replayed : run, canReplay ? playhead : freeStartOf(demo));
+    actions.openRun(canReplay ? replayed : run, canReplay ? playhead : freePlayStartTime(demo));
     this.focusOn(demo);
     actions.play(canReplay && playing);
   }
@@ -400,20 +415,24 @@ class Story {
         // was being computed.
         const playhead = playing ? Math.min(now, plan.end.at) : now;
         if ((playing && !this.isOnCourse) || guided || comparedRuns.length > 0) return;
-        // Compare with `isAlike`, because a link does not preserve the order of an intervention's
+        // Compare with `isEqualIgnoringKeyOrder`, because a link does not preserve the order of an intervention's
         // fields.
-        if (!isAlike(run, plan.end.run) || playhead < demo.from || playhead > plan.end.at)
+        if (
+          !isEqualIgnoringKeyOrder(run, plan.end.run) ||
+          playhead < demo.from ||
+          playhead > plan.end.at
+        )
           return search(rest);
         if (this.isOnCourse) store.setState({ sharedRun: null });
         const asksFirst = playhead === demo.from && this.hasQuestion(demo);
         this.start({ demo, plan }, asksFirst);
-        if (!asksFirst) seekTime(this.app, plan, playhead);
+        if (!asksFirst) seekDemoTime(this.app, plan, playhead);
       });
     };
     // A demo whose steps change the mode cannot be ruled out by its initial setup, so its plan must
     // be checked too.
     const mayMatch = (demo: Demo): boolean =>
-      isAlike(setup, playableRun(source.system, source, demo)) ||
+      isEqualIgnoringKeyOrder(setup, playableRun(source.system, source, demo)) ||
       demo.steps.some(({ action }) => action?.kind === 'mode');
     search((source.system.demos ?? []).filter(mayMatch));
   }
@@ -421,7 +440,7 @@ class Story {
   private start(planned: PlannedDemo, asksFirst: boolean): void {
     const { app, screen, store } = this;
     const { demo, plan } = planned;
-    const { run } = momentsOf(plan)[0]!;
+    const { run } = demoMomentsOf(plan)[0]!;
     this.awaitsFirstMove = false;
     app.player.stop();
     if (store.getState().latest) app.actions.dismissNotice();
@@ -448,13 +467,16 @@ class Story {
     });
     app.player.play((asksFirst ? questionScript : demoScript)(app, planned, hooks));
     store.setState({ isAtQuestion: asksFirst, isPredicting: false });
-    if (asksFirst && !opensPart(system, demo)) this.predict(null);
+    if (asksFirst && !isFirstDemoOfChapter(system, demo)) this.predict(null);
     const next = demoAfter(system, demo);
     // Start the exercise's background runs, but not during the first demo of a chapter that has
     // more, with which they would compete for CPU.
-    if (!next || !opensPart(system, demo)) this.trials.measure(store.getState().source!);
+    if (!next || !isFirstDemoOfChapter(system, demo)) this.trials.measure(store.getState().source!);
     // Refill the table's rows for the demos that the learner watched before a reload.
-    const seen = mainDemos(system).slice(0, this.item ? placeIn(app.storage, this.item) : 0);
+    const seen = mainDemos(system).slice(
+      0,
+      this.item ? readResumeIndex(app.storage, this.item) : 0,
+    );
     this.fillRows(seen, () => next && this.withPlan(next));
   }
 
@@ -463,7 +485,7 @@ class Story {
     const { system } = this.store.getState().source!;
     const view = demo.view ?? system.scenario.shown ?? system.views?.[0];
     if (view) app.actions.setFocus({ service: view.service, key: view.key });
-    const [first = '', second = ''] = actorsOf(demo);
+    const [first = '', second = ''] = demoClientIds(demo);
     screen.setState({ highlightedHost: demo.host ?? null, shownClients: [first, second] });
   }
 
@@ -475,5 +497,5 @@ class Story {
 const stories = perApp((app, screen: ShellContext['screen']) => new Story(app, screen));
 
 /** Returns the controller of a system's page for this app, creating it on first use. */
-export const storyOf = ({ app, screen }: Pick<ShellContext, 'app' | 'screen'>): Story =>
+export const storyControllerOf = ({ app, screen }: Pick<ShellContext, 'app' | 'screen'>): Story =>
   stories(app, screen);

@@ -4,7 +4,7 @@ import type { SystemReadingValues } from '../../../ui/text/readings.ts';
 import { useShell } from '../../../ui/kit/context.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
 import { useBreakpoint } from '../../../ui/kit/use-breakpoint.ts';
-import { ColumnValue, openCases, useColumnValues } from '../../../ui/systems/columns.tsx';
+import { ColumnValue, openCasesPanel, useColumnValues } from '../../../ui/systems/columns.tsx';
 import { useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
 import './strategy-table.css';
@@ -131,7 +131,7 @@ function CurrentCells({ columns, isPartial = false }: StrategyTableProps) {
   const { values, isCurrent } = useColumnValues(columns);
   return columns.map((column) => (
     <td key={column.reading} aria-busy={!isCurrent}>
-      <button type="button" onClick={() => openCases(shell, column.reading)}>
+      <button type="button" onClick={() => openCasesPanel(shell, column.reading)}>
         <ColumnValue
           readings={system.readings}
           column={column}

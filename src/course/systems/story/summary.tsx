@@ -4,24 +4,24 @@
  */
 import { useState } from 'react';
 import { chaptersOf } from '../../../engine/internal.ts';
-import { filled } from '../../../ui/text/readings.ts';
+import { fillMetricTemplate } from '../../../ui/text/readings.ts';
 import { useMessages } from '../../../ui/kit/context.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { useBreakpoint } from '../../../ui/kit/use-breakpoint.ts';
 import { DemoTable } from './demo-table.tsx';
 import { useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
-import { furtherParts, isMain, opensPart } from './story-order.ts';
+import { optionalDemosByChapter, isMainDemo, isFirstDemoOfChapter } from './story-order.ts';
 import { LinkButton } from '../../../ui/kit/buttons.tsx';
 import type { Demo } from '../../../engine/internal.ts';
 import './summary.css';
 
-export function Summary({ text }: StoryProps) {
+export function SystemSummary({ text }: StoryProps) {
   const { story, system, current, chapter: last, watched, message } = useStory();
   const chapters = chaptersOf(system).filter(({ demos }) =>
-    demos.some((demo) => isMain(system, demo) || watched.has(demo.id)),
+    demos.some((demo) => isMainDemo(system, demo) || watched.has(demo.id)),
   );
-  const further = furtherParts(system);
+  const further = optionalDemosByChapter(system);
   // A wide screen starts with the last demo's chapter, because the map still shows that demo. A
   // phone has no map here, and starts with the first chapter, which answers the opening question.
   const [shown, setShown] = useState(
@@ -32,14 +32,14 @@ export function Summary({ text }: StoryProps) {
           chapters.findIndex(({ id }) => id === last?.id),
         ),
   );
-  const answer = filled(
+  const answer = fillMetricTemplate(
     useMessages(),
     message('answer') ?? '',
     system.readings,
     current!.plan.end.values,
   );
   const offerOf = ({ id, titleKey }: (typeof chapters)[number], first: Demo): string => {
-    if (!opensPart(system, first)) return message(`demo.${first.id}`) ?? first.id;
+    if (!isFirstDemoOfChapter(system, first)) return message(`demo.${first.id}`) ?? first.id;
     // If only one chapter is offered, there is room for its question, which is more informative
     // than its title.
     return (further.length === 1 && message(`chapter.${id}.question`)) || message(titleKey) || id;
@@ -47,7 +47,7 @@ export function Summary({ text }: StoryProps) {
   const place = message('cap');
   return (
     <section className="story-summary" aria-label={text.summary}>
-      {answer && <p className="story-answer">{linkTerms(answer)}</p>}
+      {answer && <p className="story-answer">{linkGlossaryTerms(answer)}</p>}
       {chapters.length > 1 && (
         <fieldset className="story-chapters" aria-label={text.chapter}>
           {chapters.map(({ id, titleKey }, index) => (
@@ -66,7 +66,7 @@ export function Summary({ text }: StoryProps) {
       {place && (
         <div className="story-cap">
           <h3>{text.placeInCap}</h3>
-          <p>{linkTerms(place)}</p>
+          <p>{linkGlossaryTerms(place)}</p>
         </div>
       )}
       {further.length > 0 && (

@@ -8,17 +8,17 @@ import { ANNOUNCED } from '../../../ui/kit/announced.ts';
 import { useActions, useApp, useShell } from '../../../ui/kit/context.ts';
 import { isFocusLost } from '../../../ui/kit/focus.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
-import { useSubject } from '../../../ui/kit/use-subject.ts';
+import { useScreenSubject } from '../../../ui/kit/use-subject.ts';
 import { StageColumn, StageHeading } from '../../../ui/story/stage.tsx';
 import { StoryMeters } from '../../../ui/story/story-meters.tsx';
 import { DemoColumn } from './demo-column.tsx';
-import { FreeColumn } from './free-column.tsx';
+import { FreePlayColumn } from './free-column.tsx';
 import { useMainAction } from './main-action.ts';
-import { Picture } from './picture.tsx';
+import { SystemMechanismPane } from './picture.tsx';
 import { usePredictionResult } from './prediction.tsx';
-import { isMain } from './story-order.ts';
+import { isMainDemo } from './story-order.ts';
 import { loadStoryMessages } from './text/load.ts';
-import { useOrigin, useStory } from './use-story.ts';
+import { useSystemExit, useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
 import { useStoryMap } from './use-story-map.ts';
 import './stage.css';
@@ -44,7 +44,7 @@ export function Column() {
   if (!source || !text) return null;
   return (
     <>
-      <Picture text={text} />
+      <SystemMechanismPane text={text} />
       <Side text={text} />
     </>
   );
@@ -66,7 +66,7 @@ function Side({ text }: StoryProps) {
       foot={showsMeters && <StoryMeters />}
     >
       <Heading text={text} />
-      {isFree ? <FreeColumn text={text} /> : <DemoColumn text={text} />}
+      {isFree ? <FreePlayColumn text={text} /> : <DemoColumn text={text} />}
     </StageColumn>
   );
 }
@@ -94,14 +94,14 @@ function Heading({ text }: StoryProps) {
   const isBorrowed = useShell().system?.hasStory === false;
   const name = (!isBorrowed && message('name')) || system.scenario.name;
   const { words } = useShell();
-  const { origin, close } = useOrigin();
+  const { origin, close } = useSystemExit();
   // Leave chapters with only optional demos out of the count until one of them is open, so that the
   // main sequence does not look longer than it is.
   const chapters = chaptersOf(system).filter(
     ({ demos }) =>
-      !isMain(system, demo!) || demos.some((chapterDemo) => isMain(system, chapterDemo)),
+      !isMainDemo(system, demo!) || demos.some((chapterDemo) => isMainDemo(system, chapterDemo)),
   );
-  useSubject(name, origin === 'learn');
+  useScreenSubject(name, origin === 'learn');
   const heading = useFocusAfter([isFree, isAtExercise].join());
   const question =
     (isAtExercise ? (message('exercise.question') ?? text.yourTurn) : undefined) ??

@@ -3,11 +3,11 @@ import { useShallow } from 'zustand/shallow';
 import { isModeless } from '../../../app/state/panels.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { useBreakpoint } from '../../../ui/kit/use-breakpoint.ts';
-import { storyAtlas } from '../../../ui/story/story-atlas.ts';
-import { cableDelaysOf } from './cable-delays.ts';
-import { actorsOf } from './story-order.ts';
+import { fitAtlasToStory } from '../../../ui/story/story-atlas.ts';
+import { cableDelayLabels } from './cable-delays.ts';
+import { demoClientIds } from './story-order.ts';
 import type { StoryMessages } from './text/en.ts';
-import { useIsDemoView, useStory } from './use-story.ts';
+import { useIsDemoServiceShown, useStory } from './use-story.ts';
 
 const STORY_TEXT_KEY = /^(question|setting|answer|chapter|demo|say|end)\b/;
 
@@ -30,14 +30,14 @@ function leaderNameIn(text: Readonly<Record<string, string>>, term: string): str
 export function useStoryMap(text: StoryMessages | null): void {
   const { system: opened, screen, words } = useShell();
   const { system, demo, latest, isFree } = useStory();
-  const isDemoView = useIsDemoView();
+  const isDemoView = useIsDemoServiceShown();
   const isCompact = useBreakpoint('compact');
   const isCovered = useApp(({ panel }) => isModeless(panel));
   const fibres = useApp(({ scenario }) => scenario.fibres);
   const phones = useApp(useShallow(({ summary }) => summary.phones.map(({ client }) => client)));
   const leaderName = leaderNameIn(opened!.text, words.map.leader);
   const cableDelays = useMemo(
-    () => (text ? cableDelaysOf(text, system, fibres) : undefined),
+    () => (text ? cableDelayLabels(text, system, fibres) : undefined),
     [text, system, fibres],
   );
   const showsAll = isFree && (isCovered || !isDemoView || latest === null);
@@ -46,7 +46,7 @@ export function useStoryMap(text: StoryMessages | null): void {
     // In free play any phone may pay, so no part of the network is left out.
     const parts = isFree
       ? { clients: phones, omit: [], isCompact }
-      : { clients: actorsOf(demo), omit: demo.omit ?? system.omit ?? [], isCompact };
+      : { clients: demoClientIds(demo), omit: demo.omit ?? system.omit ?? [], isCompact };
     screen.setState({
       storyMap: {
         ...parts,
@@ -54,7 +54,7 @@ export function useStoryMap(text: StoryMessages | null): void {
         cableDelays,
         boards: demo.boards ?? system.boards,
         offersFaults: isFree,
-        fitAtlas: (atlas, scenario) => storyAtlas(atlas, scenario, parts),
+        fitAtlas: (atlas, scenario) => fitAtlasToStory(atlas, scenario, parts),
       },
     });
     return () => screen.setState({ storyMap: null });

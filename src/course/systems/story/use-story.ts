@@ -2,16 +2,16 @@ import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
 import { SECOND, chapterOf } from '../../../engine/internal.ts';
 import type { Micros } from '../../../engine/internal.ts';
-import { fineMoment, moment } from '../../../ui/text/format.ts';
+import { simTimeToMillis, formatSimTime } from '../../../ui/text/format.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { systemMessage } from '../../../ui/choices/controls.ts';
-import { useOnScreen } from '../../../ui/story/use-on-screen.ts';
-import { storyTime } from '../../../ui/systems/story-clock.ts';
-import { storyOf } from './story.ts';
+import { useHeldDuringSeek } from '../../../ui/story/use-on-screen.ts';
+import { formatStoryTime } from '../../../ui/systems/story-clock.ts';
+import { storyControllerOf } from './story.ts';
 import type { StoryMessages } from './text/en.ts';
 import { demoAfter, predictionBefore } from './story-order.ts';
 import { systemItem } from '../../content/chapters.ts';
-import { isLatest } from '../../path/marks.ts';
+import { isLastOpenedItem } from '../../path/marks.ts';
 import { returnToOrigin } from '../../../app/state/origin.ts';
 import { hasPanel } from '../../../app/state/panels.ts';
 
@@ -25,7 +25,7 @@ export interface StoryProps {
  */
 export function useStory() {
   const shell = useShell();
-  const story = storyOf(shell);
+  const story = storyControllerOf(shell);
   const state = useStore(story.store);
   const system = shell.system!.base?.record ?? shell.system!.record;
   const demo = state.latest ?? demoAfter(system, null);
@@ -47,12 +47,12 @@ export function useStory() {
  * `close` goes there. `courseItem` is set if the system was opened from the course, which then
  * continues after it.
  */
-export function useOrigin() {
+export function useSystemExit() {
   const { app } = useShell();
   const { source } = useStory();
   const visited = useApp(({ origin }) => origin);
   const item = systemItem(typeof source?.scenario === 'string' ? source.scenario : '');
-  const fallback = hasPanel('learn') && isLatest(app.storage, item) ? 'learn' : 'systems';
+  const fallback = hasPanel('learn') && isLastOpenedItem(app.storage, item) ? 'learn' : 'systems';
   const origin = visited ? visited.page : fallback;
   const close = (): void => returnToOrigin(app, fallback);
   return { origin, close, courseItem: origin === 'learn' ? item : null };
@@ -62,7 +62,7 @@ export function useOrigin() {
  * Returns false if, in free play, the user has switched to a different service from the one that
  * the demo showed.
  */
-export function useIsDemoView(): boolean {
+export function useIsDemoServiceShown(): boolean {
   const { system, demo, isFree } = useStory();
   const service = useApp(({ scenario }) => scenario.shown?.service);
   const { service: ofDemo = service } =
@@ -76,7 +76,7 @@ const NOT_STARTED = { plan: null, step: -1, isAtEnd: false, isBetweenSteps: fals
  * Returns the step of the playing demo that the picture on screen has reached, and a formatter for
  * the demo's times.
  */
-export function useProgress() {
+export function useDemoProgress() {
   const { current, system } = useStory();
   const latest = useApp(
     useShallow(({ guided, summary }) => {
@@ -96,14 +96,14 @@ export function useProgress() {
       };
     }),
   );
-  const shown = useOnScreen(latest);
+  const shown = useHeldDuringSeek(latest);
   const progress = shown && shown.plan === latest.plan ? shown : NOT_STARTED;
   // Times are shown as simulated time, as in Inspect. If the system has a clock, the time of day is
   // shown first.
   const isBrief = current && current.plan.end.at - current.demo.from < SECOND;
   const timeText = (time: Micros): string =>
     system.clock
-      ? `${storyTime(system.clock, time)} · ${moment(time)}`
-      : (isBrief ? fineMoment : moment)(time);
+      ? `${formatStoryTime(system.clock, time)} · ${formatSimTime(time)}`
+      : (isBrief ? simTimeToMillis : formatSimTime)(time);
   return { ...progress, timeText };
 }

@@ -3,40 +3,44 @@
  * run that replays the user's faults and requests under that strategy.
  */
 import { useMemo } from 'react';
-import { changesTo } from '../../../app/run/choices.ts';
-import type { Control } from '../../../app/run/choices.ts';
-import { tuned } from '../../../app/run/tuning.ts';
-import { STRATEGY, freeRunOf } from '../../../engine/internal.ts';
+import { changesForOption } from '../../../app/run/choices.ts';
+import type { ChoiceControl } from '../../../app/run/choices.ts';
+import { applySettingChanges } from '../../../app/run/tuning.ts';
+import { STRATEGY_SETTING_PATH, freePlayRunOf } from '../../../engine/internal.ts';
 import type { Run } from '../../../engine/internal.ts';
-import { isAlike } from '../../../formats/lesson/exercise-rules.ts';
-import { choose, labelOf, useOptionInForce } from '../../../ui/choices/controls.ts';
+import { isEqualIgnoringKeyOrder } from '../../../formats/lesson/exercise-rules.ts';
+import {
+  applyControlOption,
+  optionLabel,
+  useSelectedOption,
+} from '../../../ui/choices/controls.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { demoLabel } from './demo-table.tsx';
 import type { StrategyRow } from './strategy-table.tsx';
 import type { StoryMessages } from './text/en.ts';
-import { useIsDemoView, useStory } from './use-story.ts';
+import { useIsDemoServiceShown, useStory } from './use-story.ts';
 
 export interface Strategy extends Omit<StrategyRow, 'result'> {
   readonly run: Run;
 }
 
-function useChoices(choices: Control): Strategy[] {
+function useChoices(choices: ChoiceControl): Strategy[] {
   const shell = useShell();
   const { system, message } = useStory();
-  const chosen = useOptionInForce(choices);
+  const chosen = useSelectedOption(choices);
   const run = useApp((state) => state.run);
   const savedTunableSettings = useApp((state) => state.savedTunableSettings);
   const scenario = useApp((state) => state.scenario);
   const runs = useMemo(
     () =>
       choices.options.map((option) => {
-        const changes = changesTo(choices, option, { run, scenario });
-        return tuned({ run, savedTunableSettings }, ...changes, scenario.shown).run;
+        const changes = changesForOption(choices, option, { run, scenario });
+        return applySettingChanges({ run, savedTunableSettings }, ...changes, scenario.shown).run;
       }),
     [choices, run, savedTunableSettings, scenario],
   );
   return choices.options.map((option, index) => {
-    const { name, gloss } = labelOf(shell, choices, option);
+    const { name, gloss } = optionLabel(shell, choices, option);
     const demo = system.demos?.find(({ strategy }) => strategy === option.id);
     return {
       id: option.id,
@@ -44,7 +48,7 @@ function useChoices(choices: Control): Strategy[] {
       gloss,
       run: runs[index]!,
       isCurrent: option === chosen,
-      onChoose: () => choose(shell.app, choices, option),
+      onChoose: () => applyControlOption(shell.app, choices, option),
     };
   });
 }
@@ -64,14 +68,16 @@ function useDemos(text: StoryMessages): Strategy[] {
     () =>
       (source!.system.demos ?? [])
         .filter(({ id }) => chapterIds.split(',').includes(id))
-        .map((demo) => ({ demo, freeRun: freeRunOf(source!.system, source!, demo).run })),
+        .map((demo) => ({ demo, freeRun: freePlayRunOf(source!.system, source!, demo).run })),
     [source, chapterIds],
   );
   const replays = useMemo(() => {
     // Keep the user's own settings, such as the size of the stock, in every row. These are the
     // settings that no demo changes.
     const paths = new Set(demos.flatMap(({ freeRun }) => freeRun.settings.map(({ path }) => path)));
-    const own = run.settings.filter(({ path }) => !paths.has(path) && path !== STRATEGY);
+    const own = run.settings.filter(
+      ({ path }) => !paths.has(path) && path !== STRATEGY_SETTING_PATH,
+    );
     return demos.map(({ demo, freeRun }) => ({
       demo,
       replay: {
@@ -83,7 +89,9 @@ function useDemos(text: StoryMessages): Strategy[] {
   }, [demos, run]);
   // Find the current row by comparing runs, because Undo or a change of settings may have changed
   // the run since a row was chosen.
-  const matching = replays.filter(({ replay }) => isAlike(setupOf(replay), setupOf(run)));
+  const matching = replays.filter(({ replay }) =>
+    isEqualIgnoringKeyOrder(setupOf(replay), setupOf(run)),
+  );
   const current = matching.find(({ demo }) => demo.id === latest?.id) ?? matching[0];
   return replays.map(({ demo, replay }) => ({
     id: demo.id,
@@ -99,9 +107,9 @@ function useDemos(text: StoryMessages): Strategy[] {
  * some chapters the demos differ in something else, such as a circuit breaker. After such a
  * chapter, its demos are returned instead.
  */
-export function useStrategies(text: StoryMessages, choices: Control): readonly Strategy[] {
+export function useStrategies(text: StoryMessages, choices: ChoiceControl): readonly Strategy[] {
   const { chapter, latest } = useStory();
-  const isDemoView = useIsDemoView();
+  const isDemoView = useIsDemoServiceShown();
   const ofChoices = useChoices(choices);
   const ofDemos = useDemos(text);
   const choicesOfDemos = choices.options.filter(({ id }) =>

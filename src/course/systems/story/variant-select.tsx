@@ -1,4 +1,4 @@
-import { STRATEGY, isSameRun, playableRun } from '../../../engine/internal.ts';
+import { STRATEGY_SETTING_PATH, isSameRun, playableRun } from '../../../engine/internal.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
@@ -13,7 +13,9 @@ export function VariantSelect({ text }: StoryProps) {
   const run = useApp((state) => state.run);
   const { grid } = system;
   if (!grid || !source) return null;
-  const strategy = run.settings.findLast(({ path }) => path === STRATEGY)?.value.toString();
+  const strategy = run.settings
+    .findLast(({ path }) => path === STRATEGY_SETTING_PATH)
+    ?.value.toString();
   const runOf = (variant: string) =>
     playableRun(system, source, { variant, ...(strategy && { strategy }) });
   const sorted = ({ settings, ...rest }: typeof run) => ({

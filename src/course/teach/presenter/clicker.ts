@@ -2,8 +2,8 @@
 import type { App } from '../../../app/state/app.ts';
 import { loadPresenterMessages } from './text/load.ts';
 import type { ShellContext } from '../../../ui/kit/context.ts';
-import { BY_CLICKER } from '../../../ui/kit/focus.ts';
-import { pressBack, pressNext } from './presenter-navigation.ts';
+import { CLICKER_ATTRIBUTE } from '../../../ui/kit/focus.ts';
+import { presenterBack, presenterNext } from './presenter-navigation.ts';
 import { inLesson, inOpening } from '../../../app/player/guided.ts';
 import type { State } from '../../../app/state/state.ts';
 
@@ -78,8 +78,9 @@ export function listenToClicker(shell: PresenterShell, leave: () => void): () =>
     // An open page may have registered its own handlers for stepping, which take precedence.
     const { PageDown: next, PageUp: back } = screen.getState().keyHandlers;
     if (FORWARD_KEYS.has(key))
-      return next ?? (() => scrollOpenDialog(shell, 1) || pressNext(shell));
-    if (BACK_KEYS.has(key)) return back ?? (() => scrollOpenDialog(shell, -1) || pressBack(shell));
+      return next ?? (() => scrollOpenDialog(shell, 1) || presenterNext(shell));
+    if (BACK_KEYS.has(key))
+      return back ?? (() => scrollOpenDialog(shell, -1) || presenterBack(shell));
     return keyActions[key.length === 1 ? key.toLowerCase() : key];
   };
   const isTaken = ({ target, key }: KeyboardEvent): boolean => {
@@ -110,11 +111,11 @@ export function listenToClicker(shell: PresenterShell, leave: () => void): () =>
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
     const action = actionOf(event.key);
-    page.removeAttribute(BY_CLICKER);
+    page.removeAttribute(CLICKER_ATTRIBUTE);
     if (isBlank()) setBlanked(app, false);
     else if (!action || isTaken(event)) return;
     else if (!isEarly(event)) action();
-    page.setAttribute(BY_CLICKER, '');
+    page.setAttribute(CLICKER_ATTRIBUTE, '');
     if (FORWARD_KEYS.has(event.key)) page.setAttribute(HAS_CLICKER, '');
     event.preventDefault();
     event.stopPropagation();
@@ -128,7 +129,7 @@ export function listenToClicker(shell: PresenterShell, leave: () => void): () =>
   return () => {
     stopWatching();
     page.removeAttribute(HAS_CLICKER);
-    page.removeAttribute(BY_CLICKER);
+    page.removeAttribute(CLICKER_ATTRIBUTE);
     removeEventListener('keydown', onKeyDown, true);
     removeEventListener('pointerdown', onPress, true);
     onPress();

@@ -2,7 +2,7 @@
 import * as back from '../../../ui/kit/back.ts';
 import type { ShellContext } from '../../../ui/kit/context.ts';
 import { listenToClicker } from './clicker.ts';
-import { watchRun } from './presenter-navigation.ts';
+import { syncPresenterSuggestions } from './presenter-navigation.ts';
 import { inOpening, isScriptOver } from '../../../app/player/guided.ts';
 import './presenter.css';
 import './presenter-column.css';
@@ -45,7 +45,7 @@ export function startPresenterView(
   const undo = [
     stayAwake(),
     () => back.leaveOverlay('room'),
-    watchRun(shell),
+    syncPresenterSuggestions(shell),
     listenToClicker(shell, leave),
     () => page.removeEventListener('fullscreenchange', onFullscreen),
   ];

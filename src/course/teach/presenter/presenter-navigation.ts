@@ -4,15 +4,15 @@
  * action, such as cutting a cable, and a second press performs it.
  */
 import { createStore } from 'zustand/vanilla';
-import { wasCut } from '../../../app/run/fault-status.ts';
-import { isTuned, isVoted, currentMode } from '../../../app/run/main-service.ts';
+import { hadNetworkFault } from '../../../app/run/fault-status.ts';
+import { isTunableMode, isConsensusMode, currentMode } from '../../../app/run/main-service.ts';
 import type { Micros } from '../../../engine/internal.ts';
 import type { State } from '../../../app/state/state.ts';
 import type { LatencyComparison } from './text/price/en.ts';
 import type { ShellContext } from '../../../ui/kit/context.ts';
 import type { Screen } from '../../../ui/kit/screen.ts';
-import { storyOf } from '../../systems/story/story.ts';
-import { demoIdOf, inOpening, inLesson, isScriptOver } from '../../../app/player/guided.ts';
+import { storyControllerOf } from '../../systems/story/story.ts';
+import { currentDemoId, inOpening, inLesson, isScriptOver } from '../../../app/player/guided.ts';
 import { followSuggestion, suggestionsFor, type Suggestion } from './suggestions.ts';
 
 type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
@@ -53,14 +53,14 @@ export function nextSuggestion(
 }
 
 /** Returns the median write latencies under CP and AP, or null unless both are known. */
-export function priceOf(
+export function latencyComparisonOf(
   state: State,
   { previousLatency }: PresenterState,
 ): LatencyComparison | null {
   const now = state.summary.meters.latency.write.p50;
-  const voted = isVoted(currentMode(state));
+  const voted = isConsensusMode(currentMode(state));
   // The tunable mode is not part of the CP versus AP comparison.
-  if (isTuned(currentMode(state))) return null;
+  if (isTunableMode(currentMode(state))) return null;
   // `previousLatency` was measured before the mode switch. If `now` is the same value, the new mode has no measurement yet.
   if (
     previousLatency === null ||
@@ -79,7 +79,7 @@ export function priceOf(
  * during the run.
  */
 const uncutWriteLatency = (state: State): Micros | null =>
-  wasCut(state) ? null : state.summary.meters.latency.write.p50;
+  hadNetworkFault(state) ? null : state.summary.meters.latency.write.p50;
 
 function showNext(shell: PresenterShell): void {
   const { app, screen } = shell;
@@ -91,7 +91,8 @@ function showNext(shell: PresenterShell): void {
     // Opening another system (a `system` suggestion) resets the list of suggestions already shown.
     followedSuggestions:
       suggestion.kind === 'system' ? [] : [...followedSuggestions, nameOf(suggestion, state)],
-    previousLatency: micros === null ? null : { wasCp: isVoted(currentMode(state)), micros },
+    previousLatency:
+      micros === null ? null : { wasCp: isConsensusMode(currentMode(state)), micros },
   }));
   followSuggestion({ ...shell, system: presenterStore.getState().system }, suggestion);
 }
@@ -100,16 +101,16 @@ function showNext(shell: PresenterShell): void {
 const isEndless = ({ scenario }: State): boolean =>
   scenario.clients.some(({ workload }) => workload !== undefined);
 
-export function pressNext(shell: PresenterShell): void {
+export function presenterNext(shell: PresenterShell): void {
   const { store, actions } = shell.app;
   const state = store.getState();
   const isAnnounced =
     presenterStore.getState().isSuggestionAnnounced &&
     shell.screen.getState().captionOverride !== null;
   if (state.violationMoment !== null && !inLesson(state)) return actions.leaveViolationMoment();
-  if (storyOf(shell).next()) return;
+  if (storyControllerOf(shell).next()) return;
   // A system's demo has no caption area in which to announce the suggestion, so perform it at once.
-  if (demoIdOf(state) !== null) return showNext(shell);
+  if (currentDemoId(state) !== null) return showNext(shell);
   if (state.guided && !isScriptOver(state)) return actions.proceed();
   // Perform the next suggestion only once its caption is on screen. The caption is lazy-loaded and may appear late.
   if (isAnnounced) {
@@ -124,9 +125,9 @@ export function pressNext(shell: PresenterShell): void {
   else actions.requestTimeline({ kind: 'step', stride: 'narrated', direction: 1 });
 }
 
-export function pressBack(shell: PresenterShell): void {
+export function presenterBack(shell: PresenterShell): void {
   const { player, actions } = shell.app;
-  if (storyOf(shell).back()) return;
+  if (storyControllerOf(shell).back()) return;
   presenterStore.setState({ isSuggestionAnnounced: false, previousLatency: null });
   if (player.back()) return;
   actions.play(false);
@@ -134,7 +135,7 @@ export function pressBack(shell: PresenterShell): void {
 }
 
 /** Keeps the presenter's suggestions in sync with the run. Returns a function that unsubscribes. */
-export function watchRun({ app: { store, actions } }: PresenterShell): () => void {
+export function syncPresenterSuggestions({ app: { store, actions } }: PresenterShell): () => void {
   presenterStore.setState(INITIAL_STATE);
   return store.subscribe((now, before) => {
     const lastStep = now.timelineResults?.lastStep;

@@ -2,12 +2,12 @@ import { createElement } from 'react';
 import type { ComponentType } from 'react';
 import { useScreen } from '../../../ui/kit/context.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
-import type { Load } from '../../../ui/kit/lazy.ts';
+import type { ChunkLoader } from '../../../ui/kit/lazy.ts';
 
-const loadPresenterView: Load<ComponentType> = async () =>
+const loadPresenterView: ChunkLoader<ComponentType> = async () =>
   (await import('./presenter-view.tsx')).PresenterView;
 
-export function PresenterPlace() {
+export function LazyPresenterView() {
   const isPresenterView = useScreen((state) => state.isPresenterView);
   const view = useLazy(isPresenterView ? loadPresenterView : null);
   return isPresenterView && view && createElement(view);

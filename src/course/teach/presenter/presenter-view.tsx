@@ -6,14 +6,14 @@ import type { PresenterMessages } from './text/en.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
 import { useApp, useScreen, useShell, useMessages } from '../../../ui/kit/context.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
-import { loadTexts } from '../../../ui/systems/load-system.ts';
-import { loadCatalogues, useCreateTimelineText } from '../../../ui/wording/time-kit.ts';
+import { loadAllSystemTexts } from '../../../ui/systems/load-system.ts';
+import { loadTimelineCatalogues, useCreateTimelineText } from '../../../ui/wording/time-kit.ts';
 import type { TimelineCatalogues } from '../../../ui/wording/time-kit.ts';
 import {
   presenterStore,
-  priceOf,
-  pressBack,
-  pressNext,
+  latencyComparisonOf,
+  presenterBack,
+  presenterNext,
   nextSuggestion,
 } from './presenter-navigation.ts';
 import { suggestionText } from './suggestions.ts';
@@ -24,7 +24,7 @@ export function PresenterView() {
   const shell = useShell();
   const words = useMessages();
   const text = useLazy(loadPresenterMessages);
-  const catalogues = useLazy(loadCatalogues);
+  const catalogues = useLazy(loadTimelineCatalogues);
   const free = !useApp(inOpening);
   const { system } = shell;
   useEffect(() => presenterStore.setState({ system }), [system]);
@@ -38,7 +38,7 @@ export function PresenterView() {
           <button
             type="button"
             className="tool room-tool only-phone"
-            onClick={() => pressBack(shell)}
+            onClick={() => presenterBack(shell)}
           >
             <ToolIcon kind="undo" />
             <span>{words.buttons.back}</span>
@@ -56,7 +56,7 @@ export function PresenterView() {
       )}
       {/* Hide this button during the opening, which has its own Next button. */}
       {free && text && (
-        <button type="button" className="button room-next" onClick={() => pressNext(shell)}>
+        <button type="button" className="button room-next" onClick={() => presenterNext(shell)}>
           {words.buttons.next}
         </button>
       )}
@@ -90,7 +90,7 @@ function StepCaption(props: {
 function LatencyBanner({ text }: { readonly text: PresenterMessages }) {
   const shown = useStore(presenterStore);
   const price = useApp(
-    useShallow((state) => (shown.isSuggestionAnnounced ? null : priceOf(state, shown))),
+    useShallow((state) => (shown.isSuggestionAnnounced ? null : latencyComparisonOf(state, shown))),
   );
   return (
     price && (
@@ -109,14 +109,14 @@ function useGuideCaption(text: PresenterMessages): string | null {
   const shell = useShell();
   const shown = useStore(presenterStore);
   const screen = useScreen((state) => state);
-  const texts = useLazy(loadTexts);
+  const texts = useLazy(loadAllSystemTexts);
   return useApp(
     useShallow((state) => {
       if (inOpening(state) && !isScriptOver(state)) return null;
       if (shown.isSuggestionAnnounced)
         return texts && suggestionText(shell, text, texts, nextSuggestion(shell, screen, shown));
       if (inOpening(state)) return null;
-      const price = priceOf(state, shown);
+      const price = latencyComparisonOf(state, shown);
       return price && text.dailyPrice(price);
     }),
   );

@@ -2,16 +2,16 @@
  * Decides which action presenter view suggests next. The order is: a payment and a partition in
  * each mode, a repair, the app's opening sequence, and then the built-in systems.
  */
-import { anyBroken } from '../../../app/run/fault-status.ts';
+import { hasAnyFault } from '../../../app/run/fault-status.ts';
 import { BUILT_IN_SYSTEMS } from '../../content/systems/index.ts';
 import { MODES } from '../../../engine/internal.ts';
 import type { Mode } from '../../../engine/internal.ts';
 import { OPENING_SECOND_MODE, currentMode } from '../../../app/run/main-service.ts';
-import { focusOf } from '../../../app/run/focus.ts';
+import { displayedDataOf } from '../../../app/run/focus.ts';
 import type { State } from '../../../app/state/state.ts';
 import type { PresenterMessages } from './text/en.ts';
 import { cutName, personName } from '../../../ui/text/names.ts';
-import type { Texts } from '../../../ui/systems/load-system.ts';
+import type { SystemTextsByName } from '../../../ui/systems/load-system.ts';
 import { offeredAmount, isReadOnlyClient } from '../../../ui/kit/offered.ts';
 import { shownPhones, type Screen } from '../../../ui/kit/screen.ts';
 import type { ShellContext } from '../../../ui/kit/context.ts';
@@ -60,12 +60,12 @@ export function suggestionsFor(
       );
       if (done) return [];
       if (onlyReads) return [{ kind: 'read', client }];
-      const isMoney = focusOf(scenario).valueKind === 'rupees';
+      const isMoney = displayedDataOf(scenario).valueKind === 'rupees';
       const amount = isCut || !isMoney ? offeredAmount(app, screen, client, i) : FIRST_AMOUNT;
       return [{ kind: 'pay', client, amount }];
     },
   );
-  const broken: readonly Suggestion[] = anyBroken(summary) ? [{ kind: 'repair' }] : [];
+  const broken: readonly Suggestion[] = hasAnyFault(summary) ? [{ kind: 'repair' }] : [];
   // Add a suggestion that switches between CP and AP, unless runs are being compared side by side.
   const mode = MODES.find(
     (candidate) =>
@@ -86,7 +86,7 @@ export function suggestionsFor(
 export function suggestionText(
   { words }: Pick<ShellContext, 'words'>,
   { next }: PresenterMessages,
-  texts: Texts,
+  texts: SystemTextsByName,
   suggestion: Suggestion,
 ): string {
   switch (suggestion.kind) {

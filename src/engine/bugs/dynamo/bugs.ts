@@ -1,10 +1,10 @@
 import { SECOND } from '../../model.ts';
 import type { KindName } from '../../datatypes/index.ts';
 import type { DynamoBug } from '../../protocol/dynamo/types.ts';
-import { CALM, SLOW_DISK } from '../bug.ts';
+import { NO_FAULT_WEIGHTS, SLOW_DISK_MICROS } from '../bug.ts';
 import type { BugProfileOverrides, Bug } from '../bug.ts';
 import { DEFAULT_PROFILE } from '../profile.ts';
-import type { Profile } from '../profile.ts';
+import type { RandomRunProfile } from '../profile.ts';
 
 const dynamoBug = (
   name: DynamoBug,
@@ -58,7 +58,7 @@ const SERIAL = {
 /**
  * A profile for random runs in which every operation goes through Paxos, under all kinds of fault.
  */
-export const SERIAL_PROFILE: Profile = {
+export const SERIAL_PROFILE: RandomRunProfile = {
   ...DEFAULT_PROFILE,
   ...SERIAL,
   modes: ['tunable'],
@@ -74,10 +74,10 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   dynamoBug('quorum-of-reachable', 'quorum-reads-are-fresh', QUORUMS),
   dynamoBug('ack-before-apply', 'quorum-reads-are-fresh', {
     ...ALL_AND_ONE,
-    weather: { ...CALM, crash: 80 },
+    weather: { ...NO_FAULT_WEIGHTS, crash: 80 },
     places: 3,
     pace: SECOND / 2,
-    disk: 2 * SLOW_DISK,
+    disk: 2 * SLOW_DISK_MICROS,
   }),
   dynamoBug('hint-dropped-before-ack', 'copies-agree', {
     dynamo: { antiEntropyInterval: 0, hintedHandoff: true },
@@ -135,7 +135,7 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
     // Turn off anti-entropy and hinted handoff, so that read repair is the only way for a replica to catch up.
     dynamo: { antiEntropyInterval: 0, hintedHandoff: false },
     service: { ...QUORUMS.service, readRepair: 'blocking' },
-    weather: { ...CALM, loss: 60, block: 30 },
+    weather: { ...NO_FAULT_WEIGHTS, loss: 60, block: 30 },
     pace: (3 * SECOND) / 10,
     places: 3,
     gap: SECOND / 8,
@@ -152,7 +152,7 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   dynamoBug('promise-not-synced', 'serial-is-linearizable', {
     ...SERIAL,
     // Crash often and briefly: an acceptor must restart between one proposer's Prepare and another's Propose.
-    weather: { ...CALM, crash: 60, block: 3 },
+    weather: { ...NO_FAULT_WEIGHTS, crash: 60, block: 3 },
     downtime: SECOND / 1000,
     pace: SECOND / 10,
     gap: SECOND / 5,
@@ -164,7 +164,7 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   dynamoBug('ballot-used-twice', 'serial-is-linearizable', {
     ...SERIAL,
     // With this bug, a Paxos ballot is just a clock time with no proposer id. Add clock skew to make ballots collide.
-    weather: { ...CALM, skew: 10 },
+    weather: { ...NO_FAULT_WEIGHTS, skew: 10 },
   }),
   dynamoBug('accepted-value-ignored', 'serial-is-linearizable', SERIAL),
 ];

@@ -1,7 +1,7 @@
 import { SECOND } from '../../model.ts';
 import type { RaftBug } from '../../protocol/raft/bugs.ts';
 import type { RaftScenarioSettings } from '../../protocol/raft/settings-schema.ts';
-import { CALM, SLOW_DISK } from '../bug.ts';
+import { NO_FAULT_WEIGHTS, SLOW_DISK_MICROS } from '../bug.ts';
 import type { BugProfileOverrides, Bug } from '../bug.ts';
 import { DEFAULT_PROFILE } from '../profile.ts';
 
@@ -39,8 +39,8 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
     calm: SECOND / 10,
     pace: SECOND / 10,
     changes: 0,
-    disk: SLOW_DISK,
-    weather: { ...CALM, cut: 30, crash: 30 },
+    disk: SLOW_DISK_MICROS,
+    weather: { ...NO_FAULT_WEIGHTS, cut: 30, crash: 30 },
   }),
   raftBug('vote-not-persisted', 'election-safety', {
     // Near-equal timeouts often give two candidates in one term, so a replica that forgot its vote can vote twice.
@@ -55,21 +55,21 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
     changes: 0,
     places: 3,
     disk: 0,
-    weather: { ...CALM, crash: 80 },
+    weather: { ...NO_FAULT_WEIGHTS, crash: 80 },
     pace: SECOND / 10,
   }),
   raftBug('log-not-persisted-before-reply', 'leader-completeness', {
     changes: 0,
     places: 3,
     weather: { crash: 80 },
-    disk: 2 * SLOW_DISK,
+    disk: 2 * SLOW_DISK_MICROS,
     pace: SECOND / 2,
   }),
   raftBug('leader-counts-before-sync', 'leader-completeness', {
     changes: 0,
     places: 3,
     weather: { crash: 80 },
-    disk: 5 * SLOW_DISK,
+    disk: 5 * SLOW_DISK_MICROS,
     pace: SECOND / 2,
   }),
   raftBug('read-without-read-index', 'linearizable', { raft: { checkQuorum: false } }),
@@ -110,7 +110,7 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
     },
     places: 4,
     disk: 0,
-    weather: CALM,
+    weather: NO_FAULT_WEIGHTS,
     nemesis: 0.3 * SECOND,
     rolling: true,
     changes: SECOND / 5,

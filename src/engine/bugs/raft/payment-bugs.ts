@@ -1,6 +1,6 @@
 import { SECOND } from '../../model.ts';
 import type { LedgerBug } from '../../protocol/raft/bugs.ts';
-import { CALM } from '../bug.ts';
+import { NO_FAULT_WEIGHTS } from '../bug.ts';
 import type { BugProfileOverrides, Bug } from '../bug.ts';
 import { DEFAULT_PROFILE } from '../profile.ts';
 
@@ -39,7 +39,7 @@ export const PAYMENT_BUG_CASES: readonly Bug[] = [
   }),
   paymentBug('forgets-undos', 'account', 'no-rupee-made-or-gone', {
     // Pauses expose this bug: a call to a bank waits at a paused host, and its compensating call overtakes it.
-    weather: { ...CALM, pause: 60 },
+    weather: { ...NO_FAULT_WEIGHTS, pause: 60 },
     pace: 2 * SECOND,
     gap: SECOND / 4,
   }),

@@ -1,5 +1,5 @@
 import type { TendermintBug } from '../../protocol/tendermint/state.ts';
-import { CALM } from '../bug.ts';
+import { NO_FAULT_WEIGHTS } from '../bug.ts';
 import type { Bug, BugProfileOverrides } from '../bug.ts';
 import { DEFAULT_PROFILE } from '../profile.ts';
 
@@ -21,7 +21,7 @@ export const TENDERMINT_BUG_CASES: readonly Bug[] = [
   // short timeouts are enough to cause that.
   tendermintBug('lock-forgotten', {
     places: 4,
-    weather: CALM,
+    weather: NO_FAULT_WEIGHTS,
     tendermint: { timeout: 1000, timeoutDelta: 2000, equivocation: 'random' },
   }),
   // Use 7 replicas: with 4, a plain majority is already over two thirds, which would hide this bug.

@@ -4,11 +4,11 @@
  * which only the debit or only the credit took effect.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
-import { successfulOperations, invariant } from './invariant.ts';
-import type { Breach, InvariantJudgement } from './invariant.ts';
+import { successfulOperations, summariseBreaches } from './invariant.ts';
+import type { InvariantBreach, InvariantJudgement } from './invariant.ts';
 
 export type Accounts = Readonly<Record<string, number>>;
-export type BankBreach = 'total' | 'missing' | 'negative';
+export type BankBreachKind = 'total' | 'missing' | 'negative';
 
 export interface BankOptions {
   /** Expected total. Defaults to the sum of the initial balances. */
@@ -38,9 +38,9 @@ export function judgeBank(
   init: Accounts,
   operations: readonly RecordedOperation[],
   { total = sum(init), mayOwe = false }: BankOptions = {},
-): InvariantJudgement<BankBreach> {
-  const breaches: Breach<BankBreach>[] = [];
-  const blames = new Map<Breach<BankBreach> | null, () => readonly number[]>();
+): InvariantJudgement<BankBreachKind> {
+  const breaches: InvariantBreach<BankBreachKind>[] = [];
+  const blames = new Map<InvariantBreach<BankBreachKind> | null, () => readonly number[]>();
   let checked = 0;
   let lastCorrect = { accounts: init, call: -Infinity };
   for (const read of successfulOperations(operations)) {
@@ -67,9 +67,11 @@ export function judgeBank(
     }
     if (read.call > lastCorrect.call) lastCorrect = { accounts, call: read.call };
   }
-  const judged = invariant(checked, breaches);
+  const judged = summariseBreaches(checked, breaches);
   // Finding the transfers to blame is slow, so do it only for the first and the worst violation.
-  const explained = (shown: Breach<BankBreach> | null): Breach<BankBreach> | null =>
+  const explained = (
+    shown: InvariantBreach<BankBreachKind> | null,
+  ): InvariantBreach<BankBreachKind> | null =>
     shown && { ...shown, blame: blames.get(shown)?.() ?? [] };
   return { ...judged, first: explained(judged.first), worst: explained(judged.worst) };
 }

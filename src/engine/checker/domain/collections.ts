@@ -3,14 +3,14 @@
  * in Jepsen's set-full, a missing element is stale if it reappears, and lost if not. An element that nobody tried to
  * add is unexpected.
  */
-import { firstUnder } from '../../history/recorded.ts';
+import { initialValueFor } from '../../history/recorded.ts';
 import type { RecordedOperation } from '../../history/recorded.ts';
-import { successfulOperations, invariant } from './invariant.ts';
-import type { Breach, InvariantJudgement } from './invariant.ts';
+import { successfulOperations, summariseBreaches } from './invariant.ts';
+import type { InvariantBreach, InvariantJudgement } from './invariant.ts';
 
 type SetBreach = 'lost' | 'duplicate' | 'unexpected';
 
-export interface SetJudged extends InvariantJudgement<SetBreach> {
+export interface SetJudgement extends InvariantJudgement<SetBreach> {
   /** The number of elements that had been acknowledged or read, but were temporarily missing from later reads. */
   readonly stale: number;
   /**
@@ -39,7 +39,10 @@ interface ReadResult {
 
 const idOf = ({ key }: RecordedOperation, value: unknown): string => JSON.stringify([key, value]);
 
-export function judgeSet(operations: readonly RecordedOperation[], init: unknown = []): SetJudged {
+export function judgeSet(
+  operations: readonly RecordedOperation[],
+  init: unknown = [],
+): SetJudgement {
   const answers = successfulOperations(operations);
   const { elements, duplicates } = elementsOf(answers);
   const reads = new Map<string | null, ReadResult[]>();
@@ -61,12 +64,13 @@ export function judgeSet(operations: readonly RecordedOperation[], init: unknown
     ),
   );
   for (const [key, [first]] of reads)
-    for (const value of [firstUnder(init, key) ?? []].flat()) known.add(idOf(first!.read, value));
+    for (const value of [initialValueFor(init, key) ?? []].flat())
+      known.add(idOf(first!.read, value));
   const unexpected = [...elements.values()]
     .filter(({ id }) => !known.has(id))
     .map((element) => breachOf('unexpected', element, element.firstSeenBy));
   const required = [...elements.values()].filter(({ id }) => known.has(id) && !removed.has(id));
-  const lost: Breach<SetBreach>[] = [];
+  const lost: InvariantBreach<SetBreach>[] = [];
   let checked = 0;
   let stale = 0;
   for (const element of required) {
@@ -85,7 +89,7 @@ export function judgeSet(operations: readonly RecordedOperation[], init: unknown
   }
   const neverRead = required.length - checked;
   return {
-    ...invariant(checked + unexpected.length, [...unexpected, ...lost, ...duplicates]),
+    ...summariseBreaches(checked + unexpected.length, [...unexpected, ...lost, ...duplicates]),
     stale,
     neverRead,
   };
@@ -93,7 +97,7 @@ export function judgeSet(operations: readonly RecordedOperation[], init: unknown
 
 function elementsOf(answers: readonly RecordedOperation[]) {
   const elements = new Map<string, CollectionElement>();
-  const duplicates: Breach<SetBreach>[] = [];
+  const duplicates: InvariantBreach<SetBreach>[] = [];
   for (const answer of answers) {
     const { key, end, index } = answer;
     const shown = new Set<string>();
@@ -126,7 +130,7 @@ function breachOf(
   kind: SetBreach,
   { valueJson, firstSeenBy }: CollectionElement,
   at: number,
-): Breach<SetBreach> {
+): InvariantBreach<SetBreach> {
   return {
     kind,
     at,
@@ -141,7 +145,7 @@ export function judgeUniqueIds(
   operations: readonly RecordedOperation[],
 ): InvariantJudgement<'twice'> {
   const first = new Map<string, number>();
-  const breaches: Breach<'twice'>[] = [];
+  const breaches: InvariantBreach<'twice'>[] = [];
   let checked = 0;
   for (const { f, answered, index } of successfulOperations(operations)) {
     if (f !== 'generate') continue;
@@ -151,5 +155,5 @@ export function judgeUniqueIds(
     if (before === undefined) first.set(of, index);
     else breaches.push({ kind: 'twice', at: index, blame: [before], of, found: 2, expected: 1 });
   }
-  return invariant(checked, breaches);
+  return summariseBreaches(checked, breaches);
 }

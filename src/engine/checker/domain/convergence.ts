@@ -7,11 +7,11 @@
  * is unknown, because its replica may still catch up. The replicas count as converged only if the
  * final reads come after every acknowledged add, are all answered, and agree.
  */
-import { byKey, firstUnder, operationsOf } from '../../history/recorded.ts';
+import { groupByKey, initialValueFor, operationsOf } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import type { Judgement } from '../judgement.ts';
 import { valueKeyOf } from '../steps.ts';
-import { counterBreaches, SUMS } from './counter.ts';
+import { counterBreaches, MAX_TRACKED_SUMS } from './counter.ts';
 
 export interface ConvergenceBreach {
   /** `unexpected`: a read shows a value that was never added. `diverged`: a final read misses an add. */
@@ -72,10 +72,10 @@ export function judgeConvergence(history: RecordedHistory): ConvergenceJudgement
   let isUnsettled = false;
   let isDiffering = false;
   let isUnanswered = false;
-  for (const [key, own] of byKey(operations)) {
+  for (const [key, own] of groupByKey(operations)) {
     const reads = own.filter(({ f, type }) => f === 'read' && type === 'ok');
     const adds = own.filter(({ f, type }) => f !== 'read' && type !== 'fail');
-    const first = firstUnder(init, key);
+    const first = initialValueFor(init, key);
     const findings =
       model === 'eventual-set'
         ? checkSet((first ?? []) as readonly unknown[], adds, reads)
@@ -216,7 +216,7 @@ function withAddition(sums: Set<number>, amount: number): Set<number> | null {
     if (!Number.isSafeInteger(sum + amount)) return null;
     sums.add(sum + amount);
   }
-  return sums.size > SUMS ? null : sums;
+  return sums.size > MAX_TRACKED_SUMS ? null : sums;
 }
 
 function checkCounter(first: number, adds: Operations, reads: Operations): ConvergenceFindings {

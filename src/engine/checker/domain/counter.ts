@@ -2,10 +2,10 @@
  * Checks that each read of a counter includes every add acknowledged before that read. Concurrent adds and adds with an
  * unknown outcome are optional.
  */
-import { byKey } from '../../history/recorded.ts';
+import { groupByKey } from '../../history/recorded.ts';
 import type { RecordedOperation } from '../../history/recorded.ts';
-import { successfulOperations, invariant } from './invariant.ts';
-import type { Breach, InvariantJudgement } from './invariant.ts';
+import { successfulOperations, summariseBreaches } from './invariant.ts';
+import type { InvariantBreach, InvariantJudgement } from './invariant.ts';
 
 type Operations = readonly RecordedOperation[];
 
@@ -13,16 +13,16 @@ type Operations = readonly RecordedOperation[];
  * The maximum number of possible counter values to track. If there are more, a read is checked only
  * against the lowest and the highest possible value.
  */
-export const SUMS = 1000;
+export const MAX_TRACKED_SUMS = 1000;
 
 export function judgeCounter(init: number, operations: Operations): InvariantJudgement<'counter'> {
   const reads = successfulOperations(operations).filter(({ f }) => f === 'read');
-  const adds = byKey(operations.filter(({ f, type }) => f === 'add' && type !== 'fail'));
+  const adds = groupByKey(operations.filter(({ f, type }) => f === 'add' && type !== 'fail'));
   const order = new Map(reads.map(({ index }, at) => [index, at]));
-  const breaches = [...byKey(reads)]
+  const breaches = [...groupByKey(reads)]
     .flatMap(([key, own]) => counterBreaches(init, adds.get(key) ?? [], own))
     .sort((a, b) => order.get(a.at)! - order.get(b.at)!);
-  return invariant(reads.length, breaches);
+  return summariseBreaches(reads.length, breaches);
 }
 
 /** Checks the reads of one counter. `adds` must be in invocation order. */
@@ -30,8 +30,8 @@ export function counterBreaches(
   init: number,
   adds: Operations,
   reads: Operations,
-): Breach<'counter'>[] {
-  const breaches: Breach<'counter'>[] = [];
+): InvariantBreach<'counter'>[] {
+  const breaches: InvariantBreach<'counter'>[] = [];
   let certain = init;
   let next = 0;
   let open: RecordedOperation[] = [];
@@ -56,7 +56,7 @@ function nearest(wanted: number, certain: number, perhaps: readonly number[]): n
   for (const amount of perhaps) {
     if (sums.has(wanted)) return wanted;
     for (const sum of Array.from(sums)) sums.add(sum + amount);
-    if (sums.size <= SUMS) continue;
+    if (sums.size <= MAX_TRACKED_SUMS) continue;
     const low = perhaps.reduce((sum, addend) => sum + Math.min(addend, 0), certain);
     const high = perhaps.reduce((sum, addend) => sum + Math.max(addend, 0), certain);
     return Math.min(Math.max(wanted, low), high);

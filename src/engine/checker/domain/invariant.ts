@@ -7,7 +7,7 @@ import type { RecordedOperation } from '../../history/recorded.ts';
 import type { Verdict } from '../verdict.ts';
 
 /** One violation of an application invariant. */
-export interface Breach<Kind extends string> {
+export interface InvariantBreach<Kind extends string> {
   readonly kind: Kind;
   /** The history index of the operation whose result shows that the invariant is broken. */
   readonly at: number;
@@ -24,20 +24,20 @@ export interface InvariantJudgement<Kind extends string> {
   readonly verdict: Verdict;
   readonly checked: number;
   readonly breaches: number;
-  readonly first: Breach<Kind> | null;
+  readonly first: InvariantBreach<Kind> | null;
   /**
    * The breach with the largest difference between `found` and `expected`. If several tie, it is
    * the earliest of them.
    */
-  readonly worst: Breach<Kind> | null;
+  readonly worst: InvariantBreach<Kind> | null;
 }
 
 /** Summarises `breaches`, which must be in order of occurrence. */
-export function invariant<Kind extends string>(
+export function summariseBreaches<Kind extends string>(
   checked: number,
-  breaches: readonly Breach<Kind>[],
+  breaches: readonly InvariantBreach<Kind>[],
 ): InvariantJudgement<Kind> {
-  const discrepancy = ({ found, expected }: Breach<Kind>): number =>
+  const discrepancy = ({ found, expected }: InvariantBreach<Kind>): number =>
     Math.abs((found ?? 0) - (expected ?? 0));
   return {
     verdict: breaches.length > 0 ? 'violated' : checked > 0 ? 'ok' : 'unknown',

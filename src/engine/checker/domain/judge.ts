@@ -4,29 +4,29 @@
  */
 
 import type { OperationRecord } from '../../history/history.ts';
-import { byKey, operationsOf } from '../../history/recorded.ts';
+import { groupByKey, operationsOf } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedOperation } from '../../history/recorded.ts';
 import type { Key } from '../../model.ts';
-import { imported, isOfRegisters } from '../imported.ts';
+import { toOperationRecords, isRegisterModel } from '../imported.ts';
 import { judgeBank } from './bank.ts';
-import type { Accounts, BankBreach, BankOptions } from './bank.ts';
+import type { Accounts, BankBreachKind, BankOptions } from './bank.ts';
 import { judgeSet, judgeUniqueIds } from './collections.ts';
-import type { SetJudged } from './collections.ts';
+import type { SetJudgement } from './collections.ts';
 import { judgeCounter } from './counter.ts';
-import { successfulOperations, invariant } from './invariant.ts';
-import type { Breach, InvariantJudgement } from './invariant.ts';
+import { successfulOperations, summariseBreaches } from './invariant.ts';
+import type { InvariantBreach, InvariantJudgement } from './invariant.ts';
 import { judgeQueue } from './queue.ts';
-import type { QueueBreach } from './queue.ts';
-import { judgeBalances, judgeBookings, judgeSales } from './wallets.ts';
+import type { QueueBreachKind } from './queue.ts';
+import { judgeNegativeBalances, judgeDoubleBookings, judgeOverselling } from './wallets.ts';
 
 /**
  * The result for each application invariant. An invariant that does not apply to the history is
  * absent.
  */
-export interface DomainJudged {
-  readonly bank?: InvariantJudgement<BankBreach>;
-  readonly set?: SetJudged;
-  readonly queue?: InvariantJudgement<QueueBreach>;
+export interface DomainJudgements {
+  readonly bank?: InvariantJudgement<BankBreachKind>;
+  readonly set?: SetJudgement;
+  readonly queue?: InvariantJudgement<QueueBreachKind>;
   readonly counter?: InvariantJudgement<'counter'>;
   readonly uniqueIds?: InvariantJudgement<'twice'>;
   readonly doubleBooking?: InvariantJudgement<'double-booking'>;
@@ -34,7 +34,7 @@ export interface DomainJudged {
   readonly negative?: InvariantJudgement<'negative'>;
 }
 
-export type Scope = (record: OperationRecord) => boolean;
+export type OperationPredicate = (record: OperationRecord) => boolean;
 
 /**
  * Checks the operations of a simulated run for double bookings, overselling and negative balances.
@@ -43,22 +43,22 @@ export type Scope = (record: OperationRecord) => boolean;
 export function judgeDomain(
   records: readonly OperationRecord[],
   initial: (service: string, key: Key) => number,
-  scopes: Partial<Record<'doubleBooking' | 'overselling', Scope>> = {},
-): DomainJudged {
+  scopes: Partial<Record<'doubleBooking' | 'overselling', OperationPredicate>> = {},
+): DomainJudgements {
   // To exclude an operation from a check, mark it as failed. Removing it would shift the reported indices.
-  const within = (scope: Scope = () => true): readonly OperationRecord[] =>
+  const within = (scope: OperationPredicate = () => true): readonly OperationRecord[] =>
     records.map((record) => (scope(record) ? record : { ...record, outcome: 'failed' }));
   return {
-    doubleBooking: judgeBookings(within(scopes.doubleBooking)),
-    overselling: judgeSales(within(scopes.overselling), initial),
-    negative: judgeBalances(records),
+    doubleBooking: judgeDoubleBookings(within(scopes.doubleBooking)),
+    overselling: judgeOverselling(within(scopes.overselling), initial),
+    negative: judgeNegativeBalances(records),
   };
 }
 
 export function judgeRecordedDomain(
   history: RecordedHistory,
   options: BankOptions = {},
-): DomainJudged {
+): DomainJudgements {
   const { model, init, events } = history;
   const operations = operationsOf(events);
   const ids = judgeUniqueIds(operations);
@@ -74,7 +74,7 @@ export function judgeRecordedDomain(
     return { queue: judgeQueue(init as readonly unknown[], operations) };
   }
   if (model === 'counter') return { ...idResults, counter: judgeCounter(Number(init), operations) };
-  if (!isOfRegisters(model)) return idResults;
+  if (!isRegisterModel(model)) return idResults;
   return { ...idResults, doubleBooking: judgeRecordedBookings(history, operations) };
 }
 
@@ -83,13 +83,15 @@ function judgeRecordedBookings(
   history: RecordedHistory,
   operations: readonly RecordedOperation[],
 ): InvariantJudgement<'double-booking'> {
-  const events = byKey(history.events);
-  const firsts: Breach<'double-booking'>[] = [];
+  const events = groupByKey(history.events);
+  const firsts: InvariantBreach<'double-booking'>[] = [];
   let checked = 0;
   let breaches = 0;
-  for (const [key, own] of byKey(operations)) {
+  for (const [key, own] of groupByKey(operations)) {
     if (own.every(({ f }) => f === 'read' || f === 'write')) continue;
-    const found = judgeBookings(imported({ ...history, events: events.get(key)! })!.records);
+    const found = judgeDoubleBookings(
+      toOperationRecords({ ...history, events: events.get(key)! })!.records,
+    );
     checked += found.checked;
     breaches += found.breaches;
     if (!found.first) continue;
@@ -101,5 +103,5 @@ function judgeRecordedBookings(
     });
   }
   firsts.sort((a, b) => operations[a.at]!.end - operations[b.at]!.end);
-  return { ...invariant(checked, firsts), breaches };
+  return { ...summariseBreaches(checked, firsts), breaches };
 }

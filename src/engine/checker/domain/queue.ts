@@ -4,12 +4,12 @@
  * - duplicated: dequeued more often than enqueued
  * - lost: acknowledged but never dequeued, although the queue was later found empty
  */
-import { byKey } from '../../history/recorded.ts';
+import { groupByKey } from '../../history/recorded.ts';
 import type { RecordedOperation } from '../../history/recorded.ts';
-import { invariant } from './invariant.ts';
-import type { Breach, InvariantJudgement } from './invariant.ts';
+import { summariseBreaches } from './invariant.ts';
+import type { InvariantBreach, InvariantJudgement } from './invariant.ts';
 
-export type QueueBreach = 'unexpected' | 'duplicated' | 'lost';
+export type QueueBreachKind = 'unexpected' | 'duplicated' | 'lost';
 
 interface QueueItemHistory {
   /**
@@ -26,9 +26,9 @@ interface QueueItemHistory {
 export function judgeQueue(
   init: readonly unknown[],
   operations: readonly RecordedOperation[],
-): InvariantJudgement<QueueBreach> {
-  const judged = [...byKey(operations).values()].map((own) => breachesOf(init, own));
-  return invariant(
+): InvariantJudgement<QueueBreachKind> {
+  const judged = [...groupByKey(operations).values()].map((own) => breachesOf(init, own));
+  return summariseBreaches(
     judged.reduce((sum, { items }) => sum + items, 0),
     judged.flatMap(({ breaches }) => breaches).toSorted((a, b) => a.at - b.at),
   );
@@ -64,7 +64,7 @@ function breachesOf(init: readonly unknown[], operations: readonly RecordedOpera
       emptied = index;
     }
   }
-  const breaches: Breach<QueueBreach>[] = [];
+  const breaches: InvariantBreach<QueueBreachKind>[] = [];
   let lost = 0;
   for (const [name, { enqueues, dequeues }] of items) {
     const of = name.replace(/^"(.*)"$/, '$1');

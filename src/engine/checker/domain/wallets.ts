@@ -6,8 +6,8 @@
  */
 import type { OperationRecord } from '../../history/history.ts';
 import type { Key } from '../../model.ts';
-import { invariant } from './invariant.ts';
-import type { Breach, InvariantJudgement } from './invariant.ts';
+import { summariseBreaches } from './invariant.ts';
+import type { InvariantBreach, InvariantJudgement } from './invariant.ts';
 
 type IndexedRecord = OperationRecord & { readonly at: number };
 
@@ -18,11 +18,11 @@ function answeredOf(records: readonly OperationRecord[]): readonly IndexedRecord
     .toSorted((a, b) => a.finishedIndex - b.finishedIndex);
 }
 
-export function judgeBookings(
+export function judgeDoubleBookings(
   records: readonly OperationRecord[],
 ): InvariantJudgement<'double-booking'> {
   const taken = new Map<string, number>();
-  const breaches: Breach<'double-booking'>[] = [];
+  const breaches: InvariantBreach<'double-booking'>[] = [];
   let checked = 0;
   for (const { at, op, service, outcome, seen } of answeredOf(records)) {
     const from = op.f === 'cas' ? op.expected : seen?.id;
@@ -37,7 +37,7 @@ export function judgeBookings(
       breaches.push({ kind: 'double-booking', at, blame: [other], ...rest });
     }
   }
-  return invariant(checked, breaches);
+  return summariseBreaches(checked, breaches);
 }
 
 interface Stock {
@@ -47,7 +47,7 @@ interface Stock {
   readonly sales: { readonly at: number; readonly amount: number }[];
 }
 
-export function judgeSales(
+export function judgeOverselling(
   records: readonly OperationRecord[],
   initial: (service: string, key: Key) => number,
 ): InvariantJudgement<'overselling'> {
@@ -58,7 +58,7 @@ export function judgeSales(
       .filter(({ op }) => op.f === 'write' || op.f === 'cas')
       .map(({ service, op }) => `${service}/${op.key}`),
   );
-  const breaches: Breach<'overselling'>[] = [];
+  const breaches: InvariantBreach<'overselling'>[] = [];
   let checked = 0;
   for (const { record, at, isCompletion } of eventsInOrder(records)) {
     const { op, service, outcome } = record;
@@ -81,7 +81,7 @@ export function judgeSales(
     }
     sales.push({ at, amount });
   }
-  return invariant(checked, breaches);
+  return summariseBreaches(checked, breaches);
 }
 
 function fewestSalesExceeding(sales: Stock['sales'], left: number): readonly number[] {
@@ -110,13 +110,15 @@ function eventsInOrder(records: readonly OperationRecord[]): readonly Invocation
   return moments.filter(() => true);
 }
 
-export function judgeBalances(records: readonly OperationRecord[]): InvariantJudgement<'negative'> {
+export function judgeNegativeBalances(
+  records: readonly OperationRecord[],
+): InvariantJudgement<'negative'> {
   const answered = answeredOf(records);
-  const breaches: Breach<'negative'>[] = [];
+  const breaches: InvariantBreach<'negative'>[] = [];
   for (const { at, op, seen, data } of answered) {
     const found = Math.min(seen?.data ?? 0, data ?? 0);
     if (found >= 0) continue;
     breaches.push({ kind: 'negative', at, blame: [], of: op.key, found, expected: 0 });
   }
-  return invariant(answered.length, breaches);
+  return summariseBreaches(answered.length, breaches);
 }

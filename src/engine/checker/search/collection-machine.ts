@@ -1,12 +1,12 @@
 /**
- * Adapts the sequential specification of a data type, such as a set or a queue, to the `Machine`
+ * Adapts the sequential specification of a data type, such as a set or a queue, to the `SearchMachine`
  * interface of the linearizability search. Each distinct state and each distinct operation
  * ("action") gets an integer id, and the transitions between states are memoized.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import type { SequentialSpec } from './collections.ts';
-import { IMPOSSIBLE, ValueInterner } from './machine.ts';
-import type { Machine, SearchTask } from './machine.ts';
+import { IMPOSSIBLE_STATE, ValueInterner } from './machine.ts';
+import type { SearchMachine, SearchTask } from './machine.ts';
 
 /**
  * The estimated memory overhead of a stored state, in characters. It is added to the length of the
@@ -16,7 +16,7 @@ const STATE_OVERHEAD_CHARACTERS = 400;
 /** Storing this many characters of state counts as one search step, so the step limit also limits memory use. */
 const CHARACTERS_PER_STEP = 100;
 
-export class CollectionMachine<State> implements Machine {
+export class CollectionMachine<State> implements SearchMachine {
   readonly initialState = 0;
   readonly tasks: readonly SearchTask[];
   private storedCharacters = 0;
@@ -66,7 +66,7 @@ export class CollectionMachine<State> implements Machine {
     if (known !== undefined) return known;
     const after = this.specification.apply(this.states[state]!, this.operations[action]!);
     const text = JSON.stringify(after);
-    const nextState = after === undefined ? IMPOSSIBLE : this.stateIds.idOf(text);
+    const nextState = after === undefined ? IMPOSSIBLE_STATE : this.stateIds.idOf(text);
     if (nextState === this.states.length) {
       this.storedCharacters += text.length + STATE_OVERHEAD_CHARACTERS;
       this.states.push(after!);

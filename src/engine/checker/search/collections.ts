@@ -4,7 +4,7 @@
  * states count as equal if they differ only in values that no operation observed.
  */
 import { bisectLeft } from 'd3-array';
-import { firstUnder } from '../../history/recorded.ts';
+import { initialValueFor } from '../../history/recorded.ts';
 import type { RecordedOperation } from '../../history/recorded.ts';
 
 export interface SequentialSpec<State> {
@@ -42,7 +42,10 @@ const isRead = ({ f }: RecordedOperation): boolean => f === 'read';
  * Returns the sequential specification of a string with get, put and append. A string that is not a
  * prefix of any read's result can never be observed, so all such strings share one state, null.
  */
-export function appendable(init: unknown, operations: Operations): SequentialSpec<string | null> {
+export function appendableStringSpec(
+  init: unknown,
+  operations: Operations,
+): SequentialSpec<string | null> {
   const isGet = ({ f }: RecordedOperation): boolean => f === 'get';
   const answers = operations
     .filter((operation) => isGet(operation) && operation.type === 'ok')
@@ -71,7 +74,7 @@ export function appendable(init: unknown, operations: Operations): SequentialSpe
  * Returns the sequential specification of a FIFO queue. A dequeue that returned null found the
  * queue empty.
  */
-export function queue(init: unknown): SequentialSpec<readonly unknown[]> {
+export function fifoQueueSpec(init: unknown): SequentialSpec<readonly unknown[]> {
   return {
     initialState: init as readonly unknown[],
     isReadOnly: () => false,
@@ -93,7 +96,7 @@ const TAKEN = '';
  * Returns the sequential specification of an unordered queue, in which `dequeue` returns any one
  * item and `drain` returns all items.
  */
-export function bag(init: unknown): SequentialSpec<readonly string[]> {
+export function unorderedQueueSpec(init: unknown): SequentialSpec<readonly string[]> {
   const text = (item: unknown): string => JSON.stringify(item);
   const without = (state: readonly string[], items: readonly unknown[]) =>
     items.reduce<readonly string[] | undefined>((left, item) => {
@@ -126,7 +129,7 @@ export function bag(init: unknown): SequentialSpec<readonly string[]> {
  * Returns the sequential specification of a set. Its state is the sorted list of its members, each
  * as JSON.
  */
-export function sequentialSet(init: unknown): SequentialSpec<readonly string[]> {
+export function sequentialSetSpec(init: unknown): SequentialSpec<readonly string[]> {
   const texts = (members: unknown): string[] =>
     (members as readonly unknown[]).map((member) => JSON.stringify(member)).sort();
   return {
@@ -149,7 +152,7 @@ export function sequentialSet(init: unknown): SequentialSpec<readonly string[]> 
   };
 }
 
-export function sequentialCounter(init: unknown): SequentialSpec<number> {
+export function sequentialCounterSpec(init: unknown): SequentialSpec<number> {
   return {
     initialState: init as number,
     isReadOnly: isRead,
@@ -164,7 +167,7 @@ export function sequentialCounter(init: unknown): SequentialSpec<number> {
  * Returns the sequential specification of a bank without overdrafts. If the initial balances are
  * unknown, the state is null until the first read.
  */
-export function bank(init: unknown, operations: Operations): SequentialSpec<Table | null> {
+export function bankSpec(init: unknown, operations: Operations): SequentialSpec<Table | null> {
   const answers =
     init === null
       ? operations.filter((operation) => isRead(operation) && operation.type === 'ok')
@@ -196,7 +199,7 @@ interface Step {
  * Returns the sequential specification of transactions on several registers. A read of null is
  * ignored unless `isNilSeen` is set, in which case null means that the register was never written.
  */
-export function multiRegister(
+export function multiRegisterSpec(
   init: unknown,
   operations: Operations,
   isNilSeen = false,
@@ -217,7 +220,7 @@ export function multiRegister(
     return lastRead.get(key) ?? -1;
   }
   const valueIn = (state: Readonly<Record<string, string | null>>, key: string) =>
-    Object.hasOwn(state, key) ? state[key] : JSON.stringify(firstUnder(init, key));
+    Object.hasOwn(state, key) ? state[key] : JSON.stringify(initialValueFor(init, key));
   return {
     initialState: {},
     isReadOnly: (operation) => steps.get(operation)!.every(({ isReadStep }) => isReadStep),

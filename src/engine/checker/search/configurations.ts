@@ -12,7 +12,7 @@
 const MAX_TABLE_LENGTH = 2 ** 25;
 const HEADER_LENGTH = 3;
 
-export class Configurations {
+export class VisitedConfigurations {
   /**
    * For each bucket, the offset of its newest entry in `packedEntries`, or 0 if the bucket is
    * empty.

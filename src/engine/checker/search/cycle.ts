@@ -7,8 +7,8 @@
  * between a write and its read. This repeats until a cycle appears or nothing new can be inferred.
  */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
-import type { JudgedEdge } from '../judgement.ts';
-import { accessesOf, initialUnder, isSameRecordedValue } from './sources.ts';
+import type { OrderingEdge } from '../judgement.ts';
+import { accessesOf, initialValueOfKey, isSameRecordedValue } from './sources.ts';
 
 type Operations = readonly RecordedOperation[];
 
@@ -45,7 +45,7 @@ export function orderingCycleOf(
   init: unknown,
   operations: Operations,
   blame: number,
-): readonly JudgedEdge[] {
+): readonly OrderingEdge[] {
   if (model === 'kv-append') return cycleOfAppends(operations, blame);
   const writes = writesIn(model, operations);
   const observations = writes && observationsIn(model, init, operations, writes);
@@ -75,7 +75,7 @@ export function orderingCycleOf(
 }
 
 /** Finds an ordering cycle among string appends and gets. Gives up on a `put`, which could erase appended text. */
-function cycleOfAppends(operations: Operations, blame: number): readonly JudgedEdge[] {
+function cycleOfAppends(operations: Operations, blame: number): readonly OrderingEdge[] {
   if (operations.length > MAX_OPERATIONS || operations.some(({ f }) => f === 'put')) return [];
   const appends = operations.filter(({ f }) => f === 'append');
   const order = new PrecedenceGraph(operations);
@@ -168,7 +168,7 @@ function observationsIn(
       );
       const writers = same.filter(({ completeIndex }) => completeIndex >= again);
       const wasThere =
-        again === -1 && isSameRecordedValue(initialUnder(model, init, key), readValue);
+        again === -1 && isSameRecordedValue(initialValueOfKey(model, init, key), readValue);
       if (writers.length + Number(wasThere) !== 1) return null;
       observations.push({ reader, key, writer: writers[0]?.writer ?? null });
     }
@@ -179,7 +179,7 @@ function observationsIn(
 }
 
 class PrecedenceGraph {
-  readonly edges: JudgedEdge[] = [];
+  readonly edges: OrderingEdge[] = [];
   private readonly operations: Operations;
 
   constructor(operations: Operations) {
@@ -191,14 +191,14 @@ class PrecedenceGraph {
     }
   }
 
-  add(edge: JudgedEdge): void {
+  add(edge: OrderingEdge): void {
     if (!this.edges.some(({ from, to }) => from === edge.from && to === edge.to)) {
       this.edges.push(edge);
     }
   }
 
   /** Finds the shortest cycle through operation `wanted`. If there is none, tries the other operations. */
-  shortestCycle(wanted: number): readonly JudgedEdge[] | null {
+  shortestCycle(wanted: number): readonly OrderingEdge[] | null {
     for (const start of [wanted, ...this.operations.map(({ index }) => index)]) {
       const path = this.path(start, start);
       if (path) return path;
@@ -206,11 +206,11 @@ class PrecedenceGraph {
     return null;
   }
 
-  path(from: number, to: number): readonly JudgedEdge[] | null {
-    let paths: readonly (readonly JudgedEdge[])[] = [[]];
+  path(from: number, to: number): readonly OrderingEdge[] | null {
+    let paths: readonly (readonly OrderingEdge[])[] = [[]];
     const reached = new Set<number>();
     while (paths.length > 0) {
-      const longer: (readonly JudgedEdge[])[] = [];
+      const longer: (readonly OrderingEdge[])[] = [];
       for (const path of paths) {
         const at = path.at(-1)?.to ?? from;
         for (const edge of this.edges) {

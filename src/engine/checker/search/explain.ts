@@ -16,9 +16,9 @@ import {
   isSameRecordedValue,
   valueWritesOf,
   visibleWrites,
-  sourcesOf,
+  findSourceWrites,
 } from './sources.ts';
-import { HistorySubset, smallest } from './witness.ts';
+import { HistorySubset, shrinkToMinimal } from './witness.ts';
 
 type Operations = readonly RecordedOperation[];
 
@@ -29,12 +29,12 @@ export type LinearizabilityQueries<Result> = Generator<Operations, Result, boole
  * Finds a minimal non-linearizable subset of the operations in `known`. The last event in `known`
  * must be the first event that breaks linearizability.
  */
-export function* explain(
+export function* findWitness(
   model: RecordedModel,
   init: unknown,
   known: Operations,
 ): LinearizabilityQueries<Witness | null> {
-  const sources = sourcesOf(model, known);
+  const sources = findSourceWrites(model, known);
   if (!sources) return null;
   const whole = new HistorySubset(
     model,
@@ -42,7 +42,7 @@ export function* explain(
     sources,
     known.map((_, at) => at),
   );
-  const part = yield* smallest(whole);
+  const part = yield* shrinkToMinimal(whole);
   const members = part.operationIndexes.map((at) => known[at]!);
   const blamed = operationToBlame(members);
   const fine: unknown[] = [];

@@ -4,14 +4,14 @@
  * saw puts all operations in order, and that order must agree with real time.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
-import { DirectCheck } from './incremental-search.ts';
+import { SearchFreeCheck } from './incremental-search.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
 
 /**
  * Returns a fast linearizability check for a grow-only set. Returns null if the history has a
  * removal or a duplicate add, in which case the caller must use the general search.
  */
-export function growingSet(
+export function growOnlySetCheck(
   init: unknown,
   known: readonly RecordedOperation[],
 ): IncrementalSearch | null {
@@ -25,7 +25,7 @@ export function growingSet(
     adds.set(name, operation);
   }
   const reads = happened.filter(({ f, type }) => f === 'read' && type === 'ok');
-  return new DirectCheck(known.length, () => hasOrder(first, adds, reads));
+  return new SearchFreeCheck(known.length, () => hasOrder(first, adds, reads));
 }
 
 function hasOrder(

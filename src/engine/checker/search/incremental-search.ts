@@ -18,7 +18,7 @@ export interface IncrementalSearch {
 const OPERATIONS_PER_STEP = 100;
 
 /** Wraps a fast check that needs no search as an `IncrementalSearch` that finishes in one call. */
-export class DirectCheck implements IncrementalSearch {
+export class SearchFreeCheck implements IncrementalSearch {
   steps = 0;
   readonly furthestEventIndex = 0;
   readonly failureUpperBound = Infinity;

@@ -11,9 +11,14 @@
 import type { RecordedHistory } from '../../history/recorded.ts';
 import type { Judgement, Witness } from '../judgement.ts';
 import type { Verdict } from '../verdict.ts';
-import { explain } from './explain.ts';
-import { initialStateOf, operationsUntil, objectsOf, searchFor } from './objects.ts';
-import type { JudgedObject } from './objects.ts';
+import { findWitness } from './explain.ts';
+import {
+  initialStateOf,
+  operationsUntil,
+  splitByObject,
+  createLinearizabilitySearch,
+} from './objects.ts';
+import type { ObjectHistory } from './objects.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
 
 export interface JudgeOptions {
@@ -44,7 +49,7 @@ const TURN_GROWTH = 4;
 const STEPS_PER_PROGRESS_REPORT = 20_000;
 
 interface PendingObject {
-  readonly object: JudgedObject;
+  readonly object: ObjectHistory;
   search: IncrementalSearch | null;
 }
 
@@ -53,7 +58,7 @@ export class LinearizabilityJudge {
   share = 0;
   private readonly history: RecordedHistory;
   private readonly options: JudgeOptions;
-  private readonly objects: readonly JudgedObject[];
+  private readonly objects: readonly ObjectHistory[];
   private readonly operationCount: number;
   private readonly end: number;
   private readonly searchGenerator: Generator<void, void>;
@@ -68,7 +73,7 @@ export class LinearizabilityJudge {
   constructor(history: RecordedHistory, options: JudgeOptions = {}) {
     this.history = history;
     this.options = options;
-    this.objects = objectsOf(history);
+    this.objects = splitByObject(history);
     this.operationCount = this.objects.reduce((sum, { length }) => sum + length, 0);
     this.end = history.events.length - 1;
     this.searchGenerator = this.judge();
@@ -106,7 +111,7 @@ export class LinearizabilityJudge {
 
   private *judge(): Generator<void, void> {
     let until = this.end;
-    let culprit: JudgedObject | null = null;
+    let culprit: ObjectHistory | null = null;
     let bad: number | null = null;
     let pendingObjects = this.objects.map((object): PendingObject => ({ object, search: null }));
     for (let turn = FIRST_TURN_STEPS; pendingObjects.length > 0; turn *= TURN_GROWTH) {
@@ -141,7 +146,7 @@ export class LinearizabilityJudge {
    * The lower bound and the first guess come from `failed`, the search that found no linearization.
    */
   private *findFirstViolation(
-    object: JudgedObject,
+    object: ObjectHistory,
     failed: IncrementalSearch,
     until: number,
   ): Generator<void, number> {
@@ -163,15 +168,15 @@ export class LinearizabilityJudge {
     return last;
   }
 
-  private *explain(object: JudgedObject): Generator<void, void> {
+  private *explain(object: ObjectHistory): Generator<void, void> {
     const { model } = this.history;
     const init = initialStateOf(this.history, object);
-    const explaining = explain(model, init, operationsUntil(object, this.firstViolationIndex!));
+    const explaining = findWitness(model, init, operationsUntil(object, this.firstViolationIndex!));
     let query = explaining.next();
     const enough = this.steps + MAX_EXPLAIN_STEPS;
     while (!query.done) {
       if (this.steps > enough) return;
-      const search = searchFor(model, init, query.value);
+      const search = createLinearizabilitySearch(model, init, query.value);
       query = explaining.next((yield* this.runSearch(search, Infinity)) === true);
     }
     this.witness = query.value;
@@ -191,8 +196,8 @@ export class LinearizabilityJudge {
     }
   }
 
-  private searchUntil(object: JudgedObject, until: number): IncrementalSearch {
-    return searchFor(
+  private searchUntil(object: ObjectHistory, until: number): IncrementalSearch {
+    return createLinearizabilitySearch(
       this.history.model,
       initialStateOf(this.history, object),
       operationsUntil(object, until),

@@ -5,9 +5,9 @@
  */
 
 /** The value that `step` returns instead of a state when the action cannot be applied. */
-export const IMPOSSIBLE = -1;
+export const IMPOSSIBLE_STATE = -1;
 
-export interface Machine {
+export interface SearchMachine {
   readonly initialState: number;
   /** The memory cost of the states created so far, in search steps. It counts against the search budget. */
   readonly memoryCost: number;

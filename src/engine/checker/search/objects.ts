@@ -3,32 +3,32 @@
  * linearizability check that applies to each object.
  */
 
-import { byKey, operationsOf, firstUnder } from '../../history/recorded.ts';
+import { groupByKey, operationsOf, initialValueFor } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../../history/recorded.ts';
-import { unitsOf } from './reads-from.ts';
+import { serialUnitsOf } from './reads-from.ts';
 import { transactionOf } from '../steps.ts';
 import { CollectionMachine } from './collection-machine.ts';
 import {
-  appendable,
-  bag,
-  bank,
-  sequentialCounter,
-  multiRegister,
-  queue,
-  sequentialSet,
+  appendableStringSpec,
+  unorderedQueueSpec,
+  bankSpec,
+  sequentialCounterSpec,
+  multiRegisterSpec,
+  fifoQueueSpec,
+  sequentialSetSpec,
 } from './collections.ts';
 import type { SequentialSpec } from './collections.ts';
-import { growingSet } from './growing-set.ts';
-import { DirectCheck } from './incremental-search.ts';
+import { growOnlySetCheck } from './growing-set.ts';
+import { SearchFreeCheck } from './incremental-search.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
-import { RegisterMachine, registerOf } from './registers.ts';
+import { RegisterMachine, registerHistoryOf } from './registers.ts';
 import { LinearizationSearch } from './search.ts';
-import { SerialOrder } from './serial-order.ts';
-import { uniqueQueue } from './unique-queue.ts';
-import { hasUniqueValues, uniqueValues } from './unique.ts';
+import { SerialOrderSearch } from './serial-order.ts';
+import { uniqueQueueCheck } from './unique-queue.ts';
+import { hasUniqueValues, uniqueValuesCheck } from './unique.ts';
 
 /** The operations on one independent object, such as one key. */
-export type JudgedObject = readonly RecordedOperation[];
+export type ObjectHistory = readonly RecordedOperation[];
 
 /**
  * The models whose initial state (`init`) is used as a whole. For all other models, `init` has one
@@ -41,24 +41,24 @@ const WHOLE_STATE_MODELS: ReadonlySet<RecordedModel> = new Set([
 ]);
 
 /** Splits a history by object, which is sound because linearizability is local (Herlihy & Wing 1990). */
-export function objectsOf({ model, events }: RecordedHistory): readonly JudgedObject[] {
+export function splitByObject({ model, events }: RecordedHistory): readonly ObjectHistory[] {
   const operations = operationsOf(events);
   const isOne = model === 'bank' && operations.length > 0;
-  return isOne ? [operations] : [...byKey(operations).values()];
+  return isOne ? [operations] : [...groupByKey(operations).values()];
 }
 
 export function initialStateOf(
   { model, init }: RecordedHistory,
-  [operation]: JudgedObject,
+  [operation]: ObjectHistory,
 ): unknown {
-  return WHOLE_STATE_MODELS.has(model) ? init : firstUnder(init, operation!.key);
+  return WHOLE_STATE_MODELS.has(model) ? init : initialValueFor(init, operation!.key);
 }
 
 /**
  * Returns the object's history as it was known at event `until`. Operations that had not completed
  * by then get an unknown outcome, even if they fail later.
  */
-export function operationsUntil(object: JudgedObject, until: number): JudgedObject {
+export function operationsUntil(object: ObjectHistory, until: number): ObjectHistory {
   const known: RecordedOperation[] = [];
   for (const operation of object) {
     if (operation.call > until) break;
@@ -68,10 +68,10 @@ export function operationsUntil(object: JudgedObject, until: number): JudgedObje
   return known;
 }
 
-export function searchFor(
+export function createLinearizabilitySearch(
   model: RecordedModel,
   init: unknown,
-  known: JudgedObject,
+  known: ObjectHistory,
 ): IncrementalSearch {
   const fast = fastCheckFor(model, init, known);
   if (fast) return fast;
@@ -80,8 +80,8 @@ export function searchFor(
     const machine = new CollectionMachine(object, known);
     return new LinearizationSearch(machine, machine.tasks);
   }
-  const register = registerOf(model, init, known);
-  if (hasUniqueValues(register)) return uniqueValues(register);
+  const register = registerHistoryOf(model, init, known);
+  if (hasUniqueValues(register)) return uniqueValuesCheck(register);
   const machine = new RegisterMachine(register);
   return new LinearizationSearch(machine, machine.tasks);
 }
@@ -92,10 +92,10 @@ export function searchFor(
 function fastCheckFor(
   model: RecordedModel,
   init: unknown,
-  known: JudgedObject,
+  known: ObjectHistory,
 ): IncrementalSearch | null {
-  if (model === 'queue') return uniqueQueue(init, known);
-  if (model === 'set') return growingSet(init, known);
+  if (model === 'queue') return uniqueQueueCheck(init, known);
+  if (model === 'set') return growOnlySetCheck(init, known);
   if (model !== 'rw-register' && model !== 'multi-register') return null;
   const transactions = known.map((operation) => {
     const transaction = transactionOf({ ...operation, key: null });
@@ -106,35 +106,35 @@ function fastCheckFor(
     );
     return { ...transaction, microOperations };
   });
-  const units = unitsOf(transactions, init);
+  const units = serialUnitsOf(transactions, init);
   if (units === 'ambiguous') return null;
-  if (units === 'impossible') return new DirectCheck(known.length, () => false);
-  return new SerialOrder(units, true);
+  if (units === 'impossible') return new SearchFreeCheck(known.length, () => false);
+  return new SerialOrderSearch(units, true);
 }
 
 /** Returns the sequential specification of a collection model, such as a queue or a set; null for a register model. */
 function collectionOf(
   model: RecordedModel,
   init: unknown,
-  known: JudgedObject,
+  known: ObjectHistory,
 ): SequentialSpec<unknown> | null {
   switch (model) {
     case 'kv-append':
-      return appendable(init, known);
+      return appendableStringSpec(init, known);
     case 'queue':
-      return queue(init);
+      return fifoQueueSpec(init);
     case 'set':
-      return sequentialSet(init);
+      return sequentialSetSpec(init);
     case 'counter':
-      return sequentialCounter(init);
+      return sequentialCounterSpec(init);
     case 'bank':
-      return bank(init, known);
+      return bankSpec(init, known);
     case 'multi-register':
-      return multiRegister(init, known);
+      return multiRegisterSpec(init, known);
     case 'rw-register':
-      return multiRegister(init, known, true);
+      return multiRegisterSpec(init, known, true);
     case 'unordered-queue':
-      return bag(init);
+      return unorderedQueueSpec(init);
     case 'list-append':
       throw new Error('lists tell their order: serial/ judges them');
     case 'eventual-set':

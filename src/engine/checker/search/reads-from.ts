@@ -3,7 +3,7 @@
  * to the transaction that wrote its value.
  */
 
-import { firstUnder } from '../../history/recorded.ts';
+import { initialValueFor } from '../../history/recorded.ts';
 import { valueKeyOf } from '../steps.ts';
 import type { RecordedTransaction } from '../steps.ts';
 
@@ -28,7 +28,7 @@ export interface SerialUnit {
  * `ambiguous` if a read has several possible writers. Returns `impossible` if a read has no
  * possible writer, or if a transaction contradicts itself.
  */
-export function unitsOf(
+export function serialUnitsOf(
   transactions: readonly RecordedTransaction[],
   init: unknown,
 ): readonly SerialUnit[] | 'ambiguous' | 'impossible' {
@@ -69,7 +69,7 @@ export function unitsOf(
         const sources: (SerialUnit | null)[] = (writers.get(key)?.get(name) ?? [])
           .slice(0, 3)
           .filter((writer) => writer !== unit);
-        if (valueKeyOf(firstUnder(init, key) ?? null) === name) sources.push(null);
+        if (valueKeyOf(initialValueFor(init, key) ?? null) === name) sources.push(null);
         const [from] = sources;
         if (from === undefined) return 'impossible';
         if (sources.length > 1) return 'ambiguous';
@@ -89,7 +89,7 @@ export function unitsOf(
  * the transaction locks the keys that it will write. If `isOrdered` is set, the steps keep the
  * order of their session, and a snapshot may be taken at any time during its transaction.
  */
-export function readsApartFromWrites(
+export function splitIntoSnapshotsAndCommits(
   units: readonly SerialUnit[],
   isOrdered = false,
 ): readonly SerialUnit[] {

@@ -3,8 +3,8 @@
  * compare-and-set registers, and the mutex (whose value is `free` or `held`).
  */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
-import { IMPOSSIBLE, ValueInterner } from './machine.ts';
-import type { Machine, SearchTask } from './machine.ts';
+import { IMPOSSIBLE_STATE, ValueInterner } from './machine.ts';
+import type { SearchMachine, SearchTask } from './machine.ts';
 
 /**
  * What an operation reveals about a register: the value that it read (`readValue`), a value that it
@@ -18,7 +18,7 @@ export interface RegisterEffect {
   readonly writtenValue?: unknown;
 }
 
-export const FREE = 'free';
+export const MUTEX_FREE = 'free';
 const MUTEX_HELD = 'held';
 
 export function registerEffectOf(
@@ -44,9 +44,9 @@ export function registerEffectOf(
     case 'update':
       return type === 'ok' ? effectOfPair(answered) : { writtenValue: asked };
     case 'acquire':
-      return { readValue: FREE, writtenValue: MUTEX_HELD };
+      return { readValue: MUTEX_FREE, writtenValue: MUTEX_HELD };
     case 'release':
-      return { readValue: MUTEX_HELD, writtenValue: FREE };
+      return { readValue: MUTEX_HELD, writtenValue: MUTEX_FREE };
     default:
       throw new Error(`a ${model} has no operation "${f}"`);
   }
@@ -62,7 +62,7 @@ function effectOfPair(value: unknown): RegisterEffect {
  * An operation's `RegisterEffect` with each value replaced by an integer id, and the event indices
  * of the operation's invocation and completion.
  */
-export interface RegisterClaim {
+export interface RegisterAccess {
   readonly readValue: number;
   readonly excludedValue: number;
   readonly writtenValue: number;
@@ -70,32 +70,32 @@ export interface RegisterClaim {
   readonly completeIndex: number;
 }
 
-/** Marks a field of `RegisterClaim` as unused, e.g. the written value of an operation that only reads. */
-export const NOTHING = -1;
+/** Marks a field of `RegisterAccess` as unused, e.g. the written value of an operation that only reads. */
+export const NO_VALUE_ID = -1;
 
-export interface Register {
+export interface RegisterHistory {
   readonly initialValueId: number;
-  readonly claims: readonly RegisterClaim[];
+  readonly claims: readonly RegisterAccess[];
 }
 
-export function registerOf(
+export function registerHistoryOf(
   model: RecordedModel,
   init: unknown,
   operations: readonly RecordedOperation[],
-): Register {
+): RegisterHistory {
   const values = new ValueInterner();
   // Do not stringify numbers: `JSON.stringify` would slow down this common case and turn infinities into null.
   const numberOf = (value: unknown): number =>
     values.idOf(typeof value === 'number' ? value : JSON.stringify(value));
-  const initialValueId = numberOf(model === 'mutex' ? FREE : init);
-  const claims: RegisterClaim[] = [];
+  const initialValueId = numberOf(model === 'mutex' ? MUTEX_FREE : init);
+  const claims: RegisterAccess[] = [];
   for (const operation of operations) {
     const effect = registerEffectOf(model, operation);
     if (!effect) continue;
     const { call: invokeIndex, end: completeIndex } = operation;
-    const readValue = 'readValue' in effect ? numberOf(effect.readValue) : NOTHING;
-    const excludedValue = 'excludedValue' in effect ? numberOf(effect.excludedValue) : NOTHING;
-    const writtenValue = 'writtenValue' in effect ? numberOf(effect.writtenValue) : NOTHING;
+    const readValue = 'readValue' in effect ? numberOf(effect.readValue) : NO_VALUE_ID;
+    const excludedValue = 'excludedValue' in effect ? numberOf(effect.excludedValue) : NO_VALUE_ID;
+    const writtenValue = 'writtenValue' in effect ? numberOf(effect.writtenValue) : NO_VALUE_ID;
     claims.push({ readValue, excludedValue, writtenValue, invokeIndex, completeIndex });
   }
   return { initialValueId, claims };
@@ -107,18 +107,18 @@ export function registerOf(
  */
 const UNOBSERVED_VALUE = -2;
 
-export class RegisterMachine implements Machine {
+export class RegisterMachine implements SearchMachine {
   readonly initialState: number;
   readonly memoryCost = 0;
   readonly tasks: readonly SearchTask[];
-  private readonly actions: Omit<RegisterClaim, 'invokeIndex' | 'completeIndex'>[] = [];
+  private readonly actions: Omit<RegisterAccess, 'invokeIndex' | 'completeIndex'>[] = [];
   /**
    * Each action's precondition, as a value id: `id` means that the register must hold that value, and `~id` that it
    * must not.
    */
   private readonly preconditions: (readonly number[])[] = [];
 
-  constructor({ initialValueId, claims }: Register) {
+  constructor({ initialValueId, claims }: RegisterHistory) {
     this.initialState = initialValueId;
     const observed = new Set(
       claims.flatMap(({ readValue, excludedValue }) => [readValue, excludedValue]),
@@ -126,11 +126,12 @@ export class RegisterMachine implements Machine {
     const numbers = new ValueInterner();
     this.tasks = claims.map(
       ({ readValue, excludedValue, writtenValue: value, invokeIndex, completeIndex }) => {
-        const writtenValue = value === NOTHING || observed.has(value) ? value : UNOBSERVED_VALUE;
+        const writtenValue =
+          value === NO_VALUE_ID || observed.has(value) ? value : UNOBSERVED_VALUE;
         const actionId = numbers.idOf(`${readValue} ${excludedValue} ${writtenValue}`);
         if (actionId === this.actions.length) {
           this.actions.push({ readValue, excludedValue, writtenValue });
-          this.preconditions.push([readValue === NOTHING ? ~excludedValue : readValue]);
+          this.preconditions.push([readValue === NO_VALUE_ID ? ~excludedValue : readValue]);
         }
         return { actionId, invokeIndex, completeIndex };
       },
@@ -139,13 +140,13 @@ export class RegisterMachine implements Machine {
 
   step(state: number, action: number): number {
     const { readValue, excludedValue, writtenValue } = this.actions[action]!;
-    if ((readValue !== NOTHING && readValue !== state) || excludedValue === state)
-      return IMPOSSIBLE;
-    return writtenValue === NOTHING ? state : writtenValue;
+    if ((readValue !== NO_VALUE_ID && readValue !== state) || excludedValue === state)
+      return IMPOSSIBLE_STATE;
+    return writtenValue === NO_VALUE_ID ? state : writtenValue;
   }
 
   isReadOnly(action: number): boolean {
-    return this.actions[action]!.writtenValue === NOTHING;
+    return this.actions[action]!.writtenValue === NO_VALUE_ID;
   }
 
   requiredValues(_: number, action: number): readonly number[] {
@@ -154,6 +155,8 @@ export class RegisterMachine implements Machine {
 
   writesValue(action: number, want: number): boolean {
     const { writtenValue } = this.actions[action]!;
-    return want >= 0 ? writtenValue === want : writtenValue !== NOTHING && writtenValue !== ~want;
+    return want >= 0
+      ? writtenValue === want
+      : writtenValue !== NO_VALUE_ID && writtenValue !== ~want;
   }
 }

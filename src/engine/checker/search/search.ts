@@ -18,9 +18,9 @@
  *   the earliest unplaced completion, the operations that are open at that point, and the state. It
  *   is pruned if it differs from a known configuration only by using more optional operations.
  */
-import { Configurations } from './configurations.ts';
-import { IMPOSSIBLE } from './machine.ts';
-import type { Machine, SearchTask } from './machine.ts';
+import { VisitedConfigurations } from './configurations.ts';
+import { IMPOSSIBLE_STATE } from './machine.ts';
+import type { SearchMachine, SearchTask } from './machine.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
 
 /** The sentinel node of the circular linked list of invocations and completions. */
@@ -50,7 +50,7 @@ interface SearchFrame {
 export class LinearizationSearch implements IncrementalSearch {
   furthestEventIndex = -1;
   failureUpperBound = -1;
-  private readonly machine: Machine;
+  private readonly machine: SearchMachine;
   /** Operations that every linearization must include, in invocation order. */
   private readonly requiredOperations: readonly SearchTask[];
   private readonly optionalGroups: readonly OptionalGroup[];
@@ -68,7 +68,7 @@ export class LinearizationSearch implements IncrementalSearch {
   private readonly taskAt: Int32Array;
   private readonly invokeEntryOf: Int32Array;
   private readonly completeEntryOf: Int32Array;
-  private readonly visited = new Configurations();
+  private readonly visited = new VisitedConfigurations();
   /**
    * The operations linearized so far, in order. Identical operations of unknown outcome are grouped, and the entry ~i
    * (negative) stands for any member of group i.
@@ -82,15 +82,15 @@ export class LinearizationSearch implements IncrementalSearch {
    */
   private readonly configurationKey: number[] = [];
   /**
-   * If the last linearized operation has an unknown outcome, this is the state before it; otherwise `IMPOSSIBLE`. It
+   * If the last linearized operation has an unknown outcome, this is the state before it; otherwise `IMPOSSIBLE_STATE`. It
    * lets the search prune orders in which that operation makes no difference.
    */
-  private stateBeforeOptional = IMPOSSIBLE;
+  private stateBeforeOptional = IMPOSSIBLE_STATE;
   private isNewConfiguration = true;
   private exploredCount = 0;
 
   /** `tasks` must be in invocation order. */
-  constructor(machine: Machine, tasks: readonly SearchTask[]) {
+  constructor(machine: SearchMachine, tasks: readonly SearchTask[]) {
     this.machine = machine;
     this.state = machine.initialState;
     this.requiredOperations = tasks.filter(({ completeIndex }) => completeIndex !== Infinity);
@@ -145,7 +145,7 @@ export class LinearizationSearch implements IncrementalSearch {
       const { actionId } =
         branch < 0 ? this.optionalGroups[~branch]! : this.requiredOperations[branch]!;
       this.state = this.machine.step(frame.stateId, actionId);
-      this.stateBeforeOptional = branch < 0 ? frame.stateId : IMPOSSIBLE;
+      this.stateBeforeOptional = branch < 0 ? frame.stateId : IMPOSSIBLE_STATE;
       this.linearize(branch);
       this.isNewConfiguration = true;
     }
@@ -159,10 +159,10 @@ export class LinearizationSearch implements IncrementalSearch {
     while (entry !== HEAD && taskAt[entry]! >= 0) {
       const task = taskAt[entry]!;
       const { actionId } = requiredOperations[task]!;
-      if (machine.isReadOnly(actionId) && machine.step(state, actionId) !== IMPOSSIBLE) {
+      if (machine.isReadOnly(actionId) && machine.step(state, actionId) !== IMPOSSIBLE_STATE) {
         const before = this.previous[entry]!;
         this.linearize(task);
-        this.stateBeforeOptional = IMPOSSIBLE;
+        this.stateBeforeOptional = IMPOSSIBLE_STATE;
         entry = next[before]!;
       } else {
         configurationKey.push(task);
@@ -190,7 +190,7 @@ export class LinearizationSearch implements IncrementalSearch {
     for (let i = 2; i < configurationKey.length; i++) {
       const task = configurationKey[i]!;
       const { actionId, completeIndex } = requiredOperations[task]!;
-      if (machine.step(state, actionId) === IMPOSSIBLE) {
+      if (machine.step(state, actionId) === IMPOSSIBLE_STATE) {
         if (this.isUnsatisfiable(task)) return [];
         continue;
       }
@@ -222,7 +222,8 @@ export class LinearizationSearch implements IncrementalSearch {
       const call = invokeIndexes[this.usedPerOptionalGroup[i]!];
       if (call === undefined || call > before || expiryIndex < before) return;
       const after = machine.step(state, actionId);
-      if (after === IMPOSSIBLE || after === state || this.wasOptionalNeedless(actionId)) return;
+      if (after === IMPOSSIBLE_STATE || after === state || this.wasOptionalNeedless(actionId))
+        return;
       if (!branches.some((task) => requiredOperations[task]!.actionId === actionId))
         candidates.push(~i);
     });
@@ -234,7 +235,7 @@ export class LinearizationSearch implements IncrementalSearch {
    * same state with or without that operation.
    */
   private wasOptionalNeedless(action: number): boolean {
-    if (this.stateBeforeOptional === IMPOSSIBLE) return false;
+    if (this.stateBeforeOptional === IMPOSSIBLE_STATE) return false;
     return (
       this.machine.step(this.stateBeforeOptional, action) === this.machine.step(this.state, action)
     );
@@ -262,7 +263,7 @@ export class LinearizationSearch implements IncrementalSearch {
   private isUnsatisfiable(task: number): boolean {
     const { machine, state } = this;
     const { actionId, completeIndex } = this.requiredOperations[task]!;
-    if (machine.step(state, actionId) !== IMPOSSIBLE) return false;
+    if (machine.step(state, actionId) !== IMPOSSIBLE_STATE) return false;
     if (machine.requiredValues(state, actionId).every((want) => this.canBeWritten(want, task)))
       return false;
     this.failureUpperBound = Math.max(this.failureUpperBound, completeIndex);

@@ -16,7 +16,7 @@ const NOBODY = -1;
 const NODES_PER_STEP = 10;
 
 /** Returns the step budget for a search among the given number of transactions. */
-export const stepsFor = (transactions: number): number => 100_000 + 20 * transactions;
+export const stepBudgetFor = (transactions: number): number => 100_000 + 20 * transactions;
 
 /** A sorted list of transactions that can quickly find the first one not yet placed in the serial order. */
 class UnplacedTransactions {
@@ -77,7 +77,7 @@ interface TransactionNode {
 
 const mustFollow = (on: number): OrderConstraint => ({ blockers: [on], causingChoices: [] });
 
-export class SerialOrder implements IncrementalSearch {
+export class SerialOrderSearch implements IncrementalSearch {
   furthestEventIndex = -1;
   readonly failureUpperBound = Infinity;
   /** The transactions, sorted by completion. */

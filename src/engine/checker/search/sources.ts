@@ -3,13 +3,13 @@
  * counterexample, because removing a write but keeping its readers would create false violations.
  */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
-import { firstUnder } from '../../history/recorded.ts';
-import { FREE, registerEffectOf } from './registers.ts';
+import { initialValueFor } from '../../history/recorded.ts';
+import { MUTEX_FREE, registerEffectOf } from './registers.ts';
 import type { RegisterEffect } from './registers.ts';
 
 type Operations = readonly RecordedOperation[];
 /** For each operation, the indices of the operations on which its result may depend. */
-export type Links = readonly (readonly number[])[];
+export type SourceIndices = readonly (readonly number[])[];
 
 /** An operation's read or write of one register, or of one key in a transaction. */
 export interface KeyAccess extends RegisterEffect {
@@ -17,7 +17,7 @@ export interface KeyAccess extends RegisterEffect {
 }
 
 /**
- * `sourcesOf` takes quadratic time, so it gives up on histories with more operations than this. The
+ * `findSourceWrites` takes quadratic time, so it gives up on histories with more operations than this. The
  * limit is lower for collections.
  */
 const MAX_OPERATIONS = 30_000;
@@ -27,7 +27,7 @@ const MAX_COLLECTION_OPERATIONS = 3000;
  * Returns, for each operation, the writes on which its result may depend. Returns null if there are
  * too many operations.
  */
-export function sourcesOf(model: RecordedModel, known: Operations): Links | null {
+export function findSourceWrites(model: RecordedModel, known: Operations): SourceIndices | null {
   if (known.length > MAX_OPERATIONS) return null;
   const last = Math.max(...known.map(({ end }) => end).filter((end) => end < Infinity));
   // If the last operation to complete failed, treat its outcome as unknown. A read may have seen its value before it
@@ -96,9 +96,9 @@ function accessesOfTransaction(
   });
 }
 
-export function initialUnder(model: RecordedModel, init: unknown, key: string): unknown {
-  if (model === 'mutex') return FREE;
-  return model === 'multi-register' || model === 'rw-register' ? firstUnder(init, key) : init;
+export function initialValueOfKey(model: RecordedModel, init: unknown, key: string): unknown {
+  if (model === 'mutex') return MUTEX_FREE;
+  return model === 'multi-register' || model === 'rw-register' ? initialValueFor(init, key) : init;
 }
 
 export const isSameRecordedValue = (a: unknown, b: unknown): boolean =>
@@ -141,7 +141,10 @@ export function visibleWrites(
   return writes.filter((made) => made.invokeIndex < end && made.completeIndex >= replaced);
 }
 
-function sourcesOfValues(known: Operations, accesses: readonly (readonly KeyAccess[])[]): Links {
+function sourcesOfValues(
+  known: Operations,
+  accesses: readonly (readonly KeyAccess[])[],
+): SourceIndices {
   const writes = new Map<string, ValueWrite[]>();
   for (const write of valueWritesOf(known, accesses)) {
     const ofKey = writes.get(write.key);

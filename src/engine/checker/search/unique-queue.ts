@@ -11,7 +11,7 @@
  * order requires them to be gone.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
-import { DirectCheck } from './incremental-search.ts';
+import { SearchFreeCheck } from './incremental-search.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
 
 /** The event indices between which an operation took effect. */
@@ -38,7 +38,7 @@ interface QueueHistory {
  * Returns a fast linearizability check for a queue of unique values. Returns null if a value
  * repeats, in which case the general search is needed.
  */
-export function uniqueQueue(
+export function uniqueQueueCheck(
   init: unknown,
   known: readonly RecordedOperation[],
 ): IncrementalSearch | null {
@@ -59,7 +59,7 @@ export function uniqueQueue(
     first.every((value, at) => putIn(value, before(at))) &&
     happened.every((operation) => operation.f !== 'enqueue' || putIn(operation.asked, operation));
   if (!once || elements.has('null')) return null;
-  return new DirectCheck(known.length, () => {
+  return new SearchFreeCheck(known.length, () => {
     const queue = queueOf(elements, happened);
     return queue !== null && hasOrder(queue);
   });

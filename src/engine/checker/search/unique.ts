@@ -8,10 +8,10 @@
  * together as one chain. The history is linearizable if the chains can be put in order without
  * overlapping in time.
  */
-import { DirectCheck } from './incremental-search.ts';
+import { SearchFreeCheck } from './incremental-search.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
-import { NOTHING } from './registers.ts';
-import type { RegisterClaim, Register } from './registers.ts';
+import { NO_VALUE_ID } from './registers.ts';
+import type { RegisterAccess, RegisterHistory } from './registers.ts';
 
 interface Span {
   earliestCompletion: number;
@@ -19,7 +19,7 @@ interface Span {
 }
 
 interface WrittenValue extends Span {
-  readonly writer: RegisterClaim | null;
+  readonly writer: RegisterAccess | null;
   next: WrittenValue | null;
 }
 
@@ -27,25 +27,25 @@ interface WrittenValue extends Span {
  * Returns true if the register can be checked without a search. That requires that no value is
  * written twice, and that there is no failed compare-and-set to account for (`excludedValue`).
  */
-export function hasUniqueValues({ initialValueId, claims }: Register): boolean {
+export function hasUniqueValues({ initialValueId, claims }: RegisterHistory): boolean {
   const made = new Set([initialValueId]);
   return claims.every((claim) => {
-    if (claim.excludedValue !== NOTHING || made.has(claim.writtenValue)) return false;
-    if (claim.writtenValue !== NOTHING) made.add(claim.writtenValue);
+    if (claim.excludedValue !== NO_VALUE_ID || made.has(claim.writtenValue)) return false;
+    if (claim.writtenValue !== NO_VALUE_ID) made.add(claim.writtenValue);
     return true;
   });
 }
 
-export const uniqueValues = (register: Register): IncrementalSearch =>
-  new DirectCheck(register.claims.length, () => hasOrder(register));
+export const uniqueValuesCheck = (register: RegisterHistory): IncrementalSearch =>
+  new SearchFreeCheck(register.claims.length, () => hasOrder(register));
 
-function hasOrder(register: Register): boolean {
+function hasOrder(register: RegisterHistory): boolean {
   const values = currentValues(register);
   if (!values) return false;
   const chains: Span[] = [];
   let chained = 0;
   for (const first of values.values()) {
-    if (first.writer && first.writer.readValue !== NOTHING) continue;
+    if (first.writer && first.writer.readValue !== NO_VALUE_ID) continue;
     const chain = { earliestCompletion: Infinity, latestInvocation: -Infinity };
     for (let value: WrittenValue | null = first; value; value = value.next) {
       // Detect a stale read: an operation saw an older value of this chain, although it began after
@@ -66,10 +66,13 @@ function hasOrder(register: Register): boolean {
  * Returns null if a value was read although it was never written or not yet written, or if two
  * updates replaced the same value.
  */
-function currentValues({ initialValueId, claims }: Register): Map<number, WrittenValue> | null {
-  const makers = new Map<number, RegisterClaim>();
+function currentValues({
+  initialValueId,
+  claims,
+}: RegisterHistory): Map<number, WrittenValue> | null {
+  const makers = new Map<number, RegisterAccess>();
   for (const claim of claims)
-    if (claim.writtenValue !== NOTHING) makers.set(claim.writtenValue, claim);
+    if (claim.writtenValue !== NO_VALUE_ID) makers.set(claim.writtenValue, claim);
   const values = new Map<number, WrittenValue>();
   values.set(initialValueId, {
     earliestCompletion: -Infinity,
@@ -81,7 +84,7 @@ function currentValues({ initialValueId, claims }: Register): Map<number, Writte
   const happened = claims.filter(({ completeIndex }) => completeIndex !== Infinity);
   for (const { readValue, writtenValue } of happened) {
     for (const number of [readValue, writtenValue]) {
-      if (number === NOTHING || values.has(number)) continue;
+      if (number === NO_VALUE_ID || values.has(number)) continue;
       const writer = makers.get(number);
       if (!writer) return null;
       values.set(number, {
@@ -94,10 +97,10 @@ function currentValues({ initialValueId, claims }: Register): Map<number, Writte
     }
   }
   for (const { readValue, writtenValue, invokeIndex, completeIndex } of happened) {
-    if (readValue === NOTHING) continue;
+    if (readValue === NO_VALUE_ID) continue;
     const seen = values.get(readValue)!;
     widen(seen, invokeIndex, completeIndex);
-    if (writtenValue === NOTHING) continue;
+    if (writtenValue === NO_VALUE_ID) continue;
     // If two successful updates replaced the same value, the history is not linearizable.
     if (seen.next) return null;
     seen.next = values.get(writtenValue)!;

@@ -5,8 +5,8 @@
  * does not create a new violation.
  */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
-import { registerOf, registerEffectOf } from './registers.ts';
-import type { Links } from './sources.ts';
+import { registerHistoryOf, registerEffectOf } from './registers.ts';
+import type { SourceIndices } from './sources.ts';
 import { hasUniqueValues } from './unique.ts';
 
 type Operations = readonly RecordedOperation[];
@@ -24,20 +24,20 @@ const CHAINED: ReadonlySet<RecordedModel> = new Set(['update-register', 'mutex']
  */
 function isChained(model: RecordedModel, known: Operations): boolean {
   if (!model.startsWith('cas-')) return CHAINED.has(model);
-  return hasUniqueValues(registerOf('cas-register', null, known));
+  return hasUniqueValues(registerHistoryOf('cas-register', null, known));
 }
 
 export class HistorySubset {
   readonly operationIndexes: readonly number[];
   private readonly model: RecordedModel;
   private readonly allOperations: Operations;
-  private readonly readsFrom: Links;
+  private readonly readsFrom: SourceIndices;
   private readonly chained: boolean;
 
   constructor(
     model: RecordedModel,
     allOperations: Operations,
-    readsFrom: Links,
+    readsFrom: SourceIndices,
     operationIndexes: readonly number[],
     chained = isChained(model, allOperations),
   ) {
@@ -91,7 +91,9 @@ function asBlindWrite(model: RecordedModel, operation: RecordedOperation): Recor
  * Shrinks a non-linearizable history to a minimal counterexample. Yields each candidate, and
  * expects the caller to answer whether that candidate is linearizable.
  */
-export function* smallest(whole: HistorySubset): Generator<Operations, HistorySubset, boolean> {
+export function* shrinkToMinimal(
+  whole: HistorySubset,
+): Generator<Operations, HistorySubset, boolean> {
   let part = whole;
   let piece = Math.ceil(part.operationIndexes.length / 2);
   for (;;) {

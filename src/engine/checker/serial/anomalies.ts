@@ -5,11 +5,11 @@
  * repeatable read and serializability rule out the same anomalies.
  */
 import type { CycleShape } from './cycles.ts';
-import { KIND, ANTI_DEPENDENCIES, isAntiDependency } from './graph.ts';
+import { EDGE_KIND, ANTI_DEPENDENCIES, isAntiDependency } from './graph.ts';
 import type { DependencyEdge, CycleFilter } from './graph.ts';
 
 /** The isolation levels, strongest first. Each level implies the next. */
-export const ISOLATION = [
+export const ISOLATION_LEVELS = [
   'strict-serializable',
   'strong-session-serializable',
   'serializable',
@@ -17,7 +17,7 @@ export const ISOLATION = [
   'read-committed',
   'read-uncommitted',
 ] as const;
-export type Isolation = (typeof ISOLATION)[number];
+export type IsolationLevel = (typeof ISOLATION_LEVELS)[number];
 
 export type ReadAnomaly =
   | 'G1a'
@@ -34,12 +34,12 @@ type CycleName = 'G0' | 'G1c' | 'lost-update' | 'G-single' | 'G-nonadjacent' | '
 /**
  * The suffix that an anomaly's name gets if its cycle includes a process-order or real-time edge.
  */
-export type Counted = '' | '-process' | '-realtime';
+export type OrderSuffix = '' | '-process' | '-realtime';
 
-export type AnomalyName = ReadAnomaly | `${CycleName}${Counted}`;
+export type AnomalyName = ReadAnomaly | `${CycleName}${OrderSuffix}`;
 
 /** For each anomaly, the strongest isolation level that permits it, or null if no level does. */
-export const STRONGEST_DESPITE: Readonly<Record<ReadAnomaly, Isolation | null>> = {
+export const STRONGEST_PERMITTING_LEVEL: Readonly<Record<ReadAnomaly, IsolationLevel | null>> = {
   'thin-air': null,
   'duplicate-elements': null,
   'incompatible-order': 'read-uncommitted',
@@ -50,18 +50,18 @@ export const STRONGEST_DESPITE: Readonly<Record<ReadAnomaly, Isolation | null>> 
   internal: 'read-committed',
 };
 
-const { ww, wr, rw, process, realTime, rwInTime, rwInSession } = KIND;
+const { ww, wr, rw, process, realTime, rwInTime, rwInSession } = EDGE_KIND;
 
 /** Families of cycle anomalies. Within a family, each anomaly is a special case of the next. */
 const FAMILIES: readonly (readonly CycleName[])[] = [
   ['G0', 'G1c'],
   ['G-single', 'G-nonadjacent', 'G2-item'],
 ];
-const ORDER_SUFFIXES: readonly Counted[] = ['', '-process', '-realtime'];
+const ORDER_SUFFIXES: readonly OrderSuffix[] = ['', '-process', '-realtime'];
 
 export interface CycleKind {
   readonly name: CycleName;
-  readonly counted: Counted;
+  readonly counted: OrderSuffix;
 }
 
 export interface CycleSearch extends CycleKind {
@@ -69,10 +69,14 @@ export interface CycleSearch extends CycleKind {
   readonly edgeFilter: CycleFilter;
   readonly shape: CycleShape;
   /** The strongest isolation level that permits this kind of cycle, or null if every level forbids it. */
-  readonly strongestPermittingLevel: Isolation | null;
+  readonly strongestPermittingLevel: IsolationLevel | null;
 }
 
-function searchesOf(counted: Counted, orders: number, permittingLevel?: Isolation): CycleSearch[] {
+function searchesOf(
+  counted: OrderSuffix,
+  orders: number,
+  permittingLevel?: IsolationLevel,
+): CycleSearch[] {
   const missed = rw | (orders & ANTI_DEPENDENCIES);
   const writes = ww | (orders & ~ANTI_DEPENDENCIES);
   const flow = writes | wr;
@@ -94,7 +98,7 @@ function searchesOf(counted: Counted, orders: number, permittingLevel?: Isolatio
 }
 
 /** The searches for dependency cycles, from the most severe anomaly to the least. The last one matches any cycle. */
-export const SEARCHES: readonly CycleSearch[] = [
+export const CYCLE_SEARCHES: readonly CycleSearch[] = [
   ...searchesOf('', 0),
   ...searchesOf('-process', process | rwInSession, 'serializable'),
   ...searchesOf(
@@ -108,7 +112,7 @@ export const SEARCHES: readonly CycleSearch[] = [
  * Returns true if every cycle of the kind `specific` is also of the kind `general`. In that case,
  * the Elle checker reports only `specific`.
  */
-export function implies(specific: CycleKind, general: CycleKind): boolean {
+export function isSpecialCaseOf(specific: CycleKind, general: CycleKind): boolean {
   const family = FAMILIES.find((names) => names.includes(specific.name))!;
   return (
     family.indexOf(specific.name) <= family.indexOf(general.name) &&
@@ -130,17 +134,22 @@ export function cycleKindOf(cycle: readonly DependencyEdge[]): CycleKind {
   return { name: isApart ? 'G-nonadjacent' : 'G2-item', counted };
 }
 
-export function weaker(a: Isolation | null, b: Isolation | null): Isolation | null {
+export function weakerLevel(
+  a: IsolationLevel | null,
+  b: IsolationLevel | null,
+): IsolationLevel | null {
   if (a === null || b === null) return null;
-  return ISOLATION.indexOf(a) > ISOLATION.indexOf(b) ? a : b;
+  return ISOLATION_LEVELS.indexOf(a) > ISOLATION_LEVELS.indexOf(b) ? a : b;
 }
 
 /** Returns the strongest isolation level that permits an anomaly, or null if no level does. */
-export function strongestDespite(anomaly: AnomalyName): Isolation | null {
+export function strongestLevelPermitting(anomaly: AnomalyName): IsolationLevel | null {
   if (anomaly === 'lost-update') return 'read-committed';
-  const cycle = SEARCHES.find(({ name, counted }) => `${name}${counted}` === anomaly);
-  return cycle ? cycle.strongestPermittingLevel : STRONGEST_DESPITE[anomaly as ReadAnomaly];
+  const cycle = CYCLE_SEARCHES.find(({ name, counted }) => `${name}${counted}` === anomaly);
+  return cycle
+    ? cycle.strongestPermittingLevel
+    : STRONGEST_PERMITTING_LEVEL[anomaly as ReadAnomaly];
 }
 
-export const rulesOut = (anomaly: AnomalyName, level: Isolation): boolean =>
-  weaker(strongestDespite(anomaly), level) !== level;
+export const violatesLevel = (anomaly: AnomalyName, level: IsolationLevel): boolean =>
+  weakerLevel(strongestLevelPermitting(anomaly), level) !== level;

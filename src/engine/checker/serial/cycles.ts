@@ -7,7 +7,7 @@
  * edge. Auxiliary nodes, which are not transactions, do not count towards the length of a cycle.
  */
 
-import { KIND } from './graph.ts';
+import { EDGE_KIND } from './graph.ts';
 import type { BuiltDependencyGraph, DependencyEdge } from './graph.ts';
 
 /**
@@ -29,7 +29,7 @@ const BASE_WORK = 100_000;
 /** Until the first cycle has been found, the search may do this many times its normal budget of work. */
 const FIRST_CYCLE_BUDGET_FACTOR = 8;
 
-export class Cycles {
+export class CycleFinder {
   private readonly graph: BuiltDependencyGraph;
   /**
    * `componentOf` marks the nodes in the current component, and `visitedBySearch` marks what the current search has
@@ -160,7 +160,7 @@ export class Cycles {
    */
   private withPreferredKind(link: DependencyEdge): DependencyEdge {
     const { edgeOffsets, edgeTargets, edgeKinds, transactionCount } = this.graph;
-    for (const kind of [KIND.ww, KIND.wr, KIND.rw]) {
+    for (const kind of [EDGE_KIND.ww, EDGE_KIND.wr, EDGE_KIND.rw]) {
       if (kind === link.kind) break;
       const open = [link.from];
       for (const node of open) {

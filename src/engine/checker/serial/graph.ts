@@ -8,7 +8,7 @@
  * The kinds of dependency, as bit flags. Each describes an edge from transaction `from` to
  * transaction `to`.
  */
-export const KIND = {
+export const EDGE_KIND = {
   /**
    * Write-write dependency: transaction `to` wrote the version that directly follows the one written by transaction
    * `from`.
@@ -37,7 +37,7 @@ export const KIND = {
 } as const;
 
 export const isAntiDependency = (kind: number): boolean => (kind & ANTI_DEPENDENCIES) !== 0;
-export const ANTI_DEPENDENCIES = KIND.rw | KIND.rwInTime | KIND.rwInSession;
+export const ANTI_DEPENDENCIES = EDGE_KIND.rw | EDGE_KIND.rwInTime | EDGE_KIND.rwInSession;
 
 export interface DependencyEdge {
   readonly from: number;
@@ -138,7 +138,7 @@ export class RangeEdges {
     if (node === undefined) {
       this.segmentNodes.set(name, (node = this.graph.addAuxiliaryNode()));
       for (const half of [at, at + length / 2]) {
-        this.graph.add(node, this.segmentNode(half, length / 2), KIND.onward);
+        this.graph.add(node, this.segmentNode(half, length / 2), EDGE_KIND.onward);
       }
     }
     return node;
@@ -198,7 +198,7 @@ export class BuiltDependencyGraph {
     { edgeKindMask, forbidsAdjacentRw }: CycleFilter,
   ): number {
     const kind = this.edgeKinds[edge]!;
-    const isOnward = kind === KIND.onward;
+    const isOnward = kind === EDGE_KIND.onward;
     if (!isOnward && (kind & edgeKindMask) === 0) return -1;
     const after = 2 * this.edgeTargets[edge]!;
     if (!forbidsAdjacentRw) return after;

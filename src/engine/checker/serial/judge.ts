@@ -8,18 +8,24 @@
  * reports one example of each anomaly, and the strongest isolation level that still holds.
  */
 
-import type { JudgedEdge } from '../judgement.ts';
-import type { EdgeWhy } from '../verdict.ts';
-import { STRONGEST_DESPITE, SEARCHES, implies, cycleKindOf, weaker } from './anomalies.ts';
-import type { AnomalyName, CycleKind, Isolation } from './anomalies.ts';
-import { Cycles } from './cycles.ts';
-import { DependencyGraph, KIND, isAntiDependency } from './graph.ts';
+import type { OrderingEdge } from '../judgement.ts';
+import type { EdgeReason } from '../verdict.ts';
+import {
+  STRONGEST_PERMITTING_LEVEL,
+  CYCLE_SEARCHES,
+  isSpecialCaseOf,
+  cycleKindOf,
+  weakerLevel,
+} from './anomalies.ts';
+import type { AnomalyName, CycleKind, IsolationLevel } from './anomalies.ts';
+import { CycleFinder } from './cycles.ts';
+import { DependencyGraph, EDGE_KIND, isAntiDependency } from './graph.ts';
 import type { BuiltDependencyGraph, DependencyEdge } from './graph.ts';
 import type { FoundAnomaly } from './list-append.ts';
-import { updatesOf } from '../steps.ts';
+import { versionsUpdatedBy } from '../steps.ts';
 import type { RecordedTransaction } from '../steps.ts';
 
-export interface Anomaly {
+export interface IsolationAnomaly {
   readonly name: AnomalyName;
   /**
    * How often the anomaly occurs. For an anomaly of a single read, the number of such reads. For a dependency cycle,
@@ -34,7 +40,7 @@ export interface Anomaly {
    * The dependency cycle of that example. It is empty if a single read shows the anomaly, or if the
    * cycle depends on the unknown order of blind writes.
    */
-  readonly edges: readonly JudgedEdge[];
+  readonly edges: readonly OrderingEdge[];
 }
 
 export interface IsolationResult {
@@ -42,15 +48,15 @@ export interface IsolationResult {
    * The anomalies found. Those without a cycle come first, followed by the cycles in order of
    * length and then of severity.
    */
-  readonly anomalies: readonly Anomaly[];
+  readonly anomalies: readonly IsolationAnomaly[];
   /**
    * The strongest isolation level that no anomaly rules out, or null if all levels are ruled out.
    */
-  readonly holds: Isolation | null;
+  readonly holds: IsolationLevel | null;
 }
 
 /** What the checker derives from a history of lists or registers: anomalies and transaction dependencies. */
-export interface Records {
+export interface TransactionAnalysis {
   readonly anomalies: readonly FoundAnomaly[];
   readonly isCommitted: Uint8Array;
   /** Versions that were written more than once, so a read of one cannot be traced to a single writer. */
@@ -58,9 +64,9 @@ export interface Records {
   addDependencies(graph: DependencyGraph, isTimed: boolean): void;
 }
 
-export function dependenciesOf(
+export function buildDependencyGraph(
   transactions: readonly RecordedTransaction[],
-  records: Records,
+  records: TransactionAnalysis,
   isTimed: boolean,
 ) {
   const graph = new DependencyGraph(transactions.length);
@@ -70,32 +76,35 @@ export function dependenciesOf(
 }
 
 const hasCycle = (dependencies: BuiltDependencyGraph): boolean =>
-  dependencies.components(SEARCHES.at(-1)!.edgeFilter).cyclicComponents.length > 0;
+  dependencies.components(CYCLE_SEARCHES.at(-1)!.edgeFilter).cyclicComponents.length > 0;
 
 /**
- * Returns true if the history has any isolation anomaly. This is cheaper than `isolationOf`, which
+ * Returns true if the history has any isolation anomaly. This is cheaper than `classifyIsolation`, which
  * also classifies the anomalies.
  */
 export const hasAnomaly = (
   transactions: readonly RecordedTransaction[],
-  records: Records,
-): boolean => records.anomalies.length > 0 || hasCycle(dependenciesOf(transactions, records, true));
+  records: TransactionAnalysis,
+): boolean =>
+  records.anomalies.length > 0 || hasCycle(buildDependencyGraph(transactions, records, true));
 
 /**
  * Finds and classifies isolation anomalies. If `isTimed` is false, it checks each process's own order but not real-time
  * order.
  */
-export function isolationOf(
+export function classifyIsolation(
   transactions: readonly RecordedTransaction[],
-  records: Records,
+  records: TransactionAnalysis,
   isTimed = true,
 ): IsolationResult {
-  const dependencies = dependenciesOf(transactions, records, isTimed);
-  let holds: Isolation | null = isTimed ? 'strict-serializable' : 'strong-session-serializable';
+  const dependencies = buildDependencyGraph(transactions, records, isTimed);
+  let holds: IsolationLevel | null = isTimed
+    ? 'strict-serializable'
+    : 'strong-session-serializable';
   const isCyclic = hasCycle(dependencies);
   if (!isCyclic && records.anomalies.length === 0) return { anomalies: [], holds };
-  const named = new Map<AnomalyName, Anomaly>();
-  const note = (found: Anomaly): void => {
+  const named = new Map<AnomalyName, IsolationAnomaly>();
+  const note = (found: IsolationAnomaly): void => {
     const known = named.get(found.name);
     const example = known && known.edges.length <= found.edges.length ? known : found;
     named.set(found.name, { ...example, count: (known?.count ?? 0) + 1 });
@@ -107,7 +116,7 @@ export function isolationOf(
       operations: involvedTransactions.map((place) => transactions[place]!.at),
       edges: [],
     });
-    holds = weaker(holds, STRONGEST_DESPITE[name]);
+    holds = weakerLevel(holds, STRONGEST_PERMITTING_LEVEL[name]);
   }
   const { cycles, leaves } = isCyclic ? cyclesOf(dependencies) : { cycles: [], leaves: holds };
   const cyclic = cycles.map((cycle) => {
@@ -118,7 +127,7 @@ export function isolationOf(
     anomalyOf(transactions, pair, 'lost-update'),
   );
   // Order by severity: G0 and G1c cycles, then lost updates, then the remaining cycles.
-  const isWorse = ({ name }: Anomaly): boolean => name === 'G0' || name === 'G1c';
+  const isWorse = ({ name }: IsolationAnomaly): boolean => name === 'G0' || name === 'G1c';
   for (const found of [
     ...cyclic.filter(isWorse),
     ...lost,
@@ -127,7 +136,7 @@ export function isolationOf(
     note(found);
   return {
     anomalies: [...named.values()].sort((a, b) => a.edges.length - b.edges.length),
-    holds: weaker(weaker(holds, leaves), lost.length > 0 ? 'read-committed' : holds),
+    holds: weakerLevel(weakerLevel(holds, leaves), lost.length > 0 ? 'read-committed' : holds),
   };
 }
 
@@ -136,19 +145,19 @@ export function isolationOf(
  * are omitted.
  */
 function cyclesOf(dependencies: BuiltDependencyGraph) {
-  const finder = new Cycles(dependencies);
+  const finder = new CycleFinder(dependencies);
   const cycles: (readonly DependencyEdge[])[] = [];
   /** For each transaction, the kinds of the reported cycles that contain it. */
   const reported = new Map<number, CycleKind[]>();
-  let leaves: Isolation | null = 'strict-serializable';
-  for (const wanted of SEARCHES) {
+  let leaves: IsolationLevel | null = 'strict-serializable';
+  for (const wanted of CYCLE_SEARCHES) {
     const { edgeFilter, shape } = wanted;
     for (const component of dependencies.components(edgeFilter).cyclicComponents) {
-      leaves = weaker(leaves, wanted.strongestPermittingLevel);
+      leaves = weakerLevel(leaves, wanted.strongestPermittingLevel);
       const known = component.flatMap((member) => reported.get(member) ?? []);
-      if (known.some((kind) => implies(kind, wanted))) continue;
+      if (known.some((kind) => isSpecialCaseOf(kind, wanted))) continue;
       let cycle = finder.shortestCycle(component, shape, (found) =>
-        implies(cycleKindOf(found), wanted),
+        isSpecialCaseOf(cycleKindOf(found), wanted),
       );
       // The step limit may stop the search before it finds the wanted kind of cycle. Accept any cycle then, so that
       // this component is still reported.
@@ -176,14 +185,14 @@ function lostUpdates(
   const updated = new Map<string, number>();
   const lost = new Map<string, readonly DependencyEdge[]>();
   transactions.forEach((transaction, current) => {
-    for (const version of updatesOf(transaction)) {
+    for (const version of versionsUpdatedBy(transaction)) {
       if (twice.has(version) || lost.has(version)) continue;
       const other = updated.get(version);
       updated.set(version, current);
       if (other === undefined) continue;
       lost.set(version, [
-        { from: other, to: current, kind: KIND.rw },
-        { from: current, to: other, kind: KIND.rw },
+        { from: other, to: current, kind: EDGE_KIND.rw },
+        { from: current, to: other, kind: EDGE_KIND.rw },
       ]);
     }
   });
@@ -211,35 +220,35 @@ function addOrders(
   for (const { by, ends } of moments) {
     const { process } = transactions[by]!;
     for (const [whose, kind] of [
-      [process, KIND.process],
-      [ALL_PROCESSES, KIND.realTime],
+      [process, EDGE_KIND.process],
+      [ALL_PROCESSES, EDGE_KIND.realTime],
     ] as const) {
       if (whose === ALL_PROCESSES && !isTimed) continue;
       const before = over.get(whose);
       if (!ends) {
-        if (before !== undefined) graph.add(before, by, KIND.onward);
+        if (before !== undefined) graph.add(before, by, EDGE_KIND.onward);
         continue;
       }
       const node = graph.addAuxiliaryNode();
       graph.add(by, node, kind);
-      if (before !== undefined) graph.add(before, node, KIND.onward);
+      if (before !== undefined) graph.add(before, node, EDGE_KIND.onward);
       over.set(whose, node);
     }
   }
 }
 
-const WHY: Readonly<Record<number, EdgeWhy>> = {
-  [KIND.ww]: 'update',
-  [KIND.wr]: 'reads-from',
-  [KIND.process]: 'session',
-  [KIND.realTime]: 'real-time',
+const WHY: Readonly<Record<number, EdgeReason>> = {
+  [EDGE_KIND.ww]: 'update',
+  [EDGE_KIND.wr]: 'reads-from',
+  [EDGE_KIND.process]: 'session',
+  [EDGE_KIND.realTime]: 'real-time',
 };
 
 function anomalyOf(
   transactions: readonly RecordedTransaction[],
   cycle: readonly DependencyEdge[],
   name: AnomalyName,
-): Anomaly {
+): IsolationAnomaly {
   const at = (place: number): number => transactions[place]!.at;
   const edges = cycle.map(({ from, to, kind }) => ({
     from: at(from),

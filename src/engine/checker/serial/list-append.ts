@@ -6,9 +6,9 @@
  * gives the order of that list's writes. Every dependency is therefore known, and an acyclic graph
  * implies a valid order. Elements that were never read are ordered after all elements that were.
  */
-import { firstUnder } from '../../history/recorded.ts';
+import { initialValueFor } from '../../history/recorded.ts';
 import type { ReadAnomaly } from './anomalies.ts';
-import { KIND, RangeEdges } from './graph.ts';
+import { EDGE_KIND, RangeEdges } from './graph.ts';
 import type { DependencyGraph } from './graph.ts';
 import { valueKeyOf } from '../steps.ts';
 import type { RecordedTransaction } from '../steps.ts';
@@ -75,7 +75,7 @@ export class ListAppendAnalysis {
   private listOf(key: string): List {
     let list = this.lists.get(key);
     if (!list) {
-      const first = (firstUnder(this.initialState, key) ?? []) as readonly unknown[];
+      const first = (initialValueFor(this.initialState, key) ?? []) as readonly unknown[];
       const elements = new Map(
         first.map((value, listIndex) => [
           valueKeyOf(value),
@@ -215,14 +215,14 @@ export class ListAppendAnalysis {
       let last = NOBODY;
       for (const writer of writers) {
         if (writer !== NOBODY) {
-          if (last !== NOBODY) graph.add(last, writer, KIND.ww);
+          if (last !== NOBODY) graph.add(last, writer, EDGE_KIND.ww);
           last = writer;
         }
         written.push(last);
       }
       const unread = this.unreadIn(list);
       const behind = new RangeEdges(graph, unread);
-      if (last !== NOBODY) behind.addEdgesToSuffix(last, KIND.ww);
+      if (last !== NOBODY) behind.addEdgesToSuffix(last, EDGE_KIND.ww);
       const next: number[] = [];
       for (let place = writers.length - 1; place >= 0; place--) {
         next[place] = writers[place] === NOBODY ? (next[place + 1] ?? NOBODY) : writers[place]!;
@@ -231,10 +231,10 @@ export class ListAppendAnalysis {
         const reader = list.readerLengthPairs[i]!;
         const count = list.readerLengthPairs[i + 1]!;
         const from = count > 0 ? written[count - 1]! : NOBODY;
-        if (from !== NOBODY) graph.add(from, reader, KIND.wr);
+        if (from !== NOBODY) graph.add(from, reader, EDGE_KIND.wr);
         const after = next[count] ?? NOBODY;
-        if (after !== NOBODY) graph.add(reader, after, KIND.rw);
-        else behind.addEdgesToSuffix(reader, KIND.rw);
+        if (after !== NOBODY) graph.add(reader, after, EDGE_KIND.rw);
+        else behind.addEdgesToSuffix(reader, EDGE_KIND.rw);
       }
     }
   }

@@ -8,9 +8,9 @@
  * found is a real anomaly, but an acyclic graph implies a valid order only if the version order is
  * total (`hasTotalOrder`).
  */
-import { firstUnder } from '../../history/recorded.ts';
+import { initialValueFor } from '../../history/recorded.ts';
 import type { FoundAnomaly } from './list-append.ts';
-import { KIND, RangeEdges } from './graph.ts';
+import { EDGE_KIND, RangeEdges } from './graph.ts';
 import type { DependencyGraph } from './graph.ts';
 import { valueKeyOf } from '../steps.ts';
 import type { RecordedTransaction } from '../steps.ts';
@@ -36,7 +36,7 @@ interface Register {
   writers: number[];
 }
 
-export class RwRegisters {
+export class RwRegisterAnalysis {
   readonly anomalies: FoundAnomaly[] = [];
   readonly isCommitted: Uint8Array;
   hasTotalOrder = true;
@@ -58,7 +58,7 @@ export class RwRegisters {
   private registerOf(key: string): Register {
     let register = this.registers.get(key);
     if (!register) {
-      const first = firstUnder(this.initialState, key) ?? null;
+      const first = initialValueFor(this.initialState, key) ?? null;
       const versions = new Map([[valueKeyOf(first), versionBy(NOBODY)]]);
       this.registers.set(key, (register = { versions, unwritten: new Map(), writers: [] }));
     }
@@ -162,11 +162,11 @@ export class RwRegisters {
         const { writer, isFinalWrite, readers, readersThatWrote } = version;
         if (!isFinalWrite || readers.length === 0) continue;
         if (writer === NOBODY) {
-          for (const reader of readers) row.addEdgesToSuffix(reader, KIND.rw);
+          for (const reader of readers) row.addEdgesToSuffix(reader, EDGE_KIND.rw);
           continue;
         }
         const next = new RangeEdges(graph, readersThatWrote);
-        next.addEdgesToSuffix(writer, KIND.ww);
+        next.addEdgesToSuffix(writer, EDGE_KIND.ww);
         const known = readers.reduce(
           (first, reader) => Math.min(first, this.transactions[reader]!.completeIndex),
           this.transactions[writer]!.completeIndex,
@@ -176,10 +176,10 @@ export class RwRegisters {
           : writers.length;
         const own = new RangeEdges(graph, this.overwritersOf(version, byProcess));
         for (const reader of readers) {
-          graph.add(writer, reader, KIND.wr);
-          next.addEdgesToSuffix(reader, KIND.rw);
-          own.addEdgesToSuffix(reader, KIND.rwInSession);
-          row.addEdgesToSuffix(reader, KIND.rwInTime, later);
+          graph.add(writer, reader, EDGE_KIND.wr);
+          next.addEdgesToSuffix(reader, EDGE_KIND.rw);
+          own.addEdgesToSuffix(reader, EDGE_KIND.rwInSession);
+          row.addEdgesToSuffix(reader, EDGE_KIND.rwInTime, later);
         }
       }
     }

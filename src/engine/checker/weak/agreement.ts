@@ -26,14 +26,14 @@ export interface ConvergenceResult {
   readonly verdict: Verdict;
   /**
    * The number of operations that were checked. These are the acknowledged writes or, for
-   * `convergenceOfReads`, the final reads.
+   * `judgeConvergenceFromReads`, the final reads.
    */
   readonly checkedCount: number;
   /** Indices of the operations that prove a violation: the lost writes, or two final reads that disagree. */
   readonly operations: readonly number[];
 }
 
-export function convergenceOfReplicas(
+export function judgeConvergenceFromReplicas(
   records: readonly OperationRecord[],
   { due, converged, forgotten }: ReplicaConvergence,
 ): Readonly<Record<'eventual' | 'strong-eventual', ConvergenceResult>> {
@@ -58,7 +58,7 @@ export function convergenceOfReplicas(
  * Checks convergence from reads alone: once all writes to a key have ended, every session's last read of it must agree.
  * Reports the first two reads that differ.
  */
-export function convergenceOfReads(records: readonly OperationRecord[]): ConvergenceResult {
+export function judgeConvergenceFromReads(records: readonly OperationRecord[]): ConvergenceResult {
   const written = new Map<string, number>();
   for (const { service, op, outcome, finishedIndex } of records) {
     if (op.f === 'read' || outcome === 'failed') continue;

@@ -4,12 +4,12 @@
  * exists.
  */
 
-import type { EdgeWhy } from '../verdict.ts';
+import type { EdgeReason } from '../verdict.ts';
 
 export interface OrderEdge {
   readonly from: number;
   readonly to: number;
-  readonly why: EdgeWhy;
+  readonly why: EdgeReason;
   /**
    * For a write-write edge, the read that forces this order. That read comes after `from`, but
    * returned the value that `to` wrote.
@@ -32,7 +32,7 @@ export interface EdgeCycle {
 
 const MAX_START_NODES = 64;
 
-export class Graph {
+export class OrderGraph {
   private readonly nodeCount: number;
   private readonly edges: readonly OrderEdge[];
   /** `edgesByNode` holds indexes into `edges`, grouped by node. `edgeOffsets` is where each node's group starts. */
@@ -76,7 +76,7 @@ export class Graph {
 }
 
 /** Finds a short cycle, or returns null. Node -1 is the initial state, so any edge into it counts as a cycle. */
-export function contradictionIn(size: number, edges: readonly OrderEdge[]): EdgeCycle | null {
+export function findOrderCycle(size: number, edges: readonly OrderEdge[]): EdgeCycle | null {
   const first = edges.find(({ to }) => to < 0);
   const cycle = first ? [first] : cycleIn(size, edges);
   return cycle && { edges, cycle };
@@ -85,7 +85,7 @@ export function contradictionIn(size: number, edges: readonly OrderEdge[]): Edge
 function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[] | null {
   const clear = new Uint8Array(size);
   const clearSorted = (some: readonly OrderEdge[]): void => {
-    for (const node of new Graph(size, some).topologicalOrder()) clear[node] = 1;
+    for (const node of new OrderGraph(size, some).topologicalOrder()) clear[node] = 1;
   };
   const isLeft = ({ from, to }: OrderEdge): boolean => !clear[from] && !clear[to];
   clearSorted(edges);
@@ -95,20 +95,20 @@ function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[
   clearSorted(left.map((edge) => ({ ...edge, from: edge.to, to: edge.from })));
   const core = left.filter(isLeft);
   if (core.length === 0) return null;
-  const graph = new Graph(size, core);
+  const graph = new OrderGraph(size, core);
   let shortest = null as readonly OrderEdge[] | null;
   for (const start of [...new Set(core.map(({ from }) => from))].slice(0, MAX_START_NODES)) {
-    shortest = path(graph, start, start, shortest?.length ?? Infinity) ?? shortest;
+    shortest = shortestPath(graph, start, start, shortest?.length ?? Infinity) ?? shortest;
     if (shortest?.length === 2) break;
   }
   if (shortest) return shortest;
   // No node tried so far is on a cycle. But every node in `core` leads to a cycle, so follow its edges.
   const start = nodeOnCycle(graph, core[0]!.from);
-  return path(graph, start, start);
+  return shortestPath(graph, start, start);
 }
 
 /** Finds a node on a cycle by following edges until one repeats. Every node must have a successor. */
-function nodeOnCycle(graph: Graph, start: number): number {
+function nodeOnCycle(graph: OrderGraph, start: number): number {
   const passed = new Set<number>();
   let at = start;
   while (!passed.has(at)) {
@@ -122,8 +122,8 @@ function nodeOnCycle(graph: Graph, start: number): number {
  * Returns the shortest non-empty path from `start` to `end` that has fewer than `below` edges, or
  * null if there is none.
  */
-export function path(
-  graph: Graph,
+export function shortestPath(
+  graph: OrderGraph,
   start: number,
   end: number,
   below = Infinity,

@@ -5,10 +5,10 @@
  */
 import type { OrderEdge } from './cycle.ts';
 import type { SessionChains } from './partial-order.ts';
-import type { Held, WeakModelTransaction } from './transactions.ts';
+import type { KeyValue, WeakModelTransaction } from './transactions.ts';
 
 /** The index of the imaginary transaction that wrote the initial values. */
-export const NOBODY = -1;
+export const INITIAL_WRITER = -1;
 
 /** A read of a value that another transaction wrote. */
 export interface ExternalRead {
@@ -28,7 +28,7 @@ export interface InvalidRead {
   readonly kind: 'thin-air' | 'intermediate' | 'own' | 'future';
   readonly reader: number;
   readonly key: string;
-  readonly value: Held;
+  readonly value: KeyValue;
   readonly writer: number | null;
 }
 
@@ -71,24 +71,27 @@ export class SessionDependencies implements SessionChains {
   readonly invalidReads: InvalidRead[] = [];
   ambiguousReadCount = 0;
   private readonly transactions: readonly WeakModelTransaction[];
-  private readonly writesByKeyAndValue = new Map<string, Map<Held, WrittenValue>>();
+  private readonly writesByKeyAndValue = new Map<string, Map<KeyValue, WrittenValue>>();
 
   constructor(transactions: readonly WeakModelTransaction[]) {
     this.transactions = transactions;
     this.transactionCount = transactions.length;
     this.sessionOf = new Int32Array(this.transactionCount).fill(-1);
     this.positionInSession = new Int32Array(this.transactionCount);
-    this.sessionPredecessor = new Int32Array(this.transactionCount).fill(NOBODY);
-    this.observedBy = new Int32Array(this.transactionCount).fill(NOBODY);
+    this.sessionPredecessor = new Int32Array(this.transactionCount).fill(INITIAL_WRITER);
+    this.observedBy = new Int32Array(this.transactionCount).fill(INITIAL_WRITER);
     transactions.forEach((_, by) => this.noteWrites(by));
     const sessions = new Map<number, number>();
     const happened: number[] = [];
     transactions.forEach(({ session, certain }, by) => {
       this.reads.push([]);
-      const last = sessions.get(session) ?? NOBODY;
+      const last = sessions.get(session) ?? INITIAL_WRITER;
       this.sessionPredecessor[by] = last;
       if (!certain) return;
-      this.appendToSession(by, last === NOBODY ? this.openSession() : this.sessionOf[last]!);
+      this.appendToSession(
+        by,
+        last === INITIAL_WRITER ? this.openSession() : this.sessionOf[last]!,
+      );
       sessions.set(session, by);
       happened.push(by);
     });
@@ -97,7 +100,7 @@ export class SessionDependencies implements SessionChains {
     for (const by of happened) {
       this.reads[by] = this.readsOf(by);
       for (const { writer } of this.reads[by]) {
-        if (writer === NOBODY || this.sessionOf[writer] !== -1) continue;
+        if (writer === INITIAL_WRITER || this.sessionOf[writer] !== -1) continue;
         this.appendToSession(writer, this.openSession());
         this.observedBy[writer] = by;
         happened.push(writer);
@@ -107,7 +110,7 @@ export class SessionDependencies implements SessionChains {
     this.edges = this.visibilityEdges();
   }
 
-  /** Returns the last of `writers` among their session's first `count` transactions, or `NOBODY` if there is none. */
+  /** Returns the last of `writers` among their session's first `count` transactions, or `INITIAL_WRITER` if there is none. */
   lastWriter({ writers }: SessionWrites, count: number): number {
     let low = 0;
     let high = writers.length;
@@ -116,7 +119,7 @@ export class SessionDependencies implements SessionChains {
       if (this.positionInSession[writers[middle]!]! < count) low = middle + 1;
       else high = middle;
     }
-    return low === 0 ? NOBODY : writers[low - 1]!;
+    return low === 0 ? INITIAL_WRITER : writers[low - 1]!;
   }
 
   /**
@@ -125,7 +128,9 @@ export class SessionDependencies implements SessionChains {
    */
   supportingTransactions(by: number): readonly number[] {
     const writers = this.reads[by]!.map(({ writer }) => writer);
-    return [...writers, this.observedBy[by]!].filter((transaction) => transaction !== NOBODY);
+    return [...writers, this.observedBy[by]!].filter(
+      (transaction) => transaction !== INITIAL_WRITER,
+    );
   }
 
   /** Returns all real-time edges. This takes quadratic time, so use it only for small histories. */
@@ -145,9 +150,9 @@ export class SessionDependencies implements SessionChains {
     this.reads.forEach((reads, to) => {
       if (this.sessionOf[to] === -1) return;
       for (const { writer } of reads)
-        if (writer !== NOBODY) edges.push({ from: writer, to, why: 'reads-from' });
+        if (writer !== INITIAL_WRITER) edges.push({ from: writer, to, why: 'reads-from' });
       const last = this.sessionPredecessor[to]!;
-      if (last !== NOBODY) edges.push({ from: last, to, why: 'session' });
+      if (last !== INITIAL_WRITER) edges.push({ from: last, to, why: 'session' });
     });
     return edges;
   }
@@ -178,7 +183,7 @@ export class SessionDependencies implements SessionChains {
   }
 
   private readsOf(reader: number): ExternalRead[] {
-    const own = new Map<string, Held>();
+    const own = new Map<string, KeyValue>();
     const reads: ExternalRead[] = [];
     for (const { f, key, value } of this.transactions[reader]!.accesses) {
       if (f === 'write') {
@@ -192,7 +197,7 @@ export class SessionDependencies implements SessionChains {
       if (own.has(key)) {
         if (own.get(key) !== value) flaw('own');
       } else if (write?.isWrittenTwice || (write && value === null)) this.ambiguousReadCount++;
-      else if (value === null) reads.push({ reader, key, writer: NOBODY });
+      else if (value === null) reads.push({ reader, key, writer: INITIAL_WRITER });
       else if (!write) flaw('thin-air');
       else if (write.writer === reader) flaw('future');
       else if (!write.isFinalWrite) flaw('intermediate');

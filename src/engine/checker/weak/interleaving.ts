@@ -8,9 +8,9 @@
  * have been placed. The state of the search is therefore just the progress of each session, and
  * only that is memoized. A read is placed as soon as it can be, because it cannot block anything.
  */
-import { Graph } from './cycle.ts';
+import { OrderGraph } from './cycle.ts';
 import type { OrderEdge } from './cycle.ts';
-import { NOBODY } from './dependencies.ts';
+import { INITIAL_WRITER } from './dependencies.ts';
 import type { SessionDependencies } from './dependencies.ts';
 
 /** A backtracking point: how many operations had been ordered so far, and the writes that could go next. */
@@ -20,10 +20,10 @@ interface ChoicePoint {
   nextChoice: number;
 }
 
-export class Interleaving {
+export class InterleavingSearch {
   steps = 0;
   private readonly dependencies: SessionDependencies;
-  private readonly successors: Graph;
+  private readonly successors: OrderGraph;
   private readonly unplacedPredecessors: Int32Array;
   private readonly sessionPositions: Int32Array;
   /** The transactions ordered so far. After a successful search, this is the order that it found. */
@@ -43,7 +43,7 @@ export class Interleaving {
   /** `edges` are the known ordering constraints, including reads-from. They must be acyclic. */
   constructor(dependencies: SessionDependencies, edges: readonly OrderEdge[]) {
     this.dependencies = dependencies;
-    this.successors = new Graph(dependencies.transactionCount, edges);
+    this.successors = new OrderGraph(dependencies.transactionCount, edges);
     this.unplacedPredecessors = new Int32Array(dependencies.transactionCount);
     for (const { to } of edges) this.unplacedPredecessors[to]!++;
     this.sessionPositions = new Int32Array(dependencies.sessions.length);
@@ -117,7 +117,7 @@ export class Interleaving {
   }
 
   private writer(key: string): number {
-    return this.placedWritersByKey.get(key)?.at(-1) ?? NOBODY;
+    return this.placedWritersByKey.get(key)?.at(-1) ?? INITIAL_WRITER;
   }
 
   private appendToOrder(next: number): void {

@@ -15,9 +15,9 @@
  * have no cycle. Causal convergence is what AWDIT calls CC. For single operations, the last two
  * levels are CCv and CC in Bouajjani et al. (POPL 2017).
  */
-import { contradictionIn } from './cycle.ts';
+import { findOrderCycle } from './cycle.ts';
 import type { EdgeCycle, OrderEdge } from './cycle.ts';
-import { NOBODY } from './dependencies.ts';
+import { INITIAL_WRITER } from './dependencies.ts';
 import type { SessionDependencies, ExternalRead } from './dependencies.ts';
 import { PartialOrder } from './partial-order.ts';
 
@@ -33,15 +33,15 @@ export type WeakIsolationLevel =
  */
 type Force = (seen: number, read: ExternalRead) => void;
 
-export function causality(dependencies: SessionDependencies): PartialOrder {
+export function happensBeforeOrder(dependencies: SessionDependencies): PartialOrder {
   return new PartialOrder(dependencies.transactionCount, dependencies, dependencies.edges);
 }
 
 /** Returns a cycle that rules out every commit order at `level`, or null if the level holds. */
-export function contradictionAt(
+export function findCycleAtLevel(
   level: WeakIsolationLevel,
   dependencies: SessionDependencies,
-  order = causality(dependencies),
+  order = happensBeforeOrder(dependencies),
 ): EdgeCycle | null {
   const { transactionCount, reads, edges } = dependencies;
   if (order.contradiction) return order.contradiction;
@@ -50,7 +50,8 @@ export function contradictionAt(
     if (seen === writer) return;
     const isNew =
       level === 'weak-causal' ? order.precedes(writer, seen) : !order.precedes(seen, writer);
-    if (writer === NOBODY || isNew) forced.push(overwritten(seen, writer, reader, edges.length));
+    if (writer === INITIAL_WRITER || isNew)
+      forced.push(overwriteEdge(seen, writer, reader, edges.length));
   };
   for (const mine of reads) {
     if (mine.length === 0) continue;
@@ -59,14 +60,14 @@ export function contradictionAt(
     else forceCausal(dependencies, order, mine, force);
   }
   if (forced.length === 0) return null;
-  return contradictionIn(transactionCount, [...edges, ...forced]);
+  return findOrderCycle(transactionCount, [...edges, ...forced]);
 }
 
 /**
  * Builds the edge "`seen` precedes `writer`". That order is forced because `seen` is visible to `reader`, yet `reader`
  * got the value that `writer` wrote.
  */
-export function overwritten(
+export function overwriteEdge(
   seen: number,
   writer: number,
   reader: number,
@@ -87,7 +88,7 @@ function forceReadCommitted(
 ): void {
   const later = new Map<string, ExternalRead>();
   for (const read of reads.toReversed()) {
-    if (read.writer !== NOBODY) {
+    if (read.writer !== INITIAL_WRITER) {
       for (const key of commonKeys(writtenKeys[read.writer]!, later))
         force(read.writer, later.get(key)!);
     }
@@ -107,15 +108,17 @@ function forceReadAtomic(
     const same = byKey.get(read.key);
     if (same) same.push(read);
     else byKey.set(read.key, [read]);
-    if (last === NOBODY) continue;
+    if (last === INITIAL_WRITER) continue;
     const own = writes
       .get(read.key)
       ?.find((sessionWrites) => sessionWrites.session === sessionOf[last]);
-    const writer = own ? dependencies.lastWriter(own, positionInSession[last]! + 1) : NOBODY;
-    if (writer !== NOBODY) force(writer, read);
+    const writer = own
+      ? dependencies.lastWriter(own, positionInSession[last]! + 1)
+      : INITIAL_WRITER;
+    if (writer !== INITIAL_WRITER) force(writer, read);
   }
   for (const seen of new Set(reads.map(({ writer }) => writer))) {
-    if (seen === NOBODY) continue;
+    if (seen === INITIAL_WRITER) continue;
     for (const key of commonKeys(writtenKeys[seen]!, byKey)) {
       for (const read of byKey.get(key)!) force(seen, read);
     }
@@ -138,7 +141,7 @@ function forceCausal(
         sessionWrites,
         order.clockEntry(read.reader, sessionWrites.session),
       );
-      if (writer !== NOBODY) force(writer, read);
+      if (writer !== INITIAL_WRITER) force(writer, read);
     }
   }
 }

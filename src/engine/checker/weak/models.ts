@@ -7,18 +7,18 @@
  * they imply. Only sequential consistency may need a search, which has a step budget.
  */
 import { sum } from 'd3-array';
-import { Graph, path } from './cycle.ts';
+import { OrderGraph, shortestPath } from './cycle.ts';
 import type { EdgeCycle } from './cycle.ts';
-import { SessionDependencies, NOBODY } from './dependencies.ts';
-import { Interleaving } from './interleaving.ts';
-import { causality, contradictionAt, overwritten } from './isolation.ts';
+import { SessionDependencies, INITIAL_WRITER } from './dependencies.ts';
+import { InterleavingSearch } from './interleaving.ts';
+import { happensBeforeOrder, findCycleAtLevel, overwriteEdge } from './isolation.ts';
 import type { ModelVerdict } from './judged.ts';
 import { PartialOrder } from './partial-order.ts';
 import { independentPartsOf } from './parts.ts';
-import { subHistory, proofOf, proofOfFlaw, reindexProof } from './proof.ts';
+import { subHistory, minimalProofOf, proofOfInvalidRead, reindexProof } from './proof.ts';
 import type { ModelProof } from './proof.ts';
 import type { WeakModelTransaction } from './transactions.ts';
-import { contradictionOfViews, saturateEdges } from './views.ts';
+import { findCycleInSessionViews, saturateEdges } from './views.ts';
 
 /**
  * The weak consistency models. They are listed strongest first, so that a caller can skip the
@@ -57,7 +57,7 @@ interface HistoryPart {
   readonly order: PartialOrder | null;
 }
 
-export class WeakModels {
+export class WeakModelChecker {
   private readonly ambiguousReadCount: number;
   private readonly transactions: readonly WeakModelTransaction[];
   private readonly parts: readonly HistoryPart[];
@@ -70,7 +70,7 @@ export class WeakModels {
       const own = positions.map((position) => transactions[position]!);
       const dependencies = new SessionDependencies(own);
       const isTooLarge = own.length * dependencies.sessions.length > MAX_CLOCK_ENTRIES;
-      const order = isTooLarge ? null : causality(dependencies);
+      const order = isTooLarge ? null : happensBeforeOrder(dependencies);
       return { positions, transactions: own, dependencies, order };
     });
     this.ambiguousReadCount = sum(this.parts, (part) => part.dependencies.ambiguousReadCount);
@@ -79,7 +79,7 @@ export class WeakModels {
   proofOfFlaw(): ModelProof | null {
     for (const { positions, dependencies } of this.parts) {
       const [flaw] = dependencies.invalidReads;
-      if (flaw) return reindexProof(proofOfFlaw(flaw), positions);
+      if (flaw) return reindexProof(proofOfInvalidRead(flaw), positions);
     }
     return null;
   }
@@ -98,7 +98,7 @@ export class WeakModels {
       const left = subHistory(transactions, places);
       const found = contradictionInTime(new SessionDependencies(left));
       if (found) {
-        const proof = reindexProof(proofOf(left, found, contradictionInTime), places);
+        const proof = reindexProof(minimalProofOf(left, found, contradictionInTime), places);
         return reindexProof(proof, positions);
       }
       const more = new Set(
@@ -117,16 +117,16 @@ export class WeakModels {
     const { positions, transactions, dependencies } = this.partOf(read);
     const { edges, transactionCount } = dependencies;
     const [reader, from, seen] = [read, returned, expected].map((at) => positions.indexOf(at));
-    const graph = new Graph(transactionCount, edges);
-    const between = from === NOBODY ? [] : path(graph, from!, seen!);
+    const graph = new OrderGraph(transactionCount, edges);
+    const between = from === INITIAL_WRITER ? [] : shortestPath(graph, from!, seen!);
     // Proving the read stale needs a dependency path `returned` → `expected` → `read`. Without one, look for another
     // anomaly, such as a value that was never written.
-    if (!between || !path(graph, seen!, reader!)) return this.proofOfFlaw();
-    const old = overwritten(seen!, from!, reader!, edges.length);
+    if (!between || !shortestPath(graph, seen!, reader!)) return this.proofOfFlaw();
+    const old = overwriteEdge(seen!, from!, reader!, edges.length);
     const contradiction = { edges: [...edges, old], cycle: [old, ...between] };
     const judge = (fewer: SessionDependencies): EdgeCycle | null =>
-      contradictionAt('weak-causal', fewer);
-    return reindexProof(proofOf(transactions, contradiction, judge), positions);
+      findCycleAtLevel('weak-causal', fewer);
+    return reindexProof(minimalProofOf(transactions, contradiction, judge), positions);
   }
 
   /**
@@ -135,7 +135,7 @@ export class WeakModels {
    */
   judge(model: WeakModel, few: readonly number[] = []): ModelVerdict {
     const judge = (fewer: SessionDependencies): EdgeCycle | null => {
-      const left = contradictionOf(model, fewer, causality(fewer), PROOF_BUDGET);
+      const left = contradictionOf(model, fewer, happensBeforeOrder(fewer), PROOF_BUDGET);
       return left === 'budget' ? null : left;
     };
     const violated = (proof: ModelProof): ModelVerdict => ({
@@ -145,14 +145,15 @@ export class WeakModels {
     });
     const those = subHistory(this.transactions, few);
     const among = judge(new SessionDependencies(those));
-    if (among) return violated(reindexProof(proofOf(those, among, judge), few));
+    if (among) return violated(reindexProof(minimalProofOf(those, among, judge), few));
     let why: ModelVerdict['why'] = this.ambiguousReadCount > 0 ? 'undecided' : null;
     for (const { positions, transactions, dependencies, order } of this.parts) {
       const [flaw] = dependencies.invalidReads;
-      if (flaw) return violated(reindexProof(proofOfFlaw(flaw), positions));
+      if (flaw) return violated(reindexProof(proofOfInvalidRead(flaw), positions));
       const found = order && contradictionOf(model, dependencies, order, this.stepBudget);
       if (!order || found === 'budget') why = 'budget';
-      else if (found) return violated(reindexProof(proofOf(transactions, found, judge), positions));
+      else if (found)
+        return violated(reindexProof(minimalProofOf(transactions, found, judge), positions));
     }
     return { verdict: why === null ? 'ok' : 'unknown', why, proof: null };
   }
@@ -182,18 +183,18 @@ function contradictionOf(
   switch (model) {
     case 'causal':
     case 'pram':
-      return contradictionOfViews(model, dependencies, order);
+      return findCycleInSessionViews(model, dependencies, order);
     case 'sequential':
       // Check causal convergence first: it is cheap, and sequential consistency cannot hold without it.
       return (
-        contradictionAt('causal-convergence', dependencies, order) ??
+        findCycleAtLevel('causal-convergence', dependencies, order) ??
         noInterleaving(dependencies, order, budget)
       );
     case 'causal-convergence':
     case 'weak-causal':
     case 'read-atomic':
     case 'read-committed':
-      return contradictionAt(model, dependencies, order);
+      return findCycleAtLevel(model, dependencies, order);
   }
 }
 
@@ -205,10 +206,10 @@ function noInterleaving(
   const { transactionCount, edges } = dependencies;
   // Try a short search for a valid order first. It usually succeeds, which avoids the slower `saturateEdges`.
   const quickBudget = Math.min(budget, transactionCount + QUICK_BUDGET);
-  if (new Interleaving(dependencies, edges).search(quickBudget) === true) return null;
+  if (new InterleavingSearch(dependencies, edges).search(quickBudget) === true) return null;
   const found = saturateEdges(dependencies, order);
   if ('contradiction' in found) return found.contradiction;
-  const isThere = new Interleaving(dependencies, found.edges).search(budget);
+  const isThere = new InterleavingSearch(dependencies, found.edges).search(budget);
   if (isThere === null) return 'budget';
   return isThere ? null : { edges, cycle: [] };
 }

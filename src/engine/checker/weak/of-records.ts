@@ -3,9 +3,9 @@
  * operation id. Failed operations and unanswered reads become empty transactions.
  */
 import type { OperationRecord } from '../../history/history.ts';
-import { INITIAL } from '../../model.ts';
+import { INITIAL_VERSION_ID } from '../../model.ts';
 import type { VersionId } from '../../model.ts';
-import type { TransactionAccess, Held, WeakModelTransaction } from './transactions.ts';
+import type { TransactionAccess, KeyValue, WeakModelTransaction } from './transactions.ts';
 
 export function transactionsOfRecords(records: readonly OperationRecord[]): WeakModelTransaction[] {
   return records.map((record) => {
@@ -44,4 +44,4 @@ function accessesOf({
   }
 }
 
-const held = (version: VersionId): Held => (version === INITIAL ? null : version);
+const held = (version: VersionId): KeyValue => (version === INITIAL_VERSION_ID ? null : version);

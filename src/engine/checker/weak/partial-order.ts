@@ -2,7 +2,7 @@
  * A partial order of transactions, stored as one vector clock per node so that `precedes` takes
  * constant time. If the given edges form a cycle, that cycle is stored in `contradiction` instead.
  */
-import { Graph, contradictionIn } from './cycle.ts';
+import { OrderGraph, findOrderCycle } from './cycle.ts';
 import type { EdgeCycle, OrderEdge } from './cycle.ts';
 
 export class PartialOrder {
@@ -18,12 +18,12 @@ export class PartialOrder {
     { sessions, sessionOf, positionInSession }: SessionChains,
     edges: readonly OrderEdge[],
   ) {
-    const graph = new Graph(size, edges);
+    const graph = new OrderGraph(size, edges);
     const order = graph.topologicalOrder();
     this.sessionOf = sessionOf;
     this.positionInSession = positionInSession;
     this.sessionCount = sessions.length;
-    this.contradiction = order.length < size ? contradictionIn(size, edges) : null;
+    this.contradiction = order.length < size ? findOrderCycle(size, edges) : null;
     this.vectorClocks = new Int32Array(this.contradiction ? 0 : size * this.sessionCount);
     if (this.contradiction) return;
     for (const from of order) graph.forEachEdgeFrom(from, (to) => this.mergeClock(to, from));

@@ -3,11 +3,11 @@
  * that a dependency cycle involves, and drops transactions for as long as the remaining
  * transactions still violate the model.
  */
-import { Graph, path } from './cycle.ts';
+import { OrderGraph, shortestPath } from './cycle.ts';
 import type { EdgeCycle, OrderEdge } from './cycle.ts';
-import { SessionDependencies, NOBODY } from './dependencies.ts';
+import { SessionDependencies, INITIAL_WRITER } from './dependencies.ts';
 import type { InvalidRead } from './dependencies.ts';
-import type { Held, WeakModelTransaction } from './transactions.ts';
+import type { KeyValue, WeakModelTransaction } from './transactions.ts';
 
 /** Checks part of a history against a consistency model. Returns a dependency cycle, or null if the model holds. */
 export type SubsetCheck = (dependencies: SessionDependencies) => EdgeCycle | null;
@@ -32,13 +32,13 @@ export interface ModelProof {
 /** Stop shrinking a proof once this many transactions have been rechecked, summed over all attempts. */
 const SHRINK_BUDGET = 1_000_000;
 
-export function proofOfFlaw({ kind, reader, writer }: InvalidRead): ModelProof {
+export function proofOfInvalidRead({ kind, reader, writer }: InvalidRead): ModelProof {
   const operations =
     writer === null || writer === reader ? [reader] : [reader, writer].toSorted(ascending);
   return { kind, operations, blame: reader, cycle: [], support: [] };
 }
 
-export function proofOf(
+export function minimalProofOf(
   transactions: readonly WeakModelTransaction[],
   contradiction: EdgeCycle,
   judge: SubsetCheck,
@@ -85,7 +85,7 @@ export function subHistory(
   transactions: readonly WeakModelTransaction[],
   members: readonly number[],
 ): WeakModelTransaction[] {
-  const written = new Map<string, Set<Held>>();
+  const written = new Map<string, Set<KeyValue>>();
   for (const member of members) {
     for (const { f, key, value } of transactions[member]!.accesses) {
       if (f === 'read') continue;
@@ -105,7 +105,7 @@ export function subHistory(
 
 /** Converts a proof's indices from a sub-history to the full history. Index `i` becomes `names[i]`. */
 export function reindexProof(proof: ModelProof, names: readonly number[]): ModelProof {
-  const name = (place: number): number => names[place] ?? NOBODY;
+  const name = (place: number): number => names[place] ?? INITIAL_WRITER;
   const edge = ({ from, to, why, reader, replaced }: OrderEdge): OrderEdge => ({
     from: name(from),
     to: name(to),
@@ -129,7 +129,7 @@ function membersOf(all: readonly WeakModelTransaction[], contradiction: EdgeCycl
   for (const { from, to, reader = to, replaced = to } of [...cycle, ...support]) {
     for (const member of [from, to, reader, replaced]) members.add(member);
   }
-  members.delete(NOBODY);
+  members.delete(INITIAL_WRITER);
   return [...members].toSorted(ascending);
 }
 
@@ -142,21 +142,21 @@ function withSupportingEdges(
   { edges, cycle }: EdgeCycle,
 ): { readonly cycle: readonly OrderEdge[]; readonly support: readonly OrderEdge[] } {
   const { observedBy } = new SessionDependencies(all);
-  const graphs = new Map<number, Graph>();
+  const graphs = new Map<number, OrderGraph>();
   const needed = new Set(cycle);
   const shown = new Set<number>();
   for (const { from, to, reader = to, rests } of needed) {
     for (const transaction of [from, to, reader]) {
-      const by = observedBy[transaction] ?? NOBODY;
-      if (by === NOBODY || shown.has(transaction)) continue;
+      const by = observedBy[transaction] ?? INITIAL_WRITER;
+      if (by === INITIAL_WRITER || shown.has(transaction)) continue;
       shown.add(transaction);
       needed.add({ from: transaction, to: by, why: 'reads-from' });
     }
     if (!rests) continue;
     let graph = graphs.get(rests.edges);
     if (!graph)
-      graphs.set(rests.edges, (graph = new Graph(all.length, edges.slice(0, rests.edges))));
-    for (const edge of path(graph, rests.from, rests.to) ?? []) needed.add(edge);
+      graphs.set(rests.edges, (graph = new OrderGraph(all.length, edges.slice(0, rests.edges))));
+    for (const edge of shortestPath(graph, rests.from, rests.to) ?? []) needed.add(edge);
   }
   return { cycle, support: without(needed, cycle) };
 }

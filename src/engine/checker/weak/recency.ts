@@ -1,7 +1,7 @@
 /** Checks bounded staleness, which limits how far a read may lag behind the latest write. */
 
 import type { HistoryEvent, OperationRecord } from '../../history/history.ts';
-import { INITIAL } from '../../model.ts';
+import { INITIAL_VERSION_ID } from '../../model.ts';
 import type { Micros, OperationId } from '../../model.ts';
 import { StalenessMeter } from '../staleness.ts';
 import type { Staleness } from '../staleness.ts';
@@ -11,12 +11,12 @@ import type { ModelProof } from './proof.ts';
  * The staleness limits for a read: it may miss at most `k` writes, and at most the time `t` may
  * have passed since the first missed write was acknowledged.
  */
-export interface Bounds {
+export interface StalenessBounds {
   readonly k: number;
   readonly t: Micros;
 }
 
-export interface Recency {
+export interface StalenessReport {
   readonly readCount: number;
   readonly worstStaleness: Staleness;
   /** The first read that exceeded the bounds, or null if none did. */
@@ -25,11 +25,11 @@ export interface Recency {
 
 type Lookup = (id: OperationId) => OperationRecord | undefined;
 
-export function recencyOf(
+export function checkBoundedStaleness(
   events: readonly HistoryEvent[],
   lookup: Lookup,
-  bounds: Bounds,
-): Recency {
+  bounds: StalenessBounds,
+): StalenessReport {
   const meter = new StalenessMeter();
   let readCount = 0;
   let worstStaleness: Staleness = { k: 0, t: 0 };
@@ -51,10 +51,11 @@ export function recencyOf(
  * Builds the proof that a read was stale. The proof consists of the read, the write whose value it
  * returned, and the earliest write that it missed.
  */
-export function proofOfLag(records: readonly OperationRecord[], read: number): ModelProof {
+export function proofOfStaleRead(records: readonly OperationRecord[], read: number): ModelProof {
   const { seen, op, service, invokedIndex } = records[read]!;
   const writer = records.findIndex(({ id }) => id === seen!.id);
-  const since = seen!.id === INITIAL ? -Infinity : (records[writer]?.finishedIndex ?? Infinity);
+  const since =
+    seen!.id === INITIAL_VERSION_ID ? -Infinity : (records[writer]?.finishedIndex ?? Infinity);
   const missed = records
     .map((record, position) => ({ record, position }))
     .filter(({ record }) => record.op.f !== 'read' && record.outcome === 'ok')
@@ -79,7 +80,7 @@ export function proofOfLag(records: readonly OperationRecord[], read: number): M
   };
 }
 
-export function concurrentPairs(records: readonly OperationRecord[]): number {
+export function countConcurrentPairs(records: readonly OperationRecord[]): number {
   const open = new Map<string, { readonly end: number; readonly writes: boolean }[]>();
   let pairs = 0;
   for (const { service, op, invokedIndex, finishedIndex } of records) {

@@ -1,9 +1,9 @@
 import type { ModelVerdict } from './judged.ts';
-import { WeakModels } from './models.ts';
+import { WeakModelChecker } from './models.ts';
 import type { WeakModelTransaction } from './transactions.ts';
 
 /** Results for read committed (`rc`), read atomic (`ra`) and causal consistency (`cc`). */
-export interface TransactionsJudged {
+export interface WeakIsolationVerdicts {
   readonly rc: ModelVerdict;
   readonly ra: ModelVerdict;
   readonly cc: ModelVerdict;
@@ -11,8 +11,8 @@ export interface TransactionsJudged {
 
 export function judgeTransactions(
   transactions: readonly WeakModelTransaction[],
-): TransactionsJudged {
-  const models = new WeakModels(transactions);
+): WeakIsolationVerdicts {
+  const models = new WeakModelChecker(transactions);
   return {
     rc: models.judge('read-committed'),
     ra: models.judge('read-atomic'),

@@ -4,12 +4,12 @@
  */
 
 /** The value of a key. Null stands for the initial value. */
-export type Held = number | string | null;
+export type KeyValue = number | string | null;
 
 export interface TransactionAccess {
   readonly f: 'read' | 'write';
   readonly key: string;
-  readonly value: Held;
+  readonly value: KeyValue;
 }
 
 export interface WeakModelTransaction {
@@ -33,7 +33,7 @@ export interface WeakModelTransaction {
 export type RecordedSessions = readonly (readonly (readonly (readonly [
   f: 'r' | 'w',
   key: number | string,
-  value: Held,
+  value: KeyValue,
 ])[])[])[];
 
 export function transactionsOf(sessions: RecordedSessions): WeakModelTransaction[] {

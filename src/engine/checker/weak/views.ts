@@ -14,11 +14,11 @@
  * TPDS 2016). For all reads together it can only prove a violation (Zennou et al., CAV 2019), so if
  * it finds no cycle, interleaving.ts searches further.
  */
-import { contradictionIn } from './cycle.ts';
+import { findOrderCycle } from './cycle.ts';
 import type { EdgeCycle, OrderEdge } from './cycle.ts';
-import { NOBODY } from './dependencies.ts';
+import { INITIAL_WRITER } from './dependencies.ts';
 import type { SessionDependencies, ExternalRead, SessionWrites } from './dependencies.ts';
-import { causality, overwritten } from './isolation.ts';
+import { happensBeforeOrder, overwriteEdge } from './isolation.ts';
 import { PartialOrder } from './partial-order.ts';
 import { SessionView } from './view.ts';
 
@@ -28,10 +28,10 @@ export type SaturatedOrder =
   | { readonly edges: readonly OrderEdge[] };
 
 /** Looks for a session whose reads fit no order of the writes. Returns the cycle that proves it, or null. */
-export function contradictionOfViews(
+export function findCycleInSessionViews(
   memory: 'causal' | 'pram',
   dependencies: SessionDependencies,
-  happened = causality(dependencies),
+  happened = happensBeforeOrder(dependencies),
 ): EdgeCycle | null {
   if (memory === 'causal' && happened.contradiction) return happened.contradiction;
   let pipeline: SharedOrder | null = null;
@@ -46,10 +46,10 @@ export function contradictionOfViews(
         continue;
       }
     }
-    pipeline ??= pipelined(dependencies);
+    pipeline ??= sharedPramOrder(dependencies);
     if (pipeline.order.contradiction) return pipeline.order.contradiction;
     const own = reads.flatMap(({ writer, reader: to }): OrderEdge[] =>
-      writer === NOBODY ? [] : [{ from: writer, to, why: 'reads-from' }],
+      writer === INITIAL_WRITER ? [] : [{ from: writer, to, why: 'reads-from' }],
     );
     const found = contradictionOfView(dependencies, pipeline, reads, own);
     if (found) return found;
@@ -66,7 +66,7 @@ interface SharedOrder {
  * Returns the order on which all sessions agree under PRAM: the operations of each session stay in
  * order, and an update follows the write that it read.
  */
-export function pipelined(dependencies: SessionDependencies): SharedOrder {
+export function sharedPramOrder(dependencies: SessionDependencies): SharedOrder {
   const { transactionCount, writtenKeys, reads } = dependencies;
   const edges = dependencies.edges.filter(
     ({ from, to, why }) =>
@@ -81,7 +81,8 @@ function readsUntil(
   last: number,
 ): readonly ExternalRead[] {
   const found: ExternalRead[] = [];
-  for (let by = last; by !== NOBODY; by = sessionPredecessor[by]!) found.push(...reads[by]!);
+  for (let by = last; by !== INITIAL_WRITER; by = sessionPredecessor[by]!)
+    found.push(...reads[by]!);
   return found.toReversed();
 }
 
@@ -100,15 +101,15 @@ function contradictionOfView(
       const clock = view.clockOf(reader);
       for (const sessionWrites of dependencies.writes.get(key) ?? []) {
         const seen = dependencies.lastWriter(sessionWrites, clock[sessionWrites.session]!);
-        if (seen === NOBODY || seen === writer || view.hasCycle) continue;
-        const edge = overwritten(seen, writer, reader, edges.length + view.edges.length);
-        if (writer === NOBODY) view.recordContradiction(edge);
+        if (seen === INITIAL_WRITER || seen === writer || view.hasCycle) continue;
+        const edge = overwriteEdge(seen, writer, reader, edges.length + view.edges.length);
+        if (writer === INITIAL_WRITER) view.recordContradiction(edge);
         else if (!view.precedes(seen, writer)) view.add(edge);
       }
     }
   }
   return view.hasCycle
-    ? contradictionIn(dependencies.transactionCount, [...edges, ...view.edges])
+    ? findOrderCycle(dependencies.transactionCount, [...edges, ...view.edges])
     : null;
 }
 
@@ -133,10 +134,10 @@ export function saturateEdges(
         .map((sessionWrites) =>
           dependencies.lastWriter(sessionWrites, order.clockEntry(reader, sessionWrites.session)),
         )
-        .filter((other) => other !== NOBODY && other !== writer);
+        .filter((other) => other !== INITIAL_WRITER && other !== writer);
       for (const other of foremost(seen, (a, b) => order.precedes(b, a))) {
-        if (writer !== NOBODY && order.precedes(other, writer)) continue;
-        forced.push(overwritten(other, writer, reader, edges.length));
+        if (writer !== INITIAL_WRITER && order.precedes(other, writer)) continue;
+        forced.push(overwriteEdge(other, writer, reader, edges.length));
       }
       const next = all
         .map((sessionWrites) => nextWriter(sessionWrites, writer, order))
@@ -173,7 +174,7 @@ function nextWriter(
   writer: number,
   order: PartialOrder,
 ): number | undefined {
-  if (writer === NOBODY) return writers[0];
+  if (writer === INITIAL_WRITER) return writers[0];
   let low = 0;
   let high = writers.length;
   while (low < high) {
@@ -193,6 +194,6 @@ function antiDependencyEdge(
   next: number,
   edges: number,
 ): OrderEdge {
-  const rests = writer === NOBODY ? {} : { rests: { from: writer, to: next, edges } };
+  const rests = writer === INITIAL_WRITER ? {} : { rests: { from: writer, to: next, edges } };
   return { from: reader, to: next, why: 'overwrite', replaced: writer, ...rests };
 }

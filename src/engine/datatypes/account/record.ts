@@ -5,7 +5,7 @@
  */
 import type { Change, Content, Json, OperationId } from '../../model.ts';
 import { actionFieldsOf } from '../record.ts';
-import type { ChangeContext, Kind, ChangeResult } from '../record.ts';
+import type { ChangeContext, DataKind, ChangeResult } from '../record.ts';
 
 /**
  * The status of a debit or credit on an account. `held` means that the amount is reserved until the transaction's
@@ -102,7 +102,7 @@ function resultOf(content: Content, id: OperationId, request: Change): ChangeRes
 }
 
 /** Applies a change without deduplication: a retry takes effect again, unless it would overdraw the account. */
-const changeWithoutDeduplication: Kind['change'] = (seen, request, at) => {
+const changeWithoutDeduplication: DataKind['change'] = (seen, request, at) => {
   const account = accountOf(seen);
   const first = postingOf(account, at.id ?? 0);
   if (first?.status !== 'done' || account.balance + first.amount < 0)
@@ -112,7 +112,7 @@ const changeWithoutDeduplication: Kind['change'] = (seen, request, at) => {
 };
 
 /** Injected bug: the account does not deduplicate retries, so each retry changes the balance again. */
-const forgetsIds: Partial<Kind> = {
+const forgetsIds: Partial<DataKind> = {
   change: (seen, request, at) => {
     const { balance, postings } = accountOf(seen);
     const otherPostings = postings.filter(({ id }) => id !== at.id);
@@ -121,7 +121,7 @@ const forgetsIds: Partial<Kind> = {
 };
 
 /** Injected bug: an undo that arrives before the debit or credit it cancels is ignored. */
-const forgetsUndos: Partial<Kind> = {
+const forgetsUndos: Partial<DataKind> = {
   change: (seen, request, at) => {
     const undo = actionFieldsOf(request, 'undo');
     const isEarly = undo && !postingOf(accountOf(seen), Number(undo['of']));
@@ -129,7 +129,7 @@ const forgetsUndos: Partial<Kind> = {
   },
 };
 
-export const account: Kind = {
+export const accountKind: DataKind = {
   name: 'account',
   // Clients have no actions on an account. Only other services can call it.
   acts: [],
@@ -147,7 +147,7 @@ export const account: Kind = {
  * Returns how much money the account holder spent out of incoming payments that were later
  * cancelled, measured as the largest resulting overdraft in rupees.
  */
-export function spentOfCancelled({ postings }: Account, opening: number): number {
+export function overdraftFromCancelledCredits({ postings }: Account, opening: number): number {
   let balance = opening;
   let cancelled = 0;
   let spent = 0;

@@ -3,11 +3,11 @@
  * without reading it first.
  */
 import type { Content } from '../../model.ts';
-import type { Kind } from '../record.ts';
+import type { DataKind } from '../record.ts';
 
 const max = (a: Content, b: Content): Content => ({ data: Math.max(a.data!, b.data!) });
 
-export const board: Kind = {
+export const noticeBoardKind: DataKind = {
   name: 'board',
   initial: (data) => ({ data }),
   change: (_, change) => (change.kind === 'act' ? null : { data: change.amount }),

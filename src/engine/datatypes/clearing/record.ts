@@ -6,7 +6,7 @@
  */
 import type { Content, Json, Micros, OperationId } from '../../model.ts';
 import { actionFieldsOf } from '../record.ts';
-import type { Kind } from '../record.ts';
+import type { DataKind } from '../record.ts';
 
 interface ClearedTransfer {
   readonly id: OperationId;
@@ -25,7 +25,7 @@ interface Clearing {
 /** NEFT, India's batched bank transfer system, settles every half hour (RBI, December 2019). */
 export const CLEARING_INTERVAL: Micros = 1_800_000_000;
 
-export const clearingOf = ({ data, is }: Content): Clearing =>
+export const clearingAccountOf = ({ data, is }: Content): Clearing =>
   (is as unknown as Clearing | undefined) ?? { balance: data ?? 0, postings: [] };
 const contentOf = (clearing: Clearing): Content => ({
   data: clearing.balance,
@@ -44,18 +44,19 @@ function settleBatch({ balance: before, postings: all }: Clearing, batch: Micros
   return { balance, postings };
 }
 
-const batches = (every: Micros): NonNullable<Kind['batches']> => ({
+const batches = (every: Micros): NonNullable<DataKind['batches']> => ({
   every,
-  first: (content) => clearingOf(content).postings.find(({ status }) => status === 'queued')?.id,
+  first: (content) =>
+    clearingAccountOf(content).postings.find(({ status }) => status === 'queued')?.id,
 });
 
-export const clearing: Kind = {
+export const clearingKind: DataKind = {
   name: 'clearing',
   acts: [],
   serves: ['order'],
   initial: (written) => contentOf({ balance: written, postings: [] }),
   change: (seen, request, { id = 0 }) => {
-    const { balance, postings } = clearingOf(seen);
+    const { balance, postings } = clearingAccountOf(seen);
     const batch = actionFieldsOf(request, 'batch');
     if (batch) return contentOf(settleBatch({ balance, postings }, Number(batch['at'])));
     const order = actionFieldsOf(request, 'order');
@@ -66,7 +67,7 @@ export const clearing: Kind = {
   },
   storedResult: (content, id, request) => {
     if (actionFieldsOf(request, 'batch')) return 'ok';
-    const status = clearingOf(content).postings.find((posting) => posting.id === id)?.status;
+    const status = clearingAccountOf(content).postings.find((posting) => posting.id === id)?.status;
     if (status === 'refused') return 'insufficient';
     return status === 'done' ? 'ok' : null;
   },

@@ -3,8 +3,14 @@
  * value that it sees, but concurrent decrements can drive the total below zero.
  */
 import type { Content, Json } from '../../model.ts';
-import type { RequestedChange, Kind } from '../record.ts';
-import { EMPTY, add, join, summed, total } from './state.ts';
+import type { RequestedChange, DataKind } from '../record.ts';
+import {
+  EMPTY_PN_COUNTER,
+  addToCounter,
+  joinCounters,
+  joinCountersBySumming,
+  counterTotal,
+} from './state.ts';
 import type { PnCounter } from './state.ts';
 
 export interface CounterState extends PnCounter {
@@ -13,18 +19,18 @@ export interface CounterState extends PnCounter {
 }
 
 export const counterStateOf = ({ data, is }: Content): CounterState =>
-  (is as unknown as CounterState | undefined) ?? { ...EMPTY, from: data ?? 0 };
-export const contentOf = (state: CounterState): Content => ({
-  data: state.from + total(state),
+  (is as unknown as CounterState | undefined) ?? { ...EMPTY_PN_COUNTER, from: data ?? 0 };
+export const counterContentOf = (state: CounterState): Content => ({
+  data: state.from + counterTotal(state),
   is: state as unknown as Json,
 });
 
 const joinContentsWith =
-  (merge: typeof join) =>
+  (merge: typeof joinCounters) =>
   (a: Content, b: Content): Content => {
     const state = counterStateOf(a);
     const other = counterStateOf(b);
-    return contentOf({ ...merge(state, other), from: state.from });
+    return counterContentOf({ ...merge(state, other), from: state.from });
   };
 
 /**
@@ -44,17 +50,17 @@ function missingFromCounter(
   return Math.max(0, least - (content.data ?? 0));
 }
 
-export const counter: Kind = {
+export const counterKind: DataKind = {
   name: 'counter',
-  initial: (written) => contentOf({ ...EMPTY, from: written }),
+  initial: (written) => counterContentOf({ ...EMPTY_PN_COUNTER, from: written }),
   change: (seen, change, { replica }) => {
     const state = counterStateOf(seen);
     if (change.kind === 'act') return null;
-    if (change.kind === 'pay' && state.from + total(state) < change.amount) return null;
+    if (change.kind === 'pay' && state.from + counterTotal(state) < change.amount) return null;
     const amount = change.kind === 'add' ? change.amount : -change.amount;
-    return contentOf({ ...state, ...add(state, replica, amount) });
+    return counterContentOf({ ...state, ...addToCounter(state, replica, amount) });
   },
-  join: joinContentsWith(join),
+  join: joinContentsWith(joinCounters),
   missing: missingFromCounter,
-  mistakes: { 'adds-when-merging': { join: joinContentsWith(summed) } },
+  mistakes: { 'adds-when-merging': { join: joinContentsWith(joinCountersBySumming) } },
 };

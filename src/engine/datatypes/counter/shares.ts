@@ -14,13 +14,13 @@
  * independent selling.
  */
 import type { Content, ReplicaId } from '../../model.ts';
-import { takenBy } from '../record.ts';
-import type { ReachablePeers, ChangeContext, Kind, ModeSwitchContext } from '../record.ts';
-import { gainOf, give, joinTransfers } from './transfers.ts';
+import { amountSubtractedBy } from '../record.ts';
+import type { ReachablePeers, ChangeContext, DataKind, ModeSwitchContext } from '../record.ts';
+import { netRightsReceived, recordRightsTransfer, joinTransfers } from './transfers.ts';
 import type { RightsTransfers } from './transfers.ts';
-import { contentOf, counter, counterStateOf } from './record.ts';
+import { counterContentOf, counterKind, counterStateOf } from './record.ts';
 import type { CounterState } from './record.ts';
-import { EMPTY, join, netOf, total } from './state.ts';
+import { EMPTY_PN_COUNTER, joinCounters, netChangeByReplica, counterTotal } from './state.ts';
 import type { PnCounter } from './state.ts';
 
 /** Counter snapshots that replicas exchange after a consistency mode switch, to learn how much stock is left. */
@@ -53,11 +53,11 @@ function remainingShareOf(
 ): number {
   const { from, versions, gifts } = state;
   if (versions && !hasAllSnapshots(versions)) return 0;
-  const atSwitch = versions ?? EMPTY;
-  const left = from + total(atSwitch);
+  const atSwitch = versions ?? EMPTY_PN_COUNTER;
+  const left = from + counterTotal(atSwitch);
   const part = Math.floor(left / replicaCount) + (replica < left % replicaCount ? 1 : 0);
-  const gain = gainOf(gifts, versions?.since ?? 0, replica);
-  return part + gain + netOf(state, replica) - netOf(atSwitch, replica);
+  const gain = netRightsReceived(gifts, versions?.since ?? 0, replica);
+  return part + gain + netChangeByReplica(state, replica) - netChangeByReplica(atSwitch, replica);
 }
 
 /**
@@ -67,7 +67,7 @@ function remainingShareOf(
  */
 function stockAvailableToLog(state: BoundedCounterState): number {
   const { from, log, versions } = state;
-  const left = from + total(state);
+  const left = from + counterTotal(state);
   if (!log || hasAllSnapshots(log)) return left;
   // The replicas' shares of the stock are computed from the snapshots in `versions`. If any is missing, the shares are
   // unknown, so sell nothing.
@@ -88,7 +88,7 @@ function joinSnapshots(
 ): SwitchSnapshots | undefined {
   if (!a || !b || a.since !== b.since) return (a?.since ?? -1) > (b?.since ?? -1) ? a : b;
   const of = [...new Set([...a.of, ...b.of])].sort((left, other) => left - other);
-  return { ...a, ...join(a, b), of };
+  return { ...a, ...joinCounters(a, b), of };
 }
 
 function withSnapshot(
@@ -107,15 +107,16 @@ const sellableStock = (content: Content, { replica, replicaCount }: ChangeContex
 };
 
 /** A bounded counter whose replicas keep their fixed shares, and never transfer spending rights. */
-export const shares: Kind = {
-  ...counter,
+export const fixedSharesKind: DataKind = {
+  ...counterKind,
   name: 'shares',
   shareOf: sellableStock,
   change: (seen, change, at) =>
-    takenBy(change) > Math.max(0, sellableStock(seen, at))
+    amountSubtractedBy(change) > Math.max(0, sellableStock(seen, at))
       ? null
-      : counter.change(seen, change, at),
-  limited: (seen, change) => (takenBy(change) > (seen.data ?? 0) ? null : { why: 'share-limit' }),
+      : counterKind.change(seen, change, at),
+  limited: (seen, change) =>
+    amountSubtractedBy(change) > (seen.data ?? 0) ? null : { why: 'share-limit' },
   join: (a, b) => {
     const ours = boundedStateOf(a);
     const theirs = boundedStateOf(b);
@@ -123,14 +124,14 @@ export const shares: Kind = {
     const log = joinSnapshots(ours.log, theirs.log);
     const gifts = joinTransfers(ours.gifts, theirs.gifts);
     const all = {
-      ...counterStateOf(counter.join!(a, b)),
+      ...counterStateOf(counterKind.join!(a, b)),
       ...(versions && { versions }),
       ...(log && { log }),
       ...(gifts && { gifts }),
     };
-    return contentOf(all);
+    return counterContentOf(all);
   },
-  move: (content, moving) => contentOf(withSnapshot(boundedStateOf(content), moving)),
+  move: (content, moving) => counterContentOf(withSnapshot(boundedStateOf(content), moving)),
 };
 
 /**
@@ -150,10 +151,10 @@ function rebalanceRights(
     })
     .filter(([, amount]) => amount > 0);
   if (amounts.length === 0) return null;
-  const gifts = give(state.gifts, state.versions?.since ?? 0, replica, amounts);
+  const gifts = recordRightsTransfer(state.gifts, state.versions?.since ?? 0, replica, amounts);
   const after: BoundedCounterState = { ...state, gifts };
-  return contentOf(after);
+  return counterContentOf(after);
 }
 
 /** A bounded counter whose replicas pass unused spending rights to reachable replicas that need them. */
-export const rights: Kind = { ...shares, tend: rebalanceRights };
+export const transferableSharesKind: DataKind = { ...fixedSharesKind, tend: rebalanceRights };

@@ -3,37 +3,42 @@
  * a merge takes the maximum per replica.
  */
 import type { ReplicaId } from '../../model.ts';
-import { countOf, greater, sumOf, sums } from '../record.ts';
-import type { Counts } from '../record.ts';
+import { countForReplica, maxCounts, totalOfCounts, addCounts } from '../record.ts';
+import type { ReplicaCounts } from '../record.ts';
 
 export interface PnCounter {
-  readonly up: Counts;
-  readonly down: Counts;
+  readonly up: ReplicaCounts;
+  readonly down: ReplicaCounts;
 }
 
-export const EMPTY: PnCounter = { up: [], down: [] };
+export const EMPTY_PN_COUNTER: PnCounter = { up: [], down: [] };
 
-export const add = ({ up, down }: PnCounter, replica: ReplicaId, amount: number): PnCounter =>
+export const addToCounter = (
+  { up, down }: PnCounter,
+  replica: ReplicaId,
+  amount: number,
+): PnCounter =>
   amount < 0
-    ? { up, down: sums(down, [[replica, -amount]]) }
-    : { up: sums(up, [[replica, amount]]), down };
+    ? { up, down: addCounts(down, [[replica, -amount]]) }
+    : { up: addCounts(up, [[replica, amount]]), down };
 
-export const join = (a: PnCounter, b: PnCounter): PnCounter => ({
-  up: greater(a.up, b.up),
-  down: greater(a.down, b.down),
+export const joinCounters = (a: PnCounter, b: PnCounter): PnCounter => ({
+  up: maxCounts(a.up, b.up),
+  down: maxCounts(a.down, b.down),
 });
 
 /**
  * Merges two counters incorrectly, for bug injection. It adds up both sides, so the changes that
  * they share are counted twice.
  */
-export const summed = (a: PnCounter, b: PnCounter): PnCounter => ({
-  up: sums(a.up, b.up),
-  down: sums(a.down, b.down),
+export const joinCountersBySumming = (a: PnCounter, b: PnCounter): PnCounter => ({
+  up: addCounts(a.up, b.up),
+  down: addCounts(a.down, b.down),
 });
 
-export const total = ({ up, down }: PnCounter): number => sumOf(up) - sumOf(down);
+export const counterTotal = ({ up, down }: PnCounter): number =>
+  totalOfCounts(up) - totalOfCounts(down);
 
 /** Returns one replica's increments minus its decrements. */
-export const netOf = ({ up, down }: PnCounter, replica: ReplicaId): number =>
-  countOf(up, replica) - countOf(down, replica);
+export const netChangeByReplica = ({ up, down }: PnCounter, replica: ReplicaId): number =>
+  countForReplica(up, replica) - countForReplica(down, replica);

@@ -4,8 +4,8 @@
  * receiver's rights grow.
  */
 import type { Micros, ReplicaId } from '../../model.ts';
-import { greater, sums } from '../record.ts';
-import type { Counts } from '../record.ts';
+import { maxCounts, addCounts } from '../record.ts';
+import type { ReplicaCounts } from '../record.ts';
 
 export interface RightsTransfers {
   /**
@@ -14,7 +14,7 @@ export interface RightsTransfers {
    */
   readonly since: Micros;
   /** The total spending rights transferred, for each (giver, receiver) pair of replicas. */
-  readonly given: Counts;
+  readonly given: ReplicaCounts;
 }
 
 /**
@@ -23,13 +23,13 @@ export interface RightsTransfers {
  */
 const PAIRS = 256;
 
-const givenSince = (transfers: RightsTransfers | undefined, since: Micros): Counts =>
+const givenSince = (transfers: RightsTransfers | undefined, since: Micros): ReplicaCounts =>
   transfers?.since === since ? transfers.given : [];
 
 /**
  * Returns the spending rights that a replica has received, minus the rights that it has given away.
  */
-export const gainOf = (
+export const netRightsReceived = (
   transfers: RightsTransfers | undefined,
   since: Micros,
   replica: ReplicaId,
@@ -43,14 +43,14 @@ export const gainOf = (
   );
 
 /** Records that `giver` has transferred spending rights. `amounts` lists each receiver and amount, in replica order. */
-export function give(
+export function recordRightsTransfer(
   transfers: RightsTransfers | undefined,
   since: Micros,
   giver: ReplicaId,
-  amounts: Counts,
+  amounts: ReplicaCounts,
 ): RightsTransfers {
   const more = amounts.map(([taker, amount]) => [giver * PAIRS + taker, amount] as const);
-  return { since, given: sums(givenSince(transfers, since), more) };
+  return { since, given: addCounts(givenSince(transfers, since), more) };
 }
 
 export function joinTransfers(
@@ -58,5 +58,5 @@ export function joinTransfers(
   b: RightsTransfers | undefined,
 ): RightsTransfers | undefined {
   if (!a || !b || a.since !== b.since) return (a?.since ?? -1) > (b?.since ?? -1) ? a : b;
-  return { since: a.since, given: greater(a.given, b.given) };
+  return { since: a.since, given: maxCounts(a.given, b.given) };
 }

@@ -3,12 +3,19 @@
  * other services, and the results of those calls select the next stage. All of a customer's
  * payments are stored under the key of that customer's account (`service:name`).
  */
-import { STEPS, ordinalOf, parentOperation } from '../../model.ts';
+import { CALL_IDS_PER_OPERATION, ordinalOf, parentOperation } from '../../model.ts';
 import type { Change, Content, ChangeFields, Json, Key, OperationId } from '../../model.ts';
-import { bankOf, actionFieldsOf, sizeLimit, stepId } from '../record.ts';
-import type { Call, Kind } from '../record.ts';
+import { bankOf, actionFieldsOf, sizeLimitExceeded, paymentStepId } from '../record.ts';
+import type { ServiceCall, DataKind } from '../record.ts';
 import type { FlowCall, FlowTable } from './table.ts';
-import { HASTY, ORDERS, SAGA, TERMINAL, TWO_PHASE, UPI_FLOW } from './tables.ts';
+import {
+  REFUND_ON_TIMEOUT_FLOW,
+  ORDER_OUTBOX_FLOW,
+  SAGA_FLOW,
+  CARD_TERMINAL_FLOW,
+  TWO_PHASE_COMMIT_FLOW,
+  UPI_FLOW,
+} from './tables.ts';
 
 /**
  * A multi-step payment and its progress. Do not reorder these fields, because that would change the
@@ -80,14 +87,20 @@ function openSteps({ calls, stages }: FlowTable, { stage, done }: Payment): read
   return steps.filter((step) => !done?.includes(step));
 }
 
-function callOf({ calls, stages }: FlowTable, payment: Payment, payer: Key, step: number): Call {
+function callOf(
+  { calls, stages }: FlowTable,
+  payment: Payment,
+  payer: Key,
+  step: number,
+): ServiceCall {
   const names = Object.keys(calls);
   const call = calls[names[step]!]!;
   const { delay, timeout, backoff = BACKOFF } = stages[payment.stage]!;
   const { act, of, amount = payment.amount } = call;
-  const fields = of === undefined ? { amount } : { of: stepId(payment.id, names.indexOf(of)) };
+  const fields =
+    of === undefined ? { amount } : { of: paymentStepId(payment.id, names.indexOf(of)) };
   return {
-    id: stepId(payment.id, step),
+    id: paymentStepId(payment.id, step),
     ...calleeOf(call, payer, payment.to),
     change: { kind: 'act', name: act, fields },
     stage: payment.stage,
@@ -131,7 +144,7 @@ function applyCallResult(table: FlowTable, seen: Content, result: ChangeFields):
   const payments = paymentsOf(seen);
   const call = Number(result['of']);
   const payment = paymentIn(seen, parentOperation(call));
-  const step = ordinalOf(call) % STEPS;
+  const step = ordinalOf(call) % CALL_IDS_PER_OPERATION;
   // Ignore a result that no payment is waiting for. For `pay-to`, return a rebuilt copy of the content, not `seen`
   // itself: the trace hashes of existing runs depend on that.
   if (!payment || !openSteps(table, payment).includes(step))
@@ -178,7 +191,7 @@ function change(table: FlowTable, seen: Content, asked: Change, id: OperationId)
  * Returns the properties that add the `pay-to` action, which starts a multi-step payment to a named
  * payee.
  */
-const payToProperties = ({ calls }: FlowTable): Partial<Kind> => ({
+const payToProperties = ({ calls }: FlowTable): Partial<DataKind> => ({
   acts: [
     {
       name: 'pay-to',
@@ -202,7 +215,7 @@ const payToProperties = ({ calls }: FlowTable): Partial<Kind> => ({
   }),
 });
 
-function flowKind(name: string, table: FlowTable): Kind {
+function flowKind(name: string, table: FlowTable): DataKind {
   const { stages, onCancel } = table;
   return {
     name,
@@ -210,7 +223,7 @@ function flowKind(name: string, table: FlowTable): Kind {
     ...(table.request === 'pay-to' ? payToProperties(table) : { only: ['pay'] }),
     initial: () => contentOf(table, []),
     change: (seen, asked, { id = 0 }) => change(table, seen, asked, id),
-    limited: () => sizeLimit(MAX_PAYMENTS),
+    limited: () => sizeLimitExceeded(MAX_PAYMENTS),
     storedResult: (content, id, asked) => {
       if (asked.kind === 'act' && asked.name !== 'pay-to') return 'ok';
       const payment = paymentIn(content, id);
@@ -228,31 +241,31 @@ function flowKind(name: string, table: FlowTable): Kind {
   };
 }
 
-const switchKind = (name: string, table: FlowTable): Kind => ({
+const switchKind = (name: string, table: FlowTable): DataKind => ({
   ...flowKind(name, table),
-  mistakes: { 'gives-back-on-silence': flowKind(name, HASTY) },
+  mistakes: { 'gives-back-on-silence': flowKind(name, REFUND_ON_TIMEOUT_FLOW) },
 });
 
-export const payments = switchKind('payments', UPI_FLOW);
-export const saga = switchKind('saga', SAGA);
-export const twoPhase = flowKind('two-phase', TWO_PHASE);
-export const orders = flowKind('orders', ORDERS);
+export const upiPaymentsKind = switchKind('payments', UPI_FLOW);
+export const sagaKind = switchKind('saga', SAGA_FLOW);
+export const twoPhaseCommitKind = flowKind('two-phase', TWO_PHASE_COMMIT_FLOW);
+export const orderOutboxKind = flowKind('orders', ORDER_OUTBOX_FLOW);
 
-export const terminal: Kind = {
-  ...flowKind('terminal', TERMINAL),
+export const cardTerminalKind: DataKind = {
+  ...flowKind('terminal', CARD_TERMINAL_FLOW),
   under: ({ limit: perPayment }) =>
     typeof perPayment === 'number'
       ? {
           change: flowKind('terminal', {
-            ...TERMINAL,
-            limit: { ...TERMINAL.limit, each: perPayment },
+            ...CARD_TERMINAL_FLOW,
+            limit: { ...CARD_TERMINAL_FLOW.limit, each: perPayment },
           }).change,
         }
       : {},
 };
 
 /** The data type for multi-step payments. It has no operations until the scenario supplies a state machine (`flow`). */
-export const flow: Kind = {
+export const customFlowKind: DataKind = {
   name: 'flow',
   initial: (data) => ({ data }),
   change: () => null,

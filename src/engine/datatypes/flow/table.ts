@@ -37,7 +37,7 @@ export interface FlowTable {
 }
 
 /** Returns true if `stage` is final, which means that it makes no calls. */
-export const hasEnded = ({ stages }: FlowTable, stage: string): boolean => !stages[stage]!.call;
+export const isFinalStage = ({ stages }: FlowTable, stage: string): boolean => !stages[stage]!.call;
 
 /** Returns true if this payment flow can undo a credit, as a saga does. */
 export const undoesCredit = ({ calls }: FlowTable): boolean =>

@@ -61,7 +61,7 @@ export const UPI_FLOW = {
  * A payment as a saga (Garcia-Molina and Salem 1987). If the credit times out, it is cancelled and then the debit is
  * refunded.
  */
-export const SAGA = {
+export const SAGA_FLOW = {
   ...UPI_FLOW,
   calls: { ...UPI_FLOW.calls, cancel },
   stages: {
@@ -75,13 +75,13 @@ export const SAGA = {
  * A deliberately buggy saga. On a timeout it refunds the payer without cancelling the payee's credit, so a lost reply
  * creates money.
  */
-export const HASTY: FlowTable = {
-  ...SAGA,
-  stages: { ...SAGA.stages, giving: { ...UPI_FLOW.stages.giving, onTimeout: 'returning' } },
+export const REFUND_ON_TIMEOUT_FLOW: FlowTable = {
+  ...SAGA_FLOW,
+  stages: { ...SAGA_FLOW.stages, giving: { ...UPI_FLOW.stages.giving, onTimeout: 'returning' } },
 };
 
 /** Two-phase commit (Gray 1978): both banks prepare before either commits, and then wait for the decision. */
-export const TWO_PHASE = {
+export const TWO_PHASE_COMMIT_FLOW = {
   ...TRANSFER,
   calls: {
     debit: { act: 'hold-to-take' },
@@ -112,20 +112,22 @@ export const TWO_PHASE = {
  * A stage of a payment between two banks, whether it runs as a UPI transfer, a saga or a two-phase
  * commit.
  */
-export type SwitchStage = keyof typeof SAGA.stages | keyof typeof TWO_PHASE.stages;
-export const isOver = (stage: SwitchStage): boolean => stage in ENDS;
+export type InterbankStage =
+  | keyof typeof SAGA_FLOW.stages
+  | keyof typeof TWO_PHASE_COMMIT_FLOW.stages;
+export const isFinalInterbankStage = (stage: InterbankStage): boolean => stage in ENDS;
 
 /**
  * The largest sale that a card terminal approves offline, in rupees. The Reserve Bank of India caps
  * offline sales at Rs 500 each and Rs 2,000 in total (August 2023).
  */
-export const FLOOR_LIMIT = 500;
+export const OFFLINE_SALE_LIMIT_RUPEES = 500;
 
 /**
  * The state machine of a card terminal that approves small sales offline. The shop bears the loss
  * if the bank later declines such a sale.
  */
-export const TERMINAL = {
+export const CARD_TERMINAL_FLOW = {
   request: 'pay',
   calls: { debit, refund },
   start: 'asking',
@@ -157,14 +159,14 @@ export const TERMINAL = {
     bounced: { reply: 'ok', atRisk: true },
     reversed: { reply: 'partition-limit' },
   },
-  limit: { each: FLOOR_LIMIT, total: 2000, onExceeded: 'reversing' },
+  limit: { each: OFFLINE_SALE_LIMIT_RUPEES, total: 2000, onExceeded: 'reversing' },
 } satisfies FlowTable;
 
 /**
  * An outbox for batched bank transfers (India's NEFT). It acknowledges a transfer at once, then retries it until it
  * gets a reply.
  */
-export const ORDERS: FlowTable = {
+export const ORDER_OUTBOX_FLOW: FlowTable = {
   request: 'pay',
   calls: { order: { act: 'order' } },
   start: 'accepted',

@@ -3,8 +3,8 @@
  * payment is lost, but concurrent payments can overdraw the wallet.
  */
 import type { Content, Json, OperationId, ReplicaId } from '../../model.ts';
-import { actionFieldsOf, sizeLimit, takenBy } from '../record.ts';
-import type { ChangeContext, Kind, Limited } from '../record.ts';
+import { actionFieldsOf, sizeLimitExceeded, amountSubtractedBy } from '../record.ts';
+import type { ChangeContext, DataKind, ExceededLimit } from '../record.ts';
 
 interface LedgerEntry {
   readonly id: OperationId;
@@ -59,7 +59,7 @@ const union = (a: readonly LedgerEntry[], b: readonly LedgerEntry[]): readonly L
 const has = (content: Content, id: OperationId | undefined): boolean =>
   ledgerOf(content).entries.some((entry) => entry.id === id);
 
-const change: Kind['change'] = (seen, request, { id = 0, replica }) => {
+const change: DataKind['change'] = (seen, request, { id = 0, replica }) => {
   const ledger = ledgerOf(seen);
   const withEntry = (amount: number, more?: Pick<LedgerEntry, 'undoes'>): Content =>
     contentOf({
@@ -85,12 +85,12 @@ const change: Kind['change'] = (seen, request, { id = 0, replica }) => {
  * report if the balance was sufficient and the ledger was not full.
  */
 const limitedBy =
-  (bound: Limited | null): NonNullable<Kind['limited']> =>
+  (bound: ExceededLimit | null): NonNullable<DataKind['limited']> =>
   (seen, request) => {
     const ledger = ledgerOf(seen);
-    const taken = bound || request.kind === 'pay' ? takenBy(request) : 0;
+    const taken = bound || request.kind === 'pay' ? amountSubtractedBy(request) : 0;
     if (taken > Math.max(0, balanceOf(ledger))) return null;
-    return ledger.entries.length >= MAX_ENTRIES ? sizeLimit(MAX_ENTRIES) : bound;
+    return ledger.entries.length >= MAX_ENTRIES ? sizeLimitExceeded(MAX_ENTRIES) : bound;
   };
 
 function join(a: Content, b: Content): Content {
@@ -117,10 +117,10 @@ function unconfirmedSpending(seen: Content, { replica, others = [] }: ChangeCont
  * then have paid out more than `limit` that other replicas have not confirmed. The limit does not
  * apply with a replicated log.
  */
-const withSpendingLimit = (limit: number): Partial<Kind> => ({
+const withSpendingLimit = (limit: number): Partial<DataKind> => ({
   needsOthers: true,
   change: (seen, request, at) => {
-    const taken = takenBy(request);
+    const taken = amountSubtractedBy(request);
     if (taken === 0 || has(seen, at.id)) return change(seen, request, at);
     const isBeyond = (at.others ?? []).length > 0 && unconfirmedSpending(seen, at) + taken > limit;
     return isBeyond || taken > balanceOf(ledgerOf(seen)) ? null : change(seen, request, at);
@@ -135,7 +135,7 @@ const withRights = (content: Content | null, left: Content | null): Content | nu
  * Returns an escrow variant of the ledger. Each replica pays only from its own share of the
  * balance, so the balance never goes negative.
  */
-function withEscrow(rights: Kind): Partial<Kind> {
+function withEscrow(rights: DataKind): Partial<DataKind> {
   const rightsIn = (content: Content): Content => {
     const ledger = ledgerOf(content);
     return ledger.rights ?? rights.initial(ledger.from);
@@ -157,7 +157,7 @@ function withEscrow(rights: Kind): Partial<Kind> {
  * Creates the ledger data type. `rights` is a bounded counter that limits each replica to spending its own share of the
  * balance.
  */
-export const ledgerWith = (rights: Kind): Kind => ({
+export const createLedgerKind = (rights: DataKind): DataKind => ({
   name: 'ledger',
   only: ['pay', 'add'],
   serves: ['take', 'give', 'undo'],

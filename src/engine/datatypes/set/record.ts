@@ -1,15 +1,22 @@
 import { SECOND } from '../../model.ts';
 import type { Content, Json } from '../../model.ts';
-import { actionFieldsOf, sizeLimit } from '../record.ts';
-import type { ChangeContext, Kind, ChangeTag } from '../record.ts';
-import { lacking } from './required-items.ts';
-import { siblings } from './siblings.ts';
-import { EMPTY, add, join, listed, nextTag, remove } from './state.ts';
+import { actionFieldsOf, sizeLimitExceeded } from '../record.ts';
+import type { ChangeContext, DataKind, ChangeTag } from '../record.ts';
+import { countMissingItems } from './required-items.ts';
+import { setWithSiblings } from './siblings.ts';
+import {
+  EMPTY_OR_SET,
+  addToOrSet,
+  joinOrSets,
+  itemsOfOrSet,
+  nextOrSetTag,
+  removeFromOrSet,
+} from './state.ts';
 import type { OrSet } from './state.ts';
 
 const MAX_ITEMS = 500;
 
-const stateOf = ({ is }: Content): OrSet => (is as unknown as OrSet | undefined) ?? EMPTY;
+const stateOf = ({ is }: Content): OrSet => (is as unknown as OrSet | undefined) ?? EMPTY_OR_SET;
 const contentOf = (state: OrSet): Content => ({
   data: state.items.length,
   is: state as unknown as Json,
@@ -17,19 +24,19 @@ const contentOf = (state: OrSet): Content => ({
 const ITEM = [{ name: 'item', is: 'text' }] as const;
 
 const changeWithTags =
-  (tagOf: (state: OrSet, at: ChangeContext) => ChangeTag): Kind['change'] =>
+  (tagOf: (state: OrSet, at: ChangeContext) => ChangeTag): DataKind['change'] =>
   (seen, change, at) => {
     const state = stateOf(seen);
     const added = actionFieldsOf(change, 'add');
     if (added) {
-      const next = add(state, String(added['item']), tagOf(state, at));
+      const next = addToOrSet(state, String(added['item']), tagOf(state, at));
       return next.items.length > MAX_ITEMS ? null : contentOf(next);
     }
     const removed = actionFieldsOf(change, 'remove');
     if (!removed) return null;
     // A remove deletes only the adds that the client has seen (`at.shown`), or all adds if it never read the set.
     const shown = at.shown ? stateOf(at.shown) : state;
-    return contentOf(remove(state, String(removed['item']), shown));
+    return contentOf(removeFromOrSet(state, String(removed['item']), shown));
   };
 
 /** Injected bug: the OR-set's unique tags come from the clock, so two adds within one second share a tag. */
@@ -38,18 +45,19 @@ const tagFromClock = (_: OrSet, { replica, now = 0 }: ChangeContext): ChangeTag 
   Math.floor(now / SECOND),
 ];
 
-export const set: Kind = {
+export const setKind: DataKind = {
   name: 'set',
   acts: [
     { name: 'add', fields: ITEM },
     { name: 'remove', fields: ITEM },
   ],
-  initial: () => contentOf(EMPTY),
-  change: changeWithTags((state, { replica }) => nextTag(state, replica)),
-  limited: () => sizeLimit(MAX_ITEMS),
-  join: (a, b) => contentOf(join(stateOf(a), stateOf(b))),
-  missing: (content, requests) => lacking(new Set(listed(stateOf(content))), requests),
-  siblings,
+  initial: () => contentOf(EMPTY_OR_SET),
+  change: changeWithTags((state, { replica }) => nextOrSetTag(state, replica)),
+  limited: () => sizeLimitExceeded(MAX_ITEMS),
+  join: (a, b) => contentOf(joinOrSets(stateOf(a), stateOf(b))),
+  missing: (content, requests) =>
+    countMissingItems(new Set(itemsOfOrSet(stateOf(content))), requests),
+  siblings: setWithSiblings,
   mistakes: { 'tags-by-clock': { change: changeWithTags(tagFromClock) } },
-  show: (content) => ({ as: 'list', items: listed(stateOf(content)) }),
+  show: (content) => ({ as: 'list', items: itemsOfOrSet(stateOf(content)) }),
 };

@@ -24,7 +24,7 @@ function requiredItems(requests: readonly RequestedChange[]): ReadonlySet<string
 }
 
 /** Counts the items that the set must contain after `requests`, but that are not in `present`. */
-export const lacking = (
+export const countMissingItems = (
   present: ReadonlySet<string>,
   requests: readonly RequestedChange[],
 ): number => [...requiredItems(requests)].filter((item) => !present.has(item)).length;

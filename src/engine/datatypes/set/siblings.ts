@@ -5,27 +5,34 @@
  */
 import type { Content, Json } from '../../model.ts';
 import { actionFieldsOf } from '../record.ts';
-import type { Siblings } from '../record.ts';
-import { lacking } from './required-items.ts';
-import { EMPTY, add, join, listed, nextTag, remove } from './state.ts';
+import type { MergeVariant } from '../record.ts';
+import { countMissingItems } from './required-items.ts';
+import {
+  EMPTY_OR_SET,
+  addToOrSet,
+  joinOrSets,
+  itemsOfOrSet,
+  nextOrSetTag,
+  removeFromOrSet,
+} from './state.ts';
 import type { OrSet } from './state.ts';
 
 /**
  * Returns the stored state: an observed-remove set (OR-set) whose elements are the concurrent
  * versions. Each version is the JSON of its sorted items.
  */
-const stateOf = ({ is }: Content): OrSet => (is as unknown as OrSet | undefined) ?? EMPTY;
+const stateOf = ({ is }: Content): OrSet => (is as unknown as OrSet | undefined) ?? EMPTY_OR_SET;
 const versionsIn = (state: OrSet): readonly (readonly string[])[] =>
-  listed(state).map((version) => JSON.parse(version) as string[]);
+  itemsOfOrSet(state).map((version) => JSON.parse(version) as string[]);
 const unionOfVersions = (state: OrSet): Set<string> => new Set(versionsIn(state).flat());
 const contentOf = (state: OrSet): Content => ({
   data: unionOfVersions(state).size,
   is: state as unknown as Json,
 });
 
-export const siblings: Siblings = {
+export const setWithSiblings: MergeVariant = {
   mistakes: {},
-  initial: () => contentOf(EMPTY),
+  initial: () => contentOf(EMPTY_OR_SET),
   change: (seen, change, { replica }) => {
     const state = stateOf(seen);
     const items = unionOfVersions(state);
@@ -34,12 +41,15 @@ export const siblings: Siblings = {
     if (added) items.add(String(added['item']));
     else if (removed) items.delete(String(removed['item']));
     else return null;
-    const replaced = listed(state).reduce((left, version) => remove(left, version, left), state);
+    const replaced = itemsOfOrSet(state).reduce(
+      (left, version) => removeFromOrSet(left, version, left),
+      state,
+    );
     const next = JSON.stringify([...items].sort((a, b) => (a < b ? -1 : 1)));
-    return contentOf(add(replaced, next, nextTag(state, replica)));
+    return contentOf(addToOrSet(replaced, next, nextOrSetTag(state, replica)));
   },
-  join: (a, b) => contentOf(join(stateOf(a), stateOf(b))),
-  missing: (content, requests) => lacking(unionOfVersions(stateOf(content)), requests),
+  join: (a, b) => contentOf(joinOrSets(stateOf(a), stateOf(b))),
+  missing: (content, requests) => countMissingItems(unionOfVersions(stateOf(content)), requests),
   show: (content) => {
     const state = stateOf(content);
     const versions = versionsIn(state);

@@ -4,23 +4,23 @@
  * from unseen ones.
  */
 import type { ReplicaId } from '../../model.ts';
-import { byTag, countOf, greater, isTag } from '../record.ts';
-import type { Counts, ChangeTag } from '../record.ts';
+import { compareTags, countForReplica, maxCounts, isSameTag } from '../record.ts';
+import type { ReplicaCounts, ChangeTag } from '../record.ts';
 
 export interface OrSet {
   /**
    * The items in sorted order, each with the unique ids (tags) of its adds that are still in
-   * effect. The tags are ordered by `byTag`.
+   * effect. The tags are ordered by `compareTags`.
    */
   readonly items: readonly (readonly [item: string, tags: readonly ChangeTag[]])[];
   /** A version vector: for each replica, how many of its changes this set has seen. */
-  readonly heard: Counts;
+  readonly heard: ReplicaCounts;
 }
 
-export const EMPTY: OrSet = { items: [], heard: [] };
+export const EMPTY_OR_SET: OrSet = { items: [], heard: [] };
 
 const hasHeard = ({ heard }: OrSet, [replica, count]: ChangeTag): boolean =>
-  count <= countOf(heard, replica);
+  count <= countForReplica(heard, replica);
 const tagsOf = ({ items }: OrSet, item: string): readonly ChangeTag[] =>
   items.find(([name]) => name === item)?.[1] ?? [];
 
@@ -28,37 +28,37 @@ const sorted = (items: ReadonlyMap<string, readonly ChangeTag[]>): OrSet['items'
   [...items].filter(([, tags]) => tags.length > 0).sort(([a], [b]) => (a < b ? -1 : 1));
 
 /** Adds `item` to the set. `tag` uniquely identifies this add, and replaces the item's earlier tags. */
-export function add(state: OrSet, item: string, tag: ChangeTag): OrSet {
+export function addToOrSet(state: OrSet, item: string, tag: ChangeTag): OrSet {
   const items = new Map(state.items).set(item, [tag]);
-  return { items: sorted(items), heard: greater(state.heard, [tag]) };
+  return { items: sorted(items), heard: maxCounts(state.heard, [tag]) };
 }
 
 /** Removes the tags of `item` that appear in `shown`, the state that the client saw. */
-export function remove(state: OrSet, item: string, shown: OrSet): OrSet {
+export function removeFromOrSet(state: OrSet, item: string, shown: OrSet): OrSet {
   const gone = tagsOf(shown, item);
-  const left = tagsOf(state, item).filter((tag) => !gone.some((other) => isTag(tag, other)));
+  const left = tagsOf(state, item).filter((tag) => !gone.some((other) => isSameTag(tag, other)));
   return { ...state, items: sorted(new Map(state.items).set(item, left)) };
 }
 
 /** Merges two observed-remove sets. A tag that one set has seen but no longer holds was removed, so it is dropped. */
-export function join(a: OrSet, b: OrSet): OrSet {
+export function joinOrSets(a: OrSet, b: OrSet): OrSet {
   const names = new Set([...a.items, ...b.items].map(([name]) => name));
   const items = new Map<string, readonly ChangeTag[]>();
   for (const name of names) {
     const ours = tagsOf(a, name);
     const theirs = tagsOf(b, name);
     const surviving = [
-      ...ours.filter((tag) => theirs.some((other) => isTag(tag, other)) || !hasHeard(b, tag)),
+      ...ours.filter((tag) => theirs.some((other) => isSameTag(tag, other)) || !hasHeard(b, tag)),
       ...theirs.filter((tag) => !hasHeard(a, tag)),
     ];
-    items.set(name, surviving.sort(byTag));
+    items.set(name, surviving.sort(compareTags));
   }
-  return { items: sorted(items), heard: greater(a.heard, b.heard) };
+  return { items: sorted(items), heard: maxCounts(a.heard, b.heard) };
 }
 
-export const listed = ({ items }: OrSet): string[] => items.map(([name]) => name);
+export const itemsOfOrSet = ({ items }: OrSet): string[] => items.map(([name]) => name);
 
-export const nextTag = ({ heard }: OrSet, replica: ReplicaId): ChangeTag => [
+export const nextOrSetTag = ({ heard }: OrSet, replica: ReplicaId): ChangeTag => [
   replica,
-  countOf(heard, replica) + 1,
+  countForReplica(heard, replica) + 1,
 ];

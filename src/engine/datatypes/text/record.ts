@@ -1,7 +1,17 @@
 import type { Content, Json } from '../../model.ts';
-import { actionFieldsOf, sizeLimit } from '../record.ts';
-import type { RequestedChange, ChangeContext, Kind, ChangeTag } from '../record.ts';
-import { insert, join, known, lastOf, nextTag, places, remove, replayed, textOf } from './state.ts';
+import { actionFieldsOf, sizeLimitExceeded } from '../record.ts';
+import type { RequestedChange, ChangeContext, DataKind, ChangeTag } from '../record.ts';
+import {
+  insertCharacters,
+  joinTexts,
+  tagsPresentInText,
+  lastTagTypedBy,
+  nextCharacterTag,
+  visibleCharacterTags,
+  removeCharacters,
+  joinTextsByPosition,
+  visibleTextOf,
+} from './state.ts';
 import type { TextCharacters } from './state.ts';
 
 /**
@@ -30,7 +40,9 @@ function insertText(
 ): Content | null {
   const graphemes = graphemesIn(text);
   if (state.length + graphemes.length > MAX_CHARACTERS) return null;
-  return contentOf(insert(state, graphemes, after, nextTag(state, at.replica), at.client));
+  return contentOf(
+    insertCharacters(state, graphemes, after, nextCharacterTag(state, at.replica), at.client),
+  );
 }
 
 /**
@@ -70,7 +82,7 @@ function missing(content: Content, requests: readonly RequestedChange[]): number
   return Math.max(lacking, gone);
 }
 
-export const textKind: Kind = {
+export const textKind: DataKind = {
   name: 'text',
   acts: [
     {
@@ -96,7 +108,9 @@ export const textKind: Kind = {
     // Returns the character ids of the text that the client saw, since its edit positions refer to that text. Omits
     // characters that a last-writer-wins merge has since discarded.
     const visibleTags = () =>
-      at.shown ? known(state, places(lettersIn(at.shown))) : places(state);
+      at.shown
+        ? tagsPresentInText(state, visibleCharacterTags(lettersIn(at.shown)))
+        : visibleCharacterTags(state);
     const inserted = actionFieldsOf(change, 'insert');
     if (inserted) {
       const after = visibleTags().slice(0, Number(inserted['at'])).at(-1) ?? null;
@@ -105,18 +119,22 @@ export const textKind: Kind = {
     const removed = actionFieldsOf(change, 'remove');
     if (removed) {
       const from = Number(removed['at']);
-      return contentOf(remove(state, visibleTags().slice(from, from + Number(removed['count']))));
+      return contentOf(
+        removeCharacters(state, visibleTags().slice(from, from + Number(removed['count']))),
+      );
     }
     const next = actionFieldsOf(change, 'write');
     if (!next) return null;
-    const own = at.client === undefined ? null : lastOf(state, at.client);
+    const own = at.client === undefined ? null : lastTagTypedBy(state, at.client);
     return insertText(state, String(next['text']), own ?? visibleTags().at(-1) ?? null, at);
   },
-  limited: () => sizeLimit(MAX_CHARACTERS),
-  join: (a, b) => contentOf(join(lettersIn(a), lettersIn(b))),
+  limited: () => sizeLimitExceeded(MAX_CHARACTERS),
+  join: (a, b) => contentOf(joinTexts(lettersIn(a), lettersIn(b))),
   missing,
   mistakes: {
-    'replays-positions': { join: (a, b) => contentOf(replayed(lettersIn(a), lettersIn(b))) },
+    'replays-positions': {
+      join: (a, b) => contentOf(joinTextsByPosition(lettersIn(a), lettersIn(b))),
+    },
   },
-  show: (content) => ({ as: 'lines', items: textOf(lettersIn(content)).split('\n') }),
+  show: (content) => ({ as: 'lines', items: visibleTextOf(lettersIn(content)).split('\n') }),
 };

@@ -4,9 +4,9 @@
  * right child or, if that place is taken, its successor's left child. Removed characters stay in
  * the tree as tombstones.
  */
-import { firstWhere } from '../../bisect.ts';
+import { binarySearchFirst } from '../../bisect.ts';
 import type { ClientId, ReplicaId } from '../../model.ts';
-import { byTag, isTag } from '../record.ts';
+import { compareTags, isSameTag } from '../record.ts';
 import type { ChangeTag } from '../record.ts';
 
 export interface TextCharacter {
@@ -22,13 +22,17 @@ export interface TextCharacter {
   readonly by?: ClientId;
 }
 
-/** A text's characters, sorted by unique id (`byTag`), not in reading order. */
+/** A text's characters, sorted by unique id (`compareTags`), not in reading order. */
 export type TextCharacters = readonly TextCharacter[];
 
 function indexOf(letters: TextCharacters, tag: ChangeTag): number {
-  const from = firstWhere(0, letters.length, (at) => byTag(letters[at]!.tag, tag) >= 0);
+  const from = binarySearchFirst(
+    0,
+    letters.length,
+    (at) => compareTags(letters[at]!.tag, tag) >= 0,
+  );
   const found = letters[from];
-  return found && isTag(found.tag, tag) ? from : -1;
+  return found && isSameTag(found.tag, tag) ? from : -1;
 }
 
 /**
@@ -64,31 +68,33 @@ function inReadingOrder(letters: TextCharacters): TextCharacter[] {
 const visibleCharacters = (letters: TextCharacters): TextCharacter[] =>
   inReadingOrder(letters).filter(({ gone }) => !gone);
 
-export const places = (letters: TextCharacters): readonly ChangeTag[] =>
+export const visibleCharacterTags = (letters: TextCharacters): readonly ChangeTag[] =>
   visibleCharacters(letters).map(({ tag }) => tag);
 
-export const known = (letters: TextCharacters, tags: readonly ChangeTag[]): readonly ChangeTag[] =>
-  tags.filter((tag) => indexOf(letters, tag) >= 0);
+export const tagsPresentInText = (
+  letters: TextCharacters,
+  tags: readonly ChangeTag[],
+): readonly ChangeTag[] => tags.filter((tag) => indexOf(letters, tag) >= 0);
 
 /**
  * Returns the id of the visible character before position `at`, or null at the start of the text.
  */
-export const before = (letters: TextCharacters, at: number): ChangeTag | null =>
-  places(letters).slice(0, at).at(-1) ?? null;
+export const tagBeforePosition = (letters: TextCharacters, at: number): ChangeTag | null =>
+  visibleCharacterTags(letters).slice(0, at).at(-1) ?? null;
 
-export const lastOf = (letters: TextCharacters, client: ClientId): ChangeTag | null =>
+export const lastTagTypedBy = (letters: TextCharacters, client: ClientId): ChangeTag | null =>
   letters
     .filter(({ by }) => by === client)
     .reduce<ChangeTag | null>((last, { tag }) => (last && last[1] > tag[1] ? last : tag), null);
 
 /** Returns a new character id, with a Lamport timestamp higher than that of any known character. */
-export const nextTag = (letters: TextCharacters, replica: ReplicaId): ChangeTag => [
+export const nextCharacterTag = (letters: TextCharacters, replica: ReplicaId): ChangeTag => [
   replica,
   1 + letters.reduce((most, { tag: [, count] }) => Math.max(most, count), 0),
 ];
 
 const sorted = (letters: TextCharacter[]): TextCharacter[] =>
-  letters.sort((a, b) => byTag(a.tag, b.tag));
+  letters.sort((a, b) => compareTags(a.tag, b.tag));
 
 function placeAfter(
   letters: TextCharacters,
@@ -96,18 +102,18 @@ function placeAfter(
 ): Pick<TextCharacter, 'parent' | 'side'> {
   const isTaken = letters.some(
     ({ parent, side }) =>
-      side === 'right' && (parent && after ? isTag(parent, after) : parent === after),
+      side === 'right' && (parent && after ? isSameTag(parent, after) : parent === after),
   );
   if (!isTaken) return { parent: after, side: 'right' };
   const all = inReadingOrder(letters);
-  const place = after === null ? -1 : all.findIndex((letter) => isTag(letter.tag, after));
+  const place = after === null ? -1 : all.findIndex((letter) => isSameTag(letter.tag, after));
   // The text is a tree of characters, and `after` already has a right child. So the new character becomes the left
   // child of the character that follows `after` in the text, which is sure to exist.
   return { parent: all[place + 1]!.tag, side: 'left' };
 }
 
 /** Inserts `graphemes` after the character whose id is `after`, and gives them consecutive ids. */
-export function insert(
+export function insertCharacters(
   letters: TextCharacters,
   graphemes: readonly string[],
   after: ChangeTag | null,
@@ -123,19 +129,22 @@ export function insert(
   return sorted([...letters, ...written]);
 }
 
-export function remove(letters: TextCharacters, tags: readonly ChangeTag[]): TextCharacters {
+export function removeCharacters(
+  letters: TextCharacters,
+  tags: readonly ChangeTag[],
+): TextCharacters {
   const gone = new Set(tags.map((tag) => indexOf(letters, tag)));
   return letters.map((letter, at) => (gone.has(at) ? { ...letter, gone: true } : letter));
 }
 
-export function join(a: TextCharacters, b: TextCharacters): TextCharacters {
+export function joinTexts(a: TextCharacters, b: TextCharacters): TextCharacters {
   const joined: TextCharacter[] = [];
   let i = 0;
   let j = 0;
   while (i < a.length || j < b.length) {
     const ours = a[i];
     const theirs = b[j];
-    const order = !ours ? 1 : !theirs ? -1 : byTag(ours.tag, theirs.tag);
+    const order = !ours ? 1 : !theirs ? -1 : compareTags(ours.tag, theirs.tag);
     if (order <= 0) i += 1;
     if (order >= 0) j += 1;
     joined.push(order === 0 && theirs!.gone ? theirs! : order > 0 ? theirs! : ours!);
@@ -147,10 +156,10 @@ export function join(a: TextCharacters, b: TextCharacters): TextCharacters {
  * Merges two texts incorrectly, for bug injection. Each character that `a` lacks is inserted at its
  * index in `b`, so the result depends on the order of merging.
  */
-export function replayed(a: TextCharacters, b: TextCharacters): TextCharacters {
+export function joinTextsByPosition(a: TextCharacters, b: TextCharacters): TextCharacters {
   const text = inReadingOrder(a);
   for (const [at, letter] of inReadingOrder(b).entries()) {
-    const here = text.findIndex(({ tag }) => isTag(tag, letter.tag));
+    const here = text.findIndex(({ tag }) => isSameTag(tag, letter.tag));
     if (here < 0) text.splice(at, 0, letter);
     else if (letter.gone) text[here] = letter;
   }
@@ -160,7 +169,7 @@ export function replayed(a: TextCharacters, b: TextCharacters): TextCharacters {
   return sorted(chain);
 }
 
-export const textOf = (letters: TextCharacters): string =>
+export const visibleTextOf = (letters: TextCharacters): string =>
   visibleCharacters(letters)
     .map(({ sign }) => sign)
     .join('');

@@ -2,9 +2,9 @@
  * The data type of a wallet: a balance in whole rupees. A payment that would make the balance
  * negative is refused.
  */
-import type { Kind, KindOf } from '../record.ts';
+import type { DataKind, DataKindLookup } from '../record.ts';
 
-export const wallet: Kind = {
+export const walletKind: DataKind = {
   name: 'wallet',
   initial: (data) => ({ data }),
   change: ({ data }, change) => {
@@ -16,4 +16,4 @@ export const wallet: Kind = {
 };
 
 /** A data type lookup that treats every key as a wallet. */
-export const allWallets: KindOf = () => wallet;
+export const walletKindForEveryKey: DataKindLookup = () => walletKind;

@@ -7,11 +7,11 @@
  * and from all versions that its client had read or written. Tracking what each client has seen is
  * costly, so that is done only in a scenario with a workload of blind writes.
  */
-import { ByOperation } from '../../history/by-operation.ts';
+import { OperationMap } from '../../history/by-operation.ts';
 import type { OperationRecord } from '../../history/history.ts';
-import { appended, INITIAL } from '../../model.ts';
+import { withItemAppended, INITIAL_VERSION_ID } from '../../model.ts';
 import type { ClientId, Key, VersionId } from '../../model.ts';
-import type { Attempts } from './attempts.ts';
+import type { UpdateAttempts } from './attempts.ts';
 
 /**
  * A version in the ancestry graph. Nodes are shared between clones of a simulation, so they are
@@ -42,13 +42,13 @@ const NONE: readonly VersionId[] = [];
 let searches = 0;
 
 export class Ancestry {
-  private versions = new ByOperation<VersionNode>();
+  private versions = new OperationMap<VersionNode>();
   private appearanceCount = 0;
   /** The versions that each session has seen, by key and then client. */
   private seenBySession = new Map<Key, (readonly VersionId[] | undefined)[]>();
 
   constructor() {
-    this.recordAppearance(INITIAL);
+    this.recordAppearance(INITIAL_VERSION_ID);
   }
 
   /**
@@ -64,7 +64,7 @@ export class Ancestry {
    * Records the versions that an operation showed to its client: the version that it read, and the
    * version that it may have written.
    */
-  recordAnswer({ id, client, op, outcome, seen }: OperationRecord, attempts: Attempts): void {
+  recordAnswer({ id, client, op, outcome, seen }: OperationRecord, attempts: UpdateAttempts): void {
     if (seen) this.recordSeen(attempts.find(seen), client, op.key);
     if (op.f !== 'read' && (outcome === 'ok' || outcome === 'unknown'))
       this.recordSeen(id, client, op.key);
@@ -80,13 +80,13 @@ export class Ancestry {
       known.length < CONTEXT_PRUNE_SIZE
         ? known
         : known.filter((old) => !this.isAncestor(old, version));
-    contexts[client] = appended(news, version);
+    contexts[client] = withItemAppended(news, version);
   }
 
   addParent(version: VersionId, parent: VersionId): void {
     const parents = this.parentsOf(version);
     if (version === parent || parents.includes(parent)) return;
-    this.set(version, appended(parents, parent), this.appearanceOrderOf(version));
+    this.set(version, withItemAppended(parents, parent), this.appearanceOrderOf(version));
   }
 
   /** Records that the update which wrote `version` had read `base`. */
@@ -129,7 +129,7 @@ export class Ancestry {
   }
 
   isAncestor(ancestor: VersionId, version: VersionId): boolean {
-    if (ancestor === version || ancestor === INITIAL) return true;
+    if (ancestor === version || ancestor === INITIAL_VERSION_ID) return true;
     if (this.parentsOf(version).includes(ancestor)) return true;
     return this.someAncestor(
       version,

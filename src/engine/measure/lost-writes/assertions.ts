@@ -7,13 +7,13 @@ import type { OperationRecord } from '../../history/history.ts';
 import type { History } from '../../history/recorder.ts';
 import type { FailAssertion, VersionId } from '../../model.ts';
 import type { LiveRunState } from '../world.ts';
-import type { Holdings } from './holdings.ts';
+import type { ReplicaHoldings } from './holdings.ts';
 import type { LossList } from './loss-list.ts';
-import type { Suspects } from './suspects.ts';
+import type { SuspectedLosses } from './suspects.ts';
 
 interface Meter {
-  readonly holdings: Holdings;
-  readonly suspects: Suspects;
+  readonly holdings: ReplicaHoldings;
+  readonly suspects: SuspectedLosses;
   readonly losses: LossList;
   canBeLost(write: OperationRecord): boolean;
 }

@@ -7,23 +7,23 @@
  * keeps the operation's id, and each later attempt gets an id from a client number that no real
  * client uses.
  */
-import { ByOperation } from '../../history/by-operation.ts';
+import { OperationMap } from '../../history/by-operation.ts';
 import { operationId } from '../../model.ts';
 import type { ClientId, OperationId, Value, VersionId } from '../../model.ts';
 
-export class Attempts {
+export class UpdateAttempts {
   private readonly unusedClient: ClientId;
   /** The value that each attempt wrote. */
-  private values = new ByOperation<Value>();
-  private byOperation = new ByOperation<readonly VersionId[]>();
+  private values = new OperationMap<Value>();
+  private byOperation = new OperationMap<readonly VersionId[]>();
   private laterCount = 0;
 
   constructor(unusedClient: ClientId) {
     this.unusedClient = unusedClient;
   }
 
-  clone(): Attempts {
-    const copy = new Attempts(this.unusedClient);
+  clone(): UpdateAttempts {
+    const copy = new UpdateAttempts(this.unusedClient);
     copy.values = this.values.clone();
     copy.byOperation = this.byOperation.clone();
     copy.laterCount = this.laterCount;

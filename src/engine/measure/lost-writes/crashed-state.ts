@@ -1,7 +1,7 @@
 /** Tracks the versions that replicas held when they crashed, and which of them did not survive on disk. */
-import { ByOperation } from '../../history/by-operation.ts';
+import { OperationMap } from '../../history/by-operation.ts';
 import type { Slot } from '../../kernel/ports.ts';
-import { INITIAL } from '../../model.ts';
+import { INITIAL_VERSION_ID } from '../../model.ts';
 import type { Key, VersionId } from '../../model.ts';
 import type { Ancestry } from './ancestry.ts';
 
@@ -10,14 +10,14 @@ type Held = ReadonlyMap<Key, VersionId>;
 const NOTHING: Held = new Map();
 const NO_SLOTS: readonly Slot[] = [];
 
-export class CrashedState {
+export class CrashedReplicaVersions {
   /** For each replica that is down, the versions that it held when it crashed. */
   private heldAtCrash: Held[] = [];
   /** For each version, the replicas that lost it in a crash. */
-  private lostInCrashBy = new ByOperation<readonly Slot[]>();
+  private lostInCrashBy = new OperationMap<readonly Slot[]>();
 
-  clone(): CrashedState {
-    const copy = new CrashedState();
+  clone(): CrashedReplicaVersions {
+    const copy = new CrashedReplicaVersions();
     copy.heldAtCrash = this.heldAtCrash.slice();
     copy.lostInCrashBy = this.lostInCrashBy.clone();
     return copy;
@@ -32,7 +32,7 @@ export class CrashedState {
     const had = this.heldAtCrash[slot] ?? NOTHING;
     this.heldAtCrash[slot] = NOTHING;
     for (const [key, version] of had) {
-      const recovered = has.get(key) ?? INITIAL;
+      const recovered = has.get(key) ?? INITIAL_VERSION_ID;
       const ahead = [version];
       for (let v = ahead.pop(); v !== undefined; v = ahead.pop()) {
         if (this.hasForgotten(slot, v) || ancestry.isAncestor(v, recovered)) continue;

@@ -13,10 +13,10 @@
  * log has forked, rollbacks.ts decides instead, and only the winning branch counts.
  */
 import type { OperationRecord } from '../../history/history.ts';
-import type { Propagation } from '../propagation.ts';
-import type { Stamps } from '../stamps.ts';
+import type { PropagationTracker } from '../propagation.ts';
+import type { VersionTimestamps } from '../stamps.ts';
 import type { LiveRunState, World } from '../world.ts';
-import type { Holdings } from './holdings.ts';
+import type { ReplicaHoldings } from './holdings.ts';
 import type { ModeSwitches } from './mode-switches.ts';
 
 /**
@@ -30,10 +30,10 @@ export const canBeLost = (write: OperationRecord, world: World, switches: ModeSw
   !switches.wentThroughLog(write);
 
 /** The state that is needed to decide whether a write is lost. */
-export interface Evidence {
-  readonly holdings: Holdings;
-  readonly stamps: Stamps;
-  readonly propagation: Propagation;
+export interface LossEvidence {
+  readonly holdings: ReplicaHoldings;
+  readonly stamps: VersionTimestamps;
+  readonly propagation: PropagationTracker;
   readonly watched: LiveRunState;
 }
 
@@ -41,7 +41,10 @@ export interface Evidence {
  * Decides whether a write is lost. The write must satisfy `canBeLost`. The result is `undecided` if
  * no live replica includes the write now, but some replica might later.
  */
-export function judge(write: OperationRecord, evidence: Evidence): 'kept' | 'undecided' | 'lost' {
+export function judgeWriteLoss(
+  write: OperationRecord,
+  evidence: LossEvidence,
+): 'kept' | 'undecided' | 'lost' {
   const { holdings, stamps } = evidence;
   if (holdings.include(write)) return 'kept';
   const held = holdings.heldVersions(holdings.slotsOf(write), write.op.key);
@@ -59,7 +62,7 @@ export function judge(write: OperationRecord, evidence: Evidence): 'kept' | 'und
  * Returns true if a message in flight, a hint or a crashed replica's disk may still have a copy of
  * the write.
  */
-function mayStillArrive(write: OperationRecord, evidence: Evidence): boolean {
+function mayStillArrive(write: OperationRecord, evidence: LossEvidence): boolean {
   const { holdings, propagation, watched } = evidence;
   if (propagation.carriersOf(write.id).some(({ status }) => status === 'flying')) return true;
   const replicas = holdings.slotsOf(write).map((slot) => watched.replicas[slot]!);

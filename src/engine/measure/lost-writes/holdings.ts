@@ -8,15 +8,15 @@ import type { Slot } from '../../kernel/ports.ts';
 import type { Key, VersionId } from '../../model.ts';
 import type { World } from '../world.ts';
 import { Ancestry } from './ancestry.ts';
-import { Attempts } from './attempts.ts';
-import { CrashedState } from './crashed-state.ts';
+import { UpdateAttempts } from './attempts.ts';
+import { CrashedReplicaVersions } from './crashed-state.ts';
 
 const NO_SLOTS: readonly Slot[] = [];
 
-export class Holdings {
+export class ReplicaHoldings {
   ancestry = new Ancestry();
-  attempts: Attempts;
-  crashed = new CrashedState();
+  attempts: UpdateAttempts;
+  crashed = new CrashedReplicaVersions();
   /**
    * The replicas of each tracked service. A service that starts with a replicated log is tracked
    * only from its first mode switch.
@@ -25,14 +25,14 @@ export class Holdings {
   private bySlot: Map<Key, VersionId>[];
 
   constructor({ slots, services, clientSlots }: World) {
-    this.attempts = new Attempts(clientSlots.length);
+    this.attempts = new UpdateAttempts(clientSlots.length);
     this.bySlot = slots.map(() => new Map());
     const followed = services.filter(({ agreesBy }) => agreesBy === 'versions');
     this.slotsByService = new Map(followed.map((service) => [service.name, service.slots]));
   }
 
-  clone(world: World): Holdings {
-    const copy = new Holdings(world);
+  clone(world: World): ReplicaHoldings {
+    const copy = new ReplicaHoldings(world);
     copy.ancestry = this.ancestry.clone();
     copy.attempts = this.attempts.clone();
     copy.crashed = this.crashed.clone();

@@ -14,21 +14,21 @@
  * clone of the simulation starts with only the latest entries, so no result may depend on earlier
  * queries. Those few entries spare the clone a walk through the whole ancestry at its first answer.
  */
-import { firstWhere } from '../../bisect.ts';
-import { ByKey } from '../../history/by-key.ts';
-import { ByOperation } from '../../history/by-operation.ts';
-import type { Growing } from '../../history/chunked-list.ts';
+import { binarySearchFirst } from '../../bisect.ts';
+import { ServiceKeyMap } from '../../history/by-key.ts';
+import { OperationMap } from '../../history/by-operation.ts';
+import type { ReadonlyChunkedList } from '../../history/chunked-list.ts';
 import type { OperationRecord } from '../../history/history.ts';
 import type { History } from '../../history/recorder.ts';
-import { INITIAL } from '../../model.ts';
+import { INITIAL_VERSION_ID } from '../../model.ts';
 import type { VersionId } from '../../model.ts';
 import type { LackedWrites } from '../measures.ts';
-import type { Holdings } from './holdings.ts';
+import type { ReplicaHoldings } from './holdings.ts';
 import type { LossList } from './loss-list.ts';
 import type { ModeSwitches } from './mode-switches.ts';
 
 /** The confirmed writes of one key, in the order of their confirmation. */
-type Confirmed = Growing<OperationRecord>;
+type Confirmed = ReadonlyChunkedList<OperationRecord>;
 
 interface ListNode {
   readonly write: OperationRecord;
@@ -79,22 +79,22 @@ interface KeyState {
 type VersionWithEntry = readonly [VersionId, VersionEntry];
 
 /** The latest entries of each key, from which a clone's cache starts. */
-export type CacheSnapshot = ByKey<readonly VersionWithEntry[]>;
+export type CacheSnapshot = ServiceKeyMap<readonly VersionWithEntry[]>;
 
 /** A snapshot has this many entries of each key. Most new versions are built on one of those. */
 const RECENT_ENTRIES = 6;
 
-export class LackingWrites {
-  private readonly holdings: Holdings;
+export class LackedWritesFinder {
+  private readonly holdings: ReplicaHoldings;
   private readonly losses: LossList;
   private readonly switches: ModeSwitches;
-  private readonly rolledBack = new ByOperation<true>();
-  private readonly keys: ByKey<KeyState>;
+  private readonly rolledBack = new OperationMap<true>();
+  private readonly keys: ServiceKeyMap<KeyState>;
   private changesRead: number;
 
   /** `inherited` is the `snapshot` of the cache in the simulation that this one was cloned from. */
   constructor(
-    holdings: Holdings,
+    holdings: ReplicaHoldings,
     losses: LossList,
     switches: ModeSwitches,
     inherited: CacheSnapshot | null,
@@ -104,7 +104,7 @@ export class LackingWrites {
     this.switches = switches;
     this.changesRead = losses.changes.length;
     for (const { version } of switches.rolledBackEarlier) this.rolledBack.set(version, true);
-    this.keys = inherited?.clone(createKeyState) ?? new ByKey();
+    this.keys = inherited?.clone(createKeyState) ?? new ServiceKeyMap();
   }
 
   /** Returns the latest entries as they are now. Their lists are copied only if a clone uses them. */
@@ -270,7 +270,7 @@ export class LackingWrites {
  * write, or a version of unknown origin.
  */
 function rootEntry(version: VersionId, write: OperationRecord | undefined): VersionEntry {
-  if (version === INITIAL) return { examined: 0, list: null, countsAfter: -1 };
+  if (version === INITIAL_VERSION_ID) return { examined: 0, list: null, countsAfter: -1 };
   const isConfirmedBlindWrite = write?.outcome === 'ok' && write.op.f !== 'update';
   const countsAfter = isConfirmedBlindWrite ? write.finishedIndex : Infinity;
   return { examined: 0, list: null, countsAfter };
@@ -284,7 +284,7 @@ function confirmedBefore(list: ListNode | null, index: number): ListNode | null 
 
 /** Returns the number of writes that were confirmed before the event index `index`. */
 function positionAt(confirmed: Confirmed, index: number): number {
-  return firstWhere(0, confirmed.length, (at) => confirmed.at(at)!.finishedIndex >= index);
+  return binarySearchFirst(0, confirmed.length, (at) => confirmed.at(at)!.finishedIndex >= index);
 }
 
 function balanceChangeOf({ op }: OperationRecord): number | null {

@@ -7,8 +7,8 @@ import type { Slot } from '../../kernel/ports.ts';
 import type { Micros } from '../../model.ts';
 import type { ViolationCauseTracker } from '../causes.ts';
 import type { LostWrite } from '../measures.ts';
-import type { CrashedState } from './crashed-state.ts';
-import type { Evidence } from './definition.ts';
+import type { CrashedReplicaVersions } from './crashed-state.ts';
+import type { LossEvidence } from './definition.ts';
 
 interface Circumstances {
   /** The write that replaced the lost write. */
@@ -23,14 +23,14 @@ interface Circumstances {
   /** The time at which the write's service last switched its mode, or 0 if it never has. */
   readonly switchedAt: Micros;
   readonly slots: readonly Slot[];
-  readonly crashedState: CrashedState;
+  readonly crashedState: CrashedReplicaVersions;
   readonly causes: ViolationCauseTracker;
 }
 
 export function describeLoss(
   write: OperationRecord,
   at: Micros,
-  { holdings, stamps, watched }: Evidence,
+  { holdings, stamps, watched }: LossEvidence,
   switchedAt: Micros,
   causes: ViolationCauseTracker,
 ): LostWrite {

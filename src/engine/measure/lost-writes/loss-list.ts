@@ -6,9 +6,9 @@
  * that were in progress on its key have written their value or ended. Even after that, a loss can
  * be retracted.
  */
-import { ByOperation } from '../../history/by-operation.ts';
+import { OperationMap } from '../../history/by-operation.ts';
 import { ChunkedList } from '../../history/chunked-list.ts';
-import type { Growing } from '../../history/chunked-list.ts';
+import type { ReadonlyChunkedList } from '../../history/chunked-list.ts';
 import type { Key, OperationId, Request, VersionId } from '../../model.ts';
 import type { LostWrite } from '../measures.ts';
 
@@ -17,10 +17,10 @@ export class LossList {
   private reported = new ChunkedList<LostWrite>();
   private firstReports = new ChunkedList<LostWrite>();
   private changedVersions = new ChunkedList<VersionId>();
-  private listed = new ByOperation<boolean>();
-  private retractedAfterReport = new ByOperation<true>();
+  private listed = new OperationMap<boolean>();
+  private retractedAfterReport = new OperationMap<true>();
   private unreported: { loss: LostWrite; waitsFor: readonly OperationId[] }[] = [];
-  private byVersion = new ByOperation<LostWrite | null>();
+  private byVersion = new OperationMap<LostWrite | null>();
   private cached: readonly LostWrite[] | null = null;
   /**
    * The updates that have neither written a value nor ended, each with its key. The key is null
@@ -29,7 +29,7 @@ export class LossList {
   private updates = new Map<OperationId, Key | null>();
 
   /** The first reported loss of each write, including the losses that were retracted later. */
-  get found(): Growing<LostWrite> {
+  get found(): ReadonlyChunkedList<LostWrite> {
     return this.firstReports;
   }
 
@@ -37,7 +37,7 @@ export class LossList {
    * A log of the changes to `current`: a write's id is appended whenever the write is added or
    * removed.
    */
-  get changes(): Growing<VersionId> {
+  get changes(): ReadonlyChunkedList<VersionId> {
     return this.changedVersions;
   }
 

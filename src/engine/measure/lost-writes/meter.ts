@@ -8,63 +8,63 @@
  * - `confirmLosses` checks the suspects, and moves those that are certainly lost to `losses`.
  * - A loss is retracted if a replica later stores an update that was built on the lost write.
  */
-import { ByOperation } from '../../history/by-operation.ts';
-import type { Growing } from '../../history/chunked-list.ts';
+import { OperationMap } from '../../history/by-operation.ts';
+import type { ReadonlyChunkedList } from '../../history/chunked-list.ts';
 import type { OperationRecord } from '../../history/history.ts';
 import type { History } from '../../history/recorder.ts';
 import type { ReplicaView, Slot } from '../../kernel/ports.ts';
-import { CALLERS, appended, clientOf } from '../../model.ts';
-import type { AgreesBy, HeldVersion, Key, Micros, Request, VersionId } from '../../model.ts';
+import { FIRST_SERVICE_CLIENT_ID, withItemAppended, clientOf } from '../../model.ts';
+import type { AgreementMethod, HeldVersion, Key, Micros, Request, VersionId } from '../../model.ts';
 import type { ViolationCauseTracker } from '../causes.ts';
 import type { LackedWrites, LostWrite } from '../measures.ts';
-import type { Propagation } from '../propagation.ts';
-import { Stamps } from '../stamps.ts';
-import { versionsOn } from '../world.ts';
+import type { PropagationTracker } from '../propagation.ts';
+import { VersionTimestamps } from '../stamps.ts';
+import { versionLookupFor } from '../world.ts';
 import type { LiveRunState, World } from '../world.ts';
 import { meterAssertions } from './assertions.ts';
-import { canBeLost, judge } from './definition.ts';
-import type { Evidence } from './definition.ts';
-import { Holdings } from './holdings.ts';
-import { LackingWrites } from './lacking.ts';
+import { canBeLost, judgeWriteLoss } from './definition.ts';
+import type { LossEvidence } from './definition.ts';
+import { ReplicaHoldings } from './holdings.ts';
+import { LackedWritesFinder } from './lacking.ts';
 import type { CacheSnapshot } from './lacking.ts';
 import { describeLoss } from './loss-cause.ts';
 import { LossList } from './loss-list.ts';
 import { ModeSwitches } from './mode-switches.ts';
-import { onLosingBranch, rolledBack } from './rollbacks.ts';
-import { Suspects } from './suspects.ts';
+import { operationsOnLosingBranches, findRolledBackWrites } from './rollbacks.ts';
+import { SuspectedLosses } from './suspects.ts';
 
 const NONE: readonly VersionId[] = [];
 
-export class LostWrites {
+export class LostWriteMeter {
   private readonly world: World;
-  holdings: Holdings;
-  suspects = new Suspects();
+  holdings: ReplicaHoldings;
+  suspects = new SuspectedLosses();
   losses = new LossList();
   /** Each version's timestamp when it first appeared on a Dynamo replica. */
-  stamps = new Stamps();
+  stamps = new VersionTimestamps();
   private switches = new ModeSwitches();
   /**
    * The lost writes that a late hint has put back on a replica. Such a write may be the only stored
    * version that still includes its ancestors.
    */
-  private restored = new ByOperation<true>();
+  private restored = new OperationMap<true>();
   /** For each write that has reached a coordinator, true if it has done so more than once. */
-  private retried = new ByOperation<boolean>();
+  private retried = new OperationMap<boolean>();
   /**
    * A cache for `lackedBy`. It is created on first use, and dropped whenever a replicated log
    * reveals new ancestors of old versions.
    */
-  private lacking: LackingWrites | null = null;
+  private lacking: LackedWritesFinder | null = null;
   /** The entries with which a clone's `lacking` cache starts. */
   private inheritedEntries: CacheSnapshot | null = null;
 
-  constructor(world: World, holdings = new Holdings(world)) {
+  constructor(world: World, holdings = new ReplicaHoldings(world)) {
     this.world = world;
     this.holdings = holdings;
   }
 
-  clone(): LostWrites {
-    const copy = new LostWrites(this.world, this.holdings.clone(this.world));
+  clone(): LostWriteMeter {
+    const copy = new LostWriteMeter(this.world, this.holdings.clone(this.world));
     copy.suspects = this.suspects.clone();
     copy.losses = this.losses.clone();
     copy.stamps = this.stamps.clone();
@@ -93,7 +93,7 @@ export class LostWrites {
    */
   rolledBack(index: number, watched: LiveRunState): readonly LostWrite[] {
     const service = this.world.services[index]!;
-    return rolledBack(service, watched, this.switches.timeOf(service.name));
+    return findRolledBackWrites(service, watched, this.switches.timeOf(service.name));
   }
 
   /**
@@ -103,7 +103,7 @@ export class LostWrites {
   atRisk(watched: LiveRunState, lost: readonly LostWrite[]): VersionId[] {
     const undone = lost.filter(({ cause }) => cause === 'rollback').map(({ version }) => version);
     const forked = undone.length > 0 ? this.world.services : [];
-    const held = new Set(forked.flatMap((service) => onLosingBranch(service, watched)));
+    const held = new Set(forked.flatMap((service) => operationsOnLosingBranches(service, watched)));
     const outdated = this.world.services
       .flatMap(({ name, keys }) => keys.flatMap((key) => this.missingFromNewest(name, key)))
       .filter((version) => this.canBeLost(watched.history.operation(version)));
@@ -117,11 +117,11 @@ export class LostWrites {
    */
   lackedBy(
     answer: OperationRecord,
-    confirmed: Growing<OperationRecord>,
+    confirmed: ReadonlyChunkedList<OperationRecord>,
     history: History,
   ): LackedWrites | null {
     if (this.holdings.slotsOf(answer).length === 0) return null;
-    this.lacking ??= new LackingWrites(
+    this.lacking ??= new LackedWritesFinder(
       this.holdings,
       this.losses,
       this.switches,
@@ -183,7 +183,12 @@ export class LostWrites {
     this.switches.before(this.world.services[service]!, watched);
   }
 
-  afterModeSwitch(now: Micros, index: number, agreesBy: AgreesBy, watched: LiveRunState): void {
+  afterModeSwitch(
+    now: Micros,
+    index: number,
+    agreesBy: AgreementMethod,
+    watched: LiveRunState,
+  ): void {
     this.dropLackingCache();
     const service = { ...this.world.services[index]!, agreesBy };
     const { holdings, stamps, switches } = this;
@@ -260,7 +265,7 @@ export class LostWrites {
     protocol.created?.(state).forEach((created) => {
       const version = this.attemptOf(created);
       if (ancestry.recordAppearance(version) && version === created.value.id)
-        newVersions = appended(newVersions, version);
+        newVersions = withItemAppended(newVersions, version);
       this.recordNewVersion(created, version);
     });
     for (let i = 0; i < keysToCheck.length; i++) {
@@ -268,7 +273,7 @@ export class LostWrites {
       const value = protocol.held(state, key);
       const { id } = value;
       const version = this.retried.get(id)
-        ? this.attemptOf(versionsOn(replica)(key) ?? { value })
+        ? this.attemptOf(versionLookupFor(replica)(key) ?? { value })
         : id;
       const before = held.get(key);
       // The replica has just switched away from a log, under which every replica held every key.
@@ -280,12 +285,16 @@ export class LostWrites {
       }
       // Skip a key that is unchanged or that the replica does not own. Also skip a write by another
       // service, because it goes through Raft and so cannot be lost.
-      if (version === before || clientOf(version) >= CALLERS || !protocol.responsible(state, key))
+      if (
+        version === before ||
+        clientOf(version) >= FIRST_SERVICE_CLIENT_ID ||
+        !protocol.responsible(state, key)
+      )
         continue;
       const isNew = ancestry.recordAppearance(version);
       if (isNew) {
-        if (version === id) newVersions = appended(newVersions, version);
-        this.recordNewVersion(versionsOn(replica)(key), version);
+        if (version === id) newVersions = withItemAppended(newVersions, version);
+        this.recordNewVersion(versionLookupFor(replica)(key), version);
       }
       if (this.switches.hasAny) {
         const change = { replica, key, before, version, isNew, leftLog };
@@ -327,7 +336,7 @@ export class LostWrites {
   confirmLosses(
     now: Micros,
     watched: LiveRunState,
-    propagation: Propagation,
+    propagation: PropagationTracker,
     causes: ViolationCauseTracker,
   ): void {
     if (this.suspects.isAnyDue) {
@@ -341,10 +350,10 @@ export class LostWrites {
   private settle(
     write: OperationRecord,
     now: Micros,
-    evidence: Evidence,
+    evidence: LossEvidence,
     causes: ViolationCauseTracker,
   ): void {
-    const verdict = judge(write, evidence);
+    const verdict = judgeWriteLoss(write, evidence);
     if (verdict === 'undecided') return;
     this.suspects.remove(write.id, write.op.key);
     if (verdict === 'kept') return;

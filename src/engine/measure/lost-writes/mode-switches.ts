@@ -10,13 +10,13 @@
 import type { OperationRecord } from '../../history/history.ts';
 import type { History } from '../../history/recorder.ts';
 import type { ReplicaView } from '../../kernel/ports.ts';
-import type { AgreesBy, Key, Micros, OperationId, VersionId } from '../../model.ts';
+import type { AgreementMethod, Key, Micros, OperationId, VersionId } from '../../model.ts';
 import type { LostWrite } from '../measures.ts';
-import type { Stamps } from '../stamps.ts';
-import { versionsOn } from '../world.ts';
+import type { VersionTimestamps } from '../stamps.ts';
+import { versionLookupFor } from '../world.ts';
 import type { LiveRunState, World } from '../world.ts';
-import type { Holdings } from './holdings.ts';
-import { replicasOf, rolledBack } from './rollbacks.ts';
+import type { ReplicaHoldings } from './holdings.ts';
+import { replicasInCurrentMode, findRolledBackWrites } from './rollbacks.ts';
 
 type Service = World['services'][number];
 
@@ -41,7 +41,7 @@ export class ModeSwitches {
    * switch.
    */
   rolledBackEarlier: readonly LostWrite[] = [];
-  private latest: ReadonlyMap<string, { readonly at: Micros; readonly agreesBy: AgreesBy }> =
+  private latest: ReadonlyMap<string, { readonly at: Micros; readonly agreesBy: AgreementMethod }> =
     new Map();
   /**
    * The replicas' logs. `before` saves them for `after`, which runs when the replicas have already
@@ -82,9 +82,9 @@ export class ModeSwitches {
    * Call it before a switch, while the replicas still have their logs.
    */
   before(service: Service, watched: LiveRunState): void {
-    const gone = rolledBack(service, watched, this.timeOf(service.name), (all) => all);
+    const gone = findRolledBackWrites(service, watched, this.timeOf(service.name), (all) => all);
     this.rolledBackEarlier = [...this.rolledBackEarlier, ...gone];
-    this.logs = logsOf(replicasOf(service, watched));
+    this.logs = logsOf(replicasInCurrentMode(service, watched));
   }
 
   /**
@@ -97,8 +97,8 @@ export class ModeSwitches {
     at: Micros,
     { name, slots, agreesBy }: Service,
     { history, replicas: all }: LiveRunState,
-    holdings: Holdings,
-    stamps: Stamps,
+    holdings: ReplicaHoldings,
+    stamps: VersionTimestamps,
   ): { lastWrites: ReadonlySet<VersionId>; wasFollowed: boolean } {
     this.latest = new Map([...this.latest, [name, { at, agreesBy }]]);
     stamps.beginAnew();
@@ -131,7 +131,7 @@ export class ModeSwitches {
   learnParents(
     change: Change,
     service: string,
-    { ancestry, attempts }: Holdings,
+    { ancestry, attempts }: ReplicaHoldings,
     history: History,
   ): void {
     const { replica, key, before, version } = change;
@@ -146,7 +146,7 @@ export class ModeSwitches {
     }
     // Take the version that the write read from the replica, because the history does not have it
     // if the write got no answer.
-    const read = versionsOn(replica)(key)?.seen;
+    const read = versionLookupFor(replica)(key)?.seen;
     if (!read) return;
     const seen = attempts.find(read);
     ancestry.addParent(version, seen);
@@ -181,7 +181,7 @@ const logsOf = (replicas: readonly ReplicaView[]): Logs =>
  * Makes each write in the logs descend from the version that it read, or else from the previous
  * write of its key in the log. In the returned `writes`, parents come before their children.
  */
-function learnLogs({ ancestry, attempts }: Holdings, history: History, logs: Logs) {
+function learnLogs({ ancestry, attempts }: ReplicaHoldings, history: History, logs: Logs) {
   const writes = new Set<VersionId>();
   const lastWrites = new Set<VersionId>();
   for (const log of logs) {
@@ -208,7 +208,7 @@ function learnLogs({ ancestry, attempts }: Holdings, history: History, logs: Log
  * during the switch, because that replica has not converted its timestamps yet, so they are not
  * comparable with the others.
  */
-function learnStamps(stamps: Stamps, replicas: readonly ReplicaView[]): void {
+function learnStamps(stamps: VersionTimestamps, replicas: readonly ReplicaView[]): void {
   for (const { state, protocol, outdated } of replicas) {
     if (!state || outdated) continue;
     for (const { value, stamp } of protocol.versions(state)) stamps.set(value.id, stamp);

@@ -5,9 +5,9 @@
  */
 import type { OperationRecord } from '../../history/history.ts';
 import type { ReplicaView } from '../../kernel/ports.ts';
-import { INITIAL, parentOperation } from '../../model.ts';
+import { INITIAL_VERSION_ID, parentOperation } from '../../model.ts';
 import type { Micros, OperationId } from '../../model.ts';
-import { branchOf, onSurvivingBranch } from '../branches.ts';
+import { branchRankOf, replicasOnSurvivingBranch } from '../branches.ts';
 import type { ServiceCallHop } from '../call-paths.ts';
 import type { LostWrite } from '../measures.ts';
 import type { LiveRunState, World } from '../world.ts';
@@ -24,7 +24,14 @@ function describe(write: OperationRecord): LostWrite {
   const { id: version, op, data = null, finishedAt: at } = write;
   const lost =
     described.get(write) ??
-    ({ version, key: op.key, data, replacedBy: INITIAL, at, cause: 'rollback' } as const);
+    ({
+      version,
+      key: op.key,
+      data,
+      replacedBy: INITIAL_VERSION_ID,
+      at,
+      cause: 'rollback',
+    } as const);
   described.set(write, lost);
   return lost;
 }
@@ -33,16 +40,18 @@ function describe(write: OperationRecord): LostWrite {
  * Returns a service's replicas, except those that have missed a mode switch. The log of such a
  * replica is from before the switch, and lacks every later write.
  */
-export const replicasOf = ({ slots }: Service, { replicas }: LiveRunState): ReplicaView[] =>
-  slots.map((slot) => replicas[slot]!).filter(({ outdated }) => !outdated);
+export const replicasInCurrentMode = (
+  { slots }: Service,
+  { replicas }: LiveRunState,
+): ReplicaView[] => slots.map((slot) => replicas[slot]!).filter(({ outdated }) => !outdated);
 
 export const hasForked = (service: Service, watched: LiveRunState): boolean =>
-  replicasOf(service, watched).some((replica) => branchOf(replica) > 0);
+  replicasInCurrentMode(service, watched).some((replica) => branchRankOf(replica) > 0);
 
 /** Returns the client operations in the logs of the live replicas that are on a losing branch. */
-export function onLosingBranch(service: Service, watched: LiveRunState): OperationId[] {
-  const all = replicasOf(service, watched);
-  const surviving = onSurvivingBranch(all);
+export function operationsOnLosingBranches(service: Service, watched: LiveRunState): OperationId[] {
+  const all = replicasInCurrentMode(service, watched);
+  const surviving = replicasOnSurvivingBranch(all);
   return all
     .filter((replica) => replica.state && !surviving.includes(replica))
     .flatMap((replica) => replica.protocol.branches?.operations(replica, 0) ?? [])
@@ -56,18 +65,18 @@ export function onLosingBranch(service: Service, watched: LiveRunState): Operati
  * not reject it. If a call from another service was rolled back, the client operation that caused
  * the call is reported.
  */
-export function rolledBack(
+export function findRolledBackWrites(
   service: Service,
   watched: LiveRunState,
   since: Micros,
-  selectReplicas = onSurvivingBranch<ReplicaView>,
+  selectReplicas = replicasOnSurvivingBranch<ReplicaView>,
 ): LostWrite[] {
   if (!hasForked(service, watched)) return [];
   const { history, calls } = watched;
   const surviving = new Set<number>();
-  const replicas = selectReplicas(replicasOf(service, watched));
-  for (const branch of new Set(replicas.map(branchOf))) {
-    const on = replicas.filter((replica) => branchOf(replica) === branch);
+  const replicas = selectReplicas(replicasInCurrentMode(service, watched));
+  for (const branch of new Set(replicas.map(branchRankOf))) {
+    const on = replicas.filter((replica) => branchRankOf(replica) === branch);
     const rejected = new Set(
       on.flatMap((replica) => replica.protocol.branches?.rejected?.(replica) ?? []),
     );

@@ -5,12 +5,12 @@
  */
 import type { Key, VersionId } from '../../model.ts';
 
-export class Suspects {
+export class SuspectedLosses {
   private byKey = new Map<Key, Set<VersionId>>();
   private due = new Set<VersionId>();
 
-  clone(): Suspects {
-    const copy = new Suspects();
+  clone(): SuspectedLosses {
+    const copy = new SuspectedLosses();
     for (const [key, versions] of this.byKey) copy.byKey.set(key, new Set(versions));
     copy.due = new Set(this.due);
     return copy;

@@ -5,7 +5,7 @@
 import { amountOf } from '../../model.ts';
 import { RequestCursor } from './cursor.ts';
 import { isSent } from './judge.ts';
-import type { JudgeSource } from './judge.ts';
+import type { RequestJudgeInput } from './judge.ts';
 
 /**
  * The lowest and the highest possible value of an amount. The two differ if some requests timed
@@ -26,7 +26,7 @@ export class BalanceTally {
    */
   private readonly changes = new Map<string, AmountRange | null>();
 
-  changeOf(source: JudgeSource, service: string, key: string): AmountRange | null {
+  changeOf(source: RequestJudgeInput, service: string, key: string): AmountRange | null {
     this.cursor.advance(source, (request) => {
       if (!isSent(request) || request.op.f === 'read') return;
       const { op, outcome } = request;

@@ -7,16 +7,16 @@
  * that, the outcome changes only if a confirmed write is lost. A request is "due" at the time when
  * its client wanted to send it, which is before its invocation if it had to wait in a queue.
  */
-import { firstWhere } from '../../bisect.ts';
-import type { ByOperation } from '../../history/by-operation.ts';
+import { binarySearchFirst } from '../../bisect.ts';
+import type { OperationMap } from '../../history/by-operation.ts';
 import type { OperationRecord } from '../../history/history.ts';
 import type { History } from '../../history/recorder.ts';
 import type { RequestLog, UnsentRequest } from '../../history/request-log.ts';
 import type { Micros, OperationId, VersionId } from '../../model.ts';
 import type { Measurer } from '../measurer.ts';
 import type { FoundViolation, LostWrite } from '../measures.ts';
-import type { SideOf } from './places.ts';
-import { INSTANT } from './types.ts';
+import type { SideOfSite } from './places.ts';
+import { MOMENTARY_DURATION } from './types.ts';
 import type { JudgedRequest, RequestOutcome } from './types.ts';
 
 /** A request that was sent, or one that was skipped or is still queued. */
@@ -27,7 +27,7 @@ export interface RequestSource {
   readonly history: History;
   readonly log: RequestLog;
   readonly queued: readonly UnsentRequest[];
-  readonly firstTries: ByOperation<OperationId>;
+  readonly firstTries: OperationMap<OperationId>;
   readonly lostWrites: readonly LostWrite[];
   readonly measurer: Pick<
     Measurer,
@@ -42,13 +42,13 @@ export interface RequestSource {
 }
 
 /** A time span in which the network was partitioned into the same sides. */
-export interface SplitSpan {
+export interface PartitionSpan {
   readonly since: Micros;
   readonly until: Micros;
-  readonly sideOf: SideOf;
+  readonly sideOf: SideOfSite;
 }
 
-export interface JudgeSource extends RequestSource {
+export interface RequestJudgeInput extends RequestSource {
   readonly now: Micros;
   /** Returns true if the host was crashed or paused at any time between `from` and `to`. */
   readonly wasDown: (host: number, from: Micros, to: Micros) => boolean;
@@ -56,7 +56,7 @@ export interface JudgeSource extends RequestSource {
    * Returns the partition that was active at the given time, with the whole time span in which it
    * had the same sides.
    */
-  readonly partitionAt: (at: Micros) => SplitSpan | undefined;
+  readonly partitionAt: (at: Micros) => PartitionSpan | undefined;
   /**
    * Returns the start of the first fault window at or after the given time, or Infinity if there is
    * none.
@@ -69,7 +69,7 @@ export const isSent = (request: AnyRequest): request is OperationRecord => 'id' 
 export const isAnomaly = (outcome: JudgedRequest['outcome']): boolean =>
   outcome === 'staleRead' || outcome === 'lostWrite' || outcome === 'otherAnomaly';
 
-export const isAnswer = (outcome: JudgedRequest['outcome']): boolean =>
+export const isAnsweredOutcome = (outcome: JudgedRequest['outcome']): boolean =>
   outcome === 'correct' || outcome === 'agreed' || outcome === 'unchecked' || isAnomaly(outcome);
 
 /**
@@ -80,7 +80,7 @@ export const settledAt = (request: AnyRequest): Micros =>
   isSent(request) ? request.finishedAt : request.dueAt;
 
 export class RequestJudge {
-  source: JudgeSource;
+  source: RequestJudgeInput;
   readonly violations = new Map<OperationId, FoundViolation>();
   readonly losses = new Map<OperationId, LostWrite>();
   /**
@@ -95,7 +95,7 @@ export class RequestJudge {
   private readonly wasServed = new Map<string, boolean>();
   private readonly replicaLocations: ReadonlyMap<string, readonly { host: number; site: number }[]>;
 
-  constructor(source: JudgeSource) {
+  constructor(source: RequestJudgeInput) {
     const { services, slots } = source.measurer.world;
     this.replicaLocations = new Map(
       services.map((service) => [service.name, service.slots.map((slot) => slots[slot]!)]),
@@ -108,7 +108,7 @@ export class RequestJudge {
    * Updates the judge to a later moment of the same run. The violations and lost writes in `source`
    * must extend those that were read so far.
    */
-  advance(source: JudgeSource): void {
+  advance(source: RequestJudgeInput): void {
     this.source = source;
     const { foundViolations } = source.measurer;
     // Read only the new violations. The size of the map is the number already read, because a
@@ -155,16 +155,16 @@ export class RequestJudge {
       const { site } = this.replicaOf({ ...request, replica });
       return split.sideOf(site) !== split.sideOf(request.place);
     };
-    if (split.until - this.dueAt(request) < INSTANT)
+    if (split.until - this.dueAt(request) < MOMENTARY_DURATION)
       return isSent(request) && (request.reply?.answeredBy.some(isAcross) ?? false);
     const kindOf = ({ service, place, op }: AnyRequest): string =>
       [split.since, service, split.sideOf(place), op.f === 'read'].join();
     const kind = kindOf(request);
     if (!this.wasServed.has(kind)) {
       const indexAt = (time: Micros): number =>
-        firstWhere(0, history.length, (at) => history.at(at)!.invokedAt >= time);
+        binarySearchFirst(0, history.length, (at) => history.at(at)!.invokedAt >= time);
       const isServed = (record: OperationRecord): boolean =>
-        isAnswer(this.outcomeWhenSettled(record)) &&
+        isAnsweredOutcome(this.outcomeWhenSettled(record)) &&
         record.finishedAt <= split.until &&
         kindOf(record) === kind;
       let at = indexAt(split.since);
@@ -198,7 +198,7 @@ export class RequestJudge {
 
   outcome(request: AnyRequest): RequestOutcome {
     const first = this.outcomeWhenSettled(request);
-    const isGone = isSent(request) && isAnswer(first) && this.losses.has(request.id);
+    const isGone = isSent(request) && isAnsweredOutcome(first) && this.losses.has(request.id);
     return isGone && !this.isLegallyOverwritten(request) ? 'lostWrite' : first;
   }
 
@@ -228,7 +228,7 @@ export class RequestJudge {
   }
 
   wasReplicaDown(request: AnyRequest, outcome: RequestOutcome): boolean {
-    if (isAnswer(outcome)) return false;
+    if (isAnsweredOutcome(outcome)) return false;
     const from = isSent(request) ? request.invokedAt : request.dueAt;
     return this.source.wasDown(this.replicaOf(request).host, from, this.endOf(request));
   }

@@ -4,14 +4,14 @@
  * window's faults caused.
  */
 import type { OperationRecord } from '../../history/history.ts';
-import { INITIAL } from '../../model.ts';
+import { INITIAL_VERSION_ID } from '../../model.ts';
 import type { Micros } from '../../model.ts';
 import type { CauseKind, FoundViolation, LostWrite } from '../measures.ts';
-import { isAnomaly, isAnswer } from './judge.ts';
+import { isAnomaly, isAnsweredOutcome } from './judge.ts';
 import type { AnyRequest, RequestJudge } from './judge.ts';
-import type { WindowFault, OutcomeWindow } from './types.ts';
+import type { WindowFaultKind, OutcomeWindow } from './types.ts';
 
-const SEPARATING_FAULTS: readonly WindowFault[] = [
+const SEPARATING_FAULTS: readonly WindowFaultKind[] = [
   'partition',
   'cut',
   'block',
@@ -24,26 +24,27 @@ const SEPARATING_FAULTS: readonly WindowFault[] = [
  * For each cause of an anomaly, the faults that can produce it. The causes that are not listed also
  * occur in a healthy system.
  */
-const FAULTS_BY_CAUSE: Partial<Record<CauseKind | LostWrite['cause'], readonly WindowFault[]>> = {
-  cut: ['partition', 'cut', 'block'],
-  crash: ['crash'],
-  skew: ['skew'],
-  'lost-hint': SEPARATING_FAULTS,
-};
+const FAULTS_BY_CAUSE: Partial<Record<CauseKind | LostWrite['cause'], readonly WindowFaultKind[]>> =
+  {
+    cut: ['partition', 'cut', 'block'],
+    crash: ['crash'],
+    skew: ['skew'],
+    'lost-hint': SEPARATING_FAULTS,
+  };
 
-export const isDueIn = ({ since, until }: OutcomeWindow, dueAt: Micros): boolean =>
+export const isDueInWindow = ({ since, until }: OutcomeWindow, dueAt: Micros): boolean =>
   dueAt >= since && (until === null || dueAt < until);
 
 /**
  * Returns true if a request counts as answered in a window. A request that was answered only after
  * a partition was repaired counts as unanswered in the window of that partition.
  */
-export const isAnsweredIn = (
+export const isAnsweredInWindow = (
   judge: RequestJudge,
   window: OutcomeWindow,
   request: AnyRequest,
 ): boolean =>
-  isAnswer(judge.outcomeWhenSettled(request)) &&
+  isAnsweredOutcome(judge.outcomeWhenSettled(request)) &&
   !(judge.endOf(request) >= (window.until ?? Infinity) && judge.waitedForRepair(request));
 
 const explains = ({ faults }: OutcomeWindow, cause: keyof typeof FAULTS_BY_CAUSE): boolean =>
@@ -65,7 +66,7 @@ function divergedBefore(
       [newer, older] = [older!, newer];
     if (newer.invokedAt < repairedAt) return true;
     if (!newer.seen || newer.finishedAt >= knownAt) return false;
-    const isFirst = newer.seen.id === INITIAL;
+    const isFirst = newer.seen.id === INITIAL_VERSION_ID;
     newer = judge.writeReadBy(newer);
     if (!newer && !isFirst) return false;
   }
@@ -91,7 +92,7 @@ const isAfterRepair = (
  * Returns true if `record` was due after the repair, and its answer was wrong because of the
  * window's faults.
  */
-export function isLaterAnswer(
+export function isAnomalyAfterRepair(
   judge: RequestJudge,
   window: OutcomeWindow,
   record: OperationRecord,
@@ -123,7 +124,7 @@ export function isLaterAnswer(
 /**
  * Returns true if `write` was due after the repair, and was lost because of the window's faults.
  */
-export function isLaterLoss(
+export function isLossAfterRepair(
   judge: RequestJudge,
   window: OutcomeWindow,
   write: OperationRecord,

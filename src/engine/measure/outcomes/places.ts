@@ -1,13 +1,13 @@
 import type { Availability } from '../measures.ts';
 
 /** A function that returns the side of a partition that a site is on. */
-export type SideOf = (site: number) => number;
+export type SideOfSite = (site: number) => number;
 
 /**
  * Counts answered and finished requests for each client site, so that availability can be summed by
  * the sides of any partition.
  */
-export class PlaceCounts {
+export class AvailabilityBySite {
   private readonly counts = new Map<number, { answered: number; closed: number; down: number }>();
 
   add(place: number, isAnswered: boolean, isDown: boolean): void {
@@ -30,7 +30,7 @@ export class PlaceCounts {
   }
 
   /** Sums the counts for each side of a partition. Sides without requests are omitted. */
-  bySide(sideOf: SideOf | undefined): Record<number, Availability> {
+  bySide(sideOf: SideOfSite | undefined): Record<number, Availability> {
     const sides: Record<number, { answered: number; closed: number }> = {};
     for (const [place, { answered, closed }] of this.counts) {
       if (!sideOf || closed === 0) continue;

@@ -6,9 +6,9 @@ import { SECOND } from '../../model.ts';
 import type { Micros } from '../../model.ts';
 import { settledAt } from './judge.ts';
 import type { AnyRequest, RequestJudge } from './judge.ts';
-import { countSample } from './sample.ts';
+import { summariseRequests } from './sample.ts';
 import type { SecondsTally } from './seconds.ts';
-import { LEAST_FOR_SHARE } from './types.ts';
+import { MIN_REQUESTS_FOR_PERCENTAGE } from './types.ts';
 import type { RecentCounts } from './types.ts';
 
 const RECENT_DURATION: Micros = 5 * SECOND;
@@ -41,7 +41,7 @@ function latestRequests(
   for (let at = tally.lastDueBy(until); at >= 0; at--) {
     const request = tally.settled[at]!;
     const end = settledAt(request);
-    if (end < since || (end < earliest && found.length >= LEAST_FOR_SHARE)) break;
+    if (end < since || (end < earliest && found.length >= MIN_REQUESTS_FOR_PERCENTAGE)) break;
     if (!has(request)) continue;
     found.push(request);
     earliest = Math.min(earliest, end);
@@ -53,7 +53,7 @@ function latestRequests(
  * Counts the most recent requests among those that `belongs` accepts and that were due within
  * `span`.
  */
-export function countRecent(
+export function countRecentRequests(
   judge: RequestJudge,
   tally: SecondsTally,
   span: Span,
@@ -66,7 +66,7 @@ export function countRecent(
   // Sample reads and writes separately, because writes can be so rare that the last five seconds
   // contain none. Limit how far back the search goes, in case there are none at all.
   const ofKind = (isRead: boolean) =>
-    countSample(
+    summariseRequests(
       judge,
       latestRequests(
         judge,
@@ -78,7 +78,7 @@ export function countRecent(
   const waiting = tally.waiting.filter(has);
   const overdue = waiting.filter((request) => judge.isOverdue(request)).length;
   const counts = {
-    ...countSample(judge, requests),
+    ...summariseRequests(judge, requests),
     waiting: waiting.length - overdue,
     reads: ofKind(true),
     writes: ofKind(false),

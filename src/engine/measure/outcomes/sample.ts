@@ -1,20 +1,23 @@
 import type { Micros } from '../../model.ts';
 import { nearestRankQuantile } from '../latency.ts';
-import { isAnomaly, isAnswer } from './judge.ts';
+import { isAnomaly, isAnsweredOutcome } from './judge.ts';
 import type { AnyRequest, RequestJudge } from './judge.ts';
-import type { AnswerCounts, SampleCounts } from './types.ts';
+import type { AnswerCounts, RequestSummary } from './types.ts';
 
 /**
  * Computes the availability and the median latency of requests that have ended or are overdue. As
  * in the CAP theorem, availability leaves out the requests to a replica that is down.
  */
-export function countSample(judge: RequestJudge, requests: readonly AnyRequest[]): SampleCounts {
+export function summariseRequests(
+  judge: RequestJudge,
+  requests: readonly AnyRequest[],
+): RequestSummary {
   const latencies: Micros[] = [];
   let down = 0;
   for (const request of requests) {
     const outcome = judge.outcomeWhenSettled(request);
     if (judge.wasReplicaDown(request, outcome)) down++;
-    else if (isAnswer(outcome) && !judge.waitedForRepair(request))
+    else if (isAnsweredOutcome(outcome) && !judge.waitedForRepair(request))
       latencies.push(judge.endOf(request) - judge.dueAt(request));
   }
   return {

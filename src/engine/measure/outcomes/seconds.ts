@@ -4,14 +4,14 @@
  * each second is cached, and is computed again only if that second has changed.
  */
 
-import { firstWhere } from '../../bisect.ts';
+import { binarySearchFirst } from '../../bisect.ts';
 import { SECOND } from '../../model.ts';
 import type { ClientId, Micros } from '../../model.ts';
 import { RequestCursor } from './cursor.ts';
-import { isAnomaly, isAnswer, isSent, settledAt } from './judge.ts';
+import { isAnomaly, isAnsweredOutcome, isSent, settledAt } from './judge.ts';
 import type { AnyRequest, RequestJudge } from './judge.ts';
-import { countSample } from './sample.ts';
-import type { CellMark, OutcomeCell, OutcomeSecond, RequestOutcome } from './types.ts';
+import { summariseRequests } from './sample.ts';
+import type { TimelineMark, LaneOutcomes, OutcomesInSecond, RequestOutcome } from './types.ts';
 
 interface SecondBucket {
   readonly requests: AnyRequest[];
@@ -20,27 +20,27 @@ interface SecondBucket {
    * nothing changes, so that the worker can compare by identity to see which seconds it has already
    * sent.
    */
-  summary: OutcomeSecond | null;
+  summary: OutcomesInSecond | null;
 }
 
-const MARK_BY_OUTCOME: Partial<Record<RequestOutcome, CellMark>> = {
+const MARK_BY_OUTCOME: Partial<Record<RequestOutcome, TimelineMark>> = {
   agreed: 'agreed',
   staleRead: 'wrong',
   otherAnomaly: 'violation',
   lostWrite: 'lost',
 };
 
-function cellOf(judge: RequestJudge, requests: readonly AnyRequest[]): OutcomeCell {
-  const marks: Partial<Record<CellMark, number>> = {};
+function cellOf(judge: RequestJudge, requests: readonly AnyRequest[]): LaneOutcomes {
+  const marks: Partial<Record<TimelineMark, number>> = {};
   const own = new Set<ClientId>();
-  let example: OutcomeCell['example'];
+  let example: LaneOutcomes['example'];
   let exampleRank = 0;
   let refusals = 0;
   for (const request of requests) {
     const outcome = judge.outcome(request);
     const mark =
       MARK_BY_OUTCOME[outcome] ??
-      (isAnswer(outcome) && !judge.waitedForRepair(request) ? 'answered' : 'silent');
+      (isAnsweredOutcome(outcome) && !judge.waitedForRepair(request) ? 'answered' : 'silent');
     marks[mark] = (marks[mark] ?? 0) + 1;
     if (outcome === 'refused') refusals++;
     if (!isSent(request)) continue;
@@ -53,7 +53,7 @@ function cellOf(judge: RequestJudge, requests: readonly AnyRequest[]): OutcomeCe
     example = { id, knownAt: mark === 'lost' ? judge.losses.get(id)!.at : judge.endOf(request) };
   }
   return {
-    ...countSample(judge, requests),
+    ...summariseRequests(judge, requests),
     marks,
     ...(refusals > 0 && { refusals }),
     own: [...own].sort((a, b) => a - b),
@@ -82,7 +82,9 @@ export class SecondsTally {
   /** Returns the index in `settled` of the last request that may have been due by `time`. */
   lastDueBy(time: Micros): number {
     const { settled, longestWait } = this;
-    return firstWhere(0, settled.length, (at) => settledAt(settled[at]!) > time + longestWait) - 1;
+    return (
+      binarySearchFirst(0, settled.length, (at) => settledAt(settled[at]!) > time + longestWait) - 1
+    );
   }
 
   /**
@@ -95,7 +97,7 @@ export class SecondsTally {
     has: (request: AnyRequest) => boolean,
     laneByPlace: readonly number[],
     edges: readonly Micros[],
-  ): OutcomeSecond[] {
+  ): OutcomesInSecond[] {
     const { history, lostWrites, queued } = judge.source;
     const startOf = (request: AnyRequest): Micros => {
       const dueAt = judge.dueAt(request);
@@ -138,7 +140,7 @@ export class SecondsTally {
       );
       return (second.summary = {
         at,
-        ...countSample(judge, requests),
+        ...summariseRequests(judge, requests),
         lanes: Object.fromEntries(cells),
       });
     }).sort((a, b) => a.at - b.at);

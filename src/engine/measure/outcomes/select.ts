@@ -1,8 +1,13 @@
-import { firstWhere } from '../../bisect.ts';
+import { binarySearchFirst } from '../../bisect.ts';
 import { RequestCursor } from './cursor.ts';
 import { isAnomaly, isSent } from './judge.ts';
 import type { AnyRequest, RequestJudge } from './judge.ts';
-import { isAnsweredIn, isDueIn, isLaterAnswer, isLaterLoss } from './membership.ts';
+import {
+  isAnsweredInWindow,
+  isDueInWindow,
+  isAnomalyAfterRepair,
+  isLossAfterRepair,
+} from './membership.ts';
 import type { OutcomeWindow, RequestFilter } from './types.ts';
 
 type Figure = RequestFilter['figure'];
@@ -10,7 +15,7 @@ type Figure = RequestFilter['figure'];
 /**
  * Returns true if `figure` is one of the counts of requests that are still waiting for an answer.
  */
-export const isOfWaiting = (figure: Figure): boolean =>
+export const isWaitingCount = (figure: Figure): boolean =>
   figure === 'waiting' || figure === 'overdue';
 
 function isCounted(
@@ -19,19 +24,21 @@ function isCounted(
   figure: Figure,
   request: AnyRequest,
 ): boolean {
-  const isDue = isDueIn(window, judge.dueAt(request));
+  const isDue = isDueInWindow(window, judge.dueAt(request));
   if (isDue && figure === 'requests') return true;
   const outcome = judge.outcome(request);
   const isOfOutcome =
     figure === 'requests' || figure === outcome || (figure === 'anomalies' && isAnomaly(outcome));
   if (!isDue) {
     if (!isOfOutcome || !isSent(request)) return false;
-    return isLaterAnswer(judge, window, request) || isLaterLoss(judge, window, request);
+    return (
+      isAnomalyAfterRepair(judge, window, request) || isLossAfterRepair(judge, window, request)
+    );
   }
   if (figure === 'overwritten') return isSent(request) && judge.isLegallyOverwritten(request);
   if (figure === 'down') return judge.wasReplicaDown(request, outcome);
   if (figure === 'availability') return !judge.wasReplicaDown(request, outcome);
-  return figure === 'latency' ? isAnsweredIn(judge, window, request) : isOfOutcome;
+  return figure === 'latency' ? isAnsweredInWindow(judge, window, request) : isOfOutcome;
 }
 
 /**
@@ -72,9 +79,11 @@ export class RequestSelection {
     cursor.advance(judge.source, (request) => {
       if (this.includes(request)) added.push(request);
     });
-    if (isOfWaiting(figure)) {
+    if (isWaitingCount(figure)) {
       return [...cursor.pendingOperations, ...queued]
-        .filter((request) => this.includesRequest(request) && isDueIn(window, judge.dueAt(request)))
+        .filter(
+          (request) => this.includesRequest(request) && isDueInWindow(window, judge.dueAt(request)),
+        )
         .filter((request) => figure === 'waiting' || judge.isOverdue(request))
         .sort(this.compare);
     }
@@ -115,7 +124,7 @@ export class RequestSelection {
 
   private positionOf(request: AnyRequest): number {
     const { settled } = this;
-    return firstWhere(0, settled.length, (at) => this.compare(settled[at]!, request) >= 0);
+    return binarySearchFirst(0, settled.length, (at) => this.compare(settled[at]!, request) >= 0);
   }
 }
 

@@ -14,20 +14,25 @@ import { ExactQuantiles } from '../quantiles.ts';
 import { RequestCursor } from './cursor.ts';
 import { isAnomaly, isSent, settledAt } from './judge.ts';
 import type { AnyRequest, RequestJudge } from './judge.ts';
-import { isAnsweredIn, isDueIn, isLaterAnswer, isLaterLoss } from './membership.ts';
-import { PlaceCounts } from './places.ts';
-import type { SideOf } from './places.ts';
-import { NO_COUNTS, REQUEST_OUTCOMES } from './types.ts';
+import {
+  isAnsweredInWindow,
+  isDueInWindow,
+  isAnomalyAfterRepair,
+  isLossAfterRepair,
+} from './membership.ts';
+import { AvailabilityBySite } from './places.ts';
+import type { SideOfSite } from './places.ts';
+import { ZERO_OUTCOME_COUNTS, REQUEST_OUTCOMES } from './types.ts';
 import type { MedianLatencies, OutcomeVerdict, OutcomeWindow, Outcomes } from './types.ts';
 
 export class WindowTally {
-  readonly places = new PlaceCounts();
+  readonly places = new AvailabilityBySite();
   /** The availability counts of the reads alone. Reads to a replica that was down are left out. */
-  readonly reads = new PlaceCounts();
+  readonly reads = new AvailabilityBySite();
   private readonly judge: RequestJudge;
   private readonly includesRequest: (request: AnyRequest) => boolean;
   private readonly cursor: RequestCursor;
-  private readonly counts = { ...NO_COUNTS };
+  private readonly counts = { ...ZERO_OUTCOME_COUNTS };
   private readonly latencies = { read: new ExactQuantiles(), write: new ExactQuantiles() };
   private readonly anomaliesBySecond: number[] = [];
   private readonly rolledBack: LostWrite[] = [];
@@ -62,12 +67,12 @@ export class WindowTally {
    * Returns the current counts. `window` must be the same as in the previous call, except that it
    * may have ended since.
    */
-  read(window: OutcomeWindow, anomaliesOfRun = 0, sideOf?: SideOf): Omit<Outcomes, 'sides'> {
+  read(window: OutcomeWindow, anomaliesOfRun = 0, sideOf?: SideOfSite): Omit<Outcomes, 'sides'> {
     const { judge, counts, places, latencies, exampleAnomaly, foundAfter } = this.advance(window);
     const { now, measurer, queued } = judge.source;
     const { answered, closed, down } = places.sum();
     const waiting = [...this.cursor.pendingOperations, ...queued].filter(
-      (request) => this.includesRequest(request) && isDueIn(window, judge.dueAt(request)),
+      (request) => this.includesRequest(request) && isDueInWindow(window, judge.dueAt(request)),
     );
     const bySide = places.bySide(sideOf);
     const hasWaitingSide = waiting.some((request) => sideOf && !(sideOf(request.place) in bySide));
@@ -129,20 +134,20 @@ export class WindowTally {
     const { judge, counts } = this;
     const outcome = judge.outcomeWhenSettled(request);
     const dueAt = judge.dueAt(request);
-    const isDue = isDueIn(window, dueAt);
+    const isDue = isDueInWindow(window, dueAt);
     if (isAnomaly(outcome) && isSent(request)) {
       // A window that a lesson or system has named does not count the anomalies after its end. Such
       // an anomaly still makes its verdict "not linearizable", because it may have revealed a write
       // that was lost in the window.
       if (window.kind === 'named' && dueAt >= window.since) this.isNonLinearizable = true;
-      if (!isDue && !isLaterAnswer(judge, window, request)) return;
+      if (!isDue && !isAnomalyAfterRepair(judge, window, request)) return;
       this.isNonLinearizable = true;
       this.countAnomaly(window, request.finishedAt, isDue);
       this.considerExampleAnomaly(request, false);
     } else if (!isDue) return;
     counts[outcome]++;
     if (!isDue) return;
-    const isAnswered = isAnsweredIn(judge, window, request);
+    const isAnswered = isAnsweredInWindow(judge, window, request);
     const isDown = judge.wasReplicaDown(request, outcome);
     this.places.add(request.place, isAnswered, isDown);
     if (request.op.f === 'read' && !isDown) this.reads.add(request.place, isAnswered, false);
@@ -160,13 +165,13 @@ export class WindowTally {
     const { judge, counts } = this;
     const write = judge.source.history.operation(version)!;
     if (!this.includesRequest(write)) return;
-    const isDue = isDueIn(window, judge.dueAt(write));
+    const isDue = isDueInWindow(window, judge.dueAt(write));
     if (isDue && judge.isLegallyOverwritten(write)) counts.overwritten++;
     if (judge.outcome(write) !== 'lostWrite') return;
     const before =
-      isDue || isLaterAnswer(judge, window, write) ? judge.outcomeWhenSettled(write) : null;
+      isDue || isAnomalyAfterRepair(judge, window, write) ? judge.outcomeWhenSettled(write) : null;
     if (before) counts[before]--;
-    else if (!isLaterLoss(judge, window, write)) return;
+    else if (!isLossAfterRepair(judge, window, write)) return;
     counts.lostWrite++;
     if (cause === 'rollback') this.rolledBack.push(loss);
     if (!before || !isAnomaly(before)) this.countAnomaly(window, at, isDue);

@@ -28,7 +28,7 @@ export type RequestOutcome = (typeof REQUEST_OUTCOMES)[number];
  * The kinds of fault that a window can contain. A `cut` leaves every site reachable, whereas a
  * `partition` does not. `block` and `hold` act on one direction between two hosts.
  */
-export type WindowFault =
+export type WindowFaultKind =
   | 'partition'
   | 'cut'
   | 'crash'
@@ -56,7 +56,7 @@ export interface OutcomeWindow {
   /** The end of the window, or null if it has not ended yet. */
   readonly until: Micros | null;
   /** The kinds of fault in a `fault` window, in order of first appearance. */
-  readonly faults: readonly WindowFault[];
+  readonly faults: readonly WindowFaultKind[];
   /**
    * Set if a fault of a kind in `faults` was already active before the window began. The UI must
    * then not label the window as if it covered that whole fault. If the window began with the crash
@@ -212,20 +212,20 @@ export type MedianLatencies = Readonly<Record<'read' | 'write', Micros | null>>;
  * is labelled. Such states arise between the user's actions on a paused run, which are recorded 1
  * µs apart.
  */
-export const INSTANT: Micros = 1000;
+export const MOMENTARY_DURATION: Micros = 1000;
 /** With fewer requests than this, a result is shown as a count instead of a percentage. */
-export const LEAST_FOR_SHARE = 10;
+export const MIN_REQUESTS_FOR_PERCENTAGE = 10;
 /**
  * The id of the time line's single lane, which holds all clients as long as there has been no
  * partition.
  */
-export const EVERYONE = -1;
+export const ALL_CLIENTS_LANE_ID = -1;
 
 /**
  * The counts for a set of requests that have ended or are overdue. `down` counts the requests whose
  * replica was down, which `closed` leaves out. `p50` is the median latency of the answers.
  */
-export interface SampleCounts extends Availability {
+export interface RequestSummary extends Availability {
   readonly down: number;
   readonly p50: Micros | null;
 }
@@ -241,28 +241,28 @@ export interface AnswerCounts {
   readonly anomalous: number;
 }
 
-export interface RecentCounts extends SampleCounts {
+export interface RecentCounts extends RequestSummary {
   /**
    * The number of requests that are still waiting but not overdue yet. They are left out of the
    * other counts.
    */
   readonly waiting: number;
-  readonly reads: SampleCounts;
-  readonly writes: SampleCounts;
+  readonly reads: RequestSummary;
+  readonly writes: RequestSummary;
 }
 
 /**
  * The result of a request, as the time line shows it. `silent` means unanswered, `wrong` means a
  * stale read, and `violation` means any anomaly other than a stale read or a lost write.
  */
-export type CellMark = 'answered' | 'agreed' | 'silent' | 'wrong' | 'violation' | 'lost';
+export type TimelineMark = 'answered' | 'agreed' | 'silent' | 'wrong' | 'violation' | 'lost';
 
 /**
- * The counts for one lane of the time line during one `OutcomeSecond`. A lane holds the clients on
+ * The counts for one lane of the time line during one `OutcomesInSecond`. A lane holds the clients on
  * one side of a partition.
  */
-export interface OutcomeCell extends SampleCounts {
-  readonly marks: Readonly<Partial<Record<CellMark, number>>>;
+export interface LaneOutcomes extends RequestSummary {
+  readonly marks: Readonly<Partial<Record<TimelineMark, number>>>;
   /**
    * The number of unanswered (`silent`) requests that were refused rather than timed out. It is
    * absent if there are none.
@@ -281,13 +281,13 @@ export interface OutcomeCell extends SampleCounts {
  * The counts for the requests that were due in one second of the run. If a fault or a repair
  * happens within a second, each part of that second has its own entry.
  */
-export interface OutcomeSecond extends SampleCounts {
+export interface OutcomesInSecond extends RequestSummary {
   readonly at: Micros;
   /**
    * The counts for each lane, by lane id. The lanes are always those of the latest partition, even
    * for seconds before or after that partition.
    */
-  readonly lanes: Readonly<Record<number, OutcomeCell>>;
+  readonly lanes: Readonly<Record<number, LaneOutcomes>>;
 }
 
 /**
@@ -311,9 +311,9 @@ export interface RequestFilter {
   readonly client?: ClientId;
 }
 
-export const WHOLE_RUN: OutcomeWindow = { kind: 'run', since: 0, until: null, faults: [] };
+export const WHOLE_RUN_WINDOW: OutcomeWindow = { kind: 'run', since: 0, until: null, faults: [] };
 
-export const NO_COUNTS: OutcomeCounts = {
+export const ZERO_OUTCOME_COUNTS: OutcomeCounts = {
   requests: 0,
   correct: 0,
   agreed: 0,

@@ -1,27 +1,29 @@
-import type { Simulation, WriteMark } from '../../simulation/simulation.ts';
-import { hostOf, latestPartitionOf, phoneOf } from '../source.ts';
-import type { Holding, Inserted, LogCell, WriteColumn, WriteSequence } from './types.ts';
+import type { Simulation, FaultMark } from '../../simulation/simulation.ts';
+import { contactedHostOf, latestPartitionOf, manualClientOf } from '../source.ts';
+import type { HeldWrite, InsertedColumn, LogCell, WriteColumn, WriteSequence } from './types.ts';
 
 /**
  * A column with its importance (`rank`). Inserted columns, which show a read or a removed entry,
  * have no rank.
  */
-type Ranked = Inserted & { readonly rank?: number };
+type Ranked = InsertedColumn & { readonly rank?: number };
 
 /**
  * Creates a function that builds a grid cell, by adding details of the write's request to what a
  * replica holds.
  */
-function cellsIn(simulation: Simulation): (holding: Holding) => LogCell {
+function cellsIn(simulation: Simulation): (holding: HeldWrite) => LogCell {
   const { since = Infinity, until, sides = [] } = latestPartitionOf(simulation) ?? {};
   return (holding) => {
     const { state, request } = holding;
     const record = request === undefined ? undefined : simulation.operation(request);
     if (!record) return { ...holding, clients: [] };
     const { op, invokedAt } = record;
-    const phone = phoneOf(simulation, record);
+    const phone = manualClientOf(simulation, record);
     const change = op.f === 'update' && state !== 'read' && state !== 'stale' ? op.change : null;
-    const side = sides.findIndex(({ hosts }) => hosts.includes(hostOf(simulation, record)));
+    const side = sides.findIndex(({ hosts }) =>
+      hosts.includes(contactedHostOf(simulation, record)),
+    );
     // Assign the write to a partition side only if it was sent during the partition, and that side
     // had the same hosts then as it has now.
     const isApart =
@@ -47,12 +49,12 @@ function cellsIn(simulation: Simulation): (holding: Holding) => LogCell {
  * `positions` lists the chosen writes, the most important first. `replicas` lists the replicas that
  * get a row.
  */
-export function arrange(
+export function arrangeLogColumns(
   simulation: Simulation,
   sequence: WriteSequence,
   positions: readonly number[],
   replicas: readonly number[],
-  marks: readonly WriteMark[] = [],
+  marks: readonly FaultMark[] = [],
 ) {
   const cellOf = cellsIn(simulation);
   const { inserted, hasLog } = sequence;
@@ -72,7 +74,7 @@ export function arrange(
   );
   let passed = 0;
   let next = Math.min(...positions);
-  const takeMarks = (isBefore: (mark: WriteMark) => boolean, most = Infinity) => {
+  const takeMarks = (isBefore: (mark: FaultMark) => boolean, most = Infinity) => {
     const from = passed;
     passed = Math.max(from, Math.min(most, 1 + marks.findLastIndex(isBefore)));
     return [...new Set(marks.slice(from, passed).map(({ kind }) => kind))];

@@ -16,7 +16,7 @@ const range = (from: number, length: number, step = 1): number[] =>
  * Chooses about `capacity` writes to show, and returns their positions, the most important first.
  * The writes that the latest fault affected stay visible until the next fault.
  */
-export function choosePositions(
+export function chooseWritePositions(
   { first, end, inserted }: WriteSequence,
   capacity: number,
   { marks: [fault, ...repairs], phones, lost }: ImportantPositions,

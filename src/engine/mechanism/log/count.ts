@@ -3,22 +3,22 @@
  * replica. Writes that are held by the same replicas are grouped into one column, with their count.
  */
 import type { OperationRecord } from '../../history/history.ts';
-import { resultsOf } from '../../reading/results.ts';
+import { requestResultsOf } from '../../reading/results.ts';
 import type { ResultCounts } from '../../reading/results.ts';
 import {
-  answererOf,
-  hostOf,
+  answeringHostOf,
+  contactedHostOf,
   hostsToShow,
   isConfirmedWrite,
   latestPartitionOf,
-  phoneOf,
-  select,
-  shownRequest,
+  manualClientOf,
+  selectRequests,
+  toShownRequest,
 } from '../source.ts';
 import type { ShownRequest, MechanismSource } from '../source.ts';
 import type { LogMechanism } from '../types.ts';
-import { holdersOf, lossesOf } from './holders.ts';
-import type { CellState, Log, LogColumn } from './types.ts';
+import { writeHoldersOf, createLossLookup } from './holders.ts';
+import type { LogCellState, LogGridData, LogColumn } from './types.ts';
 
 interface Counted {
   readonly isCutOff: boolean;
@@ -32,7 +32,7 @@ interface Counted {
  * The data of the counting `log` view. Lost writes that no row holds are shown in an extra row at
  * the bottom.
  */
-export interface CountSnapshot extends Log<Counted, LogColumn> {
+export interface WriteCountSnapshot extends LogGridData<Counted, LogColumn> {
   readonly view: 'log';
   /**
    * The number of writes before the point where the logs diverge, or null if they do not diverge.
@@ -52,17 +52,20 @@ export interface CountSnapshot extends Log<Counted, LogColumn> {
 const MAX_SINGLE = 20;
 const MAX_PHONES = 2;
 
-export function countOf(shown: MechanismSource, mechanism: LogMechanism): CountSnapshot {
+export function writeCountSnapshotOf(
+  shown: MechanismSource,
+  mechanism: LogMechanism,
+): WriteCountSnapshot {
   const { simulation } = shown;
   // The rows show the replicas of a single service. If `mechanism.service` is a pattern rather than
   // an id, use the service that the page is showing.
   const service =
     Object.keys(simulation.scenario.services).find((id) => id === mechanism.service) ??
     shown.service;
-  const requests = select(shown, { ...mechanism, service });
+  const requests = selectRequests(shown, { ...mechanism, service });
   const confirmed = requests.filter(isConfirmedWrite);
-  const lossOf = lossesOf(shown);
-  const all = holdersOf({ ...shown, service }, lossOf);
+  const lossOf = createLossLookup(shown);
+  const all = writeHoldersOf({ ...shown, service }, lossOf);
   const hosts = all.map(({ host }) => host);
   const isFlow = all[0]!.role === 'service';
   const holders = isFlow
@@ -73,9 +76,9 @@ export function countOf(shown: MechanismSource, mechanism: LogMechanism): CountS
   const wasMissed = (write: OperationRecord, host: string) =>
     write.invokedAt >= since &&
     write.finishedAt < (until ?? 0) &&
-    sideOf(host)?.hosts.includes(answererOf(simulation, write)) === false;
+    sideOf(host)?.hosts.includes(answeringHostOf(simulation, write)) === false;
 
-  const runs = new Map<string, { states: (CellState | null)[]; writes: OperationRecord[] }>();
+  const runs = new Map<string, { states: (LogCellState | null)[]; writes: OperationRecord[] }>();
   const totals = { everywhere: 0, atRisk: 0, lost: 0 };
   const discarded: OperationRecord[] = [];
   // The groups of writes that were lost or arrived late. Writes that every row holds are not
@@ -86,7 +89,7 @@ export function countOf(shown: MechanismSource, mechanism: LogMechanism): CountS
     const loss = lossOf(write.id);
     const held = holders.map(({ has }) => has(write));
     const isEverywhere = !loss && held.every(Boolean);
-    const states = holders.map(({ host }, row): CellState | null => {
+    const states = holders.map(({ host }, row): LogCellState | null => {
       if (!isEverywhere) return held[row] ? (loss ?? 'new') : 'missing';
       return mechanism.catchUp && wasMissed(write, host) ? 'caught-up' : 'shared';
     });
@@ -103,9 +106,9 @@ export function countOf(shown: MechanismSource, mechanism: LogMechanism): CountS
     else if (isEverywhere) totals.everywhere++;
   }
 
-  const { count } = resultsOf(simulation);
-  const rows = holders.map(({ host, role }): CountSnapshot['rows'][number] => {
-    const here = requests.filter((request) => hostOf(simulation, request) === host);
+  const { count } = requestResultsOf(simulation);
+  const rows = holders.map(({ host, role }): WriteCountSnapshot['rows'][number] => {
+    const here = requests.filter((request) => contactedHostOf(simulation, request) === host);
     const latest = here.findLast(({ byHand }) => byHand);
     const reachable = hosts.filter((other) => sideOf(other) === sideOf(host));
     return {
@@ -113,19 +116,19 @@ export function countOf(shown: MechanismSource, mechanism: LogMechanism): CountS
       role,
       isCutOff: !isFlow && until === null && 2 * reachable.length <= hosts.length,
       results: count(here),
-      request: latest ? shownRequest(simulation, latest) : null,
+      request: latest ? toShownRequest(simulation, latest) : null,
     };
   });
   if (discarded.length > 0) {
-    const [only, ...others] = new Set(discarded.map((write) => answererOf(simulation, write)));
+    const [only, ...others] = new Set(discarded.map((write) => answeringHostOf(simulation, write)));
     const host = others.length > 0 ? '' : only!;
     rows.push({ host, role: 'discarded', isCutOff: false, results: count([]), request: null });
   }
   const columns = [...runs.values()].flatMap(({ states, writes }) =>
     (confirmed.length > MAX_SINGLE ? [writes] : writes.map((write) => [write])).map((some) => {
-      const phones = new Set(some.flatMap((write) => phoneOf(simulation, write) ?? []));
+      const phones = new Set(some.flatMap((write) => manualClientOf(simulation, write) ?? []));
       const clients = [...phones].slice(-MAX_PHONES);
-      const cellOf = (state?: CellState | null) =>
+      const cellOf = (state?: LogCellState | null) =>
         state ? { state, clients: state === 'missing' ? [] : clients } : null;
       return { count: some.length, cells: rows.map((_, row) => cellOf(states[row])) };
     }),

@@ -4,10 +4,16 @@
  */
 import type { ReplicaView } from '../../kernel/ports.ts';
 import type { LogEntry, ReplicaLog } from '../../model.ts';
-import type { Simulation, WriteMark } from '../../simulation/simulation.ts';
-import { firstWhere } from '../../bisect.ts';
-import { latestOf } from './search.ts';
-import type { CellState, Holding, Inserted, LossOf, WriteSequence } from './types.ts';
+import type { Simulation, FaultMark } from '../../simulation/simulation.ts';
+import { binarySearchFirst } from '../../bisect.ts';
+import { lastItemsOf } from './search.ts';
+import type {
+  LogCellState,
+  HeldWrite,
+  InsertedColumn,
+  LossLookup,
+  WriteSequence,
+} from './types.ts';
 
 /** How many indices on each side of the estimated index are searched for a request's entry. */
 const SEARCH_RADIUS = 64;
@@ -22,7 +28,7 @@ const isSame = (a: LogEntry, b: LogEntry | undefined): boolean =>
  * Returns how many of `marks` (faults and repairs) had happened when a replica received the entry
  * that it has held ever since.
  */
-const arrivalOf = (marks: readonly WriteMark[], replica: number, index: number, entry: LogEntry) =>
+const arrivalOf = (marks: readonly FaultMark[], replica: number, index: number, entry: LogEntry) =>
   1 +
   marks.findLastIndex(({ logs }) => {
     const log = logs[replica];
@@ -36,12 +42,12 @@ const COMMITTED = {
   unknown: 'applied',
 } as const;
 
-export function entriesOf(
+export function logEntrySequenceOf(
   simulation: Simulation,
   replicas: readonly ReplicaView[],
-  lossOf?: LossOf,
+  lossOf?: LossLookup,
   removed = { since: Infinity, most: 0 },
-  marks: readonly WriteMark[] = [],
+  marks: readonly FaultMark[] = [],
 ): WriteSequence {
   const { writes } = simulation;
   const all = replicas.map(({ slot }) => writes.ofReplica(slot));
@@ -49,7 +55,7 @@ export function entriesOf(
     (a, b) => b.branch - a.branch || b.committed - a.committed || b.log.length - a.log.length,
   );
   const requestOf = (entry?: LogEntry) => entry?.request && simulation.operation(entry.request.id);
-  const holding = (entry: LogEntry, state: CellState, committed = false): Holding => {
+  const holding = (entry: LogEntry, state: LogCellState, committed = false): HeldWrite => {
     const request = requestOf(entry)?.id;
     const loss = request === undefined ? undefined : lossOf?.(request);
     return { request, state: loss ?? state, term: entry.term, isCommitted: committed };
@@ -62,16 +68,16 @@ export function entriesOf(
         ? requestOf(entry)?.outcome === 'ok'
         : index <= committed && isSame(entry, entryAt(log, index)),
     );
-  const committedState = (entry: LogEntry, index: number): CellState => {
+  const committedState = (entry: LogEntry, index: number): LogCellState => {
     const request = requestOf(entry);
     if (!request) return surviving(index - 1)?.term === entry.term ? 'no-op' : 'elected';
     return request.outcome ? COMMITTED[request.outcome] : 'waiting';
   };
   const surviving = (index: number) => longest.map(({ log }) => entryAt(log, index)).find(Boolean);
 
-  const gone = new Map<string, Inserted & { cells: (Holding | null)[] }>();
+  const gone = new Map<string, InsertedColumn & { cells: (HeldWrite | null)[] }>();
   const { truncations } = writes.ofService(replicas[0]!.service);
-  for (const { at, slot, from, entries } of latestOf(truncations, 2 * replicas.length)) {
+  for (const { at, slot, from, entries } of lastItemsOf(truncations, 2 * replicas.length)) {
     if (at < removed.since) continue;
     for (const [offset, entry] of entries.slice(0, removed.most).entries()) {
       const index = from + offset;
@@ -121,7 +127,11 @@ export function entriesOf(
           (requestOf(entryAt(log, index)) ?? requestOf(entryAt(log, index - 1)))?.invokedAt ?? -1;
         // Estimate the index by binary search, since a log is nearly in the order in which its
         // requests were sent. Then scan around the estimate.
-        const near = firstWhere(log.first, log.length, (index) => sentAt(index) >= invokedAt);
+        const near = binarySearchFirst(
+          log.first,
+          log.length,
+          (index) => sentAt(index) >= invokedAt,
+        );
         const last = Math.min(log.length - 1, near + SEARCH_RADIUS);
         for (let index = Math.max(log.first, near - SEARCH_RADIUS); index <= last; index++)
           if (entryAt(log, index)!.request?.id === id) return index;

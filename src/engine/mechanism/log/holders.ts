@@ -5,17 +5,17 @@ import type { ReplicaView } from '../../kernel/ports.ts';
 import type { OperationId } from '../../model.ts';
 import { flowStateOf } from '../../money/flow-state.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import { hostOf, latestPartitionOf, replicasOf } from '../source.ts';
+import { contactedHostOf, latestPartitionOf, replicasByHost } from '../source.ts';
 import type { MechanismSource } from '../source.ts';
-import { MAX_ROWS } from '../types.ts';
-import type { LogRow, LossOf } from './types.ts';
+import { MAX_VIEW_ROWS } from '../types.ts';
+import type { LogRow, LossLookup } from './types.ts';
 import { playedInterventions } from '../../scenario/layout/absent.ts';
 
 interface Holder extends LogRow {
   readonly has: (write: OperationRecord) => boolean;
 }
 
-export function roleOf(simulation: Simulation, { slot }: ReplicaView) {
+export function displayedRoleOf(simulation: Simulation, { slot }: ReplicaView) {
   const role = simulation.facts(slot)?.role ?? 'down';
   return role === 'member' ? 'replica' : role;
 }
@@ -24,7 +24,7 @@ export function roleOf(simulation: Simulation, { slot }: ReplicaView) {
  * Creates a function that reports whether a write is lost or at risk. The index of losses is
  * cached, so each call of this factory reads only the new losses.
  */
-export function lossesOf({ simulation, cached }: MechanismSource): LossOf {
+export function createLossLookup({ simulation, cached }: MechanismSource): LossLookup {
   const { lostWrites, measurer } = simulation.requests;
   const ordinals = cached('losses', () => new Map<OperationId, number>());
   // Rebuild the index if its last entry no longer matches. The list of losses is append-only,
@@ -95,7 +95,11 @@ function presumedAt(simulation: Simulation, host: string, replica: ReplicaView):
   const isApart = latest && (latest.until === null || (!replica.up && crashedAt <= latest.until));
   const ownSide = latest?.sides.find(({ hosts }) => hosts.includes(host))?.hosts ?? [];
   return (write) => {
-    if (isApart && write.invokedAt >= latest.since && !ownSide.includes(hostOf(simulation, write)))
+    if (
+      isApart &&
+      write.invokedAt >= latest.since &&
+      !ownSide.includes(contactedHostOf(simulation, write))
+    )
       return false;
     if (!replica.up) return write.finishedAt < crashedAt;
     const version = simulation.held(replica.slot, write.op.key);
@@ -108,11 +112,11 @@ function presumedAt(simulation: Simulation, host: string, replica: ReplicaView):
  * Returns the rows that can hold a write: the service's replicas or, for a multi-step payment such
  * as a dual write, the services that it writes to.
  */
-export function holdersOf({ simulation, service, key }: MechanismSource, lossOf: LossOf) {
+export function writeHoldersOf({ simulation, service, key }: MechanismSource, lossOf: LossLookup) {
   const flows = simulation.flows && flowStateOf(simulation);
   const callees = Object.entries(flows?.tableOf(service, key)?.calls ?? {})
     .filter(([, call]) => call.of === undefined)
-    .slice(0, MAX_ROWS)
+    .slice(0, MAX_VIEW_ROWS)
     .map(([name, call]): Holder => ({
       // The payee's service differs from one payment to the next, so name that row after the call.
       host:
@@ -121,12 +125,12 @@ export function holdersOf({ simulation, service, key }: MechanismSource, lossOf:
       has: (write) => !lossOf(write.id) && flows!.effectOf(write, name)?.effect === 'done',
     }));
   if (callees.length > 0) return callees;
-  return [...replicasOf(simulation, service)].map(([host, replica]): Holder => {
+  return [...replicasByHost(simulation, service)].map(([host, replica]): Holder => {
     const recorded = recordedAt(simulation, replica);
     let presumed: Holder['has'] | undefined;
     return {
       host,
-      role: roleOf(simulation, replica),
+      role: displayedRoleOf(simulation, replica),
       has: (write) =>
         recorded(write) ??
         (!lossOf(write.id) && (presumed ??= presumedAt(simulation, host, replica))(write)),

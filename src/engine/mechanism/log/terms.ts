@@ -4,13 +4,13 @@
  */
 import type { Micros } from '../../model.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import { hostsToShow, latestPartitionOf, replicasOf } from '../source.ts';
+import { hostsToShow, latestPartitionOf, replicasByHost } from '../source.ts';
 import type { MechanismSource } from '../source.ts';
 import type { TermsMechanism } from '../types.ts';
-import { arrange } from './arrange.ts';
-import { entriesOf } from './entries.ts';
-import { roleOf } from './holders.ts';
-import type { Log, LogCell } from './types.ts';
+import { arrangeLogColumns } from './arrange.ts';
+import { logEntrySequenceOf } from './entries.ts';
+import { displayedRoleOf } from './holders.ts';
+import type { LogGridData, LogCell } from './types.ts';
 
 interface InTerm {
   /** The replica's current term, or null while the replica is down. */
@@ -30,7 +30,7 @@ interface InTerm {
  * The replicas' logs at one point in time. An entry from the previous panel that now lies past the
  * end of its log is shown as `discarded`.
  */
-type Panel = Log<InTerm> & { readonly at: Micros };
+type Panel = LogGridData<InTerm> & { readonly at: Micros };
 
 export interface TermsSnapshot {
   readonly view: 'terms';
@@ -43,8 +43,8 @@ export interface TermsSnapshot {
 const MAX_ENTRIES = 6;
 
 function panelOf(simulation: Simulation, service: string, wanted?: readonly string[]): Panel {
-  const replicas = replicasOf(simulation, service);
-  const entries = entriesOf(simulation, [...replicas.values()]);
+  const replicas = replicasByHost(simulation, service);
+  const entries = logEntrySequenceOf(simulation, [...replicas.values()]);
   const first = Math.max(1, entries.end - MAX_ENTRIES);
   const indexes = Array.from({ length: MAX_ENTRIES }, (_, offset) => first + offset);
   const partition = latestPartitionOf(simulation);
@@ -55,10 +55,10 @@ function panelOf(simulation: Simulation, service: string, wanted?: readonly stri
   const ids = shown.map(({ id }) => id);
   return {
     at: simulation.now,
-    columns: arrange(simulation, entries, indexes, ids).columns,
+    columns: arrangeLogColumns(simulation, entries, indexes, ids).columns,
     rows: shown.map((replica, row) => ({
       host: hosts[row]!,
-      role: roleOf(simulation, replica),
+      role: displayedRoleOf(simulation, replica),
       term: simulation.facts(replica.slot)?.term ?? null,
       boots: replica.boots,
       isApart: row > 0 && sideOf(hosts[row]!) !== sideOf(hosts[row - 1]!),
@@ -85,12 +85,12 @@ function withChanges(panel: Panel, before: Panel | undefined): Panel {
   };
 }
 
-export function termsOf(
+export function termsSnapshotOf(
   { simulation, service, replay, cached }: MechanismSource,
   { hosts, moments = [] }: TermsMechanism,
 ): TermsSnapshot {
   const snapshot = { view: 'terms', capacity: moments.length + 1 } as const;
-  const [replica] = replicasOf(simulation, service).values();
+  const [replica] = replicasByHost(simulation, service).values();
   if (replica?.protocol.agreesBy !== 'log' || !simulation.writes.covers(replica.service))
     return { ...snapshot, panels: [] };
   const earlier = moments

@@ -4,16 +4,16 @@
  * changes.
  */
 import type { Micros, OperationId } from '../../model.ts';
-import type { WriteMark } from '../../simulation/simulation.ts';
+import type { FaultMark } from '../../simulation/simulation.ts';
 
 /**
  * The status of a confirmed write that will not survive. It is `at-risk` while a live replica holds
  * it, and `lost` once none does.
  */
 type Loss = 'at-risk' | 'lost';
-export type LossOf = (id: OperationId) => Loss | undefined;
+export type LossLookup = (id: OperationId) => Loss | undefined;
 
-export type CellState =
+export type LogCellState =
   | Loss
   | 'confirmed'
   | 'declined'
@@ -37,8 +37,8 @@ export type CellState =
   | 'missing';
 
 /** What a replica holds at one position in the sequence of writes. */
-export interface Holding {
-  readonly state: CellState;
+export interface HeldWrite {
+  readonly state: LogCellState;
   /**
    * The request that made the write. It is absent for a group of writes, and for a log entry that
    * no client wrote.
@@ -61,7 +61,7 @@ export interface Holding {
   readonly arrival?: number;
 }
 
-export interface LogCell extends Omit<Holding, 'arrival'> {
+export interface LogCell extends Omit<HeldWrite, 'arrival'> {
   /** The user-controlled clients that sent the cell's writes. */
   readonly clients: readonly string[];
   /** The amount of the payment. It is absent if the cell shows the read that a payment made. */
@@ -100,7 +100,7 @@ export interface WriteColumn extends LogColumn {
   /** The number of writes that are left out just before this column. */
   readonly skipped: number;
   /** The faults, repairs and protocol changes that happened just before this column. */
-  readonly marks: readonly WriteMark['kind'][];
+  readonly marks: readonly FaultMark['kind'][];
 }
 
 export interface LogRow {
@@ -112,17 +112,17 @@ export interface LogRow {
   readonly role: 'leader' | 'candidate' | 'follower' | 'replica' | 'down' | 'service' | 'discarded';
 }
 
-export interface Log<Row, Column = WriteColumn> {
+export interface LogGridData<Row, Column = WriteColumn> {
   readonly rows: readonly (LogRow & Row)[];
   readonly columns: readonly Column[];
 }
 
 /** An extra column that is not in the sequence of writes: a read, or a removed log entry. */
-export interface Inserted extends Pick<WriteColumn, 'id' | 'index'> {
+export interface InsertedColumn extends Pick<WriteColumn, 'id' | 'index'> {
   /** The position of the write before which this column is drawn. */
   readonly position: number;
   readonly at: Micros;
-  readonly cells: readonly (Holding | null)[];
+  readonly cells: readonly (HeldWrite | null)[];
 }
 
 /** A service's writes in order: the entries of its log, or its versions. */
@@ -134,7 +134,7 @@ export interface WriteSequence {
   readonly first: number;
   readonly end: number;
   /** Returns what each replica holds at `position`, indexed by replica. */
-  at(position: number): readonly (Holding | null)[];
+  at(position: number): readonly (HeldWrite | null)[];
   positionOf(id: OperationId): number | undefined;
-  readonly inserted: readonly Inserted[];
+  readonly inserted: readonly InsertedColumn[];
 }

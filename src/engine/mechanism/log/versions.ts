@@ -4,13 +4,13 @@
  */
 import type { ReplicaView } from '../../kernel/ports.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import { firstWhere } from '../../bisect.ts';
-import type { CellState, Inserted, LossOf, WriteSequence } from './types.ts';
+import { binarySearchFirst } from '../../bisect.ts';
+import type { LogCellState, InsertedColumn, LossLookup, WriteSequence } from './types.ts';
 
-export function versionsOf(
+export function versionSequenceOf(
   simulation: Simulation,
   replicas: readonly ReplicaView[],
-  lossOf: LossOf,
+  lossOf: LossLookup,
   showsQuorums: boolean,
 ): WriteSequence {
   const { writes } = simulation;
@@ -21,7 +21,7 @@ export function versionsOf(
    * Returns a column for the user's latest read, if any. A payment counts as a read too, because it
    * reads before it writes.
    */
-  function latestRead(): Inserted[] {
+  function latestRead(): InsertedColumn[] {
     const name = Object.keys(simulation.scenario.services)[service];
     const read = simulation.manualOperations.findLast(
       (operation) => operation.service === name && operation.seen,
@@ -33,7 +33,7 @@ export function versionsOf(
     return [
       {
         id: `read ${id}`,
-        position: firstWhere(
+        position: binarySearchFirst(
           0,
           versions.length,
           (position) => versions.at(position).madeAt >= invokedAt,
@@ -57,7 +57,7 @@ export function versionsOf(
       const { id } = versions.at(position);
       const outcome = simulation.operation(id)?.outcome;
       const loss = lossOf(id);
-      const stateAt = (has: boolean): CellState | null => {
+      const stateAt = (has: boolean): LogCellState | null => {
         if (loss) return loss;
         // A confirmed write that no replica has, but that is not lost, was overwritten on purpose.
         // Keep showing it as confirmed.

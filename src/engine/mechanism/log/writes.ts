@@ -4,21 +4,21 @@
  */
 import type { OperationId } from '../../model.ts';
 import { modePreset } from '../../scenario/presets.ts';
-import type { Side } from '../../scenario/sides.ts';
-import { latestPartitionOf, regionOf, replicasOf } from '../source.ts';
+import type { HostSide } from '../../scenario/sides.ts';
+import { latestPartitionOf, regionOfHost, replicasByHost } from '../source.ts';
 import type { MechanismSource } from '../source.ts';
 import type { LogMechanism } from '../types.ts';
-import { arrange } from './arrange.ts';
-import { choosePositions } from './choose.ts';
-import { entriesOf } from './entries.ts';
-import { lossesOf, roleOf } from './holders.ts';
-import type { Log, WriteColumn } from './types.ts';
-import { versionsOf } from './versions.ts';
+import { arrangeLogColumns } from './arrange.ts';
+import { chooseWritePositions } from './choose.ts';
+import { logEntrySequenceOf } from './entries.ts';
+import { createLossLookup, displayedRoleOf } from './holders.ts';
+import type { LogGridData, WriteColumn } from './types.ts';
+import { versionSequenceOf } from './versions.ts';
 
-export interface WritesSnapshot extends Log<{ readonly region: string }> {
+export interface WritesSnapshot extends LogGridData<{ readonly region: string }> {
   readonly view: 'writes';
   /** The sides of the latest partition, even if it has been repaired. */
-  readonly sides: readonly Side[];
+  readonly sides: readonly HostSide[];
   /** The faults, repairs and protocol changes that happened after the last column. */
   readonly marks: WriteColumn['marks'];
 }
@@ -33,7 +33,7 @@ const PHONE_WRITES = 4;
  * Returns the data of the write-by-write `log` view. Returns null for blockchains, multi-step
  * payments and CRDTs, where a replica's state does not identify its writes.
  */
-export function writesOf(
+export function writesSnapshotOf(
   source: MechanismSource,
   { hosts }: LogMechanism,
   capacity = 16,
@@ -43,17 +43,23 @@ export function writesOf(
   const { agreesBy, numbers } = modePreset(simulation.mode(service));
   const merges = agreesBy === 'versions' && requests.measurer.world.merges?.(service, key);
   if (agreesBy === 'blocks' || merges || simulation.flows) return null;
-  const byHost = [...replicasOf(simulation, service)];
+  const byHost = [...replicasByHost(simulation, service)];
   const replicas = byHost.map(([, replica]) => replica);
   if (!simulation.writes.covers(replicas[0]!.service)) return null;
   const marks = simulation.writes.latestMarks(replicas[0]!.service);
   const faultAt = marks.findLastIndex(({ kind }) => kind === 'cut' || kind === 'crash');
   const since = marks[faultAt]?.at ?? 0;
-  const lossOf = lossesOf(source);
+  const lossOf = createLossLookup(source);
   const sequence =
     agreesBy === 'log' || simulation.writes.ofReplica(replicas[0]!.slot).log.length > 0
-      ? entriesOf(simulation, replicas, lossOf, { since, most: Math.ceil(capacity / 4) }, marks)
-      : versionsOf(simulation, replicas, lossOf, numbers === 'chosen');
+      ? logEntrySequenceOf(
+          simulation,
+          replicas,
+          lossOf,
+          { since, most: Math.ceil(capacity / 4) },
+          marks,
+        )
+      : versionSequenceOf(simulation, replicas, lossOf, numbers === 'chosen');
   const positionsOf = (ids: readonly OperationId[]) =>
     ids.flatMap((id) =>
       simulation.operation(id)?.service === service ? (sequence.positionOf(id) ?? []) : [],
@@ -62,7 +68,7 @@ export function writesOf(
     .filter(({ op }) => op.f !== 'read')
     .slice(-PHONE_WRITES);
   const losses = requests.lostWrites.slice(-LOSSES).filter(({ at }) => at >= since);
-  const positions = choosePositions(sequence, capacity - sequence.inserted.length, {
+  const positions = chooseWritePositions(sequence, capacity - sequence.inserted.length, {
     marks: faultAt < 0 ? [] : marks.slice(faultAt).map(({ position }) => position),
     phones: positionsOf(phones.map(({ id }) => id)).toReversed(),
     lost: positionsOf(losses.map(({ version }) => version)),
@@ -78,11 +84,11 @@ export function writesOf(
     sides:
       latestPartitionOf(simulation)?.sides.map(({ name, hosts: own }) => ({ name, hosts: own })) ??
       [],
-    ...arrange(simulation, sequence, positions, ids, marks),
+    ...arrangeLogColumns(simulation, sequence, positions, ids, marks),
     rows: shown.map(([host, replica]) => ({
       host,
-      region: regionOf(simulation, host),
-      role: roleOf(simulation, replica),
+      region: regionOfHost(simulation, host),
+      role: displayedRoleOf(simulation, replica),
     })),
   };
 }

@@ -6,13 +6,19 @@
  * and versions, and is passed in with every call. Cloning, crashing and replaying therefore work as
  * they do for the built-in protocols.
  */
-import { INITIAL } from '../../model.ts';
-import type { Input, Out, Protocol, ReplicaId } from '../../model.ts';
-import { readDeclaration, replicaLogOf } from './declaration.ts';
-import { loadedSandbox } from './load.ts';
-import { NodeMethods } from './node.ts';
+import { INITIAL_VERSION_ID } from '../../model.ts';
+import type { Input, StepEffects, Protocol, ReplicaId } from '../../model.ts';
+import { parseDeclaredRaftState, replicaLogOf } from './declaration.ts';
+import { getLoadedSandbox } from './load.ts';
+import { UserNodeApi } from './node.ts';
 import { ProtocolError } from './problem.ts';
-import type { CustomConfig, CustomRecord, CustomState, CustomTypes, Handler } from './types.ts';
+import type {
+  CustomConfig,
+  CustomJournalRecord,
+  CustomState,
+  CustomTypes,
+  HandlerName,
+} from './types.ts';
 import { initialVersion, toUserRequest } from './values.ts';
 
 const HEADER_BYTES = 40;
@@ -20,7 +26,7 @@ const HEADER_BYTES = 40;
 function boot(
   self: ReplicaId,
   config: CustomConfig,
-  journal: readonly CustomRecord[],
+  journal: readonly CustomJournalRecord[],
 ): CustomState {
   const store = new Map(
     Object.entries(config.initial).map(([key, data]) => [key, initialVersion(key, data)]),
@@ -60,8 +66,8 @@ function boot(
 function dispatch(
   state: CustomState,
   input: Input<CustomTypes>,
-  out: Out<CustomTypes>,
-): readonly [Handler, ...string[]] | null {
+  out: StepEffects<CustomTypes>,
+): readonly [HandlerName, ...string[]] | null {
   if (input.kind === 'started') return ['onStart'];
   if (input.kind === 'deliver') return ['onMessage', String(input.from), input.message.json];
   if (input.kind === 'timeout') {
@@ -84,7 +90,7 @@ export const customProtocol: Protocol<CustomTypes> = {
   boot,
   step(state, input, config, out) {
     const { self, replicas, list, memory, disk } = state;
-    const node = new NodeMethods(state, input, config, out);
+    const node = new UserNodeApi(state, input, config, out);
     const [handler, ...args] = dispatch(state, input, out) ?? [];
     if (!handler) return node.commit(memory, disk);
     const header = `[${[self, replicas.length, list.length, ...args].join()}]`;
@@ -97,9 +103,11 @@ export const customProtocol: Protocol<CustomTypes> = {
       countSteps: node.countSteps.bind(node),
     };
     try {
-      if (handler === 'onStart') state.warnings = loadedSandbox().outline(config.source).warnings;
-      const outcome = loadedSandbox().run(config.source, event);
-      if (outcome.declaration) state.declared = readDeclaration(outcome.declaration, state, config);
+      if (handler === 'onStart')
+        state.warnings = getLoadedSandbox().outline(config.source).warnings;
+      const outcome = getLoadedSandbox().run(config.source, event);
+      if (outcome.declaration)
+        state.declared = parseDeclaredRaftState(outcome.declaration, state, config);
       node.commit(outcome.memory, outcome.disk);
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
@@ -131,7 +139,7 @@ export const customProtocol: Protocol<CustomTypes> = {
     [...timers].find(([name]) => timers.size === 1 || /elect/i.test(name))?.[1],
   responsible: () => true,
   deciders: ({ replicas }) => ({ groups: [replicas], since: 0 }),
-  held: ({ store }, key) => store.get(key)?.value ?? { id: INITIAL, data: null },
+  held: ({ store }, key) => store.get(key)?.value ?? { id: INITIAL_VERSION_ID, data: null },
   changed: ({ changed }) => changed,
   created: ({ created }) => created,
   versions: ({ store }) => [...store.values()],

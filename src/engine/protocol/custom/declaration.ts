@@ -4,9 +4,9 @@
  * implementation.
  */
 import type { OperationId, ReplicaId, ReplicaLog } from '../../model.ts';
-import { loadedSandbox } from './load.ts';
+import { getLoadedSandbox } from './load.ts';
 import { ProtocolError } from './problem.ts';
-import { DECLARATION } from './types.ts';
+import { RAFT_STATE_FUNCTION_NAME } from './types.ts';
 import type { CustomConfig, CustomState } from './types.ts';
 
 const ROLES = ['follower', 'candidate', 'leader'] as const;
@@ -16,7 +16,7 @@ const OPTIONAL = ['log', 'commitIndex'] as const;
  * The fields by which two log entries are compared. The user's code may store other fields in an
  * entry, and those may differ between replicas.
  */
-export interface DeclaredEntry {
+export interface DeclaredLogEntry {
   readonly term: number;
   /**
    * The id of the first client request found anywhere inside the entry, or 0 if the entry contains
@@ -26,12 +26,12 @@ export interface DeclaredEntry {
 }
 
 /** A replica's Raft state, as reported by the user's `raftState` function. */
-export interface DeclaredState {
+export interface DeclaredRaftState {
   readonly role: (typeof ROLES)[number];
   readonly term: number;
   readonly votedFor: ReplicaId | null;
   /** The replica's log. As in the Raft paper, the first entry has index 1. */
-  readonly log: readonly DeclaredEntry[];
+  readonly log: readonly DeclaredLogEntry[];
   /** The index of the last committed entry, capped at the log's length. */
   readonly commitIndex: number;
   /**
@@ -59,7 +59,7 @@ function requestIn(entry: unknown): OperationId {
   return 0;
 }
 
-export const entryOf = (entry: unknown, term: number): DeclaredEntry => ({
+export const toDeclaredEntry = (entry: unknown, term: number): DeclaredLogEntry => ({
   term,
   request: requestIn(entry),
 });
@@ -68,18 +68,18 @@ export const entryOf = (entry: unknown, term: number): DeclaredEntry => ({
  * Parses the JSON that the user's `raftState` returned. Throws a `ProtocolError` if a field is
  * invalid.
  */
-export function readDeclaration(
+export function parseDeclaredRaftState(
   json: string,
   { list, replicas, declared: before }: CustomState,
   { source }: CustomConfig,
-): DeclaredState {
+): DeclaredRaftState {
   const given = JSON.parse(json) as Record<string, unknown>;
   const { role, term, votedFor, commitIndex = 0, log = [], isList } = given;
   const invalidField = (field: string, value: unknown): ProtocolError =>
     new ProtocolError({
       cause: 'bad-declaration',
       detail: `${field} = ${JSON.stringify(value)}`,
-      line: loadedSandbox().outline(source).lines.get(DECLARATION)!,
+      line: getLoadedSandbox().outline(source).lines.get(RAFT_STATE_FUNCTION_NAME)!,
     });
   const knownRole = ROLES.find((candidate) => candidate === String(role).toLowerCase());
   if (!knownRole) throw invalidField('role', role);
@@ -87,11 +87,11 @@ export function readDeclaration(
   if (!isCount(commitIndex)) throw invalidField('commitIndex', commitIndex);
   if (!Array.isArray(log)) throw invalidField('log', log);
   const texts = isList ? list.slice() : log.map((entry) => JSON.stringify(entry));
-  const entries = texts.map((text, at): DeclaredEntry => {
+  const entries = texts.map((text, at): DeclaredLogEntry => {
     if (text === before?.texts[at]) return before.log[at]!;
     const entry = JSON.parse(text) as { term?: unknown } | null;
     if (!isCount(entry?.term)) throw invalidField(`log[${at}].term`, entry?.term);
-    return entryOf(entry, entry.term);
+    return toDeclaredEntry(entry, entry.term);
   });
   return {
     role: knownRole,
@@ -104,13 +104,13 @@ export function readDeclaration(
   };
 }
 
-const logs = new WeakMap<DeclaredState, ReplicaLog>();
+const logs = new WeakMap<DeclaredRaftState, ReplicaLog>();
 
 /**
  * Converts a declared log to the form that the built-in Raft uses, which has a placeholder entry of
  * term 0 at index 0.
  */
-export function replicaLogOf(declared: DeclaredState): ReplicaLog {
+export function replicaLogOf(declared: DeclaredRaftState): ReplicaLog {
   if (!logs.has(declared)) {
     const own = declared.log.map(({ term, request: id }) => ({
       term,

@@ -7,9 +7,9 @@
  * result that the call has returned, and each leaf is the handler's outcome. A replay performs the
  * calls for real and follows their results down the tree. If it meets a new result, the interpreter
  * runs the handler instead. The calls that were already performed must not take effect a second
- * time, which `EventCalls` ensures.
+ * time, which `HandlerCallLog` ensures.
  */
-import type { EventOutcome, SandboxEvent } from './types.ts';
+import type { HandlerOutcome, SandboxEvent } from './types.ts';
 
 interface PerformedCall {
   readonly method: string;
@@ -23,7 +23,7 @@ interface PerformedCall {
  * again, it makes the same calls and gets the recorded results, so each call takes effect only
  * once.
  */
-export class EventCalls {
+export class HandlerCallLog {
   readonly performed: PerformedCall[] = [];
   private readonly event: SandboxEvent;
   private position = 0;
@@ -66,7 +66,7 @@ interface Branch {
   readonly next: Continuation;
   others?: Map<string | undefined, Continuation>;
 }
-type Continuation = Branch | EventOutcome;
+type Continuation = Branch | HandlerOutcome;
 
 /** The cache is emptied when it holds more than this many characters. */
 const SIZE_MAX = 48_000_000;
@@ -77,7 +77,7 @@ const continuationAfter = (branch: Branch, result: string | undefined): Continua
   result === branch.result ? branch.next : branch.others?.get(result);
 
 /** The cached handler results for one protocol's source code. */
-export class EventCache {
+export class HandlerResultCache {
   /**
    * The number of events looked up so far. `misses` is the number of events that the interpreter
    * had to run.
@@ -92,7 +92,7 @@ export class EventCache {
    * outcome. Returns undefined on a cache miss, in which case the caller must run the handler in
    * the interpreter.
    */
-  replay(input: string, calls: EventCalls): EventOutcome | undefined {
+  replay(input: string, calls: HandlerCallLog): HandlerOutcome | undefined {
     this.events++;
     let next = this.byInput.get(input);
     try {
@@ -106,7 +106,7 @@ export class EventCache {
     return next;
   }
 
-  add(input: string, { performed }: EventCalls, outcome: EventOutcome): void {
+  add(input: string, { performed }: HandlerCallLog, outcome: HandlerOutcome): void {
     this.misses++;
     if (this.size > SIZE_MAX) {
       this.byInput.clear();

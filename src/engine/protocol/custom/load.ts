@@ -48,7 +48,7 @@ export async function findSourceWarnings(source: string): Promise<readonly Proto
 export const isSandboxLoadedFor = (source: string): boolean =>
   sandbox?.hasParserFor(source) ?? false;
 
-export function loadedSandbox(): Sandbox {
+export function getLoadedSandbox(): Sandbox {
   if (!sandbox) throw new Error('await loadSandbox() before simulating a custom protocol');
   return sandbox;
 }

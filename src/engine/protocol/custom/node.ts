@@ -1,6 +1,6 @@
 /**
  * Implements the `node` API, through which a user's protocol handler sends messages, sets timers,
- * stores data and replies to clients. A `NodeMethods` object lasts for one event.
+ * stores data and replies to clients. A `UserNodeApi` object lasts for one event.
  *
  * Every argument comes from the user's code, so each is validated and counted against the limits.
  * Messages and replies are queued until `commit`, which first writes all of the event's durable
@@ -9,20 +9,20 @@
  */
 import { hashIntegers, hashText32 } from '../../causality/hash.ts';
 import { SECOND } from '../../model.ts';
-import type { HeldVersion, Input, Key, Out, Reply } from '../../model.ts';
+import type { HeldVersion, Input, Key, StepEffects, Reply } from '../../model.ts';
 import { LIMITS } from '../../validation/limits.ts';
 import { PROTOCOL_LIMITS } from './limits.ts';
-import { ProtocolError, badArgument, checkSize } from './problem.ts';
-import type { Expected, ProtocolWarning } from './problem.ts';
-import type { CustomConfig, CustomRecord, CustomState, CustomTypes } from './types.ts';
+import { ProtocolError, badArgumentError, checkSize } from './problem.ts';
+import type { ExpectedArgumentKind, ProtocolWarning } from './problem.ts';
+import type { CustomConfig, CustomJournalRecord, CustomState, CustomTypes } from './types.ts';
 import {
   applyRequest,
-  isNewer,
+  isNewerVersion,
   parseRequest,
   parseVersion,
-  replyTo,
+  buildReplyForRequest,
   versionJson,
-  versionsIn,
+  versionIdsInJson,
 } from './values.ts';
 
 const MILLISECOND = 1000;
@@ -37,32 +37,32 @@ const ANSWERS_KEPT = 32;
 function indexFrom(
   name: string,
   given: unknown,
-  expected: Expected = 'index',
+  expected: ExpectedArgumentKind = 'index',
   max?: number,
 ): number {
   if (typeof given === 'number' && Number.isInteger(given) && given >= 0 && given <= (max ?? given))
     return given;
-  throw badArgument(name, given, expected, max);
+  throw badArgumentError(name, given, expected, max);
 }
 
 function delayFrom(name: string, given: unknown, least: number): number {
   const micros = typeof given === 'number' ? Math.round(given * MILLISECOND) : -1;
   if (micros < least || micros > LIMITS.timer)
-    throw badArgument(name, given, 'delay', LIMITS.timer / MILLISECOND);
+    throw badArgumentError(name, given, 'delay', LIMITS.timer / MILLISECOND);
   return micros;
 }
 
 function timerNameFrom(given: unknown): string {
-  if (typeof given !== 'string') throw badArgument('name', given, 'timerName');
+  if (typeof given !== 'string') throw badArgumentError('name', given, 'timerName');
   checkSize('name', given.length, PROTOCOL_LIMITS.timerName);
   return given;
 }
 
-export class NodeMethods {
+export class UserNodeApi {
   private readonly state: CustomState;
   private readonly input: Input<CustomTypes>;
   private readonly config: CustomConfig;
-  private readonly out: Out<CustomTypes>;
+  private readonly out: StepEffects<CustomTypes>;
   private readonly steady: number;
   private readonly stored = new Map<Key, HeldVersion>();
   private readonly created: HeldVersion[] = [];
@@ -77,7 +77,7 @@ export class NodeMethods {
     state: CustomState,
     input: Input<CustomTypes>,
     config: CustomConfig,
-    out: Out<CustomTypes>,
+    out: StepEffects<CustomTypes>,
   ) {
     this.state = state;
     this.input = input;
@@ -108,7 +108,7 @@ export class NodeMethods {
       case 'get':
         return versionJson(this.get(first));
       case 'newer':
-        return String(isNewer(parseVersion(first), parseVersion(second)));
+        return String(isNewerVersion(parseVersion(first), parseVersion(second)));
       case 'apply':
         return versionJson(this.apply(first, second, third ?? 0));
       case 'random': {
@@ -138,7 +138,10 @@ export class NodeMethods {
       case 'put':
         return this.put(this.versionFrom(first));
       case 'reply':
-        return this.respond(first, replyTo(parseRequest(first), this.versionFrom(second)));
+        return this.respond(
+          first,
+          buildReplyForRequest(parseRequest(first), this.versionFrom(second)),
+        );
       case 'refuse':
         return this.respond(first, { outcome: 'failed', answeredBy: [] });
       case 'send':
@@ -169,7 +172,7 @@ export class NodeMethods {
     for (const send of this.outgoing) send();
   }
 
-  private journalRecord(): CustomRecord {
+  private journalRecord(): CustomJournalRecord {
     const { state } = this;
     const isSnapshot = ++state.recordsSinceSnapshot >= SNAPSHOT_AFTER;
     if (isSnapshot) state.recordsSinceSnapshot = 0;
@@ -197,19 +200,19 @@ export class NodeMethods {
 
   private get(key: unknown): HeldVersion {
     const version = this.state.store.get(key as Key);
-    if (!version) throw badArgument('key', key, 'key');
+    if (!version) throw badArgumentError('key', key, 'key');
     return version;
   }
 
   private put(version: HeldVersion): void {
     const before = this.get(version.key);
-    if (!isNewer(version, before) && !isNewer(before, version)) return;
+    if (!isNewerVersion(version, before) && !isNewerVersion(before, version)) return;
     this.state.store.set(version.key, version);
     this.stored.set(version.key, version);
   }
 
   private apply(request: unknown, version: unknown, time: unknown): HeldVersion {
-    if (typeof time !== 'number') throw badArgument('time', time, 'time');
+    if (typeof time !== 'number') throw badArgumentError('time', time, 'time');
     const parsed = parseRequest(request);
     const base = parseVersion(version);
     const result = applyRequest(parsed, base, time, this.config.kindOf);
@@ -228,14 +231,14 @@ export class NodeMethods {
   }
 
   private send(recipients: readonly number[], message: unknown): void {
-    if (message === undefined) throw badArgument('message', message, 'message');
+    if (message === undefined) throw badArgumentError('message', message, 'message');
     const { input } = this;
     const json = JSON.stringify(message);
     this.countUsage(recipients.length, recipients.length * json.length);
     const cause = input.kind === 'deliver' ? input : null;
     const serves = input.kind === 'invoke' ? input.request.id : (cause?.message.serves ?? 0);
     const hash = hashText32(json);
-    const carries = versionsIn(json);
+    const carries = versionIdsInJson(json);
     const isAnswer = recipients.length === 1 && recipients[0] === cause?.from;
     const background = carries.length > 0 ? 'repair' : 'beat';
     const messageClass = serves === 0 ? background : isAnswer ? 'answer' : 'copy';

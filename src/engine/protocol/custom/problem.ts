@@ -5,7 +5,7 @@ import type { CustomTypes } from './types.ts';
  * The kind of value that a method of the `node` API expected when the user's code passed an invalid
  * argument.
  */
-export type Expected =
+export type ExpectedArgumentKind =
   | 'replica'
   | 'index'
   | 'length'
@@ -67,7 +67,7 @@ export interface ProtocolProblem {
    * value that the method requires, and `limit` is its maximum.
    */
   readonly method?: string;
-  readonly expected?: Expected;
+  readonly expected?: ExpectedArgumentKind;
   /**
    * For a value that cannot be stored as JSON, the path to that value, such as
    * `node.state.votes[0]`. It contains text that the user wrote.
@@ -113,10 +113,10 @@ export class ProtocolError extends Error {
   }
 }
 
-export const badArgument = (
+export const badArgumentError = (
   name: string,
   value: unknown,
-  expected: Expected,
+  expected: ExpectedArgumentKind,
   limit?: number,
 ): ProtocolError =>
   new ProtocolError({

@@ -1,17 +1,17 @@
 import * as v from 'valibot';
 import { SECOND } from '../../model.ts';
 import type { Key } from '../../model.ts';
-import { refused } from '../../validation/problem.ts';
+import { validationFailure } from '../../validation/problem.ts';
 import type { ProtocolRecord, ProtocolSetup, ReplicaInspection } from '../record.ts';
-import { allReplicas, checkWalletsOnly, writtenVersions } from '../state-machine/blocks.ts';
+import { allReplicas, checkWalletsOnly, versionsForModeSwitch } from '../state-machine/blocks.ts';
 import { customProtocol as protocol } from './custom.ts';
 import { PROTOCOL_LIMITS } from './limits.ts';
 import { CUSTOM_MODES } from './modes.ts';
 import type { ProtocolWarning } from './problem.ts';
 import type { CustomConfig, CustomState, PrintedLine } from './types.ts';
 
-export const sourceSchema = v.pipe(v.string(), v.maxLength(PROTOCOL_LIMITS.source));
-const schema = v.strictObject({ source: sourceSchema });
+export const protocolSourceSchema = v.pipe(v.string(), v.maxLength(PROTOCOL_LIMITS.source));
+const schema = v.strictObject({ source: protocolSourceSchema });
 type Settings = v.InferOutput<typeof schema>;
 
 /**
@@ -74,7 +74,7 @@ function configOf(setup: ProtocolSetup): CustomConfig {
  * Describes user-written protocols to the rest of the engine: their settings, and how to build and
  * inspect their replicas.
  */
-export const custom = {
+export const customProtocolRecord = {
   name: protocol.name,
   agreesBy: protocol.agreesBy,
   modes: CUSTOM_MODES,
@@ -82,7 +82,7 @@ export const custom = {
   check: (setup, service) =>
     'source' in setup.settings
       ? checkWalletsOnly(setup, service)
-      : refused('missing', `${service}.custom`),
+      : validationFailure('missing', `${service}.custom`),
   originals: [],
   build: (setup) => {
     const config = configOf(setup);
@@ -97,5 +97,5 @@ export const custom = {
   abilities: (_setup, _key, joined) => joined.map(() => ({ read: true, write: true })),
   heartbeat: () => SECOND,
   settles: () => SETTLING_TIME,
-  leave: ({ state }) => writtenVersions(protocol.versions(state as CustomState)),
+  leave: ({ state }) => versionsForModeSwitch(protocol.versions(state as CustomState)),
 } satisfies ProtocolRecord<Settings>;

@@ -1,4 +1,4 @@
-import { ignored } from '../search-view.ts';
+import { ignoreFields } from '../search-view.ts';
 import type { SearchView } from '../search-view.ts';
 
 /**
@@ -6,10 +6,10 @@ import type { SearchView } from '../search-view.ts';
  * it has already explored. The user's own state and messages are JSON text, and are compared in
  * full. The engine's bookkeeping fields are ignored.
  */
-export const customView: SearchView = {
+export const customSearchView: SearchView = {
   fields: {
-    ...ignored('printed', 'warnings', 'answered', 'declared', 'usage', 'work'),
-    ...ignored('changed', 'created', 'recordsSinceSnapshot'),
+    ...ignoreFields('printed', 'warnings', 'answered', 'declared', 'usage', 'work'),
+    ...ignoreFields('changed', 'created', 'recordsSinceSnapshot'),
     timers: (timers: ReadonlyMap<string, string>) => [...timers.keys()].sort(),
   },
 };

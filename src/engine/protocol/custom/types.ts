@@ -1,4 +1,4 @@
-import type { KindOf } from '../../datatypes/record.ts';
+import type { DataKindLookup } from '../../datatypes/record.ts';
 import type {
   HeldVersion,
   Key,
@@ -8,15 +8,15 @@ import type {
   ReplicaId,
   VersionId,
 } from '../../model.ts';
-import type { DeclaredState } from './declaration.ts';
-import type { EventCache } from './event-cache.ts';
+import type { DeclaredRaftState } from './declaration.ts';
+import type { HandlerResultCache } from './event-cache.ts';
 import type { ProtocolWarning } from './problem.ts';
 
 export interface CustomConfig {
   readonly source: string;
   readonly hosts: readonly string[];
   readonly initial: Readonly<Record<Key, number>>;
-  readonly kindOf: KindOf;
+  readonly kindOf: DataKindLookup;
   readonly seed: number;
 }
 
@@ -37,7 +37,7 @@ export interface CustomMessage {
  * A journal record with all the durable changes of one event, so that a crash keeps either all or
  * none of them. A snapshot record holds the replica's whole durable state instead.
  */
-export interface CustomRecord {
+export interface CustomJournalRecord {
   readonly kind: 'event' | 'snapshot';
   readonly versions: readonly HeldVersion[];
   readonly disk: string;
@@ -77,7 +77,7 @@ export interface CustomState {
   /**
    * The latest result of the user's `raftState` function, or null if the code does not export one.
    */
-  declared: DeclaredState | null;
+  declared: DeclaredRaftState | null;
   recordsSinceSnapshot: number;
   randomDraws: number;
   /**
@@ -98,21 +98,21 @@ export interface CustomState {
 export interface CustomTypes extends ProtocolTypes {
   State: CustomState;
   Config: CustomConfig;
-  Record: CustomRecord;
+  Record: CustomJournalRecord;
   Message: CustomMessage;
 }
 
-export const HANDLERS = ['onStart', 'onRequest', 'onMessage', 'onTimer'] as const;
-export type Handler = (typeof HANDLERS)[number];
+export const HANDLER_NAMES = ['onStart', 'onRequest', 'onMessage', 'onTimer'] as const;
+export type HandlerName = (typeof HANDLER_NAMES)[number];
 
 /**
  * The name of the function that a user's protocol can export to report its role, term and log, as a
  * Raft replica would.
  */
-export const DECLARATION = 'raftState';
+export const RAFT_STATE_FUNCTION_NAME = 'raftState';
 
 export interface SandboxEvent {
-  readonly handler: Handler;
+  readonly handler: HandlerName;
   /**
    * A JSON array of the replica's id, the number of replicas, the length of `node.list`, and then
    * the handler's arguments.
@@ -133,7 +133,7 @@ export interface SandboxEvent {
  * The result of running a handler: the new `node.state` (`memory`) and `node.disk` as JSON, and the
  * number of steps that it ran.
  */
-export interface EventOutcome {
+export interface HandlerOutcome {
   readonly memory: string;
   readonly disk: string;
   /**
@@ -154,7 +154,7 @@ export interface TracedCall {
 }
 
 export interface SandboxOptions {
-  readonly cache?: EventCache;
+  readonly cache?: HandlerResultCache;
   /**
    * A callback for each call to the `node` API. Setting it makes handlers slow, and bypasses the
    * cache.
@@ -170,7 +170,7 @@ export interface Sandbox {
    */
   loadParserFor(source: string): Promise<void>;
   /** Runs one handler. Throws a `ProtocolError` if the user's code fails. */
-  run(source: string, event: SandboxEvent): EventOutcome;
+  run(source: string, event: SandboxEvent): HandlerOutcome;
   /**
    * Calls `body`, and applies `options` to the events that it runs. The options never change an
    * event's result.

@@ -9,10 +9,10 @@
  * compare.
  */
 import { hashText32 } from '../../causality/hash.ts';
-import type { KindOf } from '../../datatypes/record.ts';
-import { INITIAL, amountOf } from '../../model.ts';
+import type { DataKindLookup } from '../../datatypes/record.ts';
+import { INITIAL_VERSION_ID, amountOf } from '../../model.ts';
 import type { HeldVersion, Key, ReplicaId, Reply, Request, Value, VersionId } from '../../model.ts';
-import { ProtocolError, badArgument } from './problem.ts';
+import { ProtocolError, badArgumentError } from './problem.ts';
 
 interface UserRequest {
   readonly id: number;
@@ -78,14 +78,14 @@ export function parseRequest(given: unknown): UserRequest {
     kind === 'read' || (kind === 'write' ? isAmount(value) : typeof amount === 'number');
   const original = isWhole && typeof tag === 'string' && originalOf(request);
   if (!original || tag !== requestTag(original) || (kind === 'read') !== (original.kind === 'read'))
-    throw badArgument('request', given, 'request');
+    throw badArgumentError('request', given, 'request');
   return request;
 }
 
 export const initialVersion = (key: Key, data: number | null): HeldVersion => ({
   key,
-  value: { id: INITIAL, data },
-  stamp: [0, INITIAL],
+  value: { id: INITIAL_VERSION_ID, data },
+  stamp: [0, INITIAL_VERSION_ID],
 });
 
 /**
@@ -135,7 +135,7 @@ export function parseVersion(given: unknown): HeldVersion {
   const [own = '', base, baseValue, keyHash] = parseTag(tag) ?? [];
   const isOfKey = typeof key === 'string' && keyHash === checksum(key);
   if (!isOfKey || !isAmount(value) || typeof time !== 'number')
-    throw badArgument('version', given, 'version');
+    throw badArgumentError('version', given, 'version');
   const parsed = parseValue(own, value);
   const seen = base ? parseValue(base, amountFrom(baseValue)) : null;
   return { key, value: parsed, stamp: [time, parsed.id], seen };
@@ -145,11 +145,11 @@ export function parseVersion(given: unknown): HeldVersion {
  * Returns the ids of all versions that appear anywhere in a message's JSON, except the initial
  * version.
  */
-export function versionsIn(json: string): VersionId[] {
+export function versionIdsInJson(json: string): VersionId[] {
   const ids = new Set<VersionId>();
   for (const [, tag] of json.matchAll(/"tag":"(v[^"]*)"/g))
     ids.add(parseInt(parseTag(tag)?.[0] ?? '0', 36));
-  ids.delete(INITIAL);
+  ids.delete(INITIAL_VERSION_ID);
   return [...ids];
 }
 
@@ -158,7 +158,7 @@ export function versionsIn(json: string): VersionId[] {
  * finally by value. The value is needed because a retried request may have been applied to two
  * different versions.
  */
-export const isNewer = (a: HeldVersion, b: HeldVersion): boolean =>
+export const isNewerVersion = (a: HeldVersion, b: HeldVersion): boolean =>
   (a.stamp[0] - b.stamp[0] || a.stamp[1] - b.stamp[1] || a.value.data! - b.value.data!) > 0;
 
 /**
@@ -169,10 +169,10 @@ export function applyRequest(
   request: UserRequest,
   base: HeldVersion,
   time: number,
-  kindOf: KindOf,
+  kindOf: DataKindLookup,
 ): HeldVersion {
   const { id, key } = request;
-  if (base.key !== key) throw badArgument('version.key', base.key, 'sameKey');
+  if (base.key !== key) throw badArgumentError('version.key', base.key, 'sameKey');
   const after = ({ kind, amount = 0, value = null }: UserRequest, data: number | null) => {
     if (kind === 'read') return null;
     return kind === 'write'
@@ -197,9 +197,12 @@ export function applyRequest(
 }
 
 /** Builds the client's reply to a request, given the version that the user's code answered with. */
-export function replyTo({ id, key, kind, replica }: UserRequest, version: HeldVersion): Reply {
+export function buildReplyForRequest(
+  { id, key, kind, replica }: UserRequest,
+  version: HeldVersion,
+): Reply {
   const { value, seen } = version;
-  if (version.key !== key) throw badArgument('version.key', version.key, 'sameKey');
+  if (version.key !== key) throw badArgumentError('version.key', version.key, 'sameKey');
   const answeredBy = [replica];
   if (kind === 'read') return { outcome: 'ok', seen: value, answeredBy };
   if (value.id !== id) {

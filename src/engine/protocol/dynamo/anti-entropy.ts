@@ -4,27 +4,27 @@
  * state is kept between messages, so a lost message only wastes that round.
  */
 import {
-  BRANCHES,
-  LEAF_DEPTH,
-  childrenOf,
+  MERKLE_FANOUT,
+  MERKLE_LEAF_DEPTH,
+  merkleChildrenOf,
   differingNodes,
-  leafOf,
+  merkleLeafOf,
   merkleTree,
-  rootOf,
+  merkleRootOf,
 } from '../../causality/merkle.ts';
 import type { MerkleNode, MerkleTree } from '../../causality/merkle.ts';
 import type { ReplicaId } from '../../model.ts';
 import { markAllDelivered } from './staleness-bounds.ts';
-import { confirm } from './confirmed.ts';
+import { recordPeerConfirmation } from './confirmed.ts';
 import { isAlive } from './failure-detector.ts';
 import { hintIdOf } from './hints.ts';
-import { apply, isOwner, supersedes } from './store.ts';
+import { applyVersion, isOwner, supersedes } from './store.ts';
 import type { DynamoMessage, DynamoStep, DynamoVersion } from './types.ts';
 
 /** The anti-entropy interval varies randomly by ±1/SPREAD of its length, so that replicas do not all start at once. */
 const SPREAD = 4;
 
-export function armAntiEntropy({ config, out }: DynamoStep): void {
+export function scheduleAntiEntropy({ config, out }: DynamoStep): void {
   const interval = config.antiEntropyInterval;
   if (interval === 0) return;
   const spread = Math.floor(interval / SPREAD);
@@ -38,16 +38,16 @@ export function onAntiEntropyTimer(step: DynamoStep): void {
     const peer = peers[state.antiEntropyRounds % peers.length]!;
     state.antiEntropyRounds += 1;
     out.note({ kind: 'anti-entropy-round', peer });
-    out.send(peer, { kind: 'merkle', depth: 0, nodes: rootOf(treeWith(step, peer)) });
+    out.send(peer, { kind: 'merkle', depth: 0, nodes: merkleRootOf(treeWith(step, peer)) });
   }
-  armAntiEntropy(step);
+  scheduleAntiEntropy(step);
 }
 
 /**
  * Compares a peer's Merkle nodes with ours. For each mismatch, replies with the node's children or, at a leaf, its
  * versions.
  */
-export function onMerkle(
+export function onMerkleNodes(
   step: DynamoStep,
   from: ReplicaId,
   depth: number,
@@ -57,17 +57,19 @@ export function onMerkle(
   const different = differingNodes(tree, depth, nodes);
   if (depth === 0 && different.length === 0) {
     markAllDelivered(step, from);
-    for (const version of sharedWith(step, from)) confirm(step, from, version);
+    for (const version of sharedWith(step, from)) recordPeerConfirmation(step, from, version);
   }
   if (different.length === 0) return;
-  if (depth < LEAF_DEPTH) {
-    const all = childrenOf(tree, depth, different);
+  if (depth < MERKLE_LEAF_DEPTH) {
+    const all = merkleChildrenOf(tree, depth, different);
     const skips = step.config.bug === 'merkle-skips-range';
-    const children = skips ? all.filter(({ index }) => (index + 1) % BRANCHES !== 0) : all;
+    const children = skips ? all.filter(({ index }) => (index + 1) % MERKLE_FANOUT !== 0) : all;
     step.out.send(from, { kind: 'merkle', depth: depth + 1, nodes: children });
     return;
   }
-  const versions = sharedWith(step, from).filter(({ key }) => different.includes(leafOf(key)));
+  const versions = sharedWith(step, from).filter(({ key }) =>
+    different.includes(merkleLeafOf(key)),
+  );
   const keys = versions.map(({ key }) => key);
   step.out.note({ kind: 'anti-entropy-found-difference', peer: from, keys });
   step.out.send(from, { kind: 'merkle-versions', leaves: different, versions, answer: true });
@@ -78,11 +80,11 @@ export function onMerkleVersions(
   from: ReplicaId,
   message: Extract<DynamoMessage, { kind: 'merkle-versions' }>,
 ): void {
-  for (const version of message.versions) apply(step, version);
+  for (const version of message.versions) applyVersion(step, version);
   if (!message.answer) return;
   const theirs = new Map(message.versions.map((version) => [version.key, version]));
   const newer = sharedWith(step, from).filter((mine) => {
-    if (!message.leaves.includes(leafOf(mine.key))) return false;
+    if (!message.leaves.includes(merkleLeafOf(mine.key))) return false;
     const their = theirs.get(mine.key);
     return their === undefined || supersedes(mine, their, step.config);
   });

@@ -7,8 +7,8 @@ import { compareStamps, compareVersions } from '../../causality/stamp.ts';
 import type { Stamp } from '../../causality/stamp.ts';
 import { dominates } from '../../causality/version-vector.ts';
 import type { FailAssertion, Key, ReplicaId } from '../../model.ts';
-import { shortage } from './levels.ts';
-import type { Requirement } from './levels.ts';
+import { findQuorumShortfall } from './levels.ts';
+import type { QuorumRequirement } from './levels.ts';
 import { compareBallots } from './paxos/ballot.ts';
 import type { Acceptor } from './paxos/types.ts';
 import type { DynamoStep, DynamoVersion } from './types.ts';
@@ -45,11 +45,15 @@ export function createDynamoAssertions(fail: FailAssertion) {
     gathered(
       step: DynamoStep,
       phase: 'read' | 'write',
-      required: Requirement,
+      required: QuorumRequirement,
       replicas: readonly ReplicaId[],
     ): void {
       const distinct = [...new Set(replicas)];
-      const short = shortage(required, distinct, (replica) => step.config.regions[replica] ?? '');
+      const short = findQuorumShortfall(
+        required,
+        distinct,
+        (replica) => step.config.regions[replica] ?? '',
+      );
       if (short) broken(step, `a-${phase}-has-its-quorum`, { replicas, need: short.need });
     },
 

@@ -3,8 +3,8 @@
  * upstream-defaults.ts lists the settings that differ.
  */
 import { SECOND } from '../../model.ts';
-import type { KindOf } from '../../datatypes/record.ts';
-import { allWallets } from '../../datatypes/wallet/record.ts';
+import type { DataKindLookup } from '../../datatypes/record.ts';
+import { walletKindForEveryKey } from '../../datatypes/wallet/record.ts';
 import type { ReplicaId } from '../../model.ts';
 import type { DynamoConfig } from './types.ts';
 
@@ -12,7 +12,7 @@ import type { DynamoConfig } from './types.ts';
  * The delay before a hedged request, when hedging is switched on. It is longer than a round trip on
  * both the city map and the country map, so a request is seldom hedged unless there is a fault.
  */
-export const HEDGE_AFTER = SECOND / 10;
+export const HEDGE_DELAY_MICROS = SECOND / 10;
 
 const DEFAULTS = {
   read: 'QUORUM',
@@ -20,7 +20,7 @@ const DEFAULTS = {
   quorum: 'strict',
   readRepair: 'blocking',
   initial: {},
-  kindOf: allWallets,
+  kindOf: walletKindForEveryKey,
   perRegion: null,
   hintedHandoff: true,
   hintInterval: SECOND,
@@ -45,7 +45,7 @@ const DEFAULTS = {
   maxAge: Infinity,
 } as const satisfies Omit<DynamoConfig, 'members' | 'regions' | 'n'>;
 
-function withInjectedBug({ kindOf, bug }: Pick<DynamoConfig, 'kindOf' | 'bug'>): KindOf {
+function withInjectedBug({ kindOf, bug }: Pick<DynamoConfig, 'kindOf' | 'bug'>): DataKindLookup {
   if (bug === undefined) return kindOf;
   return (key) => {
     const kind = kindOf(key);

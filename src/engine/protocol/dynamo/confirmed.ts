@@ -4,20 +4,20 @@
  * it is safe to assume that the peers have nothing.
  */
 import type { Content, Key, ReplicaId } from '../../model.ts';
-import { joinVersions, merges } from './crdt-versions.ts';
-import { walkOf } from './ring.ts';
+import { joinVersions, isCrdtVersion } from './crdt-versions.ts';
+import { preferenceListOf } from './ring.ts';
 import type { DynamoStep, DynamoVersion } from './types.ts';
 
-export function confirm(
+export function recordPeerConfirmation(
   { state, config }: DynamoStep,
   peer: ReplicaId,
   version: DynamoVersion,
 ): void {
   const { key } = version;
-  if (!merges(version) || !config.kindOf(key).needsOthers) return;
+  if (!isCrdtVersion(version) || !config.kindOf(key).needsOthers) return;
   const known = state.knownPeerVersions.get(key) ?? config.members.map(() => null);
   const before = known[peer];
-  const all = before && merges(before) ? joinVersions(before, version, config) : version;
+  const all = before && isCrdtVersion(before) ? joinVersions(before, version, config) : version;
   state.knownPeerVersions.set(key, known.with(peer, all));
 }
 
@@ -26,6 +26,6 @@ export function confirm(
  * owner has confirmed nothing.
  */
 export const peerContentsOf = ({ state }: DynamoStep, key: Key): readonly (Content | null)[] =>
-  walkOf(state.ring, key)
+  preferenceListOf(state.ring, key)
     .owners.filter((owner) => owner !== state.self)
     .map((owner) => state.knownPeerVersions.get(key)?.[owner]?.value ?? null);

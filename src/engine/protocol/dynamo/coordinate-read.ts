@@ -7,21 +7,21 @@
  * Otherwise the reply is sent first, and late answers can still trigger repairs. An update or
  * compare-and-set continues with a write phase (coordinate-write.ts).
  */
-import { appended } from '../../model.ts';
+import { withItemAppended } from '../../model.ts';
 import type { OperationId, ReplicaId, Reply, Request, Value } from '../../model.ts';
-import { ageHere } from './staleness-bounds.ts';
+import { localStalenessBound } from './staleness-bounds.ts';
 import { dynamoAssertions } from './assertions.ts';
 import { startWrite } from './coordinate-write.ts';
-import { armHedge, cancelHedge } from './hedging.ts';
-import { shortage } from './levels.ts';
-import { merges } from './crdt-versions.ts';
-import { changedVersion, mergingVersion, newVersion } from './new-version.ts';
-import { placementOf, regionOf, sentTo } from './placement.ts';
-import { findStaleReplicas, repair } from './read-repair.ts';
-import { armSpeculation, readIsAnswered } from './speculation.ts';
-import { isOwner, newestOf, readable } from './store.ts';
-import { timerOf } from './timer-name.ts';
-import type { Coordination, DynamoMessage, DynamoStep } from './types.ts';
+import { scheduleHedge, cancelHedge } from './hedging.ts';
+import { findQuorumShortfall } from './levels.ts';
+import { isCrdtVersion } from './crdt-versions.ts';
+import { applyUpdateToVersion, applyUpdateToCrdt, newVersion } from './new-version.ts';
+import { placementOf, regionLookupFor, replicasToContact } from './placement.ts';
+import { findStaleReplicas, sendReadRepair } from './read-repair.ts';
+import { scheduleSpeculativeRetry, onReadAnswered } from './speculation.ts';
+import { isOwner, newestVersionOf, readableVersion } from './store.ts';
+import { operationTimerName } from './timer-name.ts';
+import type { CoordinatedOperation, DynamoMessage, DynamoStep } from './types.ts';
 
 const NO_REPLICAS: readonly ReplicaId[] = [];
 
@@ -33,7 +33,7 @@ const SINGLETON_LISTS: (readonly ReplicaId[])[] = [];
 const singletonList = (replica: ReplicaId): readonly ReplicaId[] =>
   (SINGLETON_LISTS[replica] ??= [replica]);
 
-type Reading = Extract<Coordination, { kind: 'reading' }>;
+type Reading = Extract<CoordinatedOperation, { kind: 'reading' }>;
 
 /**
  * Applies an update of a CRDT to the local version, without reading from other replicas. Returns
@@ -41,14 +41,14 @@ type Reading = Extract<Coordination, { kind: 'reading' }>;
  */
 function tryLocalUpdate(step: DynamoStep, request: Request): boolean {
   const { state, config } = step;
-  const newest = readable(state, config, request.op.key);
-  if (!merges(newest) || !isOwner(state, request.op.key, state.self)) return false;
+  const newest = readableVersion(state, config, request.op.key);
+  if (!isCrdtVersion(newest) || !isOwner(state, request.op.key, state.self)) return false;
   conclude(step, {
     request,
     startedAtWallClock: step.now,
     startedAt: step.monotonicNow,
     newest,
-    stalenessBound: ageHere(step),
+    stalenessBound: localStalenessBound(step),
     readFrom: singletonList(state.self),
   });
   return true;
@@ -61,7 +61,7 @@ export function startRead(step: DynamoStep, request: Request): void {
   const placement = placementOf(step, key);
   const { liveReplicas } = placement;
   const required = placement.required.read;
-  const short = shortage(required, liveReplicas, regionOf(config));
+  const short = findQuorumShortfall(required, liveReplicas, regionLookupFor(config));
   if (short !== null) {
     out.note({ kind: 'unavailable', operation: request.id, key, phase: 'read', ...short });
     out.respond(request.id, {
@@ -72,7 +72,7 @@ export function startRead(step: DynamoStep, request: Request): void {
     });
     return;
   }
-  const askedReplicas = sentTo(placement, config, 'read', request.id);
+  const askedReplicas = replicasToContact(placement, config, 'read', request.id);
   out.note({
     kind: 'coordinated',
     operation: request.id,
@@ -86,10 +86,16 @@ export function startRead(step: DynamoStep, request: Request): void {
     }
   }
   if (askedReplicas.some((replica) => replica !== state.self)) {
-    out.setTimer(timerOf(request.id), config.readTimeout, config.readTimeout);
+    out.setTimer(operationTimerName(request.id), config.readTimeout, config.readTimeout);
   }
   const self = askedReplicas.includes(state.self)
-    ? [{ from: state.self, version: readable(state, config, key), stalenessBound: ageHere(step) }]
+    ? [
+        {
+          from: state.self,
+          version: readableVersion(state, config, key),
+          stalenessBound: localStalenessBound(step),
+        },
+      ]
     : [];
   onAnswers(step, {
     kind: 'reading',
@@ -102,8 +108,9 @@ export function startRead(step: DynamoStep, request: Request): void {
     hasReplied: false,
   });
   const isWaiting = state.coordinations.get(request.id)?.kind === 'reading';
-  if (isWaiting && askedReplicas.length < liveReplicas.length) armSpeculation(step, request.id);
-  if (isWaiting) armHedge(step, request.id);
+  if (isWaiting && askedReplicas.length < liveReplicas.length)
+    scheduleSpeculativeRetry(step, request.id);
+  if (isWaiting) scheduleHedge(step, request.id);
 }
 
 export function onReadReply(
@@ -118,7 +125,7 @@ export function onReadReply(
   const reading = step.state.coordinations.get(operation);
   if (reading?.kind !== 'reading') return;
   if (reading.answers.some((answer) => answer.from === from)) return;
-  const answers = appended(reading.answers, { from, version, stalenessBound });
+  const answers = withItemAppended(reading.answers, { from, version, stalenessBound });
   const { kind, request, startedAtWallClock, startedAt, askedReplicas, required, hasReplied } =
     reading;
   onAnswers(step, {
@@ -145,13 +152,14 @@ function onAnswers(step: DynamoStep, reading: Reading): void {
   }
   const readFrom =
     answers.length === 1 ? singletonList(answers[0]!.from) : answers.map(({ from }) => from);
-  if (shortage(required, readFrom, regionOf(config)) !== null) {
+  if (findQuorumShortfall(required, readFrom, regionLookupFor(config)) !== null) {
     state.coordinations.set(request.id, reading);
     return;
   }
   dynamoAssertions.active?.gathered(step, 'read', required, readFrom);
   const versions = answers.map(({ version }) => version);
-  const newest = config.bug === 'first-answer-wins' ? versions[0]! : newestOf(versions, config);
+  const newest =
+    config.bug === 'first-answer-wins' ? versions[0]! : newestVersionOf(versions, config);
   // The result is at least as fresh as the freshest responder's data, so use the smallest staleness
   // bound.
   const stalenessBound = answers.reduce(
@@ -162,7 +170,7 @@ function onAnswers(step: DynamoStep, reading: Reading): void {
   if (isAwaited) {
     const waitingFor = repairStale(step, reading, request.id);
     const upToDate = readFrom.filter((replica) => !waitingFor.includes(replica));
-    if (shortage(required, upToDate, regionOf(config)) !== null) {
+    if (findQuorumShortfall(required, upToDate, regionLookupFor(config)) !== null) {
       const kind = 'repairing';
       state.coordinations.set(request.id, {
         kind,
@@ -175,9 +183,9 @@ function onAnswers(step: DynamoStep, reading: Reading): void {
         readFrom,
         upToDate,
       });
-      armSpeculation(step, request.id);
+      scheduleSpeculativeRetry(step, request.id);
       cancelHedge(step, request.id);
-      armHedge(step, request.id);
+      scheduleHedge(step, request.id);
       return;
     }
   }
@@ -191,7 +199,7 @@ function keepReading({ state, out }: DynamoStep, reading: Reading, complete: boo
   const { id } = reading.request;
   if (complete) {
     state.coordinations.delete(id);
-    out.cancelTimer(timerOf(id));
+    out.cancelTimer(operationTimerName(id));
   } else {
     state.coordinations.set(id, reading);
   }
@@ -207,7 +215,7 @@ function repairStale(
   if (config.readRepair === 'off' || answers.length === 1) return NO_REPLICAS;
   const { newest, stale } = findStaleReplicas(answers, config);
   const owners = stale.filter((replica) => isOwner(state, request.op.key, replica));
-  return repair(step, newest, owners, waitingOperation);
+  return sendReadRepair(step, newest, owners, waitingOperation);
 }
 
 /**
@@ -218,19 +226,19 @@ export function onReadRepairAck(step: DynamoStep, from: ReplicaId, operation: Op
   const { state, config, out } = step;
   const repairing = state.coordinations.get(operation);
   if (repairing?.kind !== 'repairing' || repairing.upToDate.includes(from)) return;
-  const upToDate = appended(repairing.upToDate, from);
-  if (shortage(repairing.required, upToDate, regionOf(config)) !== null) {
+  const upToDate = withItemAppended(repairing.upToDate, from);
+  if (findQuorumShortfall(repairing.required, upToDate, regionLookupFor(config)) !== null) {
     state.coordinations.set(operation, { ...repairing, upToDate });
     return;
   }
   dynamoAssertions.active?.gathered(step, 'read', repairing.required, upToDate);
   state.coordinations.delete(operation);
-  out.cancelTimer(timerOf(operation));
+  out.cancelTimer(operationTimerName(operation));
   conclude(step, repairing);
 }
 
 type Concluding = Pick<
-  Extract<Coordination, { kind: 'repairing' }>,
+  Extract<CoordinatedOperation, { kind: 'repairing' }>,
   'request' | 'startedAtWallClock' | 'startedAt' | 'newest' | 'stalenessBound' | 'readFrom'
 >;
 
@@ -247,7 +255,7 @@ function conclude(
   }: Concluding,
 ): void {
   const { id, op } = request;
-  readIsAnswered(step, id, startedAt);
+  onReadAnswered(step, id, startedAt);
   cancelHedge(step, id);
   const age = boundAtStart + step.monotonicNow - startedAt;
   if (age > step.config.maxAge) {
@@ -267,9 +275,9 @@ function conclude(
       );
     }
     case 'update': {
-      const made = merges(newest)
-        ? mergingVersion(step, request, op, newest)
-        : changedVersion(step, request, op, newest, late);
+      const made = isCrdtVersion(newest)
+        ? applyUpdateToCrdt(step, request, op, newest)
+        : applyUpdateToVersion(step, request, op, newest, late);
       if (made === null) return decline(step, request, seen, readFrom);
       if ('why' in made)
         return step.out.respond(id, { outcome: 'failed', ...made, answeredBy: readFrom });

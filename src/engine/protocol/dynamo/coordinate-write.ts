@@ -4,21 +4,28 @@
  * It keeps waiting for the others, and stores a hint for each replica that is down or does not
  * acknowledge before the timeout.
  */
-import { appended } from '../../model.ts';
+import { withItemAppended } from '../../model.ts';
 import type { OperationId, ReplicaId, Reply } from '../../model.ts';
 import { trackUndelivered, markDelivered, tracksStaleness } from './staleness-bounds.ts';
 import { dynamoAssertions } from './assertions.ts';
-import { confirm } from './confirmed.ts';
-import { armHedge } from './hedging.ts';
-import { hintFor } from './hinted-handoff.ts';
-import { merges } from './crdt-versions.ts';
-import { shortage } from './levels.ts';
-import { placementOf, regionOf, sentTo } from './placement.ts';
-import { apply, storeHint } from './store.ts';
-import { timerOf } from './timer-name.ts';
-import type { Coordination, Placement, DynamoStep, Target, DynamoVersion, Write } from './types.ts';
+import { recordPeerConfirmation } from './confirmed.ts';
+import { scheduleHedge } from './hedging.ts';
+import { storeHintIfWithinWindow } from './hinted-handoff.ts';
+import { isCrdtVersion } from './crdt-versions.ts';
+import { findQuorumShortfall } from './levels.ts';
+import { placementOf, regionLookupFor, replicasToContact } from './placement.ts';
+import { applyVersion, storeHint } from './store.ts';
+import { operationTimerName } from './timer-name.ts';
+import type {
+  CoordinatedOperation,
+  KeyPlacement,
+  DynamoStep,
+  WriteTarget,
+  DynamoVersion,
+  PendingWrite,
+} from './types.ts';
 
-type Writing = Extract<Coordination, { kind: 'writing' }>;
+type Writing = Extract<CoordinatedOperation, { kind: 'writing' }>;
 
 /**
  * Sends a new version to the key's replicas, or refuses the write at once if too few are reachable. For a
@@ -41,7 +48,7 @@ export function startWrite(
   const hinted = config.bug === 'hints-count-towards-quorum' ? ownersWithoutFallback : [];
   const required = placement.required.write;
   const countable = hinted.length === 0 ? asked : [...asked, ...hinted];
-  const short = shortage(required, countable, regionOf(config));
+  const short = findQuorumShortfall(required, countable, regionLookupFor(config));
   if (short !== null) {
     out.note({ kind: 'unavailable', operation, key, phase: 'write', ...short });
     out.respond(operation, {
@@ -57,31 +64,31 @@ export function startWrite(
   trackUndelivered(step, version);
   // Store the version locally before sending it, because staleness bounds and CRDTs assume that a
   // replica has all of its own writes.
-  if (tracksStaleness(config) || merges(version)) apply(step, version);
+  if (tracksStaleness(config) || isCrdtVersion(version)) applyVersion(step, version);
   // Send to the other replicas without waiting for the local disk, so that all disks work in parallel.
   for (const { replica, owner } of targets) {
     if (replica !== state.self) out.send(replica, { kind: 'copy', owner, version });
   }
   if (asked.some((replica) => replica !== state.self)) {
-    out.setTimer(timerOf(operation), config.writeTimeout, config.writeTimeout);
+    out.setTimer(operationTimerName(operation), config.writeTimeout, config.writeTimeout);
   }
   const own = targets.find(({ replica }) => replica === state.self);
   if (own !== undefined) storeOrHint(step, own.owner, version);
   const acked = own === undefined ? hinted : [state.self].concat(hinted);
   const write = { version, readFrom, targets, required };
   onAcks(step, write, acked, false);
-  if (config.hedgeAfter > 0 && !isEnough(step, write, acked)) armHedge(step, operation);
+  if (config.hedgeAfter > 0 && !isEnough(step, write, acked)) scheduleHedge(step, operation);
   if (config.hintedHandoff)
-    for (const owner of ownersWithoutFallback) hintFor(step, owner, version);
+    for (const owner of ownersWithoutFallback) storeHintIfWithinWindow(step, owner, version);
 }
 
 function placedForWrite(
   { config }: DynamoStep,
-  placement: Placement,
+  placement: KeyPlacement,
   operation: OperationId,
-): Pick<Placement, 'targets' | 'ownersWithoutFallback' | 'liveReplicas'> {
+): Pick<KeyPlacement, 'targets' | 'ownersWithoutFallback' | 'liveReplicas'> {
   if (config.writeFanout === 'all') return placement;
-  const enough = sentTo(placement, config, 'write', operation);
+  const enough = replicasToContact(placement, config, 'write', operation);
   const targets = placement.targets.filter(({ replica }) => enough.includes(replica));
   return {
     targets,
@@ -91,11 +98,11 @@ function placedForWrite(
 }
 
 function storeOrHint(step: DynamoStep, owner: ReplicaId, version: DynamoVersion): void {
-  if (owner === step.state.self) apply(step, version);
+  if (owner === step.state.self) applyVersion(step, version);
   else storeHint(step, owner, version);
 }
 
-export function onCopy(
+export function onReplicaWrite(
   step: DynamoStep,
   from: ReplicaId,
   owner: ReplicaId,
@@ -107,17 +114,17 @@ export function onCopy(
   if (step.config.bug !== 'ack-before-apply') step.out.send(from, ack);
 }
 
-export function onCopyAck(step: DynamoStep, from: ReplicaId, operation: OperationId): void {
+export function onReplicaWriteAck(step: DynamoStep, from: ReplicaId, operation: OperationId): void {
   const writing = step.state.coordinations.get(operation);
   if (writing?.kind !== 'writing' || writing.acked.includes(from)) return;
   markDelivered(step, from, writing.write.version);
-  confirm(step, from, writing.write.version);
-  onAcks(step, writing.write, appended(writing.acked, from), writing.hasReplied);
+  recordPeerConfirmation(step, from, writing.write.version);
+  onAcks(step, writing.write, withItemAppended(writing.acked, from), writing.hasReplied);
 }
 
 function onAcks(
   step: DynamoStep,
-  write: Write,
+  write: PendingWrite,
   acked: readonly ReplicaId[],
   wasAnswered: boolean,
 ): void {
@@ -132,7 +139,7 @@ function onAcks(
   }
   if (acked.length >= targets.length && targets.every(({ replica }) => acked.includes(replica))) {
     state.coordinations.delete(value.id);
-    out.cancelTimer(timerOf(value.id));
+    out.cancelTimer(operationTimerName(value.id));
     return;
   }
   state.coordinations.set(value.id, { kind: 'writing', write, acked, hasReplied });
@@ -140,15 +147,15 @@ function onAcks(
 
 function isEnough(
   { state, config }: DynamoStep,
-  { required }: Write,
+  { required }: PendingWrite,
   acked: readonly ReplicaId[],
 ): boolean {
   const twice = config.bug === 'coordinator-counts-twice' && acked.includes(state.self);
   const counted = twice ? [...acked, state.self] : acked;
-  return shortage(required, counted, regionOf(config)) === null;
+  return findQuorumShortfall(required, counted, regionLookupFor(config)) === null;
 }
 
-function acknowledgement({ version, readFrom }: Write, acked: readonly ReplicaId[]): Reply {
+function acknowledgement({ version, readFrom }: PendingWrite, acked: readonly ReplicaId[]): Reply {
   const { value, seen } = version;
   const { data } = value;
   const answeredBy = readFrom.length > 0 ? readFrom : acked;
@@ -176,11 +183,11 @@ export function onWriteTimeout(step: DynamoStep, writing: Writing): void {
   }
   if (!config.hintedHandoff) return;
   for (const { owner } of targets.filter(isSilent(acked))) {
-    if (owner !== state.self) hintFor(step, owner, version);
+    if (owner !== state.self) storeHintIfWithinWindow(step, owner, version);
   }
 }
 
 const isSilent =
   (acked: readonly ReplicaId[]) =>
-  ({ replica }: Target): boolean =>
+  ({ replica }: WriteTarget): boolean =>
     !acked.includes(replica);

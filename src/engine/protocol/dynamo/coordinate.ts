@@ -9,15 +9,15 @@ import { isSerial } from '../../validation/level.ts';
 import { startRead } from './coordinate-read.ts';
 import { onWriteTimeout, startWrite } from './coordinate-write.ts';
 import { newVersion } from './new-version.ts';
-import { startOperation } from './paxos/proposer.ts';
-import type { Coordination, DynamoStep } from './types.ts';
+import { startPaxosOperation } from './paxos/proposer.ts';
+import type { CoordinatedOperation, DynamoStep } from './types.ts';
 
-export function onInvoke(step: DynamoStep, request: Request): void {
+export function onClientRequest(step: DynamoStep, request: Request): void {
   const { op } = request;
   // If Paxos is still running for an earlier attempt, its reply will serve the retry too.
   if (step.state.paxos.proposers.has(request.id)) return;
   if (isSerial(op.f === 'read' ? step.config.read : step.config.write))
-    return startOperation(step, request);
+    return startPaxosOperation(step, request);
   if (step.config.bug !== 'retry-without-dedupe' && tryHandleRetry(step, request)) return;
   if (op.f === 'write')
     return startWrite(step, newVersion(step, request, { data: op.data }, null), []);
@@ -38,7 +38,7 @@ function tryHandleRetry(step: DynamoStep, { id, client }: Request): boolean {
   return true;
 }
 
-const isAnswered = (coordination: Coordination): boolean =>
+const isAnswered = (coordination: CoordinatedOperation): boolean =>
   coordination.kind !== 'repairing' && coordination.hasReplied;
 
 export function onOperationTimeout(step: DynamoStep, operation: OperationId): void {

@@ -5,7 +5,7 @@
 import { hashIntegers } from '../../causality/hash.ts';
 import { compareVersions } from '../../causality/stamp.ts';
 import {
-  NO_HISTORY,
+  EMPTY_VERSION_VECTOR,
   advanceVector,
   dominates,
   joinVectors,
@@ -14,36 +14,32 @@ import type { VersionVector } from '../../causality/version-vector.ts';
 import type { Content, ReplicaId, Request } from '../../model.ts';
 import type { DynamoConfig, DynamoVersion } from './types.ts';
 
-export interface MergingVersion extends DynamoVersion {
+export interface CrdtVersion extends DynamoVersion {
   readonly merged: VersionVector;
 }
 
-export const merges = (version: DynamoVersion): version is MergingVersion =>
+export const isCrdtVersion = (version: DynamoVersion): version is CrdtVersion =>
   version.merged !== undefined;
 
 /** Returns true if `a` includes a change that `b` lacks. */
-export const hasMore = (a: MergingVersion, b: MergingVersion): boolean =>
+export const hasChangesMissingFrom = (a: CrdtVersion, b: CrdtVersion): boolean =>
   !dominates(b.merged, a.merged);
 
 /**
  * Returns a hash of a version vector. It identifies a CRDT's state, because equal vectors imply
  * equal content.
  */
-export const mergeHashOf = (merged: VersionVector): number => hashIntegers(merged);
+export const hashVersionVector = (merged: VersionVector): number => hashIntegers(merged);
 
-export function joinVersions(
-  a: MergingVersion,
-  b: MergingVersion,
-  config: DynamoConfig,
-): MergingVersion {
-  if (!hasMore(b, a)) return a;
-  if (!hasMore(a, b)) return b;
+export function joinVersions(a: CrdtVersion, b: CrdtVersion, config: DynamoConfig): CrdtVersion {
+  if (!hasChangesMissingFrom(b, a)) return a;
+  if (!hasChangesMissingFrom(a, b)) return b;
   const latest = compareVersions(a, b) < 0 ? b : a;
   const merged = joinVectors(a.merged, b.merged);
   const content = config.kindOf(a.key).join!(a.value, b.value);
   return {
     ...latest,
-    value: { id: latest.value.id, ...content, mark: mergeHashOf(merged) },
+    value: { id: latest.value.id, ...content, mark: hashVersionVector(merged) },
     vector: joinVectors(a.vector, b.vector),
     merged,
   };
@@ -51,17 +47,17 @@ export function joinVersions(
 
 /** Returns the new CRDT version after `replica` changes the value in `base` to `content`. */
 export function withLocalChange(
-  base: MergingVersion,
+  base: CrdtVersion,
   { id }: Pick<Request, 'id'>,
   content: Content,
   replica: ReplicaId,
   stamp: DynamoVersion['stamp'],
-): MergingVersion {
+): CrdtVersion {
   const [time] = stamp;
   const merged = advanceVector(base.merged, replica, time);
   return {
     key: base.key,
-    value: { id, ...content, mark: mergeHashOf(merged) },
+    value: { id, ...content, mark: hashVersionVector(merged) },
     stamp,
     vector: advanceVector(base.vector, replica, time),
     seen: base.value,
@@ -70,4 +66,7 @@ export function withLocalChange(
 }
 
 /** The version vector and its hash for a CRDT that has had no changes yet. */
-export const NOTHING_MERGED = { merged: NO_HISTORY, mark: mergeHashOf(NO_HISTORY) } as const;
+export const INITIAL_CRDT_METADATA = {
+  merged: EMPTY_VERSION_VECTOR,
+  mark: hashVersionVector(EMPTY_VERSION_VECTOR),
+} as const;

@@ -11,21 +11,26 @@
  *
  * Siblings, gossip and membership changes are not modelled.
  */
-import { INITIAL } from '../../model.ts';
+import { INITIAL_VERSION_ID } from '../../model.ts';
 import type { Key, Protocol, ReplicaId, Value } from '../../model.ts';
-import { NEVER, ageHere, recordUpTo } from './staleness-bounds.ts';
-import { armAntiEntropy, onAntiEntropyTimer, onMerkle, onMerkleVersions } from './anti-entropy.ts';
+import { BEFORE_ALL_WRITES, localStalenessBound, recordReceivedUpTo } from './staleness-bounds.ts';
+import {
+  scheduleAntiEntropy,
+  onAntiEntropyTimer,
+  onMerkleNodes,
+  onMerkleVersions,
+} from './anti-entropy.ts';
 import { onReadReply, onReadRepairAck } from './coordinate-read.ts';
-import { onCopy, onCopyAck } from './coordinate-write.ts';
-import { onInvoke, onOperationTimeout } from './coordinate.ts';
+import { onReplicaWrite, onReplicaWriteAck } from './coordinate-write.ts';
+import { onClientRequest, onOperationTimeout } from './coordinate.ts';
 import {
   markAlive,
   isAlive,
   onHeartbeatTimer,
-  startDetecting,
+  startFailureDetector,
   isSuspectTimer,
-  peerWatchedBy,
-  suspect,
+  peerOfSuspectTimer,
+  markSuspected,
 } from './failure-detector.ts';
 import {
   sendHints,
@@ -35,37 +40,37 @@ import {
   onHintsTimer,
 } from './hinted-handoff.ts';
 import { onHedgeTimer } from './hedging.ts';
-import { cloneHints, noHints } from './hints.ts';
-import { withForwardedReplies, onPassOn, forwardsToOwner } from './forwarding.ts';
+import { cloneHints, emptyHintStore } from './hints.ts';
+import { withForwardedReplies, acceptForwardedRequest, tryForwardToOwner } from './forwarding.ts';
 import {
   clonePaxos,
-  emptyPaxos,
+  emptyPaxosState,
   isPaxosTimer,
   onPaxosMessage,
   onPaxosTimer,
 } from './paxos/paxos.ts';
-import { ownRegionFirst, ringUnder } from './placement.ts';
+import { groupPeersByRegion, ringForConfig } from './placement.ts';
 import { onReadRepair } from './read-repair.ts';
 import { RecentWrites } from './dedupe.ts';
-import { walkOf } from './ring.ts';
-import { NOT_HEARD, measureRoundTrip } from './round-trips.ts';
-import { noReadTimes, onSpeculationTimer } from './speculation.ts';
-import { initialVersion, isOwner, readable, replay } from './store.ts';
-import { armRebalance, onRebalanceTimer } from './rebalance.ts';
+import { preferenceListOf } from './ring.ts';
+import { UNMEASURED_PEER_ROUTE, measureRoundTrip } from './round-trips.ts';
+import { initialReadTimes, onSpeculationTimer } from './speculation.ts';
+import { initialVersion, isOwner, readableVersion, replayJournalRecord } from './store.ts';
+import { scheduleRebalance, onRebalanceTimer } from './rebalance.ts';
 import type { DynamoMessage, DynamoState, DynamoTypes, DynamoStep } from './types.ts';
 import {
-  bytes,
-  carries,
+  messageSizeInBytes,
+  carriedVersionIds,
   messageClass,
-  numbers,
-  once,
-  refusal,
-  serves,
+  numericFieldsOf,
+  mustNotBeDuplicated,
+  overloadReplyTo,
+  servedOperationId,
   serviceMicros,
 } from './wire.ts';
 
 const NO_KEYS: readonly Key[] = [];
-const ABSENT: Value = { id: INITIAL, data: null };
+const ABSENT: Value = { id: INITIAL_VERSION_ID, data: null };
 
 export const dynamoProtocol: Protocol<DynamoTypes> = {
   name: 'dynamo',
@@ -75,34 +80,34 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
     const state: DynamoState = {
       self,
       peers: config.members.filter((member) => member !== self),
-      ring: ringUnder(config),
+      ring: ringForConfig(config),
       store: new Map(),
       contexts: new Map(),
-      hints: noHints(),
+      hints: emptyHintStore(),
       undelivered: [],
       knownPeerVersions: new Map(),
-      receivedUpTo: config.members.map(() => NEVER),
+      receivedUpTo: config.members.map(() => BEFORE_ALL_WRITES),
       recentWrites: new RecentWrites(),
       lastDeclined: new Map(),
       coordinations: new Map(),
-      paxos: emptyPaxos(),
+      paxos: emptyPaxosState(),
       passedOnBy: new Map(),
       lastStamp: 0,
       raisedStamp: 0,
       heardAt: [],
       suspected: new Set(),
-      peerRoutes: config.members.map(() => NOT_HEARD),
-      peersByDistance: ownRegionFirst(self, config),
+      peerRoutes: config.members.map(() => UNMEASURED_PEER_ROUTE),
+      peersByDistance: groupPeersByRegion(self, config),
       placements: new Map(),
       placementConfig: config,
-      readTimes: noReadTimes(config),
+      readTimes: initialReadTimes(config),
       antiEntropyRounds: 0,
       changedKeys: NO_KEYS,
     };
     for (const key of Object.keys(config.initial)) {
       if (isOwner(state, key, self)) state.store.set(key, initialVersion(config, key));
     }
-    for (const record of journal) replay(state, record);
+    for (const record of journal) replayJournalRecord(state, record);
     return state;
   },
 
@@ -111,7 +116,8 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
     const monotonicNow = input.steady ?? input.now;
     if (input.kind === 'deliver' && input.message.kind === 'heartbeat') {
       measureRoundTrip(state, config, monotonicNow, input.from, input.message);
-      if (input.message.upTo !== undefined) recordUpTo(state, input.from, input.message.upTo);
+      if (input.message.upTo !== undefined)
+        recordReceivedUpTo(state, input.from, input.message.upTo);
       // Return early for a heartbeat from a live peer. Such heartbeats are half of all inputs, and
       // need no reply.
       if (isAlive(state, input.from) && !config.suspectByTimer) {
@@ -123,12 +129,12 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
     const step: DynamoStep = { state, config, now: input.now, monotonicNow, out };
     switch (input.kind) {
       case 'started':
-        startDetecting(step);
+        startFailureDetector(step);
         resendAllAfterRestart(step);
         onHeartbeatTimer(step);
         out.setTimer('hints', config.hintInterval, config.hintInterval);
-        armAntiEntropy(step);
-        armRebalance(step);
+        scheduleAntiEntropy(step);
+        scheduleRebalance(step);
         return;
       case 'deliver':
         if (markAlive(step, input.from) && config.handOffAt === 'return')
@@ -140,12 +146,12 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
         else if (input.timer === 'hints') onHintsTimer(step);
         else if (input.timer === 'anti-entropy') onAntiEntropyTimer(step);
         else if (input.timer === 'tend') onRebalanceTimer(step);
-        else if (isSuspectTimer(input.timer)) suspect(step, peerWatchedBy(input.timer));
+        else if (isSuspectTimer(input.timer)) markSuspected(step, peerOfSuspectTimer(input.timer));
         else if (isPaxosTimer(input.timer)) onPaxosTimer(step, input.timer);
         else onOperationTimer(step, input.timer);
         return;
       case 'invoke':
-        if (!forwardsToOwner(step, input.request)) onInvoke(step, input.request);
+        if (!tryForwardToOwner(step, input.request)) onClientRequest(step, input.request);
         return;
       case 'configure':
       case 'takeover':
@@ -180,18 +186,18 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
     };
   },
 
-  bytes,
+  bytes: messageSizeInBytes,
   messageClass,
   serviceMicros,
-  refusal,
-  once,
-  carries,
-  serves,
-  numbers,
+  refusal: overloadReplyTo,
+  once: mustNotBeDuplicated,
+  carries: carriedVersionIds,
+  serves: servedOperationId,
+  numbers: numericFieldsOf,
 
   responsible: (state, key) => isOwner(state, key, state.self),
   // Only the key's owners count towards a majority. Membership never changes, so its version (`since`) is 0.
-  deciders: (state, key) => ({ groups: [walkOf(state.ring, key).owners], since: 0 }),
+  deciders: (state, key) => ({ groups: [preferenceListOf(state.ring, key).owners], since: 0 }),
 
   facts(state) {
     return {
@@ -224,7 +230,7 @@ function onMessage(step: DynamoStep, from: ReplicaId, message: DynamoMessage): v
     case 'heartbeat':
       return;
     case 'pass-on':
-      return onInvoke(onPassOn(step, from, message.request), message.request);
+      return onClientRequest(acceptForwardedRequest(step, from, message.request), message.request);
     case 'pass-back':
       return out.respond(message.id, message.reply);
     case 'read-request': {
@@ -232,18 +238,18 @@ function onMessage(step: DynamoStep, from: ReplicaId, message: DynamoMessage): v
       const answer = {
         kind: 'read-reply',
         operation,
-        version: readable(state, config, key),
+        version: readableVersion(state, config, key),
       } as const;
-      const age = ageHere(step);
+      const age = localStalenessBound(step);
       out.send(from, age < Infinity ? { ...answer, age } : answer);
       return;
     }
     case 'read-reply':
       return onReadReply(step, from, message);
     case 'copy':
-      return onCopy(step, from, message.owner, message.version);
+      return onReplicaWrite(step, from, message.owner, message.version);
     case 'copy-ack':
-      return onCopyAck(step, from, message.operation);
+      return onReplicaWriteAck(step, from, message.operation);
     case 'read-repair':
       return onReadRepair(step, from, message.operation, message.version);
     case 'read-repair-ack':
@@ -253,7 +259,7 @@ function onMessage(step: DynamoStep, from: ReplicaId, message: DynamoMessage): v
     case 'handoff-ack':
       return onHandoffAck(step, from, message.ids);
     case 'merkle':
-      return onMerkle(step, from, message.depth, message.nodes);
+      return onMerkleNodes(step, from, message.depth, message.nodes);
     case 'merkle-versions':
       return onMerkleVersions(step, from, message);
     default:

@@ -4,14 +4,14 @@
  * create a needless hint, but is safe.
  */
 import type { ReplicaId } from '../../model.ts';
-import { heartbeatFor, keepInOrder } from './round-trips.ts';
+import { heartbeatFor, rerankPeersByDistance } from './round-trips.ts';
 import type { DynamoState, DynamoStep, SuspectTimer } from './types.ts';
 
 const SUSPECT = 'suspect:';
 
 export const isSuspectTimer = (timer: string): timer is SuspectTimer => timer.startsWith(SUSPECT);
 
-export const peerWatchedBy = (timer: SuspectTimer): ReplicaId =>
+export const peerOfSuspectTimer = (timer: SuspectTimer): ReplicaId =>
   Number(timer.slice(SUSPECT.length));
 
 export function isAlive(state: DynamoState, replica: ReplicaId): boolean {
@@ -28,7 +28,7 @@ function heardFrom({ state, config, monotonicNow, out }: DynamoStep, peer: Repli
  * Starts the failure detector after a boot. Every peer is assumed to be alive until `suspectAfter`
  * has passed.
  */
-export function startDetecting(step: DynamoStep): void {
+export function startFailureDetector(step: DynamoStep): void {
   for (const peer of step.state.peers) heardFrom(step, peer);
 }
 
@@ -42,7 +42,7 @@ export function markAlive(step: DynamoStep, from: ReplicaId): boolean {
   return true;
 }
 
-export function suspect({ state, out }: DynamoStep, peer: ReplicaId): void {
+export function markSuspected({ state, out }: DynamoStep, peer: ReplicaId): void {
   state.suspected.add(peer);
   state.placements = new Map();
   out.note({ kind: 'suspected', replica: peer });
@@ -52,9 +52,9 @@ export function onHeartbeatTimer(step: DynamoStep): void {
   const { state, config, monotonicNow, out } = step;
   for (const peer of state.peers) {
     const isSilent = monotonicNow - state.heardAt[peer]! > config.suspectAfter;
-    if (isSilent && !config.suspectByTimer && isAlive(state, peer)) suspect(step, peer);
+    if (isSilent && !config.suspectByTimer && isAlive(state, peer)) markSuspected(step, peer);
     out.send(peer, heartbeatFor(step, peer));
   }
-  keepInOrder(state);
+  rerankPeersByDistance(state);
   out.setTimer('heartbeat', config.heartbeat, config.heartbeat);
 }

@@ -2,9 +2,9 @@
  * Request forwarding (Dynamo §4.5): a replica that is not in a key's preference list forwards the request to the
  * nearest live replica that is.
  */
-import { delegateOut } from '../delegate-out.ts';
-import type { Out, ReplicaId, Request } from '../../model.ts';
-import { placementOf, regionOf } from './placement.ts';
+import { delegateEffects } from '../delegate-out.ts';
+import type { StepEffects, ReplicaId, Request } from '../../model.ts';
+import { placementOf, regionLookupFor } from './placement.ts';
 import type { DynamoState, DynamoTypes, DynamoStep } from './types.ts';
 
 /**
@@ -12,11 +12,11 @@ import type { DynamoState, DynamoTypes, DynamoStep } from './types.ts';
  * `membersCoordinate` is set and this replica is not on that list. Returns true if the request was
  * forwarded.
  */
-export function forwardsToOwner(step: DynamoStep, request: Request): boolean {
+export function tryForwardToOwner(step: DynamoStep, request: Request): boolean {
   if (!step.config.membersCoordinate) return false;
   const { liveReplicas: everywhere } = placementOf(step, request.op.key);
   // Under LOCAL_SERIAL, forward only within this region, since Paxos runs in the coordinator's region.
-  const region = regionOf(step.config);
+  const region = regionLookupFor(step.config);
   const live =
     step.config.write === 'LOCAL_SERIAL'
       ? everywhere.filter((member) => region(member) === region(step.state.self))
@@ -29,19 +29,26 @@ export function forwardsToOwner(step: DynamoStep, request: Request): boolean {
 }
 
 /** Records a forwarded request. Returns a copy of `step` that sends the reply back to the forwarding replica. */
-export function onPassOn(step: DynamoStep, from: ReplicaId, { id }: Request): DynamoStep {
+export function acceptForwardedRequest(
+  step: DynamoStep,
+  from: ReplicaId,
+  { id }: Request,
+): DynamoStep {
   step.state.passedOnBy.set(id, from);
   return { ...step, out: withForwardedReplies(step.state, step.out) };
 }
 
 /** Wraps `out` so that replies to forwarded requests go back to the forwarding replica. */
-export function withForwardedReplies(state: DynamoState, out: Out<DynamoTypes>): Out<DynamoTypes> {
+export function withForwardedReplies(
+  state: DynamoState,
+  out: StepEffects<DynamoTypes>,
+): StepEffects<DynamoTypes> {
   return state.passedOnBy.size === 0 ? out : sendingBack(state, out);
 }
 
-function sendingBack(state: DynamoState, out: Out<DynamoTypes>): Out<DynamoTypes> {
+function sendingBack(state: DynamoState, out: StepEffects<DynamoTypes>): StepEffects<DynamoTypes> {
   return {
-    ...delegateOut(out),
+    ...delegateEffects(out),
     respond(id, reply) {
       const from = state.passedOnBy.get(id);
       if (from === undefined) return out.respond(id, reply);

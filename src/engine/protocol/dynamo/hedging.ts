@@ -6,9 +6,9 @@
 import type { OperationId, ReplicaId } from '../../model.ts';
 import { isAlive } from './failure-detector.ts';
 import { placementOf } from './placement.ts';
-import { repair } from './read-repair.ts';
+import { sendReadRepair } from './read-repair.ts';
 import { isOwner } from './store.ts';
-import type { Coordination, DynamoStep } from './types.ts';
+import type { CoordinatedOperation, DynamoStep } from './types.ts';
 
 /**
  * The rounds of hedging for one phase. There are several because a round can be lost on a route
@@ -17,24 +17,24 @@ import type { Coordination, DynamoStep } from './types.ts';
  */
 const ROUNDS = [1, 2, 3];
 
-export const hedgeTimersOf = (operation: OperationId) =>
+export const hedgeTimerNames = (operation: OperationId) =>
   ROUNDS.map((round) => `operation/${operation}/hedge/${round}` as const);
 
 /**
  * Sets the timer for the next round of hedging, if hedging is on and a round is left. Call this
  * when a phase of the operation starts to wait for other replicas.
  */
-export function armHedge(
+export function scheduleHedge(
   { config, out }: DynamoStep,
   operation: OperationId,
   roundsDone = 0,
 ): void {
-  const timer = config.hedgeAfter > 0 && hedgeTimersOf(operation)[roundsDone];
+  const timer = config.hedgeAfter > 0 && hedgeTimerNames(operation)[roundsDone];
   if (timer) out.setTimer(timer, config.hedgeAfter, config.hedgeAfter);
 }
 
 export function cancelHedge({ config, out }: DynamoStep, operation: OperationId): void {
-  if (config.hedgeAfter > 0) for (const timer of hedgeTimersOf(operation)) out.cancelTimer(timer);
+  if (config.hedgeAfter > 0) for (const timer of hedgeTimerNames(operation)) out.cancelTimer(timer);
 }
 
 export function onHedgeTimer(step: DynamoStep, operation: OperationId, round: number): void {
@@ -47,9 +47,9 @@ export function onHedgeTimer(step: DynamoStep, operation: OperationId, round: nu
     const owners = unansweredReplicas(step, key, waiting.upToDate).filter((replica) =>
       isOwner(step.state, key, replica),
     );
-    repair(step, waiting.newest, owners, operation);
+    sendReadRepair(step, waiting.newest, owners, operation);
   }
-  armHedge(step, operation, round);
+  scheduleHedge(step, operation, round);
 }
 
 const unansweredReplicas = (
@@ -61,7 +61,10 @@ const unansweredReplicas = (
     (replica) => replica !== step.state.self && !answered.includes(replica),
   );
 
-function readAgain(step: DynamoStep, reading: Extract<Coordination, { kind: 'reading' }>): void {
+function readAgain(
+  step: DynamoStep,
+  reading: Extract<CoordinatedOperation, { kind: 'reading' }>,
+): void {
   const { id: operation, op } = reading.request;
   const { key } = op;
   const others = unansweredReplicas(
@@ -78,7 +81,7 @@ function readAgain(step: DynamoStep, reading: Extract<Coordination, { kind: 'rea
 
 function writeAgain(
   { state, out }: DynamoStep,
-  { write: { targets, version }, acked }: Extract<Coordination, { kind: 'writing' }>,
+  { write: { targets, version }, acked }: Extract<CoordinatedOperation, { kind: 'writing' }>,
 ): void {
   for (const { replica, owner } of targets)
     if (!acked.includes(replica) && isAlive(state, replica))

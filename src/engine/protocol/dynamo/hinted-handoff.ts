@@ -2,13 +2,18 @@
  * Implements hinted handoff (Dynamo §4.6). A hint is a write that is kept for a replica that missed
  * it. The hint is sent when that replica seems alive, and deleted once it is acknowledged.
  */
-import { INITIAL } from '../../model.ts';
+import { INITIAL_VERSION_ID } from '../../model.ts';
 import type { ReplicaId } from '../../model.ts';
-import { NEVER, trackUndelivered, markDelivered, tracksStaleness } from './staleness-bounds.ts';
-import { confirm } from './confirmed.ts';
+import {
+  BEFORE_ALL_WRITES,
+  trackUndelivered,
+  markDelivered,
+  tracksStaleness,
+} from './staleness-bounds.ts';
+import { recordPeerConfirmation } from './confirmed.ts';
 import { isAlive } from './failure-detector.ts';
 import { hintIdOf } from './hints.ts';
-import { addHint, apply, removeHints, storeHint } from './store.ts';
+import { addHint, applyVersion, removeHints, storeHint } from './store.ts';
 import type { DynamoStep, DynamoVersion } from './types.ts';
 
 /**
@@ -34,7 +39,7 @@ export function onHandoff(
   from: ReplicaId,
   versions: readonly DynamoVersion[],
 ): void {
-  for (const version of versions) apply(step, version);
+  for (const version of versions) applyVersion(step, version);
   step.out.send(from, { kind: 'handoff-ack', ids: versions.map(hintIdOf) });
 }
 
@@ -43,7 +48,7 @@ export function onHandoffAck(step: DynamoStep, owner: ReplicaId, ids: readonly n
   if (handed.length === 0) return;
   for (const { version } of handed) {
     markDelivered(step, owner, version);
-    confirm(step, owner, version);
+    recordPeerConfirmation(step, owner, version);
   }
   const versions = handed.map(({ version }) => version.value.id);
   step.out.note({ kind: 'hint-handed-off', owner, versions });
@@ -56,7 +61,11 @@ export function onHandoffAck(step: DynamoStep, owner: ReplicaId, ids: readonly n
  * quorum store hints without this check, because their hints count towards the write quorum. As a
  * simplification, the measured downtime resets when this replica restarts.
  */
-export function hintFor(step: DynamoStep, owner: ReplicaId, version: DynamoVersion): void {
+export function storeHintIfWithinWindow(
+  step: DynamoStep,
+  owner: ReplicaId,
+  version: DynamoVersion,
+): void {
   const { state, config, monotonicNow, out } = step;
   const isGone = !isAlive(state, owner) && monotonicNow - state.heardAt[owner]! > config.hintWindow;
   if (!isGone) return storeHint(step, owner, version);
@@ -71,8 +80,8 @@ export function resendAllAfterRestart(step: DynamoStep): void {
   const { state, config, now } = step;
   if (!tracksStaleness(config)) return;
   for (const version of state.store.values()) {
-    if (version.value.id === INITIAL) continue;
-    trackUndelivered(step, version, NEVER);
+    if (version.value.id === INITIAL_VERSION_ID) continue;
+    trackUndelivered(step, version, BEFORE_ALL_WRITES);
     if (!config.hintedHandoff) continue;
     for (const owner of state.peers) addHint(state, { owner, version, storedAt: now });
   }

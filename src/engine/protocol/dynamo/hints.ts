@@ -4,10 +4,10 @@
  */
 import { clientOf } from '../../model.ts';
 import type { ClientId, ReplicaId, VersionId } from '../../model.ts';
-import { merges } from './crdt-versions.ts';
+import { isCrdtVersion } from './crdt-versions.ts';
 import type { Hint, HintStore, DynamoVersion } from './types.ts';
 
-export const noHints = (): HintStore => ({ list: [], highestHintedIds: [] });
+export const emptyHintStore = (): HintStore => ({ list: [], highestHintedIds: [] });
 
 export const cloneHints = ({ list, highestHintedIds }: HintStore): HintStore => ({
   list: list.slice(),
@@ -24,13 +24,13 @@ export const hintIdOf = ({ value }: DynamoVersion): number => value.mark ?? valu
  * Finds the stored hint for `owner` that `version` would replace. That is a hint for the same write
  * or, for a CRDT, a hint for the same key.
  */
-export function hintLike(
+export function findMatchingHint(
   hints: HintStore,
   owner: ReplicaId,
   version: DynamoVersion,
 ): Hint | undefined {
   const { key, value } = version;
-  if (merges(version)) {
+  if (isCrdtVersion(version)) {
     return hints.list.find((hint) => hint.owner === owner && hint.version.key === key);
   }
   if (value.id > latestOf(hints, owner, clientOf(value.id))) return undefined;
@@ -40,7 +40,7 @@ export function hintLike(
 /** Adds a hint, replacing any earlier hint for the same write or CRDT key. */
 export function putHint(hints: HintStore, hint: Hint): void {
   const { owner, version } = hint;
-  const old = hintLike(hints, owner, version);
+  const old = findMatchingHint(hints, owner, version);
   if (old) dropHints(hints, owner, [hintIdOf(old.version)]);
   hints.list.push(hint);
   const { id } = version.value;

@@ -1,9 +1,9 @@
-import { NO_HISTORY, advanceVector } from '../../causality/version-vector.ts';
+import { EMPTY_VERSION_VECTOR, advanceVector } from '../../causality/version-vector.ts';
 import type { HeldVersion, Micros, ReplicaId } from '../../model.ts';
-import { mergeHashOf } from './crdt-versions.ts';
-import { ringUnder } from './placement.ts';
-import { walkOf } from './ring.ts';
-import type { DynamoConfig, DynamoRecord, DynamoVersion } from './types.ts';
+import { hashVersionVector } from './crdt-versions.ts';
+import { ringForConfig } from './placement.ts';
+import { preferenceListOf } from './ring.ts';
+import type { DynamoConfig, DynamoJournalRecord, DynamoVersion } from './types.ts';
 
 /**
  * Converts a version held by Raft into a Dynamo version, when a service switches protocol. In the version vector, the
@@ -19,13 +19,13 @@ function versionOf(
   if (kindOf(key).join) {
     // Record the CRDT's value as a new change by this replica, so that it spreads to the other replicas after the mode
     // switch.
-    const before = held.merged ?? NO_HISTORY;
+    const before = held.merged ?? EMPTY_VERSION_VECTOR;
     const time = Math.max(at, (before[self] ?? 0) + 1);
     const merged = advanceVector(before, self, time);
-    const content = { ...value, mark: mergeHashOf(merged) };
+    const content = { ...value, mark: hashVersionVector(merged) };
     return { key, value: content, stamp: [time, self], vector: merged, seen: null, merged };
   }
-  const vector = advanceVector(NO_HISTORY, members.length, stamp[1]);
+  const vector = advanceVector(EMPTY_VERSION_VECTOR, members.length, stamp[1]);
   return { vector, seen: null, ...held, key, value, stamp };
 }
 
@@ -34,22 +34,22 @@ function versionOf(
  * owns, and keeps the other keys as hints for their owners. If hinted handoff is on, the CRDT
  * values that the switch converted also become hints, so that they reach the peers sooner.
  */
-export function inherit(
+export function journalAfterSwitchToDynamo(
   self: ReplicaId,
   config: DynamoConfig,
   versions: readonly HeldVersion[],
   storedAt: Micros,
-): DynamoRecord[] {
-  const ring = ringUnder(config);
-  return versions.flatMap((held): DynamoRecord[] => {
+): DynamoJournalRecord[] {
+  const ring = ringForConfig(config);
+  return versions.flatMap((held): DynamoJournalRecord[] => {
     const version = versionOf(held, config, self, storedAt);
-    const { owners } = walkOf(ring, held.key);
+    const { owners } = preferenceListOf(ring, held.key);
     const own = owners.includes(self);
     const isNews = config.hintedHandoff && config.kindOf(held.key).move !== undefined;
     const others = own && !isNews ? [] : owners.filter((owner) => owner !== self);
     return [
       ...(own ? [{ kind: 'applied', version } as const] : []),
-      ...others.map((owner): DynamoRecord => ({
+      ...others.map((owner): DynamoJournalRecord => ({
         kind: 'hint-stored',
         hint: { owner, version, storedAt },
       })),

@@ -1,4 +1,4 @@
-import { merkleTree, rootOf } from '../../causality/merkle.ts';
+import { merkleTree, merkleRootOf } from '../../causality/merkle.ts';
 import type { Stamp } from '../../causality/stamp.ts';
 import type { Key, Micros, OperationId, ReplicaId, Value, VersionId } from '../../model.ts';
 import type { ReplicaInspection } from '../record.ts';
@@ -126,5 +126,5 @@ function rootWith(
   versions: readonly InspectedVersion[],
   peer: ReplicaId,
 ): number {
-  return rootOf(merkleTree(versions.filter(({ key }) => isOwner(state, key, peer))))[0]!.hash;
+  return merkleRootOf(merkleTree(versions.filter(({ key }) => isOwner(state, key, peer))))[0]!.hash;
 }

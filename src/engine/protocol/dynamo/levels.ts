@@ -19,21 +19,21 @@ interface RegionQuorum {
   readonly replicaCount: number;
 }
 /** The quorums that an operation needs. All of them must be met. */
-export type Requirement = readonly RegionQuorum[];
+export type QuorumRequirement = readonly RegionQuorum[];
 
-export type RegionOf = (replica: ReplicaId) => string;
+export type RegionLookup = (replica: ReplicaId) => string;
 
 /**
  * Returns the quorums that `level` requires for a key with these owners. `local` is the
  * coordinator's region.
  */
-export function requirement(
+export function quorumRequirementFor(
   level: ConsistencyLevel,
   owners: readonly ReplicaId[],
-  regionOf: RegionOf,
+  regionOf: RegionLookup,
   local: string,
-): Requirement {
-  const anywhere = (requiredCount: number): Requirement => [
+): QuorumRequirement {
+  const anywhere = (requiredCount: number): QuorumRequirement => [
     { region: null, requiredCount, replicaCount: owners.length },
   ];
   const inRegion = (region: string, need: (of: number) => number): RegionQuorum => {
@@ -68,10 +68,10 @@ export function requirement(
  * Finds the first quorum in `required` that `replicas` do not meet, and returns its counts. Returns
  * null if every quorum is met.
  */
-export function shortage(
-  required: Requirement,
+export function findQuorumShortfall(
+  required: QuorumRequirement,
   replicas: readonly ReplicaId[],
-  regionOf: RegionOf,
+  regionOf: RegionLookup,
 ): { readonly have: number; readonly of: number; readonly need: number } | null {
   for (const { region, requiredCount, replicaCount } of required) {
     const have =
@@ -87,10 +87,10 @@ export function shortage(
  * Returns just enough of `replicas` to meet `required`, preferring the replicas that come first in
  * the list.
  */
-export function justEnough(
-  required: Requirement,
+export function pickMinimalQuorum(
+  required: QuorumRequirement,
   replicas: readonly ReplicaId[],
-  regionOf: RegionOf,
+  regionOf: RegionLookup,
 ): readonly ReplicaId[] {
   return required.flatMap(({ region, requiredCount }) =>
     replicas

@@ -1,13 +1,17 @@
 import type { Stamp } from '../../causality/stamp.ts';
-import { NO_HISTORY, advanceVector, joinVectors } from '../../causality/version-vector.ts';
-import type { ChangeContext, Limited } from '../../datatypes/record.ts';
-import { isBare, unboxed } from '../../model.ts';
+import {
+  EMPTY_VERSION_VECTOR,
+  advanceVector,
+  joinVectors,
+} from '../../causality/version-vector.ts';
+import type { ChangeContext, ExceededLimit } from '../../datatypes/record.ts';
+import { hasOnlyData, asSmallInteger } from '../../model.ts';
 import type { Content, Micros, Operation, Request } from '../../model.ts';
 import { dynamoAssertions } from './assertions.ts';
 import { peerContentsOf } from './confirmed.ts';
 import { withLocalChange, joinVersions } from './crdt-versions.ts';
-import type { MergingVersion } from './crdt-versions.ts';
-import { stored } from './store.ts';
+import type { CrdtVersion } from './crdt-versions.ts';
+import { storedVersion } from './store.ts';
 import type { DynamoStep, DynamoVersion } from './types.ts';
 
 /**
@@ -26,7 +30,10 @@ export function newVersion(
   const stamp: Stamp =
     fixedTime === null ? nextStamp(step, request, base) : [fixedTime, state.self];
   dynamoAssertions.active?.stamped(step, base, stamp);
-  const held = joinVectors(state.contexts.get(key) ?? NO_HISTORY, base?.vector ?? NO_HISTORY);
+  const held = joinVectors(
+    state.contexts.get(key) ?? EMPTY_VERSION_VECTOR,
+    base?.vector ?? EMPTY_VERSION_VECTOR,
+  );
   // With `volatileTimestamps`, a timestamp can be lower than an earlier one. The version vector
   // must still advance, so raise its counter if necessary.
   const counter = step.config.volatileTimestamps
@@ -34,7 +41,7 @@ export function newVersion(
     : stamp[0];
   return {
     key,
-    value: isBare(content)
+    value: hasOnlyData(content)
       ? { id: request.id, data: content.data }
       : { id: request.id, ...content },
     stamp,
@@ -55,15 +62,15 @@ function changeContext(
 
 /**
  * Applies an update to `read`, the version that the coordinator read, and returns the new version.
- * Returns a `Limited` object if the update would exceed a limit, or null if the update is declined.
+ * Returns a `ExceededLimit` object if the update would exceed a limit, or null if the update is declined.
  */
-export function changedVersion(
+export function applyUpdateToVersion(
   step: DynamoStep,
   request: Request,
   { key, change }: Update,
   read: DynamoVersion,
   fixedTime: Micros | null,
-): DynamoVersion | Limited | null {
+): DynamoVersion | ExceededLimit | null {
   const { change: changing, limited } = step.config.kindOf(key);
   const content = changing(read.value, change, changeContext(step, request));
   if (!content) return limited?.(read.value, change) ?? null;
@@ -71,14 +78,14 @@ export function changedVersion(
 }
 
 /** Applies an update to a CRDT, after merging `read` with the local version so that no change is lost. */
-export function mergingVersion(
+export function applyUpdateToCrdt(
   step: DynamoStep,
   request: Request,
   { key, change }: Update,
-  read: MergingVersion,
-): MergingVersion | Limited | null {
+  read: CrdtVersion,
+): CrdtVersion | ExceededLimit | null {
   const { state, config } = step;
-  const base = joinVersions(read, stored(state, config, key) as MergingVersion, config);
+  const base = joinVersions(read, storedVersion(state, config, key) as CrdtVersion, config);
   const { change: changing, join: joining, limited, needsOthers } = config.kindOf(key);
   // Merge in the state that the client has seen, which may not have reached this replica yet.
   const { shown } = request;
@@ -105,10 +112,10 @@ function nextStamp(
   const own = Math.max(now, state.lastStamp + 1);
   if (config.timestampSource === 'client' || config.rawTimestamps) {
     state.lastStamp = own;
-    return [unboxed(own), config.timestampSource === 'client' ? request.client : state.self];
+    return [asSmallInteger(own), config.timestampSource === 'client' ? request.client : state.self];
   }
-  const held = stored(state, config, request.op.key).stamp[0];
+  const held = storedVersion(state, config, request.op.key).stamp[0];
   state.lastStamp = Math.max(own, held + 1, (base?.stamp[0] ?? 0) + 1);
   if (state.lastStamp > own) state.raisedStamp = state.lastStamp;
-  return [unboxed(state.lastStamp), state.self];
+  return [asSmallInteger(state.lastStamp), state.self];
 }

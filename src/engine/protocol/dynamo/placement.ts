@@ -6,18 +6,18 @@
 import { hashIntegers } from '../../causality/hash.ts';
 import type { Key, OperationId, ReplicaId } from '../../model.ts';
 import { isAlive } from './failure-detector.ts';
-import { justEnough, requirement } from './levels.ts';
-import type { ConsistencyLevel, RegionOf, Requirement } from './levels.ts';
-import { ringOf, walkOf } from './ring.ts';
+import { pickMinimalQuorum, quorumRequirementFor } from './levels.ts';
+import type { ConsistencyLevel, RegionLookup, QuorumRequirement } from './levels.ts';
+import { createRing, preferenceListOf } from './ring.ts';
 import type { Ring, PreferenceList } from './ring.ts';
-import { rankOf } from './round-trips.ts';
+import { proximityRankOf } from './round-trips.ts';
 import type {
   DynamoConfig,
   DynamoState,
   WritePlacement,
-  Placement,
+  KeyPlacement,
   DynamoStep,
-  Target,
+  WriteTarget,
 } from './types.ts';
 
 /**
@@ -26,12 +26,12 @@ import type {
  */
 const rings = new WeakMap<DynamoConfig, Ring>();
 
-export function ringUnder(config: DynamoConfig): Ring {
+export function ringForConfig(config: DynamoConfig): Ring {
   const known = rings.get(config);
   if (known) return known;
   const { members, outside, n, perRegion, regions } = config;
   const storing = members.filter((member) => !outside.includes(member));
-  const ring = ringOf(
+  const ring = createRing(
     storing,
     n,
     perRegion === null ? null : { replicasPerRegion: perRegion, regions },
@@ -40,7 +40,7 @@ export function ringUnder(config: DynamoConfig): Ring {
   return ring;
 }
 
-export function regionOf(config: DynamoConfig): RegionOf {
+export function regionLookupFor(config: DynamoConfig): RegionLookup {
   return (replica) => config.regions[replica] ?? '';
 }
 
@@ -48,11 +48,11 @@ export function regionOf(config: DynamoConfig): RegionOf {
  * Ranks the other replicas by nearness: those in this replica's region first, then the rest. This ranking is used until
  * round-trip times have been measured.
  */
-export function ownRegionFirst(
+export function groupPeersByRegion(
   self: ReplicaId,
   config: DynamoConfig,
 ): DynamoState['peersByDistance'] {
-  const region = regionOf(config);
+  const region = regionLookupFor(config);
   const isNear = (replica: ReplicaId): boolean => region(replica) === region(self);
   const others = config.members.filter((member) => member !== self);
   return [others.filter(isNear), others.filter((replica) => !isNear(replica))];
@@ -67,11 +67,11 @@ export function placeReplicas(
   config: DynamoConfig,
   isUp: (replica: ReplicaId) => boolean,
 ): WritePlacement {
-  const targets: Target[] = owners.filter(isUp).map((owner) => ({ replica: owner, owner }));
+  const targets: WriteTarget[] = owners.filter(isUp).map((owner) => ({ replica: owner, owner }));
   const ownersWithoutFallback: ReplicaId[] = [];
   const healthyStandIns = config.quorum === 'sloppy' ? fallbacks.filter(isUp) : [];
   for (const owner of owners.filter((replica) => !isUp(replica))) {
-    const replica = takeFallback(owner, healthyStandIns, regionOf(config));
+    const replica = takeFallback(owner, healthyStandIns, regionLookupFor(config));
     if (replica === undefined) ownersWithoutFallback.push(owner);
     else targets.push({ replica, owner });
   }
@@ -82,7 +82,7 @@ export function placeReplicas(
  * Returns the replicas and quorums for an operation on `key`, given which replicas are believed to
  * be alive. The result is cached.
  */
-export function placementOf({ state, config }: DynamoStep, key: Key): Placement {
+export function placementOf({ state, config }: DynamoStep, key: Key): KeyPlacement {
   // A mode switch may keep the replica's state but change its read and write levels, so clear the placement cache.
   if (state.placementConfig !== config) {
     state.placementConfig = config;
@@ -95,14 +95,14 @@ export function placementOf({ state, config }: DynamoStep, key: Key): Placement 
   return placement;
 }
 
-function placementNow(state: DynamoState, config: DynamoConfig, key: Key): Placement {
-  const walk = walkOf(state.ring, key);
+function placementNow(state: DynamoState, config: DynamoConfig, key: Key): KeyPlacement {
+  const walk = preferenceListOf(state.ring, key);
   const { targets, ownersWithoutFallback } = placeReplicas(walk, config, (replica) =>
     isAlive(state, replica),
   );
   const nearest = nearestFirst(state, targets);
   const liveReplicas = nearest.map(({ replica }) => replica);
-  const region = regionOf(config);
+  const region = regionLookupFor(config);
   const read = requiredBy(state, config, walk, config.read);
   const write = requiredBy(state, config, walk, config.write);
   return {
@@ -111,8 +111,8 @@ function placementNow(state: DynamoState, config: DynamoConfig, key: Key): Place
     liveReplicas,
     required: { read, write },
     nearestQuorums: {
-      read: justEnough(read, liveReplicas, region),
-      write: justEnough(write, liveReplicas, region),
+      read: pickMinimalQuorum(read, liveReplicas, region),
+      write: pickMinimalQuorum(write, liveReplicas, region),
     },
   };
 }
@@ -124,7 +124,7 @@ function placementNow(state: DynamoState, config: DynamoConfig, key: Key): Place
 function takeFallback(
   owner: ReplicaId,
   healthy: ReplicaId[],
-  region: RegionOf,
+  region: RegionLookup,
 ): ReplicaId | undefined {
   const near = healthy.findIndex((replica) => region(replica) === region(owner));
   return healthy.splice(Math.max(0, near), 1)[0];
@@ -135,18 +135,18 @@ function requiredBy(
   config: DynamoConfig,
   { owners }: PreferenceList,
   level: ConsistencyLevel,
-): Requirement {
+): QuorumRequirement {
   const counted =
     config.bug === 'quorum-of-reachable' ? owners.filter((owner) => isAlive(state, owner)) : owners;
-  const region = regionOf(config);
-  return requirement(level, counted, region, region(state.self));
+  const region = regionLookupFor(config);
+  return quorumRequirementFor(level, counted, region, region(state.self));
 }
 
 /**
  * Returns the replicas to contact in one phase of an operation, according to the fanout setting.
  */
-export function sentTo(
-  { liveReplicas, required, nearestQuorums }: Placement,
+export function replicasToContact(
+  { liveReplicas, required, nearestQuorums }: KeyPlacement,
   config: DynamoConfig,
   phase: 'read' | 'write',
   operation: OperationId,
@@ -155,7 +155,7 @@ export function sentTo(
   if (fanout === 'all') return liveReplicas;
   if (fanout === 'quorum') return nearestQuorums[phase];
   const by = [config.salt, operation, phase === 'read' ? 0 : 1];
-  return justEnough(required[phase], shuffled(liveReplicas, by), regionOf(config));
+  return pickMinimalQuorum(required[phase], shuffled(liveReplicas, by), regionLookupFor(config));
 }
 
 /** Shuffles deterministically by hashing `by`, since protocol code has no random number source. */
@@ -168,11 +168,12 @@ function shuffled(replicas: readonly ReplicaId[], by: readonly number[]): readon
  * Sorts the targets so that the coordinator comes first, then the key's owners, and then the
  * fallback replicas. Within each group, the targets are sorted by round-trip time.
  */
-function nearestFirst(state: DynamoState, targets: readonly Target[]): readonly Target[] {
-  const fallbackRank = ({ replica, owner }: Target): number =>
+function nearestFirst(state: DynamoState, targets: readonly WriteTarget[]): readonly WriteTarget[] {
+  const fallbackRank = ({ replica, owner }: WriteTarget): number =>
     replica === owner || replica === state.self ? 0 : 1;
   return targets.toSorted(
     (a, b) =>
-      fallbackRank(a) - fallbackRank(b) || rankOf(state, a.replica) - rankOf(state, b.replica),
+      fallbackRank(a) - fallbackRank(b) ||
+      proximityRankOf(state, a.replica) - proximityRankOf(state, b.replica),
   );
 }

@@ -1,40 +1,48 @@
 /** Quorum arithmetic for the UI: read/write overlap, and which operations can succeed during a partition. */
 import type { Key, ReplicaId } from '../../model.ts';
 import type { ReadWriteAbility } from '../record.ts';
-import { justEnough, requirement, shortage } from './levels.ts';
-import type { ConsistencyLevel, RegionOf, Requirement } from './levels.ts';
-import { placeReplicas, regionOf, ringUnder } from './placement.ts';
-import { walkOf } from './ring.ts';
+import { pickMinimalQuorum, quorumRequirementFor, findQuorumShortfall } from './levels.ts';
+import type { ConsistencyLevel, RegionLookup, QuorumRequirement } from './levels.ts';
+import { placeReplicas, regionLookupFor, ringForConfig } from './placement.ts';
+import { preferenceListOf } from './ring.ts';
 import type { PreferenceList } from './ring.ts';
 import type { DynamoConfig } from './types.ts';
 import { quorumOverlap } from '../../quorum.ts';
 
-export function walkUnder(config: DynamoConfig, key: Key): PreferenceList {
-  return walkOf(ringUnder(config), key);
+export function preferenceListForConfig(config: DynamoConfig, key: Key): PreferenceList {
+  return preferenceListOf(ringForConfig(config), key);
 }
 
-export function quorumAbilitiesOf(
+export function canReachQuorums(
   config: DynamoConfig,
   walk: PreferenceList,
   coordinator: ReplicaId,
   isUp: (replica: ReplicaId) => boolean,
 ): ReadWriteAbility {
-  const region = regionOf(config);
+  const region = regionLookupFor(config);
   const live = placeReplicas(walk, config, isUp).targets.map(({ replica }) => replica);
   const can = (level: ConsistencyLevel): boolean =>
-    shortage(requirement(level, walk.owners, region, region(coordinator)), live, region) === null;
+    findQuorumShortfall(
+      quorumRequirementFor(level, walk.owners, region, region(coordinator)),
+      live,
+      region,
+    ) === null;
   return { read: can(config.read), write: can(config.write) };
 }
 
-const total = (required: Requirement): number =>
+const total = (required: QuorumRequirement): number =>
   required.reduce((sum, { requiredCount }) => sum + requiredCount, 0);
-const isAnywhere = (required: Requirement): boolean =>
+const isAnywhere = (required: QuorumRequirement): boolean =>
   required.some(({ region }) => region === null);
 
 /**
  * Returns the smallest number of replicas that a write quorum and a read quorum can have in common.
  */
-export function fewestShared(write: Requirement, read: Requirement, replicaCount: number): number {
+export function minQuorumOverlap(
+  write: QuorumRequirement,
+  read: QuorumRequirement,
+  replicaCount: number,
+): number {
   // If either quorum may use replicas in any region, the guaranteed overlap is just R + W - N.
   if (isAnywhere(write) || isAnywhere(read))
     return quorumOverlap(total(read), total(write), replicaCount);
@@ -45,19 +53,19 @@ export function fewestShared(write: Requirement, read: Requirement, replicaCount
 }
 
 /** Returns an example of a write quorum and a read quorum that overlap as little as possible. */
-export function leastOverlap(
-  write: Requirement,
-  read: Requirement,
+export function leastOverlappingQuorums(
+  write: QuorumRequirement,
+  read: QuorumRequirement,
   owners: readonly ReplicaId[],
-  region: RegionOf,
+  region: RegionLookup,
 ): { readonly write: readonly ReplicaId[]; readonly read: readonly ReplicaId[] } {
   // Pick the region-restricted quorum first. The unrestricted quorum can then avoid those replicas.
   if (isAnywhere(write) && !isAnywhere(read)) {
-    const swapped = leastOverlap(read, write, owners, region);
+    const swapped = leastOverlappingQuorums(read, write, owners, region);
     return { write: swapped.read, read: swapped.write };
   }
-  const first = justEnough(write, owners, region);
+  const first = pickMinimalQuorum(write, owners, region);
   const others = owners.filter((owner) => !first.includes(owner));
   const unusedFirst = [...others.toReversed(), ...first.toReversed()];
-  return { write: first, read: justEnough(read, unusedFirst, region) };
+  return { write: first, read: pickMinimalQuorum(read, unusedFirst, region) };
 }

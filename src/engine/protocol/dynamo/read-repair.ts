@@ -1,6 +1,6 @@
 import type { OperationId, ReplicaId } from '../../model.ts';
-import { merges } from './crdt-versions.ts';
-import { apply, newestOf, supersedes } from './store.ts';
+import { isCrdtVersion } from './crdt-versions.ts';
+import { applyVersion, newestVersionOf, supersedes } from './store.ts';
 import type { DynamoConfig, ReadAnswer, DynamoStep, DynamoVersion } from './types.ts';
 
 export function findStaleReplicas(
@@ -10,8 +10,8 @@ export function findStaleReplicas(
   const beats = (a: DynamoVersion, b: DynamoVersion): boolean =>
     config.bug === 'repair-writes-older' ? supersedes(b, a, config) : supersedes(a, b, config);
   const versions = answers.map(({ version }) => version);
-  const newest = versions.some(merges)
-    ? newestOf(versions, config)
+  const newest = versions.some(isCrdtVersion)
+    ? newestVersionOf(versions, config)
     : versions.reduce((best, version) => (beats(version, best) ? version : best));
   const stale = answers.filter(({ version }) => beats(newest, version)).map(({ from }) => from);
   return { newest, stale };
@@ -21,7 +21,7 @@ export function findStaleReplicas(
  * Writes `newest` to the `stale` replicas, and returns the stale replicas other than this one. Pass
  * 0 as `operation` if no acknowledgement is needed.
  */
-export function repair(
+export function sendReadRepair(
   step: DynamoStep,
   newest: DynamoVersion,
   stale: readonly ReplicaId[],
@@ -54,7 +54,7 @@ export function onReadRepair(
 
 /** Applies a repair. The injected bug `repair-writes-older` overwrites even a newer version. */
 const applyRepair = (step: DynamoStep, version: DynamoVersion): void =>
-  apply(step, version, step.config.bug === 'repair-writes-older');
+  applyVersion(step, version, step.config.bug === 'repair-writes-older');
 
 /** Returns `version` unchanged, unless an injected bug makes read repair give it a new timestamp. */
 function withRepairStamp(

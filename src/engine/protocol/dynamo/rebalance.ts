@@ -4,14 +4,14 @@
  */
 import type { Micros } from '../../model.ts';
 import { isAlive } from './failure-detector.ts';
-import { withLocalChange, merges } from './crdt-versions.ts';
-import { walkOf } from './ring.ts';
-import { apply, isOwner } from './store.ts';
+import { withLocalChange, isCrdtVersion } from './crdt-versions.ts';
+import { preferenceListOf } from './ring.ts';
+import { applyVersion, isOwner } from './store.ts';
 import type { DynamoStep, DynamoVersion } from './types.ts';
 
 const REBALANCE_INTERVAL: Micros = 1_000_000;
 
-export function armRebalance({ state, config, out }: DynamoStep): void {
+export function scheduleRebalance({ state, config, out }: DynamoStep): void {
   const tends = [...state.store.keys()].some((key) => config.kindOf(key).tend);
   if (tends) out.setTimer('tend', REBALANCE_INTERVAL, REBALANCE_INTERVAL);
 }
@@ -23,8 +23,10 @@ function rebalanced(
   const { self, ring } = state;
   const { key, value, stamp, seen } = version;
   const { tend } = config.kindOf(key);
-  if (!tend || !merges(version)) return null;
-  const heard = walkOf(ring, key).owners.filter((peer) => peer !== self && isAlive(state, peer));
+  if (!tend || !isCrdtVersion(version)) return null;
+  const heard = preferenceListOf(ring, key).owners.filter(
+    (peer) => peer !== self && isAlive(state, peer),
+  );
   const content = tend(value, { replica: self, replicaCount: config.members.length, heard });
   if (!content) return null;
   state.lastStamp = Math.max(now, state.lastStamp + 1, stamp[0] + 1);
@@ -35,11 +37,11 @@ function rebalanced(
 export function onRebalanceTimer(step: DynamoStep): void {
   const { state, out } = step;
   const made = [...state.store.values()].flatMap((version) => rebalanced(step, version) ?? []);
-  for (const version of made) apply(step, version);
+  for (const version of made) applyVersion(step, version);
   for (const peer of state.peers) {
     const versions = made.filter(({ key }) => isOwner(state, key, peer));
     if (versions.length > 0 && isAlive(state, peer))
       out.send(peer, { kind: 'merkle-versions', leaves: [], versions, answer: false });
   }
-  armRebalance(step);
+  scheduleRebalance(step);
 }

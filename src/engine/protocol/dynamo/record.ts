@@ -1,17 +1,17 @@
-import { newestOfEach } from '../../causality/stamp.ts';
+import { newestVersionPerKey } from '../../causality/stamp.ts';
 import type { ProtocolSetup, ProtocolRecord } from '../record.ts';
-import { ageHere, tracksStaleness } from './staleness-bounds.ts';
+import { localStalenessBound, tracksStaleness } from './staleness-bounds.ts';
 import { dynamoProtocol as protocol } from './dynamo.ts';
-import { inherit } from './inherit.ts';
+import { journalAfterSwitchToDynamo } from './inherit.ts';
 import { inspectDynamo } from './inspect.ts';
-import { merges } from './crdt-versions.ts';
+import { isCrdtVersion } from './crdt-versions.ts';
 import { DYNAMO_MODES } from './modes.ts';
 import { DYNAMO_UPSTREAM_DEFAULTS } from './upstream-defaults.ts';
-import { quorumAbilitiesOf, walkUnder } from './quorum-math.ts';
-import { newestOf } from './store.ts';
+import { canReachQuorums, preferenceListForConfig } from './quorum-math.ts';
+import { newestVersionOf } from './store.ts';
 import type { DynamoConfig, DynamoState, DynamoVersion } from './types.ts';
 import { resolveDynamoConfig, resolveSyncInterval } from './resolve-config.ts';
-import { checkDynamo, dynamoSettingsSchema } from './settings-schema.ts';
+import { validateDynamoSettings, dynamoSettingsSchema } from './settings-schema.ts';
 import type { DynamoScenarioSettings } from './settings-schema.ts';
 
 /** The factor by which random jitter can lengthen the anti-entropy interval. */
@@ -43,19 +43,21 @@ function convergenceBound({
 function ownersOf(setup: ProtocolSetup, key: string): readonly number[] {
   const { n, perRegion, coordinator } = setup.settings as DynamoScenarioSettings;
   const everywhere = n === undefined && perRegion === undefined && coordinator !== 'outside';
-  return everywhere ? [...setup.hosts.keys()] : walkUnder(resolveDynamoConfig(setup), key).owners;
+  return everywhere
+    ? [...setup.hosts.keys()]
+    : preferenceListForConfig(resolveDynamoConfig(setup), key).owners;
 }
 
 /**
  * Describes Dynamo to the rest of the engine: its modes and settings, and how to build, inspect and
  * switch its replicas.
  */
-export const dynamo = {
+export const dynamoProtocolRecord = {
   name: protocol.name,
   agreesBy: protocol.agreesBy,
   modes: DYNAMO_MODES,
   settings: dynamoSettingsSchema,
-  check: checkDynamo,
+  check: validateDynamoSettings,
   originals: DYNAMO_UPSTREAM_DEFAULTS,
   build: (setup) => {
     const config = resolveDynamoConfig(setup);
@@ -67,15 +69,15 @@ export const dynamo = {
   deciders: ownersOf,
   abilities: (setup, key, joined) => {
     const config = resolveDynamoConfig(setup);
-    const walk = walkUnder(config, key);
+    const walk = preferenceListForConfig(config, key);
     return joined.map((member) =>
-      quorumAbilitiesOf(config, walk, member, (replica) => joined.includes(replica)),
+      canReachQuorums(config, walk, member, (replica) => joined.includes(replica)),
     );
   },
   age: (setup, state, monotonicNow) => {
     const config = resolveDynamoConfig(setup);
     if (!tracksStaleness(config)) return undefined;
-    const age = ageHere({ state: state as DynamoState, monotonicNow });
+    const age = localStalenessBound({ state: state as DynamoState, monotonicNow });
     if (age > config.maxAge) return null;
     return config.reportsStaleness && age < Infinity ? age : undefined;
   },
@@ -89,11 +91,11 @@ export const dynamo = {
   leave: (was, setup) => {
     const hints = was.protocol.hintsFor(was.state!).map(({ version }) => version);
     const all = [...was.protocol.versions(was.state!), ...hints] as DynamoVersion[];
-    const chosen = newestOfEach(all.filter((version) => !merges(version)));
-    const merging = all.filter(merges);
+    const chosen = newestVersionPerKey(all.filter((version) => !isCrdtVersion(version)));
+    const merging = all.filter(isCrdtVersion);
     const keys = [...new Set(merging.map(({ key }) => key))];
     const joined = keys.map((key) =>
-      newestOf(
+      newestVersionOf(
         merging.filter((version) => version.key === key),
         resolveDynamoConfig(setup),
       ),
@@ -107,7 +109,7 @@ export const dynamo = {
       again: { ...successor, journal: null },
       from: (replica, versions) => ({
         ...successor,
-        journal: inherit(replica, config, versions, at),
+        journal: journalAfterSwitchToDynamo(replica, config, versions, at),
       }),
     };
   },

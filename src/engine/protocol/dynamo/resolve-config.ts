@@ -8,7 +8,7 @@ import type { DynamoScenarioSettings } from './settings-schema.ts';
  * Returns the replicas that only coordinate requests and store no data. With `coordinator:
  * 'outside'`, these are the replicas that clients contact.
  */
-export const outsideOf = ({
+export const coordinatorOnlyReplicas = ({
   settings,
   asked,
 }: Pick<ProtocolSetup, 'settings' | 'asked'>): readonly ReplicaId[] =>
@@ -32,7 +32,7 @@ export function resolveDynamoConfig(setup: ProtocolSetup): DynamoConfig {
     initial,
     kindOf,
     salt: Math.floor(setup.draw('quorums') * 2 ** 32),
-    outside: outsideOf(setup),
+    outside: coordinatorOnlyReplicas(setup),
     membersCoordinate: coordinator === 'member',
     commitLog: resolveCommitLog(settings),
   });

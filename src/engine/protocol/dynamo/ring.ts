@@ -17,7 +17,7 @@ interface RingToken {
   readonly replica: ReplicaId;
 }
 
-export interface PerRegion {
+export interface PerRegionReplication {
   readonly replicasPerRegion: number;
   readonly regions: readonly string[];
 }
@@ -27,15 +27,15 @@ export interface Ring {
   readonly virtualNodes: readonly RingToken[];
   /** The number of replicas that own each key. It is ignored if `perRegion` is set. */
   readonly replicationFactor: number;
-  readonly perRegion: PerRegion | null;
+  readonly perRegion: PerRegionReplication | null;
   /** Cache of preference lists by key. They depend only on the ring, so clones share the cache. */
   readonly preferenceListCache: Map<Key, PreferenceList>;
 }
 
-export function ringOf(
+export function createRing(
   members: readonly ReplicaId[],
   replicationFactor: number,
-  perRegion: PerRegion | null = null,
+  perRegion: PerRegionReplication | null = null,
 ): Ring {
   const virtualNodes = members
     .flatMap((replica) =>
@@ -62,7 +62,7 @@ export function preferenceOrder(ring: Ring, key: Key): readonly ReplicaId[] {
   return [...new Set([...ahead, ...ring.virtualNodes].map(({ replica }) => replica))];
 }
 
-export function walkOf(ring: Ring, key: Key): PreferenceList {
+export function preferenceListOf(ring: Ring, key: Key): PreferenceList {
   return ring.preferenceListCache.get(key) ?? firstWalk(ring, key);
 }
 

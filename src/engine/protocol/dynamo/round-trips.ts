@@ -5,13 +5,13 @@
  * also detects slow hosts.
  */
 import type { Micros, ReplicaId } from '../../model.ts';
-import { tracksStaleness, upToFor } from './staleness-bounds.ts';
-import type { DynamoConfig, DynamoState, Heartbeat, DynamoStep, PeerRoute } from './types.ts';
+import { tracksStaleness, deliveredUpToTime } from './staleness-bounds.ts';
+import type { DynamoConfig, DynamoState, Heartbeat, DynamoStep, PeerRoundTrip } from './types.ts';
 
 /** A placeholder round-trip time that is longer than any real round trip. */
 const FAR: Micros = 1e15;
 /** The round-trip measurements of a peer from which no heartbeat has arrived yet. */
-export const NOT_HEARD: PeerRoute = {
+export const UNMEASURED_PEER_ROUTE: PeerRoundTrip = {
   heartbeatSentAt: null,
   heardAt: 0,
   roundTrip: FAR,
@@ -27,7 +27,7 @@ export function heartbeatFor(step: DynamoStep, peer: ReplicaId): Heartbeat {
     echo: heartbeatSentAt,
     held: monotonicNow - heardAt,
   } as const;
-  const upTo = tracksStaleness(config) ? upToFor(step, peer) : null;
+  const upTo = tracksStaleness(config) ? deliveredUpToTime(step, peer) : null;
   return upTo === null ? beat : { ...beat, upTo };
 }
 
@@ -61,7 +61,10 @@ export function measureRoundTrip(
  * Returns a replica's rank by distance from this replica. A lower rank is nearer, and equally near
  * replicas share a rank.
  */
-export function rankOf({ self, peersByDistance }: DynamoState, replica: ReplicaId): number {
+export function proximityRankOf(
+  { self, peersByDistance }: DynamoState,
+  replica: ReplicaId,
+): number {
   return replica === self ? -1 : peersByDistance.findIndex((group) => group.includes(replica));
 }
 
@@ -69,15 +72,15 @@ export function rankOf({ self, peersByDistance }: DynamoState, replica: ReplicaI
  * Re-ranks the peers if their order by round-trip time has changed. Differences within jitter are ignored, because
  * re-ranking clears the placement cache.
  */
-export function keepInOrder(state: DynamoState): void {
+export function rerankPeersByDistance(state: DynamoState): void {
   if (isInOrder(state)) return;
   state.peersByDistance = grouped(state);
   state.placements = new Map();
 }
 
-const atLeast = ({ roundTrip, roundTripDeviation }: PeerRoute): Micros =>
+const atLeast = ({ roundTrip, roundTripDeviation }: PeerRoundTrip): Micros =>
   roundTrip - roundTripDeviation;
-const atMost = ({ roundTrip, roundTripDeviation }: PeerRoute): Micros =>
+const atMost = ({ roundTrip, roundTripDeviation }: PeerRoundTrip): Micros =>
   roundTrip + roundTripDeviation;
 
 /**

@@ -1,7 +1,7 @@
 import { SECOND } from '../../model.ts';
 import { isSerial } from '../../validation/level.ts';
 import type { Safeguard } from '../safeguard.ts';
-import { HEDGE_AFTER } from './config.ts';
+import { HEDGE_DELAY_MICROS } from './config.ts';
 import type { DynamoScenarioSettings } from './settings-schema.ts';
 
 const whose = 'Cassandra';
@@ -63,7 +63,7 @@ export const DYNAMO_SAFEGUARDS = [
       hedgeAfter === undefined || [read, write].every((level) => isOne(level) || isSerial(level))
         ? null
         : hedgeAfter > 0,
-    on: () => ({ 'dynamo.hedgeAfter': HEDGE_AFTER }),
+    on: () => ({ 'dynamo.hedgeAfter': HEDGE_DELAY_MICROS }),
     off: () => ({ 'dynamo.hedgeAfter': 0 }),
     upstream: { whose, lacks: 'speculation' },
   },

@@ -1,31 +1,34 @@
 import type { Stamp } from '../../causality/stamp.ts';
 import type { VersionVector } from '../../causality/version-vector.ts';
 import type { Key, Micros, OperationId } from '../../model.ts';
-import { ignored, unordered } from '../search-view.ts';
-import type { SearchView, ViewContext } from '../search-view.ts';
+import { ignoreFields, ignoreOrder } from '../search-view.ts';
+import type { SearchView, SearchViewContext } from '../search-view.ts';
 import { ballotTime } from './paxos/ballot.ts';
 import type { Ballot } from './paxos/ballot.ts';
-import type { Coordination, DynamoMessage, DynamoState } from './types.ts';
+import type { CoordinatedOperation, DynamoMessage, DynamoState } from './types.ts';
 
-const vector = (times: VersionVector, { order }: ViewContext) => times.map(order);
-const ballot = (value: Ballot, { order }: ViewContext) => [order(ballotTime(value)), value[1]];
+const vector = (times: VersionVector, { order }: SearchViewContext) => times.map(order);
+const ballot = (value: Ballot, { order }: SearchViewContext) => [
+  order(ballotTime(value)),
+  value[1],
+];
 
 const byKey =
-  <Value>(view: (value: Value, context: ViewContext) => unknown) =>
-  (values: ReadonlyMap<Key, Value>, context: ViewContext) =>
-    unordered(
+  <Value>(view: (value: Value, context: SearchViewContext) => unknown) =>
+  (values: ReadonlyMap<Key, Value>, context: SearchViewContext) =>
+    ignoreOrder(
       Array.from(values, ([key, value]) => [key, view(value, context)]),
       context,
     );
 
-const mayTimeOutOrResend = ({ mayTimeOut, mayResend }: ViewContext): boolean =>
+const mayTimeOutOrResend = ({ mayTimeOut, mayResend }: SearchViewContext): boolean =>
   mayTimeOut || mayResend;
 
 /**
  * Returns true for a write whose client already has its reply. Further acknowledgements then decide
  * only which replicas get a hint at the timeout.
  */
-const isSettled = (coordination: Coordination): boolean =>
+const isSettled = (coordination: CoordinatedOperation): boolean =>
   coordination.kind === 'writing' && coordination.hasReplied;
 
 /** The phase in which a coordinator or a proposer counts each kind of reply. */
@@ -41,7 +44,7 @@ const PHASES: Partial<Record<DynamoMessage['kind'], string>> = {
 };
 
 function awaitedIn({ coordinations, paxos, placementConfig }: DynamoState): string[] {
-  const isOver = (coordination: Coordination): boolean =>
+  const isOver = (coordination: CoordinatedOperation): boolean =>
     isSettled(coordination) ||
     (coordination.kind === 'reading' &&
       coordination.hasReplied &&
@@ -58,18 +61,18 @@ function awaitedIn({ coordinations, paxos, placementConfig }: DynamoState): stri
  * Defines which parts of a Dynamo replica's state the search for bugs compares, to recognize a
  * state that it has already explored.
  */
-export const dynamoView: SearchView = {
+export const dynamoSearchView: SearchView = {
   fields: {
     // Ignore constants, caches, and fields that are only used for display.
-    ...ignored('ring', 'peers', 'placements', 'placementConfig', 'changedKeys', 'raisedStamp'),
-    ...ignored('answeredBy', 'readFrom', 'gathered', 'storedAt'),
+    ...ignoreFields('ring', 'peers', 'placements', 'placementConfig', 'changedKeys', 'raisedStamp'),
+    ...ignoreFields('answeredBy', 'readFrom', 'gathered', 'storedAt'),
     // Ignore latencies and ages. They affect nothing in a searched run, in which every replica is
     // asked and staleness is not bounded.
-    ...ignored('readTimes', 'peerRoutes', 'peersByDistance', 'sentAt', 'echo', 'held'),
-    ...ignored('startedAt', 'startedAtWallClock', 'receivedUpTo', 'stalenessBound'),
+    ...ignoreFields('readTimes', 'peerRoutes', 'peersByDistance', 'sentAt', 'echo', 'held'),
+    ...ignoreFields('startedAt', 'startedAtWallClock', 'receivedUpTo', 'stalenessBound'),
     // Ignore when a peer was last heard from. Searched runs suspect a peer through a timer
     // (`suspectByTimer`), so nothing reads this time.
-    ...ignored('heardAt'),
+    ...ignoreFields('heardAt'),
     stamp: ([time, replica]: Stamp, { order }) => [order(time), replica],
     lastStamp: (time: Micros, { order }) => order(time),
     vector,
@@ -77,15 +80,15 @@ export const dynamoView: SearchView = {
     ballot,
     promised: ballot,
     highestBallots: byKey(ballot),
-    answers: unordered,
-    acked: unordered,
-    upToDate: unordered,
-    acceptedBy: unordered,
-    promises: unordered,
-    versions: unordered,
-    suspected: unordered,
-    coordinations: (all: ReadonlyMap<OperationId, Coordination>, context) =>
-      unordered(
+    answers: ignoreOrder,
+    acked: ignoreOrder,
+    upToDate: ignoreOrder,
+    acceptedBy: ignoreOrder,
+    promises: ignoreOrder,
+    versions: ignoreOrder,
+    suspected: ignoreOrder,
+    coordinations: (all: ReadonlyMap<OperationId, CoordinatedOperation>, context) =>
+      ignoreOrder(
         [...all].filter(
           ([, coordination]) => mayTimeOutOrResend(context) || !isSettled(coordination),
         ),

@@ -1,16 +1,21 @@
 import * as v from 'valibot';
 import { fieldConflict } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
-import { integer, micros, timer, timerOrOff } from '../../validation/fields.ts';
+import {
+  integerInRange,
+  microsInRange,
+  timerSchema,
+  timerOrOffSchema,
+} from '../../validation/fields.ts';
 import { LIMITS } from '../../validation/limits.ts';
-import { refused } from '../../validation/problem.ts';
-import type { Same } from '../../validation/same-type.ts';
+import { validationFailure } from '../../validation/problem.ts';
+import type { AreTypesIdentical } from '../../validation/same-type.ts';
 import type { Micros } from '../../model.ts';
 import type { ProtocolSetup } from '../record.ts';
 import { DYNAMO_BUGS } from './types.ts';
 import type { DynamoBug, Percentile } from './types.ts';
-import { checkPaxos } from './paxos/check.ts';
-import { outsideOf } from './resolve-config.ts';
+import { validatePaxosSettings } from './paxos/check.ts';
+import { coordinatorOnlyReplicas } from './resolve-config.ts';
 
 /** A scenario's Dynamo settings. Defaults are in config.ts; times are in microseconds. */
 export interface DynamoScenarioSettings {
@@ -117,38 +122,41 @@ const percentile = v.pipe(
 const fanout = v.picklist(['all', 'quorum', 'random-quorum']);
 
 export const dynamoSettingsSchema = v.strictObject({
-  n: v.exactOptional(integer(1, LIMITS.hosts)),
-  perRegion: v.exactOptional(integer(1, LIMITS.hosts)),
+  n: v.exactOptional(integerInRange(1, LIMITS.hosts)),
+  perRegion: v.exactOptional(integerInRange(1, LIMITS.hosts)),
   hintedHandoff: v.exactOptional(v.boolean()),
-  hintInterval: v.exactOptional(timer),
+  hintInterval: v.exactOptional(timerSchema),
   handOffAt: v.exactOptional(v.picklist(['return', 'interval'])),
-  hintWindow: v.exactOptional(micros(0, LIMITS.duration)),
-  antiEntropyInterval: v.exactOptional(timerOrOff),
-  writeTimeout: v.exactOptional(timer),
-  readTimeout: v.exactOptional(timer),
-  suspectAfter: v.exactOptional(timer),
+  hintWindow: v.exactOptional(microsInRange(0, LIMITS.duration)),
+  antiEntropyInterval: v.exactOptional(timerOrOffSchema),
+  writeTimeout: v.exactOptional(timerSchema),
+  readTimeout: v.exactOptional(timerSchema),
+  suspectAfter: v.exactOptional(timerSchema),
   suspectByTimer: v.exactOptional(v.boolean()),
-  heartbeat: v.exactOptional(timer),
+  heartbeat: v.exactOptional(timerSchema),
   timestampSource: v.exactOptional(v.picklist(['coordinator', 'client'])),
   localUpdates: v.exactOptional(v.boolean()),
   rawTimestamps: v.exactOptional(v.boolean()),
   volatileTimestamps: v.exactOptional(v.boolean()),
   coordinator: v.exactOptional(v.picklist(['member', 'any-replica', 'outside'])),
-  speculativeRetry: v.exactOptional(v.union([timerOrOff, percentile], 'patience')),
-  hedgeAfter: v.exactOptional(timerOrOff),
+  speculativeRetry: v.exactOptional(v.union([timerOrOffSchema, percentile], 'patience')),
+  hedgeAfter: v.exactOptional(timerOrOffSchema),
   readFanout: v.exactOptional(fanout),
   writeFanout: v.exactOptional(fanout),
   commitLog: v.exactOptional(v.picklist(['batch', 'periodic'])),
-  commitLogInterval: v.exactOptional(timer),
+  commitLogInterval: v.exactOptional(timerSchema),
   reportsStaleness: v.exactOptional(v.boolean()),
-  maxAge: v.exactOptional(timer),
-  contentionBackoff: v.exactOptional(timer),
-  contentionTimeout: v.exactOptional(timer),
+  maxAge: v.exactOptional(timerSchema),
+  contentionBackoff: v.exactOptional(timerSchema),
+  contentionTimeout: v.exactOptional(timerSchema),
   partialAccept: v.exactOptional(v.picklist(['retry', 'unknown'])),
   bug: v.exactOptional(v.picklist(DYNAMO_BUGS)),
 });
 
-true satisfies Same<v.InferOutput<typeof dynamoSettingsSchema>, DynamoScenarioSettings>;
+true satisfies AreTypesIdentical<
+  v.InferOutput<typeof dynamoSettingsSchema>,
+  DynamoScenarioSettings
+>;
 
 /**
  * Rejects the staleness settings (`reportsStaleness`, `maxAge`) unless every host stores every key,
@@ -175,11 +183,14 @@ function checkStalenessSettings(
 }
 
 const tooMany = (path: string, level: number, of: number): ValidationFailure =>
-  refused('too-many-copies', path, { level, of });
+  validationFailure('too-many-copies', path, { level, of });
 
-export function checkDynamo(setup: ProtocolSetup, path: string): ValidationFailure | null {
+export function validateDynamoSettings(
+  setup: ProtocolSetup,
+  path: string,
+): ValidationFailure | null {
   const { n, perRegion } = setup.settings as DynamoScenarioSettings;
-  const outside = outsideOf(setup);
+  const outside = coordinatorOnlyReplicas(setup);
   const regions = setup.regions().filter((_, replica) => !outside.includes(replica));
   if (regions.length === 0)
     return fieldConflict(`${path}.dynamo.coordinator`, 'nobody-keeps', `${path}.hosts`);
@@ -201,7 +212,7 @@ export function checkDynamo(setup: ProtocolSetup, path: string): ValidationFailu
       return tooMany(`${path}.${field}`, level, replicaCount);
     }
   }
-  return checkPaxos(setup, path);
+  return validatePaxosSettings(setup, path);
 }
 
 export function hostsPerRegion(regions: readonly string[]): ReadonlyMap<string, number> {

@@ -7,11 +7,11 @@
  * each minute. Cassandra also never speculates at EACH_QUORUM.
  */
 import type { Micros, OperationId } from '../../model.ts';
-import { shortage } from './levels.ts';
-import { placementOf, regionOf } from './placement.ts';
-import { repair } from './read-repair.ts';
+import { findQuorumShortfall } from './levels.ts';
+import { placementOf, regionLookupFor } from './placement.ts';
+import { sendReadRepair } from './read-repair.ts';
 import { isOwner } from './store.ts';
-import type { Coordination, DynamoConfig, ReadTimes, DynamoStep } from './types.ts';
+import type { CoordinatedOperation, DynamoConfig, ReadLatencyStats, DynamoStep } from './types.ts';
 
 const LATENCY_SAMPLES = 1000;
 
@@ -19,7 +19,7 @@ const LATENCY_SAMPLES = 1000;
  * Returns the initial read statistics. The speculation delay starts at half the read timeout, as in
  * Cassandra.
  */
-export const noReadTimes = ({ readTimeout }: DynamoConfig): ReadTimes => ({
+export const initialReadTimes = ({ readTimeout }: DynamoConfig): ReadLatencyStats => ({
   recentLatencies: [],
   count: 0,
   speculativeRetryDelay: readTimeout / 2,
@@ -29,7 +29,7 @@ export const noReadTimes = ({ readTimeout }: DynamoConfig): ReadTimes => ({
 /**
  * Cancels an answered read's speculative retry. If the retry delay is a percentile, also records the read's latency.
  */
-export function readIsAnswered(step: DynamoStep, operation: OperationId, since: Micros): void {
+export function onReadAnswered(step: DynamoStep, operation: OperationId, since: Micros): void {
   const { state, config, monotonicNow, out } = step;
   if (config.speculativeRetry === 0) return;
   out.cancelTimer(`operation/${operation}/more`);
@@ -39,7 +39,7 @@ export function readIsAnswered(step: DynamoStep, operation: OperationId, since: 
   readTimes.count += 1;
 }
 
-export function armSpeculation(step: DynamoStep, operation: OperationId): void {
+export function scheduleSpeculativeRetry(step: DynamoStep, operation: OperationId): void {
   const patience = speculationDelay(step);
   if (patience > 0) step.out.setTimer(`operation/${operation}/more`, patience, patience);
 }
@@ -68,12 +68,17 @@ export function onSpeculationTimer(step: DynamoStep, operation: OperationId): vo
 }
 
 /** Sends the read to one more replica: the nearest that would help to complete the quorum. */
-function askOneMore(step: DynamoStep, reading: Extract<Coordination, { kind: 'reading' }>): void {
+function askOneMore(
+  step: DynamoStep,
+  reading: Extract<CoordinatedOperation, { kind: 'reading' }>,
+): void {
   const { state, config, out } = step;
   const { id, op } = reading.request;
-  const region = regionOf(config);
+  const region = regionLookupFor(config);
   const readFrom = reading.answers.map(({ from }) => from);
-  const unmet = reading.required.filter((share) => shortage([share], readFrom, region) !== null);
+  const unmet = reading.required.filter(
+    (share) => findQuorumShortfall([share], readFrom, region) !== null,
+  );
   const next = placementOf(step, op.key).liveReplicas.find(
     (replica) =>
       !reading.askedReplicas.includes(replica) &&
@@ -95,7 +100,7 @@ function askOneMore(step: DynamoStep, reading: Extract<Coordination, { kind: 're
 /** Extends a slow blocking read repair to the key's other replicas, whose acknowledgements also count. */
 function repairOthers(
   step: DynamoStep,
-  { request, newest, readFrom }: Extract<Coordination, { kind: 'repairing' }>,
+  { request, newest, readFrom }: Extract<CoordinatedOperation, { kind: 'repairing' }>,
 ): void {
   const { state } = step;
   const { key } = request.op;
@@ -103,5 +108,5 @@ function repairOthers(
     (replica) =>
       replica !== state.self && !readFrom.includes(replica) && isOwner(state, key, replica),
   );
-  repair(step, newest, others, request.id);
+  sendReadRepair(step, newest, others, request.id);
 }

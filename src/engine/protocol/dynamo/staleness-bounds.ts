@@ -19,7 +19,7 @@ import type {
 } from './types.ts';
 
 /** A time before all writes. */
-export const NEVER: Micros = -Infinity;
+export const BEFORE_ALL_WRITES: Micros = -Infinity;
 
 export const tracksStaleness = ({ reportsStaleness, maxAge }: DynamoConfig): boolean =>
   reportsStaleness || maxAge < Infinity;
@@ -58,7 +58,7 @@ export function markAllDelivered({ state }: DynamoStep, owner: ReplicaId): void 
  * Returns a time T, on `peer`'s clock, such that `peer` has all writes that this replica made
  * before T. Returns null if no such time is known.
  */
-export function upToFor(
+export function deliveredUpToTime(
   { state, monotonicNow, config }: DynamoStep,
   peer: ReplicaId,
 ): Micros | null {
@@ -72,21 +72,21 @@ export function upToFor(
   );
   // Convert `since` to the peer's clock. The conversion ignores network delay, so the result may be too early but never
   // too late.
-  return since === NEVER ? null : heartbeatSentAt + since - heardAt;
+  return since === BEFORE_ALL_WRITES ? null : heartbeatSentAt + since - heardAt;
 }
 
 /**
  * Records that this replica has all writes that replica `from` made up to time `upTo`. A time
  * earlier than the recorded time is ignored.
  */
-export function recordUpTo(state: DynamoState, from: ReplicaId, upTo: Micros): void {
+export function recordReceivedUpTo(state: DynamoState, from: ReplicaId, upTo: Micros): void {
   state.receivedUpTo[from] = Math.max(state.receivedUpTo[from]!, upTo);
 }
 
 /**
  * Returns an upper bound on the staleness of this replica's data, or Infinity if no bound is known.
  */
-export function ageHere({
+export function localStalenessBound({
   state,
   monotonicNow,
 }: Pick<DynamoStep, 'state' | 'monotonicNow'>): Micros {

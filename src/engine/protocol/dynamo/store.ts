@@ -3,18 +3,23 @@
  * for other replicas, and the journal records from which both are rebuilt after a crash.
  */
 
-import { FIRST_STAMP, compareVersions } from '../../causality/stamp.ts';
-import { NO_HISTORY, dominates, joinVectors } from '../../causality/version-vector.ts';
-import { INITIAL, appended } from '../../model.ts';
+import { INITIAL_STAMP, compareVersions } from '../../causality/stamp.ts';
+import { EMPTY_VERSION_VECTOR, dominates, joinVectors } from '../../causality/version-vector.ts';
+import { INITIAL_VERSION_ID, withItemAppended } from '../../model.ts';
 import type { Content, Key, ReplicaId } from '../../model.ts';
-import { appliedRecord } from './applied-record.ts';
+import { journalRecordForVersion } from './applied-record.ts';
 import { dynamoAssertions } from './assertions.ts';
-import { dropHints, hintLike, putHint } from './hints.ts';
-import { NOTHING_MERGED, hasMore, joinVersions, merges } from './crdt-versions.ts';
-import { walkOf } from './ring.ts';
+import { dropHints, findMatchingHint, putHint } from './hints.ts';
+import {
+  INITIAL_CRDT_METADATA,
+  hasChangesMissingFrom,
+  joinVersions,
+  isCrdtVersion,
+} from './crdt-versions.ts';
+import { preferenceListOf } from './ring.ts';
 import type {
   DynamoConfig,
-  DynamoRecord,
+  DynamoJournalRecord,
   DynamoState,
   Hint,
   DynamoStep,
@@ -22,7 +27,7 @@ import type {
 } from './types.ts';
 
 export function isOwner(state: DynamoState, key: Key, replica: ReplicaId): boolean {
-  return walkOf(state.ring, key).isOwner[replica] === true;
+  return preferenceListOf(state.ring, key).isOwner[replica] === true;
 }
 
 const NO_CONTENT: Content = { data: null };
@@ -31,10 +36,10 @@ export function initialVersion(config: DynamoConfig, key: Key): DynamoVersion {
   const written = config.initial[key];
   const kind = config.kindOf(key);
   const content = written === undefined ? NO_CONTENT : kind.initial(written);
-  const value = { id: INITIAL, ...content };
-  const first = { key, value, stamp: FIRST_STAMP, vector: NO_HISTORY, seen: null };
+  const value = { id: INITIAL_VERSION_ID, ...content };
+  const first = { key, value, stamp: INITIAL_STAMP, vector: EMPTY_VERSION_VECTOR, seen: null };
   if (!kind.join) return first;
-  const { merged, mark } = NOTHING_MERGED;
+  const { merged, mark } = INITIAL_CRDT_METADATA;
   return { ...first, value: { ...value, mark }, merged };
 }
 
@@ -43,20 +48,23 @@ export function initialVersion(config: DynamoConfig, key: Key): DynamoVersion {
  * that `b` lacks.
  */
 export function supersedes(a: DynamoVersion, b: DynamoVersion, config: DynamoConfig): boolean {
-  if (merges(a) && merges(b)) return hasMore(a, b);
+  if (isCrdtVersion(a) && isCrdtVersion(b)) return hasChangesMissingFrom(a, b);
   const order = compareVersions(a, b);
   if (config.bug === 'lww-keeps-older') return order < 0;
   return order > 0;
 }
 
-export function newestOf(versions: readonly DynamoVersion[], config: DynamoConfig): DynamoVersion {
+export function newestVersionOf(
+  versions: readonly DynamoVersion[],
+  config: DynamoConfig,
+): DynamoVersion {
   return versions.reduce((best, version) => {
-    if (merges(best) && merges(version)) return joinVersions(best, version, config);
+    if (isCrdtVersion(best) && isCrdtVersion(version)) return joinVersions(best, version, config);
     return supersedes(version, best, config) ? version : best;
   });
 }
 
-export function stored(state: DynamoState, config: DynamoConfig, key: Key): DynamoVersion {
+export function storedVersion(state: DynamoState, config: DynamoConfig, key: Key): DynamoVersion {
   return state.store.get(key) ?? initialVersion(config, key);
 }
 
@@ -64,22 +72,26 @@ export function stored(state: DynamoState, config: DynamoConfig, key: Key): Dyna
  * Returns the version that a read gets from this replica. A replica that does not own the key also
  * checks its hints.
  */
-export function readable(state: DynamoState, config: DynamoConfig, key: Key): DynamoVersion {
-  const own = stored(state, config, key);
+export function readableVersion(state: DynamoState, config: DynamoConfig, key: Key): DynamoVersion {
+  const own = storedVersion(state, config, key);
   if (isOwner(state, key, state.self)) return own;
   const hinted = state.hints.list.filter(({ version }) => version.key === key);
-  return newestOf([own, ...hinted.map(({ version }) => version)], config);
+  return newestVersionOf([own, ...hinted.map(({ version }) => version)], config);
 }
 
 /**
  * Merges a version into the local store. Applying the same version again has no effect. If
  * `overwritesNewer` is true, the version replaces even a newer version.
  */
-export function apply(step: DynamoStep, version: DynamoVersion, overwritesNewer = false): void {
+export function applyVersion(
+  step: DynamoStep,
+  version: DynamoVersion,
+  overwritesNewer = false,
+): void {
   const { state, config, out } = step;
   const { key } = version;
-  const current = stored(state, config, key);
-  if (merges(current) && merges(version))
+  const current = storedVersion(state, config, key);
+  if (isCrdtVersion(current) && isCrdtVersion(version))
     return storeJoined(step, joinVersions(current, version, config));
   if (compareVersions(current, version) === 0) return;
   const wins = overwritesNewer || supersedes(version, current, config);
@@ -90,8 +102,8 @@ export function apply(step: DynamoStep, version: DynamoVersion, overwritesNewer 
     const taken = withTombstoneBug(version, config);
     dynamoAssertions.active?.storing(step, current, taken);
     state.store.set(key, taken);
-    state.changedKeys = appended(state.changedKeys, key);
-    out.persist(appliedRecord(taken), config.commitLog === 'batch');
+    state.changedKeys = withItemAppended(state.changedKeys, key);
+    out.persist(journalRecordForVersion(taken), config.commitLog === 'batch');
   }
   // A retry through another coordinator gives the same write a second timestamp. That is not a conflict.
   const sameId = current.value.id === version.value.id;
@@ -109,11 +121,11 @@ function storeJoined(step: DynamoStep, version: DynamoVersion): void {
   const { state, config, out } = step;
   const { key } = version;
   if (state.store.get(key) === version) return;
-  dynamoAssertions.active?.storing(step, stored(state, config, key), version);
+  dynamoAssertions.active?.storing(step, storedVersion(state, config, key), version);
   recordSeen(state, version);
   state.store.set(key, version);
-  state.changedKeys = appended(state.changedKeys, key);
-  out.persist(appliedRecord(version));
+  state.changedKeys = withItemAppended(state.changedKeys, key);
+  out.persist(journalRecordForVersion(version));
 }
 
 /**
@@ -122,7 +134,7 @@ function storeJoined(step: DynamoStep, version: DynamoVersion): void {
  */
 function withTombstoneBug(version: DynamoVersion, { bug }: DynamoConfig): DynamoVersion {
   const dropped = bug === 'tombstone-dropped' && version.value.data === null;
-  return dropped ? { ...version, stamp: FIRST_STAMP } : version;
+  return dropped ? { ...version, stamp: INITIAL_STAMP } : version;
 }
 
 export function storeHint(step: DynamoStep, absent: ReplicaId, version: DynamoVersion): void {
@@ -133,9 +145,9 @@ export function storeHint(step: DynamoStep, absent: ReplicaId, version: DynamoVe
       ? members[(members.indexOf(absent) + 1) % members.length]!
       : absent;
   const { id } = version.value;
-  const known = hintLike(state.hints, owner, version);
+  const known = findMatchingHint(state.hints, owner, version);
   if (known !== undefined && !supersedes(version, known.version, config)) return;
-  const winner = known ? newestOf([known.version, version], config) : version;
+  const winner = known ? newestVersionOf([known.version, version], config) : version;
   const hint: Hint = { owner, version: winner, storedAt: now };
   addHint(state, hint);
   out.persist({ kind: 'hint-stored', hint }, config.commitLog === 'batch');
@@ -158,7 +170,7 @@ export function removeHints(
   return removed;
 }
 
-export function replay(state: DynamoState, record: DynamoRecord): void {
+export function replayJournalRecord(state: DynamoState, record: DynamoJournalRecord): void {
   switch (record.kind) {
     case 'applied':
       state.store.set(record.version.key, record.version);
@@ -190,7 +202,7 @@ const MAX_COUNTED_STAMP = 1000;
 /** Merges `version` into the key's version vector. Returns true if the vector already included it. */
 function recordSeen(state: DynamoState, version: DynamoVersion): boolean {
   const { key, vector } = version;
-  const context = state.contexts.get(key) ?? NO_HISTORY;
+  const context = state.contexts.get(key) ?? EMPTY_VERSION_VECTOR;
   const all = joinVectors(context, vector);
   if (all !== context) state.contexts.set(key, all);
   // Keep `lastStamp` at or above every timestamp that this replica has issued, so that none is

@@ -9,7 +9,7 @@ const CACHE_SIZE = 256;
 const ids = new Float64Array(CACHE_SIZE).fill(NaN);
 const names = new Array<Name>(CACHE_SIZE);
 
-export function timerOf(id: OperationId): Name {
+export function operationTimerName(id: OperationId): Name {
   const place = clientOf(id) & (CACHE_SIZE - 1);
   if (ids[place] !== id) {
     ids[place] = id;

@@ -1,23 +1,23 @@
 import type { MerkleNode } from '../../causality/merkle.ts';
 import type { Stamp } from '../../causality/stamp.ts';
 import type { VersionVector } from '../../causality/version-vector.ts';
-import type { KindOf } from '../../datatypes/record.ts';
+import type { DataKindLookup } from '../../datatypes/record.ts';
 import type {
   ClientId,
   HeldVersion,
   Key,
   Micros,
   OperationId,
-  Out,
+  StepEffects,
   ReplicaId,
   Reply,
   Request,
   Value,
   VersionId,
 } from '../../model.ts';
-import type { ConsistencyLevel, Requirement } from './levels.ts';
+import type { ConsistencyLevel, QuorumRequirement } from './levels.ts';
 import type { DynamoNote } from './notes.ts';
-import type { PaxosMessage, PaxosRecord, PaxosState, PaxosTimer } from './paxos/types.ts';
+import type { PaxosMessage, PaxosJournalRecord, PaxosState, PaxosTimer } from './paxos/types.ts';
 import type { RecentWrites } from './dedupe.ts';
 import type { Ring } from './ring.ts';
 
@@ -47,7 +47,7 @@ export interface DynamoConfig {
    */
   readonly perRegion: number | null;
   readonly initial: Readonly<Record<Key, number>>;
-  readonly kindOf: KindOf;
+  readonly kindOf: DataKindLookup;
   readonly hintedHandoff: boolean;
   readonly hintInterval: Micros;
   /**
@@ -233,8 +233,8 @@ export type DynamoMessage =
       readonly answer: boolean;
     };
 
-export type DynamoRecord =
-  | PaxosRecord
+export type DynamoJournalRecord =
+  | PaxosJournalRecord
   | { readonly kind: 'applied'; readonly version: DynamoVersion }
   | { readonly kind: 'hint-stored'; readonly hint: Hint }
   | {
@@ -274,24 +274,24 @@ interface Declined {
 }
 
 /** A write's destination. `replica` is normally the key's `owner`, or a fallback if that owner is unreachable. */
-export interface Target {
+export interface WriteTarget {
   readonly replica: ReplicaId;
   readonly owner: ReplicaId;
 }
 
 export interface WritePlacement {
   /** The live replicas that receive the write: owners of the key, or fallbacks for unreachable owners. */
-  readonly targets: readonly Target[];
+  readonly targets: readonly WriteTarget[];
   /** The key's unreachable owners that have no fallback replica. The coordinator itself stores hints for them. */
   readonly ownersWithoutFallback: readonly ReplicaId[];
 }
 
 /** A key's replicas and quorums. Valid until the set of replicas believed to be alive changes. */
-export interface Placement extends WritePlacement {
+export interface KeyPlacement extends WritePlacement {
   /** The live replicas that serve the key, nearest first. */
   readonly liveReplicas: readonly ReplicaId[];
   /** The read and write quorums that the configured consistency levels require for this key. */
-  readonly required: { readonly read: Requirement; readonly write: Requirement };
+  readonly required: { readonly read: QuorumRequirement; readonly write: QuorumRequirement };
   /** The nearest live replicas that make up a minimal read quorum and a minimal write quorum. */
   readonly nearestQuorums: {
     readonly read: readonly ReplicaId[];
@@ -300,19 +300,19 @@ export interface Placement extends WritePlacement {
 }
 
 /** The unchanging data of a write that is waiting for acknowledgements. */
-export interface Write {
+export interface PendingWrite {
   readonly version: DynamoVersion;
   /** The replicas from which this update read the old value. Empty for a blind write or a retry. */
   readonly readFrom: readonly ReplicaId[];
-  readonly targets: readonly Target[];
-  readonly required: Requirement;
+  readonly targets: readonly WriteTarget[];
+  readonly required: QuorumRequirement;
 }
 
 /**
  * The state of an operation that this replica is coordinating. It is immutable, so clones of the
  * replica share it.
  */
-export type Coordination =
+export type CoordinatedOperation =
   | {
       readonly kind: 'reading';
       readonly request: Request;
@@ -323,7 +323,7 @@ export type Coordination =
       readonly startedAtWallClock: Micros;
       readonly startedAt: Micros;
       readonly askedReplicas: readonly ReplicaId[];
-      readonly required: Requirement;
+      readonly required: QuorumRequirement;
       readonly answers: readonly ReadAnswer[];
       /** True once the client has its reply. Late responses are still collected for read repair. */
       readonly hasReplied: boolean;
@@ -333,7 +333,7 @@ export type Coordination =
       readonly request: Request;
       readonly startedAtWallClock: Micros;
       readonly startedAt: Micros;
-      readonly required: Requirement;
+      readonly required: QuorumRequirement;
       readonly newest: DynamoVersion;
       readonly stalenessBound: Micros;
       readonly readFrom: readonly ReplicaId[];
@@ -342,14 +342,14 @@ export type Coordination =
     }
   | {
       readonly kind: 'writing';
-      readonly write: Write;
+      readonly write: PendingWrite;
       readonly acked: readonly ReplicaId[];
       /** True once the client has its reply. Later acks still count: they decide which replicas need a hint. */
       readonly hasReplied: boolean;
     };
 
 /** The round-trip measurements for one peer, taken from heartbeats. The object is immutable. */
-export interface PeerRoute {
+export interface PeerRoundTrip {
   /**
    * `heartbeatSentAt` is when the peer sent its last heartbeat, by its own clock, or null if none has arrived.
    * `heardAt` is the arrival time by the local clock.
@@ -362,7 +362,7 @@ export interface PeerRoute {
 }
 
 /** This coordinator's read latencies in µs. Recorded only if speculative retry uses a percentile. */
-export interface ReadTimes {
+export interface ReadLatencyStats {
   /** Ring buffer of the latest read latencies. */
   readonly recentLatencies: Micros[];
   count: number;
@@ -399,7 +399,7 @@ export interface DynamoState {
   readonly recentWrites: RecentWrites;
   /** For each client, the last update that this replica declined, so that a retry gets the same reply. */
   readonly lastDeclined: Map<ClientId, Declined>;
-  readonly coordinations: Map<OperationId, Coordination>;
+  readonly coordinations: Map<OperationId, CoordinatedOperation>;
   readonly paxos: PaxosState;
   /** For each forwarded request coordinated here, the replica that forwarded it. */
   readonly passedOnBy: Map<OperationId, ReplicaId>;
@@ -411,13 +411,13 @@ export interface DynamoState {
   raisedStamp: Micros;
   readonly heardAt: Micros[];
   readonly suspected: Set<ReplicaId>;
-  readonly peerRoutes: PeerRoute[];
+  readonly peerRoutes: PeerRoundTrip[];
   /** All peers in groups of equal distance, nearest first. */
   peersByDistance: readonly (readonly ReplicaId[])[];
   /** Cache of each key's target replicas. Cleared when a peer's suspected status or distance rank changes. */
-  placements: Map<Key, Placement>;
+  placements: Map<Key, KeyPlacement>;
   placementConfig: DynamoConfig;
-  readonly readTimes: ReadTimes;
+  readonly readTimes: ReadLatencyStats;
   /** Number of anti-entropy rounds so far, which selects the next peer. */
   antiEntropyRounds: number;
   /** The keys whose stored version changed while handling the latest input. */
@@ -427,7 +427,7 @@ export interface DynamoState {
 export interface DynamoTypes {
   State: DynamoState;
   Config: DynamoConfig;
-  Record: DynamoRecord;
+  Record: DynamoJournalRecord;
   Timer: DynamoTimer;
   Message: DynamoMessage;
   Note: DynamoNote;
@@ -440,5 +440,5 @@ export interface DynamoStep {
   /** The replica's wall clock, for timestamps. */
   readonly now: Micros;
   readonly monotonicNow: Micros;
-  readonly out: Out<DynamoTypes>;
+  readonly out: StepEffects<DynamoTypes>;
 }

@@ -3,14 +3,14 @@
  * Cassandra's defaults.
  */
 import { isSerial } from '../../validation/level.ts';
-import type { ProtocolSetup, UpstreamDefault, UpstreamFields } from '../record.ts';
-import { outsideOf } from './resolve-config.ts';
+import type { ProtocolSetup, UpstreamDefault, UpstreamSettings } from '../record.ts';
+import { coordinatorOnlyReplicas } from './resolve-config.ts';
 import { hostsPerRegion } from './settings-schema.ts';
 import type { DynamoScenarioSettings } from './settings-schema.ts';
 
 const forPaxos =
   (own: DynamoScenarioSettings) =>
-  ({ write }: ProtocolSetup): UpstreamFields =>
+  ({ write }: ProtocolSetup): UpstreamSettings =>
     isSerial(write) ? { own } : {};
 
 export const DYNAMO_UPSTREAM_DEFAULTS = [
@@ -163,7 +163,7 @@ function threeReplicas(
   // If the scenario already sets a replica count (`n` or `perRegion`, never both), keep it.
   if (n !== undefined) return { n };
   if (perRegion !== undefined) return { perRegion };
-  const outside = outsideOf(setup);
+  const outside = coordinatorOnlyReplicas(setup);
   const storing = setup.regions().filter((_, replica) => !outside.includes(replica));
   const regions = [...hostsPerRegion(storing).values()];
   const wanted =

@@ -5,7 +5,12 @@
 
 import type { MessageClass, Micros, OperationId, VersionId } from '../../model.ts';
 import { isPaxosMessage } from './paxos/types.ts';
-import { PAXOS_CLASSES, isStoredByReceiver, paxosVersionsIn, paxosWords } from './paxos/wire.ts';
+import {
+  PAXOS_MESSAGE_CLASSES,
+  isStoredByReceiver,
+  paxosVersionsIn,
+  paxosMessageSizeInWords,
+} from './paxos/wire.ts';
 import type { DynamoMessage, DynamoVersion } from './types.ts';
 
 const HEADER_BYTES = 24;
@@ -14,7 +19,7 @@ const WORD_BYTES = 8;
 const NO_VERSIONS: readonly DynamoVersion[] = [];
 const NO_IDS: readonly VersionId[] = [];
 
-export function bytes(message: DynamoMessage): number {
+export function messageSizeInBytes(message: DynamoMessage): number {
   return versionsIn(message).reduce(
     (sum, { key, vector }) => sum + VERSION_BYTES + key.length + vector.length * WORD_BYTES,
     HEADER_BYTES + extraWords(message) * WORD_BYTES,
@@ -23,7 +28,7 @@ export function bytes(message: DynamoMessage): number {
 
 function extraWords(message: DynamoMessage): number {
   if (message.kind === 'merkle') return message.nodes.length;
-  return isPaxosMessage(message) ? paxosWords(message) : 0;
+  return isPaxosMessage(message) ? paxosMessageSizeInWords(message) : 0;
 }
 
 export function messageClass(message: DynamoMessage): MessageClass {
@@ -48,7 +53,7 @@ export function messageClass(message: DynamoMessage): MessageClass {
     case 'merkle-versions':
       return 'repair';
     default:
-      return PAXOS_CLASSES[message.kind];
+      return PAXOS_MESSAGE_CLASSES[message.kind];
   }
 }
 
@@ -64,7 +69,7 @@ export function serviceMicros(message: DynamoMessage, unit: Micros): Micros {
  * Returns the reply to a forwarded request that was rejected by a full queue, or null for any other
  * message. The request never ran, so it definitely failed.
  */
-export function refusal(message: DynamoMessage): DynamoMessage | null {
+export function overloadReplyTo(message: DynamoMessage): DynamoMessage | null {
   if (message.kind !== 'pass-on') return null;
   const reply = { outcome: 'failed', why: 'overload', answeredBy: [] } as const;
   return { kind: 'pass-back', id: message.request.id, reply };
@@ -74,14 +79,14 @@ export function refusal(message: DynamoMessage): DynamoMessage | null {
  * Returns true for the messages that the network must not duplicate: a forwarded request and its
  * reply. A duplicated request could be both refused and executed.
  */
-export const once = ({ kind }: DynamoMessage): boolean =>
+export const mustNotBeDuplicated = ({ kind }: DynamoMessage): boolean =>
   kind === 'pass-on' || kind === 'pass-back';
 
 /**
  * Returns the ids of the versions in `message` that its receiver may store. The list is empty for a
  * read reply, whose version is not stored.
  */
-export function carries(message: DynamoMessage): readonly VersionId[] {
+export function carriedVersionIds(message: DynamoMessage): readonly VersionId[] {
   const { kind } = message;
   if (kind === 'copy') return [message.version.value.id];
   if (kind === 'heartbeat' || kind === 'read-reply') return NO_IDS;
@@ -91,7 +96,7 @@ export function carries(message: DynamoMessage): readonly VersionId[] {
   return versions.map(({ value }) => value.id);
 }
 
-export function serves(message: DynamoMessage): OperationId {
+export function servedOperationId(message: DynamoMessage): OperationId {
   // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- the rest are Paxos messages
   switch (message.kind) {
     case 'read-request':
@@ -121,7 +126,7 @@ export function serves(message: DynamoMessage): OperationId {
  * Lists a message's numeric fields, to speed up trace hashing. Returns null if the hasher must scan
  * the message itself.
  */
-export function numbers(message: DynamoMessage): readonly number[] | null {
+export function numericFieldsOf(message: DynamoMessage): readonly number[] | null {
   const { kind } = message;
   if (kind === 'heartbeat') {
     const { sentAt, echo, held, upTo } = message;

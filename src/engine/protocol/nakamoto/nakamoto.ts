@@ -9,12 +9,12 @@
  * mempool.
  */
 import type {
-  Branches,
+  LogBranchInspector,
   Input,
   MessageClass,
   Micros,
   OperationId,
-  Out,
+  StepEffects,
   Protocol,
   ReplicaId,
   Reply,
@@ -24,19 +24,24 @@ import { LIMITS } from '../../validation/limits.ts';
 import {
   GENESIS,
   HEADER_BYTES,
-  MEMPOOL_FULL,
+  MEMPOOL_FULL_REPLY,
   REQUEST_BYTES,
   addToMempool,
   bytesOfBlocks,
   requestIdsIn,
-  walletsView,
+  blockchainProtocolMethods,
 } from '../state-machine/blocks.ts';
-import type { Applied, LedgerBlock, BlockId, Wallets } from '../state-machine/blocks.ts';
+import type {
+  BlockWithBalances,
+  LedgerBlock,
+  BlockId,
+  WalletStateMachine,
+} from '../state-machine/blocks.ts';
 import type { NakamotoMessage, NakamotoNote, NakamotoTimer } from './messages.ts';
 
 export interface NakamotoConfig {
   readonly replicas: readonly ReplicaId[];
-  readonly wallets: Wallets;
+  readonly wallets: WalletStateMachine;
   /** Mean time between blocks across the whole network. `ownBlockInterval` is the mean for this replica alone. */
   readonly blockInterval: Micros;
   readonly ownBlockInterval: Micros;
@@ -51,7 +56,7 @@ export interface NakamotoState {
   /** Every block that this replica knows, on its chain or not. Each block's parent is also in the map. */
   readonly blocks: Map<BlockId, LedgerBlock>;
   /** The longest chain, indexed by block height. Its entries are never mutated. */
-  readonly chain: Applied[];
+  readonly chain: BlockWithBalances[];
   /** The requests included in `chain`, each with its block's height and its result. */
   readonly includedRequests: Map<OperationId, { readonly height: number; readonly reply: Reply }>;
   /** Requests not yet included in a block of this replica's chain. */
@@ -61,7 +66,7 @@ export interface NakamotoState {
   blocksMined: number;
 }
 
-export interface Types {
+export interface NakamotoTypes {
   State: NakamotoState;
   Config: NakamotoConfig;
   /** Blocks that arrive together are journaled as one record, so that replay after a restart chooses the same chain. */
@@ -71,19 +76,23 @@ export interface Types {
   Note: NakamotoNote;
 }
 
-const tipOf = ({ chain }: NakamotoState): Applied => chain.at(-1)!;
+const tipOf = ({ chain }: NakamotoState): BlockWithBalances => chain.at(-1)!;
 
 /**
  * Returns the newest block that has enough confirmations, with the balances after it. A block
  * counts as its own first confirmation.
  */
-export const confirmedIn = ({ chain, config }: NakamotoState): Applied =>
+export const newestConfirmedBlock = ({ chain, config }: NakamotoState): BlockWithBalances =>
   chain[Math.max(0, chain.length - config.confirmations)]!;
 
 export const isOnChain = ({ chain }: NakamotoState, block: LedgerBlock): boolean =>
   chain[block.height]?.block.id === block.id;
 
-function broadcast({ self, config }: NakamotoState, message: NakamotoMessage, out: Out<Types>) {
+function broadcast(
+  { self, config }: NakamotoState,
+  message: NakamotoMessage,
+  out: StepEffects<NakamotoTypes>,
+) {
   for (const peer of config.replicas) if (peer !== self) out.send(peer, message);
 }
 
@@ -91,14 +100,14 @@ function broadcast({ self, config }: NakamotoState, message: NakamotoMessage, ou
  * Starts mining (Bitcoin paper, step 3). Mining is memoryless, so the timer need not restart when
  * the chain's tip changes.
  */
-const startMining = ({ config }: NakamotoState, out: Out<Types>): void =>
+const startMining = ({ config }: NakamotoState, out: StepEffects<NakamotoTypes>): void =>
   out.setTimer('mine', 1, LIMITS.duration, config.ownBlockInterval);
 
 /**
  * Mines a block from the mempool, leaving out double spends. This is step 2 of the Bitcoin paper:
  * "Each node collects new transactions into a block."
  */
-function mine(state: NakamotoState, out: Out<Types>): void {
+function mine(state: NakamotoState, out: StepEffects<NakamotoTypes>): void {
   const { wallets } = state.config;
   const tip = tipOf(state);
   const height = tip.block.height + 1;
@@ -157,13 +166,13 @@ function followIfLonger(state: NakamotoState, tip: LedgerBlock): number {
  */
 function refusalOf(state: NakamotoState, request: Request): Reply | null {
   const { key } = request.op;
-  const replyAt = ({ wallets: { cells } }: Applied): Reply => {
+  const replyAt = ({ wallets: { cells } }: BlockWithBalances): Reply => {
     const cell = cells.get(key);
     const trial = { cells: new Map(cell && [[key, cell]]) };
     return state.config.wallets.apply(trial, request, 0, 0);
   };
   if (replyAt(tipOf(state)).outcome === 'ok') return null;
-  const reply = replyAt(confirmedIn(state));
+  const reply = replyAt(newestConfirmedBlock(state));
   return reply.outcome === 'ok' ? null : reply;
 }
 
@@ -179,13 +188,18 @@ function dropConflicts(state: NakamotoState): Map<OperationId, Reply> {
   return refusals;
 }
 
-function answer(state: NakamotoState, id: OperationId, reply: Reply, out: Out<Types>): void {
+function answer(
+  state: NakamotoState,
+  id: OperationId,
+  reply: Reply,
+  out: StepEffects<NakamotoTypes>,
+): void {
   if (state.awaitingReply.delete(id)) out.respond(id, { ...reply, answeredBy: [state.self] });
 }
 
 /** Answers the requests whose block has enough confirmations, and drops payments that would spend money twice. */
-function settle(state: NakamotoState, out: Out<Types>): void {
-  const confirmed = confirmedIn(state).block.height;
+function settle(state: NakamotoState, out: StepEffects<NakamotoTypes>): void {
+  const confirmed = newestConfirmedBlock(state).block.height;
   for (const id of state.awaitingReply) {
     const found = state.includedRequests.get(id);
     if (!found || found.height > confirmed) continue;
@@ -202,7 +216,11 @@ function settle(state: NakamotoState, out: Out<Types>): void {
  * Stores new blocks and switches to their chain if it is longer. Bitcoin paper, step 6: "Nodes express their acceptance
  * of the block by working on creating the next block in the chain."
  */
-function receive(state: NakamotoState, blocks: readonly LedgerBlock[], out: Out<Types>): void {
+function receive(
+  state: NakamotoState,
+  blocks: readonly LedgerBlock[],
+  out: StepEffects<NakamotoTypes>,
+): void {
   const fresh = blocks.filter(({ id }) => !state.blocks.has(id));
   const tip = fresh.at(-1);
   if (!tip) return;
@@ -214,13 +232,17 @@ function receive(state: NakamotoState, blocks: readonly LedgerBlock[], out: Out<
 }
 
 /** Asks `peer` for the blocks that this replica has missed, as the Bitcoin paper describes. */
-function askForBlocks({ chain }: NakamotoState, peer: ReplicaId, out: Out<Types>): void {
+function askForBlocks(
+  { chain }: NakamotoState,
+  peer: ReplicaId,
+  out: StepEffects<NakamotoTypes>,
+): void {
   const locator: BlockId[] = [];
   for (let back = 1; back < chain.length; back *= 2) locator.push(chain.at(-back)!.block.id);
   out.send(peer, { kind: 'get-blocks', locator });
 }
 
-function announce(state: NakamotoState, out: Out<Types>): void {
+function announce(state: NakamotoState, out: StepEffects<NakamotoTypes>): void {
   const requests = state.config.relay === false ? [] : [...state.mempool.values()];
   broadcast(state, { kind: 'tip', height: state.chain.length - 1, requests }, out);
 }
@@ -237,7 +259,12 @@ function acceptRelayed(state: NakamotoState, requests: readonly Request[]): void
   }
 }
 
-function deliver(state: NakamotoState, from: ReplicaId, message: NakamotoMessage, out: Out<Types>) {
+function deliver(
+  state: NakamotoState,
+  from: ReplicaId,
+  message: NakamotoMessage,
+  out: StepEffects<NakamotoTypes>,
+) {
   switch (message.kind) {
     case 'transaction': {
       const { request } = message;
@@ -261,24 +288,29 @@ function deliver(state: NakamotoState, from: ReplicaId, message: NakamotoMessage
   }
 }
 
-function invoke(state: NakamotoState, request: Request, out: Out<Types>): void {
+function invoke(state: NakamotoState, request: Request, out: StepEffects<NakamotoTypes>): void {
   const { id, op } = request;
   const isKnown = state.includedRequests.has(id) || state.mempool.has(id);
   state.awaitingReply.add(id);
   if (isKnown) return settle(state, out);
-  const { block, wallets } = confirmedIn(state);
+  const { block, wallets } = newestConfirmedBlock(state);
   const reply =
     op.f === 'read' ? state.config.wallets.read(wallets, op) : refusalOf(state, request);
   if (reply) {
     out.note({ kind: 'block-read', height: block.height, id });
     return answer(state, id, reply, out);
   }
-  if (!addToMempool(state.mempool, request)) return answer(state, id, MEMPOOL_FULL, out);
+  if (!addToMempool(state.mempool, request)) return answer(state, id, MEMPOOL_FULL_REPLY, out);
   // Bitcoin paper, step 1: "New transactions are broadcast to all nodes."
   broadcast(state, { kind: 'transaction', request }, out);
 }
 
-function step(state: NakamotoState, input: Input<Types>, config: NakamotoConfig, out: Out<Types>) {
+function step(
+  state: NakamotoState,
+  input: Input<NakamotoTypes>,
+  config: NakamotoConfig,
+  out: StepEffects<NakamotoTypes>,
+) {
   if (input.kind === 'invoke') invoke(state, input.request, out);
   if (input.kind === 'deliver') deliver(state, input.from, input.message, out);
   const timer = input.kind === 'timeout' && input.timer;
@@ -303,7 +335,7 @@ const carries = (message: NakamotoMessage): OperationId[] =>
  * Returns the longest chain in a crashed replica's journal. If several are equally long, returns
  * the chain that was received first.
  */
-function chainOnDisk(journal: readonly Types['Record'][]): LedgerBlock[] {
+function chainOnDisk(journal: readonly NakamotoTypes['Record'][]): LedgerBlock[] {
   const blocks = new Map(
     journal.flatMap((record) => record.blocks).map((block) => [block.id, block]),
   );
@@ -313,16 +345,19 @@ function chainOnDisk(journal: readonly Types['Record'][]): LedgerBlock[] {
   return [GENESIS, ...chain.toReversed()];
 }
 
-const branches: Branches<Types> = {
+const branches: LogBranchInspector<NakamotoTypes> = {
   // All forks rank equally, since any could still become the longest. A payment counts as lost only if no fork has it.
   rank: () => 1,
   operations: ({ state, journal }, from) =>
     requestIdsIn((state?.chain.map(({ block }) => block) ?? chainOnDisk(journal)).slice(from)),
 };
 
-export const nakamotoProtocol: Protocol<Types> = {
+export const nakamotoProtocol: Protocol<NakamotoTypes> = {
   name: 'nakamoto',
-  ...walletsView<Types>(confirmedIn, ({ config }) => config.replicas),
+  ...blockchainProtocolMethods<NakamotoTypes>(
+    newestConfirmedBlock,
+    ({ config }) => config.replicas,
+  ),
   boot(self, config, journal) {
     const state: NakamotoState = {
       self,

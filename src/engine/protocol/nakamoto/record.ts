@@ -1,19 +1,19 @@
 import * as v from 'valibot';
 import { SECOND } from '../../model.ts';
-import { unknown } from '../../validation/checks.ts';
-import { id, integer, micros, timer } from '../../validation/fields.ts';
+import { unknownReference } from '../../validation/checks.ts';
+import { idSchema, integerInRange, microsInRange, timerSchema } from '../../validation/fields.ts';
 import { LIMITS } from '../../validation/limits.ts';
 import type { ProtocolRecord, ProtocolSetup } from '../record.ts';
 import {
   allReplicas,
   checkWalletsOnly,
   inspectChain,
-  writtenVersions,
+  versionsForModeSwitch,
 } from '../state-machine/blocks.ts';
 import type { ChainInspection, ReplicaBlocks } from '../state-machine/blocks.ts';
-import { createRegisters } from '../state-machine/register.ts';
+import { createRegisterMachine } from '../state-machine/register.ts';
 import { NAKAMOTO_MODES } from './modes.ts';
-import { confirmedIn, isOnChain, nakamotoProtocol as protocol } from './nakamoto.ts';
+import { newestConfirmedBlock, isOnChain, nakamotoProtocol as protocol } from './nakamoto.ts';
 import type { NakamotoConfig, NakamotoState } from './nakamoto.ts';
 
 const CONFIRMATIONS_MAX = 1000;
@@ -22,13 +22,13 @@ const BLOCK_INTERVAL_MIN = 100_000;
 
 const schema = v.strictObject({
   /** Mean time between blocks across the whole network. */
-  blockInterval: v.exactOptional(micros(BLOCK_INTERVAL_MIN, LIMITS.timer)),
+  blockInterval: v.exactOptional(microsInRange(BLOCK_INTERVAL_MIN, LIMITS.timer)),
   /** A payment is answered once its block has this many confirmations, counting the block itself. */
-  confirmations: v.exactOptional(integer(1, CONFIRMATIONS_MAX)),
+  confirmations: v.exactOptional(integerInRange(1, CONFIRMATIONS_MAX)),
   /** The relative mining power of each host. A host that is not listed has a power of 1. */
-  hashPower: v.exactOptional(v.record(id, integer(1, LIMITS.weight))),
+  hashPower: v.exactOptional(v.record(idSchema, integerInRange(1, LIMITS.weight))),
   /** Interval at which a replica announces its chain's height and its mempool to its peers. */
-  heartbeat: v.exactOptional(timer),
+  heartbeat: v.exactOptional(timerSchema),
   /**
    * If false, a payment is broadcast only once, by the replica that received it, and other replicas
    * do not relay it.
@@ -50,7 +50,7 @@ function configsOf(setup: ProtocolSetup): NakamotoConfig[] {
   const { hashPower, ...timing } = settingsIn(setup);
   const powers = setup.hosts.map((host) => (Object.hasOwn(hashPower, host) ? hashPower[host]! : 1));
   const total = powers.reduce((sum, power) => sum + power);
-  const common = { replicas: allReplicas(setup), wallets: createRegisters(setup.initial) };
+  const common = { replicas: allReplicas(setup), wallets: createRegisterMachine(setup.initial) };
   return powers.map((power) => ({
     ...common,
     ...timing,
@@ -62,7 +62,7 @@ function blocksOf(state: NakamotoState): ReplicaBlocks {
   return {
     chain: state.chain.map(({ block }) => block),
     others: [...state.blocks.values()].filter((block) => !isOnChain(state, block)),
-    confirmed: confirmedIn(state).block.height,
+    confirmed: newestConfirmedBlock(state).block.height,
   };
 }
 
@@ -89,7 +89,7 @@ const FORK_RESOLUTION_INTERVALS = 14;
  * Describes longest-chain consensus to the rest of the engine: its settings, and how to build and
  * inspect its replicas.
  */
-export const nakamoto = {
+export const nakamotoProtocolRecord = {
   name: protocol.name,
   agreesBy: protocol.agreesBy,
   modes: NAKAMOTO_MODES,
@@ -100,7 +100,11 @@ export const nakamoto = {
     );
     return unknownHost === undefined
       ? checkWalletsOnly(setup, service)
-      : unknown('service-host', unknownHost, `${service}.nakamoto.hashPower.${unknownHost}`);
+      : unknownReference(
+          'service-host',
+          unknownHost,
+          `${service}.nakamoto.hashPower.${unknownHost}`,
+        );
   },
   originals: [],
   build: (setup) => ({ protocol, configs: configsOf(setup), syncInterval: 0 }),
@@ -113,5 +117,5 @@ export const nakamoto = {
   heartbeat: (setup) => Math.min(settingsIn(setup).heartbeat, settingsIn(setup).blockInterval),
   settles: (setup) =>
     settingsIn(setup).heartbeat + FORK_RESOLUTION_INTERVALS * settingsIn(setup).blockInterval,
-  leave: ({ state }) => writtenVersions(protocol.versions(state as NakamotoState)),
+  leave: ({ state }) => versionsForModeSwitch(protocol.versions(state as NakamotoState)),
 } satisfies ProtocolRecord<Settings>;

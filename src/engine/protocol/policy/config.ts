@@ -4,13 +4,13 @@
  */
 import { SECOND } from '../../model.ts';
 import type { Micros, ReplicaId } from '../../model.ts';
-import { replicasOn } from '../record.ts';
-import type { RuleInForce } from './notes.ts';
+import { replicaIdsOnHosts } from '../record.ts';
+import type { ActivePolicyRule } from './notes.ts';
 import type { PolicyRule, PolicySettings } from './settings.ts';
 
 const SILENT_AFTER: Micros = 300_000;
 
-export interface Rule {
+export interface ResolvedPolicyRule {
   readonly minRequestsPerSecond: number | undefined;
   readonly minLateShare: number | undefined;
   /**
@@ -20,7 +20,7 @@ export interface Rule {
   readonly silent:
     | { readonly count: number; readonly among: readonly ReplicaId[]; readonly after: Micros }
     | undefined;
-  readonly actions: RuleInForce;
+  readonly actions: ActivePolicyRule;
 }
 
 export interface PolicyConfig {
@@ -32,7 +32,7 @@ export interface PolicyConfig {
   readonly minTimeBetweenChanges: Micros;
   readonly lateAfter: Micros;
   readonly peers: readonly ReplicaId[];
-  readonly rules: readonly Rule[];
+  readonly rules: readonly ResolvedPolicyRule[];
   /**
    * The interval between health checks. It is Infinity if no policy rule tests for unresponsive
    * peers (`silent`).
@@ -67,7 +67,7 @@ export function policyConfig(
     lateAfter = 250_000,
   } = policy;
   const peers = [...hosts.keys()].filter((replica) => replica !== self);
-  const resolve = (rule: PolicyRule): Rule => {
+  const resolve = (rule: PolicyRule): ResolvedPolicyRule => {
     const { when = {}, members, off: _off, hosts: _hosts, ...actions } = rule;
     const {
       load: minRequestsPerSecond,
@@ -75,13 +75,13 @@ export function policyConfig(
       silent,
       silentAfter: after = SILENT_AFTER,
     } = when;
-    const among = Array.isArray(silent) ? replicasOn(hosts, silent) : peers;
+    const among = Array.isArray(silent) ? replicaIdsOnHosts(hosts, silent) : peers;
     const count = Array.isArray(silent) ? among.length : silent;
     return {
       minRequestsPerSecond,
       minLateShare,
       silent: count === undefined ? undefined : { count, among, after },
-      actions: { ...actions, ...(members && { members: replicasOn(hosts, members) }) },
+      actions: { ...actions, ...(members && { members: replicaIdsOnHosts(hosts, members) }) },
     };
   };
   const rules = activeRules(policy)

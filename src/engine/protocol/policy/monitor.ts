@@ -1,8 +1,8 @@
 /** Tracks a replica's load and its peers' responsiveness, as inputs to the policy rules. */
 import { SECOND } from '../../model.ts';
 import type { Micros, OperationId, ReplicaId } from '../../model.ts';
-import type { PolicyConfig, Rule } from './config.ts';
-import type { Signals } from './notes.ts';
+import type { PolicyConfig, ResolvedPolicyRule } from './config.ts';
+import type { PolicyMeasurements } from './notes.ts';
 
 /**
  * Counters for one interval between rule evaluations. `timelyReplies` and `lateReplies` count peers' replies; an
@@ -16,7 +16,7 @@ interface MonitorInterval {
 }
 
 /** A replica's statistics on its own load and on its peers. Times come from its monotonic clock. */
-export interface Monitor {
+export interface PolicyMonitor {
   /** The intervals in the averaging window, oldest first. Only the last is still being updated. */
   readonly intervals: MonitorInterval[];
   /**
@@ -38,28 +38,37 @@ const intervalFrom = (since: Micros): MonitorInterval => ({
  * Creates a replica's monitor at startup. Every peer is treated as if a message from it had just
  * arrived.
  */
-export const startMonitor = (replicas: number, now: Micros): Monitor => ({
+export const startMonitor = (replicas: number, now: Micros): PolicyMonitor => ({
   intervals: [intervalFrom(now)],
   heardAt: Array.from({ length: replicas }, () => now),
   pendingRequestTimes: Array.from({ length: replicas }, () => new Map()),
 });
 
-export const cloneMonitor = ({ intervals, heardAt, pendingRequestTimes }: Monitor): Monitor => ({
+export const cloneMonitor = ({
+  intervals,
+  heardAt,
+  pendingRequestTimes,
+}: PolicyMonitor): PolicyMonitor => ({
   intervals: intervals.map((interval) => ({ ...interval })),
   heardAt: heardAt.slice(),
   pendingRequestTimes: pendingRequestTimes.map((requests) => new Map(requests)),
 });
 
-export function countClientRequest({ intervals }: Monitor): void {
+export function countClientRequest({ intervals }: PolicyMonitor): void {
   intervals.at(-1)!.requests++;
 }
 
-export function countRequest(monitor: Monitor, to: ReplicaId, id: OperationId, now: Micros): void {
+export function recordPeerRequest(
+  monitor: PolicyMonitor,
+  to: ReplicaId,
+  id: OperationId,
+  now: Micros,
+): void {
   if (!monitor.pendingRequestTimes[to]!.has(id)) monitor.pendingRequestTimes[to]!.set(id, now);
 }
 
-export function countReply(
-  { pendingRequestTimes, intervals }: Monitor,
+export function recordPeerReply(
+  { pendingRequestTimes, intervals }: PolicyMonitor,
   { lateAfter }: PolicyConfig,
   from: ReplicaId,
   id: OperationId,
@@ -73,7 +82,7 @@ export function countReply(
 
 /** Ends the monitoring interval. Returns recent averages of requests per second and of the fraction of late replies. */
 function closeInterval(
-  { pendingRequestTimes, intervals }: Monitor,
+  { pendingRequestTimes, intervals }: PolicyMonitor,
   config: PolicyConfig,
   now: Micros,
 ): { readonly load: number; readonly late: number } {
@@ -95,15 +104,15 @@ function closeInterval(
 
 /** Returns the first policy rule whose conditions match, if any, and the measurements behind that choice. */
 export function chooseRule(
-  monitor: Monitor,
+  monitor: PolicyMonitor,
   config: PolicyConfig,
   now: Micros,
-): { readonly rule: Rule | undefined; readonly seen: Signals } {
+): { readonly rule: ResolvedPolicyRule | undefined; readonly seen: PolicyMeasurements } {
   const { rules, peers } = config;
   const { load, late } = closeInterval(monitor, config, now);
   const silentFor = (after: Micros): ReplicaId[] =>
     peers.filter((peer) => now - monitor.heardAt[peer]! >= after);
-  const isSilent = ({ count, among, after }: NonNullable<Rule['silent']>): boolean =>
+  const isSilent = ({ count, among, after }: NonNullable<ResolvedPolicyRule['silent']>): boolean =>
     silentFor(after).filter((peer) => among.includes(peer)).length >= count;
   const rule = rules.find(
     (candidate) =>

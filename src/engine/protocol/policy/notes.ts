@@ -5,14 +5,14 @@ import type { ConsistencyLevelName } from '../../validation/level.ts';
  * The measurements that a replica used to choose a policy rule. Only the measurements that the
  * policy needs are set.
  */
-export interface Signals {
+export interface PolicyMeasurements {
   readonly load?: number;
   readonly late?: number;
   readonly silent?: readonly ReplicaId[];
 }
 
 /** The name and actions of the policy rule that is active at a replica. */
-export interface RuleInForce {
+export interface ActivePolicyRule {
   readonly id: string;
   readonly read?: ConsistencyLevelName | number;
   readonly write?: ConsistencyLevelName | number;
@@ -23,8 +23,8 @@ export interface RuleInForce {
 }
 
 /** Returns a replica's active policy rule, or null if no rule is active or the replica is down. */
-export const ruleOf = (state: object | undefined): RuleInForce | null =>
-  state && 'policy' in state ? (state.policy as { rule: RuleInForce | null }).rule : null;
+export const activePolicyRuleOf = (state: object | undefined): ActivePolicyRule | null =>
+  state && 'policy' in state ? (state.policy as { rule: ActivePolicyRule | null }).rule : null;
 
 /**
  * Reports that a replica's active policy rule changed. If `rule` is null, the service's own
@@ -32,8 +32,8 @@ export const ruleOf = (state: object | undefined): RuleInForce | null =>
  */
 export interface PolicyNote {
   readonly kind: 'policy-changed';
-  readonly rule: RuleInForce | null;
-  readonly seen: Signals;
+  readonly rule: ActivePolicyRule | null;
+  readonly seen: PolicyMeasurements;
 }
 
 /**

@@ -7,24 +7,31 @@
  * matches. The wrapper is part of the replica's state machine, so it knows no more than the
  * protocol does. Its state is not persisted, so a restarted replica has no active rule.
  */
-import type { Input, Micros, Out, Protocol, ProtocolTypes, ReplicaId } from '../../model.ts';
-import { delegateOut } from '../delegate-out.ts';
+import type {
+  Input,
+  Micros,
+  StepEffects,
+  Protocol,
+  ProtocolTypes,
+  ReplicaId,
+} from '../../model.ts';
+import { delegateEffects } from '../delegate-out.ts';
 import type { ProtocolRecord } from '../record.ts';
 import { policyConfig } from './config.ts';
 import type { PolicyConfig } from './config.ts';
 import { chooseRule, cloneMonitor, startMonitor } from './monitor.ts';
-import { countClientRequest, countReply, countRequest } from './monitor.ts';
-import type { Monitor } from './monitor.ts';
-import type { HealthCheck, PolicyNote, RuleInForce } from './notes.ts';
+import { countClientRequest, recordPeerReply, recordPeerRequest } from './monitor.ts';
+import type { PolicyMonitor } from './monitor.ts';
+import type { HealthCheck, PolicyNote, ActivePolicyRule } from './notes.ts';
 import type { PolicySettings } from './settings.ts';
 
 type Message = ProtocolTypes['Message'];
-type Effects = Out<ProtocolTypes>;
+type Effects = StepEffects<ProtocolTypes>;
 
 interface PolicyState {
   readonly self: ReplicaId;
-  monitor: Monitor;
-  rule: RuleInForce | null;
+  monitor: PolicyMonitor;
+  rule: ActivePolicyRule | null;
   changedAt: Micros;
   /** The peers that have been sent a message since the last health check. */
   readonly contacted: Set<ReplicaId>;
@@ -107,8 +114,11 @@ export function createPolicyWrapper(
   };
 
   // Cache each rule's config object, because the wrapped protocol may use that object as a cache key.
-  const derived = new WeakMap<RuleInForce, { readonly from: object; readonly config: object }>();
-  const configUnder = (rule: RuleInForce | null, from: object): object => {
+  const derived = new WeakMap<
+    ActivePolicyRule,
+    { readonly from: object; readonly config: object }
+  >();
+  const configUnder = (rule: ActivePolicyRule | null, from: object): object => {
     if (!withLevels || (rule?.read ?? rule?.write) === undefined || !rule) return from;
     if (derived.get(rule)?.from !== from)
       derived.set(rule, { from, config: withLevels(from, rule) });
@@ -118,11 +128,11 @@ export function createPolicyWrapper(
   const monitored = (policy: PolicyState, now: Micros, out: Effects): Effects => {
     const { tracksLateReplies, healthCheckInterval } = configs[policy.self]!;
     if (!tracksLateReplies && healthCheckInterval === Infinity) return out;
-    const effects = delegateOut(out);
+    const effects = delegateEffects(out);
     effects.send = (to, message) => {
       policy.contacted.add(to);
       const id = tracksLateReplies && isRequest(message) ? inner.serves(message) : 0;
-      if (id !== 0) countRequest(policy.monitor, to, id, now);
+      if (id !== 0) recordPeerRequest(policy.monitor, to, id, now);
       out.send(to, message);
     };
     return effects;
@@ -144,7 +154,7 @@ export function createPolicyWrapper(
       policy.monitor.heardAt[from] = steady;
       if (isHealthCheck(message)) return;
       if (config.tracksLateReplies && !isRequest(message))
-        countReply(policy.monitor, config, from, inner.serves(message), steady);
+        recordPeerReply(policy.monitor, config, from, inner.serves(message), steady);
     } else if (input.kind === 'invoke') {
       countClientRequest(policy.monitor);
       if (policy.rule?.refuse) return out.respond(input.request.id, REFUSAL);

@@ -1,17 +1,17 @@
 import * as v from 'valibot';
 import type { Micros } from '../../model.ts';
 import {
-  id,
-  integer,
-  levelOrCount,
+  idSchema,
+  integerInRange,
+  levelOrCountSchema,
   listSchema,
-  micros,
-  number,
-  word,
+  microsInRange,
+  numberInRange,
+  identifierSchema,
 } from '../../validation/fields.ts';
 import type { ConsistencyLevelName } from '../../validation/level.ts';
 import { LIMITS } from '../../validation/limits.ts';
-import type { Same } from '../../validation/same-type.ts';
+import type { AreTypesIdentical } from '../../validation/same-type.ts';
 
 /** The condition under which a policy rule matches. Each field is a minimum, and all must be met. */
 interface RuleCondition {
@@ -59,36 +59,36 @@ export interface PolicySettings {
 
 const optional = v.exactOptional;
 /** A duration in an adaptive policy. The limits (30 ms to 60 s) bound the policy's CPU and memory cost. */
-const interval = micros(30_000, 60_000_000);
-const hosts = listSchema(id, LIMITS.hosts, 1);
+const interval = microsInRange(30_000, 60_000_000);
+const hosts = listSchema(idSchema, LIMITS.hosts, 1);
 
 const rule = v.strictObject({
-  id: word,
+  id: identifierSchema,
   off: optional(v.boolean()),
   hosts: optional(hosts),
   when: optional(
     v.strictObject({
-      load: optional(number(0, LIMITS.rate)),
-      late: optional(number(0, 1)),
-      silent: optional(v.union([integer(1, LIMITS.hosts), hosts])),
-      silentAfter: optional(micros(30_000, LIMITS.timer)),
+      load: optional(numberInRange(0, LIMITS.rate)),
+      late: optional(numberInRange(0, 1)),
+      silent: optional(v.union([integerInRange(1, LIMITS.hosts), hosts])),
+      silentAfter: optional(microsInRange(30_000, LIMITS.timer)),
     }),
   ),
-  read: optional(levelOrCount),
-  write: optional(levelOrCount),
+  read: optional(levelOrCountSchema),
+  write: optional(levelOrCountSchema),
   refuse: optional(v.literal(true)),
   members: optional(hosts),
   takeover: optional(v.literal(true)),
-  delay: optional(micros(0, LIMITS.timer)),
+  delay: optional(microsInRange(0, LIMITS.timer)),
 });
 
 export const policySchema = v.strictObject({
   off: optional(v.boolean()),
   every: optional(interval),
   window: optional(interval),
-  hold: optional(micros(0, LIMITS.timer)),
+  hold: optional(microsInRange(0, LIMITS.timer)),
   lateAfter: optional(interval),
   rules: listSchema(rule, LIMITS.rules, 1),
 });
 
-true satisfies Same<v.InferOutput<typeof policySchema>, PolicySettings>;
+true satisfies AreTypesIdentical<v.InferOutput<typeof policySchema>, PolicySettings>;

@@ -2,23 +2,23 @@
  * Implements admission control. A request is refused if a service that it needs has an open circuit
  * breaker or has reached its rate limit.
  */
-import type { Call, Returned } from '../../datatypes/record.ts';
+import type { ServiceCall, CallResult } from '../../datatypes/record.ts';
 import { parentOperation } from '../../model.ts';
-import type { Micros, OperationId, Out } from '../../model.ts';
+import type { Micros, OperationId, StepEffects } from '../../model.ts';
 import {
   admitThroughBreakers,
   closeBreaker,
   recordedBreakerState,
   recordBreakerTimeout,
 } from './breakers.ts';
-import type { BreakerSettings, Breakers, AdmissionRequest } from './breakers.ts';
+import type { BreakerSettings, CircuitBreakers, AdmissionRequest } from './breakers.ts';
 import { takeTokens } from './token-bucket.ts';
-import type { Buckets } from './token-bucket.ts';
+import type { TokenBuckets } from './token-bucket.ts';
 import type { RaftTypes } from './state.ts';
 
 export interface AdmissionState {
-  breakers: Breakers;
-  buckets: Buckets;
+  breakers: CircuitBreakers;
+  buckets: TokenBuckets;
 }
 
 interface AdmissionGuards {
@@ -31,9 +31,9 @@ interface AdmissionGuards {
 
 function setBreakers(
   admission: AdmissionState,
-  breakers: Breakers,
+  breakers: CircuitBreakers,
   services: readonly string[],
-  out: Out<RaftTypes>,
+  out: StepEffects<RaftTypes>,
 ): void {
   for (const callee of new Set(services)) {
     const was = recordedBreakerState(admission.breakers, callee);
@@ -52,7 +52,7 @@ export function admitOrRefuse(
   request: AdmissionRequest,
   { breaker, rateLimits, isUnderWay }: AdmissionGuards,
   now: Micros,
-  out: Out<RaftTypes>,
+  out: StepEffects<RaftTypes>,
 ): 'breaker-open' | 'overload' | null {
   const { requiredServices } = request;
   const breakers = breaker
@@ -70,11 +70,11 @@ export function admitOrRefuse(
 
 export function recordCallResult(
   admission: AdmissionState,
-  { id, service }: Call,
-  answer: Returned,
+  { id, service }: ServiceCall,
+  answer: CallResult,
   breaker: BreakerSettings,
   now: Micros,
-  out: Out<RaftTypes>,
+  out: StepEffects<RaftTypes>,
 ): void {
   const { breakers } = admission;
   const next =

@@ -5,26 +5,26 @@
  */
 import type { OperationId, ReplicaId } from '../../model.ts';
 import {
-  agrees,
+  matchesLogAt,
   appendEntry,
   entryAt,
-  firstOfTerm,
+  firstIndexOfTerm,
   lastIndex,
-  lastOfTerm,
+  lastIndexOfTerm,
   termAt,
   truncateFrom,
 } from './log.ts';
 import type { RaftEntry } from './log.ts';
-import type { RaftMessage, RaftRecord } from './messages.ts';
+import type { RaftMessage, RaftJournalRecord } from './messages.ts';
 import { advanceReads } from './reads.ts';
 import {
   advanceCommit,
   applyCommitted,
-  confirmRounds,
-  firstOperation,
+  confirmHeartbeatRounds,
+  firstOperationIdIn,
   replicate,
   sendAppend,
-  sendable,
+  highestSendableIndex,
 } from './replicate.ts';
 import { learnLeader } from './requests.ts';
 import { adoptTerm, resetElectionTimer } from './roles.ts';
@@ -45,8 +45,8 @@ export function onAppendEntries(
     refuse(state, context, from, message, 'old-term');
     return;
   }
-  follow(state, context, from, term);
-  if (!agrees(state.log, prevLogIndex, prevLogTerm)) {
+  followLeader(state, context, from, term);
+  if (!matchesLogAt(state.log, prevLogIndex, prevLogTerm)) {
     const why = prevLogIndex > lastIndex(state.log) ? 'gap' : 'conflict';
     refuse(state, context, from, message, why);
     return;
@@ -62,7 +62,7 @@ export function onAppendEntries(
 }
 
 /** Makes this replica a follower of `leader` in `term`, and restarts its election timer. */
-export function follow(
+export function followLeader(
   state: RaftState,
   context: RaftContext,
   leader: ReplicaId,
@@ -130,7 +130,7 @@ function refuse(
   context.out.note({ kind: 'refused-entries', why, index });
   reply(state, context, from, message, index, {
     conflictTerm: conflict ? conflict.term : -1,
-    conflictIndex: conflict ? firstOfTerm(log, index) : log.length,
+    conflictIndex: conflict ? firstIndexOfTerm(log, index) : log.length,
   });
 }
 
@@ -157,10 +157,10 @@ export function onAppendEntriesReply(
     progress.next = Math.max(progress.next, progress.match + 1);
     progress.probing = false;
     const announced = commitUpTo(state, lead, context, progress.match, message.serves);
-    if (!announced && progress.next <= sendable(state, progress))
+    if (!announced && progress.next <= highestSendableIndex(state, progress))
       sendAppend(state, lead, context, from);
   }
-  if (progress.acked > lead.confirmed) confirmRounds(state, lead, context);
+  if (progress.acked > lead.confirmed) confirmHeartbeatRounds(state, lead, context);
   advanceReads(state, lead, context);
 }
 
@@ -168,7 +168,11 @@ export function onAppendEntriesReply(
  * Called once the leader has synced its log to disk up to `record`. Its own copy of those entries then counts towards
  * the commit quorum.
  */
-export function onSynced(state: RaftState, context: RaftContext, record: RaftRecord): void {
+export function onLogSynced(
+  state: RaftState,
+  context: RaftContext,
+  record: RaftJournalRecord,
+): void {
   const { role: lead, self, term } = state;
   if (lead.kind !== 'leader' || record.kind !== 'entries') return;
   const { from, entries } = record;
@@ -177,7 +181,7 @@ export function onSynced(state: RaftState, context: RaftContext, record: RaftRec
   const match = from + entries.length - 1;
   lead.progress[self]!.match = match;
   lead.syncingSince = match < lastIndex(state.log) ? context.now : null;
-  commitUpTo(state, lead, context, match, firstOperation(entries));
+  commitUpTo(state, lead, context, match, firstOperationIdIn(entries));
   advanceReads(state, lead, context);
 }
 
@@ -210,7 +214,7 @@ function backOff(
   // Ignore a stale rejection: the follower has since acknowledged that index, or `next` has already moved back.
   if (refusedIndex <= progress.match) return false;
   if (progress.probing && refusedIndex !== progress.next - 1) return false;
-  const last = conflictTerm >= 0 ? lastOfTerm(state.log, refusedIndex, conflictTerm) : -1;
+  const last = conflictTerm >= 0 ? lastIndexOfTerm(state.log, refusedIndex, conflictTerm) : -1;
   const hint = last >= 0 ? last + 1 : conflictIndex;
   progress.next = Math.max(progress.match + 1, Math.min(hint, refusedIndex));
   progress.probing = true;

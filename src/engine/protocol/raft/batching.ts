@@ -2,8 +2,8 @@
  * Wraps Raft for a service that applies changes in periodic batches. The leader logs a batch at each multiple of
  * the interval on its clock. If there is no leader at that time, the batch is skipped.
  */
-import type { KindOf } from '../../datatypes/record.ts';
-import { CALLERS, clientOf, operationId, ordinalOf } from '../../model.ts';
+import type { DataKindLookup } from '../../datatypes/record.ts';
+import { FIRST_SERVICE_CLIENT_ID, clientOf, operationId, ordinalOf } from '../../model.ts';
 import type { Key, Micros, OperationId, Protocol, Request } from '../../model.ts';
 import type { RaftTypes } from './state.ts';
 
@@ -11,7 +11,7 @@ import type { RaftTypes } from './state.ts';
  * An offset that is added to a client id, to give each batch an operation id that no other request
  * has.
  */
-const BATCH_CLIENT_OFFSET = 4 * CALLERS;
+const BATCH_CLIENT_OFFSET = 4 * FIRST_SERVICE_CLIENT_ID;
 
 /** Builds the request that applies a key's queued changes as one batch. `first` is the id of the oldest change. */
 function batchOf(key: Key, first: OperationId, at: Micros): Request {
@@ -23,7 +23,7 @@ function batchOf(key: Key, first: OperationId, at: Micros): Request {
 export function createBatchingRaft(
   raft: Protocol<RaftTypes>,
   keys: readonly Key[],
-  kindOf: KindOf,
+  kindOf: DataKindLookup,
 ): Protocol<RaftTypes> {
   const batched = keys.flatMap((key) => {
     const { batches } = kindOf(key);

@@ -5,7 +5,7 @@
  * A reply to that request closes the breaker, and a timeout opens it again.
  */
 import type { Micros, OperationId } from '../../model.ts';
-import type { AwaitedCalls } from '../record.ts';
+import type { PendingServiceCalls } from '../record.ts';
 
 export interface BreakerSettings {
   /** Number of consecutive timeouts that open the breaker. */
@@ -22,18 +22,18 @@ interface Breaker {
   readonly trialRequest?: OperationId;
 }
 /** Circuit breakers by service. A service has no entry if its last call got a reply. */
-export type Breakers = ReadonlyMap<string, Breaker>;
+export type CircuitBreakers = ReadonlyMap<string, Breaker>;
 
-export const NO_BREAKERS: Breakers = new Map();
+export const NO_BREAKERS: CircuitBreakers = new Map();
 
 const isOpen = ({ nextTrialAt }: Breaker, now: Micros): boolean =>
   nextTrialAt !== null && now < nextTrialAt;
 
 export function breakerStateOf(
-  breakers: Breakers,
+  breakers: CircuitBreakers,
   service: string,
   now: Micros,
-): AwaitedCalls['breaker'] {
+): PendingServiceCalls['breaker'] {
   const noted = recordedBreakerState(breakers, service);
   return noted === 'open' && !isOpen(breakers.get(service)!, now) ? 'half-open' : noted;
 }
@@ -42,7 +42,10 @@ export function breakerStateOf(
  * Returns a circuit breaker's state without checking the clock. Unlike `breakerStateOf`, it reports `half-open` only
  * once a trial request has been admitted.
  */
-export function recordedBreakerState(breakers: Breakers, service: string): AwaitedCalls['breaker'] {
+export function recordedBreakerState(
+  breakers: CircuitBreakers,
+  service: string,
+): PendingServiceCalls['breaker'] {
   const breaker = breakers.get(service);
   if (!breaker || breaker.nextTrialAt === null) return 'closed';
   return breaker.trialRequest !== undefined ? 'half-open' : 'open';
@@ -58,12 +61,12 @@ export interface AdmissionRequest {
  * trial request.
  */
 export function admitThroughBreakers(
-  breakers: Breakers,
+  breakers: CircuitBreakers,
   { id, requiredServices }: AdmissionRequest,
   { pause }: BreakerSettings,
   now: Micros,
   isUnderWay: (trial: OperationId) => boolean,
-): Breakers | null {
+): CircuitBreakers | null {
   const known = requiredServices.flatMap((service) => {
     const breaker = breakers.get(service);
     return breaker && breaker.nextTrialAt !== null ? [[service, breaker] as const] : [];
@@ -82,19 +85,19 @@ export function admitThroughBreakers(
   return new Map([...breakers, ...tried]);
 }
 
-export function closeBreaker(breakers: Breakers, service: string): Breakers {
+export function closeBreaker(breakers: CircuitBreakers, service: string): CircuitBreakers {
   if (!breakers.has(service)) return breakers;
   return new Map([...breakers].filter(([name]) => name !== service));
 }
 
 /** Counts a timed-out call against the service's circuit breaker, which opens after `after` timeouts in a row. */
 export function recordBreakerTimeout(
-  breakers: Breakers,
+  breakers: CircuitBreakers,
   service: string,
   operation: OperationId,
   { after, pause }: BreakerSettings,
   now: Micros,
-): Breakers {
+): CircuitBreakers {
   const { consecutiveTimeouts = 0, nextTrialAt = null, trialRequest } = breakers.get(service) ?? {};
   const opens = consecutiveTimeouts + 1 >= after;
   const next = {

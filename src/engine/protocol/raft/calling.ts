@@ -3,10 +3,18 @@
  * leader can repeat them with the same ids. Replies and timeouts go through the log too, so that all leaders agree on
  * each call's outcome.
  */
-import type { KindOf, Returned } from '../../datatypes/record.ts';
+import type { DataKindLookup, CallResult } from '../../datatypes/record.ts';
 import { parentOperation } from '../../model.ts';
-import type { Input, Micros, OperationId, Out, Protocol, Request, Why } from '../../model.ts';
-import type { AwaitedCalls } from '../record.ts';
+import type {
+  Input,
+  Micros,
+  OperationId,
+  StepEffects,
+  Protocol,
+  Request,
+  OutcomeReason,
+} from '../../model.ts';
+import type { PendingServiceCalls } from '../record.ts';
 import type { IdempotentState } from '../state-machine/idempotent.ts';
 import { NO_BREAKERS, breakerStateOf } from './breakers.ts';
 import { admitOrRefuse, recordCallResult } from './admission.ts';
@@ -15,16 +23,20 @@ import {
   retryDueCalls,
   callNoteFields,
   retryCallSoon,
-  armCallTimer,
+  scheduleCallTimer,
   callResultCommand,
-  syncCalls,
+  reconcileOutboundCalls,
 } from './outbound-calls.ts';
 import type { OutboundCall, OutboundCalls } from './outbound-calls.ts';
 import { termAt } from './log.ts';
-import { FULL } from './token-bucket.ts';
+import { FULL_TOKEN_BUCKETS } from './token-bucket.ts';
 import type { RaftConfig } from './settings.ts';
 import type { RaftState, RaftTypes } from './state.ts';
-import { replyToFinished, clientRequestIn, withholdingPending } from './pending-replies.ts';
+import {
+  replyToFinishedRequests,
+  clientRequestIn,
+  withholdPendingReplies,
+} from './pending-replies.ts';
 import type { PendingReply } from './pending-replies.ts';
 
 interface CallingState extends RaftState, AdmissionState {
@@ -54,7 +66,7 @@ function isUnderWay({ role, outboundCalls }: CallingState, operation: OperationI
   );
 }
 
-function clearLeaderState(state: CallingState, out: Out<RaftTypes>): void {
+function clearLeaderState(state: CallingState, out: StepEffects<RaftTypes>): void {
   if (state.lastScannedTerm === 0) return;
   state.lastScannedTerm = 0;
   state.pendingReplies.clear();
@@ -67,7 +79,11 @@ function clearLeaderState(state: CallingState, out: Out<RaftTypes>): void {
  * Returns the pending calls to `service` and the state of its circuit breaker, or null if this
  * replica is not the leader.
  */
-export function awaitedBy(replica: object, service: string, now: Micros): AwaitedCalls | null {
+export function pendingCallsToService(
+  replica: object,
+  service: string,
+  now: Micros,
+): PendingServiceCalls | null {
   const state = replica as CallingState;
   if (!state.lastScannedTerm) return null;
   const calls = [...state.outboundCalls.values()]
@@ -78,10 +94,10 @@ export function awaitedBy(replica: object, service: string, now: Micros): Awaite
 
 function afterStep(
   raft: Protocol<RaftTypes>,
-  kindOf: KindOf,
+  kindOf: DataKindLookup,
   state: CallingState,
   now: Micros,
-  out: Out<RaftTypes>,
+  out: StepEffects<RaftTypes>,
   skipsInheritedCalls: boolean,
 ): void {
   const machine = state.machine as IdempotentState;
@@ -93,10 +109,17 @@ function afterStep(
   const keys = isNew ? raft.versions(state).map(({ key }) => key) : changedKeys;
   for (const key of keys) {
     const held = raft.held(state, key);
-    replyToFinished(state.pendingReplies, state.self, key, held, kindOf, out);
-    syncCalls(state.outboundCalls, key, kindOf(key).calls?.(held, key) ?? [], state.term, now, out);
+    replyToFinishedRequests(state.pendingReplies, state.self, key, held, kindOf, out);
+    reconcileOutboundCalls(
+      state.outboundCalls,
+      key,
+      kindOf(key).calls?.(held, key) ?? [],
+      state.term,
+      now,
+      out,
+    );
   }
-  if (keys.length > 0) armCallTimer(state.outboundCalls, now, out);
+  if (keys.length > 0) scheduleCallTimer(state.outboundCalls, now, out);
 }
 
 /**
@@ -105,7 +128,7 @@ function afterStep(
  */
 export function createCallingRaft(
   raft: Protocol<RaftTypes>,
-  kindOf: KindOf,
+  kindOf: DataKindLookup,
   rateLimits?: Readonly<Record<string, number>>,
 ): Protocol<RaftTypes> {
   /**
@@ -116,7 +139,7 @@ export function createCallingRaft(
     state: CallingState,
     input: Input<RaftTypes>,
     { breaker }: RaftConfig,
-    out: Out<RaftTypes>,
+    out: StepEffects<RaftTypes>,
   ): boolean => {
     const asked =
       (breaker ?? rateLimits) && state.role.kind === 'leader' && clientRequestIn(input, state.self);
@@ -151,7 +174,7 @@ export function createCallingRaft(
       pendingReplies: new Map(),
       outboundCalls: new Map(),
       breakers: NO_BREAKERS,
-      buckets: FULL,
+      buckets: FULL_TOKEN_BUCKETS,
       lastScannedTerm: 0,
     }),
     clone: (state): CallingState => ({
@@ -163,10 +186,14 @@ export function createCallingRaft(
       const state = raftState as CallingState;
       const { outboundCalls } = state;
       const { now: wallClock, steady = wallClock } = input;
-      const effects = withholdingPending(state.pendingReplies, state.self, out);
+      const effects = withholdPendingReplies(state.pendingReplies, state.self, out);
       const propose = (request: Request): void =>
         raft.step(state, { kind: 'invoke', now: wallClock, steady, request }, config, effects);
-      const onCallResult = (outbound: OutboundCall, answer: Returned, why?: Why): void => {
+      const onCallResult = (
+        outbound: OutboundCall,
+        answer: CallResult,
+        why?: OutcomeReason,
+      ): void => {
         out.note({ kind: 'call-returned', ...callNoteFields(outbound.call), answer });
         if (config.breaker)
           recordCallResult(state, outbound.call, answer, config.breaker, steady, out);
@@ -179,11 +206,11 @@ export function createCallingRaft(
           onCallResult(outbound, outcome === 'ok' ? 'yes' : 'no', why);
         } else if (outbound) {
           retryCallSoon(outboundCalls, outbound, steady);
-          armCallTimer(outboundCalls, steady, out);
+          scheduleCallTimer(outboundCalls, steady, out);
         }
       } else if (input.kind === 'timeout' && input.timer === 'call') {
         const unanswered = retryDueCalls(outboundCalls, steady, out);
-        armCallTimer(outboundCalls, steady, out);
+        scheduleCallTimer(outboundCalls, steady, out);
         for (const outbound of unanswered) onCallResult(outbound, 'silent');
       } else if (!refuses(state, input, config, out)) raft.step(state, input, config, effects);
       afterStep(raft, kindOf, state, steady, out, config.bug === 'successor-asks-nobody');

@@ -2,7 +2,7 @@
  * Wraps Raft with a rate limit on changes per second. A change over the limit is declined, and the decline is written
  * to the Raft log, so that a retry gets the same reply.
  */
-import type { KindOf } from '../../datatypes/record.ts';
+import type { DataKindLookup } from '../../datatypes/record.ts';
 import type { Input, Micros, Protocol, Request } from '../../model.ts';
 import { takeToken } from './token-bucket.ts';
 import type { RaftState, RaftTypes } from './state.ts';
@@ -17,9 +17,9 @@ function withRequest(input: Input<RaftTypes>, request: Request): Input<RaftTypes
   return input.kind === 'deliver' ? { ...input, message: { kind: 'forward', request } } : input;
 }
 
-export function createLimitedRaft(
+export function createRateLimitedRaft(
   raft: Protocol<RaftTypes>,
-  kindOf: KindOf,
+  kindOf: DataKindLookup,
   capacity: number,
 ): Protocol<RaftTypes> {
   const admitted = (state: LimitedState, input: Input<RaftTypes>): Input<RaftTypes> => {

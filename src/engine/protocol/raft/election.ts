@@ -6,10 +6,21 @@ import type { ReplicaId } from '../../model.ts';
 import { lastIndex, termAt } from './log.ts';
 import type { RaftMessage, RaftNote } from './messages.ts';
 import { advanceReads } from './reads.ts';
-import { advanceCommit, appendToLog, confirmRounds, startRound } from './replicate.ts';
+import {
+  advanceCommit,
+  appendToLog,
+  confirmHeartbeatRounds,
+  startHeartbeatRound,
+} from './replicate.ts';
 import { learnLeader, onProbeReply } from './requests.ts';
-import { adoptTerm, loseLeader, resetElectionTimer, stepDown } from './roles.ts';
-import { FOLLOWER, elected, gathered, isUpToDate, persistVote } from './state.ts';
+import { adoptTerm, forgetLeader, resetElectionTimer, stepDown } from './roles.ts';
+import {
+  FOLLOWER,
+  hasMajorityOfVotes,
+  tallyVoters,
+  isCandidateLogUpToDate,
+  persistVote,
+} from './state.ts';
 import type { RaftContext, LeaderState, RaftState } from './state.ts';
 
 type Message<K extends RaftMessage['kind']> = Extract<RaftMessage, { kind: K }>;
@@ -20,7 +31,7 @@ export function onElectionTimeout(state: RaftState, context: RaftContext): void 
     stepDown(state, state.role, context, 'lost-majority');
     return;
   }
-  loseLeader(state, context);
+  forgetLeader(state, context);
   if (!mayCampaign(state)) resetElectionTimer(context);
   else if (context.config.preVote) becomePreCandidate(state, context);
   else becomeCandidate(state, context);
@@ -41,7 +52,7 @@ function becomePreCandidate(state: RaftState, context: RaftContext): void {
   state.role = { kind: 'pre-candidate', votes };
   out.note({ kind: 'became-pre-candidate', term: state.term });
   resetElectionTimer(context);
-  if (elected(state, votes)) {
+  if (hasMajorityOfVotes(state, votes)) {
     becomeCandidate(state, context);
     return;
   }
@@ -63,7 +74,7 @@ export function becomeCandidate(state: RaftState, context: RaftContext, isTransf
   out.note({ kind: 'became-candidate', term: state.term });
   persistVote(state, context);
   resetElectionTimer(context);
-  if (elected(state, votes)) {
+  if (hasMajorityOfVotes(state, votes)) {
     becomeLeader(state, context, votes);
     return;
   }
@@ -97,7 +108,7 @@ export function becomeLeader(
     transfer: null,
   };
   state.role = lead;
-  const { have, of } = gathered(state, (id) => votes.has(id));
+  const { have, of } = tallyVoters(state, (id) => votes.has(id));
   const some = of < state.members.length && { of };
   out.note({ kind: 'became-leader', term: state.term, votes: have, ...some, ...how });
   out.setTimer('heartbeat', config.heartbeat, config.heartbeat);
@@ -108,7 +119,7 @@ export function becomeLeader(
   }
   // §8: a no-op at the start of the term lets the leader learn which entries are committed.
   appendToLog(state, lead, context, { term: state.term, kind: 'no-op' });
-  startRound(state, lead, context);
+  startHeartbeatRound(state, lead, context);
   advanceCommit(state, lead, context);
   learnLeader(state, context, state.self);
   advanceReads(state, lead, context);
@@ -117,9 +128,9 @@ export function becomeLeader(
 export function onHeartbeatTimeout(state: RaftState, context: RaftContext): void {
   const { config, out } = context;
   if (state.role.kind !== 'leader') return;
-  startRound(state, state.role, context);
+  startHeartbeatRound(state, state.role, context);
   // A sole voter is its own majority, so its heartbeat round is confirmed at once.
-  confirmRounds(state, state.role, context);
+  confirmHeartbeatRounds(state, state.role, context);
   out.setTimer('heartbeat', config.heartbeat, config.heartbeat);
 }
 
@@ -156,7 +167,7 @@ function whyNoVote(
 ): RefusedWhy | null {
   if (term < state.term) return 'old-term';
   if (state.votedFor !== null && state.votedFor !== from) return 'already-voted';
-  return isUpToDate(state, lastLogIndex, lastLogTerm) ? null : 'log-behind';
+  return isCandidateLogUpToDate(state, lastLogIndex, lastLogTerm) ? null : 'log-behind';
 }
 
 export function onRequestVoteReply(
@@ -172,7 +183,7 @@ export function onRequestVoteReply(
   if (state.role.kind !== 'candidate' || term !== state.term || !granted) return;
   const { votes } = state.role;
   votes.add(from);
-  if (elected(state, votes)) becomeLeader(state, context, votes);
+  if (hasMajorityOfVotes(state, votes)) becomeLeader(state, context, votes);
 }
 
 /**
@@ -201,7 +212,7 @@ export function onPreVote(
   let why: RefusedWhy | null = null;
   if (term <= state.term) why = 'old-term';
   else if (hearsLeader(state, context)) why = 'hears-leader';
-  else if (!isUpToDate(state, lastLogIndex, lastLogTerm)) why = 'log-behind';
+  else if (!isCandidateLogUpToDate(state, lastLogIndex, lastLogTerm)) why = 'log-behind';
   if (why && round === 0) out.note({ kind: 'refused-vote', term, to: from, why });
   out.send(from, {
     kind: 'pre-vote-reply',
@@ -225,5 +236,5 @@ export function onPreVoteReply(
   }
   if (state.role.kind !== 'pre-candidate' || !granted || term !== state.term + 1) return;
   state.role.votes.add(from);
-  if (elected(state, state.role.votes)) becomeCandidate(state, context);
+  if (hasMajorityOfVotes(state, state.role.votes)) becomeCandidate(state, context);
 }

@@ -5,26 +5,26 @@
  */
 
 import type { Input } from '../../model.ts';
-import { answerOwnReads, onReadIndex } from './follower-reads.ts';
-import { changeMembers, onStored, confirmAsSoleVoter } from './membership.ts';
-import { readsLocally } from './requests.ts';
-import { ship } from './shipping.ts';
-import { compact, onInstallSnapshot, sendSnapshot } from './snapshots.ts';
+import { answerFollowerReads, onReadIndex } from './follower-reads.ts';
+import { advanceMembershipChange, refreshConfiguration, confirmAsSoleVoter } from './membership.ts';
+import { isLocalRead } from './requests.ts';
+import { shipLogToLearners } from './shipping.ts';
+import { compactLog, onInstallSnapshot, sendSnapshot } from './snapshots.ts';
 import type { RaftExtension, RaftContext, RaftState, RaftTypes } from './state.ts';
 import {
-  crossesEpochs,
-  open,
+  interceptOtherEpochMessage,
+  completeTakeover,
   raftBranches,
   recordRejection,
   takeOver,
-  withEpoch,
+  withEpochOnMessages,
 } from './takeover.ts';
 import {
   advanceTransfer,
   beginTransfer,
   holdForSuccessor,
-  isDraining,
-  keepForwarded,
+  isDrainingForTransfer,
+  keepForwardedRequestsPending,
   onTimeoutNow,
 } from './transfer.ts';
 
@@ -32,17 +32,17 @@ function interceptInput(state: RaftState, input: Input<RaftTypes>, context: Raft
   const { kind } = input;
   if (kind === 'deliver') {
     const { from, message } = input;
-    if (crossesEpochs(state, context, from, message)) return true;
+    if (interceptOtherEpochMessage(state, context, from, message)) return true;
     const { kind: sent } = message;
-    if (sent === 'request-vote' && message.transfer) keepForwarded(state);
-    if (sent !== 'forward' || !isDraining(state)) return false;
+    if (sent === 'request-vote' && message.transfer) keepForwardedRequestsPending(state);
+    if (sent !== 'forward' || !isDrainingForTransfer(state)) return false;
     context.out.send(from, { kind: 'not-leader', id: message.request.id });
   } else if (kind === 'timeout') {
     // The `ship` timer needs no action here, because entries that are due are sent to learners after every input.
     if (input.timer !== 'election' || !state.opening) return input.timer === 'ship';
-    open(state, context);
+    completeTakeover(state, context);
   } else if (kind === 'invoke') {
-    if (!isDraining(state) || readsLocally(context, input.request)) return false;
+    if (!isDrainingForTransfer(state) || isLocalRead(context, input.request)) return false;
     holdForSuccessor(state, context, input.request);
   } else if (kind === 'takeover') takeOver(state, context, input);
   else if (kind === 'transfer') beginTransfer(state, context, input);
@@ -51,20 +51,20 @@ function interceptInput(state: RaftState, input: Input<RaftTypes>, context: Raft
 }
 
 export const raftExtension: RaftExtension = {
-  wrapEffects: withEpoch,
-  beforeStep: compact,
+  wrapEffects: withEpochOnMessages,
+  beforeStep: compactLog,
   interceptInput,
   afterStep: (state, context) => {
-    answerOwnReads(state, context);
+    answerFollowerReads(state, context);
     if (state.role.kind !== 'leader') return;
     confirmAsSoleVoter(state, context);
     advanceTransfer(state, context);
     // Postpone membership changes while a leadership transfer waits for pending requests. Otherwise
     // a leader that is removed from the voters would step down in the middle of the transfer.
-    if (!isDraining(state)) changeMembers(state, context);
-    ship(state, context);
+    if (!isDrainingForTransfer(state)) advanceMembershipChange(state, context);
+    shipLogToLearners(state, context);
   },
-  onLogChanged: onStored,
+  onLogChanged: refreshConfiguration,
   onApplied: recordRejection,
   deliver: (state, context, from, message) => {
     if (message.kind === 'install-snapshot') onInstallSnapshot(state, context, from, message);

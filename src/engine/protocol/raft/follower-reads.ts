@@ -3,7 +3,7 @@
  * index, and then answers the read.
  */
 import type { OperationId } from '../../model.ts';
-import { ownReply } from './roles.ts';
+import { markAnsweredBySelf } from './roles.ts';
 import type { RaftContext, RaftState } from './state.ts';
 
 export function onReadIndex(state: RaftState, id: OperationId, readIndex: number): void {
@@ -11,13 +11,13 @@ export function onReadIndex(state: RaftState, id: OperationId, readIndex: number
   if (pending) state.forwarded.set(id, { ...pending, readIndex });
 }
 
-export function answerOwnReads(state: RaftState, { config, machine, out }: RaftContext): void {
+export function answerFollowerReads(state: RaftState, { config, machine, out }: RaftContext): void {
   if (config.reads !== 'follower') return;
   for (const [id, { request, readIndex = Infinity }] of state.forwarded) {
     if (readIndex > state.lastApplied) continue;
     state.forwarded.delete(id);
     out.note({ kind: 'follower-read', id, index: readIndex });
     const reply = machine.read(state.machine, request.op);
-    out.respond(id, ownReply(state, reply));
+    out.respond(id, markAnsweredBySelf(state, reply));
   }
 }

@@ -1,11 +1,11 @@
-import { NO_HISTORY, joinVectors } from '../../causality/version-vector.ts';
-import type { Kind, KindOf } from '../../datatypes/record.ts';
-import { allWallets } from '../../datatypes/wallet/record.ts';
+import { EMPTY_VERSION_VECTOR, joinVectors } from '../../causality/version-vector.ts';
+import type { DataKind, DataKindLookup } from '../../datatypes/record.ts';
+import { walletKindForEveryKey } from '../../datatypes/wallet/record.ts';
 import type { ClientId, HeldVersion, Key, OperationId, Value } from '../../model.ts';
 import type { StateMachine } from '../state-machine/types.ts';
-import { hasJoined, isJoining } from './joining.ts';
+import { isPreSwitchDataApplied, hasSwitchedToRaft } from './joining.ts';
 import { entryAt, termAt } from './log.ts';
-import type { Merging } from './merging.ts';
+import type { MergingMachineState } from './merging.ts';
 import type { RaftState } from './state.ts';
 
 /**
@@ -22,7 +22,7 @@ const UNMERGED_STAMP_SCALE = 2 ** -50;
 export function exportVersions(
   state: RaftState,
   machine: StateMachine,
-  kindOf: KindOf = allWallets,
+  kindOf: DataKindLookup = walletKindForEveryKey,
 ): HeldVersion[] {
   const { log, lastApplied } = state;
   const applied = machine.clone(state.machine);
@@ -41,8 +41,9 @@ export function exportVersions(
     if (before && outcome === 'ok') replaced.set(key, before);
   }
   const written = machine.versions(applied).filter(({ stamp: [index] }) => index > 0);
-  const preSwitchVersions = isJoining(state) && !hasJoined(state) ? state.preSwitchVersions : [];
-  const taken = isJoining(state) ? (applied as Merging).merged : null;
+  const preSwitchVersions =
+    hasSwitchedToRaft(state) && !isPreSwitchDataApplied(state) ? state.preSwitchVersions : [];
+  const taken = hasSwitchedToRaft(state) ? (applied as MergingMachineState).merged : null;
   const versions = written.map((version): HeldVersion => {
     const [index] = version.stamp;
     // Stamp each version with the term and index of the log entry that wrote it. If that entry was compacted, use the
@@ -76,9 +77,12 @@ function joinedWith(
   version: HeldVersion,
   own: HeldVersion | undefined,
   taken: HeldVersion | undefined,
-  join: NonNullable<Kind['join']>,
+  join: NonNullable<DataKind['join']>,
 ): HeldVersion {
-  const merged = joinVectors(taken?.merged ?? NO_HISTORY, own?.merged ?? NO_HISTORY);
+  const merged = joinVectors(
+    taken?.merged ?? EMPTY_VERSION_VECTOR,
+    own?.merged ?? EMPTY_VERSION_VECTOR,
+  );
   const value = own ? { ...join(version.value, own.value), id: version.value.id } : version.value;
   return { ...version, value, merged };
 }

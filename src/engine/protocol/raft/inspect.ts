@@ -2,7 +2,7 @@
 import type { OperationId, ReplicaId, Reply } from '../../model.ts';
 import type { ReplicaInspection } from '../record.ts';
 import { entryAt, lastIndex } from './log.ts';
-import { probeResult } from './requests.ts';
+import { countReachableVoters } from './requests.ts';
 import type { RaftState } from './state.ts';
 
 const ENTRIES_SHOWN = 48;
@@ -68,7 +68,7 @@ export function inspectRaft(state: RaftState): RaftInspection {
     operations: entries.map(({ id }) => id),
     votes: 'votes' in role ? [...role.votes] : [],
     ...(state.held.size > 0 && {
-      gathering: { ...probeResult(state), requests: [...state.held.keys()] },
+      gathering: { ...countReachableVoters(state), requests: [...state.held.keys()] },
     }),
     match:
       role.kind === 'leader'

@@ -4,31 +4,31 @@
  * log. The leader waits briefly for all replicas, but needs only a majority's data before it serves
  * clients. merging.ts has the state machine that combines the data.
  */
-import type { KindOf } from '../../datatypes/record.ts';
-import { allWallets } from '../../datatypes/wallet/record.ts';
+import type { DataKindLookup } from '../../datatypes/record.ts';
+import { walletKindForEveryKey } from '../../datatypes/wallet/record.ts';
 import { operationId } from '../../model.ts';
 import type { HeldVersion, Micros, Protocol, ReplicaId, VersionId } from '../../model.ts';
 import type { StateMachine } from '../state-machine/types.ts';
-import { createMerging, isMerge } from './merging.ts';
-import type { MergeRequest, Merging } from './merging.ts';
+import { createMergingStateMachine, isMergeRequest } from './merging.ts';
+import type { MergeRequest, MergingMachineState } from './merging.ts';
 import type { RaftMessage } from './messages.ts';
 import { createRaft } from './raft.ts';
 import { onForward } from './requests.ts';
 import type { RaftConfig } from './settings.ts';
-import { gathered } from './state.ts';
+import { tallyVoters } from './state.ts';
 import type { RaftContext, RaftExtension, RaftState, RaftTypes } from './state.ts';
-import { carries, serves } from './wire.ts';
+import { carriedVersionIds, servedOperationId } from './wire.ts';
 
 /**
  * Configuration of a replica that switches to Raft from another mode. `preSwitchVersions` holds its data from before
  * the switch, kept here so that it survives crashes.
  */
-export interface JoiningConfig extends RaftConfig {
+export interface SwitchedRaftConfig extends RaftConfig {
   readonly preSwitchVersions: readonly HeldVersion[];
   readonly switchedAt: Micros;
 }
 
-export interface JoiningState extends RaftState {
+export interface SwitchedRaftState extends RaftState {
   readonly preSwitchVersions: readonly HeldVersion[];
   readonly switchedAt: Micros;
   /** When this replica last sent the leader the data that it held before the switch to Raft. */
@@ -53,18 +53,19 @@ const requestOf = (client: number, merge: MergeRequest['merge']): MergeRequest =
   merge,
 });
 
-export const isJoining = (state: object): state is JoiningState => 'preSwitchVersions' in state;
+export const hasSwitchedToRaft = (state: object): state is SwitchedRaftState =>
+  'preSwitchVersions' in state;
 
 /**
  * Returns true once the data that this replica held before the switch to Raft has been committed
  * and applied.
  */
-export const hasJoined = ({ sessions, self }: RaftState): boolean =>
+export const isPreSwitchDataApplied = ({ sessions, self }: RaftState): boolean =>
   sessions.has(mergeClientIdOf(self));
 
-function submitVersions(state: JoiningState, context: RaftContext): void {
+function submitVersions(state: SwitchedRaftState, context: RaftContext): void {
   const { leader, term, lastSubmission, self } = state;
-  if (leader === null || hasJoined(state)) return;
+  if (leader === null || isPreSwitchDataApplied(state)) return;
   const { now, config, out } = context;
   if (lastSubmission.term === term && now - lastSubmission.at < config.electionTimeoutMax) return;
   state.lastSubmission = { term, at: now };
@@ -80,8 +81,8 @@ function submitVersions(state: JoiningState, context: RaftContext): void {
  * After a switch to Raft, starts serving clients once the leader has every replica's old data. If that takes longer
  * than an election timeout, a majority's data is enough.
  */
-function open(state: JoiningState, context: RaftContext): void {
-  const { isOpen, submittedBy } = state.machine as Merging;
+function open(state: SwitchedRaftState, context: RaftContext): void {
+  const { isOpen, submittedBy } = state.machine as MergingMachineState;
   if (isOpen) return;
   const { now, config } = context;
   if (state.role.kind !== 'leader') {
@@ -89,63 +90,65 @@ function open(state: JoiningState, context: RaftContext): void {
     return;
   }
   state.leadsSince ??= now;
-  const { have, need } = gathered(state, (id) => submittedBy.includes(id));
+  const { have, need } = tallyVoters(state, (id) => submittedBy.includes(id));
   const all = state.members.every((id) => submittedBy.includes(id));
   if (have < need || (!all && now - state.leadsSince < config.electionTimeoutMin)) return;
   onForward(state, context, state.self, requestOf(OPEN_COMMAND_CLIENT_ID, 'open'));
 }
 
 function versionsIn(message: RaftMessage): readonly VersionId[] {
-  if (message.kind !== 'append-entries') return carries(message);
+  if (message.kind !== 'append-entries') return carriedVersionIds(message);
   return message.entries.flatMap((entry) => {
     if (entry.kind !== 'command') return [];
     const { request } = entry;
-    if (!isMerge(request)) return [request.id];
+    if (!isMergeRequest(request)) return [request.id];
     return request.merge === 'open' ? [] : request.merge.versions.map(({ value }) => value.id);
   });
 }
 
-export function createJoiningRaft<S extends object>(
+export function createRaftAfterSwitch<S extends object>(
   machine: StateMachine<S>,
   voters: readonly ReplicaId[],
   extension: RaftExtension,
-  kindOf: KindOf = allWallets,
+  kindOf: DataKindLookup = walletKindForEveryKey,
 ): Protocol<RaftTypes> {
-  const raft = createRaft(createMerging(machine, voters, kindOf), {
+  const raft = createRaft(createMergingStateMachine(machine, voters, kindOf), {
     ...extension,
     afterStep(state, context) {
       extension.afterStep(state, context);
-      submitVersions(state as JoiningState, context);
-      open(state as JoiningState, context);
+      submitVersions(state as SwitchedRaftState, context);
+      open(state as SwitchedRaftState, context);
     },
   });
-  const inner = (state: RaftState): S => (state.machine as Merging).inner as S;
+  const inner = (state: RaftState): S => (state.machine as MergingMachineState).inner as S;
   return {
     ...raft,
-    boot: (self, config, journal): JoiningState => ({
+    boot: (self, config, journal): SwitchedRaftState => ({
       ...raft.boot(self, config, journal),
-      preSwitchVersions: (config as JoiningConfig).preSwitchVersions,
-      switchedAt: (config as JoiningConfig).switchedAt,
+      preSwitchVersions: (config as SwitchedRaftConfig).preSwitchVersions,
+      switchedAt: (config as SwitchedRaftConfig).switchedAt,
       lastSubmission: { term: 0, at: 0 },
       leadsSince: null,
     }),
-    serves: (message) => Math.max(0, serves(message)),
+    serves: (message) => Math.max(0, servedOperationId(message)),
     carries: versionsIn,
     held(state, key) {
-      const own = hasJoined(state)
+      const own = isPreSwitchDataApplied(state)
         ? undefined
-        : (state as JoiningState).preSwitchVersions.find((version) => version.key === key);
+        : (state as SwitchedRaftState).preSwitchVersions.find((version) => version.key === key);
       return own?.value ?? machine.read(inner(state), { f: 'read', key }).seen!;
     },
-    inherited: (state, key) => (state.machine as Merging).merged.get(key)?.value.id,
+    inherited: (state, key) => (state.machine as MergingMachineState).merged.get(key)?.value.id,
     versions: (state) =>
-      hasJoined(state) ? raft.versions(state) : (state as JoiningState).preSwitchVersions,
+      isPreSwitchDataApplied(state)
+        ? raft.versions(state)
+        : (state as SwitchedRaftState).preSwitchVersions,
     // Data from before the switch to Raft may not be committed yet. Report it as hinted-handoff data until it is, so
     // that the metrics count it as pending.
     hintsFor: (state) =>
-      hasJoined(state)
+      isPreSwitchDataApplied(state)
         ? []
-        : (state as JoiningState).preSwitchVersions.map((version) => ({
+        : (state as SwitchedRaftState).preSwitchVersions.map((version) => ({
             owner: state.self,
             version,
           })),

@@ -10,9 +10,17 @@
  * For session guarantees, each reply carries its log position, and the client sends the highest
  * position that it has seen with its next read.
  */
-import { isBefore } from '../../model.ts';
-import type { LogPosition, Micros, Out, Protocol, ReplicaId, Reply, Request } from '../../model.ts';
-import { delegateOut } from '../delegate-out.ts';
+import { isLogPositionBefore } from '../../model.ts';
+import type {
+  LogPosition,
+  Micros,
+  StepEffects,
+  Protocol,
+  ReplicaId,
+  Reply,
+  Request,
+} from '../../model.ts';
+import { delegateEffects } from '../delegate-out.ts';
 import { termAt } from './log.ts';
 import { isSoleVoter } from './membership.ts';
 import type { FreshnessMark, RaftMessage } from './messages.ts';
@@ -48,14 +56,14 @@ const UNHEARD: FollowerClock = {
   mark: null,
 };
 
-export const statesAge = ({ reportsStaleness, maxAge }: ReadSettings): boolean =>
+export const tracksReadStaleness = ({ reportsStaleness, maxAge }: ReadSettings): boolean =>
   reportsStaleness === true || maxAge !== undefined;
 
 /**
  * Returns an upper bound on the staleness of the replica's data, or Infinity if no bound is known
  * yet.
  */
-export const ageOf = (state: object, now: Micros): Micros =>
+export const stalenessBoundOf = (state: object, now: Micros): Micros =>
   leadsAlone(state as AgedState) ? 0 : Math.max(0, now - (state as AgedState).upToDateAsOf);
 
 const positionOf = ({ epoch, lastApplied }: RaftState): LogPosition => [epoch, lastApplied];
@@ -113,18 +121,19 @@ export function createLocalReadsRaft(
   settings: ReadSettings,
 ): Protocol<RaftTypes> {
   const { maxAge = Infinity, session = false, whenStale = 'forward' } = settings;
-  const isAged = statesAge(settings);
+  const isAged = tracksReadStaleness(settings);
 
   const isRecent = (state: AgedState, { after }: Request, now: Micros): boolean =>
-    ageOf(state, now) <= maxAge && !(after && isBefore(positionOf(state), after));
+    stalenessBoundOf(state, now) <= maxAge &&
+    !(after && isLogPositionBefore(positionOf(state), after));
 
   /** Wraps `out` to add staleness information to replies and messages, such as the data's `age` on a read. */
   function effects(
     state: AgedState,
     now: Micros,
     age: Micros,
-    out: Out<RaftTypes>,
-  ): Out<RaftTypes> {
+    out: StepEffects<RaftTypes>,
+  ): StepEffects<RaftTypes> {
     const completed = (reply: Reply): Reply => {
       // Leave refusals and replies relayed from another replica unchanged.
       if (reply.answeredBy[0] !== state.self) return reply;
@@ -143,7 +152,7 @@ export function createLocalReadsRaft(
       return mark ? { ...message, mark } : message;
     };
     return {
-      ...delegateOut(out),
+      ...delegateEffects(out),
       send: (to, message) => out.send(to, outgoing(to, message)),
       respond: (id, reply) => out.respond(id, completed(reply)),
     };
@@ -164,7 +173,12 @@ export function createLocalReadsRaft(
       if (input.kind === 'invoke' && input.request.op.f === 'read' && !input.request.linearizable) {
         const { request } = input;
         if (isRecent(state, request, now))
-          return raft.step(state, input, config, effects(state, now, ageOf(state, now), out));
+          return raft.step(
+            state,
+            input,
+            config,
+            effects(state, now, stalenessBoundOf(state, now), out),
+          );
         // This replica is too stale for the read, so refuse it or forward it to the leader. Never forward if the client
         // has seen a later forced failover than this replica has: the request would go to a deposed leader.
         if (whenStale === 'refuse' || (request.after?.[0] ?? 0) > epoch) {

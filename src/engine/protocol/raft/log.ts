@@ -19,7 +19,7 @@ export type RaftEntry =
   | { readonly term: number; readonly kind: 'no-op' }
   | { readonly term: number; readonly kind: 'command'; readonly request: Request };
 
-export interface Log {
+export interface RaftLog {
   /** The entries from index `first` on. Shared with clones, so ignore any entries past `length`. */
   entries: RaftEntry[];
   first: number;
@@ -29,16 +29,16 @@ export interface Log {
 
 const NO_ENTRIES: readonly RaftEntry[] = [];
 
-export const createLog = (first = 0): Log => ({ entries: [], first, length: first });
-export const cloneLog = (log: Log): Log => ({ ...log });
-export const lastIndex = (log: Log): number => log.length - 1;
+export const createLog = (first = 0): RaftLog => ({ entries: [], first, length: first });
+export const cloneLog = (log: RaftLog): RaftLog => ({ ...log });
+export const lastIndex = (log: RaftLog): number => log.length - 1;
 
-export function entryAt(log: Log, index: number): RaftEntry | undefined {
+export function entryAt(log: RaftLog, index: number): RaftEntry | undefined {
   return index < log.length ? log.entries[index - log.first] : undefined;
 }
 
 /** Returns the term of the entry at `index`, or -1 if the log has no such entry. */
-export function termAt(log: Log, index: number): number {
+export function termAt(log: RaftLog, index: number): number {
   return entryAt(log, index)?.term ?? -1;
 }
 
@@ -46,11 +46,11 @@ export function termAt(log: Log, index: number): number {
  * Returns true if the log has an entry with this index and term. Compacted entries are committed,
  * so they always match.
  */
-export function agrees(log: Log, index: number, term: number): boolean {
+export function matchesLogAt(log: RaftLog, index: number, term: number): boolean {
   return index < log.first || termAt(log, index) === term;
 }
 
-export function appendEntry(log: Log, entry: RaftEntry): void {
+export function appendEntry(log: RaftLog, entry: RaftEntry): void {
   const retained = log.length - log.first;
   // Copy the shared `entries` array if a clone has appended to it or this log was truncated.
   if (log.entries.length !== retained) log.entries = log.entries.slice(0, retained);
@@ -58,11 +58,11 @@ export function appendEntry(log: Log, entry: RaftEntry): void {
   log.length++;
 }
 
-export function truncateFrom(log: Log, index: number): void {
+export function truncateFrom(log: RaftLog, index: number): void {
   log.length = index;
 }
 
-export function entriesFrom(log: Log, from: number, limit = Infinity): readonly RaftEntry[] {
+export function entriesFrom(log: RaftLog, from: number, limit = Infinity): readonly RaftEntry[] {
   if (from >= log.length || limit <= 0) return NO_ENTRIES;
   return log.entries.slice(from - log.first, Math.min(log.length, from + limit) - log.first);
 }
@@ -71,14 +71,14 @@ export function entriesFrom(log: Log, from: number, limit = Infinity): readonly 
  * Returns the first index that has the same term as the entry at `index`. A follower sends it to
  * the leader as a conflict hint (§5.3).
  */
-export function firstOfTerm(log: Log, index: number): number {
+export function firstIndexOfTerm(log: RaftLog, index: number): number {
   const term = termAt(log, index);
   let first = index;
   while (termAt(log, first - 1) === term) first--;
   return first;
 }
 
-export function lastOfTerm(log: Log, index: number, term: number): number {
+export function lastIndexOfTerm(log: RaftLog, index: number, term: number): number {
   let last = Math.min(index, lastIndex(log));
   // Search backwards. Terms never decrease along a log, so the search can stop at `term` or below.
   while (termAt(log, last) > term) last--;

@@ -6,8 +6,8 @@
 import type { ReplicaId } from '../../model.ts';
 import { entryAt, lastIndex, termAt } from './log.ts';
 import type { RaftEntry } from './log.ts';
-import type { Configuration } from './messages.ts';
-import { advanceCommit, appendToLog, confirmRounds, replicate } from './replicate.ts';
+import type { VoterConfiguration } from './messages.ts';
+import { advanceCommit, appendToLog, confirmHeartbeatRounds, replicate } from './replicate.ts';
 import { stepDown } from './roles.ts';
 import type { RaftContext, LeaderState, RaftState } from './state.ts';
 
@@ -20,9 +20,9 @@ type Configured = Extract<RaftEntry, { kind: 'configuration' }>;
 const configurationOf = (
   { members, next, order = 0 }: Configured,
   index: number,
-): Configuration => ({ index, groups: next ? [members, next] : [members], order });
+): VoterConfiguration => ({ index, groups: next ? [members, next] : [members], order });
 
-export function configurationAt({ log, settled }: RaftState, index: number): Configuration {
+export function configurationAt({ log, settled }: RaftState, index: number): VoterConfiguration {
   for (let at = index; at > Math.max(settled.index, log.first); at--) {
     const entry = entryAt(log, at);
     if (entry?.kind === 'configuration') return configurationOf(entry, at);
@@ -31,7 +31,7 @@ export function configurationAt({ log, settled }: RaftState, index: number): Con
 }
 
 /** Recomputes the voter configuration after the log was appended to or truncated at index `from`. */
-export function onStored(state: RaftState, from: number): void {
+export function refreshConfiguration(state: RaftState, from: number): void {
   const { log, configuration } = state;
   if (configuration.index >= from) state.configuration = configurationAt(state, lastIndex(log));
   for (let at = Math.max(from, log.first); at <= lastIndex(log); at++) {
@@ -43,7 +43,7 @@ export function onStored(state: RaftState, from: number): void {
 export const isSameSet = (a: Members, b: Members): boolean =>
   a.length === b.length && a.every((id) => b.includes(id));
 
-export const isNear = ({ commitIndex }: RaftState, lead: LeaderState, id: ReplicaId): boolean =>
+export const isCaughtUp = ({ commitIndex }: RaftState, lead: LeaderState, id: ReplicaId): boolean =>
   lead.progress[id]!.match + MAX_LEARNER_LAG >= commitIndex;
 
 /**
@@ -70,7 +70,7 @@ export function isSoleVoter({ configuration, self }: RaftState): boolean {
 export function confirmAsSoleVoter(state: RaftState, context: RaftContext): void {
   const { members, role: lead } = state;
   if (lead.kind !== 'leader' || members.length === 1 || !isSoleVoter(state)) return;
-  confirmRounds(state, lead, context);
+  confirmHeartbeatRounds(state, lead, context);
 }
 
 function append(
@@ -80,7 +80,7 @@ function append(
   change: Pick<Configured, 'members' | 'next' | 'order'>,
 ): void {
   appendToLog(state, lead, context, { term: state.term, kind: 'configuration', ...change });
-  onStored(state, lastIndex(state.log));
+  refreshConfiguration(state, lastIndex(state.log));
   replicate(state, lead, context);
   advanceCommit(state, lead, context);
 }
@@ -88,7 +88,7 @@ function append(
 /**
  * On the leader, takes the next step towards the requested set of voters, if a step is allowed now.
  */
-export function changeMembers(state: RaftState, context: RaftContext): void {
+export function advanceMembershipChange(state: RaftState, context: RaftContext): void {
   const { configuration, commitIndex, role: lead, self, wanted } = state;
   const { bug, membership } = context.config;
   // Allow only one uncommitted change at a time (dissertation 4.1).
@@ -112,7 +112,7 @@ export function changeMembers(state: RaftState, context: RaftContext): void {
   // without this.
   const ownTerm = termAt(state.log, commitIndex) === state.term;
   if (!ownTerm && bug !== 'membership-before-own-term-commit') return;
-  if (!wanted.members.every((id) => members.includes(id) || isNear(state, lead, id))) return;
+  if (!wanted.members.every((id) => members.includes(id) || isCaughtUp(state, lead, id))) return;
   if (bug === 'direct-switch') append(state, lead, context, wanted);
   else if (membership === 'joint') {
     append(state, lead, context, { members, next: wanted.members, order: wanted.order });

@@ -5,10 +5,10 @@
  * sent stay valid.
  */
 import { compareVersions } from '../../causality/stamp.ts';
-import { NO_HISTORY, joinVectors } from '../../causality/version-vector.ts';
-import type { KindOf } from '../../datatypes/record.ts';
-import { allWallets } from '../../datatypes/wallet/record.ts';
-import { INITIAL } from '../../model.ts';
+import { EMPTY_VERSION_VECTOR, joinVectors } from '../../causality/version-vector.ts';
+import type { DataKindLookup } from '../../datatypes/record.ts';
+import { walletKindForEveryKey } from '../../datatypes/wallet/record.ts';
+import { INITIAL_VERSION_ID } from '../../model.ts';
 import type {
   Content,
   HeldVersion,
@@ -21,7 +21,7 @@ import type {
   VersionId,
 } from '../../model.ts';
 import type { StateMachine } from '../state-machine/types.ts';
-import { majority } from './state.ts';
+import { majoritySizeOf } from './state.ts';
 
 /**
  * A log command for a switch to Raft. `merge` is either one replica's data from before the switch, or 'open', the
@@ -31,7 +31,7 @@ export interface MergeRequest extends Request {
   readonly merge: { readonly from: ReplicaId; readonly versions: readonly HeldVersion[] } | 'open';
 }
 
-export interface Merging {
+export interface MergingMachineState {
   readonly inner: object;
   /** The replicas that have submitted the data they held before the switch to Raft. */
   submittedBy: readonly ReplicaId[];
@@ -40,12 +40,12 @@ export interface Merging {
   readonly merged: Map<Key, HeldVersion>;
 }
 
-interface Snapshot extends Omit<Merging, 'inner' | 'merged'> {
+interface Snapshot extends Omit<MergingMachineState, 'inner' | 'merged'> {
   readonly inner: unknown;
   readonly merged: readonly (readonly [Key, HeldVersion])[];
 }
 
-export const isMerge = (request: Request): request is MergeRequest => 'merge' in request;
+export const isMergeRequest = (request: Request): request is MergeRequest => 'merge' in request;
 
 /**
  * Returns true if `a` wins over `b` under last-write-wins, the rule that the service used before it
@@ -57,19 +57,19 @@ const newer = (a: HeldVersion, b: HeldVersion): boolean => compareVersions(a, b)
  * Wraps a state machine so that it inherits the replicas' data after a switch to Raft. It serves no operations until a
  * majority of `voters` have submitted their data.
  */
-export function createMerging<S extends object>(
+export function createMergingStateMachine<S extends object>(
   machine: StateMachine<S>,
   voters: readonly ReplicaId[],
-  kindOf: KindOf = allWallets,
-): StateMachine<Merging> {
-  const innerOf = ({ inner }: Merging): S => inner as S;
-  const need = majority(voters);
+  kindOf: DataKindLookup = walletKindForEveryKey,
+): StateMachine<MergingMachineState> {
+  const innerOf = ({ inner }: MergingMachineState): S => inner as S;
+  const need = majoritySizeOf(voters);
 
-  const valueOf = (state: Merging, key: Key): Value =>
+  const valueOf = (state: MergingMachineState, key: Key): Value =>
     machine.read(innerOf(state), { f: 'read', key }).seen!;
 
   const take = (
-    state: Merging,
+    state: MergingMachineState,
     version: HeldVersion,
     request: Request,
     index: number,
@@ -78,7 +78,7 @@ export function createMerging<S extends object>(
     const { key, value } = version;
     const current = valueOf(state, key);
     const merged = state.merged.get(key);
-    const written = current.id !== INITIAL && current.id !== merged?.value.id;
+    const written = current.id !== INITIAL_VERSION_ID && current.id !== merged?.value.id;
     const put = (id: VersionId, content: Content): void => {
       const op: Operation = { f: 'write', key, ...content };
       machine.apply(innerOf(state), { id, client: request.client, op }, index, term);
@@ -86,7 +86,10 @@ export function createMerging<S extends object>(
     const { join } = kindOf(key);
     if (join) {
       put(written ? current.id : value.id, join(current, value));
-      const known = joinVectors(merged?.merged ?? NO_HISTORY, version.merged ?? NO_HISTORY);
+      const known = joinVectors(
+        merged?.merged ?? EMPTY_VERSION_VECTOR,
+        version.merged ?? EMPTY_VERSION_VECTOR,
+      );
       state.merged.set(key, { ...version, merged: known });
       return;
     }
@@ -100,7 +103,7 @@ export function createMerging<S extends object>(
    * Builds the refusal for a request that arrives after a switch to Raft but before the voters' old data is merged. It
    * reports how many voters have sent their data.
    */
-  const refusal = ({ submittedBy }: Merging): Reply => {
+  const refusal = ({ submittedBy }: MergingMachineState): Reply => {
     const have = voters.filter((id) => submittedBy.includes(id)).length;
     const gathered = { have, of: voters.length, need };
     return { outcome: 'failed', why: 'no-leader', answeredBy: [], gathered };
@@ -114,7 +117,7 @@ export function createMerging<S extends object>(
       merged: new Map(),
     }),
     apply(state, request, index, term) {
-      if (!isMerge(request)) {
+      if (!isMergeRequest(request)) {
         return state.isOpen ? machine.apply(innerOf(state), request, index, term) : refusal(state);
       }
       const { merge } = request;

@@ -6,7 +6,7 @@ import type {
   Reply,
   Request,
   VersionId,
-  Why,
+  OutcomeReason,
 } from '../../model.ts';
 import type { RaftEntry } from './log.ts';
 
@@ -20,7 +20,7 @@ export interface RaftSession {
  * The set of voting replicas. A decision needs a majority of every group. There is normally one
  * group, and there are two during joint consensus (§6).
  */
-export interface Configuration {
+export interface VoterConfiguration {
   /** Log index of the configuration entry. */
   readonly index: number;
   readonly groups: readonly (readonly ReplicaId[])[];
@@ -37,11 +37,11 @@ export interface MembershipRequest {
 }
 
 /** The state after applying all entries up to `index` (§7, dissertation 5). */
-export interface Snapshot {
+export interface RaftSnapshot {
   readonly index: number;
   /** The entry at `index`, needed for the consistency check of the next append. */
   readonly last: RaftEntry;
-  readonly configuration: Configuration;
+  readonly configuration: VoterConfiguration;
   readonly machine: unknown;
   readonly sessions: readonly (readonly [ClientId, RaftSession])[];
   readonly epoch: number;
@@ -55,7 +55,7 @@ export interface Snapshot {
    * chunks like `operations`. It is recorded because after a forced takeover, another branch of the
    * log may accept the same operation.
    */
-  readonly rejected: Snapshot['operations'] | undefined;
+  readonly rejected: RaftSnapshot['operations'] | undefined;
 }
 
 /** Certifies that the log up to `index` has every write acknowledged before `time` (on the receiver's clock). */
@@ -141,7 +141,7 @@ type RaftPayload =
       readonly kind: 'install-snapshot';
       readonly term: number;
       readonly round: number;
-      readonly snapshot: Snapshot;
+      readonly snapshot: RaftSnapshot;
       readonly ids: readonly VersionId[];
       /** Set after a forced failover, to make the receiver discard its log and adopt this snapshot. */
       readonly invitation?: true;
@@ -161,7 +161,7 @@ type RaftPayload =
  * A record in a Raft replica's journal. As §5.1 requires, currentTerm, votedFor and the log are on
  * disk before any reply is sent.
  */
-export type RaftRecord =
+export type RaftJournalRecord =
   | { readonly kind: 'vote'; readonly term: number; readonly votedFor: ReplicaId | null }
   | { readonly kind: 'entries'; readonly from: number; readonly entries: readonly RaftEntry[] }
   | { readonly kind: 'truncated'; readonly from: number }
@@ -170,7 +170,7 @@ export type RaftRecord =
       readonly kind: 'snapshot';
       readonly term: number;
       readonly votedFor: ReplicaId | null;
-      readonly snapshot: Snapshot;
+      readonly snapshot: RaftSnapshot;
       /** Index of the first retained entry; at most `snapshot.index`. */
       readonly first: number;
       readonly entries: readonly RaftEntry[];
@@ -249,7 +249,7 @@ export type RaftNote =
       readonly of: number;
       readonly need: number;
     }
-  | { readonly kind: 'refused'; readonly id: OperationId; readonly why: Why }
+  | { readonly kind: 'refused'; readonly id: OperationId; readonly why: OutcomeReason }
   | { readonly kind: 'duplicate-answered'; readonly id: OperationId };
 
 /** Common fields of events about a call to another service. `id` is the client operation behind the call. */
@@ -270,4 +270,4 @@ export type CallNote =
     };
 
 /** A heartbeat round's id: the leader's clock time when the round began. */
-export type Round = Micros;
+export type HeartbeatRound = Micros;

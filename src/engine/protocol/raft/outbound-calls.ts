@@ -3,13 +3,19 @@
  * gets an answer.
  */
 
-import type { Call, Returned } from '../../datatypes/record.ts';
-import { CALLERS, clientOf, operationId, ordinalOf, parentOperation } from '../../model.ts';
-import type { Key, Micros, OperationId, Out, Request, Why } from '../../model.ts';
+import type { ServiceCall, CallResult } from '../../datatypes/record.ts';
+import {
+  FIRST_SERVICE_CLIENT_ID,
+  clientOf,
+  operationId,
+  ordinalOf,
+  parentOperation,
+} from '../../model.ts';
+import type { Key, Micros, OperationId, StepEffects, Request, OutcomeReason } from '../../model.ts';
 import type { RaftTypes } from './state.ts';
 
 export interface OutboundCall {
-  readonly call: Call;
+  readonly call: ServiceCall;
   /** The key that stores the pending request for which this call is made. */
   readonly requestKey: Key;
   readonly startedAt: Micros;
@@ -34,9 +40,9 @@ export type OutboundCalls = Map<OperationId, OutboundCall>;
  * retry loop when all replicas refuse.
  */
 const RETRY_AFTER_REFUSAL: Micros = 100_000;
-const ANSWERS: readonly Returned[] = ['yes', 'no', 'silent'];
+const ANSWERS: readonly CallResult[] = ['yes', 'no', 'silent'];
 
-const pauseOf = ({ pauses }: Call, place: number): Micros =>
+const pauseOf = ({ pauses }: ServiceCall, place: number): Micros =>
   pauses[Math.min(place, pauses.length - 1)]!;
 
 const hasTimedOut = ({ call, startedAt, isTimeoutRecorded }: OutboundCall, now: Micros): boolean =>
@@ -47,7 +53,7 @@ const dueAt = ({ call, startedAt, nextAttemptAt, isTimeoutRecorded }: OutboundCa
     ? nextAttemptAt
     : Math.min(nextAttemptAt, startedAt + call.patience);
 
-export const callNoteFields = ({ id, service, change }: Call) => ({
+export const callNoteFields = ({ id, service, change }: ServiceCall) => ({
   id: parentOperation(id),
   call: id,
   callee: service,
@@ -58,7 +64,7 @@ function sendCall(
   outboundCalls: OutboundCalls,
   outbound: OutboundCall,
   now: Micros,
-  out: Out<RaftTypes>,
+  out: StepEffects<RaftTypes>,
 ): void {
   const { call, attempts, backoffIndex, term } = outbound;
   const { id, service, key, change } = call;
@@ -78,13 +84,13 @@ function sendCall(
  * Makes the tracked calls for `requestKey` match `calls`, the calls that the key's replicated state
  * now waits for. New calls are started, and calls that are no longer needed are dropped.
  */
-export function syncCalls(
+export function reconcileOutboundCalls(
   outboundCalls: OutboundCalls,
   requestKey: Key,
-  calls: readonly Call[],
+  calls: readonly ServiceCall[],
   term: number,
   now: Micros,
-  out: Out<RaftTypes>,
+  out: StepEffects<RaftTypes>,
 ): void {
   const before = new Map<OperationId, OutboundCall>();
   for (const outbound of outboundCalls.values())
@@ -129,7 +135,7 @@ export function syncCalls(
 export function retryDueCalls(
   outboundCalls: OutboundCalls,
   now: Micros,
-  out: Out<RaftTypes>,
+  out: StepEffects<RaftTypes>,
 ): readonly OutboundCall[] {
   for (const outbound of outboundCalls.values())
     if (outbound.nextAttemptAt <= now) sendCall(outboundCalls, outbound, now, out);
@@ -153,7 +159,11 @@ export function retryCallSoon(
   });
 }
 
-export function armCallTimer(outboundCalls: OutboundCalls, now: Micros, out: Out<RaftTypes>): void {
+export function scheduleCallTimer(
+  outboundCalls: OutboundCalls,
+  now: Micros,
+  out: StepEffects<RaftTypes>,
+): void {
   let next = Infinity;
   for (const outbound of outboundCalls.values()) next = Math.min(next, dueAt(outbound));
   const wait = Math.max(1, next - now);
@@ -164,10 +174,10 @@ export function armCallTimer(outboundCalls: OutboundCalls, now: Micros, out: Out
 /** Builds the log command that records the result of a call to another service. `requestKey` is the key to update. */
 export function callResultCommand(
   { call, requestKey }: OutboundCall,
-  answer: Returned,
-  why?: Why,
+  answer: CallResult,
+  why?: OutcomeReason,
 ): Request {
-  const client = clientOf(call.id) + CALLERS * (1 + ANSWERS.indexOf(answer));
+  const client = clientOf(call.id) + FIRST_SERVICE_CLIENT_ID * (1 + ANSWERS.indexOf(answer));
   const fields = { of: call.id, answer, ...(why === 'overload' && { why }) };
   const change = { kind: 'act', name: 'returned', fields } as const;
   const op = { f: 'update', key: requestKey, change } as const;

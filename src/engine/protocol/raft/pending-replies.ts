@@ -1,17 +1,17 @@
-import type { KindOf } from '../../datatypes/record.ts';
+import type { DataKindLookup } from '../../datatypes/record.ts';
 import type {
   Change,
   Input,
   Key,
   OperationId,
-  Out,
+  StepEffects,
   ReplicaId,
   Reply,
   Request,
   Value,
 } from '../../model.ts';
-import { delegateOut } from '../delegate-out.ts';
-import { isPending, recordedReply } from '../state-machine/idempotent.ts';
+import { delegateEffects } from '../delegate-out.ts';
+import { isPlaceholderReply, recordedReply } from '../state-machine/idempotent.ts';
 import type { RaftTypes } from './state.ts';
 
 export interface PendingReply {
@@ -38,18 +38,18 @@ export function clientRequestIn(
  * Wraps `out` so that the reply to a request that still waits for another service is not sent. The
  * request is added to `waiting` instead.
  */
-export function withholdingPending(
+export function withholdPendingReplies(
   waiting: Map<OperationId, PendingReply>,
   self: ReplicaId,
-  out: Out<RaftTypes>,
-): Out<RaftTypes> {
+  out: StepEffects<RaftTypes>,
+): StepEffects<RaftTypes> {
   const withholds = (origin: ReplicaId, id: OperationId, reply: Reply): boolean => {
-    if (!isPending(reply)) return false;
+    if (!isPlaceholderReply(reply)) return false;
     waiting.set(id, { ...reply.pending, origin });
     return true;
   };
   return {
-    ...delegateOut(out),
+    ...delegateEffects(out),
     send: (to, message) => {
       const isWithheld =
         message.kind === 'forward-reply' && withholds(to, message.id, message.reply);
@@ -65,13 +65,13 @@ export function withholdingPending(
  * Sends the replies to the requests in `waiting` whose outcome is now recorded in the value of
  * `key`.
  */
-export function replyToFinished(
+export function replyToFinishedRequests(
   waiting: Map<OperationId, PendingReply>,
   self: ReplicaId,
   key: Key,
   { data, is }: Value,
-  kindOf: KindOf,
-  out: Out<RaftTypes>,
+  kindOf: DataKindLookup,
+  out: StepEffects<RaftTypes>,
 ): void {
   const known: Reply = {
     outcome: 'ok',

@@ -1,10 +1,10 @@
 /** The minimum code needed to run Raft. Raft is the only protocol in the page's initial bundle. */
-import { replicasOn } from '../record.ts';
-import type { ProtocolSetup, RunningRecord } from '../record.ts';
-import { createRegisters, writerOf } from '../state-machine/register.ts';
+import { replicaIdsOnHosts } from '../record.ts';
+import type { ProtocolSetup, BasicProtocolRecord } from '../record.ts';
+import { createRegisterMachine, crdtAuthorIdBase } from '../state-machine/register.ts';
 import { inspectRaft } from './inspect.ts';
 import { createRaft } from './raft.ts';
-import { DRIFT_BOUND, raftConfig } from './settings.ts';
+import { DEFAULT_CLOCK_DRIFT_PPM, raftConfig } from './settings.ts';
 import type { RaftConfig } from './settings.ts';
 import type { RaftExtension } from './state.ts';
 import type { RaftScenarioSettings } from './settings-schema.ts';
@@ -14,7 +14,7 @@ export function resolveRaftConfig({
   settings,
 }: Pick<ProtocolSetup, 'hosts' | 'settings'>): RaftConfig {
   const { members, shipEvery, ...own } = settings as RaftScenarioSettings;
-  const voters = members && { voters: replicasOn(hosts, members) };
+  const voters = members && { voters: replicaIdsOnHosts(hosts, members) };
   const config = raftConfig([...hosts.keys()], { ...own, ...voters });
   if (!shipEvery) return config;
   const intervals = new Map(Object.entries(shipEvery));
@@ -30,14 +30,14 @@ const identicalConfigs = (setup: ProtocolSetup): readonly RaftConfig[] => {
  * Describes how the engine creates and inspects Raft replicas. Without an `extension`, they support neither snapshots
  * nor membership changes.
  */
-export const runningRaft = (
+export const createBasicRaftRecord = (
   extension: RaftExtension | null,
   replicaConfigs = identicalConfigs,
-): RunningRecord => ({
+): BasicProtocolRecord => ({
   name: 'raft',
   build: (setup) => ({
     protocol: createRaft(
-      createRegisters(setup.initial, setup.kindOf, writerOf(setup.hosts.length, 0)),
+      createRegisterMachine(setup.initial, setup.kindOf, crdtAuthorIdBase(setup.hosts.length, 0)),
       extension,
     ),
     configs: replicaConfigs(setup),
@@ -47,5 +47,6 @@ export const runningRaft = (
   inside: (state) => inspectRaft(state as Parameters<typeof inspectRaft>[0]),
   owners: ({ hosts }) => [...hosts.keys()],
   deciders: (setup) => resolveRaftConfig(setup).voters,
-  driftBound: ({ settings }) => (settings as RaftScenarioSettings).driftBound ?? DRIFT_BOUND,
+  driftBound: ({ settings }) =>
+    (settings as RaftScenarioSettings).driftBound ?? DEFAULT_CLOCK_DRIFT_PPM,
 });

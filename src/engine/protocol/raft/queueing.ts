@@ -6,13 +6,13 @@ import type {
   ClientId,
   Micros,
   OperationId,
-  Out,
+  StepEffects,
   Protocol,
   ReplicaId,
   Reply,
   Request,
 } from '../../model.ts';
-import { delegateOut } from '../delegate-out.ts';
+import { delegateEffects } from '../delegate-out.ts';
 import type { RaftState, RaftTypes } from './state.ts';
 
 interface PendingRequest {
@@ -33,7 +33,11 @@ interface QueueingState extends RaftState {
   readonly pendingRequests: Map<OperationId, PendingRequest>;
 }
 
-function armTimer({ pendingRequests }: QueueingState, now: Micros, out: Out<RaftTypes>): void {
+function armTimer(
+  { pendingRequests }: QueueingState,
+  now: Micros,
+  out: StepEffects<RaftTypes>,
+): void {
   let next = Infinity;
   for (const { deadline, lastRefusal } of pendingRequests.values())
     if (lastRefusal) next = Math.min(next, deadline);
@@ -42,11 +46,15 @@ function armTimer({ pendingRequests }: QueueingState, now: Micros, out: Out<Raft
 }
 
 /** Wraps `out` so that a request that Raft would refuse for lack of a leader is queued until its deadline instead. */
-function queueing(state: QueueingState, now: Micros, out: Out<RaftTypes>): Out<RaftTypes> {
+function queueing(
+  state: QueueingState,
+  now: Micros,
+  out: StepEffects<RaftTypes>,
+): StepEffects<RaftTypes> {
   const hasTime = (id: OperationId): boolean =>
     now < (state.pendingRequests.get(id)?.deadline ?? now);
   return {
-    ...delegateOut(out),
+    ...delegateEffects(out),
     note: (note) => {
       if (note.kind !== 'refused' || !hasTime(note.id)) out.note(note);
     },
@@ -67,7 +75,7 @@ function queueing(state: QueueingState, now: Micros, out: Out<RaftTypes>): Out<R
   };
 }
 
-function expire(state: QueueingState, now: Micros, out: Out<RaftTypes>): void {
+function expire(state: QueueingState, now: Micros, out: StepEffects<RaftTypes>): void {
   for (const [id, { deadline, lastRefusal }] of state.pendingRequests) {
     if (!lastRefusal || now < deadline) continue;
     state.pendingRequests.delete(id);

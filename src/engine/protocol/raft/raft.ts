@@ -9,9 +9,9 @@
  * compaction (§7), membership changes (§6) and follower reads are added by extension.ts, so that
  * the page can load them later.
  */
-import type { Input, Protocol, ReplicaFacts, ReplicaId } from '../../model.ts';
+import type { Input, Protocol, ReplicaStatusFacts, ReplicaId } from '../../model.ts';
 import type { StateMachine } from '../state-machine/types.ts';
-import { onAppendEntries, onAppendEntriesReply, onSynced } from './append-entries.ts';
+import { onAppendEntries, onAppendEntriesReply, onLogSynced } from './append-entries.ts';
 import { raftAssertions } from './assertions.ts';
 import {
   onElectionTimeout,
@@ -22,20 +22,26 @@ import {
   onRequestVoteReply,
 } from './election.ts';
 import { appendEntry, createLog, entryAt, lastIndex, truncateFrom } from './log.ts';
-import type { RaftMessage, RaftRecord, Snapshot } from './messages.ts';
-import { admit, onForward, onForwardReply, onGatherTimeout, onNotLeader } from './requests.ts';
+import type { RaftMessage, RaftJournalRecord, RaftSnapshot } from './messages.ts';
+import {
+  handleClientRequest,
+  onForward,
+  onForwardReply,
+  onLeaderSearchTimeout,
+  onNotLeader,
+} from './requests.ts';
 import { resetElectionTimer, resumeElectionTimer } from './roles.ts';
 import type { RaftConfig } from './settings.ts';
-import { FOLLOWER, cloneState, nextOrder } from './state.ts';
+import { FOLLOWER, cloneRaftState, nextMembershipRequestNumber } from './state.ts';
 import type { RaftContext, RaftExtension, RaftState, RaftTypes } from './state.ts';
 import {
-  bytes,
-  carries,
+  messageSizeInBytes,
+  carriedVersionIds,
   messageClass,
-  numbers,
-  once,
-  refusal,
-  serves,
+  numericFieldsOf,
+  mustNotBeDuplicated,
+  overloadReplyTo,
+  servedOperationId,
   serviceMicros,
 } from './wire.ts';
 import { clientOf } from '../../model.ts';
@@ -90,13 +96,16 @@ function onInput(state: RaftState, input: Input<RaftTypes>, context: RaftContext
     case 'deliver':
       return onDeliver(state, context, input.from, input.message);
     case 'invoke':
-      return admit(state, context, input.request);
+      return handleClientRequest(state, context, input.request);
     case 'configure':
       if (!context.extension) throw new Error('members change with the whole engine only');
-      state.wanted = { members: input.members, order: input.order ?? nextOrder(state) };
+      state.wanted = {
+        members: input.members,
+        order: input.order ?? nextMembershipRequestNumber(state),
+      };
       return;
     case 'synced':
-      return onSynced(state, context, input.record);
+      return onLogSynced(state, context, input.record);
     case 'takeover':
     case 'transfer':
       throw new Error('leaders are replaced with the whole engine only');
@@ -106,7 +115,7 @@ function onInput(state: RaftState, input: Input<RaftTypes>, context: RaftContext
     case 'timeout':
       if (input.timer === 'election') onElectionTimeout(state, context);
       else if (input.timer === 'heartbeat') onHeartbeatTimeout(state, context);
-      else onGatherTimeout(state, context);
+      else onLeaderSearchTimeout(state, context);
   }
 }
 
@@ -114,14 +123,14 @@ function onInput(state: RaftState, input: Input<RaftTypes>, context: RaftContext
 function boot(
   self: ReplicaId,
   config: RaftConfig,
-  journal: readonly RaftRecord[],
+  journal: readonly RaftJournalRecord[],
   machine: StateMachine,
   extension: RaftExtension | null,
 ): RaftState {
   let log = createLog();
   let term = config.past?.term ?? 0;
   let votedFor = config.past?.votedFor ?? null;
-  let snapshot: Snapshot | null = null;
+  let snapshot: RaftSnapshot | null = null;
   for (const record of journal) {
     switch (record.kind) {
       case 'snapshot':
@@ -177,7 +186,7 @@ function boot(
   return state;
 }
 
-function facts(state: RaftState): ReplicaFacts {
+function facts(state: RaftState): ReplicaStatusFacts {
   const { kind } = state.role;
   return {
     role: kind === 'pre-candidate' ? 'candidate' : kind,
@@ -215,15 +224,15 @@ export function createRaft<S extends object>(
       extension?.afterStep(state, context);
       assertAfterStep?.();
     },
-    clone: (state) => cloneState(state, machine),
-    bytes,
+    clone: (state) => cloneRaftState(state, machine),
+    bytes: messageSizeInBytes,
     messageClass,
     serviceMicros,
-    refusal,
-    once,
-    carries,
-    serves,
-    numbers,
+    refusal: overloadReplyTo,
+    once: mustNotBeDuplicated,
+    carries: carriedVersionIds,
+    serves: servedOperationId,
+    numbers: numericFieldsOf,
     facts,
     log: ({ log }) => log,
     replyTo: ({ sessions }, id) => {

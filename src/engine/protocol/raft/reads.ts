@@ -12,8 +12,8 @@
  */
 import type { ReplicaId, Request } from '../../model.ts';
 import { termAt } from './log.ts';
-import { confirmRounds, startRound } from './replicate.ts';
-import { answer, ownReply } from './roles.ts';
+import { confirmHeartbeatRounds, startHeartbeatRound } from './replicate.ts';
+import { sendReplyToOrigin, markAnsweredBySelf } from './roles.ts';
 import type { RaftContext, LeaderState, PendingRead, RaftState } from './state.ts';
 
 function answerRead(
@@ -30,7 +30,7 @@ function answerRead(
     return;
   }
   const reply = context.machine.read(state.machine, op);
-  answer(state, context, origin, id, ownReply(state, reply));
+  sendReplyToOrigin(state, context, origin, id, markAnsweredBySelf(state, reply));
 }
 
 export function beginRead(
@@ -82,7 +82,7 @@ function assignReadIndex(state: RaftState, lead: LeaderState, context: RaftConte
   const { reads } = lead;
   const first = reads.findLastIndex(({ readIndex }) => readIndex >= 0) + 1;
   const leased = config.lease > 0 && now < lead.confirmed + config.lease;
-  if (!leased) startRound(state, lead, context, reads[first]!.request.id);
+  if (!leased) startHeartbeatRound(state, lead, context, reads[first]!.request.id);
   const round = leased ? lead.confirmed : lead.round;
   const kind = leased ? 'leased-read' : 'read-index';
   for (let at = first; at < reads.length; at++) {
@@ -90,5 +90,5 @@ function assignReadIndex(state: RaftState, lead: LeaderState, context: RaftConte
     out.note({ kind, id: request.id, index: state.commitIndex });
     reads[at] = { request, origin, readIndex: state.commitIndex, round };
   }
-  confirmRounds(state, lead, context);
+  confirmHeartbeatRounds(state, lead, context);
 }

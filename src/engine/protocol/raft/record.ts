@@ -1,27 +1,27 @@
-import { INITIAL } from '../../model.ts';
-import type { KindOf } from '../../datatypes/record.ts';
+import { INITIAL_VERSION_ID } from '../../model.ts';
+import type { DataKindLookup } from '../../datatypes/record.ts';
 import type { Micros, Protocol } from '../../model.ts';
 import type { BuiltProtocol, ProtocolSetup, ProtocolRecord } from '../record.ts';
-import { createRegisters, writerOf } from '../state-machine/register.ts';
+import { createRegisterMachine, crdtAuthorIdBase } from '../state-machine/register.ts';
 import { createIdempotentMachine } from '../state-machine/idempotent.ts';
 import { createBatchingRaft } from './batching.ts';
-import { awaitedBy, createCallingRaft } from './calling.ts';
-import { createLimitedRaft } from './capacity.ts';
+import { pendingCallsToService, createCallingRaft } from './calling.ts';
+import { createRateLimitedRaft } from './capacity.ts';
 import { raftExtension } from './extension.ts';
 import { exportVersions } from './handover.ts';
-import { createJoiningRaft, isJoining } from './joining.ts';
-import type { JoiningConfig } from './joining.ts';
-import { ageOf, createLocalReadsRaft, statesAge } from './local-reads.ts';
-import { createMerging } from './merging.ts';
+import { createRaftAfterSwitch, hasSwitchedToRaft } from './joining.ts';
+import type { SwitchedRaftConfig } from './joining.ts';
+import { stalenessBoundOf, createLocalReadsRaft, tracksReadStaleness } from './local-reads.ts';
+import { createMergingStateMachine } from './merging.ts';
 import { RAFT_MODES } from './modes.ts';
 import { RAFT_UPSTREAM_DEFAULTS } from './upstream-defaults.ts';
 import { resolveReplicaConfigs } from './initial-state.ts';
-import { resolveRaftConfig, runningRaft } from './plain.ts';
+import { resolveRaftConfig, createBasicRaftRecord } from './plain.ts';
 import { createQueueingRaft } from './queueing.ts';
 import { createRaft } from './raft.ts';
 import { createEagerCommitRaft } from './sole-voter.ts';
 import type { RaftState, RaftTypes } from './state.ts';
-import { checkRaft, raftSettingsSchema } from './settings-schema.ts';
+import { validateRaftSettings, raftSettingsSchema } from './settings-schema.ts';
 import type { RaftScenarioSettings } from './settings-schema.ts';
 
 /**
@@ -31,9 +31,9 @@ import type { RaftScenarioSettings } from './settings-schema.ts';
 const ELECTIONS = 8;
 
 const registersFor = ({ initial, kindOf, hosts }: ProtocolSetup, since: Micros) =>
-  createRegisters(initial, kindOf, writerOf(hosts.length, since));
+  createRegisterMachine(initial, kindOf, crdtAuthorIdBase(hosts.length, since));
 
-function withInjectedBug({ kindOf, settings }: ProtocolSetup): KindOf {
+function withInjectedBug({ kindOf, settings }: ProtocolSetup): DataKindLookup {
   const { bug } = settings as RaftScenarioSettings;
   if (bug === undefined) return kindOf;
   return (key) => {
@@ -43,7 +43,7 @@ function withInjectedBug({ kindOf, settings }: ProtocolSetup): KindOf {
   };
 }
 
-const plain = runningRaft(raftExtension, resolveReplicaConfigs);
+const plain = createBasicRaftRecord(raftExtension, resolveReplicaConfigs);
 
 function build(setup: ProtocolSetup): BuiltProtocol {
   const { initial } = setup;
@@ -54,7 +54,7 @@ function build(setup: ProtocolSetup): BuiltProtocol {
   const machine = createIdempotentMachine(registersFor({ ...setup, kindOf }, 0), kindOf);
   const { capacity, limits } = setup.settings as RaftScenarioSettings;
   const remembering = createRaft(machine, raftExtension);
-  const limited = capacity ? createLimitedRaft(remembering, kindOf, capacity) : remembering;
+  const limited = capacity ? createRateLimitedRaft(remembering, kindOf, capacity) : remembering;
   const protocol = kinds.some(({ calls, batches }) => calls ?? batches)
     ? createCallingRaft(limited, kindOf, limits)
     : limited;
@@ -69,15 +69,16 @@ const withQueue = (protocol: Protocol<RaftTypes>, setup: ProtocolSetup): Protoco
 
 function withLocalReads(protocol: Protocol<RaftTypes>, setup: ProtocolSetup): Protocol<RaftTypes> {
   const settings = setup.settings as RaftScenarioSettings;
-  const isNeeded = settings.reads === 'local' && (statesAge(settings) || settings.session);
+  const isNeeded =
+    settings.reads === 'local' && (tracksReadStaleness(settings) || settings.session);
   const inner = settings.eagerCommit ? createEagerCommitRaft(protocol) : protocol;
   return isNeeded ? createLocalReadsRaft(inner, settings) : inner;
 }
 
 function statedAge(setup: ProtocolSetup, state: object, steady: Micros): Micros | null | undefined {
   const settings = setup.settings as RaftScenarioSettings;
-  if (settings.reads !== 'local' || !statesAge(settings)) return undefined;
-  const age = ageOf(state, steady);
+  if (settings.reads !== 'local' || !tracksReadStaleness(settings)) return undefined;
+  const age = stalenessBoundOf(state, steady);
   if (age <= (settings.maxAge ?? Infinity)) return age < Infinity ? age : undefined;
   return settings.whenStale === 'refuse' || (state as RaftState).leader === null ? null : undefined;
 }
@@ -86,7 +87,7 @@ function statedAge(setup: ProtocolSetup, state: object, steady: Micros): Micros 
  * Describes Raft to the rest of the engine: its modes and settings, and how to build, inspect and
  * switch its replicas.
  */
-export const raft = {
+export const raftProtocolRecord = {
   ...plain,
   build: (setup) => {
     const built = build(setup);
@@ -95,12 +96,12 @@ export const raft = {
       protocol: withQueue(withLocalReads(built.protocol as Protocol<RaftTypes>, setup), setup),
     };
   },
-  awaited: awaitedBy,
+  awaited: pendingCallsToService,
   agreesBy: 'log',
   hasVoters: true,
   modes: RAFT_MODES,
   settings: raftSettingsSchema,
-  check: checkRaft,
+  check: validateRaftSettings,
   originals: RAFT_UPSTREAM_DEFAULTS,
   age: statedAge,
   readsAlone: (setup) => resolveRaftConfig(setup).reads === 'local',
@@ -110,16 +111,16 @@ export const raft = {
     return ELECTIONS * electionTimeoutMax + heartbeat + Math.max(0, ...shipEvery);
   },
   leave: ({ state }, setup) => {
-    const since = isJoining(state!) ? state.switchedAt : 0;
+    const since = hasSwitchedToRaft(state!) ? state.switchedAt : 0;
     const registers = registersFor(setup, since);
-    const machine = isJoining(state!)
-      ? createMerging(registers, resolveRaftConfig(setup).voters, setup.kindOf)
+    const machine = hasSwitchedToRaft(state!)
+      ? createMergingStateMachine(registers, resolveRaftConfig(setup).voters, setup.kindOf)
       : registers;
     return exportVersions(state as RaftState, machine, setup.kindOf);
   },
   enter: (setup, at) => {
     const config = resolveRaftConfig(setup);
-    const joiningRaft = createJoiningRaft(
+    const joiningRaft = createRaftAfterSwitch(
       registersFor(setup, at),
       config.voters,
       raftExtension,
@@ -130,9 +131,9 @@ export const raft = {
       again: null,
       from: (_, versions) => {
         const preSwitchVersions = versions.filter(
-          ({ key, value }) => value.id !== INITIAL || setup.kindOf(key).move,
+          ({ key, value }) => value.id !== INITIAL_VERSION_ID || setup.kindOf(key).move,
         );
-        const joining: JoiningConfig = { ...config, preSwitchVersions, switchedAt: at };
+        const joining: SwitchedRaftConfig = { ...config, preSwitchVersions, switchedAt: at };
         return { protocol, config: joining, syncInterval: 0, journal: [] };
       },
     };

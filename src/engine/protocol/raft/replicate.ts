@@ -7,12 +7,12 @@
 import type { OperationId, ReplicaId, Reply, Request } from '../../model.ts';
 import { appendEntry, entriesFrom, entryAt, lastIndex, termAt } from './log.ts';
 import type { RaftEntry } from './log.ts';
-import { answer, ownReply } from './roles.ts';
-import { majority } from './state.ts';
+import { sendReplyToOrigin, markAnsweredBySelf } from './roles.ts';
+import { majoritySizeOf } from './state.ts';
 import type { RaftContext, LeaderState, ReplicationProgress, RaftState } from './state.ts';
 import { majorityOf } from '../../quorum.ts';
 
-export function firstOperation(entries: readonly RaftEntry[]): OperationId {
+export function firstOperationIdIn(entries: readonly RaftEntry[]): OperationId {
   for (const entry of entries) if (entry.kind === 'command') return entry.request.id;
   return 0;
 }
@@ -25,7 +25,7 @@ const isStalled = ({ syncingSince }: LeaderState, { config, now }: RaftContext):
   config.diskStallsLeader && syncingSince !== null && now - syncingSince > config.heartbeat;
 
 /** Returns the highest log index that may be sent to a replica now. */
-export const sendable = ({ log }: RaftState, { pace }: ReplicationProgress): number =>
+export const highestSendableIndex = ({ log }: RaftState, { pace }: ReplicationProgress): number =>
   pace ? pace.upTo : lastIndex(log);
 
 export function sendAppend(
@@ -37,7 +37,7 @@ export function sendAppend(
 ): void {
   if (isStalled(lead, context)) return;
   const progress = lead.progress[to]!;
-  const due = sendable(state, progress) - progress.next + 1;
+  const due = highestSendableIndex(state, progress) - progress.next + 1;
   const isCompacted = progress.next <= state.log.first;
   if (isCompacted && (due > 0 || !progress.pace)) {
     context.extension?.sendSnapshot(state, lead, context, to);
@@ -58,7 +58,7 @@ export function sendAppend(
     entries,
     leaderCommit: state.commitIndex,
     round: lead.round,
-    serves: serves || firstOperation(entries),
+    serves: serves || firstOperationIdIn(entries),
   });
   if (!progress.probing) progress.next += entries.length;
 }
@@ -67,7 +67,7 @@ export function sendAppend(
  * Starts a heartbeat round. A majority's acknowledgement proves that this replica was still the leader when the round
  * began.
  */
-export function startRound(
+export function startHeartbeatRound(
   state: RaftState,
   lead: LeaderState,
   context: RaftContext,
@@ -144,7 +144,7 @@ function reachedIn(
   valueOf: (progress: ReplicationProgress) => number,
   known: number,
 ): number {
-  let need = majority(group);
+  let need = majoritySizeOf(group);
   if (config.bug === 'majority-of-reachable') {
     const reachable = countFrom(now - config.electionTimeoutMax, group, lead, ackedOf);
     need = majorityOf(reachable);
@@ -175,7 +175,11 @@ function countFrom(
 }
 
 /** Records the newest heartbeat round that a majority has acknowledged, and restarts the CheckQuorum timer. */
-export function confirmRounds(state: RaftState, lead: LeaderState, context: RaftContext): void {
+export function confirmHeartbeatRounds(
+  state: RaftState,
+  lead: LeaderState,
+  context: RaftContext,
+): void {
   const { config, now, out } = context;
   const round = reachedByMajority(state, lead, context, ackedOf, lead.confirmed);
   if (round <= lead.confirmed) return;
@@ -209,7 +213,7 @@ export function advanceCommit(state: RaftState, lead: LeaderState, context: Raft
  * Returns the reply for a duplicate request, or null if the request is new. Only each client's latest reply is stored,
  * so a duplicate of an older request gets the outcome `unknown`.
  */
-export function knownReply(
+export function replyForDuplicate(
   state: RaftState,
   { config, machine, out }: RaftContext,
   request: Request,
@@ -233,7 +237,7 @@ export function applyCommitted(state: RaftState, context: RaftContext): void {
     const entry = entryAt(state.log, index);
     if (entry?.kind !== 'command') continue;
     const { request } = entry;
-    let reply = knownReply(state, context, request);
+    let reply = replyForDuplicate(state, context, request);
     if (reply === null) {
       reply = context.machine.apply(state.machine, request, index, entry.term);
       if (!context.machine.deduplicates?.(request))
@@ -244,6 +248,6 @@ export function applyCommitted(state: RaftState, context: RaftContext): void {
     const origin = state.role.writes.get(request.id);
     if (origin === undefined) continue;
     state.role.writes.delete(request.id);
-    answer(state, context, origin, request.id, ownReply(state, reply));
+    sendReplyToOrigin(state, context, origin, request.id, markAnsweredBySelf(state, reply));
   }
 }

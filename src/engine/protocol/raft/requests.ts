@@ -6,20 +6,29 @@
 import type { OperationId, ReplicaId, Reply, Request } from '../../model.ts';
 import { lastIndex, termAt } from './log.ts';
 import { beginRead } from './reads.ts';
-import { advanceCommit, appendToLog, knownReply, replicate } from './replicate.ts';
-import { abandonForwarded, answer, loseLeader, ownReply } from './roles.ts';
-import { gathered } from './state.ts';
+import { advanceCommit, appendToLog, replyForDuplicate, replicate } from './replicate.ts';
+import {
+  abandonForwardedRequests,
+  sendReplyToOrigin,
+  forgetLeader,
+  markAnsweredBySelf,
+} from './roles.ts';
+import { tallyVoters } from './state.ts';
 import type { RaftContext, LeaderState, RaftState } from './state.ts';
 
-export const readsLocally = ({ config }: RaftContext, { op, linearizable }: Request): boolean =>
+export const isLocalRead = ({ config }: RaftContext, { op, linearizable }: Request): boolean =>
   config.reads === 'local' && op.f === 'read' && !linearizable;
 
-export function admit(state: RaftState, context: RaftContext, request: Request): void {
+export function handleClientRequest(
+  state: RaftState,
+  context: RaftContext,
+  request: Request,
+): void {
   const { leader, role } = state;
-  if (readsLocally(context, request)) {
+  if (isLocalRead(context, request)) {
     context.out.note({ kind: 'local-read', id: request.id, index: state.lastApplied });
     const reply = context.machine.read(state.machine, request.op);
-    context.out.respond(request.id, ownReply(state, reply));
+    context.out.respond(request.id, markAnsweredBySelf(state, reply));
   } else if (role.kind === 'leader') {
     serve(state, role, context, request, state.self);
   } else if (leader !== null) {
@@ -42,9 +51,9 @@ function serve(
     beginRead(state, lead, context, request, origin);
     return;
   }
-  const known = knownReply(state, context, request);
+  const known = replyForDuplicate(state, context, request);
   if (known) {
-    answer(state, context, origin, request.id, ownReply(state, known));
+    sendReplyToOrigin(state, context, origin, request.id, markAnsweredBySelf(state, known));
     return;
   }
   const appended = lead.writes.has(request.id);
@@ -88,11 +97,11 @@ function probePeers(state: RaftState, context: RaftContext, serves: OperationId)
   }
 }
 
-export const probeResult = (state: RaftState): NonNullable<Reply['gathered']> =>
-  gathered(state, (id) => state.asking.answers.has(id));
+export const countReachableVoters = (state: RaftState): NonNullable<Reply['gathered']> =>
+  tallyVoters(state, (id) => state.asking.answers.has(id));
 
 function noteGathering(state: RaftState, { out }: RaftContext): void {
-  out.note({ kind: 'gathering', ...probeResult(state) });
+  out.note({ kind: 'gathering', ...countReachableVoters(state) });
 }
 
 /**
@@ -111,7 +120,7 @@ export function onProbeReply(
 }
 
 /** Refuses requests that have waited too long for a leader. They were never forwarded, so they definitely failed. */
-export function onGatherTimeout(state: RaftState, { config, now, out }: RaftContext): void {
+export function onLeaderSearchTimeout(state: RaftState, { config, now, out }: RaftContext): void {
   let next = Infinity;
   for (const [id, { until }] of state.held) {
     if (until > now) {
@@ -124,7 +133,7 @@ export function onGatherTimeout(state: RaftState, { config, now, out }: RaftCont
       outcome: 'failed',
       why: 'no-leader',
       answeredBy: [],
-      gathered: probeResult(state),
+      gathered: countReachableVoters(state),
     });
   }
   const wait = Math.min(next - now, config.leaderSearchTimeout);
@@ -134,14 +143,14 @@ export function onGatherTimeout(state: RaftState, { config, now, out }: RaftCont
 /** Records which replica is the leader, and retries the requests that were waiting for a leader. */
 export function learnLeader(state: RaftState, context: RaftContext, leader: ReplicaId): void {
   if (state.leader === leader) return;
-  loseLeader(state, context);
-  abandonForwarded(state, context, leader);
+  forgetLeader(state, context);
+  abandonForwardedRequests(state, context, leader);
   state.leader = leader;
   if (state.held.size === 0) return;
   context.out.cancelTimer('gather');
   const held = [...state.held.values()];
   state.held.clear();
-  for (const { request } of held) admit(state, context, request);
+  for (const { request } of held) handleClientRequest(state, context, request);
 }
 
 export function onForward(
@@ -174,5 +183,5 @@ export function onNotLeader(
   if (pending?.to !== from) return;
   state.forwarded.delete(id);
   if (state.leader === from) state.leader = null;
-  admit(state, context, pending.request);
+  handleClientRequest(state, context, pending.request);
 }

@@ -1,6 +1,6 @@
 import type { Micros, OperationId, ReplicaId, Reply } from '../../model.ts';
 import type { RaftNote } from './messages.ts';
-import { FOLLOWER, gathered, persistVote } from './state.ts';
+import { FOLLOWER, tallyVoters, persistVote } from './state.ts';
 import type { RaftContext, LeaderState, RaftState } from './state.ts';
 
 type StepDownWhy = Extract<RaftNote, { kind: 'stepped-down' }>['why'];
@@ -8,7 +8,7 @@ type StepDownWhy = Extract<RaftNote, { kind: 'stepped-down' }>['why'];
 const NO_REPLICAS: readonly ReplicaId[] = [];
 
 /** Sends a reply to the client, or to `origin` if another replica forwarded the request. */
-export function answer(
+export function sendReplyToOrigin(
   state: RaftState,
   { out }: RaftContext,
   origin: ReplicaId,
@@ -23,7 +23,7 @@ export function answer(
  * Returns a copy of the reply that names this replica as the server. It uses `Object.assign`
  * because that keeps V8's object shapes stable, which a spread would not.
  */
-export const ownReply = ({ self }: RaftState, reply: Reply): Reply =>
+export const markAnsweredBySelf = ({ self }: RaftState, reply: Reply): Reply =>
   Object.assign({}, reply, { answeredBy: [self] });
 
 export function resetElectionTimer({ config, out }: RaftContext): void {
@@ -42,7 +42,7 @@ export function resumeElectionTimer({ config, out }: RaftContext, elapsed: Micro
  * Ends the requests that were forwarded to a replica that is no longer the leader. Reads fail. Writes end as `unknown`,
  * because the old leader may have appended them to its log.
  */
-export function abandonForwarded(
+export function abandonForwardedRequests(
   state: RaftState,
   { out }: RaftContext,
   leader: ReplicaId | null,
@@ -55,13 +55,13 @@ export function abandonForwarded(
   }
 }
 
-export function loseLeader(state: RaftState, context: RaftContext): void {
+export function forgetLeader(state: RaftState, context: RaftContext): void {
   if (state.leader === null) return;
   if (state.leader !== state.self) {
     context.out.note({ kind: 'lost-leader', leader: state.leader, term: state.term });
   }
   state.leader = null;
-  abandonForwarded(state, context, null);
+  abandonForwardedRequests(state, context, null);
 }
 
 /** Demotes the leader. Pending reads fail. Pending writes may yet commit, so their outcome is unknown. */
@@ -73,12 +73,12 @@ export function stepDown(
 ): void {
   const { out } = context;
   out.note({ kind: 'stepped-down', term: state.term, why });
-  const heard = gathered(
+  const heard = tallyVoters(
     state,
     (id) => id === state.self || lead.progress[id]!.acked > lead.confirmed,
   );
   for (const { request, origin } of lead.reads) {
-    answer(state, context, origin, request.id, {
+    sendReplyToOrigin(state, context, origin, request.id, {
       outcome: 'failed',
       why: 'stepped-down',
       answeredBy: NO_REPLICAS,
@@ -86,7 +86,7 @@ export function stepDown(
     });
   }
   for (const [id, origin] of lead.writes) {
-    answer(state, context, origin, id, {
+    sendReplyToOrigin(state, context, origin, id, {
       outcome: 'unknown',
       why: 'stepped-down',
       answeredBy: NO_REPLICAS,
@@ -105,7 +105,7 @@ export function stepDown(
 export function adoptTerm(state: RaftState, context: RaftContext, term: number): void {
   if (state.role.kind === 'leader') stepDown(state, state.role, context, 'higher-term');
   state.role = FOLLOWER;
-  loseLeader(state, context);
+  forgetLeader(state, context);
   state.term = term;
   state.votedFor = null;
   persistVote(state, context);

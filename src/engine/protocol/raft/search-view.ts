@@ -1,19 +1,19 @@
 import type { Micros } from '../../model.ts';
-import { ignored, unordered } from '../search-view.ts';
-import type { SearchView, ViewContext } from '../search-view.ts';
+import { ignoreFields, ignoreOrder } from '../search-view.ts';
+import type { SearchView, SearchViewContext } from '../search-view.ts';
 import { entriesFrom } from './log.ts';
-import type { Log } from './log.ts';
+import type { RaftLog } from './log.ts';
 
-const order = (time: Micros, context: ViewContext) => context.order(time);
-const era = (time: Micros, context: ViewContext) => context.era(time);
+const order = (time: Micros, context: SearchViewContext) => context.order(time);
+const era = (time: Micros, context: SearchViewContext) => context.era(time);
 
 /**
  * Defines which parts of a Raft replica's state the search for bugs compares, to recognize a state
  * that it has already explored.
  */
-export const raftView: SearchView = {
+export const raftSearchView: SearchView = {
   fields: {
-    ...ignored('answeredBy', 'gathered', 'newest'),
+    ...ignoreFields('answeredBy', 'gathered', 'newest'),
     // Heartbeat rounds and operators' requests use their time as an id, so only the order of these
     // times matters.
     round: order,
@@ -27,9 +27,9 @@ export const raftView: SearchView = {
       Object.entries(times).map(([replica, time]) => [replica, context.era(time)]),
     // Compare only this log's own entries. Clones share the array, so it may continue past the end
     // of this log.
-    log: (log: Log) => [log.first, entriesFrom(log, log.first)],
-    votes: unordered,
-    answers: unordered,
-    sessions: unordered,
+    log: (log: RaftLog) => [log.first, entriesFrom(log, log.first)],
+    votes: ignoreOrder,
+    answers: ignoreOrder,
+    sessions: ignoreOrder,
   },
 };

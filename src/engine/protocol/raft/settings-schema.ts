@@ -1,11 +1,23 @@
 import * as v from 'valibot';
-import { checkIds, fieldConflict, ordered, unknown } from '../../validation/checks.ts';
+import {
+  checkIds,
+  fieldConflict,
+  checkMinNotAboveMax,
+  unknownReference,
+} from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
-import { id, integer, listSchema, micros, timer, timerOrOff } from '../../validation/fields.ts';
-import { checkLatency, latency } from '../../validation/latency.ts';
+import {
+  idSchema,
+  integerInRange,
+  listSchema,
+  microsInRange,
+  timerSchema,
+  timerOrOffSchema,
+} from '../../validation/fields.ts';
+import { checkLatency, latencySchema } from '../../validation/latency.ts';
 import type { LatencySpec } from '../../validation/latency.ts';
 import { LIMITS } from '../../validation/limits.ts';
-import type { Same } from '../../validation/same-type.ts';
+import type { AreTypesIdentical } from '../../validation/same-type.ts';
 import type { Micros } from '../../model.ts';
 import type { ProtocolSetup } from '../record.ts';
 import { LEDGER_BUGS, RAFT_BUGS } from './bugs.ts';
@@ -110,47 +122,47 @@ interface RaftStart {
 }
 
 export const raftSettingsSchema = v.strictObject({
-  electionTimeoutMin: v.exactOptional(timer),
-  electionTimeoutMax: v.exactOptional(timer),
-  heartbeat: v.exactOptional(timer),
+  electionTimeoutMin: v.exactOptional(timerSchema),
+  electionTimeoutMax: v.exactOptional(timerSchema),
+  heartbeat: v.exactOptional(timerSchema),
   preVote: v.exactOptional(v.boolean()),
   checkQuorum: v.exactOptional(v.boolean()),
-  leaderSearchTimeout: v.exactOptional(timer),
+  leaderSearchTimeout: v.exactOptional(timerSchema),
   stickyLeader: v.exactOptional(v.boolean()),
   diskStallsLeader: v.exactOptional(v.boolean()),
-  requestTimeout: v.exactOptional(timerOrOff),
-  elapsed: v.exactOptional(latency),
+  requestTimeout: v.exactOptional(timerOrOffSchema),
+  elapsed: v.exactOptional(latencySchema),
   start: v.exactOptional(
     v.record(
-      id,
+      idSchema,
       v.strictObject({
-        term: v.exactOptional(integer(0, 1_000_000)),
-        votedFor: v.exactOptional(id),
-        log: v.exactOptional(listSchema(integer(1, 1_000_000), 1000)),
-        elapsed: v.exactOptional(micros(0, LIMITS.timer)),
-        timeout: v.exactOptional(timer),
+        term: v.exactOptional(integerInRange(0, 1_000_000)),
+        votedFor: v.exactOptional(idSchema),
+        log: v.exactOptional(listSchema(integerInRange(1, 1_000_000), 1000)),
+        elapsed: v.exactOptional(microsInRange(0, LIMITS.timer)),
+        timeout: v.exactOptional(timerSchema),
       }),
     ),
   ),
-  snapshotAfter: v.exactOptional(integer(1, LIMITS.operations)),
-  maxEntries: v.exactOptional(integer(1, 1000)),
+  snapshotAfter: v.exactOptional(integerInRange(1, LIMITS.operations)),
+  maxEntries: v.exactOptional(integerInRange(1, 1000)),
   reads: v.exactOptional(v.picklist(['read-index', 'lease', 'follower', 'local'])),
   reportsStaleness: v.exactOptional(v.boolean()),
-  maxAge: v.exactOptional(timer),
+  maxAge: v.exactOptional(timerSchema),
   session: v.exactOptional(v.boolean()),
   whenStale: v.exactOptional(v.picklist(['forward', 'refuse'])),
-  shipEvery: v.exactOptional(v.record(id, timerOrOff)),
+  shipEvery: v.exactOptional(v.record(idSchema, timerOrOffSchema)),
   eagerCommit: v.exactOptional(v.boolean()),
-  driftBound: v.exactOptional(micros(0, LIMITS.drift)),
-  members: v.exactOptional(listSchema(id, LIMITS.hosts, 1)),
+  driftBound: v.exactOptional(microsInRange(0, LIMITS.drift)),
+  members: v.exactOptional(listSchema(idSchema, LIMITS.hosts, 1)),
   membership: v.exactOptional(v.picklist(['joint', 'single-server'])),
-  breaker: v.exactOptional(v.strictObject({ after: integer(1, 1000), pause: timer })),
-  limits: v.exactOptional(v.record(id, integer(1, LIMITS.rate))),
-  capacity: v.exactOptional(integer(1, LIMITS.rate)),
+  breaker: v.exactOptional(v.strictObject({ after: integerInRange(1, 1000), pause: timerSchema })),
+  limits: v.exactOptional(v.record(idSchema, integerInRange(1, LIMITS.rate))),
+  capacity: v.exactOptional(integerInRange(1, LIMITS.rate)),
   bug: v.exactOptional(v.picklist([...RAFT_BUGS, ...LEDGER_BUGS])),
 });
 
-true satisfies Same<v.InferOutput<typeof raftSettingsSchema>, RaftScenarioSettings>;
+true satisfies AreTypesIdentical<v.InferOutput<typeof raftSettingsSchema>, RaftScenarioSettings>;
 
 function checkLocalReads(settings: RaftScenarioSettings, path: string): ValidationFailure | null {
   if (settings.reads === 'local') return null;
@@ -160,7 +172,7 @@ function checkLocalReads(settings: RaftScenarioSettings, path: string): Validati
   return field ? fieldConflict(`${path}.${field}`, 'not-local', `${path}.reads`) : null;
 }
 
-export function checkRaft(
+export function validateRaftSettings(
   { settings, hosts }: ProtocolSetup,
   service: string,
 ): ValidationFailure | null {
@@ -169,7 +181,7 @@ export function checkRaft(
   const { elapsed, members, shipEvery = {}, start = {} } = settings as RaftScenarioSettings;
   const problem =
     // A scenario may set just one of the two timeouts, so fill in the defaults before comparing them.
-    ordered(electionTimeoutMin, electionTimeoutMax, path, [
+    checkMinNotAboveMax(electionTimeoutMin, electionTimeoutMax, path, [
       'electionTimeoutMin',
       'electionTimeoutMax',
     ]) ??
@@ -178,11 +190,13 @@ export function checkRaft(
     (members && checkIds(members, new Set(hosts), 'service-host', `${path}.members`));
   if (problem) return problem;
   const unknownHost = Object.keys(shipEvery).find((host) => !hosts.includes(host));
-  if (unknownHost) return unknown('service-host', unknownHost, `${path}.shipEvery.${unknownHost}`);
+  if (unknownHost)
+    return unknownReference('service-host', unknownHost, `${path}.shipEvery.${unknownHost}`);
   for (const [host, { term, votedFor, log = [], timeout }] of Object.entries(start)) {
-    if (!hosts.includes(host)) return unknown('service-host', host, `${path}.start.${host}`);
+    if (!hosts.includes(host))
+      return unknownReference('service-host', host, `${path}.start.${host}`);
     if (votedFor && !hosts.includes(votedFor))
-      return unknown('service-host', votedFor, `${path}.start.${host}.votedFor`);
+      return unknownReference('service-host', votedFor, `${path}.start.${host}.votedFor`);
     const timeoutPath = `${path}.start.${host}.timeout`;
     if (timeout !== undefined && timeout < electionTimeoutMin)
       return fieldConflict(timeoutPath, 'below', `${path}.electionTimeoutMin`);

@@ -69,13 +69,16 @@ export interface RaftConfig {
 const SNAPSHOT_AFTER = 100_000;
 
 /** The default bound on clock drift, in µs per second. This is 1%, a hundred times the drift of a quartz clock. */
-export const DRIFT_BOUND = 10_000;
+export const DEFAULT_CLOCK_DRIFT_PPM = 10_000;
 
 /**
  * Returns the lease duration, which is the minimum election timeout shortened for worst-case clock
  * drift (dissertation 6.4.1). Returns 0 if leases are off.
  */
-function leaseOf({ reads, bug, driftBound = DRIFT_BOUND }: RaftSettings, timeout: Micros): Micros {
+function leaseOf(
+  { reads, bug, driftBound = DEFAULT_CLOCK_DRIFT_PPM }: RaftSettings,
+  timeout: Micros,
+): Micros {
   if (reads !== 'lease') return 0;
   if (bug === 'lease-with-drifting-clock') return timeout;
   return Math.floor((timeout * (SECOND - driftBound)) / (SECOND + driftBound));

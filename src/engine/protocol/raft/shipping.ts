@@ -15,7 +15,7 @@ const isLearner = (
   !(wanted && wanted.order >= configuration.order && wanted.members.includes(id)) &&
   !transfer?.members.includes(id);
 
-export function ship(state: RaftState, context: RaftContext): void {
+export function shipLogToLearners(state: RaftState, context: RaftContext): void {
   const { config, now, out } = context;
   const { role: lead } = state;
   if (!config.shipEvery || lead.kind !== 'leader') return;

@@ -4,16 +4,16 @@
  * message.
  */
 import type { OperationId, ReplicaId } from '../../model.ts';
-import { follow } from './append-entries.ts';
+import { followLeader } from './append-entries.ts';
 import { entriesFrom, entryAt, termAt } from './log.ts';
 import type { RaftEntry } from './log.ts';
-import type { RaftMessage, Round, Snapshot } from './messages.ts';
+import type { RaftMessage, HeartbeatRound, RaftSnapshot } from './messages.ts';
 import { configurationAt } from './membership.ts';
 import { applyCommitted } from './replicate.ts';
-import { writtenVote } from './state.ts';
+import { voteToPersist } from './state.ts';
 import type { RaftContext, LeaderState, RaftState } from './state.ts';
 
-export const operationOf = (entry: RaftEntry | undefined): OperationId =>
+export const operationIdOfEntry = (entry: RaftEntry | undefined): OperationId =>
   entry?.kind === 'command' ? entry.request.id : 0;
 
 /**
@@ -21,10 +21,10 @@ export const operationOf = (entry: RaftEntry | undefined): OperationId =>
  * than the new one are merged into it. This keeps the number of chunks small, while most of them
  * remain shared with the old list.
  */
-export function withChunk(
-  earlier: Snapshot['operations'],
+export function appendIdChunk(
+  earlier: RaftSnapshot['operations'],
   ids: readonly OperationId[],
-): Snapshot['operations'] {
+): RaftSnapshot['operations'] {
   const chunks = earlier.slice();
   let added = ids;
   while ((chunks.at(-1)?.length ?? Infinity) <= added.length) added = chunks.pop()!.concat(added);
@@ -35,22 +35,25 @@ export function withChunk(
  * Returns the operation ids of the log entries up to `index`, in chunks that successive snapshots
  * can share.
  */
-export function operationsUpTo(
+export function operationIdsUpTo(
   { compacted, log }: RaftState,
   index: number,
-): Snapshot['operations'] {
+): RaftSnapshot['operations'] {
   const from = compacted.reduce((count, { length }) => count + length, 0);
   const added = Array.from({ length: index + 1 - from }, (_, at) =>
-    operationOf(entryAt(log, from + at)),
+    operationIdOfEntry(entryAt(log, from + at)),
   );
-  return withChunk(compacted, added);
+  return appendIdChunk(compacted, added);
 }
 
 /**
  * Returns a snapshot of the applied state. Returns null only if an injected bug has removed applied
  * entries from the log.
  */
-export function takeSnapshot(state: RaftState, { config, machine }: RaftContext): Snapshot | null {
+export function takeSnapshot(
+  state: RaftState,
+  { config, machine }: RaftContext,
+): RaftSnapshot | null {
   const index = state.lastApplied;
   const last = entryAt(state.log, index);
   if (!last) return null;
@@ -63,7 +66,7 @@ export function takeSnapshot(state: RaftState, { config, machine }: RaftContext)
     machine: machine.snapshot(state.machine),
     sessions,
     epoch: state.epoch,
-    operations: operationsUpTo(state, index),
+    operations: operationIdsUpTo(state, index),
     rejected: state.rejected,
   };
 }
@@ -72,12 +75,12 @@ export function takeSnapshot(state: RaftState, { config, machine }: RaftContext)
 function persistSnapshot(
   state: RaftState,
   { config, out }: RaftContext,
-  snapshot: Snapshot,
+  snapshot: RaftSnapshot,
   wait: boolean,
 ): void {
   const { term, log } = state;
   const { first } = log;
-  const votedFor = writtenVote(state, config);
+  const votedFor = voteToPersist(state, config);
   const entries = entriesFrom(log, first);
   out.persist({ kind: 'snapshot', term, votedFor, snapshot, first, entries }, wait);
 }
@@ -86,7 +89,7 @@ function persistSnapshot(
  * Replaces the older half of a long log with a snapshot. The rest is kept for lagging followers, as in etcd. No fsync
  * is needed: old entries stay on disk until the snapshot is written.
  */
-export function compact(state: RaftState, context: RaftContext): void {
+export function compactLog(state: RaftState, context: RaftContext): void {
   const { log, lastApplied } = state;
   const { snapshotAfter } = context.config;
   if (lastApplied - log.first < snapshotAfter) return;
@@ -121,8 +124,8 @@ export function sendSnapshot(
 export const snapshotMessage = (
   state: RaftState,
   { machine }: RaftContext,
-  snapshot: Snapshot,
-  round: Round,
+  snapshot: RaftSnapshot,
+  round: HeartbeatRound,
 ): Extract<RaftMessage, { kind: 'install-snapshot' }> => ({
   kind: 'install-snapshot',
   term: state.term,
@@ -142,11 +145,11 @@ export function onInstallSnapshot(
   const { index, last } = snapshot;
   const old = term < state.term;
   if (!old) {
-    follow(state, context, from, term);
+    followLeader(state, context, from, term);
     if (index > state.commitIndex) {
       if (termAt(state.log, index) !== last.term) {
         context.out.note({ kind: 'installed-snapshot', index });
-        install(state, context, snapshot);
+        installSnapshot(state, context, snapshot);
       }
       state.commitIndex = index;
       applyCommitted(state, context);
@@ -166,7 +169,11 @@ export function onInstallSnapshot(
   });
 }
 
-export function install(state: RaftState, context: RaftContext, snapshot: Snapshot): void {
+export function installSnapshot(
+  state: RaftState,
+  context: RaftContext,
+  snapshot: RaftSnapshot,
+): void {
   const { index, last, configuration, machine, sessions } = snapshot;
   Object.assign(state.log, { entries: [last], first: index, length: index + 1 });
   state.machine = context.machine.restore(machine);

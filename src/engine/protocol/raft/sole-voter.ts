@@ -4,7 +4,7 @@
  * the wrapper, a follower stores an entry but applies it only after the next message.
  */
 import type { Protocol } from '../../model.ts';
-import { delegateOut } from '../delegate-out.ts';
+import { delegateEffects } from '../delegate-out.ts';
 import { termAt } from './log.ts';
 import { isSoleVoter } from './membership.ts';
 import type { RaftMessage } from './messages.ts';
@@ -25,7 +25,7 @@ export const createEagerCommitRaft = (raft: Protocol<RaftTypes>): Protocol<RaftT
   ...raft,
   step: (state, input, config, out) =>
     raft.step(state, input, config, {
-      ...delegateOut(out),
+      ...delegateEffects(out),
       send: (to, message) => out.send(to, withOwnCommit(state, message)),
     }),
 });

@@ -1,26 +1,26 @@
 import type {
-  Branches,
+  LogBranchInspector,
   ClientId,
   Input,
   Micros,
   OperationId,
-  Out,
+  StepEffects,
   ReplicaId,
   Reply,
   Request,
 } from '../../model.ts';
 import type { StateMachine } from '../state-machine/types.ts';
 import { cloneLog, lastIndex, termAt } from './log.ts';
-import type { RaftEntry, Log } from './log.ts';
+import type { RaftEntry, RaftLog } from './log.ts';
 import type {
-  Configuration,
+  VoterConfiguration,
   RaftMessage,
   CallNote,
   RaftNote,
-  RaftRecord,
+  RaftJournalRecord,
   RaftTimer,
-  Round,
-  Snapshot,
+  HeartbeatRound,
+  RaftSnapshot,
   RaftSession,
   MembershipRequest,
 } from './messages.ts';
@@ -36,7 +36,7 @@ export interface ReplicationProgress {
   /** True after a rejection: the leader sends one message at a time until it finds where the logs match. */
   probing: boolean;
   /** The newest heartbeat round that this follower has acknowledged. */
-  acked: Round;
+  acked: HeartbeatRound;
   /**
    * Set if this is a learner that gets the log in batches. The current batch ends at index `upTo`, and the next is due
    * at `nextAt`.
@@ -44,10 +44,10 @@ export interface ReplicationProgress {
   pace?: { readonly upTo: number; readonly nextAt: Micros } | undefined;
 }
 
-export interface Transfer extends MembershipRequest {
+export interface LeadershipTransfer extends MembershipRequest {
   readonly to: ReplicaId;
   /** The target of the leadership transfer must acknowledge this heartbeat round before the transfer goes ahead. */
-  readonly round: Round;
+  readonly round: HeartbeatRound;
   /**
    * What the leadership transfer is waiting for: the future leader and any new voters to catch up
    * (`checking`), the set of voters to change (`voters`), or the pending requests to finish
@@ -67,7 +67,7 @@ export interface PendingRead {
    * of its own term.
    */
   readonly readIndex: number;
-  readonly round: Round;
+  readonly round: HeartbeatRound;
 }
 
 /** The leader's volatile state (Figure 2), plus its pending client requests. */
@@ -75,9 +75,9 @@ export interface LeaderState {
   readonly kind: 'leader';
   /** Replication progress by replica. For the leader itself, it tracks how much of the log is synced to disk. */
   readonly progress: ReplicationProgress[];
-  round: Round;
+  round: HeartbeatRound;
   /** The newest heartbeat round acknowledged by a majority. */
-  confirmed: Round;
+  confirmed: HeartbeatRound;
   reads: PendingRead[];
   /** The last log entry, as a one-element array that disk writes and messages share to avoid allocations. */
   newest: readonly RaftEntry[];
@@ -85,7 +85,7 @@ export interface LeaderState {
   syncingSince: Micros | null;
   /** Appended but uncommitted operations, each with the replica to reply to. */
   readonly writes: Map<OperationId, ReplicaId>;
-  transfer: Transfer | null;
+  transfer: LeadershipTransfer | null;
 }
 
 export type RaftRole =
@@ -115,11 +115,11 @@ export interface RaftState {
   /** All replicas that receive entries. Non-voters follow the log as learners. */
   readonly members: readonly ReplicaId[];
   /** The latest configuration in the log, committed or not (dissertation 4.1). */
-  configuration: Configuration;
+  configuration: VoterConfiguration;
   /**
    * The membership as of the last snapshot. It applies again if later membership entries are truncated from the log.
    */
-  settled: Configuration;
+  settled: VoterConfiguration;
   /** The operator's latest membership request. Not persisted. */
   wanted: MembershipRequest | null;
   /** Identifies the latest forced takeover in this log's history; 0 if there was none (takeover.ts). */
@@ -132,14 +132,14 @@ export interface RaftState {
   /** When a snapshot was last sent to each replica that missed the latest forced takeover. */
   invitedAt: Readonly<Record<ReplicaId, Micros>>;
   /** The operation ids of the log entries that the last snapshot replaced. */
-  compacted: Snapshot['operations'];
-  rejected: Snapshot['rejected'];
+  compacted: RaftSnapshot['operations'];
+  rejected: RaftSnapshot['rejected'];
   /** True if the journal was empty at boot. */
   readonly fresh: boolean;
   // Persistent state (Figure 2).
   term: number;
   votedFor: ReplicaId | null;
-  readonly log: Log;
+  readonly log: RaftLog;
   // Volatile state (Figure 2).
   commitIndex: number;
   lastApplied: number;
@@ -160,7 +160,7 @@ export interface RaftState {
 export interface RaftTypes {
   State: RaftState;
   Config: RaftConfig;
-  Record: RaftRecord;
+  Record: RaftJournalRecord;
   Timer: RaftTimer;
   Message: RaftMessage;
   Note: RaftNote | CallNote;
@@ -169,10 +169,14 @@ export interface RaftTypes {
 /** Hooks for rarely needed Raft features (extension.ts), which are lazy-loaded. */
 export interface RaftExtension {
   /** Lets the extension wrap the effect sink (`out`) that Raft uses while handling `input`. */
-  wrapEffects(state: RaftState, input: Input<RaftTypes>, out: Out<RaftTypes>): Out<RaftTypes>;
+  wrapEffects(
+    state: RaftState,
+    input: Input<RaftTypes>,
+    out: StepEffects<RaftTypes>,
+  ): StepEffects<RaftTypes>;
   /** Returns true if the extension has handled the input, so core Raft must skip it. */
   interceptInput(state: RaftState, input: Input<RaftTypes>, context: RaftContext): boolean;
-  readonly branches: Branches<RaftTypes>;
+  readonly branches: LogBranchInspector<RaftTypes>;
   beforeStep(state: RaftState, context: RaftContext): void;
   afterStep(state: RaftState, context: RaftContext): void;
   /** Handles the message kinds that only the extension sends. */
@@ -192,19 +196,19 @@ export interface RaftContext {
   readonly extension: RaftExtension | null;
   readonly machine: StateMachine;
   readonly now: Micros;
-  readonly out: Out<RaftTypes>;
+  readonly out: StepEffects<RaftTypes>;
 }
 
 export const FOLLOWER: RaftRole = { kind: 'follower' };
 
-export const majority = ({ length }: readonly unknown[]): number => majorityOf(length);
+export const majoritySizeOf = ({ length }: readonly unknown[]): number => majorityOf(length);
 
 /**
  * Counts the voters for which `reached` returns true, and returns that count with the number of
  * voters and the size of a majority (§5.2). During joint consensus, the result is for the group
  * that is further from its majority.
  */
-export function gathered(
+export function tallyVoters(
   { configuration }: RaftState,
   reached: (id: ReplicaId) => boolean,
 ): NonNullable<Reply['gathered']> {
@@ -212,13 +216,13 @@ export function gathered(
     .map((group) => ({
       have: group.filter(reached).length,
       of: group.length,
-      need: majority(group),
+      need: majoritySizeOf(group),
     }))
     .reduce((least, count) => (count.need - count.have > least.need - least.have ? count : least));
 }
 
-export function elected(state: RaftState, votes: ReadonlySet<ReplicaId>): boolean {
-  const { have, need } = gathered(state, (id) => votes.has(id));
+export function hasMajorityOfVotes(state: RaftState, votes: ReadonlySet<ReplicaId>): boolean {
+  const { have, need } = tallyVoters(state, (id) => votes.has(id));
   return have >= need;
 }
 
@@ -226,7 +230,11 @@ export function elected(state: RaftState, votes: ReadonlySet<ReplicaId>): boolea
  * Returns true if a log that ends at (lastLogIndex, lastLogTerm) is at least as up to date as this
  * replica's log (§5.4.1).
  */
-export function isUpToDate(state: RaftState, lastLogIndex: number, lastLogTerm: number): boolean {
+export function isCandidateLogUpToDate(
+  state: RaftState,
+  lastLogIndex: number,
+  lastLogTerm: number,
+): boolean {
   const last = lastIndex(state.log);
   const lastTerm = termAt(state.log, last);
   return lastLogTerm > lastTerm || (lastLogTerm === lastTerm && lastLogIndex >= last);
@@ -236,19 +244,19 @@ export function isUpToDate(state: RaftState, lastLogIndex: number, lastLogTerm: 
  * Returns the sequence number for a new membership change request, which is higher than any that
  * this replica knows of.
  */
-export const nextOrder = ({ configuration, wanted }: RaftState): number =>
+export const nextMembershipRequestNumber = ({ configuration, wanted }: RaftState): number =>
   Math.max(configuration.order, wanted?.order ?? 0) + 1;
 
 /**
  * Returns the vote to write to disk. This is the replica's vote, unless the injected bug
  * `vote-not-persisted` is on.
  */
-export const writtenVote = ({ votedFor }: RaftState, { bug }: RaftConfig): ReplicaId | null =>
+export const voteToPersist = ({ votedFor }: RaftState, { bug }: RaftConfig): ReplicaId | null =>
   bug === 'vote-not-persisted' ? null : votedFor;
 
 /** Persists currentTerm and votedFor. Messages sent after this are held until the write is on disk (§5.1). */
 export function persistVote(state: RaftState, { config, out }: RaftContext): void {
-  out.persist({ kind: 'vote', term: state.term, votedFor: writtenVote(state, config) });
+  out.persist({ kind: 'vote', term: state.term, votedFor: voteToPersist(state, config) });
 }
 
 function cloneRole(role: RaftRole): RaftRole {
@@ -262,7 +270,7 @@ function cloneRole(role: RaftRole): RaftRole {
   };
 }
 
-export function cloneState(state: RaftState, machine: StateMachine): RaftState {
+export function cloneRaftState(state: RaftState, machine: StateMachine): RaftState {
   return {
     ...state,
     log: cloneLog(state.log),

@@ -8,24 +8,32 @@
  * leader lacks, even acknowledged writes. Messages from a lower epoch are never passed to ordinary
  * Raft.
  */
-import type { Branches, Input, OperationId, Out, ReplicaId, Reply, Request } from '../../model.ts';
-import { delegateOut } from '../delegate-out.ts';
+import type {
+  LogBranchInspector,
+  Input,
+  OperationId,
+  StepEffects,
+  ReplicaId,
+  Reply,
+  Request,
+} from '../../model.ts';
+import { delegateEffects } from '../delegate-out.ts';
 import { becomeLeader } from './election.ts';
 import { appendEntry, entriesFrom, lastIndex } from './log.ts';
-import { onStored } from './membership.ts';
+import { refreshConfiguration } from './membership.ts';
 import type { RaftMessage } from './messages.ts';
 import { advanceReads } from './reads.ts';
-import { applyCommitted, confirmRounds, startRound } from './replicate.ts';
-import { loseLeader, resetElectionTimer, stepDown } from './roles.ts';
+import { applyCommitted, confirmHeartbeatRounds, startHeartbeatRound } from './replicate.ts';
+import { forgetLeader, resetElectionTimer, stepDown } from './roles.ts';
 import {
-  install,
-  operationOf,
-  operationsUpTo,
+  installSnapshot,
+  operationIdOfEntry,
+  operationIdsUpTo,
   snapshotMessage,
   takeSnapshot,
-  withChunk,
+  appendIdChunk,
 } from './snapshots.ts';
-import { FOLLOWER, nextOrder, persistVote } from './state.ts';
+import { FOLLOWER, nextMembershipRequestNumber, persistVote } from './state.ts';
 import type { RaftContext, RaftState, RaftTypes } from './state.ts';
 import { abortTransfer } from './transfer.ts';
 
@@ -33,16 +41,16 @@ type Takeover = Extract<Input<RaftTypes>, { kind: 'takeover' }>;
 type InstallSnapshot = Extract<RaftMessage, { kind: 'install-snapshot' }>;
 
 /** Wraps `out` so that each message carries the sender's epoch, which identifies the latest forced takeover, if any. */
-export function withEpoch(
+export function withEpochOnMessages(
   state: RaftState,
   input: Input<RaftTypes>,
-  out: Out<RaftTypes>,
-): Out<RaftTypes> {
+  out: StepEffects<RaftTypes>,
+): StepEffects<RaftTypes> {
   const { kind } = input;
   const mayChange = kind === 'takeover' || (kind === 'deliver' && input.message.epoch);
   if (state.epoch === 0 && !mayChange) return out;
   return {
-    ...delegateOut(out),
+    ...delegateEffects(out),
     send: (to, message) => out.send(to, { ...message, epoch: state.epoch }),
   };
 }
@@ -50,7 +58,7 @@ export function withEpoch(
 function becomeFollower(state: RaftState, context: RaftContext): void {
   if (state.role.kind === 'leader') stepDown(state, state.role, context, 'takeover');
   state.role = FOLLOWER;
-  loseLeader(state, context);
+  forgetLeader(state, context);
 }
 
 /** Each takeover reserves this many epoch numbers for the forced membership changes that may follow it. */
@@ -70,7 +78,7 @@ function nextEpoch({ epoch, members, self }: RaftState, { after = 0, yields }: T
 
 /** Forces this replica to become leader after `delay`. Until then it is a follower, even if it was leading. */
 export function takeOver(state: RaftState, context: RaftContext, takeover: Takeover): void {
-  const { members, delay, order = nextOrder(state) } = takeover;
+  const { members, delay, order = nextMembershipRequestNumber(state) } = takeover;
   const { log } = state;
   const { out } = context;
   if (state.role.kind !== 'leader' || delay > 0) becomeFollower(state, context);
@@ -86,29 +94,29 @@ export function takeOver(state: RaftState, context: RaftContext, takeover: Takeo
   appendEntry(log, entry);
   // Persist the new entry first, so that the replies sent by `applyCommitted` wait for the disk sync.
   out.persist({ kind: 'entries', from: lastIndex(log), entries: [entry] });
-  onStored(state, lastIndex(log));
+  refreshConfiguration(state, lastIndex(log));
   state.commitIndex = lastIndex(log);
   applyCommitted(state, context);
-  // `install` replaces the state machine's state with a copy. Put the original back afterwards,
+  // `installSnapshot` replaces the state machine's state with a copy. Put the original back afterwards,
   // because only the original records which keys just changed.
   const { machine } = state;
-  install(state, context, takeSnapshot(state, context)!);
+  installSnapshot(state, context, takeSnapshot(state, context)!);
   state.machine = machine;
   if (state.role.kind === 'leader') {
-    startRound(state, state.role, context);
+    startHeartbeatRound(state, state.role, context);
     // If this leader is now the only voter, no heartbeat acknowledgement will come to release the waiting reads, so
     // serve them now.
-    confirmRounds(state, state.role, context);
+    confirmHeartbeatRounds(state, state.role, context);
     advanceReads(state, state.role, context);
     abortTransfer(state, state.role, context);
   } else if (delay > 0) {
     state.opening = true;
     out.setTimer('election', delay, delay);
-  } else open(state, context);
+  } else completeTakeover(state, context);
 }
 
 /** Completes a forced takeover (failover): this replica starts a new term and becomes leader without an election. */
-export function open(state: RaftState, context: RaftContext): void {
+export function completeTakeover(state: RaftState, context: RaftContext): void {
   state.opening = false;
   state.term++;
   state.votedFor = state.self;
@@ -127,7 +135,7 @@ function join(
   state.commitIndex = snapshot.index;
   state.heardAt = context.now;
   context.out.note({ kind: 'rejoined', from, index: snapshot.index });
-  install(state, context, snapshot);
+  installSnapshot(state, context, snapshot);
   resetElectionTimer(context);
 }
 
@@ -146,7 +154,7 @@ function invite(state: RaftState, context: RaftContext, to: ReplicaId): void {
  * Intercepts a message from another epoch (each forced takeover starts a new one). Returns true if the message was
  * consumed, false if ordinary Raft should process it.
  */
-export function crossesEpochs(
+export function interceptOtherEpochMessage(
   state: RaftState,
   context: RaftContext,
   from: ReplicaId,
@@ -178,23 +186,23 @@ export function crossesEpochs(
   return true;
 }
 
-export const raftBranches: Branches<RaftTypes> = {
+export const raftBranches: LogBranchInspector<RaftTypes> = {
   rank: ({ state, journal }) =>
     state?.epoch ?? journal.findLast((record) => record.kind === 'snapshot')?.snapshot.epoch ?? 0,
   operations({ state, journal }, from) {
     if (!state) {
       return journal.flatMap((record) => [
         ...(record.kind === 'snapshot' ? record.snapshot.operations.flat() : []),
-        ...('entries' in record ? record.entries.map(operationOf) : []),
+        ...('entries' in record ? record.entries.map(operationIdOfEntry) : []),
       ]);
     }
-    if (from >= state.log.first) return entriesFrom(state.log, from).map(operationOf);
-    return operationsUpTo(state, lastIndex(state.log)).flat().slice(from);
+    if (from >= state.log.first) return entriesFrom(state.log, from).map(operationIdOfEntry);
+    return operationIdsUpTo(state, lastIndex(state.log)).flat().slice(from);
   },
   // A retried request may have several entries. It counts as rejected only if all that were applied were rejected.
   rejected({ state, journal }) {
     const applied = state
-      ? { operations: operationsUpTo(state, state.lastApplied), rejected: state.rejected }
+      ? { operations: operationIdsUpTo(state, state.lastApplied), rejected: state.rejected }
       : journal.findLast((record) => record.kind === 'snapshot')?.snapshot;
     if (!applied?.rejected) return [];
     const effects = new Map<OperationId, number>();
@@ -217,5 +225,5 @@ export function recordRejection(
   { outcome }: Reply,
 ): void {
   if (outcome !== 'ok' && !machine.deduplicates?.(request))
-    state.rejected = withChunk(state.rejected ?? [], [request.id]);
+    state.rejected = appendIdChunk(state.rejected ?? [], [request.id]);
 }

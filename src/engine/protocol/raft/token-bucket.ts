@@ -15,16 +15,16 @@ export function takeToken(fullAt: Micros, perSecond: number, now: Micros): Micro
  * The token bucket of each service, stored as the time at which the bucket will be full again. A
  * service without an entry has a full bucket.
  */
-export type Buckets = ReadonlyMap<string, Micros>;
-export const FULL: Buckets = new Map();
+export type TokenBuckets = ReadonlyMap<string, Micros>;
+export const FULL_TOKEN_BUCKETS: TokenBuckets = new Map();
 
 /** Takes a token from the bucket of each needed service. Returns the new buckets, or null if any is empty. */
 export function takeTokens(
-  buckets: Buckets,
+  buckets: TokenBuckets,
   needs: readonly string[],
   limits: Readonly<Record<string, number>>,
   now: Micros,
-): Buckets | null {
+): TokenBuckets | null {
   const left = new Map(buckets);
   for (const service of new Set(needs)) {
     if (!Object.hasOwn(limits, service)) continue;

@@ -6,11 +6,17 @@
 import type { Input, ReplicaId, Request } from '../../model.ts';
 import { becomeCandidate } from './election.ts';
 import { lastIndex } from './log.ts';
-import { isNear, isSameSet } from './membership.ts';
-import { startRound } from './replicate.ts';
+import { isCaughtUp, isSameSet } from './membership.ts';
+import { startHeartbeatRound } from './replicate.ts';
 import { learnLeader } from './requests.ts';
-import { loseLeader, stepDown } from './roles.ts';
-import type { LeaderState, RaftContext, RaftState, RaftTypes, Transfer } from './state.ts';
+import { forgetLeader, stepDown } from './roles.ts';
+import type {
+  LeaderState,
+  RaftContext,
+  RaftState,
+  RaftTypes,
+  LeadershipTransfer,
+} from './state.ts';
 
 /**
  * Starts transferring leadership to replica `to`. `members`, if given, becomes the new set of voters. Otherwise, if
@@ -28,7 +34,7 @@ export function beginTransfer(
   const members = given ?? (voters.includes(to) ? voters : swapped);
   const until = context.now + context.config.electionTimeoutMax;
   context.out.note({ kind: 'transfer', step: 'began', to });
-  startRound(state, lead, context);
+  startHeartbeatRound(state, lead, context);
   lead.transfer = { to, members, order, round: lead.round, phase: 'checking', until };
 }
 
@@ -47,8 +53,8 @@ function advanced(
   state: RaftState,
   lead: LeaderState,
   context: RaftContext,
-  transfer: Transfer,
-): Transfer {
+  transfer: LeadershipTransfer,
+): LeadershipTransfer {
   const { to, members, order, round, phase } = transfer;
   const { groups, index } = state.configuration;
   const isInForce = groups.length === 1 && isSameSet(groups[0]!, members);
@@ -57,7 +63,7 @@ function advanced(
     // cluster.
     const needed = members.filter((id) => id === to || !groups.at(-1)!.includes(id));
     const isReady = (id: ReplicaId): boolean =>
-      lead.progress[id]!.acked >= round && isNear(state, lead, id);
+      lead.progress[id]!.acked >= round && isCaughtUp(state, lead, id);
     if (!needed.every(isReady)) return transfer;
     state.wanted = { members, order };
     return advanced(state, lead, context, { ...transfer, phase: 'voters', until: Infinity });
@@ -80,7 +86,7 @@ export function advanceTransfer(state: RaftState, context: RaftContext): void {
   stepDown(state, lead, context, 'transfer');
 }
 
-export const isDraining = ({ role }: RaftState): boolean =>
+export const isDrainingForTransfer = ({ role }: RaftState): boolean =>
   role.kind === 'leader' && role.transfer?.phase === 'draining';
 
 /** Holds a client's request for the next leader, long enough to cover the leadership transfer and one election. */
@@ -98,13 +104,13 @@ export function holdForSuccessor(
  * Keeps this replica's forwarded requests pending during a leadership transfer, because the old
  * leader will still answer each request or send it back.
  */
-export function keepForwarded({ forwarded }: RaftState): void {
+export function keepForwardedRequestsPending({ forwarded }: RaftState): void {
   for (const [id, pending] of forwarded) forwarded.set(id, { ...pending, outlastsLeader: true });
 }
 
 export function onTimeoutNow(state: RaftState, context: RaftContext, term: number): void {
   if (term !== state.term || state.role.kind === 'leader') return;
-  keepForwarded(state);
-  loseLeader(state, context);
+  keepForwardedRequestsPending(state);
+  forgetLeader(state, context);
   becomeCandidate(state, context, true);
 }

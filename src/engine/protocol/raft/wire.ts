@@ -11,7 +11,7 @@ const MESSAGE_BYTES = 96;
 const ENTRY_BYTES = 64;
 const NO_VERSIONS: readonly VersionId[] = [];
 
-export function bytes(message: RaftMessage): number {
+export function messageSizeInBytes(message: RaftMessage): number {
   let entries = 0;
   if (message.kind === 'append-entries') entries = message.entries.length;
   else if (message.kind === 'install-snapshot') entries = message.ids.length;
@@ -58,7 +58,7 @@ export function serviceMicros(message: RaftMessage, unit: Micros): Micros {
  * Returns the reply to a forwarded request that was rejected by a full queue, or null for any other
  * message. The request was never logged, so it definitely failed.
  */
-export function refusal(message: RaftMessage): RaftMessage | null {
+export function overloadReplyTo(message: RaftMessage): RaftMessage | null {
   if (message.kind !== 'forward') return null;
   const reply = { outcome: 'failed', why: 'overload', answeredBy: [] } as const;
   return { kind: 'forward-reply', id: message.request.id, reply };
@@ -69,10 +69,10 @@ export function refusal(message: RaftMessage): RaftMessage | null {
  * the replies to them. If a request were duplicated, one copy could be refused while the other is
  * applied.
  */
-export const once = ({ kind }: RaftMessage): boolean =>
+export const mustNotBeDuplicated = ({ kind }: RaftMessage): boolean =>
   kind === 'forward' || kind === 'forward-reply' || kind === 'not-leader';
 
-export function carries(message: RaftMessage): readonly VersionId[] {
+export function carriedVersionIds(message: RaftMessage): readonly VersionId[] {
   const { kind } = message;
   if (kind === 'install-snapshot') return message.ids;
   if (kind !== 'append-entries' || message.entries.length === 0) return NO_VERSIONS;
@@ -84,7 +84,7 @@ export function carries(message: RaftMessage): readonly VersionId[] {
   return count === entries.length ? versions : versions.slice(0, count);
 }
 
-export function serves(message: RaftMessage): OperationId {
+export function servedOperationId(message: RaftMessage): OperationId {
   switch (message.kind) {
     case 'append-entries':
     case 'append-entries-reply':
@@ -109,7 +109,7 @@ export function serves(message: RaftMessage): OperationId {
  * Lists the numeric fields of an AppendEntries or its reply, to speed up trace hashing. Returns
  * null for other messages, which the hasher scans itself.
  */
-export function numbers(message: RaftMessage): readonly number[] | null {
+export function numericFieldsOf(message: RaftMessage): readonly number[] | null {
   const { kind } = message;
   if (kind === 'append-entries') {
     const { term, prevLogIndex, prevLogTerm, leaderCommit, round } = message;

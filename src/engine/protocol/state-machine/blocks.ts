@@ -2,7 +2,7 @@
  * Code shared by the blockchain protocols, for their mempools and for the wallet balances that
  * result from a chain of blocks.
  */
-import { INITIAL } from '../../model.ts';
+import { INITIAL_VERSION_ID } from '../../model.ts';
 import type {
   HeldVersion,
   Key,
@@ -32,7 +32,7 @@ export interface Transaction {
 
 /** Mempool size limit, so that a long partition cannot exhaust memory. */
 export const MEMPOOL_MAX = 1000;
-export const MEMPOOL_FULL: Reply = { outcome: 'failed', why: 'overload', answeredBy: [] };
+export const MEMPOOL_FULL_REPLY: Reply = { outcome: 'failed', why: 'overload', answeredBy: [] };
 
 /** Adds a request to the mempool. Returns false if there was no room for it. */
 export function addToMempool(mempool: Map<OperationId, Request>, request: Request): boolean {
@@ -40,10 +40,10 @@ export function addToMempool(mempool: Map<OperationId, Request>, request: Reques
   return mempool.has(request.id);
 }
 
-export type Wallets = StateMachine<RegisterMachineState>;
+export type WalletStateMachine = StateMachine<RegisterMachineState>;
 
 /** The state of the wallets after applying `block` and all its ancestors. */
-export interface Applied {
+export interface BlockWithBalances {
   readonly block: LedgerBlock;
   readonly wallets: RegisterMachineState;
 }
@@ -90,8 +90,8 @@ export function inspectChain(
  * Returns the `Protocol` methods that expose a replica's confirmed wallet balances to the metrics.
  * A value from a higher block counts as a newer version.
  */
-export function walletsView<T extends ProtocolTypes>(
-  confirmedIn: (state: T['State']) => Applied,
+export function blockchainProtocolMethods<T extends ProtocolTypes>(
+  confirmedIn: (state: T['State']) => BlockWithBalances,
   replicasIn: (state: T['State']) => readonly ReplicaId[],
 ) {
   const versionOf = (state: T['State'], key: Key): HeldVersion | undefined => {
@@ -109,7 +109,7 @@ export function walletsView<T extends ProtocolTypes>(
     responsible: () => true,
     deciders: (state) => ({ groups: [replicasIn(state)], since: 0 }),
     held: (state, key) =>
-      confirmedIn(state).wallets.cells.get(key)?.value ?? { id: INITIAL, data: null },
+      confirmedIn(state).wallets.cells.get(key)?.value ?? { id: INITIAL_VERSION_ID, data: null },
     versionOf,
     versions: (state) =>
       [...confirmedIn(state).wallets.cells.keys()].map((key) => versionOf(state, key)!),
@@ -132,7 +132,7 @@ export function checkWalletsOnly(
  * Returns the versions to pass to the next protocol at a mode switch, excluding initial values.
  * They get very early timestamps, so that any write after the switch wins.
  */
-export const writtenVersions = (versions: readonly HeldVersion[]): readonly HeldVersion[] =>
+export const versionsForModeSwitch = (versions: readonly HeldVersion[]): readonly HeldVersion[] =>
   versions
-    .filter(({ value }) => value.id !== INITIAL)
+    .filter(({ value }) => value.id !== INITIAL_VERSION_ID)
     .map((version) => ({ ...version, stamp: [1, version.stamp[0]] }));

@@ -1,5 +1,5 @@
 /** A state machine without client sessions, for data types that detect retries by storing each operation's result. */
-import type { KindOf } from '../../datatypes/record.ts';
+import type { DataKindLookup } from '../../datatypes/record.ts';
 import type { Change, Key, Reply, Request } from '../../model.ts';
 import type { StateMachine } from './types.ts';
 
@@ -10,17 +10,17 @@ export interface IdempotentState {
 }
 
 /** A placeholder reply for a change whose outcome is not known yet. */
-export interface Pending extends Reply {
+export interface PlaceholderReply extends Reply {
   readonly pending: { readonly key: Key; readonly change: Change };
 }
-export const isPending = (reply: Reply): reply is Pending => 'pending' in reply;
+export const isPlaceholderReply = (reply: Reply): reply is PlaceholderReply => 'pending' in reply;
 
 /**
  * Builds the reply to operation `id` from the outcome that is recorded in the key's value. Returns
  * null if no outcome is recorded yet.
  */
 export function recordedReply(
-  kindOf: KindOf,
+  kindOf: DataKindLookup,
   reply: Reply,
   { id, key, change }: { readonly id: number; readonly key: Key; readonly change: Change },
 ): Reply | null {
@@ -34,7 +34,7 @@ export function recordedReply(
 
 export function createIdempotentMachine<S extends object>(
   registers: StateMachine<S>,
-  kindOf: KindOf,
+  kindOf: DataKindLookup,
 ): StateMachine<IdempotentState> {
   const innerOf = ({ inner }: IdempotentState): S => inner as S;
   const holding = (inner: S): IdempotentState => ({ inner, changedKeys: [] });

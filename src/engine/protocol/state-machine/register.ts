@@ -2,9 +2,9 @@
  * The register state machine: a key-value map with read, write, update and compare-and-set. It
  * knows nothing of logs or replicas.
  */
-import type { KindOf } from '../../datatypes/record.ts';
-import { allWallets } from '../../datatypes/wallet/record.ts';
-import { INITIAL, isBare } from '../../model.ts';
+import type { DataKindLookup } from '../../datatypes/record.ts';
+import { walletKindForEveryKey } from '../../datatypes/wallet/record.ts';
+import { INITIAL_VERSION_ID, hasOnlyData } from '../../model.ts';
 import type {
   Content,
   HeldVersion,
@@ -29,12 +29,12 @@ export interface RegisterMachineState {
 }
 
 interface ApplyContext {
-  readonly kindOf: KindOf;
+  readonly kindOf: DataKindLookup;
   /** The id of the replica to which changes to a CRDT are attributed. */
   readonly replica: ReplicaId;
 }
 
-const ABSENT: Value = { id: INITIAL, data: null };
+const ABSENT: Value = { id: INITIAL_VERSION_ID, data: null };
 const NO_REPLICAS: Reply['answeredBy'] = [];
 
 const valueOf = (state: RegisterMachineState, key: Key): Value =>
@@ -60,14 +60,14 @@ function outcomeOf(
   return content;
 }
 
-/** Upper bound on the number of Raft terms. `writerOf` uses it to give each term its own CRDT author id. */
+/** Upper bound on the number of Raft terms. `crdtAuthorIdBase` uses it to give each term its own CRDT author id. */
 const TERMS = 2 ** 16;
 
 /**
  * Returns the base of the CRDT author ids for a Raft log that began at time `since`. Each leader adds its term to get
  * its own id. The ids never clash with replica ids or with another log's ids.
  */
-export const writerOf = (replicaCount: number, since: Micros): ReplicaId =>
+export const crdtAuthorIdBase = (replicaCount: number, since: Micros): ReplicaId =>
   replicaCount + since * TERMS;
 
 function applyOperation(
@@ -88,12 +88,15 @@ function applyOperation(
   if (result === 'mismatch')
     return { outcome: 'failed', why: result, seen, answeredBy: NO_REPLICAS };
   const { data } = result;
-  state.cells.set(op.key, { value: isBare(result) ? { id, data } : { id, ...result }, logIndex });
+  state.cells.set(op.key, {
+    value: hasOnlyData(result) ? { id, data } : { id, ...result },
+    logIndex,
+  });
   // Replies to deletes and blind writes omit `seen`, because those operations do not read the value
   // that they replace.
   if (data === null) return { outcome: 'ok', answeredBy: NO_REPLICAS };
   if (op.f === 'write') return { outcome: 'ok', data, answeredBy: NO_REPLICAS };
-  if (isBare(result)) return { outcome: 'ok', seen, data, answeredBy: NO_REPLICAS };
+  if (hasOnlyData(result)) return { outcome: 'ok', seen, data, answeredBy: NO_REPLICAS };
   const { data: _, ...more } = result;
   return { outcome: 'ok', seen, data, ...more, answeredBy: NO_REPLICAS };
 }
@@ -114,7 +117,7 @@ const isSame = (a: Value, b: Value): boolean =>
 
 /** Returns an `apply` function that caches recent results, because every replica soon repeats the same computation. */
 function cachedApply(
-  kindOf: KindOf,
+  kindOf: DataKindLookup,
   writer: ReplicaId,
 ): StateMachine<RegisterMachineState>['apply'] {
   const recent = new Array<Applied | undefined>(APPLY_CACHE_SIZE);
@@ -136,16 +139,16 @@ function cachedApply(
   };
 }
 
-export function createRegisters(
+export function createRegisterMachine(
   initial: Readonly<Record<Key, number>>,
-  kindOf: KindOf = allWallets,
+  kindOf: DataKindLookup = walletKindForEveryKey,
   writer: ReplicaId = 0,
 ): StateMachine<RegisterMachineState> {
   const first = (): RegisterMachineState => ({
     cells: new Map(
       Object.entries(initial).map(([key, data]) => [
         key,
-        { value: { id: INITIAL, ...kindOf(key).initial(data) }, logIndex: 0 },
+        { value: { id: INITIAL_VERSION_ID, ...kindOf(key).initial(data) }, logIndex: 0 },
       ]),
     ),
   });

@@ -4,9 +4,9 @@
  */
 import { hashIntegers } from '../../causality/hash.ts';
 import type { ReplicaId } from '../../model.ts';
-import type { BlockProposal, Signed, Vote } from './messages.ts';
-import { blockOf, proposalsIn, sealed } from './state.ts';
-import type { TendermintConfig, TendermintOut, TendermintState } from './state.ts';
+import type { BlockProposal, SignedMessage, Vote } from './messages.ts';
+import { buildNextBlock, proposalsIn, withBlockHash } from './state.ts';
+import type { TendermintConfig, TendermintEffects, TendermintState } from './state.ts';
 
 interface Equivocation {
   /** Returns the proposals to send to replica `to` instead of the real proposal. */
@@ -27,7 +27,7 @@ const split: Equivocation = {
     const waiting = [...state.mempool.values()];
     const repeated = real.height % 3 === 0 ? state.block.requests : [];
     const isFirstHalf = 2 * to < state.config.replicas.length;
-    const block = blockOf(state, isFirstHalf ? waiting : [...repeated, ...waiting.slice(1)]);
+    const block = buildNextBlock(state, isFirstHalf ? waiting : [...repeated, ...waiting.slice(1)]);
     return [{ ...real, block, validRound: -1 }];
   },
   votes: ({ self }, heard) => [{ ...heard, by: self }],
@@ -43,16 +43,16 @@ const drawn = <T>({ config }: TendermintState, keys: readonly number[], options:
  */
 function forgeries(state: TendermintState, real: BlockProposal): BlockProposal[] {
   const waiting = [...state.mempool.values()];
-  const whole = blockOf(state, waiting);
-  const partial = blockOf(state, waiting.slice(1));
+  const whole = buildNextBlock(state, waiting);
+  const partial = buildNextBlock(state, waiting.slice(1));
   const blocks = [
     whole,
     partial,
-    blockOf(state, waiting.toReversed()),
-    blockOf(state, [...waiting, ...waiting]),
-    blockOf(state, [...state.block.requests, ...waiting]),
-    sealed({ ...whole, parent: state.block.parent }),
-    sealed({ ...whole, height: whole.height + 1 }),
+    buildNextBlock(state, waiting.toReversed()),
+    buildNextBlock(state, [...waiting, ...waiting]),
+    buildNextBlock(state, [...state.block.requests, ...waiting]),
+    withBlockHash({ ...whole, parent: state.block.parent }),
+    withBlockHash({ ...whole, height: whole.height + 1 }),
     { ...partial, id: whole.id },
   ];
   return [
@@ -102,7 +102,11 @@ const BY_SETTING: Record<TendermintConfig['equivocation'], Equivocation> = { spl
  * Broadcasts a message as a Byzantine replica does. The real message goes only to the replica
  * itself, and the others get forged proposals.
  */
-export function sendConflicting(state: TendermintState, message: Signed, out: TendermintOut): void {
+export function broadcastAsByzantine(
+  state: TendermintState,
+  message: SignedMessage,
+  out: TendermintEffects,
+): void {
   const { self, config } = state;
   out.send(self, message);
   if (message.kind !== 'proposal') return;
@@ -118,11 +122,11 @@ export function sendConflicting(state: TendermintState, message: Signed, out: Te
 }
 
 /** Makes a Byzantine replica answer the votes of the honest replica `from` with forged votes. */
-export function answerVotes(
+export function replyWithForgedVotes(
   state: TendermintState,
   from: ReplicaId,
-  messages: readonly Signed[],
-  out: TendermintOut,
+  messages: readonly SignedMessage[],
+  out: TendermintEffects,
 ): void {
   const { byzantine, equivocation } = state.config;
   if (byzantine.includes(from)) return;

@@ -5,32 +5,32 @@
  * Each height decides one block, in one or more rounds of three steps: propose, prevote and
  * precommit. A replica that sees 2f + 1 prevotes for a block locks on it and precommits it, and 2f
  * + 1 precommits decide the block. The locks prevent a later round from deciding a different block.
- * Each `upon` rule of the paper is a function here, and `applyRules` runs them until none fires.
+ * Each `upon` rule of the paper is a function here, and `applyConsensusRules` runs them until none fires.
  *
  * Unlike in the paper, a new height starts only when a request is pending or a peer has started
  * that height.
  */
 import type { BlockId } from '../state-machine/blocks.ts';
-import { sendConflicting } from './byzantine.ts';
-import type { Signed, TendermintTimer, Vote } from './messages.ts';
+import { broadcastAsByzantine } from './byzantine.ts';
+import type { SignedMessage, TendermintTimer, Vote } from './messages.ts';
 import {
-  blockOf,
+  buildNextBlock,
   heightOf,
   isByzantine,
   isSameMessage,
-  isSealed,
-  isValid,
+  hasCorrectBlockHash,
+  isValidBlock,
   proposalsIn,
   proposerOf,
-  quorumOf,
-  sendersIn,
-  toleratedOf,
+  effectiveQuorumSize,
+  countSendersInRound,
+  maxByzantineReplicas,
   votesFor,
 } from './state.ts';
-import type { Consensus, DecidedBlock, TendermintOut, TendermintState } from './state.ts';
+import type { ConsensusState, DecidedBlock, TendermintEffects, TendermintState } from './state.ts';
 
 /** The consensus variables at the start of a height (Tendermint paper, Algorithm 1, lines 3-9). */
-export const NEW_HEIGHT: Readonly<Consensus> = {
+export const INITIAL_CONSENSUS_STATE: Readonly<ConsensusState> = {
   round: -1,
   step: 'propose',
   locked: null,
@@ -39,18 +39,18 @@ export const NEW_HEIGHT: Readonly<Consensus> = {
 };
 
 /** One `upon` rule of the Tendermint paper's Algorithm 1. Returns true if it fired. */
-type Rule = (state: TendermintState, out: TendermintOut) => boolean;
+type Rule = (state: TendermintState, out: TendermintEffects) => boolean;
 
 /**
  * Sends a signed message to all replicas. It is persisted first, so that a restarted replica never
  * signs a conflicting message.
  */
-function broadcast(state: TendermintState, message: Signed, out: TendermintOut): void {
+function broadcast(state: TendermintState, message: SignedMessage, out: TendermintEffects): void {
   const { round, step, locked, valid, log, config } = state;
   state.messagesToSelf = [...state.messagesToSelf, message];
   const consensus = { round, step, locked, valid, log: [...log, ...state.messagesToSelf] };
   out.persist({ kind: 'signed', consensus });
-  if (isByzantine(state)) sendConflicting(state, message, out);
+  if (isByzantine(state)) broadcastAsByzantine(state, message, out);
   else for (const replica of config.replicas) out.send(replica, message);
 }
 
@@ -58,7 +58,7 @@ function vote(
   state: TendermintState,
   kind: Vote['kind'],
   value: BlockId | null,
-  out: TendermintOut,
+  out: TendermintEffects,
 ): true {
   const { self: by, round, mempool } = state;
   const [serves = 0] = mempool.keys();
@@ -67,7 +67,11 @@ function vote(
   return true;
 }
 
-export function schedule(state: TendermintState, timer: TendermintTimer, out: TendermintOut): true {
+export function scheduleTimeout(
+  state: TendermintState,
+  timer: TendermintTimer,
+  out: TendermintEffects,
+): true {
   const wait = state.config.timeout + state.round * state.config.timeoutDelta;
   state.scheduledTimeouts = [...state.scheduledTimeouts, timer];
   out.setTimer(timer, wait, wait);
@@ -78,13 +82,13 @@ export function schedule(state: TendermintState, timer: TendermintTimer, out: Te
  * Cancels the round's timeouts. This replaces the paper's checks that the round is still current (Algorithm 1, lines
  * 58, 62, 66).
  */
-function cancelTimeouts(state: TendermintState, out: TendermintOut): void {
+function cancelTimeouts(state: TendermintState, out: TendermintEffects): void {
   for (const timer of state.scheduledTimeouts) out.cancelTimer(timer);
   state.scheduledTimeouts = [];
 }
 
 /** Starts a round. This is `StartRound` in the Tendermint paper (Algorithm 1, lines 11-21). */
-function startRound(state: TendermintState, round: number, out: TendermintOut): true {
+function startRound(state: TendermintState, round: number, out: TendermintEffects): true {
   const height = heightOf(state);
   const by = state.self;
   cancelTimeouts(state, out);
@@ -92,8 +96,8 @@ function startRound(state: TendermintState, round: number, out: TendermintOut): 
   state.step = 'propose';
   if (state.config.bug === 'lock-forgotten') state.locked = null;
   if (round > 0) out.note({ kind: 'block-next-round', height, round });
-  if (proposerOf(state, height, round) !== by) return schedule(state, 'propose', out);
-  const block = state.valid?.block ?? blockOf(state, [...state.mempool.values()]);
+  if (proposerOf(state, height, round) !== by) return scheduleTimeout(state, 'propose', out);
+  const block = state.valid?.block ?? buildNextBlock(state, [...state.mempool.values()]);
   const validRound = state.valid?.round ?? -1;
   out.note({ kind: 'block-proposed', height, round, requests: block.requests.length });
   broadcast(state, { kind: 'proposal', by, height, round, block, validRound }, out);
@@ -101,7 +105,7 @@ function startRound(state: TendermintState, round: number, out: TendermintOut): 
 }
 
 const hasQuorum = (...question: Parameters<typeof votesFor>): boolean =>
-  votesFor(...question).length >= quorumOf(question[0]);
+  votesFor(...question).length >= effectiveQuorumSize(question[0]);
 
 /** Starts round 0 once a request is pending or a peer has begun this height (Algorithm 1, line 10). */
 const uponWork: Rule = (state, out) =>
@@ -123,15 +127,15 @@ const uponProposal: Rule = (state, out) => {
   const { block, validRound } = proposal;
   const { locked } = state;
   const isFree = !locked || locked.round <= validRound || locked.block.id === block.id;
-  return vote(state, 'prevote', isValid(state, block) && isFree ? block.id : null, out);
+  return vote(state, 'prevote', isValidBlock(state, block) && isFree ? block.id : null, out);
 };
 
 /** Schedules the prevote timeout after 2f + 1 prevotes for any values (Algorithm 1, lines 34-35). */
 const uponAnyPrevotes: Rule = (state, out) =>
   state.step === 'prevote' &&
   !state.scheduledTimeouts.includes('prevote') &&
-  sendersIn(state, state.round, 'prevote') >= quorumOf(state) &&
-  schedule(state, 'prevote', out);
+  countSendersInRound(state, state.round, 'prevote') >= effectiveQuorumSize(state) &&
+  scheduleTimeout(state, 'prevote', out);
 
 /** Locks and precommits a proposed block that has 2f + 1 prevotes (Algorithm 1, lines 36-43). */
 const uponPrevotesForBlock: Rule = (state, out) => {
@@ -141,13 +145,18 @@ const uponPrevotesForBlock: Rule = (state, out) => {
     (proposal) =>
       proposal.round === round &&
       hasQuorum(state, 'prevote', round, proposal.block.id) &&
-      isValid(state, proposal.block),
+      isValidBlock(state, proposal.block),
   )?.block;
   if (!block) return false;
   state.valid = { block, round };
   if (step !== 'prevote') return true;
   state.locked = state.valid;
-  out.note({ kind: 'block-locked', height: block.height, round, votes: quorumOf(state) });
+  out.note({
+    kind: 'block-locked',
+    height: block.height,
+    round,
+    votes: effectiveQuorumSize(state),
+  });
   return vote(state, 'precommit', block.id, out);
 };
 
@@ -161,7 +170,7 @@ const uponEarlierPrevotes: Rule = (state) => {
       round < state.round &&
       round > (state.valid?.round ?? -1) &&
       hasQuorum(state, 'prevote', round, block.id) &&
-      isValid(state, block),
+      isValidBlock(state, block),
   );
   if (proposal) state.valid = { block: proposal.block, round: proposal.round };
   return proposal !== undefined;
@@ -176,8 +185,8 @@ const uponPrevotesForNil: Rule = (state, out) =>
 /** Schedules the precommit timeout after 2f + 1 precommits for any values (Algorithm 1, lines 47-48). */
 const uponAnyPrecommits: Rule = (state, out) =>
   !state.scheduledTimeouts.includes('precommit') &&
-  sendersIn(state, state.round, 'precommit') >= quorumOf(state) &&
-  schedule(state, 'precommit', out);
+  countSendersInRound(state, state.round, 'precommit') >= effectiveQuorumSize(state) &&
+  scheduleTimeout(state, 'precommit', out);
 
 /** Records a decided block, applies its requests and moves to the next height (Algorithm 1, lines 51-53). */
 export function applyDecision(state: TendermintState, decision: DecidedBlock): void {
@@ -188,7 +197,7 @@ export function applyDecision(state: TendermintState, decision: DecidedBlock): v
     state.mempool.delete(request.id);
   }
   state.decisions.push(decision);
-  Object.assign(state, NEW_HEIGHT, {
+  Object.assign(state, INITIAL_CONSENSUS_STATE, {
     block,
     log: state.nextHeightMessages,
     nextHeightMessages: [],
@@ -199,14 +208,15 @@ export function applyDecision(state: TendermintState, decision: DecidedBlock): v
 /** Decides a proposed block that has 2f + 1 precommits in any one round (Algorithm 1, lines 49-54). */
 const uponPrecommitsForBlock: Rule = (state, out) => {
   const proposal = proposalsIn(state).find(
-    ({ round, block }) => hasQuorum(state, 'precommit', round, block.id) && isValid(state, block),
+    ({ round, block }) =>
+      hasQuorum(state, 'precommit', round, block.id) && isValidBlock(state, block),
   );
   if (!proposal) return false;
   const { block, height, round } = proposal;
   const precommits = votesFor(state, 'precommit', round, block.id);
   const decision = { block, proof: [proposal, ...precommits] };
   out.persist({ kind: 'decided', decision });
-  out.note({ kind: 'block-decided', height, round, votes: quorumOf(state) });
+  out.note({ kind: 'block-decided', height, round, votes: effectiveQuorumSize(state) });
   cancelTimeouts(state, out);
   applyDecision(state, decision);
   for (const { id } of block.requests)
@@ -216,9 +226,9 @@ const uponPrecommitsForBlock: Rule = (state, out) => {
 
 /** Skips to a later round once f + 1 replicas are in it, as at least one is correct (Algorithm 1, lines 55-56). */
 const uponLaterRound: Rule = (state, out) => {
-  const f = toleratedOf(state.config.replicas.length);
+  const f = maxByzantineReplicas(state.config.replicas.length);
   const later = state.log.findLast(
-    ({ round }) => round > state.round && sendersIn(state, round) > f,
+    ({ round }) => round > state.round && countSendersInRound(state, round) > f,
   );
   return later !== undefined && startRound(state, later.round, out);
 };
@@ -244,16 +254,16 @@ const RULES: readonly Rule[] = [
  * block.
  */
 function pruneLog(state: TendermintState): void {
-  const isNeeded = ({ round }: Signed): boolean =>
+  const isNeeded = ({ round }: SignedMessage): boolean =>
     Math.abs(round - state.round) <= 1 || round === state.valid?.round;
   const { log } = state;
   if (log.every(isNeeded)) return;
-  const isLatest = ({ by, round }: Signed): boolean =>
+  const isLatest = ({ by, round }: SignedMessage): boolean =>
     round > state.round && !log.some((other) => other.by === by && other.round > round);
   state.log = log.filter((message) => isNeeded(message) || isLatest(message));
 }
 
-export function applyRules(state: TendermintState, out: TendermintOut): void {
+export function applyConsensusRules(state: TendermintState, out: TendermintEffects): void {
   while (RULES.some((rule) => rule(state, out)));
   pruneLog(state);
 }
@@ -262,7 +272,7 @@ export function applyRules(state: TendermintState, out: TendermintOut): void {
 export function onTimeout(
   state: TendermintState,
   timer: TendermintTimer,
-  out: TendermintOut,
+  out: TendermintEffects,
 ): void {
   if (timer === 'propose' && state.step === 'propose') vote(state, 'prevote', null, out);
   if (timer === 'prevote' && state.step === 'prevote') vote(state, 'precommit', null, out);
@@ -273,7 +283,7 @@ export function onTimeout(
  * Stores a message if it is for the current block height, or for round 0 of the next height. Ignores duplicates and
  * invalid proposals.
  */
-export function logMessage(state: TendermintState, message: Signed): void {
+export function storeSignedMessage(state: TendermintState, message: SignedMessage): void {
   const { kind, by, height, round } = message;
   const ahead = height - heightOf(state);
   if (ahead !== 0 && (ahead !== 1 || round !== 0)) return;
@@ -281,15 +291,22 @@ export function logMessage(state: TendermintState, message: Signed): void {
     state.messagesToSelf = state.messagesToSelf.filter((own) => own !== message);
   const list = ahead === 0 ? 'log' : 'nextHeightMessages';
   if (state[list].some((known) => isSameMessage(known, message))) return;
-  if (kind === 'proposal' && !(by === proposerOf(state, height, round) && isSealed(message.block)))
+  if (
+    kind === 'proposal' &&
+    !(by === proposerOf(state, height, round) && hasCorrectBlockHash(message.block))
+  )
     return;
   state[list] = [...state[list], message];
 }
 
 /** Catches up on decided blocks from the proofs in a `commit` message, without voting at those past heights. */
-export function catchUp(state: TendermintState, log: readonly Signed[], out: TendermintOut): void {
+export function catchUpFromCommits(
+  state: TendermintState,
+  log: readonly SignedMessage[],
+  out: TendermintEffects,
+): void {
   for (const message of log) {
-    logMessage(state, message);
+    storeSignedMessage(state, message);
     // Check for a decision even after a duplicate message. The first copy may have been stored unprocessed, because it
     // arrived before the replica reached this height.
     if (message.height === heightOf(state)) uponPrecommitsForBlock(state, out);

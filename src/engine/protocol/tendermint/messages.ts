@@ -26,23 +26,23 @@ export interface Vote extends SignedBy {
   readonly serves: OperationId;
 }
 
-export type Signed = BlockProposal | Vote;
+export type SignedMessage = BlockProposal | Vote;
 
 export type TendermintMessage =
   | Transaction
-  | Signed
+  | SignedMessage
   /** Periodic gossip of the sender's consensus messages for its current height, and its clients' requests. */
   | {
       readonly kind: 'gossip';
       readonly height: number;
-      readonly log: readonly Signed[];
+      readonly log: readonly SignedMessage[];
       readonly requests: readonly Request[];
     }
   /**
    * Sent to a replica that is behind. It holds the proposal and the 2f + 1 precommits of each block
    * that the replica lacks.
    */
-  | { readonly kind: 'commit'; readonly log: readonly Signed[] };
+  | { readonly kind: 'commit'; readonly log: readonly SignedMessage[] };
 
 interface InRound {
   readonly height: number;

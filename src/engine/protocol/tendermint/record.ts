@@ -2,32 +2,32 @@ import * as v from 'valibot';
 import { SECOND } from '../../model.ts';
 import type { ReplicaId } from '../../model.ts';
 import { checkIds } from '../../validation/checks.ts';
-import { id, listSchema, timer } from '../../validation/fields.ts';
+import { idSchema, listSchema, timerSchema } from '../../validation/fields.ts';
 import { LIMITS } from '../../validation/limits.ts';
-import { refused } from '../../validation/problem.ts';
-import { replicasOn } from '../record.ts';
+import { validationFailure } from '../../validation/problem.ts';
+import { replicaIdsOnHosts } from '../record.ts';
 import type { ProtocolRecord, ProtocolSetup } from '../record.ts';
 import {
   allReplicas,
   checkWalletsOnly,
   inspectChain,
-  writtenVersions,
+  versionsForModeSwitch,
 } from '../state-machine/blocks.ts';
 import type { ChainInspection, ReplicaBlocks, VoteTally } from '../state-machine/blocks.ts';
-import { createRegisters } from '../state-machine/register.ts';
+import { createRegisterMachine } from '../state-machine/register.ts';
 import type { Vote } from './messages.ts';
 import { TENDERMINT_MODES } from './modes.ts';
 import {
-  EQUIVOCATIONS,
+  EQUIVOCATION_STRATEGIES,
   TENDERMINT_BUGS,
   heightOf,
   isByzantine,
   proposerOf,
-  quorumAmong,
-  quorumOf,
+  bftQuorumSize,
+  effectiveQuorumSize,
   votesFor,
 } from './state.ts';
-import type { Consensus, TendermintConfig, TendermintState } from './state.ts';
+import type { ConsensusState, TendermintConfig, TendermintState } from './state.ts';
 import { tendermintProtocol as protocol } from './tendermint.ts';
 
 /**
@@ -38,13 +38,13 @@ const REPLICAS_MAX = 16;
 
 const schema = v.strictObject({
   /** The length of each timeout in round 0. Each later round adds `timeoutDelta`. */
-  timeout: v.exactOptional(timer),
-  timeoutDelta: v.exactOptional(timer),
+  timeout: v.exactOptional(timerSchema),
+  timeoutDelta: v.exactOptional(timerSchema),
   /** How often a replica sends its message log to the others. */
-  heartbeat: v.exactOptional(timer),
+  heartbeat: v.exactOptional(timerSchema),
   /** The hosts whose replicas are Byzantine. */
-  byzantine: v.exactOptional(listSchema(id, LIMITS.hosts)),
-  equivocation: v.exactOptional(v.picklist(EQUIVOCATIONS)),
+  byzantine: v.exactOptional(listSchema(idSchema, LIMITS.hosts)),
+  equivocation: v.exactOptional(v.picklist(EQUIVOCATION_STRATEGIES)),
   bug: v.exactOptional(v.picklist(TENDERMINT_BUGS)),
 });
 export type TendermintSettings = v.InferOutput<typeof schema>;
@@ -63,8 +63,8 @@ function configOf(setup: ProtocolSetup): TendermintConfig {
   return {
     ...settings,
     replicas: allReplicas(setup),
-    wallets: createRegisters(setup.initial),
-    byzantine: replicasOn(setup.hosts, settings.byzantine),
+    wallets: createRegisterMachine(setup.initial),
+    byzantine: replicaIdsOnHosts(setup.hosts, settings.byzantine),
     seed: Math.floor(setup.draw('equivocation') * 2 ** 32),
   };
 }
@@ -78,7 +78,7 @@ function tallyOf(state: TendermintState): VoteTally {
   const counts = state.log.map((message) =>
     message.kind === step ? votesFor(state, step, state.round, message.value).length : 0,
   );
-  return { step, have: Math.max(0, ...counts), need: quorumOf(state) };
+  return { step, have: Math.max(0, ...counts), need: effectiveQuorumSize(state) };
 }
 
 const blocksOf = (state: TendermintState): ReplicaBlocks => ({
@@ -89,7 +89,7 @@ const blocksOf = (state: TendermintState): ReplicaBlocks => ({
   ...(isByzantine(state) && { isByzantine: true }),
 });
 
-export interface TendermintInspection extends ChainInspection, Omit<Consensus, 'log'> {
+export interface TendermintInspection extends ChainInspection, Omit<ConsensusState, 'log'> {
   readonly protocol: 'tendermint';
   readonly height: number;
   readonly proposer: ReplicaId;
@@ -110,7 +110,7 @@ function inspect(state: TendermintState): TendermintInspection {
     locked,
     valid,
     proposer: proposerOf(state, height, Math.max(0, round)),
-    quorum: quorumOf(state),
+    quorum: effectiveQuorumSize(state),
     isByzantine: isByzantine(state),
     votes: log.filter(
       (message): message is Vote => message.kind !== 'proposal' && message.round === round,
@@ -122,7 +122,7 @@ function inspect(state: TendermintState): TendermintInspection {
  * Describes Tendermint to the rest of the engine: its settings, and how to build and inspect its
  * replicas.
  */
-export const tendermint = {
+export const tendermintProtocolRecord = {
   name: protocol.name,
   agreesBy: protocol.agreesBy,
   modes: TENDERMINT_MODES,
@@ -130,7 +130,10 @@ export const tendermint = {
   check: (setup, service) => {
     const { hosts } = setup;
     if (hosts.length > REPLICAS_MAX)
-      return refused('too-large', `${service}.hosts`, { limit: REPLICAS_MAX, of: 'items' });
+      return validationFailure('too-large', `${service}.hosts`, {
+        limit: REPLICAS_MAX,
+        of: 'items',
+      });
     const path = `${service}.tendermint.byzantine`;
     return (
       checkIds(settingsIn(setup).byzantine, new Set(hosts), 'service-host', path) ??
@@ -147,7 +150,7 @@ export const tendermint = {
   owners: allReplicas,
   deciders: allReplicas,
   abilities: ({ hosts }, _key, joined) => {
-    const decides = joined.length >= quorumAmong(hosts.length);
+    const decides = joined.length >= bftQuorumSize(hosts.length);
     return joined.map(() => ({ read: decides, write: decides }));
   },
   heartbeat: (setup) => settingsIn(setup).heartbeat,
@@ -159,5 +162,5 @@ export const tendermint = {
   }),
   // Converging takes two heartbeats: a lagging replica reports its height, then receives the missing blocks.
   settles: (setup) => 2 * settingsIn(setup).heartbeat,
-  leave: ({ state }) => writtenVersions(protocol.versions(state as TendermintState)),
+  leave: ({ state }) => versionsForModeSwitch(protocol.versions(state as TendermintState)),
 } satisfies ProtocolRecord<TendermintSettings>;

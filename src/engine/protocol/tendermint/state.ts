@@ -1,9 +1,14 @@
 import { hashIntegers } from '../../causality/hash.ts';
-import type { Micros, OperationId, Out, ReplicaId, Reply, Request } from '../../model.ts';
-import type { Applied, LedgerBlock, BlockId, Wallets } from '../state-machine/blocks.ts';
+import type { Micros, OperationId, StepEffects, ReplicaId, Reply, Request } from '../../model.ts';
+import type {
+  BlockWithBalances,
+  LedgerBlock,
+  BlockId,
+  WalletStateMachine,
+} from '../state-machine/blocks.ts';
 import type {
   BlockProposal,
-  Signed,
+  SignedMessage,
   TendermintMessage,
   TendermintNote,
   TendermintTimer,
@@ -16,11 +21,11 @@ export const TENDERMINT_BUGS = ['votes-of-reachable', 'lock-forgotten', 'plain-m
 export type TendermintBug = (typeof TENDERMINT_BUGS)[number];
 
 /** The strategies by which Byzantine replicas send conflicting messages (byzantine.ts). */
-export const EQUIVOCATIONS = ['split', 'random'] as const;
+export const EQUIVOCATION_STRATEGIES = ['split', 'random'] as const;
 
 export interface TendermintConfig {
   readonly replicas: readonly ReplicaId[];
-  readonly wallets: Wallets;
+  readonly wallets: WalletStateMachine;
   /** Each timeout of round r is `timeout + r * timeoutDelta`. */
   readonly timeout: Micros;
   readonly timeoutDelta: Micros;
@@ -30,7 +35,7 @@ export interface TendermintConfig {
    * Byzantine.
    */
   readonly byzantine: readonly ReplicaId[];
-  readonly equivocation: (typeof EQUIVOCATIONS)[number];
+  readonly equivocation: (typeof EQUIVOCATION_STRATEGIES)[number];
   /** Seed for the `random` equivocation strategy. */
   readonly seed: number;
   readonly bug?: TendermintBug;
@@ -42,23 +47,23 @@ interface BlockInRound {
 }
 
 /** Tendermint's per-height variables (Algorithm 1, lines 3-9), persisted before each signed message. */
-export interface Consensus {
+export interface ConsensusState {
   /** The current round; -1 until a request is pending or another replica has begun this height. */
   round: number;
   step: 'propose' | 'prevote' | 'precommit';
   locked: BlockInRound | null;
   valid: BlockInRound | null;
   /** The proposals and votes of this height. The array is replaced and never mutated. */
-  log: readonly Signed[];
+  log: readonly SignedMessage[];
 }
 
 export interface DecidedBlock {
   readonly block: LedgerBlock;
   /** The proposal and precommits that prove this block was decided. */
-  readonly proof: readonly Signed[];
+  readonly proof: readonly SignedMessage[];
 }
 
-export interface TendermintState extends Consensus, Applied {
+export interface TendermintState extends ConsensusState, BlockWithBalances {
   readonly self: ReplicaId;
   readonly config: TendermintConfig;
   /** The decided blocks by height, starting with the genesis block. `block` is the last of them. */
@@ -70,11 +75,11 @@ export interface TendermintState extends Consensus, Applied {
   /** The requests whose clients wait for this replica's answer. */
   readonly awaitingReply: Set<OperationId>;
   /** Messages that this replica sent to itself and has not received yet. They await a disk sync or are queued. */
-  messagesToSelf: readonly Signed[];
+  messagesToSelf: readonly SignedMessage[];
   /**
    * The messages for the first round of the next height, which arrived early from faster replicas.
    */
-  nextHeightMessages: readonly Signed[];
+  nextHeightMessages: readonly SignedMessage[];
   /** The timeouts already scheduled in this round. The paper schedules each only once per round. */
   scheduledTimeouts: readonly TendermintTimer[];
   /**
@@ -88,13 +93,13 @@ export interface TendermintTypes {
   State: TendermintState;
   Config: TendermintConfig;
   Record:
-    | { readonly kind: 'signed'; readonly consensus: Readonly<Consensus> }
+    | { readonly kind: 'signed'; readonly consensus: Readonly<ConsensusState> }
     | { readonly kind: 'decided'; readonly decision: DecidedBlock };
   Timer: TendermintTimer;
   Message: TendermintMessage;
   Note: TendermintNote;
 }
-export type TendermintOut = Out<TendermintTypes>;
+export type TendermintEffects = StepEffects<TendermintTypes>;
 
 export const heightOf = (state: TendermintState): number => state.block.height + 1;
 
@@ -102,23 +107,23 @@ export const isByzantine = ({ config, self }: TendermintState): boolean =>
   config.byzantine.includes(self);
 
 /** Returns f, the largest number of Byzantine replicas that n replicas can tolerate. */
-export const toleratedOf = (n: number): number => Math.floor((n - 1) / 3);
+export const maxByzantineReplicas = (n: number): number => Math.floor((n - 1) / 3);
 
 /**
  * Returns the quorum size for n replicas. It is more than two thirds (2f + 1 of 3f + 1), so that
  * any two quorums share a correct replica.
  */
-export const quorumAmong = (n: number): number => Math.floor((2 * n) / 3) + 1;
+export const bftQuorumSize = (n: number): number => Math.floor((2 * n) / 3) + 1;
 
-export function quorumOf({
+export function effectiveQuorumSize({
   config: { replicas, bug },
   recentlyHeardFrom,
   self,
 }: TendermintState): number {
   if (bug === 'plain-majority') return majorityOf(replicas.length);
   if (bug === 'votes-of-reachable')
-    return quorumAmong(new Set([self, ...recentlyHeardFrom.flat()]).size);
-  return quorumAmong(replicas.length);
+    return bftQuorumSize(new Set([self, ...recentlyHeardFrom.flat()]).size);
+  return bftQuorumSize(replicas.length);
 }
 
 export const proposerOf = ({ config }: TendermintState, height: number, round: number): ReplicaId =>
@@ -127,27 +132,27 @@ export const proposerOf = ({ config }: TendermintState, height: number, round: n
 const hashOf = ({ parent, height, by, requests }: Omit<LedgerBlock, 'id'>): BlockId =>
   hashIntegers([parent, height, by, ...requests.map(({ id }) => id)]);
 
-export const sealed = (content: Omit<LedgerBlock, 'id'>): LedgerBlock => ({
+export const withBlockHash = (content: Omit<LedgerBlock, 'id'>): LedgerBlock => ({
   ...content,
   id: hashOf(content),
 });
 
 /** Builds a block of `requests` that extends the last decided block. */
-export const blockOf = (state: TendermintState, requests: readonly Request[]): LedgerBlock =>
-  sealed({ parent: state.block.id, height: heightOf(state), by: state.self, requests });
+export const buildNextBlock = (state: TendermintState, requests: readonly Request[]): LedgerBlock =>
+  withBlockHash({ parent: state.block.id, height: heightOf(state), by: state.self, requests });
 
 /**
  * Returns true if a block's id equals its hash. Votes refer to blocks by id, so a block with a
  * forged id could steal another block's votes.
  */
-export const isSealed = (block: LedgerBlock): boolean => block.id === hashOf(block);
+export const hasCorrectBlockHash = (block: LedgerBlock): boolean => block.id === hashOf(block);
 
 /**
  * Returns true if the block continues this chain and no request in it would take effect twice. This
  * is valid(v) in the Tendermint paper. A payment that exceeds the balance is valid, and is declined
  * when the block is applied.
  */
-export const isValid = (
+export const isValidBlock = (
   state: TendermintState,
   { parent, height, requests }: LedgerBlock,
 ): boolean =>
@@ -156,10 +161,10 @@ export const isValid = (
   requests.every(({ id }) => !state.replies.has(id)) &&
   new Set(requests.map(({ id }) => id)).size === requests.length;
 
-const valueIn = (message: Signed): BlockId | null =>
+const valueIn = (message: SignedMessage): BlockId | null =>
   message.kind === 'proposal' ? message.block.id : message.value;
 
-export const isSameMessage = (a: Signed, b: Signed): boolean =>
+export const isSameMessage = (a: SignedMessage, b: SignedMessage): boolean =>
   a.by === b.by && a.round === b.round && a.kind === b.kind && valueIn(a) === valueIn(b);
 
 export const proposalsIn = ({ log }: TendermintState): BlockProposal[] =>
@@ -174,13 +179,17 @@ export const votesFor = (
   kind: Vote['kind'],
   round: number,
   value: BlockId | null,
-): Signed[] =>
+): SignedMessage[] =>
   log.filter(
     (message) => message.round === round && message.kind === kind && message.value === value,
   );
 
 /** Counts the replicas that sent a message in `round`. If `kind` is given, only votes of that kind count. */
-export function sendersIn({ log }: TendermintState, round: number, kind?: Vote['kind']): number {
+export function countSendersInRound(
+  { log }: TendermintState,
+  round: number,
+  kind?: Vote['kind'],
+): number {
   const senders = new Set<ReplicaId>();
   for (const message of log)
     if (message.round === round && (kind ?? message.kind) === message.kind) senders.add(message.by);

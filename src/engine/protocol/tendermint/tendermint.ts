@@ -7,32 +7,32 @@ import type { Input, MessageClass, Protocol, ReplicaId, Request } from '../../mo
 import {
   GENESIS,
   HEADER_BYTES,
-  MEMPOOL_FULL,
+  MEMPOOL_FULL_REPLY,
   REQUEST_BYTES,
   addToMempool,
   bytesOfBlocks,
   requestIdsIn,
-  walletsView,
+  blockchainProtocolMethods,
 } from '../state-machine/blocks.ts';
 import type { LedgerBlock } from '../state-machine/blocks.ts';
-import { answerVotes } from './byzantine.ts';
+import { replyWithForgedVotes } from './byzantine.ts';
 import {
-  NEW_HEIGHT,
+  INITIAL_CONSENSUS_STATE,
   applyDecision,
-  applyRules,
-  catchUp,
-  logMessage,
+  applyConsensusRules,
+  catchUpFromCommits,
+  storeSignedMessage,
   onTimeout,
-  schedule,
+  scheduleTimeout,
 } from './consensus.ts';
-import type { Signed, TendermintMessage } from './messages.ts';
+import type { SignedMessage, TendermintMessage } from './messages.ts';
 import { heightOf, isByzantine } from './state.ts';
-import type { TendermintOut, TendermintState, TendermintTypes } from './state.ts';
+import type { TendermintEffects, TendermintState, TendermintTypes } from './state.ts';
 
 function sendToOthers(
   state: TendermintState,
   message: TendermintMessage,
-  out: TendermintOut,
+  out: TendermintEffects,
 ): void {
   for (const peer of state.config.replicas) if (peer !== state.self) out.send(peer, message);
 }
@@ -44,15 +44,15 @@ function addIfUndecided(state: TendermintState, request: Request): void {
 /**
  * Handles a client request. Reads go into a block just as writes do, which makes them linearizable.
  */
-function invoke(state: TendermintState, request: Request, out: TendermintOut): void {
+function invoke(state: TendermintState, request: Request, out: TendermintEffects): void {
   const reply = state.replies.get(request.id);
   if (reply) return out.respond(request.id, reply);
-  if (!addToMempool(state.mempool, request)) return out.respond(request.id, MEMPOOL_FULL);
+  if (!addToMempool(state.mempool, request)) return out.respond(request.id, MEMPOOL_FULL_REPLY);
   state.awaitingReply.add(request.id);
   sendToOthers(state, { kind: 'transaction', request }, out);
 }
 
-function gossip(state: TendermintState, out: TendermintOut): void {
+function gossip(state: TendermintState, out: TendermintEffects): void {
   const log = isByzantine(state) ? [] : state.log;
   const requests = [...state.awaitingReply].map((id) => state.mempool.get(id)!);
   sendToOthers(state, { kind: 'gossip', height: heightOf(state), log, requests }, out);
@@ -62,28 +62,28 @@ function gossip(state: TendermintState, out: TendermintOut): void {
   state.recentlyHeardFrom = [[], state.recentlyHeardFrom[0]];
 }
 
-const signedIn = (message: TendermintMessage): readonly Signed[] =>
+const signedIn = (message: TendermintMessage): readonly SignedMessage[] =>
   message.kind === 'transaction' ? [] : 'log' in message ? message.log : [message];
 
 function deliver(
   state: TendermintState,
   from: ReplicaId,
   message: TendermintMessage,
-  out: TendermintOut,
+  out: TendermintEffects,
 ): void {
   const [now, before] = state.recentlyHeardFrom;
   if (!now.includes(from)) state.recentlyHeardFrom = [[...now, from], before];
   if (message.kind === 'transaction') return addIfUndecided(state, message.request);
-  if (message.kind === 'commit') return catchUp(state, message.log, out);
-  for (const signed of signedIn(message)) logMessage(state, signed);
-  if (isByzantine(state)) answerVotes(state, from, signedIn(message), out);
+  if (message.kind === 'commit') return catchUpFromCommits(state, message.log, out);
+  for (const signed of signedIn(message)) storeSignedMessage(state, signed);
+  if (isByzantine(state)) replyWithForgedVotes(state, from, signedIn(message), out);
   if (message.kind !== 'gossip') return;
   for (const request of message.requests) addIfUndecided(state, request);
   const log = state.decisions.slice(message.height).flatMap(({ proof }) => proof);
   if (log.length > 0 && !isByzantine(state)) out.send(from, { kind: 'commit', log });
 }
 
-function step(state: TendermintState, input: Input<TendermintTypes>, out: TendermintOut): void {
+function step(state: TendermintState, input: Input<TendermintTypes>, out: TendermintEffects): void {
   const { heartbeat } = state.config;
   const { log, round } = state;
   const isBeat = input.kind === 'timeout' && input.timer === 'gossip';
@@ -91,10 +91,10 @@ function step(state: TendermintState, input: Input<TendermintTypes>, out: Tender
   else if (input.kind === 'deliver') deliver(state, input.from, input.message, out);
   else if (isBeat) gossip(state, out);
   else if (input.kind === 'timeout') onTimeout(state, input.timer, out);
-  else if (input.kind === 'started' && state.round >= 0) schedule(state, 'propose', out);
+  else if (input.kind === 'started' && state.round >= 0) scheduleTimeout(state, 'propose', out);
   if (isBeat || input.kind === 'started') out.setTimer('gossip', heartbeat, heartbeat);
   // Skip the consensus rules if a message brought no new proposal or vote, as with most gossip.
-  if (input.kind !== 'deliver' || state.log !== log || round < 0) applyRules(state, out);
+  if (input.kind !== 'deliver' || state.log !== log || round < 0) applyConsensusRules(state, out);
 }
 
 const CLASSES: Readonly<Record<TendermintMessage['kind'], MessageClass>> = {
@@ -111,7 +111,7 @@ const blocksIn = (message: TendermintMessage): LedgerBlock[] =>
 
 export const tendermintProtocol: Protocol<TendermintTypes> = {
   name: 'tendermint',
-  ...walletsView<TendermintTypes>(
+  ...blockchainProtocolMethods<TendermintTypes>(
     (state) => state,
     ({ config }) => config.replicas,
   ),
@@ -119,7 +119,7 @@ export const tendermintProtocol: Protocol<TendermintTypes> = {
     const state: TendermintState = {
       self,
       config,
-      ...NEW_HEIGHT,
+      ...INITIAL_CONSENSUS_STATE,
       decisions: [{ block: GENESIS, proof: [] }],
       block: GENESIS,
       wallets: config.wallets.initial(),

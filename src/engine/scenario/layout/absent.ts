@@ -5,15 +5,15 @@
  */
 import { parseSetPath } from '../set-path.ts';
 import type { Intervention, Run, Scenario } from '../types.ts';
-import { LAYOUT_MAPS, machinesIn, rackLinkOf } from './maps.ts';
+import { LAYOUT_MAPS, possibleMachinesIn, rackLinkOf } from './maps.ts';
 
 /**
  * Returns the ids of the machines that the run's map can have but its layout lacks, together with
  * the ids of their rack links.
  */
-export function absentFrom(scenario: Scenario, run: Pick<Run, 'scenario'>): string[] {
+export function idsAbsentFromLayout(scenario: Scenario, run: Pick<Run, 'scenario'>): string[] {
   const map = LAYOUT_MAPS.get(run.scenario);
-  const machines = (map?.places.flatMap((place) => machinesIn(map, place)) ?? []).filter(
+  const machines = (map?.places.flatMap((place) => possibleMachinesIn(map, place)) ?? []).filter(
     (machine) => !scenario.hosts.some(({ id }) => id === machine),
   );
   return map?.hasRacks ? [...machines, ...machines.map(rackLinkOf)] : machines;
@@ -23,7 +23,7 @@ export function absentFrom(scenario: Scenario, run: Pick<Run, 'scenario'>): stri
  * Returns the intervention without the `absent` machines and links, or null if none of its targets
  * remains.
  */
-export function withoutAbsent(
+export function withoutAbsentTargets(
   intervention: Intervention,
   absent: readonly string[],
 ): Intervention | null {
@@ -59,9 +59,11 @@ export function playedInterventions(
   scenario: Scenario,
   run: Pick<Run, 'scenario' | 'interventions'>,
 ): Intervention[] {
-  const absent = absentFrom(scenario, run);
+  const absent = idsAbsentFromLayout(scenario, run);
   return [
     ...scenario.timeline,
-    ...run.interventions.flatMap((intervention) => withoutAbsent(intervention, absent) ?? []),
+    ...run.interventions.flatMap(
+      (intervention) => withoutAbsentTargets(intervention, absent) ?? [],
+    ),
   ];
 }

@@ -3,17 +3,17 @@
  * clients keep their sites and their order, so they make the same requests in every layout.
  */
 import { nearestSites } from '../../network/nearest.ts';
-import { componentsOf } from '../sides.ts';
+import { connectedComponentsOf } from '../sides.ts';
 import type { ClientPlace, NamedCut, Scenario } from '../types.ts';
 import type { ReplicaLayout } from './counts.ts';
-import { machinesIn, rackLinkOf } from './maps.ts';
+import { possibleMachinesIn, rackLinkOf } from './maps.ts';
 
 /**
  * Applies the layout by mutating `draft`, which must be an unmodified copy of the map's scenario.
  */
 export function applyLayout(draft: Scenario, { map, counts }: ReplicaLayout): void {
   const places = map.places.map((id, i) => {
-    const all = machinesIn(map, id);
+    const all = possibleMachinesIn(map, id);
     return { id, all, used: all.slice(0, counts[i]) };
   });
   const placeOf = (machine: string) => places.find(({ all }) => all.includes(machine))!;
@@ -69,7 +69,7 @@ function withSidesBySite(
   cut: NamedCut,
   placeOf: (machine: string) => string,
 ): NamedCut {
-  const component = componentsOf(scenario, new Set(cut.fibres));
+  const component = connectedComponentsOf(scenario, new Set(cut.fibres));
   const groups = cut.groups.map(({ name, hosts: [first = ''] }) => {
     const own = component.get(first) ?? component.get(placeOf(first));
     const sites = scenario.sites.map(({ id }) => id).filter((id) => component.get(id) === own);

@@ -2,20 +2,20 @@
  * Parses and formats the `replicas` setting, which gives the run's layout: the number of replicas
  * in each place of a built-in map.
  */
-import { passed, refused } from '../../validation/problem.ts';
+import { validationSuccess, validationFailure } from '../../validation/problem.ts';
 import type { Parsed } from '../../validation/problem.ts';
 import type { Run, Setting } from '../types.ts';
-import { LAYOUT_LIMITS, LAYOUT_MAPS, REPLICAS, replicasSettingOf } from './maps.ts';
-import type { LayoutMap, ReplicaCounts } from './maps.ts';
+import { LAYOUT_LIMITS, LAYOUT_MAPS, REPLICAS_SETTING_PATH, replicasSettingOf } from './maps.ts';
+import type { LayoutMap, ReplicasPerPlace } from './maps.ts';
 
 export interface ReplicaLayout {
   readonly map: LayoutMap;
-  readonly counts: ReplicaCounts;
+  readonly counts: ReplicasPerPlace;
 }
 
-export const replicaTotal = (counts: ReplicaCounts): number => counts.reduce((a, b) => a + b, 0);
+export const replicaTotal = (counts: ReplicasPerPlace): number => counts.reduce((a, b) => a + b, 0);
 
-export const isUsualLayout = ({ map, counts }: ReplicaLayout): boolean =>
+export const isDefaultLayout = ({ map, counts }: ReplicaLayout): boolean =>
   counts.every((count) => count === map.usual);
 
 export const isAllowedLayout = ({ map, counts }: ReplicaLayout): boolean =>
@@ -24,7 +24,7 @@ export const isAllowedLayout = ({ map, counts }: ReplicaLayout): boolean =>
   replicaTotal(counts) >= 1 &&
   replicaTotal(counts) <= LAYOUT_LIMITS.inAll;
 
-function countsIn(map: LayoutMap, value: Setting['value']): ReplicaCounts {
+function countsIn(map: LayoutMap, value: Setting['value']): ReplicasPerPlace {
   const parts = String(value)
     .trim()
     .split(/\s*[+,]\s*|\s+/)
@@ -40,13 +40,17 @@ export function replicaLayoutOf(run: Pick<Run, 'scenario' | 'settings'>): Parsed
   const map = LAYOUT_MAPS.get(run.scenario);
   if (!map) {
     const names = [...LAYOUT_MAPS.keys()].filter((name) => typeof name === 'string');
-    return refused('fixed-layout', REPLICAS, { choices: names.join(', ') });
+    return validationFailure('fixed-layout', REPLICAS_SETTING_PATH, { choices: names.join(', ') });
   }
   const value = replicasSettingOf(run);
   const counts = value === undefined ? map.places.map(() => map.usual) : countsIn(map, value);
-  if (isAllowedLayout({ map, counts })) return passed({ map, counts });
+  if (isAllowedLayout({ map, counts })) return validationSuccess({ map, counts });
   const places = map.places.join('+');
-  return refused('bad-layout', REPLICAS, { received: String(value), places, ...LAYOUT_LIMITS });
+  return validationFailure('bad-layout', REPLICAS_SETTING_PATH, {
+    received: String(value),
+    places,
+    ...LAYOUT_LIMITS,
+  });
 }
 
 /**
@@ -54,7 +58,7 @@ export function replicaLayoutOf(run: Pick<Run, 'scenario' | 'settings'>): Parsed
  * has no racks and the total implies this layout. Otherwise it lists the count in each place, as in
  * "2+2+1".
  */
-export function layoutValue({ map, counts }: ReplicaLayout): number | string {
+export function layoutSettingValue({ map, counts }: ReplicaLayout): number | string {
   const isByTotal = !map.hasRacks && map.byTotal.includes(counts.join(''));
   return isByTotal ? replicaTotal(counts) : counts.join('+');
 }
@@ -78,5 +82,5 @@ export function layoutName(layout: ReplicaLayout): string {
   const isGrowing = growingLayouts(map).some(
     (candidate) => candidate.counts.join() === counts.join(),
   );
-  return String(isGrowing ? replicaTotal(counts) : layoutValue(layout));
+  return String(isGrowing ? replicaTotal(counts) : layoutSettingValue(layout));
 }

@@ -5,12 +5,12 @@
  */
 import type { Run } from '../types.ts';
 
-export const REPLICAS = 'replicas';
-export const FIRST_LEADER = 'leader';
+export const REPLICAS_SETTING_PATH = 'replicas';
+export const FIRST_LEADER_SETTING_PATH = 'leader';
 export const LAYOUT_LIMITS = { inPlace: 3, inAll: 9 } as const;
 
 /** The number of replicas in each place of a map. */
-export type ReplicaCounts = readonly number[];
+export type ReplicasPerPlace = readonly number[];
 
 export interface LayoutMap {
   readonly places: readonly string[];
@@ -64,13 +64,13 @@ export const LAYOUT_MAPS: ReadonlyMap<Run['scenario'], LayoutMap> = new Map([
 ]);
 
 export const replicasSettingOf = ({ settings }: Pick<Run, 'settings'>) =>
-  settings.findLast(({ path }) => path === REPLICAS)?.value;
+  settings.findLast(({ path }) => path === REPLICAS_SETTING_PATH)?.value;
 
 /**
  * Returns the ids of all the machines that a place can have. A layout with n replicas in that place
  * uses the first n.
  */
-export const machinesIn = ({ hasRacks }: LayoutMap, place: string): string[] => [
+export const possibleMachinesIn = ({ hasRacks }: LayoutMap, place: string): string[] => [
   hasRacks ? `${place}-1` : place,
   `${place}-2`,
   `${place}-3`,

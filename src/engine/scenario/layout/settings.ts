@@ -3,8 +3,8 @@
  * the original settings, so they apply again in a layout that fits them.
  */
 import type { Run, Scenario, Setting } from '../types.ts';
-import { absentFrom } from './absent.ts';
-import { REPLICAS } from './maps.ts';
+import { idsAbsentFromLayout } from './absent.ts';
+import { REPLICAS_SETTING_PATH } from './maps.ts';
 
 export const isReplicationFactor = (path: string): boolean =>
   /^services\.[^.]+\.dynamo\.(?:n|perRegion)$/.test(path);
@@ -22,10 +22,10 @@ const NAMED_COUNTS = new Map<unknown, number>([
  * null for a setting of an absent machine, and for a replication factor that was set before the
  * layout was chosen.
  */
-export function settingsOnLayout(scenario: Scenario, run: Run): (Setting['value'] | null)[] {
-  const chosenAt = run.settings.findLastIndex(({ path }) => path === REPLICAS);
+export function settingValuesForLayout(scenario: Scenario, run: Run): (Setting['value'] | null)[] {
+  const chosenAt = run.settings.findLastIndex(({ path }) => path === REPLICAS_SETTING_PATH);
   if (chosenAt < 0) return run.settings.map(({ value }) => value);
-  const absent = absentFrom(scenario, run);
+  const absent = idsAbsentFromLayout(scenario, run);
   const total = scenario.hosts.length;
   return run.settings.map(({ path, value }, at) => {
     if (at < chosenAt && isReplicationFactor(path)) return null;
@@ -40,6 +40,6 @@ export function settingsOnLayout(scenario: Scenario, run: Run): (Setting['value'
  * null if the setting is ignored.
  */
 export const settingsChangedByLayout = (scenario: Scenario, run: Run) =>
-  settingsOnLayout(scenario, run).flatMap((applied, at) =>
+  settingValuesForLayout(scenario, run).flatMap((applied, at) =>
     applied === run.settings[at]!.value ? [] : { ...run.settings[at]!, applied },
   );

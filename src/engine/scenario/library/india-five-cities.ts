@@ -7,7 +7,7 @@
  * real cable maps.
  */
 import type { ClientSettings, Fibre, Scenario, Site } from '../types.ts';
-import { cable, CITY_ACCESS, ms, NO_CROWD } from '../common.ts';
+import { uniformLatencyFibre, CITY_ACCESS_LATENCY, ms, NO_CROWD } from '../common.ts';
 import { india } from './india.ts';
 
 const SITES: Site[] = [
@@ -21,14 +21,14 @@ const SITES: Site[] = [
 const CITIES = SITES.map(({ id }) => id);
 
 const link = (a: string, b: string, oneWayMs: number): Fibre =>
-  cable(`${a}-${b}`, a, b, ms(oneWayMs - 0.5), ms(oneWayMs + 0.5));
+  uniformLatencyFibre(`${a}-${b}`, a, b, ms(oneWayMs - 0.5), ms(oneWayMs + 0.5));
 
 const phone = (id: string, city: string): ClientSettings => ({
   id,
   site: city,
   service: 'main',
   host: city,
-  access: CITY_ACCESS,
+  access: CITY_ACCESS_LATENCY,
   deadline: ms(1000),
   key: 'wallet',
 });

@@ -9,7 +9,7 @@
  * maps.
  */
 import type { ClientSettings, Fibre, NamedCut, Scenario, Site } from '../types.ts';
-import { cable, ms, NO_CROWD, DEFAULT_INVARIANTS } from '../common.ts';
+import { uniformLatencyFibre, ms, NO_CROWD, DEFAULT_INVARIANTS } from '../common.ts';
 
 const RACKS = [1, 2, 3] as const;
 
@@ -48,12 +48,12 @@ export const INDIA_SITES: Site[] = [
 ];
 
 export const INDIA_FIBRES: Fibre[] = [
-  cable('mumbai-delhi', 'mumbai', 'delhi', 19_500, 20_500),
-  cable('mumbai-bengaluru', 'mumbai', 'bengaluru', 24_500, 25_500),
-  cable('delhi-bengaluru', 'delhi', 'bengaluru', 22_000, 23_000),
-  cable('indore-mumbai', 'indore', 'mumbai', 5500, 6500),
+  uniformLatencyFibre('mumbai-delhi', 'mumbai', 'delhi', 19_500, 20_500),
+  uniformLatencyFibre('mumbai-bengaluru', 'mumbai', 'bengaluru', 24_500, 25_500),
+  uniformLatencyFibre('delhi-bengaluru', 'delhi', 'bengaluru', 22_000, 23_000),
+  uniformLatencyFibre('indore-mumbai', 'indore', 'mumbai', 5500, 6500),
   ...CITIES.flatMap(({ id }) =>
-    racksOf(id).map((rack) => cable(`${rack}-link`, rack, id, 500, 700)),
+    racksOf(id).map((rack) => uniformLatencyFibre(`${rack}-link`, rack, id, 500, 700)),
   ),
 ];
 

@@ -3,7 +3,7 @@
  * used on both sides of the partition.
  */
 import type { ClientSettings, Scenario } from '../types.ts';
-import { CITY_ACCESS, ms } from '../common.ts';
+import { CITY_ACCESS_LATENCY, ms } from '../common.ts';
 import { MUMBAI_CUTS, MUMBAI_FIBRES, MUMBAI_SITES, mumbai } from './mumbai.ts';
 
 const WALLETS = ['wallet-1', 'wallet-2', 'wallet-3', 'wallet-4', 'wallet-5'];
@@ -25,7 +25,7 @@ function customer(index: number, site: string): ClientSettings {
     site,
     service: 'main',
     host: site,
-    access: CITY_ACCESS,
+    access: CITY_ACCESS_LATENCY,
     deadline: ms(250),
     workload: {
       kind: 'open-loop',

@@ -4,7 +4,13 @@
  * not real cable maps.
  */
 import type { Fibre, NamedCut, Scenario, Site } from '../types.ts';
-import { cable, CITY_ACCESS, ms, NO_CROWD, DEFAULT_INVARIANTS } from '../common.ts';
+import {
+  uniformLatencyFibre,
+  CITY_ACCESS_LATENCY,
+  ms,
+  NO_CROWD,
+  DEFAULT_INVARIANTS,
+} from '../common.ts';
 
 /** The five sites. A creek divides the city: Nariman Point and Worli lie south of it, the others north. */
 export const MUMBAI_SITES: Site[] = [
@@ -16,7 +22,7 @@ export const MUMBAI_SITES: Site[] = [
 ];
 
 const route = (id: string, a: string, b: string, min: number, max: number): Fibre =>
-  cable(id, a, b, ms(min), ms(max));
+  uniformLatencyFibre(id, a, b, ms(min), ms(max));
 
 export const MUMBAI_FIBRES: Fibre[] = [
   route('coast-road', 'nariman-point', 'worli', 16, 18),
@@ -82,7 +88,7 @@ export const mumbai: Scenario = {
       lat: 18.9352,
       service: 'main',
       host: 'nariman-point',
-      access: CITY_ACCESS,
+      access: CITY_ACCESS_LATENCY,
       deadline: ms(1000),
       key: 'wallet',
     },
@@ -93,7 +99,7 @@ export const mumbai: Scenario = {
       lat: 19.1197,
       service: 'main',
       host: 'andheri',
-      access: CITY_ACCESS,
+      access: CITY_ACCESS_LATENCY,
       deadline: ms(1000),
       key: 'wallet',
     },

@@ -3,13 +3,18 @@
  * that hosts are connected.
  */
 import { SECOND } from '../../model.ts';
-import { ordered, checkIds, fieldConflict, unknown } from '../../validation/checks.ts';
+import {
+  checkMinNotAboveMax,
+  checkIds,
+  fieldConflict,
+  unknownReference,
+} from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
 import { checkLatency } from '../../validation/latency.ts';
 import { LIMITS } from '../../validation/limits.ts';
-import { refused } from '../../validation/problem.ts';
+import { validationFailure } from '../../validation/problem.ts';
 import type { Problem } from '../../validation/problem.ts';
-import { checkClients, checkCrowd, scheduleOf } from './clients.ts';
+import { checkClients, checkCrowd, drivingWorkloadOf } from './clients.ts';
 import { crowdService } from '../crowd.ts';
 import { healthCheckInterval } from '../../protocol/policy/config.ts';
 import { protocolSetup } from '../protocol-setup.ts';
@@ -18,12 +23,12 @@ import { scenarioIdsOf } from './ids.ts';
 import type { ScenarioIds } from './ids.ts';
 import { PROTOCOL_RECORDS } from '../../protocol/index.ts';
 import { resolveServices } from '../presets.ts';
-import { SERVICE_MODES } from '../../protocol/modes.ts';
+import { ALL_MODES } from '../../protocol/modes.ts';
 import { checkPayments } from './payments.ts';
 import { checkServices } from './services.ts';
 import type { ClassLatencies, Run, Scenario } from '../types.ts';
-import { absentFrom, withoutAbsent } from '../layout/absent.ts';
-import { checkMeanings } from './meanings.ts';
+import { idsAbsentFromLayout, withoutAbsentTargets } from '../layout/absent.ts';
+import { checkSymbolicTargets } from './meanings.ts';
 
 /** Validation checks that do not rely on one another, so each can run even if another has found a problem. */
 const CHECKS: readonly ((scenario: Scenario, names: ScenarioIds) => ValidationFailure | null)[] = [
@@ -61,12 +66,14 @@ export function allReferenceProblems(scenario: Scenario): readonly Problem[] {
 }
 
 export function checkRunReferences(run: Run, scenario: Scenario): ValidationFailure | null {
-  const absent = absentFrom(scenario, run);
-  const played = run.interventions.map((intervention) => withoutAbsent(intervention, absent));
+  const absent = idsAbsentFromLayout(scenario, run);
+  const played = run.interventions.map((intervention) =>
+    withoutAbsentTargets(intervention, absent),
+  );
   const names = scenarioIdsOf(scenario);
   return (
     checkInterventions(played, 'interventions', scenario, names) ??
-    checkMeanings(run.interventions, scenario, absent)
+    checkSymbolicTargets(run.interventions, scenario, absent)
   );
 }
 
@@ -75,7 +82,7 @@ function checkUnique(scenario: Scenario): ValidationFailure | null {
     const seen = new Set<string>();
     for (const [index, { id }] of scenario[list].entries()) {
       if (id === undefined) continue;
-      if (seen.has(id)) return refused('duplicate', `${list}.${index}.id`, { id });
+      if (seen.has(id)) return validationFailure('duplicate', `${list}.${index}.id`, { id });
       seen.add(id);
     }
   }
@@ -85,8 +92,8 @@ function checkUnique(scenario: Scenario): ValidationFailure | null {
 function checkFibres(scenario: Scenario, names: ScenarioIds): ValidationFailure | null {
   for (const [index, fibre] of scenario.fibres.entries()) {
     const path = `fibres.${index}`;
-    if (!names.sites.has(fibre.a)) return unknown('site', fibre.a, `${path}.a`);
-    if (!names.sites.has(fibre.b)) return unknown('site', fibre.b, `${path}.b`);
+    if (!names.sites.has(fibre.a)) return unknownReference('site', fibre.a, `${path}.a`);
+    if (!names.sites.has(fibre.b)) return unknownReference('site', fibre.b, `${path}.b`);
     if (fibre.a === fibre.b) return fieldConflict(`${path}.b`, 'same', `${path}.a`);
     const problem =
       checkLatency(fibre.latency, `${path}.latency`) ??
@@ -109,10 +116,11 @@ function checkPaths(scenario: Scenario, names: ScenarioIds): ValidationFailure |
   const seen = new Set<string>();
   for (const [index, { from, to, latency, classes }] of (scenario.paths ?? []).entries()) {
     const path = `paths.${index}`;
-    if (!names.sites.has(from)) return unknown('site', from, `${path}.from`);
-    if (!names.sites.has(to)) return unknown('site', to, `${path}.to`);
+    if (!names.sites.has(from)) return unknownReference('site', from, `${path}.from`);
+    if (!names.sites.has(to)) return unknownReference('site', to, `${path}.to`);
     if (from === to) return fieldConflict(`${path}.to`, 'same', `${path}.from`);
-    if (seen.has(`${from}+${to}`)) return refused('duplicate', path, { id: `${from} ${to}` });
+    if (seen.has(`${from}+${to}`))
+      return validationFailure('duplicate', path, { id: `${from} ${to}` });
     seen.add(`${from}+${to}`);
     const problem =
       checkLatency(latency, `${path}.latency`) ?? checkClasses(classes, `${path}.classes`);
@@ -122,11 +130,11 @@ function checkPaths(scenario: Scenario, names: ScenarioIds): ValidationFailure |
 }
 
 function checkInvariants({ invariants = [], strategies = {} }: Scenario): ValidationFailure | null {
-  const guarantors = new Set<string>([...SERVICE_MODES, ...Object.keys(strategies)]);
+  const guarantors = new Set<string>([...ALL_MODES, ...Object.keys(strategies)]);
   for (const [index, { guaranteedIn }] of invariants.entries()) {
     const unknownAt = guaranteedIn.findIndex((guarantor) => !guarantors.has(guarantor));
     if (unknownAt < 0) continue;
-    return unknown(
+    return unknownReference(
       'mode',
       guaranteedIn[unknownAt]!,
       `invariants.${index}.guaranteedIn.${unknownAt}`,
@@ -138,15 +146,19 @@ function checkInvariants({ invariants = [], strategies = {} }: Scenario): Valida
 function checkShown({ shown, services }: Scenario): ValidationFailure | null {
   if (!shown) return null;
   const service = Object.hasOwn(services, shown.service) ? services[shown.service] : undefined;
-  if (!service) return unknown('service', shown.service, 'shown.service');
+  if (!service) return unknownReference('service', shown.service, 'shown.service');
   return Object.hasOwn(service.initial, shown.key)
-    ? ordered(shown.window?.since, shown.window?.until, 'shown.window', ['since', 'until'])
-    : unknown('key', shown.key, 'shown.key');
+    ? checkMinNotAboveMax(shown.window?.since, shown.window?.until, 'shown.window', [
+        'since',
+        'until',
+      ])
+    : unknownReference('key', shown.key, 'shown.key');
 }
 
 function checkHosts(scenario: Scenario, names: ScenarioIds): ValidationFailure | null {
   for (const [index, host] of scenario.hosts.entries()) {
-    if (!names.sites.has(host.site)) return unknown('site', host.site, `hosts.${index}.site`);
+    if (!names.sites.has(host.site))
+      return unknownReference('site', host.site, `hosts.${index}.site`);
     const problem = host.disk && checkLatency(host.disk, `hosts.${index}.disk`);
     if (problem) return problem;
   }
@@ -161,11 +173,12 @@ function checkCuts(scenario: Scenario, names: ScenarioIds): ValidationFailure | 
     if (cut.where && cut.where.length !== cut.fibres.length) {
       return fieldConflict(`${path}.where`, 'lengths', `${path}.fibres`);
     }
-    if (cut.oneWay && cut.groups.length === 0) return refused('missing', `${path}.groups.0`);
+    if (cut.oneWay && cut.groups.length === 0)
+      return validationFailure('missing', `${path}.groups.0`);
     for (const [side, group] of cut.groups.entries()) {
       const at = `${path}.groups.${side}`;
       if (group.hosts.length === 0 && (!group.sites || cut.oneWay))
-        return refused('out-of-range', `${at}.hosts`, { expected: 'some', received: 0 });
+        return validationFailure('out-of-range', `${at}.hosts`, { expected: 'some', received: 0 });
       const stray =
         checkIds(group.hosts, names.hosts, 'host', `${at}.hosts`) ??
         checkIds(group.sites ?? [], names.sites, 'site', `${at}.sites`);
@@ -184,12 +197,12 @@ function checkReach(scenario: Scenario): ValidationFailure | null {
     const stranded = service.hosts.findIndex((host) => !reached.has(siteOf.get(host)!));
     if (stranded >= 0) {
       const path = `services.${id}.hosts.${stranded}`;
-      return refused('unreachable', path, { id: service.hosts[stranded]! });
+      return validationFailure('unreachable', path, { id: service.hosts[stranded]! });
     }
   }
   for (const [index, { site, host }] of scenario.clients.entries()) {
     if (!reachedFrom(siteOf.get(host)!).has(site)) {
-      return refused('unreachable', `clients.${index}.host`, { id: host });
+      return validationFailure('unreachable', `clients.${index}.host`, { id: host });
     }
   }
   return null;
@@ -219,7 +232,9 @@ function checkTraffic(scenario: Scenario): ValidationFailure | null {
   let traffic = 0;
   const check = (path: string, perSecond: number): ValidationFailure | null => {
     traffic += perSecond;
-    return traffic > LIMITS.traffic ? refused('too-busy', path, { limit: LIMITS.traffic }) : null;
+    return traffic > LIMITS.traffic
+      ? validationFailure('too-busy', path, { limit: LIMITS.traffic })
+      : null;
   };
   const perRequest = new Map<string, number>();
   for (const service of resolveServices(scenario)) {
@@ -241,7 +256,7 @@ function checkTraffic(scenario: Scenario): ValidationFailure | null {
     if (problem) return problem;
   }
   for (const [index, client] of scenario.clients.entries()) {
-    const schedule = scheduleOf(scenario, client);
+    const schedule = drivingWorkloadOf(scenario, client);
     if (!schedule) continue;
     const problem = check(
       `clients.${index}.${client.workload ? 'workload.gapMin' : 'follows'}`,

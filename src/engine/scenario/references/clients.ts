@@ -1,10 +1,10 @@
-import { fieldConflict, ordered, unknown } from '../../validation/checks.ts';
-import { payeesIn } from '../payees.ts';
-import type { PayeesNamed } from '../payees.ts';
+import { fieldConflict, checkMinNotAboveMax, unknownReference } from '../../validation/checks.ts';
+import { createPayeeLookup } from '../payees.ts';
+import type { PayeeLookup } from '../payees.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
 import { checkLatency } from '../../validation/latency.ts';
 import { LIMITS } from '../../validation/limits.ts';
-import { refused } from '../../validation/problem.ts';
+import { validationFailure } from '../../validation/problem.ts';
 import { checkWorkload } from '../key-operations.ts';
 import { crowdService, crowdWallets } from '../crowd.ts';
 import type { ScenarioIds } from './ids.ts';
@@ -12,18 +12,18 @@ import type { ClientSettings, Crowd, Scenario, ServiceSettings, Workload } from 
 
 export function checkClients(scenario: Scenario, names: ScenarioIds): ValidationFailure | null {
   let operations = 0;
-  const named = payeesIn(scenario);
+  const named = createPayeeLookup(scenario);
   for (const [index, client] of scenario.clients.entries()) {
     const path = `clients.${index}`;
     const problem = checkClient(scenario, names, client, path, named);
     if (problem) return problem;
-    const schedule = scheduleOf(scenario, client);
+    const schedule = drivingWorkloadOf(scenario, client);
     if (schedule === undefined) continue;
     operations += arrivals(scenario, schedule) * triesAt(scenario.services[client.service]!);
     if (operations > LIMITS.operations) {
       const field = client.workload ? 'workload' : 'follows';
       const parameters = { limit: LIMITS.operations, of: 'operations' };
-      return refused('too-large', `${path}.${field}`, parameters);
+      return validationFailure('too-large', `${path}.${field}`, parameters);
     }
   }
   return null;
@@ -35,7 +35,7 @@ const triesAt = ({ retry }: ServiceSettings): number => 1 + (retry?.backoff.leng
  * Returns the workload that drives a client: the client's own, or the workload of the client that
  * it follows.
  */
-export function scheduleOf(
+export function drivingWorkloadOf(
   { clients }: Scenario,
   { workload, follows }: ClientSettings,
 ): Workload | undefined {
@@ -47,20 +47,20 @@ function checkClient(
   names: ScenarioIds,
   client: ClientSettings,
   path: string,
-  named: PayeesNamed,
+  named: PayeeLookup,
 ): ValidationFailure | null {
-  if (!names.sites.has(client.site)) return unknown('site', client.site, `${path}.site`);
+  if (!names.sites.has(client.site)) return unknownReference('site', client.site, `${path}.site`);
   if ((client.lon === undefined) !== (client.lat === undefined)) {
     return fieldConflict(`${path}.lon`, 'together', `${path}.lat`);
   }
   if (!Object.hasOwn(scenario.services, client.service)) {
-    return unknown('service', client.service, `${path}.service`);
+    return unknownReference('service', client.service, `${path}.service`);
   }
   const service = scenario.services[client.service]!;
   if (!service.hosts.includes(client.host))
-    return unknown('service-host', client.host, `${path}.host`);
+    return unknownReference('service-host', client.host, `${path}.host`);
   if (client.key !== undefined && !Object.hasOwn(service.initial, client.key)) {
-    return unknown('key', client.key, `${path}.key`);
+    return unknownReference('key', client.key, `${path}.key`);
   }
   const problem =
     checkLatency(client.access, `${path}.access`) ?? checkFollows(scenario, client, path);
@@ -68,11 +68,15 @@ function checkClient(
   const { workload } = client;
   const unknownKey = workload.keys.findIndex((key) => !Object.hasOwn(service.initial, key));
   if (unknownKey >= 0) {
-    return unknown('key', workload.keys[unknownKey]!, `${path}.workload.keys.${unknownKey}`);
+    return unknownReference(
+      'key',
+      workload.keys[unknownKey]!,
+      `${path}.workload.keys.${unknownKey}`,
+    );
   }
   const payee = workload.payees?.findIndex((key) => named(client.service, key).length === 0) ?? -1;
   if (payee >= 0) {
-    return unknown('key', workload.payees![payee]!, `${path}.workload.payees.${payee}`);
+    return unknownReference('key', workload.payees![payee]!, `${path}.workload.payees.${payee}`);
   }
   if (workload.weights !== undefined && workload.weights.length !== workload.keys.length) {
     return fieldConflict(`${path}.workload.weights`, 'lengths', `${path}.workload.keys`);
@@ -80,7 +84,10 @@ function checkClient(
   return (
     checkWorkload(service, workload, `${path}.workload`) ??
     checkSchedule(workload, `${path}.workload`) ??
-    ordered(workload.rush?.start, workload.rush?.end, `${path}.workload.rush`, ['start', 'end'])
+    checkMinNotAboveMax(workload.rush?.start, workload.rush?.end, `${path}.workload.rush`, [
+      'start',
+      'end',
+    ])
   );
 }
 
@@ -92,7 +99,7 @@ function checkFollows(
   if (follows === undefined) return null;
   if (workload !== undefined) return fieldConflict(`${path}.follows`, 'either', `${path}.workload`);
   const writer = clients.findIndex(({ id }) => id === follows.client);
-  if (writer < 0) return unknown('client', follows.client, `${path}.follows.client`);
+  if (writer < 0) return unknownReference('client', follows.client, `${path}.follows.client`);
   return clients[writer]!.service === service
     ? null
     : fieldConflict(`${path}.service`, 'differ', `clients.${writer}.service`);
@@ -113,19 +120,19 @@ export function checkCrowd(scenario: Scenario, names: ScenarioIds): ValidationFa
   const { crowd, clients, services } = scenario;
   if (crowd === undefined) return null;
   const used = crowdService(scenario, crowd);
-  if (!Object.hasOwn(services, used)) return unknown('service', used, 'crowd.service');
+  if (!Object.hasOwn(services, used)) return unknownReference('service', used, 'crowd.service');
   const service = services[used]!;
   for (const [index, { site, host }] of (crowd.at ?? []).entries()) {
-    if (!names.sites.has(site)) return unknown('site', site, `crowd.at.${index}.site`);
+    if (!names.sites.has(site)) return unknownReference('site', site, `crowd.at.${index}.site`);
     if (!service.hosts.includes(host))
-      return unknown('service-host', host, `crowd.at.${index}.host`);
+      return unknownReference('service-host', host, `crowd.at.${index}.host`);
   }
   return (
     checkLatency(crowd.access, 'crowd.access') ??
     checkSchedule(crowd, 'crowd') ??
     // Require `turns.gap` to be at least `gapMin`, because the limits on operations and messages
     // assume that no client sends faster than that.
-    ordered(crowd.gapMin, crowd.turns?.gap, 'crowd', ['gapMin', 'turns.gap']) ??
+    checkMinNotAboveMax(crowd.gapMin, crowd.turns?.gap, 'crowd', ['gapMin', 'turns.gap']) ??
     checkCrowdKey(crowd, service) ??
     checkCrowdSize(scenario, crowd, service, clients)
   );
@@ -139,7 +146,7 @@ function checkCrowdKey(crowd: Crowd, service: ServiceSettings): ValidationFailur
   const workload: Workload = { ...crowd, kind: 'open-loop', keys: [key], readShare };
   return (
     checkWorkload(service, workload, 'crowd') &&
-    refused('out-of-range', 'crowd.key', { expected: 'wallet', received: key })
+    validationFailure('out-of-range', 'crowd.key', { expected: 'wallet', received: key })
   );
 }
 
@@ -152,21 +159,24 @@ function checkCrowdSize(
 ): ValidationFailure | null {
   const maxCrowdSize = LIMITS.clients - clients.length;
   if (crowd.size > maxCrowdSize)
-    return refused('too-large', 'crowd.size', { limit: maxCrowdSize, of: 'here' });
+    return validationFailure('too-large', 'crowd.size', { limit: maxCrowdSize, of: 'here' });
   const wallets = crowdWallets(crowd);
   const others = Object.keys(initial).filter((key) => !wallets.includes(key)).length;
   if (others + wallets.length > LIMITS.keys) {
-    return refused('too-large', 'crowd.keys', { limit: LIMITS.keys - others, of: 'here' });
+    return validationFailure('too-large', 'crowd.keys', {
+      limit: LIMITS.keys - others,
+      of: 'here',
+    });
   }
   const operations = clients.reduce((sum, client) => {
-    const schedule = scheduleOf(scenario, client);
+    const schedule = drivingWorkloadOf(scenario, client);
     return sum + (schedule ? arrivals(scenario, schedule) : 0);
   }, 0);
   const operationsPerClient =
     arrivals(scenario, crowd) * triesAt(scenario.services[crowdService(scenario, crowd)]!);
   if (operations + crowd.size * operationsPerClient <= LIMITS.operations) return null;
   const served = Math.max(0, Math.floor((LIMITS.operations - operations) / operationsPerClient));
-  return refused('too-large', 'crowd.size', { limit: served, of: 'here' });
+  return validationFailure('too-large', 'crowd.size', { limit: served, of: 'here' });
 }
 
 function checkSchedule(
@@ -174,8 +184,8 @@ function checkSchedule(
   path: string,
 ): ValidationFailure | null {
   return (
-    ordered(schedule.gapMin, schedule.gapMax, path, ['gapMin', 'gapMax']) ??
-    ordered(schedule.payMin, schedule.payMax, path, ['payMin', 'payMax']) ??
-    ordered(schedule.start, schedule.end, path, ['start', 'end'])
+    checkMinNotAboveMax(schedule.gapMin, schedule.gapMax, path, ['gapMin', 'gapMax']) ??
+    checkMinNotAboveMax(schedule.payMin, schedule.payMax, path, ['payMin', 'payMax']) ??
+    checkMinNotAboveMax(schedule.start, schedule.end, path, ['start', 'end'])
   );
 }

@@ -1,13 +1,17 @@
 import type { FlowCall, FlowStage, FlowTable } from '../../datatypes/flow/table.ts';
 import { checkIds, fieldConflict } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
-import { refused } from '../../validation/problem.ts';
+import { validationFailure } from '../../validation/problem.ts';
 
 const TRANSITIONS = ['onOk', 'onDeclined', 'onOverload', 'onTimeout'] as const;
 
 function checkName(among: object, what: string, id: string | undefined, path: string) {
   if (id === undefined || Object.hasOwn(among, id)) return null;
-  return refused('unknown-reference', path, { what, id, choices: Object.keys(among).join(', ') });
+  return validationFailure('unknown-reference', path, {
+    what,
+    id,
+    choices: Object.keys(among).join(', '),
+  });
 }
 
 /**
@@ -16,12 +20,12 @@ function checkName(among: object, what: string, id: string | undefined, path: st
 const followsUp = ({ act }: FlowCall): boolean => act === 'undo' || act === 'settle';
 
 function checkCall({ request, calls }: FlowTable, call: FlowCall, at: string, path: string) {
-  if (followsUp(call) && call.of === undefined) return refused('missing', `${at}.of`);
+  if (followsUp(call) && call.of === undefined) return validationFailure('missing', `${at}.of`);
   const idle = followsUp(call) ? 'amount' : 'of';
-  if (idle in call) return refused('contradicts', `${at}.${idle}`, { with: `${at}.act` });
+  if (idle in call) return validationFailure('contradicts', `${at}.${idle}`, { with: `${at}.act` });
   if (call.party && call.key) return fieldConflict(`${at}.party`, 'either', `${at}.key`);
   if (call.party === 'payee' && request === 'pay')
-    return refused('contradicts', `${at}.party`, { with: `${path}.request` });
+    return validationFailure('contradicts', `${at}.party`, { with: `${path}.request` });
   const originals = Object.fromEntries(
     Object.entries(calls).filter(([, other]) => !followsUp(other)),
   );
@@ -39,14 +43,14 @@ function checkStage({ calls }: FlowTable, stage: FlowStage, at: string): Validat
   const { call, reply, onOk, onDeclined } = stage;
   if (!call) {
     if (Object.keys(stage).some((field) => field !== 'reply' && field !== 'atRisk'))
-      return refused('missing', `${at}.call`);
-    return reply ? null : refused('missing', `${at}.reply`);
+      return validationFailure('missing', `${at}.call`);
+    return reply ? null : validationFailure('missing', `${at}.reply`);
   }
   const unknownName = checkIds(call, new Set(Object.keys(calls)), 'call', `${at}.call`);
   if (unknownName) return unknownName;
-  if (!onOk) return refused('missing', `${at}.onOk`);
+  if (!onOk) return validationFailure('missing', `${at}.onOk`);
   if (!onDeclined && !call.every((name) => followsUp(calls[name]!)))
-    return refused('missing', `${at}.onDeclined`);
+    return validationFailure('missing', `${at}.onDeclined`);
   return 'timeout' in stage === 'onTimeout' in stage
     ? null
     : fieldConflict(`${at}.timeout`, 'together', `${at}.onTimeout`);
@@ -65,7 +69,7 @@ function checkLoops({ stages, limit }: FlowTable, path: string): ValidationFailu
       if (next === undefined) continue;
       for (const id of limit && stages[next]!.atRisk ? [next, limit.onExceeded] : [next]) {
         const loop = trail.includes(id)
-          ? refused('endless', `${path}.stages.${name}.${field}`, { id })
+          ? validationFailure('endless', `${path}.stages.${name}.${field}`, { id })
           : visit(id, trail);
         if (loop) return loop;
       }
@@ -96,7 +100,7 @@ export function checkFlow(table: FlowTable, path: string): ValidationFailure | n
   ].find(Boolean);
   if (problem) return problem;
   const clash = (field: string, other: string): ValidationFailure =>
-    refused('contradicts', `${path}.${field}`, { with: `${path}.stages.${other}` });
+    validationFailure('contradicts', `${path}.${field}`, { with: `${path}.stages.${other}` });
   // The stage that handles a cancellation must not call other services. A cancellation can arrive before its payment,
   // when the amount is still unknown.
   if (onCancel && stages[onCancel]!.call) return clash('onCancel', `${onCancel}.call`);

@@ -1,14 +1,14 @@
-import { checkIds, fieldConflict, unknown } from '../../validation/checks.ts';
+import { checkIds, fieldConflict, unknownReference } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
 import { LIMITS } from '../../validation/limits.ts';
-import { refused } from '../../validation/problem.ts';
-import { checkChange, needsLog, holdsOnlyNumbers } from '../key-operations.ts';
+import { validationFailure } from '../../validation/problem.ts';
+import { checkChange, needsReplicatedLog, holdsOnlyNumbers } from '../key-operations.ts';
 import type { ScenarioIds } from './ids.ts';
 import { checkPolicyMode } from './policies.ts';
 import { serialLevelIn } from '../serial.ts';
-import { parseSetPath, SHARES } from '../set-path.ts';
-import type { SetWhat } from '../set-path.ts';
-import type { Intervention, MessageName, Scenario } from '../types.ts';
+import { parseSetPath, LOSS_PROBABILITY_SCALE } from '../set-path.ts';
+import type { SettableProperty } from '../set-path.ts';
+import type { Intervention, MessageSelector, Scenario } from '../types.ts';
 
 export function checkInterventions(
   interventions: readonly (Intervention | null)[],
@@ -47,7 +47,7 @@ function checkIntervention(
     case 'timeout':
       return names.hosts.has(intervention.host)
         ? null
-        : unknown('host', intervention.host, `${path}.host`);
+        : unknownReference('host', intervention.host, `${path}.host`);
     case 'block':
     case 'unblock':
     case 'hold':
@@ -59,9 +59,9 @@ function checkIntervention(
     case 'takeover':
     case 'transfer': {
       const all = scenario.services[intervention.service]?.hosts;
-      if (!all) return unknown('service', intervention.service, `${path}.service`);
+      if (!all) return unknownReference('service', intervention.service, `${path}.service`);
       if (intervention.kind !== 'members' && !all.includes(intervention.host))
-        return unknown('service-host', intervention.host, `${path}.host`);
+        return unknownReference('service-host', intervention.host, `${path}.host`);
       return checkIds(intervention.hosts ?? [], new Set(all), 'service-host', `${path}.hosts`);
     }
     case 'switch':
@@ -86,23 +86,24 @@ function checkPairs(
   for (const [index, pair] of pairs.entries()) {
     const unknownHost = pair.findIndex((host) => !names.hosts.has(host));
     if (unknownHost >= 0)
-      return unknown('host', pair[unknownHost]!, `${path}.${index}.${unknownHost}`);
+      return unknownReference('host', pair[unknownHost]!, `${path}.${index}.${unknownHost}`);
     const [from, to] = pair;
     if (from === to) return fieldConflict(`${path}.${index}.1`, 'same', `${path}.${index}.0`);
     const name = `${from}+${to}`;
-    if (seen.has(name)) return refused('duplicate', `${path}.${index}`, { id: `${from} ${to}` });
+    if (seen.has(name))
+      return validationFailure('duplicate', `${path}.${index}`, { id: `${from} ${to}` });
     seen.add(name);
   }
   return null;
 }
 
 function checkMessage(
-  { between, serves }: MessageName,
+  { between, serves }: MessageSelector,
   path: string,
   names: ScenarioIds,
 ): ValidationFailure | null {
   if (serves && !names.clients.has(serves.client)) {
-    return unknown('client', serves.client, `${path}.serves.client`);
+    return unknownReference('client', serves.client, `${path}.serves.client`);
   }
   return between ? checkIds(between, names.hosts, 'host', `${path}.between`) : null;
 }
@@ -115,15 +116,15 @@ function checkSet(
   const target = parseSetPath(field);
   if (target === null) {
     const parameters = { expected: 'set-path', received: JSON.stringify(field) };
-    return refused('out-of-range', `${path}.path`, parameters);
+    return validationFailure('out-of-range', `${path}.path`, parameters);
   }
   const [known, what] =
     target.what === 'disk' ? ([names.hosts, 'host'] as const) : ([names.fibres, 'fibre'] as const);
   if (target.what !== 'rate' && !known.has(target.id))
-    return unknown(what, target.id, `${path}.path`);
+    return unknownReference(what, target.id, `${path}.path`);
   const expected = unmetExpectation(target.what, value);
   if (expected === null) return null;
-  return refused('out-of-range', `${path}.value`, { expected, received: value });
+  return validationFailure('out-of-range', `${path}.value`, { expected, received: value });
 }
 
 function checkClientAct(
@@ -133,12 +134,13 @@ function checkClientAct(
   names: ScenarioIds,
 ): ValidationFailure | null {
   const client = names.clients.get(intervention.client);
-  if (client === undefined) return unknown('client', intervention.client, `${path}.client`);
+  if (client === undefined)
+    return unknownReference('client', intervention.client, `${path}.client`);
   const service = scenario.services[client.service];
   if (intervention.kind === 'move') {
     return service?.hosts.includes(intervention.host)
       ? null
-      : unknown('service-host', intervention.host, `${path}.host`);
+      : unknownReference('service-host', intervention.host, `${path}.host`);
   }
   if (intervention.kind === 'answer') {
     return intervention.replyValue === undefined || (service && holdsOnlyNumbers(service))
@@ -148,15 +150,18 @@ function checkClientAct(
   if (intervention.kind !== 'invoke') return null;
   const asked = intervention.request;
   if (!service || !Object.hasOwn(service.initial, asked.key))
-    return unknown('key', asked.key, `${path}.request.key`);
+    return unknownReference('key', asked.key, `${path}.request.key`);
   if (asked.kind === 'check') return null;
   return checkChange(service, asked.key, asked.change, `${path}.request.change`);
 }
 
 /** Returns an error code that names what was expected if `value` is invalid, and null otherwise. */
-function unmetExpectation(what: SetWhat, value: number): string | null {
+function unmetExpectation(what: SettableProperty, value: number): string | null {
   if (what === 'loss') {
-    const isShare = value >= 0 && value <= 1 && Math.round(value * SHARES) / SHARES === value;
+    const isShare =
+      value >= 0 &&
+      value <= 1 &&
+      Math.round(value * LOSS_PROBABILITY_SCALE) / LOSS_PROBABILITY_SCALE === value;
     return isShare ? null : 'share';
   }
   if (what === 'rate') {
@@ -180,8 +185,9 @@ function checkSwitch(
   path: string,
 ): ValidationFailure | null {
   const service = services[id];
-  if (!service) return unknown('service', id, `${path}.service`);
-  if (needsLog(service)) return fieldConflict(`${path}.service`, 'either', `services.${id}.keys`);
+  if (!service) return unknownReference('service', id, `${path}.service`);
+  if (needsReplicatedLog(service))
+    return fieldConflict(`${path}.service`, 'either', `services.${id}.keys`);
   if (!serialLevelIn(service, mode))
     return checkPolicyMode(service, `services.${id}`, mode, `${path}.mode`);
   return fieldConflict(`${path}.mode`, 'serial-switch', `services.${id}.write`);

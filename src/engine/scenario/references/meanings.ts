@@ -1,13 +1,13 @@
-import { fieldConflict, unknown } from '../../validation/checks.ts';
+import { fieldConflict, unknownReference } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
-import { refused } from '../../validation/problem.ts';
+import { validationFailure } from '../../validation/problem.ts';
 import type { Intervention, Scenario } from '../types.ts';
 
 /**
  * Validates the symbolic targets (`meant`) of a run's interventions. `absent` lists the machines
  * that exist only in other layouts of the run's map, which are still valid to name.
  */
-export function checkMeanings(
+export function checkSymbolicTargets(
   interventions: readonly Intervention[],
   { services, clients, hosts }: Scenario,
   absent: readonly string[],
@@ -16,17 +16,17 @@ export function checkMeanings(
     const path = `interventions.${index}.meant`;
     const { leaderOf, follows, ledBy, stop } = meant;
     if (leaderOf !== undefined && kind !== 'crash' && kind !== 'pause')
-      return refused('unknown-field', `${path}.leaderOf`);
+      return validationFailure('unknown-field', `${path}.leaderOf`);
     if (follows !== undefined && kind !== 'restart' && kind !== 'resume')
-      return refused('unknown-field', `${path}.follows`);
+      return validationFailure('unknown-field', `${path}.follows`);
     if (leaderOf !== undefined && !Object.hasOwn(services, leaderOf))
-      return unknown('service', leaderOf, `${path}.leaderOf`);
+      return unknownReference('service', leaderOf, `${path}.leaderOf`);
     if (ledBy && !Object.hasOwn(services, ledBy.service))
-      return unknown('service', ledBy.service, `${path}.ledBy.service`);
+      return unknownReference('service', ledBy.service, `${path}.ledBy.service`);
     if (ledBy && ![...hosts.map(({ id }) => id), ...absent].includes(ledBy.host))
-      return unknown('host', ledBy.host, `${path}.ledBy.host`);
+      return unknownReference('host', ledBy.host, `${path}.ledBy.host`);
     if (stop && !clients.some(({ id }) => id === stop.client))
-      return unknown('client', stop.client, `${path}.stop.client`);
+      return unknownReference('client', stop.client, `${path}.stop.client`);
     if (stop && stop.paidAt > at)
       return fieldConflict(`${path}.stop.paidAt`, 'above', `interventions.${index}.at`);
   }

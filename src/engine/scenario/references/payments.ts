@@ -1,15 +1,15 @@
-import { fieldConflict, unknown } from '../../validation/checks.ts';
+import { fieldConflict, unknownReference } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
-import { refused } from '../../validation/problem.ts';
+import { validationFailure } from '../../validation/problem.ts';
 import { calleeOf } from '../../datatypes/flow/record.ts';
-import { KINDS } from '../../datatypes/index.ts';
+import { DATA_KINDS } from '../../datatypes/index.ts';
 import { bankOf } from '../../datatypes/record.ts';
-import type { Kind } from '../../datatypes/record.ts';
+import type { DataKind } from '../../datatypes/record.ts';
 import { modePreset } from '../presets.ts';
 import type { Scenario, ServiceSettings } from '../types.ts';
-import { kindsOf } from '../built-in-kinds.ts';
+import { dataKindLookupFor } from '../built-in-kinds.ts';
 
-type KindAt = (service: string, key: string) => Kind | undefined;
+type KindAt = (service: string, key: string) => DataKind | undefined;
 
 function checkCallees(id: string, { initial, keys = {} }: ServiceSettings, kindAt: KindAt) {
   const payers = Object.keys(initial).filter((key) => kindAt(id, key)!.flow);
@@ -23,17 +23,19 @@ function checkCallees(id: string, { initial, keys = {} }: ServiceSettings, kindA
       name !== 'flow' && !(home?.storedResult && acts.every((act) => home.serves?.includes(act)))
     );
   });
-  if (invalid !== undefined) return unknown('key', invalid, `services.${id}.initial.${invalid}`);
+  if (invalid !== undefined)
+    return unknownReference('key', invalid, `services.${id}.initial.${invalid}`);
   for (const [group, { flow }] of Object.entries(keys)) {
     const own = payers.filter((key) => kindAt(id, key)!.flow === flow);
     for (const [name, call] of Object.entries(flow?.calls ?? {})) {
       const path = `services.${id}.keys.${group}.flow.calls.${name}`;
       for (const party of call.party === 'payee' ? payers : own) {
         const { service, key } = calleeOf(call, party);
-        if (!call.service && !key.includes(':')) return refused('missing', `${path}.service`);
+        if (!call.service && !key.includes(':'))
+          return validationFailure('missing', `${path}.service`);
         const callee = kindAt(service, key);
         if (!callee?.serves?.includes(call.act))
-          return refused('not-served', path, { service, key, act: call.act });
+          return validationFailure('not-served', path, { service, key, act: call.act });
       }
     }
   }
@@ -41,7 +43,9 @@ function checkCallees(id: string, { initial, keys = {} }: ServiceSettings, kindA
 }
 
 export function checkPayments({ services }: Pick<Scenario, 'services'>): ValidationFailure | null {
-  const kinds = new Map(Object.entries(services).map(([id, service]) => [id, kindsOf(service)]));
+  const kinds = new Map(
+    Object.entries(services).map(([id, service]) => [id, dataKindLookupFor(service)]),
+  );
   const kindAt: KindAt = (id, key) =>
     kinds.has(id) && Object.hasOwn(services[id]!.initial, key) ? kinds.get(id)!(key) : undefined;
   for (const [id, service] of Object.entries(services)) {
@@ -60,7 +64,7 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Validat
     const intervals = remembers.flatMap((key) => kindAt(id, key)?.batches?.every ?? []);
     const other = intervals.find((every) => every !== intervals[0]);
     if (other !== undefined)
-      return refused('out-of-range', `${path}.keys`, {
+      return validationFailure('out-of-range', `${path}.keys`, {
         expected: `${intervals[0]} µs`,
         received: other,
       });
@@ -70,10 +74,10 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Validat
       (callee) => !Object.hasOwn(services, callee),
     );
     if (unknownCallee !== undefined)
-      return unknown('service', unknownCallee, `${path}.raft.limits.${unknownCallee}`);
+      return unknownReference('service', unknownCallee, `${path}.raft.limits.${unknownCallee}`);
     // A card issuer must have no rate limit (`capacity`), or terminals would mistake throttling for a decline.
     const limitedIssuer = remembers
-      .filter((key) => kindAt(id, key)!.name === KINDS.terminal.name)
+      .filter((key) => kindAt(id, key)!.name === DATA_KINDS.terminal.name)
       .map(bankOf)
       .find((issuer) => services[issuer]!.raft?.capacity !== undefined);
     if (limitedIssuer !== undefined)

@@ -6,7 +6,7 @@ import type { ProtocolSetup } from '../../protocol/record.ts';
 import { checkIds, fieldConflict } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
 import { isSerial } from '../../validation/level.ts';
-import { refused } from '../../validation/problem.ts';
+import { validationFailure } from '../../validation/problem.ts';
 import { modePreset } from '../presets.ts';
 import { serialLevelIn } from '../serial.ts';
 import type { Mode, ServiceSettings } from '../types.ts';
@@ -35,7 +35,7 @@ function conflictOf(rule: PolicyRule, service: ServiceSettings, mode: Mode) {
 export const canSwitchMidRun = (from: Mode, to: Mode): boolean =>
   modePreset(from).settings === modePreset(to).settings;
 
-export const fitsPolicy = (service: ServiceSettings, mode: Mode): boolean =>
+export const isModeCompatibleWithPolicy = (service: ServiceSettings, mode: Mode): boolean =>
   activeRules(service.policy).every((rule) => !conflictOf(rule, service, mode));
 
 /**
@@ -69,11 +69,12 @@ function checkRule(rule: PolicyRule, hosts: readonly string[], path: string) {
   }
   if (typeof silent === 'number' && silent >= hosts.length) {
     const parameters = { expected: `<=${hosts.length - 1}`, received: silent };
-    return refused('out-of-range', `${path}.when.silent`, parameters);
+    return validationFailure('out-of-range', `${path}.when.silent`, parameters);
   }
-  if (rule.delay !== undefined && !rule.takeover) return refused('missing', `${path}.takeover`);
+  if (rule.delay !== undefined && !rule.takeover)
+    return validationFailure('missing', `${path}.takeover`);
   return silentAfter !== undefined && silent === undefined
-    ? refused('missing', `${path}.when.silent`)
+    ? validationFailure('missing', `${path}.when.silent`)
     : null;
 }
 
@@ -90,7 +91,7 @@ export function checkPolicy(
     const at = `${path}.policy.rules.${index}`;
     const { id, read = setup.read, write = setup.write } = rule;
     if (rules.findIndex((other) => other.id === id) < index)
-      return refused('duplicate', `${at}.id`, { id });
+      return validationFailure('duplicate', `${at}.id`, { id });
     const isActive = activeRules(policy).includes(rule);
     const problem =
       checkRule(rule, hosts, at) ??

@@ -1,20 +1,20 @@
-import { checkIds, unknown } from '../../validation/checks.ts';
+import { checkIds, unknownReference } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
-import { refused } from '../../validation/problem.ts';
+import { validationFailure } from '../../validation/problem.ts';
 import type { ValueUnit } from '../../datatypes/board/units.ts';
-import { KINDS } from '../../datatypes/index.ts';
+import { DATA_KINDS } from '../../datatypes/index.ts';
 import type { KindName } from '../../datatypes/index.ts';
-import type { Kind } from '../../datatypes/record.ts';
+import type { DataKind } from '../../datatypes/record.ts';
 import { PROTOCOLS } from '../../protocol/index.ts';
 import type { ProtocolRecord } from '../../protocol/record.ts';
-import { keyActForms } from '../key-operations.ts';
+import { actionSpecsOfKey } from '../key-operations.ts';
 import { checkFlow } from './flows.ts';
 import { checkPolicy } from './policies.ts';
 import { protocolSetup } from '../protocol-setup.ts';
 import type { ScenarioIds } from './ids.ts';
 import { resolveServices } from '../presets.ts';
 import type { KeySettings, Scenario } from '../types.ts';
-import { kindsOf } from '../built-in-kinds.ts';
+import { dataKindLookupFor } from '../built-in-kinds.ts';
 
 /** The units allowed for each data type. Types that are not listed have no unit. */
 const UNITS_OF: Partial<Record<KindName, readonly ValueUnit[]>> = {
@@ -36,20 +36,20 @@ export function checkServices(scenario: Scenario, known: ScenarioIds): Validatio
     const group = Object.keys(service.settings.keys ?? {}).find(
       (prefix) => !names.some((key) => key.startsWith(prefix)),
     );
-    if (group !== undefined) return unknown('key', group, `${path}.keys.${group}`);
+    if (group !== undefined) return unknownReference('key', group, `${path}.keys.${group}`);
     const begun = names.find(
-      (key) => service.initial[key] !== 0 && keyActForms(service.settings, key).length > 0,
+      (key) => service.initial[key] !== 0 && actionSpecsOfKey(service.settings, key).length > 0,
     );
     if (begun !== undefined) {
       const parameters = { expected: '0', received: service.initial[begun]! };
-      return refused('out-of-range', `${path}.initial.${begun}`, parameters);
+      return validationFailure('out-of-range', `${path}.initial.${begun}`, parameters);
     }
     for (const [prefix, keys] of Object.entries(service.settings.keys ?? {})) {
       const misfit = checkKind(keys, `${path}.keys.${prefix}`);
       if (misfit) return misfit;
     }
     // Check the settings of every protocol that the service runs or can be switched to.
-    const kindOf = kindsOf(service.settings);
+    const kindOf = dataKindLookupFor(service.settings);
     for (const { name, check, enter } of RECORDS) {
       if (!enter && name !== service.protocol) continue;
       const problem = check(protocolSetup(service, scenario, { protocol: name, kindOf }), path);
@@ -71,15 +71,15 @@ function checkKind(
 ): ValidationFailure | null {
   const takesLimit = kind === 'ledger' || (kind === 'terminal' && limit !== 'share');
   const foreign = (field: string) =>
-    refused('contradicts', `${path}.${field}`, { with: `${path}.kind` });
+    validationFailure('contradicts', `${path}.${field}`, { with: `${path}.kind` });
   if (limit !== undefined && !takesLimit) return foreign('limit');
   if (every !== undefined && kind !== 'clearing') return foreign('every');
   if (idempotent !== undefined && kind !== 'account') return foreign('idempotent');
   if (flow && kind !== 'flow') return foreign('flow');
-  if (!flow && kind === 'flow') return refused('missing', `${path}.flow`);
+  if (!flow && kind === 'flow') return validationFailure('missing', `${path}.flow`);
   const wrong = flow && checkFlow(flow, `${path}.flow`);
   if (wrong) return wrong;
-  const { join: merges, siblings, greatest }: Kind = KINDS[kind];
+  const { join: merges, siblings, greatest }: DataKind = DATA_KINDS[kind];
   // Stock split into per-replica `shares` cannot use last-write-wins, which would lose sales and oversell.
   const joins = [
     ...(kind === 'shares' ? [] : ['last-writer']),
@@ -88,11 +88,17 @@ function checkKind(
     ...(greatest ? ['greatest'] : []),
   ];
   if (!joins.includes(join))
-    return refused('out-of-range', `${path}.join`, { expected: joins.join(' | '), received: join });
+    return validationFailure('out-of-range', `${path}.join`, {
+      expected: joins.join(' | '),
+      received: join,
+    });
   if (unit === undefined) return null;
   const units = UNITS_OF[kind];
   if (!units) return foreign('unit');
   return units.includes(unit)
     ? null
-    : refused('out-of-range', `${path}.unit`, { expected: units.join(' | '), received: unit });
+    : validationFailure('out-of-range', `${path}.unit`, {
+        expected: units.join(' | '),
+        received: unit,
+      });
 }

@@ -1,4 +1,4 @@
-import { sidesOf } from '../../../engine/internal.ts';
+import { partitionSidesOf } from '../../../engine/internal.ts';
 import type { NamedCut, Scenario } from '../../../engine/internal.ts';
 
 type Group = NamedCut['groups'][number];
@@ -20,7 +20,7 @@ export interface CutSide {
  * still connect all hosts.
  */
 export function cutSides(draft: Scenario, { fibres, groups }: NamedCut): CutSide[] {
-  return sidesOf(draft, fibres)
+  return partitionSidesOf(draft, fibres)
     .map(({ hosts }) => {
       const group = groups.findIndex((candidate) => haveSameMembers(candidate.hosts, hosts));
       return { hosts, groupIndex: group < 0 ? null : group };

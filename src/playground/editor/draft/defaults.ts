@@ -3,7 +3,7 @@
  * whose mode can be switched, background traffic, two user-driven clients (phones) and a predefined
  * partition (a cut).
  */
-import { mumbai, sidesOf, TRAFFIC_CROWDS } from '../../../engine/internal.ts';
+import { mumbai, partitionSidesOf, TRAFFIC_CROWDS } from '../../../engine/internal.ts';
 import type {
   ClientSettings,
   NamedCut,
@@ -89,7 +89,9 @@ function defaultCuts(draft: Scenario): NamedCut[] {
   while (side.length < Math.floor(places.length / 2)) {
     const next = places
       .slice(0, -1)
-      .find((id) => !side.includes(id) && sidesOf(draft, around([...side, id])).length === 2);
+      .find(
+        (id) => !side.includes(id) && partitionSidesOf(draft, around([...side, id])).length === 2,
+      );
     if (next === undefined) break;
     side.push(next);
   }

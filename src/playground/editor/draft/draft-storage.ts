@@ -1,6 +1,6 @@
 /** Finds the saved draft in My work from which a run was started. */
-import { draftText, problemsOf, unfinishedDraft } from '../../../app/my-work/draft.ts';
-import { openText } from '../../../app/persistence/documents.ts';
+import { draftText, draftProblems, parseDraft } from '../../../app/my-work/draft.ts';
+import { parseRunFileText } from '../../../app/persistence/documents.ts';
 import type { App } from '../../../app/state/app.ts';
 import { isPlayground } from '../../../app/state/destinations.ts';
 import type { WorkItem } from '../../../app/state/work.ts';
@@ -8,10 +8,14 @@ import { isSameRunPart } from '../../../engine/internal.ts';
 import type { Run, Scenario } from '../../../engine/internal.ts';
 
 /** Returns true if the run was started from this draft, regardless of later changes to the run. */
-export function isRunOf({ scenario }: Run, draft: Scenario | null): boolean {
-  if (typeof scenario === 'string' || scenario.name !== draft?.name || problemsOf(draft).length > 0)
+export function isRunOfDraft({ scenario }: Run, draft: Scenario | null): boolean {
+  if (
+    typeof scenario === 'string' ||
+    scenario.name !== draft?.name ||
+    draftProblems(draft).length > 0
+  )
     return false;
-  const opened = openText(draftText(draft));
+  const opened = parseRunFileText(draftText(draft));
   return opened.ok && isSameRunPart(opened.link.run.scenario, scenario);
 }
 
@@ -19,10 +23,10 @@ export function isRunOf({ scenario }: Run, draft: Scenario | null): boolean {
  * Returns the saved draft from which the run on screen was started. For a playground run, returns
  * the latest draft.
  */
-export function itemForRun({ store, work }: App): WorkItem | undefined {
+export function draftItemForRun({ store, work }: App): WorkItem | undefined {
   const { run } = store.getState();
   const items = work.list().filter(({ kind }) => kind === 'topology' || kind === 'system');
   return isPlayground(run)
     ? items[0]
-    : items.find(({ text }) => isRunOf(run, unfinishedDraft(text)));
+    : items.find(({ text }) => isRunOfDraft(run, parseDraft(text)));
 }

@@ -1,19 +1,24 @@
-import { draftText, problemsOf, systemField, unfinishedDraft } from '../../../app/my-work/draft.ts';
-import { openText, textOfFile } from '../../../app/persistence/documents.ts';
+import {
+  draftText,
+  draftProblems,
+  systemFieldIfAny,
+  parseDraft,
+} from '../../../app/my-work/draft.ts';
+import { parseRunFileText, readFileText } from '../../../app/persistence/documents.ts';
 import type { Notice, TextFile } from '../../../app/state/state.ts';
 import { BUILT_IN } from '../../../entries/systems.ts';
 import {
   LIMITS,
   builtIn,
   nameProblem,
-  unfinishedScenario,
+  parseDraftScenario,
   CITY_NAMES,
-  cityNamed,
+  findCityByName,
   systemOf,
 } from '../../../engine/internal.ts';
 import type { Fibre, Problem, Scenario, Site } from '../../../engine/internal.ts';
 import { encodeLink } from '../../../formats/link/link.ts';
-import { TOO_LONG } from '../../../formats/scenario/json.ts';
+import { FILE_TOO_LONG_PROBLEM } from '../../../formats/scenario/json.ts';
 import { scenarioWarnings, withoutUnitHint } from '../../../formats/scenario/warnings.ts';
 import type { ScenarioWarning } from '../../../formats/scenario/warnings.ts';
 import { en as placeText } from '../../../ui/text/page/places/en.ts';
@@ -25,11 +30,12 @@ import { draftOfRun } from './of-run.ts';
  * Returns the names of the system's fields from which entries were removed, because the user
  * deleted something that those entries referred to.
  */
-export const reducedIn = (draft: Scenario): readonly string[] => systemOf(draft)?.reduced ?? [];
+export const prunedSystemFields = (draft: Scenario): readonly string[] =>
+  systemOf(draft)?.reduced ?? [];
 
 export function builtInDraft(name: string): Scenario | null {
   const scenario = builtIn(name);
-  return scenario ? { ...structuredClone(scenario), ...systemField(name) } : null;
+  return scenario ? { ...structuredClone(scenario), ...systemFieldIfAny(name) } : null;
 }
 
 /** Returns warnings about implausible values. Returns none while the draft has errors. */
@@ -44,9 +50,9 @@ export const draftWarnings = (
  * again after saving. A draft with other errors can be saved and loaded.
  */
 export function exceededLimit(draft: Scenario): Problem | null {
-  if (JSON.stringify(draft).length > LIMITS.text) return TOO_LONG;
-  if (unfinishedScenario(draft)) return null;
-  return problemsOf(draft).find(({ kind }) => kind === 'too-large') ?? null;
+  if (JSON.stringify(draft).length > LIMITS.text) return FILE_TOO_LONG_PROBLEM;
+  if (parseDraftScenario(draft)) return null;
+  return draftProblems(draft).find(({ kind }) => kind === 'too-large') ?? null;
 }
 
 /**
@@ -54,22 +60,22 @@ export function exceededLimit(draft: Scenario): Problem | null {
  * invalid.
  */
 export function draftLink(draft: Scenario): string {
-  const opened = openText(draftText(draft));
+  const opened = parseRunFileText(draftText(draft));
   const encoded = opened.ok ? encodeLink(opened.link) : opened;
   return encoded.ok && 'value' in encoded ? encoded.value : '';
 }
 
-export type ReadDraft =
+export type ReadDraftResult =
   | { readonly ok: true; readonly draft: Scenario }
   | { readonly ok: false; readonly notice: Notice };
 
 /** Reads a file as a draft: a valid or unfinished scenario, or a saved run with its interventions. */
-export async function readDraft(file: TextFile): Promise<ReadDraft> {
-  const text = await textOfFile(file);
+export async function readDraft(file: TextFile): Promise<ReadDraftResult> {
+  const text = await readFileText(file);
   if (typeof text !== 'string') return text;
-  const opened = openText(text);
+  const opened = parseRunFileText(text);
   if (!opened.ok) {
-    const unfinished = unfinishedDraft(text);
+    const unfinished = parseDraft(text);
     return unfinished ? { ok: true, draft: unfinished } : opened;
   }
   const draft = draftOfRun(opened.link.run);
@@ -91,7 +97,7 @@ export function knownPlaces(): readonly Site[] {
         places.set(site.id, { ...site, ...places.get(site.id) });
   for (const name of CITY_NAMES) {
     const id = name.toLowerCase();
-    const { lon, lat } = cityNamed(name)!;
+    const { lon, lat } = findCityByName(name)!;
     places.set(id, { id, lon, lat, ...places.get(id), region: id });
   }
   return [...places.values()];

@@ -6,18 +6,18 @@
  * removing a site also removes its hosts, links and clients, and the interventions that target
  * them. No reference to a missing entity may remain.
  */
-import { parseSetPath, setPath, withRenamedInSystem } from '../../../engine/internal.ts';
+import { parseSetPath, formatSetPath, withIdRenamedInSystem } from '../../../engine/internal.ts';
 import type { ClientSettings, Intervention, NamedCut, Scenario } from '../../../engine/internal.ts';
 import { renameHostsInService } from './service-hosts.ts';
 import { fitStrategiesToHosts } from './strategy-hosts.ts';
-import { keepPrefixTargets, renameInStrategies } from './strategies.ts';
+import { keepWildcardTargets, renameInStrategies } from './strategies.ts';
 import type { Rename } from './strategies.ts';
 
-export type Path = readonly (string | number)[];
+export type FieldPath = readonly (string | number)[];
 type Bag = Record<string | number, unknown>;
 
 /** Returns a copy with `value` at `path`. `undefined` removes the field or array item. */
-export function withValue<T>(root: T, path: Path, value: unknown): T {
+export function withValue<T>(root: T, path: FieldPath, value: unknown): T {
   const [name, ...rest] = path;
   if (name === undefined) return value as T;
   const copy = (Array.isArray(root) ? [...root] : { ...root }) as Bag;
@@ -29,14 +29,14 @@ export function withValue<T>(root: T, path: Path, value: unknown): T {
 }
 
 /** The scenario field that lists the entities of each kind. */
-export const LISTS = {
+export const ENTITY_LIST_FIELDS = {
   site: 'sites',
   fibre: 'fibres',
   host: 'hosts',
   client: 'clients',
   cut: 'cuts',
 } as const;
-export type EntityKind = keyof typeof LISTS;
+export type EntityKind = keyof typeof ENTITY_LIST_FIELDS;
 
 export function renameEntity(
   draft: Scenario,
@@ -44,17 +44,17 @@ export function renameEntity(
   from: string,
   to: string,
 ): Scenario {
-  const list = LISTS[what];
+  const list = ENTITY_LIST_FIELDS[what];
   const items = draft[list].map((item) => (item.id === from ? { ...item, id: to } : item));
-  const updated = keepPrefixTargets(draft, list, from, to);
-  const next = withRenamedInSystem({ ...updated, [list]: items }, what, from, to);
+  const updated = keepWildcardTargets(draft, list, from, to);
+  const next = withIdRenamedInSystem({ ...updated, [list]: items }, what, from, to);
   return updateReferences(next, what, (id) => (id === from ? to : id));
 }
 
 export function removeEntity(draft: Scenario, what: EntityKind, gone: string): Scenario {
-  const list = LISTS[what];
+  const list = ENTITY_LIST_FIELDS[what];
   const items = draft[list].filter(({ id }) => id !== gone);
-  const updated = keepPrefixTargets(draft, list, gone, null);
+  const updated = keepWildcardTargets(draft, list, gone, null);
   const next = updateReferences({ ...updated, [list]: items }, what, (id) =>
     id === gone ? null : id,
   );
@@ -62,18 +62,18 @@ export function removeEntity(draft: Scenario, what: EntityKind, gone: string): S
 }
 
 function updateReferences(before: Scenario, what: EntityKind, rename: Rename): Scenario {
-  const draft = renameInStrategies(before, LISTS[what], rename);
+  const draft = renameInStrategies(before, ENTITY_LIST_FIELDS[what], rename);
   if (what === 'site') return updateSiteReferences(draft, rename);
   if (what === 'fibre') return updateFibreReferences(draft, rename);
   if (what === 'host') return updateHostReferences(draft, rename);
   // Nothing else refers to a named partition (`cut`), so there are no references to update.
   if (what === 'cut') return draft;
-  const clients = draft.clients.map((client) => follower(client, rename));
+  const clients = draft.clients.map((client) => renameFollowedClient(client, rename));
   return { ...draft, clients, timeline: renameInTimeline(draft, { client: rename }) };
 }
 
 /** Updates `client.follows` when the followed client is renamed, and drops it when that client is removed. */
-export function follower(client: ClientSettings, rename: Rename): ClientSettings {
+export function renameFollowedClient(client: ClientSettings, rename: Rename): ClientSettings {
   const { follows, ...rest } = client;
   if (follows === undefined) return client;
   const followed = rename(follows.client);
@@ -221,7 +221,7 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
     const id = target && (target.what === 'disk' ? host : fibre)(target.id);
     // The `rate` path names no host or link, so there is nothing to rename. Validation reports an invalid path.
     if (!target || target.what === 'rate') return [entry];
-    return id === null ? [] : [{ ...entry, path: setPath({ what: target.what, id }) }];
+    return id === null ? [] : [{ ...entry, path: formatSetPath({ what: target.what, id }) }];
   }
   if (entry.kind === 'members') {
     const hosts = entry.hosts.flatMap((id) => host(id) ?? []);

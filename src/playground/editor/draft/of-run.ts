@@ -1,5 +1,9 @@
 import { draftFromRun } from '../../../app/my-work/draft.ts';
-import { resolveScenario, resolvedRun, runsUserCode } from '../../../engine/internal.ts';
+import {
+  resolveScenario,
+  runWithResolvedInterventions,
+  runsUserCode,
+} from '../../../engine/internal.ts';
 import type { Run, Scenario } from '../../../engine/internal.ts';
 
 /**
@@ -13,5 +17,5 @@ export function draftOfRun(run: Run): Scenario | null {
     scenario &&
     scenario.ok &&
     !Object.values(scenario.value.services).some(({ mode }) => runsUserCode(mode));
-  return draftFromRun(canSimulate ? resolvedRun(run) : run);
+  return draftFromRun(canSimulate ? runWithResolvedInterventions(run) : run);
 }

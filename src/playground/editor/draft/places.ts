@@ -2,30 +2,37 @@
 import { REPLICA_COUNT_FIELDS } from '../../../app/run/tuning.ts';
 import { mumbai } from '../../../engine/internal.ts';
 import type { Fibre, NamedCut, Scenario, Site } from '../../../engine/internal.ts';
-import { distance, frameAround, MAP, placeAt, sitesWithCoordinates } from '../map-frame.ts';
-import type { Place } from '../map-frame.ts';
+import {
+  distance,
+  boundsAround,
+  MAP_SIZE,
+  coordinatesAt,
+  sitesWithCoordinates,
+} from '../map-frame.ts';
+import type { Coordinates } from '../map-frame.ts';
 import { withFirstService } from './defaults.ts';
 import { defaultLink } from './draft.ts';
 import { freshId, withValue } from './edits.ts';
-import { readAlike } from './same-name.ts';
+import { areConfusableIds } from './same-name.ts';
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ'.split('');
 const GRID = [0.5, 0.35, 0.65, 0.2, 0.8];
 
 /** Returns the point of a grid over the map that is farthest from any existing site. */
-function freeSpot(draft: Scenario): Place {
+function freeSpot(draft: Scenario): Coordinates {
   const places = sitesWithCoordinates(draft);
-  const frame = frameAround(places);
-  const clearance = (spot: Place) => Math.min(...places.map((place) => distance(place, spot)));
-  return GRID.flatMap((x) => GRID.map((y) => placeAt(frame, x * MAP.width, y * MAP.height))).reduce(
-    (best, spot) => (clearance(spot) > clearance(best) ? spot : best),
-  );
+  const frame = boundsAround(places);
+  const clearance = (spot: Coordinates) =>
+    Math.min(...places.map((place) => distance(place, spot)));
+  return GRID.flatMap((x) =>
+    GRID.map((y) => coordinatesAt(frame, x * MAP_SIZE.width, y * MAP_SIZE.height)),
+  ).reduce((best, spot) => (clearance(spot) > clearance(best) ? spot : best));
 }
 
 /** Creates a custom site. Its name is a single letter, which needs no translation. */
-export function ownPlace(draft: Scenario, at = freeSpot(draft)): Site {
+export function newCustomSite(draft: Scenario, at = freeSpot(draft)): Site {
   const letter = LETTERS.find(
-    (candidate) => !draft.sites.some(({ id }) => readAlike(id, candidate)),
+    (candidate) => !draft.sites.some(({ id }) => areConfusableIds(id, candidate)),
   );
   return { id: letter ?? freshId(draft.sites, 'place'), ...at };
 }

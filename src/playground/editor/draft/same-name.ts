@@ -9,7 +9,7 @@ const folded = (name: string): string => name.normalize('NFKC').toLowerCase().re
  * Returns true if a reader would take two ids for the same name, as with `mumbai`, `Mumbai` and, in
  * Hindi, `मुंबई`.
  */
-export function readAlike(a: string, b: string, shownAs: ShownNames = {}): boolean {
+export function areConfusableIds(a: string, b: string, shownAs: ShownNames = {}): boolean {
   const formsOf = (id: string): string[] => [id, nameOrId(shownAs, id)].map(folded);
   return formsOf(a).some((form) => formsOf(b).includes(form));
 }

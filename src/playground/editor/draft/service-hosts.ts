@@ -5,7 +5,7 @@ import type { Rename } from './strategies.ts';
 type Rule = NonNullable<ServiceSettings['policy']>['rules'][number];
 
 /** Paths of the service settings that map host ids to values. */
-export const KEYED_BY_HOST = ['raft.start', 'raft.shipEvery', 'nakamoto.hashPower'];
+export const HOST_KEYED_PATHS = ['raft.start', 'raft.shipEvery', 'nakamoto.hashPower'];
 const HOST_LISTS = ['raft.members', 'tendermint.byzantine'];
 
 const renameAll = (ids: readonly string[], rename: Rename): string[] =>
@@ -24,7 +24,7 @@ function renameInRule(rule: Rule, rename: Rename): Rule[] {
 export function renameHostsInService(service: ServiceSettings, rename: Rename): ServiceSettings {
   const { policy, ...rest } = service;
   const next: Record<string, unknown> = { ...rest, hosts: renameAll(service.hosts, rename) };
-  for (const path of [...KEYED_BY_HOST, ...HOST_LISTS]) {
+  for (const path of [...HOST_KEYED_PATHS, ...HOST_LISTS]) {
     const [group = '', field = ''] = path.split('.');
     const settings = next[group] as Record<string, object | undefined> | undefined;
     const value = settings?.[field];

@@ -9,7 +9,7 @@
  */
 import { MODES } from '../../../engine/internal.ts';
 import type { Scenario, Setting } from '../../../engine/internal.ts';
-import { KEYED_BY_HOST } from './service-hosts.ts';
+import { HOST_KEYED_PATHS } from './service-hosts.ts';
 
 /** Maps an id to its new id, or to null if the entity was removed. */
 export type Rename = (id: string) => string | null;
@@ -80,7 +80,7 @@ export function renameInSetting({ path, value }: Setting, list: List, rename: Re
   const isNamed = (at: number): boolean =>
     at === 1
       ? steps[0] === list
-      : list === 'hosts' && at === 4 && KEYED_BY_HOST.includes(steps.slice(2, 4).join('.'));
+      : list === 'hosts' && at === 4 && HOST_KEYED_PATHS.includes(steps.slice(2, 4).join('.'));
   const named = steps.map((step, at) => (isNamed(at) ? rename(step) : step));
   const now = LIST_BY_ID_FIELD[fieldOf(steps)] === list ? renameIds(value, rename) : value;
   return now === null || named.includes(null) ? [] : [{ path: named.join('.'), value: now }];
@@ -100,7 +100,7 @@ export const matchesId = (step: string, id: string): boolean =>
  * Rewrites wildcard settings such as `clients.fan-*`, so that they still match the same items after
  * the item `from` is renamed to `to` (or removed, if `to` is null). Call this before the rename.
  */
-export function keepPrefixTargets(
+export function keepWildcardTargets(
   draft: Scenario,
   list: Exclude<List, 'services'>,
   from: string,

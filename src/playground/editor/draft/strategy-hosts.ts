@@ -16,7 +16,8 @@ function isInLostRule(before: Scenario, after: Scenario, path: string): boolean 
   const was = before.services[id]?.policy;
   const now = after.services[id]?.policy;
   if (field !== 'policy' || !was) return false;
-  const hasRule = ({ rules }: typeof was): boolean => rules.some((rule) => rule.id === ruleId);
+  const hasRule = ({ rules }: typeof was): boolean =>
+    rules.some((policyRule) => policyRule.id === ruleId);
   return !now || (hasRule(was) && !hasRule(now));
 }
 

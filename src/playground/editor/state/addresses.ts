@@ -8,7 +8,11 @@ import type { Intervention, KeySettings, Scenario, FlowTable } from '../../../en
  * Lists the services that share `key` with service `id`, including `id` itself. A key is shared only if it is a payment
  * address (`bank:customer`), or if the services pass it to each other in calls.
  */
-export function keepersOf({ services }: Scenario, id: string, key: string): readonly string[] {
+export function servicesSharingKey(
+  { services }: Scenario,
+  id: string,
+  key: string,
+): readonly string[] {
   const holders = Object.keys(services).filter((serviceId) =>
     Object.hasOwn(services[serviceId]!.initial, key),
   );
@@ -24,7 +28,7 @@ export function keepersOf({ services }: Scenario, id: string, key: string): read
 /**
  * Returns the draft with every payee, in workloads and in the timeline, replaced by `now(payee)`.
  */
-export function withPayees(draft: Scenario, now: (payee: string) => string): Scenario {
+export function mapPayees(draft: Scenario, now: (payee: string) => string): Scenario {
   const clients = draft.clients.map((client) => {
     const { workload } = client;
     if (!workload?.payees) return client;
@@ -41,7 +45,7 @@ export function withPayees(draft: Scenario, now: (payee: string) => string): Sce
 }
 
 /** Returns the services with the key `from` of each one's `raft.limits` renamed to `to`. */
-export function limitsNaming(
+export function renameInRaftLimits(
   services: Scenario['services'],
   from: string,
   to: string,
@@ -60,7 +64,7 @@ export function limitsNaming(
 type Call = FlowTable['calls'][string];
 
 /** Replaces each service call in the draft's custom multi-step payments with `now(call)`. */
-export function withCalls(draft: Scenario, now: (call: Call) => Call): Scenario {
+export function mapServiceCalls(draft: Scenario, now: (call: Call) => Call): Scenario {
   const mapValues = <T>(all: Readonly<Record<string, T>>, change: (value: T) => T) =>
     Object.fromEntries(Object.entries(all).map(([id, value]) => [id, change(value)]));
   const inGroup = (group: KeySettings): KeySettings =>

@@ -13,26 +13,26 @@ import type { Scenario, Problem } from '../../../engine/internal.ts';
 import type { App } from '../../../app/state/app.ts';
 import { syncCutSides } from '../draft/cuts.ts';
 import { syncDefaults } from '../draft/defaults.ts';
-import { isRunOf, itemForRun } from '../draft/draft-storage.ts';
+import { isRunOfDraft, draftItemForRun } from '../draft/draft-storage.ts';
 import { isSameEntity, applyValidNames, invalidNameProblem } from './names.ts';
 import type { DraftRevision, DraftEntity, InvalidName } from './names.ts';
 import type { ShownNames } from '../draft/same-name.ts';
 import { syncStrategyPaths } from '../draft/strategies.ts';
-import { LISTED, stillUnfolded, unfolding } from './unfolded.ts';
-import type { Listed, Unfolded, SectionExpansion } from './unfolded.ts';
-import { problemsOf, unfinishedDraft } from '../../../app/my-work/draft.ts';
+import { ITEM_LIST_FIELDS, expandedPathsAfterEdit, createSectionExpansion } from './unfolded.ts';
+import type { ItemListField, ExpansionState, SectionExpansion } from './unfolded.ts';
+import { draftProblems, parseDraft } from '../../../app/my-work/draft.ts';
 import { exceededLimit, smallDraft } from '../draft/draft.ts';
 import { isPlayground } from '../../../app/state/destinations.ts';
 import type { WorkDocument, WorkItem } from '../../../app/state/work.ts';
-import { scenarioContent } from '../../../app/my-work/scenario-content.ts';
-import { resumedItem, setResumed } from '../../../app/my-work/resume.ts';
+import { scenarioToWorkContent } from '../../../app/my-work/scenario-content.ts';
+import { lastOpenedItem, setLastOpenedItem } from '../../../app/my-work/resume.ts';
 import { draftOfRun } from '../draft/of-run.ts';
 
 const UNDO_MAX = 200;
 
-type RemovedCounts = Partial<Record<Listed, number>>;
+type RemovedCounts = Partial<Record<ItemListField, number>>;
 
-export interface Editing extends DraftRevision, Unfolded {
+export interface EditorState extends DraftRevision, ExpansionState {
   /** The earlier revisions, newest last. */
   readonly undoStack: readonly DraftRevision[];
   readonly redoStack: readonly DraftRevision[];
@@ -50,7 +50,7 @@ export interface Editing extends DraftRevision, Unfolded {
 }
 
 export interface Editor extends Omit<SectionExpansion, 'collapseItems'> {
-  readonly store: StoreApi<Editing>;
+  readonly store: StoreApi<EditorState>;
   /** Applies `change` to the draft. Consecutive changes with the same non-null `field` form one undo step. */
   readonly edit: (field: string | null, change: (draft: Scenario) => Scenario) => void;
   /** Removes the item at path `item` by applying `change`, and counts what else was removed along with it. */
@@ -70,7 +70,7 @@ export interface Editor extends Omit<SectionExpansion, 'collapseItems'> {
 }
 
 export const editorProblems = ({ draft, invalidNames }: DraftRevision): readonly Problem[] => [
-  ...problemsOf(draft),
+  ...draftProblems(draft),
   ...invalidNames.flatMap((stray) => invalidNameProblem(draft, stray) ?? []),
 ];
 
@@ -83,7 +83,7 @@ const syncReferences = (before: Scenario, after: Scenario): Scenario =>
   syncStrategyPaths(before, syncCutSides(before, syncDefaults(before, after)));
 
 function countRemoved(item: string, before: Scenario, after: Scenario): RemovedCounts {
-  const gone = LISTED.map((list) => {
+  const gone = ITEM_LIST_FIELDS.map((list) => {
     const own = item.startsWith(`${list}.`) ? 1 : 0;
     return [list, before[list].length - after[list].length - own] as const;
   });
@@ -91,20 +91,20 @@ function countRemoved(item: string, before: Scenario, after: Scenario): RemovedC
 }
 
 const withRevision = (
-  now: Editing,
+  now: EditorState,
   page: DraftRevision,
   activeField: string | null = null,
-): Editing => ({
+): EditorState => ({
   ...now,
   ...page,
   activeField,
   removedDependents: {},
   refusedEdit: null,
-  expandedPaths: stillUnfolded(now.expandedPaths, now.draft, page.draft),
+  expandedPaths: expandedPathsAfterEdit(now.expandedPaths, now.draft, page.draft),
 });
 
 /** Records an edit. Consecutive edits to the same field share one undo step. */
-function commit(now: Editing, field: string | null, page: DraftRevision): Editing {
+function commit(now: EditorState, field: string | null, page: DraftRevision): EditorState {
   if (page.draft === now.draft && page.invalidNames === now.invalidNames) return now;
   const isSameEdit = field !== null && field === now.activeField;
   const undoStack = isSameEdit
@@ -128,7 +128,7 @@ function withTypedName(now: DraftRevision, typed: InvalidName): DraftRevision {
  * Returns a map from each draft to the document in which it is saved. Because of this map, undoing
  * a replacement of the draft returns to the earlier document instead of overwriting the later one.
  */
-function saveEdits(app: App, store: StoreApi<Editing>): WeakMap<Scenario, WorkDocument> {
+function saveEdits(app: App, store: StoreApi<EditorState>): WeakMap<Scenario, WorkDocument> {
   const documents = new WeakMap([[store.getState().draft, app.work.open()]]);
   store.subscribe(({ draft, lastRunDraft }, before) => {
     if (draft === before.draft && lastRunDraft === before.lastRunDraft) return;
@@ -138,14 +138,14 @@ function saveEdits(app: App, store: StoreApi<Editing>): WeakMap<Scenario, WorkDo
       !documents.has(draft) ||
       [before.undoStack.at(-1)?.draft, before.redoStack.at(-1)?.draft].includes(draft);
     documents.set(draft, document);
-    if (isEdit && document === previous) document.save(scenarioContent(draft));
-    setResumed(app.storage, 'editor', draft === lastRunDraft ? null : document.id());
+    if (isEdit && document === previous) document.save(scenarioToWorkContent(draft));
+    setLastOpenedItem(app.storage, 'editor', draft === lastRunDraft ? null : document.id());
   });
   return documents;
 }
 
 function createEditor(app: App, running: Scenario): Editor {
-  const store = createStore<Editing>(() => ({
+  const store = createStore<EditorState>(() => ({
     draft: running,
     invalidNames: [],
     undoStack: [],
@@ -158,7 +158,7 @@ function createEditor(app: App, running: Scenario): Editor {
     pathToFocus: null,
   }));
   const documents = saveEdits(app, store);
-  const { collapseItems, ...opens } = unfolding(store);
+  const { collapseItems, ...opens } = createSectionExpansion(store);
   const edit: Editor['edit'] = (field, change) =>
     store.setState((now) => {
       const draft = change(now.draft);
@@ -214,7 +214,7 @@ function createEditor(app: App, running: Scenario): Editor {
       }),
     markAsRun: () => {
       const { draft } = store.getState();
-      documents.get(draft)!.save(scenarioContent(draft));
+      documents.get(draft)!.save(scenarioToWorkContent(draft));
       store.setState({ lastRunDraft: draft });
     },
   };
@@ -228,8 +228,8 @@ const isSameScenario = (a: Scenario, b: Scenario): boolean =>
  * Opens a saved topology or system in the editor. Returns false if the item's text cannot be parsed
  * as a draft.
  */
-export function editItem(app: App, item: WorkItem, editor = editorOf(app)): boolean {
-  const draft = unfinishedDraft(item.text);
+export function openItemInEditor(app: App, item: WorkItem, editor = editorOf(app)): boolean {
+  const draft = parseDraft(item.text);
   if (draft) editor.replace(draft, app.work.open(item));
   return draft !== null;
 }
@@ -248,9 +248,9 @@ export function editorOf(app: App): Editor {
   const markUnedited = () => editor.store.setState(({ draft }) => ({ lastRunDraft: draft }));
   if (!editors.has(app)) {
     editors.set(app, editor);
-    const edited = resumedItem(app, 'editor');
-    const item = edited ?? itemForRun(app);
-    if (item) editItem(app, item, editor);
+    const edited = lastOpenedItem(app, 'editor');
+    const item = edited ?? draftItemForRun(app);
+    if (item) openItemInEditor(app, item, editor);
     if (!edited) markUnedited();
   }
   const { draft, lastRunDraft } = editor.store.getState();
@@ -259,7 +259,7 @@ export function editorOf(app: App): Editor {
   const isUsualMap = isPlayground(run) && replicasSettingOf(run) === undefined;
   if (draft !== lastRunDraft || isSameScenario(draft, running) || (item && isUsualMap))
     return editor;
-  const isSameItem = item && isRunOf(run, unfinishedDraft(item.text));
+  const isSameItem = item && isRunOfDraft(run, parseDraft(item.text));
   editor.replace(running, isSameItem ? editor.document() : undefined);
   markUnedited();
   return editor;

@@ -1,4 +1,4 @@
-import { LIMITS, typicalOf } from '../../../engine/internal.ts';
+import { LIMITS, typicalLatencyOf } from '../../../engine/internal.ts';
 import type { LatencySpec, Micros } from '../../../engine/internal.ts';
 
 export const LATENCY_KINDS = [
@@ -19,8 +19,8 @@ const clampDelay = (micros: number): Micros =>
 const PER_MEDIAN = { exponential: 1 / Math.LN2, pareto: 2 ** (-1 / 3) };
 
 /** Converts a latency to another distribution with the same median. */
-export function latencyAs(kind: LatencySpec['kind'], from: LatencySpec): LatencySpec {
-  const typical = typicalOf(from);
+export function convertLatency(kind: LatencySpec['kind'], from: LatencySpec): LatencySpec {
+  const typical = typicalLatencyOf(from);
   const sound = Number.isFinite(typical.median) && Number.isFinite(typical.least);
   const { least, median } = sound ? typical : FALLBACK;
   switch (kind) {

@@ -1,8 +1,8 @@
-import { nameProblem, withRenamedInSystem } from '../../../engine/internal.ts';
+import { nameProblem, withIdRenamedInSystem } from '../../../engine/internal.ts';
 import type { Problem, Scenario } from '../../../engine/internal.ts';
-import { LISTS, renameEntity } from '../draft/edits.ts';
+import { ENTITY_LIST_FIELDS, renameEntity } from '../draft/edits.ts';
 import type { EntityKind } from '../draft/edits.ts';
-import { readAlike } from '../draft/same-name.ts';
+import { areConfusableIds } from '../draft/same-name.ts';
 import type { ShownNames } from '../draft/same-name.ts';
 import { withServiceName, withWalletName } from './services.ts';
 
@@ -17,13 +17,13 @@ export type DraftEntity =
 function namesOf(draft: Scenario, entity: DraftEntity): readonly string[] {
   if (entity.kind === 'service') return Object.keys(draft.services);
   if (entity.kind === 'wallet') return Object.keys(draft.services[entity.serviceId]?.initial ?? {});
-  return draft[LISTS[entity.kind]].map(({ id }) => id);
+  return draft[ENTITY_LIST_FIELDS[entity.kind]].map(({ id }) => id);
 }
 
 export function namePath(draft: Scenario, entity: DraftEntity): string {
   if (entity.kind === 'service') return `services.${entity.id}.id`;
   if (entity.kind === 'wallet') return `services.${entity.serviceId}.initial.${entity.id}.id`;
-  return `${LISTS[entity.kind]}.${namesOf(draft, entity).indexOf(entity.id)}.id`;
+  return `${ENTITY_LIST_FIELDS[entity.kind]}.${namesOf(draft, entity).indexOf(entity.id)}.id`;
 }
 
 /** Renames a site, along with the hosts, links, region and predefined partitions named after it. */
@@ -34,7 +34,7 @@ function withPlaceName(draft: Scenario, from: string, to: string): Scenario {
   const renameAll = (what: EntityKind, ids: readonly string[]): void => {
     for (const id of ids) {
       const name = after(id);
-      const isFree = !next[LISTS[what]].some((other) => other.id === name);
+      const isFree = !next[ENTITY_LIST_FIELDS[what]].some((other) => other.id === name);
       if (isFree && !nameProblem(name, 'id')) next = renameEntity(next, what, id, name);
     }
   };
@@ -53,13 +53,13 @@ function withPlaceName(draft: Scenario, from: string, to: string): Scenario {
   };
 }
 
-export function withName(draft: Scenario, entity: DraftEntity, to: string): Scenario {
+export function withEntityName(draft: Scenario, entity: DraftEntity, to: string): Scenario {
   if (entity.kind === 'site') return withPlaceName(draft, entity.id, to);
   if (entity.kind === 'service')
-    return withServiceName(withRenamedInSystem(draft, 'service', entity.id, to), entity.id, to);
+    return withServiceName(withIdRenamedInSystem(draft, 'service', entity.id, to), entity.id, to);
   if (entity.kind === 'wallet')
     return withWalletName(
-      withRenamedInSystem(draft, 'key', entity.id, to),
+      withIdRenamedInSystem(draft, 'key', entity.id, to),
       entity.serviceId,
       entity.id,
       to,
@@ -88,7 +88,7 @@ export function invalidNameProblem(
   const path = namePath(draft, entity);
   const others = names.filter((id) => id !== entity.id);
   const isShown = entity.kind !== 'wallet' && entity.kind !== 'service';
-  if (names.includes(text) || (isShown && others.some((id) => readAlike(id, text, shownAs))))
+  if (names.includes(text) || (isShown && others.some((id) => areConfusableIds(id, text, shownAs))))
     return { kind: 'duplicate', path, parameters: { id: text } };
   const of = entity.kind === 'wallet' ? 'key' : entity.kind === 'service' ? 'word' : 'id';
   const problem = nameProblem(text, of);
@@ -115,7 +115,7 @@ export function applyValidNames({ draft, invalidNames }: DraftRevision): DraftRe
   const left = invalidNames.filter((invalid) => {
     if (invalidNameProblem(now, invalid)) return true;
     if (namesOf(now, invalid.entity).includes(invalid.entity.id))
-      now = withName(now, invalid.entity, invalid.text);
+      now = withEntityName(now, invalid.entity, invalid.text);
     return false;
   });
   return { draft: now, invalidNames: left };

@@ -1,5 +1,5 @@
 /** Pure functions that edit a draft scenario's services and reassign clients that lose a host or wallet. */
-import { keyActForms, checkChange } from '../../../engine/internal.ts';
+import { actionSpecsOfKey, checkChange } from '../../../engine/internal.ts';
 import type {
   ClientRequest,
   ClientSettings,
@@ -8,13 +8,13 @@ import type {
   ServiceSettings,
   Workload,
 } from '../../../engine/internal.ts';
-import { follower } from '../draft/edits.ts';
-import { keepersOf, limitsNaming, withCalls, withPayees } from './addresses.ts';
+import { renameFollowedClient } from '../draft/edits.ts';
+import { servicesSharingKey, renameInRaftLimits, mapServiceCalls, mapPayees } from './addresses.ts';
 import { renameHostsInService } from '../draft/service-hosts.ts';
 import { fitStrategiesToHosts } from '../draft/strategy-hosts.ts';
 import { longestPrefix, renameInStrategies, renameKeyInStrategies } from '../draft/strategies.ts';
 
-export type DraftActionForm = ReturnType<typeof keyActForms>[number];
+export type DraftActionForm = ReturnType<typeof actionSpecsOfKey>[number];
 type DatatypeAction = Extract<
   Extract<ClientRequest, { kind: 'change' }>['change'],
   { kind: 'act' }
@@ -93,7 +93,7 @@ export const supportedRequests = (
 export const datatypeActions = (
   service: ServiceSettings,
   key: string,
-): readonly DraftActionForm[] => keyActForms(service, key);
+): readonly DraftActionForm[] => actionSpecsOfKey(service, key);
 
 /** Returns a data type's action with a placeholder value in each field. */
 export const blankAction = (
@@ -162,7 +162,7 @@ function fittedCrowd(
   return { crowd: left.length > 0 ? { ...rest, at: left } : rest };
 }
 
-export function withHosts(draft: Scenario, id: string, hosts: readonly string[]): Scenario {
+export function withServiceHosts(draft: Scenario, id: string, hosts: readonly string[]): Scenario {
   const settings = draft.services[id];
   if (!settings) return draft;
   const left = renameHostsInService(settings, (host) => (hosts.includes(host) ? host : null));
@@ -174,10 +174,10 @@ export function withHosts(draft: Scenario, id: string, hosts: readonly string[])
 }
 
 export function withWalletName(draft: Scenario, id: string, from: string, to: string): Scenario {
-  const replicaHosts = keepersOf(draft, id, from);
+  const replicaHosts = servicesSharingKey(draft, id, from);
   const paid =
-    replicaHosts.length > 1 ? withPayees(draft, (key) => (key === from ? to : key)) : draft;
-  const called = withCalls(paid, (call) =>
+    replicaHosts.length > 1 ? mapPayees(draft, (key) => (key === from ? to : key)) : draft;
+  const called = mapServiceCalls(paid, (call) =>
     call.key === from && replicaHosts.includes(call.service ?? from.split(':')[0]!)
       ? { ...call, key: to }
       : call,
@@ -263,15 +263,15 @@ export function withServiceName(before: Scenario, from: string, to: string): Sce
   const now = (key: string): string =>
     key.startsWith(`${from}:`) ? to + key.slice(from.length) : key;
   const addressed = Object.keys(before.services[from]?.initial ?? {})
-    .filter((key) => keepersOf(before, from, key).length > 1)
-    .reduce((next, key) => withWalletName(next, from, key, now(key)), withPayees(before, now));
-  const draft = withCalls(addressed, (call) =>
+    .filter((key) => servicesSharingKey(before, from, key).length > 1)
+    .reduce((next, key) => withWalletName(next, from, key, now(key)), mapPayees(before, now));
+  const draft = mapServiceCalls(addressed, (call) =>
     call.service === from ? { ...call, service: to } : call,
   );
   const { crowd, shown } = draft;
   return {
     ...renameInStrategies(draft, 'services', (id) => (id === from ? to : id)),
-    services: renamedKey(limitsNaming(draft.services, from, to), from, to),
+    services: renamedKey(renameInRaftLimits(draft.services, from, to), from, to),
     clients: draft.clients.map((client) =>
       client.service === from ? { ...client, service: to } : client,
     ),
@@ -286,12 +286,12 @@ export function withServiceName(before: Scenario, from: string, to: string): Sce
 }
 
 /** Returns the draft with `client` moved to `service`. */
-export function withServiceOf(draft: Scenario, client: string, service: string): Scenario {
+export function withClientService(draft: Scenario, client: string, service: string): Scenario {
   const moved = draft.clients.map((other) => (other.id === client ? { ...other, service } : other));
   const serviceOf = new Map(moved.map((other) => [other.id, other.service]));
   // A client that reads back another client's writes (`follows`) must use the same service as that client.
   const clients = moved.map((other) =>
-    follower(other, (id) => (serviceOf.get(id) === other.service ? id : null)),
+    renameFollowedClient(other, (id) => (serviceOf.get(id) === other.service ? id : null)),
   );
   return repairServiceReferences({ ...draft, clients }, service);
 }

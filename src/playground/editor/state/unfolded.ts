@@ -1,8 +1,8 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Scenario } from '../../../engine/internal.ts';
-import { LISTS } from '../draft/edits.ts';
+import { ENTITY_LIST_FIELDS } from '../draft/edits.ts';
 
-export interface Unfolded {
+export interface ExpansionState {
   readonly expandedPaths: ReadonlySet<string>;
   /** Path of the field to focus once it is rendered. */
   readonly pathToFocus: string | null;
@@ -25,16 +25,17 @@ export function sectionOf(path: string): string {
 }
 
 /** The scenario's fields that the editor shows as lists of collapsible items. */
-export const LISTED = [...Object.values(LISTS), 'timeline'] as const;
-export type Listed = (typeof LISTED)[number];
-const isListed = (list: string): list is Listed => LISTED.some((field) => field === list);
+export const ITEM_LIST_FIELDS = [...Object.values(ENTITY_LIST_FIELDS), 'timeline'] as const;
+export type ItemListField = (typeof ITEM_LIST_FIELDS)[number];
+const isListed = (list: string): list is ItemListField =>
+  ITEM_LIST_FIELDS.some((field) => field === list);
 
 const identity = (item: object): string => ('id' in item ? String(item.id) : JSON.stringify(item));
 
 /**
  * Returns the editor items that stay expanded when `draft` becomes `next`. An item collapses if its list index changes.
  */
-export function stillUnfolded(
+export function expandedPathsAfterEdit(
   unfolded: ReadonlySet<string>,
   draft: Scenario,
   next: Scenario,
@@ -65,7 +66,9 @@ export interface SectionExpansion {
   readonly clearPathToFocus: () => void;
 }
 
-export function unfolding({ setState }: Pick<StoreApi<Unfolded>, 'setState'>): SectionExpansion {
+export function createSectionExpansion({
+  setState,
+}: Pick<StoreApi<ExpansionState>, 'setState'>): SectionExpansion {
   return {
     setExpanded: (path, open) =>
       setState((now) => {

@@ -1,16 +1,16 @@
 /** Filters log events to the service and key being viewed. Network events always pass. */
-import type { LogEvent, Scenario } from '../../../engine/internal.ts';
-import { isAbout, focusOf, focusOptions } from '../../../app/run/focus.ts';
+import type { EventLogLine, Scenario } from '../../../engine/internal.ts';
+import { focusOperationFilter, displayedDataOf, focusOptions } from '../../../app/run/focus.ts';
 import { isMultiReplicaEvent } from './kinds.ts';
-import { slotsOf } from '../../../ui/wording/slots.ts';
+import { replicaIndexesOf } from '../../../ui/wording/slots.ts';
 
-type LogFilter = (line: LogEvent) => readonly LogEvent[];
+type LogFilter = (line: EventLogLine) => readonly EventLogLine[];
 
 export function logFocusFilter(scenario: Scenario): LogFilter {
   if (focusOptions(scenario).length < 2) return (line) => [line];
-  const focus = focusOf(scenario);
-  const concerns = isAbout(focus);
-  const own = slotsOf(scenario, focus.service);
+  const focus = displayedDataOf(scenario);
+  const concerns = focusOperationFilter(focus);
+  const own = replicaIndexesOf(scenario, focus.service);
   const service = Object.keys(scenario.services).indexOf(focus.service);
   return (line) => {
     const { event: note, slot, all, operations } = line;

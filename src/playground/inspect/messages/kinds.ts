@@ -1,11 +1,11 @@
-import type { LogEvent, Happening, Scenario } from '../../../engine/internal.ts';
-import type { Places } from '../../../ui/wording/places.ts';
+import type { EventLogLine, RunEvent, Scenario } from '../../../engine/internal.ts';
+import type { HostLookup } from '../../../ui/wording/places.ts';
 
 /** The categories by which the event log (the "feed") can be filtered. */
 export const FEED_KINDS = ['votes', 'copies', 'answers', 'repairs', 'faults', 'verdicts'] as const;
 export type FeedKind = (typeof FEED_KINDS)[number];
 
-const KIND_OF: Readonly<Record<Happening['kind'], FeedKind>> = {
+const KIND_OF: Readonly<Record<RunEvent['kind'], FeedKind>> = {
   'became-pre-candidate': 'votes',
   'became-candidate': 'votes',
   'became-leader': 'votes',
@@ -81,7 +81,7 @@ const KIND_OF: Readonly<Record<Happening['kind'], FeedKind>> = {
 };
 
 /** Event kinds that are merged across replicas into one log line, whose `all` field lists those replicas' indices. */
-const MULTI_REPLICA_KINDS: ReadonlySet<Happening['kind']> = new Set([
+const MULTI_REPLICA_KINDS: ReadonlySet<RunEvent['kind']> = new Set([
   'became-pre-candidate',
   'lost-leader',
   'granted-vote',
@@ -90,23 +90,23 @@ const MULTI_REPLICA_KINDS: ReadonlySet<Happening['kind']> = new Set([
   'anti-entropy-round',
 ]);
 
-export const isMultiReplicaEvent = ({ event: note }: LogEvent): boolean =>
+export const isMultiReplicaEvent = ({ event: note }: EventLogLine): boolean =>
   MULTI_REPLICA_KINDS.has(note.kind);
-export const feedKindOf = (line: LogEvent): FeedKind => KIND_OF[line.event.kind];
+export const feedKindOf = (line: EventLogLine): FeedKind => KIND_OF[line.event.kind];
 
 /**
  * Returns the repeat count to show beside a line of the event log. Returns 1 if the line's text
  * already covers every occurrence, for example by listing all affected replicas.
  */
-export function repeatsOf({ count, all, event: note }: LogEvent): number {
+export function displayedRepeatCount({ count, all, event: note }: EventLogLine): number {
   return note.kind === 'gathering' || count <= all.length ? 1 : count;
 }
 
 /** Returns true if a log event involves `host`. An event about all replicas involves every host. */
-export function concerns(
-  line: LogEvent,
+export function involvesHost(
+  line: EventLogLine,
   host: string,
-  places: Places,
+  places: HostLookup,
   scenario: Scenario,
 ): boolean {
   const { event: note, slot, all } = line;

@@ -1,6 +1,6 @@
 import type { InspectTab } from '../../../ui/kit/feature.ts';
 
-export const messages: InspectTab = {
+export const messagesTab: InspectTab = {
   name: { en: 'Messages', 'hi-Latn': 'Messages', hi: 'मैसेज' },
   views: [
     {

@@ -3,14 +3,14 @@ import type { OperationRecord } from '../../../engine/internal.ts';
 import { markedIds } from '../marked.ts';
 import type { RunSummary } from '../../../app/state/state.ts';
 import { placeName } from '../../../ui/text/names.ts';
-import { outcomesIn } from '../../../worker/shared/metrics.ts';
+import { selectedOutcomes } from '../../../worker/shared/metrics.ts';
 import { sumAvailability } from '../../../ui/wording/figures.ts';
 import { windowLabel } from '../../../ui/wording/outcomes.ts';
 import { useActions, useApp, useMessages } from '../../../ui/kit/context.ts';
 import { RowButton } from '../../../ui/kit/buttons.tsx';
 import { OperationsLink } from '../../../ui/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
-import { idsOf } from './ids.ts';
+import { operationIdsOf } from './ids.ts';
 import type { MetricsSectionProps } from './numbers.tsx';
 
 /** The availability definitions, from strongest to weakest. */
@@ -18,12 +18,12 @@ const FORMAL = ['total', 'sticky', 'majority'] as const;
 /** How far back the engine looks when it measures the freshness of reads, in microseconds. */
 const FRESHNESS_WINDOW = 10_000_000;
 
-export function Availabilities({ metricsText, summary }: MetricsSectionProps) {
+export function AvailabilitySection({ metricsText, summary }: MetricsSectionProps) {
   const words = useMessages();
   const scenario = useApp((state) => state.scenario);
   const actions = useActions();
   const isWholeRun = useApp((state) => state.showWholeRun);
-  const { window, byPlace } = outcomesIn(summary, isWholeRun);
+  const { window, byPlace } = selectedOutcomes(summary, isWholeRun);
   const unreached =
     sumAvailability(summary.meters.byPlace).closed - summary.formalAvailability.total.closed;
   const open = (place: number): void => actions.openRequests({ figure: 'availability', place });
@@ -99,7 +99,7 @@ export function FreshnessSection({ metricsText, summary }: MetricsSectionProps) 
     <>
       {freshness.reads > 0 && (
         <p>
-          <OperationsLink count={freshness.reads} ids={() => idsOf(recentReads(summary))}>
+          <OperationsLink count={freshness.reads} ids={() => operationIdsOf(recentReads(summary))}>
             {metricsText.fresh({ fresh: freshness.fresh, readCount: freshness.reads })}
           </OperationsLink>
         </p>

@@ -1,4 +1,4 @@
 import type { OperationRecord } from '../../../engine/internal.ts';
 
-export const idsOf = (operations: readonly OperationRecord[]): number[] =>
+export const operationIdsOf = (operations: readonly OperationRecord[]): number[] =>
   operations.map(({ id }) => id);

@@ -5,14 +5,14 @@ import { count, duration } from '../../../ui/text/format.ts';
 import type { MeterMessages } from './text/en.ts';
 import { focusOptions } from '../../../app/run/focus.ts';
 import { useApp, useMessages } from '../../../ui/kit/context.ts';
-import { LEAST_FOR_P99 } from '../../../ui/wording/figures.ts';
+import { MIN_ANSWERS_FOR_P99 } from '../../../ui/wording/figures.ts';
 import { RowTable } from '../../../ui/kit/facts.tsx';
 import { operationsWithReplies } from '../../../ui/wording/evidence.ts';
-import { AllServices } from '../focus-notes.tsx';
+import { AllServicesNote } from '../focus-notes.tsx';
 import { OperationsLink } from '../../../ui/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
 import { markedIds } from '../marked.ts';
-import { idsOf } from './ids.ts';
+import { operationIdsOf } from './ids.ts';
 import { LatencyNote } from '../../../ui/meters/latency-note.tsx';
 
 export interface MetricsSectionProps {
@@ -28,7 +28,7 @@ const latencyOf = (operation: OperationRecord): number =>
  */
 export function LatencySection({ metricsText, summary }: MetricsSectionProps) {
   const idsSlowerThan = (kind: 'read' | 'write', least: number): readonly number[] =>
-    idsOf(
+    operationIdsOf(
       summary.operations.filter(
         (operation) =>
           operation.outcome === 'ok' &&
@@ -76,7 +76,7 @@ export function LatencySection({ metricsText, summary }: MetricsSectionProps) {
                 {count(n)}
               </OperationsLink>,
               cell(kind, p50),
-              cell(kind, n < LEAST_FOR_P99 ? null : p99),
+              cell(kind, n < MIN_ANSWERS_FOR_P99 ? null : p99),
               cell(kind, max),
             ],
           };
@@ -92,7 +92,7 @@ export function LatencySection({ metricsText, summary }: MetricsSectionProps) {
 const KINDS = ['read', 'write'] as const;
 const NAMES = { read: 'check', write: 'payment' } as const;
 
-export function Stale({ metricsText, summary }: MetricsSectionProps) {
+export function StaleReadsSection({ metricsText, summary }: MetricsSectionProps) {
   const { reads, worstK, worstT } = summary.meters.stale;
   const { unchecked } = useMessages().outcomes.verdict;
   return (
@@ -113,7 +113,7 @@ export function Stale({ metricsText, summary }: MetricsSectionProps) {
 
 export function MessagesSection({ metricsText, summary }: MetricsSectionProps) {
   const { sent, serving, answered } = summary.meters.traffic;
-  const ids = (): readonly number[] => idsOf(operationsWithReplies(summary.operations));
+  const ids = (): readonly number[] => operationIdsOf(operationsWithReplies(summary.operations));
   // The operations list shows one service and key at a time. If there are several, pass 0 to disable the link to it.
   const listed = useApp(({ scenario }) => (focusOptions(scenario).length > 1 ? 0 : answered));
   const perAnswer = (messages: number): string => (messages / answered).toFixed(1);
@@ -129,7 +129,7 @@ export function MessagesSection({ metricsText, summary }: MetricsSectionProps) {
   return (
     <>
       <Heading>{metricsText.messages}</Heading>
-      <AllServices />
+      <AllServicesNote />
       {answered === 0 ? (
         <p>{metricsText.messagesNone}</p>
       ) : (

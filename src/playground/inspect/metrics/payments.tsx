@@ -1,10 +1,10 @@
-import type { FlowsSeen } from '../../../engine/internal.ts';
+import type { FlowsSnapshot } from '../../../engine/internal.ts';
 import { count } from '../../../ui/text/format.ts';
 import { placeName } from '../../../ui/text/names.ts';
 import { useApp } from '../../../ui/kit/context.ts';
-import { usePending } from '../../../ui/systems/use-pending.ts';
+import { usePendingPaymentCounts } from '../../../ui/systems/use-pending.ts';
 import { FactTable, RowTable } from '../../../ui/kit/facts.tsx';
-import type { FlowWords } from '../../../ui/wording/flow-text.ts';
+import type { FlowTextContext } from '../../../ui/wording/flow-text.ts';
 import { useFlowWords } from '../../../ui/wording/use-flows.ts';
 
 export function PaymentsSection() {
@@ -17,15 +17,15 @@ function Counts({
   flowContext,
   flows,
 }: {
-  readonly flowContext: FlowWords;
-  readonly flows: FlowsSeen;
+  readonly flowContext: FlowTextContext;
+  readonly flows: FlowsSnapshot;
 }) {
   const {
     words,
     text: { panel },
   } = flowContext;
   const operations = useApp(({ summary }) => summary.operations);
-  const pending = usePending();
+  const pending = usePendingPaymentCounts();
   const counts = [
     [panel.turnedAway, operations.filter(({ why }) => why === 'breaker-open').length],
     [panel.werePending, pending.ever],

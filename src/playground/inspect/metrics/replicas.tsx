@@ -4,21 +4,21 @@ import type { MeterMessages } from './text/en.ts';
 import { placeName } from '../../../ui/text/names.ts';
 import { useActions, useApp, useMessages } from '../../../ui/kit/context.ts';
 import { NumberButton } from '../../../ui/kit/buttons.tsx';
-import { AllServices } from '../focus-notes.tsx';
+import { AllServicesNote } from '../focus-notes.tsx';
 import { OperationsLink } from '../../../ui/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
 import { convergenceAfterRepair } from '../../../ui/meters/convergence.ts';
-import { idsOf } from './ids.ts';
+import { operationIdsOf } from './ids.ts';
 import type { MetricsSectionProps } from './numbers.tsx';
-import { hostsOf, shownReplicaCount } from '../../../ui/meters/displayed.ts';
+import { replicaHosts, shownReplicaCount } from '../../../ui/meters/displayed.ts';
 
 export function DivergenceSection({ metricsText, summary }: MetricsSectionProps) {
   const words = useMessages();
   const scenario = useApp((state) => state.scenario);
-  const hosts = hostsOf(scenario);
+  const hosts = replicaHosts(scenario);
   const { replicas, keys, differing } = summary.meters.divergence;
   const writes = (record: string): number[] =>
-    idsOf(
+    operationIdsOf(
       summary.operations.filter(
         ({ op, outcome }) => op.f !== 'read' && op.key === record && outcome !== 'failed',
       ),
@@ -64,7 +64,7 @@ export function HintsSection({ metricsText, summary }: MetricsSectionProps) {
   const words = useMessages();
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
-  const hosts = hostsOf(scenario);
+  const hosts = replicaHosts(scenario);
   const { hints } = summary.meters;
   return (
     <>
@@ -110,7 +110,7 @@ export function ConvergenceSection(props: {
   return (
     <>
       <Heading glossaryTerm={metricsText.healedTerm}>{metricsText.healed}</Heading>
-      <AllServices />
+      <AllServicesNote />
       <p>
         {healedText(metricsText, healed)}{' '}
         {healed.kind === 'converged' && (

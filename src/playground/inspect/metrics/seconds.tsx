@@ -1,55 +1,62 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { SECOND } from '../../../engine/internal.ts';
-import type { Availability, OutcomeSecond } from '../../../engine/internal.ts';
-import { focusOf } from '../../../app/run/focus.ts';
-import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
+import type { Availability, OutcomesInSecond } from '../../../engine/internal.ts';
+import { displayedDataOf } from '../../../app/run/focus.ts';
+import { metricsOf, selectedOutcomes } from '../../../worker/shared/metrics.ts';
 import type { Metrics } from '../../../app/state/state.ts';
-import { count, exactMoment, shortTime, wholeSeconds } from '../../../ui/text/format.ts';
-import { loadDashboard } from '../../../ui/meters/text/load.ts';
+import {
+  count,
+  simTimeToHundredths,
+  shortDuration,
+  wholeSeconds,
+} from '../../../ui/text/format.ts';
+import { loadDashboardMessages } from '../../../ui/meters/text/load.ts';
 import type { DashboardMessages } from '../../../ui/meters/text/en.ts';
 import { useActions, useApp, useMessages } from '../../../ui/kit/context.ts';
 import { useModeName } from '../../../ui/choices/controls.ts';
 import { RowTable } from '../../../ui/kit/facts.tsx';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
 import { OtherModeSwitch } from '../../../ui/compare/other-mode-switch.tsx';
-import { behindLabel } from '../../../ui/wording/figures.ts';
+import { laggingChartTitle } from '../../../ui/wording/figures.ts';
 import { laneName } from '../../../ui/wording/live.ts';
-import type { LiveWording } from '../../../ui/wording/live.ts';
+import type { LiveTextContext } from '../../../ui/wording/live.ts';
 import { NumberButton, QuietButton } from '../../../ui/kit/buttons.tsx';
 import { LatencyNote } from '../../../ui/meters/latency-note.tsx';
 
 const ROWS = 30;
 
-const endOf = ({ at }: OutcomeSecond): number => at - (at % SECOND) + SECOND;
+const endOf = ({ at }: OutcomesInSecond): number => at - (at % SECOND) + SECOND;
 
 function cellsOf(
-  wording: LiveWording,
+  wording: LiveTextContext,
   metrics: Metrics,
-  second: OutcomeSecond,
+  second: OutcomesInSecond,
   isWholeRun: boolean,
 ): string[] {
   const { scenario } = wording;
-  const { anomalySeries } = outcomesIn(metrics, isWholeRun);
+  const { anomalySeries } = selectedOutcomes(metrics, isWholeRun);
   const ratio = ({ answered, closed }: Availability): string =>
     `${count(answered)}/${count(closed)}`;
   const availability = metrics.live.lanes
     .filter(({ id, sides }) => sides.length > 0 && id in second.lanes)
     .map((lane) => `${laneName(wording, lane)} ${ratio(second.lanes[lane.id]!)}`);
   const sample = metrics.samples.list.findLast(({ at }) => at <= endOf(second));
-  const behind = sample?.behindByService?.[focusOf(scenario).service] ?? sample?.behind;
+  const behind = sample?.behindByService?.[displayedDataOf(scenario).service] ?? sample?.behind;
   return [
     availability.join(', ') || ratio(second),
     count(
-      focusOf(scenario).merges ? (behind ?? 0) : anomalySeries[Math.floor(second.at / SECOND)]!,
+      displayedDataOf(scenario).merges
+        ? (behind ?? 0)
+        : anomalySeries[Math.floor(second.at / SECOND)]!,
     ),
-    second.p50 === null ? '–' : shortTime(second.p50),
+    second.p50 === null ? '–' : shortDuration(second.p50),
   ];
 }
 
 /** Shows the data of the dashboard's charts as a collapsible table, with one row per second. */
-export function SecondsSection() {
-  const text = usePanelChunk(loadDashboard);
+export function PerSecondTableSection() {
+  const text = usePanelChunk(loadDashboardMessages);
   const isAskedFor = useApp(({ panel }) => panel === 'series');
   const [isOpen, setOpen] = useState(isAskedFor);
   if (!text) return null;
@@ -85,7 +92,7 @@ function Seconds({ text }: { readonly text: DashboardMessages }) {
   if (metrics.series.length === 0) return <p>{text.table.empty}</p>;
   const { availability, consistency, latency } = text;
   const wording = { words, text, scenario };
-  const cells = (second: OutcomeSecond): ReactNode[] => {
+  const cells = (second: OutcomesInSecond): ReactNode[] => {
     const same = other?.metrics.series.findLast(({ at }) => at === second.at);
     const others = other && same && cellsOf(wording, other.metrics, same, isWholeRun);
     return cellsOf(wording, metrics, second, isWholeRun).map((cell, column) => (
@@ -101,7 +108,9 @@ function Seconds({ text }: { readonly text: DashboardMessages }) {
         headers={[
           text.table.time,
           availability.term,
-          focusOf(scenario).merges ? behindLabel(text, scenario) : consistency.runningTotal,
+          displayedDataOf(scenario).merges
+            ? laggingChartTitle(text, scenario)
+            : consistency.runningTotal,
           `${latency.term} ${latency.p50}`,
         ]}
         rows={metrics.series
@@ -115,7 +124,7 @@ function Seconds({ text }: { readonly text: DashboardMessages }) {
                 title={text.table.seek}
                 onClick={() => seekAndPause(Math.min(endOf(second) - 1, metrics.time))}
               >
-                {(second.at % SECOND === 0 ? wholeSeconds : exactMoment)(second.at)}
+                {(second.at % SECOND === 0 ? wholeSeconds : simTimeToHundredths)(second.at)}
               </NumberButton>,
               ...cells(second),
             ],

@@ -1,17 +1,17 @@
-import { loadProof } from '../../../ui/proof/text/load.ts';
+import { loadProofMessages } from '../../../ui/proof/text/load.ts';
 import { useApp } from '../../../ui/kit/context.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
-import { Stock } from '../why/proof/merged-run.tsx';
+import { StockSalesSummary } from '../why/proof/merged-run.tsx';
 import { Heading } from '../heading.tsx';
 
 export function OversoldSection() {
   const isStock = useApp(({ summary }) => summary.stockSales !== null);
-  const text = useLazy(isStock ? loadProof : null);
+  const text = useLazy(isStock ? loadProofMessages : null);
   if (!isStock || !text) return null;
   return (
     <>
       <Heading>{text.merged.stock}</Heading>
-      <Stock text={text} />
+      <StockSalesSummary text={text} />
     </>
   );
 }

@@ -1,6 +1,6 @@
 import type { InspectTab } from '../../../ui/kit/feature.ts';
 
-export const metrics: InspectTab = {
+export const metricsTab: InspectTab = {
   name: { en: 'Metrics', 'hi-Latn': 'Metrics', hi: 'Metrics' },
   views: [
     {

@@ -1,27 +1,27 @@
 import type { RequestFilter } from '../../../engine/internal.ts';
-import { loadDashboard } from '../../../ui/meters/text/load.ts';
-import { shortTime } from '../../../ui/text/format.ts';
+import { loadDashboardMessages } from '../../../ui/meters/text/load.ts';
+import { shortDuration } from '../../../ui/text/format.ts';
 import { useActions, useApp, useMessages } from '../../../ui/kit/context.ts';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
-import { LEAST_FOR_P99 } from '../../../ui/wording/figures.ts';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
+import { MIN_ANSWERS_FOR_P99 } from '../../../ui/wording/figures.ts';
 import { latencyNote } from '../../../ui/wording/latency.ts';
 import { windowLabel } from '../../../ui/wording/outcomes.ts';
 import { sideTitle } from '../../../ui/wording/sides.ts';
-import { outcomesIn } from '../../../worker/shared/metrics.ts';
+import { selectedOutcomes } from '../../../worker/shared/metrics.ts';
 
 /**
  * Shows the totals for the time window of the latest fault, or for the whole run. Clicking a total
  * lists the requests that it counts.
  */
-export function Totals() {
+export function TotalsSection() {
   const words = useMessages();
-  const text = usePanelChunk(loadDashboard);
+  const text = usePanelChunk(loadDashboardMessages);
   const { openRequests, setShowWholeRun } = useActions();
   const scenario = useApp((state) => state.scenario);
   const isWholeRun = useApp((state) => state.showWholeRun);
   const hasFault = useApp(({ summary }) => summary.outcomes.window.kind !== 'run');
-  const outcomes = useApp(({ summary }) => outcomesIn(summary, isWholeRun));
+  const outcomes = useApp(({ summary }) => selectedOutcomes(summary, isWholeRun));
   if (!text) return null;
   const { answered, count } = words.outcomes;
   const { sides, availability, latency, later } = outcomes;
@@ -44,8 +44,8 @@ export function Totals() {
     );
   };
   const quantiles = (['p50', 'p99'] as const)
-    .slice(0, latency.count >= LEAST_FOR_P99 ? 2 : Math.min(1, latency.count))
-    .map((name) => `${text.latency[name]} ${shortTime(latency[name]!)}`);
+    .slice(0, latency.count >= MIN_ANSWERS_FOR_P99 ? 2 : Math.min(1, latency.count))
+    .map((name) => `${text.latency[name]} ${shortDuration(latency[name]!)}`);
   return (
     <section className="metrics-totals" aria-label={text.totals}>
       <h3>
@@ -62,7 +62,7 @@ export function Totals() {
         </label>
       )}
       <p>
-        <span>{linkTerms(text.availability.term)}</span>
+        <span>{linkGlossaryTerms(text.availability.term)}</span>
         {sides.length === 0 && total({ figure: 'availability' }, answered(availability))}
         {sides
           .toReversed()
@@ -75,11 +75,11 @@ export function Totals() {
         {(['down', 'overdue'] as const).map(counted)}
       </p>
       <p>
-        <span>{linkTerms(text.consistency.term)}</span>
+        <span>{linkGlossaryTerms(text.consistency.term)}</span>
         {(['correct', 'agreed', 'anomalies', 'overwritten'] as const).map(counted)}
       </p>
       <p>
-        <span>{linkTerms(text.latency.term)}</span>
+        <span>{linkGlossaryTerms(text.latency.term)}</span>
         {quantiles.length > 0 && total({ figure: 'latency' }, quantiles.join(', '))}
         <small>{latencyNote(words, scenario, outcomes)}</small>
       </p>

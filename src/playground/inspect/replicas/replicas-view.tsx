@@ -1,26 +1,26 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { focusOf } from '../../../app/run/focus.ts';
+import { displayedDataOf } from '../../../app/run/focus.ts';
 import type { InspectedReplica } from '../../../app/state/state.ts';
-import type { TextContext } from '../../../ui/wording/parts.ts';
-import { placesOf } from '../../../ui/wording/places.ts';
+import type { EventLogTextContext } from '../../../ui/wording/parts.ts';
+import { createHostLookup } from '../../../ui/wording/places.ts';
 import { placeName } from '../../../ui/text/names.ts';
-import type { InsideMessages } from '../../../ui/text/inspector/en/index.ts';
+import type { InspectorMessages } from '../../../ui/text/inspector/en/index.ts';
 import { useApp, useMessages, useShell } from '../../../ui/kit/context.ts';
 import { PROTOCOL_UI } from '../../protocols/index.ts';
 import type { InspectorContext } from '../../protocols/inspector-context.ts';
 import { ToggleButton } from '../../../ui/kit/buttons.tsx';
-import { loadInside } from '../../../ui/text/inspector/load.ts';
+import { loadInspectorMessages } from '../../../ui/text/inspector/load.ts';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
 import '../../../ui/kit/panel/inside.css';
 import './replicas.css';
 
 export function ReplicasView() {
-  const inspectorText = usePanelChunk(loadInside);
+  const inspectorText = usePanelChunk(loadInspectorMessages);
   return inspectorText && <Replicas inspectorText={inspectorText} />;
 }
 
-function Replicas({ inspectorText }: { readonly inspectorText: InsideMessages }) {
+function Replicas({ inspectorText }: { readonly inspectorText: InspectorMessages }) {
   const words = useMessages();
   const [scenario, inspection, inspected] = useApp(
     useShallow((state) => [state.scenario, state.inspection, state.inspectedHost]),
@@ -29,12 +29,12 @@ function Replicas({ inspectorText }: { readonly inspectorText: InsideMessages })
   // leader is elected.
   const { app } = useShell();
   useEffect(() => {
-    const host = app.store.getState().summary.leader ?? focusOf(scenario).settings.hosts[0];
+    const host = app.store.getState().summary.leader ?? displayedDataOf(scenario).settings.hosts[0];
     if (inspected === null && host !== undefined) app.actions.inspect(host);
   }, [app, inspected, scenario]);
-  const places = useMemo(() => placesOf(words, scenario), [words, scenario]);
+  const places = useMemo(() => createHostLookup(words, scenario), [words, scenario]);
   const context = useMemo(
-    (): TextContext => ({ words, inspectorText, scenario, places }),
+    (): EventLogTextContext => ({ words, inspectorText, scenario, places }),
     [words, inspectorText, scenario, places],
   );
   const [chosen, choose] = useState('');
@@ -42,9 +42,9 @@ function Replicas({ inspectorText }: { readonly inspectorText: InsideMessages })
   // A host may run several services. Prefer the service that the user chose, then the one on
   // screen, then any other that the host runs.
   const service =
-    [chosen, focusOf(scenario).service, ...services].find((id) =>
+    [chosen, displayedDataOf(scenario).service, ...services].find((id) =>
       scenario.services[id]?.hosts.includes(inspected ?? ''),
-    ) ?? focusOf(scenario).service;
+    ) ?? displayedDataOf(scenario).service;
   const replicas = inspection?.replicas.filter((replica) => replica.service === service) ?? [];
   const selectedReplica = Math.max(
     0,

@@ -1,6 +1,6 @@
 import type { InspectTab } from '../../../ui/kit/feature.ts';
 
-export const replicas: InspectTab = {
+export const replicasTab: InspectTab = {
   name: { en: 'Replicas', 'hi-Latn': 'Replicas', hi: 'Replicas' },
   views: [
     { panels: ['inspector'], load: async () => (await import('./replicas-view.tsx')).ReplicasView },

@@ -1,22 +1,22 @@
-import type { Scenario, Trail } from '../../../engine/internal.ts';
+import type { Scenario, PaymentSnapshot } from '../../../engine/internal.ts';
 import { enabledBugs } from '../../../app/run/fault-status.ts';
-import { count, moment } from '../../../ui/text/format.ts';
+import { count, formatSimTime } from '../../../ui/text/format.ts';
 import { placeName } from '../../../ui/text/names.ts';
 import { useApp } from '../../../ui/kit/context.ts';
 import { RowTable } from '../../../ui/kit/facts.tsx';
 import {
   callName,
-  checksText,
-  effectOf,
-  ticketOf,
-  trailName,
+  statusPollText,
+  callEffect,
+  paymentStatusText,
+  paymentLabel,
 } from '../../../ui/wording/flow-text.ts';
-import type { FlowWords } from '../../../ui/wording/flow-text.ts';
-import { useCoarseTime, useFlowWords, useTrail } from '../../../ui/wording/use-flows.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
+import type { FlowTextContext } from '../../../ui/wording/flow-text.ts';
+import { useCoarseTime, useFlowWords, useTracedPayment } from '../../../ui/wording/use-flows.ts';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 
 /** Infers how a multi-step payment handles timeouts, from the service calls in its definition. */
-function approachOf({ table: { calls, request }, operation }: Trail, scenario: Scenario) {
+function approachOf({ table: { calls, request }, operation }: PaymentSnapshot, scenario: Scenario) {
   // Return null if the scenario defines a custom payment `flow`, because its timeout handling cannot be inferred.
   const { keys = {} } = scenario.services[operation.service]!;
   if (request === 'pay' && Object.values(keys).some(({ flow }) => flow)) return null;
@@ -38,7 +38,7 @@ export function PaymentCalls() {
   const flowContext = useFlowWords();
   const hasFlows = useApp(({ summary }) => Boolean(summary.flows));
   const isAskedFor = useApp(({ panel }) => panel === 'payments');
-  const trail = useTrail();
+  const trail = useTracedPayment();
   if (!flowContext || !hasFlows) return null;
   const {
     panel: text,
@@ -48,7 +48,7 @@ export function PaymentCalls() {
   return (
     <details className="payment-calls" open={isAskedFor}>
       <summary>{text.title}</summary>
-      {linkTerms(
+      {linkGlossaryTerms(
         <p>
           {text.pending} {approach && text[approach]}
         </p>,
@@ -58,27 +58,33 @@ export function PaymentCalls() {
   );
 }
 
-function Calls({ flowContext, trail }: { readonly flowContext: FlowWords; readonly trail: Trail }) {
+function Calls({
+  flowContext,
+  trail,
+}: {
+  readonly flowContext: FlowTextContext;
+  readonly trail: PaymentSnapshot;
+}) {
   const now = useCoarseTime();
   const { panel, trail: text } = flowContext.text;
   const rows = trail.calls.map((call) => ({
     id: call.call,
     cells: [
       `${placeName(flowContext.words, call.service)}: ${callName(flowContext, call, trail)}`,
-      moment(call.askedAt),
+      formatSimTime(call.askedAt),
       count(call.attempts),
       call.answer
-        ? `${call.answer.yes ? panel.yes : panel.no}, ${moment(call.answer.at)}`
+        ? `${call.answer.yes ? panel.yes : panel.no}, ${formatSimTime(call.answer.at)}`
         : panel.noReply,
-      text.effects[effectOf(call)],
+      text.effects[callEffect(call)],
     ],
   }));
-  const { headline, detail } = ticketOf(flowContext, trail);
+  const { headline, detail } = paymentStatusText(flowContext, trail);
   return (
     <>
-      <h3>{trailName(flowContext, trail)}</h3>
+      <h3>{paymentLabel(flowContext, trail)}</h3>
       <p>
-        <b>{headline}</b> {detail} {checksText(flowContext, trail, now)}
+        <b>{headline}</b> {detail} {statusPollText(flowContext, trail, now)}
       </p>
       {rows.length > 0 && <RowTable caption={text.title} headers={panel.headers} rows={rows} />}
     </>

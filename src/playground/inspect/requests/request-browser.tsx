@@ -5,15 +5,15 @@ import type { ProofMessages } from '../../../ui/proof/text/en.ts';
 import { inOpening } from '../../../app/player/guided.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { inspectStoreOf } from '../state.ts';
-import type { ViewProps } from '../view-props.ts';
+import type { InspectViewProps } from '../view-props.ts';
 import { RequestDetails, canExplain } from './request-row.tsx';
 import { RequestTable } from './request-table.tsx';
-import { useSelection } from './use-selection.ts';
+import { useSelectedRequest } from './use-selection.ts';
 import { useVirtualRows } from './use-virtual-rows.ts';
 import type { ScrollPosition } from './use-virtual-rows.ts';
 import { isFocusLost } from '../../../ui/kit/focus.ts';
 
-interface Props extends ViewProps {
+interface Props extends InspectViewProps {
   readonly proofText: ProofMessages;
   readonly filter: RequestFilter;
   readonly list: RequestList;
@@ -35,7 +35,7 @@ export function RequestBrowser({
   const isOpening = useApp(inOpening);
   const table = useRef<HTMLTableElement>(null);
   const layout = useVirtualRows(table, list.total, position);
-  const { row: selected, request, select } = useSelection(list, initialRow);
+  const { row: selected, request, select } = useSelectedRequest(list, initialRow);
   // The button that changed the filter may have been unmounted with the previous list. If the focus
   // was lost, move it to the table.
   useEffect(() => {

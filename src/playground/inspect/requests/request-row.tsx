@@ -1,13 +1,13 @@
 import { memo } from 'react';
 import { ANOMALY_OUTCOMES } from '../../../engine/internal.ts';
 import type { ListedRequest } from '../../../engine/internal.ts';
-import { exactMoment, shortTime } from '../../../ui/text/format.ts';
+import { simTimeToHundredths, shortDuration } from '../../../ui/text/format.ts';
 import { personName } from '../../../ui/text/names.ts';
 import type { ProofMessages } from '../../../ui/proof/text/en.ts';
 import { useApp, useMessages } from '../../../ui/kit/context.ts';
-import { askedText, startText } from '../../../ui/proof/operations.tsx';
-import { answerText, briefText, requestFinding } from '../request-text.ts';
-import type { ViewProps } from '../view-props.ts';
+import { operationRequestText, updateStartValueText } from '../../../ui/proof/operations.tsx';
+import { answerText, briefRequestText, requestFinding } from '../request-text.ts';
+import type { InspectViewProps } from '../view-props.ts';
 
 interface Props {
   readonly proofText: ProofMessages;
@@ -22,14 +22,14 @@ function useRequestText({ proofText, request }: Props, length: 'brief' | 'full')
   const scenario = useApp((state) => state.scenario);
   return {
     client: personName(words, scenario.clients[request.client]?.id ?? ''),
-    asked: askedText(words, proofText, request),
+    asked: operationRequestText(words, proofText, request),
     outcome: (
       <b data-outcome={request.outcome}>
         {proofText.requests.names[request.isAtRisk ? 'atRisk' : request.outcome]}
       </b>
     ),
     ...(length === 'brief'
-      ? briefText(words, proofText, scenario, request)
+      ? briefRequestText(words, proofText, scenario, request)
       : {
           answer: answerText(words, scenario, request),
           finding: requestFinding(words, proofText, scenario, request),
@@ -43,7 +43,7 @@ export const RequestCells = memo(function RequestCells(
   const { client, asked, answer, outcome, finding } = useRequestText(props, 'brief');
   return (
     <>
-      <td>{exactMoment(props.request.dueAt)}</td>
+      <td>{simTimeToHundredths(props.request.dueAt)}</td>
       <td style={{ color: props.colour }}>{client}</td>
       <td>{asked}</td>
       <td>{answer}</td>
@@ -55,21 +55,21 @@ export const RequestCells = memo(function RequestCells(
 });
 
 /** Describes a request in full, including the details that its table row leaves out. */
-export function RequestDetails(props: Props & ViewProps) {
+export function RequestDetails(props: Props & InspectViewProps) {
   const words = useMessages();
   const { client, asked, answer, outcome, finding } = useRequestText(props, 'full');
   const { requests: text } = props.text;
   const { record, dueAt, staleness } = props.request;
   const facts = [
     `${client}: ${asked}`,
-    record && startText(words, record),
+    record && updateStartValueText(words, record),
     answer,
-    record?.outcome && text.took({ latency: shortTime(record.finishedAt - dueAt) }),
+    record?.outcome && text.took({ latency: shortDuration(record.finishedAt - dueAt) }),
   ];
   return (
     <p>
       {facts.filter(Boolean).join(' · ')} · {outcome} {finding}{' '}
-      {staleness && text.staleness({ age: shortTime(staleness.t), writesBehind: staleness.k })}
+      {staleness && text.staleness({ age: shortDuration(staleness.t), writesBehind: staleness.k })}
     </p>
   );
 }

@@ -2,12 +2,12 @@ import { useId } from 'react';
 import type { KeyboardEvent, Ref } from 'react';
 import type { RequestList } from '../../../engine/internal.ts';
 import type { ProofMessages } from '../../../ui/proof/text/en.ts';
-import type { ViewProps } from '../view-props.ts';
+import type { InspectViewProps } from '../view-props.ts';
 import { RequestCells } from './request-row.tsx';
 import { useSideColours } from './side-colours.ts';
 import type { ScrollPosition, VirtualRows } from './use-virtual-rows.ts';
 
-interface RequestTableProps extends ViewProps {
+interface RequestTableProps extends InspectViewProps {
   readonly ref: Ref<HTMLTableElement>;
   readonly proofText: ProofMessages;
   readonly list: RequestList;

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { REQUEST_OUTCOMES } from '../../../engine/internal.ts';
 import type { RequestFilter, RequestList } from '../../../engine/internal.ts';
-import { loadProof } from '../../../ui/proof/text/load.ts';
+import { loadProofMessages } from '../../../ui/proof/text/load.ts';
 import { personName, placeName } from '../../../ui/text/names.ts';
 import { count } from '../../../ui/text/format.ts';
 import { resultName } from '../../../ui/text/scoreboard.ts';
@@ -9,7 +9,7 @@ import { useActions, useApp, useMessages } from '../../../ui/kit/context.ts';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
 import { lossText, windowLabel } from '../../../ui/wording/outcomes.ts';
 import { sideTitle } from '../../../ui/wording/sides.ts';
-import type { ViewProps } from '../view-props.ts';
+import type { InspectViewProps } from '../view-props.ts';
 import { PaymentCalls } from './payment-calls.tsx';
 import { RequestBrowser } from './request-browser.tsx';
 import { useRequestList } from './use-request-list.ts';
@@ -20,7 +20,7 @@ import './requests.css';
 const COUNTS = ['requests', 'anomalies', ...REQUEST_OUTCOMES, 'waiting', 'overdue'] as const;
 const NO_IDS: readonly number[] = [];
 
-interface FilterProps extends ViewProps {
+interface FilterProps extends InspectViewProps {
   readonly filter: RequestFilter;
   readonly ids: readonly number[];
 }
@@ -30,7 +30,7 @@ export function RequestsView() {
   return text && <RequestsWithText text={text} />;
 }
 
-function RequestsWithText({ text }: ViewProps) {
+function RequestsWithText({ text }: InspectViewProps) {
   const requestFilter = useApp((state) => state.requestFilter);
   const ids = useApp((state) => (state.requestFilter ? NO_IDS : state.listedOperationIds));
   const showWholeRun = useApp((state) => state.showWholeRun);
@@ -65,7 +65,7 @@ function RequestsWithText({ text }: ViewProps) {
 function Counts({
   text,
   selectedFigure,
-}: ViewProps & { readonly selectedFigure: RequestFilter['figure'] }) {
+}: InspectViewProps & { readonly selectedFigure: RequestFilter['figure'] }) {
   const words = useMessages();
   const { openRequests } = useActions();
   const wholeRun = useApp(({ summary }) => summary.wholeRun);
@@ -106,7 +106,7 @@ function initialRowOf(
 
 function Filtered(props: FilterProps & { readonly isNarrowed: boolean }) {
   const { text, filter, ids } = props;
-  const proofText = usePanelChunk(loadProof);
+  const proofText = usePanelChunk(loadProofMessages);
   const [position, setPosition] = useState<ScrollPosition>({ row: null });
   const [initialRow, setInitialRow] = useState<number>();
   const withWaiting = !props.isNarrowed && filter.figure === 'requests';

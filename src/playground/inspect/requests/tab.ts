@@ -1,6 +1,6 @@
 import type { InspectTab } from '../../../ui/kit/feature.ts';
 
-export const requests: InspectTab = {
+export const requestsTab: InspectTab = {
   name: { en: 'Requests', 'hi-Latn': 'Requests', hi: 'रिक्वेस्ट' },
   inOpening: true,
   views: [

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { RequestList, RequestQuery } from '../../../engine/internal.ts';
 import { useApp } from '../../../ui/kit/context.ts';
-import { useWanted } from '../../../ui/systems/system.ts';
+import { useMeasurementSubscription } from '../../../ui/systems/system.ts';
 
 /**
  * The number of requests in a block. Three blocks are loaded at a time: the block in view, and one
@@ -36,7 +36,7 @@ export function useRequestList(
     ),
   );
   const query = JSON.stringify({ requestsOf, frame });
-  useWanted([query]);
+  useMeasurementSubscription([query]);
   const answer = useApp((state) => state.timelineResults?.requests?.[query]);
   // Ignore an answer that the store already held when this hook was mounted, because it may belong
   // to another run.

@@ -8,7 +8,7 @@ const keyOf = ({ record, client, dueAt }: JudgedRequest): string =>
  * Tracks the selected row of a request list. The selection follows its request when rows above it
  * are inserted or removed, as happens when other requests finish or are lost.
  */
-export function useSelection(list: RequestList, initial: number) {
+export function useSelectedRequest(list: RequestList, initial: number) {
   const [state, setState] = useState<{ row: number; key?: string }>({ row: initial });
   const isInPlace = (request?: JudgedRequest) =>
     request !== undefined && keyOf(request) === state.key;

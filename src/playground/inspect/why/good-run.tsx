@@ -4,7 +4,7 @@ import type { Messages } from '../../../ui/text/en.ts';
 import type { ProofMessages } from '../../../ui/proof/text/en.ts';
 import { useApp, useMessages } from '../../../ui/kit/context.ts';
 import { OutcomeMark } from '../../../ui/kit/icons/icons.tsx';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { linearizationOf } from './proof/linearization.ts';
 import { operationMarkKind } from '../../../ui/wording/counts.ts';
 import {
@@ -13,7 +13,7 @@ import {
   clientName,
 } from '../../../ui/wording/evidence.ts';
 import type { EvidenceContext } from '../../../ui/wording/evidence.ts';
-import { amountAsked, balanceInReply } from '../../../ui/wording/phone-text.ts';
+import { requestedAmountOf, balanceInReply } from '../../../ui/wording/phone-text.ts';
 import './proof/good-run.css';
 
 /** Number of operations listed as a sample of a linearizable run's order. */
@@ -23,7 +23,11 @@ const MAX_LISTED = 8;
  * Explains a run without anomalies, by listing its latest operations in an order that shows the run
  * to be linearizable.
  */
-export function GoodRun({ text: { good: text } }: { readonly text: ProofMessages }) {
+export function LinearizableRunExplanation({
+  text: { good: text },
+}: {
+  readonly text: ProofMessages;
+}) {
   const words = useMessages();
   const scenario = useApp((state) => state.scenario);
   const operations = useApp((state) => state.summary.operations);
@@ -47,7 +51,7 @@ export function GoodRun({ text: { good: text } }: { readonly text: ProofMessages
   ).length;
   return (
     <>
-      <p className="panel-lead">{linkTerms(text.lead)}</p>
+      <p className="panel-lead">{linkGlossaryTerms(text.lead)}</p>
       {had != null && <p>{text.began({ initialValue: had })}</p>}
       {shown.length < order.length && (
         <p className="second">
@@ -86,7 +90,7 @@ const isOfWallet = (operation: OperationRecord, { service, op }: OperationRecord
 function stepText(evidence: EvidenceContext, operation: OperationRecord): string {
   const { operations, verdict } = evidence.words;
   const name = clientName(evidence, operation);
-  const amount = amountAsked(operation);
+  const amount = requestedAmountOf(operation);
   const balance = balanceInReply(operation) ?? 0;
   if (operation.outcome === 'declined')
     return verdict.steps.declined({ clientName: name, balanceLeft: balance });

@@ -3,21 +3,21 @@ import { useMemo } from 'react';
 import type { LostWrite } from '../../../engine/internal.ts';
 import type { ProofMessages } from '../../../ui/proof/text/en.ts';
 import { useActions, useApp } from '../../../ui/kit/context.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { TwoBalancesPicture } from '../../../ui/proof/two-balances.tsx';
-import { outcomesIn } from '../../../worker/shared/metrics.ts';
+import { selectedOutcomes } from '../../../worker/shared/metrics.ts';
 import { clientName } from '../../../ui/wording/evidence.ts';
 import type { EvidenceContext } from '../../../ui/wording/evidence.ts';
-import { amountAsked, changeVerb } from '../../../ui/wording/phone-text.ts';
-import { isPayment, overwriteOf } from '../../../ui/proof/overwrite.ts';
+import { requestedAmountOf, changeVerb } from '../../../ui/wording/phone-text.ts';
+import { isPayment, traceOverwrite } from '../../../ui/proof/overwrite.ts';
 import { explainOverwrite } from '../../../ui/proof/balances.ts';
-import type { Periods } from '../../../ui/proof/separation.ts';
+import type { NetworkPeriods } from '../../../ui/proof/separation.ts';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
 
 interface Props {
   readonly strings: ProofMessages;
   readonly evidence: EvidenceContext;
-  readonly periods: Periods;
+  readonly periods: NetworkPeriods;
   readonly lost: LostWrite;
 }
 
@@ -31,7 +31,7 @@ function lossCauseText(strings: ProofMessages, evidence: EvidenceContext, lost: 
   return lost.cause === 'concurrent-lww' && hasTimedOut && strings.overwrite
     ? strings.overwrite.timedOut({
         clientName: clientName(evidence, winner),
-        amount: amountAsked(winner),
+        amount: requestedAmountOf(winner),
       })
     : strings.lostCause[lost.cause];
 }
@@ -55,19 +55,22 @@ function AllLosses({ strings }: Pick<Props, 'strings'>) {
 
 export function LostWriteExplanation({ strings, evidence, periods, lost }: Props) {
   const isAtRisk = useApp(({ summary }) => {
-    const { atRisk, lostWrite } = outcomesIn(summary, true);
+    const { atRisk, lostWrite } = selectedOutcomes(summary, true);
     return atRisk === lostWrite;
   });
-  const overwrite = useMemo(() => overwriteOf(evidence, periods, lost), [evidence, periods, lost]);
+  const overwrite = useMemo(
+    () => traceOverwrite(evidence, periods, lost),
+    [evidence, periods, lost],
+  );
   const writer = evidence.operations.get(lost.version);
   if (!writer) return null;
   const writerName = clientName(evidence, writer);
-  const amount = amountAsked(writer);
+  const amount = requestedAmountOf(writer);
   const text = strings.overwrite;
   const drawn = overwrite && text && explainOverwrite(text, evidence, overwrite);
   const whoLost = writer.op.f === 'update' && strings.whoLost?.[changeVerb(writer.op.change)];
   const { verdict } = evidence.words;
-  return linkTerms(
+  return linkGlossaryTerms(
     <>
       <p className="panel-lead" {...ANNOUNCED}>
         {verdict[isAtRisk ? 'atRisk' : 'lost']({ writerName, amount })}

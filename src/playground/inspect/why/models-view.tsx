@@ -3,9 +3,9 @@ import { watchConsistency } from './run-consistency.ts';
 import type { RunConsistencyReport as Judged } from './run-consistency.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { CheckerTextProvider, useCheckerText } from '../../../ui/consistency/checker-text.tsx';
-import { CheckingModels, ModelReportView } from '../../../ui/consistency/model-report.tsx';
+import { ModelCheckProgress, ModelReportView } from '../../../ui/consistency/model-report.tsx';
 import { InvariantResults } from '../../../ui/consistency/invariants.tsx';
-import { Sessions } from './sessions.tsx';
+import { SessionGuaranteesSection } from './sessions.tsx';
 
 /**
  * Shows which consistency models, invariants and session guarantees the run on screen satisfies.
@@ -28,11 +28,11 @@ function CheckedRun() {
     return (
       <>
         <p role="alert">{text.ladder.gaveWay}</p>
-        <Sessions />
+        <SessionGuaranteesSection />
       </>
     );
   }
-  if (checked === null) return <CheckingModels />;
+  if (checked === null) return <ModelCheckProgress />;
   // If there are no new operations since the check ran, its result still holds, so show the current time.
   const at = summary.operations === checked.operations ? summary.time : checked.at;
   const { modelReport, invariants } = checked.report;
@@ -42,7 +42,7 @@ function CheckedRun() {
         <ModelReportView modelReport={modelReport} runOperations={checked.operations} at={at} />
       )}
       <InvariantResults invariants={invariants} runOperations={checked.operations} />
-      <Sessions />
+      <SessionGuaranteesSection />
     </>
   );
 }

@@ -6,33 +6,33 @@
 
 import { useMemo } from 'react';
 import type { FoundViolation, Intervention } from '../../../engine/internal.ts';
-import { focusOf } from '../../../app/run/focus.ts';
-import { outcomesIn } from '../../../worker/shared/metrics.ts';
-import { loadProof } from '../../../ui/proof/text/load.ts';
+import { displayedDataOf } from '../../../app/run/focus.ts';
+import { selectedOutcomes } from '../../../worker/shared/metrics.ts';
+import { loadProofMessages } from '../../../ui/proof/text/load.ts';
 import type { ProofMessages } from '../../../ui/proof/text/en.ts';
 import { useActions, useApp, useShell, useMessages } from '../../../ui/kit/context.ts';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
 import { isSplitBrain } from '../../../ui/proof/cause-text.ts';
-import { HalfMark, ProofPicture } from '../../../ui/proof/proof-picture.tsx';
+import { ProofArrowSample, ProofPicture } from '../../../ui/proof/proof-picture.tsx';
 import { runProof } from './proof/run-proof.ts';
 import type { RunProof } from './proof/run-proof.ts';
-import { showMoment } from './proof/show-moment.ts';
+import { seekToViolationCause } from './proof/show-moment.ts';
 import { evidenceContext } from '../../../ui/wording/evidence.ts';
 import type { EvidenceContext } from '../../../ui/wording/evidence.ts';
 import { OperationTable } from '../../../ui/proof/operations.tsx';
 import type { OperationProofRole } from '../../../ui/proof/operations.tsx';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
-import { MergedRun } from './proof/merged-run.tsx';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
+import { CrdtRunExplanation } from './proof/merged-run.tsx';
 import { Button, QuietButton } from '../../../ui/kit/buttons.tsx';
-import { GoodRun } from './good-run.tsx';
+import { LinearizableRunExplanation } from './good-run.tsx';
 import { LostWriteExplanation } from './lost-write.tsx';
-import { WrongBalance } from './wrong-balance.tsx';
-import { splitIn } from '../../../ui/proof/explained.ts';
+import { WrongBalanceExplanation } from './wrong-balance.tsx';
+import { findDivergedBalances } from '../../../ui/proof/explained.ts';
 import { anomalyText } from '../../../ui/wording/anomaly-text.ts';
 import { anomalyParts } from '../../../ui/wording/outcomes.ts';
 import { requestFinding } from '../request-text.ts';
-import type { ViewProps } from '../view-props.ts';
-import { useExplained } from './use-explained.ts';
+import type { InspectViewProps } from '../view-props.ts';
+import { useExplainedAnomaly } from './use-explained.ts';
 import { loadInspect } from '../text/load.ts';
 import { inOpening } from '../../../app/player/guided.ts';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
@@ -49,17 +49,17 @@ export function ProofView() {
   return text && <ProofWithText text={text} />;
 }
 
-function ProofWithText({ text }: ViewProps) {
-  const strings = usePanelChunk(loadProof);
-  const merges = useApp(({ scenario }) => focusOf(scenario).merges);
-  return merges ? <MergedRun /> : strings && <Explanation text={text} strings={strings} />;
+function ProofWithText({ text }: InspectViewProps) {
+  const strings = usePanelChunk(loadProofMessages);
+  const merges = useApp(({ scenario }) => displayedDataOf(scenario).merges);
+  return merges ? <CrdtRunExplanation /> : strings && <Explanation text={text} strings={strings} />;
 }
 
-function Explanation({ text, strings }: ViewProps & Pick<EvidenceProps, 'strings'>) {
+function Explanation({ text, strings }: InspectViewProps & Pick<EvidenceProps, 'strings'>) {
   const words = useMessages();
   const isOpening = useApp(inOpening);
   const { openPanel } = useActions();
-  const { chosenId, ...explained } = useExplained();
+  const { chosenId, ...explained } = useExplainedAnomaly();
   const { scenario, interventions, operations, periods, lostWrites, unproved, violation, lost } =
     explained;
   const evidence = useMemo(
@@ -69,7 +69,7 @@ function Explanation({ text, strings }: ViewProps & Pick<EvidenceProps, 'strings
   const split = useMemo(
     () =>
       strings.overwrite &&
-      splitIn({ lost, violation, unproved }, evidence, { periods, lostWrites }),
+      findDivergedBalances({ lost, violation, unproved }, evidence, { periods, lostWrites }),
     [strings, lost, violation, unproved, evidence, periods, lostWrites],
   );
   const proof = violation && (
@@ -82,7 +82,7 @@ function Explanation({ text, strings }: ViewProps & Pick<EvidenceProps, 'strings
   );
   const blamed =
     chosenId ?? split?.answer.id ?? lost?.version ?? unproved?.record?.id ?? violation?.blame;
-  if (!proof && !lost && !unproved) return <GoodRun text={strings} />;
+  if (!proof && !lost && !unproved) return <LinearizableRunExplanation text={strings} />;
   return (
     <div className="proof-view">
       {!isOpening && blamed !== undefined && (
@@ -96,7 +96,7 @@ function Explanation({ text, strings }: ViewProps & Pick<EvidenceProps, 'strings
       {split && chosenId !== undefined && chosenId !== split.answer.id && (
         <p>{strings.overwrite!.otherAnswer}</p>
       )}
-      {split && <WrongBalance strings={strings} evidence={evidence} split={split} />}
+      {split && <WrongBalanceExplanation strings={strings} evidence={evidence} split={split} />}
       {unproved && !split && (
         <>
           <p className="panel-lead">{anomalyText(words, scenario, unproved)}</p>
@@ -116,9 +116,9 @@ function Explanation({ text, strings }: ViewProps & Pick<EvidenceProps, 'strings
   );
 }
 
-function OtherAnomalies({ text }: ViewProps) {
+function OtherAnomalies({ text }: InspectViewProps) {
   const { app, words } = useShell();
-  const outcomes = useApp(({ summary, showWholeRun }) => outcomesIn(summary, showWholeRun));
+  const outcomes = useApp(({ summary, showWholeRun }) => selectedOutcomes(summary, showWholeRun));
   if (outcomes.anomalies < 2) return null;
   return (
     <p className="second proof-others">
@@ -143,7 +143,7 @@ function Proof({
     () => runProof(strings, evidence, violation, interventions),
     [strings, evidence, violation, interventions],
   );
-  return linkTerms(
+  return linkGlossaryTerms(
     <>
       <p className="panel-lead" {...ANNOUNCED}>
         {proof.headline}
@@ -157,7 +157,7 @@ function Proof({
           <ul className="proof-must">
             {(['after', 'before'] as const).map((half) => (
               <li key={half}>
-                <HalfMark relation={half} />
+                <ProofArrowSample relation={half} />
                 <span>{proof.orderSentences?.[half]}</span>
               </li>
             ))}
@@ -166,7 +166,7 @@ function Proof({
       </div>
       {isSplitBrain(evidence, violation) && <p>{strings.cause.splitBrain}</p>}
       {proof.validResultsText !== null && <p>{proof.validResultsText}</p>}
-      <Button className="proof-show" onClick={() => showMoment(app, screen, violation)}>
+      <Button className="proof-show" onClick={() => seekToViolationCause(app, screen, violation)}>
         {strings.show}
       </Button>
       <details className="proof-table">

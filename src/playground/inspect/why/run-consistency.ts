@@ -13,11 +13,11 @@ import type {
   OperationRecord,
   Scenario,
 } from '../../../engine/internal.ts';
-import { openJudge } from '../../../worker/check/client.ts';
-import type { OpenJudge } from '../../../worker/check/client.ts';
+import { openCheckerWorker } from '../../../worker/check/client.ts';
+import type { OpenCheckerWorker } from '../../../worker/check/client.ts';
 import type { HistoryReport } from '../../../worker/check/messages.ts';
 import type { App } from '../../../app/state/app.ts';
-import { CheckerSlot } from '../../../app/jobs/checker-slot.ts';
+import { CheckerWorkerSlot } from '../../../app/jobs/checker-slot.ts';
 import { mainServiceOf, currentMode } from '../../../app/run/main-service.ts';
 import { sendOperations } from '../../../app/jobs/run-file.ts';
 
@@ -60,9 +60,9 @@ const isSame = (a: CheckInputs, b: CheckInputs): boolean =>
 export function watchConsistency(
   app: App,
   onReport: (report: RunConsistencyReport | null) => void,
-  open: OpenJudge = openJudge,
+  open: OpenCheckerWorker = openCheckerWorker,
 ): () => void {
-  const slot = new CheckerSlot(open);
+  const slot = new CheckerWorkerSlot(open);
   let asked: CheckInputs | null = null;
   let at: Micros = 0;
   let askedMs = 0;
@@ -73,7 +73,7 @@ export function watchConsistency(
     busy = false;
     checkIfChanged();
   };
-  const startWorker = (died: () => void): ReturnType<CheckerSlot['startWorker']> =>
+  const startWorker = (died: () => void): ReturnType<CheckerWorkerSlot['startWorker']> =>
     slot.startWorker((message) => {
       if (message.kind !== 'report' || !asked) return;
       onReport({ operations: asked.operations, at, report: message.report });

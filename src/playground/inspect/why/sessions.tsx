@@ -1,7 +1,7 @@
 /** Shows whether each of the four session guarantees held, was violated or was never tested, per client. */
 import { useEffect, useMemo, useRef } from 'react';
 import type { SessionStatus } from '../../../engine/internal.ts';
-import type { Phone } from '../../../app/state/state.ts';
+import type { PhoneState } from '../../../app/state/state.ts';
 import { loadMeters } from '../metrics/text/load.ts';
 import type { MeterMessages } from '../metrics/text/en.ts';
 import { personName } from '../../../ui/text/names.ts';
@@ -38,7 +38,7 @@ function useFocusIfRequested() {
   return place;
 }
 
-export function Sessions() {
+export function SessionGuaranteesSection() {
   const metricsText = usePanelChunk(loadMeters);
   return metricsText && <Phones metricsText={metricsText} />;
 }
@@ -76,7 +76,7 @@ function PhoneSession({
 }: {
   readonly evidence: EvidenceContext;
   readonly metricsText: MeterMessages;
-  readonly phone: Phone;
+  readonly phone: PhoneState;
 }) {
   const words = useMessages();
   const clientName = personName(words, phone.client);

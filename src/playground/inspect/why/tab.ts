@@ -1,5 +1,5 @@
 import { inOpening } from '../../../app/player/guided.ts';
-import { focusOf } from '../../../app/run/focus.ts';
+import { displayedDataOf } from '../../../app/run/focus.ts';
 import type { State } from '../../../app/state/state.ts';
 import type { InspectTab } from '../../../ui/kit/feature.ts';
 
@@ -8,11 +8,11 @@ import type { InspectTab } from '../../../ui/kit/feature.ts';
  * and CRDTs have. For other data, the Cases view lists the evidence instead.
  */
 function hasProof({ scenario }: State): boolean {
-  const { merges, isRegister } = focusOf(scenario);
+  const { merges, isRegister } = displayedDataOf(scenario);
   return merges || isRegister;
 }
 
-export const why: InspectTab = {
+export const whyTab: InspectTab = {
   name: { en: 'Why', 'hi-Latn': 'Kyun', hi: 'क्यों' },
   inOpening: true,
   views: [
@@ -34,13 +34,13 @@ export const why: InspectTab = {
       panels: ['cases', 'bill'],
       standsIn: true,
       isAvailable: (state, { system }) =>
-        !hasProof(state) || Boolean(system ?? focusOf(state.scenario).invariant),
+        !hasProof(state) || Boolean(system ?? displayedDataOf(state.scenario).invariant),
       load: async () => (await import('./cases/cases-view.tsx')).CasesView,
     },
     {
       name: { en: 'Consistency models', 'hi-Latn': 'Consistency models', hi: 'Consistency models' },
       panels: ['ladder'],
-      isAvailable: ({ scenario }) => !focusOf(scenario).merges,
+      isAvailable: ({ scenario }) => !displayedDataOf(scenario).merges,
       load: async () => (await import('./models-view.tsx')).ModelsView,
     },
   ],

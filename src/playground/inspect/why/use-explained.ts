@@ -5,15 +5,15 @@ import { playedInterventions } from '../../../engine/internal.ts';
 import type { JudgedRequest } from '../../../engine/internal.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { inspectStoreOf } from '../state.ts';
-import { explainedIn } from '../../../ui/proof/explained.ts';
-import { playedRunOf } from '../../../app/run/played.ts';
+import { chooseExplanationSubject } from '../../../ui/proof/explained.ts';
+import { runAsPlayed } from '../../../app/run/played.ts';
 
 /**
  * Returns the anomaly that the Why tab should explain, with the history that its proof needs. This
  * is the request that the user chose if it has already happened in the run on screen, and otherwise
  * the caption's example.
  */
-export function useExplained() {
+export function useExplainedAnomaly() {
   const { app } = useShell();
   const chosen = useStore(inspectStoreOf(app), (state) => state.explainedRequest);
   const state = useApp(
@@ -25,7 +25,7 @@ export function useExplained() {
   const hasHappened = ({ lostWrite, record }: JudgedRequest) =>
     (lostWrite?.at ?? record?.finishedAt ?? 0) <= summary.time;
   const request = chosen?.run === run && hasHappened(chosen.request) ? chosen.request : undefined;
-  const explained = explainedIn(state, request);
+  const explained = chooseExplanationSubject(state, request);
   // Keep the earlier history for as long as the same anomaly is explained. Indexing a long history
   // is slow, and the operations in a proof never change.
   const name = JSON.stringify(explained);
@@ -33,7 +33,7 @@ export function useExplained() {
   const latest = { ...explained, name, scenario, run, operations, periods, lostWrites };
   const [held, hold] = useState(latest);
   if (held.name !== name || held.run !== run || held.scenario !== scenario) hold(latest);
-  const played = playedRunOf(state);
+  const played = runAsPlayed(state);
   const interventions = useMemo(() => playedInterventions(scenario, played), [scenario, played]);
   return { ...held, interventions, chosenId: request?.record?.id };
 }

@@ -4,22 +4,22 @@
  */
 import type { ProofMessages } from '../../../ui/proof/text/en.ts';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { TwoBalancesPicture } from '../../../ui/proof/two-balances.tsx';
 import type { EvidenceContext } from '../../../ui/wording/evidence.ts';
 import { explainSplit } from '../../../ui/proof/balances.ts';
-import type { Split } from '../../../ui/proof/split.ts';
+import type { DivergedBalances } from '../../../ui/proof/split.ts';
 
 interface Props {
   readonly strings: ProofMessages;
   readonly evidence: EvidenceContext;
-  readonly split: Split;
+  readonly split: DivergedBalances;
 }
 
-export function WrongBalance({ strings, evidence, split }: Props) {
+export function WrongBalanceExplanation({ strings, evidence, split }: Props) {
   const text = strings.overwrite!;
   const { headline, cause, balances } = explainSplit(text, evidence, split);
-  return linkTerms(
+  return linkGlossaryTerms(
     <>
       <p className="panel-lead" {...ANNOUNCED}>
         {headline}

@@ -1,5 +1,5 @@
 import { rupees } from '../../../ui/text/format.ts';
-import { inWords } from '../../../ui/text/grammar/en.ts';
+import { spellOutNumber } from '../../../ui/text/grammar/en.ts';
 
 type Payment = { clientName: string; amount: number };
 type Holders = { have: number; total: number };
@@ -8,7 +8,7 @@ export const en = {
   headline: {
     onItsWay: (p: Payment) => `${p.clientName}’s ${rupees(p.amount)} is on its way.`,
     held: (p: Payment & Holders) =>
-      `${p.clientName}’s ${rupees(p.amount)} is on ${inWords(p.have).toLowerCase()} ${p.have === 1 ? 'replica' : 'replicas'}.`,
+      `${p.clientName}’s ${rupees(p.amount)} is on ${spellOutNumber(p.have).toLowerCase()} ${p.have === 1 ? 'replica' : 'replicas'}.`,
     committed: (p: Payment) => `${p.clientName}’s ${rupees(p.amount)} is committed.`,
     acknowledged: (p: Payment) => `Enough replicas have ${p.clientName}’s ${rupees(p.amount)}.`,
     declined: (p: Payment) => `${p.clientName}’s ${rupees(p.amount)} is declined.`,

@@ -1,8 +1,8 @@
 import type { ProtocolUi } from '../protocol.ts';
-import { CustomParts } from './inspector.tsx';
+import { CustomProtocolInspector } from './inspector.tsx';
 
 export const onScreen: ProtocolUi = {
-  Inspector: CustomParts,
+  Inspector: CustomProtocolInspector,
   simulatedFeatures: ({ custom }) => custom.modelCard,
   facts: () => [],
   describeDefaults: () => ({}),

@@ -1,15 +1,15 @@
 import type { CustomInspection } from '../../../engine/internal.ts';
-import { loadProblems } from '../../../ui/text/problems/load.ts';
+import { loadProblemMessages } from '../../../ui/text/problems/load.ts';
 import { protocolWarningText } from '../../../ui/text/protocol-problem.ts';
 import { FactTable, TitledTable } from '../../../ui/kit/facts.tsx';
 import { useLazy } from '../../../ui/kit/lazy.ts';
-import type { PartsProps } from '../protocol.ts';
+import type { ProtocolInspectorProps } from '../protocol.ts';
 import './inspector.css';
 
 const code = (text: string | number) => <code>{text}</code>;
 
 function Warnings({ warnings }: Pick<CustomInspection, 'warnings'>) {
-  const problems = useLazy(loadProblems);
+  const problems = useLazy(loadProblemMessages);
   return (
     problems &&
     warnings.map((warning, at) => (
@@ -24,7 +24,7 @@ function Warnings({ warnings }: Pick<CustomInspection, 'warnings'>) {
  * Shows the state of a replica that runs the user's own protocol. Each row is labelled with the
  * expression that reads its value in the user's code.
  */
-export function CustomParts({ inspectorContext, inspection }: PartsProps) {
+export function CustomProtocolInspector({ inspectorContext, inspection }: ProtocolInspectorProps) {
   if (inspection?.protocol !== 'custom') return null;
   const {
     id,

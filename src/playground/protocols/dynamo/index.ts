@@ -1,5 +1,5 @@
 import type { ProtocolUi } from '../protocol.ts';
-import { DynamoParts } from './inspector.tsx';
+import { DynamoInspector } from './inspector.tsx';
 import { dynamoModel } from './model.ts';
 
-export const onScreen: ProtocolUi = { ...dynamoModel, Inspector: DynamoParts };
+export const onScreen: ProtocolUi = { ...dynamoModel, Inspector: DynamoInspector };

@@ -3,14 +3,14 @@ import type {
   ReplicaInspection,
   InspectedVersion,
 } from '../../../engine/internal.ts';
-import { fineMoment } from '../../../ui/text/format.ts';
+import { simTimeToMillis } from '../../../ui/text/format.ts';
 import { operationName } from '../../../ui/wording/parts.ts';
 import { FactTable, RowTable, TitledTable } from '../../../ui/kit/facts.tsx';
 import type { InspectorContext } from '../inspector-context.ts';
 import { useMessages } from '../../../ui/kit/context.ts';
-import type { PartsProps } from '../protocol.ts';
-import { Acceptors, Proposers } from './paxos-inspector.tsx';
-import type { DynamoProps } from './paxos-inspector.tsx';
+import type { ProtocolInspectorProps } from '../protocol.ts';
+import { PaxosAcceptorTable, PaxosProposerTable } from './paxos-inspector.tsx';
+import type { DynamoSectionProps } from './paxos-inspector.tsx';
 
 /** Maximum number of keys in the all-replicas table, so that differences stay easy to spot. */
 const MAX_COMPARED_KEYS = 8;
@@ -18,15 +18,19 @@ const MAX_COMPARED_KEYS = 8;
 const dynamoOf = (inside: ReplicaInspection | null | undefined): DynamoInspection | null =>
   inside?.protocol === 'dynamo' ? (inside as DynamoInspection) : null;
 
-export function DynamoParts({ inspectorContext, inspection }: PartsProps) {
+export function DynamoInspector({ inspectorContext, inspection }: ProtocolInspectorProps) {
   const inside = dynamoOf(inspection);
   const money = useMoney();
   return (
     <>
       {inside && (
-        <Acceptors inspectorContext={inspectorContext} inspection={inside} formatValue={money} />
+        <PaxosAcceptorTable
+          inspectorContext={inspectorContext}
+          inspection={inside}
+          formatValue={money}
+        />
       )}
-      {inside && <Proposers inspectorContext={inspectorContext} inspection={inside} />}
+      {inside && <PaxosProposerTable inspectorContext={inspectorContext} inspection={inside} />}
       {inside && <Versions inspectorContext={inspectorContext} inspection={inside} />}
       {inside && <Hints inspectorContext={inspectorContext} inspection={inside} />}
       <AllReplicas inspectorContext={inspectorContext} />
@@ -41,7 +45,7 @@ function stampText(
   { stamp: [time, replica] }: InspectedVersion,
 ): string {
   if (replica < 0) return textContext.inspectorText.inspector.start;
-  return `${fineMoment(time)}, ${nameOf(replica)}`;
+  return `${simTimeToMillis(time)}, ${nameOf(replica)}`;
 }
 
 function writerText(
@@ -57,7 +61,7 @@ function useMoney(): (data: number | null) => string {
   return (data) => (data === null ? words.outcome.absent : words.outcome.sees({ valueSeen: data }));
 }
 
-function Versions({ inspectorContext, inspection }: DynamoProps) {
+function Versions({ inspectorContext, inspection }: DynamoSectionProps) {
   const { inspector } = inspectorContext.textContext.inspectorText;
   const money = useMoney();
   const { versions, keys } = inspection;
@@ -84,7 +88,7 @@ function Versions({ inspectorContext, inspection }: DynamoProps) {
   );
 }
 
-function Hints({ inspectorContext, inspection }: DynamoProps) {
+function Hints({ inspectorContext, inspection }: DynamoSectionProps) {
   const { inspector } = inspectorContext.textContext.inspectorText;
   const money = useMoney();
   const { hints, hintCount } = inspection;
@@ -103,7 +107,7 @@ function Hints({ inspectorContext, inspection }: DynamoProps) {
               inspectorContext.nameOf(hint.owner),
               hint.key,
               money(hint.data),
-              fineMoment(hint.storedAt),
+              simTimeToMillis(hint.storedAt),
             ],
           }))}
         />
@@ -152,7 +156,7 @@ function AllReplicas({ inspectorContext }: { readonly inspectorContext: Inspecto
   );
 }
 
-function Peers({ inspectorContext, inspection }: DynamoProps) {
+function Peers({ inspectorContext, inspection }: DynamoSectionProps) {
   const { inspector } = inspectorContext.textContext.inspectorText;
   const { replicas } = inspectorContext.inspection;
   const rows = inspection.roots.map(({ peer, root }) => {

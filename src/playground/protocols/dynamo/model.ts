@@ -4,15 +4,15 @@
  */
 
 import { isSerial } from '../../../engine/internal.ts';
-import type { DynamoConfig, ServiceModel } from '../../../engine/internal.ts';
+import type { DynamoConfig, ServiceModelCard } from '../../../engine/internal.ts';
 import { count, duration } from '../../../ui/text/format.ts';
-import type { InsideMessages } from '../../../ui/text/inspector/en/index.ts';
-import type { Fact } from '../../../ui/kit/facts.tsx';
+import type { InspectorMessages } from '../../../ui/text/inspector/en/index.ts';
+import type { FactRow } from '../../../ui/kit/facts.tsx';
 import type { ProtocolUi, SimulatedFeatures } from '../protocol.ts';
-import { RECORDED_FIGURES } from '../recorded-figures.ts';
+import { RECORDED_DURATIONS_S } from '../recorded-figures.ts';
 
 function dynamoFeatures(
-  words: InsideMessages['modelCard']['dynamo'],
+  words: InspectorMessages['modelCard']['dynamo'],
   config: DynamoConfig,
 ): SimulatedFeatures {
   const { executed, leftOut, leftOutWhen, recorded } = words;
@@ -45,11 +45,11 @@ function dynamoFeatures(
     ],
     recorded: [
       recorded.detector({
-        seconds: RECORDED_FIGURES.cassandraDetector,
+        seconds: RECORDED_DURATIONS_S.cassandraDetector,
         timeout: duration(config.suspectAfter),
       }),
       ...(config.hedgeAfter > 0
-        ? [recorded.speculation({ seconds: RECORDED_FIGURES.cassandraFailedReads })]
+        ? [recorded.speculation({ seconds: RECORDED_DURATIONS_S.cassandraFailedReads })]
         : []),
       recorded.readFirst,
     ],
@@ -61,7 +61,7 @@ function dynamoFeatures(
  * Read repair is listed only if reads do not go through Paxos.
  */
 function paxosFeatures(
-  { modelCard, paxos }: InsideMessages,
+  { modelCard, paxos }: InspectorMessages,
   config: DynamoConfig,
 ): SimulatedFeatures {
   const { follows: reference, executed, leftOut, leftOutWhen } = modelCard.dynamo;
@@ -97,9 +97,9 @@ function paxosFeatures(
 }
 
 function dynamoFacts(
-  { modelCard: card, asShipped }: InsideMessages,
-  { syncInterval, ...service }: ServiceModel,
-): Fact[] {
+  { modelCard: card, asShipped }: InspectorMessages,
+  { syncInterval, ...service }: ServiceModelCard,
+): FactRow[] {
   const config = service.config as DynamoConfig;
   const { settings } = card.dynamo;
   const { antiEntropyInterval } = config;
@@ -125,7 +125,7 @@ function dynamoFacts(
 }
 
 function speculative(
-  { off, dynamo }: InsideMessages['modelCard'],
+  { off, dynamo }: InspectorMessages['modelCard'],
   retry: DynamoConfig['speculativeRetry'],
 ): string {
   if (typeof retry === 'string')

@@ -7,16 +7,16 @@ import type { InspectorContext } from '../inspector-context.ts';
 
 const ROUND_NAMES = { prepare: 'Prepare', read: 'Read', propose: 'Propose', commit: 'Commit' };
 
-export interface DynamoProps {
+export interface DynamoSectionProps {
   readonly inspectorContext: InspectorContext;
   readonly inspection: DynamoInspection;
 }
 
-export function Acceptors({
+export function PaxosAcceptorTable({
   inspectorContext,
   inspection: { acceptors, acceptorCount },
   formatValue,
-}: DynamoProps & { readonly formatValue: (data: number | null) => string }) {
+}: DynamoSectionProps & { readonly formatValue: (data: number | null) => string }) {
   const { inspector, paxos } = inspectorContext.textContext.inspectorText;
   const text = paxos.inspector;
   if (acceptors.length === 0) return null;
@@ -50,7 +50,10 @@ export function Acceptors({
   );
 }
 
-export function Proposers({ inspectorContext, inspection: { proposers } }: DynamoProps) {
+export function PaxosProposerTable({
+  inspectorContext,
+  inspection: { proposers },
+}: DynamoSectionProps) {
   const { feed, paxos } = inspectorContext.textContext.inspectorText;
   const text = paxos.inspector;
   if (proposers.length === 0) return null;

@@ -1,10 +1,10 @@
 import type { NakamotoConfig } from '../../../engine/internal.ts';
 import { duration } from '../../../ui/text/format.ts';
 import type { ProtocolUi } from '../protocol.ts';
-import { NakamotoParts } from './inspector.tsx';
+import { NakamotoInspector } from './inspector.tsx';
 
 export const onScreen: ProtocolUi = {
-  Inspector: NakamotoParts,
+  Inspector: NakamotoInspector,
   simulatedFeatures: ({ blocks }) => blocks.modelCard.nakamoto,
   facts: ({ blocks, modelCard }, { config }) => {
     const { blockInterval, confirmations, heartbeat } = config as NakamotoConfig;

@@ -1,9 +1,9 @@
 import type { NakamotoInspection } from '../../../engine/internal.ts';
 import { FactTable } from '../../../ui/kit/facts.tsx';
 import { BlockTable } from '../block-table.tsx';
-import type { PartsProps } from '../protocol.ts';
+import type { ProtocolInspectorProps } from '../protocol.ts';
 
-export function NakamotoParts({ inspectorContext, inspection }: PartsProps) {
+export function NakamotoInspector({ inspectorContext, inspection }: ProtocolInspectorProps) {
   if (inspection?.protocol !== 'nakamoto') return null;
   const inside = inspection as NakamotoInspection;
   const { blocks, inspector } = inspectorContext.textContext.inspectorText;

@@ -10,7 +10,7 @@ export interface LogCell {
   readonly state: CellState;
 }
 
-export function lastColumn(logs: readonly (RaftInspection | null)[]): number {
+export function lastShownLogIndex(logs: readonly (RaftInspection | null)[]): number {
   return Math.max(0, ...logs.map((log) => log?.lastIndex ?? 0));
 }
 
@@ -18,7 +18,7 @@ export function lastColumn(logs: readonly (RaftInspection | null)[]): number {
  * Returns the first log index to show when Raft logs are displayed side by side. A log may omit its
  * old entries, so this is the highest index at which any log starts.
  */
-export function firstColumn(logs: readonly (RaftInspection | null)[]): number {
+export function firstShownLogIndex(logs: readonly (RaftInspection | null)[]): number {
   return Math.max(0, ...logs.map((log) => log?.entries[0]?.index ?? 0));
 }
 

@@ -1,5 +1,5 @@
 import type { ProtocolUi } from '../protocol.ts';
-import { RaftParts } from './inspector.tsx';
+import { RaftInspector } from './inspector.tsx';
 import { raftModel } from './model.ts';
 
-export const onScreen: ProtocolUi = { ...raftModel, Inspector: RaftParts };
+export const onScreen: ProtocolUi = { ...raftModel, Inspector: RaftInspector };

@@ -7,15 +7,15 @@ import type {
 import { operationName } from '../../../ui/wording/parts.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
 import { FactTable, RowTable, TitledTable } from '../../../ui/kit/facts.tsx';
-import type { Fact } from '../../../ui/kit/facts.tsx';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
+import type { FactRow } from '../../../ui/kit/facts.tsx';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { ToolButton } from '../../../ui/kit/buttons.tsx';
-import { CellKey, termLook } from '../../../ui/log-grid/cell.tsx';
+import { LogLegendEntry, appearanceForTerm } from '../../../ui/log-grid/cell.tsx';
 import { LogGrid } from '../../../ui/log-grid/log-grid.tsx';
-import type { GridCell } from '../../../ui/log-grid/log-grid.tsx';
+import type { LogGridCell } from '../../../ui/log-grid/log-grid.tsx';
 import type { InspectorContext } from '../inspector-context.ts';
-import type { PartsProps } from '../protocol.ts';
-import { alignedLogs, firstColumn, lastColumn } from './aligned-logs.ts';
+import type { ProtocolInspectorProps } from '../protocol.ts';
+import { alignedLogs, firstShownLogIndex, lastShownLogIndex } from './aligned-logs.ts';
 import type { CellState, LogCell } from './aligned-logs.ts';
 
 /** Number of log entries shown at once: as many as fit on a phone. */
@@ -30,14 +30,14 @@ const SHAPES = {
 const raftOf = (inside: ReplicaInspection | null | undefined): RaftInspection | null =>
   inside?.protocol === 'raft' ? (inside as RaftInspection) : null;
 
-export function RaftParts({ inspectorContext, inspection }: PartsProps) {
+export function RaftInspector({ inspectorContext, inspection }: ProtocolInspectorProps) {
   const { inspector } = inspectorContext.textContext.inspectorText;
   const inside = raftOf(inspection);
   const logs = inspectorContext.inspection.replicas.map((replica) => raftOf(replica.inspection));
-  const last = lastColumn(logs);
+  const last = lastShownLogIndex(logs);
   // How many entries the user has paged back from the end of the log. At 0 the view follows new entries.
   const [back, setBack] = useState(0);
-  const first = Math.min(firstColumn(logs), last);
+  const first = Math.min(firstShownLogIndex(logs), last);
   const to = Math.max(Math.min(last, first + COLUMNS - 1), last - back);
   const from = Math.max(first, to - COLUMNS + 1);
   const rows = alignedLogs(logs, from, to);
@@ -45,7 +45,9 @@ export function RaftParts({ inspectorContext, inspection }: PartsProps) {
     <>
       {inside && (
         <p className="panel-lead">
-          {linkTerms(inspector.lead({ role: inspector.roles[inside.role], term: inside.term }))}
+          {linkGlossaryTerms(
+            inspector.lead({ role: inspector.roles[inside.role], term: inside.term }),
+          )}
         </p>
       )}
       <LogsHead
@@ -65,9 +67,9 @@ export function RaftParts({ inspectorContext, inspection }: PartsProps) {
       <Logs inspectorContext={inspectorContext} rows={rows} firstIndex={from} />
       <p className="logs-legend">
         {(Object.keys(SHAPES) as CellState[]).map((state) => (
-          <CellKey key={state} shape={SHAPES[state]}>
+          <LogLegendEntry key={state} shape={SHAPES[state]}>
             {inspector.states[state]}
-          </CellKey>
+          </LogLegendEntry>
         ))}
       </p>
       {inside && <h3>{inspector.state}</h3>}
@@ -127,7 +129,7 @@ function LogsHead({
 function stateFacts(
   { textContext, selectedReplica, nameOf, inspection }: InspectorContext,
   inside: RaftInspection,
-): Fact[] {
+): FactRow[] {
   const { inspector } = textContext.inspectorText;
   const who = (replica: number | null): string => {
     if (replica === null) return inspector.nobody;
@@ -164,13 +166,13 @@ function Logs({
 }) {
   const { inspector } = inspectorContext.textContext.inspectorText;
   const length = rows.find((row) => row !== null)?.length ?? 0;
-  const cellOf = ({ entry, state }: LogCell): GridCell => {
+  const cellOf = ({ entry, state }: LogCell): LogGridCell => {
     const commitStatus = inspector.states[state];
     if (!entry) return { shape: 'missing', name: commitStatus };
     const { term } = entry;
     const logEntryText = entryName(inspectorContext, entry);
     return {
-      ...termLook(term, SHAPES[state]),
+      ...appearanceForTerm(term, SHAPES[state]),
       name: inspector.cell({ logEntryText, term, commitStatus }),
     };
   };

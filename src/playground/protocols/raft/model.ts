@@ -4,14 +4,14 @@
  */
 
 import type { RaftConfig } from '../../../engine/internal.ts';
-import { duration, span } from '../../../ui/text/format.ts';
-import type { InsideMessages } from '../../../ui/text/inspector/en/index.ts';
-import type { Fact } from '../../../ui/kit/facts.tsx';
+import { duration, durationRange } from '../../../ui/text/format.ts';
+import type { InspectorMessages } from '../../../ui/text/inspector/en/index.ts';
+import type { FactRow } from '../../../ui/kit/facts.tsx';
 import type { ProtocolUi, SimulatedFeatures } from '../protocol.ts';
-import { RECORDED_FIGURES } from '../recorded-figures.ts';
+import { RECORDED_DURATIONS_S } from '../recorded-figures.ts';
 
 function raftFeatures(
-  words: InsideMessages['modelCard']['raft'],
+  words: InspectorMessages['modelCard']['raft'],
   config: RaftConfig,
 ): SimulatedFeatures {
   const { executed, leftOut, leftOutWhen, recorded } = words;
@@ -37,21 +37,21 @@ function raftFeatures(
     ],
     recorded: [
       recorded.failover({
-        least: RECORDED_FIGURES.etcdFailover[0],
-        most: RECORDED_FIGURES.etcdFailover[1],
-        others: RECORDED_FIGURES.othersFailover,
-        timeout: span(config.electionTimeoutMin, config.electionTimeoutMax),
+        least: RECORDED_DURATIONS_S.etcdFailover[0],
+        most: RECORDED_DURATIONS_S.etcdFailover[1],
+        others: RECORDED_DURATIONS_S.othersFailover,
+        timeout: durationRange(config.electionTimeoutMin, config.electionTimeoutMax),
       }),
       ...(config.requestTimeout > 0 ? [] : [recorded.refusal]),
     ],
   };
 }
 
-function raftFacts(card: InsideMessages['modelCard'], config: RaftConfig): Fact[] {
+function raftFacts(card: InspectorMessages['modelCard'], config: RaftConfig): FactRow[] {
   const { settings } = card.raft;
   const set = (on: boolean): string => (on ? card.on : card.off);
   return [
-    [settings.election, span(config.electionTimeoutMin, config.electionTimeoutMax)],
+    [settings.election, durationRange(config.electionTimeoutMin, config.electionTimeoutMax)],
     [settings.heartbeat, duration(config.heartbeat)],
     [settings.gather, duration(config.leaderSearchTimeout)],
     [settings.preVote, set(config.preVote)],

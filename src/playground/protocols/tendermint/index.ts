@@ -1,10 +1,10 @@
 import type { TendermintConfig } from '../../../engine/internal.ts';
 import { duration } from '../../../ui/text/format.ts';
 import type { ProtocolUi } from '../protocol.ts';
-import { TendermintParts } from './inspector.tsx';
+import { TendermintInspector } from './inspector.tsx';
 
 export const onScreen: ProtocolUi = {
-  Inspector: TendermintParts,
+  Inspector: TendermintInspector,
   simulatedFeatures: ({ blocks }) => blocks.modelCard.tendermint,
   facts: ({ blocks, modelCard }, { config }) => {
     const { timeout, timeoutDelta, heartbeat } = config as TendermintConfig;

@@ -2,11 +2,11 @@ import type { TendermintInspection } from '../../../engine/internal.ts';
 import { FactTable, RowTable } from '../../../ui/kit/facts.tsx';
 import { shortHash } from '../../../ui/wording/block-sentence.ts';
 import { BlockTable } from '../block-table.tsx';
-import type { PartsProps } from '../protocol.ts';
+import type { ProtocolInspectorProps } from '../protocol.ts';
 
 const STEPS = ['prevote', 'precommit'];
 
-export function TendermintParts({ inspectorContext, inspection }: PartsProps) {
+export function TendermintInspector({ inspectorContext, inspection }: ProtocolInspectorProps) {
   if (inspection?.protocol !== 'tendermint') return null;
   const inside = inspection as TendermintInspection;
   const { blocks, inspector } = inspectorContext.textContext.inspectorText;

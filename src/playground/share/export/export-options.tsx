@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
-import { runFile } from '../../../app/jobs/run-file.ts';
+import { exportHistoryFile } from '../../../app/jobs/run-file.ts';
 import { runFileText } from '../../../app/persistence/documents.ts';
 import { LIMITS } from '../../../engine/internal.ts';
 import { exactSeconds } from '../../../ui/text/format.ts';
@@ -10,10 +10,10 @@ import { loadMeters } from '../../inspect/metrics/text/load.ts';
 import type { ShareMessages } from '../../../ui/share/text/en.ts';
 import { saveFile } from '../../../ui/kit/save-file.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
-import { csvOf, mergeTables } from '../../../formats/csv.ts';
+import { toCsv, mergeTables } from '../../../formats/csv.ts';
 import type { Table } from '../../../formats/csv.ts';
 import { QuietButton } from '../../../ui/kit/buttons.tsx';
-import { bySecond, totals } from './metrics.ts';
+import { perSecondTable, totalsTable } from './metrics.ts';
 import type { MetricsExportSource } from './metrics.ts';
 import { Slot } from '../../../ui/kit/slot.tsx';
 
@@ -60,7 +60,7 @@ export function ExportOptions({ text, open }: ExportOptionsProps) {
       of: `${i + 1}. ${modeWithLevelsText(words, state.scenario, currentMode(state))}`,
       table: tableOf({ words, metricsText, state }),
     }));
-    return new Blob([csvOf(mergeTables(heading, tables))], { type: 'text/csv;charset=utf-8' });
+    return new Blob([toCsv(mergeTables(heading, tables))], { type: 'text/csv;charset=utf-8' });
   };
   // Each compared run is saved to its own file, because a run file holds only one run.
   const run = async (): Promise<Blob | readonly Blob[]> => {
@@ -77,12 +77,12 @@ export function ExportOptions({ text, open }: ExportOptionsProps) {
       {failed && <p role="alert">{keep[failed]}</p>}
       <Slot name="shareSlides" />
       <ExportGroup title={keep.numbers} description={keep.numbersMean({ time })}>
-        <QuietButton onClick={save('csv', () => table('system', totals))}>
+        <QuietButton onClick={save('csv', () => table('system', totalsTable))}>
           {keep.totals}
         </QuietButton>
         <QuietButton
           onClick={save('by-second.csv', () =>
-            table(keep.system, (source) => bySecond(source, text)),
+            table(keep.system, (source) => perSecondTable(source, text)),
           )}
         >
           {keep.bySecond}
@@ -93,7 +93,7 @@ export function ExportOptions({ text, open }: ExportOptionsProps) {
       </ExportGroup>
       <ExportGroup title={keep.history} description={keep.historyMeans}>
         {(['jsonl', 'edn'] as const).map((format) => (
-          <QuietButton key={format} onClick={save(format, () => runFile(app, format))}>
+          <QuietButton key={format} onClick={save(format, () => exportHistoryFile(app, format))}>
             {keep[format]}
           </QuietButton>
         ))}

@@ -1,22 +1,22 @@
 /** Exports the metrics as tables. Each row has an id, a value, its denominator, a unit and a localised label. */
 import { REQUEST_OUTCOMES, isServed } from '../../../engine/internal.ts';
 import type { Availability } from '../../../engine/internal.ts';
-import { windowName } from '../../../ui/wording/outcome-parts.ts';
-import { focusOf } from '../../../app/run/focus.ts';
+import { windowLabelWithDuration } from '../../../ui/wording/outcome-parts.ts';
+import { displayedDataOf } from '../../../app/run/focus.ts';
 import { currentMode } from '../../../app/run/main-service.ts';
 import type { State } from '../../../app/state/state.ts';
 import type { Messages } from '../../../ui/text/en.ts';
 import type { MeterMessages } from '../../inspect/metrics/text/en.ts';
 import type { ShareMessages } from '../../../ui/share/text/en.ts';
 import { personName, placeName } from '../../../ui/text/names.ts';
-import { levelsInForce, modeWithLevelsText } from '../../../ui/wording/caption-text.ts';
-import { closedByColumn, columnsOf } from '../../../ui/charts/buckets.ts';
-import { divergenceSeries, latencySeries, messagesOf } from '../../../ui/charts/series.ts';
+import { quorumLevelsOfMode, modeWithLevelsText } from '../../../ui/wording/caption-text.ts';
+import { finishedOperationsByColumn, timeBucketsUpTo } from '../../../ui/charts/buckets.ts';
+import { divergenceSeries, latencySeries, messageRateSeries } from '../../../ui/charts/series.ts';
 import { violatingOperationIds } from '../../../ui/wording/counts.ts';
 import { sumAvailability } from '../../../ui/wording/figures.ts';
-import { cityIn, sideTitle } from '../../../ui/wording/sides.ts';
+import { createCityLookup, sideTitle } from '../../../ui/wording/sides.ts';
 import { convergenceAfterRepair } from '../../../ui/meters/convergence.ts';
-import { amountAsked } from '../../../ui/wording/phone-text.ts';
+import { requestedAmountOf } from '../../../ui/wording/phone-text.ts';
 import { operationsWithReplies } from '../../../ui/wording/evidence.ts';
 import type { CsvCell, Table } from '../../../formats/csv.ts';
 import { DISPLAYED_GUARANTEES, shownReplicaCount } from '../../../ui/meters/displayed.ts';
@@ -33,7 +33,7 @@ const MICROS_A_MS = 1000;
 const inMs = (micros: number | null): number | null =>
   micros === null ? null : micros / MICROS_A_MS;
 
-export function totals(source: MetricsExportSource): Table {
+export function totalsTable(source: MetricsExportSource): Table {
   return [
     ['name', 'value', 'of', 'unit', 'means'],
     ...runRows(source),
@@ -49,7 +49,7 @@ export function totals(source: MetricsExportSource): Table {
 function runRows({ words, state }: MetricsExportSource): readonly Row[] {
   const { scenario, run, summary } = state;
   const mode = currentMode(state);
-  const { writes, reads } = levelsInForce(scenario, mode);
+  const { writes, reads } = quorumLevelsOfMode(scenario, mode);
   const text = modeWithLevelsText(words, scenario, mode);
   return [
     ['scenario', scenario.name, null, '', ''],
@@ -78,7 +78,7 @@ function outcomeRows({ words, state: { summary } }: MetricsExportSource): readon
       counts[outcome],
       requests,
       '',
-      `${windowName(words, window, summary.time, true)}: ${words.outcomes.count[outcome]({ count: counts[outcome] })}`,
+      `${windowLabelWithDuration(words, window, summary.time, true)}: ${words.outcomes.count[outcome]({ count: counts[outcome] })}`,
     ]),
   );
 }
@@ -88,7 +88,7 @@ function outcomeRows({ words, state: { summary } }: MetricsExportSource): readon
  * given index is in that city.
  */
 function citiesOf({ words, state: { scenario, summary } }: MetricsExportSource) {
-  const cityOf = cityIn(scenario);
+  const cityOf = createCityLookup(scenario);
   const cities = scenario.sites.map(({ id }) => cityOf(id));
   const asked = cities.filter((_, place) => summary.meters.byPlace[place]?.closed);
   return [...new Set(asked)].map((id) => ({
@@ -106,7 +106,7 @@ function availabilityRows(source: MetricsExportSource): readonly Row[] {
   const { words, metricsText, state } = source;
   const { groups, outcomes, wholeRun, time } = state.summary;
   const { window, sides, byPlace } = groups.length > 1 ? outcomes : wholeRun;
-  const label = `${metricsText.answeredTerm}, ${windowName(words, window, time, true)}`;
+  const label = `${metricsText.answeredTerm}, ${windowLabelWithDuration(words, window, time, true)}`;
   const row = (id: string, name: string, { answered, closed }: Availability): Row => [
     `answered.${id}`,
     answered,
@@ -173,12 +173,12 @@ function replicaRows({
 }: MetricsExportSource): readonly Row[] {
   const { stale, divergence, hints, traffic } = summary.meters;
   const replicaCount = shownReplicaCount(scenario);
-  const unit = focusOf(scenario).valueKind === 'rupees' ? 'INR' : '';
+  const unit = displayedDataOf(scenario).valueKind === 'rupees' ? 'INR' : '';
   const healed = convergenceAfterRepair(scenario, run, summary);
   const lost = summary.lostWrites.flatMap(({ version }) =>
     summary.operations.filter(({ id }) => id === version),
   );
-  const amount = lost.reduce((sum, operation) => sum + amountAsked(operation), 0);
+  const amount = lost.reduce((sum, operation) => sum + requestedAmountOf(operation), 0);
   // Count declined payments separately: they are answered, but are neither reads nor successful writes.
   const declined = summary.operations.filter(({ outcome }) => outcome === 'declined').length;
   const { charts } = metricsText;
@@ -252,17 +252,17 @@ function sessionRows({
  * Returns the charts' data as a table, with one row per chart column. A column covers one second,
  * or several seconds in a long run.
  */
-export function bySecond(source: MetricsExportSource, text: ShareMessages): Table {
+export function perSecondTable(source: MetricsExportSource, text: ShareMessages): Table {
   const { summary } = source.state;
   const { operations } = summary;
   const { samples } = summary.meters;
   const { charts } = source.metricsText;
-  const columns = columnsOf(summary.time);
+  const columns = timeBucketsUpTo(summary.time);
   const seconds = columns.columnDuration / 1_000_000;
-  const closed = closedByColumn(columns, operations);
+  const closed = finishedOperationsByColumn(columns, operations);
   const { p50, p99 } = latencySeries(columns, operations);
   const { replicasBehind, divergedKeys } = divergenceSeries(columns, samples);
-  const { sent, serving, dropped } = messagesOf(columns, samples);
+  const { sent, serving, dropped } = messageRateSeries(columns, samples);
   const series = [
     ...citiesOf(source).flatMap(({ name, has }) => {
       const own = closed.map((column) => column.filter(({ place }) => has(place)));

@@ -4,12 +4,12 @@
  */
 import type { ComponentType } from 'react';
 import type { Language } from '../../../ui/text/load.ts';
-import { isAsShipped } from '../../../engine/internal.ts';
+import { usesUpstreamDefaults } from '../../../engine/internal.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { preload, useLazy } from '../../../ui/kit/lazy.ts';
-import { loadShare } from '../../../ui/share/text/load.ts';
+import { loadShareMessages } from '../../../ui/share/text/load.ts';
 import { compareModes } from '../../../ui/compare/compare-modes.ts';
-import { PageTools } from '../../../ui/navigation/page-tools.tsx';
+import { ShareAndSettingsButtons } from '../../../ui/navigation/page-tools.tsx';
 import { hasStory, loadStoryOffer } from '../has-story.ts';
 import { SharedRunIntro } from './shared-run-intro.tsx';
 import './shared-link-banner.css';
@@ -18,7 +18,7 @@ const fullPageUrl = (): string => location.href.replace(/\?[^#]*/, '');
 
 /** Resolves to the banner component once its messages have loaded, so that its first render is complete. */
 export async function loadSharedLinkBanner(language: Language): Promise<ComponentType> {
-  await preload(loadShare, language);
+  await preload(loadShareMessages, language);
   return SharedLinkBanner;
 }
 
@@ -26,19 +26,19 @@ export async function loadSharedLinkBanner(language: Language): Promise<Componen
  * Shows a button that plays the shared run's story (a short captioned replay), so that it stays
  * available after the banner has closed.
  */
-export function VisitStoryTool() {
+export function SharedRunStoryButton() {
   const story = useLazy(useApp((now) => hasStory(now) && !now.embedded) ? loadStoryOffer : null);
   return story && <story.StoryTool />;
 }
 
 function SharedLinkBanner() {
   const { app, words, system } = useShell();
-  const text = useLazy(loadShare)?.lent;
+  const text = useLazy(loadShareMessages)?.lent;
   const title = useApp((state) => state.title);
   const locked = useApp((state) => state.lock === 'play');
   const embedded = useApp((state) => state.embedded);
   const comparing = useApp((state) => state.comparedRuns.length > 0);
-  const shipped = useApp(({ run }) => isAsShipped(run));
+  const shipped = useApp(({ run }) => usesUpstreamDefaults(run));
   const sent = useApp((state) => state.sharedRun ?? null);
   if (!text) return null;
   const hasLine = title !== null || locked || embedded || shipped;
@@ -101,7 +101,7 @@ function SharedLinkBanner() {
               {text.whole}
             </a>
           )}
-          {embedded && <PageTools />}
+          {embedded && <ShareAndSettingsButtons />}
         </div>
       )}
       {sent && !embedded && <SharedRunIntro run={sent} text={text} />}

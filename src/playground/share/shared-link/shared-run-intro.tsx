@@ -1,4 +1,4 @@
-import { playedInterventions, playedRun } from '../../../engine/internal.ts';
+import { playedInterventions, applyResolutionToRun } from '../../../engine/internal.ts';
 import type { Run } from '../../../engine/internal.ts';
 import { mainService } from '../../../worker/shared/groups.ts';
 import type { ShareMessages } from '../../../ui/share/text/en.ts';
@@ -7,7 +7,10 @@ import { useActions, useApp, useMessages } from '../../../ui/kit/context.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
 import { hasStory, loadStoryOffer } from '../has-story.ts';
 import { upperFirst } from '../../../ui/text/datatypes/record.ts';
-import { switchedOff, withoutText } from '../../../ui/wording/safeguards.ts';
+import {
+  safeguardsSwitchedOff,
+  modeWithoutSafeguardsText,
+} from '../../../ui/wording/safeguards.ts';
 
 interface Props {
   readonly run: Run;
@@ -22,7 +25,7 @@ function PlainIntro({ run, text, warning }: Props & { readonly warning: string }
   const { dismissSharedBanner } = useActions();
   const scenario = useApp((state) => state.scenario);
   const resolution = useApp(({ summary }) => summary.resolution);
-  const interventions = playedInterventions(scenario, playedRun(run, resolution));
+  const interventions = playedInterventions(scenario, applyResolutionToRun(run, resolution));
   const paymentCount = interventions.filter(
     (intervention) => intervention.kind === 'invoke' && intervention.request.kind === 'change',
   ).length;
@@ -45,7 +48,9 @@ function PlainIntro({ run, text, warning }: Props & { readonly warning: string }
 export function SharedRunIntro(props: Props) {
   const words = useMessages();
   const { dismissSharedBanner } = useActions();
-  const warning = useApp((state) => upperFirst(withoutText(words, switchedOff(state))));
+  const warning = useApp((state) =>
+    upperFirst(modeWithoutSafeguardsText(words, safeguardsSwitchedOff(state))),
+  );
   const offersStory = useApp((state) => !state.playing && hasStory(state));
   const story = useLazy(offersStory ? loadStoryOffer : null);
   return (

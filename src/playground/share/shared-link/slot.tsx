@@ -2,11 +2,11 @@ import { createElement, useCallback, useState } from 'react';
 import type { ComponentType } from 'react';
 import { useApp } from '../../../ui/kit/context.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
-import type { Load } from '../../../ui/kit/lazy.ts';
-import { isAsShipped } from '../../../engine/internal.ts';
+import type { ChunkLoader } from '../../../ui/kit/lazy.ts';
+import { usesUpstreamDefaults } from '../../../engine/internal.ts';
 
 const loadCode = () => import('./shared-link-banner.tsx');
-const loadSharedLink: Load<ComponentType> = async (language) =>
+const loadSharedLink: ChunkLoader<ComponentType> = async (language) =>
   (await loadCode()).loadSharedLinkBanner(language);
 
 /**
@@ -15,13 +15,13 @@ const loadSharedLink: Load<ComponentType> = async (language) =>
  */
 export function StoryToolSlot() {
   const code = useLazy(useApp(({ ownRunId }) => ownRunId === null) ? loadCode : null);
-  return code && <code.VisitStoryTool />;
+  return code && <code.SharedRunStoryButton />;
 }
 
 export function SharedLinkSlot() {
   const hasLine = useApp(
     ({ title, lock, embedded, run }) =>
-      title !== null || lock !== 'none' || embedded || isAsShipped(run),
+      title !== null || lock !== 'none' || embedded || usesUpstreamDefaults(run),
   );
   const wanted = useApp(({ sharedRun }) => Boolean(sharedRun)) || hasLine;
   const [failed, setFailed] = useState(false);

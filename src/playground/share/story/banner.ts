@@ -3,12 +3,12 @@
  * faults that caused that result.
  */
 import type { State } from '../../../app/state/state.ts';
-import { countedIn, failuresIn, lossesIn } from './counted.ts';
-import { faultsOf, harmsOf } from './harm.ts';
-import type { Fault, Harm } from './harm.ts';
+import { storyOutcomes, countFailures, countLostWrites } from './counted.ts';
+import { faultsOf, attributeHarms } from './harm.ts';
+import type { FaultSpan, Harm } from './harm.ts';
 import type { StoryMessages } from './text/en.ts';
 
-function faultPhraseKey(faults: readonly Fault[]): keyof StoryMessages['settings'] {
+function faultPhraseKey(faults: readonly FaultSpan[]): keyof StoryMessages['settings'] {
   const isPartitioned = faults.some(({ kind }) => kind === 'partition');
   // Count each fault once. Skip the individual cut links if there is a partition, and skip a fault
   // that directly continues another of its kind, as when a partition's sides change.
@@ -26,10 +26,10 @@ function faultPhraseKey(faults: readonly Fault[]): keyof StoryMessages['settings
   return isMany ? 'faults' : 'fault';
 }
 
-export function bannerText({ banner, settings, results, blame }: StoryMessages, state: State) {
-  const counted = countedIn(state.summary);
-  const lost = lossesIn(counted);
-  const { failed } = failuresIn(counted);
+export function storyBannerText({ banner, settings, results, blame }: StoryMessages, state: State) {
+  const counted = storyOutcomes(state.summary);
+  const lost = countLostWrites(counted);
+  const { failed } = countFailures(counted);
   const wrong = counted.anomalies;
   const worst = (): readonly [string, ...Harm['kind'][]] => {
     if (failed > 2 * wrong)
@@ -39,7 +39,7 @@ export function bannerText({ banner, settings, results, blame }: StoryMessages, 
   };
   const [result, ...kinds] = worst();
   const { since, until } = counted.window;
-  const harms = harmsOf(state).filter(
+  const harms = attributeHarms(state).filter(
     ({ kind, at, faults }) =>
       kinds.includes(kind) &&
       at >= since &&

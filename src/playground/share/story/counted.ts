@@ -17,7 +17,7 @@ export const countsWholeRun = (summary: RunSummary): boolean => {
     faultyStretches.length > 1 ||
     ofFault.requests === 0 ||
     (ofFault.anomalies === 0 && wholeRun.anomalies > 0) ||
-    (lossesIn(ofFault) > 0 && lossesIn(wholeRun) > lossesIn(ofFault))
+    (countLostWrites(ofFault) > 0 && countLostWrites(wholeRun) > countLostWrites(ofFault))
   );
 };
 
@@ -25,7 +25,7 @@ const countedOfFault = ({ outcomes, wholeFault }: RunSummary): ShownOutcomes =>
   wholeFault ? { ...wholeFault, sides: [] } : outcomes;
 
 /** Returns the request outcomes that the story reports. */
-export function countedIn(
+export function storyOutcomes(
   summary: RunSummary,
   isWholeRun = countsWholeRun(summary),
 ): ShownOutcomes {
@@ -36,7 +36,7 @@ export function countedIn(
  * Returns the numbers of failed requests and of all requests. Unlike the availability metric, both
  * include requests to a replica that was down, because those clients were affected too.
  */
-export const failuresIn = ({ availability: { answered, closed }, down }: ShownOutcomes) => ({
+export const countFailures = ({ availability: { answered, closed }, down }: ShownOutcomes) => ({
   failed: closed + down - answered,
   total: closed + down,
 });
@@ -45,7 +45,8 @@ export const failuresIn = ({ availability: { answered, closed }, down }: ShownOu
  * Returns the number of lost writes. A write that a live replica still holds is only at risk, and
  * is not counted.
  */
-export const lossesIn = ({ lostWrite, atRisk = 0 }: ShownOutcomes): number => lostWrite - atRisk;
+export const countLostWrites = ({ lostWrite, atRisk = 0 }: ShownOutcomes): number =>
+  lostWrite - atRisk;
 
-export const otherViolationsIn = (all: ShownOutcomes): number =>
-  all.anomalies - all.staleRead - lossesIn(all);
+export const countOtherViolations = (all: ShownOutcomes): number =>
+  all.anomalies - all.staleRead - countLostWrites(all);

@@ -39,7 +39,7 @@ const belongTogether = (previous: Intervention, next: Intervention): boolean =>
   next.at === previous.at ||
   (next.at - previous.at < GROUPING_GAP && isRepair(previous) === isRepair(next));
 
-export function eventsOf(
+export function groupIntoEvents(
   interventions: readonly Intervention[],
   { time, faultyStretches }: RunSummary,
 ): StoryEvent[] {
@@ -94,7 +94,7 @@ const HARM_WEIGHTS: Record<Harm['kind'], number> = { failed: 1, wrong: 2, lost: 
  * Returns the `count` events that did the most harm, in chronological order. Among events with
  * equal harm, prefers those that changed the state of the system most.
  */
-export function weightiest(
+export function mostHarmfulEvents(
   events: readonly StoryEvent[],
   summary: RunSummary,
   harms: readonly Harm[],

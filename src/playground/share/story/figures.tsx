@@ -3,20 +3,25 @@
  * captioned replay).
  */
 import type { CSSProperties } from 'react';
-import type { Phone } from '../../../app/state/state.ts';
+import type { PhoneState } from '../../../app/state/state.ts';
 import { count } from '../../../ui/text/format.ts';
-import { ClientBadge, TicketMark, useLoss, usePhone } from '../../../ui/phones/phone-parts.tsx';
+import {
+  ClientBadge,
+  PhoneResultIcon,
+  useLostPaymentText,
+  usePhoneDisplay,
+} from '../../../ui/phones/phone-parts.tsx';
 import { TwoBalancesPicture } from '../../../ui/proof/two-balances.tsx';
 import type { ShownOutcomes } from '../../../worker/shared/metrics.ts';
-import { amountAsked } from '../../../ui/wording/phone-text.ts';
-import { failuresIn, lossesIn, otherViolationsIn } from './counted.ts';
-import type { StepText, Wording } from './step-text.ts';
+import { requestedAmountOf } from '../../../ui/wording/phone-text.ts';
+import { countFailures, countLostWrites, countOtherViolations } from './counted.ts';
+import type { StepText, StoryWording } from './step-text.ts';
 
 function Answers({
   words,
   label,
   rows,
-}: Pick<Wording, 'words'> & NonNullable<StepText['answers']>) {
+}: Pick<StoryWording, 'words'> & NonNullable<StepText['answers']>) {
   return (
     <table className="told-table">
       <caption>{label}</caption>
@@ -38,18 +43,22 @@ function Answers({
 }
 
 const MEASURES = [
-  ['failed', (outcomes: ShownOutcomes) => failuresIn(outcomes).failed],
+  ['failed', (outcomes: ShownOutcomes) => countFailures(outcomes).failed],
   ['down', ({ down }: ShownOutcomes) => down],
   ['wrong', ({ anomalies }: ShownOutcomes) => anomalies],
   ['stale', ({ staleRead }: ShownOutcomes) => staleRead],
-  ['lost', lossesIn],
-  ['other', otherViolationsIn],
+  ['lost', countLostWrites],
+  ['other', countOtherViolations],
 ] as const;
 
 /** Returns true for a row that is a subtotal of the `failed` or `wrong` row above it. */
 const isSubtotal = (name: string): boolean => name !== 'failed' && name !== 'wrong';
 
-function Modes({ text, label, columns }: Pick<Wording, 'text'> & NonNullable<StepText['modes']>) {
+function Modes({
+  text,
+  label,
+  columns,
+}: Pick<StoryWording, 'text'> & NonNullable<StepText['modes']>) {
   const rows = MEASURES.filter(
     ([name, measure]) => !isSubtotal(name) || columns.some(({ outcomes }) => measure(outcomes) > 0),
   );
@@ -82,11 +91,11 @@ function Modes({ text, label, columns }: Pick<Wording, 'text'> & NonNullable<Ste
   );
 }
 
-export function Figure({
+export function StepFigure({
   wording,
   narrated,
 }: {
-  readonly wording: Wording;
+  readonly wording: StoryWording;
   readonly narrated: StepText;
 }) {
   const { answers, balances, modes } = narrated;
@@ -100,20 +109,20 @@ export function LastAnswer({
   wording,
   phone,
 }: {
-  readonly wording: Wording;
-  readonly phone: Phone;
+  readonly wording: StoryWording;
+  readonly phone: PhoneState;
 }) {
-  const { name, ticket: reply, style } = usePhone(phone);
-  const ticket = useLoss(phone) ?? reply;
+  const { name, ticket: reply, style } = usePhoneDisplay(phone);
+  const ticket = useLostPaymentText(phone) ?? reply;
   const operation = phone.lastOperation;
   if (!ticket || !operation) return null;
-  const paid = { clientName: name, amount: amountAsked(operation) };
+  const paid = { clientName: name, amount: requestedAmountOf(operation) };
   return (
     <p className="told-phone" style={style} data-result={ticket.mark}>
       <ClientBadge client={phone.client} />
       {operation.op.f === 'read' ? name : wording.proof.overwrite!.paid(paid)}{' '}
       <b>
-        <TicketMark phone={phone} mark={ticket.mark} /> {ticket.headline}
+        <PhoneResultIcon phone={phone} mark={ticket.mark} /> {ticket.headline}
       </b>
     </p>
   );

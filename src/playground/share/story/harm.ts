@@ -5,13 +5,18 @@
  * The attribution is a heuristic. It takes the faults of a fitting kind that were active at the
  * time. If there are none, it takes those that had just ended or were about to begin.
  */
-import { SECOND, playedInterventions, spansOf } from '../../../engine/internal.ts';
-import type { FoundViolation, LostWrite, Micros, WindowFault } from '../../../engine/internal.ts';
-import { playedRunOf } from '../../../app/run/played.ts';
+import { SECOND, playedInterventions, faultSpansOf } from '../../../engine/internal.ts';
+import type {
+  FoundViolation,
+  LostWrite,
+  Micros,
+  WindowFaultKind,
+} from '../../../engine/internal.ts';
+import { runAsPlayed } from '../../../app/run/played.ts';
 import type { State } from '../../../app/state/state.ts';
 
-export interface Fault {
-  readonly kind: WindowFault;
+export interface FaultSpan {
+  readonly kind: WindowFaultKind;
   readonly since: Micros;
   /** When the fault ended, or Infinity if it is still active. */
   readonly until: Micros;
@@ -26,7 +31,7 @@ export interface Harm {
    * The faults that may have caused this harm. Empty if it would have happened in a healthy system
    * too.
    */
-  readonly faults: readonly Fault[];
+  readonly faults: readonly FaultSpan[];
   /** For a lost write, the time at which it was lost. */
   readonly lostAt?: Micros;
 }
@@ -35,18 +40,18 @@ export interface Harm {
  * The time within which the replicas are assumed to have detected a fault or a repair, and to have
  * finished any election.
  */
-export const NOTICED: Micros = 3 * SECOND;
+export const SETTLING_MICROS: Micros = 3 * SECOND;
 
-const DELAYING: readonly WindowFault[] = ['hold', 'pause', 'extra', 'disk', 'storm'];
-const SEPARATING: readonly WindowFault[] = [...DELAYING, 'partition', 'block', 'loss'];
-const FAILING: readonly WindowFault[] = [...SEPARATING, 'crash'];
+const DELAYING: readonly WindowFaultKind[] = ['hold', 'pause', 'extra', 'disk', 'storm'];
+const SEPARATING: readonly WindowFaultKind[] = [...DELAYING, 'partition', 'block', 'loss'];
+const FAILING: readonly WindowFaultKind[] = [...SEPARATING, 'crash'];
 
 /**
  * Maps each cause that the engine can report for an anomaly to the kinds of fault that can produce
  * it. A cause that is not listed can come from any kind in `FAILING`.
  */
 const FAULTS_BY_CAUSE: Partial<
-  Record<FoundViolation['cause']['kind'] | LostWrite['cause'], readonly WindowFault[]>
+  Record<FoundViolation['cause']['kind'] | LostWrite['cause'], readonly WindowFaultKind[]>
 > = {
   cut: ['partition', 'block', 'storm'],
   crash: ['crash'],
@@ -61,32 +66,32 @@ const FAULTS_BY_CAUSE: Partial<
  * Returns the faults that have begun so far. Each cut link is listed as a `cut`. If the cuts split
  * the network, the resulting `partition` is listed too.
  */
-export function faultsOf(state: State): Fault[] {
+export function faultsOf(state: State): FaultSpan[] {
   const { scenario, summary } = state;
   const partitions = summary.periods
     .filter(({ sides }) => sides.length > 1)
-    .map(({ since, until }): Fault => ({ kind: 'partition', since, until: until ?? Infinity }));
-  const spans = spansOf(scenario, playedInterventions(scenario, playedRunOf(state)));
+    .map(({ since, until }): FaultSpan => ({ kind: 'partition', since, until: until ?? Infinity }));
+  const spans = faultSpansOf(scenario, playedInterventions(scenario, runAsPlayed(state)));
   return [...partitions, ...spans.filter(({ since }) => since <= summary.time)];
 }
 
-const firstNonEmpty = (...choices: Fault[][]): Fault[] =>
+const firstNonEmpty = (...choices: FaultSpan[][]): FaultSpan[] =>
   choices.find(({ length }) => length > 0) ?? [];
 
-export function harmsOf(state: State): Harm[] {
+export function attributeHarms(state: State): Harm[] {
   const { series, violations, lostWrites, operations } = state.summary;
   const faults = faultsOf(state);
-  const during = (kinds: readonly WindowFault[], from: Micros, to: Micros) =>
+  const during = (kinds: readonly WindowFaultKind[], from: Micros, to: Micros) =>
     faults.filter(({ kind, since, until }) => kinds.includes(kind) && since <= to && until > from);
   const invoked = new Map(operations.map(({ id, invokedAt }) => [id, invokedAt]));
 
   const failures = series.flatMap(({ at, closed, answered, down }): Harm[] => {
     // If no fault was active, blame a fault that began shortly afterwards, while the request was
     // still pending.
-    const around = (kinds: readonly WindowFault[], from: Micros) =>
-      firstNonEmpty(during(kinds, from, at), during(kinds, from, at + NOTICED));
+    const around = (kinds: readonly WindowFaultKind[], from: Micros) =>
+      firstNonEmpty(during(kinds, from, at), during(kinds, from, at + SETTLING_MICROS));
     const atWorking = () =>
-      firstNonEmpty(around(FAILING, at - NOTICED), around(['cut', 'skew'], at));
+      firstNonEmpty(around(FAILING, at - SETTLING_MICROS), around(['cut', 'skew'], at));
     const atDown = () => around(['crash', 'pause'], at);
     return (
       [
@@ -103,7 +108,9 @@ export function harmsOf(state: State): Harm[] {
     const missedAt = invoked.get(cause.missed ?? blame) ?? time;
     // Also consider faults that have just ended, because replicas still lag while they catch up
     // after a repair.
-    const ended = during(FAILING, time - NOTICED, time).filter(({ until }) => until <= time);
+    const ended = during(FAILING, time - SETTLING_MICROS, time).filter(
+      ({ until }) => until <= time,
+    );
     const blamed = firstNonEmpty(
       during(kinds, missedAt, time),
       ended,
@@ -116,7 +123,9 @@ export function harmsOf(state: State): Harm[] {
     const at = invoked.get(version) ?? lostAt;
     // Also consider faults that have ended, because a restarted replica lacks the writes that were
     // made while it was down.
-    const ended = during(FAILING, at - NOTICED, lostAt).filter(({ until }) => until <= lostAt);
+    const ended = during(FAILING, at - SETTLING_MICROS, lostAt).filter(
+      ({ until }) => until <= lostAt,
+    );
     const blamed = firstNonEmpty(during(FAULTS_BY_CAUSE[cause] ?? FAILING, at, lostAt), ended);
     return { kind: 'lost', count: 1, at, lostAt, faults: cause === 'mode-switch' ? [] : blamed };
   });

@@ -3,52 +3,65 @@
  * offers). The step for an event reuses the caption that the playground would show at that moment.
  */
 import type { Intervention, Mode } from '../../../engine/internal.ts';
-import { focusOf } from '../../../app/run/focus.ts';
-import { isChangedCp, isTuned, isVoted, overridden } from '../../../app/run/main-service.ts';
+import { displayedDataOf } from '../../../app/run/focus.ts';
+import {
+  isWeakenedCp,
+  isTunableMode,
+  isConsensusMode,
+  overriddenQuorumFields,
+} from '../../../app/run/main-service.ts';
 import type { RunSummary, State } from '../../../app/state/state.ts';
 import { upperFirst } from '../../../ui/text/datatypes/record.ts';
-import { list, moment } from '../../../ui/text/format.ts';
+import { list, formatSimTime } from '../../../ui/text/format.ts';
 import { personInitial, personName } from '../../../ui/text/names.ts';
-import { playedRunOf } from '../../../app/run/played.ts';
+import { runAsPlayed } from '../../../app/run/played.ts';
 import type { CaptionedStory } from '../../../ui/kit/feature.ts';
 import { metricsOf } from '../../../worker/shared/metrics.ts';
-import { namesOf } from '../../../ui/wording/caption-facts.ts';
-import { levelsInForce } from '../../../ui/wording/caption-text.ts';
+import { hostNameList } from '../../../ui/wording/caption-facts.ts';
+import { quorumLevelsOfMode } from '../../../ui/wording/caption-text.ts';
 import { faultTextContext } from '../../../ui/wording/fault-text-context.ts';
 import { isAcrossIndia } from '../../../ui/wording/map-choice.ts';
 import { otherModeText } from '../../../ui/wording/other-mode-text.ts';
 import { windowLabel } from '../../../ui/wording/outcomes.ts';
 import { runCaption } from '../../../ui/wording/run-caption.ts';
-import { safeguardNames, switchedOff, withoutText } from '../../../ui/wording/safeguards.ts';
+import {
+  safeguardNames,
+  safeguardsSwitchedOff,
+  modeWithoutSafeguardsText,
+} from '../../../ui/wording/safeguards.ts';
 import { sideTitle } from '../../../ui/wording/sides.ts';
 import { interventionPhrase } from '../../../ui/wording/time-phrases.ts';
 
-import { outcomeOf } from './outcome.ts';
-import type { Story, Stretch } from './plan.ts';
-import { countedIn, countsWholeRun, lossesIn, otherViolationsIn } from './counted.ts';
-import type { Telling } from './teller.ts';
-import { linesOf } from './step-text.ts';
-import type { StepText, Wording } from './step-text.ts';
+import { outcomeStepText } from './outcome.ts';
+import type { Story, StoryStep } from './plan.ts';
+import { storyOutcomes, countsWholeRun, countLostWrites, countOtherViolations } from './counted.ts';
+import type { StoryPlayback } from './teller.ts';
+import { stepLines } from './step-text.ts';
+import type { StepText, StoryWording } from './step-text.ts';
 
-const modeName = ({ words }: Wording, end: State, mode: Mode): string =>
-  withoutText(words, switchedOff(end, mode), words.rules[mode].technicalName);
+const modeName = ({ words }: StoryWording, end: State, mode: Mode): string =>
+  modeWithoutSafeguardsText(
+    words,
+    safeguardsSwitchedOff(end, mode),
+    words.rules[mode].technicalName,
+  );
 
-function modeSentence(wording: Wording, end: State, mode: Mode): string {
+function modeSentence(wording: StoryWording, end: State, mode: Mode): string {
   const { words, text } = wording;
   const name = words.rules[mode].technicalName;
   const isOwn = mode === end.mode;
-  if (isOwn && isChangedCp(end)) return text.modes.changed({ mode: words.mode.changed });
-  if (isVoted(mode)) return text.modes.voted({ mode: name });
-  if (!isTuned(mode) && !(isOwn && overridden(end.scenario).length > 0))
+  if (isOwn && isWeakenedCp(end)) return text.modes.changed({ mode: words.mode.changed });
+  if (isConsensusMode(mode)) return text.modes.voted({ mode: name });
+  if (!isTunableMode(mode) && !(isOwn && overriddenQuorumFields(end.scenario).length > 0))
     return text.modes.alone({ mode: name });
-  const { reads, writes } = levelsInForce(end.scenario, mode);
+  const { reads, writes } = quorumLevelsOfMode(end.scenario, mode);
   return [reads, writes].every(({ where }) => where === 'anywhere')
     ? text.modes.quorums({ mode: name, read: reads.need, write: writes.need })
     : text.modes.levels({ mode: name, levels: words.mode.levels({ reads, writes }) });
 }
 
 /** Returns the ids of the user-driven clients that send a request before the story ends. */
-export const actorsOf = ({ run, summary }: State): string[] =>
+export const activeClientIds = ({ run, summary }: State): string[] =>
   summary.phones
     .map(({ client }) => client)
     .filter((client) =>
@@ -62,23 +75,23 @@ export const actorsOf = ({ run, summary }: State): string[] =>
  * Returns a client's name followed by its initial, because the map labels the client with the
  * initial alone.
  */
-function nameAndMark({ words }: Wording, client: string): string {
+function nameAndMark({ words }: StoryWording, client: string): string {
   const name = personName(words, client);
   const initial = personInitial(words, client);
   return initial && initial !== name ? `${name} (${initial})` : name;
 }
 
-function startOf(wording: Wording, { end, skippedCount, original }: Story): StepText {
+function startOf(wording: StoryWording, { end, skippedCount, original }: Story): StepText {
   const { words, text } = wording;
   const { scenario, summary } = end;
-  const walletCount = Object.keys(focusOf(scenario).settings.initial).length;
+  const walletCount = Object.keys(displayedDataOf(scenario).settings.initial).length;
   const customerCount = scenario.clients.filter(({ workload }) => workload).length;
   if (original)
     return {
       headline: modeSentence(wording, end, end.mode),
       lines: [skippedCount > 0 && text.skipped({ skippedCount })],
     };
-  const actors = actorsOf(end);
+  const actors = activeClientIds(end);
   // On a map of several cities, the playground's first two clients are shown even if they are idle,
   // so mention them too.
   const idleCount = customerCount === 0 ? Infinity : isAcrossIndia(scenario) ? 2 : 0;
@@ -96,7 +109,7 @@ function startOf(wording: Wording, { end, skippedCount, original }: Story): Step
   const homes = scenario.hosts.filter(({ id }) => summary.replicaHosts.includes(id));
   const regions = homes.map(({ site }) => scenario.sites.find(({ id }) => id === site)?.region);
   const cities = new Set(isAcrossIndia(scenario) && regions.every(Boolean) ? regions : []);
-  const off = switchedOff(end, end.mode);
+  const off = safeguardsSwitchedOff(end, end.mode);
   const isShared = walletCount === 1 && customerCount > 0;
   const sharers =
     customerCount > 0 ? text.customers({ customerCount }) : text.phones(named(phones));
@@ -116,7 +129,7 @@ function startOf(wording: Wording, { end, skippedCount, original }: Story): Step
   };
 }
 
-function actionText(wording: Wording, end: State, actions: readonly Intervention[]): string {
+function actionText(wording: StoryWording, end: State, actions: readonly Intervention[]): string {
   const { words, faults, text } = wording;
   const action = actions.at(-1)!;
   const hosts = [...new Set(actions.flatMap((other) => ('host' in other ? other.host : [])))];
@@ -125,7 +138,7 @@ function actionText(wording: Wording, end: State, actions: readonly Intervention
   const { kind } = action;
   if (kind === 'cut' || kind === 'heal') return text.events[kind]({ cableCount });
   if (kind === 'crash' || kind === 'pause' || kind === 'restart' || kind === 'resume')
-    return text.events[kind]({ names: namesOf(words, hosts), isPlural: hosts.length > 1 });
+    return text.events[kind]({ names: hostNameList(words, hosts), isPlural: hosts.length > 1 });
   if (kind === 'switch')
     return text.events.switch({ mode: words.rules[action.mode].technicalName });
   const faultContext = faultTextContext(words, faults, end.scenario);
@@ -136,17 +149,17 @@ function actionText(wording: Wording, end: State, actions: readonly Intervention
  * Describes the event with which a step begins. The text needs no measurements, so it is available
  * before the worker has summarized the step.
  */
-export function eventText(
-  wording: Wording,
+export function storyEventText(
+  wording: StoryWording,
   end: State,
-  { event, hitsLeader }: Pick<Stretch, 'event' | 'hitsLeader'>,
+  { event, hitsLeader }: Pick<StoryStep, 'event' | 'hitsLeader'>,
 ): string {
   const { words, text } = wording;
   if (!event) return text.events.election;
   const { actions, repairsAll } = event;
   const [only] = actions;
   if (hitsLeader && actions.length === 1 && only?.kind === 'crash')
-    return text.events.leaderCrash({ name: namesOf(words, [only.host]) });
+    return text.events.leaderCrash({ name: hostNameList(words, [only.host]) });
   const kinds = [...new Set(actions.map(({ kind }) => kind))];
   if (repairsAll && kinds.length > 1) return text.events.repairAll;
   const ofKind = (kind: string) => actions.filter((action) => action.kind === kind);
@@ -154,9 +167,9 @@ export function eventText(
 }
 
 function situationOf(
-  { words, text }: Wording,
+  { words, text }: StoryWording,
   { end }: Story,
-  { event, hitsLeader }: Stretch,
+  { event, hitsLeader }: StoryStep,
   summary: RunSummary,
 ): StepText {
   const { unansweredPayment: _, outcomes, expectedBalance: right, ...rest } = summary;
@@ -173,7 +186,8 @@ function situationOf(
     lock: 'play',
     showWholeRun: false,
   });
-  const isShort = isRepaired && lossesIn(outcomes) > 0 && right && right.least === right.most;
+  const isShort =
+    isRepaired && countLostWrites(outcomes) > 0 && right && right.least === right.most;
   const { sides, window } = outcomes;
   const rows = sides.map((side) => ({
     name: sideTitle(words, end.scenario, side),
@@ -193,13 +207,17 @@ function situationOf(
       line,
       !!isShort &&
         right.least >= 0 &&
-        text.shouldBe({ balance: right.least, time: moment(summary.time) }),
+        text.shouldBe({ balance: right.least, time: formatSimTime(summary.time) }),
     ],
     ...(isApart && { answers: { label: windowLabel(words, window), rows } }),
   };
 }
 
-function otherModesOf(wording: Wording, story: Story, summaries: readonly RunSummary[]): StepText {
+function otherModesOf(
+  wording: StoryWording,
+  story: Story,
+  summaries: readonly RunSummary[],
+): StepText {
   const { words, dashboard, text } = wording;
   const { end, others } = story;
   const isWholeRun = countsWholeRun(end.summary);
@@ -207,19 +225,19 @@ function otherModesOf(wording: Wording, story: Story, summaries: readonly RunSum
     mode,
     name: modeName(wording, end, mode),
     metrics: metricsOf(summaries[index]!),
-    outcomes: countedIn(summaries[index]!, isWholeRun),
+    outcomes: storyOutcomes(summaries[index]!, isWholeRun),
   }));
   const sentences = runs.flatMap(
     (other) => otherModeText(words, dashboard, end.scenario, other, metricsOf(end.summary)) ?? [],
   );
-  const own = countedIn(end.summary);
+  const own = storyOutcomes(end.summary);
   const wasPartitioned = end.summary.periods.some(({ sides }) => sides.length > 1);
   const switchedTo = end.summary.switchedMode;
   const ownName = [end.mode, ...(switchedTo ? [switchedTo] : [])]
     .map((mode) => words.rules[mode].technicalName)
     .join(' → ');
   const counted = [own, ...runs.map(({ outcomes }) => outcomes)];
-  const hasOthers = counted.some((outcomes) => otherViolationsIn(outcomes) > 0);
+  const hasOthers = counted.some((outcomes) => countOtherViolations(outcomes) > 0);
   const label = windowLabel(words, own.window, isWholeRun);
   const hasLater = counted.some(({ foundAfter = 0 }) => foundAfter > 0);
   return {
@@ -240,8 +258,8 @@ function otherModesOf(wording: Wording, story: Story, summaries: readonly RunSum
  * Returns the text of the step at `index`, or null if `measured` does not yet include the summaries
  * that the step needs.
  */
-export function tell(
-  wording: Wording,
+export function narrateStep(
+  wording: StoryWording,
   story: Story,
   measured: readonly RunSummary[],
   index: number,
@@ -251,11 +269,11 @@ export function tell(
   if (kind === 'start') return startOf(wording, story);
   const withSkipped = (step: StepText): StepText => {
     if (!skipped) return step;
-    const event = eventText(wording, story.end, { event: skipped });
-    const line = wording.text.earlier({ time: moment(skipped.at), event });
+    const event = storyEventText(wording, story.end, { event: skipped });
+    const line = wording.text.earlier({ time: formatSimTime(skipped.at), event });
     return { ...step, lines: [...step.lines, line] };
   };
-  if (kind === 'outcome') return withSkipped(outcomeOf(wording, story));
+  if (kind === 'outcome') return withSkipped(outcomeStepText(wording, story));
   if (kind === 'event') {
     const summary = measured[index - 1];
     return summary ? withSkipped(situationOf(wording, story, stretch, summary)) : null;
@@ -265,26 +283,26 @@ export function tell(
 }
 
 /** Converts the whole story to the format that the demo recorder accepts. */
-export function captioned(
-  wording: Wording,
-  { story, measured }: Pick<Telling, 'story' | 'measured'>,
+export function toCaptionedStory(
+  wording: StoryWording,
+  { story, measured }: Pick<StoryPlayback, 'story' | 'measured'>,
   title: string,
 ): CaptionedStory {
   const { end, stretches, others } = story;
   const { shown } = end.scenario;
-  const run = playedRunOf(end);
+  const run = runAsPlayed(end);
   return {
     run,
     title: title || wording.text.title,
     ...(shown && { shown }),
     stretches: stretches.map((stretch, index) => {
       const { kind, until } = stretch;
-      const narrated = tell(wording, story, measured, index)!;
-      const lead = kind === 'event' ? [eventText(wording, end, stretch)] : [];
+      const narrated = narrateStep(wording, story, measured, index)!;
+      const lead = kind === 'event' ? [storyEventText(wording, end, stretch)] : [];
       const other = kind === 'otherModes' && others[0]!.run;
       return {
         until,
-        sentences: [...lead, narrated.headline, ...linesOf(narrated)],
+        sentences: [...lead, narrated.headline, ...stepLines(narrated)],
         // Omit the replay in the other mode if the run switches its mode, because that switch would
         // override the replay's mode.
         replay:

@@ -11,36 +11,36 @@ import { QuietButton } from '../../../ui/kit/buttons.tsx';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
 import { preload, useLazy } from '../../../ui/kit/lazy.ts';
-import { provided } from '../../../ui/kit/registry.ts';
-import { Tool } from '../../../ui/bar/bar.tsx';
+import { findFeatureService } from '../../../ui/kit/registry.ts';
+import { BarButton } from '../../../ui/bar/bar.tsx';
 import { hasStory } from '../has-story.ts';
-import { captioned } from './narration.ts';
+import { toCaptionedStory } from './narration.ts';
 import { StoryBar, StoryColumn } from './stage.tsx';
-import { bannerText } from './banner.ts';
-import { tellerOf, whenMeasured } from './teller.ts';
-import type { Telling } from './teller.ts';
-import { loadCatalogues } from './step-text.ts';
+import { storyBannerText } from './banner.ts';
+import { storyTellerOf, whenSummaryIsCurrent } from './teller.ts';
+import type { StoryPlayback } from './teller.ts';
+import { loadStoryCatalogues } from './step-text.ts';
 
 const loadStage = () => Promise.resolve({ Column: StoryColumn, Bar: StoryBar });
 
 const playStory = (app: App): void =>
-  whenMeasured(app, () =>
+  whenSummaryIsCurrent(app, () =>
     // Check again whether the run has a story, because its scenario was unknown until the link's
     // run had loaded.
     hasStory(app.store.getState())
-      ? tellerOf(app).play(loadStage)
+      ? storyTellerOf(app).play(loadStage)
       : app.actions.dismissSharedBanner(true),
   );
 
 export function StoryIntro({ warning }: { readonly warning: string }) {
   const { app, words } = useShell();
-  const text = useLazy(loadCatalogues)?.text;
+  const text = useLazy(loadStoryCatalogues)?.text;
   const summary = useApp((state) => (state.isSeeking ? null : state.summary));
   const sentence = useMemo(
-    () => text && summary && bannerText(text, { ...app.store.getState(), summary }),
+    () => text && summary && storyBannerText(text, { ...app.store.getState(), summary }),
     [app, text, summary],
   );
-  useEffect(() => tellerOf(app).resume(loadStage), [app]);
+  useEffect(() => storyTellerOf(app).resume(loadStage), [app]);
   return (
     <>
       <p className="told-offer">
@@ -68,14 +68,14 @@ export function StoryIntro({ warning }: { readonly warning: string }) {
 
 export function StoryTool() {
   const { app } = useShell();
-  const text = useLazy(loadCatalogues)?.text;
-  return text && <Tool icon="play" label={text.show} onClick={() => playStory(app)} />;
+  const text = useLazy(loadStoryCatalogues)?.text;
+  return text && <BarButton icon="play" label={text.show} onClick={() => playStory(app)} />;
 }
 
 export function StoryButtons({ title }: { readonly title: string }) {
   const { app, words, language } = useShell();
-  const teller = tellerOf(app);
-  const catalogues = useLazy(loadCatalogues);
+  const teller = storyTellerOf(app);
+  const catalogues = useLazy(loadStoryCatalogues);
   const telling = useStore(teller.store);
   const [isTooLong, setTooLong] = useState(false);
   // When the Share panel closes, cancel the measurements for a demo. Keep them if the story has
@@ -89,16 +89,16 @@ export function StoryButtons({ title }: { readonly title: string }) {
   if (!catalogues) return null;
   const { text } = catalogues;
   // Offer to record a demo only if the course is installed, because a demo is played as a lesson.
-  const loadRecorder = hasPanel('learn') && provided('loadRecorderStage');
-  const record = async (measured: Telling): Promise<void> => {
-    const story = captioned({ ...catalogues, words }, measured, title);
+  const loadRecorder = hasPanel('learn') && findFeatureService('loadRecorderStage');
+  const record = async (measured: StoryPlayback): Promise<void> => {
+    const story = toCaptionedStory({ ...catalogues, words }, measured, title);
     const recorder = loadRecorder && (await preload(loadRecorder, language));
     if (!recorder || !teller.store.getState()) return;
     teller.stopMeasuring();
-    setTooLong(recorder.recordStory(app, story) !== null);
+    setTooLong(recorder.openStoryInRecorder(app, story) !== null);
   };
   const reword = (): void =>
-    whenMeasured(app, () =>
+    whenSummaryIsCurrent(app, () =>
       teller.measure((done) => void record(done).catch(app.actions.reportPanelLoadFailure)),
     );
   return (

@@ -5,20 +5,20 @@
 import { SECOND } from '../../../engine/internal.ts';
 import type { Scenario } from '../../../engine/internal.ts';
 import type { State } from '../../../app/state/state.ts';
-import { moment } from '../../../ui/text/format.ts';
+import { formatSimTime } from '../../../ui/text/format.ts';
 import { placeName } from '../../../ui/text/names.ts';
 import { explainOverwrite, explainSplit } from '../../../ui/proof/balances.ts';
 import type { ShownOutcomes } from '../../../worker/shared/metrics.ts';
 import type { RunSummary } from '../../../worker/shared/summary-types.ts';
-import { namesOf } from '../../../ui/wording/caption-facts.ts';
+import { hostNameList } from '../../../ui/wording/caption-facts.ts';
 import { clientName, evidenceContext } from '../../../ui/wording/evidence.ts';
 import { anomalyText } from '../../../ui/wording/anomaly-text.ts';
 import { windowLabel } from '../../../ui/wording/outcomes.ts';
-import { amountAsked } from '../../../ui/wording/phone-text.ts';
+import { requestedAmountOf } from '../../../ui/wording/phone-text.ts';
 import type { Story } from './plan.ts';
-import { countedIn, countsWholeRun, failuresIn, lossesIn } from './counted.ts';
-import { NOTICED } from './harm.ts';
-import type { StepText, Wording } from './step-text.ts';
+import { storyOutcomes, countsWholeRun, countFailures, countLostWrites } from './counted.ts';
+import { SETTLING_MICROS } from './harm.ts';
+import type { StepText, StoryWording } from './step-text.ts';
 
 /** The maximum number of rows in the table of sites, which is as many as fit on a phone. */
 const MAX_ROWS = 5;
@@ -37,7 +37,7 @@ const placesOf = ({ sites }: Scenario, { byPlace }: ShownOutcomes) =>
     .filter(({ total }) => total > 0)
     .toSorted((a, b) => a.answered / a.total - b.answered / b.total);
 
-function rowsOf({ words, text }: Wording, places: ReturnType<typeof placesOf>) {
+function rowsOf({ words, text }: StoryWording, places: ReturnType<typeof placesOf>) {
   const rows = places.map((place) => ({ ...place, name: placeName(words, place.id) }));
   if (rows.length <= MAX_ROWS) return rows;
   const rest = rows.splice(MAX_ROWS - 1);
@@ -49,12 +49,12 @@ function rowsOf({ words, text }: Wording, places: ReturnType<typeof placesOf>) {
  * Returns a sentence that names the sites at which more than half of the requests failed, or false
  * if there are none.
  */
-function victimsText({ words, text }: Wording, places: ReturnType<typeof placesOf>) {
+function victimsText({ words, text }: StoryWording, places: ReturnType<typeof placesOf>) {
   const worst = places.filter(({ answered, total }) => 2 * answered < total).map(({ id }) => id);
   if (worst.length === 0) return false;
   if (worst.length === places.length && places.length > 1) return text.hitEverywhere;
   return worst.length < MAX_ROWS
-    ? text.hit({ names: namesOf(words, worst) })
+    ? text.hit({ names: hostNameList(words, worst) })
     : text.hitMany({ placeCount: worst.length });
 }
 
@@ -81,12 +81,16 @@ function failedOnlyInElection(
  * that all of those failures happened just after the partition began. Otherwise returns false.
  */
 function earlyFailuresText(
-  { words, text }: Wording,
+  { words, text }: StoryWording,
   { scenario, summary }: State,
   counted: ShownOutcomes,
 ): string | false {
   const { since, until, faults, partial } = counted.window;
-  if (String(faults) !== 'partition' || partial || (until ?? summary.time) < since + 2 * NOTICED)
+  if (
+    String(faults) !== 'partition' ||
+    partial ||
+    (until ?? summary.time) < since + 2 * SETTLING_MICROS
+  )
     return false;
   const places = placesOf(scenario, counted).filter(
     ({ answered, total }) => answered < total && 2 * answered >= total,
@@ -96,17 +100,19 @@ function earlyFailuresText(
   const ends = summary.operations.flatMap(({ place, outcome, invokedAt, finishedAt }) => {
     const isFailure = outcome === 'failed' || outcome === 'unknown';
     const isCounted = invokedAt >= since && ids.includes(scenario.sites[place]!.id);
-    return isFailure && isCounted && finishedAt && finishedAt < since + NOTICED ? finishedAt : [];
+    return isFailure && isCounted && finishedAt && finishedAt < since + SETTLING_MICROS
+      ? finishedAt
+      : [];
   });
   if (failedCount === 0 || ends.length !== failedCount) return false;
-  const time = moment(Math.ceil((Math.max(...ends) - since) / 100_000) * 100_000);
-  return text.early({ names: namesOf(words, ids), failedCount, time });
+  const time = formatSimTime(Math.ceil((Math.max(...ends) - since) / 100_000) * 100_000);
+  return text.early({ names: hostNameList(words, ids), failedCount, time });
 }
 
-function causesOf(wording: Wording, end: State, counted: ShownOutcomes) {
+function causesOf(wording: StoryWording, end: State, counted: ShownOutcomes) {
   const { words, text } = wording;
   const { down } = counted;
-  const otherCount = failuresIn(counted).failed - down;
+  const otherCount = countFailures(counted).failed - down;
   return [
     down > 0 && words.caption.toDownReplica({ requestCount: down, isAdditional: false }),
     down > 0 && text.notInAvailability,
@@ -118,14 +124,14 @@ function causesOf(wording: Wording, end: State, counted: ShownOutcomes) {
   ];
 }
 
-function anomaliesOf({ words, proof }: Wording, story: Story, { example }: ShownOutcomes) {
+function anomaliesOf({ words, proof }: StoryWording, story: Story, { example }: ShownOutcomes) {
   const { end, overwrite, split } = story;
   const evidence = evidenceContext(words, end.scenario, []);
   if (overwrite) {
     const { cause, balances } = explainOverwrite(proof.overwrite!, evidence, overwrite);
     const { payment } = overwrite.lost;
     const name = clientName(evidence, payment);
-    const amount = amountAsked(payment);
+    const amount = requestedAmountOf(payment);
     const loss = words.verdict.lost({ writerName: name, amount });
     return {
       lines: [loss, cause],
@@ -138,12 +144,12 @@ function anomaliesOf({ words, proof }: Wording, story: Story, { example }: Shown
   return { lines: [headline, cause], balances };
 }
 
-export function outcomeOf(wording: Wording, story: Story): StepText {
+export function outcomeStepText(wording: StoryWording, story: Story): StepText {
   const { words, text } = wording;
   const { scenario, summary } = story.end;
-  const counted = countedIn(summary);
+  const counted = storyOutcomes(summary);
   const { anomalies, window, verdict } = counted;
-  const failures = failuresIn(counted);
+  const failures = countFailures(counted);
   if (failures.total === 0 && anomalies === 0) return { headline: text.noRequests, lines: [] };
   const places = placesOf(scenario, counted);
   const label = windowLabel(words, window, countsWholeRun(summary));
@@ -163,7 +169,7 @@ export function outcomeOf(wording: Wording, story: Story): StepText {
       ],
       answers,
     };
-  const lostCount = lossesIn(counted);
+  const lostCount = countLostWrites(counted);
   const wrong = lostCount > 0 ? text.lost({ lostCount }) : text.wrong({ wrongCount: anomalies });
   const { lines, balances, note = '' } = anomaliesOf(wording, story, counted);
   // If failed requests far outnumber wrong answers, or there is no picture of the wrong balances,

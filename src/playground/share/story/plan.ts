@@ -4,29 +4,29 @@
  * events, the outcome, and a comparison with other modes.
  *
  * Planning uses only the current state and simulates nothing. The summaries that the steps need
- * (`momentsOf`) are computed afterwards by a worker.
+ * (`momentsToSummarize`) are computed afterwards by a worker.
  */
 import { SECOND, playedInterventions } from '../../../engine/internal.ts';
 import type { Micros } from '../../../engine/internal.ts';
-import { Alternatives } from '../../../app/compare/alternatives.ts';
-import type { Alternative } from '../../../app/compare/alternatives.ts';
-import { CURTAIN } from '../../../app/run/first-run.ts';
-import { currentMode, isTuned } from '../../../app/run/main-service.ts';
-import { playedRunOf } from '../../../app/run/played.ts';
+import { OtherModeRuns } from '../../../app/compare/alternatives.ts';
+import type { RunInOtherMode } from '../../../app/compare/alternatives.ts';
+import { PLAYBACK_START_TIME } from '../../../app/run/first-run.ts';
+import { currentMode, isTunableMode } from '../../../app/run/main-service.ts';
+import { runAsPlayed } from '../../../app/run/played.ts';
 import { isPlayground } from '../../../app/state/destinations.ts';
 import type { State } from '../../../app/state/state.ts';
-import { explainedIn, splitIn } from '../../../ui/proof/explained.ts';
-import { overwriteOf } from '../../../ui/proof/overwrite.ts';
-import type { Overwrite } from '../../../ui/proof/overwrite.ts';
-import type { Split } from '../../../ui/proof/split.ts';
+import { chooseExplanationSubject, findDivergedBalances } from '../../../ui/proof/explained.ts';
+import { traceOverwrite } from '../../../ui/proof/overwrite.ts';
+import type { PaymentOverwrite } from '../../../ui/proof/overwrite.ts';
+import type { DivergedBalances } from '../../../ui/proof/split.ts';
 import type { StoryMomentsInput } from '../../../worker/run/story-moments.ts';
-import { eventsOf, weightiest } from './events.ts';
+import { groupIntoEvents, mostHarmfulEvents } from './events.ts';
 import type { StoryEvent } from './events.ts';
-import { harmsOf } from './harm.ts';
-import { countedIn, countsWholeRun, failuresIn, lossesIn } from './counted.ts';
+import { attributeHarms } from './harm.ts';
+import { storyOutcomes, countsWholeRun, countFailures, countLostWrites } from './counted.ts';
 
 /** One step of a story, with the span of simulated time that it plays. */
-export interface Stretch {
+export interface StoryStep {
   readonly kind: 'start' | 'event' | 'outcome' | 'otherModes';
   readonly from: Micros;
   /** The end of the step, which is the moment that its sentences describe. */
@@ -50,15 +50,15 @@ export interface Story {
   readonly end: State;
   /** If this story replays a run in another mode, the story of the original run. */
   readonly original?: Story;
-  readonly stretches: readonly Stretch[];
+  readonly stretches: readonly StoryStep[];
   readonly skippedCount: number;
-  readonly others: readonly Alternative[];
+  readonly others: readonly RunInOtherMode[];
   /**
    * The lost write that the outcome step illustrates with two balances, or null. `split` is the
    * same for a wrong balance during a partition.
    */
-  readonly overwrite: Overwrite | null;
-  readonly split: Split | null;
+  readonly overwrite: PaymentOverwrite | null;
+  readonly split: DivergedBalances | null;
 }
 
 /**
@@ -100,21 +100,21 @@ function electionIn({ summary, run }: State, { at, until, actions }: StoryEvent)
  */
 function endOf({ summary }: State, { at, until, repairsAll }: StoryEvent): Micros {
   const { convergedAt, time } = summary;
-  const isLosing = repairsAll && until === time && lossesIn(countedIn(summary)) > 0;
+  const isLosing = repairsAll && until === time && countLostWrites(storyOutcomes(summary)) > 0;
   return isLosing && convergedAt !== null && convergedAt > at ? convergedAt : until;
 }
 
 function balancesOf(state: State): Pick<Story, 'overwrite' | 'split'> {
   const { scenario, summary } = state;
-  const counted = countedIn(summary);
+  const counted = storyOutcomes(summary);
   if (counted.anomalies === 0) return { overwrite: null, split: null };
   const operations = new Map(summary.operations.map((operation) => [operation.id, operation]));
   const evidence = { scenario, operations };
-  const explained = explainedIn({ ...state, showWholeRun: countsWholeRun(summary) });
-  const lost = lossesIn(counted) > 0 && explained.lost;
+  const explained = chooseExplanationSubject({ ...state, showWholeRun: countsWholeRun(summary) });
+  const lost = countLostWrites(counted) > 0 && explained.lost;
   return {
-    overwrite: lost ? overwriteOf(evidence, summary.periods, lost) : null,
-    split: splitIn(explained, evidence, summary),
+    overwrite: lost ? traceOverwrite(evidence, summary.periods, lost) : null,
+    split: findDivergedBalances(explained, evidence, summary),
   };
 }
 
@@ -122,18 +122,20 @@ function balancesOf(state: State): Pick<Story, 'overwrite' | 'split'> {
  * Returns the runs in other modes with which this run is compared. The tunable mode lies between
  * the other two modes, so it is compared with both.
  */
-function othersOf(state: State): Alternative[] {
+function othersOf(state: State): RunInOtherMode[] {
   const { scenario, summary } = state;
-  const all = new Alternatives({
+  const all = new OtherModeRuns({
     ...state,
     focus: scenario.shown ?? null,
     switchedMode: summary.switchedMode,
   });
-  const counted = countedIn(summary);
+  const counted = storyOutcomes(summary);
   // The story offers to replay the first alternative, so put first the mode that avoids this run's
   // main problem (failures or anomalies).
-  const both = failuresIn(counted).failed > counted.anomalies ? [1, 0] : [0, 1];
-  return (isTuned(currentMode(state)) ? both : [0]).flatMap((rank) => all.runForModeAt(rank) ?? []);
+  const both = countFailures(counted).failed > counted.anomalies ? [1, 0] : [0, 1];
+  return (isTunableMode(currentMode(state)) ? both : [0]).flatMap(
+    (rank) => all.runForModeAt(rank) ?? [],
+  );
 }
 
 export function planStory(end: State, original?: Story): Story {
@@ -141,16 +143,16 @@ export function planStory(end: State, original?: Story): Story {
   const { time, resolution } = summary;
   // Leave out the leadership transfers that a replay inserts so that a fault hits the leader. The
   // user did not make them.
-  const interventions = playedInterventions(scenario, playedRunOf(end)).filter(
+  const interventions = playedInterventions(scenario, runAsPlayed(end)).filter(
     (intervention) =>
       intervention.kind !== 'transfer' ||
       !resolution?.transfers.some(({ at }) => at === intervention.at),
   );
-  const events = eventsOf(interventions, summary);
-  const chosen = weightiest(events, summary, harmsOf(end), MAX_EVENTS);
-  const first = events[0]?.at ?? interventions[0]?.at ?? CURTAIN + 1;
+  const events = groupIntoEvents(interventions, summary);
+  const chosen = mostHarmfulEvents(events, summary, attributeHarms(end), MAX_EVENTS);
+  const first = events[0]?.at ?? interventions[0]?.at ?? PLAYBACK_START_TIME + 1;
   const start = Math.max(0, Math.min(time, first - 1));
-  const stretches: Stretch[] = [{ kind: 'start', from: start, until: start }];
+  const stretches: StoryStep[] = [{ kind: 'start', from: start, until: start }];
   const skippedOf = (event?: StoryEvent) =>
     chosen.some((candidate) => candidate === event) ? undefined : event;
   for (const event of chosen) {
@@ -188,7 +190,7 @@ export function planStory(end: State, original?: Story): Story {
  * Returns the moments that a worker must summarize: the end of each event's step, and then the end
  * of the story in each other mode.
  */
-export const momentsOf = ({ end, stretches, others }: Story): StoryMomentsInput => ({
+export const momentsToSummarize = ({ end, stretches, others }: Story): StoryMomentsInput => ({
   shown: end.scenario.shown,
   moments: [
     ...stretches.flatMap(({ kind, until }) =>

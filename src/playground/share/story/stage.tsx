@@ -4,39 +4,39 @@
  */
 import { useLayoutEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
-import type { Phone } from '../../../app/state/state.ts';
-import { moment } from '../../../ui/text/format.ts';
+import type { PhoneState } from '../../../app/state/state.ts';
+import { formatSimTime } from '../../../ui/text/format.ts';
 import { isAcrossIndia } from '../../../ui/wording/map-choice.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
-import type { MainAction } from '../../../ui/story/main-button.tsx';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
+import type { MainButtonAction } from '../../../ui/story/main-button.tsx';
 import { StageBar, StageColumn, StageHeading } from '../../../ui/story/stage.tsx';
 import { CurrentStep, EarlierSteps } from '../../../ui/story/steps.tsx';
-import { useOnScreen } from '../../../ui/story/use-on-screen.ts';
-import { Figure, LastAnswer } from './figures.tsx';
-import { actorsOf, eventText, tell } from './narration.ts';
+import { useHeldDuringSeek } from '../../../ui/story/use-on-screen.ts';
+import { StepFigure, LastAnswer } from './figures.tsx';
+import { activeClientIds, storyEventText, narrateStep } from './narration.ts';
 import type { Story } from './plan.ts';
-import { tellerOf } from './teller.ts';
-import type { Telling } from './teller.ts';
-import { linesOf, loadCatalogues } from './step-text.ts';
-import type { Wording } from './step-text.ts';
+import { storyTellerOf } from './teller.ts';
+import type { StoryPlayback } from './teller.ts';
+import { stepLines, loadStoryCatalogues } from './step-text.ts';
+import type { StoryWording } from './step-text.ts';
 import './stage.css';
 
-interface Props extends Telling {
-  readonly wording: Wording;
+interface Props extends StoryPlayback {
+  readonly wording: StoryWording;
   readonly index: number;
 }
 
 /** Returns the props for the step that the map is showing, or null once the story has ended. */
 function useStep(): Props | null {
   const { app, words } = useShell();
-  const catalogues = useLazy(loadCatalogues);
+  const catalogues = useLazy(loadStoryCatalogues);
   const wording = useMemo(() => catalogues && { ...catalogues, words }, [catalogues, words]);
-  const telling = useStore(tellerOf(app).store);
+  const telling = useStore(storyTellerOf(app).store);
   const index = useApp(({ guided }) => guided?.index) ?? 0;
   const story = telling?.story;
-  const shown = useOnScreen(useMemo(() => ({ story, index }), [story, index]));
+  const shown = useHeldDuringSeek(useMemo(() => ({ story, index }), [story, index]));
   // When a replay in another mode replaces the story, use the new story's step at once instead of
   // waiting for the map.
   const at = shown && shown.story === story ? shown.index : index;
@@ -52,7 +52,7 @@ function useStoryMap(story: Story | undefined): void {
   const leaderName = words.map.leader;
   useLayoutEffect(() => {
     if (!story || isAcrossIndia(story.end.scenario)) return undefined;
-    screen.setState({ storyMap: { clients: actorsOf(story.end), leaderName } });
+    screen.setState({ storyMap: { clients: activeClientIds(story.end), leaderName } });
     return () => screen.setState({ storyMap: null });
   }, [screen, story, leaderName]);
 }
@@ -60,10 +60,10 @@ function useStoryMap(story: Story | undefined): void {
 function leadOf({ wording, story }: Props, index: number): string {
   const stretch = story.stretches[index]!;
   const { leads, outcomeAt } = wording.text;
-  if (stretch.kind === 'outcome') return outcomeAt({ time: moment(stretch.until) });
+  if (stretch.kind === 'outcome') return outcomeAt({ time: formatSimTime(stretch.until) });
   if (stretch.kind !== 'event') return leads[story.original ? 'otherModes' : stretch.kind];
-  const happens = eventText(wording, story.end, stretch);
-  return stretch.event ? `${moment(stretch.event.at)}: ${happens}` : happens;
+  const happens = storyEventText(wording, story.end, stretch);
+  return stretch.event ? `${formatSimTime(stretch.event.at)}: ${happens}` : happens;
 }
 
 function StepsSoFar(props: Props) {
@@ -71,7 +71,7 @@ function StepsSoFar(props: Props) {
   const { player } = useShell().app;
   const steps = story.stretches.slice(0, current).map(({ event }, index) => ({
     index,
-    text: `${event ? leadOf(props, index) : ''} ${tell(wording, story, measured, index)?.headline ?? ''}`,
+    text: `${event ? leadOf(props, index) : ''} ${narrateStep(wording, story, measured, index)?.headline ?? ''}`,
   }));
   return <EarlierSteps steps={steps} onGoTo={(index) => player.goTo(index)} />;
 }
@@ -80,16 +80,16 @@ function Step(props: Props) {
   const { wording, story, measured, index, progress, hasFailed } = props;
   const { text } = wording;
   const { kind, from, until, event } = story.stretches[index]!;
-  const isLater = kind === 'event' && (!event || moment(event.at) !== moment(until));
+  const isLater = kind === 'event' && (!event || formatSimTime(event.at) !== formatSimTime(until));
   const narrated = useMemo(
-    () => tell(wording, story, measured, index),
+    () => narrateStep(wording, story, measured, index),
     [wording, story, measured, index],
   );
   const phones = useApp(({ summary }) => summary.phones);
   const since = event?.at ?? from;
   // Show a client's request in the step in which it is sent, and in a later step only if its result
   // changes during that step.
-  const isRelevant = ({ lastOperation: last }: Phone): boolean =>
+  const isRelevant = ({ lastOperation: last }: PhoneState): boolean =>
     !!last &&
     (last.invokedAt >= since ||
       (last.outcome !== null && last.finishedAt >= since) ||
@@ -101,18 +101,20 @@ function Step(props: Props) {
       <CurrentStep index={index}>
         <p className="told-lead">{leadOf(props, index)} </p>
         {narrated &&
-          linkTerms(
+          linkGlossaryTerms(
             <>
               {/*
                * The sentences state the time that they describe, so they can be shown before
                * playback reaches that time.
                */}
               <p className="told-headline">
-                {isLater && <span className="told-when">{text.by({ time: moment(until) })} </span>}
+                {isLater && (
+                  <span className="told-when">{text.by({ time: formatSimTime(until) })} </span>
+                )}
                 {narrated.headline}{' '}
               </p>
               <p className="told-lines">
-                {linesOf(narrated).map((line) => (
+                {stepLines(narrated).map((line) => (
                   <span key={line} className="told-line">
                     {line}{' '}
                   </span>
@@ -128,7 +130,7 @@ function Step(props: Props) {
         )}
       </CurrentStep>
       <div className="told-figure">
-        {narrated && <Figure wording={wording} narrated={narrated} />}
+        {narrated && <StepFigure wording={wording} narrated={narrated} />}
         {narrated?.note && <p>{narrated.note}</p>}
         {kind === 'event' &&
           phones
@@ -139,7 +141,7 @@ function Step(props: Props) {
   );
 }
 
-function useMainAction(props: Props | null): MainAction | null {
+function useMainAction(props: Props | null): MainButtonAction | null {
   const { player } = useShell().app;
   const isPlaying = useApp(
     ({ guided }) => guided?.phase === 'playing' && guided.index === props?.index,
@@ -188,7 +190,7 @@ export function StoryColumn() {
           </>
         }
         leaveLabel={text.leave}
-        onLeave={() => tellerOf(app).leave()}
+        onLeave={() => storyTellerOf(app).leave()}
       />
       <StepsSoFar {...props} />
       <Step {...props} />

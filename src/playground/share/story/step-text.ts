@@ -1,23 +1,25 @@
-import { loadDashboard } from '../../../ui/meters/text/load.ts';
+import { loadDashboardMessages } from '../../../ui/meters/text/load.ts';
 import type { Messages } from '../../../ui/text/en.ts';
 import { loadFaultMessages } from '../../../ui/faults/text/load.ts';
 import type { Language } from '../../../ui/text/load.ts';
-import { loadProof } from '../../../ui/proof/text/load.ts';
-import type { TwoBalances } from '../../../ui/proof/two-balances.tsx';
+import { loadProofMessages } from '../../../ui/proof/text/load.ts';
+import type { TwoBalancesData } from '../../../ui/proof/two-balances.tsx';
 import type { ShownOutcomes } from '../../../worker/shared/metrics.ts';
 import { loadStory } from './text/load.ts';
 
-export async function loadCatalogues(language: Language) {
+export async function loadStoryCatalogues(language: Language) {
   const [text, dashboard, faults, proof] = await Promise.all([
     loadStory(language),
-    loadDashboard(language),
+    loadDashboardMessages(language),
     loadFaultMessages(language),
-    loadProof(language),
+    loadProofMessages(language),
   ]);
   return { text, dashboard, faults, proof };
 }
 
-export type Wording = Awaited<ReturnType<typeof loadCatalogues>> & { readonly words: Messages };
+export type StoryWording = Awaited<ReturnType<typeof loadStoryCatalogues>> & {
+  readonly words: Messages;
+};
 
 /**
  * The content of one step of a story: its sentences, and at most one figure (`answers`, `balances`
@@ -30,7 +32,7 @@ export interface StepText {
     readonly label: string;
     readonly rows: readonly { name: string; answered: number; total: number }[];
   };
-  readonly balances?: TwoBalances;
+  readonly balances?: TwoBalancesData;
   /** A sentence that is shown below the figure. */
   readonly note?: string;
   readonly modes?: {
@@ -39,4 +41,4 @@ export interface StepText {
   };
 }
 
-export const linesOf = ({ lines }: StepText): string[] => lines.flatMap((line) => line || []);
+export const stepLines = ({ lines }: StepText): string[] => lines.flatMap((line) => line || []);

@@ -10,24 +10,24 @@ import { createStore } from 'zustand/vanilla';
 import { isSameRun, SECOND, TaskRunner } from '../../../engine/internal.ts';
 import type { Micros } from '../../../engine/internal.ts';
 import {
-  hasStoryPlace,
-  readStoryPlace,
-  writeStoryPlace,
+  hasStoryPosition,
+  readStoryPosition,
+  writeStoryPosition,
 } from '../../../app/persistence/story-place.ts';
-import type { Script, ScriptState, Step } from '../../../app/player/script.ts';
+import type { Script, ScriptState, ScriptStep } from '../../../app/player/script.ts';
 import type { App } from '../../../app/state/app.ts';
 import { perApp } from '../../../app/state/per-app.ts';
 import type { RunSummary } from '../../../app/state/state.ts';
 import { compareModes } from '../../../ui/compare/compare-modes.ts';
 import type { ReplayTasks } from '../../../worker/run/replay-runner.ts';
-import { momentsOf, planStory } from './plan.ts';
+import { momentsToSummarize, planStory } from './plan.ts';
 import type { Story } from './plan.ts';
 
 /** The state of a story that is being played or measured. */
-export interface Telling {
+export interface StoryPlayback {
   readonly story: Story;
   /**
-   * The summaries of the moments in `momentsOf(story)` that have been computed so far, in order.
+   * The summaries of the moments in `momentsToSummarize(story)` that have been computed so far, in order.
    */
   readonly measured: readonly RunSummary[];
   readonly progress: number;
@@ -49,7 +49,11 @@ type LoadStage = NonNullable<Script['loadStage']>;
  * `then` is never called if the run or the player's step changes first. If a run has just been
  * replaced, pass its summary as `outdated`, so that it is not mistaken for the new run's summary.
  */
-export function whenMeasured({ store }: App, then: () => void, outdated?: RunSummary): void {
+export function whenSummaryIsCurrent(
+  { store }: App,
+  then: () => void,
+  outdated?: RunSummary,
+): void {
   const asked = store.getState();
   let isOver = false;
   const check = (): void => {
@@ -67,7 +71,7 @@ export function whenMeasured({ store }: App, then: () => void, outdated?: RunSum
 }
 
 class Teller {
-  readonly store = createStore<Telling | null>(() => null);
+  readonly store = createStore<StoryPlayback | null>(() => null);
   private readonly app: App;
   private readonly runner: TaskRunner<ReplayTasks>;
 
@@ -83,7 +87,7 @@ class Teller {
    * Plans the story of the run on screen and measures it without playing it. Calls `onDone` once
    * the text of every step can be built.
    */
-  measure(onDone: (telling: Telling) => void): void {
+  measure(onDone: (telling: StoryPlayback) => void): void {
     const story = planStory(this.app.store.getState());
     this.reset(story);
     this.measureMoments(story, onDone);
@@ -94,9 +98,9 @@ class Teller {
     this.store.setState({ story, measured: [], progress: 0, hasFailed: false });
   }
 
-  private measureMoments(story: Story, onDone?: (telling: Telling) => void): void {
+  private measureMoments(story: Story, onDone?: (telling: StoryPlayback) => void): void {
     const { store } = this;
-    this.runner.start('storyMoments', [momentsOf(story)], {
+    this.runner.start('storyMoments', [momentsToSummarize(story)], {
       onResult: ({ progress, measured }) =>
         store.setState((now) => ({
           progress,
@@ -130,10 +134,10 @@ class Teller {
    */
   resume(loadStage: LoadStage): void {
     const { app } = this;
-    if (!hasStoryPlace(app.tabStorage)) return;
-    whenMeasured(app, () => {
+    if (!hasStoryPosition(app.tabStorage)) return;
+    whenSummaryIsCurrent(app, () => {
       const end = app.store.getState();
-      const place = readStoryPlace(app.tabStorage, end.summary.prefixHash);
+      const place = readStoryPosition(app.tabStorage, end.summary.prefixHash);
       if (!place) return;
       const story = planStory({ ...end, ownRunId: place.ownRunId });
       this.tell(story, loadStage, place.isReplay ? Infinity : place.index);
@@ -171,7 +175,7 @@ class Teller {
       onExit: (successor) => {
         if (successor?.kind === 'story') return;
         this.stopMeasuring();
-        writeStoryPlace(tabStorage, null);
+        writeStoryPosition(tabStorage, null);
         actions.setSpeed(end.speed.auto ? 'auto' : end.speed.multiplier);
       },
     };
@@ -183,7 +187,7 @@ class Teller {
     store.setState({ sharedRun: null, notice: null });
   }
 
-  private stepOf({ end, original, stretches }: Story, index: number): Step {
+  private stepOf({ end, original, stretches }: Story, index: number): ScriptStep {
     const { store, actions, tabStorage } = this.app;
     const { from, until } = stretches[index]!;
     const { summary, ownRunId } = original?.end ?? end;
@@ -198,7 +202,7 @@ class Teller {
         // would simulate the run from its beginning at every step.
         if (!isSameRun(store.getState().run, end.run)) actions.showRun(end.run, at);
         const { prefixHash } = summary;
-        writeStoryPlace(tabStorage, { prefixHash, index, isReplay: !!original, ownRunId });
+        writeStoryPosition(tabStorage, { prefixHash, index, isReplay: !!original, ownRunId });
       },
     };
   }
@@ -237,7 +241,7 @@ class Teller {
     if (!other || isSameRun(app.store.getState().run, other.run)) return;
     app.actions.showRun(other.run, summary.time);
     const begin = () => this.tell(planStory(app.store.getState(), original), loadStage, index);
-    whenMeasured(app, begin, summary);
+    whenSummaryIsCurrent(app, begin, summary);
   }
 
   /**
@@ -256,4 +260,4 @@ class Teller {
   }
 }
 
-export const tellerOf = perApp((app) => new Teller(app));
+export const storyTellerOf = perApp((app) => new Teller(app));

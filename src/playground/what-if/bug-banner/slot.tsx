@@ -2,11 +2,12 @@ import { createElement } from 'react';
 import type { ComponentType } from 'react';
 import { useActions, useApp } from '../../../ui/kit/context.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
-import type { Load } from '../../../ui/kit/lazy.ts';
-import { demoIdOf } from '../../../app/player/guided.ts';
+import type { ChunkLoader } from '../../../ui/kit/lazy.ts';
+import { currentDemoId } from '../../../app/player/guided.ts';
 import { enabledBugs } from '../../../app/run/fault-status.ts';
 
-const loadBugBanner: Load<ComponentType> = async () => (await import('./bug-banner.tsx')).BugBanner;
+const loadBugBanner: ChunkLoader<ComponentType> = async () =>
+  (await import('./bug-banner.tsx')).BugBanner;
 
 /** Lazy-loads the injected-bug banner if this run has such a bug, or if a side-by-side run might. */
 export function BugBannerSlot() {
@@ -18,6 +19,6 @@ export function BugBannerSlot() {
     useActions().reportPanelLoadFailure,
   );
   // Hide the banner during a demo, because the demo's own text mentions any bug that it injects.
-  const isInDemo = useApp(demoIdOf) !== null;
+  const isInDemo = useApp(currentDemoId) !== null;
   return !isInDemo && BugBannerComponent && createElement(BugBannerComponent);
 }

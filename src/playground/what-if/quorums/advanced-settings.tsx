@@ -5,7 +5,7 @@ import type { QuorumField } from './tunable-text.ts';
 import { mainService } from '../../../worker/shared/groups.ts';
 import { useApp } from '../../../ui/kit/context.ts';
 import { Radio } from '../../../ui/kit/inputs.tsx';
-import { OriginNote } from './origin-note.tsx';
+import { SettingOverrideNote } from './origin-note.tsx';
 import type { ModeSettingsEditor } from '../../../ui/mode/use-tunable.ts';
 import { useTunableWords } from '../words.ts';
 
@@ -39,7 +39,7 @@ function Choice<Field extends QuorumField>(props: {
         ))}
       </div>
       {props.children}
-      <OriginNote tunable={tuner.tunable} field={field} />
+      <SettingOverrideNote tunable={tuner.tunable} field={field} />
     </fieldset>
   );
 }

@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { MAX_MENU_ENTRIES } from '../../../ui/kit/inputs.tsx';
 import { useTunableWords } from '../words.ts';
 import { NumberField } from '../../../ui/kit/number-field.tsx';
-import { OriginNote } from './origin-note.tsx';
+import { SettingOverrideNote } from './origin-note.tsx';
 
 const upTo = (most: number): number[] => Array.from({ length: most }, (_, index) => index + 1);
 
@@ -99,7 +99,7 @@ function QuorumLevelField({
           )}
         </Select>
       </label>
-      <OriginNote tunable={tuner.tunable} field={field} />
+      <SettingOverrideNote tunable={tuner.tunable} field={field} />
     </div>
   );
 }

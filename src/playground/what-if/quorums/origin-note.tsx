@@ -4,7 +4,7 @@ import type { QuorumField } from './tunable-text.ts';
 import { quorumSettingText } from './tunable-text.ts';
 import { useTunableWords } from '../words.ts';
 
-export function OriginNote({
+export function SettingOverrideNote({
   tunable,
   field,
 }: {

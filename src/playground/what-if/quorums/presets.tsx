@@ -1,5 +1,5 @@
 import { useId } from 'react';
-import { isPresetInForce, presetsFor } from '../../../app/run/presets.ts';
+import { isPresetActive, availableQuorumPresets } from '../../../app/run/presets.ts';
 import { ToggleButton } from '../../../ui/kit/buttons.tsx';
 import type { ModeSettingsEditor } from '../../../ui/mode/use-tunable.ts';
 import { useTunableWords } from '../words.ts';
@@ -8,7 +8,7 @@ import '../../../ui/kit/panel/inside.css';
 export function QuorumPresets({ tuner }: { readonly tuner: ModeSettingsEditor }) {
   const text = useTunableWords();
   const id = useId();
-  const presets = presetsFor(tuner.tunable);
+  const presets = availableQuorumPresets(tuner.tunable);
   if (presets.length === 0) return null;
   return (
     <>
@@ -17,7 +17,7 @@ export function QuorumPresets({ tuner }: { readonly tuner: ModeSettingsEditor })
         {presets.map((preset) => (
           <li key={preset.id}>
             <ToggleButton
-              aria-pressed={isPresetInForce(tuner.tunable, preset)}
+              aria-pressed={isPresetActive(tuner.tunable, preset)}
               aria-describedby={`${id}-${preset.id}`}
               onClick={() => tuner.applyPreset(preset)}
             >

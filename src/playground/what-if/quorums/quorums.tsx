@@ -1,33 +1,33 @@
 /** Tunable mode's settings: N, consistency levels and their consequences. A change replays the run. */
 import { hasPolicy, isSerial } from '../../../engine/internal.ts';
 import type { QuorumAnalysis } from '../../../engine/internal.ts';
-import { focusOf } from '../../../app/run/focus.ts';
-import { hasLevels } from '../../../app/run/main-service.ts';
+import { displayedDataOf } from '../../../app/run/focus.ts';
+import { hasConsistencyLevels } from '../../../app/run/main-service.ts';
 import type { MouseEvent } from 'react';
 import { useActions, useApp, useMessages } from '../../../ui/kit/context.ts';
 import { QuietButton } from '../../../ui/kit/buttons.tsx';
 import { QuorumFields } from './fields.tsx';
-import { HALF_DONE_WRITE } from './pinned.ts';
+import { PARTIAL_WRITE_LINK } from './pinned.ts';
 import { QuorumPresets } from './presets.tsx';
-import { cutText, quorumOverlapText, allowsSplitBrain } from './tunable-text.ts';
+import { partitionAbilitiesText, quorumOverlapText, allowsSplitBrain } from './tunable-text.ts';
 import { AdvancedQuorumSettings } from './advanced-settings.tsx';
-import { useTuner } from '../../../ui/mode/use-tunable.ts';
+import { useModeSettingsEditor } from '../../../ui/mode/use-tunable.ts';
 import type { ModeSettingsEditor } from '../../../ui/mode/use-tunable.ts';
 import { useTunableWords } from '../words.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
 import './quorums.css';
 
-export function Quorums() {
+export function QuorumSettings() {
   const text = useTunableWords();
-  const tuner = useTuner();
-  const adapts = useApp(({ scenario }) => hasPolicy(focusOf(scenario).settings));
-  if (tuner === null || !hasLevels(tuner.tunable.editedMode)) {
+  const tuner = useModeSettingsEditor();
+  const adapts = useApp(({ scenario }) => hasPolicy(displayedDataOf(scenario).settings));
+  if (tuner === null || !hasConsistencyLevels(tuner.tunable.editedMode)) {
     return <p>{text.locked}</p>;
   }
   const { quorumAnalysis, values } = tuner.tunable;
   const serial = isSerial(values.write) ? values.write : null;
-  return linkTerms(
+  return linkGlossaryTerms(
     <div className="tunable">
       <OtherModeNote tuner={tuner} />
       <QuorumFields tuner={tuner} />
@@ -68,12 +68,12 @@ function CounterexampleLink({ quorumsOverlap }: { readonly quorumsOverlap: boole
   const follow = (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    actions.openLink(HALF_DONE_WRITE, text.watch);
+    actions.openLink(PARTIAL_WRITE_LINK, text.watch);
   };
   return (
     <p className="not-yet">
       {quorumsOverlap ? text.notYet : text.notEven}{' '}
-      <a href={`#${HALF_DONE_WRITE}`} onClick={follow}>
+      <a href={`#${PARTIAL_WRITE_LINK}`} onClick={follow}>
         {text.seeRun}
       </a>{' '}
       <small>{text.comeBack}</small>
@@ -95,7 +95,7 @@ function WhileCut({ quorumAnalysis }: { readonly quorumAnalysis: QuorumAnalysis 
       ) : (
         <ul className="cut-lines">
           {cuts.map((cut) => (
-            <li key={cut.id}>{cutText(words, text, cut, replicas.length)}</li>
+            <li key={cut.id}>{partitionAbilitiesText(words, text, cut, replicas.length)}</li>
           ))}
         </ul>
       )}

@@ -1,17 +1,17 @@
 import type {
   QuorumAnalysis,
-  CutAbility,
+  PartitionAbility,
   HostGroupAbility,
-  SideAbility,
+  PartitionSideAbility,
 } from '../../../engine/internal.ts';
-import type { ModeValues } from '../../../app/run/tunable.ts';
+import type { QuorumSettings } from '../../../app/run/tunable.ts';
 import type { ModeField } from '../../../app/run/tuning.ts';
-import type { Can } from '../../../ui/text/grammar/en.ts';
+import type { PossibleOperations } from '../../../ui/text/grammar/en.ts';
 import type { Messages } from '../../../ui/text/en.ts';
 import type { TunableMessages } from './text/en.ts';
 import { list } from '../../../ui/text/format.ts';
-import { cutName, groupName, nameOrId, placeName } from '../../../ui/text/names.ts';
-import { DIRECTIONS } from '../../../ui/wording/sides.ts';
+import { cutName, sideNameForTitle, nameOrId, placeName } from '../../../ui/text/names.ts';
+import { COMPASS_DIRECTIONS } from '../../../ui/wording/sides.ts';
 
 export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalysis): string {
   const writeQuorum = text.waits(agreement.write);
@@ -28,15 +28,15 @@ export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalys
   return text.shares({ writeQuorum, readQuorum, overlapSize, overlapQualifier });
 }
 
-const canOf = ({ powers: { read, write } }: HostGroupAbility): Can =>
+const canOf = ({ powers: { read, write } }: HostGroupAbility): PossibleOperations =>
   read ? (write ? 'both' : 'read') : write ? 'write' : 'neither';
 
 /**
  * Returns true for a side that has a single host and that the engine names after a compass
  * direction. Such a side is shown under its host's name, as it is on the map.
  */
-const isLone = ({ name, parts }: SideAbility): boolean =>
-  DIRECTIONS.includes(name) && parts.flatMap(({ hosts }) => hosts).length === 1;
+const isLone = ({ name, parts }: PartitionSideAbility): boolean =>
+  COMPASS_DIRECTIONS.includes(name) && parts.flatMap(({ hosts }) => hosts).length === 1;
 
 /** Names a side of a partition. If its hosts differ in whether they can read or write, names the hosts in `part`. */
 function sideName(
@@ -47,7 +47,7 @@ function sideName(
     part,
     total: totalReplicas,
     all,
-  }: { side: SideAbility; part: HostGroupAbility; total: number; all: boolean },
+  }: { side: PartitionSideAbility; part: HostGroupAbility; total: number; all: boolean },
 ): string {
   if (side.parts.length > 1) {
     return list(
@@ -56,15 +56,17 @@ function sideName(
     );
   }
   const { replicaCount, standIns: fallbackCount } = side;
-  const name = all ? text.others : groupName(words, isLone(side) ? part.hosts[0]! : side.name);
+  const name = all
+    ? text.others
+    : sideNameForTitle(words, isLone(side) ? part.hosts[0]! : side.name);
   return text.side({ sideName: name, replicaCount, totalReplicas, fallbackCount });
 }
 
 /** An unnamed partition side is described by listing up to this many sites. With more, it is called "the others". */
 const MAX_LISTED_SITES = 3;
 
-function othersOf({ sides }: CutAbility): SideAbility | undefined {
-  const places = ({ parts }: SideAbility): number =>
+function othersOf({ sides }: PartitionAbility): PartitionSideAbility | undefined {
+  const places = ({ parts }: PartitionSideAbility): number =>
     parts.reduce((count, { hosts }) => count + hosts.length, 0);
   const long = sides.filter(
     (side) => (side.name.includes('+') || sides.some(isLone)) && places(side) > MAX_LISTED_SITES,
@@ -73,10 +75,10 @@ function othersOf({ sides }: CutAbility): SideAbility | undefined {
 }
 
 /** Describes which sides can still read and write during the partition `cut`. */
-export function cutText(
+export function partitionAbilitiesText(
   words: Messages,
   text: TunableMessages,
-  cut: CutAbility,
+  cut: PartitionAbility,
   total: number,
 ): string {
   // Some partitions have their own opening phrase, e.g. "If the island city is cut off".
@@ -86,8 +88,8 @@ export function cutText(
   if (cut.sides.length < 2)
     return text.cutLine({ conditionText: opening, sideAbilitiesText: text.goesRound });
   const others = othersOf(cut);
-  const alike = new Map<Can, string[]>();
-  let plural = new Set<Can>();
+  const alike = new Map<PossibleOperations, string[]>();
+  let plural = new Set<PossibleOperations>();
   for (const side of cut.sides) {
     for (const part of side.parts) {
       const can = canOf(part);
@@ -111,7 +113,7 @@ export function cutText(
 
 /** True if any of the scenario's predefined partitions leaves two or more sides each able to both read and write. */
 export function allowsSplitBrain({ cuts }: QuorumAnalysis): boolean {
-  const pays = ({ parts }: SideAbility): boolean =>
+  const pays = ({ parts }: PartitionSideAbility): boolean =>
     parts.some(({ powers }) => powers.read && powers.write);
   return cuts.some(({ sides }) => sides.filter(pays).length > 1);
 }
@@ -125,7 +127,7 @@ export type QuorumField = Exclude<ModeField, 'dynamo.hintedHandoff' | 'dynamo.an
 export function quorumSettingText(
   text: TunableMessages,
   field: QuorumField,
-  values: ModeValues,
+  values: QuorumSettings,
 ): string {
   switch (field) {
     case 'read':

@@ -5,10 +5,10 @@
  */
 import type { Scenario } from '../../../engine/internal.ts';
 import type { Messages } from '../../../ui/text/en.ts';
-import { shortTime } from '../../../ui/text/format.ts';
+import { shortDuration } from '../../../ui/text/format.ts';
 import type { QuorumSizes } from '../../../ui/quorum-grid/quorum-grid.tsx';
-import { subjectOf } from '../../../ui/wording/caption-facts.ts';
-import type { Grade } from '../../../ui/wording/figures.ts';
+import { hostsAsSubject } from '../../../ui/wording/caption-facts.ts';
+import type { MetricGrade } from '../../../ui/wording/figures.ts';
 import { slowedCablesText } from '../../../ui/wording/latency.ts';
 import { sideId, sideName } from '../../../ui/wording/sides.ts';
 import type { QuorumCell } from '../../../worker/run/quorum-cells.ts';
@@ -32,14 +32,14 @@ function leavesUnanswered(cell: QuorumCell): boolean {
  * Returns true if the cell's run has a fault, during which every request was answered and no answer
  * was wrong. The grid's conclusion counts such cells.
  */
-export const hasBoth = (cell: QuorumCell): boolean =>
+export const isAvailableAndConsistent = (cell: QuorumCell): boolean =>
   cell.faults.length > 0 &&
   closedIn(cell) > 0 &&
   !leavesUnanswered(cell) &&
   cell.agreed + cell.anomalies === 0;
 
 interface CellVerdict {
-  readonly grade: Grade;
+  readonly grade: MetricGrade;
   /** A short form of the verdict that fits inside the cell. */
   readonly label: string;
   readonly sentence: string;
@@ -51,7 +51,7 @@ interface CellVerdict {
  * was only lucky. As elsewhere in the app, wrong answers are amber (`partial`) and refusals are red
  * (`bad`).
  */
-export function verdictOf(
+export function cellVerdict(
   { outcomes: { count, verdict: said } }: Messages,
   { labels, verdicts }: GridText,
   cell: QuorumCell,
@@ -76,7 +76,7 @@ export function verdictOf(
     if (verdict === 'noAnomaly') return 'noneHere';
     return overlaps ? 'noneWrong' : 'noneYet';
   })();
-  const grades: Partial<Record<typeof kind, Grade>> = {
+  const grades: Partial<Record<typeof kind, MetricGrade>> = {
     noneWrong: 'good',
     refuses: 'bad',
     nobody: 'bad',
@@ -99,13 +99,13 @@ function whoText(
   if (hosts.length === mainService(scenario).hosts.length) return text.everybody;
   const served = sides.filter((side) => side.hosts.some((host) => hosts.includes(host)));
   if (served.flatMap((side) => side.hosts).length > hosts.length)
-    return subjectOf(words, hosts).names;
+    return hostsAsSubject(words, hosts).names;
   const ids = served.map((side) => sideId(scenario, side));
   return sideName(words, scenario, ids, 'sentence');
 }
 
 export const medianText = (median: number | null): string =>
-  median === null ? '–' : shortTime(median);
+  median === null ? '–' : shortDuration(median);
 
 /**
  * Returns the caveats for the cells' median latencies: that unanswered requests are left out, or
@@ -127,7 +127,7 @@ export function mediansNote(
  * Describes which hosts could serve reads and payments during the fault. If there is no fault and
  * every request was answered, gives the median latencies instead.
  */
-export function serviceText(
+export function cellServiceText(
   words: Messages,
   text: GridText,
   scenario: Scenario,
@@ -149,8 +149,8 @@ export function serviceText(
 }
 
 /** Returns a remark that explains a result that may be surprising, or '' if the cell needs none. */
-export function remarkOf(text: GridText, cell: QuorumCell, { read, write }: QuorumSizes): string {
-  if (hasBoth(cell)) return text.hasBoth;
+export function cellRemark(text: GridText, cell: QuorumCell, { read, write }: QuorumSizes): string {
+  if (isAvailableAndConsistent(cell)) return text.hasBoth;
   const { answered, closed } = cell.payments;
   return read > write && answered < closed ? text.readsFirst({ read }) : '';
 }
@@ -159,7 +159,7 @@ export function remarkOf(text: GridText, cell: QuorumCell, { read, write }: Quor
  * Returns the conclusion for the whole grid. It cites the CAP theorem only if every cell had
  * requests, the run had a partition, and no cell was both available and consistent.
  */
-export function conclusionOf(
+export function gridConclusion(
   { conclusions: text }: GridText,
   cells: readonly QuorumCell[],
   isEverySetting: boolean,
@@ -168,7 +168,7 @@ export function conclusionOf(
   if (faults.length === 0) return [text.waits, text.cutOne];
   const unasked = cells.filter((cell) => closedIn(cell) === 0).length;
   if (unasked > 0) return [unasked === cells.length ? text.tooEarly : text.waiting, text.playOn];
-  const withBoth = cells.filter(hasBoth).length;
+  const withBoth = cells.filter(isAvailableAndConsistent).length;
   const isPartition = faults.includes('partition');
   const uncounted = down > 0 ? text.downUncounted : '';
   if (withBoth > 0)

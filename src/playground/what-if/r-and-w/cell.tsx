@@ -2,7 +2,7 @@ import type { ComponentProps } from 'react';
 import type { Availability } from '../../../engine/internal.ts';
 import { GradeMark } from '../../../ui/meters/grade-mark.tsx';
 import type { QuorumCell } from '../../../worker/run/quorum-cells.ts';
-import { hasBoth, medianText } from './cell-text.ts';
+import { isAvailableAndConsistent, medianText } from './cell-text.ts';
 
 type Kind = 'read' | 'write';
 
@@ -22,7 +22,7 @@ function Share({ kind, of }: { readonly kind: Kind; readonly of: Availability | 
  * Draws the tick that marks the cells in which every request was answered correctly, and the
  * sentence that counts those cells.
  */
-export const Tick = () => (
+export const SuccessTick = () => (
   <span className="quorum-tick">
     <GradeMark grade="good" />
   </span>
@@ -40,15 +40,15 @@ interface CellProps extends ComponentProps<'button'> {
  * arrive, because inserting an element into a panel makes the browser restyle the page, which costs
  * a frame.
  */
-export function Cell({ cell, verdict, showsLatency, ...button }: CellProps) {
+export function QuorumCellButton({ cell, verdict, showsLatency, ...button }: CellProps) {
   return (
     <button
       type="button"
       className="quorum-cell"
-      data-both={(cell && hasBoth(cell)) || undefined}
+      data-both={(cell && isAvailableAndConsistent(cell)) || undefined}
       {...button}
     >
-      <Tick />
+      <SuccessTick />
       {showsLatency ? (
         (['read', 'write'] as const).map((kind) => (
           <span key={kind} data-kind={kind}>

@@ -1,7 +1,7 @@
 /** The pairs of read and write quorum sizes (R and W) that the grid offers for a run. */
-import { changeOf } from '../../../app/run/tunable.ts';
+import { tunableFieldChange } from '../../../app/run/tunable.ts';
 import type { TunableService } from '../../../app/run/tunable.ts';
-import { tuned } from '../../../app/run/tuning.ts';
+import { applySettingChanges } from '../../../app/run/tuning.ts';
 import type { SettingChange } from '../../../app/state/state.ts';
 import { isSerial, majorityOf } from '../../../engine/internal.ts';
 import type { Run } from '../../../engine/internal.ts';
@@ -11,7 +11,7 @@ import type { QuorumSizes } from '../../../ui/quorum-grid/quorum-grid.tsx';
  * Returns the quorum sizes to offer: 1, 2, a majority, N − 1 and N. With up to five replicas, these
  * are all possible sizes.
  */
-export function offeredSizes(replicaCount: number): number[] {
+export function offeredQuorumSizes(replicaCount: number): number[] {
   const sizes = [1, 2, majorityOf(replicaCount), replicaCount - 1, replicaCount];
   return [...new Set(sizes)]
     .filter((size) => size >= 1 && size <= replicaCount)
@@ -19,22 +19,26 @@ export function offeredSizes(replicaCount: number): number[] {
 }
 
 export const quorumChanges = (tunable: TunableService, sizes: QuorumSizes): SettingChange[] => [
-  changeOf(tunable, 'read', sizes.read),
-  changeOf(tunable, 'write', sizes.write),
+  tunableFieldChange(tunable, 'read', sizes.read),
+  tunableFieldChange(tunable, 'write', sizes.write),
 ];
 
 /**
  * Returns `run` with the given quorum sizes. This is the run that opens when the user presses the
  * cell for those sizes.
  */
-export const runWith = (run: Run, tunable: TunableService, sizes: QuorumSizes): Run =>
-  tuned({ run, savedTunableSettings: [] }, quorumChanges(tunable, sizes), tunable.editedMode).run;
+export const runWithQuorumSizes = (run: Run, tunable: TunableService, sizes: QuorumSizes): Run =>
+  applySettingChanges(
+    { run, savedTunableSettings: [] },
+    quorumChanges(tunable, sizes),
+    tunable.editedMode,
+  ).run;
 
 /**
  * Returns the current R and W. Returns null if a consistency level is not just a number of
  * replicas, as with SERIAL or LOCAL_QUORUM.
  */
-export function sizesInForce({ quorumAnalysis, values }: TunableService): QuorumSizes | null {
+export function currentQuorumSizes({ quorumAnalysis, values }: TunableService): QuorumSizes | null {
   const { read, write } = quorumAnalysis;
   const isPlain =
     read.where === 'anywhere' && write.where === 'anywhere' && !isSerial(values.write);
@@ -42,7 +46,7 @@ export function sizesInForce({ quorumAnalysis, values }: TunableService): Quorum
 }
 
 /** Returns every cell of the grid, sorted by its distance from `origin`. */
-export function nearestFirst(sizes: readonly number[], origin: QuorumSizes): QuorumSizes[] {
+export function cellsNearestFirst(sizes: readonly number[], origin: QuorumSizes): QuorumSizes[] {
   const place = (size: number): number => sizes.filter((other) => other < size).length;
   const distance = ({ read, write }: QuorumSizes): number =>
     Math.hypot(place(read) - place(origin.read), place(write) - place(origin.write));

@@ -5,7 +5,7 @@ import { quorumOverlap } from '../../../engine/internal.ts';
 import type { Messages } from '../../../ui/text/en.ts';
 import { useActions, useApp, useMessages } from '../../../ui/kit/context.ts';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
-import { useTuner } from '../../../ui/mode/use-tunable.ts';
+import { useModeSettingsEditor } from '../../../ui/mode/use-tunable.ts';
 import { QuorumGrid } from '../../../ui/quorum-grid/quorum-grid.tsx';
 import type { QuorumSizes } from '../../../ui/quorum-grid/quorum-grid.tsx';
 import { windowLabel } from '../../../ui/wording/outcomes.ts';
@@ -13,15 +13,21 @@ import type { QuorumCell } from '../../../worker/run/quorum-cells.ts';
 import { ReplayProgress } from '../replay-progress.tsx';
 import { useReplays } from '../use-replays.ts';
 import {
-  conclusionOf,
-  hasBoth,
+  gridConclusion,
+  isAvailableAndConsistent,
   mediansNote,
-  remarkOf,
-  serviceText,
-  verdictOf,
+  cellRemark,
+  cellServiceText,
+  cellVerdict,
 } from './cell-text.ts';
-import { Cell, Tick } from './cell.tsx';
-import { nearestFirst, offeredSizes, quorumChanges, runWith, sizesInForce } from './options.ts';
+import { QuorumCellButton, SuccessTick } from './cell.tsx';
+import {
+  cellsNearestFirst,
+  offeredQuorumSizes,
+  quorumChanges,
+  runWithQuorumSizes,
+  currentQuorumSizes,
+} from './options.ts';
 import type { GridText } from './text/en.ts';
 import { loadGridText } from './text/load.ts';
 import './r-and-w.css';
@@ -60,9 +66,9 @@ function useCells(tunable: TunableService, sizes: readonly number[]) {
   // Fix the order of the replays at the first render. Otherwise choosing a cell would reorder them,
   // and every cell would be measured again.
   const [origin] = useState({ read: read.need, write: write.need });
-  const order = useMemo(() => nearestFirst(sizes, origin), [sizes, origin]);
+  const order = useMemo(() => cellsNearestFirst(sizes, origin), [sizes, origin]);
   const runs = useMemo(
-    () => order.map((cellSizes) => runWith(run, tunable, cellSizes)),
+    () => order.map((cellSizes) => runWithQuorumSizes(run, tunable, cellSizes)),
     [order, run, tunable],
   );
   const { rows, ...status } = useReplays('quorumCells', { runs, isWholeRun });
@@ -97,7 +103,7 @@ function Conclusion(props: {
       {conclusion && (
         <>
           <b>
-            {hasTick && <Tick />} {conclusion[0]}
+            {hasTick && <SuccessTick />} {conclusion[0]}
           </b>{' '}
           {conclusion[1]}
         </>
@@ -112,14 +118,14 @@ function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: Tu
   const scenario = useApp((state) => state.scenario);
   const { replicas, standIns } = tunable.quorumAnalysis;
   const replicaCount = replicas.length;
-  const sizes = useMemo(() => offeredSizes(replicaCount), [replicaCount]);
+  const sizes = useMemo(() => offeredQuorumSizes(replicaCount), [replicaCount]);
   const { cellAt, nearest, measured, status } = useCells(tunable, sizes);
   const [focused, setFocused] = useState<QuorumSizes | null>(null);
   const [hovered, setHovered] = useState<QuorumSizes | null>(null);
   // If the run switches its mode midway, no cell is the current one, because each cell's run uses
   // one mode throughout.
   const hasSwitch = useApp(({ run }) => run.interventions.some(({ kind }) => kind === 'switch'));
-  const current = hasSwitch ? null : sizesInForce(tunable);
+  const current = hasSwitch ? null : currentQuorumSizes(tunable);
   const isOffered = (at: QuorumSizes | null): at is QuorumSizes =>
     at !== null && sizes.includes(at.read) && sizes.includes(at.write);
   const tabStop = [focused, current].find(isOffered) ?? nearest;
@@ -127,10 +133,10 @@ function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: Tu
   const read = (at: QuorumSizes) => {
     const cell = cellAt(at);
     const overlaps = !standIns && quorumOverlap(at.read, at.write, replicaCount) > 0;
-    const verdict = cell && verdictOf(words, text, cell, overlaps);
+    const verdict = cell && cellVerdict(words, text, cell, overlaps);
     const description =
       cell &&
-      [serviceText(words, text, scenario, cell), remarkOf(text, cell, at), verdict!.sentence]
+      [cellServiceText(words, text, scenario, cell), cellRemark(text, cell, at), verdict!.sentence]
         .filter(Boolean)
         .join(' ');
     return { cell, verdict, name: `R\u00a0${at.read}, W\u00a0${at.write}`, description };
@@ -138,7 +144,7 @@ function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: Tu
   const detail = read(isOffered(hovered) ? hovered : tabStop);
   const count = sizes.length ** 2;
   const conclusion =
-    measured.length === count && conclusionOf(text, measured, sizes.length === replicaCount);
+    measured.length === count && gridConclusion(text, measured, sizes.length === replicaCount);
   const lead = showsLatency
     ? text.lead.latency({ count, note: mediansNote(words, text, scenario, measured) })
     : text.lead.answered({ count });
@@ -157,7 +163,7 @@ function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: Tu
           const { cell, verdict, name, description } = read(at);
           const isCurrent = isSame(at, current);
           const content = (
-            <Cell
+            <QuorumCellButton
               cell={cell}
               verdict={verdict}
               showsLatency={showsLatency}
@@ -176,7 +182,7 @@ function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: Tu
         }}
       />
       <Legend text={text} replicaCount={replicaCount} />
-      <Conclusion conclusion={conclusion} hasTick={measured.some(hasBoth)} />
+      <Conclusion conclusion={conclusion} hasTick={measured.some(isAvailableAndConsistent)} />
       {/*
        * Hide this text from screen readers, which already get it as part of the cell's accessible
        * name.
@@ -198,6 +204,6 @@ function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: Tu
  */
 export function QuorumGridTab() {
   const text = usePanelChunk(loadGridText);
-  const tunable = useTuner()?.tunable;
+  const tunable = useModeSettingsEditor()?.tunable;
   return text && tunable && <Grid text={text} tunable={tunable} />;
 }

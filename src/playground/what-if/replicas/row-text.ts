@@ -12,7 +12,7 @@ import { availabilityText } from '../../../ui/wording/figures.ts';
  * Describes a replica layout's availability as the dashboard measures it, and names the side of the
  * partition if only one side was answered. If the layout has no score, says why.
  */
-export function outcomeOf(
+export function layoutOutcomeText(
   words: Messages,
   text: ReplicasText,
   scenario: Scenario,
@@ -36,7 +36,7 @@ export function outcomeOf(
  * Returns notes on other ways in which this layout's run differs, and which may explain its
  * outcome: an even split, lowered quorums, or another leader.
  */
-export function notesOf(
+export function layoutNotes(
   words: Messages,
   text: ReplicasText,
   { run, scenario }: LayoutOption,

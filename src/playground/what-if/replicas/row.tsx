@@ -4,12 +4,12 @@ import { ToolButton } from '../../../ui/kit/buttons.tsx';
 import { useShell } from '../../../ui/kit/context.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
 import type { LayoutRow } from '../../../worker/run/layout-rows.ts';
-import { notesOf, outcomeOf } from './row-text.ts';
+import { layoutNotes, layoutOutcomeText } from './row-text.ts';
 import type { ReplicasText } from './text/en.ts';
 import { useAdoptLayout } from './use-layouts.ts';
 import type { LayoutOption } from './use-layouts.ts';
 import { availabilityText } from '../../../ui/wording/figures.ts';
-import { missText } from '../../../ui/wording/miss-text.ts';
+import { missedTargetText } from '../../../ui/wording/miss-text.ts';
 
 /**
  * Draws a dot for each replica, a cross for a replica that is down, and a line between the sides of
@@ -45,7 +45,7 @@ export function LayoutRowView(props: {
     app.actions.openPanel(null);
     app.actions.compare([{ run, savedTunableSettings: app.store.getState().savedTunableSettings }]);
   };
-  const notes = notesOf(words, text, option, row, ownLeader);
+  const notes = layoutNotes(words, text, option, row, ownLeader);
   return (
     <li className="layout-row" data-cities={layout.map.hasRacks || undefined}>
       <button
@@ -70,7 +70,7 @@ export function LayoutRowView(props: {
           className="layout-outcome"
           data-kind={!isScored ? 'unscored' : row.availability.answered === 0 ? 'bad' : undefined}
         >
-          {scenario ? row && outcomeOf(words, text, scenario, row) : text.unfit}
+          {scenario ? row && layoutOutcomeText(words, text, scenario, row) : text.unfit}
         </span>{' '}
         {isScored && (
           <span className="layout-anomalies" data-kind={row.anomalies > 0 ? 'bad' : undefined}>
@@ -83,7 +83,9 @@ export function LayoutRowView(props: {
             {text.toDown({ share: availabilityText({ answered: row.down, closed: sent }) })}
           </span>
         )}{' '}
-        {isScored && row.miss && <span className="layout-more">{missText(words, row.miss)}</span>}{' '}
+        {isScored && row.miss && (
+          <span className="layout-more">{missedTargetText(words, row.miss)}</span>
+        )}{' '}
         {notes.length > 0 && <small>{notes.join(' · ')}</small>}
       </button>
       {!isCurrent && scenario && (

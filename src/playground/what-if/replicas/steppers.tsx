@@ -17,7 +17,7 @@ import { useTagBoxes } from '../../../ui/map/components/map-tags.tsx';
 import { stepperTags } from './stepper-tags.ts';
 import type { ReplicasText } from './text/en.ts';
 import { useAdoptLayout } from './use-layouts.ts';
-import { SILENT } from '../../../ui/kit/announced.ts';
+import { NOT_ANNOUNCED } from '../../../ui/kit/announced.ts';
 
 const usePlaces = () => useApp(({ run }) => LAYOUT_MAPS.get(run.scenario))?.places ?? [];
 
@@ -65,7 +65,7 @@ function Stepper({
       onPointerDown={(event) => event.stopPropagation()}
     >
       {step(-1, text.remove({ place }), '−')}
-      <output {...SILENT} aria-label={place}>
+      <output {...NOT_ANNOUNCED} aria-label={place}>
         {counts[index]}
       </output>
       {step(1, text.add({ place }), '+')}
@@ -95,7 +95,7 @@ function OnMap({ text, onPlaced }: { text: ReplicasText; onPlaced: (fits: boolea
   );
 }
 
-export function Steppers({ text }: { readonly text: ReplicasText }) {
+export function ReplicaCountSteppers({ text }: { readonly text: ReplicasText }) {
   const { screen, words } = useShell();
   const places = usePlaces();
   const isCompact = useBreakpoint('compact');

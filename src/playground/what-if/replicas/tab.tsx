@@ -7,7 +7,7 @@ import { ModeToggle } from '../../../ui/mode/mode.tsx';
 import { ReplayProgress } from '../replay-progress.tsx';
 import { useReplays } from '../use-replays.ts';
 import { LayoutRowView } from './row.tsx';
-import { Steppers } from './steppers.tsx';
+import { ReplicaCountSteppers } from './steppers.tsx';
 import { loadReplicasText } from './text/load.ts';
 import { useLayoutOptions } from './use-layouts.ts';
 import { useBreakpoint } from '../../../ui/kit/use-breakpoint.ts';
@@ -92,7 +92,7 @@ export function ReplicasTab() {
       {window?.kind === 'fault' && <Headline />}
       {/* On a phone, put the introduction after the rows, so that all five results are in view. */}
       {isCompact && lead}
-      <Steppers text={text} />
+      <ReplicaCountSteppers text={text} />
       <div className="panel-buttons">
         {(['operate', 'editor'] as const).filter(hasPanel).map((page) => (
           <QuietButton key={page} onClick={() => actions.openPanel(page)}>

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
 import { layoutChanges, offeredLayouts } from '../../../app/run/layouts.ts';
-import { tuned } from '../../../app/run/tuning.ts';
+import { applySettingChanges } from '../../../app/run/tuning.ts';
 import {
   resolveScenario,
   layoutName,
-  layoutValue,
+  layoutSettingValue,
   replicaLayoutOf,
   replicasSettingOf,
 } from '../../../engine/internal.ts';
@@ -29,9 +29,9 @@ export function useLayoutOptions(): readonly LayoutOption[] {
     const current = replicaLayoutOf(shown);
     if (!current.ok) return [];
     return offeredLayouts(current.value).map((layout) => {
-      const isCurrent = layoutValue(layout) === layoutValue(current.value);
+      const isCurrent = layoutSettingValue(layout) === layoutSettingValue(current.value);
       const changes = isCurrent ? [] : layoutChanges(shown, layout);
-      const { run } = tuned({ run: shown, savedTunableSettings: [] }, changes);
+      const { run } = applySettingChanges({ run: shown, savedTunableSettings: [] }, changes);
       const resolved = resolveScenario(run);
       const scenario = resolved.ok ? resolved.value : null;
       return { layout, name: layoutName(layout), isCurrent, run, scenario };

@@ -8,7 +8,7 @@ import './at-work.css';
  * Appends a sentence to the caption that says what a safeguard has just done. Clicking the sentence
  * opens the Safeguards tab.
  */
-export function SafeguardAtWork() {
+export function SafeguardActivityNote() {
   const { app, words } = useShell();
   const text = useLazy(loadSafeguards);
   const sentence = useApp(

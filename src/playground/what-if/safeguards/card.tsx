@@ -6,8 +6,8 @@ import { SAFEGUARD_NAMES } from '../../../ui/text/safeguard-names.ts';
 import { LinkButton } from '../../../ui/kit/buttons.tsx';
 import { useShell } from '../../../ui/kit/context.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
-import { rowText } from './sentences.ts';
-import { provided } from '../../../ui/kit/registry.ts';
+import { safeguardResultText } from './sentences.ts';
+import { findFeatureService } from '../../../ui/kit/registry.ts';
 import type { SafeguardMessages } from './text/en.ts';
 
 export function SafeguardCard(props: {
@@ -23,11 +23,11 @@ export function SafeguardCard(props: {
   const { text, scope, row } = props;
   const { id, isOn, upstream } = props.safeguard;
   const shell = useShell();
-  const openAnswer = provided('openSafeguardAnswer');
+  const openAnswer = findFeatureService('openSafeguardAnswer');
   const { store, actions } = shell.app;
   const nameId = useId();
   const matters = row !== undefined && row.harms.length > 0;
-  const [result, note] = row ? rowText(shell.words, text, row, isOn) : ['…', ''];
+  const [result, note] = row ? safeguardResultText(shell.words, text, row, isOn) : ['…', ''];
   const toggle = (): void => {
     const changes = safeguardChanges(store.getState().run, scope, id, !isOn);
     if (changes) actions.changeSettings(changes);

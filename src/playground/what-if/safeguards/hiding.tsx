@@ -1,4 +1,4 @@
-import { safeguardsHiding } from '../../../app/run/bugs.ts';
+import { safeguardsHidingBug } from '../../../app/run/bugs.ts';
 import type { InjectedBugName } from '../../../app/run/bugs.ts';
 import { QuietButton } from '../../../ui/kit/buttons.tsx';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
@@ -10,11 +10,11 @@ import { loadSafeguards } from './text/load.ts';
  * Lists the safeguards that would mask the effect of an injected bug, with a button that switches
  * them off.
  */
-export function HidingSafeguards({ bug }: { readonly bug: InjectedBugName }) {
+export function MaskingSafeguardsNote({ bug }: { readonly bug: InjectedBugName }) {
   const { app, words } = useShell();
   const text = useLazy(loadSafeguards);
   const scenario = useApp((state) => state.scenario);
-  const hiding = safeguardsHiding(bug, scenario);
+  const hiding = safeguardsHidingBug(bug, scenario);
   if (!text || hiding.length === 0) return null;
   const names = safeguardNames(
     words,

@@ -1,16 +1,16 @@
 import { LinkButton } from '../../../ui/kit/buttons.tsx';
 import { useShell } from '../../../ui/kit/context.ts';
-import { provided } from '../../../ui/kit/registry.ts';
+import { findFeatureService } from '../../../ui/kit/registry.ts';
 import type { SafeguardMessages } from './text/en.ts';
 
 /**
  * Shows links to example runs about the Raft rules that cannot be switched off in the Safeguards
  * tab.
  */
-export function RaftRuns({ text }: { readonly text: SafeguardMessages }) {
+export function RaftRuleLinks({ text }: { readonly text: SafeguardMessages }) {
   const shell = useShell();
   const { actions } = shell.mainApp ?? shell.app;
-  const openAnswer = provided('openSafeguardAnswer');
+  const openAnswer = findFeatureService('openSafeguardAnswer');
   if (!openAnswer) return null;
   return (
     <p className="safeguards-runs">

@@ -1,11 +1,15 @@
 /** Puts a safeguard's measured outcomes into words. */
-import { excessOf } from '../../../engine/internal.ts';
+import { excessHarmOf } from '../../../engine/internal.ts';
 import type { SafeguardHarm, SafeguardOutcome, SafeguardRow } from '../../../engine/internal.ts';
 import type { Messages } from '../../../ui/text/en.ts';
 import { safeguardNames } from '../../../ui/wording/safeguards.ts';
 import type { SafeguardMessages } from './text/en.ts';
 
-export function nowText(words: Messages, text: SafeguardMessages, now: SafeguardOutcome): string {
+export function currentOutcomeText(
+  words: Messages,
+  text: SafeguardMessages,
+  now: SafeguardOutcome,
+): string {
   const count = now.staleRead + now.lostWrite + now.otherAnomaly;
   const parts = [
     now.requests === 0 ? text.noRequests : text.answered(now),
@@ -21,7 +25,7 @@ const MAX_LISTED_HARMS = 2;
  * Describes the outcome of the run without a safeguard (`result`). The `note` gives the outcome
  * with the safeguard for comparison, unless that is evident from the run on screen.
  */
-export function rowText(
+export function safeguardResultText(
   words: Messages,
   text: SafeguardMessages,
   row: SafeguardRow,
@@ -32,7 +36,7 @@ export function rowText(
   const describe = (listed: readonly SafeguardHarm[], measured: SafeguardOutcome): string =>
     listed
       .map((harm) => {
-        if (harm === 'behind') return text.behind({ time: excessOf(harm, row) });
+        if (harm === 'behind') return text.behind({ time: excessHarmOf(harm, row) });
         if (harm === 'unanswered') return text.answered(measured);
         return (harm === 'newLeaders' ? text[harm] : words.outcomes.count[harm])({
           count: measured[harm],

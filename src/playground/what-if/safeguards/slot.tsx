@@ -3,7 +3,7 @@ import { isPlayground } from '../../../app/state/destinations.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { lazyComponent } from '../../../ui/kit/slot.tsx';
 
-const AtWork = lazyComponent(async () => (await import('./at-work.tsx')).SafeguardAtWork);
+const AtWork = lazyComponent(async () => (await import('./at-work.tsx')).SafeguardActivityNote);
 
 /**
  * The apps whose user has opened the Safeguards tab. Captions mention safeguards only in these

@@ -3,16 +3,16 @@
  * outcome would be without it.
  */
 import { useEffect, useMemo, useState } from 'react';
-import { safeguardsOfRun, worstFirst } from '../../../engine/internal.ts';
-import { currentMode, isVoted, mainServiceOf } from '../../../app/run/main-service.ts';
+import { safeguardsOfRun, compareByHarmPrevented } from '../../../engine/internal.ts';
+import { currentMode, isConsensusMode, mainServiceOf } from '../../../app/run/main-service.ts';
 import { SAFEGUARD_NAMES } from '../../../ui/text/safeguard-names.ts';
 import { useApp, useMessages, useShell } from '../../../ui/kit/context.ts';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
 import { ReplayProgress } from '../replay-progress.tsx';
 import { useReplays } from '../use-replays.ts';
 import { SafeguardCard } from './card.tsx';
-import { RaftRuns } from './raft-runs.tsx';
-import { nowText } from './sentences.ts';
+import { RaftRuleLinks } from './raft-runs.tsx';
+import { currentOutcomeText } from './sentences.ts';
 import { loadSafeguards } from './text/load.ts';
 import { hasSeenSafeguards } from './slot.tsx';
 import './safeguards.css';
@@ -38,24 +38,26 @@ export function SafeguardsTab() {
   const [order, setOrder] = useState<readonly unknown[]>([store.getState().summary.safeguard?.id]);
   const [isHeld, setHeld] = useState(false);
   const hold = (): void => setHeld(true);
-  const mattered = measured.filter(({ harms }) => harms.length > 0).toSorted(worstFirst);
+  const mattered = measured
+    .filter(({ harms }) => harms.length > 0)
+    .toSorted(compareByHarmPrevented);
   const [worst] = mattered;
   const leastFirst = mattered.map(({ id }) => id).toReversed();
   if (worst && status.progress === 1 && !isHeld && leastFirst.join() !== order.join())
     setOrder(leastFirst);
-  const isRaft = useApp((state) => isVoted(currentMode(state)));
+  const isRaft = useApp((state) => isConsensusMode(currentMode(state)));
 
   if (!text) return null;
   return (
     <>
       <p className="safeguards-now">
-        {measured[0] ? nowText(words, text, measured[0].now) : '…'}{' '}
+        {measured[0] ? currentOutcomeText(words, text, measured[0].now) : '…'}{' '}
         <span>
           {worst && status.progress === 1 && text.mostHarm({ name: SAFEGUARD_NAMES[worst.id] })}
         </span>
       </p>
       <ReplayProgress {...status} />
-      {isRaft && <RaftRuns text={text} />}
+      {isRaft && <RaftRuleLinks text={text} />}
       <ul
         className="safeguards"
         onPointerOver={hold}

@@ -29,7 +29,7 @@ export const failingStepOf = ({ cause: { failing }, trace }: FailingRun): number
  * Returns how long the message that triggered a step was in flight, or null if the step was not
  * triggered by a delayed message.
  */
-export const delayOf = ({ at, trigger }: CauseStep): Micros | null =>
+export const triggerMessageDelay = ({ at, trigger }: CauseStep): Micros | null =>
   trigger.kind === 'message' && at - trigger.message.sentAt >= DELAY_THRESHOLD
     ? at - trigger.message.sentAt
     : null;
@@ -38,14 +38,14 @@ export const delayOf = ({ at, trigger }: CauseStep): Micros | null =>
  * Returns the messages of a step that were never received. A message that was sent just before the
  * run's `end` is not included, because it may still be in flight.
  */
-export const lostIn = ({ sent }: CauseStep, end: Micros): CauseMessage[] =>
+export const lostMessagesOfStep = ({ sent }: CauseStep, end: Micros): CauseMessage[] =>
   sent.filter(({ receivedBy, sentAt }) => receivedBy === null && end - sentAt >= DELAY_THRESHOLD);
 
 /**
  * Returns the steps that led to the failure, together with the crashes, restarts, pauses and
  * resumes, in time order.
  */
-export function rowsOf({ run, cause: { steps }, at: end }: FailingRun): Row[] {
+export function failureTimelineRows({ run, cause: { steps }, at: end }: FailingRun): Row[] {
   const { hosts } = run.scenario as Scenario;
   const stops = run.interventions.flatMap((fault): Row[] => {
     const kind = STOPS.find((stop) => stop === fault.kind);
@@ -82,7 +82,10 @@ function brief(value: unknown): string {
 }
 
 /** Returns a message's fields other than its kind, abbreviated so that they fit on one line. */
-export function fieldsOf({ json, kind }: Pick<CauseMessage, 'json' | 'kind'>): string[] {
+export function abbreviateMessageFields({
+  json,
+  kind,
+}: Pick<CauseMessage, 'json' | 'kind'>): string[] {
   const message: unknown = JSON.parse(json);
   if (typeof message !== 'object' || message === null || Array.isArray(message))
     return message === kind ? [] : [brief(message)];
@@ -97,7 +100,11 @@ export function fieldsOf({ json, kind }: Pick<CauseMessage, 'json' | 'kind'>): s
  * if the user has edited only above the line or only below it. Returns undefined if the line cannot
  * be found.
  */
-export function lineNow(line: number, tested: string, source: string): number | undefined {
+export function lineInEditedSource(
+  line: number,
+  tested: string,
+  source: string,
+): number | undefined {
   const before = tested.split('\n');
   const after = source.split('\n');
   return [line, line + after.length - before.length].find(

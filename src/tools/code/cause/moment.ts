@@ -4,13 +4,13 @@
  */
 import type { Micros, Scenario, Diagram, DiagramMessage } from '../../../engine/internal.ts';
 import type { CauseStep, FailingRun } from '../../model.ts';
-import { lostIn } from './layout.ts';
+import { lostMessagesOfStep } from './layout.ts';
 
 /** How much time the diagram shows before the step. */
 const BEFORE: Micros = 320_000;
 /** How much time the diagram shows after the step, which is enough for its messages to arrive. */
 const AFTER: Micros = 80_000;
-export const SPAN = BEFORE + AFTER;
+export const STEP_DIAGRAM_SPAN = BEFORE + AFTER;
 
 const hostsOf = ({ run }: FailingRun): string[] =>
   (run.scenario as Scenario).hosts.map(({ id }) => id);
@@ -19,7 +19,7 @@ const hostsOf = ({ run }: FailingRun): string[] =>
  * Returns, for each replica, its steps and crash times up to `step`, and whether the replica is
  * down at that point.
  */
-export const replicasAt = (failing: FailingRun, step: CauseStep) =>
+export const replicaStatesAtStep = (failing: FailingRun, step: CauseStep) =>
   hostsOf(failing).map((host, replica) => {
     const steps = failing.trace.filter((other) => other.replica === replica && other.id <= step.id);
     const crashes = failing.run.interventions.flatMap((intervention) =>
@@ -35,11 +35,11 @@ export const replicasAt = (failing: FailingRun, step: CauseStep) =>
  * Builds the space-time diagram around `step`, with one lane for each replica. The messages that
  * the step receives and sends get the kind `write`, so that the diagram highlights them.
  */
-export function lanesAt(failing: FailingRun, step: CauseStep): Diagram {
+export function diagramAroundStep(failing: FailingRun, step: CauseStep): Diagram {
   const { trace } = failing;
   const from = Math.max(0, step.at - BEFORE);
   const until = Math.min(step.at + AFTER, failing.at);
-  const lanes = replicasAt(failing, step).map(({ host, steps, crashes }) => {
+  const lanes = replicaStatesAtStep(failing, step).map(({ host, steps, crashes }) => {
     const states = [
       ...steps.map(({ at, declared }) => ({ at, role: declared?.role ?? ('replica' as const) })),
       ...crashes.map((at) => ({ at, role: 'down' as const })),
@@ -55,7 +55,7 @@ export function lanesAt(failing: FailingRun, step: CauseStep): Diagram {
     .flatMap((sender) =>
       sender.sent.map((message) => ({
         message,
-        isLost: lostIn(sender, failing.at).includes(message),
+        isLost: lostMessagesOfStep(sender, failing.at).includes(message),
       })),
     )
     .map(

@@ -5,26 +5,26 @@
 import { useRef } from 'react';
 import type { Scenario } from '../../../engine/internal.ts';
 import { loadFaultMessages } from '../../../ui/faults/text/load.ts';
-import { fineMoment } from '../../../ui/text/format.ts';
+import { simTimeToMillis } from '../../../ui/text/format.ts';
 import { LinkButton, QuietButton, ToolButton } from '../../../ui/kit/buttons.tsx';
 import { useMessages } from '../../../ui/kit/context.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
 import { useLazy } from '../../../ui/kit/lazy.ts';
 import { loadMechanismMessages } from '../../../ui/mechanism/text/load.ts';
-import { faultEvents, requestEvents } from '../counterexample-text.ts';
+import { describeFaults, describeRequests } from '../counterexample-text.ts';
 import { EventList } from '../event-list.tsx';
 import type { TextProps } from '../text/load.ts';
 import { useWorkbench } from '../use-workbench.ts';
 import { failingRunOf } from '../workbench.ts';
 import { failingStepOf } from './layout.ts';
-import { Lanes, Logs } from './pictures.tsx';
+import { StepDiagram, ReplicaLogsAtStep } from './pictures.tsx';
 import { failureSentences, stepDetails, stepTitle } from './sentences.ts';
-import type { Telling } from './sentences.ts';
-import { Step } from './step.tsx';
+import type { FailureTextContext } from './sentences.ts';
+import { StepDetailsView } from './step.tsx';
 import './cause.css';
 
 interface Props {
-  readonly telling: Telling;
+  readonly telling: FailureTextContext;
 }
 
 function Stepper({ telling: { text, words, failing } }: Props) {
@@ -53,7 +53,7 @@ function Stepper({ telling: { text, words, failing } }: Props) {
       {button(text.cause.next, stepId! + 1)}
       <p>
         {text.cause.place({ count: stepId! + 1, total: trace.length })},{' '}
-        {fineMoment(trace[stepId!]!.at)}{' '}
+        {simTimeToMillis(trace[stepId!]!.at)}{' '}
         {cause.failing.includes(stepId!) && <strong>{text.cause.failing} </strong>}
         {stepId !== failingStepOf(failing) && (
           <LinkButton onClick={toFailing}>{text.cause.toFailing}</LinkButton>
@@ -82,7 +82,7 @@ function KeySteps({ telling, onPick }: Props & { readonly onPick: () => void }) 
             aria-current={step.id === stepId && 'step'}
             onClick={() => pick(step.id)}
           >
-            <time>{fineMoment(step.at)}</time>{' '}
+            <time>{simTimeToMillis(step.at)}</time>{' '}
             <span>
               <b>{stepTitle(telling, step).text}</b>{' '}
               {stepDetails(telling, step).map(
@@ -101,7 +101,7 @@ function KeySteps({ telling, onPick }: Props & { readonly onPick: () => void }) 
   );
 }
 
-export function CausePanel({
+export function FailureDebuggerPanel({
   text,
   onGoToLine,
 }: TextProps & { readonly onGoToLine: (line: number) => void }) {
@@ -124,13 +124,13 @@ export function CausePanel({
     noun: undefined,
   };
   const events = [
-    ...faultEvents(text, words, failing, faultText),
-    ...requestEvents(text, words, run, requests),
+    ...describeFaults(text, words, failing, faultText),
+    ...describeRequests(text, words, run, requests),
   ];
   return (
     <>
       {labels && step.declared && (
-        <Logs
+        <ReplicaLogsAtStep
           text={text}
           labels={labels}
           failing={failing}
@@ -149,16 +149,16 @@ export function CausePanel({
             failureSentences(telling, failure).map((sentence) => <p key={sentence}>{sentence}</p>)}
           {failure?.operation && (
             <EventList
-              events={requestEvents(text, words, run, [...failure.others, failure.operation])}
+              events={describeRequests(text, words, run, [...failure.others, failure.operation])}
               wrong={failure.operation}
             />
           )}
         </div>
         <div ref={current} className="cause-current">
           {failing.trace.some(({ sent }) => sent.length > 0) && (
-            <Lanes failing={failing} step={step} />
+            <StepDiagram failing={failing} step={step} />
           )}
-          <Step telling={telling} step={step} onGoToLine={onGoToLine} />
+          <StepDetailsView telling={telling} step={step} onGoToLine={onGoToLine} />
         </div>
         <h3>{text.cause.keySteps}</h3>
         <KeySteps

@@ -5,18 +5,18 @@
 import type { CSSProperties } from 'react';
 import type { CauseStep, FailingRun } from '../../model.ts';
 import { shortPlaceName } from '../../../ui/text/names.ts';
-import { CellKey, termLook } from '../../../ui/log-grid/cell.tsx';
+import { LogLegendEntry, appearanceForTerm } from '../../../ui/log-grid/cell.tsx';
 import { LogGrid } from '../../../ui/log-grid/log-grid.tsx';
-import type { Labels } from '../../../ui/mechanism/labels.ts';
+import type { MechanismTextContext } from '../../../ui/mechanism/labels.ts';
 import { SpaceTimeDiagram } from '../../../ui/diagram/diagram.tsx';
-import { useDiagramWords } from '../../../ui/diagram/use-diagram.ts';
+import { useDiagramLabelContext } from '../../../ui/diagram/use-diagram.ts';
 import type { TextProps } from '../text/load.ts';
-import { SPAN, lanesAt, replicasAt } from './moment.ts';
+import { STEP_DIAGRAM_SPAN, diagramAroundStep, replicaStatesAtStep } from './moment.ts';
 import '../../../ui/mechanism/mechanism.css';
 import '../../../ui/mechanism/log/terms.css';
 
 interface Props {
-  readonly labels: Labels;
+  readonly labels: MechanismTextContext;
   readonly failing: FailingRun;
   readonly step: CauseStep;
 }
@@ -28,7 +28,7 @@ const COLUMNS_MAX = 6;
  * entries around `faultIndex`, the index at which a property was violated. Without that index, it
  * shows the entries around the commit index of the step's replica.
  */
-export function Logs({
+export function ReplicaLogsAtStep({
   text,
   labels,
   failing,
@@ -36,7 +36,7 @@ export function Logs({
   faultIndex,
 }: Props & TextProps & { readonly faultIndex: number | undefined }) {
   const { terms, writes, log } = labels.text;
-  const replicas = replicasAt(failing, step);
+  const replicas = replicaStatesAtStep(failing, step);
   const nameOf = (replica: number) => shortPlaceName(labels.words, replicas[replica]!.host);
   const longest = failing.trace.reduce(
     (most, { declared }) => Math.max(most, declared?.log.length ?? 0),
@@ -75,7 +75,7 @@ export function Logs({
         const isCommitted = index <= commitIndex;
         return (
           entry && {
-            ...termLook(entry.term, isCommitted ? 'confirmed' : 'waiting'),
+            ...appearanceForTerm(entry.term, isCommitted ? 'confirmed' : 'waiting'),
             name: `${writes.term(entry.term)}, ${isCommitted ? terms.committed : terms.uncommitted}`,
           }
         );
@@ -98,24 +98,24 @@ export function Logs({
       />
       {length > 0 && (
         <small>
-          <CellKey shape="confirmed">{terms.committed}</CellKey>{' '}
-          <CellKey shape="waiting">{terms.uncommitted}</CellKey>
+          <LogLegendEntry shape="confirmed">{terms.committed}</LogLegendEntry>{' '}
+          <LogLegendEntry shape="waiting">{terms.uncommitted}</LogLegendEntry>
         </small>
       )}
     </div>
   );
 }
 
-export function Lanes({ failing, step }: Omit<Props, 'labels'>) {
-  const context = useDiagramWords();
-  const diagram = lanesAt(failing, step);
+export function StepDiagram({ failing, step }: Omit<Props, 'labels'>) {
+  const context = useDiagramLabelContext();
+  const diagram = diagramAroundStep(failing, step);
   return (
     <div className="cause-lanes" style={{ '--rows': diagram.lanes.length } as CSSProperties}>
       {context && (
         <SpaceTimeDiagram
           context={context}
           runs={[{ diagram }]}
-          span={SPAN}
+          span={STEP_DIAGRAM_SPAN}
           direction="right"
           hasLegend={false}
         />

@@ -6,14 +6,19 @@ import { timeLimitsOf } from '../../model.ts';
 import type { OperationRecord, Scenario } from '../../../engine/internal.ts';
 import type { CauseMessage, CauseStep, Counterexample, FailingRun } from '../../model.ts';
 import type { Messages } from '../../../ui/text/en.ts';
-import { duration, list, moment } from '../../../ui/text/format.ts';
+import { duration, list, formatSimTime } from '../../../ui/text/format.ts';
 import { placeName } from '../../../ui/text/names.ts';
-import { answerText, askText, clientName, violationText } from '../counterexample-text.ts';
+import {
+  requestOutcomeText,
+  requestOperationText,
+  clientName,
+  raftViolationText,
+} from '../counterexample-text.ts';
 import type { CodeMessages } from '../text/en.ts';
-import { delayOf, fieldsOf, lostIn } from './layout.ts';
+import { triggerMessageDelay, abbreviateMessageFields, lostMessagesOfStep } from './layout.ts';
 
 /** The text catalogues and the failing run, which every function in this file needs. */
-export interface Telling {
+export interface FailureTextContext {
   readonly text: CodeMessages;
   readonly words: Messages;
   readonly failing: FailingRun;
@@ -22,13 +27,13 @@ export interface Telling {
 /**
  * A sentence about a step. `line` is the number of the related line in the code that was tested.
  */
-export interface Sentence {
+export interface StepSentence {
   readonly text: string;
   readonly line?: number | undefined;
   readonly kind?: 'change' | 'fault' | 'state';
 }
 
-export function replicaName({ words, failing }: Telling, replica: number): string {
+export function replicaName({ words, failing }: FailureTextContext, replica: number): string {
   const hosts = Object.values((failing.run.scenario as Scenario).services).flatMap(
     (service) => service.hosts,
   );
@@ -36,13 +41,15 @@ export function replicaName({ words, failing }: Telling, replica: number): strin
 }
 
 const messageText = (message: CauseMessage): string =>
-  `${message.kind} (${fieldsOf(message).join(', ')})`.trimStart();
+  `${message.kind} (${abbreviateMessageFields(message).join(', ')})`.trimStart();
 
-const requestOf = ({ failing }: Telling, id: number) =>
+const requestOf = ({ failing }: FailureTextContext, id: number) =>
   failing.requests.find((request) => request.id === id)!;
 
-const askedText = ({ text, words, failing }: Telling, request: OperationRecord): string =>
-  `${clientName(words, failing.run, request)}, ${askText(text, request)}`;
+const askedText = (
+  { text, words, failing }: FailureTextContext,
+  request: OperationRecord,
+): string => `${clientName(words, failing.run, request)}, ${requestOperationText(text, request)}`;
 
 /**
  * Rewrites a serialised Set of simple values, `{"new Set":[1,2]}`, in the readable form `Set
@@ -62,9 +69,9 @@ function stateText({ cause }: CodeMessages, { declared, timers }: CauseStep): st
 }
 
 export function stepTitle(
-  telling: Telling,
+  telling: FailureTextContext,
   { replica, trigger, handlerLine }: CauseStep,
-): Sentence {
+): StepSentence {
   const { cause } = telling.text;
   const event =
     trigger.kind === 'message'
@@ -77,10 +84,10 @@ export function stepTitle(
   return { text: `${replicaName(telling, replica)} ${event}`, line: handlerLine };
 }
 
-export function stepDetails(telling: Telling, step: CauseStep): Sentence[] {
+export function stepDetails(telling: FailureTextContext, step: CauseStep): StepSentence[] {
   const { text, failing } = telling;
   const { cause } = text;
-  const delay = delayOf(step);
+  const delay = triggerMessageDelay(step);
   const sends = step.sent
     .filter(({ json }, at) => step.sent.findIndex((other) => other.json === json) === at)
     .map((message) => {
@@ -90,7 +97,7 @@ export function stepDetails(telling: Telling, step: CauseStep): Sentence[] {
             all.flatMap(({ json, to }) => (json === message.json ? replicaName(telling, to) : [])),
           ),
         ].join(', ');
-      const placeNames = receivers(lostIn(step, failing.at));
+      const placeNames = receivers(lostMessagesOfStep(step, failing.at));
       const sent = `${cause.sends({ receiver: receivers(step.sent) })} ${messageText(message)}`;
       return {
         text: placeNames ? `${sent}; ${cause.lost({ placeNames })}` : sent,
@@ -101,7 +108,7 @@ export function stepDetails(telling: Telling, step: CauseStep): Sentence[] {
   const answers = step.answered
     .map((id) => requestOf(telling, id))
     .map((request) => ({
-      text: `${cause.answers} ${askedText(telling, request)}${request.outcome ? `: ${answerText(text, request)}` : ''}`,
+      text: `${cause.answers} ${askedText(telling, request)}${request.outcome ? `: ${requestOutcomeText(text, request)}` : ''}`,
       line: answerLine,
     }));
   const { trigger } = step;
@@ -116,7 +123,7 @@ export function stepDetails(telling: Telling, step: CauseStep): Sentence[] {
     ...(delay === null
       ? []
       : [{ text: cause.late({ time: duration(delay) }), kind: 'fault' as const }]),
-    ...step.changes.map(({ field, before = cause.none, after = cause.none }): Sentence => ({
+    ...step.changes.map(({ field, before = cause.none, after = cause.none }): StepSentence => ({
       text: `${field}: ${formatSets(before)} → ${formatSets(after)}`,
       kind: 'change',
     })),
@@ -133,7 +140,7 @@ export function stepDetails(telling: Telling, step: CauseStep): Sentence[] {
  * connected, and what each of them was still waiting for at the end.
  */
 function calmSentences(
-  telling: Telling,
+  telling: FailureTextContext,
   { from, members, change }: NonNullable<Counterexample['calm']>,
 ): string[] {
   const { text, words, failing } = telling;
@@ -155,7 +162,7 @@ function calmSentences(
     return `${replicaName(telling, member)}${awaited} (${stateText(text, last)})`;
   });
   const period = [
-    calm.connected({ time: moment(from), placeNames: names(members) }),
+    calm.connected({ time: formatSimTime(from), placeNames: names(members) }),
     ...(others.length > 0 ? [calm.cutOff({ placeNames: names(others) })] : []),
     calm[change ? 'noAnswer' : 'noLeader']({ time: duration(failing.at - from) }),
   ];
@@ -167,15 +174,15 @@ function calmSentences(
  * none.
  */
 export function failureSentences(
-  telling: Telling,
+  telling: FailureTextContext,
   { kind, raft, calm, operation }: Counterexample,
 ): string[] {
   const { text, failing } = telling;
-  if (raft) return [violationText(text, raft, (replica) => replicaName(telling, replica))];
+  if (raft) return [raftViolationText(text, raft, (replica) => replicaName(telling, replica))];
   if (calm) return calmSentences(telling, calm);
   const { grace } = timeLimitsOf(failing.run.scenario as Scenario);
   if (kind === 'no-leader')
-    return [text.cause.noLeader({ time: moment(failing.at), duration: duration(grace) })];
+    return [text.cause.noLeader({ time: formatSimTime(failing.at), duration: duration(grace) })];
   const asked = failing.trace.find(
     ({ trigger }) => trigger.kind === 'request' && trigger.operation === operation?.id,
   );

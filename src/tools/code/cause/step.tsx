@@ -1,9 +1,9 @@
 import type { CauseStep } from '../../model.ts';
 import { LinkButton } from '../../../ui/kit/buttons.tsx';
 import { useWorkbench } from '../use-workbench.ts';
-import { lineNow } from './layout.ts';
+import { lineInEditedSource } from './layout.ts';
 import { stepDetails, stepTitle } from './sentences.ts';
-import type { Telling } from './sentences.ts';
+import type { FailureTextContext } from './sentences.ts';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
 
 /** Reformats JSON with spaces between its parts, so that long lines can wrap. */
@@ -14,8 +14,8 @@ const spaced = (json: string): string =>
  * Shows what one step of a failing run received, changed and sent, with links to the lines of code
  * that did so.
  */
-export function Step(props: {
-  readonly telling: Telling;
+export function StepDetailsView(props: {
+  readonly telling: FailureTextContext;
   readonly step: CauseStep;
   readonly onGoToLine: (line: number) => void;
 }) {
@@ -28,7 +28,7 @@ export function Step(props: {
     ...step.sent,
   ];
   const linkTo = (tested: number | undefined) => {
-    const line = tested && lineNow(tested, testedSource, source);
+    const line = tested && lineInEditedSource(tested, testedSource, source);
     return (
       line && <LinkButton onClick={() => props.onGoToLine(line)}>{cause.line({ line })}</LinkButton>
     );

@@ -1,23 +1,23 @@
 import { snippetCompletion } from '@codemirror/autocomplete';
 import type { Completion, CompletionSource } from '@codemirror/autocomplete';
 import { completionPath } from '@codemirror/lang-javascript';
-import { isExported, membersOf } from '../interface.ts';
-import type { Owner } from '../interface.ts';
+import { requiresExport, protocolApiMembers } from '../interface.ts';
+import type { ProtocolApiObject } from '../interface.ts';
 import type { CodeMessages } from '../text/en.ts';
 
 /**
  * The variable names for which members are suggested. The editor has no type information, so it
  * recognises an object by its conventional name.
  */
-const OWNERS: readonly Owner[] = ['node', 'request', 'version', 'list'];
+const OWNERS: readonly ProtocolApiObject[] = ['node', 'request', 'version', 'list'];
 
 /**
  * Returns a CodeMirror completion source for the protocol API. It suggests an object's members
  * after a dot, and handler declarations at the start of a line.
  */
-export function completeInterface({ members }: CodeMessages): CompletionSource {
-  const optionsOf = (owner: Owner): Completion[] =>
-    membersOf(owner, members).map(({ name, parameters, description }) => ({
+export function protocolApiCompletions({ members }: CodeMessages): CompletionSource {
+  const optionsOf = (owner: ProtocolApiObject): Completion[] =>
+    protocolApiMembers(owner, members).map(({ name, parameters, description }) => ({
       label: name,
       detail: parameters,
       info: description.replaceAll('`', ''),
@@ -33,10 +33,10 @@ export function completeInterface({ members }: CodeMessages): CompletionSource {
     if (!/^(export )?(function )?$/.test(before) || line.to > context.pos) return null;
     const options = optionsOf('handlers').map((option) => {
       const keywords = [
-        before === '' && isExported(option.label) ? 'export ' : '',
+        before === '' && requiresExport(option.label) ? 'export ' : '',
         before.endsWith('function ') ? '' : 'function ',
       ].join('');
-      const body = isExported(option.label)
+      const body = requiresExport(option.label)
         ? 'return { role, term, votedFor, log, commitIndex };'
         : '';
       return snippetCompletion(

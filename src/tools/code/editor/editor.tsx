@@ -19,9 +19,9 @@ import {
 import { useEffect, useEffectEvent, useImperativeHandle, useRef } from 'react';
 import type { Ref } from 'react';
 import type { TextProps } from '../text/load.ts';
-import { completeInterface } from './completion.ts';
-import { INPUT_HANDLERS } from './input.ts';
-import { THEME } from './theme.ts';
+import { protocolApiCompletions } from './completion.ts';
+import { EDITOR_INPUT_HANDLERS } from './input.ts';
+import { EDITOR_THEME } from './theme.ts';
 
 export interface EditorHandle {
   readonly goToLine: (line: number) => void;
@@ -30,7 +30,7 @@ export interface EditorHandle {
 /**
  * An error or a warning about the code. It is marked in the editor only if it has a line number.
  */
-export interface Remark {
+export interface CodeDiagnostic {
   readonly severity: 'error' | 'warning';
   readonly line: number | undefined;
   readonly message: string;
@@ -39,7 +39,7 @@ export interface Remark {
 interface Props extends TextProps {
   readonly ref: Ref<EditorHandle>;
   readonly source: string;
-  readonly remarks: readonly Remark[];
+  readonly remarks: readonly CodeDiagnostic[];
   readonly onChange: (source: string) => void;
   readonly onRun: () => void;
 }
@@ -54,8 +54,8 @@ const EXTENSIONS = [
   bracketMatching(),
   closeBrackets(),
   typescriptLanguage,
-  THEME,
-  INPUT_HANDLERS,
+  EDITOR_THEME,
+  EDITOR_INPUT_HANDLERS,
   // Wrap long lines, so that code from somebody else cannot hide anything beyond the right edge.
   EditorView.lineWrapping,
   keymap.of([
@@ -73,7 +73,7 @@ const lineOf = ({ state: { doc } }: EditorView, line: number) =>
   doc.line(Math.max(1, Math.min(line, doc.lines)));
 
 /** The CodeMirror editor for a protocol's source code. */
-export function Editor({ ref, text, source, remarks, onChange, onRun }: Props) {
+export function ProtocolEditor({ ref, text, source, remarks, onChange, onRun }: Props) {
   const host = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
   const firstSource = useRef(source);
@@ -109,7 +109,10 @@ export function Editor({ ref, text, source, remarks, onChange, onRun }: Props) {
   useEffect(() => {
     const { label, keys, completions } = text.editor;
     const effects = translated.reconfigure([
-      autocompletion({ icons: false, override: [completeInterface(text), localCompletionSource] }),
+      autocompletion({
+        icons: false,
+        override: [protocolApiCompletions(text), localCompletionSource],
+      }),
       EditorView.contentAttributes.of({
         'aria-label': label,
         'aria-description': keys,

@@ -7,7 +7,7 @@ import { EditorView } from '@codemirror/view';
  */
 const ESCAPE_MS = 60_000;
 
-export const INPUT_HANDLERS = Prec.highest(
+export const EDITOR_INPUT_HANDLERS = Prec.highest(
   EditorView.domEventHandlers({
     // Let Tab leave the editor after Escape. CodeMirror has this feature too, but skips it if
     // Escape also closed a completion list or cleared a selection.

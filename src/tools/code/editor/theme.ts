@@ -9,7 +9,7 @@ const tint = (colour: string, percent: number): string =>
  * The editor's colours and fonts. They use the page's CSS variables, so that they follow the light
  * and dark themes.
  */
-export const THEME = [
+export const EDITOR_THEME = [
   EditorView.theme({
     '&': { height: '100%' },
     '&.cm-focused': { outline: 'none' },

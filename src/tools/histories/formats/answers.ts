@@ -4,8 +4,8 @@
  */
 
 import type { RecordedEvent, RecordedModel } from '../../../engine/internal.ts';
-import { RecordError, inputExcerpt } from './problem.ts';
-import type { Warnings } from './warnings.ts';
+import { HistoryFileError, inputExcerpt } from './problem.ts';
+import type { HistoryWarningCollector } from './warnings.ts';
 
 type Steps = readonly (readonly unknown[])[];
 
@@ -14,7 +14,7 @@ const isShortRead = (step: unknown): step is readonly unknown[] =>
   Array.isArray(step) && step.length === 2 && isRead(step[0]);
 
 /** Expands each short read in a transaction, such as Elle's `[:r :x]`, to `[:r :x nil]`. */
-export function withWholeSteps(value: unknown): unknown {
+export function expandShortReads(value: unknown): unknown {
   if (!Array.isArray(value) || !value.some(isShortRead)) return value;
   return value.map((step: unknown) => (isShortRead(step) ? [...step, null] : step));
 }
@@ -34,11 +34,11 @@ const EMPTY: Partial<Record<RecordedModel, readonly [f: string, value: unknown]>
  * Returns the event with its abbreviations expanded. A `nil` result becomes the data model's empty
  * value, and a transaction's short reads get their `nil`.
  */
-export function spelledOut(model: RecordedModel, event: RecordedEvent): RecordedEvent {
+export function expandEventValue(model: RecordedModel, event: RecordedEvent): RecordedEvent {
   const { type, f, value } = event;
   const empty = EMPTY[model];
   if (f !== empty?.[0] || (type !== 'ok' && (f !== 'txn' || type !== 'invoke'))) return event;
-  const whole = f === 'txn' ? withWholeSteps(value ?? empty[1]) : (value ?? empty[1]);
+  const whole = f === 'txn' ? expandShortReads(value ?? empty[1]) : (value ?? empty[1]);
   return whole === value ? event : { ...event, value: whole };
 }
 
@@ -75,10 +75,10 @@ function hasSameSteps(asked: Steps, answered: Steps): boolean {
  * Compares each completion with its invocation: warns if the value differs, and throws if a transaction's steps differ.
  * `events` must already be valid for their data model.
  */
-export function compareAnswers(
+export function checkCompletionValues(
   events: readonly RecordedEvent[],
   lines: readonly number[],
-  warnings: Warnings,
+  warnings: HistoryWarningCollector,
 ): void {
   const open = new Map<number | string, number>();
   events.forEach(({ process, type, f, value }, at) => {
@@ -92,7 +92,7 @@ export function compareAnswers(
     });
     if (f === 'txn' && !hasSameSteps(asked as Steps, value as Steps)) {
       const parameters = { process: inputExcerpt(process), ...both(), since: lines[call]! };
-      throw new RecordError('other-operation', lines[at]!, parameters);
+      throw new HistoryFileError('other-operation', lines[at]!, parameters);
     }
     if ((f === 'acquire' || f === 'release') && (value ?? asked) !== null)
       warnings.add('unread-value', lines[at]!, { f, found: inputExcerpt(value ?? asked) });

@@ -4,7 +4,7 @@
  */
 import type { RecordedEvent } from '../../../engine/internal.ts';
 import { isMap } from './models.ts';
-import { RecordError, inputExcerpt } from './problem.ts';
+import { HistoryFileError, inputExcerpt } from './problem.ts';
 
 function entryOf(item: unknown, at: number): readonly unknown[] {
   if (Array.isArray(item)) return item;
@@ -15,7 +15,7 @@ function entryOf(item: unknown, at: number): readonly unknown[] {
  * Converts a list of balances, of `[account balance]` pairs or of `{id, balance}` objects to a map
  * from account to balance. Returns any other value unchanged.
  */
-export function balancesOf(value: unknown): unknown {
+export function toBalanceMap(value: unknown): unknown {
   if (!Array.isArray(value)) return value;
   const entries = value.map(entryOf);
   const balances = new Map(entries.map(([account, balance]) => [String(account), balance]));
@@ -30,7 +30,7 @@ const isAnswer = ({ type, f }: RecordedEvent): boolean => type === 'ok' && f ===
  * Returns the events with the balances of each read converted to a map. If balances are listed by
  * position, it throws for a transfer whose account is outside the list.
  */
-export function withNamedBalances(
+export function withBalanceMaps(
   events: readonly RecordedEvent[],
   lines: readonly number[],
 ): RecordedEvent[] {
@@ -40,13 +40,13 @@ export function withNamedBalances(
       accounts = Math.max(accounts, value.length);
   return events.map((event, at) => {
     const { type, f, value } = event;
-    if (isAnswer(event)) return { ...event, value: balancesOf(value) };
+    if (isAnswer(event)) return { ...event, value: toBalanceMap(value) };
     if (accounts === 0 || type !== 'invoke' || f !== 'transfer' || !isMap(value)) return event;
     const stray = [value['from'], value['to']].find(
       (account) => !(Number(account) >= 0 && Number(account) < accounts),
     );
     if (stray === undefined) return event;
-    throw new RecordError('no-account', lines[at]!, {
+    throw new HistoryFileError('no-account', lines[at]!, {
       account: inputExcerpt(stray),
       last: accounts - 1,
     });

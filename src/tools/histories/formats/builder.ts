@@ -15,41 +15,60 @@
  */
 import { isTransactional } from '../../../engine/internal.ts';
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../../engine/internal.ts';
-import { compareAnswers, spelledOut, withWholeSteps } from './answers.ts';
-import { balancesOf, withNamedBalances } from './balances.ts';
-import { disorderOf, joinedLogs, ordersBy, separateClients } from './event-order.ts';
-import type { SeparateClients } from './event-order.ts';
-import { outsideWritesOf, showsEarlierWrites, withEarliestInvocations } from './excerpt.ts';
-import { isIndependent, withSplitKeys } from './independent-keys.ts';
-import { initialCandidates, likeliestOf } from './initial.ts';
-import type { InitialCandidates } from './initial.ts';
-import { RECORD_LIMITS } from './limits.ts';
-import { exactEvents, withLookalikesApart } from './lookalikes.ts';
+import { checkCompletionValues, expandEventValue, expandShortReads } from './answers.ts';
+import { toBalanceMap, withBalanceMaps } from './balances.ts';
 import {
-  asRegister,
+  findOrderConflict,
+  splitConcatenatedLogs,
+  eventOrdersByStamp,
+  separateClients,
+} from './event-order.ts';
+import type { SeparateClients } from './event-order.ts';
+import {
+  synthesizeOutsideWrites,
+  impliesEarlierWrites,
+  withEarliestInvocations,
+} from './excerpt.ts';
+import { hasIndependentKeys, withSplitKeys } from './independent-keys.ts';
+import { inferInitialCandidates, likeliestInitialState } from './initial.ts';
+import type { InitialValueCandidates } from './initial.ts';
+import { RECORD_LIMITS } from './limits.ts';
+import { eventsInExactForm, disambiguateEdnValues } from './lookalikes.ts';
+import {
+  convertToRegisterEvents,
   asTransaction,
   hasRenamedTransactions,
   inferModel,
-  isUnchecked,
-  misfit,
-  misfitFirst,
-  MODELS,
-  OPERATIONS,
+  isUncheckedModel,
+  findModelMismatch,
+  findInitialStateMismatch,
+  DATA_MODELS,
+  OPERATIONS_BY_MODEL,
 } from './models.ts';
 import { isTransaction } from '../../../formats/history/transaction-steps.ts';
 import type { HistoryFormat } from './models.ts';
 import { keysReportedNotFound } from './not-found.ts';
-import { gapAmong, withProcessesApart } from './omissions.ts';
-import { RecordError, inputExcerpt } from './problem.ts';
-import { checked, completesNothing, ordered, subjectOf } from './raw-event.ts';
+import { findGapLine, renameProcessesAfterGaps } from './omissions.ts';
+import { HistoryFileError, inputExcerpt } from './problem.ts';
+import {
+  validateRawEvent,
+  unmatchedCompletionError,
+  withSortedKeys,
+  describeEventOperation,
+} from './raw-event.ts';
 import type { RawEvent } from './raw-event.ts';
-import { inRecordedOrder, indexOf, isNemesis, momentOf } from './recorded-order.ts';
+import {
+  sortIntoRecordedOrder,
+  eventIndexField,
+  isNemesisEvent,
+  eventSortTime,
+} from './recorded-order.ts';
 import type { FileEvent, RecordedOrder } from './recorded-order.ts';
-import { isIndefinite, isNotFoundError } from './status.ts';
-import { Nemesis, stampOf } from './timing.ts';
-import type { FileStamp, FileTiming } from './timing.ts';
-import { Warnings, warning } from './warnings.ts';
-import type { RecordWarning } from './warnings.ts';
+import { isIndefiniteError, isNotFoundError } from './status.ts';
+import { NemesisFaultTracker, extractEventStamp } from './timing.ts';
+import type { FileEventStamp, FileTiming } from './timing.ts';
+import { HistoryWarningCollector, createHistoryWarning } from './warnings.ts';
+import type { HistoryWarning } from './warnings.ts';
 
 export interface HistoryMetadata {
   readonly id: string;
@@ -64,7 +83,7 @@ export interface HistoryMetadata {
 export interface BuiltHistory {
   readonly history: RecordedHistory;
   /** Candidates for the initial state, overall or per key. Empty if the file declares the initial state. */
-  readonly initialCandidates: readonly InitialCandidates[];
+  readonly initialCandidates: readonly InitialValueCandidates[];
   /** The data models (register, set, …) that the history's operations fit. Empty if a model was specified. */
   readonly compatibleModels: readonly RecordedModel[];
   readonly declaresModel: boolean;
@@ -106,9 +125,9 @@ export interface BuiltHistory {
      * they interleave.
      */
     readonly logs?: readonly (readonly number[])[] | undefined;
-    readonly warning: RecordWarning;
+    readonly warning: HistoryWarning;
   };
-  readonly warnings: readonly RecordWarning[];
+  readonly warnings: readonly HistoryWarning[];
 }
 
 interface PendingInvocation {
@@ -120,7 +139,7 @@ interface PendingInvocation {
 interface EventOrigin {
   readonly number: number;
   readonly index: number | null;
-  readonly stamp: FileStamp;
+  readonly stamp: FileEventStamp;
   readonly moment: number | null;
   readonly exactValue: unknown;
 }
@@ -137,7 +156,7 @@ const REASONS = new Set(['error', 'exception']);
 type HistoryExtent = 'whole' | 'either' | 'part';
 
 export class HistoryBuilder {
-  readonly warnings = new Warnings();
+  readonly warnings = new HistoryWarningCollector();
   /**
    * The events in the file's order. Invocations and completions are paired only after all events
    * have been added and sorted.
@@ -147,7 +166,7 @@ export class HistoryBuilder {
   lineNumbers: number[] = [];
   private origins: (EventOrigin | null)[] = [];
   private clientEventCount = 0;
-  private readonly nemesis = new Nemesis();
+  private readonly nemesis = new NemesisFaultTracker();
   private readonly pendingByProcess = new Map<number | string, PendingInvocation>();
   /** Maps each process whose last operation has an unknown outcome (`info`) to that event's line number. */
   private readonly crashLineByProcess = new Map<number | string, number>();
@@ -155,10 +174,10 @@ export class HistoryBuilder {
   private notFoundIndexes = new Set<number>();
   private timeoutIndexes: number[] = [];
   /** The error to throw if an `invoke` event appears in a history that began with a completed transaction. */
-  private lateInvokeError: RecordError | null = null;
+  private lateInvokeError: HistoryFileError | null = null;
   private readonly invokers = new Set<number | string>();
   /** The error to throw if a process completes several operations, and no invocation ever follows. */
-  private noInvocationError: RecordError | null = null;
+  private noInvocationError: HistoryFileError | null = null;
   extent: HistoryExtent;
   private readonly processes = new Set<number | string>();
   /**
@@ -184,9 +203,9 @@ export class HistoryBuilder {
 
   add(raw: RawEvent, line: number): void {
     // Nemesis events are faults, not client operations.
-    const isFault = isNemesis(raw);
+    const isFault = isNemesisEvent(raw);
     if ((isFault ? this.nemesisCount : this.clientEventCount) === RECORD_LIMITS.events) {
-      throw new RecordError('too-many', line, { limit: RECORD_LIMITS.events });
+      throw new HistoryFileError('too-many', line, { limit: RECORD_LIMITS.events });
     }
     this.fileEvents.push({ raw, line, number: this.clientEventCount });
     if (isFault) this.nemesisCount++;
@@ -194,20 +213,20 @@ export class HistoryBuilder {
   }
 
   private pair({ raw, line, number }: FileEvent): void {
-    if (isNemesis(raw)) return this.nemesis.add(raw);
+    if (isNemesisEvent(raw)) return this.nemesis.add(raw);
     // Reject text that was not valid UTF-8. All undecodable characters become U+FFFD, so different
     // values would compare as equal.
     if (JSON.stringify([raw.key, raw.value]).includes('\uFFFD'))
-      throw new RecordError('not-utf-8', line);
+      throw new HistoryFileError('not-utf-8', line);
     const open = this.pendingByProcess.get(raw.process as number | string);
-    const event = checked(raw, line, open?.event.f, this.events.length);
+    const event = validateRawEvent(raw, line, open?.event.f, this.events.length);
     if (raw.key !== undefined && raw.key !== null) this.hasKeys = true;
     if (
       this.events.length === 0 &&
       event.type !== 'invoke' &&
-      isTransaction(withWholeSteps(event.value))
+      isTransaction(expandShortReads(event.value))
     ) {
-      this.lateInvokeError = completesNothing(event, line);
+      this.lateInvokeError = unmatchedCompletionError(event, line);
     }
     if (this.lateInvokeError && event.type === 'invoke') this.turnIntoExcerpt(this.lateInvokeError);
     const isNew = !this.processes.has(event.process);
@@ -219,25 +238,26 @@ export class HistoryBuilder {
       !this.invokers.has(event.process) &&
       this.extent !== 'whole'
     ) {
-      if (!isNew) this.noInvocationError ??= completesNothing(event, line);
+      if (!isNew) this.noInvocationError ??= unmatchedCompletionError(event, line);
       this.earlyInvocations.add(this.events.length);
       this.push({ ...event, type: 'invoke' }, line);
     } else if (event.type === 'invoke') {
-      if (raw.process === undefined) throw new RecordError('missing', line, { field: 'process' });
+      if (raw.process === undefined)
+        throw new HistoryFileError('missing', line, { field: 'process' });
       this.invokers.add(event.process);
       this.addInvocation(event, line, open);
     } else this.addCompletion(event, line, open);
     if (raw.otherFields) this.warnOfOtherFields(raw.otherFields, event, line);
     const isFinal = raw.otherFields?.['final?'] === true;
     const { time = null } = raw.otherFields ?? {};
-    const stamp = stampOf(raw);
+    const stamp = extractEventStamp(raw);
     if (time !== null && stamp.time === null)
       this.warnings.add('unread-field', line, { field: 'time' });
     this.push(isFinal ? { ...event, isFinal } : event, line, {
       number,
-      index: indexOf(raw),
+      index: eventIndexField(raw),
       stamp,
-      moment: momentOf(raw),
+      moment: eventSortTime(raw),
       exactValue: raw.exactValue,
     });
   }
@@ -246,7 +266,7 @@ export class HistoryBuilder {
    * Switches to treating the input as an excerpt, in which the completions so far belong to
    * invocations that were cut off. Throws `error` if the input must be a complete history.
    */
-  private turnIntoExcerpt(error: RecordError): void {
+  private turnIntoExcerpt(error: HistoryFileError): void {
     if (this.extent === 'whole') throw error;
     for (let at = 0; at < this.events.length; at += 2) this.earlyInvocations.add(at);
     this.lateInvokeError = null;
@@ -283,11 +303,13 @@ export class HistoryBuilder {
     const hasGaps = this.hasIndexGaps();
     const isPart = this.extent === 'part' || this.earlyInvocations.size > 0;
     const lacksWrites = (isPart || hasGaps || startsLate) && isTransactional(model);
-    const writes = lacksWrites ? outsideWritesOf(this.events, !isPart && !hasGaps) : [];
+    const writes = lacksWrites ? synthesizeOutsideWrites(this.events, !isPart && !hasGaps) : [];
     if (!isPart && writes.length === 0) return undefined;
     const own = [...this.events.keys()];
     if (own.length + 2 * writes.length > RECORD_LIMITS.events)
-      throw new RecordError('too-many', this.lineNumbers.at(-1)!, { limit: RECORD_LIMITS.events });
+      throw new HistoryFileError('too-many', this.lineNumbers.at(-1)!, {
+        limit: RECORD_LIMITS.events,
+      });
     for (const { event, reader } of writes) {
       this.push({ ...event, type: 'invoke' }, this.lineNumbers[reader]!);
       this.push(event, this.lineNumbers[reader]!);
@@ -309,15 +331,15 @@ export class HistoryBuilder {
   private otherOrders({ hasTies }: RecordedOrder): BuiltHistory['disorder'] {
     if (hasTies && !this.lateInvokeError) {
       const moments = this.origins.map((origin) => origin?.moment ?? null);
-      const orders = ordersBy(this.events, moments);
-      return { orders, clients: undefined, warning: warning('tied-times') };
+      const orders = eventOrdersByStamp(this.events, moments);
+      return { orders, clients: undefined, warning: createHistoryWarning('tied-times') };
     }
     const times = () => this.origins.map((origin) => origin?.stamp.time ?? null);
     const indexes = this.origins.map((origin) => origin?.index ?? null);
-    const found = this.lateInvokeError ? null : disorderOf(this.events, times(), indexes);
+    const found = this.lateInvokeError ? null : findOrderConflict(this.events, times(), indexes);
     if (!found) return undefined;
     const { field, at, isSlight, orders } = found;
-    const notice = warning('out-of-order', { field }, this.lineNumbers[at]);
+    const notice = createHistoryWarning('out-of-order', { field }, this.lineNumbers[at]);
     const clients = () => separateClients(this.events, times());
     if (isSlight) return { orders, clients: clients(), warning: notice };
     const [concurrent, strict] = orders;
@@ -325,7 +347,7 @@ export class HistoryBuilder {
     const others = [[...this.events.keys()], strict].map((positions) =>
       positions.map((i) => moved.get(i)!),
     );
-    const logs = times().includes(null) ? joinedLogs(this.events, indexes) : undefined;
+    const logs = times().includes(null) ? splitConcatenatedLogs(this.events, indexes) : undefined;
     this.reorder(concurrent);
     this.warnings.all.push(notice);
     return {
@@ -353,7 +375,7 @@ export class HistoryBuilder {
       type === 'fail' &&
       f !== 'read' &&
       f !== 'get' &&
-      isIndefinite(others['error'] ?? others['exception'])
+      isIndefiniteError(others['error'] ?? others['exception'])
     )
       this.timeoutIndexes.push(this.events.length);
     for (const [field, value] of Object.entries(others)) {
@@ -371,7 +393,7 @@ export class HistoryBuilder {
     const since = open?.line ?? this.crashLineByProcess.get(event.process);
     if (since !== undefined) {
       const process = inputExcerpt(event.process);
-      throw new RecordError(open ? 'busy' : 'gone', line, { process, since });
+      throw new HistoryFileError(open ? 'busy' : 'gone', line, { process, since });
     }
     this.pendingByProcess.set(event.process, { event, line });
   }
@@ -381,14 +403,14 @@ export class HistoryBuilder {
     line: number,
     open: PendingInvocation | undefined,
   ): void {
-    if (!open) throw completesNothing(event, line);
+    if (!open) throw unmatchedCompletionError(event, line);
     if (open.event.f !== event.f || open.event.key !== event.key) {
       const parameters = {
         process: inputExcerpt(event.process),
-        asked: subjectOf(open.event),
-        answered: subjectOf(event),
+        asked: describeEventOperation(open.event),
+        answered: describeEventOperation(event),
       };
-      throw new RecordError('other-operation', line, { ...parameters, since: open.line });
+      throw new HistoryFileError('other-operation', line, { ...parameters, since: open.line });
     }
     this.pendingByProcess.delete(event.process);
     if (event.type === 'info') this.crashLineByProcess.set(event.process, line);
@@ -398,71 +420,80 @@ export class HistoryBuilder {
     const { id, model: named, init, declaresModel } = metadata;
     const { omissionLines } = this;
     const written = this.fileEvents.splice(0);
-    const gap = gapAmong(written, omissionLines);
+    const gap = findGapLine(written, omissionLines);
     if (omissionLines.length > 0) {
       this.extent = 'part';
       this.warnings.add('omitted-lines', gap ?? omissionLines[0]!);
     }
-    const order = inRecordedOrder(gap ? withProcessesApart(written, omissionLines) : written);
+    const order = sortIntoRecordedOrder(
+      gap ? renameProcessesAfterGaps(written, omissionLines) : written,
+    );
     for (const event of order.events) this.pair(event);
     if (this.noInvocationError && this.invokers.size === 0) throw this.noInvocationError;
-    if (this.events.length === 0 && !declaresModel) throw new RecordError('no-history', line);
-    const isKeyed = metadata.independent ?? (!this.hasKeys && isIndependent(this.events));
+    if (this.events.length === 0 && !declaresModel) throw new HistoryFileError('no-history', line);
+    const isKeyed = metadata.independent ?? (!this.hasKeys && hasIndependentKeys(this.events));
     const split = (events: RecordedEvent[]) =>
       isKeyed ? withSplitKeys(events, this.lineNumbers) : events;
-    const exact = exactEvents(this.events, this.origins);
+    const exact = eventsInExactForm(this.events, this.origins);
     this.events = split(this.events);
     if (hasRenamedTransactions(this.events)) this.events = this.events.map(asTransaction);
-    const register = asRegister(this.events, named);
+    const register = convertToRegisterEvents(this.events, named);
     this.events = register?.events ?? this.events;
     const model = named ?? register?.model ?? inferModel(this.events, origin);
-    if (exact) this.events = withLookalikesApart(model, this.events, split(exact));
+    if (exact) this.events = disambiguateEdnValues(model, this.events, split(exact));
     const isUntimed = this.lateInvokeError !== null;
     if (this.lateInvokeError && !isTransactional(model)) throw this.lateInvokeError;
     if (isUntimed) this.warnings.add('no-invocations', null);
     // A first index above 1 suggests an excerpt (1 does not, because some tools count from 1). But
     // if the initial state is given, the history is taken to start here.
-    const firstIndex = (order.events[0] && indexOf(order.events[0].raw)) ?? 0;
+    const firstIndex = (order.events[0] && eventIndexField(order.events[0].raw)) ?? 0;
     const startsLate = firstIndex > 1 && init === undefined;
     let excerpt = this.completeExcerpt(startsLate, model);
     const disorder = this.otherOrders(order);
-    if (model === 'bank') this.events = withNamedBalances(this.events, this.lineNumbers);
-    const events = this.events.map((event) => spelledOut(model, event));
+    if (model === 'bank') this.events = withBalanceMaps(this.events, this.lineNumbers);
+    const events = this.events.map((event) => expandEventValue(model, event));
     events.forEach((event, at) => this.check(model, event, at));
-    compareAnswers(events, this.lineNumbers, this.warnings);
-    if (!excerpt && startsLate && showsEarlierWrites(model, events)) {
+    checkCompletionValues(events, this.lineNumbers, this.warnings);
+    if (!excerpt && startsLate && impliesEarlierWrites(model, events)) {
       excerpt = { outsideWrites: 0 };
       this.warnings.add('late-index', null, { n: String(firstIndex) });
     }
     // For a register, `init: null` is a real initial value. For other models, it means "no initial value given".
-    const hasInit = init !== undefined && (init !== null || misfitFirst(model, null) === null);
+    const hasInit =
+      init !== undefined && (init !== null || findInitialStateMismatch(model, null) === null);
     const absent = keysReportedNotFound(
       events,
       this.notFoundIndexes,
       this.lineNumbers,
       this.warnings,
     );
-    const possible = hasInit ? [] : initialCandidates(model, events, absent, named !== undefined);
+    const possible = hasInit
+      ? []
+      : inferInitialCandidates(model, events, absent, named !== undefined);
     if (possible.some(({ values }) => values.length === 0)) {
-      throw new RecordError('no-beginning', line, { model });
+      throw new HistoryFileError('no-beginning', line, { model });
     }
     const first = hasInit
-      ? ordered(model === 'bank' ? balancesOf(init) : init)
-      : likeliestOf(possible);
-    const expected = misfitFirst(model, first);
+      ? withSortedKeys(model === 'bank' ? toBalanceMap(init) : init)
+      : likeliestInitialState(possible);
+    const expected = findInitialStateMismatch(model, first);
     if (model === 'bank' && first === null) this.warnings.add('unknown-balances', null);
     else if (expected) {
-      throw new RecordError('unsuited', line, { f: 'init', expected, found: inputExcerpt(first) });
+      throw new HistoryFileError('unsuited', line, {
+        f: 'init',
+        expected,
+        found: inputExcerpt(first),
+      });
     }
     const stamps = this.origins.map((origin) => origin?.stamp ?? null);
     const isFit = (candidate: RecordedModel): boolean =>
-      !isUnchecked(candidate) &&
+      !isUncheckedModel(candidate) &&
       (!isUntimed || isTransactional(candidate)) &&
-      events.every((event) => misfit(candidate, event) === null);
+      events.every((event) => findModelMismatch(candidate, event) === null);
     return {
       history: { id, model, init: first, events, ...(isUntimed && { isUntimed }) },
       initialCandidates: possible,
-      compatibleModels: named ? [] : MODELS.filter(isFit),
+      compatibleModels: named ? [] : DATA_MODELS.filter(isFit),
       declaresModel,
       timeoutIndexes: this.timeoutIndexes,
       ...(excerpt && { excerpt: gap ? { ...excerpt, hasGap: true } : excerpt }),
@@ -480,18 +511,18 @@ export class HistoryBuilder {
   }
 
   private check(model: RecordedModel, event: RecordedEvent, at: number): void {
-    const found = misfit(model, event);
+    const found = findModelMismatch(model, event);
     if (found === null) return;
     const { f, value } = event;
     if (found.expected === null) {
-      const known = Object.keys(OPERATIONS[model]).join(', ');
-      throw new RecordError('unknown-operation', this.lineNumbers[at]!, {
+      const known = Object.keys(OPERATIONS_BY_MODEL[model]).join(', ');
+      throw new HistoryFileError('unknown-operation', this.lineNumbers[at]!, {
         f: inputExcerpt(f),
         model,
         known,
       });
     }
     const parameters = { f, expected: found.expected, found: inputExcerpt(value) };
-    throw new RecordError('unsuited', this.lineNumbers[at]!, parameters);
+    throw new HistoryFileError('unsuited', this.lineNumbers[at]!, parameters);
   }
 }

@@ -3,7 +3,7 @@
  * pass.
  */
 
-import { byKey, judgeConvergence } from '../../../engine/internal.ts';
+import { groupByKey, judgeConvergence } from '../../../engine/internal.ts';
 import type {
   ConvergenceJudgement,
   Judgement,
@@ -13,12 +13,12 @@ import type {
   Verdict,
 } from '../../../engine/internal.ts';
 import type { Explanation } from '../../../formats/history/explain.ts';
-import type { InitialCandidates } from './initial.ts';
+import type { InitialValueCandidates } from './initial.ts';
 import { isTransaction } from '../../../formats/history/transaction-steps.ts';
-import { misfit } from './models.ts';
+import { findModelMismatch } from './models.ts';
 import { inputExcerpt } from './problem.ts';
-import { warning, Warnings } from './warnings.ts';
-import type { RecordWarning, RecordWarningKind } from './warnings.ts';
+import { createHistoryWarning, HistoryWarningCollector } from './warnings.ts';
+import type { HistoryWarning, HistoryWarningKind } from './warnings.ts';
 
 /**
  * Returns true if any operation returned a result. Under `cas-strict`, a failed compare-and-set
@@ -45,12 +45,12 @@ const isAddition = ({ f, value }: RecordedEvent): boolean =>
  * If the history has a violation, returns a warning for each value that was rejected as an initial
  * value, since that rejection may be the cause.
  */
-export function initialWarnings(
-  candidates: readonly InitialCandidates[],
+export function initialValueWarnings(
+  candidates: readonly InitialValueCandidates[],
   verdict: Verdict,
-): readonly RecordWarning[] {
+): readonly HistoryWarning[] {
   if (verdict !== 'violated') return [];
-  const warnings = new Warnings();
+  const warnings = new HistoryWarningCollector();
   for (const { key, value } of candidates.flatMap(({ rejectedValues = [] }) => rejectedValues)) {
     const what = inputExcerpt(key === null ? value : { [key]: value });
     warnings.add('initial-rejected', null, { what });
@@ -67,33 +67,35 @@ export function timeoutWarnings(
   timeouts: readonly number[],
   lines: readonly number[] | null,
   explanation: Explanation | null,
-): readonly RecordWarning[] {
+): readonly HistoryWarning[] {
   const isRefused = explanation?.flaw === 'refused';
   const event = timeouts.find(
     (end) => !isRefused || explanation.operations.some(({ at }) => !at || at.end === end),
   );
-  return event === undefined ? [] : [warning('timeout-as-fail', {}, lines?.[event] ?? null)];
+  return event === undefined
+    ? []
+    : [createHistoryWarning('timeout-as-fail', {}, lines?.[event] ?? null)];
 }
 
 /** Returns warnings if the history has too few results or reads for its verdict to mean much. */
-export function answerWarnings(
+export function missingReadWarnings(
   history: RecordedHistory,
   judgement: Judgement | ConvergenceJudgement,
-): readonly RecordWarning[] {
+): readonly HistoryWarning[] {
   if ('divergence' in judgement && judgement.verdict === 'unknown') {
     const { why, behind, unchecked: n } = judgement;
     if (why === 'behind' && behind.length > 0)
-      return [warning('behind', { processes: inputExcerpt(behind.join(', ')) })];
-    return why === 'unsettled' && n > 0 ? [warning('unchecked', { n })] : [];
+      return [createHistoryWarning('behind', { processes: inputExcerpt(behind.join(', ')) })];
+    return why === 'unsettled' && n > 0 ? [createHistoryWarning('unchecked', { n })] : [];
   }
   if (judgement.verdict !== 'ok') return [];
-  if (!hasResults(history)) return [warning('no-answers')];
+  if (!hasResults(history)) return [createHistoryWarning('no-answers')];
   const sees = (event: RecordedEvent): boolean =>
     event.type === 'ok' && (isRead(event) || event.f === 'cas' || event.f === 'update');
-  if (history.model === 'set' && [...byKey(history.events).values()].some(isNeverRead))
-    return [warning('set-never-read')];
+  if (history.model === 'set' && [...groupByKey(history.events).values()].some(isNeverRead))
+    return [createHistoryWarning('set-never-read')];
   const needsRead = history.events.some((event) => isRead(event) || isAddition(event));
-  return needsRead && !history.events.some(sees) ? [warning('no-reads')] : [];
+  return needsRead && !history.events.some(sees) ? [createHistoryWarning('no-reads')] : [];
 }
 
 /**
@@ -112,7 +114,7 @@ function isNeverRead(events: readonly RecordedEvent[]): boolean {
  * For each kind of warning, whether its cause could hide a violation. A history with such a warning
  * never passes.
  */
-const MAY_HIDE_VIOLATION: Readonly<Record<RecordWarningKind, boolean | 'unless-declared'>> = {
+const MAY_HIDE_VIOLATION: Readonly<Record<HistoryWarningKind, boolean | 'unless-declared'>> = {
   'unread-field': true,
   'unread-value': true,
   'other-value': true,
@@ -147,7 +149,7 @@ const MAY_HIDE_VIOLATION: Readonly<Record<RecordWarningKind, boolean | 'unless-d
   'timeout-as-fail': false,
 };
 
-export const mayHideViolation = ({ kind }: RecordWarning, declaresModel: boolean): boolean =>
+export const mayHideViolation = ({ kind }: HistoryWarning, declaresModel: boolean): boolean =>
   MAY_HIDE_VIOLATION[kind] === 'unless-declared' ? !declaresModel : MAY_HIDE_VIOLATION[kind];
 
 const WEAKER: Partial<Record<RecordedModel, RecordedModel>> = {
@@ -156,8 +158,9 @@ const WEAKER: Partial<Record<RecordedModel, RecordedModel>> = {
 };
 
 /** Returns `eventual-set` or `eventual-counter` if the history satisfies that weaker model, else null. */
-export function convergentModel(history: RecordedHistory): RecordedModel | null {
+export function satisfiedEventualModelOf(history: RecordedHistory): RecordedModel | null {
   const model = WEAKER[history.model];
-  if (!model || history.events.some((event) => misfit(model, event) !== null)) return null;
+  if (!model || history.events.some((event) => findModelMismatch(model, event) !== null))
+    return null;
   return judgeConvergence({ ...history, model }).verdict === 'ok' ? model : null;
 }

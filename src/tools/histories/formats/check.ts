@@ -10,15 +10,15 @@
  */
 
 import {
-  firstWhere,
+  binarySearchFirst,
   isTransactional,
   judgeLinearizable,
-  judgeRecorded,
+  judgeRecordedWeakModel,
   judgeRecordedDomain,
   judgeTransactions,
   operationsOf,
   transactionsOf,
-  marksOf,
+  markAnomalies,
   needsRealTime,
 } from '../../../engine/internal.ts';
 import type {
@@ -36,37 +36,52 @@ import {
 } from '../../../formats/history/explain.ts';
 import { assumedZeroKeys } from '../../model/textbook/history.ts';
 import { printTextbookHistory } from '../../model/textbook/print.ts';
-import { withFilePlaces } from './file-places.ts';
-import { explanationOf } from './proof.ts';
-import { showsEveryWrite, withShownKeysOnly } from './excerpt.ts';
-import { withFailedWrite } from './failed-writes.ts';
-import { hasGuessedOperations, needsGuessedStart } from './guesses.ts';
-import { judgementOf, withBestInitialState } from './judge.ts';
-import type { AnyJudgement, RecordOptions } from './judge.ts';
+import { withFilePositions } from './file-places.ts';
+import { explainHistoryViolation } from './proof.ts';
+import { explainsAllReadValues, withExplainedKeysOnly } from './excerpt.ts';
+import { traceToFailedWrite } from './failed-writes.ts';
+import { hasGuessedOperations, dependsOnGuessedInitialState } from './guesses.ts';
+import { runCheckerForModel, withBestInitialState } from './judge.ts';
+import type { AnyJudgement, HistoryCheckOptions } from './judge.ts';
 import { TRANSACTION_LEVELS } from './judged.ts';
-import type { FirstBreach, JudgedRecord, TransactionLevel, WeakerModel } from './judged.ts';
-import { isUnchecked } from './models.ts';
+import type {
+  FirstInvariantViolation,
+  JudgedRecord,
+  TransactionLevel,
+  WeakerModel,
+} from './judged.ts';
+import { isUncheckedModel } from './models.ts';
 import { withLiteralNil } from './nil-reads.ts';
-import { RecordError } from './problem.ts';
-import { broken, byEachLog, inOtherOrders } from './record.ts';
-import type { ReadRecord } from './record.ts';
+import { HistoryFileError } from './problem.ts';
+import { toBrokenRecord, historiesPerLog, alternativeOrderings } from './record.ts';
+import type { ParsedHistoryRecord } from './record.ts';
 import {
-  answerWarnings,
-  convergentModel,
-  initialWarnings,
+  missingReadWarnings,
+  satisfiedEventualModelOf,
+  initialValueWarnings,
   hasResults,
   mayHideViolation,
   timeoutWarnings,
 } from './caveats.ts';
-import { judgeByLadder } from './textbook.ts';
-import { unreadFieldOf, warning, withoutIgnored } from './warnings.ts';
+import { judgeTextbookHistory } from './textbook.ts';
+import {
+  unreadFieldOfWarning,
+  createHistoryWarning,
+  withoutIgnoredFieldWarnings,
+} from './warnings.ts';
 
 export type { JudgedRecord };
 
 /** Checks one history from a file, and returns its verdict with the explanation and warnings. */
-export function judgeRecord(read: ReadRecord, options: RecordOptions = {}): JudgedRecord {
+export function judgeRecord(
+  read: ParsedHistoryRecord,
+  options: HistoryCheckOptions = {},
+): JudgedRecord {
   if (read.kind !== 'history') return judgeAsRead(read, options);
-  const record = { ...read, warnings: withoutIgnored(read.warnings, options.ignoredFields) };
+  const record = {
+    ...read,
+    warnings: withoutIgnoredFieldWarnings(read.warnings, options.ignoredFields),
+  };
   const found = judgeAsRead(record, options);
   if (found.kind !== 'history') return found;
   const judged =
@@ -74,7 +89,7 @@ export function judgeRecord(read: ReadRecord, options: RecordOptions = {}): Judg
   const violationEvent = record.eventNumbers[judged.judgement.firstBad ?? -1] ?? null;
   return {
     ...judged,
-    explanation: judged.explanation && withFilePlaces(judged.explanation, record),
+    explanation: judged.explanation && withFilePositions(judged.explanation, record),
     ...(violationEvent !== null && { violationEvent }),
     ...(record.sortedBy && { sortedBy: record.sortedBy }),
     ...(record.duplicates && { duplicates: record.duplicates }),
@@ -95,7 +110,7 @@ export function judgeRecord(read: ReadRecord, options: RecordOptions = {}): Judg
 function downgradeDoubtfulPass(
   record: HistoryRecord,
   passed: JudgedHistory,
-  options: RecordOptions,
+  options: HistoryCheckOptions,
 ): JudgedHistory {
   const { counts: _, ...judged } = passed;
   const undecided: JudgedHistory = {
@@ -109,13 +124,13 @@ function downgradeDoubtfulPass(
     return {
       ...undecided,
       unknownBecause: 'nil-reads',
-      warnings: [...judged.warnings, warning('nil-reads', models)],
+      warnings: [...judged.warnings, createHistoryWarning('nil-reads', models)],
       ...(!options.weakerModel && {
         judgement: { ...undecided.judgement, model: literal.model },
       }),
     };
   }
-  const isGuessed = needsGuessedStart(record, judged.init, (init) => {
+  const isGuessed = dependsOnGuessedInitialState(record, judged.init, (init) => {
     const history = { ...(literal ?? record.history), init };
     return bareVerdict({ ...record, history, initialCandidates: [] }, options) === 'ok';
   });
@@ -124,24 +139,24 @@ function downgradeDoubtfulPass(
   );
   if (!isGuessed && !isExcused) return passed;
   const unreadFields = [
-    ...new Set(judged.warnings.flatMap((caveat) => unreadFieldOf(caveat) ?? [])),
+    ...new Set(judged.warnings.flatMap((caveat) => unreadFieldOfWarning(caveat) ?? [])),
   ];
   return { ...undecided, unknownBecause: isGuessed ? 'initial' : 'caveat', unreadFields };
 }
 
-function judgeAsRead(record: ReadRecord, options: RecordOptions): JudgedRecord {
+function judgeAsRead(record: ParsedHistoryRecord, options: HistoryCheckOptions): JudgedRecord {
   if (record.kind === 'broken') return record;
   const model = record.kind === 'history' ? record.history.model : null;
   if (options.requestedModels && !(model && isTransactional(model)))
-    return broken(
-      new RecordError('not-transactional', record.line, { model: model ?? 'sessions' }),
+    return toBrokenRecord(
+      new HistoryFileError('not-transactional', record.line, { model: model ?? 'sessions' }),
       record.id,
     );
   if (record.kind === 'transactions') return judgeSessions(record);
-  if (isUnchecked(record.history.model)) return uncheckedRecord(record);
+  if (isUncheckedModel(record.history.model)) return uncheckedRecord(record);
   const { weakerModel } = options;
   if (record.textbook && (weakerModel || !record.textbook.isTimed))
-    return judgeByLadder(record, record.textbook, weakerModel);
+    return judgeTextbookHistory(record, record.textbook, weakerModel);
   const found = weakerModel
     ? judgeWeaker(record, weakerModel, options)
     : judgeHistory(record, options);
@@ -184,7 +199,10 @@ function judgeAsRead(record: ReadRecord, options: RecordOptions): JudgedRecord {
 
 function withCounts(record: HistoryRecord, judged: JudgedHistory): JudgedRecord {
   if (record.excerpt) return judged;
-  const { counts } = marksOf({ ...(withLiteralNil(record) ?? record.history), init: judged.init });
+  const { counts } = markAnomalies({
+    ...(withLiteralNil(record) ?? record.history),
+    init: judged.init,
+  });
   return Object.keys(counts).length > 0 ? { ...judged, counts } : judged;
 }
 
@@ -195,18 +213,18 @@ function withCounts(record: HistoryRecord, judged: JudgedHistory): JudgedRecord 
 function violationOnShownKey(
   record: HistoryRecord,
   { judgement: { verdict, operations } }: JudgedHistory,
-  options: RecordOptions,
+  options: HistoryCheckOptions,
 ): JudgedRecord | null {
   const { model, events } = record.history;
   if (verdict !== 'violated' || record.excerpt?.hasGap) return null;
-  const shown = withShownKeysOnly(model, events);
-  if (!showsEveryWrite(model, shown)) return null;
+  const shown = withExplainedKeysOnly(model, events);
+  if (!explainsAllReadValues(model, shown)) return null;
   const judged = judgeRecord({ ...record, history: { ...record.history, events: shown } }, options);
   if (judged.kind !== 'history' || judged.judgement.verdict !== 'violated') return null;
   return { ...judged, judgement: { ...judged.judgement, operations } };
 }
 
-const bareVerdict = (record: ReadRecord, options: RecordOptions) =>
+const bareVerdict = (record: ParsedHistoryRecord, options: HistoryCheckOptions) =>
   recordVerdict(judgeAsRead(record, { ...options, explained: false }));
 
 /**
@@ -216,20 +234,23 @@ const bareVerdict = (record: ReadRecord, options: RecordOptions) =>
 function doubtAbout(
   record: HistoryRecord,
   { judgement: { verdict } }: JudgedHistory,
-  options: RecordOptions,
+  options: HistoryCheckOptions,
 ) {
   if (verdict === 'violated' && hasGuessedOperations(record)) return 'guessed';
   const { model, events, isUntimed } = record.history;
   // An excerpt can prove a violation, but never that there is none, so any other verdict on an
   // excerpt is in doubt.
   const isShown =
-    verdict === 'violated' && (isTransactional(model) || showsEveryWrite(model, events));
+    verdict === 'violated' && (isTransactional(model) || explainsAllReadValues(model, events));
   if (record.excerpt && (!isShown || record.excerpt.hasGap)) return 'excerpt';
-  const verdictOf = (other: ReadRecord) => bareVerdict(other, options);
-  const disagrees = (other: ReadRecord): boolean =>
+  const verdictOf = (other: ParsedHistoryRecord) => bareVerdict(other, options);
+  const disagrees = (other: ParsedHistoryRecord): boolean =>
     verdict === 'ok' ? verdictOf(other) !== 'ok' : verdictOf(other) === 'ok';
-  if (verdict !== 'unknown' && inOtherOrders(record).some(disagrees)) return 'out-of-order';
-  if (verdict === 'violated' && byEachLog(record)?.every((log) => verdictOf(log) !== 'violated'))
+  if (verdict !== 'unknown' && alternativeOrderings(record).some(disagrees)) return 'out-of-order';
+  if (
+    verdict === 'violated' &&
+    historiesPerLog(record)?.every((log) => verdictOf(log) !== 'violated')
+  )
     return 'out-of-order';
   if (verdict !== 'ok') return null;
   // If no operation has a result, the file may have been misparsed.
@@ -245,26 +266,27 @@ function doubtAbout(
 const DECISIVE: ReadonlySet<string> = new Set(['total', 'missing', 'counter']);
 const STEPS_TO_LOCATE = 200_000;
 
-function judgeHistory(record: HistoryRecord, options: RecordOptions): JudgedRecord {
+function judgeHistory(record: HistoryRecord, options: HistoryCheckOptions): JudgedRecord {
   const { id, line, eventLines, initialCandidates } = record;
-  const breachesOf = (history: RecordedHistory): readonly FirstBreach[] =>
+  const breachesOf = (history: RecordedHistory): readonly FirstInvariantViolation[] =>
     Object.values(judgeRecordedDomain(history)).flatMap(({ first }) => first ?? []);
   const likely = breachesOf(record.history);
   const isBreached = likely.some(({ kind }) => DECISIVE.has(kind));
   const budget = isBreached ? { maxSteps: STEPS_TO_LOCATE, ...options } : options;
   const history = withBestInitialState(record, budget);
-  const found = judgementOf(history, budget);
+  const found = runCheckerForModel(history, budget);
   const judgement: AnyJudgement = isBreached ? { ...found, verdict: 'violated' } : found;
   const { verdict, firstBad } = judgement;
   const { model, init } = history;
   const lacksTimes = history.isUntimed && options.requestedModels?.some(needsRealTime);
   const undecided = lacksTimes ? 'untimed' : 'why' in judgement ? judgement.why : undefined;
-  const proof = verdict === 'violated' ? explanationOf(history, judgement, options) : null;
+  const proof =
+    verdict === 'violated' ? explainHistoryViolation(history, judgement, options) : null;
   // Do not look for a failed write in a counter's explanation, because a total does not show which
   // additions it includes.
   const explanation =
     proof && !model.endsWith('counter')
-      ? withFailedWrite(proof, operationsOf(history.events), init)
+      ? traceToFailedWrite(proof, operationsOf(history.events), init)
       : proof;
   const isEmpty = EMPTY_AT_FIRST.has(model) || (model === 'bank' && init === null);
   return {
@@ -288,14 +310,14 @@ function judgeHistory(record: HistoryRecord, options: RecordOptions): JudgedReco
         ),
       }),
     violationLine: lineOf(eventLines, firstBad),
-    satisfiedEventualModel: verdict === 'ok' ? null : convergentModel(history),
+    satisfiedEventualModel: verdict === 'ok' ? null : satisfiedEventualModelOf(history),
     warnings: [
       ...record.warnings,
-      ...initialWarnings(initialCandidates, verdict),
+      ...initialValueWarnings(initialCandidates, verdict),
       ...(verdict === 'violated'
         ? timeoutWarnings(record.timeoutIndexes, eventLines, explanation)
         : []),
-      ...answerWarnings(history, judgement),
+      ...missingReadWarnings(history, judgement),
     ],
   };
 }
@@ -318,7 +340,9 @@ function uncheckedRecord({ id, line, history, warnings }: HistoryRecord): Judged
     judgement,
     explanation: null,
     violationLine: null,
-    warnings: isMerging ? warnings : [...warnings, warning('not-registers', { n: operations })],
+    warnings: isMerging
+      ? warnings
+      : [...warnings, createHistoryWarning('not-registers', { n: operations })],
   };
 }
 
@@ -346,7 +370,7 @@ const isolationOf = ({ verdict, anomalies, holds, isUnproven }: IsolationJudgeme
 });
 
 type JudgedHistory = JudgedRecord & { readonly kind: 'history' };
-type HistoryRecord = ReadRecord & { readonly kind: 'history' };
+type HistoryRecord = ParsedHistoryRecord & { readonly kind: 'history' };
 
 const EMPTY_AT_FIRST: ReadonlySet<RecordedModel> = new Set(['rw-register', 'list-append', 'mutex']);
 
@@ -354,7 +378,7 @@ function judgeSessions({
   id,
   line,
   sessions,
-}: ReadRecord & { kind: 'transactions' }): JudgedRecord {
+}: ParsedHistoryRecord & { kind: 'transactions' }): JudgedRecord {
   const transactions = transactionsOf(sessions);
   const judged: Readonly<Record<TransactionLevel, ModelVerdict>> = judgeTransactions(transactions);
   const first = TRANSACTION_LEVELS.find((level) => judged[level].proof !== null);
@@ -379,13 +403,13 @@ function judgeWeaker(
   const history = withBestInitialState(record, options);
   const { events } = history;
   const judge = (until: number): ModelVerdict | null =>
-    judgeRecorded(
+    judgeRecordedWeakModel(
       { ...history, events: events.slice(0, until) },
       model === 'causal' ? 'causal-convergence' : model,
     );
   const found = judge(events.length);
   if (found === null) {
-    return broken(new RecordError('not-causal', line, { model: history.model }), id);
+    return toBrokenRecord(new HistoryFileError('not-causal', line, { model: history.model }), id);
   }
   // If the check ran out of its search budget, try linearizability instead. It can be checked one
   // key at a time, and a linearizable history satisfies every weaker model.
@@ -403,9 +427,9 @@ function judgeWeaker(
     init: history.init,
     judgement: unsearched(model, verdict, operations.length, bad),
     explanation:
-      proof && withFailedWrite(explainCausal(proof, operations), operations, history.init),
+      proof && traceToFailedWrite(explainCausal(proof, operations), operations, history.init),
     violationLine: lineOf(eventLines, bad),
-    warnings: [...warnings, ...initialWarnings(record.initialCandidates, verdict)],
+    warnings: [...warnings, ...initialValueWarnings(record.initialCandidates, verdict)],
   };
 }
 
@@ -414,7 +438,7 @@ const lineOf = (lines: readonly number[] | null, event: number | null): number |
 
 /** Binary-searches the history's prefixes for the first event after which `holds` is false. */
 const firstBad = (events: number, holds: (until: number) => boolean): number =>
-  firstWhere(1, events, (until) => !holds(until)) - 1;
+  binarySearchFirst(1, events, (until) => !holds(until)) - 1;
 
 export function recordVerdict(judged: JudgedRecord): Verdict | 'broken' {
   if (judged.kind === 'broken') return 'broken';

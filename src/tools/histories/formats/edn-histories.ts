@@ -9,14 +9,21 @@
 import { HistoryBuilder } from './builder.ts';
 import type { HistoryMetadata } from './builder.ts';
 import type { RawEvent } from './raw-event.ts';
-import { BareWord, EdnText, ExactForms, ednValue, ednKeyName, rejectSymbols } from './edn.ts';
+import {
+  EdnSymbol,
+  EdnParser,
+  ExactFormParser,
+  parseEdnValue,
+  ednKeyName,
+  rejectSymbols,
+} from './edn.ts';
 import type { Edn } from './edn.ts';
-import { isModel } from './models.ts';
+import { isDataModel } from './models.ts';
 import { isOmissionMark } from './omissions.ts';
-import { RecordError, inputExcerpt } from './problem.ts';
-import { isNemesis } from './recorded-order.ts';
-import { broken, buildRecord } from './record.ts';
-import type { HistoryParser, ReadOptions, ReadRecord } from './record.ts';
+import { HistoryFileError, inputExcerpt } from './problem.ts';
+import { isNemesisEvent } from './recorded-order.ts';
+import { toBrokenRecord, buildRecord } from './record.ts';
+import type { HistoryParser, HistoryReadOptions, ParsedHistoryRecord } from './record.ts';
 
 interface HistoryHeader extends Partial<HistoryMetadata> {
   /** Expected event count, for detecting a file truncated between two events. */
@@ -29,55 +36,55 @@ interface OpenHistory {
   /** The history's opening bracket, or null if its events are not in a list. */
   readonly openingBracket: string | null;
   header: HistoryHeader;
-  readonly exactForms: ExactForms;
+  readonly exactForms: ExactFormParser;
   /** The history's first error. Parsing continues only to find where the history ends. */
-  firstError: ReadRecord | null;
+  firstError: ParsedHistoryRecord | null;
 }
 
-export class EdnHistories implements HistoryParser {
-  private readonly options: ReadOptions;
-  private readonly text = new EdnText();
+export class EdnHistoryParser implements HistoryParser {
+  private readonly options: HistoryReadOptions;
+  private readonly text = new EdnParser();
   private current: OpenHistory | null = null;
   private historyCount = 0;
   /** Set at the end of input, or after a syntax error, from which parsing cannot recover. */
   private isFinished = false;
 
-  constructor(options: ReadOptions) {
+  constructor(options: HistoryReadOptions) {
     this.options = options;
   }
 
-  push(text: string): ReadRecord[] {
+  push(text: string): ParsedHistoryRecord[] {
     if (this.isFinished) return [];
     this.text.push(text);
     return this.read();
   }
 
-  end(): ReadRecord[] {
+  end(): ParsedHistoryRecord[] {
     if (this.isFinished) return [];
     this.text.end();
     return this.read();
   }
 
-  private read(): ReadRecord[] {
-    const records: ReadRecord[] = [];
+  private read(): ParsedHistoryRecord[] {
+    const records: ParsedHistoryRecord[] = [];
     try {
       while (!this.isFinished && this.step(records));
     } catch (error) {
       this.isFinished = true;
-      records.push(broken(error, this.id(this.current?.header)));
+      records.push(toBrokenRecord(error, this.id(this.current?.header)));
     }
     return records;
   }
 
   /** Consumes the next event or bracket. Returns false if more input is needed. */
-  private step(records: ReadRecord[]): boolean {
+  private step(records: ParsedHistoryRecord[]): boolean {
     const first = this.text.peek();
     if (first === null) return false;
     if (first === '') {
       this.isFinished = true;
       if (this.current?.openingBracket) {
         const { openingBracket, line } = this.current;
-        throw new RecordError('unclosed', line, { opener: openingBracket });
+        throw new HistoryFileError('unclosed', line, { opener: openingBracket });
       }
       if (this.current) this.readComments(this.current, this.text.lineNumber);
       if (this.current || this.historyCount === 0) records.push(this.finish());
@@ -115,7 +122,7 @@ export class EdnHistories implements HistoryParser {
       line: this.text.lineNumber,
       openingBracket,
       header: Object.assign({}, ...header) as HistoryHeader,
-      exactForms: new ExactForms(),
+      exactForms: new ExactFormParser(),
       firstError: null,
     };
     if (openingBracket === null && comments.some(isOmissionMark))
@@ -144,25 +151,30 @@ export class EdnHistories implements HistoryParser {
     if (isOmissionMark(source)) return void current.builder.omissionLines.push(line);
     if (current.firstError) return;
     try {
-      const raw = rawEvent(event, line);
-      const exact = isNemesis(raw) ? undefined : current.exactForms.of(raw.f, raw.value, source);
-      current.builder.add(exact ? { ...raw, exactValue: rawEvent(exact, line).value } : raw, line);
+      const raw = ednToRawEvent(event, line);
+      const exact = isNemesisEvent(raw)
+        ? undefined
+        : current.exactForms.of(raw.f, raw.value, source);
+      current.builder.add(
+        exact ? { ...raw, exactValue: ednToRawEvent(exact, line).value } : raw,
+        line,
+      );
     } catch (error) {
       // Mark only this history as failed, so that later histories in the file are still read. A history that is not
       // enclosed in brackets is the only one in its file, so in that case rethrow the error.
       if (current.openingBracket === null) throw error;
-      current.firstError = broken(error, this.id(current.header));
+      current.firstError = toBrokenRecord(error, this.id(current.header));
     }
   }
 
-  private finish(): ReadRecord {
+  private finish(): ParsedHistoryRecord {
     const { builder, header, firstError, line } = this.current ?? this.begin(null);
     const options = { ...this.options, name: this.id(header) };
     this.historyCount++;
     this.current = null;
     if (firstError) return firstError;
     if (typeof header.events === 'number' && header.events !== builder.length) {
-      return broken(new RecordError('breaks-off', this.text.lineNumber), options.name);
+      return toBrokenRecord(new HistoryFileError('breaks-off', this.text.lineNumber), options.name);
     }
     return buildRecord(builder, options, 'edn', line, header);
   }
@@ -178,21 +190,21 @@ function headerOf(comment: string): HistoryHeader {
   const map = /^;+\s*(\{.*\})\s*$/.exec(comment)?.[1];
   if (map === undefined) return {};
   try {
-    const header = ednValue(map, 1).value as Readonly<Record<string, Edn>>;
+    const header = parseEdnValue(map, 1).value as Readonly<Record<string, Edn>>;
     const { id, model, init, independent, events } = header;
-    if (typeof id !== 'string' || !isModel(model)) return {};
+    if (typeof id !== 'string' || !isDataModel(model)) return {};
     return { id, model, init, independent: independent === true, declaresModel: true, events };
   } catch (error) {
     // Comments are free text, so ignore any that do not parse.
-    if (error instanceof RecordError) return {};
+    if (error instanceof HistoryFileError) return {};
     throw error;
   }
 }
 
 /** Converts a parsed EDN map or row to a raw event. Throws if the value is not an event. */
-export function rawEvent(event: Edn, line: number): RawEvent {
-  if (typeof event !== 'object' || event === null || event instanceof BareWord) {
-    throw new RecordError('not-an-event', line, { text: inputExcerpt(ednKeyName(event)) });
+export function ednToRawEvent(event: Edn, line: number): RawEvent {
+  if (typeof event !== 'object' || event === null || event instanceof EdnSymbol) {
+    throw new HistoryFileError('not-an-event', line, { text: inputExcerpt(ednKeyName(event)) });
   }
   if (Array.isArray(event)) {
     // An optional fifth item is the error.
@@ -201,7 +213,8 @@ export function rawEvent(event: Edn, line: number): RawEvent {
     return { process, type, f, value, key: undefined, otherFields };
   }
   const { process, type, f, value, key, ...others } = event as Readonly<Record<string, Edn>>;
-  if (process === undefined && 'valid?' in others) throw new RecordError('jepsen-result', line);
+  if (process === undefined && 'valid?' in others)
+    throw new HistoryFileError('jepsen-result', line);
   for (const field of [process, type, f, value, key]) rejectSymbols(field, line);
   return { process, type, f, value, key, otherFields: others };
 }

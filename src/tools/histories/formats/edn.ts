@@ -3,7 +3,7 @@
  * Existing libraries report no positions, and accept `[1 2)` or truncated input.
  *
  * The output is JSON-like: keywords, characters and map keys become strings, lists and sets become
- * arrays, and tags are dropped. Symbols become `BareWord`. A set's elements are sorted, so that
+ * arrays, and tags are dropped. Symbols become `EdnSymbol`. A set's elements are sorted, so that
  * equal sets give equal arrays.
  *
  * That output loses some differences, such as that between `:a` and `"a"`. So the parser can also
@@ -13,17 +13,17 @@
  * The input arrives in chunks. If a chunk ends inside a value, the parser rewinds to the start of
  * that value, and parses it again once more text has arrived.
  */
-import { SET, characterText, exactText } from './exact-form.ts';
+import { EXACT_SET_KEY, formatEdnCharacter, formatExactForm } from './exact-form.ts';
 import { RECORD_LIMITS } from './limits.ts';
-import { RecordError, inputExcerpt } from './problem.ts';
-import { ordered } from './raw-event.ts';
+import { HistoryFileError, inputExcerpt } from './problem.ts';
+import { withSortedKeys } from './raw-event.ts';
 
 export type Edn =
   | null
   | boolean
   | number
   | string
-  | BareWord
+  | EdnSymbol
   | readonly Edn[]
   | { readonly [name: string]: Edn };
 
@@ -31,7 +31,7 @@ export type Edn =
  * An EDN symbol (an unquoted word). Jepsen's error fields may contain symbols; anywhere else, one is probably a
  * corrupted `nil` or keyword.
  */
-export class BareWord {
+export class EdnSymbol {
   readonly word: string;
 
   constructor(word: string) {
@@ -65,7 +65,7 @@ const CHARACTERS = new Map(
   }),
 );
 
-export class EdnText {
+export class EdnParser {
   private text = '';
   private offset = 0;
   private ended = false;
@@ -150,7 +150,7 @@ export class EdnText {
 
   private throwMismatchedBracket(opener: string, since: number): never {
     const closer = this.text.charAt(this.offset);
-    throw new RecordError('mismatched', this.lineNumber, { opener, closer, since });
+    throw new HistoryFileError('mismatched', this.lineNumber, { opener, closer, since });
   }
 
   /** Returns the next value and its text, or null if more input is needed. */
@@ -179,7 +179,7 @@ export class EdnText {
       this.comments.length = comments;
     }
     if (size > RECORD_LIMITS.event) {
-      throw new RecordError('too-long', this.lineNumber, { limit: RECORD_LIMITS.event });
+      throw new HistoryFileError('too-long', this.lineNumber, { limit: RECORD_LIMITS.event });
     }
     this.retryAtLength = size * 2;
     return null;
@@ -197,7 +197,7 @@ export class EdnText {
 
   private throwUnclosed(from: number): never {
     if (!this.ended) throw new NeedMoreInput();
-    throw new RecordError('unclosed', this.lineAt(from), { opener: this.text[from]! });
+    throw new HistoryFileError('unclosed', this.lineAt(from), { opener: this.text[from]! });
   }
 
   private match(pattern: RegExp): string | null {
@@ -226,27 +226,29 @@ export class EdnText {
 
   private readValue(depth: number): Edn {
     if (depth > RECORD_LIMITS.depth) {
-      throw new RecordError('too-deep', this.lineAt(this.offset), { limit: RECORD_LIMITS.depth });
+      throw new HistoryFileError('too-deep', this.lineAt(this.offset), {
+        limit: RECORD_LIMITS.depth,
+      });
     }
     this.skip(depth);
     const from = this.offset;
     const first = this.text[from];
     if (first === undefined) {
       if (!this.ended) throw new NeedMoreInput();
-      throw new RecordError('breaks-off', this.lineAt(from));
+      throw new HistoryFileError('breaks-off', this.lineAt(from));
     }
     if (first === '{') return this.readMap(depth);
     if (first === '[' || first === '(') return this.readItems(depth);
     if (first === '"') return this.isExact ? JSON.stringify(this.string()) : this.string();
     if (first === '\\')
-      return this.isExact ? characterText(this.readCharacter()) : this.readCharacter();
+      return this.isExact ? formatEdnCharacter(this.readCharacter()) : this.readCharacter();
     if (first === '}' || first === ']' || first === ')') {
-      throw new RecordError('unopened', this.lineAt(from), { closer: first });
+      throw new HistoryFileError('unopened', this.lineAt(from), { closer: first });
     }
     if (this.text.startsWith('#{', from)) {
       this.offset++;
       const elements = sortedElements(this.readItems(depth));
-      return this.isExact ? { [SET]: elements } : elements;
+      return this.isExact ? { [EXACT_SET_KEY]: elements } : elements;
     }
     const token = this.match(TOKEN)!;
     if (this.offset === this.text.length && !this.ended) throw new NeedMoreInput();
@@ -285,7 +287,7 @@ export class EdnText {
   }
 
   private throwBadToken(token: string, from: number): never {
-    throw new RecordError('not-edn', this.lineAt(from), { text: inputExcerpt(token) });
+    throw new HistoryFileError('not-edn', this.lineAt(from), { text: inputExcerpt(token) });
   }
 
   private readItems(depth: number): Edn[] {
@@ -308,12 +310,16 @@ export class EdnText {
     let fields: Record<string, Edn> = {};
     while (!this.consumeClosingBracket(from, depth)) {
       const key = this.readValue(depth + 1);
-      const name = this.isExact && typeof key === 'object' ? exactText(key) : ednKeyName(key);
+      const name = this.isExact && typeof key === 'object' ? formatExactForm(key) : ednKeyName(key);
       if (Object.hasOwn(fields, name)) {
-        throw new RecordError('twice', this.lineAt(this.offset), { field: inputExcerpt(name) });
+        throw new HistoryFileError('twice', this.lineAt(this.offset), {
+          field: inputExcerpt(name),
+        });
       }
       if (this.consumeClosingBracket(from, depth)) {
-        throw new RecordError('odd-map', this.lineAt(this.offset), { field: inputExcerpt(name) });
+        throw new HistoryFileError('odd-map', this.lineAt(this.offset), {
+          field: inputExcerpt(name),
+        });
       }
       const value = this.readValue(depth + 1);
       // Define `__proto__` through an object literal, because assigning to it would set the
@@ -374,19 +380,19 @@ function atom(token: string): Edn | undefined {
   if (SMALL_INTEGER.test(token)) return Number(token);
   if (NUMBER.test(token)) return number(token);
   if (/^[+-]?\d/.test(token)) return OTHER_NUMBER.test(token) ? token : undefined;
-  return new BareWord(token);
+  return new EdnSymbol(token);
 }
 
 export function ednKeyName(key: Edn): string {
-  if (key instanceof BareWord) return key.word;
-  return typeof key === 'string' ? key : JSON.stringify(ordered(key));
+  if (key instanceof EdnSymbol) return key.word;
+  return typeof key === 'string' ? key : JSON.stringify(withSortedKeys(key));
 }
 
 function sortedElements(elements: Edn[]): Edn[] {
   if (elements.every((element) => typeof element === 'number'))
     return elements.sort((a, b) => a - b);
   return elements
-    .map((element) => ({ element, name: JSON.stringify(ordered(element)) }))
+    .map((element) => ({ element, name: JSON.stringify(withSortedKeys(element)) }))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .map(({ element }) => element);
 }
@@ -409,8 +415,8 @@ function newlines(text: string, from: number, to: number): number {
 
 /** Returns `value`, or throws if it contains an EDN symbol (a bare word), which could be mistaken for data. */
 export function rejectSymbols<T extends Edn | undefined>(value: T, line: number): T {
-  if (value instanceof BareWord)
-    throw new RecordError('not-edn', line, { text: inputExcerpt(value.word) });
+  if (value instanceof EdnSymbol)
+    throw new HistoryFileError('not-edn', line, { text: inputExcerpt(value.word) });
   if (Array.isArray(value)) {
     for (const part of value as readonly Edn[])
       if (typeof part === 'object') rejectSymbols(part, line);
@@ -421,8 +427,8 @@ export function rejectSymbols<T extends Edn | undefined>(value: T, line: number)
 }
 
 /** Parses the first value of a short text (null if there is none) and returns the remaining text. */
-export function ednValue(text: string, line: number): { value: Edn; rest: string } {
-  const reader = new EdnText(line);
+export function parseEdnValue(text: string, line: number): { value: Edn; rest: string } {
+  const reader = new EdnParser(line);
   reader.push(text);
   reader.end();
   const value = reader.peek() === '' ? null : reader.next()!.value;
@@ -436,7 +442,7 @@ const HAS_EXACT_FORM = /["\\]|#\{|\d[.eEM]/;
  * Parses the values of one history's operations a second time, in exact form (see the top of this
  * file).
  */
-export class ExactForms {
+export class ExactFormParser {
   private isSet = false;
 
   /**
@@ -451,7 +457,7 @@ export class ExactForms {
       this.isSet && f === 'read' && Array.isArray(value) ? value : [value];
     const areNumbers = parts.every((part) => typeof part === 'number');
     if (value === null || !(areNumbers ? HAS_FLOAT : HAS_EXACT_FORM).test(source)) return undefined;
-    const reader = new EdnText(1, true);
+    const reader = new EdnParser(1, true);
     reader.push(source);
     reader.end();
     return reader.next()?.value;

@@ -3,12 +3,12 @@
  * transactions, `Let: T1 = {...} T2 = {...}`, and ignores the prose around them.
  */
 import { HistoryBuilder } from './builder.ts';
-import { ednValue } from './edn.ts';
-import { rawEvent } from './edn-histories.ts';
+import { parseEdnValue } from './edn.ts';
+import { ednToRawEvent } from './edn-histories.ts';
 import { RECORD_LIMITS } from './limits.ts';
-import { RecordError } from './problem.ts';
-import { broken, buildRecord } from './record.ts';
-import type { HistoryParser, ReadOptions, ReadRecord } from './record.ts';
+import { HistoryFileError } from './problem.ts';
+import { toBrokenRecord, buildRecord } from './record.ts';
+import type { HistoryParser, HistoryReadOptions, ParsedHistoryRecord } from './record.ts';
 
 export const QUOTED_TRANSACTION = /(?<![\w"])(T\d{1,6})\s{0,9}=\s{0,9}(?=(?:#[\w.]{1,99})?\{)/g;
 
@@ -43,10 +43,12 @@ function anomaliesIn(text: string): Quoted[][] {
   return anomalies;
 }
 
-function recordOf(anomaly: readonly Quoted[], options: ReadOptions): ReadRecord {
+function recordOf(anomaly: readonly Quoted[], options: HistoryReadOptions): ParsedHistoryRecord {
   const builder = new HistoryBuilder('part');
   try {
-    const events = anomaly.map(({ text, line }) => rawEvent(ednValue(text, line).value, line));
+    const events = anomaly.map(({ text, line }) =>
+      ednToRawEvent(parseEdnValue(text, line).value, line),
+    );
     // Elle lists transactions in the order of the cycle, not of time. Without indexes, the order
     // within a process is unknown, so each transaction gets its own process.
     const isOrdered = events.every(({ otherFields }) => typeof otherFields?.['index'] === 'number');
@@ -58,28 +60,33 @@ function recordOf(anomaly: readonly Quoted[], options: ReadOptions): ReadRecord 
       );
     }
   } catch (error) {
-    return broken(error, options.name);
+    return toBrokenRecord(error, options.name);
   }
   return buildRecord(builder, options, 'edn', anomaly[0]!.line);
 }
 
-export class ElleExplanations implements HistoryParser {
-  private readonly options: ReadOptions;
+export class ElleExplanationParser implements HistoryParser {
+  private readonly options: HistoryReadOptions;
   private text = '';
 
-  constructor(options: ReadOptions) {
+  constructor(options: HistoryReadOptions) {
     this.options = options;
   }
 
-  push(text: string): ReadRecord[] {
+  push(text: string): ParsedHistoryRecord[] {
     if (this.text.length <= RECORD_LIMITS.event) this.text += text;
     return [];
   }
 
-  end(): ReadRecord[] {
+  end(): ParsedHistoryRecord[] {
     const { options } = this;
     if (this.text.length > RECORD_LIMITS.event)
-      return [broken(new RecordError('too-long', 1, { limit: RECORD_LIMITS.event }), options.name)];
+      return [
+        toBrokenRecord(
+          new HistoryFileError('too-long', 1, { limit: RECORD_LIMITS.event }),
+          options.name,
+        ),
+      ];
     const unquoted = this.text.replace(/\r\n?/g, '\n').replace(/^(?: {0,3}>)+/gm, '');
     return anomaliesIn(unquoted).map((anomaly, at) =>
       recordOf(anomaly, {

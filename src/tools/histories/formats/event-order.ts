@@ -7,13 +7,13 @@
  * client's own events in their order in the file.
  */
 import type { RecordedEvent } from '../../../engine/internal.ts';
-import { backwardSteps } from './recorded-order.ts';
+import { findBackwardStamp } from './recorded-order.ts';
 
 type Stamps = readonly (number | null)[];
 type Process = RecordedEvent['process'];
 
 /** A conflict between the order of a file's lines and its events' times or indexes. */
-export interface Disorder {
+export interface EventOrderConflict {
   readonly field: 'time' | 'index';
   /** The position of the first event whose stamp is lower than that of an earlier event. */
   readonly at: number;
@@ -48,10 +48,10 @@ function sorted(events: readonly RecordedEvent[], stamps: Stamps, areCallsFirst:
  * Returns both orders of the events by their stamps: with invocations first among ties, and with
  * completions first.
  */
-export const ordersBy = (events: readonly RecordedEvent[], stamps: Stamps): Disorder['orders'] => [
-  sorted(events, stamps, true),
-  sorted(events, stamps, false),
-];
+export const eventOrdersByStamp = (
+  events: readonly RecordedEvent[],
+  stamps: Stamps,
+): EventOrderConflict['orders'] => [sorted(events, stamps, true), sorted(events, stamps, false)];
 
 export interface SeparateClients {
   /** The client of each event. */
@@ -82,7 +82,7 @@ export function separateClients(
   if (apart.every((event, at) => event === events[at])) return undefined;
   return {
     processes: apart.map(({ process }) => process),
-    orders: ordersBy(apart, times),
+    orders: eventOrdersByStamp(apart, times),
   };
 }
 
@@ -91,22 +91,27 @@ export function separateClients(
  * null if there is none, or if the indexes are in order and the times only jitter slightly, as
  * Jepsen's do.
  */
-export function disorderOf(
+export function findOrderConflict(
   events: readonly RecordedEvent[],
   times: Stamps,
   indexes: Stamps,
-): Disorder | null {
-  const byTime = backwardSteps(times);
-  const byIndex = backwardSteps(indexes);
+): EventOrderConflict | null {
+  const byTime = findBackwardStamp(times);
+  const byIndex = findBackwardStamp(indexes);
   const isIndexed = !byIndex && indexes.some((index) => index !== null);
   if (byTime?.isSlight && isIndexed) return null;
-  if (byTime) return { field: 'time', ...byTime, orders: ordersBy(events, times) };
+  if (byTime) return { field: 'time', ...byTime, orders: eventOrdersByStamp(events, times) };
   // Ignore backward indexes if the events have times, which are in order here, and the indexes
   // repeat. Such indexes just restart for each client.
   const given = indexes.filter((index) => index !== null);
   const isTimed = times.some((time) => time !== null);
   if (!byIndex || (isTimed && new Set(given).size < given.length)) return null;
-  return { field: 'index', at: byIndex.at, isSlight: false, orders: ordersBy(events, indexes) };
+  return {
+    field: 'index',
+    at: byIndex.at,
+    isSlight: false,
+    orders: eventOrdersByStamp(events, indexes),
+  };
 }
 
 /**
@@ -120,7 +125,7 @@ const MAX_LOGS = 8;
  * how the logs interleave. They do not if two processes share an index, or if a process's own
  * indexes decrease.
  */
-export function joinedLogs(events: readonly RecordedEvent[], indexes: Stamps) {
+export function splitConcatenatedLogs(events: readonly RecordedEvent[], indexes: Stamps) {
   const logs: number[][] = [];
   const owners = new Map<number, Process>();
   const latest = new Map<Process, number>();
@@ -146,7 +151,7 @@ export function joinedLogs(events: readonly RecordedEvent[], indexes: Stamps) {
  * A pending operation may take effect at any time or never, so a violation in this history is real
  * however the logs interleave.
  */
-export function withOthersPending(
+export function withOtherLogsPending(
   events: readonly RecordedEvent[],
   log: readonly number[],
 ): RecordedEvent[] {

@@ -5,9 +5,9 @@
  * written outside it. This module fills those gaps with the weakest possible assumptions, so that
  * any violation that a checker then finds is also a violation of the whole history.
  */
-import { byKey } from '../../../engine/internal.ts';
+import { groupByKey } from '../../../engine/internal.ts';
 import type { RecordedEvent } from '../../../engine/internal.ts';
-import { withWholeSteps } from './answers.ts';
+import { expandShortReads } from './answers.ts';
 import { isTransaction } from '../../../formats/history/transaction-steps.ts';
 
 /**
@@ -17,9 +17,9 @@ import { isTransaction } from '../../../formats/history/transaction-steps.ts';
  * `startsLate` means that a high first index is the only evidence of an excerpt. In that case, a
  * key that is read as empty has its whole history here, and gets no synthetic writes.
  */
-export function outsideWritesOf(events: readonly RecordedEvent[], startsLate: boolean) {
+export function synthesizeOutsideWrites(events: readonly RecordedEvent[], startsLate: boolean) {
   const stepsOf = ({ value }: RecordedEvent) => {
-    const whole = withWholeSteps(value);
+    const whole = expandShortReads(value);
     return isTransaction(whole) ? whole : [];
   };
   const isRead = (f: unknown): boolean => f === 'r' || f === 'read';
@@ -77,7 +77,7 @@ const REGISTERS = ['register', 'cas-register', 'cas-jepsen', 'cas-strict'];
  * excerpt writes the value, or the value is the key's only unwritten value, and so can be its
  * initial value. Returns false for other data models, whose state an excerpt does not reveal.
  */
-export function showsEveryWrite(model: string, events: readonly RecordedEvent[]): boolean {
+export function explainsAllReadValues(model: string, events: readonly RecordedEvent[]): boolean {
   const nameOf = ({ key }: RecordedEvent, value: unknown): string => JSON.stringify([key, value]);
   const written = new Set(
     events.flatMap((event) =>
@@ -101,12 +101,12 @@ export function showsEveryWrite(model: string, events: readonly RecordedEvent[])
  * Keeps only the keys whose read values the excerpt accounts for, by turning all operations on
  * other keys into failures. Registers are independent, so the remaining keys can be checked alone.
  */
-export function withShownKeysOnly(
+export function withExplainedKeysOnly(
   model: string,
   events: readonly RecordedEvent[],
 ): RecordedEvent[] {
   const isShown = new Map(
-    [...byKey(events)].map(([key, own]) => [key, showsEveryWrite(model, own)]),
+    [...groupByKey(events)].map(([key, own]) => [key, explainsAllReadValues(model, own)]),
   );
   return events.map((event) =>
     event.type === 'invoke' || isShown.get(event.key) ? event : { ...event, type: 'fail' },
@@ -127,7 +127,7 @@ function hasUnwritten(model: string, events: readonly RecordedEvent[]): boolean 
   // If the key was read as empty, the history covers it from the beginning, so no earlier write is
   // missing.
   if (answers.some(({ value }) => isEmpty(value))) return false;
-  if (REGISTERS.includes(model)) return !showsEveryWrite(model, events);
+  if (REGISTERS.includes(model)) return !explainsAllReadValues(model, events);
   const written = events.flatMap(({ type, value }) =>
     type === 'invoke' && value !== null ? [value] : [],
   );
@@ -152,5 +152,5 @@ function hasUnwritten(model: string, events: readonly RecordedEvent[]): boolean 
  * decides whether a history with a high first index is an excerpt. The index alone is not enough,
  * because Jepsen's complete history of a single key also starts at a high index.
  */
-export const showsEarlierWrites = (model: string, events: readonly RecordedEvent[]): boolean =>
-  [...byKey(events).values()].some((own) => hasUnwritten(model, own));
+export const impliesEarlierWrites = (model: string, events: readonly RecordedEvent[]): boolean =>
+  [...groupByKey(events).values()].some((own) => hasUnwritten(model, own));

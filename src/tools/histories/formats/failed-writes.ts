@@ -2,7 +2,7 @@
  * Improves the explanation of a violation when an operation read an unexplained value, by tracing
  * that value to a write that is recorded as failed.
  */
-import { firstUnder } from '../../../engine/internal.ts';
+import { initialValueFor } from '../../../engine/internal.ts';
 import type { RecordedOperation } from '../../../engine/internal.ts';
 import { operationDescriber } from '../../../formats/history/explain.ts';
 import type { ExplainedRecordOperation, Explanation } from '../../../formats/history/explain.ts';
@@ -47,7 +47,7 @@ const UNEXPLAINED: readonly Explanation['flaw'][] = [
  * If the offending operation read a value that only a failed write tried to store, returns an
  * explanation that names that write. Otherwise returns `explanation` unchanged.
  */
-export function withFailedWrite(
+export function traceToFailedWrite(
   explanation: Explanation,
   operations: readonly RecordedOperation[],
   init: unknown,
@@ -62,7 +62,7 @@ export function withFailedWrite(
     return explanation;
   const { end } = reader.at;
   const begun = operations.filter(({ key, call }) => key === reader.key && call < end);
-  const first = firstUnder(init, reader.key);
+  const first = initialValueFor(init, reader.key);
   const explained = new Set(
     [
       first,
@@ -75,7 +75,7 @@ export function withFailedWrite(
   const isRight = (value: unknown): boolean =>
     explained.has(JSON.stringify(value)) ||
     (reader.f === 'txn' &&
-      isSame(firstUnder(init, String(itemsOf(value)[0])), itemsOf(value)[1])) ||
+      isSame(initialValueFor(init, String(itemsOf(value)[0])), itemsOf(value)[1])) ||
     explanation.validResults.some((returnedValue) => hasSeen({ ...reader, returnedValue }, value));
   const failed = begun.findLast(
     (operation) =>

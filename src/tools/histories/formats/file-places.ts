@@ -5,7 +5,7 @@
 import type { BuiltHistory } from './builder.ts';
 import type { Explanation } from '../../../formats/history/explain.ts';
 
-export function withFilePlaces(
+export function withFilePositions(
   explanation: Explanation,
   { eventNumbers, timing }: BuiltHistory,
 ): Explanation {

@@ -25,7 +25,7 @@ function readsBeforeTransfers(events: readonly RecordedEvent[]): boolean {
  * a pass counts only if the history also holds when all keys start as nil, or all start with the
  * same 0 or empty value. `holdsFrom` checks the history from a given initial state.
  */
-export function needsGuessedStart(
+export function dependsOnGuessedInitialState(
   { history: { model, events }, initialCandidates }: BuiltHistory,
   init: unknown,
   holdsFrom: (start: unknown) => boolean,

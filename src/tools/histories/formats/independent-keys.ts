@@ -2,7 +2,7 @@
  * Supports Jepsen's "independent keys" tests, in which every event's value is a [key, value] pair.
  */
 import type { RecordedEvent } from '../../../engine/internal.ts';
-import { RecordError, inputExcerpt } from './problem.ts';
+import { HistoryFileError, inputExcerpt } from './problem.ts';
 
 /** Splits `[7 [1 2]]` into key and value. Also accepts a cas written as `[7 1 2]`. */
 function keyedValue({ f, value }: RecordedEvent): readonly [unknown, unknown] | null {
@@ -17,7 +17,7 @@ function keyedValue({ f, value }: RecordedEvent): readonly [unknown, unknown] | 
  * pair, and at least one must be unambiguous: a read `[7 nil]`, a cas `[7 [1 2]]` or a txn `[7 [[:r
  * 1 nil]]]`.
  */
-export function isIndependent(events: readonly RecordedEvent[]): boolean {
+export function hasIndependentKeys(events: readonly RecordedEvent[]): boolean {
   let isShown = false;
   for (const event of events) {
     if (event.type !== 'invoke') continue;
@@ -44,7 +44,7 @@ export function withSplitKeys(
     const pair = keyedValue(event);
     if (type === 'invoke') {
       if (pair === null) {
-        throw new RecordError('unsuited', line, {
+        throw new HistoryFileError('unsuited', line, {
           f,
           expected: 'keyed',
           found: inputExcerpt(value),
@@ -65,7 +65,7 @@ export function withSplitKeys(
         answered,
         since,
       };
-      throw new RecordError('other-operation', line, parameters);
+      throw new HistoryFileError('other-operation', line, parameters);
     }
     return { ...event, key, value: same ? pair[1] : value };
   });

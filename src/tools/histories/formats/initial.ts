@@ -8,13 +8,13 @@
  * the transfers before its first read.
  */
 
-import { byKey, operationsOf } from '../../../engine/internal.ts';
+import { groupByKey, operationsOf } from '../../../engine/internal.ts';
 import type { RecordedEvent, RecordedModel } from '../../../engine/internal.ts';
 
 /** Maximum number of candidate initial values to check per key. */
 const MAX_CANDIDATES = 8;
 
-export interface InitialCandidates {
+export interface InitialValueCandidates {
   /** The key that these candidate initial values are for; null means the whole history. */
   readonly key: string | null;
   /** Candidates, most likely first. Empty if the events do not determine any. */
@@ -35,12 +35,12 @@ interface RejectedInitialValue {
  * Infers from a history which initial states are possible. `absent` holds the keys that some operation reported as not
  * found. `isNamed` is true if the data model was specified rather than inferred.
  */
-export function initialCandidates(
+export function inferInitialCandidates(
   model: RecordedModel,
   events: readonly RecordedEvent[],
   absent: ReadonlySet<string | null>,
   isNamed: boolean,
-): readonly InitialCandidates[] {
+): readonly InitialValueCandidates[] {
   if (model === 'multi-register') return [firstTable(events)];
   if (model === 'bank') return [{ key: null, values: firstBalances(events) }];
   if (!REGISTER_MODELS.has(model)) return [{ key: null, values: [EMPTY_STATE[model] ?? null] }];
@@ -51,7 +51,7 @@ export function initialCandidates(
     if (type === 'invoke' && f !== 'read') origins.recordWrite(key, madeBy(event));
     if (type === 'ok' && f !== 'write') origins.recordRead(key, seenBy(event));
   }
-  return [...byKey(events)].map(([key, own]) => {
+  return [...groupByKey(events)].map(([key, own]) => {
     const candidates = firstValues(own);
     const answers = own.filter(({ type }) => type === 'ok');
     const isNil = ({ f, value }: RecordedEvent): boolean => f === 'read' && value === null;
@@ -78,7 +78,7 @@ export function initialCandidates(
 }
 
 /** Returns the initial state in which each key has its most likely candidate. */
-export function likeliestOf(candidates: readonly InitialCandidates[]): unknown {
+export function likeliestInitialState(candidates: readonly InitialValueCandidates[]): unknown {
   const [only] = candidates;
   if (candidates.length === 1 && only!.key === null) return only!.values[0];
   return Object.fromEntries(candidates.map(({ key, values }) => [String(key), values[0]]));
@@ -228,7 +228,7 @@ type Steps = readonly (readonly [f: string, key: string | number, value: unknown
  * Infers the initial value of each register in a transactional history, as the first value that was
  * read from it before being written to it.
  */
-function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
+function firstTable(events: readonly RecordedEvent[]): InitialValueCandidates {
   const origins = new ValueOrigins();
   const table = new Map<string, unknown>();
   for (const { type, value } of events) {

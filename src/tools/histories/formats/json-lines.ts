@@ -11,15 +11,15 @@
 import { HistoryBuilder } from './builder.ts';
 import type { RawEvent } from './raw-event.ts';
 import { RECORD_LIMITS } from './limits.ts';
-import { depthChangeIn, spansIn } from './json-spans.ts';
+import { bracketDepthChange, findJsonSpans } from './json-spans.ts';
 import { LineSplitter } from './lines.ts';
-import { isMap, isModel, MODELS } from './models.ts';
+import { isMap, isDataModel, DATA_MODELS } from './models.ts';
 import { isOmissionMark } from './omissions.ts';
-import { isPorcupine, PorcupineHistory } from './porcupine.ts';
-import { RecordError, inputExcerpt, wrongType } from './problem.ts';
-import { broken, buildRecord } from './record.ts';
-import type { HistoryParser, ReadOptions, ReadRecord } from './record.ts';
-import { sessionsOf } from './transactions.ts';
+import { isPorcupineItem, PorcupineHistoryCollector } from './porcupine.ts';
+import { HistoryFileError, inputExcerpt, wrongTypeError } from './problem.ts';
+import { toBrokenRecord, buildRecord } from './record.ts';
+import type { HistoryParser, HistoryReadOptions, ParsedHistoryRecord } from './record.ts';
+import { parseSessions } from './transactions.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -34,8 +34,8 @@ interface OpenValue {
 /** Matches a blank line, a comment or a Markdown code fence. */
 const REMARK = /^\s*(?:$|\/\/|#|```|~~~)/;
 
-export class JsonLines implements HistoryParser {
-  private readonly options: ReadOptions;
+export class JsonHistoryParser implements HistoryParser {
+  private readonly options: HistoryReadOptions;
   private readonly lines = new LineSplitter(RECORD_LIMITS.line);
   private line = 0;
   private isEmpty = true;
@@ -51,19 +51,19 @@ export class JsonLines implements HistoryParser {
   private readonly singleEventBuilder = new HistoryBuilder();
   /** True if the lines are the items of one JSON array that could not be parsed as a whole. */
   private isInsideArray = false;
-  private readonly operations = new PorcupineHistory(this.singleEventBuilder);
+  private readonly operations = new PorcupineHistoryCollector(this.singleEventBuilder);
   /** The first parse error. If the file has one event per line, an event may be missing, so its history is rejected. */
-  private firstError: ReadRecord | null = null;
+  private firstError: ParsedHistoryRecord | null = null;
 
-  constructor(options: ReadOptions) {
+  constructor(options: HistoryReadOptions) {
     this.options = options;
   }
 
-  push(text: string): ReadRecord[] {
+  push(text: string): ParsedHistoryRecord[] {
     return this.lines.push(text).flatMap((line) => this.parseLine(line));
   }
 
-  end(): ReadRecord[] {
+  end(): ParsedHistoryRecord[] {
     const ended = this.lines.end().flatMap((line) => this.parseLine(line));
     const last = [...ended, ...this.close()];
     if (this.firstError === null) {
@@ -71,22 +71,23 @@ export class JsonLines implements HistoryParser {
       else if (this.singleEventBuilder.length > 0)
         last.push(buildRecord(this.singleEventBuilder, this.options, 'jsonl', 1));
     }
-    if (this.isEmpty) last.push(broken(new RecordError('no-history', 1), this.options.name));
+    if (this.isEmpty)
+      last.push(toBrokenRecord(new HistoryFileError('no-history', 1), this.options.name));
     return last;
   }
 
-  private porcupineRecord(history: PorcupineHistory): ReadRecord {
+  private porcupineRecord(history: PorcupineHistoryCollector): ParsedHistoryRecord {
     try {
       const record = buildRecord(history.builder, this.options, 'jsonl', 1, history.finish());
       const others = history.otherReadings();
       if (record.kind !== 'history' || others.length === 0) return record;
       return { ...record, otherReadings: others.map((other) => this.porcupineRecord(other)) };
     } catch (error) {
-      return broken(error, this.options.name);
+      return toBrokenRecord(error, this.options.name);
     }
   }
 
-  private parseLine(text: string | null): ReadRecord[] {
+  private parseLine(text: string | null): ParsedHistoryRecord[] {
     const line = ++this.line;
     if (this.isAbandoned) return [];
     if (text === null) return [...this.close(), ...this.read(text, line)];
@@ -104,7 +105,7 @@ export class JsonLines implements HistoryParser {
     }
     const { open } = this;
     open.lines.push(content);
-    open.depth += depthChangeIn(content);
+    open.depth += bracketDepthChange(content);
     open.length += content.length + 1;
     return open.depth > 0 && open.length <= RECORD_LIMITS.line ? [] : this.close();
   }
@@ -113,12 +114,12 @@ export class JsonLines implements HistoryParser {
    * Parses the buffered lines. If they are not valid JSON together, each line is parsed alone, so
    * that one damaged line does not lose the others.
    */
-  private close(): ReadRecord[] {
+  private close(): ParsedHistoryRecord[] {
     if (!this.open) return [];
     const { lines, firstLine, depth } = this.open;
     this.open = null;
     const text = lines.join('\n');
-    const spans = depth === 0 ? spansIn(text, 0, firstLine) : [];
+    const spans = depth === 0 ? findJsonSpans(text, 0, firstLine) : [];
     const parts = spans.map(({ start, end }) => text.slice(start, end));
     const gaps = [...spans, { start: text.length }].map(({ start }, nth) =>
       text.slice(spans[nth - 1]?.end ?? 0, start),
@@ -132,12 +133,12 @@ export class JsonLines implements HistoryParser {
       );
     this.isEmpty = false;
     this.isAbandoned = true;
-    const record = broken(new RecordError('spread', firstLine), this.options.name);
+    const record = toBrokenRecord(new HistoryFileError('spread', firstLine), this.options.name);
     this.firstError ??= record;
     return [record];
   }
 
-  private readAlone(text: string, line: number): ReadRecord[] {
+  private readAlone(text: string, line: number): ParsedHistoryRecord[] {
     const item = this.stripArrayPunctuation(text);
     return item === '' ? [] : this.read(item, line);
   }
@@ -156,7 +157,7 @@ export class JsonLines implements HistoryParser {
    * Parses one JSON value, and returns the histories that it completes. `known` is the value of
    * `text`, if it has already been parsed.
    */
-  private read(text: string | null, line: number, known?: unknown): ReadRecord[] {
+  private read(text: string | null, line: number, known?: unknown): ParsedHistoryRecord[] {
     this.isEmpty = false;
     let id = `${this.options.name}:${line}`;
     try {
@@ -165,12 +166,12 @@ export class JsonLines implements HistoryParser {
       const holdsHistories =
         items === value && !isEvent(value) && !items.some(isEvent) && items.some(isHistory);
       const isSpread = items === value && text!.includes('\n');
-      const spans = isSpread || holdsHistories ? spansIn(text!, 1, line) : [];
+      const spans = isSpread || holdsHistories ? findJsonSpans(text!, 1, line) : [];
       // A number or string among the items has no span, because spans cover only lists and objects.
       // Such a list is rejected below.
       const hasSpans = spans.length > 0 && spans.length === items.length;
       const lineOf = (nth: number): number => (hasSpans ? spans[nth]!.line : line);
-      if (items.length > 0 && items.every(isPorcupine)) {
+      if (items.length > 0 && items.every(isPorcupineItem)) {
         if (this.firstError === null)
           items.forEach((item, nth) => this.operations.add(item, lineOf(nth)));
         return [];
@@ -195,26 +196,26 @@ export class JsonLines implements HistoryParser {
       }
       return [this.record(fields, id, line)];
     } catch (error) {
-      const record = broken(error, id);
+      const record = toBrokenRecord(error, id);
       this.firstError ??= record;
       return [record];
     }
   }
 
-  private record(fields: Fields, id: string, line: number): ReadRecord {
+  private record(fields: Fields, id: string, line: number): ParsedHistoryRecord {
     const { sessions, events, model, init } = fields;
     if (sessions !== undefined) {
-      return { kind: 'transactions', id, line, sessions: sessionsOf(sessions, line) };
+      return { kind: 'transactions', id, line, sessions: parseSessions(sessions, line) };
     }
     if (!Array.isArray(events)) {
       if (events === undefined)
-        throw new RecordError('valid?' in fields ? 'jepsen-result' : 'not-a-history', line);
-      throw wrongType(line, 'events', 'list', events);
+        throw new HistoryFileError('valid?' in fields ? 'jepsen-result' : 'not-a-history', line);
+      throw wrongTypeError(line, 'events', 'list', events);
     }
-    if (model !== undefined && !isModel(model)) {
-      throw new RecordError('unknown-model', line, {
+    if (model !== undefined && !isDataModel(model)) {
+      throw new HistoryFileError('unknown-model', line, {
         model: inputExcerpt(model),
-        known: MODELS.join(', '),
+        known: DATA_MODELS.join(', '),
       });
     }
     // The whole history is on one line, so errors report an event index instead of a line number.
@@ -233,16 +234,16 @@ export class JsonLines implements HistoryParser {
       );
       return { kind: 'history', id, line, ...built, warnings, eventLines: null };
     } catch (error) {
-      if (!(error instanceof RecordError)) throw error;
+      if (!(error instanceof HistoryFileError)) throw error;
       const { kind, line: event, parameters } = error.problem;
-      throw new RecordError(kind, line, parameters, kind === 'no-history' ? null : event);
+      throw new HistoryFileError(kind, line, parameters, kind === 'no-history' ? null : event);
     }
   }
 }
 
 function fieldsOf(value: unknown, line: number): Fields {
   if (typeof value === 'object' && value !== null) return value as Fields;
-  throw new RecordError('not-a-history', line);
+  throw new HistoryFileError('not-a-history', line);
 }
 
 /** Parses JSON, and returns undefined if `text` is not valid. */
@@ -274,21 +275,21 @@ function rawEvent(event: unknown, position: number): RawEvent {
     return { process, type, f, value, key, ...(error !== null && { otherFields: { error } }) };
   }
   if (typeof event !== 'object' || event === null) {
-    throw new RecordError('not-an-event', position, { text: inputExcerpt(event) });
+    throw new HistoryFileError('not-an-event', position, { text: inputExcerpt(event) });
   }
   const { process, type, f, value, key, ...otherFields } = event as Fields;
   return { process, type, f, value, key, otherFields };
 }
 
 function parsed(text: string | null, line: number, known: unknown): unknown {
-  if (text === null) throw new RecordError('too-long', line, { limit: RECORD_LIMITS.line });
+  if (text === null) throw new HistoryFileError('too-long', line, { limit: RECORD_LIMITS.line });
   const value = known ?? tryParseJson(text);
   if (value === undefined) {
     const kind = /^\s*[{[].*[^}\]\s]\s*$/s.test(text) ? 'breaks-off' : 'not-json';
-    throw new RecordError(kind, line, { text: inputExcerpt(text.trim()) });
+    throw new HistoryFileError(kind, line, { text: inputExcerpt(text.trim()) });
   }
   if (isDeeper(value, RECORD_LIMITS.depth)) {
-    throw new RecordError('too-deep', line, { limit: RECORD_LIMITS.depth });
+    throw new HistoryFileError('too-deep', line, { limit: RECORD_LIMITS.depth });
   }
   return value;
 }

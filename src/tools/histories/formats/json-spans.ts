@@ -23,7 +23,7 @@ function visitBrackets(text: string, visit: (step: number, at: number) => void):
  * Returns the number of opening brackets in a line minus the number of closing brackets. Returns
  * NaN if the line ends inside a string, which valid JSON never does.
  */
-export function depthChangeIn(line: string): number {
+export function bracketDepthChange(line: string): number {
   let change = 0;
   return visitBrackets(line, (step) => (change += step)) ? change : NaN;
 }
@@ -38,7 +38,7 @@ export interface JsonSpan {
  * Returns the spans of the lists and objects at the nesting level `depth`, where 0 is the top
  * level. `firstLine` is the line number at which `text` begins.
  */
-export function spansIn(text: string, depth: number, firstLine: number): JsonSpan[] {
+export function findJsonSpans(text: string, depth: number, firstLine: number): JsonSpan[] {
   const spans: JsonSpan[] = [];
   let open = 0;
   let start = 0;

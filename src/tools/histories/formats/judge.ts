@@ -2,13 +2,13 @@
  * Chooses the checker for a history's data model, and the initial state that fits the history best.
  */
 import {
-  byKey,
+  groupByKey,
   isEventualModel,
   isTransactional,
   judgeConvergence,
   judgeIsolation,
   judgeLinearizable,
-  judgePromised,
+  judgePromisedModels,
 } from '../../../engine/internal.ts';
 import type {
   ConvergenceJudgement,
@@ -22,7 +22,7 @@ import type {
 import type { BuiltHistory } from './builder.ts';
 import type { WeakerModel } from './judged.ts';
 
-export interface RecordOptions extends JudgeOptions {
+export interface HistoryCheckOptions extends JudgeOptions {
   readonly weakerModel?: WeakerModel;
   /** The isolation models to check transactions against, instead of strict serializability. */
   readonly requestedModels?: readonly IsolationModel[];
@@ -53,7 +53,7 @@ export function withBestInitialState(
   if (initialCandidates.length === 1 && first.key === null) {
     return { ...history, init: bestOf(history, first.values, options) };
   }
-  const events = byKey(history.events);
+  const events = groupByKey(history.events);
   const best = doubtful.map(({ key, values }) => {
     return [
       String(key),
@@ -71,7 +71,7 @@ function bestOf(history: RecordedHistory, values: readonly unknown[], options: J
   let best = values[0];
   let latest = -1;
   for (const init of values) {
-    const found = judgementOf({ ...history, init }, { ...options, explained: false });
+    const found = runCheckerForModel({ ...history, init }, { ...options, explained: false });
     // The score is the number of events before the first violation, or all events if none was found.
     const until = found.verdict === 'violated' ? (found.firstBad ?? 0) : history.events.length;
     if (until > latest || found.verdict === 'ok') best = init;
@@ -81,8 +81,12 @@ function bestOf(history: RecordedHistory, values: readonly unknown[], options: J
   return best;
 }
 
-export function judgementOf(history: RecordedHistory, options: RecordOptions): AnyJudgement {
-  if (options.requestedModels) return judgePromised(history, options.requestedModels, options);
+export function runCheckerForModel(
+  history: RecordedHistory,
+  options: HistoryCheckOptions,
+): AnyJudgement {
+  if (options.requestedModels)
+    return judgePromisedModels(history, options.requestedModels, options);
   if (isEventualModel(history.model)) return judgeConvergence(history);
   if (isTransactional(history.model)) return judgeIsolation(history, options);
   return judgeLinearizable(history, options);

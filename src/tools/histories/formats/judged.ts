@@ -3,7 +3,7 @@
  * several.
  */
 import type {
-  DomainJudged,
+  DomainJudgements,
   IsolationJudgement,
   Judgement,
   ModelVerdict,
@@ -13,8 +13,8 @@ import type {
   IsolationModel,
 } from '../../../engine/internal.ts';
 import type { DivergenceKind, Explanation } from '../../../formats/history/explain.ts';
-import type { RecordProblem } from './problem.ts';
-import type { RecordWarning } from './warnings.ts';
+import type { HistoryFileProblem } from './problem.ts';
+import type { HistoryWarning } from './warnings.ts';
 
 /** Read committed, read atomic and causal consistency, from weakest to strongest. */
 export const TRANSACTION_LEVELS = ['rc', 'ra', 'cc'] as const;
@@ -69,7 +69,7 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
        */
       readonly requestedModels?: readonly IsolationModel[];
       /** The first violation of each domain invariant, regardless of the consistency model. */
-      readonly breaches: readonly FirstBreach[];
+      readonly breaches: readonly FirstInvariantViolation[];
       /**
        * The counts of anomalies such as lost writes and stale reads. Absent if the history does not
        * allow counting any of them.
@@ -101,7 +101,7 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
        * passed.
        */
       readonly unreadFields?: readonly string[];
-      readonly warnings: readonly RecordWarning[];
+      readonly warnings: readonly HistoryWarning[];
       /**
        * Present for a history in textbook notation: the history as it was parsed, and the
        * assumptions that were made about it.
@@ -118,8 +118,10 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
       /** Explains the violation. If several consistency levels fail, it covers the weakest one. */
       readonly explanation: Explanation | null;
     }
-  | { readonly kind: 'broken'; readonly problem: RecordProblem }
+  | { readonly kind: 'broken'; readonly problem: HistoryFileProblem }
 );
 
 /** The first violation of a domain invariant, such as a bank's constant total. */
-export type FirstBreach = NonNullable<NonNullable<DomainJudged[keyof DomainJudged]>['first']>;
+export type FirstInvariantViolation = NonNullable<
+  NonNullable<DomainJudgements[keyof DomainJudgements]>['first']
+>;

@@ -1,14 +1,17 @@
-import { lanesOf, marksOf } from '../../../engine/internal.ts';
-import type { Lanes } from '../../../engine/internal.ts';
+import { laneChartOf, markAnomalies } from '../../../engine/internal.ts';
+import type { LaneChart } from '../../../engine/internal.ts';
 import type { JudgedRecord } from './check.ts';
 import { withLiteralNil } from './nil-reads.ts';
-import type { ReadRecord } from './record.ts';
+import type { ParsedHistoryRecord } from './record.ts';
 
 /**
  * Builds the data for a history's timeline chart, in which reads and writes are drawn in horizontal
  * lanes. Returns null if the history has no times.
  */
-export function lanesOfRecord(record: ReadRecord, judged: JudgedRecord): Lanes | null {
+export function historyTimelineLanes(
+  record: ParsedHistoryRecord,
+  judged: JudgedRecord,
+): LaneChart | null {
   if (record.kind !== 'history' || judged.kind !== 'history' || !record.timing) return null;
   const { verdict, firstBad } = judged.judgement;
   // Mark anomalies only if the history was parsed without doubt, because the marks depend on the
@@ -17,6 +20,11 @@ export function lanesOfRecord(record: ReadRecord, judged: JudgedRecord): Lanes |
     !record.excerpt &&
     (verdict !== 'unknown' || judged.counts !== undefined || judged.unknownBecause === 'nil-reads');
   const history = { ...(withLiteralNil(record) ?? record.history), init: judged.init };
-  const marks = marksOf(isTrusted ? history : { ...history, model: 'unchecked' });
-  return lanesOf(history.events, record.timing, marks, verdict === 'violated' ? firstBad : null);
+  const marks = markAnomalies(isTrusted ? history : { ...history, model: 'unchecked' });
+  return laneChartOf(
+    history.events,
+    record.timing,
+    marks,
+    verdict === 'violated' ? firstBad : null,
+  );
 }

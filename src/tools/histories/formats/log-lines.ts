@@ -4,14 +4,14 @@
  * skipped. A malformed event line is an error, because skipping it could change the verdict.
  */
 import { HistoryBuilder } from './builder.ts';
-import { ExactForms, ednValue, rejectSymbols } from './edn.ts';
+import { ExactFormParser, parseEdnValue, rejectSymbols } from './edn.ts';
 import { RECORD_LIMITS } from './limits.ts';
 import { LineSplitter } from './lines.ts';
 import { isOmissionMark } from './omissions.ts';
-import { RecordError, inputExcerpt } from './problem.ts';
-import { broken, buildRecord } from './record.ts';
-import type { HistoryParser, ReadOptions, ReadRecord } from './record.ts';
-import { timeInText } from './timing.ts';
+import { HistoryFileError, inputExcerpt } from './problem.ts';
+import { toBrokenRecord, buildRecord } from './record.ts';
+import type { HistoryParser, HistoryReadOptions, ParsedHistoryRecord } from './record.ts';
+import { parseTimeText } from './timing.ts';
 
 const EVENT = /(?:^|\s)(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:([^\s:]+)(?:\s+(.*))?$/;
 /** Matches lines that look like Jepsen events, even if malformed. */
@@ -24,26 +24,26 @@ const PORCUPINE_LOG_LINE = /^INFO\s+jepsen\.util - /;
 const DATED = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d/;
 const LOGGED_AT = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:[+-]\d\d:?\d\d)?/;
 
-export class LogLines implements HistoryParser {
-  private readonly options: ReadOptions;
+export class JepsenLogParser implements HistoryParser {
+  private readonly options: HistoryReadOptions;
   private readonly lines = new LineSplitter(RECORD_LIMITS.event);
   private readonly builder = new HistoryBuilder('either');
-  private readonly exactForms = new ExactForms();
+  private readonly exactForms = new ExactFormParser();
   private line = 0;
-  private firstError: ReadRecord | null = null;
+  private firstError: ParsedHistoryRecord | null = null;
   private hasTimestamps = false;
   private isPorcupineLog = false;
 
-  constructor(options: ReadOptions) {
+  constructor(options: HistoryReadOptions) {
     this.options = options;
   }
 
-  push(text: string): ReadRecord[] {
+  push(text: string): ParsedHistoryRecord[] {
     if (this.firstError === null) this.parseLines(this.lines.push(text));
     return [];
   }
 
-  end(): ReadRecord[] {
+  end(): ParsedHistoryRecord[] {
     if (this.firstError === null) this.parseLines(this.lines.end());
     return [
       this.firstError ??
@@ -55,12 +55,12 @@ export class LogLines implements HistoryParser {
     try {
       for (const line of lines) this.add(line, ++this.line);
     } catch (error) {
-      this.firstError = broken(error, this.options.name);
+      this.firstError = toBrokenRecord(error, this.options.name);
     }
   }
 
   private add(text: string | null, line: number): void {
-    if (text === null) throw new RecordError('too-long', line, { limit: RECORD_LIMITS.event });
+    if (text === null) throw new HistoryFileError('too-long', line, { limit: RECORD_LIMITS.event });
     if (text.trim() === '') return;
     const found = EVENT.exec(text.trimEnd());
     this.hasTimestamps ||= DATED.test(text);
@@ -68,11 +68,11 @@ export class LogLines implements HistoryParser {
     if (!found) {
       if (isOmissionMark(text)) return void this.builder.omissionLines.push(line);
       if (this.hasTimestamps && !LIKE_EVENT.test(text)) return;
-      throw new RecordError('not-a-log-line', line, { text: inputExcerpt(text.trim()) });
+      throw new HistoryFileError('not-a-log-line', line, { text: inputExcerpt(text.trim()) });
     }
     const [, process, type, f, payload = ''] = found;
     if (process === ':nemesis') return;
-    const { value, rest } = ednValue(payload, line);
+    const { value, rest } = parseEdnValue(payload, line);
     // Text after the value is a free-form error; keep only its first word or code.
     const word = /[\w-]+/.exec(rest)?.[0] ?? rest;
     const otherFields = rest === '' ? {} : { error: /^\d+$/.test(word) ? Number(word) : word };
@@ -84,7 +84,7 @@ export class LogLines implements HistoryParser {
       exactValue: this.exactForms.of(f, value, payload),
       key: null,
     };
-    const loggedAt = timeInText(LOGGED_AT.exec(text.slice(0, found.index))?.[0] ?? '');
+    const loggedAt = parseTimeText(LOGGED_AT.exec(text.slice(0, found.index))?.[0] ?? '');
     this.builder.add({ ...event, ...(!Number.isNaN(loggedAt) && { loggedAt }), otherFields }, line);
   }
 }

@@ -6,17 +6,17 @@
  * is stored as EDN text. The comparison uses each value's "exact form", a second parse that
  * preserves these differences.
  */
-import { asEdn } from '../../../engine/internal.ts';
+import { wrapEdnText } from '../../../engine/internal.ts';
 import type { RecordedEvent, RecordedModel } from '../../../engine/internal.ts';
-import { ednValue } from './edn.ts';
-import { exactElements, exactText } from './exact-form.ts';
-import { ordered } from './raw-event.ts';
+import { parseEdnValue } from './edn.ts';
+import { exactSetElements, formatExactForm } from './exact-form.ts';
+import { withSortedKeys } from './raw-event.ts';
 
 /**
  * Returns the events with their values in exact form, or null if no value has a separate exact
  * form.
  */
-export function exactEvents(
+export function eventsInExactForm(
   events: readonly RecordedEvent[],
   origins: readonly ({ readonly exactValue: unknown } | null)[],
 ): RecordedEvent[] | null {
@@ -25,14 +25,15 @@ export function exactEvents(
     // A synthetic invocation has no origin in the file. It was copied from the completion after it,
     // so use that event's origin.
     const { exactValue } = origins[at] ?? origins[at + 1]!;
-    return exactValue === undefined ? event : { ...event, value: ordered(exactValue) };
+    return exactValue === undefined ? event : { ...event, value: withSortedKeys(exactValue) };
   });
 }
 
 /** A function that returns the replacement for `value`. `form` is the same value in exact form. */
 type Replace = (value: unknown, form: unknown) => unknown;
 
-const plainOf = (form: unknown): unknown => ordered(ednValue(exactText(form), 1).value);
+const plainOf = (form: unknown): unknown =>
+  withSortedKeys(parseEdnValue(formatExactForm(form), 1).value);
 
 const inEach =
   (replace: Replace): Replace =>
@@ -40,7 +41,7 @@ const inEach =
     if (!Array.isArray(value)) return value;
     // Rebuild a set's elements from the exact form, because the two forms are sorted differently
     // and their positions do not match.
-    const elements = exactElements(form);
+    const elements = exactSetElements(form);
     if (elements) return elements.map((element) => replace(plainOf(element), element));
     return Array.isArray(form) ? value.map((element, at) => replace(element, form[at])) : value;
   };
@@ -80,7 +81,7 @@ const WITHOUT_LOOKALIKES: readonly RecordedModel[] = [
  * Returns the events with EDN text in place of each value that would wrongly equal another value in
  * JSON. `exact` holds the same events, with their values in exact form.
  */
-export function withLookalikesApart(
+export function disambiguateEdnValues(
   model: RecordedModel,
   events: RecordedEvent[],
   exact: readonly RecordedEvent[],
@@ -95,7 +96,7 @@ export function withLookalikesApart(
   const alike = new Set<string>();
   replaced((value, form) => {
     const name = JSON.stringify(value);
-    const text = exactText(form);
+    const text = formatExactForm(form);
     if (!firstForms.has(name)) firstForms.set(name, text);
     else if (firstForms.get(name) !== text) alike.add(name);
   });
@@ -103,8 +104,8 @@ export function withLookalikesApart(
   return replaced((value, form) => {
     const name = JSON.stringify(value);
     if (!alike.has(name)) return value;
-    const text = exactText(form);
-    return text === jsonAsEdn(value) ? value : asEdn(text);
+    const text = formatExactForm(form);
+    return text === jsonAsEdn(value) ? value : wrapEdnText(text);
   });
 }
 

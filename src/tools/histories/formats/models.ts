@@ -3,11 +3,11 @@
  * declare one.
  */
 import type { RecordedEvent, RecordedModel } from '../../../engine/internal.ts';
-import { withWholeSteps } from './answers.ts';
+import { expandShortReads } from './answers.ts';
 import {
-  APPENDS,
-  STEPS,
-  isStep,
+  LIST_APPEND_STEP_NAMES,
+  REGISTER_STEP_NAMES,
+  isTransactionStep,
   isTransaction,
 } from '../../../formats/history/transaction-steps.ts';
 
@@ -43,7 +43,9 @@ const carries = (
 });
 const CAS = { read: READ, write: READ, cas: carries('pair') };
 
-export const OPERATIONS: Readonly<Record<RecordedModel, Readonly<Record<string, ValueShapes>>>> = {
+export const OPERATIONS_BY_MODEL: Readonly<
+  Record<RecordedModel, Readonly<Record<string, ValueShapes>>>
+> = {
   register: { read: READ, write: READ },
   'update-register': { ...CAS, update: carries('anything', 'pair') },
   'cas-register': CAS,
@@ -65,7 +67,7 @@ export const OPERATIONS: Readonly<Record<RecordedModel, Readonly<Record<string, 
   merging: { read: READ, update: READ },
 };
 
-export const isUnchecked = (model: string): model is 'unchecked' | 'merging' =>
+export const isUncheckedModel = (model: string): model is 'unchecked' | 'merging' =>
   model === 'unchecked' || model === 'merging';
 
 /** Required shape of the initial state. Unlisted models accept anything. */
@@ -81,10 +83,10 @@ const INITIAL_STATE_SHAPES: Partial<Record<RecordedModel, ValueShape>> = {
   'list-append': 'lists',
 };
 
-export const MODELS = Object.keys(OPERATIONS) as readonly RecordedModel[];
+export const DATA_MODELS = Object.keys(OPERATIONS_BY_MODEL) as readonly RecordedModel[];
 
-export const isModel = (name: unknown): name is RecordedModel =>
-  typeof name === 'string' && Object.hasOwn(OPERATIONS, name);
+export const isDataModel = (name: unknown): name is RecordedModel =>
+  typeof name === 'string' && Object.hasOwn(OPERATIONS_BY_MODEL, name);
 
 const isNumber = (value: unknown): boolean => typeof value === 'number';
 export const isMap = (value: unknown): value is Readonly<Record<string, unknown>> =>
@@ -96,10 +98,15 @@ const FITS: Readonly<Record<ValueShape, (value: unknown) => boolean>> = {
   text: (value) => typeof value === 'string',
   number: isNumber,
   list: Array.isArray,
-  steps: (value) => Array.isArray(value) && value.every((step) => isStep(step, STEPS)),
+  steps: (value) =>
+    Array.isArray(value) && value.every((step) => isTransactionStep(step, REGISTER_STEP_NAMES)),
   appends: (value) =>
     Array.isArray(value) &&
-    value.every((step) => isStep(step, APPENDS) && (step[0] === 'append' || isListOrNull(step[2]))),
+    value.every(
+      (step) =>
+        isTransactionStep(step, LIST_APPEND_STEP_NAMES) &&
+        (step[0] === 'append' || isListOrNull(step[2])),
+    ),
   lists: (value) =>
     Array.isArray(value) || (isMap(value) && Object.values(value).every(Array.isArray)),
   transfer: (value) =>
@@ -116,11 +123,11 @@ const isListOrNull = (value: unknown): boolean => value === null || Array.isArra
  * Returns null if an event fits the data model. Otherwise returns the `expected` shape of the event's value, which is
  * null if the model has no such operation.
  */
-export function misfit(
+export function findModelMismatch(
   model: RecordedModel,
   { type, f, value }: RecordedEvent,
 ): { readonly expected: ValueShape | null } | null {
-  const known = OPERATIONS[model];
+  const known = OPERATIONS_BY_MODEL[model];
   if (!Object.hasOwn(known, f)) return { expected: null };
   const { invocationShape, completionShape } = known[f]!;
   const expected =
@@ -132,7 +139,7 @@ export function misfit(
  * Returns null if `init` is a valid initial state for the data model, and otherwise the shape that
  * it should have.
  */
-export function misfitFirst(model: RecordedModel, init: unknown): ValueShape | null {
+export function findInitialStateMismatch(model: RecordedModel, init: unknown): ValueShape | null {
   const expected = INITIAL_STATE_SHAPES[model] ?? 'anything';
   return FITS[expected](init) ? null : expected;
 }
@@ -146,7 +153,7 @@ function modelOfSteps(events: readonly RecordedEvent[]): RecordedModel {
   let readsLists = false;
   let writes = false;
   for (const event of events) {
-    const steps = withWholeSteps(event.value);
+    const steps = expandShortReads(event.value);
     for (const [f, , value] of isTransaction(steps) ? steps : []) {
       if (f === 'append') return 'list-append';
       if (f === 'r' || f === 'w') model = 'rw-register';
@@ -175,14 +182,19 @@ const REGISTER_NAMES: Readonly<Record<string, string>> = {
  * which allows only string values and has no `cas`. Otherwise, or if the events have operations
  * that a register lacks, it returns null.
  */
-export function asRegister(events: readonly RecordedEvent[], named: RecordedModel | undefined) {
-  if (named && !Object.hasOwn(OPERATIONS[named], 'write')) return null;
+export function convertToRegisterEvents(
+  events: readonly RecordedEvent[],
+  named: RecordedModel | undefined,
+) {
+  if (named && !Object.hasOwn(OPERATIONS_BY_MODEL[named], 'write')) return null;
   if (!events.some(({ f }) => f === 'get' || f === 'put')) return null;
   if (!events.every(({ f }) => Object.hasOwn(REGISTER_NAMES, f))) return null;
   if (
     !named &&
     events.every(
-      (event) => (event.f === 'get' && event.value === null) || misfit('kv-append', event) === null,
+      (event) =>
+        (event.f === 'get' && event.value === null) ||
+        findModelMismatch('kv-append', event) === null,
     )
   )
     return null;

@@ -1,5 +1,5 @@
 import type { RecordedEvent } from '../../../engine/internal.ts';
-import type { Warnings } from './warnings.ts';
+import type { HistoryWarningCollector } from './warnings.ts';
 
 const WRITES = new Set(['write', 'put', 'append', 'cas', 'update', 'add']);
 
@@ -11,7 +11,7 @@ export function keysReportedNotFound(
   events: readonly RecordedEvent[],
   notFoundIndexes: ReadonlySet<number>,
   lineNumbers: readonly number[],
-  warnings: Warnings,
+  warnings: HistoryWarningCollector,
 ): ReadonlySet<string | null> {
   const absent = new Set<string | null>();
   if (notFoundIndexes.size === 0) return absent;

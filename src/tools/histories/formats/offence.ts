@@ -3,8 +3,8 @@
  * numbers to a set and read it. The example is two or three requests that all concern the same
  * number.
  */
-import { marksOf } from '../../../engine/internal.ts';
-import { RecordReader } from './reader.ts';
+import { markAnomalies } from '../../../engine/internal.ts';
+import { HistoryFileReader } from './reader.ts';
 
 interface OffenceStep {
   /**
@@ -22,7 +22,7 @@ interface Offence {
   readonly steps: readonly OffenceStep[];
 }
 
-type Marks = ReturnType<typeof marksOf>;
+type Marks = ReturnType<typeof markAnomalies>;
 type Operation = Marks['operations'][number];
 type Found = readonly [value: unknown, ...steps: (readonly [OffenceStep['act'], Operation])[]];
 
@@ -70,11 +70,11 @@ function worstIn({ operations, marked }: Marks): Found | null {
  * Returns an example of the most serious anomaly in a recording, or null if it has none. `text`
  * must be a recording that `figuresOfRecording` accepts.
  */
-export function offenceOfRecording(text: string): Offence | null {
-  const reader = new RecordReader({ name: 'recording', format: 'jsonl', model: null });
+export function findAnomalyExample(text: string): Offence | null {
+  const reader = new HistoryFileReader({ name: 'recording', format: 'jsonl', model: null });
   const [record] = [...reader.push(text), ...reader.end()];
   if (record?.kind !== 'history' || !record.timing) return null;
-  const found = worstIn(marksOf(record.history));
+  const found = worstIn(markAnomalies(record.history));
   if (!found) return null;
   const { stamps, faults } = record.timing;
   const [value, ...acts] = found;

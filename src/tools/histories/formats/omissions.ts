@@ -6,8 +6,8 @@
  * between events also means that there is a gap. The omitted operations could explain any result,
  * so a history with a gap always gets the verdict `unknown`.
  */
-import { firstWhere } from '../../../engine/internal.ts';
-import { isNemesis } from './recorded-order.ts';
+import { binarySearchFirst } from '../../../engine/internal.ts';
+import { isNemesisEvent } from './recorded-order.ts';
 import type { FileEvent } from './recorded-order.ts';
 
 const MARK_LENGTH_MAX = 120;
@@ -46,7 +46,7 @@ export function isOmissionMark(line: string): boolean {
  * Returns the first line in `markLines` that lies between two events, or undefined if there is
  * none.
  */
-export function gapAmong(events: readonly FileEvent[], markLines: readonly number[]) {
+export function findGapLine(events: readonly FileEvent[], markLines: readonly number[]) {
   const first = events.reduce((least, { line }) => Math.min(least, line), Infinity);
   const last = events.reduce((most, { line }) => Math.max(most, line), 0);
   return markLines.find((line) => line >= first && line < last);
@@ -56,16 +56,16 @@ export function gapAmong(events: readonly FileEvent[], markLines: readonly numbe
  * Gives each process a new name after each mark. An operation may begin or end in the omitted lines, so a completion
  * after a mark must not be paired with an invocation before it.
  */
-export function withProcessesApart(
+export function renameProcessesAfterGaps(
   events: readonly FileEvent[],
   markLines: readonly number[],
 ): FileEvent[] {
   return events.map((event) => {
     const { raw, line } = event;
     const { process } = raw;
-    const part = firstWhere(0, markLines.length, (at) => markLines[at]! >= line);
+    const part = binarySearchFirst(0, markLines.length, (at) => markLines[at]! >= line);
     const isClient =
-      (typeof process === 'number' || typeof process === 'string') && !isNemesis(raw);
+      (typeof process === 'number' || typeof process === 'string') && !isNemesisEvent(raw);
     if (part === 0 || !isClient) return event;
     return { ...event, raw: { ...raw, process: `${process} (${part + 1})` } };
   });

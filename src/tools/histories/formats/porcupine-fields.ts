@@ -3,10 +3,10 @@
  * linearizability checker. It supports the structs of Porcupine's key-value example and of MIT
  * 6.5840's labs, and warns about any other fields.
  */
-import { RecordError, inputExcerpt, wrongType } from './problem.ts';
-import { httpStatusOf, isErrorText, statusOf } from './status.ts';
-import type { Status } from './status.ts';
-import type { Warnings } from './warnings.ts';
+import { HistoryFileError, inputExcerpt, wrongTypeError } from './problem.ts';
+import { parseHttpStatus, isErrorText, parseStatusWord } from './status.ts';
+import type { OperationStatus } from './status.ts';
+import type { HistoryWarningCollector } from './warnings.ts';
 import { isMap } from './models.ts';
 
 export type PorcupineFields = Readonly<Record<string, unknown>>;
@@ -22,16 +22,16 @@ export function normalizedFields(value: unknown): PorcupineFields {
   return Object.fromEntries(Object.entries(value).map(([name, of]) => [plainName(name), of]));
 }
 
-export interface PorcupinePlace {
+export interface PorcupineParseContext {
   readonly line: number;
-  readonly warnings: Warnings;
+  readonly warnings: HistoryWarningCollector;
 }
 
-export function warnOfOthers(
+export function warnOfUnknownFields(
   value: unknown,
   known: readonly string[],
   prefix: string,
-  { line, warnings }: PorcupinePlace,
+  { line, warnings }: PorcupineParseContext,
 ): void {
   for (const name of isMap(value) ? Object.keys(value) : []) {
     if (known.includes(plainName(name))) continue;
@@ -67,24 +67,27 @@ export const isRead = ({ f }: PorcupineRequest): boolean => f === 'get' || f ===
 /** Returns true for an empty or zero value, which is how Go serializes an unused field. */
 const isZero = (value: unknown): boolean => (value ?? '') === '' || value === 0;
 
-export function requestOf(input: unknown, place: PorcupinePlace): PorcupineRequest {
+export function parsePorcupineRequest(
+  input: unknown,
+  place: PorcupineParseContext,
+): PorcupineRequest {
   const { line } = place;
   const { op, key, value, version } = normalizedFields(input);
   if (op === undefined || op === null)
-    throw new RecordError('missing', line, { field: 'Input.Op' });
+    throw new HistoryFileError('missing', line, { field: 'Input.Op' });
   const name = inputExcerpt(op).trim().toLowerCase();
   const f = NAMES.get(name);
   if (f === undefined) {
     const known = 'get, put, append, read, write, cas';
-    throw new RecordError('not-in-porcupine', line, { f: inputExcerpt(op), known });
+    throw new HistoryFileError('not-in-porcupine', line, { f: inputExcerpt(op), known });
   }
-  warnOfOthers(input, ['op', 'key', 'value', 'version'], 'Input.', place);
+  warnOfUnknownFields(input, ['op', 'key', 'value', 'version'], 'Input.', place);
   const isNumbered = /^\d$/.test(name);
   const request = { f, key, value, version: versionOf('Input', version, line), isNumbered };
   // Numeric operation codes are assumed to mean what they do in Porcupine's example. If that gives a read with an input
   // value, or a write without one, the assumption is wrong, so reject the history.
   if (isNumbered && (isRead(request) ? !isZero(value) : value === undefined)) {
-    throw new RecordError('operation-number', line, { number: name, f });
+    throw new HistoryFileError('operation-number', line, { number: name, f });
   }
   if (isRead(request) && !isZero(value)) {
     place.warnings.add('unread-field', line, { field: 'Input.Value' });
@@ -94,24 +97,24 @@ export function requestOf(input: unknown, place: PorcupinePlace): PorcupineReque
 
 function versionOf(part: string, version: unknown, line: number): number | undefined {
   if (version === undefined || typeof version === 'number') return version;
-  throw wrongType(line, `${part}.Version`, 'number', version);
+  throw wrongTypeError(line, `${part}.Version`, 'number', version);
 }
 
 export interface PorcupineResponse {
-  readonly status: Status;
+  readonly status: OperationStatus;
   readonly value: unknown;
   readonly version: number | undefined;
   /**
    * The status to try as well if the status text was not recognised. Such a text may mean a
    * timeout, but it may also mean that the server replied with this status.
    */
-  readonly alternativeStatus?: Status;
+  readonly alternativeStatus?: OperationStatus;
   /** Set if the status is `unknown` only because its text is not recognised. */
   readonly isUnread?: true;
 }
 
 /** For each boolean status field, the status meant by true and by false. */
-const FLAGS = new Map<string, readonly [yes: Status, no: Status]>([
+const FLAGS = new Map<string, readonly [yes: OperationStatus, no: OperationStatus]>([
   ['ok', ['ok', 'fail']],
   ['success', ['ok', 'fail']],
   ['status', ['ok', 'fail']],
@@ -124,12 +127,12 @@ const FLAGS = new Map<string, readonly [yes: Status, no: Status]>([
 ]);
 export const STATUS_FIELDS: readonly string[] = [...FLAGS.keys()];
 /** If status fields disagree, the status listed first here wins. The most cautious status comes first. */
-const CAUTION: readonly Status[] = ['unknown', 'absent', 'mismatch', 'fail'];
+const CAUTION: readonly OperationStatus[] = ['unknown', 'absent', 'mismatch', 'fail'];
 
 interface StatusField {
   readonly text: string;
   /** The parsed status; null if the field's value is not recognized. */
-  readonly status: Status | null;
+  readonly status: OperationStatus | null;
   /** True if the field's value is a boolean, as in `ok: false`. */
   readonly isBoolean: boolean;
   readonly isError: boolean;
@@ -141,14 +144,14 @@ function parseStatusField(name: string, value: unknown, reads: boolean): readonl
   const text = inputExcerpt(value);
   const isErrorField = name === 'err' || name === 'error';
   const isBoolean = typeof value === 'boolean';
-  const understood = (): Status | null => {
+  const understood = (): OperationStatus | null => {
     // The status is unclear for `ok: false` on a read ("not found" or "no reply"?), and for any `found` field on a
     // write.
     if (reads ? flag[1] === 'fail' && value === false : flag[1] === 'absent') return null;
     if (isBoolean) return flag[value ? 0 : 1];
     if (isErrorField && value === 0) return 'ok';
-    const word = typeof value === 'string' ? statusOf(value) : null;
-    return word ?? (name === 'status' ? httpStatusOf(text, reads) : null);
+    const word = typeof value === 'string' ? parseStatusWord(value) : null;
+    return word ?? (name === 'status' ? parseHttpStatus(text, reads) : null);
   };
   const isError = isErrorText(text);
   return [{ text: inputExcerpt(`${name} ${text}`), status: understood(), isBoolean, isError }];
@@ -158,7 +161,7 @@ function parseStatusField(name: string, value: unknown, reads: boolean): readonl
 function outcomeOf(
   stated: readonly StatusField[],
   reads: boolean,
-  { line, warnings }: PorcupinePlace,
+  { line, warnings }: PorcupineParseContext,
 ): Pick<PorcupineResponse, 'status' | 'alternativeStatus' | 'isUnread'> {
   const status =
     CAUTION.find((candidate) => stated.some((field) => field.status === candidate)) ?? 'ok';
@@ -173,11 +176,11 @@ function outcomeOf(
 }
 
 /** Parses an operation's result. Some recorders put the status at the top level, in `operationFields`. */
-export function answerOf(
+export function parsePorcupineResponse(
   request: PorcupineRequest,
   output: unknown,
   operationFields: PorcupineFields,
-  place: PorcupinePlace,
+  place: PorcupineParseContext,
 ): PorcupineResponse {
   const { line, warnings } = place;
   const reads = isRead(request);
@@ -185,7 +188,7 @@ export function answerOf(
     isZero(value) || JSON.stringify(value) === JSON.stringify(request.value);
   const bare = reads || isEcho(output) ? { value: output ?? null } : { status: output };
   const fields: PorcupineFields = isMap(output) ? normalizedFields(output) : bare;
-  warnOfOthers(output, [...STATUS_FIELDS, 'value', 'version'], 'Output.', place);
+  warnOfUnknownFields(output, [...STATUS_FIELDS, 'value', 'version'], 'Output.', place);
   const stated = [...Object.entries(fields), ...Object.entries(operationFields)].flatMap(
     ([name, value]) => parseStatusField(name, value, reads),
   );
@@ -201,12 +204,12 @@ export function answerOf(
   // A read with no `Value` field normally means an empty value. But if the output has an unrecognised field, the value
   // may be in that field, so report an error.
   if (status === 'ok' && reads && value === undefined && !isOnlyKnown) {
-    throw new RecordError('missing', line, { field: 'Output.Value' });
+    throw new HistoryFileError('missing', line, { field: 'Output.Value' });
   }
   if (status === 'ok' && !reads && !isEcho(value)) {
     if (request.isNumbered && isZero(request.value)) {
       const number = request.f === 'put' ? '1' : '2';
-      throw new RecordError('operation-number', line, { number, f: request.f });
+      throw new HistoryFileError('operation-number', line, { number, f: request.f });
     }
     warnings.add('unread-field', line, { field: 'Output.Value' });
   }

@@ -5,7 +5,7 @@
  */
 import { isRead } from './porcupine-fields.ts';
 import type { PorcupineResponse, PorcupineRequest } from './porcupine-fields.ts';
-import { RecordError } from './problem.ts';
+import { HistoryFileError } from './problem.ts';
 
 export interface RequestAndResponse {
   readonly request: PorcupineRequest;
@@ -24,7 +24,7 @@ export interface TranslatedOperation {
 const nameOf = (...parts: readonly unknown[]): string => JSON.stringify(parts);
 
 /** Translates versioned gets and puts to compare-and-set operations. `exchanges` must be in call order. */
-export function asCompareAndSet(
+export function translateToCompareAndSet(
   exchanges: readonly RequestAndResponse[],
 ): readonly TranslatedOperation[] {
   const puts = exchanges.filter(({ request }) => !isRead(request));
@@ -50,7 +50,7 @@ export function asCompareAndSet(
     const { f, key, version = 0 } = request;
     if (f === 'append') {
       const parameters = { f, model: 'cas-strict', known: 'get, put' };
-      throw new RecordError('unknown-operation', line, parameters);
+      throw new HistoryFileError('unknown-operation', line, parameters);
     }
     const value = request.value ?? '';
     const next = [value, version + 1];
@@ -65,7 +65,7 @@ export function asCompareAndSet(
       case 'mismatch':
         return { ...cas, type: 'fail' };
       case 'absent':
-        if (version === 0) throw new RecordError('unsuited-status', line);
+        if (version === 0) throw new HistoryFileError('unsuited-status', line);
         return { f: 'read', invokedValue: null, type: 'ok', returnedValue: null };
       case 'fail':
         return nothing;
@@ -84,9 +84,10 @@ function readOf({
   line,
 }: RequestAndResponse): TranslatedOperation {
   const read = { f: 'read', invokedValue: null, returnedValue: null };
-  if (status === 'mismatch') throw new RecordError('unsuited-status', line);
+  if (status === 'mismatch') throw new HistoryFileError('unsuited-status', line);
   if (status === 'unknown' || status === 'fail') return { ...read, type: 'fail' };
   if (status === 'absent' || (!version && (value ?? '') === '')) return { ...read, type: 'ok' };
-  if (version === undefined) throw new RecordError('missing', line, { field: 'Output.Version' });
+  if (version === undefined)
+    throw new HistoryFileError('missing', line, { field: 'Output.Version' });
   return { ...read, type: 'ok', returnedValue: [value ?? '', version] };
 }

@@ -8,19 +8,19 @@ import { HistoryBuilder } from './builder.ts';
 import type { HistoryMetadata } from './builder.ts';
 import type { RawEvent } from './raw-event.ts';
 import {
-  answerOf,
+  parsePorcupineResponse,
   normalizedFields,
   isRead,
-  requestOf,
+  parsePorcupineRequest,
   STATUS_FIELDS,
-  warnOfOthers,
+  warnOfUnknownFields,
 } from './porcupine-fields.ts';
 import type { PorcupineResponse, PorcupineFields, PorcupineRequest } from './porcupine-fields.ts';
-import { asCompareAndSet } from './porcupine-versions.ts';
+import { translateToCompareAndSet } from './porcupine-versions.ts';
 import type { RequestAndResponse, TranslatedOperation } from './porcupine-versions.ts';
-import { RecordError, inputExcerpt, wrongType } from './problem.ts';
+import { HistoryFileError, inputExcerpt, wrongTypeError } from './problem.ts';
 
-export function isPorcupine(value: unknown): boolean {
+export function isPorcupineItem(value: unknown): boolean {
   const { call, input, kind, id, events } = normalizedFields(value);
   if (call !== undefined && input !== undefined) return true;
   return kind !== undefined && id !== undefined && events === undefined;
@@ -62,7 +62,7 @@ const UNANSWERED: PorcupineResponse = { status: 'unknown', value: null, version:
  * Collects Porcupine's operations or events, and translates them into invocations and completions
  * for a `HistoryBuilder`.
  */
-export class PorcupineHistory {
+export class PorcupineHistoryCollector {
   readonly builder: HistoryBuilder;
   private readonly operations: Operation[] = [];
   /** Calls that have not returned, by `Id`. */
@@ -81,39 +81,47 @@ export class PorcupineHistory {
     const fields = normalizedFields(item);
     const isEvent = fields['input'] === undefined;
     const place = { line, warnings: this.builder.warnings };
-    warnOfOthers(item, isEvent ? EVENT : OPERATION, '', place);
+    warnOfUnknownFields(item, isEvent ? EVENT : OPERATION, '', place);
     if (isEvent) return this.addEvent(fields, line);
     const { input, call, output, return: end } = fields;
     const operation = this.begin(fields, input, parseTime('Call', call, line), line);
     if (end === undefined || end === null) {
       const isAnswered = output !== undefined && output !== null;
-      if (isAnswered && answerOf(operation.request, output, fields, place).status === 'ok') {
+      if (
+        isAnswered &&
+        parsePorcupineResponse(operation.request, output, fields, place).status === 'ok'
+      ) {
         place.warnings.add('unread-field', line, { field: 'Output' });
       }
       return;
     }
-    operation.answer = answerOf(operation.request, output, fields, place);
+    operation.answer = parsePorcupineResponse(operation.request, output, fields, place);
     const { status, alternativeStatus } = operation.answer;
     if (status === 'unknown' && !alternativeStatus) return;
     operation.returnTime = parseTime('Return', end, line);
     if (compared(operation.returnTime, operation.callTime) < 0)
-      throw new RecordError('returns-first', line);
+      throw new HistoryFileError('returns-first', line);
   }
 
   private addEvent(fields: PorcupineFields, line: number): void {
     const { kind, value } = fields;
     const id = inputExcerpt(fields['id']);
     const returns = KINDS.get(inputExcerpt(kind).toLowerCase());
-    if (returns === undefined) throw wrongType(line, 'Kind', 'kind', kind);
+    if (returns === undefined) throw wrongTypeError(line, 'Kind', 'kind', kind);
     const now: Time = [this.eventCount++, 0];
     const open = this.pendingCalls.get(id);
-    if (returns !== (open !== undefined)) throw new RecordError('unpaired', line, { id });
+    if (returns !== (open !== undefined)) throw new HistoryFileError('unpaired', line, { id });
     if (!open) {
       this.pendingCalls.set(id, this.begin(fields, value, now, line));
       return;
     }
     this.pendingCalls.delete(id);
-    open.answer = answerOf(open.request, value, {}, { line, warnings: this.builder.warnings });
+    open.answer = parsePorcupineResponse(
+      open.request,
+      value,
+      {},
+      { line, warnings: this.builder.warnings },
+    );
     open.returnTime = now;
     open.line = line;
   }
@@ -124,7 +132,7 @@ export class PorcupineHistory {
     callTime: Time,
     line: number,
   ): Operation {
-    const request = requestOf(input, { line, warnings: this.builder.warnings });
+    const request = parsePorcupineRequest(input, { line, warnings: this.builder.warnings });
     // A missing `ClientId` means 0, which is Go's default value.
     const client = inputExcerpt(clientid ?? 0);
     const operation = {
@@ -144,7 +152,9 @@ export class PorcupineHistory {
   finish(): Partial<HistoryMetadata> {
     const operations = this.operations.toSorted((a, b) => compared(a.callTime, b.callTime));
     const isVersioned = operations.some(({ request }) => request.version !== undefined);
-    const translated = isVersioned ? asCompareAndSet(operations) : operations.map(asWritten);
+    const translated = isVersioned
+      ? translateToCompareAndSet(operations)
+      : operations.map(asWritten);
     if (!isVersioned) this.warnOfAssumptions();
     const processes = new ProcessAssigner();
     const moments: { at: Time; isCompletion: boolean; line: number; event: RawEvent }[] = [];
@@ -181,7 +191,7 @@ export class PorcupineHistory {
    * Returns alternative interpretations of the history. Unrecognized statuses normally count as
    * timeouts. In one copy they count as replies, and in another as failures.
    */
-  otherReadings(): PorcupineHistory[] {
+  otherReadings(): PorcupineHistoryCollector[] {
     const meanings = [
       ({ alternativeStatus }: PorcupineResponse) => alternativeStatus,
       ({ isUnread }: PorcupineResponse) => isUnread && ('fail' as const),
@@ -189,7 +199,7 @@ export class PorcupineHistory {
     return meanings
       .filter((meaningOf) => this.operations.some(({ answer }) => meaningOf(answer)))
       .map((meaningOf) => {
-        const other = new PorcupineHistory(new HistoryBuilder());
+        const other = new PorcupineHistoryCollector(new HistoryBuilder());
         for (const { answer, ...rest } of this.operations) {
           const { value, version } = answer;
           const status = meaningOf(answer) ?? answer.status;
@@ -219,7 +229,7 @@ function asWritten({
   const { f } = request;
   const reads = isRead(request);
   if (status === 'mismatch' || (status === 'absent' && !reads)) {
-    throw new RecordError('unsuited-status', line);
+    throw new HistoryFileError('unsuited-status', line);
   }
   const invokedValue = reads ? null : request.value;
   const type = status === 'unknown' ? 'info' : status === 'fail' ? 'fail' : 'ok';
@@ -252,5 +262,5 @@ function parseTime(field: string, value: unknown, line: number): Time {
   }
   // The JSON reader keeps very long integers as strings.
   if (typeof value === 'string' && /^-?\d+$/.test(value)) return [BigInt(value), 0];
-  throw wrongType(line, field, 'number', value);
+  throw wrongTypeError(line, field, 'number', value);
 }

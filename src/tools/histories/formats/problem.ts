@@ -2,10 +2,10 @@
  * Defines the errors that parsing a history file can report. Each is a kind with parameters, which
  * `../problem-text.ts` turns into a sentence.
  */
-import { withEdnShown } from '../../../engine/internal.ts';
+import { unwrapEdnInJson } from '../../../engine/internal.ts';
 import type { ExplainedProblem } from '../../model/textbook/examples.ts';
 
-export type RecordProblemKind =
+export type HistoryFileProblemKind =
   | 'unknown-format'
   | 'no-history'
   | 'no-beginning'
@@ -45,8 +45,8 @@ export type RecordProblemKind =
   | 'returns-first'
   | 'unpaired';
 
-export interface RecordProblem {
-  readonly kind: RecordProblemKind;
+export interface HistoryFileProblem {
+  readonly kind: HistoryFileProblemKind;
   /** The line number in the file, counted from 1. */
   readonly line: number;
   /** The 0-based index of the faulty event, if the whole history is on one line. Otherwise null. */
@@ -67,13 +67,13 @@ export interface RecordProblem {
  * An error in a history file. It never leaves the parsers, which catch it and return a `broken`
  * record.
  */
-export class RecordError extends Error {
-  readonly problem: RecordProblem;
+export class HistoryFileError extends Error {
+  readonly problem: HistoryFileProblem;
 
   constructor(
-    kind: RecordProblemKind,
+    kind: HistoryFileProblemKind,
     line: number,
-    parameters: RecordProblem['parameters'] = {},
+    parameters: HistoryFileProblem['parameters'] = {},
     eventIndex: number | null = null,
   ) {
     super(`${kind} in line ${line}`);
@@ -87,14 +87,14 @@ export function inputExcerpt(value: unknown): string {
   const text =
     typeof value === 'string' && value.trim() !== ''
       ? value
-      : withEdnShown(JSON.stringify(value) ?? String(value));
+      : unwrapEdnInJson(JSON.stringify(value) ?? String(value));
   return text.length > 60 ? `${text.slice(0, 60)}…` : text;
 }
 
-export const wrongType = (
+export const wrongTypeError = (
   line: number,
   field: string,
   expected: string,
   found: unknown,
-): RecordError =>
-  new RecordError('wrong-type', line, { field, expected, found: inputExcerpt(found) });
+): HistoryFileError =>
+  new HistoryFileError('wrong-type', line, { field, expected, found: inputExcerpt(found) });

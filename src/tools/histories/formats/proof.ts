@@ -2,7 +2,7 @@
  * Builds the explanation of a violation in a history: a few operations that together prove it. The
  * method depends on the data model and on the kind of violation.
  */
-import { firstUnder, operationsOf } from '../../../engine/internal.ts';
+import { initialValueFor, operationsOf } from '../../../engine/internal.ts';
 import type { RecordedHistory, RecordedOperation } from '../../../engine/internal.ts';
 import {
   explainDivergence,
@@ -11,8 +11,8 @@ import {
   flawOfAnomaly,
 } from '../../../formats/history/explain.ts';
 import type { Explanation } from '../../../formats/history/explain.ts';
-import type { AnyJudgement, RecordOptions } from './judge.ts';
-import { setProof } from './set-proof.ts';
+import type { AnyJudgement, HistoryCheckOptions } from './judge.ts';
+import { findShortSetProof } from './set-proof.ts';
 
 const MAX_SHORT_PROOF_OPERATIONS = 3;
 
@@ -32,7 +32,7 @@ function inventedElement(
   const added = operations
     .filter(({ f, key, call }) => f === 'add' && key === read.key && call < read.end)
     .map(({ asked }) => asked);
-  const first = [firstUnder(init, read.key) ?? []].flat();
+  const first = [initialValueFor(init, read.key) ?? []].flat();
   const known = new Set([...first, ...added].map((element) => JSON.stringify(element)));
   const value = (read.answered as readonly unknown[]).find(
     (element) => !known.has(JSON.stringify(element)),
@@ -44,10 +44,10 @@ function inventedElement(
   );
 }
 
-export function explanationOf(
+export function explainHistoryViolation(
   history: RecordedHistory,
   judgement: AnyJudgement,
-  options: RecordOptions,
+  options: HistoryCheckOptions,
 ): Explanation | null {
   const operations = operationsOf(history.events);
   const { witness, firstBad } = judgement;
@@ -61,7 +61,7 @@ export function explanationOf(
     isLongSet &&
     firstBad !== null &&
     options.explained !== false &&
-    setProof(history, firstBad, options);
+    findShortSetProof(history, firstBad, options);
   if (short) return short;
   if (!witness) return firstBad === null ? null : explainUnproven(firstBad, operations);
   const proof = explainHistory(witness, operations);

@@ -1,8 +1,8 @@
 /** Defines the unvalidated event that the history parsers produce, and validates it. */
 import type { RecordedEvent } from '../../../engine/internal.ts';
-import { withWholeSteps } from './answers.ts';
+import { expandShortReads } from './answers.ts';
 import { isTransaction } from '../../../formats/history/transaction-steps.ts';
-import { RecordError, inputExcerpt, wrongType } from './problem.ts';
+import { HistoryFileError, inputExcerpt, wrongTypeError } from './problem.ts';
 
 export interface RawEvent {
   readonly process: unknown;
@@ -27,18 +27,18 @@ export interface RawEvent {
 const TYPES: readonly string[] = ['invoke', 'ok', 'fail', 'info'] satisfies RecordedEvent['type'][];
 
 /** Validates a raw event. Fills in `f` and `process` if a transaction omits them, as Elle's test histories do. */
-export function checked(
+export function validateRawEvent(
   raw: RawEvent,
   line: number,
   asked: string | undefined,
   at: number,
 ): RecordedEvent {
   const { type, value, key } = raw;
-  const f = raw.f ?? asked ?? (isTransaction(withWholeSteps(value)) ? 'txn' : undefined);
+  const f = raw.f ?? asked ?? (isTransaction(expandShortReads(value)) ? 'txn' : undefined);
   const process = raw.process === undefined && f === 'txn' ? `#${at >> 1}` : raw.process;
   const wrong = (field: string, expected: string, found: unknown): never => {
-    if (found === undefined) throw new RecordError('missing', line, { field });
-    throw wrongType(line, field, expected, found);
+    if (found === undefined) throw new HistoryFileError('missing', line, { field });
+    throw wrongTypeError(line, field, expected, found);
   };
   if (typeof process !== 'number' && typeof process !== 'string') {
     return wrong('process', 'name', process);
@@ -53,26 +53,29 @@ export function checked(
     process,
     type: kind as RecordedEvent['type'],
     f,
-    value: ordered(value ?? null),
+    value: withSortedKeys(value ?? null),
     key: key === undefined || key === null ? null : String(key),
   };
 }
 
 /** Creates the error for a completion that has no matching invocation. */
-export const completesNothing = ({ process, type }: RecordedEvent, line: number): RecordError =>
-  new RecordError('completes-nothing', line, { process: inputExcerpt(process), type });
+export const unmatchedCompletionError = (
+  { process, type }: RecordedEvent,
+  line: number,
+): HistoryFileError =>
+  new HistoryFileError('completes-nothing', line, { process: inputExcerpt(process), type });
 
 /** Describes an event's operation and key, for an error message. */
-export const subjectOf = ({ f, key }: RecordedEvent): string =>
+export const describeEventOperation = ({ f, key }: RecordedEvent): string =>
   inputExcerpt(key === null ? f : `${f} ${key}`);
 
 /** Sorts map keys recursively, so that equal maps serialize identically. */
-export function ordered(value: unknown): unknown {
+export function withSortedKeys(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) {
     const isFlat = value.every((part) => typeof part !== 'object' || part === null);
-    return isFlat ? value : value.map(ordered);
+    return isFlat ? value : value.map(withSortedKeys);
   }
-  const fields = Object.entries(value).map(([key, of]) => [key, ordered(of)] as const);
+  const fields = Object.entries(value).map(([key, of]) => [key, withSortedKeys(of)] as const);
   return Object.fromEntries(fields.sort(([a], [b]) => (a < b ? -1 : 1)));
 }

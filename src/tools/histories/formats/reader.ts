@@ -1,26 +1,31 @@
 /**
- * The entry point for parsing a history file. `RecordReader` detects the format from the start of
+ * The entry point for parsing a history file. `HistoryFileReader` detects the format from the start of
  * the file, and streams the text to that format's parser.
  *
  * Call `push` with each chunk of text, and then `end`. Both return the records that they completed,
- * one for each history. A malformed history yields a `broken` record, and is never partly checked.
+ * one for each history. A malformed history yields a `toBrokenRecord` record, and is never partly checked.
  */
 import { looksLikeTextbook } from '../../model/textbook/parse.ts';
-import { EdnHistories } from './edn-histories.ts';
-import { ElleExplanations, QUOTED_TRANSACTION } from './elle-explanations.ts';
-import { JsonLines } from './json-lines.ts';
-import { LogLines } from './log-lines.ts';
+import { EdnHistoryParser } from './edn-histories.ts';
+import { ElleExplanationParser, QUOTED_TRANSACTION } from './elle-explanations.ts';
+import { JsonHistoryParser } from './json-lines.ts';
+import { JepsenLogParser } from './log-lines.ts';
 import { isOmissionMark } from './omissions.ts';
-import { RecordError } from './problem.ts';
-import { broken } from './record.ts';
-import type { HistoryParser, ReadOptions, ReadRecord, RecordFormat } from './record.ts';
-import { TextbookLines } from './textbook.ts';
+import { HistoryFileError } from './problem.ts';
+import { toBrokenRecord } from './record.ts';
+import type {
+  HistoryParser,
+  HistoryReadOptions,
+  ParsedHistoryRecord,
+  HistoryFileFormat,
+} from './record.ts';
+import { TextbookHistoryParser } from './textbook.ts';
 
 const NOTATIONS = {
-  jsonl: JsonLines,
-  edn: EdnHistories,
-  log: LogLines,
-  textbook: TextbookLines,
+  jsonl: JsonHistoryParser,
+  edn: EdnHistoryParser,
+  log: JepsenLogParser,
+  textbook: TextbookHistoryParser,
 } as const;
 /**
  * The number of characters to buffer before detecting the format. It is large because a file may
@@ -28,33 +33,33 @@ const NOTATIONS = {
  */
 const DETECTION_PREFIX_LENGTH = 4096;
 
-export class RecordReader {
-  private readonly options: ReadOptions;
+export class HistoryFileReader {
+  private readonly options: HistoryReadOptions;
   private parser: HistoryParser | null = null;
   private bufferedPrefix = '';
 
-  constructor(options: ReadOptions) {
+  constructor(options: HistoryReadOptions) {
     this.options = options;
   }
 
-  push(text: string): ReadRecord[] {
+  push(text: string): ParsedHistoryRecord[] {
     if (this.parser) return this.parser.push(text);
     this.bufferedPrefix += text;
     return this.bufferedPrefix.length < DETECTION_PREFIX_LENGTH ? [] : this.begin();
   }
 
-  end(): ReadRecord[] {
+  end(): ParsedHistoryRecord[] {
     const first = this.parser ? [] : this.begin();
     return [...first, ...(this.parser?.end() ?? [])];
   }
 
-  private begin(): ReadRecord[] {
+  private begin(): ParsedHistoryRecord[] {
     const text = this.bufferedPrefix.replace(/^\uFEFF/, '');
     this.parser = parserFor(text, this.options);
     if (this.parser) return this.parser.push(text);
     const kind = text.trim() === '' ? 'no-history' : 'unknown-format';
     this.parser = { push: () => [], end: () => [] };
-    return [broken(new RecordError(kind, 1), this.options.name)];
+    return [toBrokenRecord(new HistoryFileError(kind, 1), this.options.name)];
   }
 }
 
@@ -63,12 +68,12 @@ const FENCE = /^[ \t]*(?:```|~~~)/m;
 /**
  * Chooses a parser from `text`, the start of a file. Returns null if the format is not recognised.
  */
-function parserFor(text: string, options: ReadOptions): HistoryParser | null {
+function parserFor(text: string, options: HistoryReadOptions): HistoryParser | null {
   const content = contentOf(text);
   const detected = formatOf(content);
   const isData = detected === 'jsonl' || /^[\s,]*(?:[{[(;]|#\w)/.test(content);
   const isElles = !isData && text.slice(0, DETECTION_PREFIX_LENGTH).search(QUOTED_TRANSACTION) >= 0;
-  if (isElles && (options.format ?? 'edn') === 'edn') return new ElleExplanations(options);
+  if (isElles && (options.format ?? 'edn') === 'edn') return new ElleExplanationParser(options);
   // The text may be copied from a discussion thread, with prose before its first Markdown code
   // block. In that case, detect the format from the block.
   const fence = text.slice(0, DETECTION_PREFIX_LENGTH).search(FENCE);
@@ -112,14 +117,14 @@ class CodeFenceStripper implements HistoryParser {
     });
   }
 
-  push(text: string): ReadRecord[] {
+  push(text: string): ParsedHistoryRecord[] {
     const whole = this.partialLine + text;
     const last = Math.max(whole.lastIndexOf('\n'), whole.lastIndexOf('\r')) + 1;
     this.partialLine = whole.slice(last);
     return this.parser.push(this.unfenced(whole.slice(0, last)));
   }
 
-  end(): ReadRecord[] {
+  end(): ParsedHistoryRecord[] {
     return [...this.parser.push(this.unfenced(this.partialLine)), ...this.parser.end()];
   }
 }
@@ -132,7 +137,7 @@ const JSON_BEGINS =
 const LOGGED =
   /^(?:[^\r\n]*\s:(?:invoke|ok|fail|info)\s|(?:[\d\s:.,T+-]{10,}\S*\s+)?(?:TRACE|DEBUG|INFO|WARN|ERROR)\b)/;
 
-function formatOf(text: string): RecordFormat | null {
+function formatOf(text: string): HistoryFileFormat | null {
   if (JSON_BEGINS.test(text)) return 'jsonl';
   // A textbook's history may begin with a comment or with its initial values in brackets.
   if (/^\s*[(#]/.test(text) && looksLikeTextbook(text)) return 'textbook';

@@ -1,16 +1,16 @@
 import type { RecordedModel } from '../../../engine/internal.ts';
 import type { TextbookHistory } from '../../model/textbook/history.ts';
 import type { BuiltHistory, HistoryBuilder, HistoryMetadata } from './builder.ts';
-import { withOthersPending } from './event-order.ts';
+import { withOtherLogsPending } from './event-order.ts';
 import type { HistoryFormat } from './models.ts';
-import { RecordError } from './problem.ts';
-import type { RecordProblem } from './problem.ts';
+import { HistoryFileError } from './problem.ts';
+import type { HistoryFileProblem } from './problem.ts';
 import type { SessionTransaction } from './transactions.ts';
 
-export type RecordFormat = 'jsonl' | 'edn' | 'log' | 'textbook';
+export type HistoryFileFormat = 'jsonl' | 'edn' | 'log' | 'textbook';
 
 /** One history as it was parsed from a file, or the problem that made it unreadable. */
-export type ReadRecord = { readonly id: string; readonly line: number } & (
+export type ParsedHistoryRecord = { readonly id: string; readonly line: number } & (
   | (BuiltHistory & {
       readonly kind: 'history';
       /** The line number of each event, or null if the history is on a single line. */
@@ -19,18 +19,18 @@ export type ReadRecord = { readonly id: string; readonly line: number } & (
        * The same history under each other meaning that its unrecognized status values may have.
        * Present only if it has such statuses.
        */
-      readonly otherReadings?: readonly ReadRecord[];
+      readonly otherReadings?: readonly ParsedHistoryRecord[];
       /** The history as it was written, if the file uses textbook notation. */
       readonly textbook?: TextbookHistory;
     })
   | { readonly kind: 'transactions'; readonly sessions: readonly (readonly SessionTransaction[])[] }
-  | { readonly kind: 'broken'; readonly problem: RecordProblem }
+  | { readonly kind: 'broken'; readonly problem: HistoryFileProblem }
 );
 
-export interface ReadOptions {
+export interface HistoryReadOptions {
   readonly name: string;
   /** The file's format, or null to detect it from the start of the file. */
-  readonly format: RecordFormat | null;
+  readonly format: HistoryFileFormat | null;
   /** The data model to check against. If null, the model named in the file is used, or one is inferred. */
   readonly model: RecordedModel | null;
   /**
@@ -41,24 +41,27 @@ export interface ReadOptions {
 }
 
 export interface HistoryParser {
-  push(text: string): ReadRecord[];
-  end(): ReadRecord[];
+  push(text: string): ParsedHistoryRecord[];
+  end(): ParsedHistoryRecord[];
 }
 
-/** Converts a `RecordError` to a `broken` record. Rethrows any other error, since that is a bug. */
-export function broken(error: unknown, id: string): ReadRecord & { readonly kind: 'broken' } {
-  if (!(error instanceof RecordError)) throw error;
+/** Converts a `HistoryFileError` to a `broken` record. Rethrows any other error, since that is a bug. */
+export function toBrokenRecord(
+  error: unknown,
+  id: string,
+): ParsedHistoryRecord & { readonly kind: 'broken' } {
+  if (!(error instanceof HistoryFileError)) throw error;
   const { problem } = error;
   return { kind: 'broken', id, line: problem.line, problem };
 }
 
 export function buildRecord(
   builder: HistoryBuilder,
-  { name, model, init }: ReadOptions,
+  { name, model, init }: HistoryReadOptions,
   origin: HistoryFormat,
   line: number,
   metadata: Partial<HistoryMetadata> = {},
-): ReadRecord {
+): ParsedHistoryRecord {
   const asked = {
     id: name,
     model: model ?? metadata.model,
@@ -70,15 +73,15 @@ export function buildRecord(
     const built = builder.build(asked, origin, line);
     return { kind: 'history', id: name, line, ...built, eventLines: builder.lineNumbers };
   } catch (error) {
-    return broken(error, name);
+    return toBrokenRecord(error, name);
   }
 }
 
 /** Returns a copy of the history for each other order of events that its file allows. */
-export function inOtherOrders({
+export function alternativeOrderings({
   disorder,
   ...record
-}: ReadRecord & { readonly kind: 'history' }): ReadRecord[] {
+}: ParsedHistoryRecord & { readonly kind: 'history' }): ParsedHistoryRecord[] {
   const { history } = record;
   const clients = disorder?.clients;
   const inOrders = (events: typeof history.events, orders: readonly (readonly number[])[] = []) =>
@@ -97,20 +100,20 @@ export function inOtherOrders({
  * In each, only that log's operations are ordered, and all others are pending. Returns undefined
  * for any other file.
  */
-export const byEachLog = ({
+export const historiesPerLog = ({
   disorder,
   ...record
-}: ReadRecord & { readonly kind: 'history' }): ReadRecord[] | undefined =>
+}: ParsedHistoryRecord & { readonly kind: 'history' }): ParsedHistoryRecord[] | undefined =>
   disorder?.logs?.map((log) => ({
     ...record,
-    history: { ...record.history, events: withOthersPending(record.history.events, log) },
+    history: { ...record.history, events: withOtherLogsPending(record.history.events, log) },
   }));
 
 /**
  * Parses an initial value that a user typed. It can be JSON or EDN's `nil`, and anything else is
  * taken as a string.
  */
-export function initialValueOf(text: string): unknown {
+export function parseInitialValue(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -6,9 +6,9 @@
  * works, they keep the order of the lines, and `event-order.ts` later finds the other possible
  * orders. A "stamp" is an event's index or time.
  */
-import { ordered } from './raw-event.ts';
+import { withSortedKeys } from './raw-event.ts';
 import type { RawEvent } from './raw-event.ts';
-import { isTimeOfDay, timeOf } from './timing.ts';
+import { isTimeOfDay, eventTimeField } from './timing.ts';
 
 export interface FileEvent {
   readonly raw: RawEvent;
@@ -34,11 +34,11 @@ const SLIGHT = 0.001;
 const HALF_A_DAY = 12 * 3600e9;
 
 /** Returns true for an event of the nemesis, which is Jepsen's fault injector. */
-export const isNemesis = ({ process }: RawEvent): boolean => process === 'nemesis';
+export const isNemesisEvent = ({ process }: RawEvent): boolean => process === 'nemesis';
 /** Returns the time by which an event is sorted: that of its log line, or else its `time` field. */
-export const momentOf = (raw: RawEvent): number | null => raw.loggedAt ?? timeOf(raw);
+export const eventSortTime = (raw: RawEvent): number | null => raw.loggedAt ?? eventTimeField(raw);
 
-export function indexOf({ otherFields }: RawEvent): number | null {
+export function eventIndexField({ otherFields }: RawEvent): number | null {
   const index = otherFields?.['index'];
   return typeof index === 'number' ? index : null;
 }
@@ -48,7 +48,7 @@ export function indexOf({ otherFields }: RawEvent): number | null {
  * is true if no stamp is out of place by more than a thousandth of the stamps' range. Returns null
  * if the stamps never decrease.
  */
-export function backwardSteps(stamps: readonly (number | null)[]) {
+export function findBackwardStamp(stamps: readonly (number | null)[]) {
   let earliest = Infinity;
   let latest = -Infinity;
   let largest = 0;
@@ -64,11 +64,11 @@ export function backwardSteps(stamps: readonly (number | null)[]) {
 }
 
 const clientsOf = (events: readonly FileEvent[]): RawEvent[] =>
-  events.flatMap(({ raw }) => (isNemesis(raw) ? [] : raw));
+  events.flatMap(({ raw }) => (isNemesisEvent(raw) ? [] : raw));
 const areDistinct = (indexes: readonly (number | null)[]): boolean =>
   !indexes.includes(null) && new Set(indexes).size === indexes.length;
 
-export function inRecordedOrder(events: readonly FileEvent[]): RecordedOrder {
+export function sortIntoRecordedOrder(events: readonly FileEvent[]): RecordedOrder {
   const once = withoutCopies(events);
   const duplicates = events.length - once.length;
   return { ...byStamps(once), ...(duplicates > 0 && { duplicates }) };
@@ -80,15 +80,15 @@ export function inRecordedOrder(events: readonly FileEvent[]): RecordedOrder {
  * removed only if the remaining events have a single consistent order.
  */
 function withoutCopies(events: readonly FileEvent[]): readonly FileEvent[] {
-  const byIndex = withoutIdentical(events, indexOf);
-  if (areDistinct(clientsOf(byIndex).map(indexOf))) return byIndex;
-  const times = clientsOf(events).map(momentOf);
+  const byIndex = withoutIdentical(events, eventIndexField);
+  if (areDistinct(clientsOf(byIndex).map(eventIndexField))) return byIndex;
+  const times = clientsOf(events).map(eventSortTime);
   if (times.includes(null)) return events;
-  const isNewestFirst = times[0]! > times.at(-1)! && !backwardSteps(times.toReversed());
+  const isNewestFirst = times[0]! > times.at(-1)! && !findBackwardStamp(times.toReversed());
   const hasOrder = (some: readonly FileEvent[]): boolean =>
-    takeTurns(clientsOf(sortedBy(isNewestFirst ? some.toReversed() : some, momentOf)));
+    takeTurns(clientsOf(sortedBy(isNewestFirst ? some.toReversed() : some, eventSortTime)));
   if (hasOrder(events)) return events;
-  const once = withoutIdentical(events, momentOf);
+  const once = withoutIdentical(events, eventSortTime);
   return hasOrder(once) ? once : events;
 }
 
@@ -99,17 +99,17 @@ function withoutIdentical(events: readonly FileEvent[], stampOf: (raw: RawEvent)
   return events.filter(({ raw }) => {
     if (stampOf(raw) === null || counts.get(stampOf(raw)) === 1) return true;
     const { size } = seen;
-    return seen.add(JSON.stringify(ordered(raw))).size > size;
+    return seen.add(JSON.stringify(withSortedKeys(raw))).size > size;
   });
 }
 
 function byStamps(events: readonly FileEvent[]): RecordedOrder {
   const clients = clientsOf(events);
-  const indexes = clients.map(indexOf);
+  const indexes = clients.map(eventIndexField);
   if (!areDistinct(indexes)) return byTime(events, clients) ?? { events };
   return {
-    events: sortedBy(events, indexOf),
-    ...(backwardSteps(indexes) && { sortedBy: 'index' }),
+    events: sortedBy(events, eventIndexField),
+    ...(findBackwardStamp(indexes) && { sortedBy: 'index' }),
   };
 }
 
@@ -118,14 +118,14 @@ function byStamps(events: readonly FileEvent[]): RecordedOrder {
  * not give a consistent order.
  */
 function byTime(events: readonly FileEvent[], clients: readonly RawEvent[]): RecordedOrder | null {
-  const times = clients.map(momentOf);
-  const disorder = times.includes(null) ? null : backwardSteps(times);
+  const times = clients.map(eventSortTime);
+  const disorder = times.includes(null) ? null : findBackwardStamp(times);
   if (!disorder) return null;
-  const isNewestFirst = backwardSteps(times.toReversed())?.isSlight ?? true;
-  const sorted = sortedBy(isNewestFirst ? events.toReversed() : events, momentOf);
+  const isNewestFirst = findBackwardStamp(times.toReversed())?.isSlight ?? true;
+  const sorted = sortedBy(isNewestFirst ? events.toReversed() : events, eventSortTime);
   const own = clientsOf(sorted);
   const mayCrossMidnight =
-    clients.some(isTimeOfDay) && momentOf(own.at(-1)!)! - momentOf(own[0]!)! > HALF_A_DAY;
+    clients.some(isTimeOfDay) && eventSortTime(own.at(-1)!)! - eventSortTime(own[0]!)! > HALF_A_DAY;
   if (mayCrossMidnight || !takeTurns(own)) return null;
   // Ties are ambiguous only if several logs were joined. In a single log, whether oldest or newest
   // first, the lines give the order of events with equal times.
@@ -160,7 +160,7 @@ function hasTies(events: readonly RawEvent[]): boolean {
   const isOpen = (): boolean =>
     new Set(tied.map(isCall)).size > 1 && new Set(tied.map(({ process }) => process)).size > 1;
   for (const event of events) {
-    if (tied[0] && momentOf(tied[0]) !== momentOf(event)) {
+    if (tied[0] && eventSortTime(tied[0]) !== eventSortTime(event)) {
       if (isOpen()) return true;
       tied = [];
     }

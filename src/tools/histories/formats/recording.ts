@@ -2,14 +2,14 @@
  * Computes the statistics of a recorded history of a real database, with the same code that the
  * `check` command and the page _Check a history_ use.
  */
-import type { Verdict, Lanes } from '../../../engine/internal.ts';
+import type { Verdict, LaneChart } from '../../../engine/internal.ts';
 import { judgeRecord } from './check.ts';
-import { lanesOfRecord } from './lanes.ts';
-import { RecordReader } from './reader.ts';
+import { historyTimelineLanes } from './lanes.ts';
+import { HistoryFileReader } from './reader.ts';
 
-export { offenceOfRecording } from './offence.ts';
+export { findAnomalyExample } from './offence.ts';
 
-export interface RecordingFigures {
+export interface RecordingStatistics {
   readonly verdict: Verdict;
   readonly stale: number;
   readonly dirty: number;
@@ -19,20 +19,20 @@ export interface RecordingFigures {
    * partition, or if no write was confirmed after the partition began.
    */
   readonly outageMs: number | null;
-  readonly lanes: Lanes;
+  readonly lanes: LaneChart;
 }
 
 /**
  * Checks a recording and returns its verdict and statistics. Throws unless `text` is exactly one
  * history of a set, with times and a final read.
  */
-export function figuresOfRecording(text: string): RecordingFigures {
-  const reader = new RecordReader({ name: 'recording', format: 'jsonl', model: null });
+export function measureRecording(text: string): RecordingStatistics {
+  const reader = new HistoryFileReader({ name: 'recording', format: 'jsonl', model: null });
   const [record, ...others] = [...reader.push(text), ...reader.end()];
   const judged = judgeRecord(record!);
   if (judged.kind === 'broken')
     throw new Error(`The recording is unreadable: ${JSON.stringify(judged.problem)}`);
-  const lanes = lanesOfRecord(record!, judged);
+  const lanes = historyTimelineLanes(record!, judged);
   if (others.length > 0 || judged.kind !== 'history' || !lanes)
     throw new Error('A recording must be one history with times.');
   const { stale, dirty, lost } = judged.counts ?? {};
@@ -54,7 +54,7 @@ interface RecordedLine {
 const NANOS_PER_MS = 1e6;
 
 /** Measures how long a recording's clients had to wait, before and during the network partition. */
-export function waitsOfRecording(text: string) {
+export function measureRecordingWaits(text: string) {
   const lines = text
     .trim()
     .split('\n')

@@ -84,7 +84,7 @@ function shrinkToConflictingElements(whole: Restriction) {
  * Explains a violation in a set's history with as few elements as possible. Returns null if no such
  * proof is found.
  */
-export function setProof(
+export function findShortSetProof(
   history: RecordedHistory,
   firstBad: number,
   options: JudgeOptions,

@@ -2,32 +2,32 @@
  * Parses a history in textbook notation, such as `P1: W(x)a R(x)a`, and checks it with the same
  * checkers as the whiteboard.
  */
-import { firstUnder, operationsOf } from '../../../engine/internal.ts';
+import { initialValueFor, operationsOf } from '../../../engine/internal.ts';
 import { explainCausal } from '../../../formats/history/explain.ts';
-import { withExample } from '../../model/textbook/examples.ts';
-import { keysOf, recordedHistoryOf } from '../../model/textbook/history.ts';
+import { explainTextbookProblem } from '../../model/textbook/examples.ts';
+import { textbookKeysOf, recordedHistoryOf } from '../../model/textbook/history.ts';
 import type { TextbookHistory } from '../../model/textbook/history.ts';
-import { ladderOfTextbook } from '../../model/textbook/ladder.ts';
+import { checkModelsOfTextbook } from '../../model/textbook/ladder.ts';
 import { TEXTBOOK_LIMITS, parseTextbookHistory } from '../../model/textbook/parse.ts';
 import type { JudgedRecord, WeakerModel } from './judged.ts';
-import { RecordError } from './problem.ts';
-import { broken } from './record.ts';
-import type { HistoryParser, ReadOptions, ReadRecord } from './record.ts';
+import { HistoryFileError } from './problem.ts';
+import { toBrokenRecord } from './record.ts';
+import type { HistoryParser, HistoryReadOptions, ParsedHistoryRecord } from './record.ts';
 
 /** Returns the history with the initial values that the user chose. */
 function startingFrom(history: TextbookHistory, init: unknown): TextbookHistory {
-  const initial = keysOf(history).flatMap((key): [string, string][] => {
-    const value = firstUnder(init, key);
+  const initial = textbookKeysOf(history).flatMap((key): [string, string][] => {
+    const value = initialValueFor(init, key);
     return value === null ? [] : [[key, typeof value === 'string' ? value : JSON.stringify(value)]];
   });
   return { ...history, initial: new Map(initial) };
 }
 
-export class TextbookLines implements HistoryParser {
-  private readonly options: ReadOptions;
+export class TextbookHistoryParser implements HistoryParser {
+  private readonly options: HistoryReadOptions;
   private text = '';
 
-  constructor(options: ReadOptions) {
+  constructor(options: HistoryReadOptions) {
     this.options = options;
   }
 
@@ -35,19 +35,19 @@ export class TextbookLines implements HistoryParser {
    * Buffers the text. It keeps one character beyond the length limit, so that the parser later
    * rejects an oversized text.
    */
-  push(text: string): ReadRecord[] {
+  push(text: string): ParsedHistoryRecord[] {
     this.text = (this.text + text).slice(0, TEXTBOOK_LIMITS.characters + 1);
     return [];
   }
 
-  end(): ReadRecord[] {
+  end(): ParsedHistoryRecord[] {
     const { name, model, init } = this.options;
     if (model !== null && model !== 'register')
-      return [broken(new RecordError('only-registers', 1, { model }), name)];
+      return [toBrokenRecord(new HistoryFileError('only-registers', 1, { model }), name)];
     const parsed = parseTextbookHistory(this.text);
     if (!parsed.ok) {
       const { line } = parsed.problem;
-      const textbook = withExample(parsed.problem);
+      const textbook = explainTextbookProblem(parsed.problem);
       const problem = { kind: 'unknown-format', line, eventIndex: null, parameters: {} } as const;
       return [{ kind: 'broken', id: name, line, problem: { ...problem, textbook } }];
     }
@@ -80,12 +80,12 @@ export class TextbookLines implements HistoryParser {
 const REASONS = { untimed: 'order-only', repeated: 'undecided', budget: 'budget' } as const;
 
 /** Checks a textbook history for `weakerModel`, or for linearizability if that is undefined. */
-export function judgeByLadder(
-  { id, line, history }: ReadRecord & { readonly kind: 'history' },
+export function judgeTextbookHistory(
+  { id, line, history }: ParsedHistoryRecord & { readonly kind: 'history' },
   typed: TextbookHistory,
   weakerModel: WeakerModel | undefined,
 ): JudgedRecord {
-  const rung = ladderOfTextbook(typed)[weakerModel ?? 'linearizable'];
+  const rung = checkModelsOfTextbook(typed)[weakerModel ?? 'linearizable'];
   const operations = operationsOf(history.events);
   const explanation =
     rung.verdict === 'violated'

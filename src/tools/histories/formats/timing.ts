@@ -2,11 +2,11 @@
  * Extracts the data for a history's timeline chart: when and on which node each event happened, and
  * when each fault was active.
  */
-import type { EventStamp, FaultSpan, HistoryTiming } from '../../../engine/internal.ts';
+import type { EventMetadata, FaultSpan, HistoryTiming } from '../../../engine/internal.ts';
 import { inputExcerpt } from './problem.ts';
 import type { RawEvent } from './raw-event.ts';
 
-export interface FileStamp extends EventStamp {
+export interface FileEventStamp extends EventMetadata {
   /**
    * The time exactly as it is written in the file. In `time`, a date has been converted to
    * nanoseconds, and a very large number has been rounded.
@@ -15,7 +15,7 @@ export interface FileStamp extends EventStamp {
 }
 
 export interface FileTiming extends HistoryTiming {
-  readonly stamps: readonly (FileStamp | null)[];
+  readonly stamps: readonly (FileEventStamp | null)[];
 }
 
 /**
@@ -30,7 +30,7 @@ const CLOCK_TIME =
  * which is converted to nanoseconds, or a number. The parsers keep integers beyond 2^53, such as
  * nanoseconds since 1970, as text.
  */
-export function timeInText(text: string): number {
+export function parseTimeText(text: string): number {
   if (/^\d+(\.\d+)?$/.test(text)) return Number(text);
   const [, date = '1970-01-01', clock, fraction = '0', hours = '+00', minutes = '00'] =
     CLOCK_TIME.exec(text) ?? [];
@@ -45,19 +45,19 @@ export function isTimeOfDay({ otherFields }: RawEvent): boolean {
   return typeof time === 'string' && /^\d\d:/.test(time);
 }
 
-export function timeOf({ otherFields }: RawEvent): number | null {
+export function eventTimeField({ otherFields }: RawEvent): number | null {
   const given = otherFields?.['time'];
-  const time = typeof given === 'string' ? timeInText(given) : given;
+  const time = typeof given === 'string' ? parseTimeText(given) : given;
   return typeof time === 'number' && Number.isFinite(time) ? time : null;
 }
 
 const nameOf = (value: unknown): string | null =>
   value === undefined || value === null ? null : inputExcerpt(value);
 
-export function stampOf(raw: RawEvent): FileStamp {
+export function extractEventStamp(raw: RawEvent): FileEventStamp {
   const { time: written, side, node, error, exception } = raw.otherFields ?? {};
   const hasError = (error ?? exception ?? null) !== null;
-  const time = timeOf(raw);
+  const time = eventTimeField(raw);
   const writtenTime = time !== null && typeof written === 'string' ? written : time;
   return { time, writtenTime, side: nameOf(side), node: nameOf(node), hasError };
 }
@@ -73,7 +73,7 @@ const ENDED_BY: ReadonlyMap<string, readonly string[]> = new Map([
  * Collects the events of the nemesis, Jepsen's fault injector, and turns them into the time spans
  * during which faults were active.
  */
-export class Nemesis {
+export class NemesisFaultTracker {
   private readonly faults: { from: number; to: number }[] = [];
   private readonly open = new Map<string, { from: number; to: number }>();
   /**
@@ -90,7 +90,7 @@ export class Nemesis {
 
   add(raw: RawEvent): void {
     const { f } = raw;
-    const time = timeOf(raw);
+    const time = eventTimeField(raw);
     if (typeof f !== 'string' || time === null) return;
     const isSecond = this.acting === f;
     this.acting = isSecond ? null : f;

@@ -2,25 +2,25 @@
  * Validates a transactional history that is given as sessions. Each session lists its transactions
  * in order, and each transaction lists its reads and writes.
  */
-import { wrongType } from './problem.ts';
+import { wrongTypeError } from './problem.ts';
 
 type TransactionStep = readonly [f: 'w' | 'r', key: string | number, value: string | number | null];
 export type SessionTransaction = readonly TransactionStep[];
 
-export function sessionsOf(
+export function parseSessions(
   value: unknown,
   line: number,
 ): readonly (readonly SessionTransaction[])[] {
   const list = (of: unknown, field: string): readonly unknown[] => {
     if (Array.isArray(of)) return of;
-    throw wrongType(line, field, 'list', of);
+    throw wrongTypeError(line, field, 'list', of);
   };
   return list(value, 'sessions').map((session, s) =>
     list(session, `sessions.${s}`).map((transaction, t) => {
       const field = `sessions.${s}.${t}`;
       return list(transaction, field).map((step, at) => {
         if (isStep(step)) return step;
-        throw wrongType(line, `${field}.${at}`, 'step', step);
+        throw wrongTypeError(line, `${field}.${at}`, 'step', step);
       });
     }),
   );

@@ -3,10 +3,10 @@
  * can open it on the whiteboard.
  */
 import { sort } from 'd3-array';
-import { firstUnder } from '../../../engine/internal.ts';
+import { initialValueFor } from '../../../engine/internal.ts';
 import type { ExplainedRecordOperation } from '../../../formats/history/explain.ts';
 import type { TextbookOperation } from '../../model/textbook/history.ts';
-import { ladderOfTextbook } from '../../model/textbook/ladder.ts';
+import { checkModelsOfTextbook } from '../../model/textbook/ladder.ts';
 import { parseTextbookHistory } from '../../model/textbook/parse.ts';
 import { printTextbookHistory } from '../../model/textbook/print.ts';
 import type { JudgedRecord } from './judged.ts';
@@ -28,7 +28,7 @@ const isExpressible = ({ f, type, at }: ExplainedRecordOperation): boolean =>
  * notation. Returns null if the notation cannot express the proof, for example because it has a
  * compare-and-set.
  */
-export function typedTextOf(judged: JudgedRecord): string | null {
+export function toTextbookNotation(judged: JudgedRecord): string | null {
   if (judged.kind !== 'history') return null;
   if (judged.textbook) return judged.textbook.text;
   const proof = judged.explanation?.flaw === null ? judged.explanation.operations : null;
@@ -38,7 +38,7 @@ export function typedTextOf(judged: JudgedRecord): string | null {
   const operations = sort(proof, ({ at }) => at!.call).map((operation): TextbookOperation => {
     const { process, f, type, at, invokedValue, returnedValue } = operation;
     const key = operation.key === null ? 'x' : nameText(operation.key, 'k');
-    const first = valueText(firstUnder(judged.init, operation.key) ?? null);
+    const first = valueText(initialValueFor(judged.init, operation.key) ?? null);
     if (first !== null) initial.set(key, first);
     const start = COLUMNS_PER_EVENT * events.indexOf(at!.call);
     return {
@@ -57,6 +57,6 @@ export function typedTextOf(judged: JudgedRecord): string | null {
   // Parse and check the text again, and use it only if it still shows the violation. Names and
   // values can change their meaning in the notation.
   const reread = parseTextbookHistory(text);
-  const rung = reread.ok && ladderOfTextbook(reread.value).linearizable;
+  const rung = reread.ok && checkModelsOfTextbook(reread.value).linearizable;
   return rung && rung.verdict === 'violated' && !rung.isUnwritten ? text : null;
 }

@@ -3,7 +3,7 @@
  * them into sentences.
  */
 
-export type RecordWarningKind =
+export type HistoryWarningKind =
   | 'unread-field'
   | 'unread-value'
   | 'unread-status'
@@ -29,19 +29,19 @@ export type RecordWarningKind =
   | 'not-registers'
   | 'behind';
 
-export interface RecordWarning {
-  readonly kind: RecordWarningKind;
+export interface HistoryWarning {
+  readonly kind: HistoryWarningKind;
   /** The line of the first occurrence, or null if the warning applies to the whole history. */
   readonly line: number | null;
   readonly eventIndex: number | null;
   readonly parameters: Readonly<Record<string, string | number>>;
 }
 
-export const warning = (
-  kind: RecordWarningKind,
-  parameters: RecordWarning['parameters'] = {},
+export const createHistoryWarning = (
+  kind: HistoryWarningKind,
+  parameters: HistoryWarning['parameters'] = {},
   line: number | null = null,
-): RecordWarning => ({ kind, line, eventIndex: null, parameters });
+): HistoryWarning => ({ kind, line, eventIndex: null, parameters });
 
 /**
  * The maximum number of warnings of each kind. A limit is needed because every line of a file could
@@ -49,12 +49,16 @@ export const warning = (
  */
 const MAX_WARNINGS_PER_KIND = 10;
 
-export class Warnings {
-  readonly all: RecordWarning[] = [];
-  private readonly subjects = new Map<RecordWarningKind, Set<string | number>>();
+export class HistoryWarningCollector {
+  readonly all: HistoryWarning[] = [];
+  private readonly subjects = new Map<HistoryWarningKind, Set<string | number>>();
 
   /** Adds a warning, unless one with the same kind and first parameter exists or that kind is at its limit. */
-  add(kind: RecordWarningKind, line: number | null, parameters: RecordWarning['parameters'] = {}) {
+  add(
+    kind: HistoryWarningKind,
+    line: number | null,
+    parameters: HistoryWarning['parameters'] = {},
+  ) {
     const subjects = this.subjects.get(kind) ?? new Set();
     const [subject = ''] = Object.values(parameters);
     // Do not limit the warnings about unknown fields here. The user may choose to ignore the first
@@ -62,7 +66,7 @@ export class Warnings {
     const isFull = subjects.size === MAX_WARNINGS_PER_KIND && kind !== 'unread-field';
     if (subjects.has(subject) || isFull) return;
     this.subjects.set(kind, subjects.add(subject));
-    this.all.push(warning(kind, parameters, line));
+    this.all.push(createHistoryWarning(kind, parameters, line));
   }
 }
 
@@ -70,7 +74,7 @@ export class Warnings {
  * Returns the name of the ignored field that a warning is about, or null for other kinds of
  * warning.
  */
-export function unreadFieldOf({ kind, parameters }: RecordWarning): string | null {
+export function unreadFieldOfWarning({ kind, parameters }: HistoryWarning): string | null {
   if (kind === 'unread-field') return String(parameters['field']);
   return kind === 'unread-value' || kind === 'other-value' ? 'value' : null;
 }
@@ -79,13 +83,13 @@ export function unreadFieldOf({ kind, parameters }: RecordWarning): string | nul
  * Removes the warnings about fields that the user chose to ignore, and limits the remaining
  * warnings about unknown fields.
  */
-export function withoutIgnored(
-  warnings: readonly RecordWarning[],
+export function withoutIgnoredFieldWarnings(
+  warnings: readonly HistoryWarning[],
   ignoredFields: readonly string[] = [],
-): readonly RecordWarning[] {
+): readonly HistoryWarning[] {
   let fieldCount = 0;
   return warnings.filter((entry) => {
-    const field = unreadFieldOf(entry);
+    const field = unreadFieldOfWarning(entry);
     if (field !== null && ignoredFields.includes(field)) return false;
     return entry.kind !== 'unread-field' || fieldCount++ < MAX_WARNINGS_PER_KIND;
   });

@@ -1,17 +1,22 @@
 /** Checks the histories in a file of any size, by streaming it and discarding each history once checked. */
-import { decodedStream } from '../../../formats/scenario/decode.ts';
+import { decodeTextStream } from '../../../formats/scenario/decode.ts';
 import { recordVerdict, judgeRecord } from '../formats/check.ts';
-import { lanesOfRecord } from '../formats/lanes.ts';
-import { RecordReader } from '../formats/reader.ts';
-import { initialValueOf } from '../formats/record.ts';
-import type { ReadRecord } from '../formats/record.ts';
-import { typedTextOf } from '../formats/typed-proof.ts';
-import type { FileQuestion, HistoryFinding, FileAnswer, JudgedHistory } from './messages.ts';
-import { explainedReportOfImported } from './report.ts';
-import { invariantsOfImported } from '../../../worker/check/invariant-results.ts';
+import { historyTimelineLanes } from '../formats/lanes.ts';
+import { HistoryFileReader } from '../formats/reader.ts';
+import { parseInitialValue } from '../formats/record.ts';
+import type { ParsedHistoryRecord } from '../formats/record.ts';
+import { toTextbookNotation } from '../formats/typed-proof.ts';
+import type {
+  CheckFileRequest,
+  HistoryFinding,
+  CheckFileResponse,
+  JudgedHistory,
+} from './messages.ts';
+import { buildConsistencyModelReport } from './report.ts';
+import { checkImportedInvariants } from '../../../worker/check/invariant-results.ts';
 
 interface JudgePorts {
-  readonly post: (message: FileAnswer) => void;
+  readonly post: (message: CheckFileResponse) => void;
   readonly wallMs: () => number;
 }
 
@@ -70,18 +75,18 @@ class ProgressReporter {
   }
 }
 
-export async function judgeFile(question: FileQuestion, ports: JudgePorts): Promise<void> {
+export async function judgeFile(question: CheckFileRequest, ports: JudgePorts): Promise<void> {
   const { file, name, choices, onlyIndex } = question;
   const { model = null, initialValue, claimedIsolation, ignoredFields } = choices;
-  const reader = new RecordReader({
+  const reader = new HistoryFileReader({
     name,
     format: null,
     model,
-    ...(initialValue && { init: initialValueOf(initialValue) }),
+    ...(initialValue && { init: parseInitialValue(initialValue) }),
   });
   const progress = new ProgressReporter(ports);
   let place = 0;
-  const judge = (records: readonly ReadRecord[]): void => {
+  const judge = (records: readonly ParsedHistoryRecord[]): void => {
     for (const record of records) {
       const here = place++;
       if (onlyIndex !== null && onlyIndex !== here) continue;
@@ -97,23 +102,23 @@ export async function judgeFile(question: FileQuestion, ports: JudgePorts): Prom
         judged,
         // Build the timeline only for the requested history, or else for the file's first. The
         // first is often the only one, and the page then shows it immediately.
-        lanes: here === (onlyIndex ?? 0) ? lanesOfRecord(record, judged) : null,
-        ...(here === (onlyIndex ?? 0) && { typedText: typedTextOf(judged) }),
+        lanes: here === (onlyIndex ?? 0) ? historyTimelineLanes(record, judged) : null,
+        ...(here === (onlyIndex ?? 0) && { typedText: toTextbookNotation(judged) }),
         compatibleModels,
         choices,
       });
       progress.report(0);
       if (onlyIndex === null) continue;
-      const invariants = record.kind === 'history' ? invariantsOfImported(record.history) : [];
+      const invariants = record.kind === 'history' ? checkImportedInvariants(record.history) : [];
       ports.post({
         kind: 'report',
-        report: { modelReport: explainedReportOfImported(record, judged), invariants },
+        report: { modelReport: buildConsistencyModelReport(record, judged), invariants },
       });
     }
   };
   const pieces = piecesOf(file, (share) => (progress.fractionRead = share));
   try {
-    for await (const text of decodedStream(pieces)) {
+    for await (const text of decodeTextStream(pieces)) {
       judge(reader.push(text));
       progress.report(0);
       if (onlyIndex !== null && place > onlyIndex) break;

@@ -1,5 +1,10 @@
 /** Messages between the page and the checker worker about a file of histories. */
-import type { IsolationModel, Lanes, RecordedModel, Verdict } from '../../../engine/internal.ts';
+import type {
+  IsolationModel,
+  LaneChart,
+  RecordedModel,
+  Verdict,
+} from '../../../engine/internal.ts';
 import type { JudgedRecord } from '../formats/check.ts';
 import type { HistoryReport } from '../../../worker/check/messages.ts';
 
@@ -12,7 +17,7 @@ export type HistoryFinding = Verdict | 'broken';
  * The options that the user chose for a history. They override what the file declares and what
  * would be inferred.
  */
-export interface CheckChoices {
+export interface HistoryCheckChoices {
   readonly model?: RecordedModel;
   /** The initial value, as the text that the user typed. */
   readonly initialValue?: string;
@@ -20,11 +25,11 @@ export interface CheckChoices {
   readonly ignoredFields?: readonly string[];
 }
 
-export interface FileQuestion {
+export interface CheckFileRequest {
   readonly kind: 'file';
   readonly file: Blob;
   readonly name: string;
-  readonly choices: CheckChoices;
+  readonly choices: HistoryCheckChoices;
   /** If set, only the history with this index is checked, but against every consistency model. */
   readonly onlyIndex: number | null;
 }
@@ -33,12 +38,12 @@ export interface JudgedHistory {
   readonly indexInFile: number;
   readonly finding: HistoryFinding;
   readonly judged: JudgedRecord;
-  readonly choices: CheckChoices;
+  readonly choices: HistoryCheckChoices;
   /**
    * The data for the timeline chart. It is null if the history has no times. It is also null until
    * the history is checked in detail, except for the file's first history.
    */
-  readonly lanes: Lanes | null;
+  readonly lanes: LaneChart | null;
   /**
    * The history or its proof in textbook notation, or null if the notation cannot express it. It is
    * computed at the same time as `lanes`.
@@ -50,7 +55,7 @@ export interface JudgedHistory {
 
 export type CheckFailure = 'unreadable' | 'broke';
 
-export type FileAnswer =
+export type CheckFileResponse =
   | {
       readonly kind: 'judged';
       /** The histories checked since the last message, up to a limit per verdict. `countByFinding` has the totals. */

@@ -8,8 +8,8 @@ import type { ModelProof } from '../../../engine/internal.ts';
 import type { JudgedRecord } from '../formats/check.ts';
 import { explainCausal, explainTransactions } from '../../../formats/history/explain.ts';
 import type { Explanation } from '../../../formats/history/explain.ts';
-import { isUnchecked } from '../formats/models.ts';
-import type { ReadRecord } from '../formats/record.ts';
+import { isUncheckedModel } from '../formats/models.ts';
+import type { ParsedHistoryRecord } from '../formats/record.ts';
 import { withExplanations } from '../../../worker/check/explained-report.ts';
 import type { ExplainedModelReport } from '../../../worker/check/explained-report.ts';
 
@@ -17,8 +17,8 @@ import type { ExplainedModelReport } from '../../../worker/check/explained-repor
  * Checks an imported history against each consistency model, and explains each violation. Returns
  * null if the history is unreadable, or is of a kind that these models do not cover.
  */
-export function explainedReportOfImported(
-  record: ReadRecord,
+export function buildConsistencyModelReport(
+  record: ParsedHistoryRecord,
   judged: JudgedRecord,
 ): ExplainedModelReport | null {
   if (record.kind === 'transactions') {
@@ -31,7 +31,7 @@ export function explainedReportOfImported(
   const { model } = judgement;
   // Skip a history in textbook notation, which may lack real times and whose models the whiteboard
   // shows. Also skip a history that was not checked for linearizability.
-  if (record.textbook || model === 'causal' || model === 'sequential' || isUnchecked(model))
+  if (record.textbook || model === 'causal' || model === 'sequential' || isUncheckedModel(model))
     return null;
   const report = modelReportOfRecorded({ ...record.history, init }, { ...judgement, model });
   const operations = operationsOf(record.history.events);

@@ -12,13 +12,13 @@ import type { Micros, ReplicaId } from '../../../engine/model.ts';
 import type { CustomState } from '../../../engine/protocol/custom/types.ts';
 import type { Intervention } from '../../../engine/scenario/types.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
-import { nameAmong } from './explore/faults.ts';
+import { messageSelectorFor } from './explore/faults.ts';
 import type { FaultModel } from './explore/moves.ts';
-import { KEY } from './schedules.ts';
+import { CHALLENGE_KEY } from './schedules.ts';
 import { isMajority } from '../../../engine/quorum.ts';
 
 /** A fault-free period at the end of a run, in which the member replicas must make progress. */
-export interface Calm {
+export interface CalmPeriod {
   /** The start of the period. Every crash and pause has ended by this time. */
   readonly from: Micros;
   /** The replicas that can reach each other. Every other replica is isolated. */
@@ -35,18 +35,18 @@ export interface Calm {
 }
 
 /** The usual length of a calm, as a multiple of the protocol's longest timeout. */
-export const CALM_TIMEOUTS = 20;
+export const TIMEOUTS_PER_CALM = 20;
 /**
- * The cap on a calm's `timeout`. It keeps even a calm from `prolonged` within the ten minutes that
+ * The cap on a calm's `timeout`. It keeps even a calm from `prolongCalm` within the ten minutes that
  * the page can play.
  */
-export const TIMEOUT_MAX = 4 * SECOND;
+export const CALM_TIMEOUT_MAX = 4 * SECOND;
 
 /**
  * Returns a calm that is at least five times as long. Split votes can repeat by chance any number
  * of times, so a stall counts as a failure only if it also lasts through the longer calm.
  */
-export const prolonged = (calm: Calm): Calm => ({
+export const prolongCalm = (calm: CalmPeriod): CalmPeriod => ({
   ...calm,
   // Use at least 1.2 s, because code that counts the ticks of a short timer never sets a timer as
   // long as its real election timeout.
@@ -59,7 +59,7 @@ export const prolonged = (calm: Calm): Calm => ({
  * replicas and release all held messages. They are computed from the simulation's current faults,
  * so they stay correct after shrinking has removed some faults.
  */
-function repairsOf(simulation: Simulation, { members }: Calm): Intervention[] {
+function repairsOf(simulation: Simulation, { members }: CalmPeriod): Intervention[] {
   const { faults, scenario } = simulation;
   const at = simulation.now + 1;
   const hosts = scenario.hosts.map(({ id }) => id);
@@ -90,7 +90,7 @@ function repairsOf(simulation: Simulation, { members }: Calm): Intervention[] {
       kind: 'message',
       at,
       action: 'release',
-      message: nameAmong(scenario, flight, flights),
+      message: messageSelectorFor(scenario, flight, flights),
     }));
   return [...releases, ...onPairs.filter((pair) => pair.pairs.length > 0)];
 }
@@ -100,7 +100,7 @@ function repairsOf(simulation: Simulation, { members }: Calm): Intervention[] {
  * first in the scenario, so the member's ordinary client is used only while that first client is
  * waiting.
  */
-function askMembers(simulation: Simulation, { members, change }: Calm): void {
+function askMembers(simulation: Simulation, { members, change }: CalmPeriod): void {
   const { scenario, history, now } = simulation;
   const busy = new Set(
     history.filter(({ outcome }) => outcome === null).map(({ client }) => client),
@@ -110,12 +110,19 @@ function askMembers(simulation: Simulation, { members, change }: Calm): void {
       ({ host }, at) => host === scenario.hosts[member]!.id && !busy.has(at),
     );
     if (!client || !change) continue;
-    const request = { kind: 'change', key: KEY, change: { kind: change, amount: 1 } } as const;
+    const request = {
+      kind: 'change',
+      key: CHALLENGE_KEY,
+      change: { kind: change, amount: 1 },
+    } as const;
     simulation.replay({ kind: 'invoke', at: now + 1, client: client.id, request });
   }
 }
 
-function hasProgress({ history, replicas }: Simulation, { from, members, change }: Calm): boolean {
+function hasProgress(
+  { history, replicas }: Simulation,
+  { from, members, change }: CalmPeriod,
+): boolean {
   if (change)
     return history.some(
       ({ invokedAt, outcome }) => invokedAt > from && (outcome === 'ok' || outcome === 'declined'),
@@ -136,9 +143,9 @@ const CHECKS_PER_TIMEOUT = 4;
  * `advance` must run the simulation up to the given time. It can return false to abandon the test,
  * in which case the result is false.
  */
-export function staysStuck(
+export function isStuckDuringCalm(
   simulation: Simulation,
-  calm: Calm,
+  calm: CalmPeriod,
   advance: (until: Micros) => boolean,
 ): boolean {
   if (!advance(calm.from)) return false;
@@ -155,7 +162,7 @@ export function staysStuck(
  * Lets the members serve `rounds` rounds of requests while the other replicas are isolated, so that
  * those replicas fall far behind.
  */
-export function keepBusy(simulation: Simulation, calm: Calm, rounds: number): void {
+export function runBusyPeriod(simulation: Simulation, calm: CalmPeriod, rounds: number): void {
   simulation.runUntil(calm.from);
   for (const repair of repairsOf(simulation, calm)) simulation.replay(repair);
   simulation.runUntil(calm.from + 2 * calm.timeout);

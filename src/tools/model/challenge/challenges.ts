@@ -2,10 +2,16 @@ import ABD from '../../../docs/protocols/abd.js?raw';
 import GOSSIP from '../../../docs/protocols/gossip.js?raw';
 import PRIMARY_BACKUP from '../../../docs/protocols/primary-backup.js?raw';
 import { raftCourseSource } from './raft-course.ts';
-import type { Stage } from './raft-course.ts';
-import { EMPTY, GOSSIP_STARTER, LOCAL, PRIMARY_STARTER, QUORUM_STARTER } from './sources.ts';
+import type { RaftCourseStage } from './raft-course.ts';
+import {
+  EMPTY_STARTER,
+  GOSSIP_STARTER,
+  LOCAL_ONLY_SOLUTION,
+  PRIMARY_STARTER,
+  QUORUM_STARTER,
+} from './sources.ts';
 
-const stage = <Id extends string>(id: Id, number: Stage, section: string) => ({
+const stage = <Id extends string>(id: Id, number: RaftCourseStage, section: string) => ({
   id,
   starter: raftCourseSource(number, 'starter'),
   solution: raftCourseSource(number, 'solution'),
@@ -20,7 +26,7 @@ const stage = <Id extends string>(id: Id, number: Stage, section: string) => ({
  * for bugs.
  */
 export const CHALLENGES = [
-  { id: 'always-answer', starter: EMPTY, solution: LOCAL, runs: 30 },
+  { id: 'always-answer', starter: EMPTY_STARTER, solution: LOCAL_ONLY_SOLUTION, runs: 30 },
   { id: 'converge', starter: GOSSIP_STARTER, solution: GOSSIP, runs: 30 },
   { id: 'never-wrong', starter: PRIMARY_STARTER, solution: PRIMARY_BACKUP, runs: 60 },
   { id: 'survive-a-crash', starter: QUORUM_STARTER, solution: ABD, runs: 60 },

@@ -3,7 +3,11 @@
  * lists only those properties.
  */
 import { raftFailureOf } from './play.ts';
-import type { RaftProperty, RaftSafety, RaftSubject } from '../../../engine/measure/raft-safety.ts';
+import type {
+  RaftProperty,
+  RaftSafetyChecker,
+  RaftSubject,
+} from '../../../engine/measure/raft-safety.ts';
 
 /**
  * What the runs must contain for each property to be tested. For example, election safety holds
@@ -17,7 +21,7 @@ const SUBJECTS_OF: Record<RaftProperty, readonly RaftSubject[]> = {
   'state-machine-safety': ['commit'],
 };
 
-export class Evidence {
+export class PropertyCoverage {
   /**
    * The number of runs that ended at a violation which the challenge does not count as a failure.
    */
@@ -29,7 +33,7 @@ export class Evidence {
     this.properties = properties;
   }
 
-  readonly addRun = (safety: RaftSafety): void => {
+  readonly addRun = (safety: RaftSafetyChecker): void => {
     for (const subject of safety.subjects()) this.seen.add(subject);
     if (safety.violations.length > 0 && !raftFailureOf(safety, this.properties)) this.excusedRuns++;
   };

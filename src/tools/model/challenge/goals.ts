@@ -1,21 +1,21 @@
 /**
  * The goals that the challenges set for a user's protocol. A goal checks a finished run and returns
- * its first failure, or undefined if the run passes. Only `keepsOneLeader` inspects the replicas'
+ * its first failure, or undefined if the run passes. Only `checkStableLeader` inspects the replicas'
  * state. All other goals judge the replies that clients received.
  */
 import type { OperationRecord } from '../../../engine/history/history.ts';
 import type { FoundViolation } from '../../../engine/measure/measures.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
-import type { Calm } from './calm.ts';
+import type { CalmPeriod } from './calm.ts';
 import type {
   RaftProperty,
-  RaftSafety,
+  RaftSafetyChecker,
   RaftViolation,
 } from '../../../engine/measure/raft-safety.ts';
 import { timeLimitsOf } from './schedules.ts';
 import { isMajority } from '../../../engine/quorum.ts';
 
-export interface Failure {
+export interface GoalFailure {
   readonly kind:
     | 'wrong-value'
     | 'not-linearizable'
@@ -35,13 +35,16 @@ export interface Failure {
   readonly violation?: FoundViolation;
   readonly raft?: RaftViolation;
   /** For the kind `stuck`, the fault-free period in which the replicas made no progress. */
-  readonly calm?: Calm;
+  readonly calm?: CalmPeriod;
 }
 
-export type Goal = (simulation: Simulation, safety: RaftSafety) => Failure | undefined;
+export type ChallengeGoal = (
+  simulation: Simulation,
+  safety: RaftSafetyChecker,
+) => GoalFailure | undefined;
 
 const violationWhere =
-  (matches: (violation: FoundViolation) => boolean): Goal =>
+  (matches: (violation: FoundViolation) => boolean): ChallengeGoal =>
   (simulation) => {
     const violation = simulation.measures().violations.find(matches);
     if (!violation) return undefined;
@@ -56,8 +59,10 @@ const violationWhere =
   };
 
 /** Fails if a client received a value that no write produced. */
-export const rightValues: Goal = violationWhere(({ kind }) => kind === 'thin-air');
-export const linearizable: Goal = violationWhere(() => true);
+export const checkValuesWereWritten: ChallengeGoal = violationWhere(
+  ({ kind }) => kind === 'thin-air',
+);
+export const checkAnswersLinearizable: ChallengeGoal = violationWhere(() => true);
 
 const REPAIRS = { cut: 'heal', crash: 'restart', block: 'unblock' } as const;
 
@@ -83,7 +88,7 @@ function faultsAround(
 function firstUnanswered(
   { history }: Simulation,
   isRequired: (request: OperationRecord) => boolean,
-): Failure | undefined {
+): GoalFailure | undefined {
   const operation = history.find(
     (request) =>
       (request.outcome === 'failed' || request.outcome === 'unknown') && isRequired(request),
@@ -91,20 +96,21 @@ function firstUnanswered(
   return operation && { kind: 'unanswered', operation, others: [] };
 }
 
-export const alwaysAnswers: Goal = (simulation) => firstUnanswered(simulation, () => true);
+export const checkAlwaysAnswers: ChallengeGoal = (simulation) =>
+  firstUnanswered(simulation, () => true);
 
 /**
  * Fails if a request that no fault affected went unanswered. Without this goal, a protocol could
  * stay consistent by refusing every request.
  */
-export const answersWithoutFaults: Goal = (simulation) =>
+export const checkAnswersWithoutFaults: ChallengeGoal = (simulation) =>
   firstUnanswered(simulation, (request) => faultsAround(simulation, request, 'grace').length === 0);
 
 /**
  * Fails if a request went unanswered although the only faults were crashes of replicas other than
  * the client's own.
  */
-export const answersDespiteCrash: Goal = (simulation) =>
+export const checkAnswersDespiteCrash: ChallengeGoal = (simulation) =>
   firstUnanswered(simulation, (request) =>
     faultsAround(simulation, request, 'deadline').every(
       (fault) =>
@@ -116,7 +122,7 @@ export const answersDespiteCrash: Goal = (simulation) =>
  * Fails if a client sees a version that its own earlier payment replaced. Without this goal, a
  * replica could pass without storing anything.
  */
-export const keepsOwnWrites: Goal = ({ history }) => {
+export const checkReadsOwnWrites: ChallengeGoal = ({ history }) => {
   const replacedBy = new Map<string, OperationRecord>();
   for (const operation of history) {
     if (!operation.seen) continue;
@@ -133,7 +139,7 @@ export const keepsOwnWrites: Goal = ({ history }) => {
  * Fails if two reads disagree although both began at least the grace period (normally 3 s) after
  * the last fault, repair or write.
  */
-export const converges: Goal = ({ run, history, scenario }) => {
+export const checkReadsConverge: ChallengeGoal = ({ run, history, scenario }) => {
   const changes = run.interventions.filter(
     (intervention) => intervention.kind !== 'invoke' || intervention.request.kind !== 'check',
   );
@@ -147,7 +153,7 @@ export const converges: Goal = ({ run, history, scenario }) => {
  * Fails unless, at the end of the run, a majority follows one leader that was elected at least the
  * grace period (normally 3 s) earlier.
  */
-export const keepsOneLeader: Goal = (simulation, { latest, leaderOfTerm }) => {
+export const checkStableLeader: ChallengeGoal = (simulation, { latest, leaderOfTerm }) => {
   const { now, replicas, faults, scenario } = simulation;
   const { grace } = timeLimitsOf(scenario);
   const isCutOff = (replica: number): boolean =>

@@ -3,7 +3,7 @@
  * it if it fails. Every verdict comes from this replay of plain interventions, so anybody who opens
  * the run sees the same failure.
  */
-import type { Observer, ReplicaView } from '../../../engine/kernel/ports.ts';
+import type { CloneableObserver, ReplicaView } from '../../../engine/kernel/ports.ts';
 import type { Micros } from '../../../engine/model.ts';
 import { ProtocolError } from '../../../engine/protocol/custom/problem.ts';
 import type { ProtocolProblem } from '../../../engine/protocol/custom/problem.ts';
@@ -12,27 +12,27 @@ import { createSimulation } from '../../../engine/run/create.ts';
 import type { Intervention, Run, Scenario } from '../../../engine/scenario/types.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import { shrinkList } from '../swarm/shrink.ts';
-import { staysStuck } from './calm.ts';
-import type { Calm } from './calm.ts';
-import type { Failure, Goal } from './goals.ts';
-import { RaftSafety } from '../../../engine/measure/raft-safety.ts';
+import { isStuckDuringCalm } from './calm.ts';
+import type { CalmPeriod } from './calm.ts';
+import type { GoalFailure, ChallengeGoal } from './goals.ts';
+import { RaftSafetyChecker } from '../../../engine/measure/raft-safety.ts';
 import type { RaftProperty } from '../../../engine/measure/raft-safety.ts';
 import { timeLimitsOf } from './schedules.ts';
-import type { Step } from './schedules.ts';
+import type { ScheduleStep } from './schedules.ts';
 
 /** A run to simulate, and the checks to apply to it. */
-export interface Trial {
+export interface ChallengeTrial {
   /** The run without its interventions, which are in `steps`. */
   readonly run: Run;
-  readonly steps: readonly Step[];
+  readonly steps: readonly ScheduleStep[];
   /**
    * The time at which the goals are checked. By default this is when the last request's deadline
    * has passed.
    */
   readonly until?: Micros;
   /** A fault-free period to append after `until`, in which the replicas must make progress. */
-  readonly calm?: Calm;
-  readonly goals: readonly Goal[];
+  readonly calm?: CalmPeriod;
+  readonly goals: readonly ChallengeGoal[];
   readonly properties: readonly RaftProperty[];
 }
 
@@ -40,15 +40,18 @@ export interface Trial {
  * The result of simulating a trial. `failure` is a missed goal or violated property, and `problem`
  * is an error in the user's code.
  */
-export interface Played {
+export interface TrialResult {
   readonly run: Run;
   readonly simulation: Simulation;
-  readonly safety: RaftSafety;
-  readonly failure?: Failure | undefined;
+  readonly safety: RaftSafetyChecker;
+  readonly failure?: GoalFailure | undefined;
   readonly problem?: ProtocolProblem;
 }
 
-function observerOf(safety: RaftSafety, replicas: () => readonly ReplicaView[]): Observer {
+function observerOf(
+  safety: RaftSafetyChecker,
+  replicas: () => readonly ReplicaView[],
+): CloneableObserver {
   let last: unknown;
   return {
     clone: () => observerOf(safety.clone(), replicas),
@@ -67,21 +70,28 @@ function observerOf(safety: RaftSafety, replicas: () => readonly ReplicaView[]):
  * every later leader's log. So a violation of a property outside `properties` is excused. It is not
  * excused if the entry was never on a majority, or if a replica dropped entries without a conflict.
  */
-export function raftFailureOf(safety: RaftSafety, properties: readonly RaftProperty[]) {
+export function raftFailureOf(safety: RaftSafetyChecker, properties: readonly RaftProperty[]) {
   const { violations, hasLostReplication } = safety;
   const excusesNothing = hasLostReplication && properties.includes('log-matching');
   const raft = violations.find(
     ({ property, at }) =>
       at === violations[0]!.at && (excusesNothing || properties.includes(property)),
   );
-  return raft && ({ kind: raft.property, others: [], raft } satisfies Failure);
+  return raft && ({ kind: raft.property, others: [], raft } satisfies GoalFailure);
 }
 
 /**
  * Simulates a trial and checks its goals. The simulation stops at the first violation of Raft's
  * safety, or when the user's code throws.
  */
-export function play({ run: blank, steps, until, calm, goals, properties }: Trial): Played {
+export function playTrial({
+  run: blank,
+  steps,
+  until,
+  calm,
+  goals,
+  properties,
+}: ChallengeTrial): TrialResult {
   const interventions = steps.flat().toSorted((a, b) => a.at - b.at);
   const lastRequest = interventions.findLast(({ kind }) => kind === 'invoke');
   const { deadline } = timeLimitsOf(blank.scenario as Scenario);
@@ -89,7 +99,7 @@ export function play({ run: blank, steps, until, calm, goals, properties }: Tria
   const calmFor = calm ? calm.timeouts * calm.timeout : 0;
   const duration = Math.max(until ?? 0, interventions.at(-1)?.at ?? 0) + calmFor + deadline;
   const run = { ...blank, scenario: { ...(blank.scenario as Scenario), duration }, interventions };
-  const safety = new RaftSafety(run.scenario.hosts.length);
+  const safety = new RaftSafetyChecker(run.scenario.hosts.length);
   const simulation = createSimulation(run, {
     chronicle: false,
     observers: (replicas) => (properties.length > 0 ? [observerOf(safety, replicas)] : []),
@@ -106,9 +116,9 @@ export function play({ run: blank, steps, until, calm, goals, properties }: Tria
     simulation,
     safety,
   });
-  let stuck: Failure | undefined;
+  let stuck: GoalFailure | undefined;
   try {
-    if (advance(end) && calm && staysStuck(simulation, calm, advance))
+    if (advance(end) && calm && isStuckDuringCalm(simulation, calm, advance))
       stuck = { kind: 'stuck', others: [], calm };
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
@@ -122,7 +132,7 @@ export function play({ run: blank, steps, until, calm, goals, properties }: Tria
 }
 
 /** Returns the time at which the failure becomes visible. */
-export function momentOf({ simulation, failure }: Omit<Played, 'safety'>): Micros {
+export function failureTimeOf({ simulation, failure }: Omit<TrialResult, 'safety'>): Micros {
   if (!failure?.operation) return simulation.now;
   return Math.max(...[failure.operation, ...failure.others].map(({ finishedAt }) => finishedAt));
 }
@@ -132,22 +142,22 @@ export interface ShrinkLimits {
   readonly events: number;
 }
 
-const outcomeOf = ({ failure, problem }: Played): string | undefined =>
+const outcomeOf = ({ failure, problem }: TrialResult): string | undefined =>
   problem ? `${problem.cause} ${problem.line}` : failure?.kind;
 
 /**
  * Splits each fault on several pairs of replicas into one step per pair, so that shrinking can
  * remove single pairs.
  */
-const splitByPair = (steps: readonly Step[]): Step[] =>
-  steps.flatMap((step): Step[] => {
+const splitByPair = (steps: readonly ScheduleStep[]): ScheduleStep[] =>
+  steps.flatMap((step): ScheduleStep[] => {
     const [only] = step;
     if (step.length > 1 || !only || !('pairs' in only)) return [step];
     return only.pairs.map((pair) => [{ ...only, pairs: [pair] }]);
   });
 
 /** Merges adjacent faults of the same kind and time again, which reverses `splitByPair`. */
-function joinPairs(steps: readonly Step[]): Step[] {
+function joinPairs(steps: readonly ScheduleStep[]): ScheduleStep[] {
   const joined: Intervention[][] = [];
   for (const step of steps) {
     const [own] = step;
@@ -164,12 +174,16 @@ function joinPairs(steps: readonly Step[]): Step[] {
  * Removes as many steps as possible while the run still fails in the same way, and returns the
  * smallest failing run. It stops early if it reaches the limit on runs or on events.
  */
-export function shrink(trial: Trial, first: Played, limits: ShrinkLimits): Played {
+export function shrinkTrial(
+  trial: ChallengeTrial,
+  first: TrialResult,
+  limits: ShrinkLimits,
+): TrialResult {
   let smallest = first;
   let events = 0;
-  const stillFails = (steps: readonly Step[]): boolean => {
+  const stillFails = (steps: readonly ScheduleStep[]): boolean => {
     if (events > limits.events) return false;
-    const played = play({ ...trial, steps: joinPairs(steps) });
+    const played = playTrial({ ...trial, steps: joinPairs(steps) });
     events += played.simulation.events;
     if (outcomeOf(played) !== outcomeOf(first)) return false;
     smallest = played;
@@ -178,7 +192,7 @@ export function shrink(trial: Trial, first: Played, limits: ShrinkLimits): Playe
   // Try without any steps first. Many stalls need no fault except the partition that the final
   // liveness test creates itself.
   if (trial.calm && stillFails([])) return smallest;
-  const earlier = trial.steps.filter(([start]) => start!.at <= momentOf(first));
+  const earlier = trial.steps.filter(([start]) => start!.at <= failureTimeOf(first));
   const fewer = shrinkList(stillFails(earlier) ? earlier : trial.steps, stillFails, limits.runs);
   if (splitByPair(fewer).length > fewer.length)
     shrinkList(splitByPair(fewer), stillFails, limits.runs / 4);

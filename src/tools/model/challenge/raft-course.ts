@@ -4,16 +4,21 @@
  * gap that the learner must fill.
  */
 
-export type Stage = 1 | 2 | 3 | 4;
+export type RaftCourseStage = 1 | 2 | 3 | 4;
 
 /**
  * Returns the text for a gap that the learner fills in `stage`. That is `code` once the stage is
  * solved, and the placeholder `before` until then. The stage's own starter also gets the `toDo`
  * comments.
  */
-type Gap = (stage: Stage, toDo: readonly string[], code: string, before?: string) => string;
+type Gap = (
+  stage: RaftCourseStage,
+  toDo: readonly string[],
+  code: string,
+  before?: string,
+) => string;
 /** Returns `code` from `stage` onwards, and omits it in earlier stages. */
-type From = (stage: Stage, code: string) => string;
+type From = (stage: RaftCourseStage, code: string) => string;
 
 const start = (gap: Gap, from: From): string => `// Raft, with the names of the paper's figure 2.
 const HEARTBEAT = 300;
@@ -246,7 +251,7 @@ function commitUpTo(node, index) {
  */
 const ABSENT = '\0';
 
-export function raftCourseSource(current: Stage, kind: 'starter' | 'solution'): string {
+export function raftCourseSource(current: RaftCourseStage, kind: 'starter' | 'solution'): string {
   const from: From = (stage, code) => (current >= stage ? code : ABSENT);
   const gap: Gap = (stage, toDo, code, before = ABSENT) => {
     if (stage < current || (stage === current && kind === 'solution')) return code;

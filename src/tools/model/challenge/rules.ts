@@ -6,16 +6,16 @@ import type { SeededRandom } from '../../../engine/dice.ts';
 import type { ChallengeId } from './challenges.ts';
 import type { FaultModel } from './explore/moves.ts';
 import {
-  alwaysAnswers,
-  answersDespiteCrash,
-  answersWithoutFaults,
-  converges,
-  keepsOneLeader,
-  keepsOwnWrites,
-  linearizable,
-  rightValues,
+  checkAlwaysAnswers,
+  checkAnswersDespiteCrash,
+  checkAnswersWithoutFaults,
+  checkReadsConverge,
+  checkStableLeader,
+  checkReadsOwnWrites,
+  checkAnswersLinearizable,
+  checkValuesWereWritten,
 } from './goals.ts';
-import type { Goal } from './goals.ts';
+import type { ChallengeGoal } from './goals.ts';
 import { RAFT_PROPERTIES } from '../../../engine/measure/raft-safety.ts';
 import type { RaftProperty } from '../../../engine/measure/raft-safety.ts';
 import {
@@ -25,18 +25,18 @@ import {
   registerSchedule,
   restartSchedule,
 } from './schedules.ts';
-import type { Step } from './schedules.ts';
+import type { ScheduleStep } from './schedules.ts';
 
 export interface ChallengeRules {
   /** Draws the requests and faults of the fixed test run with the given seed. */
-  readonly schedule: (dice: SeededRandom, seed: number) => readonly Step[];
+  readonly schedule: (dice: SeededRandom, seed: number) => readonly ScheduleStep[];
   /** The goals of the fixed runs. */
-  readonly goals: readonly Goal[];
+  readonly goals: readonly ChallengeGoal[];
   /**
    * The goals of the searched runs. The search can delay any reply, so it checks only the goals
    * that no delay can break.
    */
-  readonly searchGoals: readonly Goal[];
+  readonly searchGoals: readonly ChallengeGoal[];
   /** The goal that only the fixed runs check, or null if the search checks every goal. */
   readonly fixedOnly: 'availability' | 'convergence' | 'election' | null;
   /**
@@ -52,7 +52,7 @@ export interface ChallengeRules {
   readonly properties: readonly RaftProperty[];
   /** Set if the code must export `raftState`. */
   readonly needsDeclaration?: true;
-  /** The work that the search may do, in the weighted event count of `Explorer.spent`. */
+  /** The work that the search may do, in the weighted event count of `SafetySearch.spent`. */
   readonly budget: number;
 }
 
@@ -61,7 +61,7 @@ const FULL_BUDGET = 700_000;
 
 const PARTITIONS: FaultModel = { duplicates: false, stopped: 0, crashes: false, change: 'pay' };
 const BAD_NETWORK: FaultModel = { ...PARTITIONS, duplicates: true, stopped: 5 };
-const AVAILABLE = [rightValues, alwaysAnswers, keepsOwnWrites];
+const AVAILABLE = [checkValuesWereWritten, checkAlwaysAnswers, checkReadsOwnWrites];
 
 const AP: ChallengeRules = {
   schedule: partitionSchedule,
@@ -74,8 +74,8 @@ const AP: ChallengeRules = {
 };
 const CP: ChallengeRules = {
   schedule: partitionOrCrashSchedule,
-  goals: [linearizable, answersWithoutFaults],
-  searchGoals: [linearizable],
+  goals: [checkAnswersLinearizable, checkAnswersWithoutFaults],
+  searchGoals: [checkAnswersLinearizable],
   fixedOnly: 'availability',
   calm: 'all',
   faults: { ...PARTITIONS, stopped: 5, crashes: true },
@@ -86,7 +86,10 @@ const CP: ChallengeRules = {
  * The rules for searching a protocol outside any challenge: linearizability under every kind of
  * fault.
  */
-export const ANY_PROTOCOL: ChallengeRules = { ...CP, faults: { ...BAD_NETWORK, crashes: true } };
+export const ANY_PROTOCOL_RULES: ChallengeRules = {
+  ...CP,
+  faults: { ...BAD_NETWORK, crashes: true },
+};
 /**
  * The rules that the first three Raft stages share. They omit the properties about committed
  * entries, because only the last stage ensures that a new leader has them all.
@@ -99,21 +102,23 @@ const EARLY_STAGE = {
   budget: FULL_BUDGET / 2,
 } as const;
 
-export const RULES: Readonly<Record<Exclude<ChallengeId, 'beat-cap'>, ChallengeRules>> = {
+export const RULES_BY_CHALLENGE: Readonly<
+  Record<Exclude<ChallengeId, 'beat-cap'>, ChallengeRules>
+> = {
   'always-answer': AP,
-  converge: { ...AP, goals: [...AVAILABLE, converges], fixedOnly: 'convergence' },
+  converge: { ...AP, goals: [...AVAILABLE, checkReadsConverge], fixedOnly: 'convergence' },
   'never-wrong': CP,
   'survive-a-crash': {
     ...CP,
     schedule: registerSchedule,
-    goals: [linearizable, answersDespiteCrash],
+    goals: [checkAnswersLinearizable, checkAnswersDespiteCrash],
     faults: { ...CP.faults, stopped: 1, oneCrash: true, change: 'set' },
     budget: FULL_BUDGET / 2,
   },
   'raft-election': {
     ...EARLY_STAGE,
     schedule: electionSchedule,
-    goals: [keepsOneLeader],
+    goals: [checkStableLeader],
     searchGoals: [],
     fixedOnly: 'election',
     faults: { ...BAD_NETWORK, change: null },
@@ -126,7 +131,7 @@ export const RULES: Readonly<Record<Exclude<ChallengeId, 'beat-cap'>, ChallengeR
     faults: { ...BAD_NETWORK, crashes: true },
   },
   'raft-commit': {
-    ...ANY_PROTOCOL,
+    ...ANY_PROTOCOL_RULES,
     schedule: restartSchedule,
     calm: 'majority',
     needsDeclaration: true,

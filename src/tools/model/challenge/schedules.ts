@@ -7,7 +7,7 @@
  */
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
-import { CITY_ACCESS, ms } from '../../../engine/scenario/common.ts';
+import { CITY_ACCESS_LATENCY, ms } from '../../../engine/scenario/common.ts';
 import {
   MUMBAI_CUTS,
   MUMBAI_FIBRES,
@@ -21,7 +21,7 @@ import type { SeededRandom } from '../../../engine/dice.ts';
  * A group of interventions that shrinking keeps or removes together: a request, or a fault with its
  * repair.
  */
-export type Step = readonly Intervention[];
+export type ScheduleStep = readonly Intervention[];
 
 /**
  * The time that a protocol gets to start up, for example to elect a leader, and later to recover
@@ -45,7 +45,7 @@ export function timeLimitsOf({ clients }: Scenario) {
  */
 const ROUND = ms(1500);
 const ROUNDS = 5;
-export const KEY = 'wallet';
+export const CHALLENGE_KEY = 'wallet';
 
 const hostIds = (): string[] => MUMBAI_SITES.map(({ id }) => id);
 const clientAt = (host: string): string =>
@@ -61,7 +61,7 @@ export function challengeScenario(duration: Micros): Scenario {
       site: host,
       service: 'main',
       host,
-      access: CITY_ACCESS,
+      access: CITY_ACCESS_LATENCY,
       deadline: DEADLINE,
     }));
   // Use datagrams, because TCP would resend the messages that a short partition drops, and so hide
@@ -93,7 +93,7 @@ export function searchScenario(replicas: 3 | 5, duration: Micros): Scenario {
     site: host,
     service: 'main',
     host,
-    access: CITY_ACCESS,
+    access: CITY_ACCESS_LATENCY,
     deadline: LONG_DEADLINE,
   }));
   return {
@@ -101,18 +101,19 @@ export function searchScenario(replicas: 3 | 5, duration: Micros): Scenario {
     sites: whole.sites.filter(({ id }) => has(id)),
     fibres: whole.fibres.filter(({ a, b }) => has(a) && has(b)),
     hosts: whole.hosts.filter(({ id }) => has(id)),
-    services: { main: { ...whole.services['main']!, hosts, initial: { [KEY]: 10_000 } } },
+    services: { main: { ...whole.services['main']!, hosts, initial: { [CHALLENGE_KEY]: 10_000 } } },
     clients: [...patient, ...whole.clients.filter(({ site }) => has(site))],
     cuts: replicas === 5 ? whole.cuts : [],
   };
 }
 
-const request = (at: Micros, host: string, act: ClientRequest): Step => [
+const request = (at: Micros, host: string, act: ClientRequest): ScheduleStep => [
   { kind: 'invoke', at, client: clientAt(host), request: act },
 ];
-const read = (at: Micros, host: string): Step => request(at, host, { kind: 'check', key: KEY });
-const change = (at: Micros, host: string, kind: 'pay' | 'set', amount: number): Step =>
-  request(at, host, { kind: 'change', key: KEY, change: { kind, amount } });
+const read = (at: Micros, host: string): ScheduleStep =>
+  request(at, host, { kind: 'check', key: CHALLENGE_KEY });
+const change = (at: Micros, host: string, kind: 'pay' | 'set', amount: number): ScheduleStep =>
+  request(at, host, { kind: 'change', key: CHALLENGE_KEY, change: { kind, amount } });
 
 const roundStart = (round: number): Micros => GRACE + round * ROUND;
 
@@ -120,7 +121,7 @@ const roundStart = (round: number): Micros => GRACE + round * ROUND;
  * Draws one request per replica for a round. The requests are concurrent, in close succession, or
  * well apart. Some payments exceed the balance.
  */
-function drawRequests(dice: SeededRandom, kind: 'pay' | 'set', round: number): Step[] {
+function drawRequests(dice: SeededRandom, kind: 'pay' | 'set', round: number): ScheduleStep[] {
   const spread = ms(dice.oneOf([10, 40, 400]));
   return hostIds().map((host) => {
     const at = roundStart(round) + dice.integerBelow(spread);
@@ -129,7 +130,7 @@ function drawRequests(dice: SeededRandom, kind: 'pay' | 'set', round: number): S
   });
 }
 
-const drawRounds = (dice: SeededRandom, kind: 'pay' | 'set'): Step[] =>
+const drawRounds = (dice: SeededRandom, kind: 'pay' | 'set'): ScheduleStep[] =>
   Array.from({ length: ROUNDS }, (_, round) => drawRequests(dice, kind, round)).flat();
 
 /**
@@ -142,7 +143,7 @@ function drawInterval(dice: SeededRandom): readonly [Micros, Micros] {
   return [from, roundStart(dice.between(first + 1, ROUNDS)) - ms(300)];
 }
 
-function drawPartition(dice: SeededRandom): Step {
+function drawPartition(dice: SeededRandom): ScheduleStep {
   const hosts = hostIds();
   const side = new Set([dice.oneOf(hosts), dice.oneOf(hosts)]);
   const fibres = MUMBAI_FIBRES.filter(({ a, b }) => side.has(a) !== side.has(b)).map(
@@ -155,7 +156,7 @@ function drawPartition(dice: SeededRandom): Step {
   ];
 }
 
-function drawCrash(dice: SeededRandom, host: string): Step {
+function drawCrash(dice: SeededRandom, host: string): ScheduleStep {
   const [from, to] = drawInterval(dice);
   return [
     { kind: 'crash', at: from, host },
@@ -164,9 +165,10 @@ function drawCrash(dice: SeededRandom, host: string): Step {
 }
 
 /** Returns one read per replica, sent after the protocol has had time to recover. */
-const finalReads = (): Step[] => hostIds().map((host) => read(roundStart(ROUNDS) + GRACE, host));
+const finalReads = (): ScheduleStep[] =>
+  hostIds().map((host) => read(roundStart(ROUNDS) + GRACE, host));
 
-export const partitionSchedule = (dice: SeededRandom): Step[] => [
+export const partitionSchedule = (dice: SeededRandom): ScheduleStep[] => [
   ...drawRounds(dice, 'pay'),
   drawPartition(dice),
   ...finalReads(),
@@ -178,7 +180,7 @@ export const partitionSchedule = (dice: SeededRandom): Step[] => [
  */
 const crashingHost = (seed: number): string => hostIds()[(seed >> 1) % MUMBAI_SITES.length]!;
 
-export const partitionOrCrashSchedule = (dice: SeededRandom, seed: number): Step[] =>
+export const partitionOrCrashSchedule = (dice: SeededRandom, seed: number): ScheduleStep[] =>
   seed % 2 === 1
     ? partitionSchedule(dice)
     : [...drawRounds(dice, 'pay'), drawCrash(dice, crashingHost(seed)), ...finalReads()];
@@ -187,10 +189,10 @@ export const partitionOrCrashSchedule = (dice: SeededRandom, seed: number): Step
  * Restarts all replicas at once between two rounds for every third seed, and otherwise draws a
  * partition or a crash.
  */
-export function restartSchedule(dice: SeededRandom, seed: number): Step[] {
+export function restartSchedule(dice: SeededRandom, seed: number): ScheduleStep[] {
   if (seed % 3 !== 0) return partitionOrCrashSchedule(dice, seed);
   const at = roundStart(dice.between(1, ROUNDS - 1)) - ms(100);
-  const restarts = hostIds().map((host): Step => [
+  const restarts = hostIds().map((host): ScheduleStep => [
     { kind: 'crash', at, host },
     { kind: 'restart', at: at + ms(50), host },
   ]);
@@ -201,13 +203,13 @@ export function restartSchedule(dice: SeededRandom, seed: number): Step[] {
  * The time at which a run without requests is judged. It allows for a few split votes after the
  * last fault, followed by `GRACE`.
  */
-export const SETTLED = 18 * SECOND;
+export const ELECTION_CHECK_TIME = 18 * SECOND;
 
 /**
  * Cuts off one or two replicas, permanently for even seeds and temporarily for odd seeds. For some
  * seeds this includes the first leader.
  */
-export function electionSchedule(dice: SeededRandom, seed: number): Step[] {
+export function electionSchedule(dice: SeededRandom, seed: number): ScheduleStep[] {
   const hosts = hostIds();
   const side = new Set([dice.oneOf(hosts), dice.oneOf(hosts)]);
   const pairs = hosts.flatMap((a) =>
@@ -222,12 +224,12 @@ export function electionSchedule(dice: SeededRandom, seed: number): Step[] {
  * Afterwards the remaining three replicas read, while the messages of the first two are blocked. If
  * the first read did not write its value back to a majority, they return the older value.
  */
-function drawPartialWrite(dice: SeededRandom, round: number): Step[] {
+function drawPartialWrite(dice: SeededRandom, round: number): ScheduleStep[] {
   const at = roundStart(round);
   const writer = dice.oneOf(hostIds());
   const witness = dice.oneOf(hostIds().filter((host) => host !== writer));
   const rest = hostIds().filter((host) => host !== writer && host !== witness);
-  const silence = (host: string, from: Micros): Step => {
+  const silence = (host: string, from: Micros): ScheduleStep => {
     const pairs = rest.map((to): [string, string] => [host, to]);
     return [
       { kind: 'block', at: from, pairs },
@@ -243,7 +245,7 @@ function drawPartialWrite(dice: SeededRandom, round: number): Step[] {
   ];
 }
 
-export function registerSchedule(dice: SeededRandom, seed: number): Step[] {
+export function registerSchedule(dice: SeededRandom, seed: number): ScheduleStep[] {
   if (seed % 2 === 1) return [...drawRounds(dice, 'set'), drawCrash(dice, crashingHost(seed))];
   // Include partitions, which expose quorums that do not overlap.
   if (seed % 4 === 0) return [...drawRounds(dice, 'set'), drawPartition(dice)];
@@ -254,7 +256,9 @@ export function registerSchedule(dice: SeededRandom, seed: number): Step[] {
  * Returns the execution from Gilbert and Lynch's proof of the CAP theorem: a permanent partition, a
  * payment on one side, and then a read on the other side.
  */
-export function proofSchedule(dice: SeededRandom): readonly [cut: Step, payment: Step, read: Step] {
+export function capProofSchedule(
+  dice: SeededRandom,
+): readonly [cut: ScheduleStep, payment: ScheduleStep, read: ScheduleStep] {
   const [payer, reader] = mumbai.clients.map(({ host }) => host);
   return [
     [{ kind: 'cut', at: GRACE, fibres: MUMBAI_CUTS[0]!.fibres }],

@@ -12,36 +12,41 @@
  */
 import type { OperationRecord } from '../../../engine/history/history.ts';
 import type { Micros } from '../../../engine/model.ts';
-import type { DeclaredState } from '../../../engine/protocol/custom/declaration.ts';
-import { EventCache } from '../../../engine/protocol/custom/event-cache.ts';
+import type { DeclaredRaftState } from '../../../engine/protocol/custom/declaration.ts';
+import { HandlerResultCache } from '../../../engine/protocol/custom/event-cache.ts';
 import { PROTOCOL_LIMITS } from '../../../engine/protocol/custom/limits.ts';
-import { loadedSandbox } from '../../../engine/protocol/custom/load.ts';
+import { getLoadedSandbox } from '../../../engine/protocol/custom/load.ts';
 import { ProtocolError, checkSize } from '../../../engine/protocol/custom/problem.ts';
 import type { ProtocolProblem } from '../../../engine/protocol/custom/problem.ts';
-import { DECLARATION } from '../../../engine/protocol/custom/types.ts';
+import { RAFT_STATE_FUNCTION_NAME } from '../../../engine/protocol/custom/types.ts';
 import type { CustomState } from '../../../engine/protocol/custom/types.ts';
 import { withProtocol } from '../../../engine/scenario/custom-protocol.ts';
 import { ENGINE_REVISION } from '../../../engine/scenario/types.ts';
 import type { Run, Scenario } from '../../../engine/scenario/types.ts';
 import { SeededRandom } from '../../../engine/dice.ts';
-import { prolonged } from './calm.ts';
-import { explain } from './cause/cause.ts';
-import type { Explanation } from './cause/types.ts';
+import { prolongCalm } from './calm.ts';
+import { explainFailure } from './cause/cause.ts';
+import type { FailureExplanation } from './cause/types.ts';
 import { CHALLENGES } from './challenges.ts';
 import type { ChallengeId } from './challenges.ts';
-import { Evidence } from './evidence.ts';
-import { CalmSearch } from './explore/calm-search.ts';
-import { Explorer, RUN_TIME_MAX } from './explore/explore.ts';
+import { PropertyCoverage } from './evidence.ts';
+import { LivenessSearch } from './explore/calm-search.ts';
+import { SafetySearch, RUN_TIME_MAX } from './explore/explore.ts';
 import type { FaultModel } from './explore/moves.ts';
-import { alwaysAnswers, linearizable } from './goals.ts';
-import type { Failure } from './goals.ts';
-import { momentOf, play, shrink } from './play.ts';
-import type { Played, ShrinkLimits, Trial } from './play.ts';
+import { checkAlwaysAnswers, checkAnswersLinearizable } from './goals.ts';
+import type { GoalFailure } from './goals.ts';
+import { failureTimeOf, playTrial, shrinkTrial } from './play.ts';
+import type { TrialResult, ShrinkLimits, ChallengeTrial } from './play.ts';
 import type { RaftProperty } from '../../../engine/measure/raft-safety.ts';
-import { ANY_PROTOCOL, RULES } from './rules.ts';
+import { ANY_PROTOCOL_RULES, RULES_BY_CHALLENGE } from './rules.ts';
 import type { ChallengeRules } from './rules.ts';
-import { SETTLED, challengeScenario, proofSchedule, searchScenario } from './schedules.ts';
-import { missesTimeLimit, slowdownOf, slowed } from './time-limits.ts';
+import {
+  ELECTION_CHECK_TIME,
+  challengeScenario,
+  capProofSchedule,
+  searchScenario,
+} from './schedules.ts';
+import { missesTimeLimit, slowdownFactorOf, slowDownTrial } from './time-limits.ts';
 
 export interface SearchOptions {
   /** The seed of the search, which is 1 by default. A different seed explores different runs. */
@@ -70,7 +75,7 @@ export interface ChallengeInput {
 }
 
 /** A shrunk run, and what went wrong in it. */
-export interface FailingRun extends Explanation {
+export interface FailingRun extends FailureExplanation {
   readonly run: Run;
   /** True if the run comes from one of the checks that `safetyOnly` skips. */
   readonly isOfLiveness?: boolean;
@@ -82,7 +87,7 @@ export interface FailingRun extends Explanation {
   readonly at: Micros;
 }
 
-export interface Counterexample extends Failure, FailingRun {
+export interface Counterexample extends GoalFailure, FailingRun {
   /**
    * Only for the challenge Beat CAP: the second execution of the CAP proof, and its read. The
    * replica that serves the read cannot distinguish that execution from `run`.
@@ -91,7 +96,7 @@ export interface Counterexample extends Failure, FailingRun {
 }
 
 /** Statistics on what a search tested, reported when it found no failure. */
-export interface Coverage {
+export interface ChallengeCoverage {
   readonly runs: number;
   readonly events: number;
   readonly behaviours: number;
@@ -116,7 +121,7 @@ export interface Coverage {
 }
 
 export type ChallengeResult =
-  | { readonly kind: 'passed'; readonly runCount: number; readonly coverage?: Coverage }
+  | { readonly kind: 'passed'; readonly runCount: number; readonly coverage?: ChallengeCoverage }
   | { readonly kind: 'failed'; readonly runCount: number; readonly counterexample: Counterexample }
   /** `failing` is absent if the code fails before any run. */
   | { readonly kind: 'error'; readonly problem: ProtocolProblem; readonly failing?: FailingRun };
@@ -151,14 +156,14 @@ const runOf = (source: string, scenario: Scenario, seed: number): Run =>
     source,
   );
 
-function failingRunOf(played: Played): FailingRun {
+function failingRunOf(played: TrialResult): FailingRun {
   const { run, simulation, failure = null } = played;
-  const at = momentOf(played);
+  const at = failureTimeOf(played);
   const from = run.interventions[0]?.at ?? 0;
-  return { run, requests: [...simulation.history], from, at, ...explain(run, at, failure) };
+  return { run, requests: [...simulation.history], from, at, ...explainFailure(run, at, failure) };
 }
 
-function resultOf(played: Played, runCount: number, isOfLiveness = false): ChallengeResult {
+function resultOf(played: TrialResult, runCount: number, isOfLiveness = false): ChallengeResult {
   const { failure, problem } = played;
   const failing = { ...failingRunOf(played), isOfLiveness };
   if (problem) return { kind: 'error', problem, failing };
@@ -169,13 +174,13 @@ function resultOf(played: Played, runCount: number, isOfLiveness = false): Chall
  * Returns false for errors that are slow to reproduce, such as exceeding a limit of the sandbox,
  * because every attempt at shrinking would be just as slow.
  */
-const isWorthShrinking = ({ problem }: Played): boolean =>
+const isWorthShrinking = ({ problem }: TrialResult): boolean =>
   !problem || ['exception', 'bad-argument', 'bad-declaration'].includes(problem.cause);
 
 /** Returns the fields that are missing from the result of `raftState` when a replica starts. */
-function missingFields(source: string): DeclaredState['missing'] {
+function missingFields(source: string): DeclaredRaftState['missing'] {
   const run = runOf(source, challengeScenario(0), 1);
-  const { simulation } = play({ run, steps: [], until: 1, goals: [], properties: [] });
+  const { simulation } = playTrial({ run, steps: [], until: 1, goals: [], properties: [] });
   return (simulation.replicas[0]!.state as CustomState | undefined)?.declared?.missing ?? [];
 }
 
@@ -186,11 +191,11 @@ function missingFields(source: string): DeclaredState['missing'] {
 const needsCommits = ({ needsDeclaration, faults }: ChallengeRules): boolean =>
   needsDeclaration === true && faults.change !== null;
 
-const hasConfirmedWrite = ({ simulation }: Played): boolean =>
+const hasConfirmedWrite = ({ simulation }: TrialResult): boolean =>
   simulation.history.some(({ op, outcome }) => op.f === 'update' && outcome === 'ok');
 
 function declarationError(source: string, cause: ProtocolProblem['cause'], detail: string) {
-  const line = loadedSandbox().outline(source).lines.get(DECLARATION)!;
+  const line = getLoadedSandbox().outline(source).lines.get(RAFT_STATE_FUNCTION_NAME)!;
   return new ProtocolError({ cause, detail, line });
 }
 
@@ -198,9 +203,9 @@ function declarationError(source: string, cause: ProtocolProblem['cause'], detai
  * Throws if a write was confirmed although `raftState` has never reported both a leader and a
  * committed entry.
  */
-function checkCommitsShow(source: string, played: Played, evidence: Evidence): void {
+function checkCommitsShow(source: string, played: TrialResult, evidence: PropertyCoverage): void {
   if (hasConfirmedWrite(played) && !evidence.isTested('leader-completeness'))
-    throw declarationError(source, 'empty-declaration', DECLARATION);
+    throw declarationError(source, 'empty-declaration', RAFT_STATE_FUNCTION_NAME);
 }
 
 /**
@@ -208,9 +213,9 @@ function checkCommitsShow(source: string, played: Played, evidence: Evidence): v
  * less than the challenge needs.
  */
 function propertiesOf(source: string, rules: ChallengeRules): readonly RaftProperty[] {
-  const { declares } = loadedSandbox().outline(source);
+  const { declares } = getLoadedSandbox().outline(source);
   if (rules.needsDeclaration && !declares)
-    throw new ProtocolError({ cause: 'no-declaration', detail: DECLARATION });
+    throw new ProtocolError({ cause: 'no-declaration', detail: RAFT_STATE_FUNCTION_NAME });
   const [missing] = needsCommits(rules) ? missingFields(source) : [];
   if (missing) throw declarationError(source, 'bad-declaration', `${missing} = undefined`);
   return declares ? rules.properties : [];
@@ -219,19 +224,19 @@ function propertiesOf(source: string, rules: ChallengeRules): readonly RaftPrope
 function fixedTrial(source: string, { schedule, goals, faults }: ChallengeRules, seed: number) {
   const steps = schedule(new SeededRandom(seed), seed);
   const run = runOf(source, challengeScenario(0), seed);
-  return { run, steps, goals, ...(!faults.change && { until: SETTLED }) };
+  return { run, steps, goals, ...(!faults.change && { until: ELECTION_CHECK_TIME }) };
 }
 
 /**
  * Plays a fixed run. If `mayBeSlow` is set and a protocol with long timeouts misses a time limit,
  * the run is played again with all its times stretched, and that result counts.
  */
-function playFixed(fixed: Trial, mayBeSlow: boolean) {
-  const played = play(fixed);
-  const factor = mayBeSlow && missesTimeLimit(played) ? slowdownOf(fixed.run) : 1;
+function playFixed(fixed: ChallengeTrial, mayBeSlow: boolean) {
+  const played = playTrial(fixed);
+  const factor = mayBeSlow && missesTimeLimit(played) ? slowdownFactorOf(fixed.run) : 1;
   if (factor === 1) return { trial: fixed, played };
-  const trial = slowed(fixed, factor);
-  return { trial, played: play(trial) };
+  const trial = slowDownTrial(fixed, factor);
+  return { trial, played: playTrial(trial) };
 }
 
 /**
@@ -239,31 +244,33 @@ function playFixed(fixed: Trial, mayBeSlow: boolean) {
  * properties are a subset of this stage's, so correct code passes them too.
  */
 function earlierStages(rules: ChallengeRules): ChallengeRules[] {
-  const stages = Object.values(RULES).filter(({ needsDeclaration }) => needsDeclaration);
+  const stages = Object.values(RULES_BY_CHALLENGE).filter(
+    ({ needsDeclaration }) => needsDeclaration,
+  );
   return stages
     .slice(0, Math.max(0, stages.indexOf(rules)))
     .filter(({ schedule }) => schedule !== rules.schedule);
 }
 
-const fails = ({ failure, problem }: Played): boolean =>
+const fails = ({ failure, problem }: TrialResult): boolean =>
   failure !== undefined || problem !== undefined;
 
 /**
  * Returns false if the failure is a stall that resolves when the fault-free period is prolonged.
  * Any other failure is confirmed.
  */
-function isConfirmed(trial: Trial, { run, failure }: Played): boolean {
+function isConfirmed(trial: ChallengeTrial, { run, failure }: TrialResult): boolean {
   const { calm } = failure ?? {};
   if (!calm) return true;
   const steps = [run.interventions.filter(({ at }) => at <= calm.from)];
   // Accept any failure, not only a stall. For example, the requests that pile up may exceed a limit
   // of the sandbox first.
-  return fails(play({ ...trial, steps, calm: prolonged(calm) }));
+  return fails(playTrial({ ...trial, steps, calm: prolongCalm(calm) }));
 }
 
-function shrunk(trial: Trial, played: Played, limits: ShrinkLimits): Played {
+function shrunk(trial: ChallengeTrial, played: TrialResult, limits: ShrinkLimits): TrialResult {
   if (!isWorthShrinking(played)) return played;
-  const smallest = shrink(trial, played, trial.calm ? CALM_SHRINK : limits);
+  const smallest = shrinkTrial(trial, played, trial.calm ? CALM_SHRINK : limits);
   return isConfirmed(trial, smallest) ? smallest : played;
 }
 
@@ -271,28 +278,28 @@ function shrunk(trial: Trial, played: Played, limits: ShrinkLimits): Played {
  * Tests the code, yielding progress and finally the result. It plays `fixedRuns` fixed runs, then
  * the search, and then `fixedRuns` fixed runs of each earlier Raft stage.
  */
-export function* search(
+export function* testAgainstRules(
   source: string,
   rules: ChallengeRules,
   fixedRuns: number,
   options: SearchOptions | undefined,
 ): Generator<ChallengeProgress> {
-  const sandbox = loadedSandbox();
+  const sandbox = getLoadedSandbox();
   const properties = propertiesOf(source, rules);
   const budget = options ? rules.budget * (options.effort ?? 1) : 0;
   const among = options && !options.safetyOnly ? rules.calm : undefined;
   const earlier = among ? earlierStages(rules) : [];
   const total = (1 + earlier.length) * fixedRuns * FIXED_RUN_COST + budget;
-  const evidence = new Evidence(properties);
-  const cache = new EventCache();
+  const evidence = new PropertyCoverage(properties);
+  const cache = new HandlerResultCache();
   const done = { fixed: 0, searched: 0, spent: 0 };
   const progress = () => ({
     runCount: done.fixed + done.searched,
     share: (done.fixed * FIXED_RUN_COST + Math.min(budget, done.spent)) / total,
   });
   function* report(
-    trial: Trial,
-    played: Played,
+    trial: ChallengeTrial,
+    played: TrialResult,
     limits: ShrinkLimits,
   ): Generator<ChallengeProgress> {
     yield { kind: 'shrinking', ...progress() };
@@ -324,7 +331,7 @@ export function* search(
   if (!options) return yield { kind: 'passed', runCount: fixedRuns };
 
   const { searchGoals: goals, faults } = rules;
-  const explorer = new Explorer({
+  const explorer = new SafetySearch({
     runOf: (replicas, seed) => runOf(source, searchScenario(replicas, RUN_TIME_MAX), seed),
     model: faults,
     goals,
@@ -333,7 +340,7 @@ export function* search(
     seed: options.seed ?? 1,
     onRunEnd: evidence.addRun,
   });
-  const calms = new CalmSearch(rules, options.seed ?? 1);
+  const calms = new LivenessSearch(rules, options.seed ?? 1);
   while (explorer.spent < budget) {
     const unsafe = explorer.next();
     const isCalmDue = among && calms.spent < CALM_SHARE * explorer.spent;
@@ -346,7 +353,7 @@ export function* search(
     // intervention falls in the same microsecond as the end of a delay.
     const trial = { ...finding, goals, properties };
     const failed = sandbox.using({ cache: unsafe ? cache : calms.cache }, () => {
-      const played = play(trial);
+      const played = playTrial(trial);
       return fails(played) && isConfirmed(trial, played) && played;
     });
     if (failed) return yield* report(trial, failed, SEARCH_SHRINK);
@@ -371,12 +378,19 @@ export function* search(
  * reply in both, so at least one execution must fail.
  */
 function playProof(source: string): ChallengeResult {
-  const [cut, payment, read] = proofSchedule(new SeededRandom(1));
+  const [cut, payment, read] = capProofSchedule(new SeededRandom(1));
   const run = runOf(source, challengeScenario(0), 1);
   const both = [
     [cut, payment, read],
     [cut, read],
-  ].map((steps) => play({ run, steps, goals: [alwaysAnswers, linearizable], properties: [] }));
+  ].map((steps) =>
+    playTrial({
+      run,
+      steps,
+      goals: [checkAlwaysAnswers, checkAnswersLinearizable],
+      properties: [],
+    }),
+  );
   const runCount = both.length;
   const played = both.find(({ problem }) => problem) ?? both.find(({ failure }) => failure);
   if (!played) return { kind: 'passed', runCount };
@@ -409,7 +423,7 @@ export function testChallenge({ challenge, custom: { source }, search: options }
   return reportingErrors(source, () =>
     challenge === 'beat-cap'
       ? [playProof(source)]
-      : search(source, RULES[challenge], runs, options),
+      : testAgainstRules(source, RULES_BY_CHALLENGE[challenge], runs, options),
   );
 }
 
@@ -421,4 +435,6 @@ export const searchProtocol = ({
   custom: { source },
   search: options = {},
 }: Omit<ChallengeInput, 'challenge'>) =>
-  reportingErrors(source, () => search(source, ANY_PROTOCOL, 0, { ...options, safetyOnly: true }));
+  reportingErrors(source, () =>
+    testAgainstRules(source, ANY_PROTOCOL_RULES, 0, { ...options, safetyOnly: true }),
+  );

@@ -3,7 +3,7 @@
  * examples in the manual.
  */
 
-export const EMPTY = `// Five replicas run this, each with its own copy of the wallet.
+export const EMPTY_STARTER = `// Five replicas run this, each with its own copy of the wallet.
 function onRequest(node, request) {
   const stored = node.get(request.key);
   // To do: apply the request to \`stored\`, put the result,
@@ -12,7 +12,7 @@ function onRequest(node, request) {
 }
 `;
 
-export const LOCAL = `// Answer from the local replica, and tell nobody.
+export const LOCAL_ONLY_SOLUTION = `// Answer from the local replica, and tell nobody.
 function onRequest(node, request) {
   const version = node.apply(request, node.get(request.key), node.now);
   node.put(version);

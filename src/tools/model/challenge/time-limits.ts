@@ -5,10 +5,10 @@
  */
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Run, Scenario } from '../../../engine/scenario/types.ts';
-import { TIMEOUT_MAX } from './calm.ts';
+import { CALM_TIMEOUT_MAX } from './calm.ts';
 import { longestTimer } from './explore/moves.ts';
-import { play } from './play.ts';
-import type { Played, Trial } from './play.ts';
+import { playTrial } from './play.ts';
+import type { TrialResult, ChallengeTrial } from './play.ts';
 
 const COURSE_TIMEOUT = { min: ms(600), max: ms(1200) };
 
@@ -16,17 +16,17 @@ const COURSE_TIMEOUT = { min: ms(600), max: ms(1200) };
  * Returns the factor by which to stretch the run's times, judging by the timers that the replicas
  * set when they start. It is 1 if they are no longer than the course's.
  */
-export function slowdownOf(run: Run): number {
-  const started = play({ run, steps: [], until: 1, goals: [], properties: [] });
-  const timeout = longestTimer(started, TIMEOUT_MAX);
+export function slowdownFactorOf(run: Run): number {
+  const started = playTrial({ run, steps: [], until: 1, goals: [], properties: [] });
+  const timeout = longestTimer(started, CALM_TIMEOUT_MAX);
   return timeout > COURSE_TIMEOUT.max ? Math.ceil(timeout / COURSE_TIMEOUT.min) : 1;
 }
 
-export const missesTimeLimit = ({ failure }: Played): boolean =>
+export const missesTimeLimit = ({ failure }: TrialResult): boolean =>
   failure?.kind === 'unanswered' || failure?.kind === 'no-leader';
 
 /** Returns the same trial with all its times and all clients' deadlines multiplied by `factor`. */
-export function slowed(trial: Trial, factor: number): Trial {
+export function slowDownTrial(trial: ChallengeTrial, factor: number): ChallengeTrial {
   const { run, steps, until } = trial;
   const scenario = run.scenario as Scenario;
   const clients = scenario.clients.map((client) => ({

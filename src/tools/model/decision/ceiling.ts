@@ -4,7 +4,7 @@ import type { LoadPoint } from './load.ts';
  * The result of a load test: the measurements in order of write rate, and the highest rate that was
  * sustained.
  */
-export interface Ceiling {
+export interface ThroughputLimit {
   readonly points: readonly LoadPoint[];
   /**
    * The measurement at the highest write rate that the system sustained, or null if it sustained no
@@ -15,7 +15,7 @@ export interface Ceiling {
   readonly isReached: boolean;
 }
 
-export function ceilingOf(measured: readonly LoadPoint[]): Ceiling {
+export function throughputLimitOf(measured: readonly LoadPoint[]): ThroughputLimit {
   const points = measured.toSorted((a, b) => a.offered - b.offered);
   const top = points.findLast(({ holds }) => holds) ?? null;
   return { points, top, isReached: points.some(({ holds }) => !holds) };

@@ -1,4 +1,4 @@
-import { cityNamed } from '../../../engine/scenario/cities.ts';
+import { findCityByName } from '../../../engine/scenario/cities.ts';
 import type { DecisionSite } from './decision.ts';
 
 /**
@@ -22,5 +22,7 @@ export function isInIndia({ id, inIndia }: DecisionSite): boolean {
   // Accept Delhi's airport code, DEL, only as a prefix, because "del" is also a word in Spanish and
   // Italian place names.
   const isDelhi = /^del(?![ \p{L}])/iu.test(id);
-  return inIndia ?? (isDelhi || names.some((name) => INDIAN_WORDS.has(name) || cityNamed(name)));
+  return (
+    inIndia ?? (isDelhi || names.some((name) => INDIAN_WORDS.has(name) || findCityByName(name)))
+  );
 }

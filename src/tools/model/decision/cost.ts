@@ -9,12 +9,18 @@
  */
 import { sum } from 'd3-array';
 import type { DecisionInput, DecisionLevel, FailureKind } from './decision.ts';
-import { difference, exactly, shareEstimate, twoFigures, weightedSum } from './estimate.ts';
+import {
+  subtractEstimates,
+  exactEstimate,
+  shareEstimate,
+  roundToTwoFigures,
+  weightedSum,
+} from './estimate.ts';
 import type { Estimate } from './estimate.ts';
 import type { CellSummary, GridCells, GridPlan, SiteSummary } from './grid.ts';
 import { isConflictFree, usesPaxos } from './placement.ts';
 import { columnHoursOf, hoursLeftFor } from './year.ts';
-import type { Crossing } from './year.ts';
+import type { BreakEvenPoint } from './year.ts';
 
 /**
  * The minimum design effect (requests per independent sample) in a storm of flapping links. Such a
@@ -39,7 +45,7 @@ export interface OutcomeCosts {
  * treat them alike, both are charged only to the share of traffic on busy keys. The remaining
  * traffic is priced like the simulated requests that had no conflict.
  */
-export function hourCostOf(
+export function hourlyFailureCost(
   { decision, keyRateRatio }: GridPlan,
   level: DecisionLevel,
   kind: FailureKind,
@@ -84,7 +90,7 @@ export function hourCostOf(
   };
 }
 
-export const totalOf = ({ refused, lost, late }: OutcomeCosts): Estimate =>
+export const totalOutcomeCost = ({ refused, lost, late }: OutcomeCosts): Estimate =>
   weightedSum([refused, lost, late]);
 
 export const machineCostOf = ({ prices, sites }: DecisionInput): number =>
@@ -94,13 +100,13 @@ export const machineCostOf = ({ prices, sites }: DecisionInput): number =>
  * Returns what a level's refused requests, lost writes and timeouts cost in a year. The cost of
  * machines is not included.
  */
-export function yearLossesOf(
+export function yearlyOutcomeCosts(
   plan: GridPlan,
   level: DecisionLevel,
   row: readonly CellSummary[],
   hours = plan.decision.hours,
 ): OutcomeCosts {
-  const hourly = row.map((cell, i) => hourCostOf(plan, level, plan.columns[i]!.kind, cell));
+  const hourly = row.map((cell, i) => hourlyFailureCost(plan, level, plan.columns[i]!.kind, cell));
   const weights = columnHoursOf(plan, hours);
   const year = (part: keyof OutcomeCosts) =>
     weightedSum(
@@ -123,7 +129,7 @@ export interface YearCost extends OutcomeCosts {
    * The hours a year of data centre isolation at which the ranking against the baseline reverses.
    * It is null if there is no reversal beyond the sampling error.
    */
-  readonly breakEven: (Crossing & { readonly range: readonly [number, number] }) | null;
+  readonly breakEven: (BreakEvenPoint & { readonly range: readonly [number, number] }) | null;
 }
 
 /**
@@ -131,7 +137,7 @@ export interface YearCost extends OutcomeCosts {
  * report prints them, so that the reader can see the gap.
  */
 const isCheaper = (a: Estimate, b: Estimate): boolean =>
-  twoFigures(Math.round(a.high)) < twoFigures(Math.round(b.low));
+  roundToTwoFigures(Math.round(a.high)) < roundToTwoFigures(Math.round(b.low));
 
 /**
  * Finds the hours of isolation, between 0 and `most`, at which two levels cost the same. `gapAt`
@@ -158,17 +164,20 @@ export function yearCostsOf(plan: GridPlan, cells: GridCells, against: DecisionL
   const { hours } = decision;
   const machines = machineCostOf(decision);
   const losses = (row: number, siteIsolated = hours.siteIsolated) =>
-    yearLossesOf(plan, rows[row]!.level, cells[row]!, { ...hours, siteIsolated });
+    yearlyOutcomeCosts(plan, rows[row]!.level, cells[row]!, { ...hours, siteIsolated });
   const baseline = rows.findIndex(({ level }) => level === against);
-  const theirs = totalOf(losses(baseline));
+  const theirs = totalOutcomeCost(losses(baseline));
   return rows.map(({ level }, row) => {
     const costs = losses(row);
-    const own = totalOf(costs);
+    const own = totalOutcomeCost(costs);
     const ranking = isCheaper(own, theirs) ? 'cheaper' : isCheaper(theirs, own) ? 'dearer' : null;
     const gapAt = (siteIsolated: number) =>
-      difference(totalOf(losses(row, siteIsolated)), totalOf(losses(baseline, siteIsolated)));
+      subtractEstimates(
+        totalOutcomeCost(losses(row, siteIsolated)),
+        totalOutcomeCost(losses(baseline, siteIsolated)),
+      );
     const breakEven = ranking && breakEvenOf(gapAt, hoursLeftFor(hours, 'siteIsolated'));
-    const total = weightedSum([own, exactly(machines)]);
+    const total = weightedSum([own, exactEstimate(machines)]);
     return { level, ...costs, machines, total, ranking, breakEven };
   });
 }

@@ -24,7 +24,7 @@ export type DecisionLevel = (typeof DECISION_LEVELS)[number];
  * The kinds of data that the user can choose from. `merges` is data whose concurrent updates can be
  * merged, like a CRDT.
  */
-export const DECISION_DATA = ['money', 'stock', 'merges'] as const;
+export const DECISION_DATA_KINDS = ['money', 'stock', 'merges'] as const;
 
 export type FailureKind =
   | 'none'
@@ -33,7 +33,7 @@ export type FailureKind =
   | 'slow'
   | 'storm'
   | 'siteLost';
-export type TroubleKind = Exclude<FailureKind, 'none'>;
+export type ActualFailureKind = Exclude<FailureKind, 'none'>;
 
 /**
  * The assumed hours per year of each kind of failure. Partitions total 5 hours, or two to three
@@ -81,7 +81,7 @@ export const DECISION_LIMITS = {
 /** Assumed round trip between two replicas of one data centre. */
 export const LOCAL_ROUND_TRIP_MS = 0.5;
 /** The longest plausible round trip within one site. */
-export const WITHIN_SITE_MS = 5;
+export const MAX_LOCAL_ROUND_TRIP_MS = 5;
 
 export interface DecisionSite {
   /** The data centre's name; it need not be a known city. */
@@ -103,7 +103,7 @@ export interface LayoutSize {
 }
 
 export interface DecisionInput {
-  readonly data: (typeof DECISION_DATA)[number];
+  readonly data: (typeof DECISION_DATA_KINDS)[number];
   readonly deadline: Micros;
   readonly sites: readonly DecisionSite[];
   /** Symmetric matrix of round-trip times, indexed like `sites`. The diagonal is within one data centre. */
@@ -126,7 +126,7 @@ export interface DecisionInput {
    * one machine is preferred but not required.
    */
   readonly survive?: FailureFamily;
-  readonly hours: Readonly<Record<TroubleKind, number>>;
+  readonly hours: Readonly<Record<ActualFailureKind, number>>;
   /**
    * The size of the layout for which the user gave `hours`, if the layout has changed since. A file
    * keeps the hours as given, whereas a `DecisionInput` has them scaled to its current layout.
@@ -169,18 +169,18 @@ export const FAILURE_SPAN = { from: 5 * SECOND, to: 20 * SECOND };
  * The earliest time from which availability and latency are measured. By then the failure has been
  * detected.
  */
-export const SETTLED_AT = 8 * SECOND;
+export const MEASURE_FROM = 8 * SECOND;
 /**
  * The time at which the machines of a lost data centre are destroyed. Its links are cut earlier, at
  * the start of the failure. If both happened at once, only the writes in flight would be at risk,
  * and the sampled traffic would seldom contain such a write.
  */
-export const DESTROYED_AT = 8 * SECOND;
+export const SITE_DESTROYED_AT = 8 * SECOND;
 /** A city counts as served if at least this share of its reads, and of its writes, is answered. */
-export const SERVED = 0.5;
+export const MIN_SERVED_SHARE = 0.5;
 export const GRID_RUN_END = 25 * SECOND;
 /** Number of seeds for a quick preliminary result. The final result uses `DECISION_RUNS` seeds. */
-export const FIRST_LOOK_RUNS = 4;
+export const PRELIMINARY_RUNS = 4;
 export const DECISION_RUNS = 20;
 
 export const totalRateOf = ({ sites }: DecisionInput): number => sum(sites, ({ rate }) => rate);
@@ -189,7 +189,7 @@ export const totalRateOf = ({ sites }: DecisionInput): number => sum(sites, ({ r
  * Returns true if the user supplied this part of the input. A saved file also lists the defaults,
  * so a part counts as supplied only if it differs from them, or if `ownMachine` is set.
  */
-export const isGiven = (
+export const isUserSupplied = (
   decision: Omit<DecisionInput, 'roundTripsMs'>,
   part: 'machine' | 'hours' | 'prices',
 ): boolean =>
@@ -202,11 +202,11 @@ export const isGiven = (
  * Returns true if the user supplied prices or hours of failure. Otherwise costs are reported only
  * on request.
  */
-export const hasOwnCosts = (decision: DecisionInput): boolean =>
-  isGiven(decision, 'prices') || isGiven(decision, 'hours');
+export const hasUserCostInputs = (decision: DecisionInput): boolean =>
+  isUserSupplied(decision, 'prices') || isUserSupplied(decision, 'hours');
 
 /** Returns true if the partitions between each pair of data centres are simulated. */
-export const hasPairs = ({ allPairs, sites }: DecisionInput): boolean =>
+export const simulatesPairPartitions = ({ allPairs, sites }: DecisionInput): boolean =>
   allPairs || sites.length <= DECISION_LIMITS.sitesWithPairs;
 
 /** Returns a machine's service time per message, derived from its stated capacity. */

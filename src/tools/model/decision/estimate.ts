@@ -8,7 +8,7 @@ export interface Estimate {
   readonly high: number;
 }
 
-export const exactly = (value: number): Estimate => ({ low: value, value, high: value });
+export const exactEstimate = (value: number): Estimate => ({ low: value, value, high: value });
 
 /**
  * Returns the weighted sum of estimates. The weights must not be negative. The bounds are summed
@@ -21,13 +21,13 @@ export function weightedSum(parts: readonly Estimate[], weights?: readonly numbe
   return { low: total('low'), value: total('value'), high: total('high') };
 }
 
-export const difference = (a: Estimate, b: Estimate): Estimate => ({
+export const subtractEstimates = (a: Estimate, b: Estimate): Estimate => ({
   low: a.low - b.high,
   value: a.value - b.value,
   high: a.high - b.low,
 });
 
-export const twoFigures = (value: number): number => Number(value.toPrecision(2));
+export const roundToTwoFigures = (value: number): number => Number(value.toPrecision(2));
 
 /**
  * Returns a share that was measured on `samples` samples, with its Wilson score interval at two
@@ -37,7 +37,7 @@ export const twoFigures = (value: number): number => Number(value.toPrecision(2)
  * write however often it runs, whereas `QUORUM` may have lost none only by luck.
  */
 export function shareEstimate(value: number, samples: number, byChance: boolean): Estimate {
-  if (samples === 0 || (!byChance && (value === 0 || value === 1))) return exactly(value);
+  if (samples === 0 || (!byChance && (value === 0 || value === 1))) return exactEstimate(value);
   const centre = (value * samples + 2) / (samples + 4);
   const margin = (2 * Math.sqrt(samples * value * (1 - value) + 1)) / (samples + 4);
   return { low: Math.max(0, centre - margin), value, high: Math.min(1, centre + margin) };

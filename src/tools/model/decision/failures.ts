@@ -3,9 +3,13 @@
  * interventions. The failures are the columns of the results grid, whose rows are the levels.
  */
 import type { Micros } from '../../../engine/model.ts';
-import { apart, cutOff, domainsIn } from '../../../engine/scenario/failures.ts';
+import {
+  blockBetweenDataCentres,
+  isolateDataCentres,
+  failureDomainsOf,
+} from '../../../engine/scenario/failures.ts';
 import type { Intervention, Scenario } from '../../../engine/scenario/types.ts';
-import { DESTROYED_AT, FAILURE_SPAN, hasPairs } from './decision.ts';
+import { SITE_DESTROYED_AT, FAILURE_SPAN, simulatesPairPartitions } from './decision.ts';
 import type { DecisionInput, FailureKind } from './decision.ts';
 
 /** The delay that a slow replica adds to each message, in each direction. */
@@ -25,7 +29,7 @@ const ID_PREFIXES: Partial<Record<FailureKind, string>> = {
   siteLost: 'lost',
 };
 
-export function columnsOf(decision: DecisionInput): GridColumn[] {
+export function failureColumnsOf(decision: DecisionInput): GridColumn[] {
   const all = [...decision.sites.keys()];
   const hosting = all.filter((i) => decision.sites[i]!.replicas > 0);
   const column = (kind: FailureKind, ...affectedSites: number[]): GridColumn => ({
@@ -39,7 +43,7 @@ export function columnsOf(decision: DecisionInput): GridColumn[] {
   return [
     column('none'),
     ...all.map((i) => column('siteIsolated', i)),
-    ...(hasPairs(decision) ? pairs : []),
+    ...(simulatesPairPartitions(decision) ? pairs : []),
     column('slow'),
     column('storm'),
     ...hosting.map((i) => column('siteLost', i)),
@@ -50,21 +54,21 @@ export function columnsOf(decision: DecisionInput): GridColumn[] {
  * Returns the interventions that cause a column's failure. For the failure `slow`, the first
  * replica of the data centre `slowSite` is delayed.
  */
-export function interventionsOf(
+export function interventionsForColumn(
   scenario: Scenario,
   { kind, affectedSites }: GridColumn,
   slowSite: number,
 ): Intervention[] {
   const { from, to } = FAILURE_SPAN;
-  const places = domainsIn(scenario);
+  const places = failureDomainsOf(scenario);
   const place = places[affectedSites[0] ?? slowSite]!;
   switch (kind) {
     case 'none':
       return [];
     case 'siteIsolated':
-      return cutOff(scenario, [place], FAILURE_SPAN);
+      return isolateDataCentres(scenario, [place], FAILURE_SPAN);
     case 'pairPartitioned':
-      return apart(place, places[affectedSites[1]!]!, FAILURE_SPAN);
+      return blockBetweenDataCentres(place, places[affectedSites[1]!]!, FAILURE_SPAN);
     case 'slow': {
       const path = `fibres.${scenario.fibres.find(({ a }) => a === place.hosts[0])!.id}.extra`;
       return [
@@ -80,10 +84,14 @@ export function interventionsOf(
     }
     case 'siteLost':
       return [
-        ...cutOff(scenario, [place], FAILURE_SPAN).filter(
+        ...isolateDataCentres(scenario, [place], FAILURE_SPAN).filter(
           (intervention) => intervention.kind === 'cut',
         ),
-        ...place.hosts.map((host): Intervention => ({ kind: 'crash', at: DESTROYED_AT, host })),
+        ...place.hosts.map((host): Intervention => ({
+          kind: 'crash',
+          at: SITE_DESTROYED_AT,
+          host,
+        })),
       ];
   }
 }

@@ -6,15 +6,15 @@
 import { sum } from 'd3-array';
 import { nearestRankQuantile } from '../../../engine/measure/latency.ts';
 import type { Intervention, Run, Scenario } from '../../../engine/scenario/types.ts';
-import { SERVED, totalRateOf } from './decision.ts';
+import { MIN_SERVED_SHARE, totalRateOf } from './decision.ts';
 import type { DecisionInput, DecisionLevel, FailureKind } from './decision.ts';
 import type { GridTask, RunFigures, SiteFigures } from './measure.ts';
 import { designEffectOf } from './estimate.ts';
-import { columnsOf, interventionsOf } from './failures.ts';
+import { failureColumnsOf, interventionsForColumn } from './failures.ts';
 import type { GridColumn } from './failures.ts';
 import { leaderSiteOf, servingSitesOf } from './placement.ts';
-import { levelRun } from './scenario.ts';
-import { rateOf, sampleOf } from './traffic.ts';
+import { buildLevelRun } from './scenario.ts';
+import { totalRequestRate, sampleTraffic } from './traffic.ts';
 
 export interface GridRow {
   readonly level: DecisionLevel;
@@ -46,21 +46,23 @@ export function planGrid(
   isWanted: (kind: FailureKind) => boolean = () => true,
 ): GridPlan {
   const { sites, levels } = decision;
-  const { traffic, keys: keyCount } = sampleOf(decision);
+  const { traffic, keys: keyCount } = sampleTraffic(decision);
   const leaderSite = leaderSiteOf(decision);
   const first = servingSitesOf(decision)[0]!;
   const busiest = sites[leaderSite]!.rate === sites[first]!.rate ? leaderSite : first;
-  const columns = columnsOf(decision).filter(({ kind }) => kind === 'none' || isWanted(kind));
+  const columns = failureColumnsOf(decision).filter(
+    ({ kind }) => kind === 'none' || isWanted(kind),
+  );
   const rows = levels.map((level) => {
-    const run = levelRun(decision, level, { traffic, keyCount, readShare: 0.5 });
+    const run = buildLevelRun(decision, level, { traffic, keyCount, readShare: 0.5 });
     // Slow down the most critical replica: the Raft leader, or else a coordinator in the busiest data centre.
     const slowSite = level === 'RAFT' ? leaderSite : busiest;
     const interventionsByColumn = columns.map((column) =>
-      interventionsOf(run.scenario as Scenario, column, slowSite),
+      interventionsForColumn(run.scenario as Scenario, column, slowSite),
     );
     return { level, run, interventionsByColumn };
   });
-  const requestsPerSecond = rateOf(traffic);
+  const requestsPerSecond = totalRequestRate(traffic);
   const ratio = decision.keys
     ? totalRateOf(decision) / decision.keys / (requestsPerSecond / keyCount)
     : 1;
@@ -72,7 +74,7 @@ export function planGrid(
  * Returns the number of keys in the real system: the user's figure, or else the simulated number
  * scaled up to the real request rate.
  */
-export const realKeysOf = ({ decision, requestsPerSecond, keyCount }: GridPlan): number =>
+export const realKeyCountOf = ({ decision, requestsPerSecond, keyCount }: GridPlan): number =>
   decision.keys ?? Math.max(1, Math.round((keyCount * totalRateOf(decision)) / requestsPerSecond));
 
 /** Returns the task that measures one row of the grid with one seed. */
@@ -161,7 +163,7 @@ function availabilityOf(figures: readonly SiteFigures[]) {
     availability,
     readAvailability,
     writeAvailability,
-    uptime: worse < SERVED ? worse : availability,
+    uptime: worse < MIN_SERVED_SHARE ? worse : availability,
   };
 }
 

@@ -4,27 +4,36 @@
  *
  * Candidates come from quorum arithmetic. They use the sites that have replicas first, then the
  * user's sites without replicas, and last an invented witness site. Each candidate is a grid with a
- * single row, which the caller simulates and passes to `layoutChangeOf`.
+ * single row, which the caller simulates and passes to `evaluateLayoutChange`.
  */
 import { sum } from 'd3-array';
-import { distanceToNewSite, isCureOf, tolerantSizesOf } from '../survival/layouts.ts';
-import { DEFAULT_GOAL, goalStatusOf } from '../survival/table.ts';
+import {
+  distanceToNewSite,
+  isSurvivalImproved,
+  findTolerantSiteSizes,
+} from '../survival/layouts.ts';
+import { DEFAULT_SURVIVAL_GOAL, goalStatusOf } from '../survival/table.ts';
 import type { SurvivalTable } from '../survival/table.ts';
-import { foldedName } from '../../../engine/scenario/cities.ts';
+import { normalizeName } from '../../../engine/scenario/cities.ts';
 import { isInIndia } from './cities.ts';
-import { machineCostOf, totalOf, yearLossesOf } from './cost.ts';
-import { DECISION_LIMITS, HOURS_A_YEAR, LOCAL_ROUND_TRIP_MS, isGiven } from './decision.ts';
+import { machineCostOf, totalOutcomeCost, yearlyOutcomeCosts } from './cost.ts';
+import { DECISION_LIMITS, HOURS_A_YEAR, LOCAL_ROUND_TRIP_MS, isUserSupplied } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
-import { difference } from './estimate.ts';
+import { subtractEstimates } from './estimate.ts';
 import type { Estimate } from './estimate.ts';
 import { planGrid } from './grid.ts';
 import type { CellSummary, GridCells, GridPlan } from './grid.ts';
-import { canonicalOrderOf, isConflictFree, servingSitesOf, soleHoldersOf } from './placement.ts';
-import { nearestFirst } from './recommend.ts';
+import {
+  canonicalSiteOrder,
+  isConflictFree,
+  servingSitesOf,
+  sitesThatConfirmAlone,
+} from './placement.ts';
+import { sortByClosestFit } from './recommend.ts';
 import type { Recommendation } from './recommend.ts';
-import { standingOf } from './standing.ts';
+import { assessLevel } from './standing.ts';
 import type { LevelRanking } from './standing.ts';
-import { hoursLeftFor, hoursOfLayout, layoutSizeOf } from './year.ts';
+import { hoursLeftFor, scaleHoursToLayout, layoutSizeOf } from './year.ts';
 
 /**
  * The most seeds with which a candidate change is simulated. It is small so that trying changes
@@ -40,7 +49,7 @@ function withWitness(decision: DecisionInput): DecisionInput {
   const { sites, roundTripsMs } = decision;
   const hosting = sites.filter((site) => site.replicas > 0);
   const id = ['New witness', ...sites.map((_, i) => `New witness ${i + 2}`)].find(
-    (name) => !sites.some((site) => foldedName(site.id) === foldedName(name)),
+    (name) => !sites.some((site) => normalizeName(site.id) === normalizeName(name)),
   )!;
   const trips = roundTripsMs.map((row, i) => {
     // Estimate the distance from the sites with replicas. Client-only sites do not indicate where
@@ -68,7 +77,7 @@ function withWitness(decision: DecisionInput): DecisionInput {
  */
 function spareSitesOf(decision: DecisionInput): number[] {
   const { sites, roundTripsMs } = decision;
-  const order = canonicalOrderOf(decision);
+  const order = canonicalSiteOrder(decision);
   const hosting = order.filter((i) => sites[i]!.replicas > 0);
   const mayLeave = hosting.some((i) => !isInIndia(sites[i]!));
   const farness = (i: number): number => Math.max(...hosting.map((j) => roundTripsMs[i]![j]!));
@@ -93,14 +102,14 @@ export function planLayoutChange(
   isPriced = true,
   spares: readonly number[] = spareSitesOf(decision),
 ): GridPlan | null {
-  const { sites, roundTripsMs, data, survive = DEFAULT_GOAL } = decision;
-  const hosting = canonicalOrderOf(decision).filter((i) => sites[i]!.replicas > 0);
+  const { sites, roundTripsMs, data, survive = DEFAULT_SURVIVAL_GOAL } = decision;
+  const hosting = canonicalSiteOrder(decision).filter((i) => sites[i]!.replicas > 0);
   const today = hosting.map((i) => ({
     voters: sites[i]!.replicas,
     serves: servingSitesOf(decision).includes(i),
     distances: hosting.flatMap((j) => (i === j ? [] : 500 * roundTripsMs[i]![j]!)),
   }));
-  const sizes = tolerantSizesOf(today, level, survive, Math.min(2, spares.length + 1));
+  const sizes = findTolerantSiteSizes(today, level, survive, Math.min(2, spares.length + 1));
   if (!sizes) return null;
   const used = [...hosting, ...spares, sites.length].slice(0, sizes.length);
   const grown = used.includes(sites.length) ? withWitness(decision) : decision;
@@ -110,11 +119,11 @@ export function planLayoutChange(
   const layout = {
     ...grown,
     sites: changed,
-    ...(isGiven(decision, 'hours') && { hoursFor: decision.hoursFor ?? size }),
-    hours: hoursOfLayout({ ...decision, sites: changed, hoursFor: size }),
+    ...(isUserSupplied(decision, 'hours') && { hoursFor: decision.hoursFor ?? size }),
+    hours: scaleHoursToLayout({ ...decision, sites: changed, hoursFor: size }),
     levels: [level],
   };
-  const isDurable = data === 'merges' || soleHoldersOf(layout, level).length === 0;
+  const isDurable = data === 'merges' || sitesThatConfirmAlone(layout, level).length === 0;
   return isDurable && isWithinLimits(layout) ? planGrid(layout, () => isPriced) : null;
 }
 
@@ -123,7 +132,7 @@ export function planLayoutChange(
  * recommended level come first. If that level misses the survival goal, changes for the levels that
  * come closest follow.
  */
-export function layoutChangesFor(
+export function candidateLayoutChanges(
   decision: DecisionInput,
   { chosen, standings }: Recommendation,
   isPriced = true,
@@ -132,7 +141,9 @@ export function layoutChangesFor(
   const spares = spareSitesOf(decision);
   // Invent a new site only after trying the user's two nearest spare sites.
   const choices = [spares, spares.slice(1), []];
-  return [...new Set([chosen ?? [], isMet ? [] : nearestFirst(standings, decision.survive)].flat())]
+  return [
+    ...new Set([chosen ?? [], isMet ? [] : sortByClosestFit(standings, decision.survive)].flat()),
+  ]
     .filter(({ level }) => isConflictFree(decision, level))
     .flatMap(({ level }) => {
       const plans = choices.flatMap(
@@ -181,7 +192,7 @@ export interface LayoutChange {
 const SLOPE_HOURS = 100;
 
 /** Evaluates a simulated change of layout against the current layout, `today`. */
-export function layoutChangeOf(
+export function evaluateLayoutChange(
   today: {
     readonly plan: GridPlan;
     readonly cells: GridCells;
@@ -195,14 +206,14 @@ export function layoutChangeOf(
   const { hours, levels, prices, sites } = today.plan.decision;
   const before = today.cells[levels.indexOf(level)]!;
   const savingAt = (siteLost: number): Estimate =>
-    difference(
-      totalOf(yearLossesOf(today.plan, level, before, { ...hours, siteLost })),
-      totalOf(
-        yearLossesOf(
+    subtractEstimates(
+      totalOutcomeCost(yearlyOutcomeCosts(today.plan, level, before, { ...hours, siteLost })),
+      totalOutcomeCost(
+        yearlyOutcomeCosts(
           plan,
           level,
           row,
-          hoursOfLayout({
+          scaleHoursToLayout({
             ...plan.decision,
             hours: { ...hours, siteLost },
             hoursFor: layoutSizeOf(sites),
@@ -210,7 +221,7 @@ export function layoutChangeOf(
         ),
       ),
     );
-  const standing = standingOf(plan, level, row, survival);
+  const standing = assessLevel(plan, level, row, survival);
   const yearlyCost =
     machineCostOf(plan.decision) - machineCostOf(today.plan.decision) + prices.changeYear;
   const known = today.recommendation.standings[levels.indexOf(level)]!.survival;
@@ -222,9 +233,9 @@ export function layoutChangeOf(
     plan,
     row,
     standing,
-    isCure: !standing.ruledOutBecause && isCureOf(known, survival, plan.decision.survive),
+    isCure: !standing.ruledOutBecause && isSurvivalImproved(known, survival, plan.decision.survive),
     returnOnCost:
-      isGiven(plan.decision, 'prices') && yearlyCost > 0
+      isUserSupplied(plan.decision, 'prices') && yearlyCost > 0
         ? savingAt(hours.siteLost).value / yearlyCost - 1
         : null,
     yearlyCost,

@@ -10,8 +10,8 @@ import type { DecisionInput, DecisionLevel } from './decision.ts';
 import { percentilesOf } from './grid.ts';
 import { latencyMsOf } from './measure.ts';
 import { homeSitesOf } from './placement.ts';
-import { levelRun, replicaSitesOf } from './scenario.ts';
-import { CLIENTS_MAX, keyCountOf, rateOf } from './traffic.ts';
+import { buildLevelRun, replicaSitesOf } from './scenario.ts';
+import { WORKLOAD_CLIENTS_MAX, keyCountOf, totalRequestRate } from './traffic.ts';
 
 const IN_TIME = 0.99;
 const FIRST_RATE = 30;
@@ -51,7 +51,7 @@ function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number):
   const { sites, deadline } = decision;
   const total = sum(sites, ({ rate }) => rate);
   // Spread the load over as many clients as the limit allows; with only a few, requests would arrive in bursts.
-  const maxClients = Math.min(CLIENTS_MAX, 2 * offered * Math.max(1, deadline / SECOND));
+  const maxClients = Math.min(WORKLOAD_CLIENTS_MAX, 2 * offered * Math.max(1, deadline / SECOND));
   const coordinators = homeSitesOf(decision).map((home) => sites[home]!.replicas);
   const spare = maxClients - sum(coordinators, Number);
   const traffic = sites.map(({ rate }, i) => {
@@ -71,7 +71,7 @@ function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number):
     serviceMicros,
     endTime: TO,
   };
-  const run = levelRun(decision, level, shape);
+  const run = buildLevelRun(decision, level, shape);
   if (!resolveScenario(run).ok) return null;
   const simulation = createSimulation(run, { measured: false });
   const working = simulation.scenario.hosts.map(() => 0);
@@ -98,7 +98,7 @@ function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number):
   }));
   return {
     offered,
-    answered: share * rateOf(traffic),
+    answered: share * totalRequestRate(traffic),
     holds,
     p99: percentilesOf(answered.map(latencyMsOf)).p99,
     ...machines[working.indexOf(Math.max(...working))]!,

@@ -11,20 +11,20 @@ import { sum } from 'd3-array';
 import { LinearizabilityChecker } from '../../../engine/checker/linearizability.ts';
 import type { OperationRecord } from '../../../engine/history/history.ts';
 import { eventsOf } from '../../../engine/history/recorder.ts';
-import { NoTrace } from '../../../engine/kernel/no-trace.ts';
+import { NoopTrace } from '../../../engine/kernel/no-trace.ts';
 import { isServed } from '../../../engine/history/history.ts';
 import { Measurer } from '../../../engine/measure/measurer.ts';
-import { stalenessOf } from '../../../engine/measure/read-back.ts';
-import { INITIAL, SECOND } from '../../../engine/model.ts';
+import { stalenessByRead } from '../../../engine/measure/read-back.ts';
+import { INITIAL_VERSION_ID, SECOND } from '../../../engine/model.ts';
 import type { Micros, OperationId, VersionId } from '../../../engine/model.ts';
-import { branchesOf } from '../../../engine/reading/branches.ts';
+import { simulateBranches } from '../../../engine/reading/branches.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
-import { lostIn } from '../../../engine/money/missing.ts';
+import { countLostCrdtUpdates } from '../../../engine/money/missing.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import type { Intervention, Run, Scenario } from '../../../engine/scenario/types.ts';
-import { FAILURE_SPAN, GRID_RUN_END, SETTLED_AT } from './decision.ts';
+import { FAILURE_SPAN, GRID_RUN_END, MEASURE_FROM } from './decision.ts';
 import { replicaSitesOf } from './scenario.ts';
-import { MessageTally, isDuring } from './tally.ts';
+import { MessageTally, isDuringFailure } from './tally.ts';
 
 export interface SiteFigures {
   /** The latency in ms of each read between `settledAtOf` and the end of the failure; Infinity if unanswered. */
@@ -79,7 +79,7 @@ export interface GridTask {
  * version.
  */
 function lostWritesIn(simulation: Simulation, { parentVersions }: MessageTally): OperationRecord[] {
-  const surviving = new Set<VersionId>([INITIAL]);
+  const surviving = new Set<VersionId>([INITIAL_VERSION_ID]);
   /**
    * For each key, the time back to which its final version's ancestry can be traced. Earlier writes may be ancestors
    * too, so they do not count as lost.
@@ -158,7 +158,7 @@ function staleIn(simulation: Simulation): Set<OperationId> {
   const measurer = simulation.observer(Measurer);
   if (measurer) return new Set(history.flatMap(({ id }) => (measurer.staleness(id) ? id : [])));
   if (!hasMergingKeys(scenario))
-    return new Set([...stalenessOf(history)].flatMap(([id, { k }]) => (k > 0 ? id : [])));
+    return new Set([...stalenessByRead(history)].flatMap(([id, { k }]) => (k > 0 ? id : [])));
   const confirmedAt = new Map<string, Micros[]>();
   const stale = new Set<OperationId>();
   for (const { id, op, outcome, invokedAt, finishedAt, seen } of history) {
@@ -202,7 +202,7 @@ function settledAtOf({ services, clients }: Scenario): Micros {
   const elected = FAILURE_SPAN.from + 2 * (services['main']!.raft?.electionTimeoutMax ?? 0);
   const latest =
     FAILURE_SPAN.to - Math.max(...clients.map(({ deadline }) => deadline)) - 5 * SECOND;
-  return Math.max(SETTLED_AT, Math.min(elected, latest));
+  return Math.max(MEASURE_FROM, Math.min(elected, latest));
 }
 
 function figuresOf(simulation: Simulation, sites: number, isCalm: boolean): RunFigures {
@@ -221,9 +221,9 @@ function figuresOf(simulation: Simulation, sites: number, isCalm: boolean): RunF
   const lost = new Set(merges ? [] : lostWritesIn(simulation, tally));
   const ofSite = (site: number): SiteFigures => {
     const all = history.filter(({ place }) => place === site);
-    const exposed = all.filter(({ invokedAt }) => isDuring(invokedAt));
+    const exposed = all.filter(({ invokedAt }) => isDuringFailure(invokedAt));
     const settled = exposed.filter(
-      (request) => request.invokedAt >= settledAt && isDuring(request.deadline),
+      (request) => request.invokedAt >= settledAt && isDuringFailure(request.deadline),
     );
     const contended = settled.filter(({ id }) => tally.contendedOperations.has(id));
     const destroyedWrites = all.filter(isDestroyed).length;
@@ -252,7 +252,7 @@ function figuresOf(simulation: Simulation, sites: number, isCalm: boolean): RunF
   return {
     sites: Array.from({ length: sites }, (_, site) => ofSite(site)),
     messages: tally.messageCount,
-    lostMerges: merges && replicas.every(({ up }) => up) ? lostIn(simulation) : 0,
+    lostMerges: merges && replicas.every(({ up }) => up) ? countLostCrdtUpdates(simulation) : 0,
   };
 }
 
@@ -279,11 +279,11 @@ export function* measureFailures({
   const start = createSimulation(run, {
     measured: canFork(run.scenario as Scenario),
     chronicle: false,
-    trace: new NoTrace(),
+    trace: new NoopTrace(),
     observers: () => [tally],
   });
   let nth = 0;
-  for (const branch of branchesOf(start, interventionsByColumn, FAILURE_SPAN.to)) {
+  for (const branch of simulateBranches(start, interventionsByColumn, FAILURE_SPAN.to)) {
     const failure = interventionsByColumn[nth++]!;
     branch.runUntil(endOf(failure));
     yield figuresOf(branch, siteCount, failure.length === 0);

@@ -11,7 +11,7 @@ import { replicasNeededBy } from '../survival/layouts.ts';
  * their position in the list. Random draws and tie-breaks follow this order, so renaming or
  * reordering the data centres changes no result.
  */
-export function canonicalOrderOf({ sites, roundTripsMs: trips }: DecisionInput): number[] {
+export function canonicalSiteOrder({ sites, roundTripsMs: trips }: DecisionInput): number[] {
   const bySize = (a: number, b: number): number =>
     sites[b]!.rate - sites[a]!.rate || sites[b]!.replicas - sites[a]!.replicas;
   const traits = trips.map((row) =>
@@ -31,7 +31,7 @@ export function canonicalOrderOf({ sites, roundTripsMs: trips }: DecisionInput):
  */
 export function homeSitesOf(decision: DecisionInput): number[] {
   const { sites, roundTripsMs: trips } = decision;
-  const hosting = canonicalOrderOf(decision).filter((i) => sites[i]!.replicas > 0);
+  const hosting = canonicalSiteOrder(decision).filter((i) => sites[i]!.replicas > 0);
   return trips.map((row, i) =>
     hosting.includes(i) ? i : hosting.toSorted((a, b) => row[a]! - row[b]!)[0]!,
   );
@@ -43,7 +43,7 @@ export function homeSitesOf(decision: DecisionInput): number[] {
  */
 export function servingSitesOf(decision: DecisionInput): number[] {
   const homes = homeSitesOf(decision);
-  const active = canonicalOrderOf(decision).filter((i) => decision.sites[i]!.rate > 0);
+  const active = canonicalSiteOrder(decision).filter((i) => decision.sites[i]!.rate > 0);
   return [...new Set(active.map((i) => homes[i]!))];
 }
 
@@ -54,7 +54,7 @@ export function servingSitesOf(decision: DecisionInput): number[] {
 export function leaderSiteOf(decision: DecisionInput): number {
   const { sites, roundTripsMs: trips } = decision;
   const homes = homeSitesOf(decision);
-  const order = canonicalOrderOf(decision);
+  const order = canonicalSiteOrder(decision);
   const meanFrom = (leader: number): number => {
     const toReplicas = sites
       .flatMap(({ replicas }, i) => Array.from({ length: replicas }, () => trips[leader]![i]!))
@@ -86,7 +86,7 @@ const neededBy = ({ sites }: DecisionInput, level: DecisionLevel): number =>
  * Returns the data centres that can confirm a write before any other data centre has it. Losing
  * such a data centre loses those writes.
  */
-export const soleHoldersOf = (decision: DecisionInput, level: DecisionLevel): number[] =>
+export const sitesThatConfirmAlone = (decision: DecisionInput, level: DecisionLevel): number[] =>
   servingSitesOf(decision)
     .filter((i) => decision.sites[i]!.replicas >= neededBy(decision, level))
     .toSorted((a, b) => a - b);

@@ -7,15 +7,21 @@
  * The remaining level with the lowest write latency wins.
  */
 import { sum } from 'd3-array';
-import { goalStatusOf, passCountOf } from '../survival/table.ts';
+import { goalStatusOf, countPassedChecks } from '../survival/table.ts';
 import type { FailureFamily, SurvivalTable } from '../survival/table.ts';
-import { isGiven } from './decision.ts';
+import { isUserSupplied } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import type { GridCells, GridPlan } from './grid.ts';
-import { standingOf } from './standing.ts';
+import { assessLevel } from './standing.ts';
 import type { LevelRanking } from './standing.ts';
-import { TROUBLES, columnHoursOf, downtimeOf, hoursLeftFor, unansweredOf } from './year.ts';
-import type { Crossing } from './year.ts';
+import {
+  ACTUAL_FAILURE_KINDS,
+  columnHoursOf,
+  yearlyDowntimeOf,
+  hoursLeftFor,
+  unansweredSharesOf,
+} from './year.ts';
+import type { BreakEvenPoint } from './year.ts';
 
 export interface Recommendation {
   /** Each consistency level's assessment, in the order of the grid's rows. */
@@ -27,7 +33,7 @@ export interface Recommendation {
    * The level that would win after the smallest change in the assumed hours of one kind of failure,
    * or null if no such change alters the result.
    */
-  readonly closestRival: (Crossing & { readonly level: DecisionLevel }) | null;
+  readonly closestRival: (BreakEvenPoint & { readonly level: DecisionLevel }) | null;
   /**
    * The most available level that was ruled out only because it can lose writes. It is null unless
    * that level is more available than the chosen level.
@@ -67,9 +73,9 @@ function bestOf(decision: DecisionInput, fitting: readonly LevelRanking[]): Leve
     goalStatusOf(survival, decision.survive) === 'met';
   prefer(meetsGoal);
   prefer(({ writeP99 }) => writeP99 < Infinity);
-  if (isGiven(decision, 'hours'))
+  if (isUserSupplied(decision, 'hours'))
     prefer((standing) => !left.some((other) => hasLessDowntime(other, standing)));
-  prefer(({ survival }) => passCountOf(survival));
+  prefer(({ survival }) => countPassedChecks(survival));
   return left.toSorted((a, b) => a.writeP99 - b.writeP99 || 0);
 }
 
@@ -77,7 +83,7 @@ function bestOf(decision: DecisionInput, fitting: readonly LevelRanking[]): Leve
  * Returns a weighted count of the requirements that a level misses. A missed safety requirement
  * outweighs deadline and capacity together, since those two can be met with more time or machines.
  */
-export const missedBy = ({ requirements }: LevelRanking): number =>
+export const missedRequirementScore = ({ requirements }: LevelRanking): number =>
   sum(
     requirements.filter(({ status }) => status === 'missed'),
     ({ id }) => (id === 'deadline' || id === 'capacity' ? 1 : requirements.length),
@@ -87,7 +93,7 @@ export const missedBy = ({ requirements }: LevelRanking): number =>
  * Sorts levels by how close they come to meeting the requirements. Ties are broken much as eligible
  * levels are ranked.
  */
-export function nearestFirst(
+export function sortByClosestFit(
   standings: readonly LevelRanking[],
   goal: FailureFamily | undefined,
 ): LevelRanking[] {
@@ -97,10 +103,10 @@ export function nearestFirst(
     standing.ruledOutBecause === 'breaks' ? standing.lostWrites + standing.doubledWrites : 0;
   return standings.toSorted(
     (a, b) =>
-      missedBy(a) - missedBy(b) ||
+      missedRequirementScore(a) - missedRequirementScore(b) ||
       meetsGoal(b) - meetsGoal(a) ||
       harm(a) - harm(b) ||
-      passCountOf(b.survival) - passCountOf(a.survival) ||
+      countPassedChecks(b.survival) - countPassedChecks(a.survival) ||
       a.writeP99 - b.writeP99 ||
       0,
   );
@@ -143,14 +149,14 @@ function rivalOf(
 ) {
   const { hours } = plan.decision;
   const fitting = standings.flatMap((standing, row) =>
-    standing.ruledOutBecause ? [] : { standing, unanswered: unansweredOf(cells[row]!) },
+    standing.ruledOutBecause ? [] : { standing, unanswered: unansweredSharesOf(cells[row]!) },
   );
-  const crossings = TROUBLES.flatMap((kind) => {
+  const crossings = ACTUAL_FAILURE_KINDS.flatMap((kind) => {
     const winnerAt = (changed: number): DecisionLevel => {
       const weights = columnHoursOf(plan, { ...hours, [kind]: changed });
       const then = fitting.map(({ standing, unanswered }) => ({
         ...standing,
-        downHours: downtimeOf(unanswered, weights).worst,
+        downHours: yearlyDowntimeOf(unanswered, weights).worst,
       }));
       return bestOf(plan.decision, then)[0]!.level;
     };
@@ -159,24 +165,25 @@ function rivalOf(
       return at === null ? [] : { kind, hours: at, more: end > 0, level: winnerAt(at) };
     });
   });
-  const distance = (crossing: Crossing): number => Math.abs(crossing.hours - hours[crossing.kind]);
+  const distance = (crossing: BreakEvenPoint): number =>
+    Math.abs(crossing.hours - hours[crossing.kind]);
   return crossings.toSorted((a, b) => distance(a) - distance(b))[0] ?? null;
 }
 
-export function recommend(
+export function recommendLevel(
   plan: GridPlan,
   cells: GridCells,
   tables: readonly SurvivalTable[],
 ): Recommendation {
   const standings = plan.rows.map(({ level }, row) =>
-    standingOf(plan, level, cells[row]!, tables[row]!),
+    assessLevel(plan, level, cells[row]!, tables[row]!),
   );
   const [chosen, ...tied] = bestOf(
     plan.decision,
     standings.filter(({ ruledOutBecause }) => !ruledOutBecause),
   );
   if (!chosen) {
-    const leastUnsafe = nearestFirst(standings, plan.decision.survive).slice(0, 2);
+    const leastUnsafe = sortByClosestFit(standings, plan.decision.survive).slice(0, 2);
     return {
       standings,
       chosen: null,
@@ -196,7 +203,9 @@ export function recommend(
     standings,
     chosen,
     tied,
-    closestRival: isGiven(plan.decision, 'hours') ? rivalOf(plan, cells, standings, chosen) : null,
+    closestRival: isUserSupplied(plan.decision, 'hours')
+      ? rivalOf(plan, cells, standings, chosen)
+      : null,
     mostAvailableUnsafe,
     leastUnsafe: [],
   };

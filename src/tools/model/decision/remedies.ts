@@ -5,13 +5,13 @@
  */
 import { DECISION_LIMITS, totalRateOf } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
-import { twoFigures } from './estimate.ts';
-import { hasLateP99, planGrid, realKeysOf } from './grid.ts';
+import { roundToTwoFigures } from './estimate.ts';
+import { hasLateP99, planGrid, realKeyCountOf } from './grid.ts';
 import type { CellSummary, GridCells, GridPlan } from './grid.ts';
 import { usesPaxos } from './placement.ts';
-import { missedBy, nearestFirst } from './recommend.ts';
+import { missedRequirementScore, sortByClosestFit } from './recommend.ts';
 import type { Recommendation } from './recommend.ts';
-import { standingOf } from './standing.ts';
+import { assessLevel } from './standing.ts';
 import type { LevelRanking } from './standing.ts';
 
 export interface Remedy {
@@ -37,7 +37,9 @@ function stepsFor(plan: GridPlan, slow: LevelRanking): Remedy['change'][][] {
   const { decision } = plan;
   const rate = totalRateOf(decision);
   if (slow.shortfall === 'over-capacity') {
-    const needed = twoFigures((2 * decision.machine.rate * rate) / slow.maxRequestsPerSecond);
+    const needed = roundToTwoFigures(
+      (2 * decision.machine.rate * rate) / slow.maxRequestsPerSecond,
+    );
     const machine = {
       ...decision.machine,
       rate: Math.min(DECISION_LIMITS.rate, Math.ceil(needed)),
@@ -51,7 +53,7 @@ function stepsFor(plan: GridPlan, slow: LevelRanking): Remedy['change'][][] {
     deadline > decision.deadline ? { deadline } : [],
   );
   if (!usesPaxos(slow.level)) return [deadlines];
-  const wanted = twoFigures(MORE_KEYS_FACTOR * Math.max(realKeysOf(plan), 2 * rate));
+  const wanted = roundToTwoFigures(MORE_KEYS_FACTOR * Math.max(realKeyCountOf(plan), 2 * rate));
   const keys = Math.min(DECISION_LIMITS.keys, Math.ceil(wanted));
   return [[{ keys }], deadlines, deadlines.map((deadline) => ({ ...deadline, keys }))];
 }
@@ -61,7 +63,7 @@ function stepsFor(plan: GridPlan, slow: LevelRanking): Remedy['change'][][] {
  * pending. `calmOf` must return the results of a single-level plan without failures, or null if
  * they are not available yet.
  */
-export function remediesOf(
+export function findRemedies(
   today: {
     readonly plan: GridPlan;
     readonly cells: GridCells;
@@ -83,10 +85,10 @@ export function remediesOf(
       const calm = calmOf(plan);
       isComplete = calm !== null;
       if (!calm) break;
-      const after = standingOf(plan, level, [calm], before?.survival ?? []);
+      const after = assessLevel(plan, level, [calm], before?.survival ?? []);
       const helps =
         before && !chosen
-          ? !after.shortfall && missedBy(after) < missedBy(before)
+          ? !after.shortfall && missedRequirementScore(after) < missedRequirementScore(before)
           : !after.ruledOutBecause && !(chosen && hasLateP99(calm));
       if (helps) return [remedy];
     }
@@ -95,7 +97,7 @@ export function remediesOf(
 
   const slow = chosen
     ? hasLateP99(today.cells[standings.indexOf(chosen)]![0]!) && chosen
-    : nearestFirst(standings, decision.survive).find(({ shortfall }) => shortfall);
+    : sortByClosestFit(standings, decision.survive).find(({ shortfall }) => shortfall);
   const found: Remedy[] = [];
   if (slow)
     for (const [nth, steps] of stepsFor(today.plan, slow).entries())

@@ -12,13 +12,13 @@ import type {
   LatencySpec,
 } from '../../../engine/scenario/types.ts';
 import type { Run, Scenario, ServiceSettings, Site } from '../../../engine/scenario/types.ts';
-import { cityNamed, foldedName } from '../../../engine/scenario/cities.ts';
+import { findCityByName, normalizeName } from '../../../engine/scenario/cities.ts';
 import { GRID_RUN_END } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
-import { canonicalOrderOf, homeSitesOf, leaderSiteOf, usesPaxos } from './placement.ts';
+import { canonicalSiteOrder, homeSitesOf, leaderSiteOf, usesPaxos } from './placement.ts';
 import { dynamoTimersOf, raftTimersOf } from './timers.ts';
-import { PHONES } from './traffic.ts';
-import type { Traffic } from './traffic.ts';
+import { MANUAL_CLIENT_IDS } from './traffic.ts';
+import type { SiteTraffic } from './traffic.ts';
 
 const KEY_PREFIX = { money: 'wallet-', stock: 'item-', merges: 'count-' };
 /**
@@ -42,13 +42,14 @@ const constant = (ms: number): LatencySpec => ({
 function hubsOf({ sites }: DecisionInput): Site[] {
   const hubs: Site[] = [];
   const isOnMap =
-    new Set(sites.flatMap(({ id }) => cityNamed(id)?.name ?? [])).size === sites.length;
+    new Set(sites.flatMap(({ id }) => findCityByName(id)?.name ?? [])).size === sites.length;
   for (const { id: name } of sites) {
-    const city = cityNamed(name);
+    const city = findCityByName(name);
     const plain = name.replace(/[^\w\u00c0-\u1fff\u3040-\ud7ff]+|_/g, ' ').trim();
     const short = plain.slice(0, 16).trim() || 'site';
-    const wanted = city && foldedName(city.name) === foldedName(name) ? short.toLowerCase() : short;
-    const isTaken = hubs.some(({ id }) => foldedName(id) === foldedName(wanted));
+    const wanted =
+      city && normalizeName(city.name) === normalizeName(name) ? short.toLowerCase() : short;
+    const isTaken = hubs.some(({ id }) => normalizeName(id) === normalizeName(wanted));
     const id = isTaken ? `${wanted}_${hubs.length + 1}` : wanted;
     const { lon, lat } = isOnMap ? city! : inDiagram(hubs.length, sites.length);
     hubs.push({ id, lon, lat, region: id });
@@ -105,7 +106,7 @@ function networkOf(decision: DecisionInput, order: readonly number[]) {
   };
 }
 
-/** Returns, for each replica of a scenario that `levelRun` built, the index of its data centre. */
+/** Returns, for each replica of a scenario that `buildLevelRun` built, the index of its data centre. */
 export function replicaSitesOf({ sites, hosts }: Scenario): number[] {
   const regions = new Map(sites.map(({ id, region }) => [id, region]));
   return hosts.map(({ site }) => sites.findIndex(({ id }) => id === regions.get(site)));
@@ -140,8 +141,8 @@ function levelSettings(
   return { mode: 'tunable', read, write: level, dynamo };
 }
 
-export interface RunShape {
-  readonly traffic: readonly Traffic[];
+export interface LevelRunOptions {
+  readonly traffic: readonly SiteTraffic[];
   readonly keyCount: number;
   readonly readShare: number;
   readonly serviceMicros?: Micros;
@@ -150,10 +151,14 @@ export interface RunShape {
 }
 
 /** Builds a fault-free run at consistency `level`. Its `sites` list starts with the data centres, in order. */
-export function levelRun(decision: DecisionInput, level: DecisionLevel, shape: RunShape): Run {
+export function buildLevelRun(
+  decision: DecisionInput,
+  level: DecisionLevel,
+  shape: LevelRunOptions,
+): Run {
   const { data, deadline } = decision;
   const { traffic, readShare, serviceMicros, endTime } = shape;
-  const order = canonicalOrderOf(decision);
+  const order = canonicalSiteOrder(decision);
   const homes = homeSitesOf(decision);
   const { hubs, hostsAt, sites, fibres } = networkOf(decision, order);
   const prefix = KEY_PREFIX[data];
@@ -190,7 +195,7 @@ export function levelRun(decision: DecisionInput, level: DecisionLevel, shape: R
     }));
   });
   const hosting = order.filter((site) => homes[site] === site);
-  const phones = PHONES.slice(0, hosting.length).map((id, nth) => ({
+  const phones = MANUAL_CLIENT_IDS.slice(0, hosting.length).map((id, nth) => ({
     ...client(id, hosting[nth]!, 0),
     key: keys[0]!,
   }));

@@ -1,12 +1,18 @@
 import * as v from 'valibot';
 import { FAILURE_FAMILIES } from '../survival/table.ts';
-import { integer, listSchema, micros, number, title } from '../../../engine/validation/fields.ts';
+import {
+  integerInRange,
+  listSchema,
+  microsInRange,
+  numberInRange,
+  titleSchema,
+} from '../../../engine/validation/fields.ts';
 import { LIMITS } from '../../../engine/validation/limits.ts';
-import { passed } from '../../../engine/validation/problem.ts';
+import { validationSuccess } from '../../../engine/validation/problem.ts';
 import type { Parsed } from '../../../engine/validation/problem.ts';
 import { parseShape } from '../../../engine/validation/shape.ts';
-import { respelled } from '../../../engine/validation/spelling.ts';
-import { DECISION_DATA, DECISION_LEVELS, DECISION_LIMITS as MOST } from './decision.ts';
+import { normalizeSpelling } from '../../../engine/validation/spelling.ts';
+import { DECISION_DATA_KINDS, DECISION_LEVELS, DECISION_LIMITS as MOST } from './decision.ts';
 import { DEFAULT_DECISION as USUAL, DEFAULT_SITE, HOURS_A_YEAR } from './decision.ts';
 import type { DecisionFile } from './decision.ts';
 
@@ -20,7 +26,7 @@ const numbers = (usual: Readonly<Record<string, number>>, least: number, most: n
       Object.fromEntries(
         Object.entries(usual).map(([name, value]) => [
           name,
-          v.exactOptional(number(least, name.endsWith('Percent') ? 100 : most), value),
+          v.exactOptional(numberInRange(least, name.endsWith('Percent') ? 100 : most), value),
         ]),
       ),
     ),
@@ -28,37 +34,40 @@ const numbers = (usual: Readonly<Record<string, number>>, least: number, most: n
   );
 
 const site = v.strictObject({
-  id: title,
-  replicas: v.exactOptional(integer(0, MOST.replicas), DEFAULT_SITE.replicas),
-  rate: v.exactOptional(number(0, MOST.rate), DEFAULT_SITE.rate),
+  id: titleSchema,
+  replicas: v.exactOptional(integerInRange(0, MOST.replicas), DEFAULT_SITE.replicas),
+  rate: v.exactOptional(numberInRange(0, MOST.rate), DEFAULT_SITE.rate),
   inIndia: v.exactOptional(v.boolean()),
 });
 
-const roundTrip = v.union([number(0, MOST.roundTripMs), v.null(), v.literal('estimate')]);
+const roundTrip = v.union([numberInRange(0, MOST.roundTripMs), v.null(), v.literal('estimate')]);
 
 const schema = v.strictObject({
   version: v.literal(1),
   kind: v.literal('decision'),
-  data: v.exactOptional(v.picklist(DECISION_DATA), USUAL.data),
-  deadline: v.exactOptional(micros(MOST.deadlineMin, MOST.deadline), USUAL.deadline),
+  data: v.exactOptional(v.picklist(DECISION_DATA_KINDS), USUAL.data),
+  deadline: v.exactOptional(microsInRange(MOST.deadlineMin, MOST.deadline), USUAL.deadline),
   sites: listSchema(site, MOST.sites),
   roundTripsMs: v.exactOptional(listSchema(listSchema(roundTrip, MOST.sites), MOST.sites)),
   levels: v.exactOptional(listSchema(v.picklist(DECISION_LEVELS), LIMITS.strategies), USUAL.levels),
   allPairs: v.exactOptional(v.boolean(), false),
   keepInIndia: v.exactOptional(v.boolean()),
-  keys: v.exactOptional(integer(1, MOST.keys)),
+  keys: v.exactOptional(integerInRange(1, MOST.keys)),
   machine: numbers(USUAL.machine, 1, MOST.rate),
   ownMachine: v.exactOptional(v.boolean()),
   survive: v.exactOptional(v.picklist(FAILURE_FAMILIES)),
   hours: numbers(USUAL.hours, 0, HOURS_A_YEAR),
   hoursFor: v.exactOptional(
-    v.strictObject({ sites: integer(1, MOST.sites), sitesWithReplicas: integer(1, MOST.sites) }),
+    v.strictObject({
+      sites: integerInRange(1, MOST.sites),
+      sitesWithReplicas: integerInRange(1, MOST.sites),
+    }),
   ),
   prices: numbers(USUAL.prices, 0, LIMITS.money),
 });
 
 /** Validates each field separately, without cross-field checks, and fills in the defaults. */
 export function parseDecisionFile(data: unknown): Parsed<DecisionFile> {
-  const parsed = parseShape(schema, respelled(schema, data));
-  return parsed.ok ? passed(parsed.value as unknown as DecisionFile) : parsed;
+  const parsed = parseShape(schema, normalizeSpelling(schema, data));
+  return parsed.ok ? validationSuccess(parsed.value as unknown as DecisionFile) : parsed;
 }

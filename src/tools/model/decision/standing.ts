@@ -7,12 +7,17 @@ import { SECOND } from '../../../engine/model.ts';
 import type { Requirement } from '../requirement.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
 import type { SurvivalTable } from '../survival/table.ts';
-import { SERVED, isGiven, serviceMicrosOf, totalRateOf } from './decision.ts';
+import { MIN_SERVED_SHARE, isUserSupplied, serviceMicrosOf, totalRateOf } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import type { Estimate } from './estimate.ts';
 import type { CellSummary, GridPlan } from './grid.ts';
-import { isConfirmedByOneReplica, isConflictFree, soleHoldersOf, usesPaxos } from './placement.ts';
-import { columnHoursOf, downtimeOf, unansweredOf } from './year.ts';
+import {
+  isConfirmedByOneReplica,
+  isConflictFree,
+  sitesThatConfirmAlone,
+  usesPaxos,
+} from './placement.ts';
+import { columnHoursOf, yearlyDowntimeOf, unansweredSharesOf } from './year.ts';
 
 export interface LevelRanking {
   readonly level: DecisionLevel;
@@ -105,7 +110,7 @@ function shortfallOf(
   level: DecisionLevel,
   calm: CellSummary,
 ): LevelRanking['shortfall'] {
-  if (calm.availability < SERVED) return 'too-slow';
+  if (calm.availability < MIN_SERVED_SHARE) return 'too-slow';
   if (usesPaxos(level) && hasHotKeys(plan, calm)) return 'hot-keys';
   return capacityOf(plan.decision, calm) <= totalRateOf(plan.decision) ? 'over-capacity' : null;
 }
@@ -128,7 +133,7 @@ function judged(
   };
 }
 
-export function standingOf(
+export function assessLevel(
   plan: GridPlan,
   level: DecisionLevel,
   row: readonly CellSummary[],
@@ -140,14 +145,14 @@ export function standingOf(
   const doubledWrites = sum(row, (cell) => cell.doubledWrites);
   const conflicts = lostWrites - sum(row, (cell) => cell.destroyedWrites) + doubledWrites;
   const found = shortfallOf(plan, level, calm);
-  const exceedsAssumedCeiling = found === 'over-capacity' && !isGiven(decision, 'machine');
+  const exceedsAssumedCeiling = found === 'over-capacity' && !isUserSupplied(decision, 'machine');
   const shortfall = exceedsAssumedCeiling ? null : found;
   const { sites: hubs } = plan.rows[0]!.run.scenario as Scenario;
   const seenToLose = survival
     .flatMap(({ outcomes }) => outcomes.filter(({ destroyedWrites }) => destroyedWrites > 0))
     .map(({ failure }) => hubs.findIndex(({ id }) => id === failure.sites[0]));
-  const { cities, worst } = downtimeOf(unansweredOf(row), columnHoursOf(plan));
-  const soleHolders = [...new Set([...soleHoldersOf(decision, level), ...seenToLose])];
+  const { cities, worst } = yearlyDowntimeOf(unansweredSharesOf(row), columnHoursOf(plan));
+  const soleHolders = [...new Set([...sitesThatConfirmAlone(decision, level), ...seenToLose])];
   const unguaranteed = isConflictFree(decision, level) ? null : 'not-guaranteed';
   const isConfirmedByOne = isConfirmedByOneReplica(decision, level);
   const isSlow = shortfall === 'too-slow';

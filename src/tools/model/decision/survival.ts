@@ -1,22 +1,22 @@
 import { SECOND } from '../../../engine/model.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
 import { longestRoundTripOf } from '../survival/reach.ts';
-import type { SurvivalSubject } from '../survival/table.ts';
+import type { SurvivalInput } from '../survival/table.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
-import { levelRun } from './scenario.ts';
+import { buildLevelRun } from './scenario.ts';
 import { raftTimersOf } from './timers.ts';
 
 /**
  * Returns the input from which the table of survived failures is computed for one consistency
  * level. The protocol's timers are known here, so each simulated failure can be kept short.
  */
-export function survivalSubjectOf(decision: DecisionInput, level: DecisionLevel): SurvivalSubject {
+export function survivalSubjectOf(decision: DecisionInput, level: DecisionLevel): SurvivalInput {
   const { sites, deadline } = decision;
   const traffic = sites.map(({ rate }) => ({
     clientCount: Math.sign(rate),
     meanRequestInterval: 4 * deadline + SECOND,
   }));
-  const run = levelRun(decision, level, { traffic, keyCount: 1, readShare: 0 });
+  const run = buildLevelRun(decision, level, { traffic, keyCount: 1, readShare: 0 });
   const scenario = run.scenario as Scenario;
   const clients = scenario.clients.filter(({ workload }) => workload);
   const election = level === 'RAFT' ? 2000 * raftTimersOf(decision).electionMs : 0;

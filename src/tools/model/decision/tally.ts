@@ -1,15 +1,16 @@
-import type { Flight, Observer, Slot } from '../../../engine/kernel/ports.ts';
+import type { Flight, CloneableObserver, Slot } from '../../../engine/kernel/ports.ts';
 import type { HeldVersion, Micros, OperationId, VersionId } from '../../../engine/model.ts';
-import { DESTROYED_AT, FAILURE_SPAN } from './decision.ts';
+import { SITE_DESTROYED_AT, FAILURE_SPAN } from './decision.ts';
 
 /** Returns true if the time lies within the simulated failure. */
-export const isDuring = (at: Micros): boolean => at >= FAILURE_SPAN.from && at < FAILURE_SPAN.to;
+export const isDuringFailure = (at: Micros): boolean =>
+  at >= FAILURE_SPAN.from && at < FAILURE_SPAN.to;
 
 /**
  * Observes a run's messages, and records the facts about them that its history of requests does not
  * contain.
  */
-export class MessageTally implements Observer {
+export class MessageTally implements CloneableObserver {
   messageCount = 0;
   /** Maps each write to the version it read. The history does not record this for unacknowledged writes. */
   readonly parentVersions = new Map<VersionId, VersionId>();
@@ -20,7 +21,7 @@ export class MessageTally implements Observer {
    * votes are left out, because they take no service time.
    */
   readonly requestsByReplica: OperationId[][];
-  /** The writes that had reached a second data centre by `DESTROYED_AT`. */
+  /** The writes that had reached a second data centre by `SITE_DESTROYED_AT`. */
   readonly replicatedOffSite = new Set<VersionId>();
   /** Each replica's data centre. */
   readonly siteOf: readonly number[];
@@ -42,7 +43,7 @@ export class MessageTally implements Observer {
 
   sent({ serves, sentAt, messageClass, payload }: Flight): void {
     if (serves === 0) return;
-    if (isDuring(sentAt)) this.messageCount++;
+    if (isDuringFailure(sentAt)) this.messageCount++;
     const version = messageClass === 'copy' && (payload as { version?: HeldVersion }).version;
     if (version && version.seen) this.parentVersions.set(version.value.id, version.seen.id);
   }
@@ -51,7 +52,7 @@ export class MessageTally implements Observer {
     const { from, to, serves, messageClass, dueAt } = flight;
     if (to < 0 || messageClass === 'beat' || messageClass === 'vote') return;
     if (serves !== 0) this.requestsByReplica[to]?.push(serves);
-    if (dueAt <= DESTROYED_AT && from >= 0 && this.siteOf[from] !== this.siteOf[to])
+    if (dueAt <= SITE_DESTROYED_AT && from >= 0 && this.siteOf[from] !== this.siteOf[to])
       for (const id of flight.carries) this.replicatedOffSite.add(id);
   }
 

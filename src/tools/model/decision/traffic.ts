@@ -11,8 +11,8 @@ import { homeSitesOf } from './placement.ts';
  * The ids of the clients without a workload, which the user can operate when a run is opened on the
  * map.
  */
-export const PHONES = ['meera', 'kabir', 'divya'];
-export const CLIENTS_MAX = LIMITS.clients - PHONES.length;
+export const MANUAL_CLIENT_IDS = ['meera', 'kabir', 'divya'];
+export const WORKLOAD_CLIENTS_MAX = LIMITS.clients - MANUAL_CLIENT_IDS.length;
 /** Simulated traffic is scaled down to this many requests per second per active data centre, on average. */
 const MEAN_RATE_MAX = 10;
 /** Minimum simulated requests per second per data centre, so that a quiet one yields enough samples. */
@@ -28,12 +28,12 @@ const KEYS_MAX = 1000;
  * The clients of one data centre. A client sends one request at a time, so `meanRequestInterval` must exceed the
  * request deadline.
  */
-export interface Traffic {
+export interface SiteTraffic {
   readonly clientCount: number;
   readonly meanRequestInterval: Micros;
 }
 
-export const rateOf = (traffic: readonly Traffic[]): number =>
+export const totalRequestRate = (traffic: readonly SiteTraffic[]): number =>
   sum(
     traffic,
     ({ clientCount, meanRequestInterval }) => (clientCount * SECOND) / meanRequestInterval,
@@ -43,9 +43,10 @@ const wholeKeys = (keys: number): number =>
   Math.max(1, Math.min(KEYS_MAX, Math.ceil(keys - 0.001)));
 
 /** Returns the number of keys at which each key gets a request about every 2 s. */
-export const keyCountOf = (traffic: readonly Traffic[]): number => wholeKeys(2 * rateOf(traffic));
+export const keyCountOf = (traffic: readonly SiteTraffic[]): number =>
+  wholeKeys(2 * totalRequestRate(traffic));
 
-function trafficOf(decision: DecisionInput, growth: number): Traffic[] {
+function trafficOf(decision: DecisionInput, growth: number): SiteTraffic[] {
   const { sites, deadline } = decision;
   const homes = homeSitesOf(decision);
   const active = sites.filter(({ rate }) => rate > 0).length;
@@ -56,7 +57,7 @@ function trafficOf(decision: DecisionInput, growth: number): Traffic[] {
     const { replicas } = sites[homes[i]!]!;
     const wanted = growth * Math.max(RATE_MIN, rate * scale);
     const even = replicas * Math.ceil((wanted * shortest) / SECOND / replicas - 1e-9);
-    const clientCount = Math.min(even, Math.floor(CLIENTS_MAX / active));
+    const clientCount = Math.min(even, Math.floor(WORKLOAD_CLIENTS_MAX / active));
     return {
       clientCount,
       meanRequestInterval: Math.round(Math.max(shortest, (clientCount * SECOND) / wanted)),
@@ -68,13 +69,13 @@ function trafficOf(decision: DecisionInput, growth: number): Traffic[] {
  * Returns the simulated traffic and number of keys. They are scaled together, because conflicts
  * depend on the request rate per key.
  */
-export function sampleOf(decision: DecisionInput): { traffic: Traffic[]; keys: number } {
+export function sampleTraffic(decision: DecisionInput): { traffic: SiteTraffic[]; keys: number } {
   const usual = trafficOf(decision, 1);
   if (decision.keys === undefined) return { traffic: usual, keys: keyCountOf(usual) };
   const keyRate = totalRateOf(decision) / decision.keys;
   // Round the number of keys down, and adjust the traffic so that each key still gets its real
   // rate.
-  const exact = rateOf(usual) / keyRate;
+  const exact = totalRequestRate(usual) / keyRate;
   const keys = wholeKeys(Math.floor(exact + 0.001));
   const growth = exact > KEYS_MAX ? 1 : Math.min(GROWTH_MAX, keys / exact);
   return { traffic: Math.abs(growth - 1) < 0.001 ? usual : trafficOf(decision, growth), keys };

@@ -3,13 +3,13 @@
  * weighting each failure with the hours a year that it is assumed to last.
  */
 import { sum } from 'd3-array';
-import { HOURS_A_YEAR, isGiven } from './decision.ts';
-import type { DecisionInput, LayoutSize, TroubleKind } from './decision.ts';
+import { HOURS_A_YEAR, isUserSupplied } from './decision.ts';
+import type { DecisionInput, LayoutSize, ActualFailureKind } from './decision.ts';
 import { shareEstimate, weightedSum } from './estimate.ts';
 import type { Estimate } from './estimate.ts';
 import type { CellSummary, GridPlan } from './grid.ts';
 
-export const TROUBLES: readonly TroubleKind[] = [
+export const ACTUAL_FAILURE_KINDS: readonly ActualFailureKind[] = [
   'siteIsolated',
   'pairPartitioned',
   'slow',
@@ -23,7 +23,7 @@ export const TROUBLES: readonly TroubleKind[] = [
  */
 export function columnHoursOf({ columns, decision }: GridPlan, hours = decision.hours): number[] {
   const hoursPerColumn = Object.fromEntries(
-    TROUBLES.map((kind) => [
+    ACTUAL_FAILURE_KINDS.map((kind) => [
       kind,
       hours[kind] / columns.filter((column) => column.kind === kind).length,
     ]),
@@ -45,11 +45,11 @@ export const layoutSizeOf = (sites: DecisionInput['sites']): LayoutSize => ({
  * sites would look like a saving. Default hours are not scaled. They would then differ from the
  * defaults, be mistaken for the user's figures, and affect the ranking.
  */
-export function hoursOfLayout(
+export function scaleHoursToLayout(
   decision: Omit<DecisionInput, 'roundTripsMs'>,
 ): DecisionInput['hours'] {
   const { hours, hoursFor, sites } = decision;
-  if (!hoursFor || !isGiven(decision, 'hours')) return hours;
+  if (!hoursFor || !isUserSupplied(decision, 'hours')) return hours;
   const scaled = (given: number, countIn: (size: LayoutSize) => number): number =>
     Number(((given * countIn(layoutSizeOf(sites))) / countIn(hoursFor)).toPrecision(12));
   return {
@@ -66,14 +66,14 @@ export function hoursOfLayout(
  * Returns the hours of a year that remain for one kind of failure after subtracting all other
  * kinds.
  */
-export const hoursLeftFor = (hours: DecisionInput['hours'], kind: TroubleKind): number =>
-  HOURS_A_YEAR - sum(TROUBLES, (other) => (other === kind ? 0 : hours[other]));
+export const hoursLeftFor = (hours: DecisionInput['hours'], kind: ActualFailureKind): number =>
+  HOURS_A_YEAR - sum(ACTUAL_FAILURE_KINDS, (other) => (other === kind ? 0 : hours[other]));
 
 /**
  * Returns, for each city and each column, the share of requests that went unanswered. It is 0 for a
  * city without clients.
  */
-export const unansweredOf = (row: readonly CellSummary[]): Estimate[][] =>
+export const unansweredSharesOf = (row: readonly CellSummary[]): Estimate[][] =>
   row[0]!.sites.map((_, site) =>
     row.map(({ sites }) => {
       const { uptime, requests, designEffect } = sites[site]!;
@@ -85,7 +85,10 @@ export const unansweredOf = (row: readonly CellSummary[]): Estimate[][] =>
  * Returns the yearly hours of downtime for each city, and for the worst city. Each city's hours are
  * summed before the worst is chosen, because different failures hit different cities hardest.
  */
-export function downtimeOf(unanswered: readonly Estimate[][], columnHours: readonly number[]) {
+export function yearlyDowntimeOf(
+  unanswered: readonly Estimate[][],
+  columnHours: readonly number[],
+) {
   const cities = unanswered.map((shares) => weightedSum(shares, columnHours));
   const most = (bound: keyof Estimate) => Math.max(...cities.map((city) => city[bound]));
   return { cities, worst: { low: most('low'), value: most('value'), high: most('high') } };
@@ -95,8 +98,8 @@ export function downtimeOf(unanswered: readonly Estimate[][], columnHours: reado
  * A break-even point: two consistency levels are equal if this `kind` of failure lasts `hours` per year. `more` is
  * true if the rival level wins above that many hours, and false if it wins below.
  */
-export interface Crossing {
-  readonly kind: TroubleKind;
+export interface BreakEvenPoint {
+  readonly kind: ActualFailureKind;
   readonly hours: number;
   readonly more: boolean;
 }

@@ -3,8 +3,8 @@
  * Bailis et al., "Probabilistically Bounded Staleness".
  */
 import type { Experiment, ExperimentRow } from './experiment.ts';
-import { DISK, SSD } from './pbs.ts';
-import { quorumSystem } from './quorum-system.ts';
+import { DISK_WRITE_LATENCY, SSD_LATENCY } from './pbs.ts';
+import { quorumSystemScenario } from './quorum-system.ts';
 
 export interface CustomQuorumSystem {
   /** Replication factor N: 1 to `MAX_CUSTOM_REPLICAS`. */
@@ -38,13 +38,13 @@ export function customExperiment({
 } {
   const quorums = { r: readQuorum, w: writeQuorum };
   const after = READ_AFTER[disks];
-  const system = quorumSystem({
+  const system = quorumSystemScenario({
     name: 'own',
     replicationFactor: replicaCount,
     readQuorum,
     writeQuorum,
-    latency: SSD,
-    latencyByClass: { copy: disks === 'ssd' ? SSD : DISK },
+    latency: SSD_LATENCY,
+    latencyByClass: { copy: disks === 'ssd' ? SSD_LATENCY : DISK_WRITE_LATENCY },
     fanout: 'all',
     readAfter: after.map((t) => t * 1000),
     writeCount: 100,

@@ -6,7 +6,7 @@ import type {
   ConsistencyLevelName,
   Scenario,
 } from '../../../engine/scenario/types.ts';
-import type { Experiment, Published } from './experiment.ts';
+import type { Experiment, PublishedResult } from './experiment.ts';
 
 const MS = 1000;
 const CITY: LatencySpec = { kind: 'uniform', min: 5 * MS, max: 10 * MS };
@@ -87,7 +87,7 @@ const twoCities: Scenario = {
   ],
 };
 
-const answers = (level: PlainLevel): Published => ({
+const answers = (level: PlainLevel): PublishedResult => ({
   row: idOf(level),
   subject: { kind: 'answers', level },
   value: ANSWERS[level],
@@ -165,4 +165,4 @@ const VECTOR_CLOCK: Experiment = {
   scenarios: { servers: threeServers },
 };
 
-export const DYNAMO: readonly Experiment[] = [LEVELS, VECTOR_CLOCK];
+export const DYNAMO_EXPERIMENTS: readonly Experiment[] = [LEVELS, VECTOR_CLOCK];

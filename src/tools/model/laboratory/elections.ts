@@ -5,7 +5,7 @@
 
 import type { RaftScenarioSettings } from '../../../engine/protocol/raft/settings-schema.ts';
 import type { LatencySpec, Scenario } from '../../../engine/scenario/types.ts';
-import type { Experiment, Published } from './experiment.ts';
+import type { Experiment, PublishedResult } from './experiment.ts';
 
 const EXTENDED = 'Ongaro, Ousterhout, In Search of an Understandable Consensus Algorithm, 2014';
 const THESIS = 'Ongaro, Consensus: Bridging Theory and Practice, 2014';
@@ -69,7 +69,7 @@ function cluster(
   };
 }
 
-const average = (value: number, tolerance: number): Published => ({
+const average = (value: number, tolerance: number): PublishedResult => ({
   row: 'mean',
   subject: { kind: 'leader-mean' },
   value,
@@ -79,7 +79,7 @@ const average = (value: number, tolerance: number): Published => ({
   statistic: { kind: 'mean' },
 });
 
-const quantile = (share: number, value: number, tolerance: number): Published => ({
+const quantile = (share: number, value: number, tolerance: number): PublishedResult => ({
   row: `p${share * 100}`,
   subject: { kind: 'leader-time', share },
   value,
@@ -141,7 +141,7 @@ const WAN: Experiment = {
  * Builds an expected result: the published split-vote rate at a constant `latency` in seconds. The setup has election
  * timeouts of 1-2 s, and 4 of 5 servers up.
  */
-const splitVote = (latency: number, value: number, tolerance: number): Published => ({
+const splitVote = (latency: number, value: number, tolerance: number): PublishedResult => ({
   row: `latency-${latency}`,
   subject: { kind: 'split-vote', latency },
   value,
@@ -173,7 +173,7 @@ const SPLIT_VOTES: Experiment = {
   scenarios: Object.fromEntries([0.01, 0.1, 0.2].map(splitting)),
 };
 
-export const ELECTIONS: readonly Experiment[] = [
+export const ELECTION_EXPERIMENTS: readonly Experiment[] = [
   WAN,
   lan(200, 146.5, 156),
   lan(300, 171.3, 180.7),

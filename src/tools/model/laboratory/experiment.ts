@@ -1,27 +1,27 @@
 import type { Scenario } from '../../../engine/scenario/types.ts';
 import { simulateSeries } from './series.ts';
-import { estimate } from './statistic.ts';
+import { estimateStatistic } from './statistic.ts';
 import type { SampleEstimate, Statistic } from './statistic.ts';
-import type { Subject } from './subject.ts';
+import type { ExperimentQuantity } from './subject.ts';
 
 /** Values observed in one run, keyed by `scenario/series`. Times are in ms. */
 export type ExperimentSample = Readonly<Record<string, readonly number[]>>;
 
 export interface ExperimentRow {
   readonly row: string;
-  readonly subject: Subject;
+  readonly subject: ExperimentQuantity;
   readonly unit: 'ms' | 'share' | 'versions';
   readonly series: string;
   readonly statistic: Statistic;
 }
 
-export interface Published extends ExperimentRow {
+export interface PublishedResult extends ExperimentRow {
   readonly value: number;
   /** Allowed relative deviation from `value`, apart from sampling error; 0 means exact. */
   readonly tolerance: number;
 }
 
-export interface Measured {
+export interface MeasuredResult {
   readonly row: string;
   readonly estimate: SampleEstimate | null;
 }
@@ -30,7 +30,7 @@ export interface Experiment {
   readonly id: string;
   /** Short labels for the cited paper and the section within it. */
   readonly source: { readonly paper: string; readonly where: string };
-  readonly published: readonly Published[];
+  readonly published: readonly PublishedResult[];
   /**
    * The number of runs when the experiment is run in the browser. It may be too few to measure rare
    * events.
@@ -60,7 +60,7 @@ export function estimateRows(
   { published }: { readonly published: readonly ExperimentRow[] },
   samples: readonly ExperimentSample[],
   deviations = 2,
-): Measured[] {
+): MeasuredResult[] {
   const ascending = new Map<string, Float64Array>();
   const all = (series: string): Float64Array => {
     const known = ascending.get(series);
@@ -71,7 +71,7 @@ export function estimateRows(
   };
   return published.map(({ row, series, statistic }) => ({
     row,
-    estimate: estimate(statistic, all(series), deviations),
+    estimate: estimateStatistic(statistic, all(series), deviations),
   }));
 }
 
@@ -86,9 +86,9 @@ export type ExperimentFit = 'fits' | 'differs' | 'open';
  * the estimate is in that range and its confidence interval is no wider than the range. It is
  * `differs` if the whole interval is outside the range.
  */
-export function fitOf(
-  { value, tolerance }: Published,
-  { estimate: seen }: Measured,
+export function compareWithPublished(
+  { value, tolerance }: PublishedResult,
+  { estimate: seen }: MeasuredResult,
 ): ExperimentFit {
   if (seen === null) return 'open';
   if (tolerance === 0) return seen.value === value ? 'fits' : 'differs';

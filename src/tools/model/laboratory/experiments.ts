@@ -1,13 +1,18 @@
-import { DYNAMO } from './dynamo.ts';
-import { ELECTIONS } from './elections.ts';
+import { DYNAMO_EXPERIMENTS } from './dynamo.ts';
+import { ELECTION_EXPERIMENTS } from './elections.ts';
 import type { Experiment } from './experiment.ts';
-import { K_STALENESS, PBS_DISK, PBS_EXACT, PBS_SSD } from './pbs.ts';
+import {
+  K_STALENESS_EXPERIMENT,
+  PBS_DISK_EXPERIMENT,
+  PBS_EXACT_EXPERIMENT,
+  PBS_SSD_EXPERIMENT,
+} from './pbs.ts';
 
 export const EXPERIMENTS: readonly Experiment[] = [
-  PBS_SSD,
-  PBS_DISK,
-  PBS_EXACT,
-  K_STALENESS,
-  ...ELECTIONS,
-  ...DYNAMO,
+  PBS_SSD_EXPERIMENT,
+  PBS_DISK_EXPERIMENT,
+  PBS_EXACT_EXPERIMENT,
+  K_STALENESS_EXPERIMENT,
+  ...ELECTION_EXPERIMENTS,
+  ...DYNAMO_EXPERIMENTS,
 ];

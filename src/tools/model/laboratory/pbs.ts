@@ -5,8 +5,8 @@
  * acknowledgement, R of a read request and S of its reply.
  */
 import type { LatencySpec } from '../../../engine/scenario/types.ts';
-import type { Experiment, Published } from './experiment.ts';
-import { quorumSystem } from './quorum-system.ts';
+import type { Experiment, PublishedResult } from './experiment.ts';
+import { quorumSystemScenario } from './quorum-system.ts';
 
 const PAPER =
   'Bailis et al., Probabilistically Bounded Staleness for Practical Partial Quorums, 2012';
@@ -15,7 +15,7 @@ const PAPER =
  * Latency in µs of all four messages (write, acknowledgement, read, reply) in the LNKD-SSD model of Bailis et al.,
  * "Probabilistically Bounded Staleness".
  */
-export const SSD: LatencySpec = {
+export const SSD_LATENCY: LatencySpec = {
   kind: 'mixture',
   parts: [
     { weight: 91.22, of: { kind: 'pareto', scale: 235, alpha: 10 } },
@@ -25,9 +25,9 @@ export const SSD: LatencySpec = {
 
 /**
  * Delay of write messages, in microseconds, from the LNKD-DISK model in Bailis et al., "Probabilistically Bounded
- * Staleness". All other messages use the `SSD` delays.
+ * Staleness". All other messages use the `SSD_LATENCY` delays.
  */
-export const DISK: LatencySpec = {
+export const DISK_WRITE_LATENCY: LatencySpec = {
   kind: 'mixture',
   parts: [
     { weight: 38, of: { kind: 'pareto', scale: 1050, alpha: 1.51 } },
@@ -38,10 +38,10 @@ export const DISK: LatencySpec = {
 type Pair = readonly [r: number, w: number];
 const nameOf = ([r, w]: Pair): string => `r${r}-w${w}`;
 
-function times(pair: Pair, read: number, write: number): Published[] {
+function times(pair: Pair, read: number, write: number): PublishedResult[] {
   const [r, w] = pair;
   const share = 0.999;
-  const row = (kind: 'read' | 'write', value: number): Published => ({
+  const row = (kind: 'read' | 'write', value: number): PublishedResult => ({
     row: `${nameOf(pair)}-${kind}`,
     subject: { kind: `${kind}-time`, share, r, w },
     value,
@@ -54,7 +54,7 @@ function times(pair: Pair, read: number, write: number): Published[] {
 }
 
 /** A published result: the share of reads that are fresh `t` ms after a write's acknowledgement (R = W = 1). */
-const fresh = (t: number, value: number, tolerance: number): Published => ({
+const fresh = (t: number, value: number, tolerance: number): PublishedResult => ({
   row: `fresh-${t}`,
   subject: { kind: 'fresh', t, r: 1, w: 1 },
   value,
@@ -73,12 +73,12 @@ function systems(
   return Object.fromEntries(
     pairs.map((pair) => {
       const [readQuorum, writeQuorum] = pair;
-      const system = quorumSystem({
+      const system = quorumSystemScenario({
         name: `${name}-${nameOf(pair)}`,
         replicationFactor: 3,
         readQuorum,
         writeQuorum,
-        latency: SSD,
+        latency: SSD_LATENCY,
         latencyByClass: { copy },
         fanout: 'all',
         // Freshness is measured only for R = W = 1. The other (R, W) pairs measure only latency.
@@ -90,7 +90,7 @@ function systems(
   );
 }
 
-export const PBS_SSD: Experiment = {
+export const PBS_SSD_EXPERIMENT: Experiment = {
   id: 'pbs-ssd',
   source: { paper: PAPER, where: '§5.6, Table 4: LNKD-SSD' },
   published: [
@@ -101,10 +101,10 @@ export const PBS_SSD: Experiment = {
     ...times([2, 2], 1.62, 1.64),
   ],
   runs: 500,
-  scenarios: systems('pbs-ssd', SSD, [0, 1960], [1, 1], [2, 1], [2, 2]),
+  scenarios: systems('pbs-ssd', SSD_LATENCY, [0, 1960], [1, 1], [2, 1], [2, 2]),
 };
 
-export const PBS_DISK: Experiment = {
+export const PBS_DISK_EXPERIMENT: Experiment = {
   id: 'pbs-disk',
   source: { paper: PAPER, where: '§5.6, Table 4: LNKD-DISK' },
   published: [
@@ -116,20 +116,20 @@ export const PBS_DISK: Experiment = {
     ...times([1, 3], 0.65, 112.65),
   ],
   runs: 500,
-  scenarios: systems('pbs-disk', DISK, [0, 10_000, 52_200], [1, 1], [2, 2], [1, 3]),
+  scenarios: systems('pbs-disk', DISK_WRITE_LATENCY, [0, 10_000, 52_200], [1, 1], [2, 2], [1, 3]),
 };
 
 /**
  * A staleness experiment with an exact answer: two replicas, and only replication takes time (0 or 10 ms, equally
  * likely).
  */
-export const PBS_EXACT: Experiment = {
+export const PBS_EXACT_EXPERIMENT: Experiment = {
   id: 'pbs-exact',
   source: { paper: PAPER, where: '§4.1' },
   published: [fresh(0, 0.75, 0.005), fresh(10, 1, 0)],
   runs: 200,
   scenarios: {
-    'r1-w1': quorumSystem({
+    'r1-w1': quorumSystemScenario({
       name: 'pbs-exact',
       replicationFactor: 2,
       readQuorum: 1,
@@ -152,7 +152,7 @@ export const PBS_EXACT: Experiment = {
 };
 
 /** Published results for k-staleness with random quorums: the share of reads within `k` versions of the newest. */
-const within = (pair: Pair, shares: Readonly<Record<number, number>>): Published[] =>
+const within = (pair: Pair, shares: Readonly<Record<number, number>>): PublishedResult[] =>
   Object.entries(shares).map(([k, value]) => ({
     row: `${nameOf(pair)}-within-${k}`,
     subject: { kind: 'within', k: Number(k), r: pair[0], w: pair[1] },
@@ -164,7 +164,7 @@ const within = (pair: Pair, shares: Readonly<Record<number, number>>): Published
   }));
 
 const randomQuorums = ([readQuorum, writeQuorum]: Pair) =>
-  quorumSystem({
+  quorumSystemScenario({
     name: `k-staleness-${nameOf([readQuorum, writeQuorum])}`,
     replicationFactor: 3,
     readQuorum,
@@ -175,7 +175,7 @@ const randomQuorums = ([readQuorum, writeQuorum]: Pair) =>
     writeCount: 500,
   });
 
-export const K_STALENESS: Experiment = {
+export const K_STALENESS_EXPERIMENT: Experiment = {
   id: 'k-staleness',
   source: { paper: PAPER, where: '§3.1' },
   published: [

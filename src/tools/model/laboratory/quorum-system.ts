@@ -45,7 +45,7 @@ const SILENT: DynamoScenarioSettings = {
   readTimeout: GAP - 1000,
 };
 
-export function quorumSystem(system: QuorumSystem): Scenario {
+export function quorumSystemScenario(system: QuorumSystem): Scenario {
   const {
     name,
     replicationFactor: replicaCount,

@@ -1,6 +1,6 @@
 import { firstElection } from '../../../engine/measure/first-election.ts';
 import { latencies } from '../../../engine/measure/latency.ts';
-import { readBack } from '../../../engine/measure/read-back.ts';
+import { missedWritesByReadDelay } from '../../../engine/measure/read-back.ts';
 import type { Micros } from '../../../engine/model.ts';
 import { composeSimulation } from '../../../engine/simulation/compose.ts';
 import { fullEngineParts } from '../../../engine/simulation/parts.ts';
@@ -81,7 +81,10 @@ function operations(simulation: Simulation): Series {
   const { history, scenario } = simulation;
   const { read, write } = latencies(history);
   const ms = (micros: readonly Micros[]): number[] => micros.map((micro) => micro / 1000);
-  const missed = readBack(history, (client) => scenario.clients[client]?.follows?.after);
+  const missed = missedWritesByReadDelay(
+    history,
+    (client) => scenario.clients[client]?.follows?.after,
+  );
   return {
     read: ms(read),
     write: ms(write),

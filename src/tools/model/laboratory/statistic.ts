@@ -19,7 +19,7 @@ export interface SampleEstimate {
  * Estimates a statistic, with a confidence interval of ± `deviations` standard deviations. The true value falls outside
  * it 1 time in 20 for `deviations` = 2, and 1 in 16,000 for 4. Returns null if there are no values.
  */
-export function estimate(
+export function estimateStatistic(
   statistic: Statistic,
   ascending: Float64Array,
   deviations: number,

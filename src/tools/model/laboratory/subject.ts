@@ -6,7 +6,7 @@ interface Quorums {
   readonly w: number;
 }
 
-export type Subject =
+export type ExperimentQuantity =
   /** Read or write latency at the quantile `share`. */
   | ({ readonly kind: 'read-time' | 'write-time'; readonly share: number } & Quorums)
   /** The fraction of reads that see a write, if they start `t` ms after it is acknowledged. */

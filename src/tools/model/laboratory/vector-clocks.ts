@@ -3,7 +3,7 @@
  * keeps timestamps in its vectors, not counts.
  */
 import type { VersionId } from '../../../engine/model.ts';
-import type { DynamoRecord, DynamoVersion } from '../../../engine/protocol/dynamo/types.ts';
+import type { DynamoJournalRecord, DynamoVersion } from '../../../engine/protocol/dynamo/types.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 
 /**
@@ -16,7 +16,7 @@ export function vectorClocksOf({
   const versions = new Map<VersionId, DynamoVersion>();
   for (const { journal, protocol } of replicas) {
     if (protocol.agreesBy !== 'versions') continue;
-    for (const record of journal as readonly DynamoRecord[]) {
+    for (const record of journal as readonly DynamoJournalRecord[]) {
       if (record.kind === 'applied') versions.set(record.version.value.id, record.version);
     }
   }

@@ -9,18 +9,23 @@
  * result is the same on every machine. A model that exceeds the limit is reported as unknown.
  */
 import { range } from 'd3-array';
-import { WEAKER } from '../../../engine/checker/lattice.ts';
+import { IMPLIED_MODELS } from '../../../engine/checker/lattice.ts';
 import type { ConsistencyModel } from '../../../engine/checker/lattice.ts';
-import { ordersAmong } from './matching.ts';
-import type { Allowance } from './matching.ts';
+import { findOrdersForSubset } from './matching.ts';
+import type { CheckBudget } from './matching.ts';
 import { LADDER_MODELS } from './types.ts';
-import type { Ladder, LadderModel, LadderOperation, Rung } from './types.ts';
+import type {
+  ConsistencyModelVerdicts,
+  LadderModel,
+  LadderOperation,
+  ConsistencyModelVerdict,
+} from './types.ts';
 
 /** The search budget. For a history of n operations, one model may use this number divided by n² checks. */
 const WORK_PER_MODEL = 100_000;
 
 const implies = (stronger: ConsistencyModel, weaker: ConsistencyModel): boolean =>
-  WEAKER[stronger].some((next) => next === weaker || implies(next, weaker));
+  IMPLIED_MODELS[stronger].some((next) => next === weaker || implies(next, weaker));
 
 /**
  * Shrinks a counterexample by removing operations as long as the remaining operations still violate
@@ -30,7 +35,7 @@ function shrunk(
   model: LadderModel,
   operations: readonly LadderOperation[],
   broken: readonly number[],
-  allowance: Allowance,
+  allowance: CheckBudget,
 ): readonly number[] {
   let members = broken;
   // Try to remove large groups first, which saves checks. Within each pass start from the end,
@@ -38,7 +43,8 @@ function shrunk(
   for (let size = broken.length >> 1; size > 0; size >>= 1) {
     for (let end = members.length; end > 0; end -= size) {
       const fewer = members.filter((_, at) => at < end - size || at >= end);
-      if (ordersAmong(model, operations, new Set(fewer), allowance) === null) members = fewer;
+      if (findOrdersForSubset(model, operations, new Set(fewer), allowance) === null)
+        members = fewer;
     }
   }
   return members;
@@ -52,18 +58,18 @@ function rungOf(
   model: LadderModel,
   operations: readonly LadderOperation[],
   suspects: readonly number[],
-): Rung {
+): ConsistencyModelVerdict {
   const checks = operations.length + Math.ceil(WORK_PER_MODEL / (operations.length ** 2 + 1));
-  const violatedBy = (members: readonly number[]): Rung => ({
+  const violatedBy = (members: readonly number[]): ConsistencyModelVerdict => ({
     verdict: 'violated',
     operations: shrunk(model, operations, members, { checks }),
     isUnwritten: false,
   });
-  if (ordersAmong(model, operations, new Set(suspects), { checks }) === null)
+  if (findOrdersForSubset(model, operations, new Set(suspects), { checks }) === null)
     return violatedBy(suspects);
   const all = range(operations.length);
   const allowance = { checks };
-  const orders = ordersAmong(model, operations, new Set(all), allowance);
+  const orders = findOrdersForSubset(model, operations, new Set(all), allowance);
   if (orders === null) return violatedBy(all);
   if (orders !== 'budget') return { verdict: 'ok', orders };
   return { verdict: 'unknown', why: allowance.checks < 0 ? 'repeated' : 'budget' };
@@ -73,11 +79,14 @@ function rungOf(
  * Checks the history against every model. If `isTimed` is false, the operations have no real-time
  * order, so only the order within each session is used.
  */
-export function ladderOf(operations: readonly LadderOperation[], isTimed: boolean): Ladder {
-  const rungs = new Map<LadderModel, Rung>();
+export function checkConsistencyModels(
+  operations: readonly LadderOperation[],
+  isTimed: boolean,
+): ConsistencyModelVerdicts {
+  const rungs = new Map<LadderModel, ConsistencyModelVerdict>();
   const unwritten = operations.findIndex(({ sources }) => sources?.length === 0);
   let suspects: readonly number[] = [];
-  const judge = (model: LadderModel): Rung => {
+  const judge = (model: LadderModel): ConsistencyModelVerdict => {
     if (unwritten >= 0) return { verdict: 'violated', operations: [unwritten], isUnwritten: true };
     if (model === 'linearizable' && !isTimed) return { verdict: 'unknown', why: 'untimed' };
     const implying = [...rungs].find(
@@ -96,5 +105,5 @@ export function ladderOf(operations: readonly LadderOperation[], isTimed: boolea
     );
     if (verdict === 'unknown' && broken) rungs.set(model, broken[1]);
   }
-  return Object.fromEntries(rungs) as Ladder;
+  return Object.fromEntries(rungs) as ConsistencyModelVerdicts;
 }

@@ -7,17 +7,17 @@
  * out only removes constraints, so a partial matching that already violates the model can be
  * abandoned.
  */
-import { NOBODY } from '../../../engine/checker/weak/dependencies.ts';
+import { INITIAL_WRITER } from '../../../engine/checker/weak/dependencies.ts';
 import type {
   TransactionAccess,
   WeakModelTransaction,
 } from '../../../engine/checker/weak/transactions.ts';
-import { ordersFor } from './orders.ts';
-import type { Found } from './orders.ts';
+import { findOrdersForModel } from './orders.ts';
+import type { OrderSearchResult } from './orders.ts';
 import type { LadderModel, LadderOperation, LadderOrder } from './types.ts';
 
 /** The number of checks that may still be made. Several searches can share it. */
-export interface Allowance {
+export interface CheckBudget {
   checks: number;
 }
 
@@ -35,7 +35,7 @@ function transactionsOf(
     const source = matching.get(index);
     const accesses: TransactionAccess[] = [];
     if (source !== undefined)
-      accesses.push({ f: 'read', key, value: source === NOBODY ? null : source });
+      accesses.push({ f: 'read', key, value: source === INITIAL_WRITER ? null : source });
     if (isWrite && members.has(index)) accesses.push({ f: 'write', key, value: index });
     const certain = accesses.length > 0 && !isOpen;
     return { session, accesses, certain, call, end: isOpen ? Infinity : end };
@@ -47,28 +47,28 @@ function transactionsOf(
  * writes that it may have read are members too. Therefore, if the subset violates the model, so
  * does the whole history.
  */
-export function ordersAmong(
+export function findOrdersForSubset(
   model: LadderModel,
   operations: readonly LadderOperation[],
   members: ReadonlySet<number>,
-  allowance: Allowance,
-): Found<readonly LadderOrder[]> {
+  allowance: CheckBudget,
+): OrderSearchResult<readonly LadderOrder[]> {
   const sourcesOf = (read: number): readonly number[] => operations[read]!.sources!;
   const reads = [...members].filter((index) =>
-    operations[index]!.sources?.every((source) => source === NOBODY || members.has(source)),
+    operations[index]!.sources?.every((source) => source === INITIAL_WRITER || members.has(source)),
   );
   const matching = new Map(
     reads.flatMap((read) => (sourcesOf(read).length === 1 ? [[read, sourcesOf(read)[0]!]] : [])),
   );
-  const check = (matched: ReadonlyMap<number, number>): Found<readonly LadderOrder[]> =>
+  const check = (matched: ReadonlyMap<number, number>): OrderSearchResult<readonly LadderOrder[]> =>
     allowance.checks-- > 0
-      ? ordersFor(model, transactionsOf(operations, members, matched))
+      ? findOrdersForModel(model, transactionsOf(operations, members, matched))
       : 'budget';
 
   // Remember the last read that no write could be matched to, and try it first after backtracking.
   // This finds the cause of the conflict sooner.
   let lastConflict: number | undefined;
-  const complete = (): Found<readonly LadderOrder[]> => {
+  const complete = (): OrderSearchResult<readonly LadderOrder[]> => {
     const found = check(matching);
     const unmatched = reads.filter((read) => !matching.has(read));
     if (found === null || found === 'budget' || unmatched.length === 0) return found;

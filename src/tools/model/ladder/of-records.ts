@@ -1,8 +1,8 @@
-import { NOBODY } from '../../../engine/checker/weak/dependencies.ts';
+import { INITIAL_WRITER } from '../../../engine/checker/weak/dependencies.ts';
 import { transactionsOfRecords } from '../../../engine/checker/weak/of-records.ts';
 import type { OperationRecord } from '../../../engine/history/history.ts';
-import { ladderOf } from './ladder.ts';
-import type { Ladder, LadderOperation } from './types.ts';
+import { checkConsistencyModels } from './ladder.ts';
+import type { ConsistencyModelVerdicts, LadderOperation } from './types.ts';
 
 /**
  * Checks a simulated history against every consistency model, with each client as a session. In
@@ -12,10 +12,10 @@ import type { Ladder, LadderOperation } from './types.ts';
  * returned `records`. `hasImpossibleValue` must return true for a reply whose value does not match
  * its version, which violates every model.
  */
-export function ladderOfRecords(
+export function checkModelsOfRecords(
   all: readonly OperationRecord[],
   hasImpossibleValue: (record: OperationRecord) => boolean,
-): { readonly records: readonly OperationRecord[]; readonly ladder: Ladder } {
+): { readonly records: readonly OperationRecord[]; readonly ladder: ConsistencyModelVerdicts } {
   const judged = transactionsOfRecords(all)
     .map((transaction, index) => ({ transaction, record: all[index]! }))
     .filter(({ transaction }) => transaction.accesses.length > 0);
@@ -26,7 +26,7 @@ export function ladderOfRecords(
     const read = transaction.accesses.find(({ f }) => f === 'read');
     if (hasImpossibleValue(record)) return [];
     if (!read) return null;
-    if (read.value === null) return [NOBODY];
+    if (read.value === null) return [INITIAL_WRITER];
     const source = judged.findIndex((other) => other.record.id === read.value);
     return source >= 0 && source !== reader && isWrite(source) ? [source] : [];
   };
@@ -41,5 +41,8 @@ export function ladderOfRecords(
       end: end!,
     }),
   );
-  return { records: judged.map(({ record }) => record), ladder: ladderOf(operations, true) };
+  return {
+    records: judged.map(({ record }) => record),
+    ladder: checkConsistencyModels(operations, true),
+  };
 }

@@ -2,20 +2,20 @@
  * Searches for the orders of operations that a consistency model requires, in a history where each
  * read is already matched to the write that it returned.
  */
-import type { Guarantee } from '../../../engine/checker/verdict.ts';
+import type { SessionGuarantee } from '../../../engine/checker/verdict.ts';
 import type { OrderEdge } from '../../../engine/checker/weak/cycle.ts';
 import { SessionDependencies } from '../../../engine/checker/weak/dependencies.ts';
-import { Interleaving } from '../../../engine/checker/weak/interleaving.ts';
+import { InterleavingSearch } from '../../../engine/checker/weak/interleaving.ts';
 import { PartialOrder } from '../../../engine/checker/weak/partial-order.ts';
 import type { WeakModelTransaction } from '../../../engine/checker/weak/transactions.ts';
-import { pipelined, saturateEdges } from '../../../engine/checker/weak/views.ts';
-import { writeOrderFor } from './session-guarantees.ts';
+import { sharedPramOrder, saturateEdges } from '../../../engine/checker/weak/views.ts';
+import { findSessionWriteOrder } from './session-guarantees.ts';
 import type { LadderModel, LadderOrder } from './types.ts';
 
 /**
  * The result of a search for an order: null if no order exists, or `budget` if the search gave up.
  */
-export type Found<T> = T | null | 'budget';
+export type OrderSearchResult<T> = T | null | 'budget';
 
 const MAX_INTERLEAVING_STEPS = 20_000;
 
@@ -26,11 +26,11 @@ const MAX_INTERLEAVING_STEPS = 20_000;
 function interleavingOf(
   dependencies: SessionDependencies,
   edges: readonly OrderEdge[],
-): Found<readonly number[]> {
+): OrderSearchResult<readonly number[]> {
   const known = new PartialOrder(dependencies.transactionCount, dependencies, edges);
   const forced = saturateEdges(dependencies, known, edges);
   if ('contradiction' in forced) return null;
-  const interleaving = new Interleaving(dependencies, forced.edges);
+  const interleaving = new InterleavingSearch(dependencies, forced.edges);
   const exists = interleaving.search(MAX_INTERLEAVING_STEPS);
   if (exists === null) return 'budget';
   return exists ? interleaving.order : null;
@@ -45,7 +45,7 @@ function viewOf(
   transactions: readonly WeakModelTransaction[],
   dependencies: SessionDependencies,
   session: number,
-): Found<readonly number[]> {
+): OrderSearchResult<readonly number[]> {
   const visible = transactions.map((transaction, index): WeakModelTransaction => {
     const { accesses, certain } = transaction;
     return {
@@ -60,7 +60,7 @@ function viewOf(
     model === 'causal'
       ? dependencies.edges
       : [
-          ...pipelined(dependencies).edges,
+          ...sharedPramOrder(dependencies).edges,
           ...dependencies.edges.filter(({ to }) => transactions[to]!.session === session),
         ];
   const order = interleavingOf(new SessionDependencies(visible), edges);
@@ -68,18 +68,23 @@ function viewOf(
   return order.filter((index) => visible[index]!.accesses.length > 0);
 }
 
-export function ordersFor(
+export function findOrdersForModel(
   model: LadderModel,
   transactions: readonly WeakModelTransaction[],
-): Found<readonly LadderOrder[]> {
+): OrderSearchResult<readonly LadderOrder[]> {
   const dependencies = new SessionDependencies(transactions);
-  const orderFor = (session: number | null): Found<readonly number[]> => {
+  const orderFor = (session: number | null): OrderSearchResult<readonly number[]> => {
     if (model === 'linearizable')
       return interleavingOf(dependencies, [...dependencies.edges, ...dependencies.realTimeEdges()]);
     if (model === 'sequential') return interleavingOf(dependencies, dependencies.edges);
     if (model === 'causal' || model === 'pram')
       return viewOf(model, transactions, dependencies, session!);
-    return writeOrderFor(model satisfies Guarantee, transactions, dependencies, session!);
+    return findSessionWriteOrder(
+      model satisfies SessionGuarantee,
+      transactions,
+      dependencies,
+      session!,
+    );
   };
   const readers = transactions.flatMap(({ session }, index) =>
     dependencies.reads[index]!.length > 0 ? session : [],

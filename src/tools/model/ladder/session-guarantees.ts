@@ -15,10 +15,10 @@
  * last two guarantees, a session must also not see a write first and one of its predecessors
  * afterwards.
  */
-import type { Guarantee } from '../../../engine/checker/verdict.ts';
-import { Graph } from '../../../engine/checker/weak/cycle.ts';
+import type { SessionGuarantee } from '../../../engine/checker/verdict.ts';
+import { OrderGraph } from '../../../engine/checker/weak/cycle.ts';
 import type { OrderEdge } from '../../../engine/checker/weak/cycle.ts';
-import { NOBODY } from '../../../engine/checker/weak/dependencies.ts';
+import { INITIAL_WRITER } from '../../../engine/checker/weak/dependencies.ts';
 import type { SessionDependencies } from '../../../engine/checker/weak/dependencies.ts';
 import type { WeakModelTransaction } from '../../../engine/checker/weak/transactions.ts';
 
@@ -26,8 +26,8 @@ import type { WeakModelTransaction } from '../../../engine/checker/weak/transact
  * Returns an order of the writes under which the reads of `session` satisfy the guarantee, or null
  * if there is none.
  */
-export function writeOrderFor(
-  guarantee: Guarantee,
+export function findSessionWriteOrder(
+  guarantee: SessionGuarantee,
   transactions: readonly WeakModelTransaction[],
   { sessionPredecessor, sessionOf, reads, writtenKeys }: SessionDependencies,
   session: number,
@@ -35,10 +35,10 @@ export function writeOrderFor(
   const isWrite = (index: number): boolean =>
     sessionOf[index] !== -1 && writtenKeys[index]!.size > 0;
   const sourceOf = (index: number): number[] =>
-    reads[index]!.flatMap(({ writer }) => (writer === NOBODY ? [] : writer));
+    reads[index]!.flatMap(({ writer }) => (writer === INITIAL_WRITER ? [] : writer));
   const earlierThan = (index: number): number[] => {
     const earlier: number[] = [];
-    for (let at = sessionPredecessor[index]!; at !== NOBODY; at = sessionPredecessor[at]!)
+    for (let at = sessionPredecessor[index]!; at !== INITIAL_WRITER; at = sessionPredecessor[at]!)
       earlier.push(at);
     return earlier;
   };
@@ -67,11 +67,11 @@ export function writeOrderFor(
     for (const { key, writer } of reads[index]!) {
       for (const from of mustReflect(index, writer)) {
         if (from === writer || !writtenKeys[from]!.has(key)) continue;
-        if (writer === NOBODY) return null;
+        if (writer === INITIAL_WRITER) return null;
         edges.push({ from, to: writer, why: 'overwrite' });
       }
     }
   }
-  const order = new Graph(transactions.length, edges).topologicalOrder();
+  const order = new OrderGraph(transactions.length, edges).topologicalOrder();
   return order.length === transactions.length ? order.filter(isWrite) : null;
 }

@@ -51,7 +51,7 @@ export interface LadderOrder {
 }
 
 /** The verdict on one consistency model, with its evidence. */
-export type Rung =
+export type ConsistencyModelVerdict =
   | {
       readonly verdict: 'ok';
       readonly orders: readonly LadderOrder[];
@@ -73,4 +73,4 @@ export type Rung =
     };
 
 /** The verdict for each consistency model. */
-export type Ladder = Readonly<Record<LadderModel, Rung>>;
+export type ConsistencyModelVerdicts = Readonly<Record<LadderModel, ConsistencyModelVerdict>>;

@@ -7,14 +7,14 @@ import { MODES } from '../../../engine/protocol/modes.ts';
 import type { Mode } from '../../../engine/protocol/modes.ts';
 import { modePreset } from '../../../engine/scenario/presets.ts';
 import { strategyOf } from '../../../engine/scenario/strategies.ts';
-import { STRATEGY } from '../../../engine/scenario/strategy-path.ts';
+import { STRATEGY_SETTING_PATH } from '../../../engine/scenario/strategy-path.ts';
 import type { Run, Scenario } from '../../../engine/scenario/types.ts';
 import { saferSettingsOf, settingsText, withoutTakeovers } from '../survival/safer-settings.ts';
-import { givenUp } from './guarantees.ts';
-import type { Incident } from './incident.ts';
+import { lostGuarantees } from './guarantees.ts';
+import type { IncidentReport } from './incident.ts';
 
 /** The run of an incident with one thing changed. */
-export interface Rerun {
+export interface AlternativeRun {
   readonly kind: 'setting' | 'mode' | 'level' | 'strategy' | 'no-bug' | 'no-takeover';
   readonly id: string;
   readonly run: Run;
@@ -22,7 +22,7 @@ export interface Rerun {
 
 type Harm = 'unanswered' | 'inconsistent';
 
-export interface Advice extends Rerun, Readonly<Record<Harm, number>> {
+export interface Advice extends AlternativeRun, Readonly<Record<Harm, number>> {
   readonly helps: Harm;
   /**
    * The guarantees that the original run has and this alternative lacks, even if the single rerun
@@ -36,7 +36,7 @@ const LEVELS = ['LOCAL_QUORUM', 'QUORUM', 'SERIAL'];
 /**
  * Returns the alternatives to simulate for `run`. Some may be invalid, such as SERIAL for a CRDT.
  */
-export function alternativesTo(run: Run, scenario: Scenario) {
+export function alternativeRunsFor(run: Run, scenario: Scenario) {
   const { services, strategies = {}, sites, timeline } = scenario;
   const { mode: _, ...rest } = run;
   const without = (isDropped: (path: string) => boolean) =>
@@ -61,7 +61,7 @@ export function alternativesTo(run: Run, scenario: Scenario) {
   const setsLevels = Object.values(strategies).some((own) =>
     own.some(({ path }) => paths('write').includes(path)),
   );
-  const all: Rerun[] = [
+  const all: AlternativeRun[] = [
     ...saferSettingsOf(scenario).map((own) => {
       const others = without((path) => own.some((setting) => setting.path === path));
       const changed = { ...run, settings: [...others, ...own] };
@@ -78,8 +78,8 @@ export function alternativesTo(run: Run, scenario: Scenario) {
       .filter(([id, own]) => id !== strategyOf(run) && !own.some(({ path }) => isBug(path)))
       .map(([id, own]) => {
         const sets = (path: string): boolean => own.some((setting) => setting.path === path);
-        const others = without((path) => path === STRATEGY || sets(path));
-        const settings = [...others, { path: STRATEGY, value: id }];
+        const others = without((path) => path === STRATEGY_SETTING_PATH || sets(path));
+        const settings = [...others, { path: STRATEGY_SETTING_PATH, value: id }];
         const setsMode = paths('mode').some(sets);
         return { kind: 'strategy' as const, id, run: { ...(setsMode ? rest : run), settings } };
       }),
@@ -103,10 +103,10 @@ const PER_HARM = 2;
  *
  * `results` holds each alternative's incident report, or null if that alternative is invalid.
  */
-export function adviceOf(
-  incident: Incident,
-  alternatives: readonly Rerun[],
-  results: readonly (Incident | null | undefined)[],
+export function adviceFromReruns(
+  incident: IncidentReport,
+  alternatives: readonly AlternativeRun[],
+  results: readonly (IncidentReport | null | undefined)[],
 ): Advice[] {
   const sound = alternatives.flatMap((alternative, at) => {
     const result = results[at];
@@ -129,7 +129,7 @@ export function adviceOf(
       .map(({ alternative, result: { unanswered, inconsistent, guarantees } }) => ({
         ...alternative,
         helps,
-        givesUp: givenUp(incident.guarantees, guarantees),
+        givesUp: lostGuarantees(incident.guarantees, guarantees),
         unanswered,
         inconsistent,
       }))
@@ -145,7 +145,7 @@ export function adviceOf(
 }
 
 /** The kinds of change that need no trade-off between consistency and availability. */
-const FREE: readonly Rerun['kind'][] = ['setting', 'no-bug', 'no-takeover'];
+const FREE: readonly AlternativeRun['kind'][] = ['setting', 'no-bug', 'no-takeover'];
 
 function bestFreeFirst(advice: Advice, at: number, all: readonly Advice[]): Advice[] {
   const free = all.find(({ kind }) => FREE.includes(kind));

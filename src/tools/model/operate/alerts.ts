@@ -1,13 +1,13 @@
-/** Evaluates the monitoring alerts at every `TICK`, using only what replicas and clients could observe. */
+/** Evaluates the monitoring alerts at every `ALERT_TICK_MICROS`, using only what replicas and clients could observe. */
 import type { Measures } from '../../../engine/measure/measures.ts';
-import { streamOf } from '../../../engine/measure/outages.ts';
+import { requestStreamKey } from '../../../engine/measure/outages.ts';
 import { isSent } from '../../../engine/measure/outcomes/judge.ts';
 import type { Micros } from '../../../engine/model.ts';
 import type { DueRequest } from './demand.ts';
 import { stallsOf } from './stalls.ts';
-import { ALERTS, TICK } from './targets.ts';
-import type { AlertName, Thresholds } from './targets.ts';
-import type { Watch } from './watch.ts';
+import { ALERT_NAMES, ALERT_TICK_MICROS } from './targets.ts';
+import type { AlertName, AlertThresholds } from './targets.ts';
+import type { MonitoredSimulation } from './watch.ts';
 
 export interface Alert {
   readonly name: AlertName;
@@ -19,7 +19,7 @@ export interface Alert {
   isTruePositive: boolean;
 }
 
-const tickOf = (time: Micros): number => Math.ceil(time / TICK);
+const tickOf = (time: Micros): number => Math.ceil(time / ALERT_TICK_MICROS);
 
 type Span = readonly [since: Micros, until: Micros | null];
 
@@ -33,7 +33,7 @@ interface Signal {
 }
 
 /**
- * Returns the periods in which a stream of similar requests (see `streamOf`) was failing. A period
+ * Returns the periods in which a stream of similar requests (see `requestStreamKey`) was failing. A period
  * starts at a failure, and ends at the next answer in that stream or to the same client at another
  * replica.
  */
@@ -55,7 +55,7 @@ function failingSpans(
   const newestAnswered = new Map<string, Micros>();
   for (const { due, at, isAnswer } of events.sort((a, b) => a.at - b.at)) {
     const { request, dueAt } = due;
-    const stream = streamOf(request);
+    const stream = requestStreamKey(request);
     const sender = `${request.client} ${request.op.f === 'read'}`;
     const newest = newestAnswered.get(stream) ?? -1;
     if (isAnswer) {
@@ -75,10 +75,10 @@ function failingSpans(
 }
 
 export function alertsOf(
-  watch: Watch,
+  watch: MonitoredSimulation,
   measures: Measures,
   due: readonly DueRequest[],
-  thresholds: Thresholds,
+  thresholds: AlertThresholds,
 ): Alert[] {
   const { ticks, suspicions, primaries, baseline } = watch;
   /**
@@ -128,7 +128,7 @@ export function alertsOf(
     const from = tickOf(detectableAt);
     const to = Math.min(ticks.length, Math.max(from + 1, tickOf(nextAnswerAt ?? Infinity)));
     for (let tick = from; tick < to; tick++)
-      stalledFor[tick] = Math.max(stalledFor[tick]!, tick * TICK - since);
+      stalledFor[tick] = Math.max(stalledFor[tick]!, tick * ALERT_TICK_MICROS - since);
   }
   const signals: Record<AlertName, Signal> = {
     suspicion: { valueAt: ongoing(suspicions.all) },
@@ -147,19 +147,25 @@ export function alertsOf(
     splitBrain: { valueAt: ongoing(primaries.splitBrains) },
   };
   const alerts: Alert[] = [];
-  for (const name of ALERTS) {
+  for (const name of ALERT_NAMES) {
     let open: Alert | null = null;
     for (let tick = 1; tick < ticks.length; tick++) {
       const value = signals[name].valueAt(tick);
       if (value > 0 && value >= thresholds[name]) {
         if (!open) {
-          open = { name, raisedAt: tick * TICK, clearedAt: null, peak: 0, isTruePositive: false };
+          open = {
+            name,
+            raisedAt: tick * ALERT_TICK_MICROS,
+            clearedAt: null,
+            peak: 0,
+            isTruePositive: false,
+          };
           alerts.push(open);
         }
         open.peak = Math.max(open.peak, value);
         open.isTruePositive ||= name !== 'suspicion' || right(tick) > 0;
       } else if (open && !signals[name].isHeldAt?.(tick)) {
-        open.clearedAt = tick * TICK;
+        open.clearedAt = tick * ALERT_TICK_MICROS;
         open = null;
       }
     }

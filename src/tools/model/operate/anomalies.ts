@@ -2,16 +2,16 @@
 import type { Measures } from '../../../engine/measure/measures.ts';
 import type { RequestOutcome } from '../../../engine/measure/outcomes/types.ts';
 import type { OperationId } from '../../../engine/model.ts';
-import { unbalanced } from '../../../engine/reading/cases.ts';
-import { discrepancies } from '../../../engine/reading/measures.ts';
-import { invariantsOf } from '../../../engine/run/invariants.ts';
+import { unbalancedPayments } from '../../../engine/reading/cases.ts';
+import { findDiscrepancies } from '../../../engine/reading/measures.ts';
+import { evaluateInvariants } from '../../../engine/run/invariants.ts';
 import type { InvariantResult } from '../../../engine/run/invariants.ts';
-import { counterAt } from '../../../engine/analysis/outcomes.ts';
+import { outcomeCounterFor } from '../../../engine/analysis/outcomes.ts';
 import { resolveService } from '../../../engine/scenario/presets.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import { SWARM_PROPERTIES } from '../swarm/properties.ts';
 import type { AnswerAnomaly } from './classes.ts';
-import type { Watch } from './watch.ts';
+import type { MonitoredSimulation } from './watch.ts';
 import { playedInterventions } from '../../../engine/scenario/layout/absent.ts';
 
 export interface WrongAnswer {
@@ -43,8 +43,11 @@ function declares({ scenario, run }: Simulation, id: string, property: string): 
  * that the statistics do not count. Overdrafts and money errors are kept regardless, because audits
  * find them in replies that no consistency checker covers.
  */
-export function byOutcome(simulation: Simulation, wrong: ReadonlyMap<OperationId, WrongAnswer>) {
-  const { judge } = counterAt(simulation);
+export function relabelByOutcome(
+  simulation: Simulation,
+  wrong: ReadonlyMap<OperationId, WrongAnswer>,
+) {
+  const { judge } = outcomeCounterFor(simulation);
   const counted = new Map<OperationId, WrongAnswer>();
   for (const [id, found] of wrong) {
     const anomaly = ANOMALY_OF[judge.outcome(simulation.operation(id)!)];
@@ -54,8 +57,8 @@ export function byOutcome(simulation: Simulation, wrong: ReadonlyMap<OperationId
   return counted;
 }
 
-export function anomaliesOf({ simulation, audit }: Watch, measures: Measures) {
-  const invariants: readonly InvariantResult[] = invariantsOf(simulation, measures, audit);
+export function anomaliesOf({ simulation, audit }: MonitoredSimulation, measures: Measures) {
+  const invariants: readonly InvariantResult[] = evaluateInvariants(simulation, measures, audit);
   const promised = (name: string): string | null =>
     invariants.some((invariant) => invariant.name === name && invariant.promised) ? name : null;
   const serviceOf = (id: OperationId): string => simulation.operation(id)!.service;
@@ -86,10 +89,10 @@ export function anomaliesOf({ simulation, audit }: Watch, measures: Measures) {
     else if (measurer.lackedBy(id)?.surviving) add(id, 'violation', ordered(id));
   }
   for (const { blame } of measures.violations) add(blame, 'violation', ordered(blame));
-  for (const id of discrepancies(simulation, { kind: 'overdraft' }).operations)
+  for (const id of findDiscrepancies(simulation, { kind: 'overdraft' }).operations)
     add(id, 'overdraft', promised('not-below-zero'));
   if (audit?.money()?.made)
-    for (const { operations } of unbalanced(simulation))
+    for (const { operations } of unbalancedPayments(simulation))
       add(operations[0]!.id, 'money', promised('money-conserved'));
   return { wrong, breached: invariants.filter(({ breaches }) => breaches > 0) };
 }

@@ -11,12 +11,12 @@ import type { Micros } from '../../../engine/model.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import type { Run } from '../../../engine/scenario/types.ts';
-import { calmOf } from '../survival/calm.ts';
-import { originOf } from './demand.ts';
+import { faultFreeRunOf } from '../survival/calm.ts';
+import { siteServiceKeyOf } from './demand.ts';
 
 const P99_TIMES = 3;
 
-export class Baseline {
+export class LatencyBaseline {
   private readonly observedRun: Simulation;
   private readonly endTime: Micros | undefined;
   private readonly longestDeadline: Micros;
@@ -44,7 +44,10 @@ export class Baseline {
     const { now, run } = this.observedRun;
     if (this.p99Cache.at !== now || this.run !== run)
       this.p99Cache = { at: now, byOrigin: this.measureP99() };
-    return Math.max(least, P99_TIMES * (this.p99Cache.byOrigin.get(originOf(request)) ?? 0));
+    return Math.max(
+      least,
+      P99_TIMES * (this.p99Cache.byOrigin.get(siteServiceKeyOf(request)) ?? 0),
+    );
   }
 
   private measureP99(): Map<string, Micros> {
@@ -53,7 +56,7 @@ export class Baseline {
       const interventions = run.interventions.filter(({ kind }) => kind === 'invoke');
       this.run = run;
       this.faultFreeRun = createSimulation(
-        { ...calmOf(run).run, interventions },
+        { ...faultFreeRunOf(run).run, interventions },
         {
           measured: false,
           chronicle: false,
@@ -73,7 +76,7 @@ export class Baseline {
       (request) => isServed(request) && request.finishedAt <= request.deadline,
     );
     return new Map(
-      Array.from(group(answers, originOf), ([origin, own]) => {
+      Array.from(group(answers, siteServiceKeyOf), ([origin, own]) => {
         const latencies = Float64Array.from(
           own,
           (request) => request.finishedAt - request.invokedAt,

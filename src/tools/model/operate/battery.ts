@@ -8,28 +8,28 @@ import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
 import {
-  apart,
-  cutOff,
-  domainsIn,
-  longLinksOf,
-  placesIn,
-  stormOver,
+  blockBetweenDataCentres,
+  isolateDataCentres,
+  failureDomainsOf,
+  interDataCentreLinkIds,
+  failureDomainsWithHosts,
+  stormOnInterDataCentreLinks,
 } from '../../../engine/scenario/failures.ts';
 import type { FailureSpan, FailureDomain } from '../../../engine/scenario/failures.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import type { Intervention, Run, Scenario } from '../../../engine/scenario/types.ts';
-import { typicalOf } from '../../../engine/analysis/typical.ts';
+import { typicalLatencyOf } from '../../../engine/analysis/typical.ts';
 import {
-  calmOf,
-  phonesOf,
-  phoneRequestOf,
+  faultFreeRunOf,
+  manualClientsOf,
+  manualClientRequest,
   trafficStartOf,
-  withFields,
-  resolvedWith,
+  withScenarioFields,
+  resolveWithSettings,
 } from '../survival/calm.ts';
-import type { Calm } from '../survival/calm.ts';
-import { planSplit } from './minority.ts';
-import { faultsOf, repairsOf } from '../survival/failures.ts';
+import type { RunWithScenario } from '../survival/calm.ts';
+import { planSplitBrain } from './minority.ts';
+import { interventionsForFailure, repairsForFaults } from '../survival/failures.ts';
 import type { BatteryCase, BatteryPlan } from './verdicts.ts';
 import { majorityOf } from '../../../engine/quorum.ts';
 import { leaderOf } from '../../../engine/simulation/leader.ts';
@@ -67,7 +67,7 @@ const shortestDeadlineOf = ({ clients }: Scenario): Micros =>
  * Adds traffic if the run's request rate is below `RATE_MIN`: more background clients if possible, otherwise scripted
  * requests from the user's clients.
  */
-function withTraffic(calm: Calm, start: Micros): Calm {
+function withTraffic(calm: RunWithScenario, start: Micros): RunWithScenario {
   const { run, scenario } = calm;
   if (rateOf(scenario, start + FROM) >= RATE_MIN) return calm;
   const { crowd, clients } = scenario;
@@ -78,13 +78,13 @@ function withTraffic(calm: Calm, start: Micros): Calm {
   const crowded =
     crowd &&
     crowd.size < CROWD &&
-    resolvedWith(run, [{ path: 'crowd.size', value: CROWD }, ...patience]);
+    resolveWithSettings(run, [{ path: 'crowd.size', value: CROWD }, ...patience]);
   if (crowded) return crowded;
-  const phones = phonesOf(scenario).slice(0, PHONES_MAX);
+  const phones = manualClientsOf(scenario).slice(0, PHONES_MAX);
   const interventions = Array.from({ length: END / SECOND - 4 }, (_, second) =>
     phones.map((phone, turn) => {
       const at = start + (second + 2) * SECOND + (turn + 1) * 200_000;
-      return phoneRequestOf(scenario, phone, at, (second + turn) % 2 === 0);
+      return manualClientRequest(scenario, phone, at, (second + turn) % 2 === 0);
     }),
   ).flat();
   return { scenario, run: { ...run, interventions } };
@@ -94,9 +94,10 @@ function withTraffic(calm: Calm, start: Micros): Calm {
  * Multiplies the request rate by `times`, using more or faster clients. Returns null if no valid
  * scenario can do so.
  */
-function underLoad({ run, scenario }: Calm, times: number): Calm | null {
+function underLoad({ run, scenario }: RunWithScenario, times: number): RunWithScenario | null {
   const { crowd, clients } = scenario;
-  if (crowd?.size) return resolvedWith(run, [{ path: 'crowd.size', value: times * crowd.size }]);
+  if (crowd?.size)
+    return resolveWithSettings(run, [{ path: 'crowd.size', value: times * crowd.size }]);
   const loaded = clients.filter(({ workload }) => workload);
   if (loaded.length === 0) return null;
   const twins = Array.from({ length: times - 1 }, (_, n) =>
@@ -114,8 +115,8 @@ function underLoad({ run, scenario }: Calm, times: number): Calm | null {
     (client) => !('workload' in client) || client.workload.gapMin > client.deadline,
   );
   return (
-    withFields(run, { clients: [...clients, ...twins] }) ??
-    (fits ? withFields(run, { clients: faster }) : null)
+    withScenarioFields(run, { clients: [...clients, ...twins] }) ??
+    (fits ? withScenarioFields(run, { clients: faster }) : null)
   );
 }
 
@@ -134,12 +135,12 @@ function leaderIn(simulation: Simulation): { service: string; host: string; lead
 }
 
 function spike(scenario: Scenario, { from, to }: FailureSpan): Intervention[] {
-  const long = longLinksOf(scenario);
+  const long = interDataCentreLinkIds(scenario);
   return scenario.fibres
     .filter(({ id }) => long.length === 0 || long.includes(id))
     .flatMap(({ id, latency }) => {
       const path = `fibres.${id}.extra`;
-      const value = Math.round((SPIKE - 1) * typicalOf(latency).median);
+      const value = Math.round((SPIKE - 1) * typicalLatencyOf(latency).median);
       if (value === 0) return [];
       return [
         { kind: 'set', at: from, path, value },
@@ -160,7 +161,7 @@ const crashes = (
   ]);
 
 export function planBattery(given: Run): BatteryPlan {
-  const quiet = calmOf(given);
+  const quiet = faultFreeRunOf(given);
   const start = trafficStartOf(quiet.scenario);
   const calm = withTraffic(quiet, start);
   const { scenario } = calm;
@@ -169,7 +170,7 @@ export function planBattery(given: Run): BatteryPlan {
   const before = createSimulation(calm.run, { measured: false });
   before.runUntil(from - 1);
   const leader = leaderIn(before);
-  const all = placesIn(scenario);
+  const all = failureDomainsWithHosts(scenario);
   const home = all.find(({ hosts }) => hosts.includes(leader.host))!;
   const places = [home, ...all.filter((place) => place !== home)];
   const { hosts: peers } = scenario.services[leader.service]!;
@@ -184,7 +185,7 @@ export function planBattery(given: Run): BatteryPlan {
     failureTargets: side,
     faults: partition,
     ...split
-  } = planSplit(before, leader, ofPeers, span);
+  } = planSplitBrain(before, leader, ofPeers, span);
   const deadlines = scenario.clients.map((client) => client.deadline);
   const until = Math.max(start + END, to + Math.min(Math.max(...deadlines), WAIT_MAX));
   const cases: BatteryCase[] = [];
@@ -206,14 +207,15 @@ export function planBattery(given: Run): BatteryPlan {
   add('split-brain', side, other ? partition : [], calm, { split });
   add('latency-spike', [], spike(scenario, span));
   for (const place of other ? all : [])
-    add('isolation', [place.id], cutOff(scenario, [place], span));
+    add('isolation', [place.id], isolateDataCentres(scenario, [place], span));
   if (other) {
-    add('partial-partition', ids([home, other]), apart(home, other, span));
-    add('one-way', ids([home, other]), apart(home, other, span, true));
+    add('partial-partition', ids([home, other]), blockBetweenDataCentres(home, other, span));
+    add('one-way', ids([home, other]), blockBetweenDataCentres(home, other, span, true));
   }
   // Add a one-way partition between services: the called service receives the calls, but its replies are lost.
   const callee = places.find((place) => !ofPeers.includes(place));
-  if (callee) add('one-way', ids([callee, home]), apart(callee, home, span, true));
+  if (callee)
+    add('one-way', ids([callee, home]), blockBetweenDataCentres(callee, home, span, true));
   // If no writing client uses a surviving replica, move the clients to a survivor. Requests to
   // crashed replicas do not count towards availability, so the test would otherwise measure
   // nothing.
@@ -226,7 +228,7 @@ export function planBattery(given: Run): BatteryPlan {
     ({ id: client }): Intervention => ({ kind: 'move', at: from, client, host: survivors[0]! }),
   );
   add('cascade', majority, [...moves, ...crashes(majority, from, every, to)]);
-  add('monsoon', [], stormOver(scenario, span));
+  add('monsoon', [], stormOnInterDataCentreLinks(scenario, span));
   if (leader.leads) add('leader-crash', [leader.host], crashes([leader.host], from, 0, to));
   const hosts = scenario.hosts.map(({ id }) => id);
   add('restart', [], crashes(hosts, to - RESTART_AFTER, 0, to));
@@ -238,9 +240,9 @@ export function planBattery(given: Run): BatteryPlan {
   (twice ? [calm, twice, underLoad(calm, 4)] : []).forEach((loaded, doublings) => {
     if (loaded) add('load', [String(1 << doublings)], null, loaded);
   });
-  for (const { id } of domainsIn(scenario)) {
-    const faults = faultsOf(scenario, { kind: 'lost', sites: [id] }, from);
-    add('site-loss', [id], [...faults, ...repairsOf(faults, to)]);
+  for (const { id } of failureDomainsOf(scenario)) {
+    const faults = interventionsForFailure(scenario, { kind: 'lost', sites: [id] }, from);
+    add('site-loss', [id], [...faults, ...repairsForFaults(faults, to)]);
   }
   return { cases, ...span, hasQueues, deadline: shortestDeadlineOf(scenario) };
 }

@@ -8,29 +8,35 @@
  */
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
-import { cutOff, placesIn } from '../../../engine/scenario/failures.ts';
+import { isolateDataCentres, failureDomainsWithHosts } from '../../../engine/scenario/failures.ts';
 import type { FailureSpan } from '../../../engine/scenario/failures.ts';
 import type { Intervention, Run, Scenario } from '../../../engine/scenario/types.ts';
 import { SeededRandom } from '../../../engine/dice.ts';
 import { losesWrites } from '../survival/table.ts';
 import type { SurvivalTable } from '../survival/table.ts';
 import {
-  calmOf,
-  phonesOf,
-  phoneRequestOf,
+  faultFreeRunOf,
+  manualClientsOf,
+  manualClientRequest,
   trafficStartOf,
-  resolvedWith,
+  resolveWithSettings,
 } from '../survival/calm.ts';
-import { OUTAGE } from './goals.ts';
-import type { BreakProgress, BreakQuestion, Fault, BreakFinding, BreakGoal } from './goals.ts';
-import { incidentOf } from './incident.ts';
-import type { Incident } from './incident.ts';
-import { Watch } from './watch.ts';
+import { MIN_OUTAGE_MICROS } from './goals.ts';
+import type {
+  BreakProgress,
+  BreakSearchInput,
+  BreakFault,
+  BreakFinding,
+  BreakGoal,
+} from './goals.ts';
+import { buildIncidentReport } from './incident.ts';
+import type { IncidentReport } from './incident.ts';
+import { MonitoredSimulation } from './watch.ts';
 
 interface FaultTrial {
   readonly seed: number;
   /** The faults to inject. Each affects one link or host, so their count measures a counterexample's size. */
-  readonly faults: readonly Fault[];
+  readonly faults: readonly BreakFault[];
   readonly requests: readonly Intervention[];
 }
 
@@ -46,7 +52,10 @@ const END = 12 * SECOND;
 const FAULTS_MAX = 4;
 const PHONES_MAX = 4;
 
-function interventionsOf({ kind, target, from, to }: Fault, { hosts }: Scenario): Intervention[] {
+function interventionsOf(
+  { kind, target, from, to }: BreakFault,
+  { hosts }: Scenario,
+): Intervention[] {
   if (kind === 'cut') {
     return [
       { kind, at: from, fibres: [target] },
@@ -81,22 +90,22 @@ function drawFaults(
   goal: BreakGoal,
   span: FailureSpan,
   most: number,
-): Fault[] {
+): BreakFault[] {
   const { fibres, hosts, sites, cuts } = scenario;
   const around = [
-    ...placesIn(scenario),
+    ...failureDomainsWithHosts(scenario),
     ...sites.map(({ id }) => ({ id, sites: [id], hosts: [] })),
   ];
   const partitions = [
     ...cuts.filter(({ oneWay }) => !oneWay).map((cut) => cut.fibres),
     ...around.map((place) =>
-      cutOff(scenario, [place], span).flatMap((fault) =>
+      isolateDataCentres(scenario, [place], span).flatMap((fault) =>
         fault.kind === 'cut' ? fault.fibres : [],
       ),
     ),
   ].filter(({ length }) => length > 0 && length <= most);
-  const faults = new Map<string, Fault>();
-  const add = (kind: Fault['kind'], target: string, when = span): void => {
+  const faults = new Map<string, BreakFault>();
+  const add = (kind: BreakFault['kind'], target: string, when = span): void => {
     if (faults.size < most) faults.set(`${kind === 'cut'} ${target}`, { kind, target, ...when });
   };
   if (partitions.length > 0 && dice.chance(50))
@@ -129,7 +138,7 @@ function drawRequests(
   span: FailureSpan,
 ): Intervention[] {
   const { from } = span;
-  const all = phonesOf(scenario);
+  const all = manualClientsOf(scenario);
   const { service, key } = all.length > 0 ? dice.oneOf(all) : { service: '', key: '' };
   const sharing = all.filter(
     (phone) => goal === 'outage' || (phone.service === service && phone.key === key),
@@ -147,7 +156,7 @@ function drawRequests(
       : [from + soon(40), (from + span.to) / 2, span.to - soon(40), span.to + SECOND + soon(90)];
   return times.flatMap((at) =>
     phones.map((phone) =>
-      phoneRequestOf(scenario, phone, at, goal === 'outage' || dice.chance(75)),
+      manualClientRequest(scenario, phone, at, goal === 'outage' || dice.chance(75)),
     ),
   );
 }
@@ -169,16 +178,16 @@ function draw(
   return { seed, faults, requests: drawRequests(dice, scenario, goal, span) };
 }
 
-const REACHED: Record<BreakGoal, (incident: Incident) => boolean> = {
+const REACHED: Record<BreakGoal, (incident: IncidentReport) => boolean> = {
   violation: ({ violations, violatedInvariants, violatedGuarantees }) =>
     violations > 0 ||
     violatedGuarantees.length > 0 ||
     violatedInvariants.some(({ name }) => name === 'not-below-zero'),
   'lost-write': ({ kpis }) => kpis.lostWrites! > 0,
-  outage: ({ kpis }) => kpis.longestOutage! >= OUTAGE,
+  outage: ({ kpis }) => kpis.longestOutage! >= MIN_OUTAGE_MICROS,
 };
 
-const sentIn = ({ requests, unsentRequests }: Incident): number => requests - unsentRequests;
+const sentIn = ({ requests, unsentRequests }: IncidentReport): number => requests - unsentRequests;
 
 const clientOf = (intervention: Intervention): string =>
   'client' in intervention ? intervention.client : '';
@@ -192,7 +201,7 @@ const clientOf = (intervention: Intervention): string =>
 function shrunk(
   found: FaultTrial,
   goal: BreakGoal,
-  reached: (trial: FaultTrial) => Incident | null,
+  reached: (trial: FaultTrial) => IncidentReport | null,
 ): FaultTrial {
   let trial = found;
   const accepts = (change: Partial<FaultTrial>, requests?: number): void => {
@@ -246,14 +255,14 @@ function lossIn(table: SurvivalTable): BreakFinding | null {
   const { run } = outcome.replay;
   const { timeline, duration: until } = run.scenario as Scenario;
   const to = timeline.find(({ kind }) => /heal|restart|resume|unblock/.test(kind))?.at ?? until;
-  const faults = timeline.flatMap(({ at: from, ...event }): Fault[] => {
+  const faults = timeline.flatMap(({ at: from, ...event }): BreakFault[] => {
     if (event.kind === 'cut')
       return event.fibres.map((target) => ({ kind: 'cut', target, from, to }));
     return event.kind === 'crash' || event.kind === 'pause'
       ? [{ kind: event.kind, target: event.host, from, to }]
       : [];
   });
-  const incident = incidentOf(new Watch(run).runUntil(until));
+  const incident = buildIncidentReport(new MonitoredSimulation(run).runUntil(until));
   return {
     run,
     until,
@@ -275,16 +284,16 @@ export function* searchForBreak({
   maxRuns,
   firstSeed = 1,
   table = [],
-}: BreakQuestion): Generator<BreakProgress> {
-  const withTraffic = calmOf(given);
+}: BreakSearchInput): Generator<BreakProgress> {
+  const withTraffic = faultFreeRunOf(given);
   // If two user-controlled clients share a key, they are enough to cause a conflict. In that case, turn off the
   // background clients to get a smaller counterexample.
-  const phones = phonesOf(withTraffic.scenario);
+  const phones = manualClientsOf(withTraffic.scenario);
   const meet = new Set(phones.map(({ service, key }) => `${service}/${key}`)).size < phones.length;
   const quiet =
     meet &&
     withTraffic.scenario.crowd?.size &&
-    resolvedWith(withTraffic.run, [{ path: 'crowd.size', value: 0 }]);
+    resolveWithSettings(withTraffic.run, [{ path: 'crowd.size', value: 0 }]);
   const { run: base, scenario } = quiet || withTraffic;
   const start = trafficStartOf(scenario);
   /**
@@ -302,8 +311,10 @@ export function* searchForBreak({
     ].sort((a, b) => a.at - b.at),
   });
   let hadRequests = false;
-  const reached = (trial: FaultTrial): Incident | null => {
-    const incident = incidentOf(new Watch(runOf(trial)).runUntil(endOf(trial)));
+  const reached = (trial: FaultTrial): IncidentReport | null => {
+    const incident = buildIncidentReport(
+      new MonitoredSimulation(runOf(trial)).runUntil(endOf(trial)),
+    );
     hadRequests ||= incident.requests > 0;
     return REACHED[goal](incident) ? incident : null;
   };

@@ -16,7 +16,7 @@ export const INCIDENT_CLASSES = [
 export type IncidentClass = (typeof INCIDENT_CLASSES)[number];
 
 /** The reasons why a request can go unanswered, each with its incident class. */
-export const UNANSWERED = {
+export const CLASS_BY_UNANSWERED_REASON = {
   'replica-down': 'outage',
   'replica-unreachable': 'outage',
   'messages-lost': 'outage',
@@ -40,7 +40,7 @@ export const UNANSWERED = {
   limit: 'settings',
   unknown: 'unexplained',
 } as const satisfies Record<string, IncidentClass>;
-export type UnansweredReason = keyof typeof UNANSWERED;
+export type UnansweredReason = keyof typeof CLASS_BY_UNANSWERED_REASON;
 
 /**
  * The kinds of inconsistent reply. Such a reply counts as a bug only if the run's configuration promises that it cannot

@@ -3,7 +3,7 @@
  * nothing changes. The incident report uses it to judge whether a replica's suspicion or a refused
  * request was justified.
  */
-import { firstWhere } from '../../../engine/bisect.ts';
+import { binarySearchFirst } from '../../../engine/bisect.ts';
 import type { HostPair, PairFault } from '../../../engine/kernel/pairs.ts';
 import type { RunObserver, ReplicaView, Slot } from '../../../engine/kernel/ports.ts';
 import type { ResolvedIntervention } from '../../../engine/kernel/spec.ts';
@@ -12,7 +12,7 @@ import { formsMajority } from '../../../engine/measure/voters.ts';
 import type { World } from '../../../engine/measure/world.ts';
 import type { Micros } from '../../../engine/model.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
-import { silencedRoutes } from '../survival/reach.ts';
+import { blackholedRoutes } from '../survival/reach.ts';
 
 /** A period in which neither reachability nor leadership changes. */
 export interface ConnectivityPeriod {
@@ -23,7 +23,7 @@ export interface ConnectivityPeriod {
   readonly blockedPairs: readonly HostPair[];
   /**
    * The pairs of sites between which every packet is lost, encoded as `from * world.sites + to`
-   * (see `silencedRoutes`).
+   * (see `blackholedRoutes`).
    */
   readonly silenced: ReadonlySet<number>;
   /** The leaders that can reach a majority. */
@@ -41,12 +41,12 @@ export function lastAtOrBefore<T>(
   time: Micros,
   timeOf: (item: T) => Micros,
 ): number {
-  return firstWhere(0, items.length, (at) => timeOf(items[at]!) > time) - 1;
+  return binarySearchFirst(0, items.length, (at) => timeOf(items[at]!) > time) - 1;
 }
 
 const LEADERSHIP_NOTES = new Set(['became-leader', 'stepped-down', 'changed-members', 'took-over']);
 
-export class Connectivity implements RunObserver {
+export class ConnectivityObserver implements RunObserver {
   readonly world: World;
   private readonly replicas: () => readonly ReplicaView[];
   private readonly reachability: ReplicaReachability;
@@ -62,7 +62,7 @@ export class Connectivity implements RunObserver {
     this.world = world;
     this.scenario = scenario;
     this.deadLinks = new Set(scenario.fibres.flatMap(({ loss }, i) => (loss === 1 ? i : [])));
-    this.silenced = silencedRoutes(world, scenario, this.deadLinks, new Set());
+    this.silenced = blackholedRoutes(world, scenario, this.deadLinks, new Set());
     this.replicas = replicas;
     this.reachability = new ReplicaReachability(world);
     const isLiveByReplica = world.slots.map(() => true);
@@ -156,7 +156,7 @@ export class Connectivity implements RunObserver {
 
   private reroute(now: Micros): void {
     const { world, scenario, deadLinks, reachability } = this;
-    this.silenced = silencedRoutes(world, scenario, deadLinks, reachability.cutLinks);
+    this.silenced = blackholedRoutes(world, scenario, deadLinks, reachability.cutLinks);
     this.beginEpoch(now);
   }
 

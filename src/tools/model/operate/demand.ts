@@ -6,7 +6,7 @@ import { isServed } from '../../../engine/history/history.ts';
 import { isSent, settledAt } from '../../../engine/measure/outcomes/judge.ts';
 import type { AnyRequest } from '../../../engine/measure/outcomes/judge.ts';
 import type { ClientId, Micros, OperationId } from '../../../engine/model.ts';
-import { counterAt } from '../../../engine/analysis/outcomes.ts';
+import { outcomeCounterFor } from '../../../engine/analysis/outcomes.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 
 export interface DueRequest {
@@ -49,7 +49,7 @@ function backoffEnds(simulation: Simulation): Map<OperationId, Micros> {
  * which they were due.
  */
 export function dueRequestsOf(simulation: Simulation): DueRequest[] {
-  const { judge } = counterAt(simulation);
+  const { judge } = outcomeCounterFor(simulation);
   const { log, queued, now } = judge.source;
   const backoffs = backoffEnds(simulation);
   const timed = (request: AnyRequest, state: DueRequest['state']): DueRequest => {
@@ -84,11 +84,11 @@ export function dueRequestsOf(simulation: Simulation): DueRequest[] {
 export const isSkipped = ({ request, state }: DueRequest): boolean =>
   state === 'unanswered' && !isSent(request);
 
-export const isLate = ({ state, failedOrOverdueAt }: DueRequest): boolean =>
+export const isAnsweredLate = ({ state, failedOrOverdueAt }: DueRequest): boolean =>
   state === 'answered' && failedOrOverdueAt !== null;
 
 /**
  * Returns a key for the request's site and service. Requests are monitored separately for each key,
  * so that answers at other sites cannot hide an outage.
  */
-export const originOf = ({ place, service }: AnyRequest): string => `${place} ${service}`;
+export const siteServiceKeyOf = ({ place, service }: AnyRequest): string => `${place} ${service}`;

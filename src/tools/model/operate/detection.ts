@@ -7,9 +7,9 @@ import type { Intervention } from '../../../engine/scenario/types.ts';
 import type { Alert } from './alerts.ts';
 import type { UnansweredReason } from './classes.ts';
 import type { DueRequest } from './demand.ts';
-import { TICK } from './targets.ts';
-import { whyOutOfReachAt, whyWithinReach } from './unanswered.ts';
-import type { Watch } from './watch.ts';
+import { ALERT_TICK_MICROS } from './targets.ts';
+import { unreachableReasonAt, reasonDespiteReachability } from './unanswered.ts';
+import type { MonitoredSimulation } from './watch.ts';
 
 /** Maps each kind of fault to the ways in which it can cause a consistency violation. */
 const VIOLATION_CAUSES: Partial<Record<Intervention['kind'], readonly string[]>> = {
@@ -37,24 +37,24 @@ const WITHOUT_FAULT = new Set<UnansweredReason>([
 
 /** Returns the reason why a request had no answer by `time`. */
 function reasonAt(
-  watch: Watch,
+  watch: MonitoredSimulation,
   { request, state, settledAt }: DueRequest,
   time: Micros,
 ): UnansweredReason {
   if (!isSent(request)) return watch.skippedRequests.get(request) ?? 'client-busy';
   if (state === 'unanswered' && settledAt <= time)
-    return watch.outOfReach.get(request.id) ?? whyWithinReach(watch, request);
+    return watch.outOfReach.get(request.id) ?? reasonDespiteReachability(watch, request);
   if (request.invokedAt > time) return 'client-busy';
   const finishedAt = Math.min(time, settledAt);
   return (
-    whyOutOfReachAt(watch, request, finishedAt) ??
-    whyWithinReach(watch, { ...request, finishedAt, why: 'timed-out' })
+    unreachableReasonAt(watch, request, finishedAt) ??
+    reasonDespiteReachability(watch, { ...request, finishedAt, why: 'timed-out' })
   );
 }
 
 /** Returns true if the fault could have caused the alert. */
 function explains(
-  watch: Watch,
+  watch: MonitoredSimulation,
   measures: Measures,
   due: readonly DueRequest[],
   fault: Intervention,
@@ -66,7 +66,7 @@ function explains(
     return measures.violations.some(
       ({ time, cause }) => isBetween(time) && VIOLATION_CAUSES[fault.kind]?.includes(cause.kind),
     );
-  // Skip `suspicion` alerts, which `firstSignOf` handles. Also skip clock skew: it drops no messages, so it cannot
+  // Skip `suspicion` alerts, which `detectionTimeOf` handles. Also skip clock skew: it drops no messages, so it cannot
   // explain lag or failed requests.
   if (name === 'suspicion' || fault.kind === 'skew') return false;
   // Do not attribute a split brain to the fault, because it is caused by the takeover that followed
@@ -74,13 +74,15 @@ function explains(
   if (name === 'splitBrain') return false;
   // Blame the fault for a lag alert if the lag began after it. Allow 1 s of slack, as lag is sampled once a second.
   if (name === 'lag')
-    return raisedAt - watch.ticks[raisedAt / TICK]!.replicationLag > fault.at - SECOND;
+    return raisedAt - watch.ticks[raisedAt / ALERT_TICK_MICROS]!.replicationLag > fault.at - SECOND;
   const isOfHost = 'host' in fault || (fault.kind === 'set' && fault.path.startsWith('hosts.'));
   return due.some((dueRequest) => {
     const hasMissed =
       dueRequest.failedOrOverdueAt !== null && isBetween(dueRequest.failedOrOverdueAt);
     const isStalled =
-      name === 'outage' && dueRequest.dueAt < raisedAt && dueRequest.settledAt > raisedAt - TICK;
+      name === 'outage' &&
+      dueRequest.dueAt < raisedAt &&
+      dueRequest.settledAt > raisedAt - ALERT_TICK_MICROS;
     if (!hasMissed && !isStalled) return false;
     const reason = reasonAt(watch, dueRequest, raisedAt);
     return reason.startsWith('queue-') ? isOfHost : !WITHOUT_FAULT.has(reason);
@@ -91,8 +93,8 @@ function explains(
  * Returns the time at which an alert or a failure detector first detected the fault, or null if
  * neither did before `until`.
  */
-export function firstSignOf(
-  watch: Watch,
+export function detectionTimeOf(
+  watch: MonitoredSimulation,
   measures: Measures,
   due: readonly DueRequest[],
   alerts: readonly Alert[],

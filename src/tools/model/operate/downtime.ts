@@ -7,11 +7,11 @@ import { isSent } from '../../../engine/measure/outcomes/judge.ts';
 import type { Micros } from '../../../engine/model.ts';
 import type { UnansweredReason } from './classes.ts';
 import type { DueRequest } from './demand.ts';
-import { duringStall } from './stalls.ts';
+import { duringStallPredicate } from './stalls.ts';
 import type { Stall } from './stalls.ts';
-import { THRESHOLDS } from './targets.ts';
-import { whyOutOfReachAt } from './unanswered.ts';
-import type { Watch } from './watch.ts';
+import { DEFAULT_ALERT_THRESHOLDS } from './targets.ts';
+import { unreachableReasonAt } from './unanswered.ts';
+import type { MonitoredSimulation } from './watch.ts';
 
 type Reasons = readonly (UnansweredReason | null | undefined)[];
 
@@ -19,7 +19,7 @@ type Reasons = readonly (UnansweredReason | null | undefined)[];
  * The reasons for an unanswered request which mean that the client could not reach a quorum. Lost
  * messages and an unreachable leader are not listed, because a quorum was still reachable then.
  */
-export const WITHOUT_QUORUM: Reasons = [
+export const NO_QUORUM_REASONS: Reasons = [
   'replica-down',
   'replica-unreachable',
   'no-quorum',
@@ -32,7 +32,11 @@ export const WITHOUT_QUORUM: Reasons = [
  * `excluded` reason stopped applying. Returns null if such a reason applied until the end of the
  * wait.
  */
-function countedSince(watch: Watch, dueRequest: DueRequest, excluded: Reasons): Micros | null {
+function countedSince(
+  watch: MonitoredSimulation,
+  dueRequest: DueRequest,
+  excluded: Reasons,
+): Micros | null {
   const { request, state, dueAt, settledAt } = dueRequest;
   if (excluded.length === 0) return dueAt;
   if (state === 'unanswered') {
@@ -44,7 +48,7 @@ function countedSince(watch: Watch, dueRequest: DueRequest, excluded: Reasons): 
   }
   const epochs = watch.connectivity.during(dueAt, settledAt);
   const last = epochs.findLastIndex(({ since }) =>
-    excluded.includes(whyOutOfReachAt(watch, request, since)),
+    excluded.includes(unreachableReasonAt(watch, request, since)),
   );
   return last < 0 ? dueAt : (epochs[last + 1]?.since ?? null);
 }
@@ -54,12 +58,12 @@ function countedSince(watch: Watch, dueRequest: DueRequest, excluded: Reasons): 
  * `excluded` reason.
  */
 export function longestDowntime(
-  watch: Watch,
+  watch: MonitoredSimulation,
   requests: readonly DueRequest[],
   stalls: readonly Stall[],
   excluded: Reasons = [],
 ): Micros {
-  const isInStall = duringStall(stalls);
+  const isInStall = duringStallPredicate(stalls);
   const hasFailed = (dueRequest: DueRequest): boolean => {
     const { request, state, settledAt } = dueRequest;
     if (state === 'unanswered' || isInStall(dueRequest)) return true;
@@ -67,7 +71,7 @@ export function longestDowntime(
     // not as a failure.
     if (!isSent(request)) return false;
     const waited = settledAt - request.invokedAt;
-    const least = THRESHOLDS.outage;
+    const least = DEFAULT_ALERT_THRESHOLDS.outage;
     return (
       settledAt > request.deadline ||
       (waited >= least && waited >= watch.baseline.stallThreshold(request, least))

@@ -14,7 +14,7 @@ interface Campaign {
   isElection: boolean;
 }
 
-export class Elections implements RunObserver {
+export class ElectionObserver implements RunObserver {
   readonly takeovers: { readonly at: Micros; readonly slot: Slot }[] = [];
   private readonly campaigns: Campaign[] = [];
   private readonly open = new Map<Slot, Campaign>();

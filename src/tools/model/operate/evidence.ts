@@ -3,7 +3,7 @@ import type { Flight, RunObserver, Slot } from '../../../engine/kernel/ports.ts'
 import { parentOperation } from '../../../engine/model.ts';
 import type { Micros, OperationId, Request } from '../../../engine/model.ts';
 import { lastAtOrBefore } from './connectivity.ts';
-import type { Connectivity } from './connectivity.ts';
+import type { ConnectivityObserver } from './connectivity.ts';
 
 /**
  * What went wrong with a message.
@@ -27,7 +27,7 @@ export interface RequestEvidence {
 }
 
 export class EvidenceObserver implements RunObserver {
-  private readonly connectivity: Connectivity;
+  private readonly connectivity: ConnectivityObserver;
   private readonly requests = new Map<OperationId, RequestEvidence>();
   /**
    * For each service and kind of `MessageFault`, the times at which it occurred, in ascending
@@ -35,7 +35,7 @@ export class EvidenceObserver implements RunObserver {
    */
   private readonly messageFaultTimes = new Map<string, Micros[]>();
 
-  constructor(connectivity: Connectivity) {
+  constructor(connectivity: ConnectivityObserver) {
     this.connectivity = connectivity;
   }
 

@@ -2,17 +2,17 @@
 import type { Micros } from '../../../engine/model.ts';
 import type { Run } from '../../../engine/scenario/types.ts';
 import type { FailureOutcome, SurvivalTable } from '../survival/table.ts';
-import type { Incident } from './incident.ts';
+import type { IncidentReport } from './incident.ts';
 import type { TimedRun } from '../../../engine/scenario/types.ts';
 
-export const GOALS = ['violation', 'lost-write', 'outage'] as const;
-export type BreakGoal = (typeof GOALS)[number];
+export const BREAK_GOALS = ['violation', 'lost-write', 'outage'] as const;
+export type BreakGoal = (typeof BREAK_GOALS)[number];
 
 /** Minimum duration of an outage, long enough that an ordinary failover does not count. */
-export const OUTAGE: Micros = 3_000_000;
+export const MIN_OUTAGE_MICROS: Micros = 3_000_000;
 export const BREAK_RUNS = 200;
 
-export interface BreakQuestion {
+export interface BreakSearchInput {
   readonly run: Run;
   readonly goal: BreakGoal;
   readonly maxRuns: number;
@@ -26,7 +26,7 @@ export interface BreakQuestion {
 }
 
 /** A cut link, or a host that is crashed, paused, or blocked from receiving the other hosts' messages. */
-export interface Fault {
+export interface BreakFault {
   readonly kind: 'cut' | 'crash' | 'pause' | 'block';
   readonly target: string;
   readonly from: Micros;
@@ -36,9 +36,9 @@ export interface Fault {
 export interface BreakFinding extends TimedRun {
   /** The simulated time at which the map best shows the failure that was found. */
   readonly showAt: Micros;
-  readonly faults: readonly Fault[];
+  readonly faults: readonly BreakFault[];
   readonly addedRequestCount: number;
-  readonly incident: Incident;
+  readonly incident: IncidentReport;
   /** Set if the finding comes from the table of survived failures instead of the random search. */
   readonly outcome?: FailureOutcome;
 }

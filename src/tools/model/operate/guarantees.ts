@@ -4,7 +4,7 @@
  */
 import { promisesLinearizability } from '../../../engine/analysis/promises-linearizability.ts';
 import { activeRules } from '../../../engine/protocol/policy/config.ts';
-import { isPromised, wasTakenOver } from '../../../engine/run/guarantees.ts';
+import { isInvariantGuaranteed, hasForcedFailover } from '../../../engine/run/guarantees.ts';
 import { modePreset, resolveServiceInMode } from '../../../engine/scenario/presets.ts';
 import type { Mode } from '../../../engine/scenario/types.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
@@ -48,7 +48,7 @@ export function guaranteesOf(simulation: Simulation): Guarantees {
     const inMode = (serviceMode: Mode): string[] =>
       ofMode(simulation, id, serviceMode).filter((name) => pays || name !== 'no-double-spend');
     const isOverridden =
-      wasTakenOver(simulation) ||
+      hasForcedFailover(simulation) ||
       activeRules(policy).some(({ read, write, takeover }) => read ?? write ?? takeover);
     return [
       [`${id} at first`, inMode(mode)],
@@ -57,7 +57,7 @@ export function guaranteesOf(simulation: Simulation): Guarantees {
     ] as const;
   });
   const invariants = (scenario.invariants ?? []).filter((invariant) =>
-    isPromised(invariant, simulation),
+    isInvariantGuaranteed(invariant, simulation),
   );
   return { ...Object.fromEntries(scopes), invariants: invariants.map(({ name }) => name) };
 }
@@ -66,7 +66,7 @@ export function guaranteesOf(simulation: Simulation): Guarantees {
  * Returns the guarantees that `before` has and `after` lacks. If linearizability is among them,
  * fresh reads are omitted as redundant.
  */
-export function givenUp(before: Guarantees, after: Guarantees): string[] {
+export function lostGuarantees(before: Guarantees, after: Guarantees): string[] {
   const lacking = new Set(
     Object.entries(before).flatMap(([scope, names]) =>
       names.filter((name) => after[scope]?.includes(name) === false),

@@ -3,15 +3,15 @@ import { group } from 'd3-array';
 import { isSent } from '../../../engine/measure/outcomes/judge.ts';
 import type { Micros, OperationId } from '../../../engine/model.ts';
 import type { WrongAnswer } from './anomalies.ts';
-import { INCIDENT_CLASSES, UNANSWERED } from './classes.ts';
+import { INCIDENT_CLASSES, CLASS_BY_UNANSWERED_REASON } from './classes.ts';
 import type { AnswerAnomaly, IncidentClass, UnansweredReason } from './classes.ts';
-import { isLate, isSkipped } from './demand.ts';
+import { isAnsweredLate, isSkipped } from './demand.ts';
 import type { DueRequest } from './demand.ts';
 import { longestDowntime } from './downtime.ts';
-import { duringStall } from './stalls.ts';
+import { duringStallPredicate } from './stalls.ts';
 import type { Stall } from './stalls.ts';
-import { whyWithinReach } from './unanswered.ts';
-import type { Watch } from './watch.ts';
+import { reasonDespiteReachability } from './unanswered.ts';
+import type { MonitoredSimulation } from './watch.ts';
 
 /** A group of requests that were unanswered or inconsistent for the same reason. */
 export interface ImpactCause {
@@ -40,7 +40,7 @@ interface SiteImpact {
   readonly longestOutage: Micros;
 }
 
-export interface Impact {
+export interface IncidentImpact {
   /** The number of requests that are no longer waiting, whether or not they were sent. */
   readonly requests: number;
   readonly unansweredOrInconsistent: number;
@@ -69,7 +69,7 @@ type WrongAnswers = ReadonlyMap<OperationId, WrongAnswer>;
 const sizeOf = ({ operations, notSent }: ImpactCause): number => operations.length + notSent;
 
 function classify(
-  watch: Watch,
+  watch: MonitoredSimulation,
   { request, state }: DueRequest,
   wrong: WrongAnswers,
 ): [IncidentClass, ImpactCause['reason']] | null {
@@ -78,12 +78,16 @@ function classify(
   if (found && found.violatedGuarantee) return ['bug', found.anomaly];
   if (state === 'answered') return found ? ['chosen-availability', found.anomaly] : null;
   const reason = isSent(request)
-    ? (watch.outOfReach.get(request.id) ?? whyWithinReach(watch, request))
+    ? (watch.outOfReach.get(request.id) ?? reasonDespiteReachability(watch, request))
     : watch.skippedRequests.get(request)!;
-  return [UNANSWERED[reason], reason];
+  return [CLASS_BY_UNANSWERED_REASON[reason], reason];
 }
 
-function causesOf(watch: Watch, due: readonly DueRequest[], wrong: WrongAnswers): ImpactCause[] {
+function causesOf(
+  watch: MonitoredSimulation,
+  due: readonly DueRequest[],
+  wrong: WrongAnswers,
+): ImpactCause[] {
   const { scenario } = watch.simulation;
   const causes = new Map<string, ImpactCause>();
   for (const dueRequest of due) {
@@ -112,14 +116,14 @@ function causesOf(watch: Watch, due: readonly DueRequest[], wrong: WrongAnswers)
 }
 
 export function impactOf(
-  watch: Watch,
+  watch: MonitoredSimulation,
   due: readonly DueRequest[],
   stalls: readonly Stall[],
   wrong: WrongAnswers,
-): Impact {
+): IncidentImpact {
   const causes = causesOf(watch, due, wrong);
   const byPlace = group(due, ({ request }) => request.place);
-  const isInStall = duringStall(stalls);
+  const isInStall = duringStallPredicate(stalls);
   const sites = watch.simulation.scenario.sites
     .map(({ id: site }, place): SiteImpact => {
       const own = byPlace.get(place) ?? [];
@@ -134,7 +138,8 @@ export function impactOf(
         unanswered: idsOf('unanswered'),
         notSent: own.filter(isSkipped).length,
         inconsistent: idsOf('answered').filter((id) => wrong.has(id)),
-        stalled: own.filter((dueRequest) => isLate(dueRequest) && isInStall(dueRequest)).length,
+        stalled: own.filter((dueRequest) => isAnsweredLate(dueRequest) && isInStall(dueRequest))
+          .length,
         overdue: waiting.filter(({ failedOrOverdueAt }) => failedOrOverdueAt !== null).length,
         longestOutage: Math.max(
           longestDowntime(watch, own, stalls),
@@ -156,7 +161,7 @@ export function impactOf(
     unanswered,
     inconsistent,
     unansweredOrInconsistent: unanswered + inconsistent,
-    lateAnswers: due.filter(isLate).length,
+    lateAnswers: due.filter(isAnsweredLate).length,
     stalled: total((site) => site.stalled),
     overdue: total((site) => site.overdue),
     countsByClass: Object.fromEntries(

@@ -1,7 +1,7 @@
 /**
  * Builds the incident report of a run: which requests went unanswered or got inconsistent answers
  * and why, which guarantees were violated, when faults were detected, and the resulting alerts and
- * KPIs. Its input is a `Watch`, which is a simulation together with the observers that record those
+ * KPIs. Its input is a `MonitoredSimulation`, which is a simulation together with the observers that record those
  * facts.
  */
 
@@ -16,22 +16,22 @@ import { resolveScenario } from '../../../engine/run/resolve.ts';
 import type { Intervention, TimedRun } from '../../../engine/scenario/types.ts';
 import { alertsOf } from './alerts.ts';
 import type { Alert } from './alerts.ts';
-import { anomaliesOf, byOutcome } from './anomalies.ts';
+import { anomaliesOf, relabelByOutcome } from './anomalies.ts';
 import { beginsFault, repairsFault } from './classes.ts';
 import { dueRequestsOf } from './demand.ts';
 import type { DueRequest } from './demand.ts';
-import { firstSignOf } from './detection.ts';
-import { WITHOUT_QUORUM, longestDowntime } from './downtime.ts';
+import { detectionTimeOf } from './detection.ts';
+import { NO_QUORUM_REASONS, longestDowntime } from './downtime.ts';
 import { guaranteesOf } from './guarantees.ts';
 import type { Guarantees } from './guarantees.ts';
 import { impactOf } from './impact.ts';
-import type { Impact } from './impact.ts';
+import type { IncidentImpact } from './impact.ts';
 import type { SplitBrainPeriod } from './primaries.ts';
 import type { RuleChange } from './rule-changes.ts';
 import { stallsOf } from './stalls.ts';
-import { THRESHOLDS, answeredShareOf } from './targets.ts';
-import type { Kpis, Thresholds } from './targets.ts';
-import { Watch } from './watch.ts';
+import { DEFAULT_ALERT_THRESHOLDS, answeredShareOf } from './targets.ts';
+import type { Kpis, AlertThresholds } from './targets.ts';
+import { MonitoredSimulation } from './watch.ts';
 import { playedInterventions } from '../../../engine/scenario/layout/absent.ts';
 
 /**
@@ -67,7 +67,7 @@ interface IncidentCoverage {
   readonly isChecked: boolean;
 }
 
-export interface Incident extends Impact {
+export interface IncidentReport extends IncidentImpact {
   readonly outcomes: ReportedOutcomes;
   readonly at: Micros;
   /**
@@ -130,12 +130,12 @@ const greatest = (values: readonly number[]): number => values.reduce((a, b) => 
 const INSTANT: Micros = 1000;
 
 function eventsOf(
-  watch: Watch,
+  watch: MonitoredSimulation,
   measures: Measures,
   due: readonly DueRequest[],
   alerts: readonly Alert[],
   window: Micros,
-): Incident['events'] {
+): IncidentReport['events'] {
   const { scenario, played: run, now } = watch.simulation;
   const all = playedInterventions(scenario, run)
     .filter(({ kind, at }) => kind !== 'invoke' && at <= now)
@@ -149,12 +149,16 @@ function eventsOf(
     const { at } = all.find((event) => beginsFault(event) && event.at > intervention.at - INSTANT)!;
     return {
       intervention,
-      noticedAt: firstSignOf(watch, measures, due, alerts, { ...intervention, at }, until),
+      noticedAt: detectionTimeOf(watch, measures, due, alerts, { ...intervention, at }, until),
     };
   });
 }
 
-function suspicionsOf({ simulation, suspicions, connectivity }: Watch): HostSuspicion[] {
+function suspicionsOf({
+  simulation,
+  suspicions,
+  connectivity,
+}: MonitoredSimulation): HostSuspicion[] {
   const hostOf = (slot: number): string =>
     simulation.scenario.hosts[connectivity.world.slots[slot]!.host]!.id;
   const groups = new Map<string, HostSuspicion>();
@@ -176,8 +180,8 @@ function suspicionsOf({ simulation, suspicions, connectivity }: Watch): HostSusp
  * to the first promotion after the write was confirmed.
  */
 function harmfulPromotionsOf(
-  { simulation, rules, primaries, elections, connectivity }: Watch,
-  events: Incident['events'],
+  { simulation, rules, primaries, elections, connectivity }: MonitoredSimulation,
+  events: IncidentReport['events'],
   { lostWrites }: Measures,
 ): HarmfulPromotion[] {
   const asked = [
@@ -226,7 +230,7 @@ function harmfulPromotionsOf(
   });
 }
 
-function firstViolationOf({ simulation }: Watch, { violations: [first] }: Measures) {
+function firstViolationOf({ simulation }: MonitoredSimulation, { violations: [first] }: Measures) {
   if (!first) return null;
   const isRace = first.kind === 'fork';
   const clients = (isRace ? first.versions : first.operations).flatMap(
@@ -236,7 +240,7 @@ function firstViolationOf({ simulation }: Watch, { violations: [first] }: Measur
 }
 
 function coverageOf(
-  { simulation: { scenario, history, replicas }, evidence, audit }: Watch,
+  { simulation: { scenario, history, replicas }, evidence, audit }: MonitoredSimulation,
   due: readonly DueRequest[],
   { wholeRun, latestFault }: ReportedOutcomes,
 ): IncidentCoverage {
@@ -256,15 +260,18 @@ function coverageOf(
   };
 }
 
-export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): Incident {
+export function buildIncidentReport(
+  watch: MonitoredSimulation,
+  thresholds: AlertThresholds = DEFAULT_ALERT_THRESHOLDS,
+): IncidentReport {
   const { simulation } = watch;
   const { scenario, now } = simulation;
   const measures = simulation.measures();
   const outcomes = reportedOutcomes(simulation);
   const due = dueRequestsOf(simulation);
-  const stalls = stallsOf(due, watch.baseline, THRESHOLDS.outage);
+  const stalls = stallsOf(due, watch.baseline, DEFAULT_ALERT_THRESHOLDS.outage);
   const { wrong, breached: violatedInvariants } = anomaliesOf(watch, measures);
-  const impact = impactOf(watch, due, stalls, byOutcome(simulation, wrong));
+  const impact = impactOf(watch, due, stalls, relabelByOutcome(simulation, wrong));
   const { availability, anomalies, unchecked, lostWrite, notSent } = outcomes.wholeRun;
   // Exclude the answers that no consistency checker covers, unless the audit of balances found
   // errors in some of them.
@@ -326,12 +333,14 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
     alerts,
     lostInCrashes: lostWrites.filter(({ cause }) => cause === 'crash').length,
     longestLeaderless: leaders.length > 0 ? greatest(leaders.map(({ longest }) => longest)) : null,
-    longestAvoidableOutage: longestDowntime(watch, due, stalls, WITHOUT_QUORUM),
+    longestAvoidableOutage: longestDowntime(watch, due, stalls, NO_QUORUM_REASONS),
     longestLiveOutage: longestDowntime(watch, due, stalls, ['replica-down']),
     p99: latencies.length > 0 ? greatest(latencies) : null,
   };
 }
 
 /** Simulates `run` up to `until` and returns its incident report, or null if the run is invalid. */
-export const incidentIn = ({ run, until }: TimedRun): Incident | null =>
-  resolveScenario(run).ok ? incidentOf(new Watch(run, until).runUntil(until)) : null;
+export const simulateIncident = ({ run, until }: TimedRun): IncidentReport | null =>
+  resolveScenario(run).ok
+    ? buildIncidentReport(new MonitoredSimulation(run, until).runUntil(until))
+    : null;

@@ -2,9 +2,9 @@
  * Plans the split-brain test: a partition with the leader on one side, and on the other side a
  * quorum that can replace it.
  */
-import { apart, cutOff } from '../../../engine/scenario/failures.ts';
+import { blockBetweenDataCentres, isolateDataCentres } from '../../../engine/scenario/failures.ts';
 import type { FailureSpan, FailureDomain } from '../../../engine/scenario/failures.ts';
-import { sidesOf } from '../../../engine/scenario/sides.ts';
+import { partitionSidesOf } from '../../../engine/scenario/sides.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import type { Intervention } from '../../../engine/scenario/types.ts';
 
@@ -20,7 +20,7 @@ export interface MinorityPartition {
  * as the remaining hosts can spare. `places` must start with the leader's place. In the result,
  * `failureTargets` names the places or hosts that are cut off.
  */
-export function planSplit(
+export function planSplitBrain(
   simulation: Simulation,
   { service, host: leader }: { readonly service: string; readonly host: string },
   places: readonly FailureDomain[],
@@ -38,10 +38,10 @@ export function planSplit(
     );
   };
   const cutAround = (side: readonly FailureDomain[]) => {
-    const faults = cutOff(scenario, side, span);
+    const faults = isolateDataCentres(scenario, side, span);
     const minorityHosts = side.flatMap(({ hosts }) => hosts);
     const links = faults.flatMap((fault) => (fault.kind === 'cut' ? fault.fibres : []));
-    const parts = sidesOf(scenario, links).filter(({ hosts }) =>
+    const parts = partitionSidesOf(scenario, links).filter(({ hosts }) =>
       hosts.some((id) => peers.includes(id)),
     );
     const othersKeepQuorum =
@@ -64,6 +64,6 @@ export function planSplit(
   // The leader's place is a network hub or holds too many replicas, so block only the leader's
   // host. The other hosts then keep their routes.
   const group = (hosts: string[]): FailureDomain => ({ id: '', sites: [], hosts });
-  const faults = apart(group([leader]), group(others), span);
+  const faults = blockBetweenDataCentres(group([leader]), group(others), span);
   return { failureTargets: [leader], faults, minorityHosts: [leader], othersKeepQuorum: true };
 }

@@ -1,7 +1,7 @@
 /** Records when a service had several primaries, and on which hosts. */
 import type { RunObserver, ReplicaView, Slot } from '../../../engine/kernel/ports.ts';
 import { rivalPrimaries } from '../../../engine/measure/replication.ts';
-import { PRIMARY_NOTES } from '../../../engine/measure/split-brain.ts';
+import { LEADER_CHANGE_NOTE_KINDS } from '../../../engine/measure/split-brain.ts';
 import type { Micros } from '../../../engine/model.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
 
@@ -23,7 +23,7 @@ export class SplitBrainObserver implements RunObserver {
   }
 
   noted(now: Micros, _slot: Slot, { kind }: { readonly kind: string }): void {
-    if (PRIMARY_NOTES.has(kind)) this.updateSplitBrains(now);
+    if (LEADER_CHANGE_NOTE_KINDS.has(kind)) this.updateSplitBrains(now);
   }
 
   readonly crashed = (now: Micros): void => this.updateSplitBrains(now);

@@ -3,10 +3,10 @@
  * sample records the service's newest data as a target for every replica. A replica's lag is the
  * age of the oldest target that it has not reached yet.
  */
-import { NO_HISTORY, dominates } from '../../../engine/causality/version-vector.ts';
+import { EMPTY_VERSION_VECTOR, dominates } from '../../../engine/causality/version-vector.ts';
 import type { RunObserver, ReplicaView, Slot } from '../../../engine/kernel/ports.ts';
-import { branchOf, onSurvivingBranch } from '../../../engine/measure/branches.ts';
-import { versionsOn } from '../../../engine/measure/world.ts';
+import { branchRankOf, replicasOnSurvivingBranch } from '../../../engine/measure/branches.ts';
+import { versionLookupFor } from '../../../engine/measure/world.ts';
 import type { HeldVersion, Micros } from '../../../engine/model.ts';
 
 interface CatchUpTarget {
@@ -15,7 +15,7 @@ interface CatchUpTarget {
 }
 
 function covers(held: HeldVersion | undefined, wanted: HeldVersion): boolean {
-  if (wanted.merged) return dominates(held?.merged ?? NO_HISTORY, wanted.merged);
+  if (wanted.merged) return dominates(held?.merged ?? EMPTY_VERSION_VECTOR, wanted.merged);
   if (!held) return false;
   return (held.stamp[0] - wanted.stamp[0] || held.stamp[1] - wanted.stamp[1]) >= 0;
 }
@@ -25,10 +25,10 @@ const appliedBy = ({ protocol, state }: ReplicaView): number => protocol.facts(s
 /** Returns a function that tests whether a replica has all the data that the running replicas hold now. */
 function targetOf(running: readonly ReplicaView[]): CatchUpTarget['isReached'] {
   if (running[0]!.protocol.agreesBy !== 'versions') {
-    const surviving = onSurvivingBranch(running);
-    const branch = branchOf(surviving[0]!);
+    const surviving = replicasOnSurvivingBranch(running);
+    const branch = branchRankOf(surviving[0]!);
     const furthest = Math.max(...surviving.map(appliedBy));
-    return (replica) => (branchOf(replica) - branch || appliedBy(replica) - furthest) >= 0;
+    return (replica) => (branchRankOf(replica) - branch || appliedBy(replica) - furthest) >= 0;
   }
   const newest = new Map<string, HeldVersion[]>();
   for (const version of running.flatMap(({ protocol, state }) => protocol.versions(state!))) {
@@ -38,7 +38,7 @@ function targetOf(running: readonly ReplicaView[]): CatchUpTarget['isReached'] {
   }
   const wanted = [...newest.values()].flat();
   return (replica) => {
-    const held = versionsOn(replica);
+    const held = versionLookupFor(replica);
     return wanted.every(
       (version) =>
         !replica.protocol.responsible(replica.state!, version.key) ||

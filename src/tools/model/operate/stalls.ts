@@ -5,9 +5,9 @@
  */
 import { group } from 'd3-array';
 import type { Micros } from '../../../engine/model.ts';
-import type { Baseline } from './baseline.ts';
+import type { LatencyBaseline } from './baseline.ts';
 import { lastAtOrBefore } from './connectivity.ts';
-import { originOf } from './demand.ts';
+import { siteServiceKeyOf } from './demand.ts';
 import type { DueRequest } from './demand.ts';
 
 export interface Stall {
@@ -22,7 +22,7 @@ export interface Stall {
   readonly nextAnswerAt: Micros | null;
 }
 
-type Limits = Pick<Baseline, 'stallThreshold'>;
+type Limits = Pick<LatencyBaseline, 'stallThreshold'>;
 
 function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Micros): Stall[] {
   const answers = requests
@@ -79,15 +79,17 @@ function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Mi
  * site is slow even without faults.
  */
 export const stallsOf = (requests: readonly DueRequest[], limits: Limits, least: Micros): Stall[] =>
-  [...group(requests, ({ request }) => originOf(request)).values()]
+  [...group(requests, ({ request }) => siteServiceKeyOf(request)).values()]
     .flatMap((own) => stallsAtSite(own, limits, least))
     .sort((a, b) => a.since - b.since);
 
 /** Returns a predicate that tests whether a request was waiting during a stall of its site. */
-export function duringStall(stalls: readonly Stall[]): (dueRequest: DueRequest) => boolean {
-  const byOrigin = group(stalls, ({ request }) => originOf(request));
+export function duringStallPredicate(
+  stalls: readonly Stall[],
+): (dueRequest: DueRequest) => boolean {
+  const byOrigin = group(stalls, ({ request }) => siteServiceKeyOf(request));
   return ({ request, dueAt, settledAt }) => {
-    const own = byOrigin.get(originOf(request)) ?? [];
+    const own = byOrigin.get(siteServiceKeyOf(request)) ?? [];
     const latest = own[lastAtOrBefore(own, settledAt - 1, ({ since }) => since)];
     return latest !== undefined && dueAt < latest.until;
   };

@@ -1,8 +1,8 @@
 /** Tracks which replicas suspect which others of having failed, and whether they are right. */
 import type { Flight, RunObserver, ReplicaView, Slot } from '../../../engine/kernel/ports.ts';
-import { branchOf } from '../../../engine/measure/branches.ts';
+import { branchRankOf } from '../../../engine/measure/branches.ts';
 import type { Input, Micros, ProtocolTypes } from '../../../engine/model.ts';
-import type { Connectivity } from './connectivity.ts';
+import type { ConnectivityObserver } from './connectivity.ts';
 
 export interface Suspicion {
   readonly observer: Slot;
@@ -29,17 +29,17 @@ interface Message {
 /** The kinds of message that only a Raft leader sends. They reset a follower's election timer. */
 const FROM_LEADER = new Set(['append-entries', 'install-snapshot']);
 
-export class Suspicions implements RunObserver {
+export class SuspicionObserver implements RunObserver {
   readonly all: Suspicion[] = [];
   private readonly activeByObserver: Suspicion[][];
-  private readonly connectivity: Connectivity;
+  private readonly connectivity: ConnectivityObserver;
   private readonly replicas: () => readonly ReplicaView[];
   /** The leader that each replica last followed. The entry is removed once the replica suspects that leader. */
   private readonly lastLeaderOf = new Map<Slot, Slot>();
   /** `lastHeardAt[receiver][sender]` is the send time of the latest message that showed the sender to be alive. */
   private readonly lastHeardAt: Micros[][];
 
-  constructor(connectivity: Connectivity, replicas: () => readonly ReplicaView[]) {
+  constructor(connectivity: ConnectivityObserver, replicas: () => readonly ReplicaView[]) {
     this.connectivity = connectivity;
     this.replicas = replicas;
     this.activeByObserver = connectivity.world.slots.map(() => []);
@@ -64,7 +64,8 @@ export class Suspicions implements RunObserver {
     const { kind, term, epoch = 0 } = input.message as Message;
     if (!FROM_LEADER.has(kind)) return;
     const replica = this.replicas()[by]!;
-    if (term !== replica.protocol.facts(replica.state!).term || epoch !== branchOf(replica)) return;
+    if (term !== replica.protocol.facts(replica.state!).term || epoch !== branchRankOf(replica))
+      return;
     this.end(now, by);
     this.lastLeaderOf.set(by, this.peer(by, input.from));
   }

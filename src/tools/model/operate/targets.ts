@@ -2,9 +2,9 @@
 import type { Micros } from '../../../engine/model.ts';
 
 /** Alerts are evaluated at whole multiples of this time. */
-export const TICK: Micros = 100_000;
+export const ALERT_TICK_MICROS: Micros = 100_000;
 
-export const ALERTS = [
+export const ALERT_NAMES = [
   'suspicion',
   'lag',
   'violation',
@@ -13,12 +13,12 @@ export const ALERTS = [
   'outage',
   'splitBrain',
 ] as const;
-export type AlertName = (typeof ALERTS)[number];
+export type AlertName = (typeof ALERT_NAMES)[number];
 
 /** An alert is raised when its metric, measured over the last `window`, reaches its threshold. */
-export type Thresholds = Readonly<Record<AlertName | 'window', number>>;
+export type AlertThresholds = Readonly<Record<AlertName | 'window', number>>;
 
-export const THRESHOLDS: Thresholds = {
+export const DEFAULT_ALERT_THRESHOLDS: AlertThresholds = {
   suspicion: 1,
   lag: 5_000_000,
   violation: 1,
@@ -30,7 +30,7 @@ export const THRESHOLDS: Thresholds = {
 };
 
 /** Each KPI's unit. A fraction must be at least its target; a time or a count must be at most its target. */
-export const KPIS = {
+export const KPI_UNITS = {
   availability: 'share',
   consistentAnswers: 'share',
   timeToDetect: 'time',
@@ -40,12 +40,12 @@ export const KPIS = {
   leaderChanges: 'count',
   falseAlarms: 'count',
 } as const;
-export type KpiName = keyof typeof KPIS;
+export type KpiName = keyof typeof KPI_UNITS;
 /** Measured KPIs by name. A value is null if the run had no data for it. */
 export type Kpis = Readonly<Record<KpiName, number | null>>;
-export type Targets = Readonly<Record<KpiName, number>>;
+export type KpiTargets = Readonly<Record<KpiName, number>>;
 
-const targets = (availability: number, consistentAnswers: number): Targets => ({
+const targets = (availability: number, consistentAnswers: number): KpiTargets => ({
   availability,
   consistentAnswers,
   timeToDetect: 2_000_000,
@@ -56,16 +56,16 @@ const targets = (availability: number, consistentAnswers: number): Targets => ({
   falseAlarms: 0,
 });
 
-export const TARGETS = {
+export const KPI_TARGET_PRESETS = {
   fintech: /* @__PURE__ */ targets(0.999, 0.9999),
   'e-commerce': /* @__PURE__ */ targets(0.9995, 0.995),
   social: /* @__PURE__ */ targets(0.9999, 0.95),
 } as const;
-export type TargetPreset = keyof typeof TARGETS;
+export type TargetPreset = keyof typeof KPI_TARGET_PRESETS;
 
-export function meetsTarget(name: KpiName, value: number | null, all: Targets): boolean | null {
+export function meetsTarget(name: KpiName, value: number | null, all: KpiTargets): boolean | null {
   if (value === null) return null;
-  return KPIS[name] === 'share' ? value >= all[name] : value <= all[name];
+  return KPI_UNITS[name] === 'share' ? value >= all[name] : value <= all[name];
 }
 
 /**

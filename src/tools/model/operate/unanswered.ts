@@ -1,8 +1,8 @@
 /**
  * Finds the reason why a request went unanswered, in two stages.
  *
- * `whyOutOfReach` checks whether a crash or a network fault separated the request from something
- * that it needed: its replica, a quorum, the leader or another service. If not, `whyWithinReach`
+ * `unreachableReasonOf` checks whether a crash or a network fault separated the request from something
+ * that it needed: its replica, a quorum, the leader or another service. If not, `reasonDespiteReachability`
  * looks for other causes, such as overload, an election, a false suspicion or contention. In both
  * stages the first reason that applies is returned, so the order of the checks matters.
  */
@@ -13,19 +13,19 @@ import type { AnyRequest } from '../../../engine/measure/outcomes/judge.ts';
 import type { Key, Micros, OperationId } from '../../../engine/model.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import type { UnansweredReason } from './classes.ts';
-import type { Connectivity, ConnectivityPeriod } from './connectivity.ts';
-import type { Elections } from './elections.ts';
+import type { ConnectivityObserver, ConnectivityPeriod } from './connectivity.ts';
+import type { ElectionObserver } from './elections.ts';
 import type { EvidenceObserver, MessageFault } from './evidence.ts';
-import type { Suspicions } from './suspicions.ts';
-import { TICK } from './targets.ts';
+import type { SuspicionObserver } from './suspicions.ts';
+import { ALERT_TICK_MICROS } from './targets.ts';
 import { isAbandoned } from './abandoned.ts';
 
 interface RunObservers {
   readonly simulation: Simulation;
-  readonly connectivity: Connectivity;
-  readonly elections: Elections;
+  readonly connectivity: ConnectivityObserver;
+  readonly elections: ElectionObserver;
   readonly evidence: EvidenceObserver;
-  readonly suspicions: Suspicions;
+  readonly suspicions: SuspicionObserver;
   readonly ticks: readonly {
     readonly queueDelayByService: readonly number[];
     readonly isSlowed: boolean;
@@ -75,7 +75,10 @@ function lackOf(
  * Returns the crash or network fault that explains an unanswered request, such as an unreachable
  * quorum, or null if there is none.
  */
-export function whyOutOfReach(watched: RunObservers, record: Attempt): UnansweredReason | null {
+export function unreachableReasonOf(
+  watched: RunObservers,
+  record: Attempt,
+): UnansweredReason | null {
   const { connectivity, evidence } = watched;
   const { services, slots } = connectivity.world;
   const { op, reply, place } = record;
@@ -109,17 +112,17 @@ export function whyOutOfReach(watched: RunObservers, record: Attempt): Unanswere
 }
 
 /**
- * Like `whyOutOfReach`, but for a single moment during a request's wait. The calls that operation
+ * Like `unreachableReasonOf`, but for a single moment during a request's wait. The calls that operation
  * `id` made indicate which other services the request needs.
  */
-export function whyOutOfReachAt(
+export function unreachableReasonAt(
   watched: RunObservers,
   request: AnyRequest,
   time: Micros,
   id: OperationId = 'id' in request ? request.id : 0,
 ): UnansweredReason | null {
   const { service, replica, op, place } = request;
-  return whyOutOfReach(watched, {
+  return unreachableReasonOf(watched, {
     id,
     service,
     replica,
@@ -139,7 +142,7 @@ export function whySkipped(
   request: UnsentRequest,
   blocking: OperationId,
 ): UnansweredReason {
-  const outOfReach = whyOutOfReachAt(watched, request, request.dueAt, blocking);
+  const outOfReach = unreachableReasonAt(watched, request, request.dueAt, blocking);
   if (outOfReach) return outOfReach;
   return watched.evidence.forRequest(blocking).messageFaults.has('full')
     ? 'queue-full'
@@ -190,7 +193,10 @@ function whyLeaderless(
 }
 
 /** Returns why a request went unanswered although everything that it needed was reachable. */
-export function whyWithinReach(watched: RunObservers, record: OperationRecord): UnansweredReason {
+export function reasonDespiteReachability(
+  watched: RunObservers,
+  record: OperationRecord,
+): UnansweredReason {
   const { simulation, connectivity, evidence, suspicions } = watched;
   const { why, invokedAt: from, finishedAt: to } = record;
   const { messageFaults, calls, lastActivityAt } = evidence.forRequest(record.id);
@@ -204,7 +210,10 @@ export function whyWithinReach(watched: RunObservers, record: OperationRecord): 
   ];
   const hadFault = (messageFault: MessageFault, since = from): boolean =>
     services.some((service) => evidence.hadMessageFault(service, messageFault, since, to));
-  const ticks = watched.ticks.slice(Math.floor(from / TICK), Math.ceil(to / TICK) + 1);
+  const ticks = watched.ticks.slice(
+    Math.floor(from / ALERT_TICK_MICROS),
+    Math.ceil(to / ALERT_TICK_MICROS) + 1,
+  );
   const epochs = connectivity.during(from, to);
   const isLeaderless = (service: number): boolean => {
     const { slots } = connectivity.world.services[service]!;

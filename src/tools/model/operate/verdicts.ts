@@ -4,11 +4,11 @@
  */
 import type { Micros } from '../../../engine/model.ts';
 import type { FailureOutcome, SurvivalTable } from '../survival/table.ts';
-import type { Incident } from './incident.ts';
+import type { IncidentReport } from './incident.ts';
 import type { TimedRun } from '../../../engine/scenario/types.ts';
 import type { MinorityPartition } from './minority.ts';
 import { answeredShareOf } from './targets.ts';
-import type { Targets } from './targets.ts';
+import type { KpiTargets } from './targets.ts';
 
 export const BATTERY_TESTS = [
   'split-brain',
@@ -47,12 +47,15 @@ const VERDICTS = ['broken', 'not-promised', 'kept', 'untested'] as const;
 export type BatteryVerdict = (typeof VERDICTS)[number];
 
 export interface BatteryRun extends BatteryCase {
-  readonly incident: Incident;
+  readonly incident: IncidentReport;
   readonly verdict: BatteryVerdict;
 }
 
 /** Returns why a run could not have shown an anomaly, or null if it could have. */
-export function whyUntested({ test, split }: BatteryCase, { coverage, splitBrains }: Incident) {
+export function whyUntested(
+  { test, split }: BatteryCase,
+  { coverage, splitBrains }: IncidentReport,
+) {
   const { askedHosts, hasConfirmedWrite, isChecked } = coverage;
   // The restart test checks the writes made before it, so it needs no requests while the hosts are
   // down.
@@ -64,7 +67,7 @@ export function whyUntested({ test, split }: BatteryCase, { coverage, splitBrain
   return split.minorityHosts.some((host) => askedHosts.includes(host)) ? null : 'idle-minority';
 }
 
-function verdictOf(testCase: BatteryCase, incident: Incident): BatteryVerdict {
+function verdictOf(testCase: BatteryCase, incident: IncidentReport): BatteryVerdict {
   const { violatedGuarantees, inconsistent, violatedInvariants } = incident;
   if (violatedGuarantees.length > 0) return 'broken';
   if (inconsistent > 0 || violatedInvariants.length > 0) return 'not-promised';
@@ -78,7 +81,7 @@ export type AvailabilityVerdict = (typeof AVAILABILITY_VERDICTS)[number];
  * Returns the availability without the requests to crashed replicas, which no system could have
  * answered.
  */
-export function liveShareOf(incident: Incident): number | null {
+export function liveReplicaAvailability(incident: IncidentReport): number | null {
   const { requests, unanswered, outcomes } = incident;
   const { down } = outcomes.wholeRun;
   return answeredShareOf({ ...incident, requests: requests - down, unanswered: unanswered - down });
@@ -86,9 +89,9 @@ export function liveShareOf(incident: Incident): number | null {
 
 export function availabilityVerdictOf(
   { incident }: BatteryRun,
-  targets: Targets,
+  targets: KpiTargets,
 ): AvailabilityVerdict {
-  const share = liveShareOf(incident);
+  const share = liveReplicaAvailability(incident);
   if ((share ?? 1) < targets.availability || incident.longestLiveOutage > targets.longestOutage)
     return 'missed';
   const { requests, down, waiting } = incident.outcomes.latestFault ?? incident.outcomes.wholeRun;
@@ -98,14 +101,14 @@ export function availabilityVerdictOf(
 /** Pairs each planned failure test with its incident report and verdict. Omits tests with no report yet. */
 export const batteryRunsOf = (
   { cases }: BatteryPlan,
-  incidents: readonly (Incident | null | undefined)[],
+  incidents: readonly (IncidentReport | null | undefined)[],
 ): BatteryRun[] =>
   cases.flatMap((testCase, at) => {
     const incident = incidents[at];
     return incident ? [{ ...testCase, incident, verdict: verdictOf(testCase, incident) }] : [];
   });
 
-function worstVerdictsOf(runs: readonly BatteryRun[], targets: Targets) {
+function worstVerdictsOf(runs: readonly BatteryRun[], targets: KpiTargets) {
   const worst = VERDICTS.find((verdict) => runs.some((run) => run.verdict === verdict));
   const availability = AVAILABILITY_VERDICTS.find((verdict) =>
     runs.some((run) => availabilityVerdictOf(run, targets) === verdict),
@@ -114,7 +117,7 @@ function worstVerdictsOf(runs: readonly BatteryRun[], targets: Targets) {
 }
 
 /** Groups the runs by failure test, and gives each test the worst verdicts of its runs. */
-export const testsOf = (all: readonly BatteryRun[], targets: Targets) =>
+export const summariseBatteryTests = (all: readonly BatteryRun[], targets: KpiTargets) =>
   BATTERY_TESTS.map((name) => {
     const runs = all.filter(
       ({ test }) => (test === 'one-way' ? 'partial-partition' : test) === name,
@@ -126,14 +129,14 @@ export const testsOf = (all: readonly BatteryRun[], targets: Targets) =>
  * Returns the run that the report's headline names: the first run that violated a guarantee, or
  * else the run that lost the most confirmed writes.
  */
-export const mostHarmfulOf = (all: readonly BatteryRun[]): BatteryRun | undefined =>
+export const mostHarmfulRun = (all: readonly BatteryRun[]): BatteryRun | undefined =>
   all.find(({ verdict }) => verdict === 'broken') ??
   all
     .filter(({ incident }) => incident.kpis.lostWrites)
     .sort((a, b) => b.incident.kpis.lostWrites! - a.incident.kpis.lostWrites!)[0];
 
 /** The checklist questions that simulated runs answer. */
-export const ASKED_OF_RUNS = [
+export const SIMULATED_CHECKLIST_ITEMS = [
   'choice',
   'consensus',
   'quorum',
@@ -153,10 +156,16 @@ export const isAboutSafety = (name: ChecklistAnswer['name']): boolean =>
   name === 'conflicts' || name === 'recovery' || name === 'safety';
 
 /** The checklist questions that no simulation can answer, and that the user's team must answer. */
-export const ASKED_OF_TEAM = ['response', 'security', 'runbooks', 'on-call', 'budget'] as const;
+export const TEAM_CHECKLIST_ITEMS = [
+  'response',
+  'security',
+  'runbooks',
+  'on-call',
+  'budget',
+] as const;
 
 export interface ChecklistAnswer {
-  readonly name: (typeof ASKED_OF_RUNS)[number];
+  readonly name: (typeof SIMULATED_CHECKLIST_ITEMS)[number];
   readonly answer: 'yes' | 'no' | 'unknown';
   /**
    * The run on which this answer is based. If several runs apply, it is the run with the worst
@@ -169,7 +178,7 @@ export interface ChecklistAnswer {
 }
 
 /** Returns the site with the lowest availability, or undefined if no site had requests. */
-export const worstSiteOf = ({ sites }: Incident) =>
+export const lowestAvailabilitySite = ({ sites }: IncidentReport) =>
   sites
     .map((site) => ({
       site: site.site,
@@ -203,7 +212,7 @@ function siteLossAnswerOf(
 export function checklistOf(
   plan: BatteryPlan,
   all: readonly BatteryRun[],
-  targets: Targets,
+  targets: KpiTargets,
   table: SurvivalTable = [],
 ): ChecklistAnswer[] {
   const of = (...tests: BatteryCase['test'][]) => all.filter(({ test }) => tests.includes(test));
@@ -217,7 +226,7 @@ export function checklistOf(
   const ask = (
     name: ChecklistAnswer['name'],
     runs: readonly BatteryRun[],
-    measure: (incident: Incident) => number | null | undefined,
+    measure: (incident: IncidentReport) => number | null | undefined,
     limit: number,
     sign: 1 | -1 = 1,
   ): ChecklistAnswer => {
@@ -229,7 +238,7 @@ export function checklistOf(
     const answer = run ? (excess(run) > 0 ? 'no' : 'yes') : 'unknown';
     return { name, answer, run, value: (run && measure(run.incident)) ?? null, limit };
   };
-  const onceConverged = ({ kpis }: Incident, lost: number | null) =>
+  const onceConverged = ({ kpis }: IncidentReport, lost: number | null) =>
     kpis.timeToConverge === null ? null : lost;
   const isolated = of('isolation').filter(hasRequests);
   const partitions = of('split-brain', 'isolation', 'partial-partition', 'one-way');
@@ -247,7 +256,13 @@ export function checklistOf(
   );
   const twice = of('load').filter(({ failureTargets }) => failureTargets[0] === '2');
   return [
-    ask('choice', isolated, (incident) => worstSiteOf(incident)?.share, targets.availability, -1),
+    ask(
+      'choice',
+      isolated,
+      (incident) => lowestAvailabilitySite(incident)?.share,
+      targets.availability,
+      -1,
+    ),
     ask('consensus', of('leader-crash'), (incident) => incident.longestLeaderless, plan.deadline),
     ask(
       'quorum',

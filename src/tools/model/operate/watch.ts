@@ -5,23 +5,23 @@ import { isServed } from '../../../engine/history/history.ts';
 import { LeadershipMeter } from '../../../engine/measure/leadership.ts';
 import { SECOND } from '../../../engine/model.ts';
 import type { ClientId, Micros, OperationId } from '../../../engine/model.ts';
-import { Audit, hasAccounts } from '../../../engine/money/audit.ts';
+import { BalanceAudit, hasAccounts } from '../../../engine/money/audit.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import type { Run } from '../../../engine/scenario/types.ts';
-import { Baseline } from './baseline.ts';
+import { LatencyBaseline } from './baseline.ts';
 import type { UnansweredReason } from './classes.ts';
-import { Connectivity } from './connectivity.ts';
-import { Elections } from './elections.ts';
+import { ConnectivityObserver } from './connectivity.ts';
+import { ElectionObserver } from './elections.ts';
 import { EvidenceObserver } from './evidence.ts';
 import { SplitBrainObserver } from './primaries.ts';
 import { LagSampler } from './replication-lag.ts';
 import { RuleObserver } from './rule-changes.ts';
-import { Suspicions } from './suspicions.ts';
-import { TICK } from './targets.ts';
-import { whyOutOfReach, whySkipped } from './unanswered.ts';
+import { SuspicionObserver } from './suspicions.ts';
+import { ALERT_TICK_MICROS } from './targets.ts';
+import { unreachableReasonOf, whySkipped } from './unanswered.ts';
 
-/** The state of the run at a whole multiple of `TICK`. */
+/** The state of the run at a whole multiple of `ALERT_TICK_MICROS`. */
 export interface TickSample {
   /** The greatest replication lag, as of the last whole second. */
   readonly replicationLag: Micros;
@@ -33,22 +33,22 @@ export interface TickSample {
   readonly isSlowed: boolean;
 }
 
-export class Watch {
+export class MonitoredSimulation {
   readonly simulation: Simulation;
   readonly ticks: TickSample[] = [{ replicationLag: 0, queueDelayByService: [], isSlowed: false }];
   /** Requests left unanswered because another replica or service was unreachable, each with its reason. */
   readonly outOfReach = new Map<OperationId, UnansweredReason>();
   /** Requests that were never sent, each with its reason. */
   readonly skippedRequests = new Map<UnsentRequest, UnansweredReason>();
-  readonly baseline: Baseline;
+  readonly baseline: LatencyBaseline;
   primaries!: SplitBrainObserver;
   rules!: RuleObserver;
-  connectivity!: Connectivity;
-  elections!: Elections;
-  suspicions!: Suspicions;
+  connectivity!: ConnectivityObserver;
+  elections!: ElectionObserver;
+  suspicions!: SuspicionObserver;
   evidence!: EvidenceObserver;
   leadership!: LeadershipMeter;
-  audit: Audit | null = null;
+  audit: BalanceAudit | null = null;
   private readonly lag = new LagSampler();
   private readonly log: RequestLog;
   private pendingOperations: OperationId[] = [];
@@ -61,14 +61,14 @@ export class Watch {
       chronicle: false,
       ...(end !== undefined && { end }),
       observers: (replicas, { scenario, world }) => {
-        this.connectivity = new Connectivity(world, scenario, replicas);
-        this.elections = new Elections(replicas);
-        this.suspicions = new Suspicions(this.connectivity, replicas);
+        this.connectivity = new ConnectivityObserver(world, scenario, replicas);
+        this.elections = new ElectionObserver(replicas);
+        this.suspicions = new SuspicionObserver(this.connectivity, replicas);
         this.evidence = new EvidenceObserver(this.connectivity);
         this.leadership = new LeadershipMeter(world, replicas);
         this.primaries = new SplitBrainObserver(scenario, replicas);
         this.rules = new RuleObserver(scenario, world);
-        this.audit = hasAccounts(scenario) ? new Audit(scenario, replicas) : null;
+        this.audit = hasAccounts(scenario) ? new BalanceAudit(scenario, replicas) : null;
         const { connectivity, suspicions, evidence, leadership, primaries, lag, audit } = this;
         return [
           connectivity,
@@ -84,13 +84,13 @@ export class Watch {
       },
     });
     this.log = this.simulation.requests.log;
-    this.baseline = new Baseline(this.simulation, end);
+    this.baseline = new LatencyBaseline(this.simulation, end);
   }
 
   runUntil(time: Micros): this {
     const { simulation, ticks } = this;
     while (simulation.now < time) {
-      const next = ticks.length * TICK;
+      const next = ticks.length * ALERT_TICK_MICROS;
       simulation.runUntil(Math.min(time, next));
       this.recordUnansweredCauses();
       if (next <= time) ticks.push(this.sample(next));
@@ -126,7 +126,7 @@ export class Watch {
     this.pendingOperations = this.pendingOperations.filter((id) => {
       const record: OperationRecord = simulation.operation(id)!;
       if (record.outcome === null) return true;
-      const reason = isServed(record) ? null : whyOutOfReach(this, record);
+      const reason = isServed(record) ? null : unreachableReasonOf(this, record);
       if (reason) this.outOfReach.set(id, reason);
       return false;
     });

@@ -3,11 +3,11 @@
  * which placement of the leader makes them slowest.
  */
 import type { Micros } from '../../../engine/model.ts';
-import type { Failure, FailureFamily, SurvivalTable } from './table.ts';
+import type { LayoutFailure, FailureFamily, SurvivalTable } from './table.ts';
 
 export interface SiteStop {
   readonly family: FailureFamily;
-  readonly failure: Failure;
+  readonly failure: LayoutFailure;
   readonly dependsOnLeader: boolean;
 }
 
@@ -15,7 +15,7 @@ export interface SiteStop {
  * Returns the failures under which `site` cannot write in time, including those that the table
  * tolerates because the site is in a minority. Failures of the whole site itself are left out.
  */
-export const stopsOf = (table: SurvivalTable, site: string): SiteStop[] =>
+export const failuresThatStopSite = (table: SurvivalTable, site: string): SiteStop[] =>
   table.flatMap(({ family, outcomes }) =>
     outcomes.flatMap(({ failure, stoppedSites, stoppedUnderSomeLeaders }) => {
       const dependsOnLeader = stoppedUnderSomeLeaders.includes(site);

@@ -4,9 +4,13 @@
  */
 import { SECOND } from '../../../engine/model.ts';
 import type { Change, Micros } from '../../../engine/model.ts';
-import { keyActForms, payeesOf, refusedBy } from '../../../engine/scenario/key-operations.ts';
+import {
+  actionSpecsOfKey,
+  payeesOf,
+  findUnsupportedTarget,
+} from '../../../engine/scenario/key-operations.ts';
 import { builtIn } from '../../../engine/run/built-in.ts';
-import { resolveScenario, writtenScenario } from '../../../engine/run/resolve.ts';
+import { resolveScenario, scenarioAsSaved } from '../../../engine/run/resolve.ts';
 import type {
   ClientSettings,
   Intervention,
@@ -16,7 +20,7 @@ import type {
 } from '../../../engine/scenario/types.ts';
 
 /** A valid run together with its resolved scenario. */
-export interface Calm {
+export interface RunWithScenario {
   readonly run: Run;
   readonly scenario: Scenario;
 }
@@ -25,7 +29,10 @@ export interface Calm {
  * Applies `settings` to the run and resolves its scenario. Returns null if they make the run
  * invalid.
  */
-export function resolvedWith(run: Run, settings: readonly Setting[]): Calm | null {
+export function resolveWithSettings(
+  run: Run,
+  settings: readonly Setting[],
+): RunWithScenario | null {
   const others = run.settings.filter(({ path }) =>
     settings.every((setting) => setting.path !== path),
   );
@@ -35,9 +42,9 @@ export function resolvedWith(run: Run, settings: readonly Setting[]): Calm | nul
 }
 
 /** Returns the run with these scenario fields replaced; null if the result is invalid. */
-export function withFields(run: Run, fields: Partial<Scenario>): Calm | null {
+export function withScenarioFields(run: Run, fields: Partial<Scenario>): RunWithScenario | null {
   const scenario = typeof run.scenario === 'string' ? builtIn(run.scenario)! : run.scenario;
-  return resolvedWith({ ...run, scenario: { ...scenario, ...fields } }, []);
+  return resolveWithSettings({ ...run, scenario: { ...scenario, ...fields } }, []);
 }
 
 /**
@@ -50,38 +57,38 @@ const OFF_MAX = 32;
 export function withoutEvents(
   given: Run,
   isDropped: (intervention: Intervention) => boolean,
-): Calm | null {
+): RunWithScenario | null {
   const run = {
     ...given,
     interventions: given.interventions.filter((intervention) => !isDropped(intervention)),
   };
-  const written = writtenScenario(run);
+  const written = scenarioAsSaved(run);
   if (!written.ok) throw new Error(`${written.problem.path}: ${written.problem.kind}`);
   const { timeline } = written.value;
   const off = timeline.flatMap((event, at) =>
     !isDropped(event) || event.off ? [] : [{ path: `timeline.${event.id ?? at}.off`, value: true }],
   );
   // Prefer overriding a few settings to rewriting the scenario, because that keeps the share link short.
-  const overridden = off.length <= OFF_MAX && resolvedWith(run, off);
+  const overridden = off.length <= OFF_MAX && resolveWithSettings(run, off);
   if (overridden) return overridden;
   const disabled = timeline.map((event) => (isDropped(event) ? { ...event, off: true } : event));
   const settings = run.settings.filter(({ path }) => !path.startsWith('timeline.'));
-  return withFields({ ...run, settings }, { timeline: disabled });
+  return withScenarioFields({ ...run, settings }, { timeline: disabled });
 }
 
 /** Returns the run without its interventions and scripted faults. Throws if the run is invalid. */
-export const calmOf = (run: Run): Calm =>
+export const faultFreeRunOf = (run: Run): RunWithScenario =>
   withoutEvents({ ...run, interventions: [] }, ({ kind }) => kind !== 'invoke')!;
 
 /**
  * Returns the manual clients ("phones"): the clients without a workload, which send requests only
  * when instructed.
  */
-export const phonesOf = ({ clients }: Scenario): ClientSettings[] =>
+export const manualClientsOf = ({ clients }: Scenario): ClientSettings[] =>
   clients.filter(({ key, workload, follows }) => key !== undefined && !workload && !follows);
 
 /** Builds a request for a client that has no workload: a read of its key or, if `isWrite`, a minimal write. */
-export function phoneRequestOf(
+export function manualClientRequest(
   scenario: Scenario,
   { id: client, key = '', service: name, onlyReads }: ClientSettings,
   at: Micros,
@@ -97,7 +104,7 @@ export function phoneRequestOf(
   const changes: Change[] = [
     { kind: 'pay', amount: 1 },
     { kind: 'add', amount: 1 },
-    ...keyActForms(service, key).map((form) => ({
+    ...actionSpecsOfKey(service, key).map((form) => ({
       kind: 'act' as const,
       name: form.name,
       fields: Object.fromEntries(form.fields.map((field) => [field.name, values[field.is] ?? key])),
@@ -110,7 +117,7 @@ export function phoneRequestOf(
       client,
       request: { kind: 'change', key, change },
     }))
-    .find((intervention) => refusedBy(scenario, intervention) === null);
+    .find((intervention) => findUnsupportedTarget(scenario, intervention) === null);
   return write ?? { kind: 'invoke', at, client, request: { kind: 'check', key } };
 }
 

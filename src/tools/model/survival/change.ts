@@ -4,23 +4,23 @@
  * only if simulation confirms that it works.
  */
 import { saferSettingsOf, withoutTakeovers } from './safer-settings.ts';
-import { resolvedWith } from './calm.ts';
-import { resolveScenario, writtenScenario } from '../../../engine/run/resolve.ts';
+import { resolveWithSettings } from './calm.ts';
+import { resolveScenario, scenarioAsSaved } from '../../../engine/run/resolve.ts';
 import { modePreset } from '../../../engine/scenario/presets.ts';
 import type { Run, Scenario, Setting } from '../../../engine/scenario/types.ts';
-import { isCureOf } from './layouts.ts';
-import { measureFamily } from './measure.ts';
+import { isSurvivalImproved } from './layouts.ts';
+import { measureFailureFamily } from './measure.ts';
 import { withMoreCables, withTolerantLayout } from './relayout.ts';
 import {
   FAILURE_FAMILIES,
-  gainsOver,
+  extraSurvivedFamilies,
   goalStatusOf,
   losesWrites,
   stopsWrites,
-  firstMissOf,
+  mostImportantMiss,
   survivalStatusOf,
 } from './table.ts';
-import type { FailureFamily, SurvivalSubject, SurvivalTable } from './table.ts';
+import type { FailureFamily, SurvivalInput, SurvivalTable } from './table.ts';
 
 interface Candidate {
   readonly run: Run;
@@ -55,7 +55,7 @@ const FOR_WRITES = ['preVote', 'checkQuorum', 'syncBeforeAck', 'hintedHandoff'] 
  */
 function candidatesOf(run: Run, scenario: Scenario, goal: FailureFamily): Candidate[] {
   const setting = (settings: readonly Setting[]): Candidate[] => {
-    const changed = settings.length > 0 && resolvedWith(run, settings);
+    const changed = settings.length > 0 && resolveWithSettings(run, settings);
     return changed ? [{ run: changed.run, settings }] : [];
   };
   const quorums = Object.entries(scenario.services)
@@ -72,7 +72,7 @@ function candidatesOf(run: Run, scenario: Scenario, goal: FailureFamily): Candid
     (override) => override.path.includes('.policy.') && !run.settings.includes(override),
   );
   const layoutsOf = ({ run: base, settings }: Candidate): Candidate[] => {
-    const written = writtenScenario(base);
+    const written = scenarioAsSaved(base);
     if (!written.ok) return [];
     const near = withTolerantLayout(written.value, goal, true);
     const tolerant = withTolerantLayout(written.value, goal, false);
@@ -101,22 +101,22 @@ function candidatesOf(run: Run, scenario: Scenario, goal: FailureFamily): Candid
  * Returns the first change that fixes the most important miss in `table`, or null if nothing is
  * missed or no change helps.
  */
-export function findChange({
+export function findSurvivalChange({
   table: before,
   ...subject
-}: SurvivalSubject & {
+}: SurvivalInput & {
   readonly table: SurvivalTable;
   readonly goal: FailureFamily;
 }): ScenarioChange | null {
-  const missed = firstMissOf(before, subject.goal);
-  const written = writtenScenario(subject.run);
+  const missed = mostImportantMiss(before, subject.goal);
+  const written = scenarioAsSaved(subject.run);
   if (!missed || !written.ok) return null;
   const isStop = missed.outcomes.some(stopsWrites);
   const isPartial = missed.family === 'link' && !missed.outcomes[0]!.failure.fibre;
   for (const candidate of candidatesOf(subject.run, written.value, subject.goal)) {
     if (candidate.cables && (!isStop || isPartial)) continue;
     const measure = (family: FailureFamily) =>
-      measureFamily({ ...subject, run: candidate.run, family });
+      measureFailureFamily({ ...subject, run: candidate.run, family });
     const cured = measure(missed.family);
     if (survivalStatusOf(cured, isStop ? stopsWrites : losesWrites) !== 'met') continue;
     const table = FAILURE_FAMILIES.map((family) =>
@@ -125,9 +125,9 @@ export function findChange({
     // Accept a change that fails a previously survived kind of failure only if it is needed to meet
     // the goal. Changes of voters are exempt, because spreading voters over sites always makes
     // writes depend on the links.
-    const spoils = !candidate.promoted && gainsOver(before, table).length > 0;
+    const spoils = !candidate.promoted && extraSurvivedFamilies(before, table).length > 0;
     const isNeeded = goalStatusOf(before, subject.goal) === 'missed';
-    if ((isNeeded || !spoils) && isCureOf(before, table, subject.goal))
+    if ((isNeeded || !spoils) && isSurvivalImproved(before, table, subject.goal))
       return { ...candidate, table };
   }
   return null;

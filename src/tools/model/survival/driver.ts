@@ -13,9 +13,9 @@ import type { Micros } from '../../../engine/model.ts';
 import type { Intervention } from '../../../engine/scenario/types.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import { leaderOf } from '../../../engine/simulation/leader.ts';
-import type { Probe } from './probes.ts';
-import { reachUnder } from './reach.ts';
-import type { Reach } from './reach.ts';
+import type { WriteProbe } from './probes.ts';
+import { reachabilityUnder } from './reach.ts';
+import type { MachineReachability } from './reach.ts';
 
 /** A probe counts as writing steadily once this many consecutive writes were confirmed. */
 const STREAK = 2;
@@ -24,34 +24,34 @@ const STREAK = 2;
  * Returns true if a write was declined because the probe's key is full or its wallet is empty. The
  * system did answer, but the write was not a full test.
  */
-export const isExhausted = ({ why }: OperationRecord): boolean =>
+export const isKeyExhausted = ({ why }: OperationRecord): boolean =>
   why === 'size-limit' || why === 'insufficient';
 
 /**
  * Returns true if the system processed the write, even if it then declined it for lack of space or
  * money.
  */
-export const wentThrough = (write: OperationRecord): boolean =>
-  write.outcome === 'ok' || isExhausted(write);
+export const isWriteProcessed = (write: OperationRecord): boolean =>
+  write.outcome === 'ok' || isKeyExhausted(write);
 
 export class ProbeDriver {
   readonly simulation: Simulation;
   readonly script: Intervention[];
   /** The probes that are currently sending writes. */
-  probes: readonly Probe[];
-  reach: Reach;
+  probes: readonly WriteProbe[];
+  reach: MachineReachability;
   /**
    * Returns true if a partial partition separates the probe from the host. A `block` intervention
    * acts only between machines, so the driver itself drops such requests.
    */
-  isApart?: ((probe: Probe, host: string) => boolean) | undefined;
+  isApart?: ((probe: WriteProbe, host: string) => boolean) | undefined;
   readonly interval: Micros;
-  private readonly movedTo = new Map<Probe, string>();
+  private readonly movedTo = new Map<WriteProbe, string>();
   private readonly indexes: ReadonlyMap<string, number>;
 
   constructor(
     simulation: Simulation,
-    probes: readonly Probe[],
+    probes: readonly WriteProbe[],
     interval: Micros,
     script: readonly Intervention[] = [],
   ) {
@@ -59,7 +59,7 @@ export class ProbeDriver {
     this.probes = probes;
     this.interval = interval;
     this.script = [...script];
-    this.reach = reachUnder(simulation.scenario, []);
+    this.reach = reachabilityUnder(simulation.scenario, []);
     this.indexes = new Map(simulation.scenario.clients.map(({ id }, index) => [id, index]));
   }
 
@@ -77,12 +77,12 @@ export class ProbeDriver {
     this.simulation.runUntil(this.simulation.now + 1);
   }
 
-  writesOf({ client }: Probe): readonly OperationRecord[] {
+  writesOf({ client }: WriteProbe): readonly OperationRecord[] {
     const index = this.indexes.get(client.id)!;
     return this.simulation.operations.ofClient(index).filter(({ op }) => op.f !== 'read');
   }
 
-  coordinatorOf(probe: Probe): string {
+  coordinatorOf(probe: WriteProbe): string {
     return this.movedTo.get(probe) ?? probe.client.host;
   }
 
@@ -90,9 +90,9 @@ export class ProbeDriver {
    * Returns true if the probe's latest writes after `since` were confirmed, and no write has failed
    * within the last `quiet` microseconds.
    */
-  isSteady(probe: Probe, since: Micros, quiet: Micros = 0): boolean {
+  isSteady(probe: WriteProbe, since: Micros, quiet: Micros = 0): boolean {
     const ended = this.writesOf(probe).filter((write) => write.invokedAt >= since && write.outcome);
-    const failed = ended.findLastIndex((write) => !wentThrough(write));
+    const failed = ended.findLastIndex((write) => !isWriteProcessed(write));
     const isQuiet = failed < 0 || ended[failed]!.finishedAt <= this.simulation.now - quiet;
     return isQuiet && ended.length - failed > STREAK;
   }
@@ -101,7 +101,11 @@ export class ProbeDriver {
    * Sends writes until `earliest`, and then continues until `isDone` is true for every probe, but
    * not beyond `latest`.
    */
-  write(earliest: Micros, latest = earliest, isDone: (probe: Probe) => boolean = () => true): void {
+  write(
+    earliest: Micros,
+    latest = earliest,
+    isDone: (probe: WriteProbe) => boolean = () => true,
+  ): void {
     const { simulation } = this;
     while (simulation.now < earliest || (simulation.now < latest && !this.probes.every(isDone))) {
       this.send();
@@ -111,7 +115,9 @@ export class ProbeDriver {
 
   /** Returns the longest latency among the probes' latest confirmed writes. */
   slowestWrite(): Micros {
-    const latest = this.probes.flatMap((probe) => this.writesOf(probe).findLast(wentThrough) ?? []);
+    const latest = this.probes.flatMap(
+      (probe) => this.writesOf(probe).findLast(isWriteProcessed) ?? [],
+    );
     return Math.max(0, ...latest.map((write) => write.finishedAt - write.invokedAt));
   }
 
@@ -124,7 +130,7 @@ export class ProbeDriver {
    * Sends a write and advances to the instant at which the probe gets the reply. That is the worst
    * moment to lose its replicas, because the write is confirmed but least replicated.
    */
-  stopAtAnswer(probe: Probe): void {
+  stopAtAnswer(probe: WriteProbe): void {
     const { simulation } = this;
     this.send();
     const { id, deadline } = this.lastWriteOf(probe)!;
@@ -132,7 +138,7 @@ export class ProbeDriver {
       simulation.runUntil(simulation.nextAt());
   }
 
-  private lastWriteOf({ client }: Probe): OperationRecord | undefined {
+  private lastWriteOf({ client }: WriteProbe): OperationRecord | undefined {
     const { operations } = this.simulation;
     const index = this.indexes.get(client.id)!;
     for (let at = operations.length - 1; at >= 0; at--) {
@@ -146,7 +152,7 @@ export class ProbeDriver {
    * Returns the machines that the probe can reach. A probe whose site has no replicas prefers the
    * machines that are in contact with the leader.
    */
-  private usableBy(probe: Probe): string[] {
+  private usableBy(probe: WriteProbe): string[] {
     const { simulation, reach } = this;
     const { site, service } = probe.client;
     const live = probe.coordinators.filter(
@@ -168,7 +174,7 @@ export class ProbeDriver {
       const last = this.lastWriteOf(probe);
       if (last?.outcome === null) return [];
       const request = { kind: 'invoke', at, client, request: probe.write } as const;
-      if (last ? wentThrough(last) : !probe.isStandIn) return [request];
+      if (last ? isWriteProcessed(last) : !probe.isStandIn) return [request];
       const usable = this.usableBy(probe);
       const [host] = usable;
       if (host === undefined || usable.includes(this.coordinatorOf(probe))) return [request];

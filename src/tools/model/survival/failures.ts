@@ -3,19 +3,23 @@
  * machine or site) for a layout, and turns each failure into interventions.
  */
 import type { Micros } from '../../../engine/model.ts';
-import { apart, cutOff, domainsIn } from '../../../engine/scenario/failures.ts';
+import {
+  blockBetweenDataCentres,
+  isolateDataCentres,
+  failureDomainsOf,
+} from '../../../engine/scenario/failures.ts';
 import type { FailureDomain } from '../../../engine/scenario/failures.ts';
 import type { Intervention, Scenario } from '../../../engine/scenario/types.ts';
-import type { Failure, FailureFamily } from './table.ts';
+import type { LayoutFailure, FailureFamily } from './table.ts';
 
 /**
  * Returns a failure for each cable between sites. Returns none if the sites form a full mesh and
  * all have machines, because a pair of sites losing contact is then the worse case and is tested
  * anyway.
  */
-function cablesOf(scenario: Scenario): Failure[] {
-  const domains = domainsIn(scenario);
-  const cables = scenario.fibres.flatMap(({ id: fibre, a, b }): Failure[] => {
+function cablesOf(scenario: Scenario): LayoutFailure[] {
+  const domains = failureDomainsOf(scenario);
+  const cables = scenario.fibres.flatMap(({ id: fibre, a, b }): LayoutFailure[] => {
     const sites = domains.flatMap((domain) =>
       domain.sites.includes(a) || domain.sites.includes(b) ? domain.id : [],
     );
@@ -32,13 +36,13 @@ function cablesOf(scenario: Scenario): Failure[] {
  */
 const SITE_FAILURES = ['lost', 'cut-off', 'cut-off-and-lost'] as const;
 
-export function failuresOf(scenario: Scenario, family: FailureFamily): Failure[] {
-  const places = domainsIn(scenario).filter(
+export function failuresInFamily(scenario: Scenario, family: FailureFamily): LayoutFailure[] {
+  const places = failureDomainsOf(scenario).filter(
     ({ hosts, sites }) =>
       family !== 'link' || hosts[0] || scenario.clients.some(({ site }) => sites.includes(site)),
   );
   if (family === 'restart') return [{ kind: 'restart', sites: [] }];
-  const ofSites = places.flatMap(({ id, hosts }, nth): Failure[] => {
+  const ofSites = places.flatMap(({ id, hosts }, nth): LayoutFailure[] => {
     const sites = [id];
     if (family === 'machine')
       return hosts.flatMap((machine) => [
@@ -48,7 +52,7 @@ export function failuresOf(scenario: Scenario, family: FailureFamily): Failure[]
     if (family === 'site')
       return SITE_FAILURES.slice(0, hosts.length > 0 ? 3 : 1).map((kind) => ({ kind, sites }));
     if (family === 'link')
-      return places.slice(nth + 1).flatMap((other): Failure[] => {
+      return places.slice(nth + 1).flatMap((other): LayoutFailure[] => {
         const both = { kind: 'apart', sites: [id, other.id] } as const;
         // Skip the one-way failures if an end has only clients, because a client gets no answer
         // whichever direction is broken.
@@ -76,11 +80,11 @@ const SAMPLE_MAX = 40;
  * single machines and sites are never sampled. The sample is spread over the list by the golden
  * ratio, so that it cannot line up with a repeating pattern in the list.
  */
-export function sampleOf(
+export function sampleFailures(
   { services }: Scenario,
   family: FailureFamily,
-  all: readonly Failure[],
-): readonly Failure[] {
+  all: readonly LayoutFailure[],
+): readonly LayoutFailure[] {
   const affordable = Math.ceil(
     WORK_MAX / Object.values(services).flatMap(({ hosts }) => hosts).length,
   );
@@ -92,13 +96,17 @@ export function sampleOf(
     .map((index) => all[index]!);
 }
 
-export const destroysSite = ({ kind }: Failure): boolean => kind.includes('lost');
+export const destroysSite = ({ kind }: LayoutFailure): boolean => kind.includes('lost');
 
 /** Returns the interventions that start a failure at the time `at`. */
-export function faultsOf(scenario: Scenario, failure: Failure, at: Micros): Intervention[] {
+export function interventionsForFailure(
+  scenario: Scenario,
+  failure: LayoutFailure,
+  at: Micros,
+): Intervention[] {
   const { kind, sites, machine, fibre } = failure;
   if (fibre) return [{ kind: 'cut', at, fibres: [fibre] }];
-  const places = domainsIn(scenario);
+  const places = failureDomainsOf(scenario);
   const [place, other] = sites.map((id) => places.find((candidate) => candidate.id === id)) as [
     FailureDomain,
     FailureDomain,
@@ -110,23 +118,25 @@ export function faultsOf(scenario: Scenario, failure: Failure, at: Micros): Inte
   if (kind === 'crashed') return [crash(machine!)];
   if (kind === 'paused') return [{ kind: 'pause', at, host: machine! }];
   if (kind === 'apart' || kind === 'one-way')
-    return apart(place, other, span, kind === 'one-way').slice(
+    return blockBetweenDataCentres(place, other, span, kind === 'one-way').slice(
       0,
       place.hosts[0] && other.hosts[0] ? 1 : 0,
     );
-  const cut = cutOff(scenario, [place], span).slice(0, 1);
+  const cut = isolateDataCentres(scenario, [place], span).slice(0, 1);
   if (kind === 'cut-off') return cut;
   // Also block the site's hosts, because messages that have already passed the cut would still
   // arrive. In the worst case none of them does.
   const rest = { id: '', sites: [], hosts: machines.filter((id) => !place.hosts.includes(id)) };
   const dropped =
-    rest.hosts.length * place.hosts.length > 0 ? apart(place, rest, span).slice(0, 1) : [];
+    rest.hosts.length * place.hosts.length > 0
+      ? blockBetweenDataCentres(place, rest, span).slice(0, 1)
+      : [];
   return [...cut, ...dropped, ...[...place.hosts, ...(machine ? [machine] : [])].map(crash)];
 }
 
 const REPAIRS = { crash: 'restart', pause: 'resume', cut: 'heal', block: 'unblock' };
 
-export const repairsOf = (faults: readonly Intervention[], at: Micros): Intervention[] =>
+export const repairsForFaults = (faults: readonly Intervention[], at: Micros): Intervention[] =>
   faults.map(
     (fault) =>
       ({ ...fault, at, kind: REPAIRS[fault.kind as keyof typeof REPAIRS] }) as Intervention,

@@ -4,7 +4,7 @@
  */
 import { sum } from 'd3-array';
 import { majorityOf } from '../../../engine/quorum.ts';
-import { familiesOfGoal, gainsOver, goalStatusOf, passCountOf } from './table.ts';
+import { familiesOfGoal, extraSurvivedFamilies, goalStatusOf, countPassedChecks } from './table.ts';
 import type { FailureFamily, SurvivalTable } from './table.ts';
 
 export interface LayoutSite {
@@ -76,7 +76,7 @@ function evenedOut(sizes: Sizes, usable: Sizes, moved: number, added: number): S
  * It prefers the fewest additional sites, and then the fewest replicas moved or added. Returns null
  * if no change is needed, or if none helps.
  */
-export function tolerantSizesOf(
+export function findTolerantSiteSizes(
   sites: readonly LayoutSite[],
   level: Level,
   goal: FailureFamily,
@@ -121,6 +121,11 @@ export const distanceToNewSite = (distances: Sizes): number =>
  * Returns true if the layout measured in `after` meets the goal and survives more than the layout
  * in `before`.
  */
-export const isCureOf = (before: SurvivalTable, after: SurvivalTable, goal?: FailureFamily) =>
+export const isSurvivalImproved = (
+  before: SurvivalTable,
+  after: SurvivalTable,
+  goal?: FailureFamily,
+) =>
   goalStatusOf(after, goal) === 'met' &&
-  (gainsOver(after, before).length > 0 || passCountOf(after) > passCountOf(before));
+  (extraSurvivedFamilies(after, before).length > 0 ||
+    countPassedChecks(after) > countPassedChecks(before));

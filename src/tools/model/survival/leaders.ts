@@ -3,14 +3,14 @@
  * the result must not depend on which leader one seed happened to elect.
  */
 import type { Micros } from '../../../engine/model.ts';
-import { placesIn } from '../../../engine/scenario/failures.ts';
+import { failureDomainsWithHosts } from '../../../engine/scenario/failures.ts';
 import type { FailureDomain } from '../../../engine/scenario/failures.ts';
 import { modePreset } from '../../../engine/scenario/presets.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
 import type { ProbeDriver } from './driver.ts';
-import { faultsOf } from './failures.ts';
+import { interventionsForFailure } from './failures.ts';
 import { longestRoundTripOf } from './reach.ts';
-import type { Failure } from './table.ts';
+import type { LayoutFailure } from './table.ts';
 import { leadersOf } from '../../../engine/simulation/leader.ts';
 
 const logsOf = ({ services }: Scenario) =>
@@ -26,8 +26,8 @@ export const holdsMajority = (scenario: Scenario, place?: FailureDomain): boolea
   logsOf(scenario).some(({ voters }) => 2 * among(voters, place).length > voters.length);
 
 /** Returns the sites that have some, but not all, of a Raft service's voters. */
-export const electableIn = (scenario: Scenario): FailureDomain[] =>
-  placesIn(scenario).filter((place) =>
+export const possibleLeaderSites = (scenario: Scenario): FailureDomain[] =>
+  failureDomainsWithHosts(scenario).filter((place) =>
     logsOf(scenario).some(({ voters }) => among(voters, place).length % voters.length > 0),
   );
 
@@ -38,12 +38,12 @@ export const electableIn = (scenario: Scenario): FailureDomain[] =>
  */
 export function dependsOnLeader(
   { simulation: { scenario }, probes }: ProbeDriver,
-  failure: Failure,
+  failure: LayoutFailure,
 ) {
-  const hit = electableIn(scenario).filter(({ id }) => failure.sites.includes(id));
+  const hit = possibleLeaderSites(scenario).filter(({ id }) => failure.sites.includes(id));
   // Allow four round trips: to the coordinator, to the leader, to a majority, and a fourth as a
   // margin.
-  const states = [[], faultsOf(scenario, failure, 1)];
+  const states = [[], interventionsForFailure(scenario, failure, 1)];
   const slowest = 4 * Math.max(...states.map((faults) => longestRoundTripOf(scenario, faults)));
   if (probes.some(({ client }) => client.deadline < slowest)) return true;
   if (failure.kind.includes('lost')) return holdsMajority(scenario, hit[0]);

@@ -3,16 +3,16 @@
  * one site has it. The writes come from probes, which are test clients that write continuously.
  */
 import type { OperationRecord } from '../../../engine/history/history.ts';
-import type { Flight, Observer, Slot } from '../../../engine/kernel/ports.ts';
+import type { Flight, CloneableObserver, Slot } from '../../../engine/kernel/ports.ts';
 import { Measurer } from '../../../engine/measure/measurer.ts';
-import { INITIAL, SECOND } from '../../../engine/model.ts';
+import { INITIAL_VERSION_ID, SECOND } from '../../../engine/model.ts';
 import type { Micros, VersionId } from '../../../engine/model.ts';
-import { lostIn } from '../../../engine/money/missing.ts';
-import { kindsOf } from '../../../engine/scenario/built-in-kinds.ts';
+import { countLostCrdtUpdates } from '../../../engine/money/missing.ts';
+import { dataKindLookupFor } from '../../../engine/scenario/built-in-kinds.ts';
 import type { LostWrite, Simulation } from '../../../engine/simulation/simulation.ts';
 
 /** Records when each write reached each replica. */
-export class ArrivalLog implements Observer {
+export class ArrivalLog implements CloneableObserver {
   readonly arrivals: { version: VersionId; slot: Slot; at: Micros }[] = [];
   /** The replicas that have answered a client or another service. */
   readonly responders = new Set<Slot>();
@@ -46,7 +46,7 @@ const confirmedIn = ({ history }: Simulation): OperationRecord[] =>
  * longest time that a confirmed write has been held by those machines alone, or Infinity if it can
  * never leave them.
  */
-export function heldOnlyBy(simulation: Simulation, doomed: readonly string[]) {
+export function writesHeldOnlyBy(simulation: Simulation, doomed: readonly string[]) {
   const log = simulation.observer(ArrivalLog)!;
   const { scenario, replicas, now } = simulation;
   const services = Object.keys(scenario.services);
@@ -96,7 +96,7 @@ export function lossWindowOf(simulation: Simulation, doomed: readonly string[]):
   const spared = simulation.clone();
   let most = 1;
   for (let wait = 1000; ; wait = Math.ceil(1.2 * wait)) {
-    const { writes, window } = heldOnlyBy(spared, doomed);
+    const { writes, window } = writesHeldOnlyBy(spared, doomed);
     most = Math.max(most, window);
     if (writes.length === 0 || most > longest) return most;
     spared.runUntil(simulation.now + wait);
@@ -111,12 +111,12 @@ function skippedIn(simulation: Simulation): OperationRecord[] {
   const { services, clients } = simulation.scenario;
   const confirmed = confirmedIn(simulation);
   return clients.flatMap(({ service, key }, index) => {
-    const kind = key !== undefined && kindsOf(services[service]!)(key);
+    const kind = key !== undefined && dataKindLookupFor(services[service]!)(key);
     if (!kind || kind.join || kind.calls || kind.storedResult) return [];
     const own = confirmed.filter(({ client }) => client === index);
     return own.flatMap(({ seen }, nth) => {
       const base = own.findIndex(({ id }) => id === seen?.id);
-      return base >= 0 || seen?.id === INITIAL ? own.slice(base + 1, nth) : [];
+      return base >= 0 || seen?.id === INITIAL_VERSION_ID ? own.slice(base + 1, nth) : [];
     });
   });
 }
@@ -125,7 +125,7 @@ function skippedIn(simulation: Simulation): OperationRecord[] {
  * Returns the number of confirmed writes that the failure lost. `destroyed` lists the writes that
  * only a destroyed site held, and is null if every machine has recovered.
  */
-export function lostCountIn(
+export function countWritesLostByFailure(
   simulation: Simulation,
   destroyed: readonly OperationRecord[] | null,
 ): number {
@@ -148,7 +148,7 @@ export function lostCountIn(
       .filter((lostWrite) => !isOwnConflict(lostWrite))
       .map(({ version }) => version),
   ]);
-  // Use `lostIn` only if every machine has recovered, because it would also count the writes that
+  // Use `countLostCrdtUpdates` only if every machine has recovered, because it would also count the writes that
   // are safe on the disk of a machine that is down.
-  return lost.size + (destroyed ? 0 : lostIn(simulation));
+  return lost.size + (destroyed ? 0 : countLostCrdtUpdates(simulation));
 }

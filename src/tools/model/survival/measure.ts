@@ -11,30 +11,42 @@
  * leading, and the worst outcome counts.
  */
 import { scenarioModelCard } from '../../../engine/analysis/model-card.ts';
-import { NoTrace } from '../../../engine/kernel/no-trace.ts';
+import { NoopTrace } from '../../../engine/kernel/no-trace.ts';
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
-import { domainsIn, placesIn } from '../../../engine/scenario/failures.ts';
+import { failureDomainsOf, failureDomainsWithHosts } from '../../../engine/scenario/failures.ts';
 import type { FailureDomain } from '../../../engine/scenario/failures.ts';
 import { modePreset, resolveServices } from '../../../engine/scenario/presets.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
 import { LIMITS } from '../../../engine/validation/limits.ts';
-import { ProbeDriver, isExhausted, wentThrough } from './driver.ts';
-import { destroysSite, failuresOf, faultsOf, repairsOf, sampleOf } from './failures.ts';
-import { dependsOnLeader, electableIn, holdsMajority, moveLeaders } from './leaders.ts';
-import { ArrivalLog, heldOnlyBy, lossWindowOf, lostCountIn, probedServicesOf } from './losses.ts';
+import { ProbeDriver, isKeyExhausted, isWriteProcessed } from './driver.ts';
+import {
+  destroysSite,
+  failuresInFamily,
+  interventionsForFailure,
+  repairsForFaults,
+  sampleFailures,
+} from './failures.ts';
+import { dependsOnLeader, possibleLeaderSites, holdsMajority, moveLeaders } from './leaders.ts';
+import {
+  ArrivalLog,
+  writesHeldOnlyBy,
+  lossWindowOf,
+  countWritesLostByFailure,
+  probedServicesOf,
+} from './losses.ts';
 import { withProbes } from './probes.ts';
-import type { Probe } from './probes.ts';
-import { longestRoundTripOf, reachUnder } from './reach.ts';
+import type { WriteProbe } from './probes.ts';
+import { longestRoundTripOf, reachabilityUnder } from './reach.ts';
 import { losesWrites, stopsWrites } from './table.ts';
-import type { Failure, FailureFamily, FailureOutcome } from './table.ts';
-import type { SurvivalRow, SurvivalSubject } from './table.ts';
-import { writingOf } from './writing.ts';
+import type { LayoutFailure, FailureFamily, FailureOutcome } from './table.ts';
+import type { SurvivalRow, SurvivalInput } from './table.ts';
+import { judgeWriteAvailability } from './writing.ts';
 import { leadersOf } from '../../../engine/simulation/leader.ts';
 
-type FamilyTask = SurvivalSubject & { readonly family: FailureFamily };
-type Timing = NonNullable<SurvivalSubject['timing']>;
+type FamilyTask = SurvivalInput & { readonly family: FailureFamily };
+type Timing = NonNullable<SurvivalInput['timing']>;
 
 const INTERVAL: Micros = SECOND / 4;
 const WRITES_A_SECOND = 12;
@@ -55,7 +67,7 @@ function timingOf({ clients, services }: Scenario): Timing {
   return { warmUp: 5 * SECOND, shortest: 15 * SECOND, longest };
 }
 
-function timeoutsOf(scenario: Scenario, judges: readonly Probe[]): SurvivalRow['timeouts'] {
+function timeoutsOf(scenario: Scenario, judges: readonly WriteProbe[]): SurvivalRow['timeouts'] {
   const configs = scenarioModelCard(scenario).services.map(
     ({ config }) => config as { electionTimeoutMin?: Micros; suspectAfter?: Micros },
   );
@@ -67,7 +79,7 @@ function timeoutsOf(scenario: Scenario, judges: readonly Probe[]): SurvivalRow['
 }
 
 /** Returns the time between a probe's writes. */
-function intervalOf(probes: readonly Probe[], { longest }: Timing): Micros {
+function intervalOf(probes: readonly WriteProbe[], { longest }: Timing): Micros {
   // Write less often if each write adds an item, such as a payment or a message, to a key with a
   // size limit.
   const pilesUp = probes.some(
@@ -84,13 +96,13 @@ function intervalOf(probes: readonly Probe[], { longest }: Timing): Micros {
  * Returns the site's probe whose confirmed write stays unreplicated, in that site alone, for the
  * longest time.
  */
-function mostExposedIn(calm: ProbeDriver, site?: FailureDomain): Probe {
+function mostExposedIn(calm: ProbeDriver, site?: FailureDomain): WriteProbe {
   const own = calm.probes.filter(({ client }) => site?.hosts.includes(client.host));
   if (own.length < 2) return own[0] ?? calm.probes[0]!;
   const windows = own.map((probe) => {
     const trial = calm.branch();
     trial.stopAtAnswer(probe);
-    const { writes, window } = heldOnlyBy(trial.simulation, site!.hosts);
+    const { writes, window } = writesHeldOnlyBy(trial.simulation, site!.hosts);
     return writes.length > 0 ? window : -1;
   });
   return own[windows.indexOf(Math.max(...windows))]!;
@@ -103,14 +115,15 @@ function mostExposedIn(calm: ProbeDriver, site?: FailureDomain): Probe {
  */
 function standInsFor(
   { probes, reach }: ProbeDriver,
-  all: readonly Probe[],
+  all: readonly WriteProbe[],
   places: readonly FailureDomain[],
   away?: string,
 ) {
-  const reached = ({ coordinators, client }: Probe): number[] =>
+  const reached = ({ coordinators, client }: WriteProbe): number[] =>
     coordinators.map((host) => reach.distance(client.site, host)).filter(Number.isFinite);
-  const size = ({ place }: Probe): number => places.find(({ id }) => id === place)!.hosts.length;
-  const rank = (probe: Probe) =>
+  const size = ({ place }: WriteProbe): number =>
+    places.find(({ id }) => id === place)!.hosts.length;
+  const rank = (probe: WriteProbe) =>
     probe.isLocal ? size(probe) : reached(probe).reduce((a, b) => a + b, 0);
   return all
     .filter(
@@ -138,7 +151,7 @@ interface Start {
 function beforeBatch(calm: ProbeDriver, { hosts }: FailureDomain, { longest }: Timing) {
   const { simulation, interval } = calm;
   if (!Object.values(simulation.scenario.services).some(({ raft }) => raft?.shipEvery)) return calm;
-  const since = heldOnlyBy(simulation, hosts).writes[0]?.finishedAt ?? simulation.now;
+  const since = writesHeldOnlyBy(simulation, hosts).writes[0]?.finishedAt ?? simulation.now;
   const wait = lossWindowOf(simulation, hosts) - 2 * (interval + calm.slowestWrite());
   const later = calm.branch();
   later.write(since + Math.min(2 * longest, wait));
@@ -151,14 +164,14 @@ function beforeBatch(calm: ProbeDriver, { hosts }: FailureDomain, { longest }: T
  */
 function tryFailure(
   { calm, leader }: Start,
-  probes: readonly Probe[],
-  failure: Failure,
+  probes: readonly WriteProbe[],
+  failure: LayoutFailure,
   timing: Timing,
-  rates: SurvivalSubject['rates'],
+  rates: SurvivalInput['rates'],
 ) {
   const { scenario, run } = calm.simulation;
   const { kind } = failure;
-  const places = domainsIn(scenario);
+  const places = failureDomainsOf(scenario);
   const placeOf = (host: string): string => places.find(({ hosts }) => hosts.includes(host))!.id;
   const hit = places.find(({ id }) => id === failure.sites[0]);
   const isFinal = destroysSite(failure);
@@ -168,23 +181,23 @@ function tryFailure(
   const { simulation } = driver;
   driver.stopAtAnswer(mostExposedIn(calm, hit));
   const at = simulation.now + 1;
-  const faults = faultsOf(scenario, failure, at);
+  const faults = interventionsForFailure(scenario, failure, at);
   const repair = (): void => {
-    driver.apply(repairsOf(faults, simulation.now + 1));
-    driver.reach = reachUnder(scenario, []);
+    driver.apply(repairsForFaults(faults, simulation.now + 1));
+    driver.reach = reachabilityUnder(scenario, []);
     driver.isApart = undefined;
   };
   if (failure.sites.length > 1 && !failure.fibre)
     driver.isApart = ({ place }, host) =>
       failure.sites.every((id) => id === place || id === placeOf(host));
   const early = faults.filter((fault) => kind === 'cut-off-and-lost' && fault.kind === 'cut');
-  driver.reach = reachUnder(scenario, early.length > 0 ? early : faults);
+  driver.reach = reachabilityUnder(scenario, early.length > 0 ? early : faults);
   driver.probes = [...calm.probes, ...standInsFor(driver, probes, places, away)];
   if (early.length > 0) {
     driver.apply(early);
     driver.write(at + CUT_OFF_FOR);
   }
-  const destroyed = isFinal ? heldOnlyBy(simulation, hit!.hosts) : null;
+  const destroyed = isFinal ? writesHeldOnlyBy(simulation, hit!.hosts) : null;
   let lossWindow =
     destroyed?.writes.length || destroyed?.window === Infinity ? destroyed.window : 0;
   if (destroyed?.writes.length && early.length === 0)
@@ -208,11 +221,11 @@ function tryFailure(
   );
   const steady = driver.probes.filter((probe) => driver.isSteady(probe, since, quiet));
   const wait = driver.slowestWrite();
-  let writing = writingOf(driver, steady, away, since, placeOf, rates);
+  let writing = judgeWriteAvailability(driver, steady, away, since, placeOf, rates);
   const leading = leadersOf(simulation).find(
     (host) => !driver.reach.down.has(host) && placeOf(host) !== away,
   );
-  const wasExhausted = simulation.history.some(isExhausted);
+  const wasExhausted = simulation.history.some(isKeyExhausted);
 
   let recovers: boolean | null = null;
   if (!isFinal) {
@@ -228,7 +241,7 @@ function tryFailure(
     const recovered = driver.probes.filter((probe) => driver.isSteady(probe, now));
     recovers = recovered.length === driver.probes.length;
     if (!recovers && (writing.writing === 'continues' || writing.writing === 'minority'))
-      writing = writingOf(driver, recovered, undefined, now, placeOf, rates);
+      writing = judgeWriteAvailability(driver, recovered, undefined, now, placeOf, rates);
   }
   const played = { ...scenario, timeline: driver.script, duration: simulation.now };
   const outcome: FailureOutcome = {
@@ -236,7 +249,7 @@ function tryFailure(
     ...writing,
     stoppedUnderSomeLeaders: [],
     recovers,
-    lostWrites: lostCountIn(simulation, destroyed?.writes ?? null),
+    lostWrites: countWritesLostByFailure(simulation, destroyed?.writes ?? null),
     destroyedWrites: destroyed?.writes.length ?? 0,
     holdsMajority: isFinal && holdsMajority(scenario, hit),
     lossWindow,
@@ -301,7 +314,7 @@ const leads = ({ calm: { simulation } }: Start, { hosts }: FailureDomain): boole
  * Returns the runs in which to try a broken link. Such a failure stops the end that does not have
  * the leader, so each end leads in turn, and one further site represents all the other sites.
  */
-function startsAround(failure: Failure, working: Start, led: readonly Start[]): Start[] {
+function startsAround(failure: LayoutFailure, working: Start, led: readonly Start[]): Start[] {
   const all = led.map(({ leader }, nth) => ({
     start: leads(working, leader!) ? working : led[nth]!,
     isEnd: failure.sites.includes(leader!.id),
@@ -314,7 +327,7 @@ function startsAround(failure: Failure, working: Start, led: readonly Start[]): 
 const writesUnder = (start: Start): SurvivalRow['writesByLeader'] =>
   (leads(start, start.leader!) ? start.calm.probes : []).map((probe) => {
     const last = start.calm.writesOf(probe).findLast(({ outcome }) => outcome);
-    const latency = last && wentThrough(last) ? last.finishedAt - last.invokedAt : Infinity;
+    const latency = last && isWriteProcessed(last) ? last.finishedAt - last.invokedAt : Infinity;
     return { leader: start.leader!.id, site: probe.place, latency };
   });
 
@@ -330,13 +343,13 @@ function levelsIn(scenario: Scenario): string[] {
  * Measures a row. If `late` is given, only those failures are tried, under every leader, and the
  * probes' deadlines are extended to allow for the round trips of any protocol.
  */
-function measureRow(task: FamilyTask, late?: readonly Failure[]): SurvivalRow {
+function measureRow(task: FamilyTask, late?: readonly LayoutFailure[]): SurvivalRow {
   const { run, probes, coversAllData } = withProbes(task.run);
   const { scenario } = run;
   const ample = late ? Math.min(LIMITS.timer, 8 * longestRoundTripOf(scenario)) : 0;
   for (const { client } of probes) client.deadline = Math.max(client.deadline, ample);
   const judges = probes.filter(({ isStandIn }) => !isStandIn);
-  const all = late ?? failuresOf(scenario, task.family);
+  const all = late ?? failuresInFamily(scenario, task.family);
   const row = {
     family: task.family,
     total: all.length,
@@ -347,7 +360,7 @@ function measureRow(task: FamilyTask, late?: readonly Failure[]): SurvivalRow {
     writesByLeader: [],
     levels: levelsIn(scenario),
     clientSites: [...new Set(judges.map(({ place }) => place))],
-    layout: placesIn(scenario).map(({ id, hosts }) => [id, hosts.length] as const),
+    layout: failureDomainsWithHosts(scenario).map(({ id, hosts }) => [id, hosts.length] as const),
   };
   if (judges.length === 0 || all.length === 0) return row;
 
@@ -358,19 +371,19 @@ function measureRow(task: FamilyTask, late?: readonly Failure[]): SurvivalRow {
   const measured = Object.values(scenario.services).some(
     ({ mode, policy }) => policy || modePreset(mode).agreesBy !== 'log',
   );
-  const options = { measured, chronicle: false, trace: new NoTrace(), observers: () => [log] };
+  const options = { measured, chronicle: false, trace: new NoopTrace(), observers: () => [log] };
   const first = new ProbeDriver(createSimulation(run, options), judges, intervalOf(judges, timing));
   const warmUp = (calm: ProbeDriver, least: Micros): void => {
     const { now } = calm.simulation;
     calm.write(now + least, now + timing.longest, (probe) => calm.isSteady(probe, now));
   };
   warmUp(first, timing.warmUp);
-  const failures = task.family === task.goal ? all : sampleOf(scenario, task.family, all);
+  const failures = task.family === task.goal ? all : sampleFailures(scenario, task.family, all);
   const dependent = late ?? failures.filter((failure) => dependsOnLeader(first, failure));
   // If each site's traffic is known, try the leader at both ends of a broken link, because it then
   // matters which end stops.
   const weighsEnds = task.family === 'link' && task.rates !== undefined;
-  const led = (dependent.length > 0 || weighsEnds ? electableIn(scenario) : []).map(
+  const led = (dependent.length > 0 || weighsEnds ? possibleLeaderSites(scenario) : []).map(
     (leader): Start => {
       const calm = first.branch();
       moveLeaders(calm, leader, timing.longest);
@@ -383,7 +396,7 @@ function measureRow(task: FamilyTask, late?: readonly Failure[]): SurvivalRow {
   );
   if (!working) return row;
 
-  const startsOf = (failure: Failure): readonly Start[] => {
+  const startsOf = (failure: LayoutFailure): readonly Start[] => {
     if (led.length > 0 && dependent.includes(failure)) return led;
     return weighsEnds ? startsAround(failure, working, led) : [working];
   };
@@ -416,7 +429,7 @@ function measureRow(task: FamilyTask, late?: readonly Failure[]): SurvivalRow {
  * deadline, it measures again with a longer deadline, and reports in `lateWrite` how long they then
  * take.
  */
-export function measureFamily(task: FamilyTask): SurvivalRow {
+export function measureFailureFamily(task: FamilyTask): SurvivalRow {
   const row = measureRow(task);
   const missed = row.outcomes.filter(stopsWrites);
   if (!missed[0] || missed.some(({ writing }) => writing !== 'stalls')) return row;

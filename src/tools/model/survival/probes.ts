@@ -4,13 +4,13 @@
  * of service, kind of data and set of replicas. Where possible each probe writes its own key, so
  * that probes do not conflict.
  */
-import { expected } from '../../../engine/kernel/delay.ts';
+import { expectedDelay } from '../../../engine/kernel/delay.ts';
 import { SECOND } from '../../../engine/model.ts';
 import type { Key } from '../../../engine/model.ts';
-import { calmOf, phoneRequestOf } from './calm.ts';
+import { faultFreeRunOf, manualClientRequest } from './calm.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
-import { kindsOf } from '../../../engine/scenario/built-in-kinds.ts';
-import { domainsIn } from '../../../engine/scenario/failures.ts';
+import { dataKindLookupFor } from '../../../engine/scenario/built-in-kinds.ts';
+import { failureDomainsOf } from '../../../engine/scenario/failures.ts';
 import { modePreset, resolveService } from '../../../engine/scenario/presets.ts';
 import { ENGINE_REVISION } from '../../../engine/scenario/types.ts';
 import type {
@@ -21,9 +21,9 @@ import type {
 } from '../../../engine/scenario/types.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import { LIMITS } from '../../../engine/validation/limits.ts';
-import { reachUnder } from './reach.ts';
+import { reachabilityUnder } from './reach.ts';
 
-export interface Probe {
+export interface WriteProbe {
   readonly client: ClientSettings;
   readonly place: string;
   /** The probe's group. All probes of a group write the same kind of data to the same replicas. */
@@ -56,7 +56,7 @@ const NO_DELAY = { kind: 'constant', micros: 1 } as const;
  * without that link's delay.
  */
 const timeLeftOf = ({ deadline, access }: ClientSettings): number =>
-  Math.max(LIMITS.timerMin, deadline - Math.round(2 * expected(access)));
+  Math.max(LIMITS.timerMin, deadline - Math.round(2 * expectedDelay(access)));
 
 const keysOf = ({ key, workload }: ClientSettings): Key[] => workload?.keys ?? (key ? [key] : []);
 
@@ -95,7 +95,8 @@ function addOwnKey(calm: Simulation, draft: Scenario, service: string, model: Ke
   const { initial } = settings;
   // A key that calls other services cannot be copied, because its name identifies an account in
   // those services.
-  if (kindsOf(settings)(model).calls || Object.keys(initial).length >= LIMITS.keys) return model;
+  if (dataKindLookupFor(settings)(model).calls || Object.keys(initial).length >= LIMITS.keys)
+    return model;
   const owners = ownersOf(calm, service, model);
   for (let n = 1; n < KEY_SEARCH_MAX; n++) {
     const key = `${model}-p${n}`;
@@ -118,8 +119,8 @@ function originsOf(scenario: Scenario, service: string, clients: readonly Client
     modePreset(settings.mode).numbers !== 'none' &&
     [read, write].some((level) => String(level).startsWith('LOCAL_')) &&
     write !== 'EACH_QUORUM';
-  const places = domainsIn(scenario);
-  const { distance } = reachUnder(scenario, []);
+  const places = failureDomainsOf(scenario);
+  const { distance } = reachabilityUnder(scenario, []);
   const placeOf = (site: string) => places.find(({ sites }) => sites.includes(site))!.id;
   const regionOf = (site: string) => scenario.sites.find(({ id }) => id === site)!.region;
   // If the coordinators store no data, fail over only to the hosts that clients already use. Any
@@ -164,13 +165,13 @@ function layoutOf(scenario: Scenario): Scenario {
 
 export function withProbes(given: Run): {
   run: Run & { scenario: Scenario };
-  probes: Probe[];
+  probes: WriteProbe[];
   coversAllData: boolean;
 } {
-  const calm = createSimulation(calmOf(given).run, { measured: false });
+  const calm = createSimulation(faultFreeRunOf(given).run, { measured: false });
   const { scenario } = calm;
   const draft = layoutOf(scenario);
-  const probes: Probe[] = [];
+  const probes: WriteProbe[] = [];
   const idle: ClientSettings[] = [];
   let coversAllData = true;
   for (const [service, { initial, dynamo }] of Object.entries(draft.services)) {
@@ -198,7 +199,7 @@ export function withProbes(given: Run): {
         const key = addOwnKey(calm, draft, service, model);
         const id = `probe-${probes.length + 1}`;
         const client = { ...origin.client, id, key, access: NO_DELAY, stationary: true };
-        const request = phoneRequestOf({ ...draft, clients: [client] }, client, 1, true);
+        const request = manualClientRequest({ ...draft, clients: [client] }, client, 1, true);
         if (request.kind !== 'invoke' || request.request.kind !== 'change') continue;
         const change = adds ? ({ kind: 'add', amount: 1 } as const) : request.request.change;
         if (change.kind === 'pay' && key !== model) initial[key] = BALANCE;
@@ -207,7 +208,7 @@ export function withProbes(given: Run): {
           ...origin,
           client,
           write,
-          callsServices: Boolean(kindsOf(draft.services[service]!)(key).calls),
+          callsServices: Boolean(dataKindLookupFor(draft.services[service]!)(key).calls),
           group: `${service} ${keys[0]}`,
         });
       }

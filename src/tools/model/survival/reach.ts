@@ -1,10 +1,13 @@
-import { expected } from '../../../engine/kernel/delay.ts';
+import { expectedDelay } from '../../../engine/kernel/delay.ts';
 import type { World } from '../../../engine/measure/world.ts';
-import { distances, routingTable } from '../../../engine/network/routing.ts';
+import { distancesToSite, routingTable } from '../../../engine/network/routing.ts';
 import type { Intervention, Scenario } from '../../../engine/scenario/types.ts';
 
 /** Computes which machines are reachable, and at what distance, while `faults` are in effect. */
-export function reachUnder({ sites, fibres, hosts }: Scenario, faults: readonly Intervention[]) {
+export function reachabilityUnder(
+  { sites, fibres, hosts }: Scenario,
+  faults: readonly Intervention[],
+) {
   const indexes = new Map(sites.map(({ id }, index) => [id, index]));
   const siteOf = new Map(hosts.map(({ id, site }) => [id, site]));
   const cut = faults.flatMap((fault) => (fault.kind === 'cut' ? fault.fibres : []));
@@ -17,7 +20,7 @@ export function reachUnder({ sites, fibres, hosts }: Scenario, faults: readonly 
     .map(({ a, b, latency, classes }) => ({
       a: indexes.get(a)!,
       b: indexes.get(b)!,
-      cost: expected(classes?.request ?? latency),
+      cost: expectedDelay(classes?.request ?? latency),
     }));
   const known: Float64Array[] = [];
   /**
@@ -26,7 +29,7 @@ export function reachUnder({ sites, fibres, hosts }: Scenario, faults: readonly 
    */
   const distance = (site: string, host: string): number => {
     const from = indexes.get(site)!;
-    known[from] ??= distances(sites.length, open, from);
+    known[from] ??= distancesToSite(sites.length, open, from);
     return down.has(host) ? Infinity : known[from][indexes.get(siteOf.get(host)!)!]!;
   };
   const canTalk = (a: string, b: string): boolean =>
@@ -37,14 +40,14 @@ export function reachUnder({ sites, fibres, hosts }: Scenario, faults: readonly 
   return { down, distance, canTalk };
 }
 
-export type Reach = ReturnType<typeof reachUnder>;
+export type MachineReachability = ReturnType<typeof reachabilityUnder>;
 
 /**
  * Returns the longest round trip from any client or machine to a machine that it can reach while
  * `faults` are in effect.
  */
 export function longestRoundTripOf(scenario: Scenario, faults: readonly Intervention[] = []) {
-  const { distance } = reachUnder(scenario, faults);
+  const { distance } = reachabilityUnder(scenario, faults);
   const { hosts, clients } = scenario;
   const trips = [...hosts, ...clients].flatMap(({ site }) =>
     hosts.map(({ id }) => distance(site, id)),
@@ -57,7 +60,7 @@ export function longestRoundTripOf(scenario: Scenario, faults: readonly Interven
  * that loses every packet. Routing does not detect loss, so it does not avoid such a link as it
  * would a cut link. Each pair is encoded as `from * world.sites + to`.
  */
-export function silencedRoutes(
+export function blackholedRoutes(
   world: Pick<World, 'sites' | 'fibres'>,
   { fibres }: Scenario,
   deadLinks: ReadonlySet<number>,

@@ -2,11 +2,11 @@
  * Builds variants of a scenario that may survive more failures, by changing its machines, voters
  * and cables.
  */
-import { domainsIn, placesIn } from '../../../engine/scenario/failures.ts';
+import { failureDomainsOf, failureDomainsWithHosts } from '../../../engine/scenario/failures.ts';
 import { modePreset, resolveService } from '../../../engine/scenario/presets.ts';
 import type { Fibre, Scenario } from '../../../engine/scenario/types.ts';
-import { distanceToNewSite, tolerantSizesOf } from './layouts.ts';
-import { reachUnder } from './reach.ts';
+import { distanceToNewSite, findTolerantSiteSizes } from './layouts.ts';
+import { reachabilityUnder } from './reach.ts';
 import type { FailureFamily } from './table.ts';
 
 function unusedId(taken: readonly { id: string }[], stem: string): string {
@@ -38,23 +38,23 @@ export function withTolerantLayout(
   ];
   const hasLevels = modePreset(service.mode).numbers !== 'none';
   const voters = (!hasLevels && service.raft?.members) || service.hosts;
-  const { distance } = reachUnder(scenario, []);
+  const { distance } = reachabilityUnder(scenario, []);
   const hostOf = (id: string) => scenario.hosts.find((host) => host.id === id)!;
-  const places = placesIn({ ...scenario, hosts: service.hosts.map(hostOf) });
+  const places = failureDomainsWithHosts({ ...scenario, hosts: service.hosts.map(hostOf) });
   const sites = places.map(({ hosts }, nth) => ({
     voters: hosts.filter((id) => voters.includes(id)).length,
     serves:
       scenario.clients.length === 0 || scenario.clients.some(({ host }) => hosts.includes(host)),
     distances: places.toSpliced(nth, 1).map((to) => distance(hostOf(hosts[0]!).site, to.hosts[0]!)),
   }));
-  const sizes = tolerantSizesOf(
+  const sizes = findTolerantSiteSizes(
     sites,
     hasLevels ? resolveService(name, service).write : 'RAFT',
     goal,
   );
   if (!sizes || others.length > 0 || (places.length === 1 && sizes.length > 1)) return null;
   const farness = (site: string) => Math.max(...voters.map((host) => distance(site, host)));
-  const empty = domainsIn(scenario).filter(({ hosts }) => hosts.length === 0);
+  const empty = failureDomainsOf(scenario).filter(({ hosts }) => hosts.length === 0);
   const [spare] = [...scenario.clients, ...empty.map((domain) => ({ site: domain.sites[0]! }))]
     .filter(({ site }) => usesEmptySite && !places.some((place) => place.sites.includes(site)))
     .sort((a, b) => farness(a.site) - farness(b.site));
@@ -107,9 +107,9 @@ const CABLES_MAX = 6;
  * connected first.
  */
 export function withMoreCables(scenario: Scenario): { scenario: Scenario; cables: string[][] }[] {
-  const { distance } = reachUnder(scenario, []);
+  const { distance } = reachabilityUnder(scenario, []);
   const fibres = [...scenario.fibres];
-  const used = domainsIn(scenario).filter(({ sites }) =>
+  const used = failureDomainsOf(scenario).filter(({ sites }) =>
     [...scenario.clients, ...scenario.hosts].some(({ site }) => sites.includes(site)),
   );
   const cablesAt = ({ sites }: (typeof used)[0]) =>

@@ -9,7 +9,7 @@ import type { SafeguardId } from '../../../engine/safeguards/list.ts';
 import { modePreset, protocolSettingsOf } from '../../../engine/scenario/presets.ts';
 import type { Intervention, Run, Scenario, Setting } from '../../../engine/scenario/types.ts';
 import { longestRoundTripOf } from './reach.ts';
-import { resolvedWith, withoutEvents } from './calm.ts';
+import { resolveWithSettings, withoutEvents } from './calm.ts';
 
 /**
  * Returns the run without its forced takeovers, whether by an operator or by a policy rule. Returns
@@ -27,7 +27,7 @@ export function withoutTakeovers(
   );
   if (rulesOff.length === 0 && ![...timeline, ...run.interventions].some(isTakeover)) return null;
   const unscripted = withoutEvents(run, isTakeover);
-  return unscripted && resolvedWith(unscripted.run, rulesOff)?.run;
+  return unscripted && resolveWithSettings(unscripted.run, rulesOff)?.run;
 }
 
 /**

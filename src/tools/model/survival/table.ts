@@ -14,9 +14,9 @@ import type { Run } from '../../../engine/scenario/types.ts';
 export const FAILURE_FAMILIES = ['machine', 'site', 'link', 'site-and-machine', 'restart'] as const;
 export type FailureFamily = (typeof FAILURE_FAMILIES)[number];
 
-export const DEFAULT_GOAL = 'machine' as FailureFamily;
+export const DEFAULT_SURVIVAL_GOAL = 'machine' as FailureFamily;
 
-export interface Failure {
+export interface LayoutFailure {
   readonly kind:
     | 'crashed'
     | 'paused'
@@ -38,7 +38,7 @@ export interface Failure {
 }
 
 export interface FailureOutcome {
-  readonly failure: Failure;
+  readonly failure: LayoutFailure;
   /**
    * Whether writes continue during the failure. `minority` means that only an isolated minority
    * stops, while a quorum elsewhere keeps writing. `stalls` means that a quorum is reachable, but
@@ -139,7 +139,7 @@ export type SurvivalTable = readonly SurvivalRow[];
  * The input from which a survival table is measured. Each failure lasts at least `timing.shortest`,
  * and up to `timing.longest` while some site cannot write.
  */
-export interface SurvivalSubject {
+export interface SurvivalInput {
   /** The family that the user must survive. Its failures are all simulated, never sampled. */
   readonly goal?: FailureFamily | undefined;
   readonly run: Run;
@@ -152,7 +152,7 @@ export interface SurvivalSubject {
   };
 }
 
-export const survivalTasks = ({ goal, ...subject }: SurvivalSubject) =>
+export const survivalTasks = ({ goal, ...subject }: SurvivalInput) =>
   FAILURE_FAMILIES.map((family) => ({ ...subject, family, ...(family === goal && { goal }) }));
 
 /**
@@ -165,7 +165,7 @@ export const stopsWrites = ({ writing, stoppedShare }: FailureOutcome): boolean 
 /**
  * Returns true if the row stops writes, but each of its failures does so only under some leaders.
  */
-export const restsOnLeader = (row: SurvivalRow | undefined): boolean => {
+export const isMissLeaderDependent = (row: SurvivalRow | undefined): boolean => {
   const missed = row?.outcomes.filter(stopsWrites) ?? [];
   return missed.length > 0 && missed.every(({ leader }) => leader);
 };
@@ -199,7 +199,10 @@ export const familiesOfGoal = (goal: FailureFamily): FailureFamily[] =>
       family === 'machine' || family === goal || (family === 'site' && goal === 'site-and-machine'),
   );
 
-export const goalStatusOf = (table: SurvivalTable, goal = DEFAULT_GOAL): RequirementStatus =>
+export const goalStatusOf = (
+  table: SurvivalTable,
+  goal = DEFAULT_SURVIVAL_GOAL,
+): RequirementStatus =>
   overallStatusOf(
     familiesOfGoal(goal).map((family) => ({ status: familyStatusOf(table, family) })),
   );
@@ -208,10 +211,13 @@ export const goalStatusOf = (table: SurvivalTable, goal = DEFAULT_GOAL): Require
  * Returns the most important row that was missed. Rows of the goal come first, especially those
  * missed under every leader. Then come a restart, a site and a link.
  */
-export const firstMissOf = (table: SurvivalTable, goal = DEFAULT_GOAL): SurvivalRow | undefined =>
+export const mostImportantMiss = (
+  table: SurvivalTable,
+  goal = DEFAULT_SURVIVAL_GOAL,
+): SurvivalRow | undefined =>
   [
     ...familiesOfGoal(goal).filter(
-      (family) => !restsOnLeader(table.find((row) => row.family === family)),
+      (family) => !isMissLeaderDependent(table.find((row) => row.family === family)),
     ),
     ...familiesOfGoal(goal),
     'restart',
@@ -224,13 +230,16 @@ export const firstMissOf = (table: SurvivalTable, goal = DEFAULT_GOAL): Survival
 /**
  * Counts the checks that the table passes. Each row has two: writes continue, and no write is lost.
  */
-export const passCountOf = (table: SurvivalTable): number =>
+export const countPassedChecks = (table: SurvivalTable): number =>
   table
     .flatMap((row) => [survivalStatusOf(row, stopsWrites), survivalStatusOf(row, losesWrites)])
     .filter((status) => status === 'met').length;
 
 /** Returns the families of failures that `table` survives and `other` does not. */
-export const gainsOver = (table: SurvivalTable, other: SurvivalTable): FailureFamily[] =>
+export const extraSurvivedFamilies = (
+  table: SurvivalTable,
+  other: SurvivalTable,
+): FailureFamily[] =>
   FAILURE_FAMILIES.filter(
     (family) => familyStatusOf(table, family) === 'met' && familyStatusOf(other, family) !== 'met',
   );

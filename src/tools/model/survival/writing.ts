@@ -5,13 +5,13 @@
  */
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
-import { wentThrough } from './driver.ts';
+import { isWriteProcessed } from './driver.ts';
 import type { ProbeDriver } from './driver.ts';
 import { leadersOf } from '../../../engine/simulation/leader.ts';
-import type { Probe } from './probes.ts';
-import type { FailureOutcome, SurvivalSubject } from './table.ts';
+import type { WriteProbe } from './probes.ts';
+import type { FailureOutcome, SurvivalInput } from './table.ts';
 
-const placesOf = (probes: readonly Probe[]): string[] => [
+const placesOf = (probes: readonly WriteProbe[]): string[] => [
   ...new Set(probes.map((probe) => probe.place)),
 ];
 
@@ -21,21 +21,21 @@ const placesOf = (probes: readonly Probe[]): string[] => [
  */
 const STALL: Micros = SECOND / 2;
 
-function resumeTimeOf(driver: ProbeDriver, probe: Probe, since: Micros): Micros {
+function resumeTimeOf(driver: ProbeDriver, probe: WriteProbe, since: Micros): Micros {
   const ended = driver.writesOf(probe).filter(({ outcome }) => outcome);
-  const before = ended.filter((write) => write.finishedAt <= since && wentThrough(write));
+  const before = ended.filter((write) => write.finishedAt <= since && isWriteProcessed(write));
   const usual = Math.max(
     ...[...before, ended.at(-1)!].map((write) => write.finishedAt - write.invokedAt),
   );
   const resumed = ended.findLast(
     (write, nth) =>
-      (nth > 0 && !wentThrough(ended[nth - 1]!)) ||
+      (nth > 0 && !isWriteProcessed(ended[nth - 1]!)) ||
       write.finishedAt - write.invokedAt > usual + STALL,
   );
   return Math.max(0, (resumed?.finishedAt ?? 0) - since);
 }
 
-function quorumViewOf(driver: ProbeDriver, probe: Probe) {
+function quorumViewOf(driver: ProbeDriver, probe: WriteProbe) {
   const { simulation, reach } = driver;
   const { service, site } = probe.client;
   const { key } = probe.write;
@@ -67,7 +67,7 @@ function quorumViewOf(driver: ProbeDriver, probe: Probe) {
  */
 function shareOf(
   stopped: readonly string[],
-  rates: NonNullable<SurvivalSubject['rates']>,
+  rates: NonNullable<SurvivalInput['rates']>,
   away: string | undefined,
   isMissed: boolean,
 ): number {
@@ -84,23 +84,23 @@ function shareOf(
  * Classifies whether and where writes continued after `since`. `steady` lists the probes that are
  * writing steadily. The site `away` is lost or cut off, so its own probes are not judged.
  */
-export function writingOf(
+export function judgeWriteAvailability(
   driver: ProbeDriver,
-  steady: readonly Probe[],
+  steady: readonly WriteProbe[],
   away: string | undefined,
   since: Micros,
   placeOf: (host: string) => string,
-  rates: SurvivalSubject['rates'],
+  rates: SurvivalInput['rates'],
 ) {
   // Ignore a stand-in (a substitute probe in a site without clients) while the real clients of its
   // group can still write.
-  const isSpare = ({ isStandIn, group }: Probe): boolean =>
+  const isSpare = ({ isStandIn, group }: WriteProbe): boolean =>
     isStandIn && steady.some((probe) => !probe.isStandIn && probe.group === group);
   const others = driver.probes.filter((probe) => probe.place !== away && !isSpare(probe));
   const judged = others.length > 0 ? others : driver.probes.filter((probe) => !probe.isStandIn);
   const stopped = judged.filter((probe) => !steady.includes(probe));
-  const isMinority = (probe: Probe, writing = steady): boolean => {
-    const isPeer = ({ group }: Probe): boolean => group === probe.group;
+  const isMinority = (probe: WriteProbe, writing = steady): boolean => {
+    const isPeer = ({ group }: WriteProbe): boolean => group === probe.group;
     const { voters, reached, isLeaderless, hasQuorum } = quorumViewOf(driver, probe);
     if (isLeaderless && hasQuorum) return false;
     const silent = placesOf(
@@ -127,8 +127,8 @@ export function writingOf(
     .findLast(({ reply, invokedAt }) => invokedAt >= since && reply?.gathered)?.reply?.gathered;
   const stoppedSites = placesOf(stopped);
   const writers = judged.filter(({ place }) => !stoppedSites.includes(place));
-  const isSilent = (probe: Probe): boolean =>
-    !driver.writesOf(probe).some((write) => write.invokedAt >= since && wentThrough(write));
+  const isSilent = (probe: WriteProbe): boolean =>
+    !driver.writesOf(probe).some((write) => write.invokedAt >= since && isWriteProcessed(write));
   const moves = writers.flatMap((writer) => {
     const from = writer.client.host;
     const to = driver.coordinatorOf(writer);

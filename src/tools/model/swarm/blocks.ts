@@ -17,7 +17,7 @@ const PATIENCE = 8 * SECOND;
  * Adapts a random scenario to a blockchain protocol. Clients send fewer requests than usual, and one last request after
  * the system has recovered.
  */
-export function withBlocks(
+export function adaptToBlockchain(
   scenario: Scenario,
   own: Partial<ServiceSettings>,
   dice: SeededRandom,

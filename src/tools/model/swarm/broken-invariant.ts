@@ -5,10 +5,10 @@
 import type { Micros } from '../../../engine/model.ts';
 import { InvariantError, withAssertions } from '../../../engine/run/assertions.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
-import { drawRun } from './draw.ts';
+import { drawSwarmRun } from './draw.ts';
 import type { SwarmRun } from './draw.ts';
-import type { Profile } from '../../../engine/bugs/profile.ts';
-import { shrinkFaults, trySeed } from './swarm.ts';
+import type { RandomRunProfile } from '../../../engine/bugs/profile.ts';
+import { shrinkFaults, checkSwarmSeed } from './swarm.ts';
 import type { SwarmFailure } from './swarm.ts';
 
 /** An `InvariantError` as plain data, so that it can be passed between threads. */
@@ -26,7 +26,7 @@ export interface AssertedFailure extends SwarmFailure {
  * Calls `action` with the engine's assertions enabled. Returns its result, or the invariant that
  * was violated.
  */
-export function asserted<Result>(
+export function tryWithAssertions<Result>(
   action: () => Result,
 ): { readonly result: Result } | { readonly assertion: BrokenInvariant } {
   try {
@@ -39,20 +39,20 @@ export function asserted<Result>(
 }
 
 /**
- * Like `trySeed`, but with assertions enabled. A violated invariant stops the run and is reported
+ * Like `checkSwarmSeed`, but with assertions enabled. A violated invariant stops the run and is reported
  * even if `only` names another property.
  */
-export function trySeedAsserted(
+export function trySeedWithAssertions(
   seed: number,
-  profile: Profile,
+  profile: RandomRunProfile,
   only?: string,
 ): AssertedFailure | null {
-  const outcome = asserted(() => trySeed(seed, profile, only));
+  const outcome = tryWithAssertions(() => checkSwarmSeed(seed, profile, only));
   if ('result' in outcome) return outcome.result;
   const { assertion } = outcome;
   // Generate the run again with assertions off, because drawing its faults may simulate the run and
   // would throw again.
-  const run = withAssertions(false, () => drawRun(seed, profile));
+  const run = withAssertions(false, () => drawSwarmRun(seed, profile));
   return { seed, property: assertion.invariant, kind: 'safety', run, assertion };
 }
 
@@ -66,7 +66,9 @@ export function shrinkBrokenInvariant(
 ): { readonly run: SwarmRun; readonly at: Micros } {
   const until = facts.time ?? run.scenario.duration;
   const breaksAt = (fewer: SwarmRun): Micros | undefined => {
-    const outcome = asserted(() => createSimulation(fewer, { chronicle: false }).runUntil(until));
+    const outcome = tryWithAssertions(() =>
+      createSimulation(fewer, { chronicle: false }).runUntil(until),
+    );
     const isSame = 'assertion' in outcome && outcome.assertion.invariant === invariant;
     return isSame ? outcome.assertion.facts.time : undefined;
   };

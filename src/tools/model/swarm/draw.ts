@@ -5,7 +5,7 @@
 import { SECOND } from '../../../engine/model.ts';
 import type { DynamoScenarioSettings } from '../../../engine/protocol/dynamo/settings-schema.ts';
 import type { RaftScenarioSettings } from '../../../engine/protocol/raft/settings-schema.ts';
-import { agreesOnBlocks, modePreset } from '../../../engine/scenario/presets.ts';
+import { isBlockchainMode, modePreset } from '../../../engine/scenario/presets.ts';
 import { ENGINE_REVISION } from '../../../engine/scenario/types.ts';
 import type {
   ClientSettings,
@@ -19,22 +19,22 @@ import type {
   Site,
 } from '../../../engine/scenario/types.ts';
 import { isSerial } from '../../../engine/validation/level.ts';
-import { withBlocks } from './blocks.ts';
+import { adaptToBlockchain } from './blocks.ts';
 import { SeededRandom } from '../../../engine/dice.ts';
 import {
   drawCrdtEdits,
   drawMembershipChanges,
   drawFaults,
-  repairOf,
+  repairAllFaults,
   drawModeSwitches,
   drawMessageFaults,
   drawTransfers,
 } from './faults.ts';
 import { withContention } from './dynamo/serial.ts';
-import { withNemesis } from './nemesis.ts';
+import { withPartitionsAfterElections } from './nemesis.ts';
 import { withPayments } from './raft/paying.ts';
-import type { Profile } from '../../../engine/bugs/profile.ts';
-import { drawTendermint } from './tendermint/draw.ts';
+import type { RandomRunProfile } from '../../../engine/bugs/profile.ts';
+import { drawTendermintSettings } from './tendermint/draw.ts';
 
 export interface SwarmRun extends Run {
   scenario: Scenario;
@@ -47,7 +47,7 @@ const MS = 1000;
 export const REPAIRED_AT = 40 * SECOND;
 /** Time by which the system must have recovered. */
 export const RECOVERED_AT = 50 * SECOND;
-export const END = 60 * SECOND;
+export const SWARM_RUN_END = 60 * SECOND;
 
 /** Maximum clock drift in µs per second: half of what Raft leases tolerate by default. */
 const DRIFT = 5_000;
@@ -110,7 +110,7 @@ function drawHosts(
   more: SeededRandom,
   mode: Mode,
   sites: readonly Site[],
-  { disk, clocks, drifts }: Profile,
+  { disk, clocks, drifts }: RandomRunProfile,
 ): Host[] {
   const slowest = disk ?? (dice.chance(50) ? 0 : dice.between(1, 10) * MS);
   const offClocks = clocks && dice.chance(30);
@@ -129,9 +129,9 @@ function drawHosts(
 
 /**
  * Randomly chooses optional Dynamo and client behaviours for a test run. Under Raft, clients retry or delete only if
- * the `Profile` says so.
+ * the `RandomRunProfile` says so.
  */
-function drawOptions(dice: SeededRandom, mode: Mode, { removes, retryAfter }: Profile) {
+function drawOptions(dice: SeededRandom, mode: Mode, { removes, retryAfter }: RandomRunProfile) {
   const dynamo = !isLogged(mode);
   const asksAgain = retryAfter ?? (dynamo && dice.chance(30) ? dice.between(50, 200) * MS : 0);
   const blind = removes ?? (dynamo && dice.chance(20));
@@ -152,7 +152,7 @@ type DrawnOptions = ReturnType<typeof drawOptions>;
 function drawClients(
   dice: SeededRandom,
   sites: readonly Site[],
-  profile: Profile,
+  profile: RandomRunProfile,
   options: DrawnOptions,
 ): ClientSettings[] {
   // The minimum gap between a client's requests. It also sets the client's timeout, so it must allow for a reply.
@@ -176,7 +176,7 @@ function drawClients(
         gapMin,
         gapMax: 2 * gapMin,
         start: SECOND,
-        end: stops ? REPAIRED_AT : END - SECOND,
+        end: stops ? REPAIRED_AT : SWARM_RUN_END - SECOND,
         keys: KEYS,
         readShare: dice.oneOf([0.3, 0.5, 0.8]),
         payMin: 1,
@@ -214,7 +214,7 @@ function serviceOf(
   more: SeededRandom,
   mode: Mode,
   hosts: readonly Host[],
-  given: Profile,
+  given: RandomRunProfile,
   options: DrawnOptions,
 ) {
   const common = {
@@ -273,22 +273,22 @@ function merged(scenario: Scenario, dice: SeededRandom): Scenario {
 const PLACES = { log: [3, 3, 5, 5, 4, 7], versions: [2, 3, 4, 5, 5], blocks: [4, 4, 4, 5, 7] };
 
 /** Draws random settings for both blockchain protocols; the service's mode selects one of them. */
-function onBlocks(scenario: Scenario, dice: SeededRandom, profile: Profile): Scenario {
+function onBlocks(scenario: Scenario, dice: SeededRandom, profile: RandomRunProfile): Scenario {
   const own = {
     nakamoto: { blockInterval: 300 * MS, confirmations: dice.between(1, 3) },
     tendermint: {
-      ...drawTendermint(dice, scenario.services['main']!.hosts),
+      ...drawTendermintSettings(dice, scenario.services['main']!.hosts),
       ...profile.tendermint,
     },
   };
-  return withBlocks(scenario, own, dice, [REPAIRED_AT, RECOVERED_AT]);
+  return adaptToBlockchain(scenario, own, dice, [REPAIRED_AT, RECOVERED_AT]);
 }
 
 /**
  * Generates the random run for a seed. The same seed and profile give the same run on every
  * platform.
  */
-export function drawRun(seed: number, profile: Profile): SwarmRun {
+export function drawSwarmRun(seed: number, profile: RandomRunProfile): SwarmRun {
   const dice = new SeededRandom(seed);
   // Use a separate random stream for clock drift, some Raft options and membership changes, so that
   // these draws do not change the sites, clients or faults of a seed.
@@ -307,7 +307,7 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
   // Mode switches use a separate random stream. More than half of the runs have no switch.
   const rare = new SeededRandom(seed, 4);
   const times = profile.switches ?? rare.oneOf([0, 0, 0, 0, 1, 2, 3]);
-  const switches = drawModeSwitches(rare, mode, agreesOnBlocks(mode) ? 0 : times, REPAIRED_AT);
+  const switches = drawModeSwitches(rare, mode, isBlockchainMode(mode) ? 0 : times, REPAIRED_AT);
   const transfers = drawTransfers(
     new SeededRandom(seed, 12),
     ids.hosts,
@@ -318,7 +318,7 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
   const scenario: Scenario = {
     version: 1,
     name: `swarm-${seed}`,
-    duration: END,
+    duration: SWARM_RUN_END,
     detectionDelay: dice.oneOf([50, 200, 200, 1000]) * MS,
     // Half of all runs use datagrams, so that lossy links really lose messages; TCP would retransmit them.
     ...(new SeededRandom(seed, 5).chance(50) && { transport: 'datagram' }),
@@ -330,7 +330,7 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
     cuts: [],
     timeline: [
       ...[...drawFaults(dice, ids, profile, REPAIRED_AT), ...meant].toSorted((a, b) => a.at - b.at),
-      ...repairOf(ids, REPAIRED_AT),
+      ...repairAllFaults(ids, REPAIRED_AT),
     ],
   };
   const clientIds = scenario.clients.map(({ id }) => id);
@@ -345,7 +345,7 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
   scenario.timeline.unshift(...touches);
   const ofWallets = isSerial(profile.service.write)
     ? withContention(scenario, new SeededRandom(seed, 11), REPAIRED_AT, RECOVERED_AT)
-    : agreesOnBlocks(mode)
+    : isBlockchainMode(mode)
       ? onBlocks(scenario, new SeededRandom(seed, 48), profile)
       : scenario;
   const run = profile.merging ? merged(scenario, new SeededRandom(seed, 7)) : ofWallets;
@@ -357,6 +357,11 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
     engineRevision: ENGINE_REVISION,
   };
   if (profile.nemesis === 0) return drawn;
-  const timeline = withNemesis(drawn, new SeededRandom(seed, 10), profile.nemesis, REPAIRED_AT);
+  const timeline = withPartitionsAfterElections(
+    drawn,
+    new SeededRandom(seed, 10),
+    profile.nemesis,
+    REPAIRED_AT,
+  );
   return { ...drawn, scenario: { ...drawn.scenario, timeline } };
 }

@@ -5,10 +5,10 @@
 
 import type { Micros } from '../../../engine/model.ts';
 import { MODES } from '../../../engine/protocol/modes.ts';
-import type { Intervention, MessageName, Mode } from '../../../engine/scenario/types.ts';
+import type { Intervention, MessageSelector, Mode } from '../../../engine/scenario/types.ts';
 import type { SeededRandom } from '../../../engine/dice.ts';
 import { DEFAULT_FAULT_WEIGHTS } from '../../../engine/bugs/profile.ts';
-import type { FaultKind, Profile, FaultWeights } from '../../../engine/bugs/profile.ts';
+import type { FaultKind, RandomRunProfile, FaultWeights } from '../../../engine/bugs/profile.ts';
 
 export interface FaultTargets {
   readonly fibres: readonly string[];
@@ -19,7 +19,7 @@ const MS = 1000;
 
 type Pair = [from: string, to: string];
 
-export const pairsOf = (hosts: readonly string[]): Pair[] =>
+export const orderedHostPairs = (hosts: readonly string[]): Pair[] =>
   hosts.flatMap((from) => hosts.filter((to) => to !== from).map((to): Pair => [from, to]));
 
 function drawKind(dice: SeededRandom, weights: FaultWeights): FaultKind | null {
@@ -62,9 +62,17 @@ function drawFault(
     case 'pause':
       return { kind: repairs ? 'resume' : 'pause', at, host };
     case 'block':
-      return { kind: repairs ? 'unblock' : 'block', at, pairs: dice.subsetOf(pairsOf(hosts)) };
+      return {
+        kind: repairs ? 'unblock' : 'block',
+        at,
+        pairs: dice.subsetOf(orderedHostPairs(hosts)),
+      };
     case 'hold':
-      return { kind: repairs ? 'release' : 'hold', at, pairs: dice.subsetOf(pairsOf(hosts)) };
+      return {
+        kind: repairs ? 'release' : 'hold',
+        at,
+        pairs: dice.subsetOf(orderedHostPairs(hosts)),
+      };
     case 'skew':
       return { kind, at, host, offset: dice.between(-3000, 3000) * MS };
     case 'storm':
@@ -81,7 +89,7 @@ function drawFault(
 export function drawFaults(
   dice: SeededRandom,
   breakable: FaultTargets,
-  profile: Profile,
+  profile: RandomRunProfile,
   end: number,
 ): Intervention[] {
   // Disable each kind of fault in 40% of runs, since one kind can hide bugs that another would expose.
@@ -162,8 +170,14 @@ export function drawModeSwitches(
  */
 const OPERATIONS = 22;
 /** The classes of message that replicas send to each other. */
-const BETWEEN: readonly MessageName['class'][] = ['request', 'copy', 'answer', 'repair', 'vote'];
-const OF_CLIENTS: readonly MessageName['class'][] = ['request', 'answer'];
+const BETWEEN: readonly MessageSelector['class'][] = [
+  'request',
+  'copy',
+  'answer',
+  'repair',
+  'vote',
+];
+const OF_CLIENTS: readonly MessageSelector['class'][] = ['request', 'answer'];
 
 /** Randomly generates `times` faults that drop, duplicate or temporarily hold individual messages. */
 export function drawMessageFaults(
@@ -177,10 +191,14 @@ export function drawMessageFaults(
     const serves = { client: dice.oneOf(clients), operation: dice.integerBelow(OPERATIONS) };
     const candidates = [
       { class: dice.oneOf(OF_CLIENTS) },
-      { class: dice.oneOf(OF_CLIENTS), between: dice.oneOf(pairsOf(hosts)), relayed: true },
-      { class: dice.oneOf(BETWEEN), between: dice.oneOf(pairsOf(hosts)) },
+      {
+        class: dice.oneOf(OF_CLIENTS),
+        between: dice.oneOf(orderedHostPairs(hosts)),
+        relayed: true,
+      },
+      { class: dice.oneOf(BETWEEN), between: dice.oneOf(orderedHostPairs(hosts)) },
     ] as const;
-    const message: MessageName = { ...dice.oneOf(candidates), serves };
+    const message: MessageSelector = { ...dice.oneOf(candidates), serves };
     const action = dice.oneOf(['double', 'double', 'hold', 'drop'] as const);
     const duration = dice.between(1, 3000) * MS;
     return { kind: 'message', at, action, message, ...(action === 'hold' && { duration }) };
@@ -216,8 +234,8 @@ export function drawCrdtEdits(
 }
 
 /** Repairs every fault except clock skew. The system must recover even with skewed clocks. */
-export function repairOf({ fibres, hosts }: FaultTargets, at: number): Intervention[] {
-  const pairs = pairsOf(hosts);
+export function repairAllFaults({ fibres, hosts }: FaultTargets, at: number): Intervention[] {
+  const pairs = orderedHostPairs(hosts);
   const reset = (path: string): Intervention => ({ kind: 'set', at, path, value: 0 });
   return [
     { kind: 'heal', at, fibres: [...fibres] },

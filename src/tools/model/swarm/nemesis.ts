@@ -2,14 +2,14 @@
  * Schedules random partitions right after elections, like Jepsen's nemesis. Some bugs need a partition before a new
  * leader's first entry, which random timing rarely hits.
  */
-import type { Observer } from '../../../engine/kernel/ports.ts';
+import type { CloneableObserver } from '../../../engine/kernel/ports.ts';
 import type { Micros } from '../../../engine/model.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
 import type { Intervention, Run, Scenario } from '../../../engine/scenario/types.ts';
 import type { SeededRandom } from '../../../engine/dice.ts';
-import { pairsOf } from './faults.ts';
+import { orderedHostPairs } from './faults.ts';
 
-class Elections implements Observer {
+class Elections implements CloneableObserver {
   wonCount = 0;
 
   clone(): Elections {
@@ -24,7 +24,7 @@ class Elections implements Observer {
 /** Replaces the current partition with a random two-way split. One side may be empty. */
 function partition(dice: SeededRandom, hosts: readonly string[], at: Micros): Intervention[] {
   const side = hosts.filter(() => dice.chance(50));
-  const all = pairsOf(hosts);
+  const all = orderedHostPairs(hosts);
   const pairs = all.filter(([from, to]) => side.includes(from) !== side.includes(to));
   const healed: Intervention = { kind: 'unblock', at, pairs: all };
   return pairs.length === 0 ? [healed] : [healed, { kind: 'block', at, pairs }];
@@ -34,7 +34,7 @@ function partition(dice: SeededRandom, hosts: readonly string[], at: Micros): In
  * Returns the run's timeline with added partitions. Until `end`, a random partition follows each
  * election, and also each period of `patience` without an election.
  */
-export function withNemesis(
+export function withPartitionsAfterElections(
   run: Run & { readonly scenario: Scenario },
   dice: SeededRandom,
   patience: Micros,

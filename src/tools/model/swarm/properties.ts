@@ -1,11 +1,11 @@
 import { modeAt, modePreset, resolveServiceInMode } from '../../../engine/scenario/presets.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
-import { mergesAny } from '../../../engine/scenario/kinds.ts';
+import { hasCrdtKeys } from '../../../engine/scenario/kinds.ts';
 import { CUSTOM_PROPERTIES } from './custom/properties.ts';
-import { END } from './draw.ts';
+import { SWARM_RUN_END } from './draw.ts';
 import { DYNAMO_PROPERTIES } from './dynamo/properties.ts';
 import { NAKAMOTO_PROPERTIES } from './nakamoto/properties.ts';
-import { PAYMENT_PROPERTIES, isPaying } from './raft/payment-properties.ts';
+import { PAYMENT_PROPERTIES, hasBankAccounts } from './raft/payment-properties.ts';
 import type { SwarmConditions, SwarmProperty } from './property.ts';
 import { RAFT_PROPERTIES } from './raft/properties.ts';
 import { TENDERMINT_PROPERTIES } from './tendermint/properties.ts';
@@ -23,12 +23,14 @@ export function applicableProperties(scenario: Scenario): {
   properties: readonly SwarmProperty[];
   conditions: SwarmConditions;
 } {
-  const mode = modeAt(scenario, [], 'main', END);
+  const mode = modeAt(scenario, [], 'main', SWARM_RUN_END);
   const service = resolveServiceInMode('main', scenario.services['main']!, mode);
-  const faults = new Set(scenario.timeline.filter(({ at }) => at < END).map(({ kind }) => kind));
+  const faults = new Set(
+    scenario.timeline.filter(({ at }) => at < SWARM_RUN_END).map(({ kind }) => kind),
+  );
   const conditions = { scenario, service, faults };
-  const pays = isPaying(scenario);
-  const merges = mergesAny(service.settings);
+  const pays = hasBankAccounts(scenario);
+  const merges = hasCrdtKeys(service.settings);
   const properties = [...SWARM_PROPERTIES, ...CUSTOM_PROPERTIES].filter(
     ({ protocol, kind, given, merging, paying, afterSwitch }) =>
       protocol === service.protocol &&

@@ -40,7 +40,7 @@ export interface SwarmProperty {
 type Checks = Omit<SwarmProperty, 'name' | 'protocol' | 'kind'>;
 
 /** Returns functions that define safety and liveness properties for `protocol`. */
-export function propertiesFor(protocol: string) {
+export function propertyBuildersFor(protocol: string) {
   const builder =
     (kind: SwarmProperty['kind']) =>
     (name: string, checks: Checks): SwarmProperty => ({ name, protocol, kind, ...checks });

@@ -6,15 +6,15 @@
 
 import type { Micros } from '../../../engine/model.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
-import { agreesOnBlocks } from '../../../engine/scenario/presets.ts';
+import { isBlockchainMode } from '../../../engine/scenario/presets.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
-import { RECOVERED_AT, drawRun } from './draw.ts';
+import { RECOVERED_AT, drawSwarmRun } from './draw.ts';
 import type { SwarmRun } from './draw.ts';
 import { observeNakamoto } from './nakamoto/properties.ts';
-import type { Profile } from '../../../engine/bugs/profile.ts';
+import type { RandomRunProfile } from '../../../engine/bugs/profile.ts';
 import type { SwarmObservation, SwarmProperty } from './property.ts';
 import { applicableProperties } from './properties.ts';
-import { evidenceOf } from './raft/evidence.ts';
+import { findRaftEvidence } from './raft/evidence.ts';
 import type { RaftEvidence } from './raft/evidence.ts';
 import { RaftInvariants, observeRaft } from './raft/invariants.ts';
 import { observeTendermint } from './tendermint/properties.ts';
@@ -51,7 +51,7 @@ function observeRun(run: SwarmRun): SwarmObservation {
     chronicle: false,
     observers: (replicas) => [
       observeRaft(invariants, replicas),
-      ...(agreesOnBlocks(mode)
+      ...(isBlockchainMode(mode)
         ? [observeTendermint(broken, replicas), observeNakamoto(broken, replicas, initial)]
         : []),
     ],
@@ -76,12 +76,16 @@ export function locateViolation({ run, property, kind }: SwarmFailure): SwarmVio
   let at = 0;
   do seen.simulation.runUntil((at += STEP));
   while (at < run.scenario.duration && asked.holds(seen, conditions));
-  return { at, evidence: evidenceOf(seen, property) };
+  return { at, evidence: findRaftEvidence(seen, property) };
 }
 
 /** Generates and checks the run for a seed. Returns null if no property is violated. */
-export function trySeed(seed: number, profile: Profile, only?: string): SwarmFailure | null {
-  const run = drawRun(seed, profile);
+export function checkSwarmSeed(
+  seed: number,
+  profile: RandomRunProfile,
+  only?: string,
+): SwarmFailure | null {
+  const run = drawSwarmRun(seed, profile);
   const broken = firstViolatedProperty(run, only);
   return broken && { seed, property: broken.name, kind: broken.kind, run };
 }

@@ -3,17 +3,17 @@
  * operation.
  */
 import type { TextbookHistory, TextbookOperation } from './history.ts';
-import { UNTIMED, parseTextbookHistory } from './parse.ts';
-import { marginOf, operationText, printTextbookHistory } from './print.ts';
+import { UNTIMED_LINE_PATTERN, parseTextbookHistory } from './parse.ts';
+import { firstOperationColumn, operationText, printTextbookHistory } from './print.ts';
 
 /** The part of an operation that is moved: all of it, or only one of its ends. */
-export type Grip = 'whole' | 'start' | 'end';
+export type DragHandle = 'whole' | 'start' | 'end';
 
-export interface Move {
+export interface OperationMove {
   readonly process: string;
   /** The operation's index among the operations of its process. A move never changes that order. */
   readonly position: number;
-  readonly grip: Grip;
+  readonly grip: DragHandle;
   /** The distance to move, in text columns. A negative number moves to the left. */
   readonly columns: number;
 }
@@ -30,7 +30,7 @@ const startingAt = (operation: TextbookOperation, start: number): TextbookOperat
  * Returns one process's operations after the move. The moved operation pushes its neighbours along.
  * No operation can pass the left margin, or become narrower than its text.
  */
-function movedLane(lane: readonly TextbookOperation[], move: Move, margin: number) {
+function movedLane(lane: readonly TextbookOperation[], move: OperationMove, margin: number) {
   const { position, grip, columns } = move;
   const operation = lane[position]!;
   const leftmost = lane.slice(0, position).reduce((at, other) => at + widthOf(other) + 1, margin);
@@ -52,20 +52,20 @@ function movedLane(lane: readonly TextbookOperation[], move: Move, margin: numbe
 }
 
 /** Returns the text of `history` after a move. */
-export function textAfterMove(history: TextbookHistory, move: Move): string {
+export function textAfterMove(history: TextbookHistory, move: OperationMove): string {
   // Print and parse the history first, so that the move uses the columns of the printed text. The
   // printer's spelling may be wider than the user's.
   const reread = parseTextbookHistory(printTextbookHistory(history));
   const printed = reread.ok ? reread.value : history;
   const operations = printed.processes.flatMap((process) => {
     const lane = printed.operations.filter((operation) => operation.process === process);
-    return process === move.process ? movedLane(lane, move, marginOf(printed)) : lane;
+    return process === move.process ? movedLane(lane, move, firstOperationColumn(printed)) : lane;
   });
   return printTextbookHistory({ ...printed, operations });
 }
 
 /** Adds or removes the line `untimed`, and leaves the rest of the text as it is. */
 export function textWithRealTime(text: string, isTimed: boolean): string {
-  const lines = text.split(/\r\n?|\n/).filter((line) => !UNTIMED.test(line));
+  const lines = text.split(/\r\n?|\n/).filter((line) => !UNTIMED_LINE_PATTERN.test(line));
   return (isTimed ? lines : [...lines, 'untimed']).join('\n');
 }

@@ -25,7 +25,7 @@ export interface ExplainedProblem extends TextbookProblem {
 }
 
 /** Adds an example and the relevant limit to a parse error, for its error message. */
-export const withExample = (problem: TextbookProblem): ExplainedProblem => ({
+export const explainTextbookProblem = (problem: TextbookProblem): ExplainedProblem => ({
   ...problem,
   example: EXAMPLES[problem.kind] ?? PLAIN,
   limit: LIMITS[problem.kind] ?? 0,

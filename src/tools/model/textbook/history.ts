@@ -31,7 +31,7 @@ export interface TextbookHistory {
   readonly comments?: readonly string[];
 }
 
-export const keysOf = ({ operations }: TextbookHistory): string[] => [
+export const textbookKeysOf = ({ operations }: TextbookHistory): string[] => [
   ...new Set(operations.map(({ key }) => key)),
 ];
 
@@ -55,13 +55,13 @@ export function initialValueOf(history: TextbookHistory, key: string) {
 
 /** Returns the keys whose initial value is assumed to be 0. */
 export const assumedZeroKeys = (history: TextbookHistory): string[] =>
-  keysOf(history).filter((key) => initialValueOf(history, key).isAssumed);
+  textbookKeysOf(history).filter((key) => initialValueOf(history, key).isAssumed);
 
 /**
  * Returns the value that an operation wrote or read. A read of NIL counts as a read of the key's
  * initial value.
  */
-export const valueOf = (history: TextbookHistory, { key, value }: TextbookOperation) =>
+export const operationValueOf = (history: TextbookHistory, { key, value }: TextbookOperation) =>
   value ?? initialValueOf(history, key).value;
 
 /** Returns true if the history shows that `earlier` ended before `later` began. */
@@ -78,7 +78,7 @@ export function precedes(
 export function recordedHistoryOf(history: TextbookHistory, id: string): RecordedHistory {
   const timed = history.operations.flatMap((operation) => {
     const { process, kind, key, start, end, isOpen } = operation;
-    const value = valueOf(history, operation);
+    const value = operationValueOf(history, operation);
     const event = (type: RecordedEvent['type']): RecordedEvent => ({
       process,
       type,
@@ -97,7 +97,7 @@ export function recordedHistoryOf(history: TextbookHistory, id: string): Recorde
     id,
     model: 'register',
     init: Object.fromEntries(
-      keysOf(history).map((key) => [key, initialValueOf(history, key).value]),
+      textbookKeysOf(history).map((key) => [key, initialValueOf(history, key).value]),
     ),
     events: timed.toSorted((a, b) => a.time - b.time).map(({ event }) => event),
     ...(!history.isTimed && { isUntimed: true }),

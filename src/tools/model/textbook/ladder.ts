@@ -1,7 +1,7 @@
-import { NOBODY } from '../../../engine/checker/weak/dependencies.ts';
-import { ladderOf } from '../ladder/ladder.ts';
-import type { Ladder, LadderOperation } from '../ladder/types.ts';
-import { initialValueOf, valueOf } from './history.ts';
+import { INITIAL_WRITER } from '../../../engine/checker/weak/dependencies.ts';
+import { checkConsistencyModels } from '../ladder/ladder.ts';
+import type { ConsistencyModelVerdicts, LadderOperation } from '../ladder/types.ts';
+import { initialValueOf, operationValueOf } from './history.ts';
 import type { TextbookHistory, TextbookOperation } from './history.ts';
 
 /**
@@ -9,14 +9,14 @@ import type { TextbookHistory, TextbookOperation } from './history.ts';
  * first. The most likely is the last write that began before the read ended.
  */
 function sourcesOf(history: TextbookHistory, read: TextbookOperation): number[] {
-  const value = valueOf(history, read);
+  const value = operationValueOf(history, read);
   const writes = history.operations.flatMap((write, index) =>
     write.kind === 'write' && write.key === read.key && write.value === value ? index : [],
   );
   const hasBegun = (index: number): boolean => history.operations[index]!.start < read.end;
   return [
     ...writes.filter(hasBegun).toReversed(),
-    ...(initialValueOf(history, read.key).value === value ? [NOBODY] : []),
+    ...(initialValueOf(history, read.key).value === value ? [INITIAL_WRITER] : []),
     ...writes.filter((index) => !hasBegun(index)),
   ];
 }
@@ -25,7 +25,7 @@ function sourcesOf(history: TextbookHistory, read: TextbookOperation): number[] 
  * Checks a textbook history against every consistency model. In the result, operations are indices
  * into `history.operations`, and sessions are indices into `history.processes`.
  */
-export function ladderOfTextbook(history: TextbookHistory): Ladder {
+export function checkModelsOfTextbook(history: TextbookHistory): ConsistencyModelVerdicts {
   const operations = history.operations.map((operation): LadderOperation => ({
     session: history.processes.indexOf(operation.process),
     key: operation.key,
@@ -35,5 +35,5 @@ export function ladderOfTextbook(history: TextbookHistory): Ladder {
     call: operation.start,
     end: operation.end - 1,
   }));
-  return ladderOf(operations, history.isTimed);
+  return checkConsistencyModels(operations, history.isTimed);
 }

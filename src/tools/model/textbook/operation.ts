@@ -3,7 +3,7 @@
  * `W(x)a` or `read x -> 1`.
  */
 
-export interface SpelledOperation {
+export interface ParsedOperation {
   readonly kind: 'read' | 'write';
   /** The number of the process, if the operation includes it, as `w1(x, a)` does. */
   readonly processNumber: string | undefined;
@@ -44,7 +44,7 @@ const REPLY = /^(?:ok|ack|done)$/i;
 const DEFAULT_KEY = 'x';
 
 /** Parses the operation that starts at `column`, or returns null if there is none. */
-export function operationAt(line: string, column: number): SpelledOperation | null {
+export function parseOperationAt(line: string, column: number): ParsedOperation | null {
   for (const spelling of SPELLINGS) {
     spelling.lastIndex = column;
     const match = spelling.exec(line);
@@ -67,21 +67,21 @@ export function operationAt(line: string, column: number): SpelledOperation | nu
 /**
  * Returns the value without its quotes, or null if it is a word for no value, such as NIL or null.
  */
-export function plainValue(spelled: string): string | null {
+export function parseTextbookValue(spelled: string): string | null {
   if (/^["'“‘]/.test(spelled)) return spelled.slice(1, -1);
   return /^(?:nil|null|none|undefined|[⊥∅])$/i.test(spelled) ? null : spelled;
 }
 
-/** Formats a value, with quotes if necessary, so that `operationAt` parses it back unchanged. */
-export function spelledValue(value: string | null): string {
+/** Formats a value, with quotes if necessary, so that `parseOperationAt` parses it back unchanged. */
+export function formatTextbookValue(value: string | null): string {
   if (value === null) return 'NIL';
-  const isPlain = new RegExp(`^-?${WORD}$`, 'u').test(value) && plainValue(value) === value;
+  const isPlain = new RegExp(`^-?${WORD}$`, 'u').test(value) && parseTextbookValue(value) === value;
   if (isPlain && !REPLY.test(value)) return value;
   return value.includes('"') ? `'${value}'` : `"${value}"`;
 }
 
 /** Parses an assignment such as `x = 0` or `x = y = 0`. Returns null for any other text. */
-export function assignmentIn(text: string): { keys: string[]; value: string } | null {
+export function parseAssignment(text: string): { keys: string[]; value: string } | null {
   const pattern = new RegExp(String.raw`^(?<keys>(?:${WORD} *:?= *)+)${VALUE}$`, 'u');
   const { keys, value } = pattern.exec(text)?.groups ?? {};
   return keys && value ? { keys: keys.split(/[ :=]+/).filter(Boolean), value } : null;

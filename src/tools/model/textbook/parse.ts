@@ -13,7 +13,7 @@
  * except blank lines, comments and horizontal rules.
  */
 import type { TextbookHistory, TextbookOperation } from './history.ts';
-import { assignmentIn, operationAt, plainValue } from './operation.ts';
+import { parseAssignment, parseOperationAt, parseTextbookValue } from './operation.ts';
 
 export const TEXTBOOK_LIMITS = { characters: 8000, operations: 40, processes: 8 } as const;
 
@@ -106,7 +106,7 @@ function linesOf(text: string): Line[] {
 
 const IGNORED = /^(?:$|#|\/\/|```|~~~|[-–—─=_+|: ]+>?$|[-–—─> ]*time[-–—─>→ ]*$)/i;
 const COMMENT = /^\s*(?:#|\/\/)/;
-export const UNTIMED = /^\s*untimed\s*$/i;
+export const UNTIMED_LINE_PATTERN = /^\s*untimed\s*$/i;
 const INITIAL = /^\s*\(?init(?:ial(?:ly)?)?(?: values?)?[:,]? +/i;
 const LABEL = /^\s*(?<name>[\p{L}\p{N}][\p{L}\p{M}\p{N}_ ]{0,23}?) *(?:[:|](?!=)|(?<=\bP_?\d+) )/iu;
 /** Matches a label such as `p2:` in the middle of a line, which occurs when pasted text has lost its line breaks. */
@@ -117,7 +117,7 @@ const TAIL = /(?<open>\.{3}|…)|[-–—─ ]*\]|(?: ?[-–—─]+(?=\|)|[-–
 
 const isIgnored = (text: string): boolean => IGNORED.test(text.trim());
 const holdsOperations = (text: string): boolean =>
-  !isIgnored(text) && !UNTIMED.test(text) && !INITIAL.test(text);
+  !isIgnored(text) && !UNTIMED_LINE_PATTERN.test(text) && !INITIAL.test(text);
 
 function matchAt(pattern: RegExp, text: string, index: number): RegExpExecArray | null {
   pattern.lastIndex = index;
@@ -154,14 +154,14 @@ function operationsOn(line: Line): {
   comment: string;
 } {
   const { text } = line;
-  const startsWithOperation = operationAt(text, skip(SEPARATOR, text, 0))?.value !== undefined;
+  const startsWithOperation = parseOperationAt(text, skip(SEPARATOR, text, 0))?.value !== undefined;
   const label = startsWithOperation ? null : LABEL.exec(text);
   let name = label?.groups!['name'];
   const operations: TextbookOperation[] = [];
   let start = skip(SEPARATOR, text, label?.[0].length ?? 0);
   while (start < text.length && !COMMENT.test(text.slice(start, start + 2))) {
     const nextLabel = matchAt(NEXT_LABEL, text, start);
-    if (nextLabel && !operationAt(text, start)) {
+    if (nextLabel && !parseOperationAt(text, start)) {
       name = nextLabel.groups!['name'];
       start = skip(SEPARATOR, text, start + nextLabel[0].length);
       continue;
@@ -171,10 +171,10 @@ function operationsOn(line: Line): {
     if (/[-–—─]/.test(text[start]!)) fail('leading-dashes', line, start);
     const at = skip(LEAD, text, start);
     const spelled =
-      operationAt(text, at) ?? fail(name ? 'not-an-operation' : 'no-process', line, at);
+      parseOperationAt(text, at) ?? fail(name ? 'not-an-operation' : 'no-process', line, at);
     const { kind, key, processNumber } = spelled;
     const process = processAt(line, start, name, processNumber);
-    const value = plainValue(spelled.value ?? fail('no-value', line, at));
+    const value = parseTextbookValue(spelled.value ?? fail('no-value', line, at));
     const isOpen = matchAt(TAIL, text, at + spelled.length)?.groups!['open'] !== undefined;
     if (kind === 'write' && value === null) fail('writes-nil', line, at);
     if (kind === 'read' && isOpen) fail('open-read', line, at);
@@ -193,8 +193,8 @@ function initialValuesOn(line: Line): [key: string, value: string | null][] {
     .split(/ *[,;] *| and /);
   return parts.flatMap((part) => {
     const { keys, value } =
-      assignmentIn(part) ?? fail('not-an-initial-value', line, line.text.indexOf(part, from));
-    return keys.map((key): [string, string | null] => [key, plainValue(value)]);
+      parseAssignment(part) ?? fail('not-an-initial-value', line, line.text.indexOf(part, from));
+    return keys.map((key): [string, string | null] => [key, parseTextbookValue(value)]);
   });
 }
 
@@ -210,7 +210,7 @@ function historyOn(lines: readonly Line[]): TextbookHistory {
   for (const line of lines) {
     if (COMMENT.test(line.text)) comments.push(line.text.trim());
     if (isIgnored(line.text)) continue;
-    if (UNTIMED.test(line.text)) isTimed = false;
+    if (UNTIMED_LINE_PATTERN.test(line.text)) isTimed = false;
     else if (INITIAL.test(line.text))
       for (const [key, value] of initialValuesOn(line)) initial.set(key, value);
     else {
@@ -253,8 +253,9 @@ export function parseTextbookHistory(text: string): ParsedTextbook {
 export function looksLikeTextbook(text: string): boolean {
   const lines = linesOf(text.slice(0, TEXTBOOK_LIMITS.characters));
   const first = lines.find((line) => !isIgnored(line.text))?.text ?? '';
-  if (UNTIMED.test(first) || INITIAL.test(first) || /^\s*P_?\d+\s*:/i.test(first)) return true;
+  if (UNTIMED_LINE_PATTERN.test(first) || INITIAL.test(first) || /^\s*P_?\d+\s*:/i.test(first))
+    return true;
   return [0, LABEL.exec(first)?.[0].length ?? 0].some(
-    (start) => operationAt(first, skip(LEAD, first, skip(SEPARATOR, first, start)))?.value,
+    (start) => parseOperationAt(first, skip(LEAD, first, skip(SEPARATOR, first, start)))?.value,
   );
 }

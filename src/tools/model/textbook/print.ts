@@ -1,12 +1,12 @@
 import type { TextbookHistory, TextbookOperation } from './history.ts';
-import { spelledValue } from './operation.ts';
+import { formatTextbookValue } from './operation.ts';
 
 /** Formats an operation in the notation of Tanenbaum and van Steen, such as `W(x)a`. */
 export const operationText = ({ kind, key, value }: TextbookOperation): string =>
-  `${kind === 'read' ? 'R' : 'W'}(${key})${spelledValue(value)}`;
+  `${kind === 'read' ? 'R' : 'W'}(${key})${formatTextbookValue(value)}`;
 
 /** Returns the first column in which a printed operation can start, after the processes' labels. */
-export const marginOf = ({ processes }: TextbookHistory): number =>
+export const firstOperationColumn = ({ processes }: TextbookHistory): number =>
   Math.max(...processes.map(({ length }) => length)) + 2;
 
 /**
@@ -25,7 +25,7 @@ export function printTextbookHistory(history: TextbookHistory): string {
     ])
     .toSorted((a, b) => a.time - b.time || Number(b.isEnd) - Number(a.isEnd));
   const lines = new Map(processes.map((process) => [process, `${process}:`]));
-  let shift = Math.max(0, marginOf(history) - (boundaries[0]?.time ?? 0));
+  let shift = Math.max(0, firstOperationColumn(history) - (boundaries[0]?.time ?? 0));
   for (const { operation, time, isEnd } of boundaries) {
     const line = lines.get(operation.process)!;
     // A space must separate two operations of one process.
@@ -36,7 +36,7 @@ export function printTextbookHistory(history: TextbookHistory): string {
       line.padEnd(time + shift, filler) + (isEnd ? '' : textOf(operation)),
     );
   }
-  const assignments = [...initial].map(([key, value]) => `${key} = ${spelledValue(value)}`);
+  const assignments = [...initial].map(([key, value]) => `${key} = ${formatTextbookValue(value)}`);
   return [
     ...comments,
     ...(assignments.length > 0 ? [`initially ${assignments.join(', ')}`] : []),
@@ -53,7 +53,7 @@ const GAP = 2;
  * does not change.
  */
 export function textWithoutGaps(history: TextbookHistory): string {
-  let busyUntil = marginOf(history) - GAP;
+  let busyUntil = firstOperationColumn(history) - GAP;
   let shift = 0;
   const operations = history.operations.map((operation) => {
     shift += Math.max(0, operation.start - busyUntil - GAP);

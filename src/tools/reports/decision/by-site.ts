@@ -2,11 +2,16 @@
  * The part of the decision report that shows, for one consistency level, each site's share of the
  * traffic, its write latency, and the failures that stop its writes.
  */
-import { SERVED, stopsOf, totalRateOf, worstLeaderFor } from '../../model.ts';
+import {
+  MIN_SERVED_SHARE,
+  failuresThatStopSite,
+  totalRateOf,
+  worstLeaderFor,
+} from '../../model.ts';
 import type { Scenario } from '../../../engine/internal.ts';
 import type { CellSummary, GridPlan, LevelRanking, SiteStop } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
-import { shareText, siteList } from '../survival.ts';
+import { trafficShareText, siteList } from '../survival.ts';
 import type { SiteTable, SurvivalWording } from '../survival.ts';
 import { siteName, siteNames, writeP99Text } from './text.ts';
 
@@ -24,12 +29,12 @@ export function siteOutcomesOf(plan: GridPlan, { survival }: LevelRanking, calm:
       site: id,
       share: rate / totalRateOf(decision),
       writeP99Ms: calm.sites[i]!.writeMs.p99,
-      isServed: (calm.sites[i]!.writeAvailability ?? 1) >= SERVED,
+      isServed: (calm.sites[i]!.writeAvailability ?? 1) >= MIN_SERVED_SHARE,
       worstLeader: worst && {
         site: decision.sites[hubs.indexOf(worst.leader)]!.id,
         writeMs: worst.latency / 1000,
       },
-      stops: stopsOf(survival, hubs[i]!),
+      stops: failuresThatStopSite(survival, hubs[i]!),
     };
   });
 }
@@ -71,7 +76,7 @@ export function bySiteTable(
     ],
     rows: sites.map(({ site, share, writeP99Ms, isServed, worstLeader: worst, stops }) => [
       siteName(text, site),
-      shareText(share),
+      trafficShareText(share),
       writeP99Text(text, plan, writeP99Ms),
       ...(worst
         ? [`${writeP99Text(text, plan, worst.writeMs)} (${siteName(text, worst.site)})`]
@@ -89,7 +94,11 @@ const NAMED_MAX = 3;
  * Lists the busiest sites whose write latency differs after a change of layout, each with its new
  * p99.
  */
-export function changedWritesText(text: DecideMessages, before: Measured, after: Measured): string {
+export function changedWriteLatenciesText(
+  text: DecideMessages,
+  before: Measured,
+  after: Measured,
+): string {
   const p99In = ([plan, calm]: Measured, site: number): string =>
     writeP99Text(text, plan, calm.sites[site]!.writeMs.p99);
   const changed = [...before[0].decision.sites.entries()]

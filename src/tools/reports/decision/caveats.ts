@@ -2,22 +2,22 @@ import { sum } from 'd3-array';
 import {
   DECISION_RUNS,
   goalStatusOf,
-  hasPairs,
-  isGiven,
+  simulatesPairPartitions,
+  isUserSupplied,
   hasLateP99,
   raftTimersOf,
   totalRateOf,
 } from '../../model.ts';
-import { failoverOf } from '../survival.ts';
+import { requiredFailover } from '../survival.ts';
 import { ETCD_MEMBERS_MAX, needsOrdinaryColumn, usesCounters } from './settings.ts';
-import { NEAR_CEILING, rowOf } from './verdict.ts';
-import type { MeasuredGrid, WordedNote } from './text.ts';
+import { NEAR_CEILING_SHARE, cellsOfLevel } from './verdict.ts';
+import type { MeasuredGrid, DecisionNote } from './text.ts';
 
 /**
  * Returns a warning for each consistency level that confirms writes while only one data centre has
  * them, if that level is recommended or was ruled out for this reason.
  */
-export const siteLossWarnings = ({ plan, recommendation }: MeasuredGrid): WordedNote[] =>
+export const siteLossWarnings = ({ plan, recommendation }: MeasuredGrid): DecisionNote[] =>
   recommendation.standings
     .filter(
       (standing) =>
@@ -45,20 +45,21 @@ export function caveatsOf(outcome: MeasuredGrid) {
   const { advisedMs, electionMs } = raftTimersOf(decision);
   return Object.entries({
     'capacity-untested': shown.exceedsAssumedCeiling || shown.shortfall === 'too-slow',
-    'near-ceiling': isGiven(decision, 'machine') && totalRateOf(decision) > NEAR_CEILING * ceiling,
-    'late-p99': hasLateP99(rowOf(outcome, shown)[0]!),
-    'stale-reads': rowOf(outcome, shown).some(({ staleReads }) => staleReads > 0),
+    'near-ceiling':
+      isUserSupplied(decision, 'machine') && totalRateOf(decision) > NEAR_CEILING_SHARE * ceiling,
+    'late-p99': hasLateP99(cellsOfLevel(outcome, shown)[0]!),
+    'stale-reads': cellsOfLevel(outcome, shown).some(({ staleReads }) => staleReads > 0),
     'retries-double': usesCounters(decision, level),
     'ordinary-column': needsOrdinaryColumn(decision, level),
     'goal-untested': goalStatusOf(survival, decision.survive) === 'not-tested',
-    'needs-failover': survival.some(failoverOf),
+    'needs-failover': survival.some(requiredFailover),
     'stand-in': cases.some(({ standIn }) => standIn),
     'depends-on-leader': cases.some(({ leader }) => leader),
     'short-election': level === 'RAFT' && advisedMs > electionMs,
     'many-members':
       level === 'RAFT' && sum(decision.sites, (site) => site.replicas) > ETCD_MEMBERS_MAX,
     'other-key-rate': plan.keyRateRatio !== 1,
-    'pairs-not-run': !hasPairs(decision),
+    'pairs-not-run': !simulatesPairPartitions(decision),
     'few-runs': runs < DECISION_RUNS,
   }).flatMap(([kind, applies]) => (applies ? { kind, parameters: { level } } : []));
 }

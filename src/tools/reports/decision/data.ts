@@ -1,7 +1,7 @@
 /** Exports the results of a consistency-level comparison (a `Decision`) as JSON and CSV. */
 import { ENGINE_REVISION } from '../../../engine/internal.ts';
 import {
-  DEFAULT_GOAL,
+  DEFAULT_SURVIVAL_GOAL,
   goalStatusOf,
   dynamoTimersOf,
   raftTimersOf,
@@ -16,13 +16,13 @@ import type {
   Percentiles,
   LevelRanking,
 } from '../../model.ts';
-import { csvOf } from '../../../formats/csv.ts';
+import { toCsv } from '../../../formats/csv.ts';
 import { survivalJson } from '../survival.ts';
 import { siteOutcomesOf } from './by-site.ts';
-import { settingsOf } from './settings.ts';
+import { recommendedSettings } from './settings.ts';
 import { caveatsOf, siteLossWarnings } from './caveats.ts';
-import { doubtsOf, statusOf } from './doubts.ts';
-import type { MeasuredGrid, WordedNote } from './text.ts';
+import { recommendationDoubts, decisionStatusOf } from './doubts.ts';
+import type { MeasuredGrid, DecisionNote } from './text.ts';
 
 /** Converts an infinite latency (an unanswered request) to null, since JSON has no Infinity. */
 const finite = (ms: number | null): number | null => (ms === Infinity ? null : ms);
@@ -107,7 +107,7 @@ const layoutChangeData = ({
   ...levelData(plan, standing, row),
 });
 
-export function decisionData(outcome: MeasuredGrid, warnings: readonly WordedNote[]) {
+export function decisionData(outcome: MeasuredGrid, warnings: readonly DecisionNote[]) {
   const { plan, cells, recommendation, runs, change } = outcome;
   const years = yearCostsOf(
     plan,
@@ -116,8 +116,8 @@ export function decisionData(outcome: MeasuredGrid, warnings: readonly WordedNot
   );
   const { decision, rows, columns, leaderSite } = plan;
   const best = recommendation.chosen?.level ?? null;
-  const isUndecided = statusOf(outcome, warnings) === 'undecided';
-  const doubts = doubtsOf(outcome, warnings).map((doubt) =>
+  const isUndecided = decisionStatusOf(outcome, warnings) === 'undecided';
+  const doubts = recommendationDoubts(outcome, warnings).map((doubt) =>
     typeof doubt === 'string' ? doubt : doubt.kind,
   );
   return {
@@ -125,7 +125,7 @@ export function decisionData(outcome: MeasuredGrid, warnings: readonly WordedNot
     roundTripsMs: decision.roundTripsMs,
     data: decision.data,
     deadlineMs: decision.deadline / 1000,
-    survive: decision.survive ?? DEFAULT_GOAL,
+    survive: decision.survive ?? DEFAULT_SURVIVAL_GOAL,
     runs,
     engineRevision: ENGINE_REVISION,
     warnings: [...warnings, ...siteLossWarnings(outcome), ...caveatsOf(outcome)].map(
@@ -159,7 +159,7 @@ export function decisionData(outcome: MeasuredGrid, warnings: readonly WordedNot
       machineRate: machine?.rate ?? null,
     })),
     timers: { raft: raftTimersOf(decision), dynamo: dynamoTimersOf(decision) },
-    settings: settingsOf(outcome),
+    settings: recommendedSettings(outcome),
     cells: rows.flatMap(({ level }, row) =>
       columns.flatMap(({ id: failure }, column) =>
         cells[row]![column]!.sites.map((site, i) => ({
@@ -193,5 +193,5 @@ export function decisionCsv(outcome: MeasuredGrid): string {
       writeAvailability,
     }),
   );
-  return csvOf([Object.keys(rows[0]!), ...rows.map((row) => Object.values(row))]);
+  return toCsv([Object.keys(rows[0]!), ...rows.map((row) => Object.values(row))]);
 }

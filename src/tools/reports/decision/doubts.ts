@@ -3,10 +3,16 @@
  * the simulated runs, such as unreliable input or a load near the level's capacity. With any such
  * doubt, the result is reported as undecided.
  */
-import { WITHIN_SITE_MS, goalStatusOf, isGiven, totalRateOf, usesPaxos } from '../../model.ts';
+import {
+  MAX_LOCAL_ROUND_TRIP_MS,
+  goalStatusOf,
+  isUserSupplied,
+  totalRateOf,
+  usesPaxos,
+} from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
-import { decisionLevelName, decisionNoteText, sentences } from './text.ts';
-import type { MeasuredGrid, WordedNote } from './text.ts';
+import { decisionLevelName, decisionNoteText, joinSentences } from './text.ts';
+import type { MeasuredGrid, DecisionNote } from './text.ts';
 
 type DoubtOfRuns = 'capacity-untested' | keyof DecideMessages['verdict']['doubts'];
 
@@ -20,16 +26,16 @@ const AT_CEILING = 0.9;
  * Returns true for a warning about a round-trip time that could not be parsed or that is
  * implausible. Such a time may be wrong by any amount.
  */
-const isMisread = ({ kind, parameters }: WordedNote): boolean =>
+const isMisread = ({ kind, parameters }: DecisionNote): boolean =>
   kind === 'unread-time' ||
   kind === 'faster-than-light' ||
-  (kind === 'slow-within' && Number(parameters['within']) > WITHIN_SITE_MS);
+  (kind === 'slow-within' && Number(parameters['within']) > MAX_LOCAL_ROUND_TRIP_MS);
 
 /**
  * Returns the factor by which a real round trip could be longer than the value that was used. For a
  * range or an estimate the factor is 2, because a range cannot end above twice its midpoint.
  */
-function marginOf({ kind, parameters }: WordedNote): number {
+function marginOf({ kind, parameters }: DecisionNote): number {
   const { there, back, within, ms } = parameters;
   if (kind === 'uneven') return Math.max(Number(there), Number(back)) / Number(ms);
   if (kind === 'slow-within') return Number(within) / Number(ms);
@@ -40,10 +46,10 @@ function marginOf({ kind, parameters }: WordedNote): number {
  * Returns the doubts about the recommended level, or an empty list if no level is recommended.
  * `warnings` are the warnings about the user's input.
  */
-export function doubtsOf(
+export function recommendationDoubts(
   { plan, cells, recommendation: { chosen, standings } }: MeasuredGrid,
-  warnings: readonly WordedNote[],
-): (DoubtOfRuns | WordedNote)[] {
+  warnings: readonly DecisionNote[],
+): (DoubtOfRuns | DecisionNote)[] {
   if (!chosen) return [];
   const { decision, keyRateRatio } = plan;
   const misread = warnings.filter(isMisread);
@@ -56,7 +62,7 @@ export function doubtsOf(
   const applies: Record<DoubtOfRuns, boolean> = {
     'capacity-untested': chosen.exceedsAssumedCeiling,
     'at-ceiling':
-      isGiven(decision, 'machine') &&
+      isUserSupplied(decision, 'machine') &&
       totalRateOf(decision) > AT_CEILING * chosen.maxRequestsPerSecond,
     'busier-keys': usesPaxos(chosen.level) && keyRateRatio > 1,
     // Check whether longer round trips could exceed the deadline. Latency grows at most in
@@ -70,12 +76,12 @@ export function doubtsOf(
  * Returns whether the user's survival goal is met, missed or undecided. A missed goal is reported
  * as missed regardless of any doubts. A goal that was not tested never counts as met.
  */
-export function statusOf(outcome: MeasuredGrid, warnings: readonly WordedNote[]) {
+export function decisionStatusOf(outcome: MeasuredGrid, warnings: readonly DecisionNote[]) {
   const { chosen } = outcome.recommendation;
   const { survive } = outcome.plan.decision;
   const goal = chosen ? goalStatusOf(chosen.survival, survive) : 'missed';
   if (goal === 'missed') return 'missed';
-  if (doubtsOf(outcome, warnings).length > 0) return 'undecided';
+  if (recommendationDoubts(outcome, warnings).length > 0) return 'undecided';
   return goal === 'met' ? 'met' : 'missed';
 }
 
@@ -85,17 +91,17 @@ export function statusOf(outcome: MeasuredGrid, warnings: readonly WordedNote[])
 export function undecidedText(
   text: DecideMessages,
   outcome: MeasuredGrid,
-  warnings: readonly WordedNote[],
+  warnings: readonly DecisionNote[],
 ) {
-  if (statusOf(outcome, warnings) !== 'undecided') return null;
+  if (decisionStatusOf(outcome, warnings) !== 'undecided') return null;
   const { verdict, survival } = text;
   const level = decisionLevelName(text, outcome.recommendation.chosen!.level);
-  const reasons = doubtsOf(outcome, warnings).map((doubt) => {
+  const reasons = recommendationDoubts(outcome, warnings).map((doubt) => {
     if (typeof doubt !== 'string') return decisionNoteText(text, doubt);
     return doubt === 'capacity-untested' ? verdict.assumedCeiling : verdict.doubts[doubt];
   });
   return {
     headline: survival.sentence({ text: verdict.undecided({ level }) }),
-    reason: sentences(...reasons),
+    reason: joinSentences(...reasons),
   };
 }

@@ -2,12 +2,18 @@
  * Describes the proposed change to the layout of replicas: its effect, its cost, and its
  * assumptions.
  */
-import { isGiven, isInIndia, twoFigures } from '../../model.ts';
+import { isUserSupplied, isInIndia, roundToTwoFigures } from '../../model.ts';
 import type { DecisionInput, LayoutChange, LevelRanking } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
 import { rupees } from '../../../ui/text/format.ts';
 import { hoursEstimate, roughHours, roughRupees, rupeeEstimate } from './rounding.ts';
-import { decisionLevelName, givenHours, hoursList, latencyText, sentences } from './text.ts';
+import {
+  decisionLevelName,
+  failureHoursText,
+  hoursList,
+  latencyText,
+  joinSentences,
+} from './text.ts';
 import { writeP99Text } from './text.ts';
 import type { MeasuredGrid } from './text.ts';
 
@@ -37,7 +43,7 @@ function paybackText(text: DecideMessages, today: DecisionInput, change: LayoutC
   if (from <= today.hours.siteLost) return text.extra.unclear;
   return text.extra.paysFrom({
     hours: roughHours(text, from),
-    given: givenHours(text, today, 'siteLost'),
+    given: failureHoursText(text, today, 'siteLost'),
   });
 }
 
@@ -61,15 +67,18 @@ function priceText(
   // cost to compare with.
   const saving = !before.shortfall && (addedLossText(text, change) ?? savingText(text, change));
   return missed.length > 0
-    ? sentences(extra.needed({ requirements: missed.join('; ') }), cost, saving)
-    : sentences(cost, saving, isCure && paybackText(text, today, change));
+    ? joinSentences(extra.needed({ requirements: missed.join('; ') }), cost, saving)
+    : joinSentences(cost, saving, isCure && paybackText(text, today, change));
 }
 
 /**
  * Formats the range of round-trip times between the added witness site, which is the last site, and
  * the other sites.
  */
-export function witnessTripsText(text: DecideMessages, { roundTripsMs }: DecisionInput): string {
+export function witnessRoundTripsText(
+  text: DecideMessages,
+  { roundTripsMs }: DecisionInput,
+): string {
   const trips = roundTripsMs.at(-1)!.slice(0, -1);
   const [from = '', to = ''] = [Math.min(...trips), Math.max(...trips)].map((ms) =>
     latencyText(text, ms),
@@ -86,9 +95,9 @@ export function layoutChangeText(text: DecideMessages, outcome: MeasuredGrid) {
   const before = recommendation.standings.find(({ level }) => level === standing.level)!;
   const hasWitness = sites.length > today.decision.sites.length;
   const fits = !standing.ruledOutBecause;
-  const result = sentences(
+  const result = joinSentences(
     fits &&
-      isGiven(today.decision, 'hours') &&
+      isUserSupplied(today.decision, 'hours') &&
       extra.effect({
         level: decisionLevelName(text, standing.level),
         hours: hoursEstimate(text, standing.downHours),
@@ -101,18 +110,18 @@ export function layoutChangeText(text: DecideMessages, outcome: MeasuredGrid) {
       !before.shortfall &&
       change.returnOnCost !== null &&
       extra.returns({
-        percent: String(twoFigures(Math.round(100 * change.returnOnCost))),
+        percent: String(roundToTwoFigures(Math.round(100 * change.returnOnCost))),
         saving: roughRupees(change.yearlySaving.value),
         cost: rupees(change.yearlyCost),
       }),
   );
-  const note = sentences(
+  const note = joinSentences(
     extra.runs({ runCount: row[0]!.runs }),
     fits &&
-      extra[isGiven(today.decision, 'hours') ? 'ownHours' : 'sameHours']({
+      extra[isUserSupplied(today.decision, 'hours') ? 'ownHours' : 'sameHours']({
         hours: hoursList(text, plan.decision.hours),
       }),
-    hasWitness && extra.assumed({ trips: witnessTripsText(text, plan.decision) }),
+    hasWitness && extra.assumed({ trips: witnessRoundTripsText(text, plan.decision) }),
     hasWitness && fits && plan.decision.prices.changeYear === 0 && extra.onlyMachines,
     hasWitness && data === 'money' && isInIndia(sites.at(-1)!) && extra.residency,
   );

@@ -1,16 +1,22 @@
 /** The tables of the consistency-level comparison, shared by the Decide panel and its printed report. */
-import { DEFAULT_PRICES, ceilingOf, isGiven, totalOf, yearCostsOf } from '../../model.ts';
+import {
+  DEFAULT_PRICES,
+  throughputLimitOf,
+  isUserSupplied,
+  totalOutcomeCost,
+  yearCostsOf,
+} from '../../model.ts';
 import type { DecisionInput, GridPlan, LoadPoint, Prices } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
 import { count } from '../../../ui/text/format.ts';
 import { el, table } from '../report.ts';
 import type { ReportElement } from '../report.ts';
-import { rough, roughHours, roughRupees, rupeeEstimate } from './rounding.ts';
+import { roughNumber, roughHours, roughRupees, rupeeEstimate } from './rounding.ts';
 import {
   latencyText,
   decisionLevelName,
   flooredPercent,
-  givenHours,
+  failureHoursText,
   siteName,
   sourceText,
 } from './text.ts';
@@ -21,9 +27,13 @@ import type { MeasuredGrid } from './text.ts';
  * Builds the table that rates each consistency level in the three steps of the recommendation:
  * safety, availability and latency.
  */
-export function stepsTable(text: DecideMessages, outcome: MeasuredGrid): ReportElement {
+export function recommendationStepsTable(
+  text: DecideMessages,
+  outcome: MeasuredGrid,
+): ReportElement {
   const { level, safe, quick } = text.steps;
-  const available = text.steps[isGiven(outcome.plan.decision, 'hours') ? 'byHours' : 'available'];
+  const available =
+    text.steps[isUserSupplied(outcome.plan.decision, 'hours') ? 'byHours' : 'available'];
   const { standings, chosen } = outcome.recommendation;
   const rows = stepRows(text, outcome).map(([name, ...steps], i) => {
     const { ruledOutBecause } = standings[i]!;
@@ -41,11 +51,14 @@ export function stepsTable(text: DecideMessages, outcome: MeasuredGrid): ReportE
 }
 
 /** Tabulates each consistency level's yearly cost, and compares it with the recommended level's. */
-export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }: MeasuredGrid) {
+export function yearlyCostTable(
+  text: DecideMessages,
+  { plan, cells, recommendation }: MeasuredGrid,
+) {
   const { rupees } = text;
   const { chosen, leastUnsafe, standings } = recommendation;
   const years = yearCostsOf(plan, cells, (chosen ?? leastUnsafe[0]!).level);
-  const hasPrices = isGiven(plan.decision, 'prices');
+  const hasPrices = isUserSupplied(plan.decision, 'prices');
   const parts = ['refused', 'lost', 'late'] as const;
   const comparisons = years.flatMap(({ level, ranking, breakEven }, i) => {
     const name = decisionLevelName(text, level);
@@ -62,7 +75,7 @@ export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }
           level: ranking === 'dearer' ? name : decisionLevelName(text, chosen.level),
           isAbove: breakEven.more === (ranking === 'dearer'),
           hours: roughHours(text, breakEven.hours),
-          given: givenHours(text, plan.decision, 'siteIsolated'),
+          given: failureHoursText(text, plan.decision, 'siteIsolated'),
         }),
       from !== to && rupees.breakEvenRange({ from, to }),
       standings[i]!.ruledOutBecause
@@ -84,7 +97,7 @@ export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }
       decisionLevelName(text, year.level),
       ...[
         ...parts.map((part) => roughRupees(year[part].value)),
-        rupeeEstimate(text, totalOf(year)),
+        rupeeEstimate(text, totalOutcomeCost(year)),
         roughRupees(year.machines),
         roughRupees(year.total.value),
       ].map((amount) => (standings[i]!.shortfall ? '–' : amount)),
@@ -111,16 +124,16 @@ export function trafficText(
   const sample = text.report.traffic({
     rate: count(requestsPerSecond),
     keyCount,
-    keyRate: rough(requestsPerSecond / keyCount),
+    keyRate: roughNumber(requestsPerSecond / keyCount),
   });
   if (keyRateRatio === 1) return sample;
-  return `${sample} ${text.report.otherKeyRate({ keyRate: rough((keyRateRatio * requestsPerSecond) / keyCount), isHigher: keyRateRatio > 1 })}`;
+  return `${sample} ${text.report.otherKeyRate({ keyRate: roughNumber((keyRateRatio * requestsPerSecond) / keyCount), isHigher: keyRateRatio > 1 })}`;
 }
 
 /** The results of the load test so far, with one list of points per consistency level. */
 export type LoadPoints = readonly (readonly LoadPoint[])[];
 
-export function loadLines(
+export function loadTestTable(
   text: DecideMessages,
   { levels, sites }: DecisionInput,
   points: LoadPoints,
@@ -128,7 +141,7 @@ export function loadLines(
 ) {
   const { load: messages } = text;
   const rows = levels.map((level, i) => {
-    const { top, isReached } = ceilingOf(points[i] ?? []);
+    const { top, isReached } = throughputLimitOf(points[i] ?? []);
     if (!top)
       return [
         decisionLevelName(text, level),

@@ -5,14 +5,20 @@ import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
 import { exactTime } from '../../../ui/text/problems.ts';
 import { bullets, el, section, table } from '../report.ts';
 import type { Report } from '../report.ts';
-import { loadLines, priceLines, rupeeLines, stepsTable, trafficText } from './parts.ts';
+import {
+  loadTestTable,
+  priceLines,
+  yearlyCostTable,
+  recommendationStepsTable,
+  trafficText,
+} from './parts.ts';
 import type { LoadPoints } from './parts.ts';
 import {
-  basisOf,
+  runCountText,
   cellFigures,
   columnName,
-  columnsIn,
-  gridKey,
+  shownColumnIndices,
+  gridLegendText,
   gridNotes,
   decisionLevelName,
   decisionNoteText,
@@ -20,22 +26,22 @@ import {
 import {
   isResidencyNote,
   machineSource,
-  provenanceOf,
+  provenanceText,
   siteName,
-  subtitleOf,
-  toneOf,
+  decisionSubtitle,
+  cellTone,
 } from './text.ts';
 import { layoutChangeText } from './layout-change.ts';
 import { settingsElements } from './settings.ts';
 import { summaryElements } from '../survival.ts';
 import { decisionSummary } from './summary.ts';
-import { neverText, recommendationText, stepNotes } from './verdict.ts';
-import type { WordedNote, MeasuredGrid } from './text.ts';
+import { safetyRequirementText, recommendationText, stepNotes } from './verdict.ts';
+import type { DecisionNote, MeasuredGrid } from './text.ts';
 
 export interface ReportExtras {
   readonly language: Language;
   readonly date: Date;
-  readonly warnings: readonly WordedNote[];
+  readonly warnings: readonly DecisionNote[];
   /** The inputs of the consistency level comparison, encoded for a URL query parameter. */
   readonly encodedDecision: string;
   readonly load: LoadPoints | null;
@@ -47,12 +53,12 @@ export interface ReportExtras {
  * may be many, are its rows.
  */
 function gridTable(text: DecideMessages, { plan, cells }: MeasuredGrid) {
-  const rows = columnsIn(plan).map((i) => [
+  const rows = shownColumnIndices(plan).map((i) => [
     columnName(text, plan.decision, plan.columns[i]!),
     ...cells.map((row) => {
       const [availability, p99, lost, stale] = cellFigures(text, plan, row[i]!);
       return el(
-        `td.${toneOf(row[i]!)}`,
+        `td.${cellTone(row[i]!)}`,
         el('b', availability),
         `\u00a0· ${p99.replaceAll(' ', '\u00a0')}`,
         lost && [' ', el('b.finding', `✕\u00a0${lost}`)],
@@ -76,7 +82,7 @@ function priceTables(text: DecideMessages, { decision }: GridPlan) {
 function loadSection(
   text: DecideMessages,
   { decision }: GridPlan,
-  load: ReturnType<typeof loadLines>,
+  load: ReturnType<typeof loadTestTable>,
 ) {
   const lead = text.load.lead({
     time: exactTime(serviceMicrosOf(decision)),
@@ -111,8 +117,8 @@ export function decisionReport(
     outcome,
     extras.warnings,
   );
-  const year = rupeeLines(text, outcome);
-  const load = extras.load && loadLines(text, decision, extras.load);
+  const year = yearlyCostTable(text, outcome);
+  const load = extras.load && loadTestTable(text, decision, extras.load);
   const notes = (isResidency: boolean) =>
     extras.warnings
       .filter((warning) => isResidencyNote(warning) === isResidency)
@@ -120,21 +126,25 @@ export function decisionReport(
   const first = [
     el(
       'div.lead',
-      el('div', basisOf(text, runs)),
+      el('div', runCountText(text, runs)),
       el('div', layout),
-      el('p', `${neverText(text, outcome)} ${reasoning}`),
+      el('p', `${safetyRequirementText(text, outcome)} ${reasoning}`),
       requirements.map((line) => el('div', line)),
       details.map(([label, detail]) => el('p', el('b', `${label}: `), detail)),
       notes(true).map((note) => el('p', note)),
     ),
-    section(text.steps.title, stepsTable(text, outcome), el('p.note', stepNotes(text, outcome))),
+    section(
+      text.steps.title,
+      recommendationStepsTable(text, outcome),
+      el('p.note', stepNotes(text, outcome)),
+    ),
     section(
       text.grid.title,
       el('p', text.grid.worstCity),
       gridTable(text, outcome),
       el(
         'p.note',
-        `${gridKey(text, plan)} ${text.grid.colours} ${gridNotes(text, plan, outcome.cells)}`,
+        `${gridLegendText(text, plan)} ${text.grid.colours} ${gridNotes(text, plan, outcome.cells)}`,
       ),
     ),
   ];
@@ -175,12 +185,12 @@ export function decisionReport(
   return {
     language: extras.language,
     title: messages.title,
-    subtitle: subtitleOf(text, decision),
+    subtitle: decisionSubtitle(text, decision),
     // Let the browser place the later page breaks, because the table's length varies with the number of data centres.
     pages: [
       [
         summaryElements(decisionSummary(text, outcome, extras.warnings)),
-        [text.survival.method, provenanceOf(text, extras.date)].map((note) => el('p.note', note)),
+        [text.survival.method, provenanceText(text, extras.date)].map((note) => el('p.note', note)),
       ],
       [el('div.dense', first, second)],
     ],

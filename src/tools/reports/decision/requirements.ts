@@ -2,12 +2,12 @@
  * Describes each requirement that a consistency level must meet, together with what the simulated
  * runs showed.
  */
-import { isGiven, totalRateOf, twoFigures } from '../../model.ts';
+import { isUserSupplied, totalRateOf, roundToTwoFigures } from '../../model.ts';
 import type { CellSummary, GridPlan, LevelRanking, RequirementStatus } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
 import { count } from '../../../ui/text/format.ts';
 import { STATUS_MARKS } from '../survival.ts';
-import { rough } from './rounding.ts';
+import { roughNumber } from './rounding.ts';
 import { usesCounters } from './settings.ts';
 import { flooredPercent, siteNames } from './text.ts';
 
@@ -28,14 +28,14 @@ function capacityText(
   if (shortfall === 'hot-keys') return steps['hot-keys'];
   // Show the exact ceiling if rounding would move it to the other side of the request rate.
   const isOver = most <= rate;
-  const isClear = isOver ? twoFigures(most) < rate : twoFigures(most) > rate;
+  const isClear = isOver ? roundToTwoFigures(most) < rate : roundToTwoFigures(most) > rate;
   const figures = {
-    ceiling: isClear ? rough(most) : count(isOver ? Math.floor(most) : Math.ceil(most)),
-    rate: rate < 10 ? rough(rate) : count(rate),
+    ceiling: isClear ? roughNumber(most) : count(isOver ? Math.floor(most) : Math.ceil(most)),
+    rate: rate < 10 ? roughNumber(rate) : count(rate),
   };
   return shortfall
-    ? steps['over-capacity']({ ...figures, writes: rough(most / 2) })
-    : requirements.ceiling({ ...figures, isOwn: isGiven(decision, 'machine') });
+    ? steps['over-capacity']({ ...figures, writes: roughNumber(most / 2) })
+    : requirements.ceiling({ ...figures, isOwn: isUserSupplied(decision, 'machine') });
 }
 
 /**
@@ -96,7 +96,7 @@ export function requirementLines(
  * Joins the findings of the missed requirements into one phrase. Returns '' if all requirements are
  * met.
  */
-export const missesOf = (lines: readonly RequirementLine[]): string =>
+export const missedRequirementsText = (lines: readonly RequirementLine[]): string =>
   lines.flatMap(({ status, finding }) => (status === 'missed' ? finding : [])).join('; ');
 
 export const requirementText = (

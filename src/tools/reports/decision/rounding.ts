@@ -1,18 +1,18 @@
 /** Formats estimates with no more digits than the runs support. */
-import { twoFigures } from '../../model.ts';
+import { roundToTwoFigures } from '../../model.ts';
 import type { Estimate } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
 import { count, rupees } from '../../../ui/text/format.ts';
 import { hoursText } from './text.ts';
 
 /** Formats a number with two significant digits. */
-export const rough = (value: number): string =>
-  value < 10 ? String(twoFigures(value)) : count(twoFigures(value));
+export const roughNumber = (value: number): string =>
+  value < 10 ? String(roundToTwoFigures(value)) : count(roundToTwoFigures(value));
 
-export const roughRupees = (value: number): string => rupees(twoFigures(Math.round(value)));
+export const roughRupees = (value: number): string => rupees(roundToTwoFigures(Math.round(value)));
 
 export const roughHours = (text: DecideMessages, hours: number): string =>
-  text.hours({ hours: rough(hours) });
+  text.hours({ hours: roughNumber(hours) });
 
 export function rupeeEstimate(text: DecideMessages, { low, value, high }: Estimate): string {
   const from = roughRupees(low);

@@ -8,8 +8,8 @@ import type { DecisionInput, DecisionLevel, GridPlan } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
 import { bullets, el } from '../report.ts';
 import type { ReportElement } from '../report.ts';
-import { JAVA_DRIVER, remoteNodesSetting } from '../survival.ts';
-import { sentences, siteNames } from './text.ts';
+import { JAVA_DRIVER_CONFIG_ROOT, remoteNodesSetting } from '../survival.ts';
+import { joinSentences, siteNames } from './text.ts';
 import type { MeasuredGrid } from './text.ts';
 
 /** The largest cluster size that etcd's FAQ recommends. */
@@ -115,7 +115,7 @@ function cassandraCaveats(
   const changed = timeoutsOf(decision, level).filter(({ ms, defaultMs }) => ms !== defaultMs);
   return [
     settings.localDatacenter,
-    level.endsWith('SERIAL') && sentences(settings.conditional, settings.ordinaryColumn),
+    level.endsWith('SERIAL') && joinSentences(settings.conditional, settings.ordinaryColumn),
     readLevelOf(level) !== writeLevelOf(level) && settings.readProfile,
     usesCounters(decision, level) && settings.counters,
     // Detecting a failure takes twice the setting: the connection is idle for one interval, and
@@ -137,7 +137,7 @@ function etcdCaveats(text: DecideMessages, plan: GridPlan) {
     settings.etcdLeader({ leader: siteNames(text, plan, [plan.leaderSite]) }),
     settings.etcdClient,
     settings.etcdOutage,
-    sentences(
+    joinSentences(
       settings.raftTimers(timers),
       timers.advisedMs > timers.electionMs && settings.shortElection(timers),
     ),
@@ -167,7 +167,7 @@ function driverLines(decision: DecisionInput, level: DecisionLevel): string[] {
     ),
     read === write ? [] : `profiles.reads.basic.request.consistency = ${read}`,
   ];
-  return [`${JAVA_DRIVER} {`, ...keys.flat().map((key) => `  ${key}`), '}'];
+  return [`${JAVA_DRIVER_CONFIG_ROOT} {`, ...keys.flat().map((key) => `  ${key}`), '}'];
 }
 
 function keyspaceLine(decision: DecisionInput): string {
@@ -207,7 +207,7 @@ const layoutsOf = ({ plan, recommendation: { chosen }, change }: MeasuredGrid) =
   ...(change?.isCure ? [{ plan: change.plan, level: change.standing.level, isChanged: true }] : []),
 ];
 
-export const settingsOf = (outcome: MeasuredGrid) =>
+export const recommendedSettings = (outcome: MeasuredGrid) =>
   layoutsOf(outcome).map(({ plan: { decision }, level, isChanged }) => {
     const parts = partsOf(decision, level);
     return {
@@ -234,7 +234,7 @@ export function settingsCaveats(text: DecideMessages, outcome: MeasuredGrid): st
 export function settingsElements(text: DecideMessages, outcome: MeasuredGrid): ReportElement[] {
   const caveats = settingsCaveats(text, outcome);
   return [
-    ...settingsOf(outcome).flatMap(({ product, isChanged, parts }) => [
+    ...recommendedSettings(outcome).flatMap(({ product, isChanged, parts }) => [
       el('p', el('b', text.settings[isChanged ? 'changed' : 'today']({ product }))),
       ...parts.flatMap(({ place, lines }) => [
         el('p.note', `${place}:`),

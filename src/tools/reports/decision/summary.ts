@@ -3,26 +3,31 @@
  * that would help, and the failures that the recommended consistency level survives.
  */
 import {
-  DEFAULT_GOAL,
-  nearestFirst,
+  DEFAULT_SURVIVAL_GOAL,
+  sortByClosestFit,
   goalStatusOf,
   hasLateP99,
-  layoutChangesFor,
+  candidateLayoutChanges,
 } from '../../model.ts';
 import type { Scenario } from '../../../engine/internal.ts';
 import type { DecisionInput, GridPlan, LevelRanking } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
-import { cureText, layoutAction, machineCounts, noChangeText } from '../survival-change.ts';
-import { findingOf, sentenceOf } from '../survival.ts';
+import {
+  changeEffectText,
+  layoutActionText,
+  machineCountsText,
+  noChangeText,
+} from '../survival-change.ts';
+import { survivalFinding, clauseToSentence } from '../survival.ts';
 import type { SurvivalSummary, SurvivalWording } from '../survival.ts';
-import { bySiteTable, changedWritesText } from './by-site.ts';
+import { bySiteTable, changedWriteLatenciesText } from './by-site.ts';
 import { undecidedText } from './doubts.ts';
-import { witnessTripsText } from './layout-change.ts';
-import { missesOf, requirementLines } from './requirements.ts';
+import { witnessRoundTripsText } from './layout-change.ts';
+import { missedRequirementsText, requirementLines } from './requirements.ts';
 import { needsOrdinaryColumn } from './settings.ts';
-import { decisionLevelName, sentences, siteName, writeP99Text } from './text.ts';
-import type { MeasuredGrid, WordedNote } from './text.ts';
-import { rowOf } from './verdict.ts';
+import { decisionLevelName, joinSentences, siteName, writeP99Text } from './text.ts';
+import type { MeasuredGrid, DecisionNote } from './text.ts';
+import { cellsOfLevel } from './verdict.ts';
 
 /**
  * Returns the text context for the survival table, with a function that turns site and machine ids
@@ -51,7 +56,7 @@ function runnerUpText(text: DecideMessages, { plan, recommendation }: MeasuredGr
   const { standings, chosen, tied } = recommendation;
   const other =
     tied[0] ??
-    nearestFirst(standings, plan.decision.survive).find((standing) => standing !== chosen);
+    sortByClosestFit(standings, plan.decision.survive).find((standing) => standing !== chosen);
   if (!other) return '';
   const { slower, slow, unsafe, weaker } = text.verdict.runnerUp;
   const figures = {
@@ -68,33 +73,37 @@ function changeText(text: DecideMessages, outcome: MeasuredGrid, shown: LevelRan
   const { decision } = outcome.plan;
   const { tried, measuring } = text.survival.change;
   if (!change) {
-    if (layoutChangesFor(decision, recommendation, false).length > 0) return measuring;
+    if (candidateLayoutChanges(decision, recommendation, false).length > 0) return measuring;
     const w = survivalWordingOf(text, outcome.plan);
     return recommendation.chosen ? noChangeText(w, shown.survival, decision.survive) : '';
   }
   const { plan, row, standing, isCure, recommended } = change;
   const w = survivalWordingOf(text, plan);
   const level = decisionLevelName(text, standing.level);
-  const misses = missesOf(requirementLines(text, plan, standing, row));
+  const misses = missedRequirementsText(requirementLines(text, plan, standing, row));
   const { survival } = standing;
-  const layout = layoutAction(
+  const layout = layoutActionText(
     text.survival,
     decision.sites.map(({ id, replicas }) => [siteName(text, id), replicas]),
     layoutOf(text, plan.decision),
   );
   const action = standing.level === shown.level ? layout : `${level}; ${layout}`;
   if (!isCure)
-    return sentences(
+    return joinSentences(
       tried({ change: action }),
-      sentenceOf(w, misses || findingOf(w, survival, decision.survive).whole),
+      clauseToSentence(w, misses || survivalFinding(w, survival, decision.survive).whole),
     );
   const isMet =
     shown === recommendation.chosen && goalStatusOf(shown.survival, decision.survive) === 'met';
-  return sentences(
-    cureText(w, action, shown.survival, survival, isMet),
+  return joinSentences(
+    changeEffectText(w, action, shown.survival, survival, isMet),
     plan.decision.sites.length > decision.sites.length &&
-      w.text.change.assumed({ trips: witnessTripsText(text, plan.decision) }),
-    changedWritesText(text, [outcome.plan, rowOf(outcome, shown)[0]!], [plan, row[0]!]),
+      w.text.change.assumed({ trips: witnessRoundTripsText(text, plan.decision) }),
+    changedWriteLatenciesText(
+      text,
+      [outcome.plan, cellsOfLevel(outcome, shown)[0]!],
+      [plan, row[0]!],
+    ),
     recommended &&
       (recommended !== shown.level || recommended !== standing.level) &&
       text.extra.thenChoose({ level: decisionLevelName(text, recommended) }),
@@ -104,17 +113,17 @@ function changeText(text: DecideMessages, outcome: MeasuredGrid, shown: LevelRan
 export function decisionSummary(
   text: DecideMessages,
   outcome: MeasuredGrid,
-  warnings: readonly WordedNote[] = [],
+  warnings: readonly DecisionNote[] = [],
 ): SurvivalSummary {
   const { plan, recommendation } = outcome;
   const { decision } = plan;
   const { verdict, survival } = text;
   const { chosen, leastUnsafe } = recommendation;
   const shown = chosen ?? leastUnsafe[0]!;
-  const row = rowOf(outcome, shown);
+  const row = cellsOfLevel(outcome, shown);
   const wording = survivalWordingOf(text, plan);
   const level = decisionLevelName(text, shown.level);
-  const { bad, whole, why } = findingOf(wording, shown.survival, decision.survive);
+  const { bad, whole, why } = survivalFinding(wording, shown.survival, decision.survive);
   const status = goalStatusOf(shown.survival, decision.survive);
   const advice =
     status === 'met'
@@ -127,15 +136,16 @@ export function decisionSummary(
     wording,
     headline:
       undecided?.headline ??
-      sentences(
-        sentenceOf(wording, chosen ? advice : verdict.none),
-        chosen && hasLateP99(row[0]!) && sentenceOf(wording, verdict.lateP99),
+      joinSentences(
+        clauseToSentence(wording, chosen ? advice : verdict.none),
+        chosen && hasLateP99(row[0]!) && clauseToSentence(wording, verdict.lateP99),
       ),
-    reason: sentences(
+    reason: joinSentences(
       undecided?.reason,
       !chosen && verdict.nearest({ level }),
-      !chosen && sentenceOf(wording, missesOf(requirementLines(text, plan, shown, row))),
-      survival.layout({ sites: machineCounts(layoutOf(text, decision)) }),
+      !chosen &&
+        clauseToSentence(wording, missedRequirementsText(requirementLines(text, plan, shown, row))),
+      survival.layout({ sites: machineCountsText(layoutOf(text, decision)) }),
       why,
       chosen && runnerUpText(text, outcome),
       !undecided && shown.exceedsAssumedCeiling && verdict.assumedCeiling,
@@ -143,7 +153,7 @@ export function decisionSummary(
     ),
     change: changeText(text, outcome, shown),
     title: survival.titleOf({ level }),
-    goal: decision.survive ?? DEFAULT_GOAL,
+    goal: decision.survive ?? DEFAULT_SURVIVAL_GOAL,
     table: shown.survival,
     bySite: bySiteTable(text, wording, plan, shown, row[0]!),
   };

@@ -3,10 +3,10 @@ import { ENGINE_REVISION } from '../../../engine/internal.ts';
 import {
   DECISION_RUNS,
   DEFAULT_DECISION,
-  SERVED,
-  TROUBLES,
-  hasPairs,
-  isGiven,
+  MIN_SERVED_SHARE,
+  ACTUAL_FAILURE_KINDS,
+  simulatesPairPartitions,
+  isUserSupplied,
 } from '../../model.ts';
 import type { Problem } from '../../../engine/internal.ts';
 import type {
@@ -21,7 +21,7 @@ import type {
   Remedy,
 } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
-import { count, list, shortTime } from '../../../ui/text/format.ts';
+import { count, list, shortDuration } from '../../../ui/text/format.ts';
 import { exactTime, problemText } from '../../../ui/text/problems.ts';
 import type { ProblemMessages } from '../../../ui/text/problems/en.ts';
 
@@ -43,31 +43,33 @@ export interface MeasuredGrid {
   readonly remedies?: readonly Remedy[];
 }
 
-export { sentences } from '../survival.ts';
+export { joinSentences } from '../survival.ts';
 
 /**
  * A warning or a note, given as the key of its sentence in the text catalogue and that sentence's
  * parameters.
  */
-export interface WordedNote {
+export interface DecisionNote {
   readonly kind: keyof DecideMessages['notes'];
   readonly parameters: Problem['parameters'];
 }
 
-export const decisionNoteText = (text: DecideMessages, { kind, parameters }: WordedNote): string =>
-  text.notes[kind](parameters as never);
+export const decisionNoteText = (
+  text: DecideMessages,
+  { kind, parameters }: DecisionNote,
+): string => text.notes[kind](parameters as never);
 
 /**
  * Returns true for a note about data residency. Such a note affects the advice rather than the
  * parsing of the input, so reports print it beside the advice.
  */
-export const isResidencyNote = ({ kind }: WordedNote): boolean =>
+export const isResidencyNote = ({ kind }: DecisionNote): boolean =>
   kind === 'residency' || kind === 'replicas-in-india';
 
 export function decisionProblemText(
   text: DecideMessages,
   problems: ProblemMessages,
-  problem: WordedNote | Problem,
+  problem: DecisionNote | Problem,
 ): string {
   if (!('path' in problem)) return decisionNoteText(text, problem);
   const { line } = problem.parameters;
@@ -107,7 +109,7 @@ export const flooredPercent = (share: number | null): string =>
 
 export function latencyText(text: DecideMessages, ms: number | null): string {
   if (ms === null) return '–';
-  return Number.isFinite(ms) ? shortTime(ms * 1000) : text.noAnswer;
+  return Number.isFinite(ms) ? shortDuration(ms * 1000) : text.noAnswer;
 }
 
 export const hoursText = (text: DecideMessages, hours: number): string =>
@@ -123,7 +125,7 @@ export const sourceText = ({ rupees }: DecideMessages, isOwn: boolean): string =
   isOwn ? rupees.yours : rupees.assumed;
 
 export const machineSource = (text: DecideMessages, decision: DecisionInput): string =>
-  sourceText(text, isGiven(decision, 'machine'));
+  sourceText(text, isUserSupplied(decision, 'machine'));
 
 type Hours = DecisionInput['hours'];
 
@@ -133,7 +135,7 @@ export const hoursSource = (text: DecideMessages, hours: Hours, kind: keyof Hour
 /**
  * Formats the yearly hours of one kind of failure together with their source, as in "assumed: 3 h".
  */
-export function givenHours(
+export function failureHoursText(
   text: DecideMessages,
   decision: DecisionInput,
   kind: keyof Hours,
@@ -146,18 +148,18 @@ export function givenHours(
 
 /** Lists the hours of each kind of failure, and marks those that equal their default. */
 export const hoursList = (text: DecideMessages, hours: Hours): string =>
-  TROUBLES.map((kind) => {
+  ACTUAL_FAILURE_KINDS.map((kind) => {
     const mark = hours[kind] === DEFAULT_DECISION.hours[kind] ? ` (${text.rupees.assumed})` : '';
     return `${text.troubles[kind]}: ${hoursText(text, hours[kind])}${mark}`;
   }).join('; ');
 
-export function toneOf({
+export function cellTone({
   availability,
   lostWrites,
   doubledWrites,
 }: CellSummary): 'good' | 'fair' | 'bad' {
   if (lostWrites + doubledWrites > 0) return 'bad';
-  if (availability < SERVED) return 'bad';
+  if (availability < MIN_SERVED_SHARE) return 'bad';
   return availability < 0.99 ? 'fair' : 'good';
 }
 
@@ -166,13 +168,13 @@ export const writeP99Text = (
   text: DecideMessages,
   { decision }: GridPlan,
   ms: number | null,
-): string => (ms === Infinity ? `> ${shortTime(decision.deadline)}` : latencyText(text, ms));
+): string => (ms === Infinity ? `> ${shortDuration(decision.deadline)}` : latencyText(text, ms));
 
 /**
  * Returns the indices of the failure cases that the grid shows. The cases in which a data centre is
  * destroyed are left out, because they are used only for the costs and the exports.
  */
-export const columnsIn = ({ columns }: GridPlan): number[] =>
+export const shownColumnIndices = ({ columns }: GridPlan): number[] =>
   [...columns.keys()].filter((i) => columns[i]!.kind !== 'siteLost');
 
 /**
@@ -184,7 +186,7 @@ export function cellFigures(text: DecideMessages, plan: GridPlan, cell: CellSumm
   const doubled = doubledWrites > 0 ? text.grid.doubled({ doubled: count(doubledWrites) }) : '';
   const lost = lostWrites > 0 ? text.grid.lost({ lost: count(lostWrites) }) : doubled;
   const shares = cell.sites.flatMap(({ uptime }) => uptime ?? []);
-  const cityCount = shares.filter((share) => share < SERVED).length;
+  const cityCount = shares.filter((share) => share < MIN_SERVED_SHARE).length;
   const down = cityCount === shares.length ? text.grid.allDown : text.grid.down({ cityCount });
   return [
     flooredPercent(cell.availability),
@@ -197,7 +199,7 @@ export function cellFigures(text: DecideMessages, plan: GridPlan, cell: CellSumm
 }
 
 /** Returns a line with the local date, in the form 2026-01-31, and the engine revision. */
-export function provenanceOf(text: DecideMessages, now: Date): string {
+export function provenanceText(text: DecideMessages, now: Date): string {
   const date = new Date(now.getTime() - now.getTimezoneOffset() * 60_000)
     .toISOString()
     .slice(0, 10);
@@ -205,10 +207,10 @@ export function provenanceOf(text: DecideMessages, now: Date): string {
 }
 
 /** Says how many runs the result is based on, and whether it is preliminary. */
-export const basisOf = ({ verdict }: DecideMessages, runs: number): string =>
+export const runCountText = ({ verdict }: DecideMessages, runs: number): string =>
   (runs < DECISION_RUNS ? verdict.firstLook : verdict.result)({ runCount: runs });
 
-export const gridKey = ({ grid }: DecideMessages, { decision }: GridPlan): string =>
+export const gridLegendText = ({ grid }: DecideMessages, { decision }: GridPlan): string =>
   grid.key({ hasStale: decision.data === 'merges' });
 
 export function gridNotes(
@@ -221,7 +223,7 @@ export function gridNotes(
     losing && text.grid.whyLost({ runCount: losing.runs }),
     decision.levels.includes('RAFT') &&
       text.grid.leader({ name: siteName(text, decision.sites[leaderSite]!.id) }),
-    !hasPairs(decision) && text.grid.noPairs,
+    !simulatesPairPartitions(decision) && text.grid.noPairs,
     columns.some(({ kind }) => kind === 'pairPartitioned') &&
       decision.sites.some(({ replicas }) => replicas === 0) &&
       text.grid.replicaPairs,
@@ -230,7 +232,7 @@ export function gridNotes(
     .join(' ');
 }
 
-export const subtitleOf = (
+export const decisionSubtitle = (
   text: DecideMessages,
   { sites, data, deadline }: Pick<DecisionInput, 'sites' | 'data' | 'deadline'>,
 ): string =>

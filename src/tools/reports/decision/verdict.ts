@@ -2,32 +2,43 @@
  * Explains the recommendation of a consistency level. The levels are judged in three steps: whether
  * they meet the requirements, how available they are, and how fast their writes are.
  */
-import { SERVED, columnHoursOf, isGiven, survivalStatusOf, totalRateOf } from '../../model.ts';
+import {
+  MIN_SERVED_SHARE,
+  columnHoursOf,
+  isUserSupplied,
+  survivalStatusOf,
+  totalRateOf,
+} from '../../model.ts';
 import type { CellSummary, LevelRanking, Remedy } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
-import { count, list, shortTime } from '../../../ui/text/format.ts';
+import { count, list, shortDuration } from '../../../ui/text/format.ts';
 import { STATUS_MARKS } from '../survival.ts';
 import { undecidedText } from './doubts.ts';
-import { guaranteeText, missesOf, requirementLines, requirementText } from './requirements.ts';
-import { hoursEstimate, rough, roughHours } from './rounding.ts';
+import {
+  guaranteeText,
+  missedRequirementsText,
+  requirementLines,
+  requirementText,
+} from './requirements.ts';
+import { hoursEstimate, roughNumber, roughHours } from './rounding.ts';
 import { needsOrdinaryColumn } from './settings.ts';
 import { columnName, decisionLevelName, flooredPercent, hoursText } from './text.ts';
-import { givenHours, hoursList, machineSource } from './text.ts';
-import { sentences, siteName, siteNames, writeP99Text } from './text.ts';
-import type { MeasuredGrid, WordedNote } from './text.ts';
+import { failureHoursText, hoursList, machineSource } from './text.ts';
+import { joinSentences, siteName, siteNames, writeP99Text } from './text.ts';
+import type { MeasuredGrid, DecisionNote } from './text.ts';
 
 /**
  * The share of a level's throughput ceiling above which the report warns about load. Beyond it,
  * queueing adds latency that the simulated runs do not include.
  */
-export const NEAR_CEILING = 0.7;
+export const NEAR_CEILING_SHARE = 0.7;
 
 /** Returns a consistency level's results, with one cell for each failure case. */
-export const rowOf = ({ cells, recommendation }: MeasuredGrid, standing: LevelRanking) =>
+export const cellsOfLevel = ({ cells, recommendation }: MeasuredGrid, standing: LevelRanking) =>
   cells[recommendation.standings.indexOf(standing)]!;
 
 const linesOf = (text: DecideMessages, outcome: MeasuredGrid, standing: LevelRanking) =>
-  requirementLines(text, outcome.plan, standing, rowOf(outcome, standing));
+  requirementLines(text, outcome.plan, standing, cellsOfLevel(outcome, standing));
 
 /** Says whether a level meets the requirements, which is the first step of the recommendation. */
 function fitText(text: DecideMessages, outcome: MeasuredGrid, standing: LevelRanking): string {
@@ -40,8 +51,8 @@ function fitText(text: DecideMessages, outcome: MeasuredGrid, standing: LevelRan
   // If the level is too slow, its runs may have had no conflicts only because few requests were
   // answered. So lead with the other misses, and add that its safety is not guaranteed either.
   if (ruledOutBecause === 'not-guaranteed' && shortfall === 'too-slow')
-    return `${missesOf(lines.slice(1))}; ${text.steps.norGuaranteed}`;
-  return missesOf(lines);
+    return `${missedRequirementsText(lines.slice(1))}; ${text.steps.norGuaranteed}`;
+  return missedRequirementsText(lines);
 }
 
 function staleText(text: DecideMessages, { plan }: MeasuredGrid, row: readonly CellSummary[]) {
@@ -88,7 +99,7 @@ function remedyText(text: DecideMessages, { level, change }: Remedy): string {
   const { remedy } = text.verdict;
   const { deadline, keys, machine } = change;
   const parts = [
-    deadline ? remedy.deadline({ deadline: shortTime(deadline) }) : [],
+    deadline ? remedy.deadline({ deadline: shortDuration(deadline) }) : [],
     keys ? remedy.keys({ keys: count(keys) }) : [],
     machine ? remedy.machine({ rate: count(machine.rate) }) : [],
   ].flat();
@@ -97,7 +108,7 @@ function remedyText(text: DecideMessages, { level, change }: Remedy): string {
 }
 
 const remediesText = (text: DecideMessages, { remedies = [] }: MeasuredGrid): string =>
-  sentences(...remedies.map((remedy) => remedyText(text, remedy)));
+  joinSentences(...remedies.map((remedy) => remedyText(text, remedy)));
 
 function noFitText(text: DecideMessages, outcome: MeasuredGrid): VerdictText {
   const { leastUnsafe } = outcome.recommendation;
@@ -121,31 +132,34 @@ function noFitText(text: DecideMessages, outcome: MeasuredGrid): VerdictText {
  * States the data's safety requirement (what must never happen to it), and says if the level shown
  * treats the data as a counter.
  */
-export function neverText(text: DecideMessages, { plan, recommendation }: MeasuredGrid): string {
+export function safetyRequirementText(
+  text: DecideMessages,
+  { plan, recommendation }: MeasuredGrid,
+): string {
   const { decision } = plan;
   const { level } = recommendation.chosen ?? recommendation.leastUnsafe[0]!;
   const isCounter = decision.data === 'merges' && !needsOrdinaryColumn(decision, level);
-  return sentences(text.never[decision.data], isCounter && text.isCounter);
+  return joinSentences(text.never[decision.data], isCounter && text.isCounter);
 }
 
 export function recommendationText(
   text: DecideMessages,
   outcome: MeasuredGrid,
-  warnings: readonly WordedNote[] = [],
+  warnings: readonly DecisionNote[] = [],
 ): VerdictText {
   const { plan, recommendation } = outcome;
   const { verdict } = text;
   const { chosen, standings, tied, closestRival, mostAvailableUnsafe } = recommendation;
   const { data } = plan.decision;
   if (!chosen) return noFitText(text, outcome);
-  const row = rowOf(outcome, chosen);
+  const row = cellsOfLevel(outcome, chosen);
   const figures = ({ level, downHours, writeP99 }: LevelRanking) => ({
     level: decisionLevelName(text, level),
     hours: hoursText(text, downHours.value),
     p99: writeP99Text(text, plan, writeP99),
   });
-  const hasHours = isGiven(plan.decision, 'hours');
-  const changes = sentences(
+  const hasHours = isUserSupplied(plan.decision, 'hours');
+  const changes = joinSentences(
     remediesText(text, outcome),
     closestRival &&
       verdict.rival({
@@ -153,7 +167,7 @@ export function recommendationText(
         failure: text.troubles[closestRival.kind],
         isAbove: closestRival.more,
         hours: roughHours(text, closestRival.hours),
-        given: givenHours(text, plan.decision, closestRival.kind),
+        given: failureHoursText(text, plan.decision, closestRival.kind),
       }),
     data === 'merges' &&
       chosen.level !== 'RAFT' &&
@@ -166,15 +180,15 @@ export function recommendationText(
       verdict.ifMerged(figures(mostAvailableUnsafe)),
   );
   const utilisation = totalRateOf(plan.decision) / chosen.maxRequestsPerSecond;
-  const costs = sentences(
+  const costs = joinSentences(
     hasHours && verdict.costs(figures(chosen)),
     hasHours && mostAvailableUnsafe && verdict.forgone(figures(mostAvailableUnsafe)),
     row[0]!.availability < 0.99 &&
       verdict.missesAlways({ share: flooredPercent(row[0]!.availability) }),
     staleText(text, outcome, row),
-    isGiven(plan.decision, 'machine') &&
-      utilisation > NEAR_CEILING &&
-      verdict.nearCeiling({ percent: rough(100 * utilisation) }),
+    isUserSupplied(plan.decision, 'machine') &&
+      utilisation > NEAR_CEILING_SHARE &&
+      verdict.nearCeiling({ percent: roughNumber(100 * utilisation) }),
   );
   const isOnly = standings.filter(({ ruledOutBecause }) => !ruledOutBecause).length === 1;
   const levels = tied.map(({ level }) => decisionLevelName(text, level)).join(', ');
@@ -207,7 +221,9 @@ export const stepRows = (text: DecideMessages, outcome: MeasuredGrid): string[][
       ...standing.survival.map(
         (row) => `${STATUS_MARKS[survivalStatusOf(row)]} ${text.survival.families[row.family]}`,
       ),
-      ...(isGiven(outcome.plan.decision, 'hours') ? [hoursEstimate(text, standing.downHours)] : []),
+      ...(isUserSupplied(outcome.plan.decision, 'hours')
+        ? [hoursEstimate(text, standing.downHours)]
+        : []),
     ].join('\n'),
     writeP99Text(text, outcome.plan, standing.writeP99),
   ]);
@@ -238,12 +254,12 @@ export function stepNotes(text: DecideMessages, outcome: MeasuredGrid): string {
   // Omit the ceiling of a level that fails to finish its requests, because its count of messages
   // per request is meaningless.
   const ceilings = standings
-    .filter((_, row) => cells[row]![0]!.availability >= SERVED)
+    .filter((_, row) => cells[row]![0]!.availability >= MIN_SERVED_SHARE)
     .map(
       ({ level, maxRequestsPerSecond }) =>
-        `${decisionLevelName(text, level)} ${rough(maxRequestsPerSecond)}`,
+        `${decisionLevelName(text, level)} ${roughNumber(maxRequestsPerSecond)}`,
     );
-  const year = sentences(
+  const year = joinSentences(
     text.steps.hours({ hours: hoursList(text, hours) }),
     chosen &&
       text.steps.byCity({
@@ -252,8 +268,8 @@ export function stepNotes(text: DecideMessages, outcome: MeasuredGrid): string {
       }),
     ...calm,
   );
-  return sentences(
-    isGiven(plan.decision, 'hours') && year,
+  return joinSentences(
+    isUserSupplied(plan.decision, 'hours') && year,
     ceilings.length > 0 &&
       text.steps.ceilings({
         ceilings: ceilings.join('; '),

@@ -3,12 +3,12 @@
  * that is run against a layout.
  */
 import {
-  ASKED_OF_TEAM,
+  TEAM_CHECKLIST_ITEMS,
   checklistOf,
   goalStatusOf,
-  mostHarmfulOf,
+  mostHarmfulRun,
   settingsText,
-  testsOf,
+  summariseBatteryTests,
 } from '../../model.ts';
 import type {
   BatteryPlan,
@@ -16,18 +16,28 @@ import type {
   FailureFamily,
   ScenarioChange,
   SurvivalTable,
-  Targets,
+  KpiTargets,
 } from '../../model.ts';
-import { shortTime } from '../../../ui/text/format.ts';
+import { shortDuration } from '../../../ui/text/format.ts';
 import { bullets, el, section } from '../report.ts';
 import type { Report } from '../report.ts';
-import { cureText, layoutAction, machineCounts, noChangeText } from '../survival-change.ts';
-import { findingOf, sentenceOf } from '../survival.ts';
-import { sentences, summaryElements } from '../survival.ts';
+import {
+  changeEffectText,
+  layoutActionText,
+  machineCountsText,
+  noChangeText,
+} from '../survival-change.ts';
+import { survivalFinding, clauseToSentence } from '../survival.ts';
+import { joinSentences, summaryElements } from '../survival.ts';
 import type { SurvivalSummary } from '../survival.ts';
-import { answerText, availabilityLegend, batteryRunText, guaranteeLines } from './wording.ts';
+import {
+  checklistAnswerText,
+  availabilityLegend,
+  batteryRunText,
+  guaranteeLines,
+} from './wording.ts';
 import { survivalWordingIn } from './wording.ts';
-import type { Wording } from './wording.ts';
+import type { OperateWording } from './wording.ts';
 
 export interface BatteryResult {
   readonly plan: BatteryPlan;
@@ -42,23 +52,23 @@ export interface BatteryResult {
   readonly change: ScenarioChange | null | undefined;
 }
 
-function harmText(w: Wording, run: BatteryRun): string {
+function harmText(w: OperateWording, run: BatteryRun): string {
   const { tests, otherRuns, loses } = w.messages.battery;
   if (run.verdict === 'broken') return guaranteeLines(w, run.incident)[0]!;
   const testName = { ...tests, ...otherRuns }[run.test];
   return loses({ testName, writeCount: run.incident.kpis.lostWrites! });
 }
 
-export function batterySummary(w: Wording, result: BatteryResult): SurvivalSummary {
+export function batterySummary(w: OperateWording, result: BatteryResult): SurvivalSummary {
   const { runs, table, goal, change } = result;
   const wording = survivalWordingIn(w);
   const { text, name } = wording;
   const named = ([row]: SurvivalTable) =>
     row!.layout.map(([site, machines]) => [name(site), machines] as const);
-  const { whole, why } = findingOf(wording, table, goal);
+  const { whole, why } = survivalFinding(wording, table, goal);
   const latencyIn = ([row]: SurvivalTable): string =>
-    row?.writeLatency ? text.latency({ time: shortTime(row.writeLatency) }) : '';
-  const harmful = mostHarmfulOf(runs);
+    row?.writeLatency ? text.latency({ time: shortDuration(row.writeLatency) }) : '';
+  const harmful = mostHarmfulRun(runs);
   const changeText = (): string => {
     if (change === undefined) return text.change.measuring;
     // Do not say that no change is needed if a run did harm, such as losing writes, or if the runs
@@ -70,22 +80,22 @@ export function batterySummary(w: Wording, result: BatteryResult): SurvivalSumma
     const steps = [
       settingsText(settings),
       promoted[0] && text.change.vote({ names: promoted.map(name).join(', ') }),
-      layoutAction(text, [...empty, ...named(table)], named(change.table)),
+      layoutActionText(text, [...empty, ...named(table)], named(change.table)),
       cables[0] &&
         text.change.cables({ names: cables.map((ends) => ends.map(name).join('–')).join(', ') }),
     ];
     const isOptional = !harmful && goalStatusOf(table, goal) === 'met';
-    return sentences(
-      cureText(wording, steps.filter(Boolean).join('; '), table, change.table, isOptional),
+    return joinSentences(
+      changeEffectText(wording, steps.filter(Boolean).join('; '), table, change.table, isOptional),
       latencyIn(change.table) !== latencyIn(table) && latencyIn(change.table),
     );
   };
   return {
     wording,
-    headline: sentences(sentenceOf(wording, whole), harmful && harmText(w, harmful)),
-    reason: sentences(
-      sentenceOf(wording, table[0]!.levels.join(', ')),
-      text.layout({ sites: machineCounts(named(table)) }),
+    headline: joinSentences(clauseToSentence(wording, whole), harmful && harmText(w, harmful)),
+    reason: joinSentences(
+      clauseToSentence(wording, table[0]!.levels.join(', ')),
+      text.layout({ sites: machineCountsText(named(table)) }),
       why,
       latencyIn(table),
     ),
@@ -97,21 +107,21 @@ export function batterySummary(w: Wording, result: BatteryResult): SurvivalSumma
 }
 
 export function testHeading(
-  { messages }: Wording,
-  test: ReturnType<typeof testsOf>[number],
+  { messages }: OperateWording,
+  test: ReturnType<typeof summariseBatteryTests>[number],
 ): string {
   const { tests, safety, verdicts } = messages.battery;
   return `${tests[test.name]} · ${safety}: ${verdicts[test.verdict]} · ${messages.kpis.names.availability}: ${verdicts[test.availability]}`;
 }
 
 export function batteryReport(
-  w: Wording,
+  w: OperateWording,
   result: BatteryResult,
-  { targets, ...heading }: Pick<Report, 'language' | 'subtitle'> & { readonly targets: Targets },
+  { targets, ...heading }: Pick<Report, 'language' | 'subtitle'> & { readonly targets: KpiTargets },
 ): Report {
   const { plan, runs } = result;
   const { battery, checklist, survival, report } = w.messages;
-  const tests = testsOf(runs, targets).map((test) => {
+  const tests = summariseBatteryTests(runs, targets).map((test) => {
     const lines = test.runs.map((run) => batteryRunText(w, run));
     return section(
       testHeading(w, test),
@@ -120,7 +130,7 @@ export function batteryReport(
   });
   const answers = checklistOf(plan, runs, targets, result.table).map(
     (item) =>
-      `${checklist.questions[item.name]} ${checklist.answers[item.answer]}. ${answerText(w, item, plan, runs)}`,
+      `${checklist.questions[item.name]} ${checklist.answers[item.answer]}. ${checklistAnswerText(w, item, plan, runs)}`,
   );
   return {
     ...heading,
@@ -132,7 +142,10 @@ export function batteryReport(
         tests,
         el('p.note', `${battery.legend} ${availabilityLegend(w, targets)}`),
         section(checklist.title, bullets(answers)),
-        section(checklist.team, bullets(ASKED_OF_TEAM.map((name) => checklist.ofTeam[name]))),
+        section(
+          checklist.team,
+          bullets(TEAM_CHECKLIST_ITEMS.map((name) => checklist.ofTeam[name])),
+        ),
       ],
     ],
     footer: report.footer,

@@ -1,23 +1,34 @@
 /** The incident report: what went wrong, why, which clients were affected, and when. */
-import { NO_COUNTS } from '../../../engine/internal.ts';
-import { INCIDENT_CLASSES, KPIS, beginsFault, meetsTarget } from '../../model.ts';
-import type { Advice, Alert, ImpactCause, Incident, KpiName, Targets } from '../../model.ts';
-import { count, duration, moment } from '../../../ui/text/format.ts';
-import { availabilityNotes, outcomeSum, windowName } from '../../../ui/wording/outcome-parts.ts';
+import { ZERO_OUTCOME_COUNTS } from '../../../engine/internal.ts';
+import { INCIDENT_CLASSES, KPI_UNITS, beginsFault, meetsTarget } from '../../model.ts';
+import type {
+  Advice,
+  Alert,
+  ImpactCause,
+  IncidentReport,
+  KpiName,
+  KpiTargets,
+} from '../../model.ts';
+import { count, duration, formatSimTime } from '../../../ui/text/format.ts';
+import {
+  availabilityNotes,
+  outcomeBreakdownText,
+  windowLabelWithDuration,
+} from '../../../ui/wording/outcome-parts.ts';
 import { bullets, el, section, table } from '../report.ts';
 import type { Report, ReportElement } from '../report.ts';
 import {
   adviceText,
-  eventOf,
+  describeIntervention,
   guaranteeLines,
   hasImpact,
   kpiText,
-  namesOf,
+  abbreviatedNames,
   noAdviceText,
-  someOf,
+  abbreviatedList,
   splitBrainLines,
 } from './wording.ts';
-import type { Wording } from './wording.ts';
+import type { OperateWording } from './wording.ts';
 
 const unbroken = (text: string): string => text.replaceAll(' ', '\u00a0');
 
@@ -25,7 +36,7 @@ const unbroken = (text: string): string => text.replaceAll(' ', '\u00a0');
  * Returns sentences about what happened, the most important first. The first sentence is the
  * headline.
  */
-function findingsOf(w: Wording, incident: Incident): string[] {
+function findingsOf(w: OperateWording, incident: IncidentReport): string[] {
   const { report } = w.messages;
   const { requests, unansweredOrInconsistent, overdue, lateAnswers, stalls, kpis, recoveryPoint } =
     incident;
@@ -44,7 +55,10 @@ function findingsOf(w: Wording, incident: Incident): string[] {
     unansweredOrInconsistent > 0 &&
       report.wrong({ failedCount: unansweredOrInconsistent, requestCount: requests }),
     longest > 0 &&
-      report.outage({ placeNames: namesOf(w, 'place', stalled), durationText: duration(longest) }),
+      report.outage({
+        placeNames: abbreviatedNames(w, 'place', stalled),
+        durationText: duration(longest),
+      }),
     ...splitBrainLines(w, incident),
     incident.splitBrains.length > 0 &&
       recoveryPoint > 0 &&
@@ -60,27 +74,31 @@ function findingsOf(w: Wording, incident: Incident): string[] {
  * latest fault. The counts match the dashboard's.
  */
 function windowLines(
-  { messages }: Wording,
-  { outcomes: { wholeRun, latestFault, namedWindow }, at }: Incident,
+  { messages }: OperateWording,
+  { outcomes: { wholeRun, latestFault, namedWindow }, at }: IncidentReport,
 ) {
   const isRepeated = namedWindow?.window.since === 0 && namedWindow.window.until === null;
   return [wholeRun, isRepeated ? null : (namedWindow ?? latestFault)].map((outcomes) => {
     if (!outcomes || outcomes.requests + outcomes.overdue === 0) return null;
     const parts = [
-      outcomeSum(messages, outcomes),
+      outcomeBreakdownText(messages, outcomes),
       messages.outcomes.answered(outcomes.availability),
       ...availabilityNotes(messages, outcomes),
     ];
-    return el('p', el('b', windowName(messages, outcomes.window, at)), ` · ${parts.join(' · ')}`);
+    return el(
+      'p',
+      el('b', windowLabelWithDuration(messages, outcomes.window, at)),
+      ` · ${parts.join(' · ')}`,
+    );
   });
 }
 
 function promotionText(
-  w: Wording,
-  { at, host, ruleId, harm }: Incident['harmfulPromotions'][number],
+  w: OperateWording,
+  { at, host, ruleId, harm }: IncidentReport['harmfulPromotions'][number],
 ) {
   const { report } = w.messages;
-  const promotion = { host: w.name('place', host), time: moment(at) };
+  const promotion = { host: w.name('place', host), time: formatSimTime(at) };
   const cause =
     ruleId === null
       ? report.promotedByOperator(promotion)
@@ -88,7 +106,7 @@ function promotionText(
   return `${cause} ${report.promotionHarm[harm]}`;
 }
 
-export function summaryOf(w: Wording, incident: Incident): ReportElement {
+export function incidentSummary(w: OperateWording, incident: IncidentReport): ReportElement {
   const { report, classes } = w.messages;
   const { countsByClass: sizes, causes } = incident;
   const [largest] = INCIDENT_CLASSES.toSorted((a, b) => sizes[b] - sizes[a]);
@@ -117,7 +135,7 @@ const counted = (
   countedOperations: operations,
 });
 
-export function causesOf(w: Wording, incident: Incident): ReportElement {
+export function causesSection(w: OperateWording, incident: IncidentReport): ReportElement {
   const { report, classes, reasons } = w.messages;
   const { causes, countsByClass: sizes, inconsistent } = incident;
   const { anomalies } = incident.outcomes.wholeRun;
@@ -131,8 +149,11 @@ export function causesOf(w: Wording, incident: Incident): ReportElement {
   const rows = INCIDENT_CLASSES.filter((kind) => sizes[kind] > 0).map((kind) => {
     const own = causes.filter((cause) => cause.class === kind);
     const evidence = own.map(({ reason, operations, notSent, firstAt, lastAt, sites }) => {
-      const span = report.span({ startTime: moment(firstAt), endTime: moment(lastAt) });
-      const where = el('small', ` ${namesOf(w, 'place', sites)}; ${span}`);
+      const span = report.span({
+        startTime: formatSimTime(firstAt),
+        endTime: formatSimTime(lastAt),
+      });
+      const where = el('small', ` ${abbreviatedNames(w, 'place', sites)}; ${span}`);
       return el(
         'div',
         `${reasons[reason]} `,
@@ -153,7 +174,7 @@ export function causesOf(w: Wording, incident: Incident): ReportElement {
   );
 }
 
-export function impactOf(w: Wording, { sites }: Incident): ReportElement {
+export function impactSection(w: OperateWording, { sites }: IncidentReport): ReportElement {
   const cell = (ids: readonly number[], count = 0) =>
     el(
       ids.length + count > 0 ? 'td.bad' : 'td',
@@ -179,13 +200,13 @@ export function impactOf(w: Wording, { sites }: Incident): ReportElement {
 const ROWS_MAX = 30;
 const urgencyOf = ({ name }: Alert): number => Number(name === 'outage' || name === 'splitBrain');
 
-export function timelineOf(w: Wording, incident: Incident): ReportElement {
+export function timelineSection(w: OperateWording, incident: IncidentReport): ReportElement {
   const { events, alerts, causes, ruleChanges } = incident;
   const { report, reasons, alerts: alertNames } = w.messages;
   // Group simultaneous interventions of the same kind into one row.
   const groups = new Map<string, { at: number; label: string; to: string[]; note: string }>();
   for (const { intervention, noticedAt } of events) {
-    const [label, to] = eventOf(w, intervention);
+    const [label, to] = describeIntervention(w, intervention);
     const noticed = noticedAt
       ? report.noticed({ detectionDelay: duration(noticedAt - intervention.at) })
       : report.unnoticed;
@@ -204,7 +225,7 @@ export function timelineOf(w: Wording, incident: Incident): ReportElement {
   const row = (at: number, text: ReportElement | string, note: string) => ({ at, text, note });
   const all = [
     ...[...groups.values()].map(({ at, label, to, note }) =>
-      row(at, el('b', to.length > 0 ? `${label}: ${someOf(w, to)}` : label), note),
+      row(at, el('b', to.length > 0 ? `${label}: ${abbreviatedList(w, to)}` : label), note),
     ),
     ...ruleChanges
       .filter(({ isPromotion }) => isPromotion)
@@ -224,7 +245,7 @@ export function timelineOf(w: Wording, incident: Incident): ReportElement {
         const end =
           clearedAt === null
             ? report.stillRaised
-            : report.clearedAt({ clearedAt: moment(clearedAt) });
+            : report.clearedAt({ clearedAt: formatSimTime(clearedAt) });
         const note = isTruePositive ? end : `${report.falseAlarm}; ${end}`;
         return row(raisedAt, report.alert({ name: alertNames[name] }), note);
       }),
@@ -241,7 +262,7 @@ export function timelineOf(w: Wording, incident: Incident): ReportElement {
   const rows = all
     .slice(0, ROWS_MAX)
     .sort((a, b) => a.at - b.at)
-    .map(({ at, text, note }) => [moment(at), [text, note && el('small', ` (${note})`)]]);
+    .map(({ at, text, note }) => [formatSimTime(at), [text, note && el('small', ` (${note})`)]]);
   return section(
     report.timeline,
     table(report.timelineHeads, rows),
@@ -254,14 +275,15 @@ export function timelineOf(w: Wording, incident: Incident): ReportElement {
  * meets its target.
  */
 export function kpiCell(
-  { messages }: Wording,
+  { messages }: OperateWording,
   name: KpiName,
-  incident: Incident,
-  targets: Targets,
+  incident: IncidentReport,
+  targets: KpiTargets,
 ) {
   const value = incident.kpis[name];
   if (value === null) return el('td', el('small', messages.kpis.none));
-  const { down, overdue } = name === 'availability' ? incident.outcomes.wholeRun : NO_COUNTS;
+  const { down, overdue } =
+    name === 'availability' ? incident.outcomes.wholeRun : ZERO_OUTCOME_COUNTS;
   const isMet = meetsTarget(name, value, targets);
   const verdict = isMet ? `✓ ${messages.kpis.met}` : `✕ ${messages.kpis.missed}`;
   const notes = [
@@ -279,7 +301,7 @@ export function kpiCell(
   );
 }
 
-export const KPI_NAMES = Object.keys(KPIS) as KpiName[];
+export const KPI_NAMES = Object.keys(KPI_UNITS) as KpiName[];
 
 /** Maximum length of the share link in a printed report. A longer URL would take more paper than the report. */
 const LINK_MAX = 600;
@@ -290,24 +312,24 @@ export interface IncidentFacts {
   /** The name of the run's mode or strategy. */
   readonly setupName: string;
   readonly seed: number;
-  readonly incident: Incident;
-  readonly targets: Targets;
+  readonly incident: IncidentReport;
+  readonly targets: KpiTargets;
   /** The run's share link; null if the run is too large for one. */
   readonly link: string | null;
   /**
    * Suggested setting changes, or null. `rerunCount` is the number of simulations run to find them, and `before` is the
    * incident under the original settings.
    */
-  readonly advice: { list: readonly Advice[]; rerunCount: number; before: Incident } | null;
+  readonly advice: { list: readonly Advice[]; rerunCount: number; before: IncidentReport } | null;
 }
 
-export function incidentReport(w: Wording, facts: IncidentFacts): Report {
+export function incidentReport(w: OperateWording, facts: IncidentFacts): Report {
   const { report, kpis, advice: messages } = w.messages;
   const { incident, targets, advice } = facts;
   const kpiRows = KPI_NAMES.map((name) => [
     kpis.names[name],
     kpiCell(w, name, incident, targets),
-    `${KPIS[name] === 'share' ? '≥' : '≤'}\u00a0${kpiText(name, targets[name])}`,
+    `${KPI_UNITS[name] === 'share' ? '≥' : '≤'}\u00a0${kpiText(name, targets[name])}`,
   ]);
   const advised = advice?.list
     .map((suggestion) => adviceText(w, advice.before, suggestion))
@@ -315,28 +337,28 @@ export function incidentReport(w: Wording, facts: IncidentFacts): Report {
   return {
     language: facts.language,
     title: report.title,
-    subtitle: report.subtitle({ ...facts, simulatedUntil: moment(incident.at) }),
+    subtitle: report.subtitle({ ...facts, simulatedUntil: formatSimTime(incident.at) }),
     pages: [
       [
-        summaryOf(w, incident),
-        incident.unansweredOrInconsistent > 0 && causesOf(w, incident),
+        incidentSummary(w, incident),
+        incident.unansweredOrInconsistent > 0 && causesSection(w, incident),
         advice &&
           section(
             messages.title,
             advice.rerunCount > 0 &&
               el(
                 'p.note',
-                `${messages.lead} ${messages.asOf({ simulatedUntil: moment(advice.before.at) })}`,
+                `${messages.lead} ${messages.asOf({ simulatedUntil: formatSimTime(advice.before.at) })}`,
               ),
             advised?.length ? bullets(advised) : el('p', noAdviceText(w, advice.rerunCount)),
           ),
         el(
           'div.columns.dense',
-          hasImpact(incident) && impactOf(w, incident),
+          hasImpact(incident) && impactSection(w, incident),
           section(kpis.title, table(kpis.headers, kpiRows)),
         ),
         incident.events.length + incident.alerts.length + incident.unansweredOrInconsistent > 0 &&
-          timelineOf(w, incident),
+          timelineSection(w, incident),
         facts.link !== null &&
           facts.link.length <= LINK_MAX &&
           section(report.repeat, el('p', el('code', facts.link))),

@@ -1,13 +1,13 @@
 /** Text about incidents, fault test suites and fault searches, shared by the UI and the CLI. */
 import { parseSetPath } from '../../../engine/internal.ts';
 import {
-  KPIS,
+  KPI_UNITS,
   isAboutSafety,
-  liveShareOf,
+  liveReplicaAvailability,
   overallStatusOf,
   repairsFault,
   whyUntested,
-  worstSiteOf,
+  lowestAvailabilitySite,
 } from '../../model.ts';
 import type { Intervention } from '../../../engine/internal.ts';
 import type {
@@ -18,23 +18,23 @@ import type {
   ChecklistAnswer,
   BreakGoal,
   HostSuspicion,
-  Incident,
+  IncidentReport,
   KpiName,
-  Targets,
+  KpiTargets,
 } from '../../model.ts';
-import { count, duration, list, moment } from '../../../ui/text/format.ts';
+import { count, duration, list, formatSimTime } from '../../../ui/text/format.ts';
 import { nameOrId } from '../../../ui/text/names.ts';
 import type { OperateMessages } from '../../test-layout/text/operate/en.ts';
-import { caseText } from '../survival.ts';
+import { failureCaseText } from '../survival.ts';
 import type { SurvivalWording } from '../survival.ts';
 
-export interface Wording {
+export interface OperateWording {
   readonly messages: OperateMessages;
   /** Returns the display name for an id. The kind `place` covers sites, hosts and regions. */
   readonly name: (kind: 'place' | 'link' | 'person' | 'mode' | 'strategy', id: string) => string;
 }
 
-export const survivalWordingIn = ({ messages, name }: Wording): SurvivalWording => ({
+export const survivalWordingIn = ({ messages, name }: OperateWording): SurvivalWording => ({
   text: messages.survival,
   name: (id) => name('place', id),
 });
@@ -43,27 +43,31 @@ export const survivalWordingIn = ({ messages, name }: Wording): SurvivalWording 
 const percent = (share: number): string => `${Math.floor(share * 10_000 + 1e-7) / 100}\u00a0%`;
 
 const FORMATS = { share: percent, time: duration, count };
-export const kpiText = (name: KpiName, value: number): string => FORMATS[KPIS[name]](value);
+export const kpiText = (name: KpiName, value: number): string => FORMATS[KPI_UNITS[name]](value);
 
 const MAX_LISTED = 4;
 
 /**
  * Joins items into a list. A long list is cut short, and ends with the number of items left out.
  */
-export function someOf({ messages }: Wording, items: readonly string[]): string {
+export function abbreviatedList({ messages }: OperateWording, items: readonly string[]): string {
   if (items.length <= MAX_LISTED + 1) return list(items, messages.and);
   return `${items.slice(0, MAX_LISTED).join(', ')} ${messages.more({ moreCount: items.length - MAX_LISTED })}`;
 }
 
-export const namesOf = (w: Wording, kind: Parameters<Wording['name']>[0], ids: readonly string[]) =>
-  someOf(
+export const abbreviatedNames = (
+  w: OperateWording,
+  kind: Parameters<OperateWording['name']>[0],
+  ids: readonly string[],
+) =>
+  abbreviatedList(
     w,
     ids.map((id) => w.name(kind, id)),
   );
 
 /** Describes an intervention: its label, and the names of what it affected. */
-export function eventOf(
-  { messages, name }: Wording,
+export function describeIntervention(
+  { messages, name }: OperateWording,
   intervention: Intervention,
 ): [string, string[]] {
   const set = intervention.kind === 'set' ? parseSetPath(intervention.path) : null;
@@ -85,14 +89,14 @@ export function eventOf(
 }
 
 export function suspicionText(
-  w: Wording,
+  w: OperateWording,
   { observer: host, suspectedHosts }: HostSuspicion,
 ): string {
   const { monitor } = w.messages;
   const observer = w.name('place', host);
   return suspectedHosts.length === 0
     ? monitor.noMajority({ observer })
-    : monitor.suspects({ observer, suspect: namesOf(w, 'place', suspectedHosts) });
+    : monitor.suspects({ observer, suspect: abbreviatedNames(w, 'place', suspectedHosts) });
 }
 
 /**
@@ -100,8 +104,8 @@ export function suspicionText(
  * second lists violated invariants that it never promised to keep.
  */
 export function guaranteeLines(
-  w: Wording,
-  { violatedGuarantees, violatedInvariants }: Incident,
+  w: OperateWording,
+  { violatedGuarantees, violatedInvariants }: IncidentReport,
 ): string[] {
   const { report, guarantees, and } = w.messages;
   const others = violatedInvariants
@@ -123,7 +127,7 @@ export function guaranteeLines(
  * Describes the longest period of split brain. If there were several periods, adds a line with
  * their total duration.
  */
-export function splitBrainLines(w: Wording, { splitBrains, at }: Incident): string[] {
+export function splitBrainLines(w: OperateWording, { splitBrains, at }: IncidentReport): string[] {
   const periods = splitBrains.map((brain) => ({
     ...brain,
     length: (brain.until ?? at) - brain.since,
@@ -135,8 +139,8 @@ export function splitBrainLines(w: Wording, { splitBrains, at }: Incident): stri
   const total = periods.reduce((sum, period) => sum + period.length, 0);
   return [
     report.splitBrain({
-      hosts: namesOf(w, 'place', hosts),
-      startTime: moment(since),
+      hosts: abbreviatedNames(w, 'place', hosts),
+      startTime: formatSimTime(since),
       durationText: duration(length),
     }),
     ...(others.length > 0 ? [report.splitBrainTotal({ durationText: duration(total) })] : []),
@@ -152,13 +156,17 @@ export const hasImpact = ({
   overdue,
   kpis,
   splitBrains,
-}: Incident): boolean =>
+}: IncidentReport): boolean =>
   unansweredOrInconsistent + lateAnswers + overdue + kpis.longestOutage! + splitBrains.length > 0;
 
-export const noAdviceText = ({ messages: { advice } }: Wording, reruns: number): string =>
+export const noAdviceText = ({ messages: { advice } }: OperateWording, reruns: number): string =>
   reruns > 0 ? advice.none({ runCount: reruns }) : advice.noAlternative;
 
-export function adviceText({ messages, name }: Wording, before: Incident, advice: Advice) {
+export function adviceText(
+  { messages, name }: OperateWording,
+  before: IncidentReport,
+  advice: Advice,
+) {
   const { kind, id, helps, givesUp } = advice;
   const other = helps === 'unanswered' ? 'inconsistent' : 'unanswered';
   const change = (harm: typeof helps) =>
@@ -180,16 +188,18 @@ export function adviceText({ messages, name }: Wording, before: Incident, advice
   };
 }
 
-const waitingIn = ({ messages }: Wording, { queuedRequests: requestCount }: Incident): string[] =>
-  requestCount > 0 ? [messages.battery.waiting({ requestCount })] : [];
+const waitingIn = (
+  { messages }: OperateWording,
+  { queuedRequests: requestCount }: IncidentReport,
+): string[] => (requestCount > 0 ? [messages.battery.waiting({ requestCount })] : []);
 
-export function batteryRunText(w: Wording, run: BatteryRun) {
+export function batteryRunText(w: OperateWording, run: BatteryRun) {
   const { test, failureTargets, incident, verdict } = run;
   const { battery, report } = w.messages;
   const places = failureTargets.map((id) => w.name('place', id));
   const joint = { 'one-way': ' → ', 'partial-partition': ' ↔ ' }[test as string];
   const { requests: requestCount, stalled, longestLiveOutage, outcomes } = incident;
-  const share = liveShareOf(incident);
+  const share = liveReplicaAvailability(incident);
   const { down } = outcomes.wholeRun;
   const cost = hasImpact(incident)
     ? [
@@ -213,7 +223,7 @@ export function batteryRunText(w: Wording, run: BatteryRun) {
   // named only if there are no inconsistent replies to report instead.
   const isNamed = incident.violatedGuarantees.length > 0 || incident.inconsistent === 0;
   return {
-    title: (joint ? places.join(joint) : someOf(w, places)) || battery.everywhere,
+    title: (joint ? places.join(joint) : abbreviatedList(w, places)) || battery.everywhere,
     text: [
       ...guaranteeLines(w, incident).slice(0, isNamed ? 1 : 0),
       ...splitBrainLines(w, incident),
@@ -226,14 +236,14 @@ export function batteryRunText(w: Wording, run: BatteryRun) {
   };
 }
 
-export const availabilityLegend = ({ messages }: Wording, targets: Targets): string =>
+export const availabilityLegend = ({ messages }: OperateWording, targets: KpiTargets): string =>
   messages.battery.availabilityLegend({
     availability: percent(targets.availability),
     longestOutage: duration(targets.longestOutage),
   });
 
 /** Names a run after its failure and the failure's targets. */
-function runName(w: Wording, run: BatteryRun): string {
+function runName(w: OperateWording, run: BatteryRun): string {
   const { tests, otherRuns } = w.messages.battery;
   const name = { ...tests, ...otherRuns }[run.test];
   return run.failureTargets.length > 0 && run.test !== 'load'
@@ -257,8 +267,8 @@ const FORMAT_BY_QUESTION: Readonly<Record<ChecklistAnswer['name'], (value: numbe
  * Returns the answer to a question of the readiness checklist: the measured value, or the reason
  * why there is none.
  */
-export function answerText(
-  w: Wording,
+export function checklistAnswerText(
+  w: OperateWording,
   { name, run, value, limit }: ChecklistAnswer,
   plan: BatteryPlan,
   all: readonly BatteryRun[],
@@ -278,7 +288,7 @@ export function answerText(
     return [name === 'detection' ? messages.neverNoticed : messages.neverConverged, ...source].join(
       ' ',
     );
-  const worst = name === 'choice' && worstSiteOf(run.incident)?.site;
+  const worst = name === 'choice' && lowestAvailabilitySite(run.incident)?.site;
   const site = worst ? `${w.name('place', worst)}, ` : '';
   const loads = all
     .filter(({ test }) => test === 'load' && name === 'capacity')
@@ -305,27 +315,27 @@ export const worstAnswerOf = (answers: readonly ChecklistAnswer[]): ChecklistAns
  * Describes the result so far of a search for harmful faults: a headline, the faults that were
  * found, and their effect.
  */
-export function findingLines(w: Wording, goal: BreakGoal, progress: BreakProgress) {
+export function faultSearchLines(w: OperateWording, goal: BreakGoal, progress: BreakProgress) {
   const { runsTried, counterexample, isOver, isUntested } = progress;
   const { break: messages, events, report } = w.messages;
   if (!counterexample && isUntested) return [w.messages.battery.untested];
   if (!counterexample)
     return [(isOver ? messages.none : messages.searching)({ runCount: runsTried })];
   const { faults, incident, outcome } = counterexample;
-  if (outcome) return [caseText(survivalWordingIn(w), outcome)];
+  if (outcome) return [failureCaseText(survivalWordingIn(w), outcome)];
   const { firstViolation, causes, sites, kpis, violatedGuarantees } = incident;
   const loser = causes.find(({ reason }) => reason === 'lost-write');
   const silenced = sites.filter(({ longestOutage }) => longestOutage === kpis.longestOutage);
   const effects = {
     violation: firstViolation
       ? (firstViolation.isRace ? messages.race : messages.disagree)({
-          clientNames: namesOf(w, 'person', firstViolation.clients),
+          clientNames: abbreviatedNames(w, 'person', firstViolation.clients),
         })
       : guaranteeLines(w, incident).at(-1),
     'lost-write': loser && messages.lost({ clientName: w.name('person', loser.client) }),
     outage: messages.silenced({
       durationText: duration(kpis.longestOutage!),
-      placeNames: namesOf(
+      placeNames: abbreviatedNames(
         w,
         'place',
         silenced.map(({ site }) => site),
@@ -342,7 +352,7 @@ export function findingLines(w: Wording, goal: BreakGoal, progress: BreakProgres
       : messages.faults({ faultCount: faults.length, runCount: runsTried }),
     ...faults.map(({ kind, target, from, to }) => {
       const what = `${kind === 'block' ? messages.deaf : events[kind]}: ${w.name(kind === 'cut' ? 'link' : 'place', target)}`;
-      return `${what}, ${report.span({ startTime: moment(from), endTime: moment(to) })}`;
+      return `${what}, ${report.span({ startTime: formatSimTime(from), endTime: formatSimTime(to) })}`;
     }),
     effects[goal],
     guarantee,

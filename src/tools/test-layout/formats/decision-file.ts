@@ -3,26 +3,31 @@
  * sites. A missing round-trip time is an error, and is never taken as 0 ms.
  */
 import { sum } from 'd3-array';
-import { LIMITS, cityNamed, foldedName, migratedDecision } from '../../../engine/internal.ts';
-import { isAlike } from '../../../formats/lesson/exercise-rules.ts';
+import {
+  LIMITS,
+  findCityByName,
+  normalizeName,
+  migrateDecision,
+} from '../../../engine/internal.ts';
+import { isEqualIgnoringKeyOrder } from '../../../formats/lesson/exercise-rules.ts';
 import {
   DECISION_LIMITS,
   DEFAULT_SITE,
   HOURS_A_YEAR,
   LOCAL_ROUND_TRIP_MS,
   parseDecisionFile,
-  hoursOfLayout,
+  scaleHoursToLayout,
   layoutSizeOf,
 } from '../../model.ts';
 import type { DecisionInput, DecisionFile } from '../../model.ts';
-import { readMigrated } from '../../../formats/scenario/migrated-json.ts';
-import { failed } from './decision-notes.ts';
+import { parseMigratedJson } from '../../../formats/scenario/migrated-json.ts';
+import { decisionFailure } from './decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from './decision-notes.ts';
-import { TOO_LONG } from '../../../formats/scenario/json.ts';
+import { FILE_TOO_LONG_PROBLEM } from '../../../formats/scenario/json.ts';
 import { roundTripsAmong } from './round-trip-table.ts';
 import type { RoundTripTable } from './round-trip-table.ts';
-import { withResidency } from './residency.ts';
-import { jsonRows } from './table/json-rows.ts';
+import { applyDataResidency } from './residency.ts';
+import { jsonToTableRows } from './table/json-rows.ts';
 import { greatCircleKm } from '../../../formats/scenario/warnings.ts';
 
 /**
@@ -37,8 +42,8 @@ const UNEVEN = 0.1;
 const tenths = (ms: number): number => Math.round(ms * 10) / 10;
 
 function kmBetween(a: string, b: string): number | null {
-  const city = cityNamed(a);
-  const other = cityNamed(b);
+  const city = findCityByName(a);
+  const other = findCityByName(b);
   return city && other ? greatCircleKm(city, other) : null;
 }
 
@@ -59,15 +64,15 @@ export const isDecisionText = (text: string): boolean =>
   /"kind"\s*:\s*"decision|"sites"\s*:\s*\[\s*\{|"(?:roundTripsMs|levels|hours|prices)"\s*:/i.test(
     text,
   ) ||
-  (/"(?:kind|sites|version)" ?:/i.test(text) && !jsonRows(text).ok);
+  (/"(?:kind|sites|version)" ?:/i.test(text) && !jsonToTableRows(text).ok);
 
 export function readDecisionFile(text: string): ResultWithNotes<DecisionFile> {
-  if (text.length > LIMITS.text) return { ok: false, problem: TOO_LONG };
-  return readMigrated(text, migratedDecision, parseDecisionFile);
+  if (text.length > LIMITS.text) return { ok: false, problem: FILE_TOO_LONG_PROBLEM };
+  return parseMigratedJson(text, migrateDecision, parseDecisionFile);
 }
 
 /** Serializes the file as JSON, with one line per data centre and per row of round trips. */
-export function decisionText(file: DecisionFile): string {
+export function serializeDecisionFile(file: DecisionFile): string {
   const fields = Object.entries({ ...file, deadline: `${file.deadline / 1000} ms` }).map(
     ([name, value]) => {
       const items: unknown[] =
@@ -80,7 +85,7 @@ export function decisionText(file: DecisionFile): string {
 }
 
 /** Replaces the sites in `file` with the `chosen` ones from the pasted table. Existing sites keep their settings. */
-export function withTable(
+export function withSitesFromTable(
   file: DecisionFile,
   table: RoundTripTable,
   chosen: readonly string[],
@@ -88,7 +93,7 @@ export function withTable(
   const read = roundTripsAmong(table, chosen);
   if (!read.ok) return read;
   const sites = read.value.names.map((id) => ({
-    ...(file.sites.find((site) => foldedName(site.id) === foldedName(id)) ?? DEFAULT_SITE),
+    ...(file.sites.find((site) => normalizeName(site.id) === normalizeName(id)) ?? DEFAULT_SITE),
     id,
   }));
   // Drop `hoursFor`, which would scale the hours of failure from the previous layout. A pasted
@@ -99,19 +104,19 @@ export function withTable(
 
 function problemOf({ sites, levels, roundTripsMs }: DecisionFile) {
   const replicas = sum(sites, (site) => site.replicas);
-  const names = sites.map(({ id }) => foldedName(id));
+  const names = sites.map(({ id }) => normalizeName(id));
   const twice = sites.find((_, i) => names.indexOf(names[i]!) < i);
   const n = sites.length;
-  if (n < 2) return failed('too-few-sites');
-  if (twice) return failed('site-twice', { name: twice.id });
+  if (n < 2) return decisionFailure('too-few-sites');
+  if (twice) return decisionFailure('site-twice', { name: twice.id });
   if (replicas + n > DECISION_LIMITS.nodes)
-    return failed('too-many-replicas', { n, limit: DECISION_LIMITS.nodes - n });
-  if (sites.every(({ rate }) => rate === 0)) return failed('no-clients');
-  if (levels.length === 0) return failed('no-levels');
-  if (replicas < (levels.includes('THREE') ? 3 : 2)) return failed('too-few-replicas');
+    return decisionFailure('too-many-replicas', { n, limit: DECISION_LIMITS.nodes - n });
+  if (sites.every(({ rate }) => rate === 0)) return decisionFailure('no-clients');
+  if (levels.length === 0) return decisionFailure('no-levels');
+  if (replicas < (levels.includes('THREE') ? 3 : 2)) return decisionFailure('too-few-replicas');
   const isSquare =
     !roundTripsMs || [roundTripsMs, ...roundTripsMs].every(({ length }) => length === n);
-  return isSquare ? null : failed('matrix-shape', { n });
+  return isSquare ? null : decisionFailure('matrix-shape', { n });
 }
 
 export interface ResolvedDecision {
@@ -141,7 +146,7 @@ export function resolveDecision(written: DecisionFile): ResultWithNotes<Resolved
       const [there = 0, back = there] = known;
       const estimate = both.includes('estimate') ? estimatedRoundTrip(a, b) : null;
       const ms = there > 0 ? Number(((there + back) / 2).toPrecision(12)) : estimate;
-      if (ms === null) return failed('no-round-trip', { a, b });
+      if (ms === null) return decisionFailure('no-round-trip', { a, b });
       const least = tenths((kmBetween(a, b) ?? 0) * LIGHT_MS);
       if (there === 0) warnings.push({ kind: 'estimated', parameters: { a, b, ms } });
       if (Math.abs(there - back) > UNEVEN * Math.min(there, back) + 1e-9)
@@ -159,14 +164,15 @@ export function resolveDecision(written: DecisionFile): ResultWithNotes<Resolved
     const b = sites[row.indexOf(ms)]!.id;
     warnings.push({ kind: 'slow-within', parameters: { a, b, within: row[i]!, ms } });
   }
-  const placed = withResidency({ ...rest, roundTripsMs, levels: [...new Set(rest.levels)] });
+  const placed = applyDataResidency({ ...rest, roundTripsMs, levels: [...new Set(rest.levels)] });
   if (!placed.ok) return placed;
   const { hoursFor, ...own } = placed.value.decision;
-  const isDerived = hoursFor && !isAlike(hoursFor, layoutSizeOf(own.sites));
+  const isDerived = hoursFor && !isEqualIgnoringKeyOrder(hoursFor, layoutSizeOf(own.sites));
   const decision = isDerived
-    ? { ...own, hoursFor, hours: hoursOfLayout({ ...own, hoursFor }) }
+    ? { ...own, hoursFor, hours: scaleHoursToLayout({ ...own, hoursFor }) }
     : own;
-  if (sum(Object.values(decision.hours), Number) > HOURS_A_YEAR) return failed('too-many-hours');
+  if (sum(Object.values(decision.hours), Number) > HOURS_A_YEAR)
+    return decisionFailure('too-many-hours');
   warnings.push(...placed.value.warnings);
   const total = sum(decision.sites, ({ replicas }) => replicas);
   const [a, b] = decision.sites.filter(({ replicas }) => 2 * replicas === total);

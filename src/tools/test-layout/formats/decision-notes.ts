@@ -60,5 +60,7 @@ export type ResultWithNotes<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly problem: DecisionNote | Problem };
 
-export const failed = (kind: DecisionNote['kind'], parameters: Problem['parameters'] = {}) =>
-  ({ ok: false, problem: { kind, parameters } }) as const;
+export const decisionFailure = (
+  kind: DecisionNote['kind'],
+  parameters: Problem['parameters'] = {},
+) => ({ ok: false, problem: { kind, parameters } }) as const;

@@ -10,19 +10,24 @@
  * The parser accepts untidy input, but it refuses any text that could have two meanings. It reports
  * whatever it skips or converts as a note.
  */
-import { LIMITS, foldedName } from '../../../engine/internal.ts';
-import { WITHIN_SITE_MS, DECISION_LIMITS } from '../../model.ts';
-import { failed } from './decision-notes.ts';
+import { LIMITS, normalizeName } from '../../../engine/internal.ts';
+import { MAX_LOCAL_ROUND_TRIP_MS, DECISION_LIMITS } from '../../model.ts';
+import { decisionFailure } from './decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from './decision-notes.ts';
-import { TOO_LONG } from '../../../formats/scenario/json.ts';
-import { isName, isTime, timeIn } from './table/cell.ts';
-import { AS_NAME, isScope } from './table/entries.ts';
-import type { LatencyEntries, LatencyEntry, Row } from './table/entries.ts';
-import { readGrid } from './table/grid.ts';
-import { isJson, jsonRows } from './table/json-rows.ts';
-import { readPairs } from './table/pairs.ts';
-import { rowsOf } from './table/rows.ts';
-import { mismatchAmong, searchSites, sitesNamed, sitesOf } from './table/sites.ts';
+import { FILE_TOO_LONG_PROBLEM } from '../../../formats/scenario/json.ts';
+import { isNameCell, isTimeCell, parseTimeCell } from './table/cell.ts';
+import { SITE_NAME_MARKER, isScopeLabel } from './table/entries.ts';
+import type { LatencyEntries, LatencyEntry, LatencyTableRow } from './table/entries.ts';
+import { readLatencyMatrix } from './table/grid.ts';
+import { looksLikeJson, jsonToTableRows } from './table/json-rows.ts';
+import { readLatencyPairs } from './table/pairs.ts';
+import { splitIntoTableRows } from './table/rows.ts';
+import {
+  findSiteNameMismatch,
+  searchSites,
+  findSitesByName,
+  buildTableSites,
+} from './table/sites.ts';
 import type { TableSite } from './table/sites.ts';
 
 export interface RoundTripTable extends Pick<LatencyEntries, 'skippedNames' | 'notes' | 'isGrid'> {
@@ -41,7 +46,7 @@ const COLOURS =
   /(?:\u001b|␛|\^\[|\\(?:e|033|x1b|u001b))(?:\[[\d;:?]*[A-Za-z]|\(B)|\[(?:\d{1,3};){0,9}(?:0{1,2}|1|[349]\d)m(?![\p{Ll}\]]*\])/gu;
 
 export function readRoundTripTable(written: string): ResultWithNotes<RoundTripTable> {
-  if (written.length > LIMITS.text) return { ok: false, problem: TOO_LONG };
+  if (written.length > LIMITS.text) return { ok: false, problem: FILE_TOO_LONG_PROBLEM };
   const coloured = written.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
   const text = coloured.replace(COLOURS, '');
   const table = tableIn(text);
@@ -51,13 +56,13 @@ export function readRoundTripTable(written: string): ResultWithNotes<RoundTripTa
 }
 
 function tableIn(text: string): ResultWithNotes<RoundTripTable> {
-  if (!isJson(text)) return tableOf(rowsOf(text));
-  const json = tableOf(jsonRows(text));
+  if (!looksLikeJson(text)) return tableOf(splitIntoTableRows(text));
+  const json = tableOf(jsonToTableRows(text));
   if (json.ok || json.problem.kind !== 'not-json') return json;
   // The text starts with a bracket but is not JSON. The bracket may belong to a title, as in
   // `{draft}`, so try it as a text table, unless the following lines look like JSON too.
   if (JSON_SYNTAX.test(text.trimStart().replace(/.*/, ''))) return json;
-  const titled = tableOf(rowsOf(text));
+  const titled = tableOf(splitIntoTableRows(text));
   return titled.ok ? titled : json;
 }
 
@@ -68,7 +73,10 @@ const UNREAD_MAX = 5;
  * Returns a warning for each cell that mentions a site and a time, but was treated as a caption or
  * a remark.
  */
-function unreadTimes(rows: readonly Row[], entries: readonly LatencyEntry[]): DecisionNote[] {
+function unreadTimes(
+  rows: readonly LatencyTableRow[],
+  entries: readonly LatencyEntry[],
+): DecisionNote[] {
   const used = new Set(entries.map(({ text }) => text));
   const wordsIn = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{M}\d]+/gu) ?? [];
   const names = new Set(entries.flatMap(({ from, to }) => [from, to]));
@@ -76,7 +84,7 @@ function unreadTimes(rows: readonly Row[], entries: readonly LatencyEntry[]): De
   const isUnread = (cell: string): boolean =>
     TIME_IN_TEXT.test(cell) &&
     !used.has(cell) &&
-    !isTime(cell) &&
+    !isTimeCell(cell) &&
     wordsIn(cell).some((word) => siteWords.has(word));
   return rows
     .flatMap(({ cells, line }) =>
@@ -90,22 +98,24 @@ function unreadTimes(rows: readonly Row[], entries: readonly LatencyEntry[]): De
  * Marks `NA`, `NaN` and `X` as site names where only a name can appear: in a matrix's headings, or
  * at the start of a pair's line. Elsewhere they mean "not measured".
  */
-function withNamesMarked(rows: readonly Row[]): Row[] {
+function withNamesMarked(rows: readonly LatencyTableRow[]): LatencyTableRow[] {
   const wide = rows.filter(({ cells }) => cells.length > 1);
   const firsts = new Set(wide.map(({ cells }) => cells[0]!));
-  const heading = wide[wide.findIndex(({ cells }) => cells.some(isTime)) - 1];
+  const heading = wide[wide.findIndex(({ cells }) => cells.some(isTimeCell)) - 1];
   const top = [wide[0], heading].find(
     (row) =>
-      row && !row.cells.some(isTime) && row.cells.slice(1).some((cell) => cell && firsts.has(cell)),
+      row &&
+      !row.cells.some(isTimeCell) &&
+      row.cells.slice(1).some((cell) => cell && firsts.has(cell)),
   );
   const nameColumns = [0, 1]
     .slice(0, top ? 1 : 2)
-    .filter((at) => !wide.some(({ cells }) => isTime(cells[at]!)));
+    .filter((at) => !wide.some(({ cells }) => isTimeCell(cells[at]!)));
   return rows.map((row) => {
     const isPlace = (at: number) =>
       row === top || (row.cells.length > 1 && nameColumns.includes(at));
     const cells = row.cells.map((cell, at) =>
-      isPlace(at) && /^(?:na|nan|x)$/i.test(cell) ? cell + AS_NAME : cell,
+      isPlace(at) && /^(?:na|nan|x)$/i.test(cell) ? cell + SITE_NAME_MARKER : cell,
     );
     return { ...row, cells };
   });
@@ -116,12 +126,12 @@ function withNamesMarked(rows: readonly Row[]): Row[] {
  * a name counts as a site if it appears both at the start of one row and later in another, or if it
  * is paired with a time that is too long for a round trip within one site.
  */
-function withLabelledSitesMarked(rows: readonly Row[]): Row[] {
+function withLabelledSitesMarked(rows: readonly LatencyTableRow[]): LatencyTableRow[] {
   const wide = rows.filter(({ cells }) => cells.length > 1).map(({ cells }) => cells);
   const firsts = new Set(wide.map((cells) => cells[0]!));
   const paired = wide.filter(
     ([a = '', b = '', time = '']) =>
-      isName(a) && isName(b) && Number.parseFloat(time) > WITHIN_SITE_MS,
+      isNameCell(a) && isNameCell(b) && Number.parseFloat(time) > MAX_LOCAL_ROUND_TRIP_MS,
   );
   const sites = new Set(
     [
@@ -129,16 +139,16 @@ function withLabelledSitesMarked(rows: readonly Row[]): Row[] {
         cells.slice(1).filter((cell) => firsts.has(cell) && cell !== cells[0]),
       ),
       ...paired.flatMap((cells) => cells.slice(0, 2)),
-    ].filter(isScope),
+    ].filter(isScopeLabel),
   );
   if (sites.size === 0) return [...rows];
   return rows.map((row) => ({
     ...row,
-    cells: row.cells.map((cell) => (sites.has(cell) ? cell + AS_NAME : cell)),
+    cells: row.cells.map((cell) => (sites.has(cell) ? cell + SITE_NAME_MARKER : cell)),
   }));
 }
 
-const unmarked = (text: string): string => text.replaceAll(AS_NAME, '');
+const unmarked = (text: string): string => text.replaceAll(SITE_NAME_MARKER, '');
 
 const withoutMarks = (read: LatencyEntries): LatencyEntries => ({
   ...read,
@@ -154,14 +164,14 @@ const withoutMarks = (read: LatencyEntries): LatencyEntries => ({
 });
 
 /** Returns the label of a row such as `Within one region: 2 ms`, or undefined for any other row. */
-function scopeOf({ cells }: Row): string | undefined {
+function scopeOf({ cells }: LatencyTableRow): string | undefined {
   const [label = '', ...others] = cells.filter(Boolean);
-  const isTimed = others.some(isTime) || (others.length === 0 && TIME_IN_TEXT.test(label));
-  return isTimed && isScope(label) ? label.slice(0, 80) : undefined;
+  const isTimed = others.some(isTimeCell) || (others.length === 0 && TIME_IN_TEXT.test(label));
+  return isTimed && isScopeLabel(label) ? label.slice(0, 80) : undefined;
 }
 
 function tableOf(
-  split: ReturnType<typeof jsonRows | typeof rowsOf>,
+  split: ReturnType<typeof jsonToTableRows | typeof splitIntoTableRows>,
 ): ResultWithNotes<RoundTripTable> {
   if (!split.ok) return split;
   const { rows: written, notes } = Array.isArray(split.value)
@@ -171,22 +181,25 @@ function tableOf(
   const scopes = new Map(rows.flatMap((row) => (scopeOf(row) ? [[row, scopeOf(row)!]] : [])));
   const retained = rows.filter((row) => !scopes.has(row));
   const marked = withNamesMarked(retained);
-  const read = readPairs(marked) ?? readGrid(marked);
+  const read = readLatencyPairs(marked) ?? readLatencyMatrix(marked);
   if (!read.ok) return read;
   const found = withoutMarks(read.value);
   const { entries, skippedNames, isGrid } = found;
   const unclear = entries.find(({ scale }) => scale.direction === 'unclear');
-  if (unclear) return failed('which-direction', { line: unclear.position.line });
-  const sites = sitesOf(found);
+  if (unclear) return decisionFailure('which-direction', { line: unclear.position.line });
+  const sites = buildTableSites(found);
   if (!sites.ok) return sites;
   const names = sites.value.map(({ name }) => name);
-  if (names.length < 2) return failed('no-table');
+  if (names.length < 2) return decisionFailure('no-table');
   const swallowed = entries.find(
     ({ from, to }) => TIME_IN_TEXT.test(from) || TIME_IN_TEXT.test(to),
   );
   if (swallowed) {
     const text = [swallowed.from, swallowed.to].find((name) => TIME_IN_TEXT.test(name))!;
-    return failed('unread-time', { line: swallowed.position.line, text: text.slice(0, 80) });
+    return decisionFailure('unread-time', {
+      line: swallowed.position.line,
+      text: text.slice(0, 80),
+    });
   }
   return {
     ok: true,
@@ -205,17 +218,18 @@ function chosenSites(
   chosen: readonly string[],
 ): ResultWithNotes<TableSite[]> {
   const limit = DECISION_LIMITS.sites;
-  if (chosen.length > limit) return failed('too-many-sites', { n: chosen.length, limit });
+  if (chosen.length > limit) return decisionFailure('too-many-sites', { n: chosen.length, limit });
   const listed = (all: readonly TableSite[]): string =>
     searchSites(all, '').slice(0, 60).join(', ');
   const sites: TableSite[] = [];
   for (const name of chosen) {
-    const found = sitesNamed(table.sites, name);
-    if (found.length === 0) return failed('unknown-site', { name, names: listed(table.sites) });
-    if (found.length > 1) return failed('ambiguous-site', { name, names: listed(found) });
+    const found = findSitesByName(table.sites, name);
+    if (found.length === 0)
+      return decisionFailure('unknown-site', { name, names: listed(table.sites) });
+    if (found.length > 1) return decisionFailure('ambiguous-site', { name, names: listed(found) });
     sites.push(found[0]!);
   }
-  const problem = mismatchAmong(sites, table.sites, table.isGrid);
+  const problem = findSiteNameMismatch(sites, table.sites, table.isGrid);
   return problem ? { ok: false, problem } : { ok: true, value: sites };
 }
 
@@ -225,7 +239,11 @@ function chosenSites(
  */
 const aliasNotes = ({ name: a, aliases }: TableSite): DecisionNote[] =>
   aliases
-    .filter((b) => !foldedName(a).includes(foldedName(b)) && !foldedName(b).includes(foldedName(a)))
+    .filter(
+      (b) =>
+        !normalizeName(a).includes(normalizeName(b)) &&
+        !normalizeName(b).includes(normalizeName(a)),
+    )
     .map((b) => ({ kind: 'same-site', parameters: { a, b } }));
 
 export interface RoundTrips {
@@ -259,7 +277,7 @@ export function roundTripsAmong(
     });
     let ms: number | null = null;
     for (const entry of from.entries.get(to) ?? []) {
-      const time = timeIn(entry.text, entry.scale);
+      const time = parseTimeCell(entry.text, entry.scale);
       if (typeof time === 'string') problem ??= { kind: time, parameters: about(entry) };
       // Treat 0 as missing: cloud providers' tables use it for "not measured".
       if (typeof time === 'string' || !time?.ms) continue;
@@ -292,7 +310,7 @@ export function roundTripsAmong(
  * Returns the warnings about how the times between the `chosen` sites were read. The list is empty
  * if those times cannot be read at all.
  */
-export function tableNotes(
+export function roundTripTableNotes(
   table: RoundTripTable,
   chosen: readonly string[],
 ): readonly DecisionNote[] {

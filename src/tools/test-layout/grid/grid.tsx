@@ -25,7 +25,7 @@ interface ResultGridProps {
   readonly onOpen: (row: number, column: number) => void;
 }
 
-export function Grid(props: ResultGridProps) {
+export function ResultGrid(props: ResultGridProps) {
   const { text, caption, rowHeadings, columnHeadings, labels, cell, cellTone, openCell, onOpen } =
     props;
   return (

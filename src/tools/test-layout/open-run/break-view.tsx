@@ -1,31 +1,33 @@
 import { sum } from 'd3-array';
 import { useCallback } from 'react';
-import { BREAK_RUNS, GOALS, OUTAGE } from '../../model.ts';
+import { BREAK_RUNS, BREAK_GOALS, MIN_OUTAGE_MICROS } from '../../model.ts';
 import type { Run } from '../../../engine/internal.ts';
-import type { Need, SurvivalTable } from '../../model.ts';
+import type { RequestTaskResults, SurvivalTable } from '../../model.ts';
 import { duration } from '../../../ui/text/format.ts';
-import { findingLines } from '../../reports/operate/wording.ts';
+import { faultSearchLines } from '../../reports/operate/wording.ts';
 import { useActions } from '../../../ui/kit/context.ts';
 import { MeasurementProgress } from '../progress.tsx';
-import { createCache, useMeasurement } from '../use-measurement.ts';
-import { OpenButton } from './parts.tsx';
-import type { ViewProps } from './parts.tsx';
+import { createMeasurementCache, useMeasurement } from '../use-measurement.ts';
+import { OpenOnMapButton } from './parts.tsx';
+import type { OperateViewProps } from './parts.tsx';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
 
-const cache = createCache(GOALS.length);
+const cache = createMeasurementCache(BREAK_GOALS.length);
 const UNTRIED = { runsTried: 0, counterexample: null, isOver: false };
 
 /**
  * Searches for a run that makes the system fail in each of several ways, and shows the
  * counterexamples that it finds.
  */
-export function BreakView(props: ViewProps & { readonly run: Run; readonly table: SurvivalTable }) {
+export function FailureSearchView(
+  props: OperateViewProps & { readonly run: Run; readonly table: SurvivalTable },
+) {
   const { wording, run, table } = props;
   const { break: text } = wording.messages;
   const { openPanel } = useActions();
   const measure = useCallback(
-    (need: Need) => {
-      const questions = GOALS.map((goal) => ({ run, goal, maxRuns: BREAK_RUNS, table }));
+    (need: RequestTaskResults) => {
+      const questions = BREAK_GOALS.map((goal) => ({ run, goal, maxRuns: BREAK_RUNS, table }));
       return need('break', questions, 1).map((results) => results?.[0] ?? UNTRIED);
     },
     [run, table],
@@ -35,17 +37,21 @@ export function BreakView(props: ViewProps & { readonly run: Run; readonly table
   return (
     <>
       <p className="second">{text.lead}</p>
-      <MeasurementProgress {...search} doneCount={done} totalCount={GOALS.length * BREAK_RUNS} />
+      <MeasurementProgress
+        {...search}
+        doneCount={done}
+        totalCount={BREAK_GOALS.length * BREAK_RUNS}
+      />
       {goals.map((progress, at) => {
-        const goal = GOALS[at]!;
+        const goal = BREAK_GOALS[at]!;
         const { counterexample, isOver } = progress;
-        const [headline, ...details] = findingLines(wording, goal, progress);
+        const [headline, ...details] = faultSearchLines(wording, goal, progress);
         return (
           <section key={goal}>
             <h3>
               {text.goals[goal]}{' '}
               {goal === 'outage' && (
-                <small>({text.outageMeans({ durationText: duration(OUTAGE) })})</small>
+                <small>({text.outageMeans({ durationText: duration(MIN_OUTAGE_MICROS) })})</small>
               )}
             </h3>
             {/* Screen readers announce only the final result, not each run's progress. */}
@@ -58,7 +64,7 @@ export function BreakView(props: ViewProps & { readonly run: Run; readonly table
                     <li key={line}>{line}</li>
                   ))}
                 </ul>
-                <OpenButton
+                <OpenOnMapButton
                   wording={wording}
                   description={text.goals[goal]}
                   run={counterexample.run}

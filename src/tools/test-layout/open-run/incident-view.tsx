@@ -1,28 +1,28 @@
 import { useCallback, useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { adviceOf, alternativesTo } from '../../model.ts';
-import type { Need } from '../../model.ts';
-import { moment } from '../../../ui/text/format.ts';
+import { adviceFromReruns, alternativeRunsFor } from '../../model.ts';
+import type { RequestTaskResults } from '../../model.ts';
+import { formatSimTime } from '../../../ui/text/format.ts';
 import { placeName } from '../../../ui/text/names.ts';
 import {
-  causesOf,
-  impactOf,
+  causesSection,
+  impactSection,
   incidentReport,
-  summaryOf,
-  timelineOf,
+  incidentSummary,
+  timelineSection,
 } from '../../reports/operate/incident-report.ts';
 import { adviceText, hasImpact, noAdviceText } from '../../reports/operate/wording.ts';
 import { linkTo } from '../../../formats/link/link-to.ts';
 import { QuietButton } from '../../../ui/kit/buttons.tsx';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { systemMessage, useRunName } from '../../../ui/choices/controls.ts';
-import { PrintedReport, rendered } from '../../reports/report-view.tsx';
+import { PrintedReport, renderReportNode } from '../../reports/report-view.tsx';
 import { OperationsLink } from '../../../ui/meters/operations-link.tsx';
 import { usePageAddress } from '../../../ui/share/page-address.ts';
 import { MeasurementProgress } from '../progress.tsx';
-import { createCache, useMeasurement } from '../use-measurement.ts';
-import { OpenButton } from './parts.tsx';
-import type { ViewProps } from './parts.tsx';
+import { createMeasurementCache, useMeasurement } from '../use-measurement.ts';
+import { OpenOnMapButton } from './parts.tsx';
+import type { OperateViewProps } from './parts.tsx';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
 
 const linked = (ids: readonly number[], text: ReactNode) => (
@@ -31,43 +31,43 @@ const linked = (ids: readonly number[], text: ReactNode) => (
   </OperationsLink>
 );
 
-function AsOf({ wording, at }: Pick<ViewProps, 'wording'> & { readonly at: number }) {
+function AsOf({ wording, at }: Pick<OperateViewProps, 'wording'> & { readonly at: number }) {
   const isPlaying = useApp((state) => state.playing);
   const { asOf, trails } = wording.messages.report;
   return (
     <p className="second">
-      <b>{asOf({ simulatedUntil: moment(at) })}</b> {isPlaying && trails}
+      <b>{asOf({ simulatedUntil: formatSimTime(at) })}</b> {isPlaying && trails}
     </p>
   );
 }
 
-const cache = createCache(50);
+const cache = createMeasurementCache(50);
 
 /**
  * Computes advice by simulating the incident again with other settings. It does so only after the
  * user has asked for advice on this run.
  */
-function useAdvice({ advice, liveIncident }: ViewProps['state']) {
+function useAdvice({ advice, liveIncident }: OperateViewProps['state']) {
   // Hide the advice if the user has rewound to before the time that it covers.
   const isDue =
     advice?.run === liveIncident?.run && advice && advice.before.at <= liveIncident!.incident.at;
   const asked = isDue ? advice : null;
   const measure = useCallback(
-    (need: Need) => {
+    (need: RequestTaskResults) => {
       if (!asked) return null;
       const { before, otherReruns } = asked;
       const reruns = otherReruns.map(({ run }) => ({ run, until: before.at }));
       const incidents = need('incident', reruns).flat();
       if (incidents.includes(undefined)) return null;
       const rerunCount = incidents.filter(Boolean).length;
-      return { list: adviceOf(before, otherReruns, incidents), rerunCount, before };
+      return { list: adviceFromReruns(before, otherReruns, incidents), rerunCount, before };
     },
     [asked],
   );
   return useMeasurement(cache, measure);
 }
 
-export function IncidentView({ wording, operate, state }: ViewProps) {
+export function IncidentView({ wording, operate, state }: OperateViewProps) {
   const { liveIncident, targets } = state;
   const shell = useShell();
   const scenario = useApp((now) => now.scenario.name);
@@ -82,7 +82,7 @@ export function IncidentView({ wording, operate, state }: ViewProps) {
   const { run, incident } = liveIncident;
   const { advice: strings } = wording.messages;
   const advise = (): void => {
-    const otherReruns = alternativesTo(run, shell.app.store.getState().scenario);
+    const otherReruns = alternativeRunsFor(run, shell.app.store.getState().scenario);
     operate.store.setState({ advice: { run, before: incident, otherReruns } });
     progress.onStart();
   };
@@ -103,10 +103,11 @@ export function IncidentView({ wording, operate, state }: ViewProps) {
   return (
     <>
       <AsOf wording={wording} at={incident.at} />
-      {rendered(summaryOf(wording, incident))}
+      {renderReportNode(incidentSummary(wording, incident))}
       <QuietButton onClick={print}>{wording.messages.report.print}</QuietButton>
-      {incident.unansweredOrInconsistent > 0 && rendered(causesOf(wording, incident), 'h3', linked)}
-      {hasImpact(incident) && rendered(impactOf(wording, incident), 'h3', linked)}
+      {incident.unansweredOrInconsistent > 0 &&
+        renderReportNode(causesSection(wording, incident), 'h3', linked)}
+      {hasImpact(incident) && renderReportNode(impactSection(wording, incident), 'h3', linked)}
       {incident.unansweredOrInconsistent > 0 && (
         <>
           <h3>{strings.title}</h3>
@@ -117,12 +118,12 @@ export function IncidentView({ wording, operate, state }: ViewProps) {
           <output {...ANNOUNCED} className="second">
             {advice &&
               (advice.list.length > 0
-                ? strings.asOf({ simulatedUntil: moment(advice.before.at) })
+                ? strings.asOf({ simulatedUntil: formatSimTime(advice.before.at) })
                 : noAdviceText(wording, advice.rerunCount))}
           </output>
         </>
       )}
-      {rendered(timelineOf(wording, incident), 'h3')}
+      {renderReportNode(timelineSection(wording, incident), 'h3')}
       <PrintedReport report={report} />
     </>
   );
@@ -130,7 +131,10 @@ export function IncidentView({ wording, operate, state }: ViewProps) {
 
 type Advice = NonNullable<Parameters<typeof incidentReport>[1]['advice']>;
 
-function AdviceList({ wording, advice }: Pick<ViewProps, 'wording'> & { readonly advice: Advice }) {
+function AdviceList({
+  wording,
+  advice,
+}: Pick<OperateViewProps, 'wording'> & { readonly advice: Advice }) {
   return (
     <ul className="plain-list operate-results">
       {advice.list.map((suggestion) => {
@@ -140,7 +144,7 @@ function AdviceList({ wording, advice }: Pick<ViewProps, 'wording'> & { readonly
             <span>
               <b>{title}</b>: {text}
             </span>
-            <OpenButton
+            <OpenOnMapButton
               wording={wording}
               description={title}
               run={suggestion.run}

@@ -1,13 +1,13 @@
 /** The operator's monitoring view of the playing run: alerts, suspected faults and KPIs. */
-import { ALERTS, KPIS, TARGETS } from '../../model.ts';
-import type { Alert, HostSuspicion, Incident, TargetPreset } from '../../model.ts';
-import { moment } from '../../../ui/text/format.ts';
+import { ALERT_NAMES, KPI_UNITS, KPI_TARGET_PRESETS } from '../../model.ts';
+import type { Alert, HostSuspicion, IncidentReport, TargetPreset } from '../../model.ts';
+import { formatSimTime } from '../../../ui/text/format.ts';
 import { KPI_NAMES, kpiCell } from '../../reports/operate/incident-report.ts';
 import { suspicionText } from '../../reports/operate/wording.ts';
-import type { Wording } from '../../reports/operate/wording.ts';
-import { rendered } from '../../reports/report-view.tsx';
+import type { OperateWording } from '../../reports/operate/wording.ts';
+import { renderReportNode } from '../../reports/report-view.tsx';
 import { LimitField } from './parts.tsx';
-import type { ViewProps } from './parts.tsx';
+import type { OperateViewProps } from './parts.tsx';
 
 const UNITS = {
   suspicion: 'count',
@@ -19,7 +19,7 @@ const UNITS = {
   splitBrain: 'count',
 } as const;
 
-export function MonitorView(props: ViewProps) {
+export function MonitorView(props: OperateViewProps) {
   const { wording, operate, state } = props;
   const { monitor: text, alerts: names } = wording.messages;
   const { thresholds, liveIncident } = state;
@@ -47,7 +47,7 @@ export function MonitorView(props: ViewProps) {
           </tr>
         </thead>
         <tbody>
-          {ALERTS.map((name) => {
+          {ALERT_NAMES.map((name) => {
             const own = incident.alerts.filter((alert) => alert.name === name);
             const isRaised = own.at(-1)?.clearedAt === null;
             return (
@@ -74,15 +74,18 @@ export function MonitorView(props: ViewProps) {
   );
 }
 
-function statusOf({ messages: { monitor: text } }: Wording, alerts: readonly Alert[]): string {
+function statusOf(
+  { messages: { monitor: text } }: OperateWording,
+  alerts: readonly Alert[],
+): string {
   const last = alerts.at(-1);
   if (!last) return text.quiet;
-  const raisedAt = moment(last.raisedAt);
+  const raisedAt = formatSimTime(last.raisedAt);
   const untrue = alerts.filter(({ isTruePositive }) => !isTruePositive).length;
   return [
     last.clearedAt === null
       ? text.raisedSince({ raisedAt })
-      : text.cleared({ raisedAt, clearedAt: moment(last.clearedAt) }),
+      : text.cleared({ raisedAt, clearedAt: formatSimTime(last.clearedAt) }),
     ...(alerts.length > 1 ? [text.times({ alarmCount: alerts.length })] : []),
     ...(untrue > 0 ? [text.falseAlarms({ alarmCount: untrue })] : []),
   ].join('; ');
@@ -95,26 +98,26 @@ function Suspicions({
   operate,
   state,
   incident,
-}: ViewProps & { readonly incident: Incident }) {
+}: OperateViewProps & { readonly incident: IncidentReport }) {
   const { monitor: text, report } = wording.messages;
   const listOf = (all: readonly HostSuspicion[]) => (
     <ul className="plain-list">
       {all.slice(-LISTED).map((suspicion, at) => {
         const { since, until, faultSince } = suspicion;
-        const startTime = moment(since);
+        const startTime = formatSimTime(since);
         return (
           <li key={at}>
             {suspicionText(wording, suspicion)}{' '}
             <small>
               {until === null
                 ? text.since({ startTime })
-                : report.span({ startTime, endTime: moment(until) })}
+                : report.span({ startTime, endTime: formatSimTime(until) })}
             </small>
             {state.showsInjectedFaults && (
               <small className="operate-truth">
                 {faultSince === null
                   ? text.wrong
-                  : text.right({ faultTime: moment(faultSince), detectedAt: startTime })}
+                  : text.right({ faultTime: formatSimTime(faultSince), detectedAt: startTime })}
               </small>
             )}
           </li>
@@ -149,12 +152,12 @@ function Suspicions({
   );
 }
 
-const PRESETS = Object.keys(TARGETS) as TargetPreset[];
+const PRESETS = Object.keys(KPI_TARGET_PRESETS) as TargetPreset[];
 
-export function TargetPresets({ wording, operate, state }: ViewProps) {
+export function TargetPresets({ wording, operate, state }: OperateViewProps) {
   const { kpis: text } = wording.messages;
   const preset = PRESETS.find((id) =>
-    KPI_NAMES.every((name) => TARGETS[id][name] === state.targets[name]),
+    KPI_NAMES.every((name) => KPI_TARGET_PRESETS[id][name] === state.targets[name]),
   );
   return (
     <label className="field">
@@ -162,7 +165,7 @@ export function TargetPresets({ wording, operate, state }: ViewProps) {
       <select
         value={preset ?? 'own'}
         onChange={({ target }) =>
-          operate.store.setState({ targets: TARGETS[target.value as TargetPreset] })
+          operate.store.setState({ targets: KPI_TARGET_PRESETS[target.value as TargetPreset] })
         }
       >
         {[...PRESETS, ...(preset ? [] : (['own'] as const))].map((id) => (
@@ -175,7 +178,7 @@ export function TargetPresets({ wording, operate, state }: ViewProps) {
   );
 }
 
-function Kpis(props: ViewProps & { readonly incident: Incident }) {
+function Kpis(props: OperateViewProps & { readonly incident: IncidentReport }) {
   const { wording, operate, state, incident } = props;
   const { kpis: text } = wording.messages;
   const { targets } = state;
@@ -196,11 +199,11 @@ function Kpis(props: ViewProps & { readonly incident: Incident }) {
           {KPI_NAMES.map((name) => (
             <tr key={name}>
               <th scope="row">{text.names[name]}</th>
-              {rendered(kpiCell(wording, name, incident, targets))}
+              {renderReportNode(kpiCell(wording, name, incident, targets))}
               <td>
                 <LimitField
                   label={`${text.headers[2]}: ${text.names[name]}`}
-                  unit={KPIS[name]}
+                  unit={KPI_UNITS[name]}
                   value={targets[name]}
                   onChange={(value) =>
                     operate.store.setState({ targets: { ...targets, [name]: value } })

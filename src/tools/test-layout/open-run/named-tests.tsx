@@ -1,4 +1,4 @@
-import { ASKED_OF_TEAM, checklistOf, testsOf } from '../../model.ts';
+import { TEAM_CHECKLIST_ITEMS, checklistOf, summariseBatteryTests } from '../../model.ts';
 import type {
   AvailabilityVerdict,
   BatteryPlan,
@@ -6,12 +6,16 @@ import type {
   BatteryVerdict,
   SurvivalTable,
 } from '../../model.ts';
-import { moment } from '../../../ui/text/format.ts';
-import { answerText, availabilityLegend, batteryRunText } from '../../reports/operate/wording.ts';
+import { formatSimTime } from '../../../ui/text/format.ts';
+import {
+  checklistAnswerText,
+  availabilityLegend,
+  batteryRunText,
+} from '../../reports/operate/wording.ts';
 import { TargetPresets } from './monitor-view.tsx';
 import { useActions } from '../../../ui/kit/context.ts';
-import { OpenButton } from './parts.tsx';
-import type { ViewProps } from './parts.tsx';
+import { OpenOnMapButton } from './parts.tsx';
+import type { OperateViewProps } from './parts.tsx';
 
 const MARKS = {
   kept: ['good', '✓'],
@@ -35,7 +39,7 @@ function Mark({ kind, text }: { readonly kind: keyof typeof MARKS; readonly text
 }
 
 function Verdicts(
-  props: Pick<ViewProps, 'wording'> &
+  props: Pick<OperateViewProps, 'wording'> &
     Record<'verdict' | 'availability', BatteryVerdict | AvailabilityVerdict>,
 ) {
   const { wording, verdict, availability } = props;
@@ -56,7 +60,7 @@ function Verdicts(
  * found a violation, the run opens at its end instead.
  */
 function OpenRunButton(
-  props: ViewProps & { plan: BatteryPlan; batteryRun: BatteryRun; description: string },
+  props: OperateViewProps & { plan: BatteryPlan; batteryRun: BatteryRun; description: string },
 ) {
   const { wording, plan, batteryRun, description } = props;
   const { openPanel } = useActions();
@@ -66,7 +70,7 @@ function OpenRunButton(
       : plan.to - 1;
   const onOpen = () => openPanel('incident');
   return (
-    <OpenButton
+    <OpenOnMapButton
       wording={wording}
       description={description}
       run={batteryRun.run}
@@ -76,12 +80,12 @@ function OpenRunButton(
   );
 }
 
-export function NamedTests({ plan, runs: all, ...props }: ChecklistProps) {
+export function FaultTestResults({ plan, runs: all, ...props }: ChecklistProps) {
   const { wording, state } = props;
   const { battery: strings } = wording.messages;
   return (
     <>
-      {testsOf(all, state.targets).map(({ name, runs, ...verdicts }) => (
+      {summariseBatteryTests(all, state.targets).map(({ name, runs, ...verdicts }) => (
         <section key={name}>
           <h3 className="operate-head">
             {strings.tests[name]} <Verdicts wording={wording} {...verdicts} />
@@ -111,8 +115,8 @@ export function NamedTests({ plan, runs: all, ...props }: ChecklistProps) {
       <p className="second">
         {strings.legend} {availabilityLegend(wording, state.targets)}{' '}
         {strings.span({
-          startTime: moment(plan.from),
-          endTime: moment(plan.to),
+          startTime: formatSimTime(plan.from),
+          endTime: formatSimTime(plan.to),
           seed: all[0]!.run.seed,
         })}
       </p>
@@ -120,13 +124,13 @@ export function NamedTests({ plan, runs: all, ...props }: ChecklistProps) {
   );
 }
 
-interface ChecklistProps extends ViewProps {
+interface ChecklistProps extends OperateViewProps {
   readonly plan: BatteryPlan;
   readonly runs: readonly BatteryRun[];
   readonly table: SurvivalTable;
 }
 
-export function Checklist({ plan, runs, ...props }: ChecklistProps) {
+export function ReadinessChecklist({ plan, runs, ...props }: ChecklistProps) {
   const { wording, state } = props;
   const { checklist } = wording.messages;
   const answers = checklistOf(plan, runs, state.targets, props.table);
@@ -139,7 +143,7 @@ export function Checklist({ plan, runs, ...props }: ChecklistProps) {
             <span>
               <Mark kind={answer.answer} text={checklist.answers[answer.answer]} />{' '}
               {checklist.questions[answer.name]}{' '}
-              <small>{answerText(wording, answer, plan, runs)}</small>
+              <small>{checklistAnswerText(wording, answer, plan, runs)}</small>
             </span>
             {answer.run && (
               <OpenRunButton
@@ -154,7 +158,7 @@ export function Checklist({ plan, runs, ...props }: ChecklistProps) {
       </ul>
       <p>{checklist.team}</p>
       <ul>
-        {ASKED_OF_TEAM.map((name) => (
+        {TEAM_CHECKLIST_ITEMS.map((name) => (
           <li key={name}>{checklist.ofTeam[name]}</li>
         ))}
       </ul>

@@ -3,27 +3,27 @@ import { useStore } from 'zustand';
 import { loadOperate } from '../text/operate/load.ts';
 import type { OperateMessages } from '../text/operate/en.ts';
 import { measureBattery } from '../../model.ts';
-import type { Need } from '../../model.ts';
+import type { RequestTaskResults } from '../../model.ts';
 import { batteryReport, batterySummary } from '../../reports/operate/battery-report.ts';
 import { survivalWordingIn } from '../../reports/operate/wording.ts';
 import { PrintedReport } from '../../reports/report-view.tsx';
 import { LayoutPage, leaveLayoutPage } from '../layout-page.tsx';
-import { createCache, useMeasurement } from '../use-measurement.ts';
+import { createMeasurementCache, useMeasurement } from '../use-measurement.ts';
 import { useRunTitle } from '../../../ui/choices/use-run-title.ts';
-import { Fold, Survival } from '../survival.tsx';
-import { isSameSystem, operateOf } from './state.ts';
+import { CollapsibleSection, SurvivalResults } from '../survival.tsx';
+import { isSameSystem, getOperateController } from './state.ts';
 import { LinkButton } from '../../../ui/kit/buttons.tsx';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
-import { Checklist, NamedTests } from './named-tests.tsx';
-import { BreakView } from './break-view.tsx';
-import { useWording } from './use-wording.ts';
+import { ReadinessChecklist, FaultTestResults } from './named-tests.tsx';
+import { FailureSearchView } from './break-view.tsx';
+import { useOperateWording } from './use-wording.ts';
 import { usePanelWords, withPanelWords } from '../../../ui/panel-words.tsx';
 import '../../../ui/kit/panel/inside.css';
 import './operate.css';
 import './operate-page.css';
 
-const cache = createCache();
+const cache = createMeasurementCache();
 
 /** The tab of "Test a layout" that runs the fault tests on the system that is open on the map. */
 export const OperatePage = withPanelWords(OperateWithText);
@@ -36,7 +36,7 @@ function OperateWithText() {
 function Operate({ text }: { readonly text: OperateMessages }) {
   const { app, language } = useShell();
   const { tested } = usePanelWords();
-  const operate = operateOf(app);
+  const operate = getOperateController(app);
   const state = useStore(operate.store);
   const { goal, targets, watched } = state;
   const open = useApp((now) => now.run);
@@ -45,9 +45,12 @@ function Operate({ text }: { readonly text: OperateMessages }) {
   const subject = watched?.seed === open.seed && isSameSystem(watched, open) ? state.tested! : open;
   const run = useMemo(() => ({ ...subject, interventions: [] }), [subject]);
   const subtitle = useRunTitle();
-  const wording = useWording(text);
+  const wording = useOperateWording(text);
   const view = { wording, operate, state };
-  const measure = useCallback((need: Need) => measureBattery(need, run, goal), [run, goal]);
+  const measure = useCallback(
+    (need: RequestTaskResults) => measureBattery(need, run, goal),
+    [run, goal],
+  );
   const {
     value: { table, result },
     progress,
@@ -75,7 +78,7 @@ function Operate({ text }: { readonly text: OperateMessages }) {
         <LinkButton onClick={chooseAnother}>{tested.other}</LinkButton>
       </div>
       <div className="operate">
-        <Survival
+        <SurvivalResults
           label={text.battery.title}
           summary={
             result
@@ -91,20 +94,20 @@ function Operate({ text }: { readonly text: OperateMessages }) {
         <div className="survival-folds">
           {whole && (
             <>
-              <Fold title={text.battery.named}>
-                <NamedTests {...view} {...whole} />
-              </Fold>
-              <Fold title={text.checklist.title}>
-                <Checklist {...view} {...whole} />
-              </Fold>
-              <Fold title={text.break.title}>
-                <BreakView {...view} run={run} table={table} />
-              </Fold>
+              <CollapsibleSection title={text.battery.named}>
+                <FaultTestResults {...view} {...whole} />
+              </CollapsibleSection>
+              <CollapsibleSection title={text.checklist.title}>
+                <ReadinessChecklist {...view} {...whole} />
+              </CollapsibleSection>
+              <CollapsibleSection title={text.break.title}>
+                <FailureSearchView {...view} run={run} table={table} />
+              </CollapsibleSection>
             </>
           )}
-          <Fold title={text.battery.method}>
+          <CollapsibleSection title={text.battery.method}>
             <p>{text.survival.method}</p>
-          </Fold>
+          </CollapsibleSection>
         </div>
         {whole && (
           <PrintedReport report={batteryReport(wording, whole, { language, subtitle, targets })} />

@@ -1,20 +1,20 @@
 import type { Micros, Run } from '../../../engine/internal.ts';
-import type { Wording } from '../../reports/operate/wording.ts';
-import type { Operate, OperateState } from './state.ts';
+import type { OperateWording } from '../../reports/operate/wording.ts';
+import type { OperateController, OperateState } from './state.ts';
 import { useShell } from '../../../ui/kit/context.ts';
 import { NumberField } from '../../../ui/kit/number-field.tsx';
 import { leaveLayoutPage } from '../layout-page.tsx';
-import { operateOf } from './state.ts';
+import { getOperateController } from './state.ts';
 
-export interface ViewProps {
-  readonly wording: Wording;
-  readonly operate: Operate;
+export interface OperateViewProps {
+  readonly wording: OperateWording;
+  readonly operate: OperateController;
   readonly state: OperateState;
 }
 
 /** A button that opens a run on the map, paused at the time `at`. */
-export function OpenButton(props: {
-  readonly wording: Wording;
+export function OpenOnMapButton(props: {
+  readonly wording: OperateWording;
   readonly description: string;
   readonly run: Run;
   readonly at: Micros;
@@ -25,7 +25,7 @@ export function OpenButton(props: {
   const open = (): void => {
     if (app.store.getState().page === 'operate') {
       leaveLayoutPage(app, props.description);
-      operateOf(app).store.setState({ watched: props.run });
+      getOperateController(app).store.setState({ watched: props.run });
     }
     openRun(props.run, props.at);
     play(false);

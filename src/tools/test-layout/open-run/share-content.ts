@@ -1,14 +1,14 @@
 import { runFileText } from '../../../app/persistence/documents.ts';
 import type { App } from '../../../app/state/app.ts';
-import { addressOf } from '../../../app/state/destinations.ts';
-import type { PageContent } from '../../../ui/kit/feature.ts';
+import { pageQueryParameter } from '../../../app/state/destinations.ts';
+import type { ShareablePageContent } from '../../../ui/kit/feature.ts';
 
-export function shareContent(app: App): PageContent {
+export function openRunTestShareContent(app: App): ShareablePageContent {
   const { run, playhead } = app.store.getState();
   const { fragment } = app.actions.link({});
   return {
     kind: 'tested',
-    link: fragment === '' ? null : { query: `?${addressOf('operate')}`, fragment },
+    link: fragment === '' ? null : { query: `?${pageQueryParameter('operate')}`, fragment },
     file: { name: 'run.json', text: runFileText(run, playhead) },
   };
 }

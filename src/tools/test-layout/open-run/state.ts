@@ -5,25 +5,35 @@
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameRunPart } from '../../../engine/internal.ts';
-import { DEFAULT_GOAL, TARGETS, THRESHOLDS } from '../../model.ts';
+import {
+  DEFAULT_SURVIVAL_GOAL,
+  KPI_TARGET_PRESETS,
+  DEFAULT_ALERT_THRESHOLDS,
+} from '../../model.ts';
 import type { Run } from '../../../engine/internal.ts';
-import type { Rerun, FailureFamily, Incident, Targets, Thresholds } from '../../model.ts';
+import type {
+  AlternativeRun,
+  FailureFamily,
+  IncidentReport,
+  KpiTargets,
+  AlertThresholds,
+} from '../../model.ts';
 import type { App } from '../../../app/state/app.ts';
 import { perApp } from '../../../app/state/per-app.ts';
 import { autosaveTargets } from './targets.ts';
 import { createTaskRunner } from '../../../worker/tasks/client.ts';
 
 export interface OperateState {
-  readonly thresholds: Thresholds;
-  readonly targets: Targets;
+  readonly thresholds: AlertThresholds;
+  readonly targets: KpiTargets;
   readonly showsInjectedFaults: boolean;
   /** The displayed run and its incident report. */
-  readonly liveIncident: { readonly run: Run; readonly incident: Incident } | null;
+  readonly liveIncident: { readonly run: Run; readonly incident: IncidentReport } | null;
   readonly failed: boolean;
   readonly advice: {
     readonly run: Run;
-    readonly before: Incident;
-    readonly otherReruns: readonly Rerun[];
+    readonly before: IncidentReport;
+    readonly otherReruns: readonly AlternativeRun[];
   } | null;
   readonly goal: FailureFamily;
   /**
@@ -59,7 +69,7 @@ function followRun(app: App, store: StoreApi<OperateState>): () => void {
   let lastRequest: {
     run: Run;
     until: number;
-    thresholds: Thresholds;
+    thresholds: AlertThresholds;
     requestedAtMs: number;
   } | null = null;
   let isBusy = false;
@@ -111,20 +121,20 @@ function followRun(app: App, store: StoreApi<OperateState>): () => void {
 }
 
 const INITIAL: OperateState = {
-  thresholds: THRESHOLDS,
-  targets: TARGETS.fintech,
+  thresholds: DEFAULT_ALERT_THRESHOLDS,
+  targets: KPI_TARGET_PRESETS.fintech,
   showsInjectedFaults: false,
   liveIncident: null,
   failed: false,
   advice: null,
-  goal: DEFAULT_GOAL,
+  goal: DEFAULT_SURVIVAL_GOAL,
   tested: null,
   watched: null,
 };
 
-export const operateOf = perApp((app) => {
+export const getOperateController = perApp((app) => {
   const store = createStore(() => INITIAL);
   return { store, openTargets: autosaveTargets(app, store), follow: () => followRun(app, store) };
 });
 
-export type Operate = ReturnType<typeof operateOf>;
+export type OperateController = ReturnType<typeof getOperateController>;

@@ -2,16 +2,16 @@
  * Saves the KPI targets and alert thresholds in My work, the user's list of saved items, and
  * restores them.
  */
-import { KPIS, TARGETS, THRESHOLDS } from '../../model.ts';
-import type { KpiName, Targets, Thresholds } from '../../model.ts';
+import { KPI_UNITS, KPI_TARGET_PRESETS, DEFAULT_ALERT_THRESHOLDS } from '../../model.ts';
+import type { KpiName, KpiTargets, AlertThresholds } from '../../model.ts';
 import type { App } from '../../../app/state/app.ts';
 import type { WorkItem } from '../../../app/state/work.ts';
-import { orNull } from '../../../app/my-work/library.ts';
-import { resumedItem, setResumed } from '../../../app/my-work/resume.ts';
+import { tryOrNull } from '../../../app/my-work/library.ts';
+import { lastOpenedItem, setLastOpenedItem } from '../../../app/my-work/resume.ts';
 
 interface Limits {
-  readonly targets: Targets;
-  readonly thresholds: Thresholds;
+  readonly targets: KpiTargets;
+  readonly thresholds: AlertThresholds;
 }
 
 interface LimitsStore {
@@ -26,7 +26,7 @@ interface LimitsStore {
 function filled<T extends object>(defaults: T, given: unknown): T | null {
   if (typeof given !== 'object' || given === null) return null;
   const isValid = Object.entries(given).every(([name, value]) => {
-    const most = KPIS[name as KpiName] === 'share' ? 1 : Number.MAX_SAFE_INTEGER;
+    const most = KPI_UNITS[name as KpiName] === 'share' ? 1 : Number.MAX_SAFE_INTEGER;
     return (
       Object.hasOwn(defaults, name) && typeof value === 'number' && value >= 0 && value <= most
     );
@@ -35,14 +35,16 @@ function filled<T extends object>(defaults: T, given: unknown): T | null {
 }
 
 export function readTargets(text: string): Limits | null {
-  const file = orNull(() => JSON.parse(text) as Record<string, unknown>);
-  const targets = filled(TARGETS.fintech, file?.['targets']);
-  const thresholds = filled(THRESHOLDS, file?.['thresholds']);
+  const file = tryOrNull(() => JSON.parse(text) as Record<string, unknown>);
+  const targets = filled(KPI_TARGET_PRESETS.fintech, file?.['targets']);
+  const thresholds = filled(DEFAULT_ALERT_THRESHOLDS, file?.['thresholds']);
   return targets && thresholds && { targets, thresholds };
 }
 
-const isPreset = (targets: Targets): boolean =>
-  Object.values(TARGETS).some((preset) => JSON.stringify(preset) === JSON.stringify(targets));
+const isPreset = (targets: KpiTargets): boolean =>
+  Object.values(KPI_TARGET_PRESETS).some(
+    (preset) => JSON.stringify(preset) === JSON.stringify(targets),
+  );
 
 /**
  * Restores the most recent targets, and saves every later change. Returns a function that opens a
@@ -54,26 +56,26 @@ export function autosaveTargets(app: App, store: LimitsStore): (item?: WorkItem)
   const open = (item?: WorkItem): boolean => {
     const limits = item
       ? readTargets(item.text)
-      : { targets: TARGETS.fintech, thresholds: THRESHOLDS };
+      : { targets: KPI_TARGET_PRESETS.fintech, thresholds: DEFAULT_ALERT_THRESHOLDS };
     if (!limits) return false;
     document = app.work.open(item);
     isOpening = true;
     store.setState(limits);
     isOpening = false;
-    setResumed(app.storage, 'targets', document.id());
+    setLastOpenedItem(app.storage, 'targets', document.id());
     return true;
   };
-  const last = resumedItem(app, 'targets');
+  const last = lastOpenedItem(app, 'targets');
   if (last) open(last);
   store.subscribe(({ targets, thresholds }, before) => {
     if (isOpening || (targets === before.targets && thresholds === before.thresholds)) return;
     // Choosing a preset replaces every target. So start a new saved item, to keep the user's custom
     // targets from being overwritten.
-    const isPresetChosen = Object.values(TARGETS).includes(targets);
+    const isPresetChosen = Object.values(KPI_TARGET_PRESETS).includes(targets);
     if (isPresetChosen && !isPreset(before.targets)) document = app.work.open();
     const text = JSON.stringify({ version: 1, kind: 'targets', targets, thresholds }, null, 2);
     document.save({ kind: 'targets', title: '', text });
-    setResumed(app.storage, 'targets', document.id());
+    setLastOpenedItem(app.storage, 'targets', document.id());
   });
   return open;
 }

@@ -2,20 +2,20 @@ import { useMemo } from 'react';
 import { MODES } from '../../../engine/internal.ts';
 import { fibreName, personName } from '../../../ui/text/names.ts';
 import type { OperateMessages } from '../text/operate/en.ts';
-import type { Wording } from '../../reports/operate/wording.ts';
+import type { OperateWording } from '../../reports/operate/wording.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { systemMessage } from '../../../ui/choices/controls.ts';
-import { placesOf } from '../../../ui/wording/places.ts';
+import { createHostLookup } from '../../../ui/wording/places.ts';
 
 /**
  * Combines the text catalogue with functions that name the current scenario's places, people and
  * modes.
  */
-export function useWording(messages: OperateMessages): Wording {
+export function useOperateWording(messages: OperateMessages): OperateWording {
   const { words, system } = useShell();
   const scenario = useApp((state) => state.scenario);
   return useMemo(() => {
-    const { hostName } = placesOf(words, scenario);
+    const { hostName } = createHostLookup(words, scenario);
     const names = {
       place: hostName,
       link: (id: string) => fibreName(words, id),

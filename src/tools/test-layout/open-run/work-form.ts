@@ -1,11 +1,11 @@
 import { readTargets } from './targets.ts';
 import type { WorkItemOpener } from '../../../ui/kit/feature.ts';
-import { operateOf } from './state.ts';
+import { getOperateController } from './state.ts';
 
-export const workForm: WorkItemOpener = {
+export const targetsWorkItemOpener: WorkItemOpener = {
   kinds: ['targets'],
   open(app, item) {
-    if (!operateOf(app).openTargets(item)) return 'unreadable';
+    if (!getOperateController(app).openTargets(item)) return 'unreadable';
     app.actions.openPanel('alerts');
     return null;
   },

@@ -2,12 +2,12 @@
 import { useState } from 'react';
 import { CITY_NAMES } from '../../../engine/internal.ts';
 import {
-  DECISION_DATA,
+  DECISION_DATA_KINDS,
   DECISION_LEVELS,
   DECISION_LIMITS as MOST,
   HOURS_A_YEAR,
   LOCAL_ROUND_TRIP_MS,
-  TROUBLES,
+  ACTUAL_FAILURE_KINDS,
 } from '../../model.ts';
 import type { DecisionFile, DecisionSite } from '../../model.ts';
 import type { DecideMessages } from '../text/decide/en.ts';
@@ -19,14 +19,14 @@ import {
 } from '../../reports/decision/text.ts';
 import { estimatedRoundTrip } from './state/decision-draft.ts';
 import { shownRoundTrip } from './state/decision-draft.ts';
-import type { Draft } from './state/decision-draft.ts';
+import type { DecisionDraft } from './state/decision-draft.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
 import { Checkbox, Radio } from '../../../ui/kit/inputs.tsx';
-import { draft } from './state/draft.ts';
-import { DerivedHours } from './derived-hours.tsx';
-import { DecisionField } from './number-field.tsx';
+import { decisionDraft } from './state/draft.ts';
+import { ScaledFailureHours } from './derived-hours.tsx';
+import { DecisionNumberField } from './number-field.tsx';
 import { RemovedSites } from './removed-sites.tsx';
-import { Residency } from './residency.tsx';
+import { DataResidencyFields } from './residency.tsx';
 import { TableImport } from './table-import.tsx';
 
 interface Props {
@@ -37,8 +37,9 @@ interface Props {
 const toggled = <T,>(all: readonly T[], chosen: readonly T[], toggledItem: T): T[] =>
   all.filter((item) => chosen.includes(item) !== (item === toggledItem));
 
-export function Answers(
-  props: Props & Pick<Draft, 'table' | 'selectedSites'> & { readonly keyCount: number | undefined },
+export function DecisionForm(
+  props: Props &
+    Pick<DecisionDraft, 'table' | 'selectedSites'> & { readonly keyCount: number | undefined },
 ) {
   const { text, file } = props;
   const { answers: strings } = text;
@@ -49,26 +50,26 @@ export function Answers(
       <RoundTrips text={text} file={file} />
       <fieldset className="decide-kinds">
         <legend>{strings.data}</legend>
-        {DECISION_DATA.map((data) => (
+        {DECISION_DATA_KINDS.map((data) => (
           <Radio
             key={data}
             name="decide-data"
             checked={file.data === data}
-            onChange={() => draft.edit({ data })}
+            onChange={() => decisionDraft.edit({ data })}
           >
             {strings.kinds[data]}
           </Radio>
         ))}
       </fieldset>
-      <DecisionField
+      <DecisionNumberField
         label={strings.deadline}
         hint=""
         unit="ms"
         value={file.deadline / 1000}
         range={[MOST.deadlineMin / 1000, MOST.deadline / 1000]}
-        onChange={(ms) => draft.edit({ deadline: Math.round(ms * 1000) })}
+        onChange={(ms) => decisionDraft.edit({ deadline: Math.round(ms * 1000) })}
       />
-      <Residency text={text} file={file} />
+      <DataResidencyFields text={text} file={file} />
       <More text={text} file={file} keyCount={props.keyCount} />
     </>
   );
@@ -78,7 +79,7 @@ function Sites({ text, file: { sites } }: Props) {
   const { answers: strings } = text;
   const [added, setAdded] = useState('');
   const change = (i: number, part: Partial<DecisionSite>): void =>
-    draft.edit({ sites: sites.with(i, { ...sites[i]!, ...part }) });
+    decisionDraft.edit({ sites: sites.with(i, { ...sites[i]!, ...part }) });
   return (
     <>
       <table className="decide-form">
@@ -98,7 +99,7 @@ function Sites({ text, file: { sites } }: Props) {
               <tr key={`${i} ${id}`}>
                 <th scope="row">{name}</th>
                 <td>
-                  <DecisionField
+                  <DecisionNumberField
                     label={`${name}: ${strings.replicas}`}
                     value={replicas}
                     range={[0, MOST.replicas]}
@@ -107,7 +108,7 @@ function Sites({ text, file: { sites } }: Props) {
                   />
                 </td>
                 <td>
-                  <DecisionField
+                  <DecisionNumberField
                     label={`${name}: ${strings.rate}`}
                     unit="rate"
                     value={rate}
@@ -120,7 +121,7 @@ function Sites({ text, file: { sites } }: Props) {
                     type="button"
                     className="decide-remove"
                     aria-label={strings.remove({ name })}
-                    onClick={() => draft.removeSite(i)}
+                    onClick={() => decisionDraft.removeSite(i)}
                   >
                     <ToolIcon kind="close" />
                   </button>
@@ -136,7 +137,7 @@ function Sites({ text, file: { sites } }: Props) {
           className="decide-add"
           onSubmit={(event) => {
             event.preventDefault();
-            if (added.trim() !== '') draft.addSite(added.trim());
+            if (added.trim() !== '') decisionDraft.addSite(added.trim());
             setAdded('');
           }}
         >
@@ -171,7 +172,7 @@ function RoundTrips({ text, file }: Props) {
     const estimate = isLeft ? estimatedRoundTrip(sites[i]!.id, sites[j]!.id) : null;
     const assumed = i === j ? LOCAL_ROUND_TRIP_MS : estimate;
     return (
-      <DecisionField
+      <DecisionNumberField
         label={
           i === j
             ? strings.within({ name: names[i]! })
@@ -181,8 +182,8 @@ function RoundTrips({ text, file }: Props) {
         range={[0, MOST.roundTripMs]}
         placeholder={assumed === null ? '?' : `≈ ${assumed}`}
         unit="ms"
-        onChange={(ms) => draft.setRoundTrip(i, j, ms)}
-        onEmpty={() => draft.setRoundTrip(i, j, null)}
+        onChange={(ms) => decisionDraft.setRoundTrip(i, j, ms)}
+        onEmpty={() => decisionDraft.setRoundTrip(i, j, null)}
       />
     );
   };
@@ -225,39 +226,44 @@ function More({ text, file, keyCount }: Props & { readonly keyCount: number | un
           <Checkbox
             key={level}
             checked={file.levels.includes(level)}
-            onChange={() => draft.edit({ levels: toggled(DECISION_LEVELS, file.levels, level) })}
+            onChange={() =>
+              decisionDraft.edit({ levels: toggled(DECISION_LEVELS, file.levels, level) })
+            }
           >
             {decisionLevelName(text, level)}
           </Checkbox>
         ))}
       </fieldset>
       {file.sites.length > MOST.sitesWithPairs && (
-        <Checkbox checked={file.allPairs} onChange={() => draft.edit({ allPairs: !file.allPairs })}>
+        <Checkbox
+          checked={file.allPairs}
+          onChange={() => decisionDraft.edit({ allPairs: !file.allPairs })}
+        >
           {strings.allPairs}
         </Checkbox>
       )}
-      <DecisionField
+      <DecisionNumberField
         label={strings.keys}
         hint={sourceText(text, file.keys !== undefined)}
         value={file.keys ?? keyCount ?? null}
         range={[1, MOST.keys]}
         isWhole
-        onChange={(value) => draft.edit({ keys: value })}
+        onChange={(value) => decisionDraft.edit({ keys: value })}
       />
       <fieldset>
         <legend>{strings.hours}</legend>
-        {TROUBLES.map((kind) => (
-          <DecisionField
+        {ACTUAL_FAILURE_KINDS.map((kind) => (
+          <DecisionNumberField
             key={kind}
             label={text.troubles[kind]}
             hint={hoursSource(text, file.hours, kind)}
             unit="h"
             value={file.hours[kind]}
             range={[0, HOURS_A_YEAR]}
-            onChange={(value) => draft.edit({ hours: { ...file.hours, [kind]: value } })}
+            onChange={(value) => decisionDraft.edit({ hours: { ...file.hours, [kind]: value } })}
           />
         ))}
-        <DerivedHours text={text} />
+        <ScaledFailureHours text={text} />
       </fieldset>
     </details>
   );

@@ -5,47 +5,64 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { LIMITS } from '../../../engine/internal.ts';
-import { DEFAULT_GOAL, DEFAULT_PRICES, hasOwnCosts, realKeysOf } from '../../model.ts';
+import {
+  DEFAULT_SURVIVAL_GOAL,
+  DEFAULT_PRICES,
+  hasUserCostInputs,
+  realKeyCountOf,
+} from '../../model.ts';
 import type { DecisionFile, FailureFamily, Prices } from '../../model.ts';
 import { loadDecide } from '../text/decide/load.ts';
 import { loadGrid } from '../grid/text/load.ts';
-import { loadProblems } from '../../../ui/text/problems/load.ts';
+import { loadProblemMessages } from '../../../ui/text/problems/load.ts';
 import type { DecideMessages } from '../text/decide/en.ts';
 import type { GridMessages } from '../grid/text/en.ts';
 import type { ProblemMessages } from '../../../ui/text/problems/en.ts';
 import { decisionCsv, decisionData } from '../../reports/decision/data.ts';
-import { priceSource, rupeeLines, stepsTable } from '../../reports/decision/parts.ts';
+import {
+  priceSource,
+  yearlyCostTable,
+  recommendationStepsTable,
+} from '../../reports/decision/parts.ts';
 import { decisionReport } from '../../reports/decision/report.ts';
 import { settingsElements } from '../../reports/decision/settings.ts';
 import { decisionProblemText, decisionNoteText } from '../../reports/decision/text.ts';
-import { basisOf, decisionLevelName, subtitleOf } from '../../reports/decision/text.ts';
-import { neverText, recommendationText, stepNotes } from '../../reports/decision/verdict.ts';
-import type { WordedNote, MeasuredGrid } from '../../reports/decision/text.ts';
+import { runCountText, decisionLevelName, decisionSubtitle } from '../../reports/decision/text.ts';
+import {
+  safetyRequirementText,
+  recommendationText,
+  stepNotes,
+} from '../../reports/decision/verdict.ts';
+import type { DecisionNote, MeasuredGrid } from '../../reports/decision/text.ts';
 import { bullets, el, table } from '../../reports/report.ts';
-import { decisionText, encodeDecision, tableNotes } from './state/decision-draft.ts';
+import {
+  serializeDecisionFile,
+  encodeDecision,
+  roundTripTableNotes,
+} from './state/decision-draft.ts';
 import { useShell } from '../../../ui/kit/context.ts';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
-import { PrintedReport, rendered } from '../../reports/report-view.tsx';
+import { PrintedReport, renderReportNode } from '../../reports/report-view.tsx';
 import { saveFile } from '../../../ui/kit/save-file.ts';
-import { linkTerms } from '../../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { useBreakpoint } from '../../../ui/kit/use-breakpoint.ts';
 import { QuietButton } from '../../../ui/kit/buttons.tsx';
 import { LayoutPage } from '../layout-page.tsx';
-import { Fold, Survival } from '../survival.tsx';
+import { CollapsibleSection, SurvivalResults } from '../survival.tsx';
 import { decisionSummary, survivalWordingOf } from '../../reports/decision/summary.ts';
-import { Answers } from './answers.tsx';
+import { DecisionForm } from './answers.tsx';
 import { LayoutChangeSection } from './layout-change.tsx';
-import { draft } from './state/draft.ts';
-import { LoadSection, useFinishedLoad } from './load.tsx';
-import { DecisionField } from './number-field.tsx';
-import { DecisionGrid, Scrolling } from './results.tsx';
-import { openAddressed, useDecisionGrid } from './use-decision-grid.ts';
+import { decisionDraft } from './state/draft.ts';
+import { LoadSection, useCompletedLoadResults } from './load.tsx';
+import { DecisionNumberField } from './number-field.tsx';
+import { DecisionGrid, ScrollableRegion } from './results.tsx';
+import { loadDecisionFromUrl, useDecisionGrid } from './use-decision-grid.ts';
 import './decide.css';
 
 export function DecidePanel() {
   const text = usePanelChunk(loadDecide);
   const strings = usePanelChunk(loadGrid);
-  const problems = usePanelChunk(loadProblems);
+  const problems = usePanelChunk(loadProblemMessages);
   return (
     text &&
     strings &&
@@ -65,9 +82,14 @@ interface DecideProps {
 
 function Decide({ text, gridText, problems }: DecideProps) {
   const { app } = useShell();
-  useState(() => openAddressed(app));
+  useState(() => loadDecisionFromUrl(app));
   const isWide = !useBreakpoint('narrow');
-  const { file: typed, table: pasted, selectedSites, problem: unread } = useStore(draft.store);
+  const {
+    file: typed,
+    table: pasted,
+    selectedSites,
+    problem: unread,
+  } = useStore(decisionDraft.store);
   const [hasCosts, askForCosts] = useState(false);
   const [hasExports, askForExports] = useState(false);
   const grid = useDecisionGrid(typed, unread, hasCosts || hasExports);
@@ -78,19 +100,19 @@ function Decide({ text, gridText, problems }: DecideProps) {
   const exported = priced === results ? results : null;
   const printed = hasCosts ? exported : results;
   const imported = useMemo(
-    () => (pasted ? tableNotes(pasted, selectedSites) : []),
+    () => (pasted ? roundTripTableNotes(pasted, selectedSites) : []),
     [pasted, selectedSites],
   );
-  const warnings: WordedNote[] = [...imported, ...(resolved.ok ? resolved.value.warnings : [])];
+  const warnings: DecisionNote[] = [...imported, ...(resolved.ok ? resolved.value.warnings : [])];
   return (
     <div className="decide">
       <FormSection text={text} file={typed} hasProblem={Boolean(problem)}>
-        <Answers
+        <DecisionForm
           text={text}
           file={typed}
           table={pasted}
           selectedSites={selectedSites}
-          keyCount={plan ? realKeysOf(plan) : undefined}
+          keyCount={plan ? realKeyCountOf(plan) : undefined}
         />
       </FormSection>
       <div className="decide-results">
@@ -106,17 +128,17 @@ function Decide({ text, gridText, problems }: DecideProps) {
               grid={grid}
               warnings={warnings}
               canPrint={printed !== null}
-              goal={typed.survive ?? DEFAULT_GOAL}
+              goal={typed.survive ?? DEFAULT_SURVIVAL_GOAL}
             />
             <Warnings text={text} warnings={warnings} />
             <div className="survival-folds">
-              <Fold title={text.steps.title}>
+              <CollapsibleSection title={text.steps.title}>
                 {advice && <Steps text={text} results={advice} warnings={warnings} />}
-              </Fold>
-              <Fold title={text.settings.title}>
+              </CollapsibleSection>
+              <CollapsibleSection title={text.settings.title}>
                 {advice && <Settings text={text} results={advice} />}
-              </Fold>
-              <Fold title={text.grid.title}>
+              </CollapsibleSection>
+              <CollapsibleSection title={text.grid.title}>
                 <DecisionGrid
                   text={text}
                   gridText={gridText}
@@ -124,17 +146,17 @@ function Decide({ text, gridText, problems }: DecideProps) {
                   isWide={isWide}
                   cells={results?.cells ?? []}
                 />
-                <Fold title={text.load.title}>
+                <CollapsibleSection title={text.load.title}>
                   <LoadSection text={text} decision={plan.decision} />
-                </Fold>
-              </Fold>
-              <Fold title={text.rupees.title} onOpen={askForCosts}>
+                </CollapsibleSection>
+              </CollapsibleSection>
+              <CollapsibleSection title={text.rupees.title} onOpen={askForCosts}>
                 {priced && <LayoutChangeSection text={text} results={priced} />}
                 <Rupees text={text} results={priced} prices={typed.prices} />
-              </Fold>
-              <Fold title={text.take.title} onOpen={askForExports}>
+              </CollapsibleSection>
+              <CollapsibleSection title={text.take.title} onOpen={askForExports}>
                 <ReportDownloads text={text} results={exported} file={file} warnings={warnings} />
-              </Fold>
+              </CollapsibleSection>
             </div>
             {results && (
               <Paper
@@ -169,7 +191,7 @@ function FormSection(props: {
       onToggle={({ currentTarget }) => setEditing(currentTarget.open)}
     >
       <summary>
-        {text.answers.change} <small>{subtitleOf(text, file)}</small>
+        {text.answers.change} <small>{decisionSubtitle(text, file)}</small>
       </summary>
       {children}
     </details>
@@ -178,7 +200,7 @@ function FormSection(props: {
 
 function Warnings(props: {
   readonly text: DecideMessages;
-  readonly warnings: readonly WordedNote[];
+  readonly warnings: readonly DecisionNote[];
 }) {
   const { text } = props;
   // Omit the warning about an even split of replicas, because the table of failures already shows
@@ -187,9 +209,9 @@ function Warnings(props: {
   if (shown.length === 0) return null;
   return (
     <div className="decide-warnings">
-      <Scrolling label={text.answers.warnings}>
-        {rendered(bullets(shown.map((warning) => decisionNoteText(text, warning))))}
-      </Scrolling>
+      <ScrollableRegion label={text.answers.warnings}>
+        {renderReportNode(bullets(shown.map((warning) => decisionNoteText(text, warning))))}
+      </ScrollableRegion>
     </div>
   );
 }
@@ -203,7 +225,7 @@ function Verdict(props: {
   readonly grid: ReturnType<typeof useDecisionGrid>;
   readonly goal: FailureFamily;
   readonly canPrint: boolean;
-  readonly warnings: readonly WordedNote[];
+  readonly warnings: readonly DecisionNote[];
 }) {
   const { text, grid, goal } = props;
   const { advice, firstTable } = grid.value!;
@@ -216,13 +238,13 @@ function Verdict(props: {
         table: firstTable,
       };
   return (
-    <Survival
+    <SurvivalResults
       label={text.verdict.label}
       summary={{ ...summary, goal }}
       progress={grid.progress}
       canPrint={props.canPrint}
-      onGoal={(survive) => draft.edit({ survive })}
-      onApply={change?.isCure ? () => draft.applyChange(change.plan.decision) : null}
+      onGoal={(survive) => decisionDraft.edit({ survive })}
+      onApply={change?.isCure ? () => decisionDraft.applyChange(change.plan.decision) : null}
     />
   );
 }
@@ -236,12 +258,12 @@ function Steps({
   text,
   results,
   warnings,
-}: Part & { readonly results: MeasuredGrid; readonly warnings: readonly WordedNote[] }) {
+}: Part & { readonly results: MeasuredGrid; readonly warnings: readonly DecisionNote[] }) {
   const { layout, reasoning, requirements, details } = recommendationText(text, results, warnings);
   return (
     <>
-      <p className="second">{`${basisOf(text, results.runs)}. ${layout}`}</p>
-      {linkTerms(<p>{`${neverText(text, results)} ${reasoning}`}</p>)}
+      <p className="second">{`${runCountText(text, results.runs)}. ${layout}`}</p>
+      {linkGlossaryTerms(<p>{`${safetyRequirementText(text, results)} ${reasoning}`}</p>)}
       <ul className="decide-requirements">
         {requirements.map((line) => (
           <li key={line}>{line}</li>
@@ -252,7 +274,9 @@ function Steps({
           <b>{label}:</b> {detail}
         </p>
       ))}
-      <Scrolling label={text.steps.title}>{rendered(stepsTable(text, results))}</Scrolling>
+      <ScrollableRegion label={text.steps.title}>
+        {renderReportNode(recommendationStepsTable(text, results))}
+      </ScrollableRegion>
       <p className="second">{stepNotes(text, results)}</p>
     </>
   );
@@ -261,10 +285,10 @@ function Steps({
 function Settings({ text, results }: Part & { readonly results: MeasuredGrid }) {
   return (
     <section className="decide-settings" aria-label={text.settings.title}>
-      {rendered(el('div', settingsElements(text, results)))}
+      {renderReportNode(el('div', settingsElements(text, results)))}
       <p>{text.survival.method}</p>
       <h3>{text.report.leftOut}</h3>
-      {rendered(bullets(text.report.limits))}
+      {renderReportNode(bullets(text.report.limits))}
     </section>
   );
 }
@@ -273,23 +297,25 @@ const unitOfPrice = (name: keyof Prices) =>
   name.endsWith('Percent') ? 'percent' : name === 'handlingMinutes' ? 'min' : 'rupees';
 
 function Rupees({ text, results, prices }: Part & { readonly prices: Prices }) {
-  const year = results && rupeeLines(text, results);
+  const year = results && yearlyCostTable(text, results);
   return (
     <>
       {year && (
-        <Scrolling label={text.rupees.title}>{rendered(table(year.head, year.rows))}</Scrolling>
+        <ScrollableRegion label={text.rupees.title}>
+          {renderReportNode(table(year.head, year.rows))}
+        </ScrollableRegion>
       )}
-      {year && rendered(bullets(year.notes))}
+      {year && renderReportNode(bullets(year.notes))}
       <div className="decide-columns">
         {(Object.keys(DEFAULT_PRICES) as (keyof Prices)[]).map((name) => (
-          <DecisionField
+          <DecisionNumberField
             key={name}
             label={text.rupees.prices[name]}
             hint={priceSource(text, name, prices[name] === DEFAULT_PRICES[name])}
             unit={unitOfPrice(name)}
             value={prices[name]}
             range={[0, name.endsWith('Percent') ? 100 : LIMITS.money]}
-            onChange={(value) => draft.edit({ prices: { ...prices, [name]: value } })}
+            onChange={(value) => decisionDraft.edit({ prices: { ...prices, [name]: value } })}
           />
         ))}
       </div>
@@ -302,7 +328,7 @@ function ReportDownloads({
   results,
   file,
   warnings,
-}: Part & { readonly file: DecisionFile; readonly warnings: readonly WordedNote[] }) {
+}: Part & { readonly file: DecisionFile; readonly warnings: readonly DecisionNote[] }) {
   const { take: strings } = text;
   const save = (label: string, name: string, content: (() => string) | null) => (
     <QuietButton disabled={!content} onClick={() => saveFile(name, new Blob([content!()]))}>
@@ -311,7 +337,7 @@ function ReportDownloads({
   );
   return (
     <div className="panel-buttons">
-      {save(strings.file, 'decision.json', () => decisionText(file))}
+      {save(strings.file, 'decision.json', () => serializeDecisionFile(file))}
       {save(strings.csv, 'decision-results.csv', results && (() => decisionCsv(results)))}
       {save(
         strings.json,
@@ -326,12 +352,12 @@ function Paper(props: {
   readonly text: DecideMessages;
   readonly results: MeasuredGrid;
   readonly file: DecisionFile;
-  readonly warnings: readonly WordedNote[];
+  readonly warnings: readonly DecisionNote[];
   readonly hasCosts: boolean;
 }) {
   const { text, results, file, warnings } = props;
   const { language } = useShell();
-  const load = useFinishedLoad(results.plan.decision);
+  const load = useCompletedLoadResults(results.plan.decision);
   const [date] = useState(() => new Date());
   const encodedDecision = useMemo(() => encodeDecision(file), [file]);
   return (
@@ -342,7 +368,7 @@ function Paper(props: {
         warnings,
         load,
         encodedDecision,
-        hasCosts: props.hasCosts || hasOwnCosts(results.plan.decision),
+        hasCosts: props.hasCosts || hasUserCostInputs(results.plan.decision),
       })}
     />
   );

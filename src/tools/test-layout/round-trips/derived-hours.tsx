@@ -2,14 +2,14 @@ import { useStore } from 'zustand';
 import { hoursList } from '../../reports/decision/text.ts';
 import type { DecideMessages } from '../text/decide/en.ts';
 import { resolveDecision } from './state/decision-draft.ts';
-import { draft } from './state/draft.ts';
+import { decisionDraft } from './state/draft.ts';
 
 /**
  * Shows the yearly hours of each failure after a change of layout. They are scaled from the hours
  * in the form, which were given for the earlier layout.
  */
-export function DerivedHours({ text }: { readonly text: DecideMessages }) {
-  const file = useStore(draft.store, (state) => state.file);
+export function ScaledFailureHours({ text }: { readonly text: DecideMessages }) {
+  const file = useStore(decisionDraft.store, (state) => state.file);
   const resolved = file.hoursFor && resolveDecision(file);
   if (!resolved?.ok || !resolved.value.decision.hoursFor) return null;
   const { hours, hoursFor } = resolved.value.decision;

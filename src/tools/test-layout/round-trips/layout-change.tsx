@@ -4,16 +4,16 @@ import type { DecideMessages } from '../text/decide/en.ts';
 import { layoutChangeText } from '../../reports/decision/layout-change.ts';
 import { hoursSource } from '../../reports/decision/text.ts';
 import type { MeasuredGrid } from '../../reports/decision/text.ts';
-import { draft } from './state/draft.ts';
-import { DerivedHours } from './derived-hours.tsx';
-import { DecisionField } from './number-field.tsx';
+import { decisionDraft } from './state/draft.ts';
+import { ScaledFailureHours } from './derived-hours.tsx';
+import { DecisionNumberField } from './number-field.tsx';
 
 export function LayoutChangeSection(props: {
   readonly text: DecideMessages;
   readonly results: MeasuredGrid;
 }) {
   const { text, results } = props;
-  const hours = useStore(draft.store, ({ file }) => file.hours);
+  const hours = useStore(decisionDraft.store, ({ file }) => file.hours);
   const extra = layoutChangeText(text, results);
   const isPriced =
     familyStatusOf(results.recommendation.chosen?.survival ?? [], 'site') === 'missed';
@@ -28,16 +28,16 @@ export function LayoutChangeSection(props: {
        * focus as the user types.
        */}
       {isPriced && (
-        <DecisionField
+        <DecisionNumberField
           label={text.extra.lostHours}
           hint={hoursSource(text, hours, 'siteLost')}
           unit="h"
           value={hours.siteLost}
           range={[0, HOURS_A_YEAR]}
-          onChange={(siteLost) => draft.edit({ hours: { ...hours, siteLost } })}
+          onChange={(siteLost) => decisionDraft.edit({ hours: { ...hours, siteLost } })}
         />
       )}
-      {isPriced && <DerivedHours text={text} />}
+      {isPriced && <ScaledFailureHours text={text} />}
     </section>
   );
 }

@@ -5,21 +5,30 @@
 import { useCallback } from 'react';
 import { scaleLog } from 'd3';
 import { useStore } from 'zustand';
-import { DECISION_LIMITS, DEFAULT_DECISION, ceilingOf, serviceMicrosOf } from '../../model.ts';
-import type { DecisionInput, LoadPoint, Need } from '../../model.ts';
+import {
+  DECISION_LIMITS,
+  DEFAULT_DECISION,
+  throughputLimitOf,
+  serviceMicrosOf,
+} from '../../model.ts';
+import type { DecisionInput, LoadPoint, RequestTaskResults } from '../../model.ts';
 import type { DecideMessages } from '../text/decide/en.ts';
 import { count } from '../../../ui/text/format.ts';
 import { exactTime } from '../../../ui/text/problems.ts';
-import { loadLines, type LoadPoints } from '../../reports/decision/parts.ts';
+import { loadTestTable, type LoadPoints } from '../../reports/decision/parts.ts';
 import { decisionLevelName, machineSource } from '../../reports/decision/text.ts';
 import { table } from '../../reports/report.ts';
-import { rendered } from '../../reports/report-view.tsx';
+import { renderReportNode } from '../../reports/report-view.tsx';
 import { MeasurementProgress } from '../progress.tsx';
-import { createCache, useCached, useMeasurement } from '../use-measurement.ts';
+import {
+  createMeasurementCache,
+  useCachedMeasurement,
+  useMeasurement,
+} from '../use-measurement.ts';
 import { Chart } from '../../../ui/kit/chart/chart.tsx';
-import { draft } from './state/draft.ts';
-import { DecisionField } from './number-field.tsx';
-import { Scrolling } from './results.tsx';
+import { decisionDraft } from './state/draft.ts';
+import { DecisionNumberField } from './number-field.tsx';
+import { ScrollableRegion } from './results.tsx';
 
 const BOX = { width: 360, height: 200, left: 42, right: 14, top: 8, bottom: 36 };
 /** Dash patterns that, combined with the colours, distinguish up to eleven chart lines. */
@@ -36,7 +45,7 @@ function logAxis(values: readonly number[], range: readonly [number, number]) {
   return { scale, ticks, format: count };
 }
 
-const cache = createCache();
+const cache = createMeasurementCache();
 
 /**
  * Returns the function that measures each level under load. It uses only the inputs that affect the
@@ -44,7 +53,7 @@ const cache = createCache();
  */
 function useLoadMeasure({ data, deadline, sites, roundTripsMs, levels, machine }: DecisionInput) {
   return useCallback(
-    (need: Need): LoadPoints => {
+    (need: RequestTaskResults): LoadPoints => {
       const decision = { ...DEFAULT_DECISION, data, deadline, sites, roundTripsMs, machine };
       const tasks = levels.map((level) => ({ decision, level }));
       return need('load', tasks, Infinity).map((points) => points ?? []);
@@ -57,8 +66,8 @@ function useLoadMeasure({ data, deadline, sites, roundTripsMs, levels, machine }
  * Returns the cached load measurements if they are complete, and otherwise null. It starts no
  * simulation.
  */
-export function useFinishedLoad(decision: DecisionInput): LoadPoints | null {
-  const { value, next } = useCached(cache, useLoadMeasure(decision));
+export function useCompletedLoadResults(decision: DecisionInput): LoadPoints | null {
+  const { value, next } = useCachedMeasurement(cache, useLoadMeasure(decision));
   return next ? null : value;
 }
 
@@ -67,9 +76,9 @@ export function LoadSection(props: {
   readonly decision: DecisionInput;
 }) {
   const { text, decision } = props;
-  const { machine } = useStore(draft.store, ({ file }) => file);
+  const { machine } = useStore(decisionDraft.store, ({ file }) => file);
   const { value: points, progress } = useMeasurement(cache, useLoadMeasure(decision));
-  const { head, rows } = loadLines(
+  const { head, rows } = loadTestTable(
     text,
     decision,
     points,
@@ -85,7 +94,7 @@ export function LoadSection(props: {
       </p>
       <div className="decide-columns">
         {(['rate', 'busyPercent'] as const).map((name) => (
-          <DecisionField
+          <DecisionNumberField
             key={name}
             label={text.load[name]}
             hint=""
@@ -93,7 +102,7 @@ export function LoadSection(props: {
             value={machine[name]}
             range={[1, name === 'rate' ? DECISION_LIMITS.rate : 100]}
             onChange={(value) =>
-              draft.edit({ ownMachine: true, machine: { ...machine, [name]: value } })
+              decisionDraft.edit({ ownMachine: true, machine: { ...machine, [name]: value } })
             }
           />
         ))}
@@ -128,7 +137,9 @@ export function LoadSection(props: {
           valueOfPoint={({ p99 }) => p99 ?? 0}
         />
       </div>
-      <Scrolling label={text.load.ceiling}>{rendered(table(head, rows))}</Scrolling>
+      <ScrollableRegion label={text.load.ceiling}>
+        {renderReportNode(table(head, rows))}
+      </ScrollableRegion>
     </>
   );
 }
@@ -142,7 +153,7 @@ function LoadChart(props: {
 }) {
   const { text, title, valueOfPoint } = props;
   const ceilings = props.points.map((all) =>
-    ceilingOf(all.filter((point) => valueOfPoint(point) > 0)),
+    throughputLimitOf(all.filter((point) => valueOfPoint(point) > 0)),
   );
   const all = ceilings.flatMap(({ points }) => points);
   const x = logAxis(

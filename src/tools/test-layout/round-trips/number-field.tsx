@@ -1,7 +1,7 @@
 import { useId, useRef } from 'react';
 import type { DecisionFile } from '../../model.ts';
 import { NumberField, type NumberFieldProps } from '../../../ui/kit/number-field.tsx';
-import { draft } from './state/draft.ts';
+import { decisionDraft } from './state/draft.ts';
 
 interface DecisionNumberProps extends NumberFieldProps {
   readonly label: string;
@@ -20,7 +20,7 @@ interface DecisionNumberProps extends NumberFieldProps {
  * typing. Setting the old number again would not be enough, because that would turn an estimate or
  * a default into a value that the user entered.
  */
-export function DecisionField({
+export function DecisionNumberField({
   label,
   hint,
   range: [min, max],
@@ -30,7 +30,7 @@ export function DecisionField({
 }: DecisionNumberProps) {
   const id = useId();
   const edit = useRef<{ before: DecisionFile; after: DecisionFile } | null>(null);
-  const fileNow = (): DecisionFile => draft.store.getState().file;
+  const fileNow = (): DecisionFile => decisionDraft.store.getState().file;
   const isLatest = (): boolean => edit.current?.after === fileNow();
   const tracked = (change: () => void): void => {
     const before = isLatest() ? edit.current!.before : fileNow();
@@ -49,7 +49,7 @@ export function DecisionField({
         {...field}
         onChange={(value) => tracked(() => onChange(value))}
         {...(onEmpty && { onEmpty: () => tracked(onEmpty) })}
-        onInvalid={() => isLatest() && draft.store.setState({ file: edit.current!.before })}
+        onInvalid={() => isLatest() && decisionDraft.store.setState({ file: edit.current!.before })}
         onBlur={() => (edit.current = null)}
       />
     </div>

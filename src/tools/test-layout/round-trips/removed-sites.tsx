@@ -1,9 +1,9 @@
 import { useStore } from 'zustand';
 import { DECISION_LIMITS } from '../../model.ts';
-import { decisionStorageOf } from './state/decision-storage.ts';
+import { getDecisionStorage } from './state/decision-storage.ts';
 import { LinkButton } from '../../../ui/kit/buttons.tsx';
 import { useShell } from '../../../ui/kit/context.ts';
-import { draft } from './state/draft.ts';
+import { decisionDraft } from './state/draft.ts';
 import type { DecideMessages } from '../text/decide/en.ts';
 import { siteName } from '../../reports/decision/text.ts';
 
@@ -14,9 +14,9 @@ import { siteName } from '../../reports/decision/text.ts';
 const MAX_SHOWN_SITES = 3;
 
 export function RemovedSites({ text }: { readonly text: DecideMessages }) {
-  const { removals, bringBack } = decisionStorageOf(useShell().app, draft);
+  const { removals, bringBack } = getDecisionStorage(useShell().app, decisionDraft);
   const { all } = useStore(removals);
-  const sites = useStore(draft.store, ({ file }) => file.sites);
+  const sites = useStore(decisionDraft.store, ({ file }) => file.sites);
   if (sites.length >= DECISION_LIMITS.sites) return null;
   return all
     .filter((site, at) => [...sites, ...all.slice(0, at)].every(({ id }) => id !== site.id))

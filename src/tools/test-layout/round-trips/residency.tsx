@@ -3,13 +3,16 @@ import type { DecisionFile } from '../../model.ts';
 import type { DecideMessages } from '../text/decide/en.ts';
 import { siteName } from '../../reports/decision/text.ts';
 import { Checkbox } from '../../../ui/kit/inputs.tsx';
-import { draft } from './state/draft.ts';
+import { decisionDraft } from './state/draft.ts';
 
 /**
  * The checkboxes that mark which sites are in India, and that keep all replicas there. They are
  * hidden as long as every site is recognised by its name as being in India.
  */
-export function Residency(props: { readonly text: DecideMessages; readonly file: DecisionFile }) {
+export function DataResidencyFields(props: {
+  readonly text: DecideMessages;
+  readonly file: DecisionFile;
+}) {
   const { text, file } = props;
   const { sites, keepInIndia = false } = file;
   if (!keepInIndia && sites.every((site) => site.inIndia === undefined && isInIndia(site)))
@@ -23,14 +26,17 @@ export function Residency(props: { readonly text: DecideMessages; readonly file:
             key={i}
             checked={isInIndia(site)}
             onChange={() =>
-              draft.edit({ sites: sites.with(i, { ...site, inIndia: !isInIndia(site) }) })
+              decisionDraft.edit({ sites: sites.with(i, { ...site, inIndia: !isInIndia(site) }) })
             }
           >
             {siteName(text, site.id)}
           </Checkbox>
         ))}
       </fieldset>
-      <Checkbox checked={keepInIndia} onChange={() => draft.edit({ keepInIndia: !keepInIndia })}>
+      <Checkbox
+        checked={keepInIndia}
+        onChange={() => decisionDraft.edit({ keepInIndia: !keepInIndia })}
+      >
         {text.answers.keepInIndia}
       </Checkbox>
     </>

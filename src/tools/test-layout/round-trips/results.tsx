@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent, ReactNode } from 'react';
 import { SECOND } from '../../../engine/internal.ts';
-import { FAILURE_SPAN, hourCostOf, totalOf } from '../../model.ts';
+import { FAILURE_SPAN, hourlyFailureCost, totalOutcomeCost } from '../../model.ts';
 import type { CellSummary, GridCells, GridPlan, Percentiles } from '../../model.ts';
 import type { DecideMessages } from '../text/decide/en.ts';
 import { count, duration } from '../../../ui/text/format.ts';
@@ -12,7 +12,7 @@ import { rupeeEstimate } from '../../reports/decision/rounding.ts';
 import {
   cellFigures,
   columnName,
-  columnsIn,
+  shownColumnIndices,
   gridNotes,
   latencyText,
 } from '../../reports/decision/text.ts';
@@ -20,13 +20,13 @@ import {
   decisionLevelName,
   flooredPercent,
   siteName,
-  toneOf,
+  cellTone,
 } from '../../reports/decision/text.ts';
 import { table } from '../../reports/report.ts';
 import { useActions } from '../../../ui/kit/context.ts';
-import { rendered } from '../../reports/report-view.tsx';
+import { renderReportNode } from '../../reports/report-view.tsx';
 import { Button } from '../../../ui/kit/buttons.tsx';
-import { Grid } from '../grid/grid.tsx';
+import { ResultGrid } from '../grid/grid.tsx';
 
 const COLUMNS_MAX = 9;
 
@@ -49,7 +49,7 @@ export function DecisionGrid(props: {
   readonly isWide: boolean;
 }) {
   const { text, gridText, plan, cells, isWide } = props;
-  const shown = columnsIn(plan);
+  const shown = shownColumnIndices(plan);
   const [opened, setOpened] = useState<{ level: string; failure: string } | null>(null);
   const levels = plan.rows.map(({ level }) => decisionLevelName(text, level));
   const failures = shown.map((i) => columnName(text, plan.decision, plan.columns[i]!));
@@ -77,7 +77,7 @@ export function DecisionGrid(props: {
       data-long={isWide && !isAcross && stale.length === 0 && levels.length <= 4 ? '' : undefined}
     >
       <p className="decide-worst">{text.grid.worstCity}</p>
-      <Grid
+      <ResultGrid
         text={gridText}
         caption={text.grid.lead}
         rowHeadings={rows}
@@ -95,7 +95,7 @@ export function DecisionGrid(props: {
         }}
         cellTone={(a, b) => {
           const summary = cellAt(a, b);
-          return summary ? toneOf(summary) : undefined;
+          return summary ? cellTone(summary) : undefined;
         }}
         openCell={turned(row, column)}
         onOpen={(a, b) => {
@@ -174,8 +174,13 @@ function OpenedCell(props: {
     messages: count(cell.messagesPerRequest),
     rupees: rupeeEstimate(
       text,
-      totalOf(
-        hourCostOf(plan, plan.rows[props.row]!.level, plan.columns[props.column]!.kind, cell),
+      totalOutcomeCost(
+        hourlyFailureCost(
+          plan,
+          plan.rows[props.row]!.level,
+          plan.columns[props.column]!.kind,
+          cell,
+        ),
       ),
     ),
   });
@@ -185,7 +190,7 @@ function OpenedCell(props: {
         <h3>{props.title}</h3>
         <Button onClick={see}>{strings.see}</Button>
       </div>
-      <Scrolling label={props.title}>{rendered(table(head, rows))}</Scrolling>
+      <ScrollableRegion label={props.title}>{renderReportNode(table(head, rows))}</ScrollableRegion>
       <p className="second">
         {summary} {cell.lostWrites === 0 && strings.noneLost({ runCount: cell.runs })}
       </p>
@@ -194,7 +199,7 @@ function OpenedCell(props: {
 }
 
 /** Wraps a table that may be wider than the screen, so that it can also be scrolled by keyboard. */
-export function Scrolling(props: { readonly label: string; readonly children: ReactNode }) {
+export function ScrollableRegion(props: { readonly label: string; readonly children: ReactNode }) {
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex, jsx-a11y/prefer-tag-over-role
     <div className="table-place" role="group" aria-label={props.label} tabIndex={0}>

@@ -1,13 +1,13 @@
-import { addressOf } from '../../../app/state/destinations.ts';
-import type { PageContent } from '../../../ui/kit/feature.ts';
-import { draft } from './state/draft.ts';
-import { decisionText, encodeDecision } from './state/decision-draft.ts';
+import { pageQueryParameter } from '../../../app/state/destinations.ts';
+import type { ShareablePageContent } from '../../../ui/kit/feature.ts';
+import { decisionDraft } from './state/draft.ts';
+import { serializeDecisionFile, encodeDecision } from './state/decision-draft.ts';
 
-export function shareContent(): PageContent {
-  const { file } = draft.store.getState();
+export function decisionShareContent(): ShareablePageContent {
+  const { file } = decisionDraft.store.getState();
   return {
     kind: 'decision',
-    link: { query: `?${addressOf('decide')}=${encodeDecision(file)}`, fragment: '' },
-    file: { name: 'decision.json', text: decisionText(file) },
+    link: { query: `?${pageQueryParameter('decide')}=${encodeDecision(file)}`, fragment: '' },
+    file: { name: 'decision.json', text: serializeDecisionFile(file) },
   };
 }

@@ -4,13 +4,13 @@
  */
 import { useMemo, useState } from 'react';
 import type { DecideMessages } from '../text/decide/en.ts';
-import { TAKEN_WHOLE, searchSites } from './state/decision-draft.ts';
-import type { Draft } from './state/decision-draft.ts';
+import { MAX_AUTO_SELECTED_SITES, searchSites } from './state/decision-draft.ts';
+import type { DecisionDraft } from './state/decision-draft.ts';
 import { Checkbox } from '../../../ui/kit/inputs.tsx';
-import { draft } from './state/draft.ts';
+import { decisionDraft } from './state/draft.ts';
 import { ANNOUNCED } from '../../../ui/kit/announced.ts';
 
-interface Props extends Pick<Draft, 'table' | 'selectedSites'> {
+interface Props extends Pick<DecisionDraft, 'table' | 'selectedSites'> {
   readonly text: DecideMessages;
 }
 
@@ -26,7 +26,7 @@ export function TableImport({ text, table, selectedSites }: Props) {
           spellCheck={false}
           placeholder={answers.pasteHint}
           onChange={({ target }) =>
-            target.value.trim() === '' ? draft.edit({}) : draft.read(target.value)
+            target.value.trim() === '' ? decisionDraft.edit({}) : decisionDraft.read(target.value)
           }
           // If the field already holds a table, select it so that the pasted text replaces it.
           onPaste={({ currentTarget }) =>
@@ -34,7 +34,7 @@ export function TableImport({ text, table, selectedSites }: Props) {
           }
         />
       </label>
-      {table && table.names.length > TAKEN_WHOLE && (
+      {table && table.names.length > MAX_AUTO_SELECTED_SITES && (
         <SitePicker
           key={table.names.join()}
           text={text}
@@ -50,11 +50,11 @@ function SitePicker({
   text: { answers },
   table,
   selectedSites,
-}: Props & { readonly table: NonNullable<Draft['table']> }) {
+}: Props & { readonly table: NonNullable<DecisionDraft['table']> }) {
   const [query, setQuery] = useState('');
   const found = useMemo(() => searchSites(table.sites, query), [table, query]);
   const toggle = (name: string): void =>
-    draft.tick(
+    decisionDraft.tick(
       table.names.filter((candidate) => selectedSites.includes(candidate) !== (candidate === name)),
     );
   return (

@@ -1,12 +1,12 @@
-import { addressOf } from '../../../app/state/destinations.ts';
+import { pageQueryParameter } from '../../../app/state/destinations.ts';
 import type { WorkItemOpener } from '../../../ui/kit/feature.ts';
-import { draft } from './state/draft.ts';
-import { decisionStorageOf, readDecisionContent } from './state/decision-storage.ts';
+import { decisionDraft } from './state/draft.ts';
+import { getDecisionStorage, readDecisionContent } from './state/decision-storage.ts';
 
-export const workForm: WorkItemOpener = {
+export const decisionWorkItemOpener: WorkItemOpener = {
   kinds: ['decision'],
   open(app, item) {
-    if (!decisionStorageOf(app, draft).open(item)) return 'unreadable';
+    if (!getDecisionStorage(app, decisionDraft).open(item)) return 'unreadable';
     app.actions.openPanel('decide');
     return null;
   },
@@ -14,16 +14,16 @@ export const workForm: WorkItemOpener = {
   // Open an invalid file in the form anyway, because the page then reports the faulty field and its
   // line.
   openInvalidFile(app, text) {
-    decisionStorageOf(app, draft);
-    draft.read(text);
+    getDecisionStorage(app, decisionDraft);
+    decisionDraft.read(text);
     app.actions.openPanel('decide');
     return null;
   },
   openQuery(app, query) {
-    const decision = query.get(addressOf('decide'));
+    const decision = query.get(pageQueryParameter('decide'));
     if (!decision) return false;
-    decisionStorageOf(app, draft);
-    draft.readLink(decision);
+    getDecisionStorage(app, decisionDraft);
+    decisionDraft.readLink(decision);
     app.actions.openPanel('decide');
     return true;
   },

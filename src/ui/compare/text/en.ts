@@ -1,7 +1,7 @@
 import { list } from '../../text/format.ts';
 import { en as rows } from '../../meters/text/en.ts';
-import { nounsOf, money } from '../../text/datatypes/en.ts';
-import type { Subject } from '../../text/datatypes/record.ts';
+import { valueNounsFor, MONEY_NOUNS } from '../../text/datatypes/en.ts';
+import type { ValueSubject } from '../../text/datatypes/record.ts';
 import type { ValueNounsEn } from '../../text/datatypes/en.ts';
 
 export interface ComparedDifferences {
@@ -58,7 +58,7 @@ const compareMessages = (nouns: ValueNounsEn) => ({
    * lists the runs in which it is waiting.
    */
   busy: (p: { clientName: string; waitingSystems: readonly string[] }) =>
-    `One ${nouns === money ? 'payment' : 'request'} at a time: ${p.clientName} still waits in system ${list(p.waitingSystems, 'and')}.`,
+    `One ${nouns === MONEY_NOUNS ? 'payment' : 'request'} at a time: ${p.clientName} still waits in system ${list(p.waitingSystems, 'and')}.`,
   /** The row labels, which the dashboard also uses. */
   rows,
   tabs: { label: 'Map or writes', map: 'Map', writes: 'Writes' },
@@ -102,6 +102,6 @@ const compareMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type CompareMessages = ReturnType<typeof compareMessages>;
-export const forValueKind = (subject: Subject): CompareMessages =>
-  compareMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): CompareMessages =>
+  compareMessages(valueNounsFor(subject));
 export const en = forValueKind('rupees');

@@ -1,8 +1,8 @@
 import { list } from '../../text/format.ts';
 import { hiLatn as rows } from '../../meters/text/hi-latn.ts';
 import type { ComparedDifferences, CompareMessages } from './en.ts';
-import { nounsOf } from '../../text/datatypes/hi-latn.ts';
-import type { Subject } from '../../text/datatypes/record.ts';
+import { valueNounsFor } from '../../text/datatypes/hi-latn.ts';
+import type { ValueSubject } from '../../text/datatypes/record.ts';
 import type { ValueNounsHi } from '../../text/datatypes/hi.ts';
 
 function differOf({ systems, interventions, seeds }: ComparedDifferences): string {
@@ -64,6 +64,6 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
   broke: 'Is system se engine ruk gaya, isko dikhaya nahi ja sakta. Doosra mode chuniye.',
 });
 
-export const forValueKind = (subject: Subject): CompareMessages =>
-  compareMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): CompareMessages =>
+  compareMessages(valueNounsFor(subject));
 export const hiLatn = forValueKind('rupees');

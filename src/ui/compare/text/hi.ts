@@ -1,8 +1,8 @@
 import { list } from '../../text/format.ts';
 import { hi as rows } from '../../meters/text/hi.ts';
 import type { ComparedDifferences, CompareMessages } from './en.ts';
-import { nounsOf } from '../../text/datatypes/hi.ts';
-import type { Subject } from '../../text/datatypes/record.ts';
+import { valueNounsFor } from '../../text/datatypes/hi.ts';
+import type { ValueSubject } from '../../text/datatypes/record.ts';
 import type { ValueNounsHi } from '../../text/datatypes/hi.ts';
 
 function differOf({ systems, interventions, seeds }: ComparedDifferences): string {
@@ -60,6 +60,6 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
   broke: 'इस सिस्टम से इंजन रुक गया, इसे दिखाया नहीं जा सकता। दूसरा mode चुनिए।',
 });
 
-export const forValueKind = (subject: Subject): CompareMessages =>
-  compareMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): CompareMessages =>
+  compareMessages(valueNounsFor(subject));
 export const hi = forValueKind('rupees');

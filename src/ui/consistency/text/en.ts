@@ -1,5 +1,10 @@
-import { count, exactMoment } from '../../text/format.ts';
-import { INVARIANT_TERMS, SHORT_TERMS, MODEL_TERMS, UNDER_CUT_TERMS } from './terms.ts';
+import { count, simTimeToHundredths } from '../../text/format.ts';
+import {
+  INVARIANT_TERMS,
+  SHORT_MODEL_TERMS,
+  MODEL_TERMS,
+  AVAILABILITY_CLASS_TERMS,
+} from './terms.ts';
 
 interface HistoryVerdictCounts {
   readonly ok: number;
@@ -154,7 +159,7 @@ export const en = {
 
   run: 'The run you have open',
   runMeans: (p: { checkedUntil: number }) =>
-    `What its clients asked and were told up to ${exactMoment(p.checkedUntil)}, checked like any other file.`,
+    `What its clients asked and were told up to ${simTimeToHundredths(p.checkedUntil)}, checked like any other file.`,
   checkRun: 'Check it here',
   notWritten: 'The file could not be written. Try it once more.',
 
@@ -178,16 +183,16 @@ export const en = {
           : `${count(p.concurrent)} ${are(p.concurrent, 'pair', 'pairs')} of operations overlapped.`,
         ...(p.pending === 0 ? [] : [`${count(p.pending)} pending.`]),
       ].join(' '),
-    upTo: (p: { checkedUntil: number }) => `Up to ${exactMoment(p.checkedUntil)}.`,
+    upTo: (p: { checkedUntil: number }) => `Up to ${simTimeToHundredths(p.checkedUntil)}.`,
     cut: 'network partition',
     underCut: {
       unavailable: 'in a network partition, no system keeps these and answers every client',
       sticky: 'possible in a partition, if each client keeps to one replica',
       total: 'possible in a partition, from any replica',
     },
-    underCutTerms: UNDER_CUT_TERMS,
+    underCutTerms: AVAILABILITY_CLASS_TERMS,
     terms: MODEL_TERMS,
-    shortTerms: SHORT_TERMS,
+    shortTerms: SHORT_MODEL_TERMS,
     standings: {
       held: (p: { answerCount: number }) =>
         `Held so far: ${p.answerCount === 1 ? 'the one answer fits' : `all ${count(p.answerCount)} answers fit`}`,
@@ -335,4 +340,4 @@ export const en = {
   },
 };
 
-export type JudgeMessages = typeof en;
+export type CheckerMessages = typeof en;

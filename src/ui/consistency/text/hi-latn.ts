@@ -1,8 +1,13 @@
-import { count, exactMoment, plural } from '../../text/format.ts';
-import type { JudgeMessages } from './en.ts';
-import { INVARIANT_TERMS, SHORT_TERMS, MODEL_TERMS, UNDER_CUT_TERMS } from './terms.ts';
+import { count, simTimeToHundredths, plural } from '../../text/format.ts';
+import type { CheckerMessages } from './en.ts';
+import {
+  INVARIANT_TERMS,
+  SHORT_MODEL_TERMS,
+  MODEL_TERMS,
+  AVAILABILITY_CLASS_TERMS,
+} from './terms.ts';
 
-export const hiLatn: JudgeMessages = {
+export const hiLatn: CheckerMessages = {
   title: 'History jaanchiye',
   lead: 'Kya history linearizable hai, jaise ek hi copy ho? System ke clients ne kya poocha aur kya jawab mila, woh file laiye: hum aisa order dhoondhte hain jismein har jawab sahi baithe.',
   choose: 'File chuniye',
@@ -138,7 +143,7 @@ export const hiLatn: JudgeMessages = {
 
   run: 'Jo run abhi khula hai',
   runMeans: (p) =>
-    `Uske clients ne ${exactMoment(p.checkedUntil)} tak kya poocha aur kya jawab mila: kisi bhi file ki tarah jaanchiye.`,
+    `Uske clients ne ${simTimeToHundredths(p.checkedUntil)} tak kya poocha aur kya jawab mila: kisi bhi file ki tarah jaanchiye.`,
   checkRun: 'Yahin jaanchiye',
   notWritten: 'File likhi nahi ja saki. Phir se kijiye.',
 
@@ -162,7 +167,7 @@ export const hiLatn: JudgeMessages = {
           : `Operations ki ${plural(p.concurrent, 'jodi', 'jodiyan')} saath-saath chali.`,
         ...(p.pending === 0 ? [] : [`${count(p.pending)} pending.`]),
       ].join(' '),
-    upTo: (p) => `${exactMoment(p.checkedUntil)} tak.`,
+    upTo: (p) => `${simTimeToHundredths(p.checkedUntil)} tak.`,
     cut: 'network partition',
     underCut: {
       unavailable:
@@ -170,9 +175,9 @@ export const hiLatn: JudgeMessages = {
       sticky: 'partition mein bhi mumkin, agar har client ek hi replica se poochta rahe',
       total: 'partition mein bhi mumkin, kisi bhi replica se',
     },
-    underCutTerms: UNDER_CUT_TERMS,
+    underCutTerms: AVAILABILITY_CLASS_TERMS,
     terms: MODEL_TERMS,
-    shortTerms: SHORT_TERMS,
+    shortTerms: SHORT_MODEL_TERMS,
     standings: {
       held: (p) =>
         p.answerCount === 1

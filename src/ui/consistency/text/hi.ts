@@ -1,8 +1,13 @@
-import { count, exactMoment, plural } from '../../text/format.ts';
-import type { JudgeMessages } from './en.ts';
-import { INVARIANT_TERMS, SHORT_TERMS, MODEL_TERMS, UNDER_CUT_TERMS } from './terms.ts';
+import { count, simTimeToHundredths, plural } from '../../text/format.ts';
+import type { CheckerMessages } from './en.ts';
+import {
+  INVARIANT_TERMS,
+  SHORT_MODEL_TERMS,
+  MODEL_TERMS,
+  AVAILABILITY_CLASS_TERMS,
+} from './terms.ts';
 
-export const hi: JudgeMessages = {
+export const hi: CheckerMessages = {
   title: 'हिस्ट्री जाँचिए',
   lead: 'क्या हिस्ट्री linearizable है, जैसे एक ही कॉपी हो? सिस्टम के क्लाइंट ने क्या पूछा और क्या जवाब मिला, वह फ़ाइल लाइए: हम ऐसा क्रम ढूँढते हैं जिसमें हर जवाब सही बैठे।',
   choose: 'फ़ाइल चुनिए',
@@ -129,7 +134,7 @@ export const hi: JudgeMessages = {
 
   run: 'जो रन अभी खुला है',
   runMeans: (p) =>
-    `उसके क्लाइंट ने ${exactMoment(p.checkedUntil)} तक क्या पूछा और क्या जवाब मिला: किसी भी फ़ाइल की तरह जाँचिए।`,
+    `उसके क्लाइंट ने ${simTimeToHundredths(p.checkedUntil)} तक क्या पूछा और क्या जवाब मिला: किसी भी फ़ाइल की तरह जाँचिए।`,
   checkRun: 'यहीं जाँचिए',
   notWritten: 'फ़ाइल लिखी नहीं जा सकी। फिर से कीजिए।',
 
@@ -152,16 +157,16 @@ export const hi: JudgeMessages = {
           : `ऑपरेशन ${count(p.concurrent)} बार साथ-साथ चले।`,
         ...(p.pending === 0 ? [] : [`${count(p.pending)} पेंडिंग।`]),
       ].join(' '),
-    upTo: (p) => `${exactMoment(p.checkedUntil)} तक।`,
+    upTo: (p) => `${simTimeToHundredths(p.checkedUntil)} तक।`,
     cut: 'network partition',
     underCut: {
       unavailable: 'network partition में कोई सिस्टम इन्हें निभाते हुए हर क्लाइंट को जवाब नहीं दे सकता',
       sticky: 'partition में भी मुमकिन, अगर हर क्लाइंट एक ही replica से पूछता रहे',
       total: 'partition में भी मुमकिन, किसी भी replica से',
     },
-    underCutTerms: UNDER_CUT_TERMS,
+    underCutTerms: AVAILABILITY_CLASS_TERMS,
     terms: MODEL_TERMS,
-    shortTerms: SHORT_TERMS,
+    shortTerms: SHORT_MODEL_TERMS,
     standings: {
       held: (p) =>
         p.answerCount === 1

@@ -17,7 +17,7 @@ export const MODEL_TERMS = {
   eventual: 'Eventual consistency',
 } as const;
 
-export const SHORT_TERMS = {
+export const SHORT_MODEL_TERMS = {
   ...MODEL_TERMS,
   sequential: 'Sequential',
   causal: 'Causal',
@@ -29,7 +29,7 @@ export const SHORT_TERMS = {
 } as const;
 
 /** Availability classes of a model under a network partition (Bailis et al., HAT, VLDB 2014). */
-export const UNDER_CUT_TERMS = {
+export const AVAILABILITY_CLASS_TERMS = {
   unavailable: 'Unavailable',
   sticky: 'Sticky available',
   total: 'Totally available',

@@ -1,5 +1,5 @@
 import { count, list } from '../../text/format.ts';
-import { amount, share, signed } from './amounts.ts';
+import { compactDuration, formatPercent, signedDuration } from './amounts.ts';
 import type { LinkState, HostPairNames, HostPairSummary } from './shapes.ts';
 
 const cablesOf = (cables: readonly string[]): string =>
@@ -142,7 +142,8 @@ export const en = {
     toolHelp: 'Arrow keys move the storm, Enter starts it, Escape cancels.',
     here: 'Start it here',
     leave: 'No storm',
-    nowOver: (p: { cable: string; timeLeft: number }) => `${p.cable}: ${amount(p.timeLeft)} left`,
+    nowOver: (p: { cable: string; timeLeft: number }) =>
+      `${p.cable}: ${compactDuration(p.timeLeft)} left`,
     none: 'No storm now.',
     now: 'Now',
   },
@@ -164,7 +165,7 @@ export const en = {
     drop: 'Drop it',
     double: 'Duplicate it',
     hold: 'Hold it back',
-    holdFor: (p: { duration: number }) => `Hold it for ${amount(p.duration)}`,
+    holdFor: (p: { duration: number }) => `Hold it for ${compactDuration(p.duration)}`,
     release: 'Release it',
     held: (p: { messageName: string }) => `Held back: ${p.messageName}`,
     /** Names of the messages between a client and its coordinator replica. */
@@ -206,15 +207,16 @@ export const en = {
         ? `${p.place} is paused`
         : `${p.place} is paused · ${count(p.queuedCount)} queued`,
     clock: (p: { place: string; clockSkew: number }) =>
-      `${p.place}: clock skew ${signed(p.clockSkew)}`,
+      `${p.place}: clock skew ${signedDuration(p.clockSkew)}`,
     disk: (p: { place: string; extraLatency: number }) =>
-      `${p.place}’s disk +${amount(p.extraLatency)}`,
+      `${p.place}’s disk +${compactDuration(p.extraLatency)}`,
     loss: (p: { cable: string; lossRate: number }) =>
-      `${p.cable}: ${share(p.lossRate)} packet loss`,
-    extra: (p: { cable: string; extraLatency: number }) => `${p.cable} +${amount(p.extraLatency)}`,
+      `${p.cable}: ${formatPercent(p.lossRate)} packet loss`,
+    extra: (p: { cable: string; extraLatency: number }) =>
+      `${p.cable} +${compactDuration(p.extraLatency)}`,
     cut: (p: { cable: string }) => `${p.cable} is cut`,
     storm: (p: { cable: string; timeLeft: number }) =>
-      `${p.cable} is in a storm · ${amount(p.timeLeft)} left`,
+      `${p.cable} is in a storm · ${compactDuration(p.timeLeft)} left`,
     blocked: (p: { hostPairs: HostPairSummary }) =>
       `Blocked: messages ${directionsText(p.hostPairs)}`,
     held: (p: { hostPairs: HostPairSummary }) =>
@@ -233,28 +235,28 @@ export const en = {
     partlyBlocked: (p: { count: number; total: number }) => `cannot reach ${p.count} of ${p.total}`,
   },
   tag: {
-    clock: (p: { clockSkew: number }) => signed(p.clockSkew),
-    disk: (p: { extraLatency: number }) => `+${amount(p.extraLatency)}`,
-    loss: (p: { lossRate: number }) => `${share(p.lossRate)} loss`,
-    extra: (p: { extraLatency: number }) => `+${amount(p.extraLatency)}`,
+    clock: (p: { clockSkew: number }) => signedDuration(p.clockSkew),
+    disk: (p: { extraLatency: number }) => `+${compactDuration(p.extraLatency)}`,
+    loss: (p: { lossRate: number }) => `${formatPercent(p.lossRate)} loss`,
+    extra: (p: { extraLatency: number }) => `+${compactDuration(p.extraLatency)}`,
     storm: 'storm',
   },
   more: (p: { targetName: string }) => `More for ${p.targetName}`,
   menu: (p: { targetName: string }) => `What to do to ${p.targetName}`,
   actions: {
-    clockAhead: (p: { clockSkew: number }) => `Clock skew +${amount(p.clockSkew)}`,
+    clockAhead: (p: { clockSkew: number }) => `Clock skew +${compactDuration(p.clockSkew)}`,
     clockRight: 'Reset the clock',
-    diskSlow: (p: { extraLatency: number }) => `Disk +${amount(p.extraLatency)}`,
+    diskSlow: (p: { extraLatency: number }) => `Disk +${compactDuration(p.extraLatency)}`,
     diskUsual: 'Reset the disk',
     blockOutgoing: 'Block outgoing',
     heard: 'Unblock outgoing',
     blockIncoming: 'Block incoming',
     hearing: 'Unblock incoming',
-    lose: (p: { lossRate: number }) => `Packet loss ${share(p.lossRate)}`,
+    lose: (p: { lossRate: number }) => `Packet loss ${formatPercent(p.lossRate)}`,
     loseNothing: 'Reset packet loss',
-    slow: (p: { extraLatency: number }) => `Latency +${amount(p.extraLatency)}`,
+    slow: (p: { extraLatency: number }) => `Latency +${compactDuration(p.extraLatency)}`,
     quick: 'Reset latency',
-    storm: (p: { duration: number }) => `Storm for ${amount(p.duration)}`,
+    storm: (p: { duration: number }) => `Storm for ${compactDuration(p.duration)}`,
   },
   switchNow: {
     notWithPolicy: 'Not possible: the service’s policy cannot be carried out in that mode.',
@@ -277,19 +279,19 @@ export const en = {
     skew: (p: { place: string; offset: number }) =>
       p.offset === 0
         ? `${p.place}’s clock is right again.`
-        : `${p.place}’s clock is ${amount(Math.abs(p.offset))} ${p.offset > 0 ? 'ahead' : 'behind'} now.`,
+        : `${p.place}’s clock is ${compactDuration(Math.abs(p.offset))} ${p.offset > 0 ? 'ahead' : 'behind'} now.`,
     disk: (p: { place: string; extraLatency: number }) =>
       p.extraLatency === 0
         ? `${p.place}’s disk latency is back to normal.`
-        : `Every fsync at ${p.place} takes ${amount(p.extraLatency)} longer now.`,
+        : `Every fsync at ${p.place} takes ${compactDuration(p.extraLatency)} longer now.`,
     loss: (p: { cable: string; lossRate: number }) =>
       p.lossRate === 0
         ? `${p.cable} has no packet loss now.`
-        : `${p.cable} has ${share(p.lossRate)} packet loss now.`,
+        : `${p.cable} has ${formatPercent(p.lossRate)} packet loss now.`,
     extra: (p: { cable: string; extraLatency: number }) =>
       p.extraLatency === 0
         ? `${p.cable} is back to its normal latency.`
-        : `${p.cable} has ${amount(p.extraLatency)} more latency now.`,
+        : `${p.cable} has ${compactDuration(p.extraLatency)} more latency now.`,
     block: (p: { hostPairs: HostPairSummary }) =>
       `Messages ${directionsText(p.hostPairs)} are blocked now.`,
     unblock: (p: { hostPairs: HostPairSummary }) =>
@@ -299,7 +301,7 @@ export const en = {
     release: (p: { hostPairs: HostPairSummary }) =>
       `Held messages ${directionsText(p.hostPairs)} are delivered now.`,
     storm: (p: { cables: readonly string[]; duration: number }) =>
-      `A storm over ${cablesOf(p.cables)} for ${amount(p.duration)}.`,
+      `A storm over ${cablesOf(p.cables)} for ${compactDuration(p.duration)}.`,
     move: (p: { clientName: string; place: string }) =>
       `${p.clientName} is at ${p.place} now and uses the replica there.`,
     transfer: (p: { place: string }) => `The leader is asked to transfer leadership to ${p.place}.`,
@@ -317,7 +319,7 @@ export const en = {
     holdOne: (p: { messageName: string }) =>
       `Held back: ${p.messageName}. It waits where it arrives.`,
     holdFor: (p: { messageName: string; duration: number }) =>
-      `Held back for ${amount(p.duration)}: ${p.messageName}. It waits where it arrives.`,
+      `Held back for ${compactDuration(p.duration)}: ${p.messageName}. It waits where it arrives.`,
     releaseOne: (p: { messageName: string }) => `Released: ${p.messageName}.`,
   },
   nothing: {

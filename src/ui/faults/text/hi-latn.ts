@@ -1,5 +1,5 @@
 import { count, list } from '../../text/format.ts';
-import { amount, share, signed } from './amounts.ts';
+import { compactDuration, formatPercent, signedDuration } from './amounts.ts';
 import type { FaultMessages } from './en.ts';
 import type { HostPairSummary } from './shapes.ts';
 
@@ -144,7 +144,7 @@ export const hiLatn: FaultMessages = {
     toolHelp: 'Toofan ko arrow keys se hilaiye, Enter se shuru kijiye, Escape se hataiye.',
     here: 'Yahin shuru kijiye',
     leave: 'Rehne dijiye',
-    nowOver: (p) => `${p.cable}: ${amount(p.timeLeft)} baaki`,
+    nowOver: (p) => `${p.cable}: ${compactDuration(p.timeLeft)} baaki`,
     none: 'Abhi koi toofan nahi.',
     now: 'Abhi',
   },
@@ -165,7 +165,7 @@ export const hiLatn: FaultMessages = {
     drop: 'Drop kijiye',
     double: 'Duplicate kijiye',
     hold: 'Rokiye',
-    holdFor: (p) => `${amount(p.duration)} rokiye`,
+    holdFor: (p) => `${compactDuration(p.duration)} rokiye`,
     release: 'Jaane dijiye',
     held: (p) => `Ruka hua: ${p.messageName}`,
     own: {
@@ -200,12 +200,12 @@ export const hiLatn: FaultMessages = {
       p.queuedCount === 0
         ? `${p.place} pause par hai`
         : `${p.place} pause par hai · ruke messages: ${count(p.queuedCount)}`,
-    clock: (p) => `${p.place}: clock skew ${signed(p.clockSkew)}`,
-    disk: (p) => `${p.place} ki disk +${amount(p.extraLatency)}`,
-    loss: (p) => `${p.cable}: ${share(p.lossRate)} packet loss`,
-    extra: (p) => `${p.cable} +${amount(p.extraLatency)}`,
+    clock: (p) => `${p.place}: clock skew ${signedDuration(p.clockSkew)}`,
+    disk: (p) => `${p.place} ki disk +${compactDuration(p.extraLatency)}`,
+    loss: (p) => `${p.cable}: ${formatPercent(p.lossRate)} packet loss`,
+    extra: (p) => `${p.cable} +${compactDuration(p.extraLatency)}`,
     cut: (p) => `${p.cable} kati hai`,
-    storm: (p) => `${p.cable} par toofan · ${amount(p.timeLeft)} baaki`,
+    storm: (p) => `${p.cable} par toofan · ${compactDuration(p.timeLeft)} baaki`,
     blocked: (p) => `Block: ${messagesAlong(p.hostPairs)}`,
     held: (p) => `Ruke hue: ${messagesAlong(p.hostPairs)}`,
     moved: (p) => `${p.clientName} ka phone ghar se door: ${p.place} par`,
@@ -221,28 +221,28 @@ export const hiLatn: FaultMessages = {
     partlyBlocked: (p) => `${p.total} mein se ${p.count} tak pahunch nahi`,
   },
   tag: {
-    clock: (p) => signed(p.clockSkew),
-    disk: (p) => `+${amount(p.extraLatency)}`,
-    loss: (p) => `${share(p.lossRate)} loss`,
-    extra: (p) => `+${amount(p.extraLatency)}`,
+    clock: (p) => signedDuration(p.clockSkew),
+    disk: (p) => `+${compactDuration(p.extraLatency)}`,
+    loss: (p) => `${formatPercent(p.lossRate)} loss`,
+    extra: (p) => `+${compactDuration(p.extraLatency)}`,
     storm: 'toofan',
   },
   more: (p) => `${p.targetName}: aur options`,
   menu: (p) => `${p.targetName} ke saath kya karna hai`,
   actions: {
-    clockAhead: (p) => `Clock skew +${amount(p.clockSkew)}`,
+    clockAhead: (p) => `Clock skew +${compactDuration(p.clockSkew)}`,
     clockRight: 'Ghadi sahi kijiye',
-    diskSlow: (p) => `Disk +${amount(p.extraLatency)}`,
+    diskSlow: (p) => `Disk +${compactDuration(p.extraLatency)}`,
     diskUsual: 'Disk normal',
     blockOutgoing: 'Bhejna band',
     heard: 'Bhejna chalu',
     blockIncoming: 'Receive band',
     hearing: 'Receive chalu',
-    lose: (p) => `Packet loss ${share(p.lossRate)}`,
+    lose: (p) => `Packet loss ${formatPercent(p.lossRate)}`,
     loseNothing: 'Packet loss band',
-    slow: (p) => `Latency +${amount(p.extraLatency)}`,
+    slow: (p) => `Latency +${compactDuration(p.extraLatency)}`,
     quick: 'Latency normal',
-    storm: (p) => `${amount(p.duration)} ka toofan`,
+    storm: (p) => `${compactDuration(p.duration)} ka toofan`,
   },
   switchNow: {
     notWithPolicy: 'Yeh nahi ho sakta: service ki policy us mode mein nahi chal sakti.',
@@ -264,31 +264,31 @@ export const hiLatn: FaultMessages = {
     skew: (p) =>
       p.offset === 0
         ? `${p.place} ki ghadi phir sahi hai.`
-        : `${p.place} ki ghadi ab ${amount(Math.abs(p.offset))} ${p.offset > 0 ? 'aage' : 'peeche'} hai.`,
+        : `${p.place} ki ghadi ab ${compactDuration(Math.abs(p.offset))} ${p.offset > 0 ? 'aage' : 'peeche'} hai.`,
     disk: (p) =>
       p.extraLatency === 0
         ? `${p.place} ki disk phir normal hai.`
-        : `${p.place} par har fsync mein ab ${amount(p.extraLatency)} zyada lagta hai.`,
+        : `${p.place} par har fsync mein ab ${compactDuration(p.extraLatency)} zyada lagta hai.`,
     loss: (p) =>
       p.lossRate === 0
         ? `${p.cable} par ab packet loss nahi hai.`
-        : `${p.cable} par ab ${share(p.lossRate)} packet loss hai.`,
+        : `${p.cable} par ab ${formatPercent(p.lossRate)} packet loss hai.`,
     extra: (p) =>
       p.extraLatency === 0
         ? `${p.cable} ki latency phir normal hai.`
-        : `${p.cable} ki latency ab ${amount(p.extraLatency)} zyada hai.`,
+        : `${p.cable} ki latency ab ${compactDuration(p.extraLatency)} zyada hai.`,
     block: (p) => `${messagesAlong(p.hostPairs)} ab block hain.`,
     unblock: (p) => `${messagesAlong(p.hostPairs)} ab block nahi hain.`,
     hold: (p) => `${messagesAlong(p.hostPairs)} ab ruke rahenge. Koi khoyega nahi.`,
     release: (p) => `${messagesAlong(p.hostPairs)} chhod diye: ab pahunch rahe hain.`,
-    storm: (p) => `${cablesOf(p.cables)} par ${amount(p.duration)} ka toofan.`,
+    storm: (p) => `${cablesOf(p.cables)} par ${compactDuration(p.duration)} ka toofan.`,
     move: (p) =>
       `${p.clientName} ka phone ab ${p.place} par hai aur wahin ke replica se poochta hai.`,
     drop: (p) => `Drop hua: ${p.messageName}. Koi isko dobara nahi bhejega.`,
     double: (p) => `Message do baar bheja: ${p.messageName}.`,
     holdOne: (p) => `Message roka: ${p.messageName}. Jahan pahunchega, wahin rukega.`,
     holdFor: (p) =>
-      `Message ${amount(p.duration)} roka: ${p.messageName}. Jahan pahunchega, wahin rukega.`,
+      `Message ${compactDuration(p.duration)} roka: ${p.messageName}. Jahan pahunchega, wahin rukega.`,
     releaseOne: (p) => `Message jaane diya: ${p.messageName}.`,
     transfer: (p) => `Leader se kaha gaya ki leadership ${p.place} ko transfer kare.`,
     takeover: (p) =>

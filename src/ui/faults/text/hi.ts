@@ -1,5 +1,5 @@
 import { count, list } from '../../text/format.ts';
-import { amount, share, signed } from './amounts.ts';
+import { compactDuration, formatPercent, signedDuration } from './amounts.ts';
 import type { FaultMessages } from './en.ts';
 import type { HostPairSummary } from './shapes.ts';
 
@@ -139,7 +139,7 @@ export const hi: FaultMessages = {
     toolHelp: 'तूफ़ान को ऐरो बटन से हिलाइए, Enter से शुरू कीजिए, Escape से हटाइए।',
     here: 'यहीं शुरू कीजिए',
     leave: 'रहने दीजिए',
-    nowOver: (p) => `${p.cable}: ${amount(p.timeLeft)} बाक़ी`,
+    nowOver: (p) => `${p.cable}: ${compactDuration(p.timeLeft)} बाक़ी`,
     none: 'अभी कोई तूफ़ान नहीं।',
     now: 'अभी',
   },
@@ -159,7 +159,7 @@ export const hi: FaultMessages = {
     drop: 'ड्रॉप कीजिए',
     double: 'डुप्लिकेट कीजिए',
     hold: 'रोकिए',
-    holdFor: (p) => `${amount(p.duration)} रोकिए`,
+    holdFor: (p) => `${compactDuration(p.duration)} रोकिए`,
     release: 'जाने दीजिए',
     held: (p) => `रुका हुआ: ${p.messageName}`,
     own: {
@@ -193,12 +193,12 @@ export const hi: FaultMessages = {
       p.queuedCount === 0
         ? `${p.place} पॉज़ पर है`
         : `${p.place} पॉज़ पर है · रुके मैसेज: ${count(p.queuedCount)}`,
-    clock: (p) => `${p.place}: clock skew ${signed(p.clockSkew)}`,
-    disk: (p) => `${p.place} की डिस्क +${amount(p.extraLatency)}`,
-    loss: (p) => `${p.cable}: ${share(p.lossRate)} packet loss`,
-    extra: (p) => `${p.cable} +${amount(p.extraLatency)}`,
+    clock: (p) => `${p.place}: clock skew ${signedDuration(p.clockSkew)}`,
+    disk: (p) => `${p.place} की डिस्क +${compactDuration(p.extraLatency)}`,
+    loss: (p) => `${p.cable}: ${formatPercent(p.lossRate)} packet loss`,
+    extra: (p) => `${p.cable} +${compactDuration(p.extraLatency)}`,
     cut: (p) => `${p.cable} कटी है`,
-    storm: (p) => `${p.cable} पर तूफ़ान · ${amount(p.timeLeft)} बाक़ी`,
+    storm: (p) => `${p.cable} पर तूफ़ान · ${compactDuration(p.timeLeft)} बाक़ी`,
     blocked: (p) => `ब्लॉक: ${messagesAlong(p.hostPairs)}`,
     held: (p) => `रुके हुए: ${messagesAlong(p.hostPairs)}`,
     moved: (p) => `${p.clientName} का फ़ोन घर से दूर: ${p.place} पर`,
@@ -214,28 +214,28 @@ export const hi: FaultMessages = {
     partlyBlocked: (p) => `${p.total} में से ${p.count} तक पहुँच नहीं`,
   },
   tag: {
-    clock: (p) => signed(p.clockSkew),
-    disk: (p) => `+${amount(p.extraLatency)}`,
-    loss: (p) => `${share(p.lossRate)} loss`,
-    extra: (p) => `+${amount(p.extraLatency)}`,
+    clock: (p) => signedDuration(p.clockSkew),
+    disk: (p) => `+${compactDuration(p.extraLatency)}`,
+    loss: (p) => `${formatPercent(p.lossRate)} loss`,
+    extra: (p) => `+${compactDuration(p.extraLatency)}`,
     storm: 'तूफ़ान',
   },
   more: (p) => `${p.targetName}: और विकल्प`,
   menu: (p) => `${p.targetName} के साथ क्या करना है`,
   actions: {
-    clockAhead: (p) => `Clock skew +${amount(p.clockSkew)}`,
+    clockAhead: (p) => `Clock skew +${compactDuration(p.clockSkew)}`,
     clockRight: 'घड़ी सही कीजिए',
-    diskSlow: (p) => `डिस्क +${amount(p.extraLatency)}`,
+    diskSlow: (p) => `डिस्क +${compactDuration(p.extraLatency)}`,
     diskUsual: 'डिस्क नॉर्मल',
     blockOutgoing: 'भेजना बंद',
     heard: 'भेजना चालू',
     blockIncoming: 'रिसीव बंद',
     hearing: 'रिसीव चालू',
-    lose: (p) => `Packet loss ${share(p.lossRate)}`,
+    lose: (p) => `Packet loss ${formatPercent(p.lossRate)}`,
     loseNothing: 'Packet loss बंद',
-    slow: (p) => `Latency +${amount(p.extraLatency)}`,
+    slow: (p) => `Latency +${compactDuration(p.extraLatency)}`,
     quick: 'Latency नॉर्मल',
-    storm: (p) => `${amount(p.duration)} का तूफ़ान`,
+    storm: (p) => `${compactDuration(p.duration)} का तूफ़ान`,
   },
   switchNow: {
     notWithPolicy: 'यह नहीं हो सकता: सर्विस की policy उस mode में नहीं चल सकती।',
@@ -256,29 +256,30 @@ export const hi: FaultMessages = {
     skew: (p) =>
       p.offset === 0
         ? `${p.place} की घड़ी फिर सही है।`
-        : `${p.place} की घड़ी अब ${amount(Math.abs(p.offset))} ${p.offset > 0 ? 'आगे' : 'पीछे'} है।`,
+        : `${p.place} की घड़ी अब ${compactDuration(Math.abs(p.offset))} ${p.offset > 0 ? 'आगे' : 'पीछे'} है।`,
     disk: (p) =>
       p.extraLatency === 0
         ? `${p.place} की डिस्क फिर नॉर्मल है।`
-        : `${p.place} पर हर fsync में अब ${amount(p.extraLatency)} ज़्यादा लगता है।`,
+        : `${p.place} पर हर fsync में अब ${compactDuration(p.extraLatency)} ज़्यादा लगता है।`,
     loss: (p) =>
       p.lossRate === 0
         ? `${p.cable} पर अब packet loss नहीं है।`
-        : `${p.cable} पर अब ${share(p.lossRate)} packet loss है।`,
+        : `${p.cable} पर अब ${formatPercent(p.lossRate)} packet loss है।`,
     extra: (p) =>
       p.extraLatency === 0
         ? `${p.cable} की latency फिर नॉर्मल है।`
-        : `${p.cable} की latency अब ${amount(p.extraLatency)} ज़्यादा है।`,
+        : `${p.cable} की latency अब ${compactDuration(p.extraLatency)} ज़्यादा है।`,
     block: (p) => `${messagesAlong(p.hostPairs)} अब ब्लॉक हैं।`,
     unblock: (p) => `${messagesAlong(p.hostPairs)} अब ब्लॉक नहीं हैं।`,
     hold: (p) => `${messagesAlong(p.hostPairs)} अब रुके रहेंगे। कोई खोएगा नहीं।`,
     release: (p) => `${messagesAlong(p.hostPairs)} छोड़ दिए: अब पहुँच रहे हैं।`,
-    storm: (p) => `${cablesOf(p.cables)} पर ${amount(p.duration)} का तूफ़ान।`,
+    storm: (p) => `${cablesOf(p.cables)} पर ${compactDuration(p.duration)} का तूफ़ान।`,
     move: (p) => `${p.clientName} का फ़ोन अब ${p.place} पर है और वहीं के replica से पूछता है।`,
     drop: (p) => `ड्रॉप हुआ: ${p.messageName}। कोई इसे दोबारा नहीं भेजेगा।`,
     double: (p) => `मैसेज दो बार भेजा: ${p.messageName}।`,
     holdOne: (p) => `मैसेज रोका: ${p.messageName}। जहाँ पहुँचेगा, वहीं रुकेगा।`,
-    holdFor: (p) => `मैसेज ${amount(p.duration)} रोका: ${p.messageName}। जहाँ पहुँचेगा, वहीं रुकेगा।`,
+    holdFor: (p) =>
+      `मैसेज ${compactDuration(p.duration)} रोका: ${p.messageName}। जहाँ पहुँचेगा, वहीं रुकेगा।`,
     releaseOne: (p) => `मैसेज जाने दिया: ${p.messageName}।`,
     transfer: (p) => `Leader से कहा गया कि leadership ${p.place} को सौंप दे।`,
     takeover: (p) => `Takeover: ${p.place} के पास जितना log है, उसी के साथ वह primary बनता है।`,

@@ -1,6 +1,6 @@
 import { line } from 'd3';
 import type { ReactNode } from 'react';
-import { spread } from './layout.ts';
+import { spreadLabels } from './layout.ts';
 import type { Axis, ChartLayout } from './layout.ts';
 import './chart.css';
 
@@ -68,7 +68,7 @@ export function Chart({ width, height, x, y, series, children }: ChartProps) {
     const end = label === undefined ? undefined : points.findLast(hasValue);
     return end ? { label, end } : [];
   });
-  const labelYs = spread(
+  const labelYs = spreadLabels(
     labels.map(({ end }) => yOf(end)),
     bottom,
   );

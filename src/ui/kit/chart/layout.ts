@@ -20,7 +20,7 @@ const CHARACTER_WIDTH = 6.6;
 const LABEL_GAP = 15;
 
 /** Estimates a text's width in pixels, erring on the wide side. */
-export const widthOf = (text: string): number => text.length * CHARACTER_WIDTH;
+export const estimateLabelWidth = (text: string): number => text.length * CHARACTER_WIDTH;
 
 export interface LinearLayoutOptions {
   readonly width: number;
@@ -39,10 +39,10 @@ export interface LinearLayoutOptions {
  * Lays out a chart with two linear axes that start at zero. Returns the axes and the edges of the
  * plot area.
  */
-export function linearLayout(options: LinearLayoutOptions) {
+export function linearChartLayout(options: LinearLayoutOptions) {
   const { width, topPadding = 0, labels = [], hasWholeValues } = options;
   const { left } = MARGIN;
-  const labelWidth = Math.max(MARGIN.right, ...labels.map((label) => widthOf(label) + 10));
+  const labelWidth = Math.max(MARGIN.right, ...labels.map((label) => estimateLabelWidth(label) + 10));
   const right = Math.max(left + 40, width - labelWidth);
   const top = MARGIN.top + topPadding;
   const bottom = top + options.plotHeight;
@@ -64,7 +64,7 @@ export function linearLayout(options: LinearLayoutOptions) {
 }
 
 /** Moves label y positions apart so that no two overlap and none is below `bottom`. */
-export function spread(wanted: readonly number[], bottom: number): readonly number[] {
+export function spreadLabels(wanted: readonly number[], bottom: number): readonly number[] {
   const order = wanted.map((y, index) => ({ y, index })).toSorted((a, b) => a.y - b.y);
   const placed: number[] = [];
   order.forEach(({ y }, rank) => {

@@ -2,9 +2,9 @@
  * SVG outlines of the few Devanagari words shown before the font loads, inlined in the HTML to keep them out of the
  * bundle. From Noto Sans Devanagari (OFL-1.1, see NOTICE.txt), shaped with HarfBuzz: 500 units per em, baseline at 0.
  */
-import { DRAWN } from './drawn.tsx';
+import { OUTLINED_WORDS } from './drawn.tsx';
 
-const OUTLINES: Readonly<Record<keyof typeof DRAWN, string>> = {
+const OUTLINES: Readonly<Record<keyof typeof OUTLINED_WORDS, string>> = {
   हिन्दी:
     'm43-307q-8-14-12-28-4-14-4-30 0-38 27-61 28-22 77-22 46 0 87 17 40 17 74 48 33 31 59 76h-42q-21-33-48-57-27-23-58-36-32-12-66-12-33 0-51 14-19 15-19 40 0 15 5 27 5 12 13 24h-42zm42 32v275h-40v-275h-45v-36h137v36h-52zm118 161q-17-14-28-29-11-15-11-34 0-27 19-41 19-14 58-14h69v-43h-180v-36h272v36h-51v78h-104q-22 0-33 7-10 6-10 20 0 9 6 18 7 9 16 15l-23 23zm93 82q18-7 27-18 9-11 9-23 0-16-13-27-13-11-44-11-34 0-53 15-18 14-18 39 0 20 14 36 14 16 40 29 26 14 63 29l-20 34q-39-16-70-34-31-17-49-41-18-23-18-54 0-30 15-50 15-19 40-29 26-9 57-9 34 0 55 10 21 10 31 27 10 17 10 37 0 21-11 38-10 17-36 31l-29-29zm176-62q-9 0-20-6-10-6-19-16-8-10-14-21-5-11-5-22 0-11 6-18 7-7 24-7h150v35h-97v27q0 14-7 21-7 7-18 7zm-77-181v-36h183v36h-183zm362 307q-11-21-19-42-8-21-13-38l-7-18q-3-9-5-16-1-8-1-15 0-15 9-23 9-9 25-9 18 0 30 12 12 12 12 28 0 13-8 24-8 10-24 17l-9 2q-12 4-23 6-11 3-28 3-22 0-43-6-22-5-39-17-17-12-28-31-10-19-10-46 0-46 31-68 32-22 92-22h36l-8 17v-65h-177v-36h270v36h-53v83h-62q-44 0-66 13-22 14-22 44 0 29 21 45 22 16 58 16 8 0 18-1 11-2 22-7l22 26q7 17 16 34 8 16 21 37l-38 17zm-34-339q-9-18-13-35-5-18-5-33 0-32 20-53 20-20 55-20 34 0 56 16 23 16 37 47 14 32 24 78h-37q-11-54-29-80-18-25-44-25-22 0-32 12-9 12-9 32 0 15 4 30 5 15 13 31h-40zm177 32v275h-40v-275h-45v-36h137v36h-52z',
   'कैप लोकल':
@@ -17,6 +17,6 @@ const OUTLINES: Readonly<Record<keyof typeof DRAWN, string>> = {
  * because hiding it would break the references to those outlines.
  */
 export const outlines = (): string =>
-  `<svg class="outlines" width="0" height="0" aria-hidden="true">${Object.entries(DRAWN)
-    .map(([word, { id }]) => `<path id="${id}" d="${OUTLINES[word as keyof typeof DRAWN]}"/>`)
+  `<svg class="outlines" width="0" height="0" aria-hidden="true">${Object.entries(OUTLINED_WORDS)
+    .map(([word, { id }]) => `<path id="${id}" d="${OUTLINES[word as keyof typeof OUTLINED_WORDS]}"/>`)
     .join('')}</svg>`;

@@ -2,7 +2,7 @@
 import './drawn.css';
 
 /** The id and width of each word's SVG outline. The outlines are in `devanagari.ts`. */
-export const DRAWN = {
+export const OUTLINED_WORDS = {
   हिन्दी: { id: 'drawn-hindi', width: 945 },
   'कैप लोकल': { id: 'drawn-cap-local', width: 2153 },
   अ: { id: 'drawn-a', width: 382 },
@@ -11,17 +11,17 @@ export const DRAWN = {
 const EM = 500;
 const ABOVE = 450;
 const BELOW = 200;
-const KNOWN = new RegExp(`(${Object.keys(DRAWN).join('|')})`);
+const KNOWN = new RegExp(`(${Object.keys(OUTLINED_WORDS).join('|')})`);
 
-/** Renders `text`, drawing the Hindi words in `DRAWN` as SVG so they need no Hindi font. Screen readers get the text. */
-export function DrawnText({ text }: { readonly text: string }) {
+/** Renders `text`, drawing the Hindi words in `OUTLINED_WORDS` as SVG so they need no Hindi font. Screen readers get the text. */
+export function TextWithHindiOutlines({ text }: { readonly text: string }) {
   return text.split(KNOWN).map((part, i) => {
-    return part in DRAWN ? <DrawnWord key={i} word={part as keyof typeof DRAWN} /> : part;
+    return part in OUTLINED_WORDS ? <DrawnWord key={i} word={part as keyof typeof OUTLINED_WORDS} /> : part;
   });
 }
 
-function DrawnWord({ word }: { readonly word: keyof typeof DRAWN }) {
-  const { id, width } = DRAWN[word];
+function DrawnWord({ word }: { readonly word: keyof typeof OUTLINED_WORDS }) {
+  const { id, width } = OUTLINED_WORDS[word];
   return (
     <>
       <span className="sr-only">{word}</span>

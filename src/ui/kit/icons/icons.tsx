@@ -27,7 +27,7 @@ const line = {
   strokeLinejoin: 'round',
 } as const;
 
-export type MarkKind =
+export type OutcomeMarkKind =
   | 'paid'
   | 'checked'
   | 'stale'
@@ -37,7 +37,7 @@ export type MarkKind =
   | 'pending'
   | 'sent';
 
-export function MarkShape({ kind }: { readonly kind: MarkKind }) {
+export function OutcomeMarkShape({ kind }: { readonly kind: OutcomeMarkKind }) {
   switch (kind) {
     case 'paid':
       return (
@@ -114,18 +114,18 @@ export function MarkShape({ kind }: { readonly kind: MarkKind }) {
   }
 }
 
-export function OutcomeMark({ kind }: { readonly kind: MarkKind }) {
+export function OutcomeMark({ kind }: { readonly kind: OutcomeMarkKind }) {
   return (
     <Icon width={24} height={24} className={`mark mark-${kind}`}>
-      <MarkShape kind={kind} />
+      <OutcomeMarkShape kind={kind} />
     </Icon>
   );
 }
 
-export type Track = 'fits' | 'contradicts' | 'unknown';
+export type LinearizabilityIconKind = 'fits' | 'contradicts' | 'unknown';
 
 /** Icon for linearizability: a single track (holds), a crossed-out fork (violated) or a dashed ring (unknown). */
-export function TrackIcon({ kind }: { readonly kind: Track }) {
+export function LinearizabilityIcon({ kind }: { readonly kind: LinearizabilityIconKind }) {
   return (
     <Icon width={44} height={44} className="track-icon">
       {kind === 'fits' && (
@@ -191,7 +191,7 @@ export function ModeIcon({ mode }: { readonly mode: string }) {
   );
 }
 
-export type ToolKind =
+export type ToolIconKind =
   | 'play'
   | 'pause'
   | 'undo'
@@ -213,7 +213,7 @@ export type ToolKind =
   | 'down'
   | 'onward';
 
-const TOOLS: Readonly<Record<ToolKind, ReactNode>> = {
+const TOOLS: Readonly<Record<ToolIconKind, ReactNode>> = {
   play: (
     <path
       d="M5 2.8v14.4a.8.8 0 0 0 1.2.7l11-7.2a.8.8 0 0 0 0-1.4l-11-7.2A.8.8 0 0 0 5 2.8z"
@@ -280,7 +280,7 @@ const TOOLS: Readonly<Record<ToolKind, ReactNode>> = {
   onward: <path d="M7 3l7 7-7 7" {...line} strokeWidth="2.4" />,
 };
 
-export function ToolIcon({ kind }: { readonly kind: ToolKind }) {
+export function ToolIcon({ kind }: { readonly kind: ToolIconKind }) {
   return (
     <Icon width={20} height={20}>
       {TOOLS[kind]}

@@ -3,7 +3,7 @@
  * uses it.
  */
 import { createContext } from 'react';
-import { panelOf } from '../../../app/state/panels.ts';
+import { panelContainingTab } from '../../../app/state/panels.ts';
 import type { PanelId } from '../../../app/state/state.ts';
 
 export interface PanelStack {
@@ -25,8 +25,8 @@ export function nextPanelStack(
   next: PanelId | null,
 ): PanelStack {
   if (open === null || next === null) return EMPTY_PANEL_STACK;
-  if (panelOf(open) === panelOf(next)) return stack;
-  const known = stack.previous.findIndex((panel) => panelOf(panel) === panelOf(next));
+  if (panelContainingTab(open) === panelContainingTab(next)) return stack;
+  const known = stack.previous.findIndex((panel) => panelContainingTab(panel) === panelContainingTab(next));
   if (known !== -1) return { previous: stack.previous.slice(0, known), justClosed: open };
   return { previous: [...stack.previous, open], justClosed: null };
 }

@@ -1,15 +1,15 @@
 import { createContext, createElement, use, useEffect, useRef, useState } from 'react';
 import type { ComponentType, ReactNode } from 'react';
-import { isModeless, panelOf } from '../../../app/state/panels.ts';
+import { isModeless, panelContainingTab } from '../../../app/state/panels.ts';
 import { ToolIcon } from '../icons/icons.tsx';
-import { Replaying } from '../replaying.tsx';
+import { SeekProgress } from '../replaying.tsx';
 import { useActions, useApp, useShell, useMessages } from '../context.ts';
 import { Slot } from '../slot.tsx';
-import { linkTerms } from '../terms.tsx';
+import { linkGlossaryTerms } from '../terms.tsx';
 import { LinkButton, ToolButton } from '../buttons.tsx';
 import { PanelStackContext } from './panel-stack.ts';
-import { useBack } from './use-back.ts';
-import { useCover } from './use-cover.ts';
+import { usePanelHistory } from './use-back.ts';
+import { useModalPanel } from './use-cover.ts';
 import './panel.css';
 
 export interface PanelProps {
@@ -21,10 +21,10 @@ export interface PanelProps {
  * A context for the component in which a `Panel` renders its title and content. By default that is
  * `Sheet`.
  */
-export const PanelFrame = createContext<ComponentType<PanelProps> | null>(null);
+export const PanelFrameContext = createContext<ComponentType<PanelProps> | null>(null);
 
 export function Panel(props: PanelProps) {
-  return createElement(use(PanelFrame) ?? Sheet, props);
+  return createElement(use(PanelFrameContext) ?? Sheet, props);
 }
 
 /** Renders a panel as a dialog over the right column, or as a bottom sheet on phones. */
@@ -48,11 +48,11 @@ function Sheet(props: PanelProps) {
     if (modal) dialog.current?.showModal();
     else dialog.current?.show();
     // After Back, focus the row that opened the panel the user just left.
-    const rows = justClosed && `[data-panel=${justClosed}], [data-panel=${panelOf(justClosed)}]`;
+    const rows = justClosed && `[data-panel=${justClosed}], [data-panel=${panelContainingTab(justClosed)}]`;
     if (rows) dialog.current?.querySelector<HTMLElement>(rows)?.focus();
   }, [modal, justClosed]);
-  useCover(covers);
-  useBack();
+  useModalPanel(covers);
+  usePanelHistory();
   const page = useApp((state) => state.page);
   const close = () => actions.openPanel(page);
   const shown = (
@@ -85,8 +85,8 @@ function Sheet(props: PanelProps) {
             <ToolIcon kind="close" />
           </ToolButton>
         </header>
-        <Replaying />
-        {linkTerms(props.children)}
+        <SeekProgress />
+        {linkGlossaryTerms(props.children)}
       </div>
     </dialog>
   );

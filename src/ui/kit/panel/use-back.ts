@@ -1,6 +1,6 @@
 import { use, useEffect } from 'react';
 import { isPage } from '../../../app/state/destinations.ts';
-import { successorOf } from '../../../app/state/panels.ts';
+import { resolveStoredPanelId } from '../../../app/state/panels.ts';
 import { enterOverlay, leaveOverlay } from '../back.ts';
 import { useShell } from '../context.ts';
 import { PanelStackContext } from './panel-stack.ts';
@@ -8,7 +8,7 @@ import { PanelStackContext } from './panel-stack.ts';
 /**
  * Registers the open panel in the browser's history, so that Back closes it and Forward reopens it.
  */
-export function useBack(): void {
+export function usePanelHistory(): void {
   const { app } = useShell();
   const { previous } = use(PanelStackContext);
   useEffect(() => {
@@ -18,7 +18,7 @@ export function useBack(): void {
       enterOverlay('panel', {
         panels,
         close: (left) => app.actions.openPanel(panels[left - 1] ?? page),
-        reopen: (id) => app.actions.openPanel(successorOf(id)),
+        reopen: (id) => app.actions.openPanel(resolveStoredPanelId(id)),
       });
     }
     return () => {

@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { useActions, useApp } from '../context.ts';
 
-export function useCover(covers: boolean): void {
+export function useModalPanel(covers: boolean): void {
   const { openPanel } = useActions();
   const page = useApp((state) => state.page);
   useEffect(() => {

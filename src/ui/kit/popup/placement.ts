@@ -12,7 +12,7 @@ import type { RefObject } from 'react';
  * What a popup is attached to: an element, or a rectangle in a drawing. A rectangle is relative to
  * the popup's offset parent, and the popup is then kept inside that parent.
  */
-export type Anchor = RefObject<Element | null> | Rect;
+export type PopupAnchor = RefObject<Element | null> | Rect;
 
 export interface PlacementOptions {
   /**
@@ -70,7 +70,7 @@ const virtualElementIn = (parent: Element, { x, y, width, height }: Rect): Virtu
  * Positions `element` at its anchor, and again whenever either of them moves. Returns a function
  * that stops the updates.
  */
-export function followAnchor(element: HTMLElement, anchor: Anchor, options: PlacementOptions) {
+export function followAnchor(element: HTMLElement, anchor: PopupAnchor, options: PlacementOptions) {
   const parent = element.offsetParent ?? document.body;
   const reference = 'current' in anchor ? anchor.current : virtualElementIn(parent, anchor);
   if (!reference) return undefined;

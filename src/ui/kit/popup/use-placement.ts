@@ -1,6 +1,6 @@
 import { useEffectEvent, useLayoutEffect } from 'react';
 import type { RefObject } from 'react';
-import type { Anchor, PlacementOptions, followAnchor as FollowAnchor } from './placement.ts';
+import type { PopupAnchor, PlacementOptions, followAnchor as FollowAnchor } from './placement.ts';
 
 let loaded: typeof FollowAnchor | undefined;
 
@@ -15,7 +15,7 @@ export async function loadPlacement(): Promise<void> {
 
 function followOnceLoaded(
   element: HTMLElement,
-  anchor: Anchor,
+  anchor: PopupAnchor,
   options: PlacementOptions,
 ): () => void {
   let isOpen = true;
@@ -40,7 +40,7 @@ function followOnceLoaded(
  */
 export function usePlacement(
   popup: RefObject<HTMLElement | null>,
-  anchor: Anchor | null,
+  anchor: PopupAnchor | null,
   options: PlacementOptions,
 ): void {
   const follow = useEffectEvent(() => {

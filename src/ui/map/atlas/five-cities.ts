@@ -1,9 +1,13 @@
 /** Map layout for five cities. South India is crowded, so its replicas' value labels go over the sea. */
-import type { MapAtlas, SignSpot } from './mumbai.ts';
+import type { MapAtlas, SignPlacement } from './mumbai.ts';
 
-const spot = (side: SignSpot['side'], dx: number, dy: number): SignSpot => ({ side, dx, dy });
+const spot = (side: SignPlacement['side'], dx: number, dy: number): SignPlacement => ({
+  side,
+  dx,
+  dy,
+});
 
-export const FIVE_CITIES: {
+export const FIVE_CITIES_LAYOUT: {
   readonly signs: MapAtlas['signs'];
   readonly pinOffsets: Readonly<Record<string, { readonly dx: number; readonly dy: number }>>;
   /** Custom curvatures for links that would overlap each other if drawn with the default one. */

@@ -5,7 +5,7 @@
  */
 import country from './india-outline.json' with { type: 'json' };
 import land from './asia-land.json' with { type: 'json' };
-import type { LandRing, LonLat, SignSpot } from './mumbai.ts';
+import type { LandOutline, LonLat, SignPlacement } from './mumbai.ts';
 
 /** Decodes a delta-encoded polyline given in hundredths of a degree. */
 function decodePolyline(steps: readonly number[]): LonLat[] {
@@ -21,14 +21,14 @@ function decodePolyline(steps: readonly number[]): LonLat[] {
 }
 
 /** The outlines of the land around India. */
-export const ABROAD: readonly LandRing[] = land.land.map((steps, i) => ({
+export const NEIGHBOURING_LAND: readonly LandOutline[] = land.land.map((steps, i) => ({
   id: `abroad-${i}`,
   kind: 'abroad',
   points: decodePolyline(steps),
 }));
 
 /** India's outline: the mainland, then the islands. */
-export const COUNTRY: readonly LandRing[] = country.outline.map((steps, i) => ({
+export const INDIA_OUTLINE: readonly LandOutline[] = country.outline.map((steps, i) => ({
   id: i === 0 ? 'india' : `island-${i}`,
   kind: 'country',
   points: decodePolyline(steps),
@@ -38,8 +38,8 @@ export const COUNTRY: readonly LandRing[] = country.outline.map((steps, i) => ({
 type ByMapShape<T> = Readonly<Record<'wide' | 'phone' | 'low', T>>;
 
 /** Where a city's value label (`sign`), hosts and client pin are placed on the map. */
-export interface CityDrawing {
-  readonly sign: ByMapShape<SignSpot>;
+export interface CityLayout {
+  readonly sign: ByMapShape<SignPlacement>;
   /** Direction in which the city's hosts fan out on the map, in degrees anticlockwise from east. */
   readonly hostFanAngle: ByMapShape<number>;
   readonly pinOffset: ByMapShape<{ readonly dx: number; readonly dy: number }>;
@@ -49,7 +49,7 @@ const always = <T>(value: T): ByMapShape<T> => ({ wide: value, phone: value, low
 
 const onPhones = <T>(wide: T, phone: T): ByMapShape<T> => ({ wide, phone, low: phone });
 
-export const CITY_DRAWINGS: Readonly<Record<string, CityDrawing>> = {
+export const CITY_LAYOUTS: Readonly<Record<string, CityLayout>> = {
   mumbai: {
     sign: onPhones({ side: 'west', dx: -2, dy: 0 }, { side: 'west', dx: -1.2, dy: 0 }),
     hostFanAngle: always(205),
@@ -79,21 +79,21 @@ export const CITY_DRAWINGS: Readonly<Record<string, CityDrawing>> = {
 };
 
 /** Map layout for scenarios with three cities and a bank beside each. It leaves room for six replicas' labels. */
-export interface BankDrawing {
+export interface BankLayout {
   /** Offset of each bank from its city, in drawing units; far enough that the user can cut the link between them. */
   readonly offsetsFromCity: Readonly<
     Record<string, ByMapShape<{ readonly dx: number; readonly dy: number }>>
   >;
-  readonly signs: Readonly<Record<string, ByMapShape<SignSpot>>>;
+  readonly signs: Readonly<Record<string, ByMapShape<SignPlacement>>>;
   readonly pinOffsets: Readonly<
     Record<string, ByMapShape<{ readonly dx: number; readonly dy: number }>>
   >;
   readonly curvatures: Readonly<Record<string, number>>;
 }
 
-const spot = (side: SignSpot['side'], dx = 0, dy = 0): SignSpot => ({ side, dx, dy });
+const spot = (side: SignPlacement['side'], dx = 0, dy = 0): SignPlacement => ({ side, dx, dy });
 
-export const BANK_DRAWING: BankDrawing = {
+export const BANK_LAYOUT: BankLayout = {
   offsetsFromCity: {
     'bank-mumbai': {
       wide: { dx: -2.4, dy: -3.8 },
@@ -130,7 +130,7 @@ export const BANK_DRAWING: BankDrawing = {
 };
 
 /** Curvature of each intercity link: sideways offset divided by length. */
-export const BOWS: Readonly<Record<string, number>> = {
+export const CABLE_CURVATURES: Readonly<Record<string, number>> = {
   'mumbai-delhi': -0.14,
   'mumbai-bengaluru': 0.03,
   'delhi-bengaluru': -0.16,

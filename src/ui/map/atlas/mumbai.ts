@@ -9,14 +9,14 @@ const { lakes, rings } = coast;
 export type LonLat = readonly [lon: number, lat: number];
 
 /** The map position of a replica's value label: the side of its node, and an offset in drawing units. */
-export interface SignSpot {
+export interface SignPlacement {
   readonly side: 'west' | 'east' | 'north' | 'south';
   readonly dx: number;
   readonly dy: number;
 }
 
 /** The closed outline of one piece of land. */
-export interface LandRing {
+export interface LandOutline {
   readonly id: string;
   readonly kind: 'island' | 'mainland' | 'isle' | 'country' | 'abroad';
   readonly points: readonly LonLat[];
@@ -62,7 +62,11 @@ export interface MapAtlas {
   readonly signs: Readonly<
     Record<
       string,
-      { readonly wide: SignSpot; readonly phone: SignSpot; readonly presenter?: SignSpot }
+      {
+        readonly wide: SignPlacement;
+        readonly phone: SignPlacement;
+        readonly presenter?: SignPlacement;
+      }
     >
   >;
   readonly clients: Readonly<
@@ -71,7 +75,7 @@ export interface MapAtlas {
       { readonly at: LonLat; readonly pinOffset: { readonly dx: number; readonly dy: number } }
     >
   >;
-  readonly landRings: readonly LandRing[];
+  readonly landRings: readonly LandOutline[];
   readonly lakes: readonly (readonly LonLat[])[];
   /** Number of smoothing passes over the outlines. Defaults to 2. */
   readonly smoothingPasses?: number;
@@ -98,16 +102,16 @@ function decodeRing(steps: readonly number[]): LonLat[] {
   return points;
 }
 
-const west = (dy: number, dx = 0): SignSpot => ({ side: 'west', dx, dy });
+const west = (dy: number, dx = 0): SignPlacement => ({ side: 'west', dx, dy });
 
-const onStrip = (spot: SignSpot) => ({ wide: spot, phone: spot });
+const onStrip = (spot: SignPlacement) => ({ wide: spot, phone: spot });
 
 const CLIENTS = {
   asha: { at: [72.8272, 18.9352], pinOffset: { dx: 2, dy: 1.9 } },
   ravi: { at: [72.8464, 19.1197], pinOffset: { dx: 1.95, dy: -1.7 } },
 } satisfies MapAtlas['clients'];
 
-export const MUMBAI: MapAtlas = {
+export const MUMBAI_ATLAS: MapAtlas = {
   id: 'mumbai',
   hosts: {
     'nariman-point': [72.8225, 18.9256],

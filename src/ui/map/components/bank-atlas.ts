@@ -1,35 +1,35 @@
 /** Map layout for topologies with banks. Each bank is one node, offset from the city that it links to. */
-import { BANK_DRAWING } from '../atlas/india.ts';
+import { BANK_LAYOUT } from '../atlas/india.ts';
 import type { MapAtlas } from '../atlas/mumbai.ts';
 import type { Scenario } from '../../../engine/internal.ts';
-import type { SignedAtlas } from './use-atlas.ts';
+import type { AtlasWithSignMerging } from './use-atlas.ts';
 
 type Shape = 'wide' | 'phone' | 'low';
 
 /** Returns whether the scenario has all the bank sites for which there is a predefined layout. */
-export const hasDrawnBanks = ({ sites }: Scenario): boolean =>
-  Object.keys(BANK_DRAWING.offsetsFromCity).every((bank) => sites.some(({ id }) => id === bank));
+export const matchesBankLayout = ({ sites }: Scenario): boolean =>
+  Object.keys(BANK_LAYOUT.offsetsFromCity).every((bank) => sites.some(({ id }) => id === bank));
 
 function placements(
-  atlas: SignedAtlas,
+  atlas: AtlasWithSignMerging,
   { hosts, clients }: Scenario,
   shape: Shape,
 ): Pick<MapAtlas, 'hostOffsets' | 'signs' | 'clients'> {
   const nodes = [
-    ...Object.keys(BANK_DRAWING.offsetsFromCity).map((id) => ({ id, site: id })),
+    ...Object.keys(BANK_LAYOUT.offsetsFromCity).map((id) => ({ id, site: id })),
     ...hosts,
   ];
   const racks = nodes.flatMap(({ id, site }) => {
-    const beside = BANK_DRAWING.offsetsFromCity[site]?.[shape];
+    const beside = BANK_LAYOUT.offsetsFromCity[site]?.[shape];
     return beside ? [[id, beside] as const] : [];
   });
-  const signs = Object.entries(BANK_DRAWING.signs).map(
+  const signs = Object.entries(BANK_LAYOUT.signs).map(
     ([id, spots]) =>
       [id, { wide: spots.wide, phone: spots[shape === 'low' ? 'low' : 'phone'] }] as const,
   );
   const people = Object.entries(atlas.clients).map(([id, { at, pinOffset }]) => {
     const site = clients.find((client) => client.id === id)?.site ?? '';
-    return [id, { at, pinOffset: BANK_DRAWING.pinOffsets[site]?.[shape] ?? pinOffset }] as const;
+    return [id, { at, pinOffset: BANK_LAYOUT.pinOffsets[site]?.[shape] ?? pinOffset }] as const;
   });
   return {
     hostOffsets: { ...atlas.hostOffsets, ...Object.fromEntries(racks) },
@@ -38,10 +38,13 @@ function placements(
   };
 }
 
-export const withBanks = (atlas: SignedAtlas, scenario: Scenario): SignedAtlas => ({
+export const withBankLayout = (
+  atlas: AtlasWithSignMerging,
+  scenario: Scenario,
+): AtlasWithSignMerging => ({
   ...atlas,
   cables: atlas.cables.map((cable) => {
-    const bow = BANK_DRAWING.curvatures[cable.fibre];
+    const bow = BANK_LAYOUT.curvatures[cable.fibre];
     return bow === undefined ? cable : { ...cable, curvature: { wide: bow, phone: bow } };
   }),
   ...placements(atlas, scenario, 'wide'),

@@ -9,7 +9,7 @@ import { placeName, shortPlaceName } from '../../text/names.ts';
 type Cities = Readonly<Record<string, readonly string[]>>;
 
 /** Replaces each city's per-host labels with one merged label, at the position of its first host. */
-export function citySigns(
+export function mergeCitySigns(
   words: Messages,
   signs: readonly SignModel[],
   cities: Cities,

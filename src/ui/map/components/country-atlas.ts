@@ -1,14 +1,28 @@
 /** Builds the map layout of a scenario across India. Hosts in one city fan out beside it and share a label. */
 import { polygonHull } from 'd3';
-import { ABROAD, BOWS, CITY_DRAWINGS, COUNTRY } from '../atlas/india.ts';
+import {
+  NEIGHBOURING_LAND,
+  CABLE_CURVATURES,
+  CITY_LAYOUTS,
+  INDIA_OUTLINE,
+} from '../atlas/india.ts';
 import type { LonLat, MapAtlas } from '../atlas/mumbai.ts';
 import type { ClientSettings, Scenario } from '../../../engine/internal.ts';
-import { besideOf, isDiagram, nodesOf } from '../../wording/map-choice.ts';
-import { hasDrawnBanks, withBanks } from './bank-atlas.ts';
-import { citySigns } from './city-signs.ts';
-import { hasFiveCities, withFiveCities } from './five-cities-atlas.ts';
-import { BOW, SATELLITE_BOW, cornersOf, signOn } from './scenario-atlas.ts';
-import type { SignedAtlas } from './use-atlas.ts';
+import {
+  attachedNodesByHost,
+  hasPlaceholderLocations,
+  mapNodePositions,
+} from '../../wording/map-choice.ts';
+import { matchesBankLayout, withBankLayout } from './bank-atlas.ts';
+import { mergeCitySigns } from './city-signs.ts';
+import { hasFiveCities, withFiveCitiesLayout } from './five-cities-atlas.ts';
+import {
+  DEFAULT_CURVATURE,
+  SATELLITE_CURVATURE,
+  squareCornersAround,
+  signPlacementBeside,
+} from './scenario-atlas.ts';
+import type { AtlasWithSignMerging } from './use-atlas.ts';
 
 /** The radius of the circle on which hosts are drawn around their city, in drawing units. */
 const FAN_RADIUS = 1.6;
@@ -22,7 +36,7 @@ const MIN_SPAN_DEGREES = 8;
 
 /** The convex hull of India with its islands: if these points fit in the viewport, the whole country does. */
 const OUTLINE = polygonHull(
-  COUNTRY.flatMap(({ points }) => points.map((at): [number, number] => [...at])),
+  INDIA_OUTLINE.flatMap(({ points }) => points.map((at): [number, number] => [...at])),
 )!;
 
 type Cities = Record<string, string[]>;
@@ -45,7 +59,7 @@ function citiesOf({ sites, hosts }: Scenario): Cities {
 
 type Shape = 'wide' | 'phone';
 
-export function countryAtlasOf(scenario: Scenario): SignedAtlas {
+export function buildCountryAtlas(scenario: Scenario): AtlasWithSignMerging {
   // Fan out a city's only rack just like several racks. At its true position the rack would hide
   // the city.
   const isRack = (city: string): boolean =>
@@ -56,7 +70,7 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
   const siteAt = new Map(
     scenario.sites.map(({ id, lon, lat }): [string, LonLat] => [id, [lon, lat]]),
   );
-  const nodes = nodesOf(scenario);
+  const nodes = mapNodePositions(scenario);
   for (const [place, hosts] of shared) {
     const at = siteAt.get(place);
     if (at) for (const node of [place, ...hosts]) nodes[node] = at;
@@ -85,23 +99,23 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
       phones.map((client) => [client.id, personOf(client, siteAt, alone, shape)]),
     ),
   });
-  const atlas: SignedAtlas = {
+  const atlas: AtlasWithSignMerging = {
     id: scenario.name,
     projection: 'conic',
-    pointsInView: cornersOf(Object.values(nodes), MIN_SPAN_DEGREES),
+    pointsInView: squareCornersAround(Object.values(nodes), MIN_SPAN_DEGREES),
     smoothingPasses: 1,
-    ...(!isDiagram(scenario) && { outline: OUTLINE }),
+    ...(!hasPlaceholderLocations(scenario) && { outline: OUTLINE }),
     hosts: nodes,
-    mergeSigns: (words, signs) => citySigns(words, signs, Object.fromEntries(shared)),
+    mergeSigns: (words, signs) => mergeCitySigns(words, signs, Object.fromEntries(shared)),
     cables: cablesOf(scenario, racks, nodeAt),
-    attachedNodeByHost: besideOf(scenario, nodeAt),
+    attachedNodeByHost: attachedNodesByHost(scenario, nodeAt),
     ...placements('wide'),
     phone: placements('phone'),
-    landRings: isDiagram(scenario) ? [] : [...ABROAD, ...COUNTRY],
+    landRings: hasPlaceholderLocations(scenario) ? [] : [...NEIGHBOURING_LAND, ...INDIA_OUTLINE],
     lakes: [],
   };
-  if (hasFiveCities(scenario)) return withFiveCities(atlas, scenario);
-  return hasDrawnBanks(scenario) ? withBanks(atlas, scenario) : atlas;
+  if (hasFiveCities(scenario)) return withFiveCitiesLayout(atlas, scenario);
+  return matchesBankLayout(scenario) ? withBankLayout(atlas, scenario) : atlas;
 }
 
 /**
@@ -114,9 +128,9 @@ function signsOf(
 ): MapAtlas['signs'] {
   return Object.fromEntries(
     places.map((id) => {
-      const drawn = CITY_DRAWINGS[id]?.sign;
+      const drawn = CITY_LAYOUTS[id]?.sign;
       if (drawn) return [id, { wide: drawn.wide, phone: drawn.phone }];
-      return [id, signOn((nodes[id]?.[0] ?? 0) <= CENTRE_LONGITUDE)];
+      return [id, signPlacementBeside((nodes[id]?.[0] ?? 0) <= CENTRE_LONGITUDE)];
     }),
   );
 }
@@ -129,7 +143,7 @@ function racksOf(
     shared.flatMap(([place, hosts]) =>
       hosts.map((host, i) => [
         host,
-        fanOffset(CITY_DRAWINGS[place]?.hostFanAngle[shape] ?? 270, i, hosts.length),
+        fanOffset(CITY_LAYOUTS[place]?.hostFanAngle[shape] ?? 270, i, hosts.length),
       ]),
     ),
   );
@@ -154,8 +168,11 @@ function cablesOf(
     const stub = racks[nodeAt(a)] !== undefined || racks[nodeAt(b)] !== undefined;
     const beside =
       medium && fibres.find((fibre) => fibre.a === a && fibre.b === b && !fibre.medium);
-    const usual = stub ? 0 : (BOWS[beside?.id ?? id] ?? (i % 2 === 0 ? BOW : -BOW));
-    const bow = medium ? (usual < 0 ? -1 : 1) * SATELLITE_BOW : usual;
+    const usual = stub
+      ? 0
+      : (CABLE_CURVATURES[beside?.id ?? id] ??
+        (i % 2 === 0 ? DEFAULT_CURVATURE : -DEFAULT_CURVATURE));
+    const bow = medium ? (usual < 0 ? -1 : 1) * SATELLITE_CURVATURE : usual;
     // On a phone, bend satellite links more, so that they do not overlap hosts and clients.
     const phone = medium ? 2.6 * bow : bow;
     return { fibre: id, a: nodeAt(a), b: nodeAt(b), curvature: { wide: bow, phone } };
@@ -171,6 +188,6 @@ function personOf(
   shape: Shape,
 ): MapAtlas['clients'][string] {
   const own: LonLat | null = lon === undefined || lat === undefined ? null : [lon, lat];
-  const drawn = alone(site) ? undefined : CITY_DRAWINGS[site]?.pinOffset[shape];
+  const drawn = alone(site) ? undefined : CITY_LAYOUTS[site]?.pinOffset[shape];
   return { at: own ?? siteAt.get(site) ?? [0, 0], pinOffset: drawn ?? PIN };
 }

@@ -1,6 +1,6 @@
 /** Draws distant hosts at a city map's edge, in their true direction. At true scale the city would be a dot. */
 import type { LonLat } from '../atlas/mumbai.ts';
-import { isInMetro } from '../../wording/map-choice.ts';
+import { isInMumbaiRegion } from '../../wording/map-choice.ts';
 
 type Places = Readonly<Record<string, LonLat>>;
 
@@ -20,9 +20,9 @@ export interface DrawnHostPositions {
  * Moves hosts that are far from Mumbai to the edge of the city's map. Positions stay unchanged
  * unless most hosts are in the city.
  */
-export function drawnNear(places: Places): DrawnHostPositions {
-  const near = Object.entries(places).filter(([, at]) => isInMetro(at));
-  const others = Object.entries(places).filter(([, at]) => !isInMetro(at));
+export function pullInDistantHosts(places: Places): DrawnHostPositions {
+  const near = Object.entries(places).filter(([, at]) => isInMumbaiRegion(at));
+  const others = Object.entries(places).filter(([, at]) => !isInMumbaiRegion(at));
   if (others.length === 0 || near.length <= others.length)
     return { hosts: places, offMapDistancesKm: {} };
   const lons = near.map(([, [lon]]) => lon);

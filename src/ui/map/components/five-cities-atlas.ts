@@ -1,14 +1,17 @@
 /** Predefined map layout for the topology with one host in each of five cities. */
-import { FIVE_CITIES } from '../atlas/five-cities.ts';
+import { FIVE_CITIES_LAYOUT } from '../atlas/five-cities.ts';
 import type { Scenario } from '../../../engine/internal.ts';
-import type { SignedAtlas } from './use-atlas.ts';
+import type { AtlasWithSignMerging } from './use-atlas.ts';
 
 export const hasFiveCities = ({ hosts }: Scenario): boolean =>
-  Object.keys(FIVE_CITIES.signs).every((city) => hosts.some(({ id }) => id === city));
+  Object.keys(FIVE_CITIES_LAYOUT.signs).every((city) => hosts.some(({ id }) => id === city));
 
-export function withFiveCities(atlas: SignedAtlas, scenario: Scenario): SignedAtlas {
-  const { pinOffsets, curvatures } = FIVE_CITIES;
-  const signs = { ...atlas.signs, ...FIVE_CITIES.signs };
+export function withFiveCitiesLayout(
+  atlas: AtlasWithSignMerging,
+  scenario: Scenario,
+): AtlasWithSignMerging {
+  const { pinOffsets, curvatures } = FIVE_CITIES_LAYOUT;
+  const signs = { ...atlas.signs, ...FIVE_CITIES_LAYOUT.signs };
   const clients = Object.fromEntries(
     Object.entries(atlas.clients).map(([id, { at, pinOffset }]) => {
       const site = scenario.clients.find((client) => client.id === id)?.site ?? '';

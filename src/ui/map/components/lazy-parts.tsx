@@ -4,13 +4,13 @@ import { lazyModule } from '../../../app/lazy-module.ts';
 import type { LazyModule } from '../../../app/lazy-module.ts';
 
 /** The map's menus and popups, loaded when the user first touches the map or opens one of them. */
-export const opened = lazyModule(() => import('./map-popups.tsx'));
+export const mapPopupsModule = lazyModule(() => import('./map-popups.tsx'));
 const ghost = lazyModule(() => import('./map-ghost.tsx'));
 /**
  * The labels of a partition's sides, the quorum counters and the cut tooltip, loaded when they are
  * first needed.
  */
-export const drawnPlates = lazyModule(() => import('./plates.ts'));
+export const mapOverlaysModule = lazyModule(() => import('./plates.ts'));
 
 /** Loads a lazy module once `wanted` is truthy. A failed load is retried when `wanted` changes. */
 export function useLazyMapPart<T>(
@@ -25,20 +25,20 @@ export function useLazyMapPart<T>(
   return loaded ?? file.getIfLoaded();
 }
 
-type OpenedProps = ComponentProps<Awaited<ReturnType<typeof opened.load>>['MapPopups']>;
+type OpenedProps = ComponentProps<Awaited<ReturnType<typeof mapPopupsModule.load>>['MapPopups']>;
 
-export function LazyOpened(props: OpenedProps) {
+export function LazyMapPopups(props: OpenedProps) {
   const { picked, focused, model } = props;
   const file = useLazyMapPart(
-    opened,
+    mapPopupsModule,
     picked ?? (focused !== null || model.signs.some(({ replicas }) => replicas)),
   );
   return file && <file.MapPopups {...props} />;
 }
 
-type GhostProps = ComponentProps<Awaited<ReturnType<typeof ghost.load>>['MapGhost']>;
+type GhostProps = ComponentProps<Awaited<ReturnType<typeof ghost.load>>['CutGestureHint']>;
 
-export function LazyGhost(props: GhostProps) {
+export function LazyCutGestureHint(props: GhostProps) {
   const file = useLazyMapPart(ghost, true);
-  return file && <file.MapGhost {...props} />;
+  return file && <file.CutGestureHint {...props} />;
 }

@@ -1,4 +1,4 @@
-import { grown } from '../render/geometry.ts';
+import { inflateRect } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
 import type { HighlightLayers } from './map-stage.tsx';
 import './look-here.css';
@@ -12,5 +12,5 @@ export const highlightSign = (host: string): HighlightLayers => ({
 function HighlightRing({ layout, host }: { readonly layout: MapLayout; readonly host: string }) {
   const sign = layout.signs.find((candidate) => candidate.host === host);
   if (!sign) return null;
-  return <rect className="look-here" aria-hidden="true" {...grown(sign.rect, 2)} rx={6} />;
+  return <rect className="look-here" aria-hidden="true" {...inflateRect(sign.rect, 2)} rx={6} />;
 }

@@ -2,10 +2,10 @@ import { memo } from 'react';
 import type { KeyboardEvent } from 'react';
 import type { CableModel } from '../render/map-model.ts';
 import type { CableCurve } from '../render/cable-curve.ts';
-import { cutUnit, pointOnCable, portion } from '../render/cable-curve.ts';
-import { pathOf } from '../render/geometry.ts';
+import { cutMarkUnit, pointOnCable, cableSection } from '../render/cable-curve.ts';
+import { polylinePath } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
-import { AS_BUTTON } from './roles.ts';
+import { BUTTON_ROLE_PROPS } from './roles.ts';
 import { TAKES_FOCUS } from '../../kit/focus.ts';
 
 interface CableProps {
@@ -17,7 +17,7 @@ interface CableProps {
   readonly onPick: (fibre: string) => void;
 }
 
-export const SCISSORS =
+export const SCISSORS_PATH =
   'M-6.4 5a2.4 2.4 0 1 0 4.8 0a2.4 2.4 0 1 0-4.8 0M1.6 5a2.4 2.4 0 1 0 4.8 0a2.4 2.4 0 1 0-4.8 0M-2.6 3L4-7M2.6 3L-4-7';
 
 /**
@@ -42,7 +42,7 @@ function Cut({
       const at = pointOnCable(curve, where);
       const dx = 0.44 * unitPx * Math.sin(at.angle);
       const dy = -0.44 * unitPx * Math.cos(at.angle);
-      return pathOf([1, -1].map((way) => ({ x: at.x + way * dx, y: at.y + way * dy })));
+      return polylinePath([1, -1].map((way) => ({ x: at.x + way * dx, y: at.y + way * dy })));
     });
   return (
     <>
@@ -52,7 +52,7 @@ function Cut({
         transform={`translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${unitPx / 16.5})`}
       >
         <circle r={13} />
-        <path d={SCISSORS} />
+        <path d={SCISSORS_PATH} />
       </g>
     </>
   );
@@ -88,14 +88,14 @@ interface LinesProps extends Pick<CableProps, 'layout' | 'curve'> {
  */
 const Lines = memo(function Lines({ layout, curve, cut, asked, medium }: LinesProps) {
   const { unitPx, cableWidth } = layout;
-  const gap = (1300 * cutUnit(curve, unitPx)) / curve.length;
-  const whole = pathOf(curve.points);
+  const gap = (1300 * cutMarkUnit(curve, unitPx)) / curve.length;
+  const whole = polylinePath(curve.points);
   const parts =
     cut === null
       ? [whole]
       : [
-          pathOf(portion(curve, 0, Math.max(0, cut - gap))),
-          pathOf(portion(curve, Math.min(1000, cut + gap), 1000)),
+          polylinePath(cableSection(curve, 0, Math.max(0, cut - gap))),
+          polylinePath(cableSection(curve, Math.min(1000, cut + gap), 1000)),
         ];
   return (
     <>
@@ -116,7 +116,7 @@ const Lines = memo(function Lines({ layout, curve, cut, asked, medium }: LinesPr
       ))}
       {medium && <Satellite layout={layout} curve={curve} isDown={cut !== null} />}
       {cut !== null && !medium && (
-        <Cut curve={curve} cutPosition={cut} gap={gap} unitPx={cutUnit(curve, unitPx)} />
+        <Cut curve={curve} cutPosition={cut} gap={gap} unitPx={cutMarkUnit(curve, unitPx)} />
       )}
     </>
   );
@@ -134,7 +134,7 @@ function Cable({ layout, curve, cable, strokeCrossing, onPick }: CableProps) {
   return (
     <g
       className={`map-cable map-cable-${state}`}
-      {...AS_BUTTON}
+      {...BUTTON_ROLE_PROPS}
       {...(cable.state === 'asked' && TAKES_FOCUS)}
       aria-label={cable.label}
       data-fibre={cable.fibre}

@@ -1,15 +1,15 @@
 import { memo } from 'react';
 import type { Rect } from '../render/geometry.ts';
-import { TAG_HEIGHT } from '../render/labels.ts';
-import { AS_IMAGE } from './roles.ts';
+import { TAG_HEIGHT_EM } from '../render/labels.ts';
+import { IMAGE_ROLE_PROPS } from './roles.ts';
 import './map-crowd.css';
 
 /** Maximum number of boxes drawn for a queue. The count beside them gives the full length. */
 const BOXES = 8;
 /** A queue of at least this length is flagged as long. It is well above a normal burst of messages. */
-export const LONG_QUEUE = 24;
+export const LONG_QUEUE_LENGTH = 24;
 /** The total width of the queue's boxes, as a multiple of the font size. */
-export const QUEUE_WIDTH = 2.8;
+export const QUEUE_WIDTH_EM = 2.8;
 
 export const QueueTag = memo(function QueueTag(props: {
   readonly rect: Rect;
@@ -19,13 +19,13 @@ export const QueueTag = memo(function QueueTag(props: {
 }) {
   const { rect, queueLength } = props;
   const { x, y, height: h } = rect;
-  const fontSize = h / TAG_HEIGHT;
-  const step = (QUEUE_WIDTH * fontSize) / BOXES;
+  const fontSize = h / TAG_HEIGHT_EM;
+  const step = (QUEUE_WIDTH_EM * fontSize) / BOXES;
   return (
     <g
       className="map-queue"
-      data-long={queueLength >= LONG_QUEUE ? '' : undefined}
-      {...AS_IMAGE}
+      data-long={queueLength >= LONG_QUEUE_LENGTH ? '' : undefined}
+      {...IMAGE_ROLE_PROPS}
       aria-label={props.label}
     >
       <rect className="map-plate" {...rect} rx={3} />
@@ -41,7 +41,7 @@ export const QueueTag = memo(function QueueTag(props: {
       ))}
       <text
         className="map-strong"
-        x={x + (QUEUE_WIDTH + 0.35) * fontSize}
+        x={x + (QUEUE_WIDTH_EM + 0.35) * fontSize}
         y={y + h / 2 + 0.35 * fontSize}
         fontSize={fontSize}
       >

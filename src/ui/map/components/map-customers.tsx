@@ -3,7 +3,7 @@
  * symbol or shape, so that colour is never the only cue.
  */
 import { memo } from 'react';
-import { CLIENT_OUTCOMES, clientMark } from '../render/crowd.ts';
+import { CLIENT_OUTCOMES, customerDotPath } from '../render/crowd.ts';
 import type { ClientOutcome } from '../render/crowd.ts';
 import type { Point } from '../render/geometry.ts';
 import './map-customers.css';
@@ -63,7 +63,7 @@ export function CustomerDots(props: {
   const { spots, outcomes, radius } = props;
   return CLIENT_OUTCOMES.map((outcome) => {
     const d = spots
-      .map((at, i) => (outcomes[i] === outcome ? clientMark(outcome, at, radius) : ''))
+      .map((at, i) => (outcomes[i] === outcome ? customerDotPath(outcome, at, radius) : ''))
       .join('');
     const isLines = outcome === 'refused' || outcome === 'agreed';
     return (

@@ -3,9 +3,9 @@
  * hidden from screen readers, because the label's accessible name has the same information.
  */
 import { centreOf } from '../render/geometry.ts';
-import { titlesOf } from '../render/labels.ts';
-import type { Labels } from '../render/labels.ts';
-import { tagType } from '../render/layout.ts';
+import { leaderTitleVariants } from '../render/labels.ts';
+import type { PlacedLabelsById } from '../render/labels.ts';
+import { tagFontSize } from '../render/layout.ts';
 import type { MapLayout, SignBox } from '../render/layout.ts';
 import type { SignModel } from '../render/map-model.ts';
 
@@ -13,7 +13,13 @@ import type { SignModel } from '../render/map-model.ts';
  * Draws a flag in the header of a replica's label. A leader's flag is filled and a candidate's is
  * hollow. If a leader cannot confirm writes, its flag is hollow and crossed out.
  */
-export function Flag({ box: { rect, headerHeight: h }, sign }: { box: SignBox; sign: SignModel }) {
+export function LeaderFlag({
+  box: { rect, headerHeight: h },
+  sign,
+}: {
+  box: SignBox;
+  sign: SignModel;
+}) {
   if (!sign.isLeader && !sign.isCandidate) return null;
   const flag = 'M.28 .82V.2H.76L.62 .37L.76 .54H.28';
   return (
@@ -34,13 +40,13 @@ const TUCK = 0.5;
  * Draws the title tabs of leaders and candidates. The tabs are kept outside the labels' buttons,
  * because they would shift a button's centre, which is where assistive tools click.
  */
-export function FlagTitles(props: {
+export function LeaderTitleTabs(props: {
   layout: MapLayout;
   signs: readonly SignModel[];
-  labels: Labels;
+  labels: PlacedLabelsById;
 }) {
   const { layout } = props;
-  const size = tagType(layout);
+  const size = tagFontSize(layout);
   const tuck = TUCK * layout.unitPx;
   return props.signs.map((sign) => {
     const tab = props.labels.get(`title ${sign.host}`);
@@ -69,7 +75,7 @@ export function FlagTitles(props: {
           rx={0.3 * size}
         />
         <text x={middle.x} y={middle.y + 0.35 * size} fontSize={size}>
-          {titlesOf(sign)[tab.variant]}
+          {leaderTitleVariants(sign)[tab.variant]}
         </text>
       </g>
     );

@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
-import { straightStroke } from '../render/straight-stroke.ts';
-import { seenAt } from '../render/zoomed.ts';
-import { motion } from './motion.ts';
+import { findStraightCutLine } from '../render/straight-stroke.ts';
+import { applyViewTransform } from '../render/zoomed.ts';
+import { animationStyle } from './motion.ts';
 import type { MapViewport } from './use-viewport.ts';
 
 /** Shows how to cut links: a looping swipe across the cables, or a dashed arrow with reduced motion. */
-export function MapGhost({
+export function CutGestureHint({
   viewport,
   fibres,
   reducedMotion,
@@ -18,7 +18,7 @@ export function MapGhost({
   const { unzoomedLayout, view, layout } = viewport;
   const stroke = useMemo(
     () =>
-      straightStroke(
+      findStraightCutLine(
         unzoomedLayout.cables,
         Object.values(unzoomedLayout.nodes),
         wanted.split(','),
@@ -27,11 +27,11 @@ export function MapGhost({
     [unzoomedLayout, wanted],
   );
   if (!stroke) return null;
-  const from = seenAt(view, unzoomedLayout, stroke.from);
-  const to = seenAt(view, unzoomedLayout, stroke.to);
+  const from = applyViewTransform(view, unzoomedLayout, stroke.from);
+  const to = applyViewTransform(view, unzoomedLayout, stroke.to);
   const d = `M${from.x.toFixed(1)} ${from.y.toFixed(1)}L${to.x.toFixed(1)} ${to.y.toFixed(1)}`;
   const turn = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
-  const style = motion({
+  const style = animationStyle({
     '--run-x': `${(to.x - from.x).toFixed(1)}px`,
     '--run-y': `${(to.y - from.y).toFixed(1)}px`,
   });

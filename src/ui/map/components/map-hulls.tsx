@@ -1,11 +1,17 @@
 import { useMemo } from 'react';
-import { pathOf } from '../render/geometry.ts';
+import { polylinePath } from '../render/geometry.ts';
 import { hullsOf } from '../render/hulls.ts';
 import type { HullSide } from '../render/hulls.ts';
 import type { MapLayout } from '../render/layout.ts';
 
 /** Draws a coloured area behind the hosts of each side of a partition. */
-export function MapHulls({ layout, sides }: { layout: MapLayout; sides: readonly HullSide[] }) {
+export function PartitionSideAreas({
+  layout,
+  sides,
+}: {
+  layout: MapLayout;
+  sides: readonly HullSide[];
+}) {
   const key = JSON.stringify(sides, ['hosts', 'sideColour']);
   return useMemo(
     () =>
@@ -17,8 +23,8 @@ export function MapHulls({ layout, sides }: { layout: MapLayout; sides: readonly
             data-colour={sideColour}
             d={
               polygon.length > 0
-                ? pathOf(polygon, true)
-                : lines.map((line) => pathOf(line)).join('')
+                ? polylinePath(polygon, true)
+                : lines.map((line) => polylinePath(line)).join('')
             }
             fillOpacity={polygon.length > 0 ? 1 : 0}
             strokeWidth={2 * radius}

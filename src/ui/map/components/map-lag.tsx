@@ -1,5 +1,5 @@
 /** Draws a replica's role, and gauges for its replication lag. Each gauge takes `lag` as a fraction from 0 to 1. */
-import { letterIn } from '../render/age-line.ts';
+import { fontSizeForLineHeight } from '../render/age-line.ts';
 import type { Point } from '../render/geometry.ts';
 import type { SignBox } from '../render/layout.ts';
 import type { SignModel } from '../render/map-model.ts';
@@ -51,7 +51,7 @@ export function StatusLines({
       className="map-flap-age"
       x={x}
       y={y + (i + 0.6) * lineHeight}
-      fontSize={letterIn(lineHeight)}
+      fontSize={fontSizeForLineHeight(lineHeight)}
     >
       {` ${text}`}
     </text>

@@ -1,5 +1,5 @@
 import { memo, useId } from 'react';
-import { pathOf } from '../render/geometry.ts';
+import { polylinePath } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
 
 /**
@@ -40,11 +40,11 @@ export const MapLand = memo(function MapLand({ layout }: { layout: MapLayout }) 
           key={land}
           className={`map-land map-land-${kind}`}
           style={ends && kind === 'abroad' ? { fill: `url(#${id})` } : undefined}
-          d={pathOf(polygon, true)}
+          d={polylinePath(polygon, true)}
         />
       ))}
       {layout.lakes.map(({ polygon }, i) => (
-        <path key={i} className="map-lake" d={pathOf(polygon, true)} />
+        <path key={i} className="map-lake" d={polylinePath(polygon, true)} />
       ))}
     </>
   );

@@ -1,5 +1,5 @@
-import type { Labels } from '../render/labels.ts';
-import { tagType } from '../render/layout.ts';
+import type { PlacedLabelsById } from '../render/labels.ts';
+import { tagFontSize } from '../render/layout.ts';
 import type { MapLayout } from '../render/layout.ts';
 import type { PlaceModel, SignModel } from '../render/map-model.ts';
 import { nodeRadius } from '../render/pins.ts';
@@ -54,9 +54,9 @@ export function MapNodes(props: {
 export function MapPlaceNames(props: {
   layout: MapLayout;
   places: readonly PlaceModel[];
-  labels: Labels;
+  labels: PlacedLabelsById;
 }) {
-  const size = tagType(props.layout);
+  const size = tagFontSize(props.layout);
   return props.places.map(({ node, name }) => {
     const at = props.labels.get(`place ${node}`)?.rect;
     return (

@@ -1,9 +1,9 @@
 import type { ComponentType } from 'react';
 import type { Point } from '../render/geometry.ts';
-import { FOOT_RADIUS, HIT_RADIUS, pinRadius } from '../render/pins.ts';
-import type { PersonModel } from '../render/map-model.ts';
+import { PIN_FOOT_RADIUS, PIN_HIT_RADIUS, pinRadius } from '../render/pins.ts';
+import type { ClientPinModel } from '../render/map-model.ts';
 import type { MapLayout } from '../render/layout.ts';
-import { AS_BUTTON, AS_IMAGE } from './roles.ts';
+import { BUTTON_ROLE_PROPS, IMAGE_ROLE_PROPS } from './roles.ts';
 import type { DraggedPin } from './use-pin-drag.ts';
 
 export interface PersonFigureProps {
@@ -13,7 +13,7 @@ export interface PersonFigureProps {
 }
 
 /** Draws the clients' map pins. Each has the shape (disc or rounded square) shown in its client's panel. */
-export function MapPeople({
+export function MapClientPins({
   layout,
   clients,
   draggedPin,
@@ -21,7 +21,7 @@ export function MapPeople({
   Figure,
 }: {
   layout: MapLayout;
-  clients: readonly PersonModel[];
+  clients: readonly ClientPinModel[];
   draggedPin: DraggedPin | null;
   /** Called when a client's pin is activated. If undefined, the pins are not buttons. */
   onEnter: ((client: string) => void) | undefined;
@@ -43,7 +43,7 @@ export function MapPeople({
       <g
         key={client}
         className="map-person"
-        {...(onEnter ? AS_BUTTON : AS_IMAGE)}
+        {...(onEnter ? BUTTON_ROLE_PROPS : IMAGE_ROLE_PROPS)}
         aria-label={label}
         data-client={client}
         data-colour={side}
@@ -59,14 +59,19 @@ export function MapPeople({
           <circle className="map-person-over" cx={over.x} cy={over.y} r={1.1 * layout.unitPx} />
         )}
         {onEnter && (
-          <circle className="map-person-hit" cx={pin.x} cy={pin.y} r={HIT_RADIUS * layout.unitPx} />
+          <circle
+            className="map-person-hit"
+            cx={pin.x}
+            cy={pin.y}
+            r={PIN_HIT_RADIUS * layout.unitPx}
+          />
         )}
         <path className="map-person-stem" d={`M${anchor.x} ${anchor.y}L${pin.x} ${pin.y}`} />
         <circle
           className="map-person-foot"
           cx={anchor.x}
           cy={anchor.y}
-          r={FOOT_RADIUS * layout.unitPx}
+          r={PIN_FOOT_RADIUS * layout.unitPx}
         />
         {Figure ? (
           <Figure client={client} at={pin} radius={r} />

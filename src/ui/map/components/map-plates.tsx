@@ -1,35 +1,41 @@
-import type { ChipModel, CounterModel, MapModel, SideColour } from '../render/map-model.ts';
-import { centreOf, holds, pointsAlong } from '../render/geometry.ts';
+import type { SideLabelModel, CounterModel, MapModel, SideColour } from '../render/map-model.ts';
+import { centreOf, containsPoint, pointsAlong } from '../render/geometry.ts';
 import type { Rect } from '../render/geometry.ts';
-import type { Labels } from '../render/labels.ts';
-import { plateType } from '../render/layout.ts';
+import type { PlacedLabelsById } from '../render/labels.ts';
+import { labelFontSize } from '../render/layout.ts';
 import type { MapLayout, ViewportSize } from '../render/layout.ts';
-import { CHIP_LEADING, FORMS, chipType, counterType, nameLinesOf } from '../render/plates.ts';
+import {
+  SIDE_LABEL_LINE_HEIGHT,
+  SIDE_LABEL_FORMS,
+  sideLabelFontSizes,
+  counterFontSize,
+  nameLinesOf,
+} from '../render/plates.ts';
 import { textWidth } from '../render/text-width.ts';
-import { AS_IMAGE } from './roles.ts';
+import { IMAGE_ROLE_PROPS } from './roles.ts';
 
 /**
  * A piece of the tooltip shown while the user drags to cut links. `sideColour` adds a dot of the colour that marks one
  * side of the partition.
  */
-export interface BubblePart {
+export interface CutTooltipPart {
   readonly text: string;
   readonly sideColour?: SideColour;
 }
 
 /** Draws the label (chip) of each side of a partition, at the position that `labels` gives it. */
-export function MapChips(props: {
+export function PartitionSideLabels(props: {
   layout: MapLayout;
-  chips: readonly ChipModel[];
-  labels: Labels;
+  chips: readonly SideLabelModel[];
+  labels: PlacedLabelsById;
 }) {
-  const { title, line } = chipType(props.layout);
+  const { title, line } = sideLabelFontSizes(props.layout);
   return props.chips.map((chip) => {
     const { group } = chip;
     const placed = props.labels.get(`side ${group}`);
     if (!placed) return null;
     const { x, y, width } = placed.rect;
-    const form = FORMS[placed.variant]!;
+    const form = SIDE_LABEL_FORMS[placed.variant]!;
     // After a repair, a label with room for only one line shows how many writes were lost instead
     // of the side's name.
     const loss = chip.writesOutcome && !form.line && chip.statement?.brief;
@@ -51,7 +57,7 @@ export function MapChips(props: {
         data-fate={chip.writesOutcome}
       >
         {names.map((name, i) => (
-          <text key={i} x={x} y={y + (CHIP_LEADING * i + 1) * title} fontSize={line}>
+          <text key={i} x={x} y={y + (SIDE_LABEL_LINE_HEIGHT * i + 1) * title} fontSize={line}>
             <tspan className="map-strong" fontSize={title}>
               {name}
             </tspan>
@@ -64,7 +70,7 @@ export function MapChips(props: {
           <text
             className="map-statement"
             x={x}
-            y={y + CHIP_LEADING * names.length * title + line}
+            y={y + SIDE_LABEL_LINE_HEIGHT * names.length * title + line}
             fontSize={line}
           >
             {statement[form.line] ?? statement.full}
@@ -79,7 +85,7 @@ interface CounterProps {
   readonly layout: MapLayout;
   readonly counter: CounterModel;
   readonly rect: Rect;
-  readonly labels?: Labels;
+  readonly labels?: PlacedLabelsById;
 }
 
 /**
@@ -94,7 +100,7 @@ function Pointer({ layout, counter, rect, labels }: CounterProps) {
   const { y } = centreOf(rect);
   const axis = pointsAlong([{ x, y }, node]);
   const others = [...(labels?.values() ?? [])].filter((label) => label.rect !== rect);
-  if (others.some((label) => axis.some((point) => holds(label.rect, point)))) return null;
+  if (others.some((label) => axis.some((point) => containsPoint(label.rect, point)))) return null;
   const angle = Math.atan2(node.y - y, node.x - x);
   const cos = Math.cos(angle);
   const sin = Math.sin(angle);
@@ -128,8 +134,8 @@ export function MapCounter(props: CounterProps & { readonly className?: string }
       <text
         className="map-strong"
         x={rect.x + 0.9 * unitPx + counter.of * 1.05 * unitPx}
-        y={middle + 0.355 * counterType(layout)}
-        fontSize={counterType(layout)}
+        y={middle + 0.355 * counterFontSize(layout)}
+        fontSize={counterFontSize(layout)}
       >
         {counter.text}
       </text>
@@ -138,7 +144,11 @@ export function MapCounter(props: CounterProps & { readonly className?: string }
 }
 
 /** Draws the quorum counter, and each candidate's votes. */
-export function MapCounters(props: { layout: MapLayout; model: MapModel; labels: Labels }) {
+export function MapCounters(props: {
+  layout: MapLayout;
+  model: MapModel;
+  labels: PlacedLabelsById;
+}) {
   const { layout, labels } = props;
   const { quorumCounter, ballots = [] } = props.model;
   const drawn = (id: string, counter: CounterModel, className: string) => {
@@ -159,7 +169,7 @@ export function MapCounters(props: { layout: MapLayout; model: MapModel; labels:
     <>
       {quorumCounter && drawn('counter', quorumCounter, 'map-counter')}
       {ballots.map((ballot) => (
-        <g key={ballot.host} {...AS_IMAGE} aria-label={ballot.ariaLabel}>
+        <g key={ballot.host} {...IMAGE_ROLE_PROPS} aria-label={ballot.ariaLabel}>
           {drawn(`ballot ${ballot.host}`, ballot, 'map-ballot')}
         </g>
       ))}
@@ -167,11 +177,11 @@ export function MapCounters(props: { layout: MapLayout; model: MapModel; labels:
   );
 }
 
-const bubbleType = (layout: MapLayout): number => plateType(layout, 0.98, 14);
+const bubbleType = (layout: MapLayout): number => labelFontSize(layout, 0.98, 14);
 const SWATCH_SPACE = 1.45;
 const PART_GAP = 1.2;
 
-const bubbleSize = (layout: MapLayout, parts: readonly BubblePart[]): ViewportSize => {
+const bubbleSize = (layout: MapLayout, parts: readonly CutTooltipPart[]): ViewportSize => {
   const size = bubbleType(layout);
   const inner = parts.reduce(
     (sum, { text, sideColour }) =>
@@ -182,11 +192,11 @@ const bubbleSize = (layout: MapLayout, parts: readonly BubblePart[]): ViewportSi
   return { width: Math.ceil(inner + gaps + 1.5 * size), height: Math.ceil(2.35 * size) };
 };
 
-interface PlacedPart extends BubblePart {
+interface PlacedPart extends CutTooltipPart {
   readonly x: number;
 }
 
-const inRow = (parts: readonly BubblePart[], size: number): PlacedPart[] => {
+const inRow = (parts: readonly CutTooltipPart[], size: number): PlacedPart[] => {
   const row: PlacedPart[] = [];
   let x = 0.75 * size;
   for (const part of parts) {
@@ -201,7 +211,13 @@ const inRow = (parts: readonly BubblePart[], size: number): PlacedPart[] => {
  * Draws the tooltip beside the pointer while the user draws a cut. The canvas painter positions its
  * parent group.
  */
-export function MapBubble({ layout, parts }: { layout: MapLayout; parts: readonly BubblePart[] }) {
+export function CutTooltip({
+  layout,
+  parts,
+}: {
+  layout: MapLayout;
+  parts: readonly CutTooltipPart[];
+}) {
   const size = bubbleType(layout);
   const { width, height } = bubbleSize(layout, parts);
   return (

@@ -2,8 +2,8 @@ import { useEffect, useState } from 'react';
 import { lazyModule } from '../../../app/lazy-module.ts';
 import type { MapLayout } from '../render/layout.ts';
 import type { MapModel } from '../render/map-model.ts';
-import { PickedButton } from './picked-button.tsx';
-import type { Picked, MapAction } from './picked-button.tsx';
+import { PickedElementMenu } from './picked-button.tsx';
+import type { PickedMapElement, MapAction } from './picked-button.tsx';
 
 interface Actions {
   readonly cableAction?: ((fibre: string) => MapAction | null) | undefined;
@@ -14,7 +14,7 @@ interface Actions {
 interface MapPopupsProps {
   readonly layout: MapLayout;
   readonly model: MapModel;
-  readonly picked: Picked;
+  readonly picked: PickedMapElement;
   readonly focused: string | null;
   readonly actions: Actions;
   readonly onDone: () => void;
@@ -37,7 +37,7 @@ export function MapPopups(props: MapPopupsProps) {
   const city = model.signs.some(({ host, replicas }) => host === picked?.id && replicas);
   return (
     <>
-      <PickedButton
+      <PickedElementMenu
         layout={layout}
         actions={actions}
         onDone={onDone}

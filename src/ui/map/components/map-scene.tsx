@@ -1,30 +1,30 @@
 import type { ComponentProps, ReactNode } from 'react';
 import type { HullSide } from '../render/hulls.ts';
 import type { MapModel } from '../render/map-model.ts';
-import type { Labels } from '../render/labels.ts';
+import type { PlacedLabelsById } from '../render/labels.ts';
 import { MapCables } from './map-cables.tsx';
-import { LazyGhost, drawnPlates, useLazyMapPart } from './lazy-parts.tsx';
+import { LazyCutGestureHint, mapOverlaysModule, useLazyMapPart } from './lazy-parts.tsx';
 import { MapLand } from './map-land.tsx';
-import { MapPeople } from './map-people.tsx';
-import type { BubblePart } from './map-plates.tsx';
+import { MapClientPins } from './map-people.tsx';
+import type { CutTooltipPart } from './map-plates.tsx';
 import { LagRing } from './map-lag.tsx';
-import { FlagTitles } from './map-flags.tsx';
+import { LeaderTitleTabs } from './map-flags.tsx';
 import { MapNodes, MapPlaceNames } from './map-nodes.tsx';
 import { MapSigns } from './map-signs.tsx';
 import type { MapViewport } from './use-viewport.ts';
 import type { DraggedPin } from './use-pin-drag.ts';
 import type { PainterTargets } from './use-painter.ts';
 
-export interface MapSceneProps {
+export interface MapLayerStackProps {
   readonly viewport: MapViewport;
   readonly model: MapModel;
   readonly sides: readonly HullSide[];
-  readonly labels: Labels;
+  readonly labels: PlacedLabelsById;
   readonly isDrawingCut: boolean;
   /** The links crossed by the cut that the user is drawing: link id -> crossing point along the link (0 to 1000). */
   readonly strokeCrossings: ReadonlyMap<string, number>;
   readonly dimmed: ReadonlySet<string>;
-  readonly cutTooltip: readonly BubblePart[] | null;
+  readonly cutTooltip: readonly CutTooltipPart[] | null;
   readonly showsCutHint: boolean;
   readonly reducedMotion: boolean;
   readonly targets: PainterTargets;
@@ -33,7 +33,7 @@ export interface MapSceneProps {
   readonly onEnterHost: ((host: string) => void) | undefined;
   readonly draggedPin: DraggedPin | null;
   readonly onEnterPerson: ((client: string) => void) | undefined;
-  readonly PersonFigure: ComponentProps<typeof MapPeople>['Figure'];
+  readonly PersonFigure: ComponentProps<typeof MapClientPins>['Figure'];
   readonly tagLayerRef: (layer: SVGGElement | null) => void;
   readonly traffic: ReactNode;
   /** Extra layers: `cableOverlay` above the cables and under the messages, `signOverlay` above the value labels. */
@@ -42,11 +42,11 @@ export interface MapSceneProps {
 }
 
 /** Draws the map's layers from the bottom up, with messages layered between the cables and the nodes. */
-export function MapScene(props: MapSceneProps) {
+export function MapLayerStack(props: MapLayerStackProps) {
   const { viewport, model, dimmed, isDrawingCut, cutTooltip, labels, tagLayerRef } = props;
   const { layout } = viewport;
   const { messagesRef, trailRef, bubbleRef } = props.targets;
-  const drawn = useLazyMapPart(drawnPlates, isDrawingCut || props.sides.length > 1);
+  const drawn = useLazyMapPart(mapOverlaysModule, isDrawingCut || props.sides.length > 1);
   const frame = {
     viewBox: `0 0 ${layout.width} ${layout.height}`,
     // Fit the whole map rather than cropping it. A prerendered map does not match its container's
@@ -58,7 +58,7 @@ export function MapScene(props: MapSceneProps) {
     <>
       <svg className="map-layer" {...frame}>
         <MapLand layout={layout} />
-        {drawn && <drawn.MapHulls layout={layout} sides={props.sides} />}
+        {drawn && <drawn.PartitionSideAreas layout={layout} sides={props.sides} />}
         <MapCables
           layout={layout}
           cables={model.cables}
@@ -70,14 +70,14 @@ export function MapScene(props: MapSceneProps) {
       </svg>
       <canvas ref={messagesRef} className="map-layer" aria-hidden="true" />
       <svg className="map-layer map-upper" {...frame}>
-        <MapPeople
+        <MapClientPins
           layout={layout}
           clients={model.clients}
           draggedPin={props.draggedPin}
           onEnter={props.onEnterPerson}
           Figure={props.PersonFigure}
         />
-        <FlagTitles layout={layout} signs={model.signs} labels={labels} />
+        <LeaderTitleTabs layout={layout} signs={model.signs} labels={labels} />
         <MapSigns
           layout={layout}
           signs={model.signs}
@@ -102,13 +102,19 @@ export function MapScene(props: MapSceneProps) {
          */}
         <g ref={tagLayerRef} tabIndex={-1} />
         {props.signOverlay}
-        {drawn && <drawn.MapChips layout={layout} chips={model.sideLabels} labels={labels} />}
+        {drawn && (
+          <drawn.PartitionSideLabels layout={layout} chips={model.sideLabels} labels={labels} />
+        )}
         {drawn && <drawn.MapCounters layout={layout} model={model} labels={labels} />}
         {props.showsCutHint && asked.length > 0 && !isDrawingCut && (
-          <LazyGhost viewport={viewport} fibres={asked} reducedMotion={props.reducedMotion} />
+          <LazyCutGestureHint
+            viewport={viewport}
+            fibres={asked}
+            reducedMotion={props.reducedMotion}
+          />
         )}
         <g ref={bubbleRef}>
-          {drawn && cutTooltip && <drawn.MapBubble layout={layout} parts={cutTooltip} />}
+          {drawn && cutTooltip && <drawn.CutTooltip layout={layout} parts={cutTooltip} />}
         </g>
       </svg>
       <canvas ref={trailRef} className="map-layer map-upper" aria-hidden="true" />

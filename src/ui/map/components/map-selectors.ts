@@ -2,10 +2,10 @@ import { useEffect, useMemo, useState } from 'react';
 import { pointOnCable } from '../render/cable-curve.ts';
 import type { MapAtlas } from '../atlas/mumbai.ts';
 import type { Point, Rect } from '../render/geometry.ts';
-import { connectedComponents, defaultGroups, withJunctions } from '../render/groups.ts';
+import { connectedComponents, defaultPreviewGroups, withJunctions } from '../render/groups.ts';
 import type { PreviewGroup } from '../render/groups.ts';
-import { masked } from '../render/labels.ts';
-import { layOut } from '../render/layout.ts';
+import { maskDigits } from '../render/labels.ts';
+import { layOutMap } from '../render/layout.ts';
 import type {
   LayoutKind,
   MapLayout,
@@ -13,10 +13,10 @@ import type {
   SignText,
   ViewportSize,
 } from '../render/layout.ts';
-import type { CableModel, MapModel, SignModel, StrokePreview } from '../render/map-model.ts';
+import type { CableModel, MapModel, SignModel, CutPreview } from '../render/map-model.ts';
 import { withMovedClients } from '../render/pins.ts';
 import type { CableCutMark } from '../render/stroke.ts';
-import { fitTo } from '../render/text-width.ts';
+import { calibrateTextWidths } from '../render/text-width.ts';
 
 /** Returns the parts of a replica's label (sign) that determine its size. */
 export function signTextOf(sign: SignModel): SignText {
@@ -27,7 +27,7 @@ export function signTextOf(sign: SignModel): SignText {
     host,
     name,
     shortName,
-    value: masked(sign.widestValue ?? sign.value),
+    value: maskDigits(sign.widestValue ?? sign.value),
     replicaCount: sign.replicas?.length ?? 1,
     ...(status && { status: { lines: status.lines.length, widestText: status.widestText } }),
     ...((sign.ageText ?? note) !== undefined && { showsAge: true }),
@@ -39,7 +39,7 @@ export function signTextOf(sign: SignModel): SignText {
  * Returns the memoised map layout. It is recomputed when a displayed value changes length, but not
  * when only its digits change.
  */
-export const useLayout = (
+export const useMapLayout = (
   atlas: MapAtlas,
   size: ViewportSize,
   { signs, clients = [] }: Pick<MapModel, 'signs'> & Partial<MapModel>,
@@ -54,7 +54,7 @@ export const useLayout = (
   const layout = useMemo(
     // `font` is a dependency because text widths change when the font does.
     () =>
-      layOut(
+      layOutMap(
         atlas,
         { width, height, fontScale },
         JSON.parse(key) as SignText[],
@@ -87,7 +87,7 @@ const useFontWidth = (): number => {
       const ctx = document.createElement('canvas').getContext('2d');
       if (!ctx) return;
       ctx.font = `700 ${SAMPLE_FONT_PX}px ${getComputedStyle(document.body).fontFamily}`;
-      setRatio(fitTo((text) => ctx.measureText(text).width));
+      setRatio(calibrateTextWidths((text) => ctx.measureText(text).width));
     };
     measure();
     const { fonts } = document;
@@ -98,7 +98,7 @@ const useFontWidth = (): number => {
 };
 
 /** Maps the id of each cut link to the position of the cut, in thousandths of the link's length from end `a`. */
-export const cutPlaces = (cables: readonly CableModel[]): ReadonlyMap<string, number> =>
+export const cutPositionsByFibre = (cables: readonly CableModel[]): ReadonlyMap<string, number> =>
   new Map(
     cables
       .filter(({ state }) => state === 'cut')
@@ -108,14 +108,14 @@ export const cutPlaces = (cables: readonly CableModel[]): ReadonlyMap<string, nu
 const linksOf = ({ cables, sameSiteLinks }: MapLayout) => [...cables, ...sameSiteLinks];
 
 /** Returns the partition that would result if the links under the user's drag were also cut. */
-export const previewOf = (
+export const previewCut = (
   layout: MapLayout,
   model: MapModel,
   groupsOf: ((cut: readonly string[]) => readonly PreviewGroup[]) | undefined,
   marks: readonly CableCutMark[],
-): StrokePreview => {
+): CutPreview => {
   const fibres = marks.map(({ fibre }) => fibre);
-  const cut = [...cutPlaces(model.cables).keys(), ...fibres];
+  const cut = [...cutPositionsByFibre(model.cables).keys(), ...fibres];
   const nameOf = (host: string): string =>
     model.signs.find((sign) => sign.host === host)?.name ?? host;
   const hosts = model.signs.map(({ host }) => host);
@@ -124,21 +124,21 @@ export const previewOf = (
     cutPositions: marks.map(({ positionPerMille }) => positionPerMille),
     groups:
       groupsOf?.(cut) ??
-      defaultGroups(connectedComponents(hosts, linksOf(layout), new Set(cut)), nameOf),
+      defaultPreviewGroups(connectedComponents(hosts, linksOf(layout), new Set(cut)), nameOf),
   };
 };
 
 /** Adds the nodes that hold no replica, such as junctions, to the partition sides they are connected to. */
-export const withPlaces = <G extends { readonly hosts: readonly string[] }>(
+export const withJunctionNodes = <G extends { readonly hosts: readonly string[] }>(
   groups: readonly G[],
   layout: MapLayout,
   cut: ReadonlySet<string>,
 ): readonly G[] => withJunctions(groups, Object.keys(layout.nodes), linksOf(layout), cut);
 
 /** Returns the model with each partition side (`sideLabels`) extended to include its nodes that hold no replica. */
-export const joinedChips = (model: MapModel, layout: MapLayout): MapModel => {
-  const cut = new Set(model.repairedLinks ?? cutPlaces(model.cables).keys());
-  const sideLabels = withPlaces(model.sideLabels, layout, cut);
+export const withJunctionsInSideLabels = (model: MapModel, layout: MapLayout): MapModel => {
+  const cut = new Set(model.repairedLinks ?? cutPositionsByFibre(model.cables).keys());
+  const sideLabels = withJunctionNodes(model.sideLabels, layout, cut);
   return sideLabels === model.sideLabels ? model : { ...model, sideLabels };
 };
 
@@ -146,7 +146,7 @@ export const replicasOfSign = (model: MapModel, host: string): readonly SignMode
   model.signs.find((sign) => sign.host === host)?.replicas;
 
 /** Returns the points on screen at which the given marks cross their cables. */
-export const placesOn = (layout: MapLayout, marks: readonly CableCutMark[]): Point[] =>
+export const cutMarkPoints = (layout: MapLayout, marks: readonly CableCutMark[]): Point[] =>
   marks.flatMap(({ fibre, positionPerMille }) => {
     const curve = layout.cables.find((cable) => cable.fibre === fibre);
     return curve ? [pointOnCable(curve, positionPerMille)] : [];
@@ -156,7 +156,7 @@ export const placesOn = (layout: MapLayout, marks: readonly CableCutMark[]): Poi
  * Returns the hosts that host `focused` cannot send to, because of a partition or of blocked
  * messages (`blockedFrom`).
  */
-export const unreachable = (
+export const unreachableHosts = (
   layout: MapLayout,
   focused: string | null,
   cut: ReadonlySet<string>,

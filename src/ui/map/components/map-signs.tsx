@@ -1,16 +1,22 @@
 /** Draws the signs: the labels on the map that show each replica's name, value and status. */
 
 import type { SignModel } from '../render/map-model.ts';
-import { centreOf, grown } from '../render/geometry.ts';
-import { ageLine, letterIn } from '../render/age-line.ts';
-import { FLAG_ROOM, badgeOf, casingOf, focusRingOf, lampsWidth } from '../render/sign-box.ts';
+import { centreOf, inflateRect } from '../render/geometry.ts';
+import { ageLineHeight, fontSizeForLineHeight } from '../render/age-line.ts';
+import {
+  FLAG_WIDTH_RATIO,
+  statusBadgeRects,
+  signBorderRect,
+  focusRingOf,
+  lampsWidth,
+} from '../render/sign-box.ts';
 import type { MapLayout, SignBox } from '../render/layout.ts';
-import { CELL, flapCellCount, piecesOf } from '../render/flap.ts';
+import { DIGIT_WIDTH_EM, valueCellCount, splitValueText } from '../render/flap.ts';
 import { textWidth } from '../render/text-width.ts';
-import { Flag } from './map-flags.tsx';
+import { LeaderFlag } from './map-flags.tsx';
 import { LagBar, StatusLines } from './map-lag.tsx';
-import { AS_BUTTON, AS_IMAGE } from './roles.ts';
-import { Lamps, StatusLamp, lampsOf } from './status-lamps.tsx';
+import { BUTTON_ROLE_PROPS, IMAGE_ROLE_PROPS } from './roles.ts';
+import { StatusLampRow, StatusLamp, statusLampsOf } from './status-lamps.tsx';
 
 interface ValueProps {
   readonly box: SignBox;
@@ -27,8 +33,11 @@ function Flap({
   centreY,
   faded,
 }: ValueProps & { readonly faded: boolean }) {
-  const valueSize = Math.min(box.valueSize, availableWidth / (CELL * flapCellCount(value)));
-  const cell = CELL * valueSize;
+  const valueSize = Math.min(
+    box.valueSize,
+    availableWidth / (DIGIT_WIDTH_EM * valueCellCount(value)),
+  );
+  const cell = DIGIT_WIDTH_EM * valueSize;
   const left = box.rect.x + box.paddingLeft;
   const baseline = centreY + 0.33 * valueSize;
   return (
@@ -40,7 +49,7 @@ function Flap({
       opacity={faded ? 0.55 : undefined}
       aria-hidden="true"
     >
-      {piecesOf(value).map(({ text, firstCell, cellCount, isWord }) => (
+      {splitValueText(value).map(({ text, firstCell, cellCount, isWord }) => (
         <tspan
           key={firstCell}
           className={isWord ? 'map-flap-unit' : undefined}
@@ -102,15 +111,15 @@ function Halves({
 function NamePlate({ box, sign, unitPx }: { box: SignBox; sign: SignModel; unitPx: number }) {
   const { x, y, width, height } = box.rect;
   const lamp = sign.statusLight;
-  const shift = sign.isLeader || sign.isCandidate ? FLAG_ROOM * height - box.paddingLeft : 0;
-  const badge = centreOf(badgeOf(box, unitPx)[0]!);
+  const shift = sign.isLeader || sign.isCandidate ? FLAG_WIDTH_RATIO * height - box.paddingLeft : 0;
+  const badge = centreOf(statusBadgeRects(box, unitPx)[0]!);
   return (
     <g
       aria-hidden="true"
       data-cut-off={sign.unreachableWarning && ''}
       data-rival={sign.isRivalPrimary}
     >
-      <rect className="map-board-casing" {...casingOf(box.rect, unitPx)} rx={0.4 * unitPx} />
+      <rect className="map-board-casing" {...signBorderRect(box.rect, unitPx)} rx={0.4 * unitPx} />
       <rect className="map-board" {...box.rect} rx={0.3 * unitPx} />
       <text
         className="map-board-name"
@@ -122,7 +131,7 @@ function NamePlate({ box, sign, unitPx }: { box: SignBox; sign: SignModel; unitP
       >
         {box.name}
       </text>
-      <Flag box={box} sign={sign} />
+      <LeaderFlag box={box} sign={sign} />
       {lamp !== 'running' && (
         <>
           <circle className="map-flap" cx={badge.x} cy={badge.y} r={0.5 * unitPx} />
@@ -157,11 +166,11 @@ export function SignBoard({
   const round = `V${bottom - r}a${r} ${r} 0 0 1 ${-r} ${r}`;
   const corner = isFolded ? `V${bottom - fold}L${right - fold} ${bottom}` : round;
   const line =
-    (sign.ageText ?? sign.note) === undefined ? 0 : ageLine(unitPx, layout.isPresenterView);
-  const statusLine = sign.status ? ageLine(unitPx, layout.isPresenterView) : 0;
+    (sign.ageText ?? sign.note) === undefined ? 0 : ageLineHeight(unitPx, layout.isPresenterView);
+  const statusLine = sign.status ? ageLineHeight(unitPx, layout.isPresenterView) : 0;
   const valueEnd = bottom - (sign.status?.lines.length ?? 0) * statusLine;
   const centreY = (band + valueEnd - line) / 2;
-  const lamps = lampsOf(sign);
+  const lamps = statusLampsOf(sign);
   const availableWidth = width - box.paddingLeft - lampsWidth(lamps.length) * unitPx;
   const value = { box, availableWidth, centreY, value: sign.refusalText ?? sign.value };
   return (
@@ -176,10 +185,10 @@ export function SignBoard({
     >
       <rect
         className="map-board-shadow"
-        {...grown({ x, y: y + 0.1 * unitPx, width, height }, 0.2 * unitPx)}
+        {...inflateRect({ x, y: y + 0.1 * unitPx, width, height }, 0.2 * unitPx)}
         rx={0.6 * unitPx}
       />
-      <rect className="map-board-casing" {...casingOf(box.rect, unitPx)} rx={0.5 * unitPx} />
+      <rect className="map-board-casing" {...signBorderRect(box.rect, unitPx)} rx={0.5 * unitPx} />
       <path
         className="map-board"
         d={`M${x} ${band}V${y + r}a${r} ${r} 0 0 1 ${r} ${-r}H${right - r}a${r} ${r} 0 0 1 ${r} ${r}V${band}Z`}
@@ -192,7 +201,7 @@ export function SignBoard({
       >
         {box.name}
       </text>{' '}
-      <Flag box={box} sign={sign} />
+      <LeaderFlag box={box} sign={sign} />
       <path
         className="map-flap"
         d={`M${x} ${band}H${right}${corner}H${x + r}a${r} ${r} 0 0 1 ${-r} ${-r}Z`}
@@ -212,14 +221,14 @@ export function SignBoard({
           className="map-flap-age"
           x={x + box.paddingLeft}
           y={valueEnd - 0.45 * line}
-          fontSize={letterIn(line)}
+          fontSize={fontSizeForLineHeight(line)}
         >
           {sign.ageText ?? sign.note}
         </text>
       )}
       <LagBar box={box} unitPx={unitPx} lag={sign.status?.lag} />
       <StatusLines sign={sign} x={x + box.paddingLeft} y={valueEnd} lineHeight={statusLine} />
-      <Lamps lamps={lamps} right={right} centreY={centreY} unitPx={unitPx} />
+      <StatusLampRow lamps={lamps} right={right} centreY={centreY} unitPx={unitPx} />
     </g>
   );
 }
@@ -250,7 +259,7 @@ export function MapSigns({
       <g
         key={box.host}
         className={faded ? 'map-sign map-dimmed' : 'map-sign'}
-        {...(onEnterHost ? AS_BUTTON : AS_IMAGE)}
+        {...(onEnterHost ? BUTTON_ROLE_PROPS : IMAGE_ROLE_PROPS)}
         aria-label={sign.ariaLabel}
         data-host={box.host}
         data-lamp={sign.statusLight}

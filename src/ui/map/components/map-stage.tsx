@@ -3,46 +3,46 @@
  * needs no store or window, so it can be prerendered.
  *
  * Its hooks compute the layout for the current size and zoom, place the labels, and interpret
- * pointer events. `MapScene` renders everything that changes rarely as SVG. Messages in flight
- * change on every frame, so `usePainter` paints them on a canvas, outside React.
+ * pointer events. `MapLayerStack` renders everything that changes rarely as SVG. Messages in flight
+ * change on every frame, so `useCanvasPainter` paints them on a canvas, outside React.
  */
 import { useRef, useState } from 'react';
 import type { ComponentType, ReactNode, RefObject } from 'react';
-import { MUMBAI } from '../atlas/mumbai.ts';
+import { MUMBAI_ATLAS } from '../atlas/mumbai.ts';
 import type { MapAtlas } from '../atlas/mumbai.ts';
 import type { CollapsibleItems } from '../render/collapsed.ts';
 import type { Rect } from '../render/geometry.ts';
 import type { PreviewGroup } from '../render/groups.ts';
 import type { LayoutKind, MapLayout, PresenterScale, ViewportSize } from '../render/layout.ts';
-import type { MapModel, StrokePreview } from '../render/map-model.ts';
+import type { MapModel, CutPreview } from '../render/map-model.ts';
 import type { CableCutMark } from '../render/stroke.ts';
-import { WHOLE } from '../render/view.ts';
+import { WHOLE_MAP_VIEW } from '../render/view.ts';
 import type { MapViewTransform } from '../render/view.ts';
-import type { BubblePart } from './map-plates.tsx';
+import type { CutTooltipPart } from './map-plates.tsx';
 import type { PersonFigureProps } from './map-people.tsx';
-import { MapScene } from './map-scene.tsx';
-import { LazyOpened } from './lazy-parts.tsx';
-import type { Picked, MapAction } from './picked-button.tsx';
+import { MapLayerStack } from './map-scene.tsx';
+import { LazyMapPopups } from './lazy-parts.tsx';
+import type { PickedMapElement, MapAction } from './picked-button.tsx';
 import {
   replicasOfSign,
-  cutPlaces,
-  joinedChips,
-  placesOn,
-  previewOf,
-  unreachable,
-  useLayout,
-  withPlaces,
+  cutPositionsByFibre,
+  withJunctionsInSideLabels,
+  cutMarkPoints,
+  previewCut,
+  unreachableHosts,
+  useMapLayout,
+  withJunctionNodes,
 } from './map-selectors.ts';
-import { useDetails } from './use-details.ts';
+import { useCollapsibleDetails } from './use-details.ts';
 import { usePinDrag } from './use-pin-drag.ts';
 import { useMapGestures } from './use-gestures.ts';
-import { usePainter, usePainterTargets } from './use-painter.ts';
-import type { FollowFrames, FrameSource } from './use-painter.ts';
+import { useCanvasPainter, usePainterTargets } from './use-painter.ts';
+import type { SubscribeToFrames, FrameSource } from './use-painter.ts';
 import { LabelsContext, useLabels } from './use-labels.ts';
 import { useMapViewport } from './use-viewport.ts';
 import { useViewportSize } from './use-viewport-size.ts';
-import { useStroke } from './use-stroke.ts';
-import type { Stroke } from './use-stroke.ts';
+import { useCutGesture } from './use-stroke.ts';
+import type { CutGesture } from './use-stroke.ts';
 import { ResetZoomButton } from './reset-zoom-button.tsx';
 import { useArrowKeys } from './use-arrow-keys.ts';
 import './map.css';
@@ -92,14 +92,14 @@ export interface MapStageProps {
    * changing.
    */
   readonly frameSource?: FrameSource;
-  readonly followFrames?: FollowFrames;
+  readonly followFrames?: SubscribeToFrames;
   /**
    * Returns the partition sides that cutting these links would create. The default is the network's connected
    * components, named after their places.
    */
   readonly groupsOf?: (cut: readonly string[]) => readonly PreviewGroup[];
   /** Text of the tooltip shown while the user drags across links to cut them. Null hides the tooltip. */
-  readonly cutTooltip?: (preview: StrokePreview) => readonly BubblePart[] | null;
+  readonly cutTooltip?: (preview: CutPreview) => readonly CutTooltipPart[] | null;
   readonly onStrokeStart?: () => void;
   /**
    * Called when the user finishes dragging across links to cut them. `fibres` lists the crossed links and is never
@@ -153,7 +153,7 @@ export interface MapLayers {
 
 const strokeCallbacks = (
   { onStrokeEnd, onStrokeCancel }: MapStageProps,
-  preview: (marks: readonly CableCutMark[]) => StrokePreview,
+  preview: (marks: readonly CableCutMark[]) => CutPreview,
 ) => ({
   onEnd: (marks: readonly CableCutMark[]): void => {
     const { fibres, cutPositions } = preview(marks);
@@ -162,7 +162,7 @@ const strokeCallbacks = (
   onCancel: (): void => onStrokeCancel?.(),
 });
 
-type PickedKind = NonNullable<Picked>['kind'];
+type PickedKind = NonNullable<PickedMapElement>['kind'];
 
 function useCutting(
   props: MapStageProps,
@@ -171,16 +171,16 @@ function useCutting(
     readonly model: MapModel;
     readonly cutBefore: ReadonlyMap<string, unknown>;
     readonly pick: (kind: PickedKind) => (id: string) => void;
-    readonly setPicked: (picked: Picked) => void;
+    readonly setPicked: (picked: PickedMapElement) => void;
     readonly setFocused: (host: string | null) => void;
     readonly showDetails: (isShown: boolean) => void;
   },
 ) {
   const { layout, model, cutBefore, pick, setPicked, setFocused, showDetails } = at;
-  const preview = (marks: readonly CableCutMark[]): StrokePreview =>
-    previewOf(layout, model, props.groupsOf, marks);
+  const preview = (marks: readonly CableCutMark[]): CutPreview =>
+    previewCut(layout, model, props.groupsOf, marks);
   const uncutCables = layout.cables.filter(({ fibre }) => !cutBefore.has(fibre));
-  const stroke = useStroke({
+  const stroke = useCutGesture({
     ...strokeCallbacks(props, preview),
     onStart: () => {
       setPicked(null);
@@ -215,9 +215,9 @@ const both = (first: ReactNode, second: ReactNode): ReactNode => (
 );
 
 function useStageLayout(props: MapStageProps, stage: RefObject<HTMLElement | null>) {
-  const { atlas = MUMBAI, view = WHOLE, reservedAreas, highlights } = props;
+  const { atlas = MUMBAI_ATLAS, view = WHOLE_MAP_VIEW, reservedAreas, highlights } = props;
   const size = useViewportSize(stage, props.initialSize);
-  const laidOut = useLayout(
+  const laidOut = useMapLayout(
     atlas,
     size,
     props.model,
@@ -226,7 +226,7 @@ function useStageLayout(props: MapStageProps, stage: RefObject<HTMLElement | nul
     reservedAreas,
   );
   const viewport = useMapViewport(laidOut, view);
-  const [layout, showDetails] = useDetails(
+  const [layout, showDetails] = useCollapsibleDetails(
     stage,
     viewport.layout,
     props.model,
@@ -239,12 +239,12 @@ function useStageLayout(props: MapStageProps, stage: RefObject<HTMLElement | nul
  * Returns the partition's current sides or, while the user is drawing a cut, the sides that the cut
  * would create.
  */
-function partitionOf(model: MapModel, layout: MapLayout, stroke: Stroke, preview: StrokePreview) {
+function partitionOf(model: MapModel, layout: MapLayout, stroke: CutGesture, preview: CutPreview) {
   const strokeCrossings = new Map(stroke.marks.map((mark) => [mark.fibre, mark.positionPerMille]));
   const usesPreview = stroke.isDrawingCut || model.repairedLinks || model.sideLabels.length < 2;
   const groups = usesPreview ? preview.groups : model.sideLabels;
-  const cut = new Set([...cutPlaces(model.cables).keys(), ...strokeCrossings.keys()]);
-  return { strokeCrossings, sides: withPlaces(groups, layout, cut) };
+  const cut = new Set([...cutPositionsByFibre(model.cables).keys(), ...strokeCrossings.keys()]);
+  return { strokeCrossings, sides: withJunctionNodes(groups, layout, cut) };
 }
 
 /**
@@ -252,7 +252,7 @@ function partitionOf(model: MapModel, layout: MapLayout, stroke: Stroke, preview
  * element.
  */
 function usePicked(props: MapStageProps, model: MapModel, showDetails: (isShown: boolean) => void) {
-  const [picked, setPicked] = useState<Picked>(null);
+  const [picked, setPicked] = useState<PickedMapElement>(null);
   const pick = (kind: PickedKind) => (id: string) => {
     // Do not select a cable that has no action now. Otherwise its menu could pop up long after the
     // tap, once an action becomes available.
@@ -276,8 +276,8 @@ export function MapStage(props: MapStageProps) {
   const [focused, setFocused] = useState<string | null>(null);
   const [tagLayer, tagLayerRef] = useState<SVGGElement | null>(null);
 
-  const model = joinedChips(props.model, viewport.layout);
-  const cutBefore = cutPlaces(model.cables);
+  const model = withJunctionsInSideLabels(props.model, viewport.layout);
+  const cutBefore = cutPositionsByFibre(model.cables);
   const { picked, setPicked, pick } = usePicked(props, model, showDetails);
   const at = { layout, model, cutBefore, pick, setPicked, setFocused, showDetails };
   const { stroke, pinDrag, shown } = useCutting(props, at);
@@ -285,14 +285,14 @@ export function MapStage(props: MapStageProps) {
   const placed = useLabels(viewport, layout, model, resetZoomLabel);
   const { labels } = placed;
   const occupied = [...layout.overlays, ...[...labels.values()].map(({ rect }) => rect)];
-  usePainter(targets, probe, {
+  useCanvasPainter(targets, probe, {
     layout,
     frameSource: props.frameSource,
     followFrames: props.followFrames,
     occupiedAreas: occupied,
     cables: model.cables,
     stroke,
-    cutPoints: placesOn(layout, stroke.marks),
+    cutPoints: cutMarkPoints(layout, stroke.marks),
     reducedMotion,
     theme: props.theme,
     isOutOfView: props.isOutOfView ?? false,
@@ -312,7 +312,7 @@ export function MapStage(props: MapStageProps) {
     >
       <span ref={probe} className="map-probe" />
       <LabelsContext value={placed}>
-        <MapScene
+        <MapLayerStack
           model={model}
           sides={sides}
           labels={labels}
@@ -323,7 +323,12 @@ export function MapStage(props: MapStageProps) {
           viewport={{ ...viewport, layout }}
           showsCutHint={showsCutHint}
           isDrawingCut={stroke.isDrawingCut}
-          dimmed={unreachable(layout, focused, new Set(cutBefore.keys()), layers?.blockedPeersOf)}
+          dimmed={unreachableHosts(
+            layout,
+            focused,
+            new Set(cutBefore.keys()),
+            layers?.blockedPeersOf,
+          )}
           cutTooltip={stroke.isDrawingCut ? (props.cutTooltip?.(shown) ?? null) : null}
           onPick={pick('cable')}
           onFocusHost={setFocused}
@@ -338,7 +343,7 @@ export function MapStage(props: MapStageProps) {
         {props.controls}
       </LabelsContext>
       {layers?.topOverlay(layout)}
-      <LazyOpened
+      <LazyMapPopups
         layout={layout}
         model={model}
         picked={picked}
@@ -349,7 +354,7 @@ export function MapStage(props: MapStageProps) {
       <ResetZoomButton
         layout={layout}
         label={stroke.isDrawingCut ? undefined : resetZoomLabel}
-        onPress={() => onView?.(WHOLE)}
+        onPress={() => onView?.(WHOLE_MAP_VIEW)}
       />
     </section>
   );

@@ -1,10 +1,10 @@
 import { use, useLayoutEffect } from 'react';
-import { centreOf, distanceToRect, pathOf } from '../render/geometry.ts';
+import { centreOf, distanceToRect, polylinePath } from '../render/geometry.ts';
 import type { Point, Rect } from '../render/geometry.ts';
-import { TAG_HEIGHT, masked } from '../render/labels.ts';
+import { TAG_HEIGHT_EM, maskDigits } from '../render/labels.ts';
 import type { TagModel, TagShape } from '../render/map-model.ts';
 import type { HighlightLayers } from './map-stage.tsx';
-import { AS_IMAGE } from './roles.ts';
+import { IMAGE_ROLE_PROPS } from './roles.ts';
 import { LabelsContext } from './use-labels.ts';
 import type { TagLayer } from './use-labels.ts';
 import './map-tags.css';
@@ -18,7 +18,7 @@ export function useTagBoxes(layer: TagLayer, tags: readonly TagModel[]) {
   const key = JSON.stringify(
     tags.map(({ tone: _tone, label: _label, ...shape }) => ({
       ...shape,
-      text: masked(shape.text),
+      text: maskDigits(shape.text),
     })),
   );
   useLayoutEffect(() => {
@@ -33,15 +33,17 @@ export function TextTag(
   props: Omit<TagModel, 'on' | 'subject'> & { rect: Rect; from?: Point | null },
 ) {
   const { rect, label, from } = props;
-  const size = rect.height / TAG_HEIGHT;
+  const size = rect.height / TAG_HEIGHT_EM;
   return (
     <g
       className="map-tag"
       data-tone={props.tone}
       data-tag={props.id}
-      {...(label === undefined ? { 'aria-hidden': true } : { ...AS_IMAGE, 'aria-label': label })}
+      {...(label === undefined
+        ? { 'aria-hidden': true }
+        : { ...IMAGE_ROLE_PROPS, 'aria-label': label })}
     >
-      {from && distanceToRect(from, rect) > 0 && <path d={pathOf([from, centreOf(rect)])} />}
+      {from && distanceToRect(from, rect) > 0 && <path d={polylinePath([from, centreOf(rect)])} />}
       <rect {...rect} rx={3} />
       <text x={rect.x + rect.width / 2} y={rect.y + rect.height / 2 + 0.35 * size} fontSize={size}>
         {props.text}
@@ -62,7 +64,7 @@ export function MapTags({ layer, tags }: { layer: TagLayer; tags: readonly TagMo
 }
 
 /** Returns map layers that draw the tags of a story (a lesson or demo). */
-export const tagLayers = (tags: readonly TagModel[]): HighlightLayers => ({
+export const storyTagLayers = (tags: readonly TagModel[]): HighlightLayers => ({
   cableOverlay: () => null,
   signOverlay: () => <MapTags layer="story" tags={tags} />,
 });

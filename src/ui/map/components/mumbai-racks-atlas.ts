@@ -3,10 +3,10 @@
  * of India, the extra replicas are drawn beside their place and share its label.
  */
 import type { Scenario } from '../../../engine/internal.ts';
-import { besideOf, isDrawnTopology } from '../../wording/map-choice.ts';
-import { MUMBAI } from '../atlas/mumbai.ts';
-import { citySigns } from './city-signs.ts';
-import type { SignedAtlas } from './use-atlas.ts';
+import { attachedNodesByHost, isBuiltInMumbaiTopology } from '../../wording/map-choice.ts';
+import { MUMBAI_ATLAS } from '../atlas/mumbai.ts';
+import { mergeCitySigns } from './city-signs.ts';
+import type { AtlasWithSignMerging } from './use-atlas.ts';
 
 /**
  * The directions in which a place's second and third replica are drawn, in degrees anticlockwise
@@ -26,11 +26,11 @@ const RACK_DISTANCE = 1.15;
  * Returns the map layout for Mumbai with extra replicas, or null if the scenario has any other
  * topology.
  */
-export function mumbaiRacksAtlasOf(scenario: Scenario): SignedAtlas | null {
+export function mumbaiRacksAtlasOf(scenario: Scenario): AtlasWithSignMerging | null {
   const racks = scenario.hosts.filter(({ id, site }) => id === `${site}-2` || id === `${site}-3`);
   const firsts = scenario.hosts.filter((host) => !racks.includes(host));
   const hasFirsts = racks.every(({ site }) => firsts.some(({ id }) => id === site));
-  if (racks.length === 0 || !hasFirsts || !isDrawnTopology({ ...scenario, hosts: firsts }))
+  if (racks.length === 0 || !hasFirsts || !isBuiltInMumbaiTopology({ ...scenario, hosts: firsts }))
     return null;
   const cities = Object.fromEntries(
     racks.map(({ site }) => [
@@ -46,13 +46,13 @@ export function mumbaiRacksAtlasOf(scenario: Scenario): SignedAtlas | null {
     ] as const;
   });
   return {
-    ...MUMBAI,
+    ...MUMBAI_ATLAS,
     hosts: {
-      ...MUMBAI.hosts,
-      ...Object.fromEntries(racks.map(({ id, site }) => [id, MUMBAI.hosts[site]!])),
+      ...MUMBAI_ATLAS.hosts,
+      ...Object.fromEntries(racks.map(({ id, site }) => [id, MUMBAI_ATLAS.hosts[site]!])),
     },
     hostOffsets: Object.fromEntries(offsets),
-    attachedNodeByHost: besideOf(scenario, (site) => site),
-    mergeSigns: (words, signs) => citySigns(words, signs, cities),
+    attachedNodeByHost: attachedNodesByHost(scenario, (site) => site),
+    mergeSigns: (words, signs) => mergeCitySigns(words, signs, cities),
   };
 }

@@ -2,9 +2,9 @@ import { useRef, type KeyboardEvent } from 'react';
 import { pointOnCable } from '../render/cable-curve.ts';
 import { squareAround, type Rect } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
-import { shownPlace } from '../render/zoomed.ts';
+import { visibleCablePosition } from '../render/zoomed.ts';
 import { usePopup } from '../../kit/popup/use-popup.ts';
-import type { Anchor } from '../../kit/popup/placement.ts';
+import type { PopupAnchor } from '../../kit/popup/placement.ts';
 import { usePlacement } from '../../kit/popup/use-placement.ts';
 
 /** An action offered for a selected map element. `secondaryActions` lists further actions, shown after it in a menu. */
@@ -19,7 +19,10 @@ export interface MapAction {
  * The map element that the user has selected: a cable, a replica's label (`sign`) or a client's
  * pin. Null if nothing is selected.
  */
-export type Picked = { readonly kind: 'cable' | 'sign' | 'person'; readonly id: string } | null;
+export type PickedMapElement = {
+  readonly kind: 'cable' | 'sign' | 'person';
+  readonly id: string;
+} | null;
 
 type ActionOf = ((id: string) => MapAction | null) | undefined;
 
@@ -27,22 +30,22 @@ type ActionOf = ((id: string) => MapAction | null) | undefined;
  * Returns the bounds of the selected map element. For a cable, returns a visible point on it where the action button
  * can go.
  */
-function placeOf(layout: MapLayout, { kind, id }: NonNullable<Picked>): Rect | null {
+function placeOf(layout: MapLayout, { kind, id }: NonNullable<PickedMapElement>): Rect | null {
   if (kind === 'sign') return layout.signs.find(({ host }) => host === id)?.rect ?? null;
   const curve = layout.cables.find(({ fibre }) => fibre === id);
   const pin = layout.clients.find(({ client }) => client === id)?.pin;
   if (kind === 'person') return pin ? squareAround(pin, layout.unitPx) : null;
-  return curve ? squareAround(pointOnCable(curve, shownPlace(layout, curve)), 0) : null;
+  return curve ? squareAround(pointOnCable(curve, visibleCablePosition(layout, curve)), 0) : null;
 }
 
-export function PickedButton({
+export function PickedElementMenu({
   layout,
   picked,
   actions,
   onDone,
 }: {
   layout: MapLayout;
-  picked: Picked;
+  picked: PickedMapElement;
   actions: {
     readonly cableAction?: ActionOf;
     readonly signAction?: ActionOf;
@@ -76,9 +79,9 @@ export function ActionMenu({
   onDone,
 }: {
   /** Where the menu appears: beside a rectangle, or centred on a point or an element. */
-  at: Anchor;
+  at: PopupAnchor;
   action: MapAction;
-  kind?: NonNullable<Picked>['kind'] | 'message' | 'messages';
+  kind?: NonNullable<PickedMapElement>['kind'] | 'message' | 'messages';
   onDone: () => void;
 }) {
   const { secondaryActions = [] } = action;

@@ -2,7 +2,7 @@ import type { PointerEvent as ReactPointerEvent } from 'react';
 import type { Point, Rect } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
 import type { DraggedPin, PinDragOptions } from './use-pin-drag.ts';
-import { positionIn } from './use-stroke.ts';
+import { pointerPosition } from './use-stroke.ts';
 
 /** The distance in pixels that the pointer must move before a press becomes a drag. */
 const MIN_DRAG_PX = 6;
@@ -58,14 +58,14 @@ export class PinDrag {
   onPointerDown(event: Event): boolean {
     const client = this.options().onMoveClient && event.button === 0 ? pinUnder(event) : null;
     if (client === null || this.press) return false;
-    this.press = { id: event.pointerId, client, from: positionIn(event), dragged: false };
+    this.press = { id: event.pointerId, client, from: pointerPosition(event), dragged: false };
     return true;
   }
 
   onPointerMove(event: Event): boolean {
     const { press } = this;
     if (press?.id !== event.pointerId) return false;
-    const at = positionIn(event);
+    const at = pointerPosition(event);
     // The button was released without a pointerup event.
     if (event.buttons === 0) return this.onPointerCancel(event);
     if (!press.dragged) {
@@ -83,7 +83,7 @@ export class PinDrag {
     const { press } = this;
     if (press?.id !== event.pointerId) return false;
     const { layout, onMoveClient, onTap } = this.options();
-    const over = press.dragged ? placeUnder(layout, positionIn(event)) : null;
+    const over = press.dragged ? placeUnder(layout, pointerPosition(event)) : null;
     this.cancel();
     if (!press.dragged) onTap(press.client);
     else if (over !== null) onMoveClient?.(press.client, over);

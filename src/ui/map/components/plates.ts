@@ -1,4 +1,4 @@
 /** Lazy-loaded code that positions and draws the map's labels for a partition. */
-export { bubbleCorner, counterRequest, sideRequest } from '../render/plates.ts';
-export { MapBubble, MapChips, MapCounters } from './map-plates.tsx';
-export { MapHulls } from './map-hulls.tsx';
+export { cutTooltipCorner, counterLabelRequest, sideLabelRequest } from '../render/plates.ts';
+export { CutTooltip, PartitionSideLabels, MapCounters } from './map-plates.tsx';
+export { PartitionSideAreas } from './map-hulls.tsx';

@@ -1,4 +1,4 @@
-import { overlaps } from '../render/geometry.ts';
+import { rectsOverlap } from '../render/geometry.ts';
 import type { Rect } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
 import { textWidth } from '../render/text-width.ts';
@@ -30,7 +30,7 @@ export const resetZoomButtonRect = (layout: MapLayout, label: string | undefined
     .toSorted((a, b) => b.y - a.y)
     .reduce(
       (rect, overlay) =>
-        overlaps(rect, overlay) ? { ...rect, y: overlay.y - height - GAP } : rect,
+        rectsOverlap(rect, overlay) ? { ...rect, y: overlay.y - height - GAP } : rect,
       corner,
     );
 };

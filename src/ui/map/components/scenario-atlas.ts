@@ -1,41 +1,46 @@
 /** Lays out a single-city scenario on the map of Mumbai. The built-in sites keep their predefined layout. */
-import { MUMBAI } from '../atlas/mumbai.ts';
-import type { LonLat, MapAtlas, SignSpot } from '../atlas/mumbai.ts';
+import { MUMBAI_ATLAS } from '../atlas/mumbai.ts';
+import type { LonLat, MapAtlas, SignPlacement } from '../atlas/mumbai.ts';
 import type { ClientSettings, Scenario } from '../../../engine/internal.ts';
-import { besideOf, drawnRoute, isAtHome, nodesOf } from '../../wording/map-choice.ts';
-import { drawnNear } from './distant-hosts.ts';
+import {
+  attachedNodesByHost,
+  findBuiltInCable,
+  isAtBuiltInPosition,
+  mapNodePositions,
+} from '../../wording/map-choice.ts';
+import { pullInDistantHosts } from './distant-hosts.ts';
 import type { DrawnHostPositions } from './distant-hosts.ts';
 import { mumbaiRacksAtlasOf } from './mumbai-racks-atlas.ts';
 
 /** Minimum span of the map in degrees: about four kilometres. */
 const MIN_SPAN_DEGREES = 0.04;
 /** Default curvature of a cable, so that two cables between the same sites do not overlap. */
-export const BOW = 0.12;
+export const DEFAULT_CURVATURE = 0.12;
 /** Curvature of a satellite link on the map, so that it does not overlap a cable between the same sites. */
-export const SATELLITE_BOW = 0.45;
-const BELOW: SignSpot = { side: 'south', dx: -5.5, dy: 0.9 };
+export const SATELLITE_CURVATURE = 0.45;
+const BELOW: SignPlacement = { side: 'south', dx: -5.5, dy: 0.9 };
 const PINS = [
   { dx: 2.15, dy: -1.55 },
   { dx: 1.95, dy: -1.7 },
 ] as const;
 
 /** Returns a map without land, which is used if the country's outline fails to load. */
-export function bareAtlasOf(scenario: Scenario): MapAtlas {
-  return { ...atlasOf(scenario), landRings: [], lakes: [] };
+export function buildAtlasWithoutLand(scenario: Scenario): MapAtlas {
+  return { ...buildCityAtlas(scenario), landRings: [], lakes: [] };
 }
 
-export function atlasOf(scenario: Scenario): MapAtlas {
+export function buildCityAtlas(scenario: Scenario): MapAtlas {
   const builtIn = mumbaiRacksAtlasOf(scenario);
   if (builtIn) return builtIn;
-  const drawn = drawnNear(nodesOf(scenario));
+  const drawn = pullInDistantHosts(mapNodePositions(scenario));
   const { hosts, offMapDistancesKm } = drawn;
   const phones = scenario.clients.filter((client) => client.workload === undefined).slice(0, 8);
   const places = Object.values(hosts);
   const middle = places.reduce((sum, [lon]) => sum + lon, 0) / Math.max(1, places.length);
   const signOf = (id: string): MapAtlas['signs'][string] => {
     const at = hosts[id] ?? [0, 0];
-    if (isAtHome(id, at) && MUMBAI.signs[id]) return MUMBAI.signs[id];
-    const { wide } = signOn(at[0] <= middle);
+    if (isAtBuiltInPosition(id, at) && MUMBAI_ATLAS.signs[id]) return MUMBAI_ATLAS.signs[id];
+    const { wide } = signPlacementBeside(at[0] <= middle);
     // On a phone, put a distant host's label below it: at the side, it would take a quarter of the width.
     return { wide, phone: offMapDistancesKm[id] === undefined ? wide : BELOW };
   };
@@ -46,9 +51,9 @@ export function atlasOf(scenario: Scenario): MapAtlas {
     id: scenario.name,
     hosts,
     offMapDistancesKm,
-    pointsInView: cornersOf(places, MIN_SPAN_DEGREES),
+    pointsInView: squareCornersAround(places, MIN_SPAN_DEGREES),
     cables: cablesOf(scenario, nodeAt),
-    attachedNodeByHost: besideOf(scenario, nodeAt),
+    attachedNodeByHost: attachedNodesByHost(scenario, nodeAt),
     signs,
     clients: Object.fromEntries(
       phones.map((client, i) => {
@@ -58,15 +63,19 @@ export function atlasOf(scenario: Scenario): MapAtlas {
         return [client.id, personOf(client, drawn, { dx: east ? -dx : dx, dy: dy + 2 * before })];
       }),
     ),
-    landRings: MUMBAI.landRings,
-    lakes: MUMBAI.lakes,
+    landRings: MUMBAI_ATLAS.landRings,
+    lakes: MUMBAI_ATLAS.lakes,
   };
 }
 
 function cablesOf({ fibres }: Scenario, nodeAt: (site: string) => string): MapAtlas['cables'] {
   return fibres.map((fibre, i) => {
-    const drawn = drawnRoute(fibre);
-    const bow = fibre.medium ? SATELLITE_BOW : i % 2 === 0 ? BOW : -BOW;
+    const drawn = findBuiltInCable(fibre);
+    const bow = fibre.medium
+      ? SATELLITE_CURVATURE
+      : i % 2 === 0
+        ? DEFAULT_CURVATURE
+        : -DEFAULT_CURVATURE;
     return {
       fibre: fibre.id,
       a: nodeAt(fibre.a),
@@ -79,8 +88,8 @@ function cablesOf({ fibres }: Scenario, nodeAt: (site: string) => string): MapAt
 /**
  * Returns a label placement to the west or east of a node, the same for wide screens and phones.
  */
-export function signOn(west: boolean): Record<'wide' | 'phone', SignSpot> {
-  const spot: SignSpot = { side: west ? 'west' : 'east', dx: 0, dy: 0 };
+export function signPlacementBeside(west: boolean): Record<'wide' | 'phone', SignPlacement> {
+  const spot: SignPlacement = { side: west ? 'west' : 'east', dx: 0, dy: 0 };
   return { wide: spot, phone: spot };
 }
 
@@ -95,7 +104,7 @@ function personOf(
 }
 
 /** Returns two opposite corners of a square that is `span` degrees wide and centred on `places`. */
-export function cornersOf(places: readonly LonLat[], span: number): readonly LonLat[] {
+export function squareCornersAround(places: readonly LonLat[], span: number): readonly LonLat[] {
   const middle = (values: number[]): number => (Math.min(...values) + Math.max(...values)) / 2;
   const lon = middle(places.map(([x]) => x));
   const lat = middle(places.map(([, y]) => y));

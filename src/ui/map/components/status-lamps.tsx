@@ -60,7 +60,7 @@ const SMALL_LAMP = 0.76;
  * Returns the status icons to show on a label: one per replica for a city's label, and none on a
  * simplified label whose replicas are all healthy.
  */
-export function lampsOf({
+export function statusLampsOf({
   replicas,
   statusLight,
   detail,
@@ -71,7 +71,7 @@ export function lampsOf({
   return detail && lamps.every((lamp) => lamp === 'running' || lamp === 'read-only') ? [] : lamps;
 }
 
-export function Lamps(props: {
+export function StatusLampRow(props: {
   lamps: readonly SignModel['statusLight'][];
   right: number;
   centreY: number;

@@ -1,6 +1,6 @@
 /** Provides the scenario's atlas (map geometry and layout). All but the default atlas are lazy-loaded. */
 import { useEffect, useMemo, useState } from 'react';
-import { MUMBAI } from '../atlas/mumbai.ts';
+import { MUMBAI_ATLAS } from '../atlas/mumbai.ts';
 import type { Scenario } from '../../../engine/internal.ts';
 import type { MapAtlas } from '../atlas/mumbai.ts';
 import type { SignModel } from '../render/map-model.ts';
@@ -9,19 +9,19 @@ import { lazyModule } from '../../../app/lazy-module.ts';
 import {
   isAcrossIndia,
   isAroundMumbai,
-  isDiagram,
-  isDrawnTopology,
+  hasPlaceholderLocations,
+  isBuiltInMumbaiTopology,
 } from '../../wording/map-choice.ts';
-import { keepTrying } from '../../kit/retry.ts';
+import { retryWithBackoff } from '../../kit/retry.ts';
 
 /** A map layout that may also merge the labels (signs) of several replicas into one. */
-export interface SignedAtlas extends MapAtlas {
+export interface AtlasWithSignMerging extends MapAtlas {
   /** Converts the per-host labels into those that this map shows, e.g. by merging all labels in a city into one. */
   readonly mergeSigns?: (words: Messages, signs: readonly SignModel[]) => readonly SignModel[];
 }
-type AtlasOf = (scenario: Scenario) => SignedAtlas;
+type AtlasOf = (scenario: Scenario) => AtlasWithSignMerging;
 
-const SEA: SignedAtlas = {
+const SEA: AtlasWithSignMerging = {
   id: 'sea',
   hosts: {},
   cables: [],
@@ -31,24 +31,26 @@ const SEA: SignedAtlas = {
   lakes: [],
 };
 
-const defaultAtlasOf: AtlasOf = () => MUMBAI;
+const defaultAtlasOf: AtlasOf = () => MUMBAI_ATLAS;
 const home = { getIfLoaded: () => defaultAtlasOf, load: async () => defaultAtlasOf };
 const city = lazyModule(
-  async (): Promise<AtlasOf> => (await import('./scenario-atlas.ts')).atlasOf,
+  async (): Promise<AtlasOf> => (await import('./scenario-atlas.ts')).buildCityAtlas,
 );
 const country = lazyModule(
-  async (): Promise<AtlasOf> => (await import('./country-atlas.ts')).countryAtlasOf,
+  async (): Promise<AtlasOf> => (await import('./country-atlas.ts')).buildCountryAtlas,
 );
 /**
  * The fallback that draws only the sites, without land, while the country's outline cannot be
  * downloaded.
  */
 const bare = lazyModule(
-  async (): Promise<AtlasOf> => (await import('./scenario-atlas.ts')).bareAtlasOf,
+  async (): Promise<AtlasOf> => (await import('./scenario-atlas.ts')).buildAtlasWithoutLand,
 );
 
 const mapFor = (scenario: Scenario) =>
-  isDiagram(scenario) || (isAcrossIndia(scenario) && !isAroundMumbai(scenario)) ? country : city;
+  hasPlaceholderLocations(scenario) || (isAcrossIndia(scenario) && !isAroundMumbai(scenario))
+    ? country
+    : city;
 
 /** Returns the cache key for a scenario's map geometry. The key omits service settings and background clients. */
 const atlasKeyOf = ({ services, clients, ...rest }: Scenario): string =>
@@ -58,15 +60,15 @@ const atlasKeyOf = ({ services, clients, ...rest }: Scenario): string =>
     clients.filter(({ workload }) => workload === undefined),
   ]);
 
-export function useAtlas(scenario: Scenario): SignedAtlas {
-  const map = isDrawnTopology(scenario) ? home : mapFor(scenario);
+export function useAtlas(scenario: Scenario): AtlasWithSignMerging {
+  const map = isBuiltInMumbaiTopology(scenario) ? home : mapFor(scenario);
   const whole = map.getIfLoaded();
   const atlasOf = whole ?? (map === country ? bare.getIfLoaded() : null);
   const [, setFetched] = useState<AtlasOf | null>(null);
   useEffect(() => {
     if (whole) return undefined;
     const show = (loaded: AtlasOf): void => setFetched(() => loaded);
-    return keepTrying(async () => {
+    return retryWithBackoff(async () => {
       try {
         show(await map.load());
       } catch (error) {

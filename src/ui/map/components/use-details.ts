@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { RefObject } from 'react';
-import { collapsedLayout, detailsOf } from '../render/collapsed.ts';
+import { collapsedLayout, findCollapsibleItems } from '../render/collapsed.ts';
 import type { CollapsibleItems } from '../render/collapsed.ts';
 import type { MapLayout } from '../render/layout.ts';
 import type { MapModel } from '../render/map-model.ts';
@@ -10,7 +10,7 @@ import type { MapModel } from '../render/map-model.ts';
  * layout to draw, and a function that shows or hides the details. The details are also shown while
  * the map is zoomed or has the keyboard focus, and always if `idle` is undefined.
  */
-export function useDetails(
+export function useCollapsibleDetails(
   stage: RefObject<HTMLElement | null>,
   full: MapLayout,
   model: MapModel,
@@ -28,7 +28,8 @@ export function useDetails(
       for (const type of types) document.removeEventListener(type, follow, true);
     };
   }, [stage]);
-  const key = idle && !isShown && full.zoom === 1 && JSON.stringify(detailsOf(full, model, idle));
+  const key =
+    idle && !isShown && full.zoom === 1 && JSON.stringify(findCollapsibleItems(full, model, idle));
   const layout = useMemo(
     () => (key ? collapsedLayout(full, JSON.parse(key) as CollapsibleItems) : full),
     [full, key],

@@ -3,14 +3,14 @@ import { pointOnCable } from '../render/cable-curve.ts';
 import { squareAround } from '../render/geometry.ts';
 import type { Point } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
-import { isWholeMap, panned } from '../render/view.ts';
+import { isWholeMap, pannedView } from '../render/view.ts';
 import type { MapViewTransform } from '../render/view.ts';
-import { panIntoViewport, shownPlace } from '../render/zoomed.ts';
+import { panIntoViewport, visibleCablePosition } from '../render/zoomed.ts';
 import type { MapViewport } from './use-viewport.ts';
-import type { PointerHandlers, Stroke } from './use-stroke.ts';
+import type { PointerHandlers, CutGesture } from './use-stroke.ts';
 import type { PinDragHandlers } from './use-pin-drag.ts';
 import { usePageScroll } from './use-page-scroll.ts';
-import { useViewMoves } from './use-view-moves.ts';
+import { usePanZoom } from './use-view-moves.ts';
 
 /**
  * Returns how far to pan to reveal a label or cable that has the keyboard focus. Returns null if it
@@ -24,7 +24,10 @@ const panToReveal = (layout: MapLayout, target: Element): Point | null => {
   if (sign) return panIntoViewport(layout, sign.rect);
   const cable = layout.cables.find((candidate) => candidate.fibre === fibre);
   return cable
-    ? panIntoViewport(layout, squareAround(pointOnCable(cable, shownPlace(layout, cable)), 0))
+    ? panIntoViewport(
+        layout,
+        squareAround(pointOnCable(cable, visibleCablePosition(layout, cable)), 0),
+      )
     : null;
 };
 
@@ -45,10 +48,10 @@ export const useMapGestures = (
   stage: RefObject<HTMLElement | null>,
   { view, layout }: MapViewport,
   { onView, isInPage = false }: MapSurface,
-  { isDrawingCut, cancel, handlers }: Stroke,
+  { isDrawingCut, cancel, handlers }: CutGesture,
   pinDrag: PinDragHandlers,
 ): MapHandlers => {
-  const moves = useViewMoves(stage, {
+  const moves = usePanZoom(stage, {
     view,
     onView,
     size: layout,
@@ -75,7 +78,7 @@ export const useMapGestures = (
     },
     onFocus: ({ target }) => {
       const off = isWholeMap(view) ? null : panToReveal(layout, target);
-      if (off) onView?.(panned(view, off.x / layout.width, off.y / layout.height));
+      if (off) onView?.(pannedView(view, off.x / layout.width, off.y / layout.height));
     },
   });
 };

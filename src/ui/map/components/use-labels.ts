@@ -4,14 +4,14 @@
  */
 import { createContext, useDeferredValue, useEffect, useMemo, useState } from 'react';
 import type { Dispatch, SetStateAction } from 'react';
-import { placeLabels, shapesOf } from '../render/labels.ts';
-import type { Labels } from '../render/labels.ts';
+import { placeLabels, labelPlacementInputs } from '../render/labels.ts';
+import type { PlacedLabelsById } from '../render/labels.ts';
 import type { MapLayout } from '../render/layout.ts';
 import type { MapModel, TagShape } from '../render/map-model.ts';
 import { isWholeMap } from '../render/view.ts';
 import type { MapViewTransform } from '../render/view.ts';
-import { carriedLabels, zoomedLayout } from '../render/zoomed.ts';
-import { drawnPlates, useLazyMapPart } from './lazy-parts.tsx';
+import { moveLabelsWithView, zoomedLayout } from '../render/zoomed.ts';
+import { mapOverlaysModule, useLazyMapPart } from './lazy-parts.tsx';
 import { resetZoomButtonRect } from './reset-zoom-button.tsx';
 import type { MapViewport } from './use-viewport.ts';
 
@@ -25,7 +25,7 @@ export type TagLayer = (typeof TAG_LAYERS)[number];
 type TagsByLayer = Partial<Record<TagLayer, readonly TagShape[]>>;
 
 interface PlacedLabels {
-  readonly labels: Labels;
+  readonly labels: PlacedLabelsById;
   readonly setTags: Dispatch<SetStateAction<TagsByLayer>>;
 }
 
@@ -54,11 +54,11 @@ export function useLabels(
   resetZoomLabel: string | undefined,
 ): PlacedLabels {
   const [tags, setTags] = useState<TagsByLayer>({});
-  const { sides, ...others } = shapesOf(
+  const { sides, ...others } = labelPlacementInputs(
     model,
     TAG_LAYERS.flatMap((layer) => tags[layer] ?? []),
   );
-  const plates = useLazyMapPart(drawnPlates, sides.length + others.counters.length);
+  const plates = useLazyMapPart(mapOverlaysModule, sides.length + others.counters.length);
   // Defer placing the labels of a partition's sides to a later render, because the frame in which a
   // cut happens is already the page's busiest.
   const sidesKey = useDeferredValue(JSON.stringify(sides));
@@ -77,7 +77,7 @@ export function useLabels(
   return useMemo(
     () => ({
       setTags,
-      labels: settledLayout ? placed : carriedLabels(placed, layout, settledView, view),
+      labels: settledLayout ? placed : moveLabelsWithView(placed, layout, settledView, view),
     }),
     [settledLayout, placed, layout, settledView, view],
   );

@@ -6,7 +6,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { PointerEvent, RefObject } from 'react';
 import { distance } from '../render/geometry.ts';
 import type { Point } from '../render/geometry.ts';
-import { positionIn } from './use-stroke.ts';
+import { pointerPosition } from './use-stroke.ts';
 import type { PointerHandlers } from './use-stroke.ts';
 
 /** A touch that moves further than this many pixels does not count as a tap. */
@@ -70,7 +70,7 @@ export function usePageScroll<Handlers extends PointerHandlers>(
     'data-touch': 'page',
     onPointerDown: (event) => {
       if (!scrolls(event)) handlers.onPointerDown(event);
-      else landedAt.current = event.isPrimary ? positionIn(event) : null;
+      else landedAt.current = event.isPrimary ? pointerPosition(event) : null;
     },
     onPointerMove: (event) => {
       if (!scrolls(event)) handlers.onPointerMove(event);
@@ -79,7 +79,7 @@ export function usePageScroll<Handlers extends PointerHandlers>(
       if (!scrolls(event)) return handlers.onPointerUp(event);
       const from = landedAt.current;
       landedAt.current = null;
-      if (!from || distance(from, positionIn(event)) > TAP_SLACK) return;
+      if (!from || distance(from, pointerPosition(event)) > TAP_SLACK) return;
       setHeld(true);
       handlers.onPointerDown(event);
       handlers.onPointerUp(event);

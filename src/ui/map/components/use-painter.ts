@@ -8,26 +8,26 @@
  */
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import type { RefObject } from 'react';
-import { CROSS_MS, crossesAt } from '../render/dropped-messages.ts';
+import { DROP_CROSS_DURATION_MS, updateDropCrosses } from '../render/dropped-messages.ts';
 import type { DroppedMessageMarks } from '../render/dropped-messages.ts';
 import type { Point, Rect } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
-import type { CableModel, DotModel, RingModel } from '../render/map-model.ts';
-import { namedAt } from '../render/message-names.ts';
-import type { NamesShown } from '../render/message-names.ts';
-import { paintRings } from '../render/paint-rings.ts';
-import { paintTrail } from '../render/paint-trail.ts';
+import type { CableModel, MessageDotModel, TimeoutRingModel } from '../render/map-model.ts';
+import { chooseMessagesToLabel } from '../render/message-names.ts';
+import type { VisibleMessageLabels } from '../render/message-names.ts';
+import { paintTimeoutRings } from '../render/paint-rings.ts';
+import { paintCutLine } from '../render/paint-trail.ts';
 import { paintedArea } from '../render/painted-area.ts';
-import { paintMessages, routesOf } from '../render/paint.ts';
+import { paintMessages, buildMessageRoutes } from '../render/paint.ts';
 import type { Palette } from '../render/paint.ts';
 import { readPalette } from './palette.ts';
-import { drawnPlates } from './lazy-parts.tsx';
-import type { Stroke } from './use-stroke.ts';
+import { mapOverlaysModule } from './lazy-parts.tsx';
+import type { CutGesture } from './use-stroke.ts';
 
 /** One frame to paint. When `epoch` changes, e.g. after a rewind, the marks for lost messages are cleared. */
 interface PainterFrame {
-  readonly dots: readonly DotModel[];
-  readonly rings?: readonly RingModel[];
+  readonly dots: readonly MessageDotModel[];
+  readonly rings?: readonly TimeoutRingModel[];
   readonly epoch?: number;
   readonly isPaused?: boolean;
 }
@@ -39,7 +39,7 @@ interface PainterFrame {
 export type FrameSource = (now?: number) => PainterFrame | null;
 
 /** Subscribes `listener` to changes in the frame source. Returns a function that unsubscribes. */
-export type FollowFrames = (listener: () => void) => () => void;
+export type SubscribeToFrames = (listener: () => void) => () => void;
 
 export interface PainterTargets {
   readonly messagesRef: RefObject<HTMLCanvasElement | null>;
@@ -57,11 +57,11 @@ export const usePainterTargets = (): PainterTargets => {
 interface PainterInput {
   readonly layout: MapLayout;
   readonly frameSource: FrameSource | undefined;
-  readonly followFrames: FollowFrames | undefined;
+  readonly followFrames: SubscribeToFrames | undefined;
   /** Areas occupied by labels and overlays, which message labels avoid. */
   readonly occupiedAreas: readonly Rect[];
   readonly cables: readonly CableModel[];
-  readonly stroke: Stroke;
+  readonly stroke: CutGesture;
   /** Points where the line that the user is drawing has cut cables so far. */
   readonly cutPoints: readonly Point[];
   readonly reducedMotion: boolean;
@@ -115,10 +115,10 @@ const moveBubble = (input: PainterInput, bubble: SVGGElement | null): void => {
   const held = input.stroke.current();
   const tip = held?.points.at(-1);
   const plate = bubble?.querySelector<SVGGElement>('.map-bubble');
-  const plates = drawnPlates.getIfLoaded();
+  const plates = mapOverlaysModule.getIfLoaded();
   if (!bubble || !plate || !plates || !held || !tip) return;
   const size = { width: Number(plate.dataset['width']), height: Number(plate.dataset['height']) };
-  const { x, y } = plates.bubbleCorner(input.layout, size, tip, input.cutPoints, held.pointer);
+  const { x, y } = plates.cutTooltipCorner(input.layout, size, tip, input.cutPoints, held.pointer);
   bubble.setAttribute('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
 };
 
@@ -169,7 +169,7 @@ const createPainter = (
 ): Painter => {
   const colours = paletteReader(probe, latest);
   const lostMessages: DroppedMessageMarks = new Map();
-  const names: NamesShown = new Map();
+  const names: VisibleMessageLabels = new Map();
   let epoch: number | undefined;
   /** The inputs of the last paint. If they have not changed, the canvas is not repainted. */
   let inputs: readonly unknown[] = [];
@@ -177,7 +177,7 @@ const createPainter = (
   let hadTrail = false;
   let painted = 0;
 
-  const routesNow = memoizeByLayout(routesOf);
+  const routesNow = memoizeByLayout(buildMessageRoutes);
   const areaNow = memoizeByLayout(paintedArea);
   const paintDots = (now: number): void => {
     const { frameSource, layout, reducedMotion, occupiedAreas, cables } = latest.current;
@@ -189,8 +189,8 @@ const createPainter = (
     }
     epoch = frame?.epoch;
     const { dots = [], rings = [] } = frame ?? {};
-    const dropMarks = crossesAt(lostMessages, dots, now, frame?.isPaused);
-    const labelledDots = namedAt(names, dots, now, MAX_MESSAGE_LABELS[layout.kind]);
+    const dropMarks = updateDropCrosses(lostMessages, dots, now, frame?.isPaused);
+    const labelledDots = chooseMessagesToLabel(names, dots, now, MAX_MESSAGE_LABELS[layout.kind]);
     const nothing = dots.length + rings.length + dropMarks.length + labelledDots.length === 0;
     const canvas = targets.messagesRef.current;
     const palette = colours.current();
@@ -211,7 +211,7 @@ const createPainter = (
       now - labelledAt > FULL_CANVAS_MS ? areaNow(layout) : undefined,
     );
     if (!ctx || !palette) return;
-    paintRings(ctx, layout, rings, palette);
+    paintTimeoutRings(ctx, layout, rings, palette);
     const messages = { dots, dropMarks, labelledDots, occupiedAreas, cuts };
     paintMessages(ctx, layout, routesNow(layout), messages, palette, reducedMotion);
   };
@@ -222,7 +222,7 @@ const createPainter = (
     hadTrail = held !== null;
     const ctx = prepareCanvas(targets.trailRef.current, layout);
     const palette = colours.current();
-    if (ctx && held && palette) paintTrail(ctx, held.points, layout.unitPx, palette);
+    if (ctx && held && palette) paintCutLine(ctx, held.points, layout.unitPx, palette);
     moveBubble(latest.current, targets.bubbleRef.current);
   };
   const paint = (now: number): void => {
@@ -240,7 +240,7 @@ const createPainter = (
   return { paint, invalidate, forget };
 };
 
-export const usePainter = (
+export const useCanvasPainter = (
   targets: PainterTargets,
   probe: RefObject<HTMLElement | null>,
   input: PainterInput,
@@ -267,7 +267,7 @@ export const usePainter = (
     const tick = (now: number): void => {
       restedMs += now - (restingSince ?? now);
       mine.paint(now - restedMs);
-      restsAt ??= now + CROSS_MS;
+      restsAt ??= now + DROP_CROSS_DURATION_MS;
       const isMoving = now <= restsAt || latest.current.stroke.isDrawingCut;
       restingSince = isMoving ? null : now;
       handle = isMoving ? requestAnimationFrame(tick) : null;

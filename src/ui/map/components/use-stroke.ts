@@ -8,10 +8,10 @@ import type { PointerEvent as ReactPointerEvent } from 'react';
 import type { Point } from '../render/geometry.ts';
 import { distance } from '../render/geometry.ts';
 import type { CableCurve } from '../render/cable-curve.ts';
-import { nearestPlace } from '../render/cable-curve.ts';
+import { nearestPointOnCable } from '../render/cable-curve.ts';
 import type { MapLayout } from '../render/layout.ts';
 import type { CableCutMark, PointerKind } from '../render/stroke.ts';
-import { strokeCuts, sparingRacks } from '../render/stroke.ts';
+import { cutsOfStroke, withoutRackLinkCuts } from '../render/stroke.ts';
 
 /** Pixels that the pointer must move before a press starts drawing a cut. */
 const MIN_DRAG_PX = { mouse: 4, finger: 9 } as const;
@@ -39,7 +39,7 @@ interface PointerPress {
 }
 
 /** The state and event handlers of the gesture that cuts cables. */
-export interface Stroke {
+export interface CutGesture {
   readonly isDrawingCut: boolean;
   readonly marks: readonly CableCutMark[];
   /** Returns the cut line drawn so far. The painter reads it once a frame. */
@@ -60,7 +60,7 @@ export interface PointerHandlers {
   readonly onPointerCancel: Handler;
 }
 
-export const positionIn = (event: ReactPointerEvent<HTMLElement>): Point => {
+export const pointerPosition = (event: ReactPointerEvent<HTMLElement>): Point => {
   const box = event.currentTarget.getBoundingClientRect();
   return { x: event.clientX - box.left, y: event.clientY - box.top };
 };
@@ -76,7 +76,11 @@ const marksOn = (
   { points, pointer }: PointerPress,
   cables: readonly CableCurve[],
 ): CableCutMark[] =>
-  sparingRacks(strokeCuts(points, cables, Object.values(nodes), pointer), cables, offsetNodeIds);
+  withoutRackLinkCuts(
+    cutsOfStroke(points, cables, Object.values(nodes), pointer),
+    cables,
+    offsetNodeIds,
+  );
 
 const cableUnder = (
   at: Point,
@@ -84,7 +88,7 @@ const cableUnder = (
   pointer: PointerKind,
 ): string | null => {
   const near = cables
-    .map((cable) => ({ fibre: cable.fibre, far: nearestPlace(cable, at).distance }))
+    .map((cable) => ({ fibre: cable.fibre, far: nearestPointOnCable(cable, at).distance }))
     .sort((a, b) => a.far - b.far)[0];
   return near && near.far <= HIT_DISTANCE_PX[pointer] ? near.fibre : null;
 };
@@ -105,12 +109,12 @@ const tap = (
 ): void => {
   if (event.defaultPrevented) return;
   const host = signUnder(event.target);
-  const fibre = cableUnder(positionIn(event), layout.cables, pointer);
+  const fibre = cableUnder(pointerPosition(event), layout.cables, pointer);
   if (host !== null) onTapSign(host);
   else if (fibre !== null) onTap(fibre);
 };
 
-export const useStroke = (options: StrokeOptions): Stroke => {
+export const useCutGesture = (options: StrokeOptions): CutGesture => {
   const press = useRef<PointerPress | null>(null);
   const shown = useRef<readonly CableCutMark[]>([]);
   const [isDrawingCut, setDrawing] = useState(false);
@@ -152,13 +156,13 @@ export const useStroke = (options: StrokeOptions): Stroke => {
     if (press.current) return cancel();
     if (event.button !== 0) return;
     const pointer = event.pointerType === 'touch' ? 'finger' : 'mouse';
-    press.current = { id: event.pointerId, pointer, from: positionIn(event), points: [] };
+    press.current = { id: event.pointerId, pointer, from: pointerPosition(event), points: [] };
   };
 
   const onPointerMove = (event: ReactPointerEvent<HTMLElement>): void => {
     const held = press.current;
     if (!held || held.id !== event.pointerId || !options.enabled) return;
-    const at = positionIn(event);
+    const at = pointerPosition(event);
     const { points } = held;
     if (points.length === 0) {
       if (distance(held.from, at) < MIN_DRAG_PX[held.pointer]) return;

@@ -3,9 +3,9 @@ import type { PointerEvent as ReactPointerEvent, RefObject } from 'react';
 import { distance, lerpPoint } from '../render/geometry.ts';
 import type { Point } from '../render/geometry.ts';
 import type { ViewportSize } from '../render/layout.ts';
-import { isWholeMap, moved, panned, zoomedView } from '../render/view.ts';
+import { isWholeMap, zoomAndPanView, pannedView, zoomedView } from '../render/view.ts';
 import type { MapViewTransform } from '../render/view.ts';
-import { positionIn } from './use-stroke.ts';
+import { pointerPosition } from './use-stroke.ts';
 
 /** Pixels per line of wheel movement, chosen so that a three-line notch is about 100 px. */
 const WHEEL_LINE_PX = 32;
@@ -34,7 +34,7 @@ interface PanZoomOptions {
 type ConsumingHandler = (event: ReactPointerEvent<HTMLElement>) => boolean;
 
 /** Each handler returns true if the event pans or zooms the map, and so is not part of drawing a cut. */
-export interface ViewMoves {
+export interface PanZoomHandlers {
   readonly onPointerDown: ConsumingHandler;
   readonly onPointerMove: ConsumingHandler;
   readonly onPointerUp: ConsumingHandler;
@@ -78,7 +78,8 @@ const pixels = (delta: number, mode: number, page: number): number =>
 const wheelChange = (event: WheelEvent, at: Point, { width, height }: ViewportSize): Change => {
   const dx = pixels(event.deltaX, event.deltaMode, width);
   const dy = pixels(event.deltaY, event.deltaMode, height);
-  if (!event.ctrlKey && Math.abs(dx) > Math.abs(dy)) return (view) => panned(view, -dx / width, 0);
+  if (!event.ctrlKey && Math.abs(dx) > Math.abs(dy))
+    return (view) => pannedView(view, -dx / width, 0);
   const power = -dy * (event.ctrlKey ? PINCH_ZOOM_RATE : WHEEL_ZOOM_RATE);
   const factor = 2 ** Math.min(MAX_ZOOM_STEP, Math.max(-MAX_ZOOM_STEP, power));
   return (view) => zoomedView(view, at, factor);
@@ -147,21 +148,21 @@ const pinchChange = (
       { x: q.x * size.width, y: q.y * size.height },
     );
   const factor = span(c, d) / Math.max(1, span(a, b));
-  return (view) => moved(view, lerpPoint(a, b, 0.5), lerpPoint(c, d, 0.5), factor);
+  return (view) => zoomAndPanView(view, lerpPoint(a, b, 0.5), lerpPoint(c, d, 0.5), factor);
 };
 
 /** Turns wheel and pointer events into zooming and panning. Runs before the handlers that draw cuts. */
-export const useViewMoves = (
+export const usePanZoom = (
   stage: RefObject<HTMLElement | null>,
   options: PanZoomOptions,
-): ViewMoves => {
+): PanZoomHandlers => {
   const { view, size } = options;
   const pointers = useRef<PointerState>({ fingers: new Map(), isMultiTouch: false, drag: null });
   const change = useOncePerFrame(view, options.onView);
   useWheel(stage, options, change);
 
   const relativePosition = (event: ReactPointerEvent<HTMLElement>): Point => {
-    const { x, y } = positionIn(event);
+    const { x, y } = pointerPosition(event);
     return { x: x / size.width, y: y / size.height };
   };
   const onPointerDown: ConsumingHandler = (event) => {
@@ -187,7 +188,7 @@ export const useViewMoves = (
     if (held.drag?.id === event.pointerId) {
       const { x, y } = held.drag.at;
       held.drag.at = at;
-      change((now) => panned(now, at.x - x, at.y - y));
+      change((now) => pannedView(now, at.x - x, at.y - y));
       return true;
     }
     if (!held.fingers.has(event.pointerId)) return false;

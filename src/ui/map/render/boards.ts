@@ -1,25 +1,25 @@
 /**
  * Positions the boards: the labels that show each replica's name and value. This module describes
- * each board's candidate positions and costs, and `place` picks the best.
+ * each board's candidate positions and costs, and `placeBoxes` picks the best.
  */
 import {
-  contains,
+  containsRect,
   distance,
   distanceToRect,
-  grown,
+  inflateRect,
   nearestOnSegment,
-  overlaps,
+  rectsOverlap,
   squareAround,
 } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 import { nodeBoxes, pinBox } from './pins.ts';
-import { COST, place } from './place.ts';
+import { PLACEMENT_COST, placeBoxes } from './place.ts';
 import type { BoxRequest, PlacedBox } from './place.ts';
-import { buttonCentre, stemOf } from './sign-box.ts';
+import { buttonCentre, signConnectorLine } from './sign-box.ts';
 
 /** The map's layout before the replicas' labels and the land have been added. */
-export type Network = Omit<MapLayout, 'signs' | 'lands' | 'lakes' | 'sameSiteLinks' | 'zoom'>;
+export type NetworkLayout = Omit<MapLayout, 'signs' | 'lands' | 'lakes' | 'sameSiteLinks' | 'zoom'>;
 
 /** The length in drawing units above which a cable counts as running between cities. */
 const LONG_CABLE = 2.5;
@@ -28,8 +28,8 @@ const LONG_CABLE = 2.5;
  * Returns a position for each board. Each `rect` is the board's preferred position, from the map's
  * atlas.
  */
-export function placeBoards(
-  network: Network,
+export function placeReplicaLabels(
+  network: NetworkLayout,
   boards: readonly { readonly host: string; readonly rect: Rect }[],
 ): PlacedBox[] {
   const { unitPx, nodes, cables, minLabelGap } = network;
@@ -67,16 +67,22 @@ export function placeBoards(
       isRequired: true,
       extraCost(rect, others) {
         const centre = buttonCentre(rect, node, network);
-        const stem = stemOf(node, rect, unitPx);
-        const isObstructed = [...otherNodes, ...others].some((other) => overlaps(centre, other));
+        const stem = signConnectorLine(node, rect, unitPx);
+        const isObstructed = [...otherNodes, ...others].some((other) =>
+          rectsOverlap(centre, other),
+        );
         // Penalize a position whose connector line passes through another board's node, because the
         // board would seem to belong to that node.
         const misleads = rivals.some((at) => nearestOnSegment(at, ...stem).distance < 0.4 * unitPx);
-        const touches = others.some((other) => overlaps(grown(rect, minLabelGap / 2), other));
+        const touches = others.some((other) =>
+          rectsOverlap(inflateRect(rect, minLabelGap / 2), other),
+        );
         const hidesCut = scissors.some((at) => distanceToRect(at, rect) < 0.4 * unitPx);
         // Add a margin, because the board's border and shadow extend beyond its rectangle.
-        const isClipped = !contains(viewport, grown(rect, 0.2 * unitPx));
-        return isObstructed || misleads || touches || hidesCut || isClipped ? COST.blemish : 0;
+        const isClipped = !containsRect(viewport, inflateRect(rect, 0.2 * unitPx));
+        return isObstructed || misleads || touches || hidesCut || isClipped
+          ? PLACEMENT_COST.blemish
+          : 0;
       },
     };
   });
@@ -87,5 +93,5 @@ export function placeBoards(
     avoid: network.clients.map(({ pin }) => pinBox(network, pin)),
     lines: cables.map(({ points }) => points),
   };
-  return place(ground, requests).map((box) => box!);
+  return placeBoxes(ground, requests).map((box) => box!);
 }

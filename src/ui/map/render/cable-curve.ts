@@ -18,7 +18,7 @@ const SEGMENTS = 40;
  * Builds a cable as a quadratic curve between two nodes. `bow` is the control point's sideways
  * offset, as a fraction of the distance between the nodes.
  */
-export const bowedCable = (
+export const buildCableCurve = (
   fibre: string,
   ends: { readonly a: string; readonly b: string },
   from: Point,
@@ -83,7 +83,7 @@ export const perMilleAt = (curve: CableCurve, index: number, fraction: number): 
  * Finds the point on the cable that is nearest to `p`. Returns its position, in thousandths of the
  * cable's length, and its distance from `p`.
  */
-export const nearestPlace = (
+export const nearestPointOnCable = (
   curve: CableCurve,
   p: Point,
 ): { readonly positionPerMille: number; readonly distance: number } => {
@@ -101,7 +101,7 @@ export const nearestPlace = (
 };
 
 /** Returns the points of the part of a cable between two positions. */
-export const portion = (curve: CableCurve, from: number, to: number): Point[] => {
+export const cableSection = (curve: CableCurve, from: number, to: number): Point[] => {
   const first = (from / 1000) * curve.length;
   const last = (to / 1000) * curve.length;
   const inner = curve.points.filter((_, i) => {
@@ -118,5 +118,5 @@ export const portion = (curve: CableCurve, from: number, to: number): Point[] =>
  * Returns the size unit for the marks that show a cut on this cable. The unit is smaller on a short
  * cable, so that the marks do not hide the cable.
  */
-export const cutUnit = ({ length }: CableCurve, unit: number): number =>
+export const cutMarkUnit = ({ length }: CableCurve, unit: number): number =>
   Math.max(0.55 * unit, Math.min(unit, length / 8));

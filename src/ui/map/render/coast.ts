@@ -3,7 +3,7 @@ import { distance, signedArea } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 
 /** Smooths a closed ring with Chaikin's corner cutting. Each round doubles the number of points. */
-export const smoothed = (ring: readonly Point[], rounds: number): Point[] => {
+export const smoothRing = (ring: readonly Point[], rounds: number): Point[] => {
   let points = [...ring];
   for (let round = 0; round < rounds; round += 1) {
     points = points.flatMap((p, i) => {
@@ -21,7 +21,7 @@ export const smoothed = (ring: readonly Point[], rounds: number): Point[] => {
  * Returns the ring in clockwise order, which paths and clipping need. Two rings in the source data
  * run anticlockwise.
  */
-export const clockwise = (ring: readonly Point[]): Point[] =>
+export const toClockwise = (ring: readonly Point[]): Point[] =>
   signedArea(ring) >= 0 ? [...ring] : [...ring].reverse();
 
 /** Clips a ring to one half-plane (Sutherland-Hodgman). `side` is positive for points inside. */
@@ -36,7 +36,7 @@ const clipBy = (ring: readonly Point[], side: (p: Point) => number): Point[] =>
     return [{ x: before.x + (p.x - before.x) * t, y: before.y + (p.y - before.y) * t }, ...result];
   });
 
-export const clipped = (ring: readonly Point[], to: Rect): Point[] => {
+export const clipRing = (ring: readonly Point[], to: Rect): Point[] => {
   const sides: ((p: Point) => number)[] = [
     (p) => p.x - to.x,
     (p) => to.x + to.width - p.x,
@@ -47,7 +47,7 @@ export const clipped = (ring: readonly Point[], to: Rect): Point[] => {
 };
 
 /** Drops each point that is closer than `gap` pixels to the last point that was kept. */
-export const thinned = (ring: readonly Point[], gap: number): Point[] => {
+export const simplifyRing = (ring: readonly Point[], gap: number): Point[] => {
   const result: Point[] = [];
   for (const p of ring) {
     const last = result.at(-1);

@@ -11,7 +11,7 @@ export interface CollapsibleItems {
  * Returns the items that can be hidden now: the racks of cities that have no fault, the `idle`
  * nodes that have no fault, and the `idle` clients.
  */
-export function detailsOf(
+export function findCollapsibleItems(
   layout: MapLayout,
   model: MapModel,
   idle: CollapsibleItems,

@@ -78,7 +78,7 @@ export function crowdCells(block: Rect, columns: number, count: number): Rect[] 
 }
 
 /** Returns the SVG path of a customer's dot, whose shape shows the outcome. */
-export function clientMark(outcome: ClientOutcome, at: Point, radius: number): string {
+export function customerDotPath(outcome: ClientOutcome, at: Point, radius: number): string {
   const short = (n: number): number => Math.round(10 * n) / 10;
   const start = `M${short(at.x)} ${short(at.y)}`;
   const r = short(radius);

@@ -1,15 +1,18 @@
 /** Fades the crosses that mark dropped messages, in wall-clock time so that they show at any speed. */
 import type { DroppedMessageCross } from './paint.ts';
-import type { DotModel } from './map-model.ts';
+import type { MessageDotModel } from './map-model.ts';
 
 const FADE_IN_MS = 100;
 const HOLD_MS = 1500;
 const FADE_OUT_MS = 300;
 /** The total duration of a cross's animation. No other mark on the canvas animates for longer. */
-export const CROSS_MS = HOLD_MS + FADE_OUT_MS;
+export const DROP_CROSS_DURATION_MS = HOLD_MS + FADE_OUT_MS;
 
 /** Dropped messages by id, with the wall time (ms) at which each was first seen. */
-export type DroppedMessageMarks = Map<number, { readonly dot: DotModel; readonly since: number }>;
+export type DroppedMessageMarks = Map<
+  number,
+  { readonly dot: MessageDotModel; readonly since: number }
+>;
 
 const opacityAt = (age: number): number =>
   age < FADE_IN_MS
@@ -19,9 +22,9 @@ const opacityAt = (age: number): number =>
       : Math.max(0, 1 - (age - HOLD_MS) / FADE_OUT_MS);
 
 /** Returns the crosses that mark lost messages at wall time `now` (ms), at most one per cable and direction. Updates `dropped`. */
-export const crossesAt = (
+export const updateDropCrosses = (
   dropped: DroppedMessageMarks,
-  dots: readonly DotModel[],
+  dots: readonly MessageDotModel[],
   now: number,
   /** True while the run is paused. The crosses of sampled messages then do not fade. */
   isPaused = false,
@@ -38,7 +41,7 @@ export const crossesAt = (
   const byCable = new Map<string, DroppedMessageCross>();
   for (const [id, { dot, since }] of dropped) {
     const opacity = opacityAt(now - since);
-    if (now - since >= CROSS_MS) {
+    if (now - since >= DROP_CROSS_DURATION_MS) {
       if (!listed.has(id)) dropped.delete(id);
       continue;
     }

@@ -1,6 +1,6 @@
-import { nearestPlace, pointOnCable } from './cable-curve.ts';
+import { nearestPointOnCable, pointOnCable } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
-import { distance, pathOf } from './geometry.ts';
+import { distance, polylinePath } from './geometry.ts';
 import type { Point } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 
@@ -17,9 +17,9 @@ export const RECEIVER_OFFSET = 300;
 export const stormRadius = ({ unitPx, width, height }: MapLayout): number =>
   Math.min(STORM_UNITS * unitPx, STORM_SHARE * Math.min(width, height));
 
-export const fibresUnder = (layout: MapLayout, middle: Point, radius: number): string[] =>
+export const fibresInCircle = (layout: MapLayout, middle: Point, radius: number): string[] =>
   layout.cables
-    .filter((cable) => nearestPlace(cable, middle).distance <= radius)
+    .filter((cable) => nearestPointOnCable(cable, middle).distance <= radius)
     .map(({ fibre }) => fibre);
 
 /** Returns an SVG path for a sine wave that runs along the cable, from one end to the other. */
@@ -31,7 +31,7 @@ export const wavePath = (curve: CableCurve, unit: number): string => {
     const aside = 0.34 * unit * Math.sin((i / 8) * 2 * Math.PI);
     return { x: x - Math.sin(angle) * aside, y: y + Math.cos(angle) * aside };
   });
-  return pathOf(points);
+  return polylinePath(points);
 };
 
 export const straightCurve = (from: Point, to: Point): CableCurve => {
@@ -48,7 +48,7 @@ const moved = (at: Point, along: number, aside: number, angle: number): Point =>
  * Returns the SVG path of a chevron on a cable. `where` is its position (0 to 1000), and `towards`
  * is the end that it points to.
  */
-export const chevron = (
+export const chevronPath = (
   route: CableCurve,
   where: number,
   towards: 'a' | 'b',
@@ -57,14 +57,14 @@ export const chevron = (
   const { x, y, angle } = pointOnCable(route, where);
   const turned = towards === 'b' ? angle : angle + Math.PI;
   const wing = (aside: number): Point => moved({ x, y }, -0.3 * unit, aside * unit, turned);
-  return pathOf([wing(-0.42), moved({ x, y }, 0.25 * unit, 0, turned), wing(0.42)]);
+  return polylinePath([wing(-0.42), moved({ x, y }, 0.25 * unit, 0, turned), wing(0.42)]);
 };
 
 /**
  * Returns the SVG path of the symbol at a faulty link's receiver: a cross if messages are blocked,
  * and two bars if they are held back.
  */
-export const stopMark = (
+export const stopMarkPath = (
   route: CableCurve,
   where: number,
   kind: 'block' | 'hold',
@@ -75,8 +75,11 @@ export const stopMark = (
   const corner = (along: number, aside: number): Point =>
     moved({ x, y }, along, aside, kind === 'hold' ? angle : 0);
   if (kind === 'block') {
-    return pathOf([corner(-r, -r), corner(r, r)]) + pathOf([corner(-r, r), corner(r, -r)]);
+    return (
+      polylinePath([corner(-r, -r), corner(r, r)]) + polylinePath([corner(-r, r), corner(r, -r)])
+    );
   }
-  const bar = (along: number): string => pathOf([corner(along, -1.2 * r), corner(along, 1.2 * r)]);
+  const bar = (along: number): string =>
+    polylinePath([corner(along, -1.2 * r), corner(along, 1.2 * r)]);
   return bar(-0.5 * r) + bar(0.5 * r);
 };

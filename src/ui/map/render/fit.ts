@@ -6,11 +6,11 @@
  * list of smaller scales and alignments is tried, until no overlaid control covers a marker.
  */
 
-import { overlaps } from './geometry.ts';
+import { rectsOverlap } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 
 /** A map object that keeps its pixel size at any scale: a node, a value label or a client's pin. */
-export interface Marker {
+export interface FixedSizeMarker {
   /** The marker's anchor, in projected map coordinates before scaling. */
   readonly anchor: Point;
   /** The marker's bounds in pixels, relative to its anchor. */
@@ -39,13 +39,13 @@ const POSITIONS = ALIGNMENTS.flatMap((x) => ALIGNMENTS.map((y) => ({ x, y }))).t
 /** The largest map scale allowed, in pixels per radian. At this scale a single street would fill the viewport. */
 const MAX_SCALE = 2 ** 24;
 
-const placed = ({ anchor, rect }: Marker, { scale, offset }: MapFit): Rect => ({
+const placed = ({ anchor, rect }: FixedSizeMarker, { scale, offset }: MapFit): Rect => ({
   ...rect,
   x: scale * anchor.x + offset.x + rect.x,
   y: scale * anchor.y + offset.y + rect.y,
 });
 
-function boundsOf(markers: readonly Marker[], scale: number): Rect {
+function boundsOf(markers: readonly FixedSizeMarker[], scale: number): Rect {
   let left = Infinity;
   let top = Infinity;
   let right = -Infinity;
@@ -65,7 +65,7 @@ function boundsOf(markers: readonly Marker[], scale: number): Rect {
  * Finds by bisection the largest scale at which the markers fit in `area`. Returns 1 if they fit at
  * no scale.
  */
-function largestScale(markers: readonly Marker[], area: Rect): number {
+function largestScale(markers: readonly FixedSizeMarker[], area: Rect): number {
   let fits = 1;
   let fails = MAX_SCALE;
   while (fails > 1.002 * fits) {
@@ -82,7 +82,7 @@ function largestScale(markers: readonly Marker[], area: Rect): number {
  * any of them. If that is impossible, returns the fit that covers the fewest markers.
  */
 export function fitMarkers(
-  markers: readonly Marker[],
+  markers: readonly FixedSizeMarker[],
   area: Rect,
   overlays: readonly Rect[],
 ): MapFit {
@@ -104,7 +104,8 @@ export function fitMarkers(
       let cost = 0;
       for (const marker of solid) {
         const rect = placed(marker, fit);
-        if (overlays.some((overlay) => overlaps(overlay, rect))) cost += marker.movable ? 1 : 10;
+        if (overlays.some((overlay) => rectsOverlap(overlay, rect)))
+          cost += marker.movable ? 1 : 10;
       }
       if (cost === 0) return fit;
       if (cost < best.cost) best = { fit, cost };

@@ -1,7 +1,7 @@
 /** Splits a replica's value into digits and unit words for its map label, which looks like a split-flap board. */
 import { textWidth } from './text-width.ts';
 
-export interface Piece {
+export interface ValuePiece {
   readonly text: string;
   readonly firstCell: number;
   readonly cellCount: number;
@@ -11,16 +11,16 @@ export interface Piece {
 /** The font size of words, as a fraction of the digits' font size. */
 const WORD_SIZE_EM = 0.6;
 /** The width of one digit's cell, as a fraction of the digits' font size. */
-export const CELL = 0.56;
+export const DIGIT_WIDTH_EM = 0.56;
 
 const NARROW = /[,.:]/;
 
-export function piecesOf(value: string): readonly Piece[] {
+export function splitValueText(value: string): readonly ValuePiece[] {
   let firstCell = 0;
   return (value.match(/\s*[\p{L}\p{M}]+\s*|./gu) ?? []).map((text) => {
     const isWord = /\p{L}/u.test(text);
     const cellCount = isWord
-      ? Math.ceil(textWidth(text, WORD_SIZE_EM) / CELL)
+      ? Math.ceil(textWidth(text, WORD_SIZE_EM) / DIGIT_WIDTH_EM)
       : NARROW.test(text)
         ? 0.5
         : 1;
@@ -30,5 +30,5 @@ export function piecesOf(value: string): readonly Piece[] {
   });
 }
 
-export const flapCellCount = (value: string): number =>
-  piecesOf(value).reduce((sum, { cellCount }) => sum + cellCount, 0);
+export const valueCellCount = (value: string): number =>
+  splitValueText(value).reduce((sum, { cellCount }) => sum + cellCount, 0);

@@ -34,7 +34,7 @@ export const pointsAlong = (line: readonly Point[]): Point[] =>
     return Array.from({ length: count }, (_, part) => lerpPoint(line[i]!, to, part / count));
   });
 
-export const grown = (r: Rect, by: number): Rect => ({
+export const inflateRect = (r: Rect, by: number): Rect => ({
   x: r.x - by,
   y: r.y - by,
   width: r.width + 2 * by,
@@ -50,20 +50,20 @@ export const squareAround = (p: Point, radius: number): Rect => ({
   height: 2 * radius,
 });
 
-export const overlaps = (a: Rect, b: Rect): boolean =>
+export const rectsOverlap = (a: Rect, b: Rect): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
-export const sharedArea = (a: Rect, b: Rect): number =>
+export const intersectionArea = (a: Rect, b: Rect): number =>
   Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
   Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));
 
-export const contains = (outer: Rect, inner: Rect): boolean =>
+export const containsRect = (outer: Rect, inner: Rect): boolean =>
   inner.x >= outer.x &&
   inner.y >= outer.y &&
   inner.x + inner.width <= outer.x + outer.width &&
   inner.y + inner.height <= outer.y + outer.height;
 
-export const holds = (r: Rect, p: Point): boolean =>
+export const containsPoint = (r: Rect, p: Point): boolean =>
   p.x >= r.x && p.x <= r.x + r.width && p.y >= r.y && p.y <= r.y + r.height;
 
 export const distanceToRect = (p: Point, r: Rect): number =>
@@ -133,11 +133,11 @@ export const signedArea = (ring: readonly Point[]): number => {
 
 const short = (n: number): string => (Math.round(n * 10) / 10).toString();
 
-export const pathOf = (points: readonly Point[], closed = false): string =>
+export const polylinePath = (points: readonly Point[], closed = false): string =>
   points.map((p, i) => `${i === 0 ? 'M' : 'L'}${short(p.x)} ${short(p.y)}`).join('') +
   (closed ? 'Z' : '');
 
-export function boundsOf(rects: readonly Rect[]): Rect {
+export function boundingRect(rects: readonly Rect[]): Rect {
   const x = Math.min(...rects.map((rect) => rect.x));
   const y = Math.min(...rects.map((rect) => rect.y));
   const right = Math.max(...rects.map((rect) => rect.x + rect.width));

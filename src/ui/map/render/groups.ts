@@ -1,6 +1,6 @@
-import type { StrokePreview } from './map-model.ts';
+import type { CutPreview } from './map-model.ts';
 
-export type PreviewGroup = StrokePreview['groups'][number];
+export type PreviewGroup = CutPreview['groups'][number];
 
 interface Edge {
   readonly fibre: string;
@@ -36,7 +36,7 @@ export const connectedComponents = (
 };
 
 /** Gives each connected component a name and a colour, for previewing a cut. */
-export const defaultGroups = (
+export const defaultPreviewGroups = (
   parts: readonly (readonly string[])[],
   nameOf: (host: string) => string,
 ): PreviewGroup[] => {

@@ -3,9 +3,9 @@ import { polygonHull } from 'd3';
 import { distance, insidePolygon, nearestOnSegment } from './geometry.ts';
 import type { Point } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
-import type { ChipModel, SideColour } from './map-model.ts';
+import type { SideLabelModel, SideColour } from './map-model.ts';
 
-export type HullSide = Pick<ChipModel, 'hosts' | 'sideColour'>;
+export type HullSide = Pick<SideLabelModel, 'hosts' | 'sideColour'>;
 
 /**
  * The coloured area behind one side of a partition. It covers `polygon`, and everything within

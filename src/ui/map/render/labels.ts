@@ -7,19 +7,19 @@
  * value) were placed earlier, and are obstacles here.
  *
  * Labels should not jump around while a run plays. So the input is reduced to what affects sizes
- * and positions (`shapesOf`), and the labels that change least often are placed first.
+ * and positions (`labelPlacementInputs`), and the labels that change least often are placed first.
  */
 import { pointOnCable } from './cable-curve.ts';
-import { centreOf, gapBetween, holds, squareAround } from './geometry.ts';
+import { centreOf, gapBetween, containsPoint, squareAround } from './geometry.ts';
 import type { Point, Rect, Size } from './geometry.ts';
-import { tagType } from './layout.ts';
+import { tagFontSize } from './layout.ts';
 import type { MapLayout } from './layout.ts';
 import type { MapModel, PlaceModel, SignModel, TagShape } from './map-model.ts';
 import { nodeBoxes, pinBox, pinButtonCentre } from './pins.ts';
-import { COST, beside, place } from './place.ts';
+import { PLACEMENT_COST, cornersBeside, placeBoxes } from './place.ts';
 import type { BoxRequest, PlacedBox } from './place.ts';
 import type * as Plates from './plates.ts';
-import { badgeOf, buttonCentre, casingOf } from './sign-box.ts';
+import { statusBadgeRects, buttonCentre, signBorderRect } from './sign-box.ts';
 import { textWidth } from './text-width.ts';
 
 /**
@@ -29,13 +29,13 @@ import { textWidth } from './text-width.ts';
 export type LabelRequest = BoxRequest & { readonly anchor?: Point };
 
 /** The positions of the placed labels, by label id. */
-export type Labels = ReadonlyMap<string, PlacedBox & { readonly anchor: Point }>;
+export type PlacedLabelsById = ReadonlyMap<string, PlacedBox & { readonly anchor: Point }>;
 
 /** Replaces every digit with 0, so that a label does not move when only its digits change. */
-export const masked = (text: string): string => text.replace(/\d/g, '0');
+export const maskDigits = (text: string): string => text.replace(/\d/g, '0');
 
 /** Returns the possible texts of a leader's or candidate's title tab, longest first. */
-export const titlesOf = ({ leaderBadgeText, cannotConfirm }: SignModel): string[] => {
+export const leaderTitleVariants = ({ leaderBadgeText, cannotConfirm }: SignModel): string[] => {
   if (leaderBadgeText === undefined) return [];
   const [role = ''] = leaderBadgeText.split(',');
   return cannotConfirm
@@ -47,19 +47,22 @@ export const titlesOf = ({ leaderBadgeText, cannotConfirm }: SignModel): string[
  * Extracts only the parts of the model that affect the labels' positions. Callers use the result as
  * a cache key, so that labels are seldom placed again.
  */
-export const shapesOf = (model: MapModel, tags: readonly TagShape[]) => ({
+export const labelPlacementInputs = (model: MapModel, tags: readonly TagShape[]) => ({
   places: model.places ?? [],
   sides: model.sideLabels.map(
     ({ statement: _now, sideColour: _colour, writesOutcome: _outcome, ...shape }) => shape,
   ),
-  titles: model.signs.map((sign) => ({ host: sign.host, texts: titlesOf(sign).map(masked) })),
+  titles: model.signs.map((sign) => ({
+    host: sign.host,
+    texts: leaderTitleVariants(sign).map(maskDigits),
+  })),
   counters: [model.quorumCounter, ...(model.ballots ?? [])].flatMap((counter, i) =>
     counter
       ? {
           id: i ? `ballot ${counter.host}` : 'counter',
           ...counter,
           have: 0,
-          text: masked(counter.text),
+          text: maskDigits(counter.text),
         }
       : [],
   ),
@@ -70,11 +73,11 @@ export const shapesOf = (model: MapModel, tags: readonly TagShape[]) => ({
 });
 
 /** A tag's height, as a multiple of its font size. */
-export const TAG_HEIGHT = 1.35;
+export const TAG_HEIGHT_EM = 1.35;
 
 export const tagSize = (text: string, type: number, iconWidth = 0): Size => ({
   width: textWidth(text, type) + (0.6 + iconWidth) * type,
-  height: TAG_HEIGHT * type,
+  height: TAG_HEIGHT_EM * type,
 });
 
 /**
@@ -82,7 +85,7 @@ export const tagSize = (text: string, type: number, iconWidth = 0): Size => ({
  * badge. The badge's space is always reserved, so that other labels do not move when the status
  * changes.
  */
-export type Boards = readonly {
+export type ReplicaBoxes = readonly {
   readonly host: string;
   readonly parts: readonly [Rect, Rect, ...Rect[]];
 }[];
@@ -93,7 +96,7 @@ export type Boards = readonly {
  */
 const MARGIN = 10;
 
-function onBoard(boards: Boards, host: string) {
+function onBoard(boards: ReplicaBoxes, host: string) {
   const own = boards.find((board) => board.host === host);
   const rivals = boards.flatMap((board) => (board === own ? [] : board.parts));
   if (!own) return null;
@@ -107,17 +110,22 @@ function onBoard(boards: Boards, host: string) {
   };
 }
 
-function titleRequest(layout: MapLayout, boards: Boards, host: string, texts: readonly string[]) {
+function titleRequest(
+  layout: MapLayout,
+  boards: ReplicaBoxes,
+  host: string,
+  texts: readonly string[],
+) {
   const at = onBoard(boards, host);
   const inset = 0.4 * layout.unitPx;
   return (
     at &&
     ({
       ...at,
-      forms: texts.map((text, i) => ({ ...tagSize(text, tagType(layout)), cost: 100 * i })),
+      forms: texts.map((text, i) => ({ ...tagSize(text, tagFontSize(layout)), cost: 100 * i })),
       // Move the tab inwards, away from the rounded corners of the replica's label.
       corners: (size) =>
-        beside(
+        cornersBeside(
           at.subject[0],
           0,
         )(size).map(({ x, y }, i) =>
@@ -141,7 +149,7 @@ const ON_LINK = [500, 420, 580, 340, 660, 260, 740];
  */
 function placeRequest(
   { nodes, unitPx }: MapLayout,
-  boards: Boards,
+  boards: ReplicaBoxes,
   id: string,
   block: Size | undefined,
 ): LabelRequest | null {
@@ -169,36 +177,36 @@ function placeRequest(
     forms: [1, 0.75].map((scale, i) => ({
       width: scale * block.width * unitPx,
       height: scale * block.height * unitPx,
-      cost: i * COST.blemish,
+      cost: i * PLACEMENT_COST.blemish,
     })),
-    corners: (size) => [corners(size)[0]!, ...beside(box, 3)(size)],
+    corners: (size) => [corners(size)[0]!, ...cornersBeside(box, 3)(size)],
     // Use a smaller margin than for tags. Every board has a block of customers, so a block must sit
     // very close to its own board to be seen as belonging to it.
     margin: 3,
     reach: 3,
     gap: 2,
-    crossingCost: COST.blemish / 2,
+    crossingCost: PLACEMENT_COST.blemish / 2,
   };
 }
 
 function tagRequest(
   layout: MapLayout,
-  { boards, pins }: { readonly boards: Boards; readonly pins: readonly Rect[] },
+  { boards, pins }: { readonly boards: ReplicaBoxes; readonly pins: readonly Rect[] },
   { on, subject: id, text, position = 500, iconWidth, size, isRequired = false }: TagShape,
 ): LabelRequest | null {
   if (on === 'place') return placeRequest(layout, boards, id, size);
-  const usual = on === 'pin' ? Math.max(tagType(layout), layout.unitPx) : tagType(layout);
+  const usual = on === 'pin' ? Math.max(tagFontSize(layout), layout.unitPx) : tagFontSize(layout);
   // Let a required tag fall back to a 12 px font, which is better than covering something.
   const types = isRequired && usual > 12 ? [usual, 12] : [usual];
   const forms = types.map((type, i) => ({
     ...tagSize(text, type, iconWidth),
-    cost: 3 * i * COST.blemish,
+    cost: 3 * i * PLACEMENT_COST.blemish,
   }));
   const common = { forms, isRequired, reach: 4, gap: 1 };
   if (on === 'board' || on === 'node') {
     const at = onBoard(boards, id);
     if (at && on === 'node') return { ...common, ...at, margin: 0, near: at.anchor };
-    return at && { ...common, ...at, corners: beside(at.subject[0], 2) };
+    return at && { ...common, ...at, corners: cornersBeside(at.subject[0], 2) };
   }
   if (on === 'pin') {
     const pin = pins[layout.clients.findIndex(({ client }) => client === id)];
@@ -214,8 +222,8 @@ function tagRequest(
   const near = pointOnCable(cable, position);
   if (on === 'message') {
     const marker = squareAround(near, 0.8 * layout.unitPx);
-    const extraCost = (rect: Rect) => (gapBetween(marker, rect) === 0 ? COST.covers : 0);
-    return { ...common, subject: [marker], near, corners: beside(marker, 2), extraCost };
+    const extraCost = (rect: Rect) => (gapBetween(marker, rect) === 0 ? PLACEMENT_COST.covers : 0);
+    return { ...common, subject: [marker], near, corners: cornersBeside(marker, 2), extraCost };
   }
   const pointsOf = ({ points }: typeof cable) => points.map((at) => squareAround(at, 0));
   // Require a tag to be nearest to its own link only among long links. A short link has no such
@@ -236,9 +244,9 @@ function tagRequest(
   };
 }
 
-function placeNameRequest(layout: MapLayout, boards: Boards, { node, name }: PlaceModel) {
+function placeNameRequest(layout: MapLayout, boards: ReplicaBoxes, { node, name }: PlaceModel) {
   const near = layout.nodes[node];
-  const type = tagType(layout);
+  const type = tagFontSize(layout);
   if (!near || layout.collapsedInto?.[node]) return null;
   return {
     forms: [{ width: textWidth(name, type), height: 1.2 * type }],
@@ -256,16 +264,16 @@ function placeNameRequest(layout: MapLayout, boards: Boards, { node, name }: Pla
  */
 export function placeLabels(
   layout: MapLayout,
-  shapes: ReturnType<typeof shapesOf>,
-  plates: Pick<typeof Plates, 'sideRequest' | 'counterRequest'> | null,
-): Labels {
+  shapes: ReturnType<typeof labelPlacementInputs>,
+  plates: Pick<typeof Plates, 'sideLabelRequest' | 'counterLabelRequest'> | null,
+): PlacedLabelsById {
   const { unitPx, signs, clients, cables } = layout;
-  const boards: Boards = signs.map((sign) => ({
+  const boards: ReplicaBoxes = signs.map((sign) => ({
     host: sign.host,
     parts: [
-      casingOf(sign.rect, unitPx),
+      signBorderRect(sign.rect, unitPx),
       squareAround(sign.connectorLine[0], 0),
-      ...badgeOf(sign, unitPx),
+      ...statusBadgeRects(sign, unitPx),
     ],
   }));
   const pins = clients.map(({ pin }) => pinBox(layout, pin));
@@ -280,19 +288,19 @@ export function placeLabels(
     ),
     ...tags(true),
     ...shapes.sides.map(
-      (side) => [`side ${side.group}`, plates?.sideRequest(layout, boards, side)] as const,
+      (side) => [`side ${side.group}`, plates?.sideLabelRequest(layout, boards, side)] as const,
     ),
     ...shapes.titles.map(
       ({ host, texts }) => [`title ${host}`, titleRequest(layout, boards, host, texts)] as const,
     ),
     ...shapes.counters.map(
-      (counter) => [counter.id, plates?.counterRequest(layout, counter)] as const,
+      (counter) => [counter.id, plates?.counterLabelRequest(layout, counter)] as const,
     ),
     ...tags(false),
   ];
   const viewport = { x: 0, y: 0, width: layout.width, height: layout.height };
   const requests = wanted.flatMap(([id, request]) =>
-    request?.forms.length && holds(viewport, request.near) ? { id, ...request } : [],
+    request?.forms.length && containsPoint(viewport, request.near) ? { id, ...request } : [],
   );
   const ground = {
     ...layout,
@@ -315,7 +323,7 @@ export function placeLabels(
     lines: [...cables.map(({ points }) => points), ...signs.map((sign) => sign.connectorLine)],
   };
   return new Map(
-    place(ground, requests).flatMap((box, i) => {
+    placeBoxes(ground, requests).flatMap((box, i) => {
       const { id, near, anchor = near } = requests[i]!;
       return box ? [[id, { ...box, anchor }] as const] : [];
     }),

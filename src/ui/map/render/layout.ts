@@ -9,17 +9,17 @@
  * The layout must stay a pure function that never measures the DOM, so that the prerendered page
  * and the browser get the same result.
  */
-import type { LandRing, LonLat, MapAtlas, SignSpot } from '../atlas/mumbai.ts';
-import { placeBoards } from './boards.ts';
-import { bowedCable } from './cable-curve.ts';
+import type { LandOutline, LonLat, MapAtlas, SignPlacement } from '../atlas/mumbai.ts';
+import { placeReplicaLabels } from './boards.ts';
+import { buildCableCurve } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
-import { clipped, clockwise, smoothed, thinned } from './coast.ts';
+import { clipRing, toClockwise, smoothRing, simplifyRing } from './coast.ts';
 import { fitMarkers } from './fit.ts';
-import type { Marker } from './fit.ts';
-import { distance, grown, squareAround } from './geometry.ts';
+import type { FixedSizeMarker } from './fit.ts';
+import { distance, inflateRect, squareAround } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import { placePins } from './pins.ts';
-import { COST } from './place.ts';
+import { PLACEMENT_COST } from './place.ts';
 import { PROJECTIONS } from './projection.ts';
 import { signBox, signMeasures, signRect, signSize } from './sign-box.ts';
 import type { SignSize } from './sign-box.ts';
@@ -67,20 +67,20 @@ export interface SignBox {
  * A closed outline of land or a lake. `polygon` is simplified for normal drawing, and
  * `smoothedRing` has full detail for zooming.
  */
-export interface Outline {
+export interface ShoreOutline {
   readonly polygon: readonly Point[];
   readonly smoothedRing: readonly Point[];
 }
 
-interface LandShape extends Outline {
+interface LandShape extends ShoreOutline {
   readonly id: string;
-  readonly kind: LandRing['kind'];
+  readonly kind: LandOutline['kind'];
 }
 
 /**
  * Where a client is drawn. `anchor` is its real location, and `pin` is the centre of its marker.
  */
-export interface PersonSpot {
+export interface ClientPinPosition {
   readonly client: string;
   readonly anchor: Point;
   readonly pin: Point;
@@ -95,9 +95,9 @@ export interface MapLayout extends ViewportSize {
   readonly nodes: Readonly<Record<string, Point>>;
   readonly cables: readonly CableCurve[];
   readonly signs: readonly SignBox[];
-  readonly clients: readonly PersonSpot[];
+  readonly clients: readonly ClientPinPosition[];
   readonly lands: readonly LandShape[];
-  readonly lakes: readonly Outline[];
+  readonly lakes: readonly ShoreOutline[];
   /** Ids of the nodes that are drawn slightly away from their site's position, because several nodes share that site. */
   readonly offsetNodeIds: readonly string[];
   /** For each node that is collapsed and so not drawn, the node that represents it. */
@@ -122,7 +122,7 @@ const PRESENTER_UNIT = 17;
 export type PresenterScale = boolean | 'part';
 
 /** Converts a label's `usual` font size from drawing units to pixels. Presenter view gets a larger size. */
-export const plateType = (
+export const labelFontSize = (
   { isPresenterView, unitPx }: Pick<MapLayout, 'isPresenterView' | 'unitPx'>,
   usual: number,
   least = 12,
@@ -133,7 +133,7 @@ const REFERENCE = { width: 760, height: 616, unit: 16 };
 /** A viewport narrower or shorter than this gets the phone layout. */
 const PHONE_UNDER: ViewportSize = { width: 560, height: 360 };
 
-export const kindFor = ({ width, height, fontScale = 1 }: ViewportSize): LayoutKind =>
+export const layoutKindFor = ({ width, height, fontScale = 1 }: ViewportSize): LayoutKind =>
   width < PHONE_UNDER.width * fontScale || height < PHONE_UNDER.height * fontScale
     ? 'phone'
     : 'wide';
@@ -167,7 +167,7 @@ const MARGINS = {
 /** A wide map that is lower than this many drawing units gets the `low` margins. */
 const LOW_UNITS = 35;
 
-type Spotted = readonly { readonly sign: SignSize; readonly defaultSpot: SignSpot }[];
+type Spotted = readonly { readonly sign: SignSize; readonly defaultSpot: SignPlacement }[];
 
 /** Returns a map projection that fits the network and its labels in the viewport. The coastline may not fit. */
 const fitProjection = (
@@ -183,12 +183,12 @@ const fitProjection = (
   const plane = PROJECTIONS[atlas.projection ?? 'mercator'];
   const offset = ({ dx, dy } = { dx: 0, dy: 0 }): Point => ({ x: dx * unitPx, y: dy * unitPx });
   const at = (host: string): Point => plane(atlas.hosts[host] ?? [0, 0]);
-  const coverablePoint = (point: Point): Marker => ({
+  const coverablePoint = (point: Point): FixedSizeMarker => ({
     anchor: point,
     rect: squareAround(offset(), 0),
     mayBeCovered: true,
   });
-  const markers: Marker[] = [
+  const markers: FixedSizeMarker[] = [
     ...Object.keys(atlas.hosts).map((host) => ({
       anchor: at(host),
       rect: squareAround(offset(atlas.hostOffsets?.[host]), 0.8 * unitPx),
@@ -206,7 +206,7 @@ const fitProjection = (
       .filter(({ a, b }) => atlas.hosts[a] && atlas.hosts[b])
       .flatMap(
         (cable) =>
-          bowedCable(
+          buildCableCurve(
             '',
             cable,
             at(cable.a),
@@ -224,7 +224,9 @@ const fitProjection = (
   const x = margin.x * unitPx;
   const y = margin.y * unitPx;
   const area = { x, y, width: viewport.width - 2 * x, height: viewport.height - 2 * y };
-  const overlays = viewport.overlays.map((overlay) => grown(overlay, viewport.minLabelGap / 2));
+  const overlays = viewport.overlays.map((overlay) =>
+    inflateRect(overlay, viewport.minLabelGap / 2),
+  );
   const { scale, offset: shift } = fitMarkers(markers, area, overlays);
   return (place) => {
     const point = plane(place);
@@ -232,17 +234,17 @@ const fitProjection = (
   };
 };
 
-export const tagType = (layout: Pick<MapLayout, 'isPresenterView' | 'unitPx'>): number =>
-  plateType(layout, 0.8);
+export const tagFontSize = (layout: Pick<MapLayout, 'isPresenterView' | 'unitPx'>): number =>
+  labelFontSize(layout, 0.8);
 
 /** Coastline points closer than this many pixels are merged. */
-export const COAST_GAP = 1.5;
+export const MIN_COAST_STEP_PX = 1.5;
 
 /**
  * Returns the rectangle to which land is clipped. It is slightly larger than the viewport, so that
  * the clipped edges are hidden.
  */
-export const frameOf = ({ width, height }: ViewportSize): Rect => ({
+export const landClipRect = ({ width, height }: ViewportSize): Rect => ({
   x: -24,
   y: -24,
   width: width + 48,
@@ -254,12 +256,12 @@ const landShapes = (
   size: ViewportSize,
   project: (place: LonLat) => Point,
 ): Pick<MapLayout, 'lands' | 'lakes'> => {
-  const frame = frameOf(size);
-  const outline = (points: readonly LonLat[]): Outline => {
-    const ring = smoothed(clockwise(points.map(project)), atlas.smoothingPasses ?? 2);
+  const frame = landClipRect(size);
+  const outline = (points: readonly LonLat[]): ShoreOutline => {
+    const ring = smoothRing(toClockwise(points.map(project)), atlas.smoothingPasses ?? 2);
     return {
-      polygon: thinned(clipped(ring, frame), COAST_GAP),
-      smoothedRing: clipped(smoothed(ring, 1), frame),
+      polygon: simplifyRing(clipRing(ring, frame), MIN_COAST_STEP_PX),
+      smoothedRing: clipRing(smoothRing(ring, 1), frame),
     };
   };
   const lands = atlas.landRings.map((ring) => ({
@@ -341,7 +343,7 @@ function arrange(
     const from = nodes[a];
     const to = nodes[b];
     return from && to
-      ? [bowedCable(fibre, { a, b }, from, to, curvature[bent] ?? curvature.phone)]
+      ? [buildCableCurve(fibre, { a, b }, from, to, curvature[bent] ?? curvature.phone)]
       : [];
   });
   const pinned = Object.entries(atlas.clients).map(([client, { at, pinOffset }]) => {
@@ -360,7 +362,7 @@ function arrange(
     offsetNodeIds: Object.keys(atlas.hostOffsets ?? {}),
   };
   const network = { ...bare, clients: placePins({ ...bare, clients: pinned, signs: [] }) };
-  const boxes = placeBoards(
+  const boxes = placeReplicaLabels(
     network,
     spotted.map(({ sign, defaultSpot }) => {
       const rect = signRect(nodes[sign.text.host]!, defaultSpot, sign, unitPx);
@@ -373,15 +375,18 @@ function arrange(
   const signs = spotted.map(({ sign }, i) =>
     signBox(sign, nodes[sign.text.host]!, boxes[i]!.rect, unitPx, measures),
   );
-  const faults = boxes.reduce((sum, { cost }) => sum + Math.floor(cost / COST.blemish), 0);
-  return { project, layout: { ...network, signs }, cost: faults * COST.blemish };
+  const faults = boxes.reduce(
+    (sum, { cost }) => sum + Math.floor(cost / PLACEMENT_COST.blemish),
+    0,
+  );
+  return { project, layout: { ...network, signs }, cost: faults * PLACEMENT_COST.blemish };
 }
 
 /** If labels overlap other things on the map, these smaller scales are tried in order. */
 const FALLBACK_SCALES = [0.92, 0.84, 0.76, 0.68];
 
 /** Lays out the map deterministically, using estimated rather than measured text widths. */
-export const layOut = (
+export const layOutMap = (
   drawn: MapAtlas,
   size: ViewportSize,
   texts: readonly SignText[],
@@ -389,7 +394,7 @@ export const layOut = (
   presenter: PresenterScale = false,
   overlays: readonly Rect[] = [],
 ): MapLayout => {
-  const kind = given ?? (presenter === 'part' ? 'phone' : kindFor(size));
+  const kind = given ?? (presenter === 'part' ? 'phone' : layoutKindFor(size));
   const low = kind === 'phone' && size.height < LOW_ASPECT_RATIO * size.width;
   const atlas = {
     ...drawn,
@@ -412,7 +417,7 @@ export const layOut = (
   let best = at(1);
   for (const share of FALLBACK_SCALES) {
     const isLast = share === FALLBACK_SCALES.at(-1);
-    if (best.cost < (isProjected || isLast ? COST.astray : COST.blemish)) break;
+    if (best.cost < (isProjected || isLast ? PLACEMENT_COST.astray : PLACEMENT_COST.blemish)) break;
     const smaller = at(share);
     if (smaller.cost < best.cost) best = smaller;
   }

@@ -101,7 +101,7 @@ export interface CableModel {
   readonly medium?: 'satellite';
 }
 
-export interface PersonModel {
+export interface ClientPinModel {
   readonly client: string;
   readonly initialLetter: string;
   readonly shape: 'disc' | 'square';
@@ -141,10 +141,10 @@ export interface TagShape {
   readonly isRequired?: boolean;
 }
 
-export type Tone = 'plain' | 'active' | 'wait' | 'bad';
+export type TagTone = 'plain' | 'active' | 'wait' | 'bad';
 
 export interface TagModel extends TagShape {
-  readonly tone?: Tone;
+  readonly tone?: TagTone;
   /**
    * The text for screen readers. Omit it if the tag only repeats other text, and the tag is then
    * hidden from screen readers.
@@ -160,7 +160,7 @@ export interface LabelVariants {
 }
 
 /** The label of one side of a partition. */
-export interface ChipModel {
+export interface SideLabelModel {
   readonly group: string;
   readonly sideColour: SideColour;
   readonly name: string;
@@ -180,7 +180,7 @@ export interface ChipModel {
 }
 
 /** A message in flight. */
-export interface DotModel {
+export interface MessageDotModel {
   readonly id: number;
   readonly shape: 'request' | 'copy' | 'vote' | 'answer';
   /**
@@ -203,7 +203,7 @@ export interface DotModel {
 }
 
 /** A ring around a Raft replica that shows how much of its election timeout remains. */
-export interface RingModel {
+export interface TimeoutRingModel {
   readonly host: string;
   /**
    * The remaining fraction of the timeout: 1 just after a heartbeat, and 0 when the timeout
@@ -234,12 +234,12 @@ export interface MapModel {
    */
   readonly lags?: Readonly<Record<string, number>>;
   readonly cables: readonly CableModel[];
-  readonly clients: readonly PersonModel[];
+  readonly clients: readonly ClientPinModel[];
   /** The hosts that have a replica of any service. By default, every node does. */
   readonly replicaHosts?: readonly string[];
   /** The places that have a client but no value label. */
   readonly places?: readonly PlaceModel[];
-  readonly sideLabels: readonly ChipModel[];
+  readonly sideLabels: readonly SideLabelModel[];
   /**
    * The links that were cut, if `sideLabels` describes a partition that has since been repaired.
    */
@@ -250,7 +250,7 @@ export interface MapModel {
 }
 
 /** The cut that the user is drawing, and the sides of the partition that it would create. */
-export interface StrokePreview {
+export interface CutPreview {
   readonly fibres: readonly string[];
   readonly cutPositions: readonly number[];
   readonly groups: readonly {

@@ -1,22 +1,25 @@
-import type { DotModel } from './map-model.ts';
+import type { MessageDotModel } from './map-model.ts';
 
 /** Minimum wall time (ms) for which a message's name stays on the map, even after the message arrives. */
 const MIN_VISIBLE_MS = 700;
 const WEIGHTS = ['hero', 'related', 'background'] as const;
 
 /** Maps the text of each message label on the map to its last position and the time when it appeared. */
-export type NamesShown = Map<string, { readonly dot: DotModel; readonly shownSince: number }>;
+export type VisibleMessageLabels = Map<
+  string,
+  { readonly dot: MessageDotModel; readonly shownSince: number }
+>;
 
 /**
  * Chooses up to `most` in-flight messages to label on the map, no two with the same name. `shown` remembers the labels
  * on screen, and is updated for the wall-clock time `now`.
  */
-export function namedAt(
-  shown: NamesShown,
-  dots: readonly DotModel[],
+export function chooseMessagesToLabel(
+  shown: VisibleMessageLabels,
+  dots: readonly MessageDotModel[],
   now: number,
   most: number,
-): DotModel[] {
+): MessageDotModel[] {
   const named = dots.filter(({ name, isDropped }) => name !== undefined && !isDropped);
   for (const [name, { dot, shownSince }] of shown) {
     const moved = named.find(({ id }) => id === dot.id);

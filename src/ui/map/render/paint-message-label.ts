@@ -1,7 +1,7 @@
 /** Paints the text label of an in-flight message on the map's canvas. */
-import { grown, holds, overlaps } from './geometry.ts';
+import { inflateRect, containsPoint, rectsOverlap } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
-import { plateType } from './layout.ts';
+import { labelFontSize } from './layout.ts';
 import type { MapLayout, ViewportSize } from './layout.ts';
 import type { PaintContext, Palette } from './paint.ts';
 import { textWidth } from './text-width.ts';
@@ -31,12 +31,14 @@ const labelCorner = (
   const nodes = Object.values(layout.nodes);
   const hidden = (corner: Point): number => {
     const rect = { ...corner, ...size };
-    const near = grown(rect, 0.5 * layout.unitPx);
+    const near = inflateRect(rect, 0.5 * layout.unitPx);
     return (
-      4 * taken.filter((other) => overlaps(other, rect)).length +
-      2 * layout.signs.filter((sign) => overlaps(sign.rect, rect)).length +
-      nodes.filter((node) => holds(near, node)).length +
-      2 * layout.clients.filter(({ pin }) => holds(grown(rect, layout.unitPx), pin)).length
+      4 * taken.filter((other) => rectsOverlap(other, rect)).length +
+      2 * layout.signs.filter((sign) => rectsOverlap(sign.rect, rect)).length +
+      nodes.filter((node) => containsPoint(near, node)).length +
+      2 *
+        layout.clients.filter(({ pin }) => containsPoint(inflateRect(rect, layout.unitPx), pin))
+          .length
     );
   };
   return tries.reduce((best, corner) => (hidden(corner) < hidden(best) ? corner : best));
@@ -60,15 +62,17 @@ export const paintMessageLabel = (
   palette: Palette,
   taken: Rect[],
 ): void => {
-  const size = plateType(layout, isName ? 0.78 : 0.84);
+  const size = labelFontSize(layout, isName ? 0.78 : 0.84);
   const width = textWidth(label, size) + 1.1 * layout.unitPx;
   const height = size * (isName ? 1.45 : 1.75);
   const { x, y } = labelCorner(layout, at, { width, height }, taken);
   const solid = [...taken, ...layout.signs.map(({ rect }) => rect)];
   const rect = { x, y, width, height };
   const marks = [...Object.values(layout.nodes), ...layout.clients.map(({ pin }) => pin)];
-  const isCovered = marks.some((mark) => holds(grown(rect, 0.25 * layout.unitPx), mark));
-  if (isName && (isCovered || solid.some((other) => overlaps(other, rect)))) return;
+  const isCovered = marks.some((mark) =>
+    containsPoint(inflateRect(rect, 0.25 * layout.unitPx), mark),
+  );
+  if (isName && (isCovered || solid.some((other) => rectsOverlap(other, rect)))) return;
   taken.push(rect);
   const middle = y + height / 2;
   ctx.beginPath();

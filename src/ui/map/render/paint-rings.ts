@@ -1,6 +1,6 @@
 /** Paints Raft's election timeouts as rings around the nodes. */
 import type { MapLayout } from './layout.ts';
-import type { RingModel } from './map-model.ts';
+import type { TimeoutRingModel } from './map-model.ts';
 import type { PaintContext, Palette } from './paint.ts';
 
 const TOP = -Math.PI / 2;
@@ -19,10 +19,10 @@ function measuresOf({ collapsedInto = {}, offsetNodeIds, kind }: MapLayout, host
   return { radius: (kind === 'wide' ? 1.1 : 0.9) + 0.33 * rack, width: 0.22 };
 }
 
-export function paintRings(
+export function paintTimeoutRings(
   ctx: PaintContext,
   layout: MapLayout,
-  rings: readonly RingModel[],
+  rings: readonly TimeoutRingModel[],
   palette: Palette,
 ): void {
   ctx.lineCap = 'butt';

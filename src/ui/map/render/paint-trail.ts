@@ -14,7 +14,7 @@ const tooth = (n: number): number => {
 const TOOTH_EVERY = 9;
 
 /** Paints the line that the user drags to cut links, styled as a tear in paper. */
-export const paintTrail = (
+export const paintCutLine = (
   ctx: PaintContext,
   line: readonly Point[],
   unit: number,

@@ -1,10 +1,10 @@
 /** Paints messages on a canvas, without DOM access. Shape shows a message's kind; size shows its importance. */
-import { cutUnit, pointOnCable, portion } from './cable-curve.ts';
+import { cutMarkUnit, pointOnCable, cableSection } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
 import { distance, lerpPoint, squareAround } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
-import type { CableModel, DotModel } from './map-model.ts';
+import type { CableModel, MessageDotModel } from './map-model.ts';
 import { paintMessageLabel } from './paint-message-label.ts';
 import type { MessageLabel } from './paint-message-label.ts';
 
@@ -21,7 +21,7 @@ export interface Palette {
 }
 
 export interface DroppedMessageCross {
-  readonly dot: DotModel;
+  readonly dot: MessageDotModel;
   readonly opacity: number;
 }
 
@@ -75,13 +75,13 @@ const MIN_LINK_FOR_SAMPLED_LOST = 7;
 const FAINT = 0.6;
 
 /** Cable curves and client access paths by id, so that painting a frame needs no search. */
-export interface Routes {
+export interface MessageRoutes {
   readonly cables: ReadonlyMap<string, CableCurve>;
   readonly accessLinks: ReadonlyMap<string, readonly Point[]>;
 }
 
 /** Builds the paths along which messages are drawn: the cables, and each client's path to its nearest node. */
-export const routesOf = (layout: MapLayout): Routes => ({
+export const buildMessageRoutes = (layout: MapLayout): MessageRoutes => ({
   cables: new Map(layout.cables.map((cable) => [cable.fibre, cable])),
   accessLinks: new Map(
     layout.clients.map(({ client, anchor, pin }) => {
@@ -102,7 +102,10 @@ const placeOnLeg = (leg: readonly Point[], where: number): PointWithAngle => {
   return { ...at, angle: Math.atan2(to.y - from.y, to.x - from.x) };
 };
 
-export const messagePosition = (routes: Routes, dot: DotModel): PointWithAngle | null => {
+export const messagePosition = (
+  routes: MessageRoutes,
+  dot: MessageDotModel,
+): PointWithAngle | null => {
   const cable = 'fibre' in dot.at ? routes.cables.get(dot.at.fibre) : undefined;
   const leg = 'client' in dot.at ? routes.accessLinks.get(dot.at.client) : undefined;
   const at = cable
@@ -128,7 +131,7 @@ const REQUEST = [
 /** Starts a canvas path for a message's marker. Uses no transforms, which are too slow for thousands of messages. */
 const trace = (
   ctx: PaintContext,
-  shape: DotModel['shape'],
+  shape: MessageDotModel['shape'],
   at: PointWithAngle,
   r: number,
 ): void => {
@@ -157,7 +160,7 @@ const trace = (
 const paintShape = (
   ctx: PaintContext,
   at: PointWithAngle,
-  shape: DotModel['shape'],
+  shape: MessageDotModel['shape'],
   r: number,
   palette: Palette,
 ): void => {
@@ -178,8 +181,8 @@ const paintShape = (
 /** Paints background messages small and plain, since there may be thousands. */
 const paintFaint = (
   ctx: PaintContext,
-  routes: Routes,
-  dots: readonly DotModel[],
+  routes: MessageRoutes,
+  dots: readonly MessageDotModel[],
   r: number,
   palette: Palette,
 ): void => {
@@ -207,15 +210,15 @@ const paintFaint = (
  * the message is not drawn.
  */
 const drawnAt = (
-  routes: Routes,
-  dot: DotModel,
+  routes: MessageRoutes,
+  dot: MessageDotModel,
   unit: number,
 ): (PointWithAngle & { unitPx: number }) | null => {
   const cable = 'fibre' in dot.at ? routes.cables.get(dot.at.fibre) : undefined;
   const least = dot.dropPosition === undefined ? MIN_LINK_FOR_SAMPLED : MIN_LINK_FOR_SAMPLED_LOST;
   if (cable && dot.prominence === 'sampled' && cable.length < least * unit) return null;
   const dropPosition = dot.isDropped ? dot.at.positionPerMille : dot.dropPosition;
-  const own = cable ? cutUnit(cable, unit) : unit;
+  const own = cable ? cutMarkUnit(cable, unit) : unit;
   let { positionPerMille } = dot.at;
   if (cable && dropPosition !== undefined) {
     const start = dot.direction === 1 ? 0 : 1000;
@@ -274,11 +277,16 @@ const paintDropCross = (
 };
 
 /** For reduced motion: draws a message in transit as a static arrow along its cable. */
-const paintHop = (ctx: PaintContext, routes: Routes, dot: DotModel, palette: Palette): void => {
+const paintHop = (
+  ctx: PaintContext,
+  routes: MessageRoutes,
+  dot: MessageDotModel,
+  palette: Palette,
+): void => {
   const cable = 'fibre' in dot.at ? routes.cables.get(dot.at.fibre) : undefined;
   if (!cable) return;
   const tip = dot.direction === 1 ? 920 : 80;
-  const points = portion(cable, Math.min(tip, 1000 - tip), Math.max(tip, 1000 - tip));
+  const points = cableSection(cable, Math.min(tip, 1000 - tip), Math.max(tip, 1000 - tip));
   const head = pointOnCable(cable, tip);
   const angle = dot.direction === 1 ? head.angle : head.angle + Math.PI;
   ctx.beginPath();
@@ -303,11 +311,11 @@ const paintHop = (ctx: PaintContext, routes: Routes, dot: DotModel, palette: Pal
 export const paintMessages = (
   ctx: PaintContext,
   layout: MapLayout,
-  routes: Routes,
+  routes: MessageRoutes,
   frame: {
-    readonly dots: readonly DotModel[];
+    readonly dots: readonly MessageDotModel[];
     readonly dropMarks: readonly DroppedMessageCross[];
-    readonly labelledDots?: readonly DotModel[];
+    readonly labelledDots?: readonly MessageDotModel[];
     readonly occupiedAreas?: readonly Rect[];
     readonly cuts?: readonly Pick<CableModel, 'fibre' | 'cutPosition'>[];
   },
@@ -318,7 +326,7 @@ export const paintMessages = (
   const { cuts = [] } = frame;
   // Messages on a cut cable get no arrow, which would make the cable look intact, and no name,
   // which would hide the cut.
-  const isOnCut = ({ at }: DotModel): boolean =>
+  const isOnCut = ({ at }: MessageDotModel): boolean =>
     'fibre' in at && cuts.some(({ fibre }) => fibre === at.fibre);
   paintFaint(ctx, routes, frame.dots, RADIUS.background * layout.unitPx, palette);
   ctx.lineJoin = 'round';

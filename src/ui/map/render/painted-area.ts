@@ -1,4 +1,4 @@
-import { boundsOf, grown, squareAround } from './geometry.ts';
+import { boundingRect, inflateRect, squareAround } from './geometry.ts';
 import type { Rect } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 
@@ -15,7 +15,7 @@ export function paintedArea(layout: MapLayout): Rect {
     ...Object.values(nodes),
   ];
   const reach = (2.5 + offsetNodeIds.length / 3) * unitPx;
-  const all = grown(boundsOf(points.map((at) => squareAround(at, 0))), reach);
+  const all = inflateRect(boundingRect(points.map((at) => squareAround(at, 0))), reach);
   const x = Math.max(0, Math.floor(all.x));
   const y = Math.max(0, Math.floor(all.y));
   const right = Math.min(layout.width, Math.ceil(all.x + all.width));

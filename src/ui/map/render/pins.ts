@@ -1,21 +1,21 @@
 /**
  * Sizes and positions the pins that mark clients on the map. This module describes each pin's
- * preferred position and costs, and `place` picks the best position.
+ * preferred position and costs, and `placeBoxes` picks the best position.
  */
-import { centreOf, distance, holds, lerpPoint, squareAround } from './geometry.ts';
+import { centreOf, distance, containsPoint, lerpPoint, squareAround } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
-import type { MapLayout, PersonSpot } from './layout.ts';
-import { COST, place } from './place.ts';
+import type { MapLayout, ClientPinPosition } from './layout.ts';
+import { PLACEMENT_COST, placeBoxes } from './place.ts';
 import type { BoxRequest } from './place.ts';
-import { casingOf } from './sign-box.ts';
+import { signBorderRect } from './sign-box.ts';
 
 type Scale = Pick<MapLayout, 'unitPx' | 'isPresenterView'>;
 type Nodes = Pick<MapLayout, 'kind' | 'unitPx' | 'nodes' | 'cables' | 'offsetNodeIds'>;
 
 /** Radius of the clickable circle around a client's marker, in drawing units. */
-export const HIT_RADIUS = 1.3;
+export const PIN_HIT_RADIUS = 1.3;
 /** Radius of the dot that marks a client's location, in drawing units. */
-export const FOOT_RADIUS = 0.17;
+export const PIN_FOOT_RADIUS = 0.17;
 
 export const pinRadius = ({ unitPx, isPresenterView }: Scale): number =>
   (isPresenterView ? 1 : 0.82) * unitPx;
@@ -52,8 +52,8 @@ export function nodeBoxes(layout: Nodes & Pick<MapLayout, 'collapsedInto'>): Rec
  * the map (`foot`).
  */
 export function pinButtonCentre(foot: Point, pin: Point, unit: number): Point {
-  const dot = FOOT_RADIUS * unit;
-  const hit = HIT_RADIUS * unit;
+  const dot = PIN_FOOT_RADIUS * unit;
+  const hit = PIN_HIT_RADIUS * unit;
   const middle = (from: number, to: number): number =>
     (Math.min(from - dot, to - hit) + Math.max(from + dot, to + hit)) / 2;
   return { x: middle(foot.x, pin.x), y: middle(foot.y, pin.y) };
@@ -66,10 +66,10 @@ export function pinButtonCentre(foot: Point, pin: Point, unit: number): Point {
 export function placePins(
   layout: Scale & Nodes & Pick<MapLayout, 'width' | 'height' | 'overlays' | 'clients' | 'signs'>,
   lines: readonly (readonly Point[])[] = [],
-): PersonSpot[] {
+): ClientPinPosition[] {
   const { unitPx, clients, overlays, signs } = layout;
   const radius = pinRadius(layout);
-  const boards = signs.map(({ rect }) => casingOf(rect, unitPx));
+  const boards = signs.map(({ rect }) => signBorderRect(rect, unitPx));
   const obstacles = [...overlays, ...nodeBoxes(layout), ...boards];
   const requests = clients.map(({ anchor, pin }): BoxRequest => {
     const { x, y, ...size } = pinBox(layout, pin);
@@ -91,13 +91,13 @@ export function placePins(
         const isMisleading =
           feet.some((foot) => distance(foot, at) < radius) ||
           others.some((other) => line.some((point) => distance(centreOf(other), point) < radius));
-        return isMisleading || obstacles.some((obstacle) => holds(obstacle, centre))
-          ? COST.blemish
+        return isMisleading || obstacles.some((obstacle) => containsPoint(obstacle, centre))
+          ? PLACEMENT_COST.blemish
           : 0;
       },
     };
   });
-  return place({ ...layout, obstacles, lines }, requests).map((box, i) => ({
+  return placeBoxes({ ...layout, obstacles, lines }, requests).map((box, i) => ({
     ...clients[i]!,
     pin: centreOf(box!.rect),
   }));

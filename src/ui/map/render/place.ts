@@ -3,7 +3,7 @@
  * counters all use it.
  *
  * Each box is described by a `BoxRequest`: its possible sizes, the thing that it labels (its
- * subject), and its preferred positions. Every candidate position has a cost (see `COST`). Boxes
+ * subject), and its preferred positions. Every candidate position has a cost (see `PLACEMENT_COST`). Boxes
  * are placed greedily, in the order of the requests. For each box, the search tries the preferred
  * positions and then a grid around the subject, and keeps the cheapest. Further passes move boxes
  * that still have a problem. Finally, a badly placed box is placed again together with a neighbour,
@@ -13,22 +13,22 @@
  * has a problem.
  */
 import {
-  boundsOf,
+  boundingRect,
   centreOf,
-  contains,
+  containsRect,
   distance,
   gapBetween,
-  grown,
-  holds,
-  overlaps,
+  inflateRect,
+  containsPoint,
+  rectsOverlap,
   pointsAlong,
-  sharedArea,
+  intersectionArea,
   squareAround,
 } from './geometry.ts';
 import type { Point, Rect, Size } from './geometry.ts';
 
 /** The map on which boxes are placed: its size, and everything that is already on it. */
-export interface Ground extends Size {
+export interface PlacementArea extends Size {
   readonly unitPx: number;
   readonly obstacles: readonly Rect[];
   /** Areas that a box should cover only if no other position is free. */
@@ -105,7 +105,7 @@ export interface PlacedBox {
  * - `crossing`: the box crosses a line.
  * - `distance`: the cost per drawing unit of distance from the ideal position.
  */
-export const COST = {
+export const PLACEMENT_COST = {
   covers: 1e8,
   astray: 1e6,
   blemish: 1e4,
@@ -121,7 +121,7 @@ const STEP = 0.5;
  */
 const ROUNDS = 3;
 
-const covering = (share: number): number => COST.covers * (1 + 10 * share);
+const covering = (share: number): number => PLACEMENT_COST.covers * (1 + 10 * share);
 
 /**
  * Returns the distance from `rect` to the nearest of `things`, or `most` if they are all further
@@ -145,7 +145,7 @@ function gapTo(things: readonly Rect[], rect: Rect, most = Infinity): number {
  * Returns a function that lists the top left corners at which a box is aligned with an edge of the
  * rectangle, `air` pixels away from it. The order is above, below, and then left and right.
  */
-export const beside =
+export const cornersBeside =
   ({ x, y, width, height }: Rect, air: number) =>
   (size: Size): Point[] => [
     ...[y - size.height - air, y + height + air].flatMap((top) =>
@@ -167,27 +167,38 @@ const plainRect = ({ x, y, width, height }: Rect): Rect => ({ x, y, width, heigh
  * request's box at `rect`, given the `others` that are already placed. It stops early once the cost
  * reaches `limit`, and then returns some value of at least `limit`.
  */
-function costIn(ground: Ground) {
+function costIn(ground: PlacementArea) {
   const { width, height, obstacles, avoid = [] } = ground;
   const viewport = { x: 0, y: 0, width, height };
   const lines = (ground.lines ?? []).map((line) => {
     const points = pointsAlong(line);
-    return { points, bounds: grown(boundsOf(points.map((at) => squareAround(at, 0))), 1) };
+    return {
+      points,
+      bounds: inflateRect(boundingRect(points.map((at) => squareAround(at, 0))), 1),
+    };
   });
   return (request: BoxRequest, others: readonly Rect[]) => {
-    const { subject, rivals = [], margin = 0, gap, crossingCost = COST.crossing } = request;
+    const {
+      subject,
+      rivals = [],
+      margin = 0,
+      gap,
+      crossingCost = PLACEMENT_COST.crossing,
+    } = request;
     const given = [...obstacles, ...others];
     const things = given.map(plainRect);
     return (rect: Rect, limit = Infinity): number => {
       const area = rect.width * rect.height;
-      const roomy = grown(rect, gap);
-      let cost = contains(viewport, rect) ? 0 : covering(1 - sharedArea(viewport, rect) / area);
+      const roomy = inflateRect(rect, gap);
+      let cost = containsRect(viewport, rect)
+        ? 0
+        : covering(1 - intersectionArea(viewport, rect) / area);
       for (let i = 0; i < things.length; i++) {
         const thing = things[i]!;
-        if (!overlaps(thing, roomy)) continue;
-        const hidden = sharedArea(thing, rect);
+        if (!rectsOverlap(thing, roomy)) continue;
+        const hidden = intersectionArea(thing, rect);
         if (hidden > 0.01) cost += covering(hidden / area);
-        else if (!subject.includes(given[i]!)) cost += COST.blemish;
+        else if (!subject.includes(given[i]!)) cost += PLACEMENT_COST.blemish;
         if (cost >= limit) return cost;
       }
       const own = gapTo(subject, rect);
@@ -195,16 +206,16 @@ function costIn(ground: Ground) {
       // Charge for each missing pixel of margin, so that a required box keeps as much of its margin
       // as it can.
       if (other < own + margin)
-        cost += COST.astray + (margin && COST.doubt * (own + margin - other));
-      else if (other < own + 2 * margin) cost += COST.doubt;
+        cost += PLACEMENT_COST.astray + (margin && PLACEMENT_COST.doubt * (own + margin - other));
+      else if (other < own + 2 * margin) cost += PLACEMENT_COST.doubt;
       if (cost >= limit) return cost;
-      const touched = grown(rect, Math.min(gap, 3));
+      const touched = inflateRect(rect, Math.min(gap, 3));
       for (const { points, bounds } of lines) {
-        if (overlaps(bounds, touched) && points.some((at) => holds(touched, at)))
+        if (rectsOverlap(bounds, touched) && points.some((at) => containsPoint(touched, at)))
           cost += crossingCost;
         if (cost >= limit) return cost;
       }
-      for (const thing of avoid) if (overlaps(thing, rect)) cost += COST.blemish;
+      for (const thing of avoid) if (rectsOverlap(thing, rect)) cost += PLACEMENT_COST.blemish;
       return cost < limit ? cost + (request.extraCost?.(rect, others) ?? 0) : cost;
     };
   };
@@ -215,7 +226,7 @@ function costIn(ground: Ground) {
  * one.
  */
 function bestPlace(
-  { width, height, unitPx }: Ground,
+  { width, height, unitPx }: PlacementArea,
   request: BoxRequest,
   costAt: (rect: Rect, limit: number) => number,
   now: PlacedBox | null,
@@ -224,7 +235,7 @@ function bestPlace(
   const reach = request.reach * unitPx;
   const step = STEP * unitPx;
   let best = now;
-  let least = now?.cost ?? (request.isRequired ? Infinity : COST.astray);
+  let least = now?.cost ?? (request.isRequired ? Infinity : PLACEMENT_COST.astray);
   for (const [index, form] of request.forms.entries()) {
     const { cost: formCost = 0, variant = index, ...size } = form;
     const consider = (rect: Rect, base: number): void => {
@@ -239,13 +250,13 @@ function bestPlace(
     for (const [order, corner] of corners.entries())
       consider(plainRect({ ...corner, ...size }), formCost + order);
     if (reach === 0 || formCost + corners.length >= least) continue;
-    const area = grown(boundsOf(subject), reach);
+    const area = inflateRect(boundingRect(subject), reach);
     const right = Math.min(area.x + area.width, width - size.width - 2);
     const bottom = Math.min(area.y + area.height, height - size.height - 2);
     for (let y = Math.max(2, area.y - size.height); y <= bottom; y += step)
       for (let x = Math.max(2, area.x - size.width); x <= right; x += step) {
         const rect = { x, y, width: size.width, height: size.height };
-        const far = (COST.distance * distance(near, centreOf(rect))) / unitPx;
+        const far = (PLACEMENT_COST.distance * distance(near, centreOf(rect))) / unitPx;
         const base = formCost + corners.length + far;
         if (base < least && gapTo(subject, rect, reach + 1) <= reach) consider(rect, base);
       }
@@ -257,7 +268,10 @@ function bestPlace(
  * Returns a position for each request, or null for a box that is left out. Earlier requests get the
  * better positions.
  */
-export function place(ground: Ground, requests: readonly BoxRequest[]): (PlacedBox | null)[] {
+export function placeBoxes(
+  ground: PlacementArea,
+  requests: readonly BoxRequest[],
+): (PlacedBox | null)[] {
   const costOf = costIn(ground);
   let boxes = requests.map(({ home, forms: [form] }): PlacedBox | null =>
     home && form ? { rect: plainRect({ ...home, ...form }), variant: 0, cost: 0 } : null,
@@ -275,7 +289,7 @@ export function place(ground: Ground, requests: readonly BoxRequest[]): (PlacedB
   const improve = (i: number): boolean => {
     const request = requests[i]!;
     const now = withCurrentCost(i);
-    if (now && now.cost < COST.blemish) return false;
+    if (now && now.cost < PLACEMENT_COST.blemish) return false;
     boxes[i] = bestPlace(ground, request, costOf(request, othersOf(i)), now);
     return boxes[i] !== now;
   };
@@ -290,9 +304,10 @@ export function place(ground: Ground, requests: readonly BoxRequest[]): (PlacedB
       .flatMap((box, j) => (box && j !== i ? [{ j, gap: gapTo(subject, box.rect) }] : []))
       .toSorted((a, b) => a.gap - b.gap);
     for (const { j } of neighbours.slice(0, 2)) {
-      if ((withCurrentCost(i)?.cost ?? 0) < COST.astray) break;
+      if ((withCurrentCost(i)?.cost ?? 0) < PLACEMENT_COST.astray) break;
       const total = () =>
-        (withCurrentCost(i)?.cost ?? Infinity) + (withCurrentCost(j)?.cost ?? COST.astray / 2);
+        (withCurrentCost(i)?.cost ?? Infinity) +
+        (withCurrentCost(j)?.cost ?? PLACEMENT_COST.astray / 2);
       const before = boxes;
       const least = total();
       boxes = boxes.with(i, null).with(j, null);

@@ -4,22 +4,22 @@
  */
 import { polygonContains, polygonHull } from 'd3';
 import type { Point, Rect } from './geometry.ts';
-import { thinned } from './coast.ts';
+import { simplifyRing } from './coast.ts';
 import {
   distance,
   distanceToRect,
   gapBetween,
-  grown,
-  holds,
-  overlaps,
+  inflateRect,
+  containsPoint,
+  rectsOverlap,
   squareAround,
 } from './geometry.ts';
 import { HULL_RADIUS } from './hulls.ts';
-import type { Boards, LabelRequest } from './labels.ts';
-import { plateType, tagType } from './layout.ts';
+import type { ReplicaBoxes, LabelRequest } from './labels.ts';
+import { labelFontSize, tagFontSize } from './layout.ts';
 import type { MapLayout, ViewportSize } from './layout.ts';
-import type { ChipModel, CounterModel, LabelVariants } from './map-model.ts';
-import { COST, beside } from './place.ts';
+import type { SideLabelModel, CounterModel, LabelVariants } from './map-model.ts';
+import { PLACEMENT_COST, cornersBeside } from './place.ts';
 import { textWidth } from './text-width.ts';
 
 /**
@@ -27,7 +27,7 @@ import { textWidth } from './text-width.ts';
  * that the label does not move when that text changes.
  */
 type ChipShape = Pick<
-  ChipModel,
+  SideLabelModel,
   'group' | 'name' | 'replicaCountText' | 'shortCountText' | 'widestStatement' | 'hosts'
 >;
 
@@ -49,18 +49,20 @@ interface ChipForm {
 const minNumberFontSize = ({ width }: MapLayout, otherwise: number): number =>
   width >= 600 ? 14 : otherwise;
 
-export const counterType = (layout: MapLayout): number =>
-  plateType(layout, 0.9, minNumberFontSize(layout, 0));
+export const counterFontSize = (layout: MapLayout): number =>
+  labelFontSize(layout, 0.9, minNumberFontSize(layout, 0));
 
 /** Returns the font sizes of a side's label, with minimums that keep it legible on a phone. */
-export const chipType = (layout: MapLayout): { readonly title: number; readonly line: number } => ({
-  title: plateType(layout, layout.kind === 'wide' ? 1.19 : 1, minNumberFontSize(layout, 13)),
-  line: plateType(layout, 0.9, minNumberFontSize(layout, 12)),
+export const sideLabelFontSizes = (
+  layout: MapLayout,
+): { readonly title: number; readonly line: number } => ({
+  title: labelFontSize(layout, layout.kind === 'wide' ? 1.19 : 1, minNumberFontSize(layout, 13)),
+  line: labelFontSize(layout, 0.9, minNumberFontSize(layout, 12)),
 });
-export const CHIP_LEADING = 1.3;
+export const SIDE_LABEL_LINE_HEIGHT = 1.3;
 
 /** The possible layouts of a side's label, from the most to the least detailed. */
-export const FORMS: readonly ChipForm[] = [
+export const SIDE_LABEL_FORMS: readonly ChipForm[] = [
   ...(
     [
       { count: 'replicaCountText', line: 'detail' },
@@ -85,7 +87,7 @@ export function nameLinesOf(name: string, { nameLineCount }: ChipForm): readonly
 }
 
 function chipSize(layout: MapLayout, chip: ChipShape, form: ChipForm): ViewportSize {
-  const { title, line } = chipType(layout);
+  const { title, line } = sideLabelFontSizes(layout);
   const widest = chip.widestStatement;
   const lines = form.line && widest ? [widest[form.line] ?? widest.full] : [];
   const names = nameLinesOf(chip.name, form).map((text) => textWidth(text, title));
@@ -95,7 +97,7 @@ function chipSize(layout: MapLayout, chip: ChipShape, form: ChipForm): ViewportS
       names.at(-1)! + textWidth(chip[form.count], line, 400),
       ...lines.map((text) => textWidth(text, line, 400)),
     ),
-    height: CHIP_LEADING * (names.length * title + lines.length * line),
+    height: SIDE_LABEL_LINE_HEIGHT * (names.length * title + lines.length * line),
   };
 }
 
@@ -121,7 +123,7 @@ const CITY_WIDTH = 4;
 function hullTests({ cables, kind, unitPx }: MapLayout, hosts: readonly string[]) {
   const points = cables
     .filter(({ a, b }) => hosts.includes(a) && hosts.includes(b))
-    .flatMap((cable) => thinned(cable.points, unitPx));
+    .flatMap((cable) => simplifyRing(cable.points, unitPx));
   const ring = polygonHull(points.map(({ x, y }) => [x, y]));
   const isInside = ({ x, y, width, height }: Rect): boolean =>
     ring !== null && polygonContains(ring, [x + width / 2, y + height / 2]);
@@ -147,16 +149,18 @@ const isBesideOtherSide = ({ signs, unitPx }: MapLayout, chip: ChipShape, spot: 
  * Builds the placement request for a side's label, preferring the most detailed form that fits.
  * Returns null if the side is outside the viewport.
  */
-export function sideRequest(
+export function sideLabelRequest(
   layout: MapLayout,
-  boards: Boards,
+  boards: ReplicaBoxes,
   chip: ChipShape,
 ): LabelRequest | null {
   const { unitPx, nodes, minLabelGap } = layout;
   const isPhone = layout.kind === 'phone';
   const isSmall = isPhone || layout.isPresenterView;
   const viewport = { x: 0, y: 0, width: layout.width, height: layout.height };
-  const seen = chip.hosts.flatMap((host) => nodes[host] ?? []).filter((at) => holds(viewport, at));
+  const seen = chip.hosts
+    .flatMap((host) => nodes[host] ?? [])
+    .filter((at) => containsPoint(viewport, at));
   if (seen.length === 0) return null;
   const things = [
     ...Object.entries(nodes).map(([host, at]) => ({ host, rect: squareAround(at, 0) })),
@@ -170,13 +174,13 @@ export function sideRequest(
   const isRack = chip.hosts.every((host) => layout.offsetNodeIds.includes(host));
   const isApart = (rect: Rect): boolean =>
     subject.every((own) => gapBetween(own, rect) > CITY_WIDTH * unitPx);
-  const forms = FORMS.filter(
+  const forms = SIDE_LABEL_FORMS.filter(
     ({ line, count, nameLineCount }) =>
       !(isSmall && (line === 'detail' || count === 'replicaCountText')) &&
       (line === null || chip.widestStatement !== null) &&
       (nameLineCount < 2 || chip.name.includes(' ')),
   );
-  const outline = thinned(
+  const outline = simplifyRing(
     layout.lands.find(({ kind }) => kind === 'country')?.polygon ?? [],
     0.5 * unitPx,
   );
@@ -184,7 +188,7 @@ export function sideRequest(
   // each replica's label, where a leader's title may appear.
   const busy = [
     ...Object.values(nodes).map((node) => squareAround(node, 1.1 * unitPx)),
-    ...boards.map(({ parts: [rect] }) => ({ ...rect, y: rect.y - 1.5 * tagType(layout) })),
+    ...boards.map(({ parts: [rect] }) => ({ ...rect, y: rect.y - 1.5 * tagFontSize(layout) })),
   ];
   const { isInside, isOffEdge } = hullTests(layout, chip.hosts);
   // On a country's map there is no room between the cities, so align the label below or above the
@@ -193,14 +197,14 @@ export function sideRequest(
   return {
     forms: forms.map((form, i) => ({
       ...chipSize(layout, chip, form),
-      variant: FORMS.indexOf(form),
+      variant: SIDE_LABEL_FORMS.indexOf(form),
       cost: (form.nameLineCount === 0 ? 3000 : form.line === forms[0]!.line ? 0 : 400) + 30 * i,
     })),
     subject,
     rivals: side(false).filter((rect) => !isRack || isApart(rect)),
     corners: (size) =>
       [2, 0].flatMap((i) =>
-        aligned.map(({ parts }) => beside(parts[0], minLabelGap + 1)(size)[i]!),
+        aligned.map(({ parts }) => cornersBeside(parts[0], minLabelGap + 1)(size)[i]!),
       ),
     near: middleOf(seen),
     reach: CHIP_REACH,
@@ -209,7 +213,8 @@ export function sideRequest(
     extraCost(rect) {
       if (aligned.some(({ parts }) => parts[0].x === rect.x)) return 0;
       const isCrowded =
-        busy.some((area) => overlaps(area, rect)) || outline.some((point) => holds(rect, point));
+        busy.some((area) => rectsOverlap(area, rect)) ||
+        outline.some((point) => containsPoint(rect, point));
       const cost = isCrowded ? 30 : 0;
       if (outline.length > 0 || isInside(rect)) return cost;
       const misleads = isPhone && isBesideOtherSide(layout, chip, rect);
@@ -227,11 +232,11 @@ const COUNTER_REACH = 6;
  */
 const RING_REACH = { node: 0.9, city: 1.6 };
 
-export function counterRequest(layout: MapLayout, counter: CounterModel): LabelRequest | null {
+export function counterLabelRequest(layout: MapLayout, counter: CounterModel): LabelRequest | null {
   const node = layout.nodes[counter.host];
   if (!node) return null;
   const { unitPx } = layout;
-  const type = counterType(layout);
+  const type = counterFontSize(layout);
   const width = Math.ceil((counter.of * 1.05 + 1.7) * unitPx + textWidth(counter.text, type));
   const ring = RING_REACH[layout.collapsedInto?.[counter.host] ? 'city' : 'node'] * unitPx;
   // The wedge that points to the host must not hide a client.
@@ -251,7 +256,8 @@ export function counterRequest(layout: MapLayout, counter: CounterModel): LabelR
     reach: COUNTER_REACH,
     gap: layout.minLabelGap,
     crossingCost: LINK_CROSSING_COST,
-    extraCost: (rect) => (distanceToRect(node, rect) < ring || hidesPin(rect) ? COST.blemish : 0),
+    extraCost: (rect) =>
+      distanceToRect(node, rect) < ring || hidesPin(rect) ? PLACEMENT_COST.blemish : 0,
   };
 }
 
@@ -262,7 +268,7 @@ const ABOVE = { mouse: 30, finger: 56 } as const;
  * Returns the top left corner for the tooltip that previews a cut: above the pointer, unless another position hides
  * less of the map.
  */
-export const bubbleCorner = (
+export const cutTooltipCorner = (
   layout: MapLayout,
   size: ViewportSize,
   tip: Point,
@@ -292,14 +298,14 @@ export const bubbleCorner = (
   const people = layout.clients.map(({ pin }) => pin);
   const covered = (corner: Point): number => {
     const rect = { ...corner, width, height };
-    const roomy = grown(rect, 1.2 * layout.unitPx);
-    const near = grown(rect, 0.6 * layout.unitPx);
+    const roomy = inflateRect(rect, 1.2 * layout.unitPx);
+    const near = inflateRect(rect, 0.6 * layout.unitPx);
     const count = (points: readonly Point[], area: Rect): number =>
-      points.filter((p) => holds(area, p)).length;
+      points.filter((p) => containsPoint(area, p)).length;
     return (
       8 * count([tip], roomy) +
       4 * count(cuts, roomy) +
-      2 * layout.signs.filter((sign) => overlaps(sign.rect, rect)).length +
+      2 * layout.signs.filter((sign) => rectsOverlap(sign.rect, rect)).length +
       count(places, near) +
       count(people, near)
     );

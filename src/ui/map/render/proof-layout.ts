@@ -21,7 +21,7 @@ export interface ProofArrow {
 }
 
 /** The content of a violation diagram, before it is laid out. */
-export interface ProofShape {
+export interface ProofDiagramContent {
   readonly rows: readonly string[];
   readonly bars: readonly ProofBar[];
   readonly arrows: readonly ProofArrow[];
@@ -77,7 +77,7 @@ const GUTTER = 1.9;
 const TRACK_GAP = 1.6;
 
 /** Lays out the diagram of a violation's proof. `size` is the font size in pixels. */
-export function layOutProof(shape: ProofShape, width: number, size: number): ProofLayout {
+export function layOutProof(shape: ProofDiagramContent, width: number, size: number): ProofLayout {
   const tracks = { after: tracksOf(shape, 'after'), before: tracksOf(shape, 'before') };
   const gutter = (half: ProofArrow['relation']): number =>
     (GUTTER + TRACK_GAP * Math.max(0, ...tracks[half].values())) * size;
@@ -144,7 +144,7 @@ export function layOutProof(shape: ProofShape, width: number, size: number): Pro
 
 /** Returns a function from time to x position. Events are evenly spaced, and Infinity maps to the right edge. */
 function columnsOf(
-  { bars, marker, band }: ProofShape,
+  { bars, marker, band }: ProofDiagramContent,
   from: number,
   to: number,
 ): (position: number) => number {
@@ -167,7 +167,7 @@ function columnsOf(
  * parallel instead of on top of each other. Shorter arrows get the inner tracks.
  */
 function tracksOf(
-  { arrows }: ProofShape,
+  { arrows }: ProofDiagramContent,
   half: ProofArrow['relation'],
 ): ReadonlyMap<ProofArrow, number> {
   const span = ({ fromBar, toBar }: ProofArrow): readonly [number, number] => [

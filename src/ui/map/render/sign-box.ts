@@ -1,21 +1,21 @@
 /** The sizes and geometry of a sign: the label on the map that shows a replica's name and value. */
 
-import type { SignSpot } from '../atlas/mumbai.ts';
-import { ageLine, letterIn } from './age-line.ts';
-import { CELL, flapCellCount } from './flap.ts';
-import { grown, squareAround } from './geometry.ts';
+import type { SignPlacement } from '../atlas/mumbai.ts';
+import { ageLineHeight, fontSizeForLineHeight } from './age-line.ts';
+import { DIGIT_WIDTH_EM, valueCellCount } from './flap.ts';
+import { inflateRect, squareAround } from './geometry.ts';
 import type { Point, Rect, Size } from './geometry.ts';
 import type { LayoutKind, PresenterScale, SignBox, SignText, ViewportSize } from './layout.ts';
 import { textWidth } from './text-width.ts';
 
 /** Returns the bounds of a sign including the border that is drawn around it. */
-export const casingOf = (rect: Rect, unit: number): Rect => grown(rect, 0.12 * unit);
+export const signBorderRect = (rect: Rect, unit: number): Rect => inflateRect(rect, 0.12 * unit);
 
 /**
  * Returns the bounds of the badge that holds the status light of a name-only sign. The badge sticks
  * out to the right. The list is empty for other signs.
  */
-export const badgeOf = ({ rect, headerHeight }: SignBox, unit: number): Rect[] =>
+export const statusBadgeRects = ({ rect, headerHeight }: SignBox, unit: number): Rect[] =>
   rect.height > headerHeight
     ? []
     : [squareAround({ x: rect.x + rect.width + 0.15 * unit, y: rect.y + 0.38 * unit }, 0.5 * unit)];
@@ -24,7 +24,7 @@ export const badgeOf = ({ rect, headerHeight }: SignBox, unit: number): Rect[] =
  * The width reserved for a leader's flag at the end of a sign's header, as a fraction of the
  * header's height.
  */
-export const FLAG_ROOM = 0.85;
+export const FLAG_WIDTH_RATIO = 0.85;
 
 export interface SignMeasures {
   readonly nameSize: number;
@@ -144,18 +144,19 @@ export const signSize = (
 ): SignSize => {
   const name = presenter || kind === 'phone' ? text.shortName : text.name;
   if (text.isNameOnly) {
-    const end = text.mayLead ? FLAG_ROOM * m.headerHeight : m.paddingLeft;
+    const end = text.mayLead ? FLAG_WIDTH_RATIO * m.headerHeight : m.paddingLeft;
     const width = textWidth(name, nameSizeOf(m, unit)) + (m.paddingLeft + end) * unit;
     return { text, name, width: Math.ceil(width), height: m.headerHeight * unit };
   }
-  const cell = CELL * MIN_VALUE_SIZE[presenter === 'part' ? 'wide' : kind];
-  const cells = Math.max(4, flapCellCount(text.value));
-  const line = text.showsAge ? ageLine(unit, presenter !== false) : 0;
-  const status = text.status === undefined ? 0 : ageLine(unit, presenter !== false);
+  const cell = DIGIT_WIDTH_EM * MIN_VALUE_SIZE[presenter === 'part' ? 'wide' : kind];
+  const cells = Math.max(4, valueCellCount(text.value));
+  const line = text.showsAge ? ageLineHeight(unit, presenter !== false) : 0;
+  const status = text.status === undefined ? 0 : ageLineHeight(unit, presenter !== false);
   const width = Math.max(
-    textWidth(text.note ?? '', letterIn(line)) + 2 * m.paddingLeft * unit,
-    textWidth(text.status?.widestText ?? '', letterIn(status)) + 1.2 * unit,
-    textWidth(name, nameSizeOf(m, unit)) + (m.paddingLeft + FLAG_ROOM * m.headerHeight) * unit,
+    textWidth(text.note ?? '', fontSizeForLineHeight(line)) + 2 * m.paddingLeft * unit,
+    textWidth(text.status?.widestText ?? '', fontSizeForLineHeight(status)) + 1.2 * unit,
+    textWidth(name, nameSizeOf(m, unit)) +
+      (m.paddingLeft + FLAG_WIDTH_RATIO * m.headerHeight) * unit,
     (m.paddingLeft + cells * cell + lampsWidth(text.replicaCount ?? 1)) * unit,
     m.minWidth * unit,
   );
@@ -167,7 +168,7 @@ export const signSize = (
   };
 };
 
-export const signRect = (node: Point, spot: SignSpot, sign: SignSize, unit: number): Rect => {
+export const signRect = (node: Point, spot: SignPlacement, sign: SignSize, unit: number): Rect => {
   const { width, height } = sign;
   const x = node.x + spot.dx * unit;
   const y = node.y + spot.dy * unit;
@@ -181,7 +182,11 @@ export const signRect = (node: Point, spot: SignSpot, sign: SignSize, unit: numb
  * Returns the connector line from a node to the nearest edge of its sign. The line is horizontal or
  * vertical if possible.
  */
-export function stemOf(node: Point, { x, y, width, height }: Rect, unit: number): [Point, Point] {
+export function signConnectorLine(
+  node: Point,
+  { x, y, width, height }: Rect,
+  unit: number,
+): [Point, Point] {
   const within = (at: number, from: number, length: number, inset: number): number =>
     Math.max(from + inset * unit, Math.min(from + length - inset * unit, at));
   const edge = { x: within(node.x, x, width, 0), y: within(node.y, y, height, 0) };
@@ -204,7 +209,7 @@ export const signBox = (
   nameSize: nameSizeOf(m, unit),
   valueSize: m.valueSize * unit,
   paddingLeft: m.paddingLeft * unit,
-  connectorLine: stemOf(node, rect, unit),
+  connectorLine: signConnectorLine(node, rect, unit),
 });
 
 /**
@@ -214,7 +219,10 @@ export const signBox = (
 export function focusRingOf(rect: Rect, { width, height }: Size): Rect {
   const right = rect.x + rect.width;
   const bottom = rect.y + rect.height;
-  return grown(rect, Math.max(0, Math.min(5, rect.x, rect.y, width - right, height - bottom)));
+  return inflateRect(
+    rect,
+    Math.max(0, Math.min(5, rect.x, rect.y, width - right, height - bottom)),
+  );
 }
 
 /**

@@ -3,10 +3,10 @@ import { pointOnCable } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
 import { distance, lerpPoint, nearestOnSegment } from './geometry.ts';
 import type { Point } from './geometry.ts';
-import { crossings, strokeCuts } from './stroke.ts';
+import { cableCrossings, cutsOfStroke } from './stroke.ts';
 import type { CableCutMark } from './stroke.ts';
 
-export interface StraightStroke {
+export interface StraightCutLine {
   readonly from: Point;
   readonly to: Point;
   readonly marks: readonly CableCutMark[];
@@ -63,22 +63,22 @@ const clearance = (line: Line, marks: readonly CableCutMark[], nodes: readonly P
  * nodes. The line extends `overshoot` px beyond the outermost of those links. Returns null if there
  * is no such line.
  */
-export const straightStroke = (
+export const findStraightCutLine = (
   cables: readonly CableCurve[],
   nodes: readonly Point[],
   fibres: readonly string[],
   overshoot: number,
-): StraightStroke | null => {
+): StraightCutLine | null => {
   const wanted = cables.filter(({ fibre }) => fibres.includes(fibre));
-  let best: StraightStroke | null = null;
+  let best: StraightCutLine | null = null;
   let bestClearance = -1;
   for (const line of candidateLines(wanted, overshoot)) {
-    const marks = strokeCuts(line, cables, nodes, 'finger');
+    const marks = cutsOfStroke(line, cables, nodes, 'finger');
     // Require a real crossing of every link. A line that only ends near a link would cut it for a
     // finger, but not for a mouse.
     const exact =
       marks.length === wanted.length &&
-      wanted.every((cable) => crossings(line, cable).length % 2 === 1);
+      wanted.every((cable) => cableCrossings(line, cable).length % 2 === 1);
     const clear = exact ? clearance(line, marks, nodes) : -1;
     if (clear > bestClearance) {
       bestClearance = clear;

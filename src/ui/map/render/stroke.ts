@@ -6,7 +6,7 @@
  * loop counts.
  */
 import type { CableCurve } from './cable-curve.ts';
-import { nearestPlace, perMilleAt } from './cable-curve.ts';
+import { nearestPointOnCable, perMilleAt } from './cable-curve.ts';
 import { distance, insidePolygon, lerpPoint, segmentCrossing } from './geometry.ts';
 import type { Point } from './geometry.ts';
 
@@ -17,19 +17,19 @@ export interface CableCutMark {
 }
 
 /** The end of the user's line snaps to a cable within this many pixels. */
-export const SNAP = { mouse: 12, finger: 22 } as const;
+export const CUT_SNAP_PX = { mouse: 12, finger: 22 } as const;
 /** The line counts as a closed loop if it ends within this many pixels of its start. */
 const CLOSING = { mouse: 18, finger: 30 } as const;
 /** Minimum distance of a cut from a node, in thousandths of the link's length, so that both severed ends are visible. */
 const END_MARGIN = 70;
 
-export type PointerKind = keyof typeof SNAP;
+export type PointerKind = keyof typeof CUT_SNAP_PX;
 
 const inner = (where: number): number =>
   Math.round(Math.min(1000 - END_MARGIN, Math.max(END_MARGIN, where)));
 
 /** Returns where the drawn `line` crosses a link, in drawing order, as positions along the link from 0 to 1000. */
-export const crossings = (line: readonly Point[], cable: CableCurve): number[] => {
+export const cableCrossings = (line: readonly Point[], cable: CableCurve): number[] => {
   const found: number[] = [];
   for (let i = 0; i + 1 < line.length; i += 1) {
     const p = line[i];
@@ -91,10 +91,10 @@ const snapped = (
 ): number | null => {
   const ends = [line[0], line.at(-1)].filter((p): p is Point => p !== undefined);
   for (const end of ends) {
-    const near = nearestPlace(cable, end);
+    const near = nearestPointOnCable(cable, end);
     const clearOfNodes =
       near.positionPerMille > END_MARGIN && near.positionPerMille < 1000 - END_MARGIN;
-    if (clearOfNodes && near.distance <= SNAP[pointer]) return near.positionPerMille;
+    if (clearOfNodes && near.distance <= CUT_SNAP_PX[pointer]) return near.positionPerMille;
   }
   return null;
 };
@@ -103,7 +103,7 @@ const snapped = (
  * Returns the points where the user's `line` cuts the intact cables (`whole`). A line that ends near a cable also cuts
  * it.
  */
-export const strokeCuts = (
+export const cutsOfStroke = (
   line: readonly Point[],
   whole: readonly CableCurve[],
   nodes: readonly Point[],
@@ -112,7 +112,7 @@ export const strokeCuts = (
   const loop = enclosingLoop(line, nodes, pointer);
   const drawn = loop === null ? line : [...loop, ...loop.slice(0, 1)];
   return whole.flatMap((cable) => {
-    const places = crossings(drawn, cable);
+    const places = cableCrossings(drawn, cable);
     const crossed = places.length % 2 === 1 ? places.at(-1) : undefined;
     const untouched = places.length === 0 && loop === null;
     const where = crossed ?? (untouched ? snapped(drawn, cable, pointer) : null);
@@ -124,7 +124,7 @@ export const strokeCuts = (
  * Keeps a city in one piece when the user's line cuts all its links to other cities. To do so, it
  * removes from `marks` the cuts on links between that city and its own racks.
  */
-export const sparingRacks = (
+export const withoutRackLinkCuts = (
   marks: readonly CableCutMark[],
   cables: readonly CableCurve[],
   racks: readonly string[],

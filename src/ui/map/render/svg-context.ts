@@ -11,7 +11,7 @@ const short = (value: number): string => String(Math.round(value * 100) / 100);
 /** Control characters and the other code points that XML 1.0 forbids even as references (section 2.2). */
 const NOT_XML = /[\p{Cc}\p{Cs}\ufffe\uffff]/gu;
 
-export const escaped = (text: string): string =>
+export const escapeXml = (text: string): string =>
   text.replace(NOT_XML, ' ').replace(/[&<>"]/g, (letter) => `&#${letter.charCodeAt(0)};`);
 
 export class SvgContext implements PaintContext {
@@ -91,17 +91,17 @@ export class SvgContext implements PaintContext {
   }
 
   fill(): void {
-    this.draw(`path d="${this.path}" fill="${escaped(this.fillStyle)}"`);
+    this.draw(`path d="${this.path}" fill="${escapeXml(this.fillStyle)}"`);
   }
 
   fillRect(x: number, y: number, width: number, height: number): void {
     const size = `width="${short(width)}" height="${short(height)}"`;
-    this.draw(`rect x="${short(x)}" y="${short(y)}" ${size} fill="${escaped(this.fillStyle)}"`);
+    this.draw(`rect x="${short(x)}" y="${short(y)}" ${size} fill="${escapeXml(this.fillStyle)}"`);
   }
 
   stroke(): void {
     this.draw(
-      `path d="${this.path}" fill="none" stroke="${escaped(this.strokeStyle)}"` +
+      `path d="${this.path}" fill="none" stroke="${escapeXml(this.strokeStyle)}"` +
         ` stroke-width="${short(this.lineWidth)}"` +
         ` stroke-linecap="${this.lineCap}" stroke-linejoin="${this.lineJoin}"`,
     );
@@ -114,9 +114,9 @@ export class SvgContext implements PaintContext {
     const base = this.textBaseline === 'middle' ? y + 0.35 * Number(size) : y;
     this.draw(
       `text x="${short(x)}" y="${short(base)}" text-anchor="${anchor}"` +
-        ` font-family="${escaped(family.join(' '))}" font-size="${size}" font-weight="${weight}"` +
-        ` fill="${escaped(this.fillStyle)}"`,
-      escaped(text),
+        ` font-family="${escapeXml(family.join(' '))}" font-size="${size}" font-weight="${weight}"` +
+        ` fill="${escapeXml(this.fillStyle)}"`,
+      escapeXml(text),
     );
   }
 

@@ -45,7 +45,7 @@ const SAMPLE_SIZE = 100;
  * Calibrates text width estimates to the device's font and returns the scale factor. `measured` must return a text's
  * width in that font, in bold at 100 px.
  */
-export const fitTo = (measured: (text: string) => number): number => {
+export const calibrateTextWidths = (measured: (text: string) => number): number => {
   wider = SAMPLES.reduce((most, text) => {
     const ratio = measured(text) / tableWidth(text, SAMPLE_SIZE);
     return Number.isFinite(ratio) ? Math.max(most, ratio) : most;

@@ -5,22 +5,22 @@
 import type { Point } from './geometry.ts';
 
 export interface MapViewTransform {
-  /** Zoom factor, from 1 to `CLOSEST`. */
+  /** Zoom factor, from 1 to `MAX_ZOOM`. */
   readonly zoom: number;
   readonly x: number;
   readonly y: number;
 }
 
-export const WHOLE: MapViewTransform = { zoom: 1, x: 0, y: 0 };
-export const CLOSEST = 6;
-export const MIDDLE: Point = { x: 0.5, y: 0.5 };
+export const WHOLE_MAP_VIEW: MapViewTransform = { zoom: 1, x: 0, y: 0 };
+export const MAX_ZOOM = 6;
+export const VIEWPORT_CENTRE: Point = { x: 0.5, y: 0.5 };
 /** Zoom factors up to this are treated as 1, which shows the whole map. */
 const ALMOST_WHOLE = 1.004;
 
 export const isWholeMap = (view: MapViewTransform): boolean => view.zoom === 1;
 
 const clampView = ({ zoom, x, y }: MapViewTransform): MapViewTransform => {
-  if (!(zoom > ALMOST_WHOLE)) return WHOLE;
+  if (!(zoom > ALMOST_WHOLE)) return WHOLE_MAP_VIEW;
   const within = (offset: number): number => Math.min(0, Math.max(1 - zoom, offset));
   return { zoom, x: within(x), y: within(y) };
 };
@@ -29,13 +29,13 @@ const clampView = ({ zoom, x, y }: MapViewTransform): MapViewTransform => {
  * Zooms by `factor` and pans so that point `from` lands on `to`, within the map's limits. Both points are fractions of
  * the viewport. Returns `view` itself if nothing changes.
  */
-export const moved = (
+export const zoomAndPanView = (
   view: MapViewTransform,
   from: Point,
   to: Point,
   factor: number,
 ): MapViewTransform => {
-  const zoom = Math.min(CLOSEST, Math.max(1, view.zoom * factor));
+  const zoom = Math.min(MAX_ZOOM, Math.max(1, view.zoom * factor));
   const next = clampView({
     zoom,
     x: to.x - (zoom / view.zoom) * (from.x - view.x),
@@ -45,8 +45,8 @@ export const moved = (
 };
 
 export const zoomedView = (view: MapViewTransform, at: Point, factor: number): MapViewTransform =>
-  moved(view, at, at, factor);
+  zoomAndPanView(view, at, at, factor);
 
 /** Pans the view by `dx` and `dy`, given as fractions of the viewport. */
-export const panned = (view: MapViewTransform, dx: number, dy: number): MapViewTransform =>
-  moved(view, { x: 0, y: 0 }, { x: dx, y: dy }, 1);
+export const pannedView = (view: MapViewTransform, dx: number, dy: number): MapViewTransform =>
+  zoomAndPanView(view, { x: 0, y: 0 }, { x: dx, y: dy }, 1);

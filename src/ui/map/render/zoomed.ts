@@ -1,17 +1,17 @@
 /** Zooms a map layout. Geometry scales, while labels, clients and line widths keep their size. */
 import { pointOnCable } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
-import { clipped, thinned } from './coast.ts';
-import { holds } from './geometry.ts';
+import { clipRing, simplifyRing } from './coast.ts';
+import { containsPoint } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
-import type { Labels } from './labels.ts';
-import { COAST_GAP, frameOf } from './layout.ts';
-import type { MapLayout, Outline, SignBox, ViewportSize } from './layout.ts';
+import type { PlacedLabelsById } from './labels.ts';
+import { MIN_COAST_STEP_PX, landClipRect } from './layout.ts';
+import type { MapLayout, ShoreOutline, SignBox, ViewportSize } from './layout.ts';
 import { isWholeMap } from './view.ts';
 import type { MapViewTransform } from './view.ts';
 
 /** Converts a point of the unzoomed layout to its position on screen under `view`. */
-export const seenAt = (
+export const applyViewTransform = (
   view: MapViewTransform,
   { width, height }: ViewportSize,
   p: Point,
@@ -42,11 +42,11 @@ const zoomSign = (sign: SignBox, seen: (p: Point) => Point): SignBox => {
 
 export const zoomedLayout = (whole: MapLayout, view: MapViewTransform): MapLayout => {
   if (isWholeMap(view)) return whole;
-  const seen = (p: Point): Point => seenAt(view, whole, p);
-  const frame = frameOf(whole);
-  const closer = <T extends Outline>(outline: T): T => ({
+  const seen = (p: Point): Point => applyViewTransform(view, whole, p);
+  const frame = landClipRect(whole);
+  const closer = <T extends ShoreOutline>(outline: T): T => ({
     ...outline,
-    polygon: thinned(clipped(outline.smoothedRing.map(seen), frame), COAST_GAP),
+    polygon: simplifyRing(clipRing(outline.smoothedRing.map(seen), frame), MIN_COAST_STEP_PX),
   });
   return {
     ...whole,
@@ -71,16 +71,16 @@ export const zoomedLayout = (whole: MapLayout, view: MapViewTransform): MapLayou
  * Moves labels that were placed for view `from` so that they follow their anchors in view `to`.
  * This avoids placing the labels again on every frame of a zoom or pan.
  */
-export const carriedLabels = (
-  labels: Labels,
+export const moveLabelsWithView = (
+  labels: PlacedLabelsById,
   size: ViewportSize,
   from: MapViewTransform,
   to: MapViewTransform,
-): Labels =>
+): PlacedLabelsById =>
   new Map(
     [...labels].map(([id, label]) => {
       const { x, y } = label.anchor;
-      const anchor = seenAt(to, size, {
+      const anchor = applyViewTransform(to, size, {
         x: (x - from.x * size.width) / from.zoom,
         y: (y - from.y * size.height) / from.zoom,
       });
@@ -96,13 +96,13 @@ const ACTION_ROOM = { x: 90, y: 30 };
  * Returns a position for a button on a cable, in thousandths of the cable's length. It is the
  * visible point nearest the middle, preferably with room for the button.
  */
-export const shownPlace = (layout: MapLayout, cable: CableCurve): number => {
+export const visibleCablePosition = (layout: MapLayout, cable: CableCurve): number => {
   if (layout.zoom === 1) return 500;
   const viewport = { x: 0, y: 0, width: layout.width, height: layout.height };
   const { x, y } = ACTION_ROOM;
   const roomy = { x, y, width: viewport.width - 2 * x, height: viewport.height - 2 * y };
   const places = Array.from({ length: 97 }, (_, i) => 500 + (i % 2 ? -10 : 10) * Math.ceil(i / 2));
-  const isIn = (rect: Rect) => (where: number) => holds(rect, pointOnCable(cable, where));
+  const isIn = (rect: Rect) => (where: number) => containsPoint(rect, pointOnCable(cable, where));
   return places.find(isIn(roomy)) ?? places.find(isIn(viewport)) ?? 500;
 };
 

@@ -1,16 +1,16 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../../../app/state/app.ts';
 import type { State } from '../../../app/state/state.ts';
-import { WHOLE } from '../render/view.ts';
+import { WHOLE_MAP_VIEW } from '../render/view.ts';
 import type { Screen } from '../../kit/screen.ts';
-import { inOpening, promptOf } from '../../../app/player/guided.ts';
+import { inOpening, currentPrompt } from '../../../app/player/guided.ts';
 
 /**
  * Returns whether the current step of the opening (the guided introduction) should begin with the
  * whole map in view.
  */
 const needsWholeMap = (state: State): boolean =>
-  promptOf(state) === 'cut' || (inOpening(state) && state.guided?.index === 0);
+  currentPrompt(state) === 'cut' || (inOpening(state) && state.guided?.index === 0);
 
 /**
  * Resets the map's zoom when the scenario changes, or when a guided step needs the whole map.
@@ -24,7 +24,7 @@ export function autoResetZoom(app: App, screen: StoreApi<Screen>): () => void {
       otherPlaces ||
       (needsWholeMap(now) && now.guided?.stepGeneration !== before.guided?.stepGeneration)
     ) {
-      screen.setState({ mapView: WHOLE });
+      screen.setState({ mapView: WHOLE_MAP_VIEW });
     }
   });
 }

@@ -1,7 +1,7 @@
 import type { RunSummary } from '../../../worker/shared/summary-types.ts';
 import type { SignModel } from '../render/map-model.ts';
 import type { BlockMessages } from '../../text/blocks/en.ts';
-import type { DataTag } from './data-tags.ts';
+import type { ReplicaBadge } from './data-tags.ts';
 
 /** Builds a badge for each replica's label on the map, showing its vote count, its chain height or "Byzantine". */
 export function blockTags(
@@ -9,8 +9,8 @@ export function blockTags(
   { blockTree }: RunSummary,
   signs: readonly SignModel[],
   isSmall: boolean,
-): DataTag[] {
-  return signs.flatMap((sign): DataTag[] => {
+): ReplicaBadge[] {
+  return signs.flatMap((sign): ReplicaBadge[] => {
     const hosts = (sign.replicas ?? [sign]).map(({ host }) => host);
     const here = blockTree?.replicas.filter(({ host }) => hosts.includes(host)) ?? [];
     const replica = here.find(({ isByzantine }) => isByzantine) ?? here[0];

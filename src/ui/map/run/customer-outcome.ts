@@ -1,6 +1,6 @@
 /** Chooses how the map draws a customer, from the outcome that the engine gave its last request. */
 import type { State } from '../../../app/state/state.ts';
-import { focusOf } from '../../../app/run/focus.ts';
+import { displayedDataOf } from '../../../app/run/focus.ts';
 import type { RequestOutcome } from '../../../engine/internal.ts';
 import type { ClientOutcome } from '../render/crowd.ts';
 import { isCurrentButWrong } from '../../wording/expected-balance.ts';
@@ -19,7 +19,7 @@ const DRAWN_AS: Readonly<Record<RequestOutcome, ClientOutcome>> = {
 
 /** Returns a function from a client's index to its outcome. */
 export function customerOutcomes({ scenario, summary }: Pick<State, 'scenario' | 'summary'>) {
-  const isMoney = focusOf(scenario).valueKind === 'rupees';
+  const isMoney = displayedDataOf(scenario).valueKind === 'rupees';
   const pending = new Set(summary.flows?.pending);
   const retrying = new Set(summary.congestion?.retrying);
   return (client: number): ClientOutcome => {

@@ -6,7 +6,7 @@
 import { useMemo } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
 import { createPortal } from 'react-dom';
-import { isAbout, focusOf, focusOptions } from '../../../app/run/focus.ts';
+import { focusOperationFilter, displayedDataOf, focusOptions } from '../../../app/run/focus.ts';
 import type { State } from '../../../app/state/state.ts';
 import type { Scenario } from '../../../engine/internal.ts';
 import { personName, placeName } from '../../text/names.ts';
@@ -15,7 +15,7 @@ import { useLazy } from '../../kit/lazy.ts';
 import { CustomerDots, CustomerFigure } from '../components/map-customers.tsx';
 import type { TrafficProps } from '../components/map-stage.tsx';
 import { useTagBoxes } from '../components/map-tags.tsx';
-import { AS_BUTTON, AS_IMAGE } from '../components/roles.ts';
+import { BUTTON_ROLE_PROPS, IMAGE_ROLE_PROPS } from '../components/roles.ts';
 import { MIN_TARGET_PX, crowdCells, crowdShape } from '../render/crowd.ts';
 import type { ClientOutcome } from '../render/crowd.ts';
 import { centreOf } from '../render/geometry.ts';
@@ -33,8 +33,8 @@ function clientsByNode(
   moved: State['summary']['faults']['moved'],
 ) {
   const byNode = new Map<string, number[]>();
-  const focus = focusOf(scenario);
-  const isShown = focusOptions(scenario).length > 1 ? isAbout(focus) : () => true;
+  const focus = displayedDataOf(scenario);
+  const isShown = focusOptions(scenario).length > 1 ? focusOperationFilter(focus) : () => true;
   for (const [index, { id, site, host, service, workload }] of scenario.clients.entries()) {
     if (!workload?.keys.some((key) => isShown({ service, op: { f: 'read', key } }))) continue;
     const node = moved[id] ?? (nodes[site] ? site : host);
@@ -83,12 +83,12 @@ function useExplaining() {
   const { app, mainApp = app } = useShell();
   const canExplain = useApp(({ embedded }) => !embedded && app === mainApp);
   return (requestId: number | undefined) => {
-    if (!canExplain) return AS_IMAGE;
+    if (!canExplain) return IMAGE_ROLE_PROPS;
     const explain = (): void => {
       if (requestId !== undefined) app.actions.openPanel('space-time', [requestId]);
     };
     return {
-      ...AS_BUTTON,
+      ...BUTTON_ROLE_PROPS,
       'aria-disabled': requestId === undefined || undefined,
       onClick: explain,
       // Stop the map from also treating the press as a tap on a nearby cable.
@@ -186,7 +186,7 @@ export function Customers({ layout, tagLayer }: TrafficProps) {
     const outcomes = clients.map(outcomeOf);
     const notable = mostNotableOutcome(outcomes);
     const label = text.customers({ place, ...countOutcomes(outcomes) });
-    if (!block) return <g {...AS_IMAGE} aria-label={label} />;
+    if (!block) return <g {...IMAGE_ROLE_PROPS} aria-label={label} />;
     return (
       <g
         className="map-customer"

@@ -1,26 +1,32 @@
 /** Badges beside the map's replica labels: partial sums, overdrafts, overdue calls, circuit breakers, money in flight. */
 import type { Scenario } from '../../../engine/internal.ts';
-import { focusOf } from '../../../app/run/focus.ts';
+import { displayedDataOf } from '../../../app/run/focus.ts';
 import type { RunSummary } from '../../../app/state/state.ts';
-import type { SignModel, Tone } from '../render/map-model.ts';
+import type { SignModel, TagTone } from '../render/map-model.ts';
 import { count, rupees } from '../../text/format.ts';
-import { LONG_QUEUE } from '../components/map-crowd.tsx';
-import type { FlowWords } from '../../wording/flow-text.ts';
+import { LONG_QUEUE_LENGTH } from '../components/map-crowd.tsx';
+import type { FlowTextContext } from '../../wording/flow-text.ts';
 
 /** A badge beside a replica's label on the map. */
-export interface DataTag {
+export interface ReplicaBadge {
   readonly id: string;
   readonly host: string;
   /** The text as drawn. On a small map it is shorter than `fullText`. */
   readonly text: string;
   readonly fullText: string;
-  readonly tone: Tone;
+  readonly tone: TagTone;
 }
 
 const signed = (amount: number, isMoney: boolean): string =>
   (amount < 0 ? '−' : '+') + (isMoney ? rupees : count)(Math.abs(amount));
 
-const tag = (id: string, host: string, tone: Tone, fullText: string, text = fullText): DataTag => ({
+const tag = (
+  id: string,
+  host: string,
+  tone: TagTone,
+  fullText: string,
+  text = fullText,
+): ReplicaBadge => ({
   id,
   host,
   tone,
@@ -29,9 +35,9 @@ const tag = (id: string, host: string, tone: Tone, fullText: string, text = full
 });
 
 function linkTags(
-  { text, scenario: { services, hosts } }: FlowWords,
+  { text, scenario: { services, hosts } }: FlowTextContext,
   { flows }: RunSummary,
-): DataTag[] {
+): ReplicaBadge[] {
   const links = flows?.links.toSorted((a, b) => b.overdue - a.overdue) ?? [];
   return links.flatMap(({ caller, callee, overdue, breaker }) => {
     const theirs = services[callee]?.hosts ?? [];
@@ -55,24 +61,28 @@ function linkTags(
  * Returns whether the map is crowded, because it shows multi-step payments or several replicas
  * share one label.
  */
-export const isCrowded = (scenario: Scenario, signs: readonly SignModel[]): boolean =>
-  focusOf(scenario).isFlow || signs.some(({ replicas }) => replicas);
+export const isMapCrowded = (scenario: Scenario, signs: readonly SignModel[]): boolean =>
+  displayedDataOf(scenario).isFlow || signs.some(({ replicas }) => replicas);
 
 function queueTags(
-  { words, scenario }: FlowWords,
+  { words, scenario }: FlowTextContext,
   { meters }: RunSummary,
   signs: readonly SignModel[],
-): DataTag[] {
+): ReplicaBadge[] {
   return signs.flatMap((sign) => {
-    const length = queueAt(sign, scenario, meters.queueLengths);
-    return length >= LONG_QUEUE
+    const length = longestQueueOfSign(sign, scenario, meters.queueLengths);
+    return length >= LONG_QUEUE_LENGTH
       ? [tag(`queue ${sign.host}`, sign.host, 'bad', words.map.queueBrief({ length }))]
       : [];
   });
 }
 
 /** Returns the longest request queue among the hosts that a map label represents. */
-export const queueAt = (sign: SignModel, { hosts }: Scenario, queues: readonly number[]): number =>
+export const longestQueueOfSign = (
+  sign: SignModel,
+  { hosts }: Scenario,
+  queues: readonly number[],
+): number =>
   Math.max(
     ...hostsBehind(sign).map(({ host }) => queues[hosts.findIndex(({ id }) => id === host)] ?? 0),
   );
@@ -92,10 +102,10 @@ function hostsBehind(sign: SignModel): readonly SignModel[] {
  * continue.
  */
 function refusalTags(
-  { text }: FlowWords,
+  { text }: FlowTextContext,
   { congestion }: RunSummary,
   signs: readonly SignModel[],
-): DataTag[] {
+): ReplicaBadge[] {
   return signs.flatMap((sign) => {
     const hosts = hostsBehind(sign).map(({ host }) => host);
     const refused = congestion?.queueRejections.filter(({ host }) => hosts.includes(host)) ?? [];
@@ -110,12 +120,12 @@ function refusalTags(
  * is in transit, missing or surplus.
  */
 function moneyTags(
-  { text, scenario }: FlowWords,
+  { text, scenario }: FlowTextContext,
   { flows, leader, faults, serviceSigns = {} }: RunSummary,
   isSmall: boolean,
-): DataTag[] {
+): ReplicaBadge[] {
   if (!flows) return [];
-  const tags = new Map<string, DataTag>();
+  const tags = new Map<string, ReplicaBadge>();
   const { unfinished } = flows;
   const inFlight = (flows.inFlight ?? 0) - flows.onHold;
   if (inFlight && leader !== null) {
@@ -140,11 +150,11 @@ function moneyTags(
 }
 
 function sumTags(
-  { text: { map }, scenario }: FlowWords,
+  { text: { map }, scenario }: FlowTextContext,
   summary: RunSummary,
   isSmall: boolean,
-): DataTag[] {
-  const { valueKind, key, settings, isBehindFlows } = focusOf(scenario);
+): ReplicaBadge[] {
+  const { valueKind, key, settings, isBehindFlows } = displayedDataOf(scenario);
   const isMoney = valueKind === 'rupees';
   const { belowZero = {}, contributions = {}, missingAmountByHost = {} } = summary;
   return [
@@ -186,14 +196,16 @@ function sumTags(
  * Returns the map's badges, most important first. A badge is dropped later if no space is left for
  * it.
  */
-export function dataTags(
-  flowContext: FlowWords,
+export function replicaBadges(
+  flowContext: FlowTextContext,
   summary: RunSummary,
   signs: readonly SignModel[],
   isSmall: boolean,
-): DataTag[] {
+): ReplicaBadge[] {
   const queues =
-    isSmall && isCrowded(flowContext.scenario, signs) ? queueTags(flowContext, summary, signs) : [];
+    isSmall && isMapCrowded(flowContext.scenario, signs)
+      ? queueTags(flowContext, summary, signs)
+      : [];
   const [first, second, ...others] = linkTags(flowContext, summary);
   return [
     ...signs.map(({ host, unreachableWarning }) =>

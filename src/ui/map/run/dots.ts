@@ -1,6 +1,6 @@
 /** Converts a frame's messages into dots for the painter. Runs every frame, so it allocates little. */
 import type { OperationRecord, Scenario } from '../../../engine/internal.ts';
-import type { DotModel } from '../render/map-model.ts';
+import type { MessageDotModel } from '../render/map-model.ts';
 import type { Messages } from '../../text/en.ts';
 import { MESSAGE_NAMES } from '../../text/message-names.ts';
 import type { FlightFrame, Frame } from '../../../app/state/app.ts';
@@ -10,9 +10,9 @@ import { requestLabel } from '../../wording/phone-text.ts';
  * From this playback speed upwards, heartbeats and background traffic are too fast to follow, so
  * the map shows only a slowed-down sample of them.
  */
-export const SAMPLED_FROM = 0.2;
+export const MIN_SPEED_FOR_SAMPLING = 0.2;
 
-export const SHAPES = {
+export const SHAPE_BY_MESSAGE_CLASS = {
   request: 'request',
   copy: 'copy',
   vote: 'vote',
@@ -41,7 +41,7 @@ const REPLICA_REQUESTS: ReadonlySet<FlightFrame['kind']> = new Set([
  * Converts the messages of an animation frame to dots on the map. Where an operation has several messages of one class,
  * such as a write sent to every replica, only the first gets a label.
  */
-export function dotsOf({
+export function messageDotsOf({
   frame,
   scenario,
   operations,
@@ -49,11 +49,11 @@ export function dotsOf({
   playbackSpeed,
   showsMessageNames,
   labelOf: customLabel,
-}: DotsInput): DotModel[] {
+}: DotsInput): MessageDotModel[] {
   const labelled = new Set<string>();
-  const dots: DotModel[] = [];
+  const dots: MessageDotModel[] = [];
   for (const flight of frame.flights) {
-    if (flight.prominence === 'background' && playbackSpeed >= SAMPLED_FROM) continue;
+    if (flight.prominence === 'background' && playbackSpeed >= MIN_SPEED_FOR_SAMPLING) continue;
     const at = placeOf(flight, scenario);
     if (!at) continue;
     let label: string | null = null;
@@ -71,7 +71,7 @@ export function dotsOf({
     const name = showsMessageNames && label === null ? MESSAGE_NAMES[flight.kind] : undefined;
     dots.push({
       id: flight.id,
-      shape: SHAPES[flight.messageClass],
+      shape: SHAPE_BY_MESSAGE_CLASS[flight.messageClass],
       prominence: flight.prominence,
       at,
       direction: flight.direction,
@@ -83,7 +83,7 @@ export function dotsOf({
   return dots;
 }
 
-function placeOf(flight: FlightFrame, scenario: Scenario): DotModel['at'] | null {
+function placeOf(flight: FlightFrame, scenario: Scenario): MessageDotModel['at'] | null {
   const { positionPerMille } = flight;
   if (flight.client >= 0) {
     const client = scenario.clients[flight.client];

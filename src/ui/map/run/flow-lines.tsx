@@ -1,7 +1,7 @@
 /** Draws lines on the map for client requests made in the last second and for unanswered service calls. */
 import type { Point } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
-import { focusOf } from '../../../app/run/focus.ts';
+import { displayedDataOf } from '../../../app/run/focus.ts';
 import { useApp } from '../../kit/context.ts';
 
 const line = (from: Point | undefined, to: Point | undefined): string =>
@@ -17,7 +17,7 @@ export function FlowLines(props: {
   const scenario = useApp((state) => state.scenario);
   const flows = useApp(({ summary }) => summary.flows);
   const leader = useApp(({ summary }) => summary.leader);
-  if (!flows || !focusOf(scenario).isFlow) return null;
+  if (!flows || !displayedDataOf(scenario).isFlow) return null;
   const nodeOf = (host: string | null | undefined): Point | undefined =>
     layout.nodes[host ?? ''] ??
     layout.nodes[scenario.hosts.find(({ id }) => id === host)?.site ?? ''];

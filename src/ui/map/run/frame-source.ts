@@ -9,14 +9,14 @@ import type { OperationRecord } from '../../../engine/internal.ts';
 import { userOperations } from '../../../app/run/recounts.ts';
 import type { App, FlightFrame } from '../../../app/state/app.ts';
 import type { Messages } from '../../text/en.ts';
-import type { FollowFrames, FrameSource } from '../components/use-painter.ts';
+import type { SubscribeToFrames, FrameSource } from '../components/use-painter.ts';
 import type { useFlowWords } from '../../wording/use-flows.ts';
-import { SAMPLED_FROM, dotsOf } from './dots.ts';
+import { MIN_SPEED_FOR_SAMPLING, messageDotsOf } from './dots.ts';
 import { MessageSample } from './message-sample.ts';
-import { ringsOf } from './rings.ts';
-import { isVoted } from '../../../app/run/main-service.ts';
-import { isModeless, panelOf } from '../../../app/state/panels.ts';
-import { demoIdOf, inLesson, inOpening } from '../../../app/player/guided.ts';
+import { timeoutRingsOf } from './rings.ts';
+import { isConsensusMode } from '../../../app/run/main-service.ts';
+import { isModeless, panelContainingTab } from '../../../app/state/panels.ts';
+import { currentDemoId, inLesson, inOpening } from '../../../app/player/guided.ts';
 
 /** Indexes the user's operations by id. Background operations get no label on the map, so they are skipped. */
 const userOperationsById = (
@@ -36,8 +36,8 @@ const MOVING_MS = 100;
  * Returns a subscribe function that fires whenever the run's frame or the store changes, which are
  * the two inputs of a frame source.
  */
-export const framesOf =
-  (app: App): FollowFrames =>
+export const frameSubscription =
+  (app: App): SubscribeToFrames =>
   (listener) => {
     const stops = [app.onFrame(listener), app.store.subscribe(listener)];
     return () => stops.forEach((stop) => stop());
@@ -82,7 +82,7 @@ export function createFrameSource(
     const state = app.store.getState();
     const { scenario, summary, speed, guided, playing, panel } = state;
     const { multiplier: playbackSpeed } = speed;
-    const isSampled = playbackSpeed >= SAMPLED_FROM;
+    const isSampled = playbackSpeed >= MIN_SPEED_FOR_SAMPLING;
     // Measure playback time rather than wall time, so that the sampled messages stop when the run
     // does.
     const playedMs = Math.max(0, frame.time - last) / 1000 / playbackSpeed;
@@ -116,10 +116,10 @@ export function createFrameSource(
     const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, summary);
     // Hide protocol details during the opening (the guided introduction) and during systems' demos,
     // which have not explained the protocol.
-    const showsProtocol = !inOpening({ guided }) && demoIdOf({ guided }) === null;
+    const showsProtocol = !inOpening({ guided }) && currentDemoId({ guided }) === null;
     const isBusy = summary.flows !== undefined || summary.contributions !== undefined;
-    const isInspected = panel !== null && panelOf(panel) === 'inspect';
-    const isStudied = isInspected || (inLesson({ guided }) && isVoted(state.mode));
+    const isInspected = panel !== null && panelContainingTab(panel) === 'inspect';
+    const isStudied = isInspected || (inLesson({ guided }) && isConsensusMode(state.mode));
     // The built-in lessons do not teach the messages' names.
     const isUntaught = typeof guided?.step.lessonPlace?.source === 'string' && !isInspected;
     const showsMessageNames =
@@ -136,10 +136,10 @@ export function createFrameSource(
     // messages.
     const isAtRest = inLesson({ guided })
       ? frame.time === guided?.stopAt
-      : !playing && demoIdOf({ guided }) !== null;
+      : !playing && currentDemoId({ guided }) !== null;
     if (isAtRest && !isModeless(panel)) return { dots: [], epoch: -1, isPaused: true };
     return {
-      dots: dotsOf({
+      dots: messageDotsOf({
         frame: { ...frame, flights: exact },
         scenario,
         operations,
@@ -148,7 +148,7 @@ export function createFrameSource(
         showsMessageNames,
         labelOf: customLabel,
       }).concat(sampled),
-      rings: showsProtocol && !isCalm ? ringsOf(frame, state) : [],
+      rings: showsProtocol && !isCalm ? timeoutRingsOf(frame, state) : [],
       epoch,
       isPaused: !playing,
     };

@@ -79,7 +79,7 @@ const ENTRIES = Object.entries(SELECTORS).map(
   ([group, marks]) => [group as Group, Object.entries(marks) as [Mark, string][]] as const,
 );
 
-export const marksOn = (map: Element): Mark[] =>
+export const legendMarksOnMap = (map: Element): Mark[] =>
   ENTRIES.flatMap(([, marks]) => marks)
     .filter(([, selector]) =>
       [...map.querySelectorAll(selector)].some((element) => !element.closest('.legend')),
@@ -87,7 +87,7 @@ export const marksOn = (map: Element): Mark[] =>
     .map(([mark]) => mark);
 
 /** Sorts marks into the legend's groups, and leaves out empty groups. */
-export const grouped = (shown: readonly Mark[]): (readonly [Group, Mark[]])[] =>
+export const groupLegendMarks = (shown: readonly Mark[]): (readonly [Group, Mark[]])[] =>
   ENTRIES.map(
     ([group, marks]) =>
       [group, marks.map(([mark]) => mark).filter((mark) => shown.includes(mark))] as const,

@@ -5,21 +5,21 @@
 
 import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
-import { MUMBAI } from '../atlas/mumbai.ts';
-import { pathOf } from '../render/geometry.ts';
+import { MUMBAI_ATLAS } from '../atlas/mumbai.ts';
+import { polylinePath } from '../render/geometry.ts';
 import { tagSize } from '../render/labels.ts';
-import { layOut, tagType } from '../render/layout.ts';
+import { layOutMap, tagFontSize } from '../render/layout.ts';
 import type { MapLayout } from '../render/layout.ts';
 import type {
-  DotModel,
+  MessageDotModel,
   ReplicaLampState as LampState,
   SignModel,
-  Tone,
+  TagTone,
 } from '../render/map-model.ts';
-import { paintMessages, routesOf } from '../render/paint.ts';
-import { paintRings } from '../render/paint-rings.ts';
+import { paintMessages, buildMessageRoutes } from '../render/paint.ts';
+import { paintTimeoutRings } from '../render/paint-rings.ts';
 import { signBox, signMeasures, signSize } from '../render/sign-box.ts';
-import { chevron, straightCurve, wavePath } from '../render/fault-marks.ts';
+import { chevronPath, straightCurve, wavePath } from '../render/fault-marks.ts';
 import type { Messages } from '../../text/en.ts';
 import { rupees } from '../../text/format.ts';
 import type { LegendMessages } from './text/en.ts';
@@ -27,17 +27,17 @@ import { personInitial, placeName } from '../../text/names.ts';
 import { useMessages } from '../../kit/context.ts';
 import { MapCables } from '../components/map-cables.tsx';
 import { CustomerDots, CustomerFigure } from '../components/map-customers.tsx';
-import { QUEUE_WIDTH, QueueTag } from '../components/map-crowd.tsx';
+import { QUEUE_WIDTH_EM, QueueTag } from '../components/map-crowd.tsx';
 import { TextTag } from '../components/map-tags.tsx';
 import { LagRing } from '../components/map-lag.tsx';
-import { MapHulls } from '../components/map-hulls.tsx';
+import { PartitionSideAreas } from '../components/map-hulls.tsx';
 import { MapNodes } from '../components/map-nodes.tsx';
-import { MapPeople } from '../components/map-people.tsx';
+import { MapClientPins } from '../components/map-people.tsx';
 import { MapCounter } from '../components/map-plates.tsx';
 import { SignBoard } from '../components/map-signs.tsx';
 import { StatusLamp } from '../components/status-lamps.tsx';
 import { readPalette } from '../components/palette.ts';
-import { StopBadge } from '../../faults/map-marks.tsx';
+import { BlockOrHoldBadge } from '../../faults/map-marks.tsx';
 
 type Mark = keyof LegendMessages['marks'];
 
@@ -55,9 +55,9 @@ const MIDDLE = { x: WIDTH / 2, y: HEIGHT / 2 };
 const FROM = { ...MIDDLE, x: 10 };
 const TO = { ...MIDDLE, x: WIDTH - 10 };
 const SAMPLE_CABLE = straightCurve(FROM, TO);
-const NO_MAP = { ...MUMBAI, hosts: {}, clients: {}, landRings: [], lakes: [] };
+const NO_MAP = { ...MUMBAI_ATLAS, hosts: {}, clients: {}, landRings: [], lakes: [] };
 const SAMPLE_LAYOUT: MapLayout = {
-  ...layOut(NO_MAP, { width: WIDTH, height: HEIGHT }, [], 'phone'),
+  ...layOutMap(NO_MAP, { width: WIDTH, height: HEIGHT }, [], 'phone'),
   unitPx: UNIT,
   cableWidth: 3,
   nodes: { a: FROM, b: TO },
@@ -108,8 +108,13 @@ const centred = ({ width, height }: { width: number; height: number }) => ({
   height,
 });
 
-const tag = (text: string, tone: Tone): ReactNode => (
-  <TextTag id="" rect={centred(tagSize(text, tagType(SAMPLE_LAYOUT)))} text={text} tone={tone} />
+const tag = (text: string, tone: TagTone): ReactNode => (
+  <TextTag
+    id=""
+    rect={centred(tagSize(text, tagFontSize(SAMPLE_LAYOUT)))}
+    text={text}
+    tone={tone}
+  />
 );
 
 const TAGS = {
@@ -140,7 +145,7 @@ function pin(words: Messages): ReactNode {
     shape: 'disc',
     label: '',
   } as const;
-  return <MapPeople layout={layout} clients={[person]} draggedPin={null} onEnter={undefined} />;
+  return <MapClientPins layout={layout} clients={[person]} draggedPin={null} onEnter={undefined} />;
 }
 
 function sample(mark: Mark, words: Messages): ReactNode {
@@ -168,7 +173,7 @@ function sample(mark: Mark, words: Messages): ReactNode {
       return (
         <path
           className={`map-lines-${mark}`}
-          d={pathOf(SAMPLE_CABLE.points)}
+          d={polylinePath(SAMPLE_CABLE.points)}
           strokeWidth={mark === 'calls' ? 5 : 1.5}
         />
       );
@@ -183,7 +188,7 @@ function sample(mark: Mark, words: Messages): ReactNode {
     case 'queue':
       return (
         <QueueTag
-          rect={centred(tagSize('5', tagType(SAMPLE_LAYOUT), QUEUE_WIDTH))}
+          rect={centred(tagSize('5', tagFontSize(SAMPLE_LAYOUT), QUEUE_WIDTH_EM))}
           queueLength={5}
           text="5"
         />
@@ -222,7 +227,7 @@ function sample(mark: Mark, words: Messages): ReactNode {
     case 'sides':
       return (
         <>
-          <MapHulls layout={SIDES_LAYOUT} sides={SIDES} />
+          <PartitionSideAreas layout={SIDES_LAYOUT} sides={SIDES} />
           <MapNodes layout={SIDES_LAYOUT} dimmed={NONE} />
         </>
       );
@@ -248,7 +253,11 @@ function onCable(mark: CableMark): ReactNode {
     case 'storm':
       return (
         <g className="map-storm">
-          <path className="map-storm-area" d={pathOf(SAMPLE_CABLE.points)} strokeWidth={HEIGHT} />
+          <path
+            className="map-storm-area"
+            d={polylinePath(SAMPLE_CABLE.points)}
+            strokeWidth={HEIGHT}
+          />
           <path
             className="map-storm-wave"
             d={wavePath(SAMPLE_CABLE, UNIT)}
@@ -264,18 +273,21 @@ function onCable(mark: CableMark): ReactNode {
           {mark === 'one-way' ? (
             <path
               className="map-chevron"
-              d={chevron(SAMPLE_CABLE, 400, 'b', UNIT) + chevron(SAMPLE_CABLE, 600, 'b', UNIT)}
+              d={
+                chevronPath(SAMPLE_CABLE, 400, 'b', UNIT) +
+                chevronPath(SAMPLE_CABLE, 600, 'b', UNIT)
+              }
               strokeWidth={3}
             />
           ) : (
             <>
-              <StopBadge
+              <BlockOrHoldBadge
                 path={SAMPLE_CABLE}
                 positionPerMille={300}
                 kind="block"
                 layout={SAMPLE_LAYOUT}
               />
-              <StopBadge
+              <BlockOrHoldBadge
                 path={SAMPLE_CABLE}
                 positionPerMille={700}
                 kind="hold"
@@ -294,7 +306,7 @@ function onCable(mark: CableMark): ReactNode {
   }
 }
 
-const SHAPES: Partial<Record<Mark, DotModel['shape']>> = {
+const SHAPES: Partial<Record<Mark, MessageDotModel['shape']>> = {
   request: 'request',
   copy: 'copy',
   vote: 'vote',
@@ -302,12 +314,12 @@ const SHAPES: Partial<Record<Mark, DotModel['shape']>> = {
   lost: 'request',
 };
 
-function Message({ shape, isDropped }: Pick<DotModel, 'shape' | 'isDropped'>) {
+function Message({ shape, isDropped }: Pick<MessageDotModel, 'shape' | 'isDropped'>) {
   const canvas = useRef<HTMLCanvasElement>(null);
   useEffect(() => {
     const ctx = canvas.current?.getContext('2d');
     if (!canvas.current || !ctx) return;
-    const dot: DotModel = {
+    const dot: MessageDotModel = {
       id: 0,
       shape,
       isDropped,
@@ -321,7 +333,7 @@ function Message({ shape, isDropped }: Pick<DotModel, 'shape' | 'isDropped'>) {
     paintMessages(
       ctx,
       SAMPLE_LAYOUT,
-      routesOf(SAMPLE_LAYOUT),
+      buildMessageRoutes(SAMPLE_LAYOUT),
       frame,
       readPalette(canvas.current),
       false,
@@ -336,7 +348,7 @@ function Ring() {
     const ctx = canvas.current?.getContext('2d');
     if (!canvas.current || !ctx) return;
     ctx.setTransform(2, 0, 0, 2, 0, 0);
-    paintRings(
+    paintTimeoutRings(
       ctx,
       RING_LAYOUT,
       [{ host: 'a', left: 0.65, isOverdue: true }],

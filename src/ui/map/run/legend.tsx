@@ -4,7 +4,7 @@ import type { LegendMessages } from './text/en.ts';
 import { useMessages } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { usePopup } from '../../kit/popup/use-popup.ts';
-import { grouped, marksOn } from './legend-entries.ts';
+import { groupLegendMarks, legendMarksOnMap } from './legend-entries.ts';
 import { LegendMark } from './legend-marks.tsx';
 import './legend.css';
 
@@ -19,12 +19,12 @@ interface LegendProps {
  * so that entries do not vanish while the user reads them.
  */
 function useMarks(opener: LegendProps['opener']) {
-  const [shown, setShown] = useState<ReturnType<typeof marksOn>>([]);
+  const [shown, setShown] = useState<ReturnType<typeof legendMarksOnMap>>([]);
   useLayoutEffect(() => {
     // Search the whole main area, because maps that are shown side by side share one legend.
     const maps = opener.current?.closest('.stage') ?? document.body;
     const update = (): void => {
-      const now = marksOn(maps);
+      const now = legendMarksOnMap(maps);
       setShown((before) =>
         now.every((mark) => before.includes(mark)) ? before : [...before, ...now],
       );
@@ -56,7 +56,7 @@ export function Legend({ text, opener, onClose }: LegendProps) {
         </button>
       </header>
       <div className="legend-groups">
-        {grouped(shown).map(([group, marks]) => (
+        {groupLegendMarks(shown).map(([group, marks]) => (
           <div key={group}>
             <h3>{text.groups[group]}</h3>
             <ul>

@@ -4,11 +4,11 @@
  * lesson or demo) plays, `storyMap` is set, and the map leaves out what the story does not use.
  */
 
-import { agreesOnBlocks } from '../../../engine/internal.ts';
+import { isBlockchainMode } from '../../../engine/internal.ts';
 import type { Scenario } from '../../../engine/internal.ts';
 import type { ReplicaFrame } from '../../../app/state/app.ts';
-import { focusOf } from '../../../app/run/focus.ts';
-import { groupsOf, mainService } from '../../../worker/shared/groups.ts';
+import { displayedDataOf } from '../../../app/run/focus.ts';
+import { partitionSidesFor, mainService } from '../../../worker/shared/groups.ts';
 import { OPENING_LEADER } from '../../../app/run/first-run.ts';
 import type { State } from '../../../app/state/state.ts';
 import type { PreviewGroup } from '../render/groups.ts';
@@ -30,28 +30,43 @@ import {
   placeName,
   shortPlaceName,
 } from '../../text/names.ts';
-import type { StoryMap } from '../../kit/screen.ts';
-import type { SignedAtlas } from '../components/use-atlas.ts';
-import { slotsOf } from '../../wording/slots.ts';
-import { whereIs, sideOfClient } from '../../wording/client-location.ts';
-import { lagsOf, withBriefStatus, withOneAge, withReplication } from './replication-signs.ts';
-import { signContentOf, termContent } from './sign-content.ts';
-import { isWallet, plainSideLabels, sideLabels, withSideColours } from './side-labels.ts';
-import { MAX_STORY_DETAILS, storySigns, storyWords, withLeaderName } from './story-labels.ts';
+import type { StoryMapSettings } from '../../kit/screen.ts';
+import type { AtlasWithSignMerging } from '../components/use-atlas.ts';
+import { replicaIndexesOf } from '../../wording/slots.ts';
+import { clientLocationOf, sideOfClient } from '../../wording/client-location.ts';
+import {
+  lagLevelsByHost,
+  withBriefStatus,
+  withoutLagIfAgeShown,
+  withReplicationStatus,
+} from './replication-signs.ts';
+import { signContentOf, electionTermContent } from './sign-content.ts';
+import {
+  isWalletScenario,
+  freePlaySideLabels,
+  guidedSideLabels,
+  withSideColours,
+} from './side-labels.ts';
+import {
+  MAX_STORY_DETAILS,
+  simplifySignsForStory,
+  storyWords,
+  withLeaderName,
+} from './story-labels.ts';
 import {
   inLesson,
   inOpening,
   isActionAwaited,
-  promptOf,
+  currentPrompt,
   isBeforeFirstPrompt,
-  isRevealed,
+  isControlRevealed,
 } from '../../../app/player/guided.ts';
 
 export type MapState = Pick<
   State,
   'scenario' | 'summary' | 'guided' | 'notice' | 'mode' | 'seekStatus'
 > & {
-  readonly storyMap?: StoryMap | null;
+  readonly storyMap?: StoryMapSettings | null;
   readonly isCompared?: boolean;
   readonly isElectionOnly?: boolean;
   /** True to show election terms only during an election. Screen readers always get them. */
@@ -65,12 +80,15 @@ const MAX_PINS = 8;
  * Builds the data that the map displays. `replicas` lists the replicas of all services, and is empty until the first
  * frame. If `short` is true, labels are fewer and shorter.
  */
-export function mapModel(
+export function buildMapModel(
   messages: Messages,
   state: MapState,
   replicas: readonly ReplicaFrame[],
   short: boolean,
-  { mergeSigns, offMapDistancesKm }: Pick<SignedAtlas, 'mergeSigns' | 'offMapDistancesKm'> = {},
+  {
+    mergeSigns,
+    offMapDistancesKm,
+  }: Pick<AtlasWithSignMerging, 'mergeSigns' | 'offMapDistancesKm'> = {},
   byKind = (sign: SignModel): SignModel => sign,
 ): MapModel {
   const { storyMap } = state;
@@ -83,7 +101,7 @@ export function mapModel(
     state.seekStatus === 'blank'
       ? []
       : signs(words, state, replicas, short, offMapDistancesKm).map((sign) =>
-          withReplication(words, byKind(sign), state.summary.replication?.[sign.host], short),
+          withReplicationStatus(words, byKind(sign), state.summary.replication?.[sign.host], short),
         );
   const named = storyMap
     ? visibleSigns.map((sign) => withLeaderName(sign, storyMap.leaderName))
@@ -91,22 +109,22 @@ export function mapModel(
   const coloured = withSideColours(named, state.summary);
   const gathered = withBriefStatus(mergeSigns?.(words, coloured) ?? coloured);
   const used = storyMap
-    ? storySigns(words, gathered, withoutIdleShards(gathered, state.scenario), storyMap)
+    ? simplifySignsForStory(words, gathered, withoutIdleShards(gathered, state.scenario), storyMap)
     : gathered;
-  const shown = short ? (storyMap ? used : fewEnough(used, state)).map(withOneAge) : used;
+  const shown = short ? (storyMap ? used : fewEnough(used, state)).map(withoutLagIfAgeShown) : used;
   const { groups, recentRepair } = state.summary;
   return {
     signs: shown,
     replicaHosts: Object.values(state.scenario.services).flatMap(({ hosts }) => hosts),
     places:
       shown.length > 0 && !storyMap?.isCompact ? unnamedPlaces(words, state.scenario, shown) : [],
-    lags: storyMap ? {} : lagsOf(gathered),
+    lags: storyMap ? {} : lagLevelsByHost(gathered),
     cables: state.scenario.fibres.map((fibre) => cable(words, state, fibre)),
     clients: state.summary.phones
       .slice(0, MAX_PINS)
       .map((phone, index) => {
         const name = personName(words, phone.client);
-        const { movedToHost, place } = whereIs(words, state, phone.client);
+        const { movedToHost, place } = clientLocationOf(words, state, phone.client);
         const side = sideOfClient(state, phone.client);
         return {
           client: phone.client,
@@ -129,9 +147,9 @@ export function mapModel(
         mergeSigns)
         ? []
         : !storyMap && !state.guided
-          ? plainSideLabels(words, state)
-          : sideLabels(words, state, coloured, {
-              isSilent: !isRevealed(state, 'refusals'),
+          ? freePlaySideLabels(words, state)
+          : guidedSideLabels(words, state, coloured, {
+              isSilent: !isControlRevealed(state, 'refusals'),
               waits: waitsForQuorum(state),
             }).map((chip) =>
               // Omit the replica count in a demo, and for a side with a single replica, where "1/2"
@@ -180,7 +198,7 @@ function fewEnough(
  * replica keeps them in its mempool.
  */
 const waitsForQuorum = ({ scenario }: MapState): boolean =>
-  agreesOnBlocks(focusOf(scenario).settings.mode);
+  isBlockchainMode(displayedDataOf(scenario).settings.mode);
 
 const REFUSALS = { all: 'refusing', writes: 'read-only' } as const;
 
@@ -199,13 +217,15 @@ const lampOf = (
  * shows, and whether its clients are left waiting.
  */
 function refusalAt(state: MapState, host: string, slot: number) {
-  const { dynamo, raft } = focusOf(state.scenario).settings;
+  const { dynamo, raft } = displayedDataOf(state.scenario).settings;
   const { readStatuses, refusedByHost, unansweredByHost } = state.summary;
   const isTooStale =
     (dynamo?.maxAge ?? raft?.maxAge) !== undefined && readStatuses?.[slot] === null;
-  const lacks = isRevealed(state, 'refusals') ? refusedByHost?.[host] : undefined;
+  const lacks = isControlRevealed(state, 'refusals') ? refusedByHost?.[host] : undefined;
   const fails =
-    isRevealed(state, 'refusals') && lacks !== 'writes' ? unansweredByHost?.[host] : undefined;
+    isControlRevealed(state, 'refusals') && lacks !== 'writes'
+      ? unansweredByHost?.[host]
+      : undefined;
   return {
     refuses: isTooStale || fails ? 'all' : lacks,
     word: fails ?? 'refuses',
@@ -218,7 +238,7 @@ function signs(
   state: MapState,
   replicas: readonly ReplicaFrame[],
   short: boolean,
-  offMapDistancesKm: SignedAtlas['offMapDistancesKm'] = {},
+  offMapDistancesKm: AtlasWithSignMerging['offMapDistancesKm'] = {},
 ): SignModel[] {
   const { scenario, summary } = state;
   // Omit the Raft term where it would distract: in the opening (the guided introduction), in a
@@ -227,9 +247,9 @@ function signs(
     !inOpening(state) && !state.storyMap && !state.isCompared && !state.isElectionOnly;
   const hidesTerm = state.hidesProtocol && summary.election === undefined;
   const leadsIn = (term: number) => (hasTerms ? words.map.leaderIn({ term }) : words.map.leader);
-  const { service, settings, key } = focusOf(scenario);
+  const { service, settings, key } = displayedDataOf(scenario);
   const initial = settings.initial[key] ?? null;
-  const slots = slotsOf(scenario, service);
+  const slots = replicaIndexesOf(scenario, service);
   return scenario.hosts.map((host) => {
     const slot = slots[settings.hosts.indexOf(host.id)] ?? -1;
     const replica = replicas[slot];
@@ -249,7 +269,7 @@ function signs(
       : isBeforeFirstPrompt(state) && host.id === OPENING_LEADER;
     const isDown = statusLight === 'crashed';
     const content = state.isElectionOnly
-      ? termContent(words.map.term({ term: replica?.term ?? 0 }))
+      ? electionTermContent(words.map.term({ term: replica?.term ?? 0 }))
       : signContentOf(words, summary, { slot, value, initial, holdsKey, isDown });
     const { isDark, spokenValue: text, ...flap } = content;
     const stale = replica?.stale === true && holdsKey && !isDark;
@@ -257,7 +277,7 @@ function signs(
       statusLight === 'refusing' &&
       holdsKey &&
       !isDark &&
-      isWallet(scenario) &&
+      isWalletScenario(scenario) &&
       !waitsForQuorum(state);
     // Mark a candidate only in an election that the summary reports. Replicas on a minority side
     // start elections again and again without ever winning.
@@ -321,7 +341,7 @@ function hostNames(
 function cable(words: Messages, state: MapState, fibre: Scenario['fibres'][number]): CableModel {
   const where = state.summary.cutPositions[fibre.id];
   const island = state.scenario.cuts[0]?.fibres ?? [];
-  const isToggle = promptOf(state) === 'cut' && island.includes(fibre.id);
+  const isToggle = currentPrompt(state) === 'cut' && island.includes(fibre.id);
   const asked =
     isToggle ||
     (isActionAwaited(state) && state.guided!.step.askedCables?.includes(fibre.id) === true) ||
@@ -361,7 +381,7 @@ function unnamedPlaces(
 }
 
 function missedQuorum(state: MapState) {
-  if (!isRevealed(state, 'missedQuorum')) return null;
+  if (!isControlRevealed(state, 'missedQuorum')) return null;
   const read = (name: string) => state.guided?.readings[`missedQuorum.${name}`];
   const have = read('reached');
   if (typeof have !== 'number') return null;
@@ -393,9 +413,11 @@ const ballots = (words: Messages, { summary }: MapState): BallotModel[] =>
 
 /** Returns the sides of the partition that would result if the links in `cut` were cut. */
 export function previewGroups(scenario: Scenario, cut: readonly string[]): PreviewGroup[] {
-  return groupsOf(scenario, cut, mainService(scenario).mode).map(({ name, hosts, sideColour }) => ({
-    name,
-    hosts,
-    sideColour,
-  }));
+  return partitionSidesFor(scenario, cut, mainService(scenario).mode).map(
+    ({ name, hosts, sideColour }) => ({
+      name,
+      hosts,
+      sideColour,
+    }),
+  );
 }

@@ -5,40 +5,40 @@
  */
 
 import { useCallback, useEffect, useMemo, useRef } from 'react';
-import { isDrawnTopology } from '../../wording/map-choice.ts';
-import { playgroundOf } from '../../../app/state/destinations.ts';
+import { isBuiltInMumbaiTopology } from '../../wording/map-choice.ts';
+import { currentPlayground } from '../../../app/state/destinations.ts';
 import { enabledBugs } from '../../../worker/shared/groups.ts';
-import { panelOf } from '../../../app/state/panels.ts';
+import { panelContainingTab } from '../../../app/state/panels.ts';
 import { useShallow } from 'zustand/shallow';
 import type { Scenario } from '../../../engine/internal.ts';
 import type { State } from '../../../app/state/state.ts';
-import type { MapModel, StrokePreview } from '../render/map-model.ts';
+import type { MapModel, CutPreview } from '../render/map-model.ts';
 import type { Messages } from '../../text/en.ts';
 import { fibreName } from '../../text/names.ts';
 import { MapStage } from '../components/map-stage.tsx';
 import type { MapStageProps } from '../components/map-stage.tsx';
-import type { BubblePart } from '../components/map-plates.tsx';
-import { useMoment } from '../../proof/use-moment.ts';
+import type { CutTooltipPart } from '../components/map-plates.tsx';
+import { useViolationMoment } from '../../proof/use-moment.ts';
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
-import { useDiffering } from '../../time-line/axis/use-differing.ts';
-import { createFrameSource, framesOf } from './frame-source.ts';
+import { useBranchDifferenceLayers } from '../../time-line/axis/use-differing.ts';
+import { createFrameSource, frameSubscription } from './frame-source.ts';
 import { autoResetZoom } from './auto-reset-zoom.ts';
-import { MechanismPlace } from './mechanism-place.tsx';
-import { useIdle } from './use-idle.ts';
-import { mapModel, previewGroups } from './map-model.ts';
+import { DiagramBelowMap } from './mechanism-place.tsx';
+import { useIdleMapItems } from './use-idle.ts';
+import { buildMapModel, previewGroups } from './map-model.ts';
 import { MapTools } from './map-notes.tsx';
 import { stableMapSummary } from './stable-summary.ts';
 import { useMapSurroundings } from './use-map-surroundings.ts';
-import { tapsOn } from './taps.ts';
+import { mapTapHandlers } from './taps.ts';
 import { useAtlas } from '../components/use-atlas.ts';
 import { useFaultLayers } from './use-fault-layers.ts';
 import type { LoadedFaultLayers } from './use-fault-layers.ts';
 import { sideTitle } from '../../wording/sides.ts';
 import { useFlowWords } from '../../wording/use-flows.ts';
 import { useReplicas } from '../../wording/use-replicas.ts';
-import { inOpening, promptOf, layoutStepOf } from '../../../app/player/guided.ts';
-import { useAskedCut } from './use-asked-cut.ts';
+import { inOpening, currentPrompt, layoutStepOf } from '../../../app/player/guided.ts';
+import { usePromptedCut } from './use-asked-cut.ts';
 
 const loadHighlight = async () => (await import('../components/look-here.tsx')).highlightSign;
 
@@ -66,14 +66,14 @@ const hasTraffic = ({ scenario, summary }: State): boolean =>
   scenario.clients.some(({ workload }) => workload) ||
   summary.meters.queueLengths.some((length) => length > 1);
 
-const isFreePlay = (state: State): boolean => !state.guided && playgroundOf(state) !== null;
+const isFreePlay = (state: State): boolean => !state.guided && currentPlayground(state) !== null;
 
 /**
  * Returns whether the user is studying the protocol itself, in the Inspect panel or through an
  * injected bug.
  */
 const isAboutProtocol = ({ panel, scenario }: State): boolean =>
-  (panel !== null && panelOf(panel) === 'inspect') || enabledBugs(scenario).length > 0;
+  (panel !== null && panelContainingTab(panel) === 'inspect') || enabledBugs(scenario).length > 0;
 
 const WIDE_VIEWPORT = { width: 760, height: 616 };
 
@@ -108,8 +108,8 @@ function useMapState() {
 
 function useHighlights() {
   const { app } = useShell();
-  const moment = useMoment();
-  const differing = useDiffering();
+  const moment = useViolationMoment();
+  const differing = useBranchDifferenceLayers();
   const host = useScreen((screen) => screen.highlightedHost);
   const highlight = useLazy(host === null ? null : loadHighlight);
   return (
@@ -135,18 +135,18 @@ function useMapModel(
   const flowContext = useFlowWords();
   const byKind = useLazy(flowContext ? loadServiceSigns : null);
   return useMemo(() => {
-    if (!flowContext || !byKind) return mapModel(words, state, replicas, short, atlas);
-    const usual = mapModel(words, state, replicas, short, atlas, (sign) =>
-      byKind.serviceSign(flowContext, state.summary, sign, short),
+    if (!flowContext || !byKind) return buildMapModel(words, state, replicas, short, atlas);
+    const usual = buildMapModel(words, state, replicas, short, atlas, (sign) =>
+      byKind.adaptSignToService(flowContext, state.summary, sign, short),
     );
-    return { ...usual, sideLabels: byKind.serviceChips(flowContext, usual.sideLabels) };
+    return { ...usual, sideLabels: byKind.adaptSideLabelsToService(flowContext, usual.sideLabels) };
   }, [words, state, replicas, short, atlas, flowContext, byKind]);
 }
 
 function PolicyChart() {
   const hasPolicy = useApp(hasPolicyChart);
   const policy = useLazy(hasPolicy ? loadPolicyChart : null);
-  return hasPolicy && policy && <policy.RecentPolicy />;
+  return hasPolicy && policy && <policy.RecentPolicyChart />;
 }
 
 interface LiveMapProps {
@@ -186,17 +186,17 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
   const highlights = useHighlights();
   const flowContext = useFlowWords();
   const model = useMapModel(state, replicas, atlas, isPhoneLayout || isPresenterView);
-  const idle = useIdle(model);
+  const idle = useIdleMapItems(model);
   const frameSource = useMemo(
     () => createFrameSource(app, words, flowContext, state.hidesProtocol),
     [app, words, flowContext, state.hidesProtocol],
   );
-  const followFrames = useMemo(() => framesOf(app), [app]);
+  const followFrames = useMemo(() => frameSubscription(app), [app]);
   const groupsOf = useCallback(
     (cut: readonly string[]) => previewGroups(state.scenario, cut),
     [state.scenario],
   );
-  const asked = useAskedCut();
+  const asked = usePromptedCut();
   const shown = asked.drawnOn(
     faultLayers ? withFaults(model, faultLayers, state.scenario.fibres) : model,
   );
@@ -217,8 +217,8 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
         // The map rereads its colours when this changes. Presenter view forces light colours.
         theme={`${state.theme} ${isPresenterView}`}
         reducedMotion={state.reducedMotion}
-        canDraw={(!inOpening(state) || promptOf(state) === 'cut') && !state.rewinding}
-        showsCutHint={promptOf(state) === 'cut'}
+        canDraw={(!inOpening(state) || currentPrompt(state) === 'cut') && !state.rewinding}
+        showsCutHint={currentPrompt(state) === 'cut'}
         frameSource={frameSource}
         followFrames={followFrames}
         Traffic={traffic?.MapTraffic}
@@ -238,7 +238,7 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
         isInPage={state.embedded}
         isOutOfView={state.isOutOfView}
         {...(figure?.({ frameSource, model: shown }) ??
-          tapsOn({ app, screen, words, state, faultLayers, loadFaultLayers, asked }))}
+          mapTapHandlers({ app, screen, words, state, faultLayers, loadFaultLayers, asked }))}
       />
       {!state.storyMap && <PolicyChart />}
       {!inOpening(state) && !figure && <MapTools />}
@@ -247,14 +247,16 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
   return (
     <>
       {map}
-      {!figure && <MechanismPlace />}
+      {!figure && <DiagramBelowMap />}
     </>
   );
 }
 
 function mapLabel({ app }: Messages, scenario: Scenario, isIndia: boolean): string {
   if (isIndia) return app.mapOfIndia;
-  return isDrawnTopology(scenario) && scenario.hosts.length === 5 ? app.mapOf : app.mapOfAny;
+  return isBuiltInMumbaiTopology(scenario) && scenario.hosts.length === 5
+    ? app.mapOf
+    : app.mapOfAny;
 }
 
 function withFaults(
@@ -287,9 +289,9 @@ function withFaults(
  */
 function bubbleText(
   words: Messages,
-  { fibres, groups }: StrokePreview,
+  { fibres, groups }: CutPreview,
   scenario: Scenario,
-): readonly BubblePart[] | null {
+): readonly CutTooltipPart[] | null {
   if (groups.length > 1) {
     return groups.map(({ name, hosts, sideColour }) => ({
       text: words.map.groupCount({

@@ -8,11 +8,11 @@
  */
 import type { Scenario } from '../../../engine/internal.ts';
 import { RECEIVER_OFFSET } from '../render/fault-marks.ts';
-import type { DotModel } from '../render/map-model.ts';
+import type { MessageDotModel } from '../render/map-model.ts';
 import type { FlightFrame, Frame } from '../../../app/state/app.ts';
 import type { RunSummary } from '../../../app/state/state.ts';
-import { isPair } from '../../wording/host-pairs.ts';
-import { SHAPES } from './dots.ts';
+import { matchesHostPair } from '../../wording/host-pairs.ts';
+import { SHAPE_BY_MESSAGE_CLASS } from './dots.ts';
 
 /**
  * Returns how long a sampled message takes to cross its link, in ms of playback time. The duration
@@ -59,9 +59,10 @@ function lossOf(
   const usual = flight.isDropped ? flight.positionPerMille : null;
   if (blocked.length === 0 || cutPositions[id] !== undefined) return usual;
   const hosts = hostsBySlot(scenario);
-  if (!blocked.some(isPair(hosts[flight.from] ?? '', hosts[flight.to] ?? ''))) return usual;
+  if (!blocked.some(matchesHostPair(hosts[flight.from] ?? '', hosts[flight.to] ?? '')))
+    return usual;
   const isMarked =
-    blocked.some(flight.direction === 1 ? isPair(a, b) : isPair(b, a)) ||
+    blocked.some(flight.direction === 1 ? matchesHostPair(a, b) : matchesHostPair(b, a)) ||
     scenario.cuts.some(({ oneWay, fibres }) => oneWay && fibres.includes(id));
   if (!isMarked) return undefined;
   return flight.direction === 1 ? 1000 - RECEIVER_OFFSET : RECEIVER_OFFSET;
@@ -105,7 +106,7 @@ export class MessageSample {
     scenario: Scenario,
     network: Network,
     isPaused: boolean,
-  ): DotModel[] {
+  ): MessageDotModel[] {
     const { sampleByLane } = this;
     const { fibres } = scenario;
     this.now += ms;
@@ -140,7 +141,7 @@ export class MessageSample {
           lostAt,
         });
     }
-    const dots: DotModel[] = [];
+    const dots: MessageDotModel[] = [];
     for (const [lane, { flight, sampledAt, lostAt: dropPosition }] of sampleByLane) {
       const { id, direction } = flight;
       const age = this.now - sampledAt;
@@ -154,7 +155,7 @@ export class MessageSample {
       if (done === 1 && dropPosition === null) continue;
       dots.push({
         id,
-        shape: SHAPES[flight.messageClass],
+        shape: SHAPE_BY_MESSAGE_CLASS[flight.messageClass],
         prominence: 'sampled',
         at: { fibre, positionPerMille: start + done * ((dropPosition ?? 1000 - start) - start) },
         direction,

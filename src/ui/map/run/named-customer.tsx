@@ -3,7 +3,7 @@ import { personName } from '../../text/names.ts';
 import { CustomerFigure } from '../components/map-customers.tsx';
 import type { PersonFigureProps } from '../components/map-people.tsx';
 import { useTagBoxes } from '../components/map-tags.tsx';
-import { TAG_HEIGHT } from '../render/labels.ts';
+import { TAG_HEIGHT_EM } from '../render/labels.ts';
 import type { MapLayout } from '../render/layout.ts';
 import { customerOutcomes } from './customer-outcome.ts';
 import type { State } from '../../../app/state/state.ts';
@@ -37,7 +37,7 @@ export function CustomerNames({ layout }: { readonly layout: MapLayout }) {
   return useTagBoxes('names', tags).map((box, index) => {
     if (!box) return null;
     const { x, y, width, height } = box.rect;
-    const size = height / TAG_HEIGHT;
+    const size = height / TAG_HEIGHT_EM;
     return (
       <text
         key={tags[index]!.id}

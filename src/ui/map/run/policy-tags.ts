@@ -3,8 +3,8 @@ import type { PolicyChange, SystemText } from '../../../engine/internal.ts';
 import type { Messages } from '../../text/en.ts';
 import type { SignModel } from '../render/map-model.ts';
 import type { State } from '../../../app/state/state.ts';
-import { policyReplicas, ruleNamer } from '../../policy/policy-view.ts';
-import type { DataTag } from './data-tags.ts';
+import { policyReplicas, createPolicyRuleLabeller } from '../../policy/policy-view.ts';
+import type { ReplicaBadge } from './data-tags.ts';
 
 /**
  * Formats the measurements that made a policy change its rule. The words "load" and "late" are not translated, because
@@ -29,9 +29,9 @@ export function policyTags(
   signs: readonly SignModel[],
   isSmall: boolean,
   isStory = false,
-): DataTag[] {
+): ReplicaBadge[] {
   if (!state.summary.policyChanges) return [];
-  const name = ruleNamer(state, text);
+  const name = createPolicyRuleLabeller(state, text);
   const replicas = policyReplicas(state);
   return signs.flatMap(
     ({ host, statusLight, replicas: siteReplicas = [{ host, statusLight }] }) => {
@@ -48,7 +48,7 @@ export function policyTags(
       const shown = isStory
         ? levels.toSorted((a, b) => countOf(b) - countOf(a)).slice(0, 1)
         : levels;
-      return shown.map((level): DataTag => {
+      return shown.map((level): ReplicaBadge => {
         const alike = latest.filter((_, index) => names[index] === level);
         const seen = alike[0]?.rule && alike[0].seen && signalsText(words, alike[0].seen);
         const short = alike.length < latest.length ? `${alike.length}× ${level}` : level;

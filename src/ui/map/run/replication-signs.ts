@@ -20,7 +20,7 @@ function gaugeOf(now: ReplicationRole): { readonly lag?: number } {
 }
 
 /** Returns the lag gauge level, from 0 to 1, of each host that is behind. */
-export const lagsOf = (signs: readonly SignModel[]): Readonly<Record<string, number>> =>
+export const lagLevelsByHost = (signs: readonly SignModel[]): Readonly<Record<string, number>> =>
   Object.fromEntries(
     signs.flatMap(({ host, status }) => (status?.lag ? [[host, status.lag]] : [])),
   );
@@ -76,7 +76,7 @@ export const withBriefStatus = (signs: readonly SignModel[]): readonly SignModel
       }));
 
 /** Saves space on a small map: hides a follower's replication lag if its label already shows the age of its data. */
-export function withOneAge(sign: SignModel): SignModel {
+export function withoutLagIfAgeShown(sign: SignModel): SignModel {
   const { status, ageText, isLeader } = sign;
   if (!status || ageText === undefined || isLeader) return sign;
   return {
@@ -93,7 +93,7 @@ const LONGEST: readonly ReplicationRole[] = [
   { role: 'primary', primaryCount: 2 },
 ];
 
-export function withReplication(
+export function withReplicationStatus(
   { map }: Messages,
   sign: SignModel,
   now: ReplicationRole | undefined,

@@ -1,8 +1,8 @@
 /** Chooses which Raft election timeouts the map draws as rings around the replicas. */
 import type { Frame } from '../../../app/state/app.ts';
 import type { State } from '../../../app/state/state.ts';
-import type { RingModel } from '../render/map-model.ts';
-import { SAMPLED_FROM } from './dots.ts';
+import type { TimeoutRingModel } from '../render/map-model.ts';
+import { MIN_SPEED_FOR_SAMPLING } from './dots.ts';
 
 type RingState = Pick<State, 'scenario' | 'summary' | 'speed' | 'playing' | 'reducedMotion'>;
 
@@ -11,9 +11,9 @@ type RingState = Pick<State, 'scenario' | 'summary' | 'speed' | 'playing' | 'red
  * ring is drawn only if it is overdue or an election is under way. In slow motion, all rings are
  * drawn.
  */
-export function ringsOf({ replicas }: Frame, state: RingState): RingModel[] {
+export function timeoutRingsOf({ replicas }: Frame, state: RingState): TimeoutRingModel[] {
   const { scenario, summary, speed, playing, reducedMotion } = state;
-  const isSlow = speed.multiplier < SAMPLED_FROM;
+  const isSlow = speed.multiplier < MIN_SPEED_FOR_SAMPLING;
   if (reducedMotion && playing && !isSlow) return [];
   const showsAll =
     isSlow || (summary.election !== undefined && summary.election.phase !== 'elected');

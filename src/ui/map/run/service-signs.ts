@@ -1,15 +1,15 @@
 /** Adapts a host's map label to the service it runs, e.g. to show unfinished payments or an account's owner. */
 import type { Scenario } from '../../../engine/internal.ts';
-import { shardsOf, focusOf } from '../../../app/run/focus.ts';
+import { shardsOf, displayedDataOf } from '../../../app/run/focus.ts';
 import type { RunSummary } from '../../../app/state/state.ts';
 import { isIdleShard } from '../../../worker/shared/focus.ts';
 import { connectedComponents } from '../render/groups.ts';
-import type { ChipModel, SignModel } from '../render/map-model.ts';
-import { termsOf } from '../../text/datatypes/terms.ts';
+import type { SideLabelModel, SignModel } from '../render/map-model.ts';
+import { compileTermTemplates } from '../../text/datatypes/terms.ts';
 import { count, rupees } from '../../text/format.ts';
 import { placeName, shortPlaceName } from '../../text/names.ts';
-import { ownerOf } from '../../wording/flow-text.ts';
-import type { FlowWords } from '../../wording/flow-text.ts';
+import { keyOwnerName } from '../../wording/flow-text.ts';
+import type { FlowTextContext } from '../../wording/flow-text.ts';
 
 /** Placeholder text that gives a replica's compact map label a constant width. */
 const WIDEST_VALUE = '0'.repeat(7);
@@ -19,7 +19,7 @@ const WIDEST_VALUE = '0'.repeat(7);
  * from all its replicas.
  */
 function isCutOff(scenario: Scenario, { cutPositions }: RunSummary, host: string): boolean {
-  const { isFlow, settings } = focusOf(scenario);
+  const { isFlow, settings } = displayedDataOf(scenario);
   const siteOf = (id: string): string =>
     scenario.hosts.find((candidate) => candidate.id === id)!.site;
   const links = scenario.fibres.map(({ id, a, b }) => ({ fibre: id, a, b }));
@@ -29,14 +29,14 @@ function isCutOff(scenario: Scenario, { cutPositions }: RunSummary, host: string
 }
 
 /** Adapts a replica's map label to its kind of service. `short` is true if there is no room for a second line. */
-export function serviceSign(
-  flowContext: FlowWords,
+export function adaptSignToService(
+  flowContext: FlowTextContext,
   summary: RunSummary,
   sign: SignModel,
   short: boolean,
 ): SignModel {
   const { words, text, scenario } = flowContext;
-  const focus = focusOf(scenario);
+  const focus = displayedDataOf(scenario);
   const described = (next: SignModel, value: string): SignModel => ({
     ...next,
     ariaLabel: words.map.sign({
@@ -49,13 +49,15 @@ export function serviceSign(
   const own = summary.serviceSigns?.[sign.host];
   if (!own) {
     if (!focus.isSumOfWrites || focus.valueKind !== 'rupees') return sign;
-    const note = ownerOf(flowContext, focus.key);
+    const note = keyOwnerName(flowContext, focus.key);
     // Staleness is not measured for keys that multi-step payments update, so never mark their values as stale.
     const stale = sign.stale && !focus.isBehindFlows;
     return described({ ...sign, stale, ...(!short && { note }) }, `${sign.value}, ${note}`);
   }
   const { widestValue: _, ageText: __, ...rest } = sign;
-  const { mapLabel } = termsOf({ value: flowContext.systemText[`value.${own.serviceId}`] });
+  const { mapLabel } = compileTermTemplates({
+    value: flowContext.systemText[`value.${own.serviceId}`],
+  });
   const format = mapLabel ?? (own.valueKind === 'rupees' ? rupees : count);
   const value = own.value === null ? '—' : format(own.value);
   const base = { ...rest, value, stale: false, isNegative: (own.value ?? 0) < 0 };
@@ -74,9 +76,9 @@ export function serviceSign(
     const phones = scenario.clients.filter(({ key }) => key === own.key);
     const isPersonal = mapLabel && phones.length === 1;
     const note = isAccount
-      ? text.map.account(ownerOf(flowContext, own.key))
+      ? text.map.account(keyOwnerName(flowContext, own.key))
       : isPersonal
-        ? ownerOf(flowContext, own.key)
+        ? keyOwnerName(flowContext, own.key)
         : placeName(words, own.serviceId);
     const unreachableWarning = isCutOff(scenario, summary, sign.host) && text.map.cutOff;
     return described(
@@ -112,11 +114,11 @@ export function serviceSign(
  * Adapts the labels of a partition's sides (chips) to the kind of service, or removes them where
  * they would mislead.
  */
-export function serviceChips(
-  { text, scenario, words }: FlowWords,
-  chips: readonly ChipModel[],
-): readonly ChipModel[] {
-  const { settings, isFlow, isBehindFlows } = focusOf(scenario);
+export function adaptSideLabelsToService(
+  { text, scenario, words }: FlowTextContext,
+  chips: readonly SideLabelModel[],
+): readonly SideLabelModel[] {
+  const { settings, isFlow, isBehindFlows } = displayedDataOf(scenario);
   // For a sharded service, do not label the partition's sides: the labels would count only one shard's replicas.
   if (shardsOf(scenario).length > 0) return [];
   if (isFlow) {

@@ -5,23 +5,27 @@
 import type { Scenario } from '../../../engine/internal.ts';
 import type { Messages } from '../../text/en.ts';
 import { rupees } from '../../text/format.ts';
-import type { ChipModel, SignModel, LabelVariants } from '../render/map-model.ts';
+import type { SideLabelModel, SignModel, LabelVariants } from '../render/map-model.ts';
 import { textWidth } from '../render/text-width.ts';
-import { focusOf } from '../../../app/run/focus.ts';
-import type { Group, RunSummary, State } from '../../../app/state/state.ts';
-import { votesOf } from '../../../worker/shared/groups.ts';
+import { displayedDataOf } from '../../../app/run/focus.ts';
+import type { PartitionSide, RunSummary, State } from '../../../app/state/state.ts';
+import { countVoters } from '../../../worker/shared/groups.ts';
 import type { RepairedSide } from '../../../worker/shared/summary-types.ts';
-import { amountAsked } from '../../wording/phone-text.ts';
+import { requestedAmountOf } from '../../wording/phone-text.ts';
 import { sideTitle } from '../../wording/sides.ts';
 import { inOpening } from '../../../app/player/guided.ts';
 
 /** Returns whether the map shows a balance that clients read and pay from directly. */
-export function isWallet(scenario: Scenario): boolean {
-  const { valueKind, isRegister, isFlow, isBehindFlows } = focusOf(scenario);
+export function isWalletScenario(scenario: Scenario): boolean {
+  const { valueKind, isRegister, isFlow, isBehindFlows } = displayedDataOf(scenario);
   return valueKind === 'rupees' && isRegister && !isFlow && !isBehindFlows;
 }
 
-const liveOn = (signs: readonly SignModel[], { hosts }: Group, { replicaHosts }: RunSummary) =>
+const liveOn = (
+  signs: readonly SignModel[],
+  { hosts }: PartitionSide,
+  { replicaHosts }: RunSummary,
+) =>
   signs.filter(
     ({ host, statusLight }) =>
       hosts.includes(host) && replicaHosts.includes(host) && statusLight !== 'crashed',
@@ -83,7 +87,7 @@ function widestStatementOf({ map }: Messages, wallet: boolean): LabelVariants {
 
 function statementOf(
   { map }: Messages,
-  { ability, voterSets, hosts }: Group,
+  { ability, voterSets, hosts }: PartitionSide,
   wallets: readonly SignModel[],
   startBalance: number | undefined,
   waits: boolean,
@@ -93,7 +97,7 @@ function statementOf(
   const brief = map.statementsBrief[ability];
   // Do not mention a quorum for a primary, which serves requests without one. That is why both
   // sides of a split brain can serve requests.
-  const isPrimary = ability === 'can-decide' && votesOf(voterSets, hosts).total === 1;
+  const isPrimary = ability === 'can-decide' && countVoters(voterSets, hosts).total === 1;
   const text = { full: isPrimary ? brief : map.statements[ability], brief };
   const [first] = wallets;
   if (first?.refusalText) return first.stale ? { ...text, detail: map.hides(first) } : text;
@@ -110,7 +114,7 @@ function lossOf(
   if (lostWriteCount === 0) return { full: map.noneLost, brief: map.lostBrief({ lostWriteCount }) };
   const amounts = exampleWrites
     .filter(({ op }) => op.f === 'update')
-    .map((operation) => rupees(amountAsked(operation)));
+    .map((operation) => rupees(requestedAmountOf(operation)));
   const detail = amounts
     .map((_, i) =>
       [...amounts.slice(0, i + 1), ...(i + 1 < lostWriteCount ? ['…'] : [])].join(', '),
@@ -127,24 +131,28 @@ function lossOf(
  * Returns the count texts for a side that has a replica down, or null if all its replicas are up.
  * Only replicas that are up are counted, because only they can form a quorum.
  */
-function upCountsOf({ map }: Messages, { voterSets, hosts }: Group, { downHosts }: RunSummary) {
-  const up = votesOf(
+function upCountsOf(
+  { map }: Messages,
+  { voterSets, hosts }: PartitionSide,
+  { downHosts }: RunSummary,
+) {
+  const up = countVoters(
     voterSets,
     hosts.filter((host) => !downHosts.includes(host)),
   );
-  return up.have < votesOf(voterSets, hosts).have
+  return up.have < countVoters(voterSets, hosts).have
     ? { replicaCountText: map.ofUp(up), shortCountText: `${up.have}/${up.total}` }
     : null;
 }
 
 /**
- * Returns what a side's working replicas can actually do. `Group.ability` considers only the cut,
+ * Returns what a side's working replicas can actually do. `PartitionSide.ability` considers only the cut,
  * and not crashes or other faults.
  */
 function abilityOf(
-  { ability, hosts }: Group,
+  { ability, hosts }: PartitionSide,
   { downHosts, refusedByHost, unansweredByHost }: RunSummary,
-): Group['ability'] {
+): PartitionSide['ability'] {
   const up = hosts.filter((host) => !downHosts.includes(host));
   if (ability === 'none' || up.length === 0) return 'none';
   const refused = up.map((host) => refusedByHost?.[host]);
@@ -154,7 +162,12 @@ function abilityOf(
   return isSilent && ability === 'can-decide' ? 'none' : ability;
 }
 
-function nameAndSize(words: Messages, scenario: Scenario, summary: RunSummary, group: Group) {
+function nameAndSize(
+  words: Messages,
+  scenario: Scenario,
+  summary: RunSummary,
+  group: PartitionSide,
+) {
   return {
     group: group.name,
     sideColour: group.sideColour,
@@ -168,17 +181,17 @@ function nameAndSize(words: Messages, scenario: Scenario, summary: RunSummary, g
  * Builds the sides' labels for free play. They show only a name and a size, because the side column
  * and the view of the writes explain what happens on each side.
  */
-export function plainSideLabels(
+export function freePlaySideLabels(
   words: Messages,
   { scenario, summary }: Pick<State, 'scenario' | 'summary'>,
-): ChipModel[] {
+): SideLabelModel[] {
   const { groups } = summary;
   if (groups.length < 2) return [];
   return groups.map((group) => {
     const { replicaCount: replyCount, totalReplicas, voterSets, hosts } = group;
     const up = upCountsOf(words, group, summary);
     const size = up?.replicaCountText ?? words.map.gathered({ replyCount, totalReplicas });
-    const allVote = votesOf(voterSets, hosts).total === totalReplicas;
+    const allVote = countVoters(voterSets, hosts).total === totalReplicas;
     return {
       ...nameAndSize(words, scenario, summary, group),
       ...((allVote || up) && { replicaCountText: size, shortCountText: size }),
@@ -195,20 +208,20 @@ export function plainSideLabels(
  * `isSilent` hides text that would give away the answer to a prediction. `waits` is true if
  * replicas without a quorum make requests wait instead of refusing them.
  */
-export function sideLabels(
+export function guidedSideLabels(
   words: Messages,
   { scenario, summary, guided }: Pick<State, 'scenario' | 'summary' | 'guided'>,
   signs: readonly SignModel[],
   { isSilent, waits }: { readonly isSilent: boolean; readonly waits: boolean },
-): ChipModel[] {
+): SideLabelModel[] {
   const repaired =
     !isSilent &&
     summary.recentRepair?.sides.some(({ lostWriteCount }) => lostWriteCount > 0) &&
     summary.recentRepair.sides;
   if (!repaired && summary.groups.length < 2) return [];
-  const wallet = isWallet(scenario);
+  const wallet = isWalletScenario(scenario);
   const widestStatement = widestStatementOf(words, wallet);
-  const labelOf = (group: Group) => ({
+  const labelOf = (group: PartitionSide) => ({
     ...nameAndSize(words, scenario, summary, group),
     widestStatement,
   });
@@ -236,10 +249,10 @@ export function sideLabels(
 
 function countsOf(
   { map }: Messages,
-  { replicaCount, totalReplicas, voterSets, hosts }: Group,
+  { replicaCount, totalReplicas, voterSets, hosts }: PartitionSide,
   { replication }: RunSummary,
-): Pick<ChipModel, 'replicaCountText' | 'shortCountText'> {
-  const votes = votesOf(voterSets, hosts);
+): Pick<SideLabelModel, 'replicaCountText' | 'shortCountText'> {
+  const votes = countVoters(voterSets, hosts);
   if (votes.total === totalReplicas)
     return {
       replicaCountText: map.ofReplicas({ replicaCount, totalReplicas }),

@@ -49,4 +49,8 @@ export function signContentOf(
 }
 
 /** Returns the content of a label that shows an election term instead of a value. */
-export const termContent = (value: string) => ({ value, spokenValue: value, isDark: false });
+export const electionTermContent = (value: string) => ({
+  value,
+  spokenValue: value,
+  isDark: false,
+});

@@ -3,7 +3,7 @@
  * that the story's captions explain, and leaves details to the diagram of the protocol.
  */
 import type { Messages } from '../../text/en.ts';
-import type { StoryMap } from '../../kit/screen.ts';
+import type { StoryMapSettings } from '../../kit/screen.ts';
 import type { SignModel } from '../render/map-model.ts';
 
 /**
@@ -39,11 +39,11 @@ export function withLeaderName(sign: SignModel, name: string | null): SignModel 
 export const MAX_STORY_DETAILS = 3;
 
 /** Reduces a label to the place's name unless its value is part of the story. */
-export function storySigns(
+export function simplifySignsForStory(
   { map }: Messages,
   signs: readonly SignModel[],
   inUse: readonly SignModel[],
-  { boards, isCompact, leaderName }: StoryMap,
+  { boards, isCompact, leaderName }: StoryMapSettings,
 ): readonly SignModel[] {
   const valued = inUse.filter((sign) =>
     (sign.replicas ?? [sign]).some(({ host, isFlow, value }) =>

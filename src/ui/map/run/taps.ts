@@ -6,8 +6,8 @@ import { fibreName } from '../../text/names.ts';
 import type { MapStageProps } from '../components/map-stage.tsx';
 import type { FaultSelection, Screen } from '../../kit/screen.ts';
 import type { LoadedFaultLayers } from './use-fault-layers.ts';
-import type { useAskedCut } from './use-asked-cut.ts';
-import { hostAt } from '../../wording/client-location.ts';
+import type { usePromptedCut } from './use-asked-cut.ts';
+import { hostForClientAt } from '../../wording/client-location.ts';
 import { inOpening } from '../../../app/player/guided.ts';
 
 type Taps = Required<
@@ -27,7 +27,7 @@ type Taps = Required<
  * Builds the map's callbacks for taps on replicas, cables and clients, and the menus that those
  * taps open.
  */
-export function tapsOn(props: {
+export function mapTapHandlers(props: {
   readonly app: App;
   readonly screen: StoreApi<Screen>;
   readonly words: Messages;
@@ -35,7 +35,7 @@ export function tapsOn(props: {
   /** Null until the code that draws and injects faults on the map has been lazy-loaded. */
   readonly faultLayers: LoadedFaultLayers | null;
   readonly loadFaultLayers: () => void;
-  readonly asked: ReturnType<typeof useAskedCut>;
+  readonly asked: ReturnType<typeof usePromptedCut>;
 }): Taps {
   const { screen, words, faultLayers, asked } = props;
   const { actions } = props.app;
@@ -81,7 +81,7 @@ export function tapsOn(props: {
     onPerson: () => onInteract(),
     onMoveClient: free
       ? (client, host) => {
-          const there = hostAt(props.state, client, host);
+          const there = hostForClientAt(props.state, client, host);
           if (there === null) return;
           onInteract();
           actions.intervene({ kind: 'move', client, host: there });

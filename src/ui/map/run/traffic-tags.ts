@@ -2,21 +2,21 @@
  * Builds the tags beside the replicas' labels that describe the traffic: consistency levels, queues
  * and other badges. The most important tags come first.
  */
-import { isVoted } from '../../../app/run/main-service.ts';
+import { isConsensusMode } from '../../../app/run/main-service.ts';
 import type { State } from '../../../app/state/state.ts';
 import type { SystemText } from '../../../engine/internal.ts';
 import type { Messages } from '../../text/en.ts';
 import { placeName } from '../../text/names.ts';
-import { QUEUE_WIDTH } from '../components/map-crowd.tsx';
+import { QUEUE_WIDTH_EM } from '../components/map-crowd.tsx';
 import type { SignModel, TagModel } from '../render/map-model.ts';
-import type { FlowWords } from '../../wording/flow-text.ts';
-import { dataTags, isCrowded } from './data-tags.ts';
-import type { DataTag } from './data-tags.ts';
+import type { FlowTextContext } from '../../wording/flow-text.ts';
+import { replicaBadges, isMapCrowded } from './data-tags.ts';
+import type { ReplicaBadge } from './data-tags.ts';
 import { policyTags } from './policy-tags.ts';
 
 interface TagContext {
   readonly words: Messages;
-  readonly flowContext: FlowWords | null;
+  readonly flowContext: FlowTextContext | null;
   readonly systemText: SystemText | undefined;
   readonly isSmall: boolean;
   readonly isStory: boolean;
@@ -27,9 +27,9 @@ export function trafficTags(
   state: Pick<State, 'scenario' | 'summary' | 'mode'>,
   signs: readonly SignModel[],
   queues: ReadonlyMap<string, number>,
-  blockTags: readonly DataTag[] = [],
+  blockTags: readonly ReplicaBadge[] = [],
 ): TagModel[] {
-  const onBoard = ({ host, fullText, ...tag }: DataTag): TagModel => {
+  const onBoard = ({ host, fullText, ...tag }: ReplicaBadge): TagModel => {
     const board = signs.find((sign) =>
       [sign, ...(sign.replicas ?? [])].some((member) => member.host === host),
     );
@@ -39,15 +39,15 @@ export function trafficTags(
   // In a story (a lesson or demo), show no policy tags for modes that elect a leader, because the
   // captions describe the failover.
   const levels =
-    isStory && isVoted(state.mode)
+    isStory && isConsensusMode(state.mode)
       ? []
       : policyTags(words, state, systemText, signs, isSmall, isStory);
-  // Omit the queue gauges in a story, and on a small, crowded map, where `dataTags` shows long
+  // Omit the queue gauges in a story, and on a small, crowded map, where `replicaBadges` shows long
   // queues as text instead.
-  const queued = isStory || (isSmall && isCrowded(state.scenario, signs)) ? [] : [...queues];
-  const data = (flowContext ? dataTags(flowContext, state.summary, signs, isSmall) : []).filter(
-    ({ text }) => !isStory || text === flowContext?.text.map.cutOff,
-  );
+  const queued = isStory || (isSmall && isMapCrowded(state.scenario, signs)) ? [] : [...queues];
+  const data = (
+    flowContext ? replicaBadges(flowContext, state.summary, signs, isSmall) : []
+  ).filter(({ text }) => !isStory || text === flowContext?.text.map.cutOff);
   return [
     ...levels.map(onBoard),
     ...queued.map(([subject, length]): TagModel => ({
@@ -55,7 +55,7 @@ export function trafficTags(
       on: 'board',
       subject,
       text: words.map.queueBrief({ length }),
-      iconWidth: QUEUE_WIDTH,
+      iconWidth: QUEUE_WIDTH_EM,
       label: words.map.queue({ place: placeName(words, subject), length }),
     })),
     ...[...data, ...blockTags].map(onBoard),

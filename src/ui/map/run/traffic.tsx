@@ -7,10 +7,10 @@ import { QueueTag } from '../components/map-crowd.tsx';
 import { TextTag, useTagBoxes } from '../components/map-tags.tsx';
 import type { TrafficProps } from '../components/map-stage.tsx';
 import { useFlowWords } from '../../wording/use-flows.ts';
-import { TrackPlace } from '../../track/track-place.tsx';
-import { useBlocks } from './use-blocks.ts';
+import { LazyRiderTracking } from '../../track/track-place.tsx';
+import { useBlockchainTagModule } from './use-blocks.ts';
 import { useDoubleVoteTags } from './use-double-vote-tags.ts';
-import { queueAt } from './data-tags.ts';
+import { longestQueueOfSign } from './data-tags.ts';
 import { Customers } from './customers.tsx';
 import { CustomerNames } from './named-customer.tsx';
 import { trafficTags } from './traffic-tags.ts';
@@ -28,7 +28,9 @@ function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
   const scenario = useApp((state) => state.scenario);
   const { hosts } = scenario;
   const queueLengths = useApp(({ summary }) => summary.meters.queueLengths);
-  const lengths = new Map(signs.map((sign) => [sign.host, queueAt(sign, scenario, queueLengths)]));
+  const lengths = new Map(
+    signs.map((sign) => [sign.host, longestQueueOfSign(sign, scenario, queueLengths)]),
+  );
   const [formed, setFormed] = useState({ hosts, at: [] as readonly string[] });
   const before = formed.hosts === hosts ? formed.at : [];
   const now = [...lengths].filter(
@@ -53,7 +55,7 @@ export function MapTraffic(props: TrafficProps) {
   // their counts.
   const isStory = useScreen(({ storyMap }) => storyMap !== null);
   const queues = useQueues(signs);
-  const blocks = useBlocks();
+  const blocks = useBlockchainTagModule();
   const doubleVote = useDoubleVoteTags();
   const traffic = trafficTags(
     { words, flowContext, systemText: system?.text, isSmall, isStory },
@@ -70,7 +72,7 @@ export function MapTraffic(props: TrafficProps) {
       {props.needsNames &&
         props.tagLayer &&
         createPortal(<CustomerNames layout={layout} />, props.tagLayer)}
-      {props.tagLayer && createPortal(<TrackPlace part={layout} />, props.tagLayer)}
+      {props.tagLayer && createPortal(<LazyRiderTracking part={layout} />, props.tagLayer)}
       {props.tagLayer &&
         createPortal(
           tags.map((tag, i) => {

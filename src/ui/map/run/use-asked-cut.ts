@@ -3,19 +3,19 @@
  * dragging across the cables, the user can select them one at a time, by keyboard or by tapping.
  */
 import { useEffect } from 'react';
-import { promptOf } from '../../../app/player/guided.ts';
+import { currentPrompt } from '../../../app/player/guided.ts';
 import type { State } from '../../../app/state/state.ts';
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { placeName } from '../../text/names.ts';
 import type { CableModel, MapModel } from '../render/map-model.ts';
 
 /** Returns the cut that the user is being asked to make, if any. */
-export const askedCut = (state: Pick<State, 'guided' | 'scenario'>) =>
-  promptOf(state) === 'cut' ? state.scenario.cuts[0] : undefined;
+export const promptedCut = (state: Pick<State, 'guided' | 'scenario'>) =>
+  currentPrompt(state) === 'cut' ? state.scenario.cuts[0] : undefined;
 
-export function useAskedCut() {
+export function usePromptedCut() {
   const { app, screen, words } = useShell();
-  const cut = useApp(askedCut);
+  const cut = useApp(promptedCut);
   const marked = useScreen((state) => state.markedCables);
   useEffect(() => cut && (() => screen.setState({ markedCables: [] })), [cut, screen]);
   const whereOn = (fibre: string): number => cut?.where?.[cut.fibres.indexOf(fibre)] ?? 500;

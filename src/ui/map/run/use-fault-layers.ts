@@ -1,15 +1,15 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { State } from '../../../app/state/state.ts';
 import type { ReplicaFrame } from '../../../app/state/app.ts';
-import { useFaultKit } from '../../faults/use-fault-kit.ts';
-import type { FaultKit } from '../../faults/use-fault-kit.ts';
-import { dotsOf } from './dots.ts';
+import { useLazyFaultUi } from '../../faults/use-fault-kit.ts';
+import type { LoadedFaultUi } from '../../faults/use-fault-kit.ts';
+import { messageDotsOf } from './dots.ts';
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { inOpening } from '../../../app/player/guided.ts';
 
-const NO_OPERATIONS: Parameters<typeof dotsOf>[0]['operations'] = new Map();
+const NO_OPERATIONS: Parameters<typeof messageDotsOf>[0]['operations'] = new Map();
 
-export type LoadedFaultLayers = ReturnType<FaultKit['tools']['faultMapLayers']>;
+export type LoadedFaultLayers = ReturnType<LoadedFaultUi['tools']['faultMapLayers']>;
 
 interface MapRole {
   /** True if several runs are shown side by side. Each map then labels the faults that only its run has. */
@@ -69,7 +69,7 @@ export function useFaultLayers(
     () => app.store.setState({ notice: { key: 'notFetched', parameters: {} } }),
     [app],
   );
-  const kit = useFaultKit(free && wanted, reached, onMissing);
+  const kit = useLazyFaultUi(free && wanted, reached, onMissing);
   useEffect(() => {
     // Stop placing a message-loss area (`pendingStormDuration`) on the map when a panel opens or the opening restarts.
     if (pendingStormDuration !== null && (!free || state.panel !== null))
@@ -90,7 +90,7 @@ export function useFaultLayers(
     isSideBySide,
     offersMessages,
     dotsOf: (frame) =>
-      dotsOf({
+      messageDotsOf({
         frame,
         scenario: state.scenario,
         operations: NO_OPERATIONS,

@@ -13,7 +13,10 @@ import { shownPhones } from '../../kit/screen.ts';
  * For a story (a lesson or demo), which chooses its own clients and places, the lists are empty, so
  * that only racks collapse.
  */
-export function useIdle({ places = [], clients: people }: MapModel): CollapsibleItems | undefined {
+export function useIdleMapItems({
+  places = [],
+  clients: people,
+}: MapModel): CollapsibleItems | undefined {
   const scenario = useApp((state) => state.scenario);
   const isStory = useScreen(({ storyMap }) => storyMap !== null);
   const shown = useScreen(

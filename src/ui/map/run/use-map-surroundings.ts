@@ -1,7 +1,7 @@
 import { useLayoutEffect, useState } from 'react';
 import type { RefObject } from 'react';
 import type { Rect } from '../render/geometry.ts';
-import { kindFor } from '../render/layout.ts';
+import { layoutKindFor } from '../render/layout.ts';
 import { fontScaleOf } from '../components/use-viewport-size.ts';
 
 export interface MapSurroundings {
@@ -39,7 +39,7 @@ export function useMapSurroundings(
       };
       const { width, height } = origin;
       const isPhoneLayout =
-        width > 0 && kindFor({ width, height, fontScale: fontScaleOf(area) }) === 'phone';
+        width > 0 && layoutKindFor({ width, height, fontScale: fontScaleOf(area) }) === 'phone';
       const next: MapSurroundings = {
         isPhoneLayout,
         reservedAreas: [...area.parentElement!.querySelectorAll(OVERLAYS)]

@@ -3,18 +3,18 @@
  * in each row.
  */
 import type { CSSProperties, ReactNode } from 'react';
-import type { CellState, LogCell, LogColumn } from '../../../engine/internal.ts';
+import type { LogCellState, LogCell, LogColumn } from '../../../engine/internal.ts';
 import { personInitial, personName } from '../../text/names.ts';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
-import { widthFor } from '../../log-grid/cell.tsx';
+import { minCellWidth } from '../../log-grid/cell.tsx';
 import { LogGrid } from '../../log-grid/log-grid.tsx';
-import type { GridCell, GridColumn } from '../../log-grid/log-grid.tsx';
+import type { LogGridCell, LogGridColumn } from '../../log-grid/log-grid.tsx';
 import { useAvailableWidth } from '../../log-grid/use-available-width.ts';
-import type { Labels } from '../labels.ts';
-import { placeRuns } from './runs.ts';
+import type { MechanismTextContext } from '../labels.ts';
+import { layOutCountColumns } from './runs.ts';
 import './count.css';
 
-export interface CountedRow {
+export interface CountGridRow {
   readonly name: ReactNode;
   readonly status: ReactNode;
   /**
@@ -24,10 +24,10 @@ export interface CountedRow {
   readonly answeredBy?: number;
 }
 
-function nameOf(labels: Labels, { state, clients }: LogCell, count: number): string {
+function nameOf(labels: MechanismTextContext, { state, clients }: LogCell, count: number): string {
   const { log, writes } = labels.text;
   const { outcomes } = labels.words;
-  const names: Partial<Record<CellState, string>> = {
+  const names: Partial<Record<LogCellState, string>> = {
     shared: log.everywhere(count),
     new: log.notEverywhere(count),
     missing: log.missing(count),
@@ -38,10 +38,10 @@ function nameOf(labels: Labels, { state, clients }: LogCell, count: number): str
   return `${[own, ...clients.map((client) => personName(labels.words, client))].join(', ')} `;
 }
 
-export function CountGrid(props: {
-  readonly labels: Labels;
+export function WriteCountGrid(props: {
+  readonly labels: MechanismTextContext;
   readonly title: string;
-  readonly rows: readonly CountedRow[];
+  readonly rows: readonly CountGridRow[];
   readonly columns: readonly LogColumn[];
   /**
    * The number of entries before the point where the logs diverge, or null if they do not diverge.
@@ -60,13 +60,13 @@ export function CountGrid(props: {
       badge: clients.map((client) => badgeOf(words, client)).join(' '),
     };
   };
-  const { columns, widths, used, isShort, isWide, hasRuns, runsIn } = placeRuns(
+  const { columns, widths, used, isShort, isWide, hasRuns, runsIn } = layOutCountColumns(
     props.columns,
     fork,
     availableWidth,
-    (...cell) => widthFor(appearanceOf(...cell)),
+    (...cell) => minCellWidth(appearanceOf(...cell)),
   );
-  const heads = columns.map(({ before, count }, at): GridColumn => {
+  const heads = columns.map(({ before, count }, at): LogGridColumn => {
     const name = count > 1 ? `${before + 1}–${before + count}` : `${before + 1}`;
     const column = { id: `${at}`, name, width: widths[at]! };
     if (before !== fork) return column;
@@ -74,7 +74,7 @@ export function CountGrid(props: {
     return { ...column, mark: 'fork', head, name: `${head}; ${name}` };
   });
   const cellsOf = (row: number) =>
-    runsIn(row).map((run): GridCell | null => {
+    runsIn(row).map((run): LogGridCell | null => {
       if (!run) return null;
       const { cell, count, span, number } = run;
       const drawn = appearanceOf(cell, hasRuns || cell.state !== 'missing' ? number : '', isWide);

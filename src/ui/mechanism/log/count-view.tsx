@@ -3,36 +3,36 @@
  * a summary that splits them into replicated, partly replicated and lost writes.
  */
 import { Fragment } from 'react';
-import type { CellState, CountSnapshot } from '../../../engine/internal.ts';
+import type { LogCellState, WriteCountSnapshot } from '../../../engine/internal.ts';
 import { count } from '../../text/format.ts';
 import { placeName } from '../../text/names.ts';
-import { UNANSWERED, resultCounts } from '../../text/scoreboard.ts';
-import type { Labels } from '../labels.ts';
-import { Frame, RequestNote, RowName } from '../parts.tsx';
-import { CountGrid } from './count-grid.tsx';
-import type { CountedRow } from './count-grid.tsx';
-import { SHORT_LOG, isLoss, writesIn } from './runs.ts';
+import { UNANSWERED_RESULTS, resultCountTexts } from '../../text/scoreboard.ts';
+import type { MechanismTextContext } from '../labels.ts';
+import { MechanismFigure, RequestNote, RowName } from '../parts.tsx';
+import { WriteCountGrid } from './count-grid.tsx';
+import type { CountGridRow } from './count-grid.tsx';
+import { MAX_SHORT_LOG_LENGTH, isLostOrAtRisk, countWrites } from './runs.ts';
 
 interface Props {
-  readonly labels: Labels;
-  readonly snapshot: CountSnapshot;
+  readonly labels: MechanismTextContext;
+  readonly snapshot: WriteCountSnapshot;
 }
 
-const lossTexts = ({ words }: Labels, atRisk: number, lost: number): string[] =>
-  resultCounts(words, { atRisk, lost }, ['atRisk', 'lost']);
+const lossTexts = ({ words }: MechanismTextContext, atRisk: number, lost: number): string[] =>
+  resultCountTexts(words, { atRisk, lost }, ['atRisk', 'lost']);
 
 function Status({ labels, snapshot, row }: Props & { readonly row: number }) {
   const { text } = labels;
   const { columns, fork, confirmed } = snapshot;
   const { role, request, results } = snapshot.rows[row]!;
   const unanswered = results.refused + results.timedOut;
-  const failures = resultCounts(labels.words, results, UNANSWERED)
+  const failures = resultCountTexts(labels.words, results, UNANSWERED_RESULTS)
     .map((failure) => failure.replaceAll(' ', '\u00a0'))
     .join(', ');
-  const sum = (state: CellState, some = columns) =>
-    writesIn(some.filter(({ cells }) => cells[row]?.state === state));
+  const sum = (state: LogCellState, some = columns) =>
+    countWrites(some.filter(({ cells }) => cells[row]?.state === state));
   const losses = lossTexts(labels, sum('at-risk'), sum('lost')).join(', ');
-  const surviving = columns.filter((column) => !isLoss(column));
+  const surviving = columns.filter((column) => !isLostOrAtRisk(column));
   const added = sum('new');
   const behind = sum('missing', surviving);
   const late = sum('caught-up');
@@ -42,7 +42,7 @@ function Status({ labels, snapshot, row }: Props & { readonly row: number }) {
       ? ['active', text.log.added(added)]
       : behind > 0
         ? ['wait', text.log[role === 'service' ? 'missing' : 'behind'](behind)]
-        : ['plain', confirmed > 0 ? text.log.has(writesIn(surviving)) : text.log.empty];
+        : ['plain', confirmed > 0 ? text.log.has(countWrites(surviving)) : text.log.empty];
   // Add a note about the latest request, unless it is a confirmed write, whose client is already
   // shown on its log entry.
   const isNoted =
@@ -58,7 +58,7 @@ function Status({ labels, snapshot, row }: Props & { readonly row: number }) {
   );
   // A short log can be counted at a glance, so show the client's latest request instead of the
   // log's length.
-  if (isNoted && confirmed <= SHORT_LOG && !losses)
+  if (isNoted && confirmed <= MAX_SHORT_LOG_LENGTH && !losses)
     return (
       <span className="log-request">
         <RequestNote labels={labels} request={request} />
@@ -81,11 +81,11 @@ function Status({ labels, snapshot, row }: Props & { readonly row: number }) {
   );
 }
 
-export function CountView({ labels, snapshot }: Props) {
+export function WriteCountView({ labels, snapshot }: Props) {
   const { words, text, custom } = labels;
   const { columns, fork, confirmed, everywhere, atRisk, lost } = snapshot;
   const nameOf = (id: string) => id && (custom(`row.${id}`) ?? placeName(words, id));
-  const rows = snapshot.rows.map(({ host, role: own, isCutOff, request }, row): CountedRow => {
+  const rows = snapshot.rows.map(({ host, role: own, isCutOff, request }, row): CountGridRow => {
     const kind = own === 'candidate' ? 'follower' : own;
     const role = custom(kind) ?? (kind === 'service' ? '' : text.log.roles[kind]);
     const isRead = request?.op.f === 'read' && ['ok', 'stale'].includes(request.result);
@@ -115,7 +115,7 @@ export function CountView({ labels, snapshot }: Props) {
       : lossTexts(labels, atRisk, lost)),
   ];
   return (
-    <Frame
+    <MechanismFigure
       labels={labels}
       title={text.log.title}
       legend={text.log.key}
@@ -135,7 +135,13 @@ export function CountView({ labels, snapshot }: Props) {
         )
       }
     >
-      <CountGrid title={text.log.title} labels={labels} rows={rows} columns={columns} fork={fork} />
-    </Frame>
+      <WriteCountGrid
+        title={text.log.title}
+        labels={labels}
+        rows={rows}
+        columns={columns}
+        fork={fork}
+      />
+    </MechanismFigure>
   );
 }

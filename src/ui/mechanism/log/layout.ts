@@ -3,10 +3,10 @@
  * and drops the least important columns until the rest fit the available width.
  */
 import type { Scenario, LogCell, WriteColumn, WritesSnapshot } from '../../../engine/internal.ts';
-import { latitudeOf } from '../labels.ts';
+import { hostLatitude } from '../labels.ts';
 
 /** With more replicas than this, the replicas of a region share one label, or even one row. */
-export const NAMED_ROWS = 5;
+export const MAX_NAMED_ROWS = 5;
 /** The minimum width of a write's column, in em. */
 const WRITE_WIDTH = 2.2;
 /** The width of the ellipsis that replaces omitted writes, in em. */
@@ -41,7 +41,7 @@ function holdSameWrites({ columns }: WritesSnapshot, a: number, b: number): bool
  * the map. If there are many replicas, those of a region share one row as long as they hold the
  * same writes.
  */
-export function placeRows(scenario: Scenario, snapshot: WritesSnapshot): PlacedRow[] {
+export function layOutReplicaRows(scenario: Scenario, snapshot: WritesSnapshot): PlacedRow[] {
   const { rows, sides } = snapshot;
   const all = rows.map((row, at) => ({
     ...row,
@@ -52,7 +52,7 @@ export function placeRows(scenario: Scenario, snapshot: WritesSnapshot): PlacedR
     Math.max(
       ...all
         .filter((other) => other[field] === row[field])
-        .map(({ host }) => latitudeOf(scenario, host)),
+        .map(({ host }) => hostLatitude(scenario, host)),
     );
   const sorted = all.toSorted(
     (a, b) =>
@@ -64,7 +64,7 @@ export function placeRows(scenario: Scenario, snapshot: WritesSnapshot): PlacedR
     const startsGroup = index > 0 && sorted[index - 1]!.side !== row.side;
     const alone = { ...row, at: [row.at], startsGroup, label: row.host };
     const group = sorted.filter(({ side, region }) => side === row.side && region === row.region);
-    if (rows.length <= NAMED_ROWS || group.length === 1) return alone;
+    if (rows.length <= MAX_NAMED_ROWS || group.length === 1) return alone;
     if (
       group.some(
         ({ at, role }) =>
@@ -83,7 +83,7 @@ export function placeRows(scenario: Scenario, snapshot: WritesSnapshot): PlacedR
 }
 
 /** A column of the grid: a write, a gap that replaces omitted writes, or empty space. */
-export interface Slot extends Pick<WriteColumn, 'id' | 'marks' | 'skipped'> {
+export interface ColumnSlot extends Pick<WriteColumn, 'id' | 'marks' | 'skipped'> {
   /**
    * The write in this slot. It is null for a gap, and for the empty space that is reserved for
    * future writes.
@@ -108,12 +108,12 @@ function withoutColumn(columns: readonly WriteColumn[], at: number): WriteColumn
  * Returns the columns to draw. The least important columns are dropped until each remaining column
  * has room for its text. Widths are in em.
  */
-export function placeColumns(
+export function layOutWriteColumns(
   snapshot: WritesSnapshot,
   capacity: number,
   availableWidth: number,
   widthOf: (cell: LogCell) => number,
-): Slot[] {
+): ColumnSlot[] {
   const blank = { column: null, marks: [], skipped: 0, width: WRITE_WIDTH };
   const widths = new Map(
     snapshot.columns.map(({ id, cells }) => [
@@ -122,7 +122,7 @@ export function placeColumns(
     ]),
   );
   for (let { columns } = snapshot; ;) {
-    const written = columns.flatMap((column): Slot[] => {
+    const written = columns.flatMap((column): ColumnSlot[] => {
       const { id, skipped, marks } = column;
       const slot = { ...blank, id, column, marks, width: widths.get(id)! };
       return skipped > 0

@@ -10,17 +10,17 @@ import type { LogCell, LogColumn } from '../../../engine/internal.ts';
  * A log with at most this many entries is drawn compactly, which leaves more width for the text
  * next to it.
  */
-export const SHORT_LOG = 3;
+export const MAX_SHORT_LOG_LENGTH = 3;
 /** The width of one entry's box when there is enough room, in em. */
 const BOX = 3;
 
 /** A column with its position. `before` is the number of entries to its left. */
 type Placed = LogColumn & { readonly before: number };
 
-export const writesIn = (columns: readonly LogColumn[]): number =>
+export const countWrites = (columns: readonly LogColumn[]): number =>
   sum(columns.map(({ count }) => count));
 
-export const isLoss = ({ cells }: LogColumn): boolean =>
+export const isLostOrAtRisk = ({ cells }: LogColumn): boolean =>
   cells.some((cell) => cell?.state === 'lost' || cell?.state === 'at-risk');
 
 /**
@@ -46,7 +46,7 @@ function joined(run: readonly LogColumn[], row: number): LogCell | null {
  * width in em that a cell needs, as a numbered box or as a wide cell. No run crosses `fork`, the
  * position at which the logs diverge.
  */
-export function placeRuns(
+export function layOutCountColumns(
   given: readonly LogColumn[],
   fork: number | null,
   availableWidth: number,
@@ -59,7 +59,7 @@ export function placeRuns(
     ...column,
     before: (total += column.count) - column.count,
   }));
-  const isShort = total <= SHORT_LOG;
+  const isShort = total <= MAX_SHORT_LOG_LENGTH;
   const boxes = sum(given.map((column, at) => needOf(column, at + 1, false)));
   const hasRuns = !isShort && (total > given.length || boxes > availableWidth);
   const isWide = isShort || hasRuns;
@@ -68,7 +68,7 @@ export function placeRuns(
   const columns = runsOf(placed, (a, b) => a.cells.every((_, row) => isAlike(a, b, row))).map(
     (run): Placed => ({
       before: run[0]!.before,
-      count: writesIn(run),
+      count: countWrites(run),
       cells: run[0]!.cells.map((_, row) => joined(run, row)),
     }),
   );
@@ -95,10 +95,11 @@ export function placeRuns(
       // Among the writes that a row is missing, do not merge the lost writes with those that may
       // still arrive.
       (a, b) =>
-        isAlike(a, b, row) && (a.cells[row]?.state !== 'missing' || isLoss(a) === isLoss(b)),
+        isAlike(a, b, row) &&
+        (a.cells[row]?.state !== 'missing' || isLostOrAtRisk(a) === isLostOrAtRisk(b)),
     ).flatMap((run, at) => {
       const cell = joined(run, row);
-      const count = writesIn(run);
+      const count = countWrites(run);
       return run.map(
         () => cell && { cell, count, span: run.length, number: hasRuns ? count : at + 1 },
       );

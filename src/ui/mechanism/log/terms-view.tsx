@@ -4,22 +4,25 @@
  */
 import type { CSSProperties } from 'react';
 import type { LogCell, TermsSnapshot } from '../../../engine/internal.ts';
-import { moment } from '../../text/format.ts';
+import { formatSimTime } from '../../text/format.ts';
 import { personInitial, personName, shortPlaceName } from '../../text/names.ts';
-import { CellKey, termLook } from '../../log-grid/cell.tsx';
+import { LogLegendEntry, appearanceForTerm } from '../../log-grid/cell.tsx';
 import { LogGrid } from '../../log-grid/log-grid.tsx';
-import type { GridCell } from '../../log-grid/log-grid.tsx';
-import type { Labels } from '../labels.ts';
-import { Frame } from '../parts.tsx';
+import type { LogGridCell } from '../../log-grid/log-grid.tsx';
+import type { MechanismTextContext } from '../labels.ts';
+import { MechanismFigure } from '../parts.tsx';
 import './terms.css';
 
 const MIN_COLUMNS = 3;
 
-function entryOf({ text: { terms, writes }, words }: Labels, cell: LogCell): GridCell {
+function entryOf(
+  { text: { terms, writes }, words }: MechanismTextContext,
+  cell: LogCell,
+): LogGridCell {
   const { state, term = 0, isCommitted, clients, replaces } = cell;
   if (state === 'discarded') return { shape: 'missing', replaces: term, name: terms.removed(term) };
   return {
-    ...termLook(term, isCommitted ? 'confirmed' : 'waiting'),
+    ...appearanceForTerm(term, isCommitted ? 'confirmed' : 'waiting'),
     replaces,
     badge: clients.map((client) => personInitial(words, client)).join(' '),
     name: [
@@ -32,7 +35,7 @@ function entryOf({ text: { terms, writes }, words }: Labels, cell: LogCell): Gri
 }
 
 function Panel(props: {
-  readonly labels: Labels;
+  readonly labels: MechanismTextContext;
   readonly panel: TermsSnapshot['panels'][number];
   readonly letter: string | null;
   readonly length: number;
@@ -48,7 +51,7 @@ function Panel(props: {
   const leader = isNarrow && leaders.length === 1 ? leaders[0] : undefined;
   const caption = leader?.term
     ? text.leads(shortPlaceName(labels.words, leader.host), leader.term)
-    : moment(panel.at);
+    : formatSimTime(panel.at);
   const columns = panel.columns.slice(0, props.length);
   return (
     <div className="terms-panel">
@@ -85,7 +88,10 @@ function Panel(props: {
   );
 }
 
-export function TermsView(props: { readonly labels: Labels; readonly snapshot: TermsSnapshot }) {
+export function RaftTermsView(props: {
+  readonly labels: MechanismTextContext;
+  readonly snapshot: TermsSnapshot;
+}) {
   const { labels } = props;
   const { panels, capacity } = props.snapshot;
   const text = labels.text.terms;
@@ -96,12 +102,12 @@ export function TermsView(props: { readonly labels: Labels; readonly snapshot: T
   const isNarrow = capacity > 2;
   const legend = (
     <>
-      <CellKey shape="confirmed">{text.committed}</CellKey>{' '}
-      <CellKey shape="waiting">{text.uncommitted}</CellKey>
+      <LogLegendEntry shape="confirmed">{text.committed}</LogLegendEntry>{' '}
+      <LogLegendEntry shape="waiting">{text.uncommitted}</LogLegendEntry>
     </>
   );
   return (
-    <Frame labels={labels} title={text.title} className="terms-frame" legend={legend}>
+    <MechanismFigure labels={labels} title={text.title} className="terms-frame" legend={legend}>
       {panels.length === 0 ? (
         <p className="mechanism-empty">{text.noLog}</p>
       ) : (
@@ -122,6 +128,6 @@ export function TermsView(props: { readonly labels: Labels; readonly snapshot: T
           ))}
         </div>
       )}
-    </Frame>
+    </MechanismFigure>
   );
 }

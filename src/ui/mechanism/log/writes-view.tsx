@@ -6,26 +6,33 @@ import type { LogCell, WriteColumn, WritesSnapshot } from '../../../engine/inter
 import { count } from '../../text/format.ts';
 import { personInitial, personName, placeName, shortPlaceName } from '../../text/names.ts';
 import { useActions, useApp } from '../../kit/context.ts';
-import { patternsOf } from '../../../worker/shared/groups.ts';
-import { CellKey, FLAG, widthFor } from '../../log-grid/cell.tsx';
-import type { Shape } from '../../log-grid/cell.tsx';
+import { assignSideColours } from '../../../worker/shared/groups.ts';
+import { LogLegendEntry, LEADER_FLAG_ICON, minCellWidth } from '../../log-grid/cell.tsx';
+import type { LogCellShape } from '../../log-grid/cell.tsx';
 import { LogGrid } from '../../log-grid/log-grid.tsx';
-import type { GridCell, GridColumn, GridRow } from '../../log-grid/log-grid.tsx';
+import type { LogGridCell, LogGridColumn, LogGridRow } from '../../log-grid/log-grid.tsx';
 import { useAvailableWidth } from '../../log-grid/use-available-width.ts';
-import type { Labels } from '../labels.ts';
-import { Frame } from '../parts.tsx';
-import { NAMED_ROWS, placeColumns, placeRows } from './layout.ts';
-import type { PlacedRow, Slot } from './layout.ts';
+import type { MechanismTextContext } from '../labels.ts';
+import { MechanismFigure } from '../parts.tsx';
+import { MAX_NAMED_ROWS, layOutWriteColumns, layOutReplicaRows } from './layout.ts';
+import type { PlacedRow, ColumnSlot } from './layout.ts';
 import './writes.css';
 
-type Text = Labels['text']['writes'];
+type Text = MechanismTextContext['text']['writes'];
 type Named = keyof Text['shapes'];
 
 /**
  * The shapes that have a fixed colour, instead of the colour of the partition side that made the
  * write.
  */
-const UNCOLOURED: readonly Shape[] = ['elected', 'discarded', 'at-risk', 'lost', 'read', 'stale'];
+const UNCOLOURED: readonly LogCellShape[] = [
+  'elected',
+  'discarded',
+  'at-risk',
+  'lost',
+  'read',
+  'stale',
+];
 
 function shapeOf({ state, isAcknowledger, isLate }: LogCell, { cells }: WriteColumn) {
   if (state !== 'confirmed') return state as Named;
@@ -35,14 +42,18 @@ function shapeOf({ state, isAcknowledger, isLate }: LogCell, { cells }: WriteCol
 }
 
 /** Returns a write's clients and amount, from which the user can work out the balances. */
-const factsOf = ({ words }: Labels, { clients, amount }: LogCell, nameOf: typeof personName) => [
+const factsOf = (
+  { words }: MechanismTextContext,
+  { clients, amount }: LogCell,
+  nameOf: typeof personName,
+) => [
   ...clients.map((client) => nameOf(words, client)),
   ...(amount ? [words.outcome.sees({ valueSeen: amount })] : []),
 ];
 
-function columnOf(text: Text, slot: Slot, before: Slot | undefined): GridColumn {
+function columnOf(text: Text, slot: ColumnSlot, before: ColumnSlot | undefined): LogGridColumn {
   const { id, width, column, skipped, marks } = slot;
-  const has = (...states: Shape[]) =>
+  const has = (...states: LogCellShape[]) =>
     column?.cells.some((cell) => cell && states.includes(cell.state));
   const terms = column?.terms.map((term) => text.term(term)).join(' ≠ ');
   const isNewTerm = terms && String(column!.terms) !== String(before?.column?.terms);
@@ -87,7 +98,7 @@ function columnOf(text: Text, slot: Slot, before: Slot | undefined): GridColumn 
  * Renders a legend entry for each shape in the grid, with a sample of each colour in which the
  * shape appears.
  */
-function Legend({ text, rows }: { readonly text: Text; readonly rows: readonly GridRow[] }) {
+function Legend({ text, rows }: { readonly text: Text; readonly rows: readonly LogGridRow[] }) {
   const cells = rows.flatMap((row) => row.cells);
   return (Object.keys(text.shapes) as Named[]).map((shape) => {
     const colours = new Set(
@@ -97,16 +108,20 @@ function Legend({ text, rows }: { readonly text: Text; readonly rows: readonly G
     );
     return (
       colours.size > 0 && (
-        <CellKey key={shape} shape={shape} colours={[...colours].toSorted((a, b) => a! - b!)}>
+        <LogLegendEntry
+          key={shape}
+          shape={shape}
+          colours={[...colours].toSorted((a, b) => a! - b!)}
+        >
           {text.shapes[shape]}
-        </CellKey>
+        </LogLegendEntry>
       )
     );
   });
 }
 
-export function WritesView(props: {
-  readonly labels: Labels;
+export function WriteLogView(props: {
+  readonly labels: MechanismTextContext;
   readonly snapshot: WritesSnapshot;
   readonly capacity: number;
 }) {
@@ -119,12 +134,12 @@ export function WritesView(props: {
   const isBrief = useApp(({ comparedRuns }) => comparedRuns.length > 0);
   const [widthRef, availableWidth] = useAvailableWidth();
   const textOf = (cell: LogCell) => factsOf(labels, cell, personInitial).join(' ');
-  const slots = placeColumns(snapshot, capacity, availableWidth, (cell) =>
-    widthFor({ text: textOf(cell) }),
+  const slots = layOutWriteColumns(snapshot, capacity, availableWidth, (cell) =>
+    minCellWidth({ text: textOf(cell) }),
   );
-  const colours = patternsOf(scenario, snapshot.sides);
+  const colours = assignSideColours(scenario, snapshot.sides);
   const colourOf = (side = -1) => colours.get(snapshot.sides[side]!);
-  const cellOf = (row: PlacedRow, column: WriteColumn | null): GridCell | null => {
+  const cellOf = (row: PlacedRow, column: WriteColumn | null): LogGridCell | null => {
     const held = row.at.flatMap((at) => column?.cells[at] ?? []);
     const cell =
       held.find((candidate) => candidate.isAcknowledger) ??
@@ -147,7 +162,7 @@ export function WritesView(props: {
       text: row.label && !isBare ? textOf(cell) : undefined,
     };
   };
-  const rows = placeRows(scenario, snapshot).map((row): GridRow => {
+  const rows = layOutReplicaRows(scenario, snapshot).map((row): LogGridRow => {
     const { host, role, label } = row;
     const roles = role === 'leader' || role === 'down' ? [log.roles[role]] : [];
     return {
@@ -159,21 +174,21 @@ export function WritesView(props: {
       head: (
         <>
           <span>{label && (custom(`row.${label}`) ?? shortPlaceName(words, label))}</span>
-          {role === 'leader' && FLAG}
+          {role === 'leader' && LEADER_FLAG_ICON}
           {role === 'down' && <small>{roles}</small>}
         </>
       ),
     };
   });
   return (
-    <Frame
+    <MechanismFigure
       labels={labels}
       title={text.title}
       className="writes-frame"
       legend={<Legend text={text} rows={rows} />}
     >
       <LogGrid
-        className={rows.length > NAMED_ROWS ? 'writes writes-many' : 'writes'}
+        className={rows.length > MAX_NAMED_ROWS ? 'writes writes-many' : 'writes'}
         label={custom('title') ?? text.title}
         corner={<span className="sr-only">{log.roles.replica}</span>}
         columns={slots.map((slot, at) =>
@@ -184,6 +199,6 @@ export function WritesView(props: {
         onOpen={(request) => openPanel('space-time', [request])}
         widthRef={widthRef}
       />
-    </Frame>
+    </MechanismFigure>
   );
 }

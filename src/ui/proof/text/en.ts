@@ -1,12 +1,20 @@
-import { count, duration, exactMoment, list, moment, plural, rupees } from '../../text/format.ts';
-import { nounsOf, money } from '../../text/datatypes/en.ts';
-import type { Subject } from '../../text/datatypes/record.ts';
+import {
+  count,
+  duration,
+  simTimeToHundredths,
+  list,
+  formatSimTime,
+  plural,
+  rupees,
+} from '../../text/format.ts';
+import { valueNounsFor, MONEY_NOUNS } from '../../text/datatypes/en.ts';
+import type { ValueSubject } from '../../text/datatypes/record.ts';
 import type { ValueNounsEn } from '../../text/datatypes/en.ts';
-import type { ByChange } from '../../text/datatypes/record.ts';
+import type { ByWriteKind } from '../../text/datatypes/record.ts';
 import { lostCause } from '../../text/inspector/lost-cause/en.ts';
-import { requests } from './requests/en.ts';
+import { requestExplanations } from './requests/en.ts';
 
-type Change = keyof ByChange<unknown>;
+type Change = keyof ByWriteKind<unknown>;
 
 /** Identifies an operation in a sentence, primarily by its client. */
 export interface OperationLabel {
@@ -25,7 +33,7 @@ function named(
 ): string {
   if (isNameOnly) return `${clientName}’s`;
   const of = amount === null ? '' : ` of ${formatAmount(amount)}`;
-  return `${clientName}’s ${operationKind === 'check' ? 'read' : nouns[operationKind]}${of}${startedAt === null ? '' : ` at ${exactMoment(startedAt)}`}`;
+  return `${clientName}’s ${operationKind === 'check' ? 'read' : nouns[operationKind]}${of}${startedAt === null ? '' : ` at ${simTimeToHundredths(startedAt)}`}`;
 }
 
 /**
@@ -86,7 +94,7 @@ const proofMessages = (nouns: ValueNounsEn) => ({
     alike: (p: { checkCount: number }) =>
       `Strong eventual consistency (replicas with the same writes show the same): ${p.checkCount === 0 ? 'not put to the test yet.' : `held, ${p.checkCount === 1 ? 'the one time' : `all ${count(p.checkCount)} times`} two replicas could be compared.`}`,
     unlike: (p: { at: number }) =>
-      `Two replicas had received the same writes and showed different values, at ${exactMoment(p.at)}.`,
+      `Two replicas had received the same writes and showed different values, at ${simTimeToHundredths(p.at)}.`,
     preserved: (p: { confirmedCount: number }) =>
       p.confirmedCount === 0
         ? 'Nothing is confirmed yet.'
@@ -124,7 +132,7 @@ const proofMessages = (nouns: ValueNounsEn) => ({
   },
   /** Explains who loses money when an acknowledged payment is lost. */
   whoLost:
-    nouns === money
+    nouns === MONEY_NOUNS
       ? {
           pay: (p: { clientName: string; amount: number }) =>
             `Who lost the ${nouns.formatAmount(p.amount)}? Not ${p.clientName}: in the end the wallet was not charged. It is the shop, or the bank if it pays the shop.`,
@@ -137,7 +145,7 @@ const proofMessages = (nouns: ValueNounsEn) => ({
    * labels for the picture of it.
    */
   overwrite:
-    nouns === money
+    nouns === MONEY_NOUNS
       ? {
           partition: (p: { startBalance: number }) =>
             `The cables were cut, so both sides paid from the same ${rupees(p.startBalance)}, without hearing of each other.`,
@@ -158,9 +166,9 @@ const proofMessages = (nouns: ValueNounsEn) => ({
           left: (p: { balance: number }) => `${rupees(p.balance)} left`,
           statuses: { lost: 'Older: erased', retained: 'Newer: wins', right: 'Right' },
           wrongRead: (p: WrongBalanceParams) =>
-            `At ${moment(p.time)}, ${p.clientName} saw ${rupees(p.balance)}, but the balance should have been ${rupees(p.oneWallet)}.`,
+            `At ${formatSimTime(p.time)}, ${p.clientName} saw ${rupees(p.balance)}, but the balance should have been ${rupees(p.oneWallet)}.`,
           wrongPayment: (p: WrongBalanceParams) =>
-            `At ${moment(p.time)}, ${p.clientName}’s payment left ${rupees(p.balance)}, but the balance should have been ${rupees(p.oneWallet)}.`,
+            `At ${formatSimTime(p.time)}, ${p.clientName}’s payment left ${rupees(p.balance)}, but the balance should have been ${rupees(p.oneWallet)}.`,
           unheard: (p: { clientName: string; amount: number }) =>
             `In the network partition, each side kept its own balance of the shared wallet. ${p.clientName}’s side had not heard of the ${rupees(p.amount)} paid on the other.`,
           apart: 'One balance becomes two, one on each side',
@@ -210,7 +218,8 @@ const proofMessages = (nouns: ValueNounsEn) => ({
   /** Annotations appended to an operation's label in the diagram. */
   parts: { misled: 'fits nowhere', origin: 'not at fault' },
   roles: { clash: 'Clashes with the other', origin: 'Not at fault: it only stands before them' },
-  since: (p: { violationTime: number }) => `certain from here, ${exactMoment(p.violationTime)}`,
+  since: (p: { violationTime: number }) =>
+    `certain from here, ${simTimeToHundredths(p.violationTime)}`,
   /** Diagram label for the earliest event that proves a violation in an imported history. */
   sinceEvent: (p: { eventNumber: string }) => `certain since event ${p.eventNumber}`,
   process: (p: { id: string }) => `Process ${p.id}`,
@@ -313,16 +322,16 @@ const proofMessages = (nouns: ValueNounsEn) => ({
     /** Shown when the user has rewound to just before a violation. */
     next: (p: { reader: string }) => `The answer ${p.reader} gets next will be a violation.`,
   },
-  backTo: (p: { time: number }) => `Back to ${exactMoment(p.time)}`,
+  backTo: (p: { time: number }) => `Back to ${simTimeToHundredths(p.time)}`,
   /** Map labels for the replication message that the stale replica missed. */
   message: { died: 'lost here', flying: 'on its way', unsent: 'not told' },
-  at: (p: { violationTime: number }) => `Certain since ${moment(p.violationTime)}.`,
+  at: (p: { violationTime: number }) => `Certain since ${formatSimTime(p.violationTime)}.`,
   basis: {
     values: 'Checked from the clients’ answers alone.',
     versions: 'Checked from the clients’ answers, with each version’s identity.',
     state: 'Checked with the replicas’ own state as well.',
   },
-  requests,
+  requests: requestExplanations,
   why: {
     'no-leader': (p: { place: string; have: number; of: number }) =>
       `${p.place} reaches ${p.have} of ${p.of} replicas, which is no majority. It refuses rather than guess.`,
@@ -359,5 +368,6 @@ const proofMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type ProofMessages = ReturnType<typeof proofMessages>;
-export const forValueKind = (subject: Subject): ProofMessages => proofMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): ProofMessages =>
+  proofMessages(valueNounsFor(subject));
 export const en = forValueKind('rupees');

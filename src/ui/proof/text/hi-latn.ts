@@ -1,10 +1,18 @@
-import { count, duration, exactMoment, list, moment, plural, rupees } from '../../text/format.ts';
+import {
+  count,
+  duration,
+  simTimeToHundredths,
+  list,
+  formatSimTime,
+  plural,
+  rupees,
+} from '../../text/format.ts';
 import type { OperationLabel, ProofMessages } from './en.ts';
 import { lostCause } from '../../text/inspector/lost-cause/hi-latn.ts';
-import { nounsOf, money } from '../../text/datatypes/hi-latn.ts';
-import type { Subject } from '../../text/datatypes/record.ts';
+import { valueNounsFor, MONEY_NOUNS } from '../../text/datatypes/hi-latn.ts';
+import type { ValueSubject } from '../../text/datatypes/record.ts';
 import type { ValueNounsHi } from '../../text/datatypes/hi.ts';
-import { requests } from './requests/hi-latn.ts';
+import { requestExplanations } from './requests/hi-latn.ts';
 
 /**
  * Names an operation in Hinglish, e.g. "Asha ka payment". `of` is the possessive particle: pass `ke` if "ke", "ko" or
@@ -16,7 +24,7 @@ function named(
   nouns: ValueNounsHi,
 ): string {
   const rupee = amount === null ? '' : `${nouns.obliqueAmount(amount)} ${of} `;
-  return `${clientName} ${of} ${rupee}${operationKind === 'check' ? 'read' : nouns.nouns[operationKind]}${startedAt === null ? '' : ` (${exactMoment(startedAt)} par)`}`;
+  return `${clientName} ${of} ${rupee}${operationKind === 'check' ? 'read' : nouns.nouns[operationKind]}${startedAt === null ? '' : ` (${simTimeToHundredths(startedAt)} par)`}`;
 }
 function cablesCut(fibres: readonly string[]): string {
   if (fibres.length > 3) return `${count(fibres.length)} cables kati thi`;
@@ -45,7 +53,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       alike: (p) =>
         `Strong eventual consistency (jin replicas ko wahi writes mile, woh wahi dikhate hain): ${p.checkCount === 0 ? 'abhi jaanchi nahi gayi.' : `${count(p.checkCount)} baar jaanchi, ab tak sahi.`}`,
       unlike: (p) =>
-        `Do replicas ko wahi writes mile, phir bhi ${exactMoment(p.at)} par unki values alag thi.`,
+        `Do replicas ko wahi writes mile, phir bhi ${simTimeToHundredths(p.at)} par unki values alag thi.`,
       preserved: (p) =>
         p.confirmedCount === 0
           ? 'Abhi kuch confirm nahi hua.'
@@ -79,7 +87,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       },
     },
     whoLost:
-      nouns !== money
+      nouns !== MONEY_NOUNS
         ? null
         : {
             pay: (p) =>
@@ -88,7 +96,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
               `${nouns.formatAmount(p.amount)} ka nuksaan kiska? ${p.clientName} ka: paisa daala gaya tha, par wallet mein nahi hai.`,
           },
     overwrite:
-      nouns !== money
+      nouns !== MONEY_NOUNS
         ? null
         : {
             partition: (p) =>
@@ -109,9 +117,9 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
             left: (p) => `${rupees(p.balance)} bache`,
             statuses: { lost: 'Purana: mit gaya', retained: 'Naya: jeet gaya', right: 'Sahi' },
             wrongRead: (p) =>
-              `${moment(p.time)} par ${p.clientName} ko ${rupees(p.balance)} dikhe, jabki balance ${rupees(p.oneWallet)} hona chahiye tha.`,
+              `${formatSimTime(p.time)} par ${p.clientName} ko ${rupees(p.balance)} dikhe, jabki balance ${rupees(p.oneWallet)} hona chahiye tha.`,
             wrongPayment: (p) =>
-              `${moment(p.time)} par ${p.clientName} ke payment ke baad ${rupees(p.balance)} bache, jabki balance ${rupees(p.oneWallet)} hona chahiye tha.`,
+              `${formatSimTime(p.time)} par ${p.clientName} ke payment ke baad ${rupees(p.balance)} bache, jabki balance ${rupees(p.oneWallet)} hona chahiye tha.`,
             unheard: (p) =>
               `Wallet ek hi hai, par network partition mein dono taraf alag-alag balance chala. ${p.clientName} ki taraf khabar nahi pahunchi ki doosri taraf ${rupees(p.amount)} kharch ho chuke hain.`,
             apart: 'Ek balance ke do bante hain, har taraf ek',
@@ -137,7 +145,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       write: (p) => `${nouns.changeName('write', p.amount)}: haan`,
       check: (p) => `${nouns.readName}: ${nouns.formatAmount(p.valueSeen)}`,
       declined: (p) =>
-        `${nouns.attemptName('pay', p.amount)}: sirf ${nouns === money ? nouns.valueAfter(p.valueAfter) : nouns.formatAmount(p.valueAfter)}`,
+        `${nouns.attemptName('pay', p.amount)}: sirf ${nouns === MONEY_NOUNS ? nouns.valueAfter(p.valueAfter) : nouns.formatAmount(p.valueAfter)}`,
       refused: (p) => `${nouns.attemptName(p.operationKind, p.amount)}: mana hua`,
       noAnswer: (p) => `${nouns.changeName(p.operationKind, p.amount)}: timeout hua`,
       nothing: `${nouns.readName}: kuch nahi mila`,
@@ -147,7 +155,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       clash: 'Doosre se takrata hai',
       origin: 'Iska kasoor nahi: yeh bas unse pehle ka hai',
     },
-    since: (p) => `yahan se pakka, ${exactMoment(p.violationTime)}`,
+    since: (p) => `yahan se pakka, ${simTimeToHundredths(p.violationTime)}`,
     sinceEvent: (p) => `event ${p.eventNumber} se pakka`,
     process: (p) => `Process ${p.id}`,
     session: (p) => `Session ${p.id}`,
@@ -162,11 +170,11 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       saw: (p) => `${p.later.clientName} ko wahi dikha jo ${ke(p.earlier)} ke baad bacha tha`,
       started: (p) => `${ka(p.later)} wahin se shuru hua jahan ${ke(p.earlier)} ne chhoda tha`,
       stillSaw: (p) =>
-        nouns === money
+        nouns === MONEY_NOUNS
           ? `${p.earlier.clientName} ko ab bhi wahi ${nouns.formatAmount(p.valueShown)} dikhe jinko ${ka(p.later)} badal chuka tha`
           : `${p.earlier.clientName} ko ab bhi purana ${nouns.valueNoun} dikha (${nouns.formatAmount(p.valueShown)}), jisko ${ka(p.later)} badal chuka tha`,
       stillStarted: (p) =>
-        nouns === money
+        nouns === MONEY_NOUNS
           ? `${ka(p.earlier)} ab bhi unhi ${nouns.formatAmount(p.valueShown)} se shuru hua jinko ${ka(p.later)} badal chuka tha`
           : `${ka(p.earlier)} ab bhi purane se shuru hua (${nouns.formatAmount(p.valueShown)}), jisko ${ka(p.later)} badal chuka tha`,
       without: (p) =>
@@ -228,15 +236,15 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       unsent: (p) => `${p.place} ko ${nouns.changeByAuthor(p)} ka pata nahi tha.`,
       next: (p) => `${p.reader} ko ab jo jawab milega, usse violation hoga.`,
     },
-    backTo: (p) => `${exactMoment(p.time)} par wapas`,
+    backTo: (p) => `${simTimeToHundredths(p.time)} par wapas`,
     message: { died: 'yahan khoya', flying: 'raaste mein', unsent: 'pata nahi chala' },
-    at: (p) => `${moment(p.violationTime)} par pakka hua.`,
+    at: (p) => `${formatSimTime(p.violationTime)} par pakka hua.`,
     basis: {
       values: 'Sirf clients ko mile jawabon se jaancha gaya.',
       versions: 'Clients ko mile jawabon se jaancha gaya, har version ki pehchaan ke saath.',
       state: 'Replicas ka apna state bhi dekhkar jaancha gaya.',
     },
-    requests,
+    requests: requestExplanations,
     why: {
       'no-leader': (p) =>
         `${p.place} ${p.of} mein se ${plural(p.have, 'replica')} tak pahunchta hai, yaani majority nahi hai. Andaaza lagane ke bajaye usne mana kar diya.`,
@@ -271,5 +279,6 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
   };
 };
 
-export const forValueKind = (subject: Subject): ProofMessages => proofMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): ProofMessages =>
+  proofMessages(valueNounsFor(subject));
 export const hiLatn = forValueKind('rupees');

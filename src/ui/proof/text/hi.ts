@@ -1,10 +1,17 @@
-import { count, duration, exactMoment, list, moment, rupees } from '../../text/format.ts';
+import {
+  count,
+  duration,
+  simTimeToHundredths,
+  list,
+  formatSimTime,
+  rupees,
+} from '../../text/format.ts';
 import type { OperationLabel, ProofMessages } from './en.ts';
 import { lostCause } from '../../text/inspector/lost-cause/hi.ts';
-import { nounsOf, money } from '../../text/datatypes/hi.ts';
-import type { Subject } from '../../text/datatypes/record.ts';
+import { valueNounsFor, MONEY_NOUNS } from '../../text/datatypes/hi.ts';
+import type { ValueSubject } from '../../text/datatypes/record.ts';
 import type { ValueNounsHi } from '../../text/datatypes/hi.ts';
-import { requests } from './requests/hi.ts';
+import { requestExplanations } from './requests/hi.ts';
 
 /**
  * Names an operation in Hindi, as in "Asha's payment". `of` is the possessive particle: normally का, but के if the
@@ -16,7 +23,7 @@ function named(
   nouns: ValueNounsHi,
 ): string {
   const rupee = amount === null ? '' : `${nouns.obliqueAmount(amount)} ${of} `;
-  return `${clientName} ${of} ${rupee}${operationKind === 'check' ? 'read' : nouns.nouns[operationKind]}${startedAt === null ? '' : ` (${exactMoment(startedAt)} पर)`}`;
+  return `${clientName} ${of} ${rupee}${operationKind === 'check' ? 'read' : nouns.nouns[operationKind]}${startedAt === null ? '' : ` (${simTimeToHundredths(startedAt)} पर)`}`;
 }
 function cablesCut(fibres: readonly string[]): string {
   if (fibres.length > 3) return `${count(fibres.length)} केबल कटी थीं`;
@@ -44,7 +51,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       alike: (p) =>
         `Strong eventual consistency (जिन replica को वही write मिले, वे वही दिखाते हैं): ${p.checkCount === 0 ? 'अभी जाँची नहीं गई।' : `${count(p.checkCount)} बार जाँची, अब तक सही।`}`,
       unlike: (p) =>
-        `दो replica को वही write मिले थे, फिर भी ${exactMoment(p.at)} पर उनकी वैल्यू अलग थीं।`,
+        `दो replica को वही write मिले थे, फिर भी ${simTimeToHundredths(p.at)} पर उनकी वैल्यू अलग थीं।`,
       preserved: (p) =>
         p.confirmedCount === 0
           ? 'अभी कुछ कन्फ़र्म नहीं हुआ।'
@@ -77,7 +84,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       },
     },
     whoLost:
-      nouns !== money
+      nouns !== MONEY_NOUNS
         ? null
         : {
             pay: (p) =>
@@ -86,7 +93,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
               `${nouns.formatAmount(p.amount)} का नुक़सान किसका? ${p.clientName} का: पैसे डाले गए थे, पर वॉलेट में नहीं हैं।`,
           },
     overwrite:
-      nouns !== money
+      nouns !== MONEY_NOUNS
         ? null
         : {
             partition: (p) =>
@@ -106,9 +113,9 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
             left: (p) => `${rupees(p.balance)} बचे`,
             statuses: { lost: 'पुराना: मिट गया', retained: 'नया: जीत गया', right: 'सही' },
             wrongRead: (p) =>
-              `${moment(p.time)} पर ${p.clientName} को ${rupees(p.balance)} दिखे, जबकि बैलेंस ${rupees(p.oneWallet)} होना चाहिए था।`,
+              `${formatSimTime(p.time)} पर ${p.clientName} को ${rupees(p.balance)} दिखे, जबकि बैलेंस ${rupees(p.oneWallet)} होना चाहिए था।`,
             wrongPayment: (p) =>
-              `${moment(p.time)} पर ${p.clientName} के पेमेंट के बाद ${rupees(p.balance)} बचे, जबकि बैलेंस ${rupees(p.oneWallet)} होना चाहिए था।`,
+              `${formatSimTime(p.time)} पर ${p.clientName} के पेमेंट के बाद ${rupees(p.balance)} बचे, जबकि बैलेंस ${rupees(p.oneWallet)} होना चाहिए था।`,
             unheard: (p) =>
               `वॉलेट एक ही है, पर network partition में दोनों तरफ़ अलग-अलग बैलेंस चला। ${p.clientName} की तरफ़ ख़बर नहीं पहुँची कि दूसरी तरफ़ ${rupees(p.amount)} ख़र्च हो चुके हैं।`,
             apart: 'एक बैलेंस के दो बनते हैं, हर तरफ़ एक',
@@ -133,14 +140,14 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       write: (p) => `${nouns.changeName('write', p.amount)}: हाँ`,
       check: (p) => `${nouns.readName}: ${nouns.formatAmount(p.valueSeen)}`,
       declined: (p) =>
-        `${nouns.attemptName('pay', p.amount)}: सिर्फ़ ${nouns === money ? nouns.valueAfter(p.valueAfter) : nouns.formatAmount(p.valueAfter)}`,
+        `${nouns.attemptName('pay', p.amount)}: सिर्फ़ ${nouns === MONEY_NOUNS ? nouns.valueAfter(p.valueAfter) : nouns.formatAmount(p.valueAfter)}`,
       refused: (p) => `${nouns.attemptName(p.operationKind, p.amount)}: मना हुआ`,
       noAnswer: (p) => `${nouns.changeName(p.operationKind, p.amount)}: timeout हुआ`,
       nothing: `${nouns.readName}: कुछ नहीं मिला`,
     },
     parts: { misled: 'कहीं नहीं बैठता', origin: 'इसका क़सूर नहीं' },
     roles: { clash: 'दूसरे से टकराता है', origin: 'इसका क़सूर नहीं: यह बस उनसे पहले का है' },
-    since: (p) => `यहाँ से पक्का, ${exactMoment(p.violationTime)}`,
+    since: (p) => `यहाँ से पक्का, ${simTimeToHundredths(p.violationTime)}`,
     sinceEvent: (p) => `इवेंट ${p.eventNumber} से पक्का`,
     process: (p) => `प्रोसेस ${p.id}`,
     session: (p) => `सेशन ${p.id}`,
@@ -155,11 +162,11 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       saw: (p) => `${p.later.clientName} को वही दिखा जो ${ke(p.earlier)} के बाद बचा था`,
       started: (p) => `${ka(p.later)} वहीं से शुरू हुआ जहाँ ${ke(p.earlier)} ने छोड़ा था`,
       stillSaw: (p) =>
-        nouns === money
+        nouns === MONEY_NOUNS
           ? `${p.earlier.clientName} को अब भी वही ${nouns.formatAmount(p.valueShown)} दिखे जिन्हें ${ka(p.later)} बदल चुका था`
           : `${p.earlier.clientName} को अब भी पुराना ${nouns.valueNoun} दिखा (${nouns.formatAmount(p.valueShown)}), जिसे ${ka(p.later)} बदल चुका था`,
       stillStarted: (p) =>
-        nouns === money
+        nouns === MONEY_NOUNS
           ? `${ka(p.earlier)} अब भी उन्हीं ${nouns.formatAmount(p.valueShown)} से शुरू हुआ जिन्हें ${ka(p.later)} बदल चुका था`
           : `${ka(p.earlier)} अब भी पुराने से शुरू हुआ (${nouns.formatAmount(p.valueShown)}), जिसे ${ka(p.later)} बदल चुका था`,
       without: (p) =>
@@ -220,15 +227,15 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       unsent: (p) => `${p.place} को ${nouns.changeByAuthor(p)} का पता नहीं था।`,
       next: (p) => `${p.reader} को अब जो जवाब मिलेगा, उससे violation होगा।`,
     },
-    backTo: (p) => `${exactMoment(p.time)} पर वापस`,
+    backTo: (p) => `${simTimeToHundredths(p.time)} पर वापस`,
     message: { died: 'यहाँ खोया', flying: 'रास्ते में', unsent: 'पता नहीं चला' },
-    at: (p) => `${moment(p.violationTime)} पर पक्का हुआ।`,
+    at: (p) => `${formatSimTime(p.violationTime)} पर पक्का हुआ।`,
     basis: {
       values: 'सिर्फ़ क्लाइंट को मिले जवाबों से जाँचा गया।',
       versions: 'क्लाइंट को मिले जवाबों से जाँचा गया, हर वर्ज़न की पहचान के साथ।',
       state: 'Replica का अपना state भी देखकर जाँचा गया।',
     },
-    requests,
+    requests: requestExplanations,
     why: {
       'no-leader': (p) =>
         `${p.place} ${p.of} में से ${p.have} replica तक पहुँचता है, यानी majority नहीं है। अंदाज़ा लगाने के बजाय उसने मना कर दिया।`,
@@ -260,5 +267,6 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
   };
 };
 
-export const forValueKind = (subject: Subject): ProofMessages => proofMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): ProofMessages =>
+  proofMessages(valueNounsFor(subject));
 export const hi = forValueKind('rupees');

@@ -1,6 +1,6 @@
-import { count, list, moment, wholeSeconds, plural } from '../../text/format.ts';
-import { nounsOf } from '../../text/datatypes/en.ts';
-import type { Subject } from '../../text/datatypes/record.ts';
+import { count, list, formatSimTime, wholeSeconds, plural } from '../../text/format.ts';
+import { valueNounsFor } from '../../text/datatypes/en.ts';
+import type { ValueSubject } from '../../text/datatypes/record.ts';
 import type { ValueNounsEn } from '../../text/datatypes/en.ts';
 
 const shareMessages = (nouns: ValueNounsEn) => ({
@@ -20,7 +20,7 @@ const shareMessages = (nouns: ValueNounsEn) => ({
   name: 'Title, if you like',
   starts: 'It opens',
   start: {
-    here: (p: { time: number }) => `here, at ${moment(p.time)}`,
+    here: (p: { time: number }) => `here, at ${formatSimTime(p.time)}`,
     earlier: (p: { leadTime: number }) => `${wholeSeconds(p.leadTime)} earlier`,
     beginning: 'at the beginning',
   },
@@ -84,7 +84,7 @@ const shareMessages = (nouns: ValueNounsEn) => ({
     title: 'Slides, numbers, files',
     numbers: 'The numbers',
     numbersMean: (p: { time: number }) =>
-      `All metrics, up to ${moment(p.time)}, as CSV for any spreadsheet.`,
+      `All metrics, up to ${formatSimTime(p.time)}, as CSV for any spreadsheet.`,
     totals: 'Save the totals',
     bySecond: 'Save second by second',
     /** Heading of the column that says which of several compared runs a row belongs to. */
@@ -145,5 +145,6 @@ const shareMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type ShareMessages = ReturnType<typeof shareMessages>;
-export const forValueKind = (subject: Subject): ShareMessages => shareMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): ShareMessages =>
+  shareMessages(valueNounsFor(subject));
 export const en = forValueKind('rupees');

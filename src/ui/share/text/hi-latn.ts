@@ -1,7 +1,7 @@
-import { count, list, moment, wholeSeconds, plural } from '../../text/format.ts';
+import { count, list, formatSimTime, wholeSeconds, plural } from '../../text/format.ts';
 import type { ShareMessages } from './en.ts';
-import { nounsOf } from '../../text/datatypes/hi-latn.ts';
-import type { Subject } from '../../text/datatypes/record.ts';
+import { valueNounsFor } from '../../text/datatypes/hi-latn.ts';
+import type { ValueSubject } from '../../text/datatypes/record.ts';
 import type { ValueNounsHi } from '../../text/datatypes/hi.ts';
 
 const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
@@ -22,7 +22,7 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
   name: 'Title (zaroori nahi)',
   starts: 'Khulne par',
   start: {
-    here: (p) => `yahin se, ${moment(p.time)} par`,
+    here: (p) => `yahin se, ${formatSimTime(p.time)} par`,
     earlier: (p) => `${wholeSeconds(p.leadTime)} pehle se`,
     beginning: 'shuru se',
   },
@@ -85,7 +85,7 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
     title: 'Slides, numbers, files',
     numbers: 'Saare numbers',
     numbersMean: (p) =>
-      `${moment(p.time)} tak ke saare metrics, kisi bhi spreadsheet ke liye, CSV mein.`,
+      `${formatSimTime(p.time)} tak ke saare metrics, kisi bhi spreadsheet ke liye, CSV mein.`,
     totals: 'Kul numbers save kijiye',
     bySecond: 'Har second ke save kijiye',
     system: 'System',
@@ -133,5 +133,6 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
   },
 });
 
-export const forValueKind = (subject: Subject): ShareMessages => shareMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): ShareMessages =>
+  shareMessages(valueNounsFor(subject));
 export const hiLatn = forValueKind('rupees');

@@ -1,7 +1,7 @@
-import { count, list, moment, wholeSeconds } from '../../text/format.ts';
+import { count, list, formatSimTime, wholeSeconds } from '../../text/format.ts';
 import type { ShareMessages } from './en.ts';
-import { nounsOf } from '../../text/datatypes/hi.ts';
-import type { Subject } from '../../text/datatypes/record.ts';
+import { valueNounsFor } from '../../text/datatypes/hi.ts';
+import type { ValueSubject } from '../../text/datatypes/record.ts';
 import type { ValueNounsHi } from '../../text/datatypes/hi.ts';
 
 const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
@@ -21,7 +21,7 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
   name: 'टाइटल (ज़रूरी नहीं)',
   starts: 'खुलने पर',
   start: {
-    here: (p) => `यहीं से, ${moment(p.time)} पर`,
+    here: (p) => `यहीं से, ${formatSimTime(p.time)} पर`,
     earlier: (p) => `${wholeSeconds(p.leadTime)} पहले से`,
     beginning: 'शुरू से',
   },
@@ -80,7 +80,7 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
   keep: {
     title: 'स्लाइड, नंबर, फ़ाइल',
     numbers: 'सारे नंबर',
-    numbersMean: (p) => `${moment(p.time)} तक के सारे आँकड़े, किसी भी स्प्रेडशीट के लिए, CSV में।`,
+    numbersMean: (p) => `${formatSimTime(p.time)} तक के सारे आँकड़े, किसी भी स्प्रेडशीट के लिए, CSV में।`,
     totals: 'कुल नंबर सेव कीजिए',
     bySecond: 'हर सेकंड के सेव कीजिए',
     system: 'सिस्टम',
@@ -124,5 +124,6 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
   },
 });
 
-export const forValueKind = (subject: Subject): ShareMessages => shareMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): ShareMessages =>
+  shareMessages(valueNounsFor(subject));
 export const hi = forValueKind('rupees');

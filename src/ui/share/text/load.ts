@@ -1,6 +1,6 @@
 import { catalogueLoader } from '../../text/catalogue.ts';
 
-export const loadShare = catalogueLoader({
+export const loadShareMessages = catalogueLoader({
   en: () => import('./en.ts'),
   'hi-Latn': () => import('./hi-latn.ts'),
   hi: () => import('./hi.ts'),

@@ -9,9 +9,9 @@
  * The response to a user's action comes quickly. Further announcements without a new action are
  * separated by long pauses. Text that stays on the page is never spoken twice.
  */
-import { isOnScreen, isUnattended, statementsOnPage } from './statements.ts';
-import type { Statement } from './statements.ts';
-import { watchPage } from './watch-page.ts';
+import { isOnScreen, isInUnfocusedFigure, statementsOnPage } from './statements.ts';
+import type { AnnouncedStatement } from './statements.ts';
+import { watchPageMutations } from './watch-page.ts';
 
 /** What the run is doing, which determines how long the announcer waits before it speaks. */
 export interface RunPace {
@@ -66,7 +66,7 @@ function createRegion(): HTMLElement {
   return region;
 }
 
-function speak(region: HTMLElement, news: readonly Statement[]): void {
+function speak(region: HTMLElement, news: readonly AnnouncedStatement[]): void {
   const sentence = document.createElement('p');
   for (const { text, language } of news) {
     const part = document.createElement('span');
@@ -102,7 +102,7 @@ export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled
   let known = new Map<string, number | 'spoken'>(
     statementsOnPage().map(({ topic }) => [topic, 'spoken']),
   );
-  let lastSpoken: readonly Statement[] = [];
+  let lastSpoken: readonly AnnouncedStatement[] = [];
   let actedAt = performance.now();
   let spokenAt = -Infinity;
   let spokenSinceAction = 0;
@@ -122,7 +122,7 @@ export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled
     known = new Map(
       statements.map((statement) => [
         statement.topic,
-        isUnattended(statement) ? 'spoken' : (known.get(statement.topic) ?? now),
+        isInUnfocusedFigure(statement) ? 'spoken' : (known.get(statement.topic) ?? now),
       ]),
     );
     // Clear the region once its text is no longer true, because a screen reader's user can still
@@ -177,7 +177,7 @@ export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled
     speak(region, lastSpoken);
   }
 
-  const watch = watchPage(CHECK_EVERY_MS, check);
+  const watch = watchPageMutations(CHECK_EVERY_MS, check);
   const onAction = (event: Event): void => {
     if (!(event instanceof KeyboardEvent && NON_ACTION_KEYS.has(event.key))) noteAction();
   };

@@ -6,15 +6,15 @@ import type { ShellContext } from '../../kit/context.ts';
 import { attachKeys } from '../keys/attach-keys.ts';
 import { watchPointerFocus } from '../keys/pointer-focus.ts';
 import { attachAnnouncer } from './announcer.ts';
-import { keepFocus } from './keep-focus.ts';
-import { paceOf } from './run-pace.ts';
+import { attachFocusKeeper } from './keep-focus.ts';
+import { runPaceOf } from './run-pace.ts';
 
-export function attachAccess(
+export function attachAccessibility(
   { app, screen }: Pick<ShellContext, 'app' | 'screen'>,
   earlyKeys: readonly KeyboardEvent[],
 ): void {
   const pointer = watchPointerFocus(document);
   attachKeys(app, screen, earlyKeys, pointer);
-  keepFocus(pointer);
-  attachAnnouncer(() => paceOf(app.store.getState()));
+  attachFocusKeeper(pointer);
+  attachAnnouncer(() => runPaceOf(app.store.getState()));
 }

@@ -7,9 +7,9 @@
  * `TAKES_FOCUS`, a neighbouring control, or a container, where the focus is parked until a marked
  * control appears.
  */
-import { BY_CLICKER, canHoldFocus } from '../../kit/focus.ts';
-import type { PointerFocus } from '../keys/pointer-focus.ts';
-import { watchPage } from './watch-page.ts';
+import { CLICKER_ATTRIBUTE, canHoldFocus } from '../../kit/focus.ts';
+import type { PointerFocusTracker } from '../keys/pointer-focus.ts';
+import { watchPageMutations } from './watch-page.ts';
 
 type Focusable = HTMLElement | SVGElement;
 
@@ -91,7 +91,7 @@ function bringIntoView(control: Element): void {
 }
 
 /** Starts watching the focus, and returns a function that stops it. */
-export function keepFocus(pointer: PointerFocus): () => void {
+export function attachFocusKeeper(pointer: PointerFocusTracker): () => void {
   let place: FocusSnapshot | null = null;
   let isByPointer = false;
   let isNew = false;
@@ -112,7 +112,7 @@ export function keepFocus(pointer: PointerFocus): () => void {
     const wasAsked = asked.includes(control);
     const isSpent = control.matches('[data-focus-waits]') || (wasAsked && !control.matches(ASKED));
     if (!isGone && !isSpent) return;
-    const isPressed = isByPointer || document.documentElement.hasAttribute(BY_CLICKER);
+    const isPressed = isByPointer || document.documentElement.hasAttribute(CLICKER_ATTRIBUTE);
     // After a pointer press or a presentation remote's key, move the focus only to a button. A map
     // or a radio group would swallow the arrow keys that the remote sends.
     const wanted = all(isPressed ? `button${ASKED}` : ASKED).filter(canHoldFocus);
@@ -128,7 +128,7 @@ export function keepFocus(pointer: PointerFocus): () => void {
     next.focus({ preventScroll: isPressed || next.matches('main') });
   }
 
-  const watch = watchPage(CHECK_EVERY_MS, check);
+  const watch = watchPageMutations(CHECK_EVERY_MS, check);
   const listeners = new AbortController();
   const options = { capture: true, signal: listeners.signal };
   const notePlace = (): void => {

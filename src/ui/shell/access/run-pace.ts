@@ -1,6 +1,6 @@
-import { inOpening, promptOf } from '../../../app/player/guided.ts';
+import { inOpening, currentPrompt } from '../../../app/player/guided.ts';
 import type { State } from '../../../app/state/state.ts';
-import { hasFiguresYet } from '../../wording/figures.ts';
+import { areMetricsReady } from '../../wording/figures.ts';
 import type { RunPace } from './announcer.ts';
 
 function phaseOf(state: State): RunPace['phase'] {
@@ -9,16 +9,18 @@ function phaseOf(state: State): RunPace['phase'] {
   if (state.isSeeking || state.seekStatus !== null || state.rewinding || state.replayProgress)
     return 'busy';
   if (!playing) return 'settled';
-  if (inOpening(state)) return promptOf(state) === null && panel === null ? 'narrating' : 'settled';
+  if (inOpening(state))
+    return currentPrompt(state) === null && panel === null ? 'narrating' : 'settled';
   if (summary.phones.some(({ lastOperation: last }) => last?.byHand && last.outcome === null))
     return 'answering';
-  return summary.election || !hasFiguresYet(state) ? 'unfolding' : 'settled';
+  return summary.election || !areMetricsReady(state) ? 'unfolding' : 'settled';
 }
 
 /** Returns what the run is doing, so that the screen reader announcer knows how long to wait. */
-export const paceOf = (state: State): RunPace => ({
+export const runPaceOf = (state: State): RunPace => ({
   phase: phaseOf(state),
   // In the opening (the guided introduction), count only the steps that wait for the user. Its
   // other captions change faster than they can be spoken.
-  step: inOpening(state) && promptOf(state) === null ? undefined : state.guided?.stepGeneration,
+  step:
+    inOpening(state) && currentPrompt(state) === null ? undefined : state.guided?.stepGeneration,
 });

@@ -1,9 +1,9 @@
 /** Collects the text that components have marked for screen readers with `ui/kit/announced.ts`. */
 import { ANNOUNCED_ORDER } from '../../kit/announced.ts';
-import { isShown } from '../../kit/focus.ts';
+import { isElementVisible } from '../../kit/focus.ts';
 
 /** One paragraph of text that is marked to be announced. */
-export interface Statement {
+export interface AnnouncedStatement {
   /** Identifies the statement. Statements with the same topic are announced only once. */
   readonly topic: string;
   readonly text: string;
@@ -25,7 +25,7 @@ function textOf(node: Node): string {
 }
 
 /**
- * Returns whether an element is rendered. Unlike `isShown`, this is also true for an element with
+ * Returns whether an element is rendered. Unlike `isElementVisible`, this is also true for an element with
  * `display: contents`, and for an element whose ancestor is hidden behind a full page.
  */
 const isDrawn = (element: Element): boolean =>
@@ -35,7 +35,7 @@ const isDrawn = (element: Element): boolean =>
  * Splits an element's text into one statement per paragraph, so that an unchanged paragraph is not
  * repeated when another paragraph changes.
  */
-function statementsIn(element: HTMLElement): Statement[] {
+function statementsIn(element: HTMLElement): AnnouncedStatement[] {
   const { announced, announcedTopic } = element.dataset;
   const language = element.closest('[lang]')?.getAttribute('lang') ?? '';
   return (announced || textOf(element))
@@ -54,16 +54,16 @@ const rankOf = ({ dataset }: HTMLElement): number =>
   ANNOUNCED_ORDER.findIndex((order) => order === (dataset['announcedOrder'] ?? 'caption'));
 
 /** Returns all marked statements on the page, in the order in which they should be spoken. */
-export const statementsOnPage = (): Statement[] =>
+export const statementsOnPage = (): AnnouncedStatement[] =>
   [...document.querySelectorAll<HTMLElement>('[data-announced]')]
     .toSorted((a, b) => rankOf(a) - rankOf(b))
     .flatMap(statementsIn);
 
-export const isOnScreen = ({ element }: Statement): boolean => isShown(element);
+export const isOnScreen = ({ element }: AnnouncedStatement): boolean => isElementVisible(element);
 
 /**
  * Returns whether a statement is in an essay's figure that does not have the focus. Such a figure
  * starts playing when it is scrolled into view, and must not interrupt the reading.
  */
-export const isUnattended = ({ element }: Statement): boolean =>
+export const isInUnfocusedFigure = ({ element }: AnnouncedStatement): boolean =>
   element.closest('.essay figure')?.contains(document.activeElement) === false;

@@ -21,7 +21,7 @@ export interface PageWatch {
  * Calls `check` after the DOM has changed, at most once per `intervalMs`. No timer runs while the
  * page is unchanged.
  */
-export function watchPage(intervalMs: number, check: () => void): PageWatch {
+export function watchPageMutations(intervalMs: number, check: () => void): PageWatch {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const again = (): void => {
     timer ??= setTimeout(() => {

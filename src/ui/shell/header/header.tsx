@@ -1,13 +1,13 @@
 import { useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
 import { LanguageChips } from '../../kit/language-chips.tsx';
-import { provided } from '../../kit/registry.ts';
+import { findFeatureService } from '../../kit/registry.ts';
 import { LanguageMenu, SkipButton } from '../../top/top.tsx';
-import { Destinations } from '../../navigation/destination-links.tsx';
-import { PageTools } from '../../navigation/page-tools.tsx';
+import { MainNavigation } from '../../navigation/destination-links.tsx';
+import { ShareAndSettingsButtons } from '../../navigation/page-tools.tsx';
 import { SearchLink } from '../../navigation/search-link.tsx';
-import { useTitle } from '../../navigation/use-destination.ts';
+import { useDocumentTitle } from '../../navigation/use-destination.ts';
 import { inOpening } from '../../../app/player/guided.ts';
-import { playgroundOf } from '../../../app/state/destinations.ts';
+import { currentPlayground } from '../../../app/state/destinations.ts';
 import './header.css';
 
 export function Header() {
@@ -15,7 +15,7 @@ export function Header() {
   const opening = useApp((state) => !state.page && inOpening(state));
   const embedded = useApp((state) => state.embedded);
   const isPresenterView = useScreen((state) => state.isPresenterView);
-  useTitle();
+  useDocumentTitle();
   // Show no visible header in an embed, whose host page has its own navigation, or in presenter
   // view, which needs the height.
   if (embedded || isPresenterView)
@@ -27,7 +27,7 @@ export function Header() {
   return (
     <header className="site-header">
       <NamePlate />
-      <Destinations />
+      <MainNavigation />
       <div className="site-tools">
         <PresentButton />
         <SearchLink />
@@ -39,7 +39,7 @@ export function Header() {
         <div className={opening ? 'only-phone' : undefined}>
           <LanguageMenu />
         </div>
-        {opening ? <SkipButton /> : <PageTools />}
+        {opening ? <SkipButton /> : <ShareAndSettingsButtons />}
       </div>
     </header>
   );
@@ -51,8 +51,8 @@ export function Header() {
  */
 function PresentButton() {
   const shell = useShell();
-  const isPlayground = useApp((state) => !state.page && playgroundOf(state) !== null);
-  const present = provided('enterPresenterView');
+  const isPlayground = useApp((state) => !state.page && currentPlayground(state) !== null);
+  const present = findFeatureService('enterPresenterView');
   return (
     isPlayground &&
     present && (

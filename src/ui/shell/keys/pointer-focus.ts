@@ -4,7 +4,7 @@ const CONTROL = 'button, a, input, summary, label, [role=button], [tabindex]:not
 const MOVES = new Set(['Tab', 'ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End']);
 
 /** Tracks which controls got the focus from a click or tap rather than from the keyboard. */
-export interface PointerFocus {
+export interface PointerFocusTracker {
   readonly wasFocusedByPointer: (target: Element | null) => boolean;
   /**
    * Marks a control as focused by pointer. Use it when the control inherits the focus from a
@@ -15,7 +15,7 @@ export interface PointerFocus {
 }
 
 /** Sets `data-pointed` on each clicked or tapped control in `root`, so that CSS can hide its focus ring. */
-export function watchPointerFocus(root: Document): PointerFocus {
+export function watchPointerFocus(root: Document): PointerFocusTracker {
   // Holds every control clicked since the keyboard last moved the focus. The latest one is not enough, because closing
   // a panel may return the focus to a control that was clicked earlier.
   const pointed = new Set<Element>();

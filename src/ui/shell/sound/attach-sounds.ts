@@ -4,7 +4,7 @@ import type { Sound } from './sound.ts';
 
 /** Sound is off by default, so its module is lazy-loaded. A failed load is ignored. */
 const play = (sound: Sound): void => {
-  import('./sound.ts').then((here) => here.play(sound)).catch(() => undefined);
+  import('./sound.ts').then((here) => here.playSound(sound)).catch(() => undefined);
 };
 
 export function attachSounds(app: App): () => void {

@@ -75,7 +75,7 @@ const SOUNDS: Readonly<Record<Sound, readonly Tone[]>> = {
   ],
 };
 
-export function play(sound: Sound): void {
+export function playSound(sound: Sound): void {
   const audio = output();
   if (audio) for (const part of SOUNDS[sound]) tone(audio, part);
 }

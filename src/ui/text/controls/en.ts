@@ -1,4 +1,4 @@
-import { count, moment, rupees } from '../format.ts';
+import { count, formatSimTime, rupees } from '../format.ts';
 
 export const en = {
   views: 'What replicas and phones show',
@@ -30,7 +30,7 @@ export const en = {
     write: 'write',
     outcomes: { ok: 'ok', declined: 'declined', failed: 'refused', unknown: 'timed out' },
     before: (p: { balanceBefore: number }) => `The wallet had ${rupees(p.balanceBefore)}.`,
-    postedAt: (p: { batchTime: number }) => `Paid with the batch at ${moment(p.batchTime)}.`,
+    postedAt: (p: { batchTime: number }) => `Paid with the batch at ${formatSimTime(p.batchTime)}.`,
     seek: 'Go to this moment',
     show: (p: { key: string }) => `Show ${p.key} on the map`,
     /**

@@ -1,4 +1,4 @@
-import { count, moment, rupees } from '../format.ts';
+import { count, formatSimTime, rupees } from '../format.ts';
 import type { ControlMessages } from './en.ts';
 
 export const hiLatn: ControlMessages = {
@@ -30,7 +30,7 @@ export const hiLatn: ControlMessages = {
     write: 'write',
     outcomes: { ok: 'ok', declined: 'decline hua', failed: 'mana hua', unknown: 'timeout hua' },
     before: (p) => `Wallet mein ${rupees(p.balanceBefore)} tha.`,
-    postedAt: (p) => `${moment(p.batchTime)} wale batch mein pahuncha.`,
+    postedAt: (p) => `${formatSimTime(p.batchTime)} wale batch mein pahuncha.`,
     seek: 'Is pal par jaiye',
     show: (p) => `${p.key} ko map par dekhiye`,
     more: (p) =>

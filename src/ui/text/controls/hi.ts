@@ -1,4 +1,4 @@
-import { count, moment, rupees } from '../format.ts';
+import { count, formatSimTime, rupees } from '../format.ts';
 import type { ControlMessages } from './en.ts';
 
 export const hi: ControlMessages = {
@@ -30,7 +30,7 @@ export const hi: ControlMessages = {
     write: 'write',
     outcomes: { ok: 'सफल', declined: 'डिक्लाइन हुआ', failed: 'मना हुआ', unknown: 'timeout हुआ' },
     before: (p) => `वॉलेट में ${rupees(p.balanceBefore)} थे।`,
-    postedAt: (p) => `${moment(p.batchTime)} वाले बैच में पहुँचा।`,
+    postedAt: (p) => `${formatSimTime(p.batchTime)} वाले बैच में पहुँचा।`,
     seek: 'इस पल पर जाइए',
     show: (p) => `${p.key} को मैप पर देखिए`,
     more: (p) =>

@@ -1,15 +1,15 @@
 import { count, rupees, plural } from '../format.ts';
 import { scoreText } from './record.ts';
-import type { ByChange, Subject, ValueNouns, ValueKind } from './record.ts';
-import { readSubject } from './terms.ts';
-import type { Terms } from './terms.ts';
+import type { ByWriteKind, ValueSubject, ValueNouns, ValueKind } from './record.ts';
+import { kindAndTermsOf } from './terms.ts';
+import type { ValueTerms } from './terms.ts';
 
 export interface ValueNounsEn extends ValueNouns {
   /** Verb phrases for a change: "pay ₹400", "pays ₹400", "paid ₹400". */
   readonly infinitive: ChangePhrase;
   readonly presentTense: ChangePhrase;
   readonly pastTense: ChangePhrase;
-  readonly nouns: ByChange<string> & { readonly check: string };
+  readonly nouns: ByWriteKind<string> & { readonly check: string };
   /** The noun for one change to the value, with its indefinite article, e.g. "a payment". */
   readonly nounWithArticle: string;
   /** Names a change, e.g. "payment of ₹400", or just "like" where the amount is always one. */
@@ -20,14 +20,14 @@ export interface ValueNounsEn extends ValueNouns {
   readonly valueNoun: string;
   readonly writeVerb: string;
   /** The most common kind of change (pay, add or write) for this kind of value. */
-  readonly usualChange: keyof ByChange<unknown>;
+  readonly usualChange: keyof ByWriteKind<unknown>;
   /** The verb for a typical request, e.g. "Pay". Used in prompts to the user. */
   readonly promptVerb: string;
   /** Names a change by its author, e.g. "Asha’s ₹400" or "the control room’s announcement". */
   readonly changeByAuthor: (p: { readonly clientName: string; readonly amount: number }) => string;
   readonly initialValue: (n: number) => string;
 }
-type ChangePhrase = (f: keyof ByChange<unknown>, n: number) => string;
+type ChangePhrase = (f: keyof ByWriteKind<unknown>, n: number) => string;
 
 /** A verb's infinitive, third person and past forms. */
 type Verb = readonly [to: string, does: string, did: string];
@@ -38,14 +38,14 @@ const ANNOUNCE: Verb = ['announce', 'announces', 'announced'];
 
 const verbs = (
   sum: ValueNouns['formatAmount'],
-  of: ByChange<Verb>,
+  of: ByWriteKind<Verb>,
 ): Pick<ValueNounsEn, 'infinitive' | 'presentTense' | 'pastTense'> => ({
   infinitive: (f, n) => `${of[f][0]} ${sum(n)}`,
   presentTense: (f, n) => `${of[f][1]} ${sum(n)}`,
   pastTense: (f, n) => `${of[f][2]} ${sum(n)}`,
 });
 
-export const money: ValueNounsEn = {
+export const MONEY_NOUNS: ValueNounsEn = {
   formatAmount: rupees,
   changeSingular: 'payment',
   changePlural: 'payments',
@@ -66,8 +66,8 @@ export const money: ValueNounsEn = {
 type Names = readonly [singular: string, plural: string, record: string, prompt: string];
 
 const other =
-  (usual: ValueNouns['formatAmount'], names: Names, of: Partial<ByChange<Verb>> = {}) =>
-  ({ mapLabel: formatAmount = usual, buttonLabel, ...terms }: Terms): ValueNounsEn => {
+  (usual: ValueNouns['formatAmount'], names: Names, of: Partial<ByWriteKind<Verb>> = {}) =>
+  ({ mapLabel: formatAmount = usual, buttonLabel, ...terms }: ValueTerms): ValueNounsEn => {
     const { changeSingular = names[0], changePlural = names[1] } = terms;
     const isRenamed = changeSingular !== names[0];
     const promptVerb = isRenamed ? 'Write' : names[3];
@@ -113,8 +113,8 @@ const announced = (sum: ValueNouns['formatAmount']) =>
   });
 const of = (singular: string, many: string) => (n: number) => plural(n, singular, many);
 
-const NOUNS: Readonly<Record<ValueKind, (terms: Terms) => ValueNounsEn>> = {
-  rupees: () => money,
+const NOUNS: Readonly<Record<ValueKind, (terms: ValueTerms) => ValueNounsEn>> = {
+  rupees: () => MONEY_NOUNS,
   minutes: announced(of('minute', 'minutes')),
   score: announced(scoreText),
   platform: announced((n) => (n === 0 ? 'no platform' : `platform ${count(n)}`)),
@@ -131,7 +131,7 @@ const NOUNS: Readonly<Record<ValueKind, (terms: Terms) => ValueNounsEn>> = {
   text: other(of('letter', 'letters'), ['write', 'writes', 'text', 'Write']),
 };
 
-export function nounsOf(subject: Subject): ValueNounsEn {
-  const [kind, terms] = readSubject(subject);
+export function valueNounsFor(subject: ValueSubject): ValueNounsEn {
+  const [kind, terms] = kindAndTermsOf(subject);
   return NOUNS[kind](terms);
 }

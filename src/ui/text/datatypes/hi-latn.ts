@@ -5,11 +5,11 @@
 import { count, rupees, plural } from '../format.ts';
 import type { ValueNounsHi } from './hi.ts';
 import { scoreText } from './record.ts';
-import type { Subject, ValueNouns, ValueKind } from './record.ts';
-import { readSubject } from './terms.ts';
-import type { Terms } from './terms.ts';
+import type { ValueSubject, ValueNouns, ValueKind } from './record.ts';
+import { kindAndTermsOf } from './terms.ts';
+import type { ValueTerms } from './terms.ts';
 
-export const money: ValueNounsHi = {
+export const MONEY_NOUNS: ValueNounsHi = {
   formatAmount: rupees,
   changeSingular: 'payment',
   changePlural: 'payments',
@@ -32,7 +32,7 @@ const other =
     usual: ValueNouns['formatAmount'],
     [noun, recordNoun, valueNoun]: readonly [string, string, string],
   ) =>
-  (terms: Terms): ValueNounsHi => {
+  (terms: ValueTerms): ValueNounsHi => {
     const {
       mapLabel: formatAmount = usual,
       changeSingular = noun,
@@ -67,8 +67,8 @@ const announced = (sum: ValueNouns['formatAmount']) =>
   other(sum, ['announcement', 'board', 'board']);
 const of = (noun: string) => (n: number) => plural(n, noun);
 
-const NOUNS: Readonly<Record<ValueKind, (terms: Terms) => ValueNounsHi>> = {
-  rupees: () => money,
+const NOUNS: Readonly<Record<ValueKind, (terms: ValueTerms) => ValueNounsHi>> = {
+  rupees: () => MONEY_NOUNS,
   minutes: announced(of('minute')),
   score: announced(scoreText),
   platform: announced((n) => (n === 0 ? 'platform tay nahi' : `platform ${count(n)}`)),
@@ -81,7 +81,7 @@ const NOUNS: Readonly<Record<ValueKind, (terms: Terms) => ValueNounsHi>> = {
   text: other((n) => plural(n, 'letter'), ['write', 'page', 'haal']),
 };
 
-export function nounsOf(subject: Subject): ValueNounsHi {
-  const [kind, terms] = readSubject(subject);
+export function valueNounsFor(subject: ValueSubject): ValueNounsHi {
+  const [kind, terms] = kindAndTermsOf(subject);
   return NOUNS[kind](terms);
 }

@@ -1,9 +1,9 @@
 /** Hindi nouns for each kind of value. All nouns for a change are masculine, so one sentence template fits them all. */
 import { count, rupees, plural } from '../format.ts';
 import { scoreText } from './record.ts';
-import type { ByChange, Subject, ValueNouns, ValueKind } from './record.ts';
-import { readSubject } from './terms.ts';
-import type { Terms } from './terms.ts';
+import type { ByWriteKind, ValueSubject, ValueNouns, ValueKind } from './record.ts';
+import { kindAndTermsOf } from './terms.ts';
+import type { ValueTerms } from './terms.ts';
 
 export interface ValueNounsHi extends ValueNouns {
   /**
@@ -12,7 +12,7 @@ export interface ValueNounsHi extends ValueNouns {
    */
   readonly changeName: ChangePhrase;
   readonly attemptName: ChangePhrase;
-  readonly nouns: ByChange<string> & { readonly check: string };
+  readonly nouns: ByWriteKind<string> & { readonly check: string };
   /** Formats an amount in Hindi's oblique case, as needed before का ("of"), e.g. "2 सीटों" ("2 seats"). */
   readonly obliqueAmount: (n: number) => string;
   /** Names a change by its author, e.g. "आशा के ₹400 के पेमेंट" (Asha's ₹400 payment), for use before का, के or को. */
@@ -28,9 +28,9 @@ export interface ValueNounsHi extends ValueNouns {
   /** Hindi noun for the user's action, in the form that fits before कीजिए ("please do") and करके ("having done"). */
   readonly actionNoun: string;
 }
-type ChangePhrase = (f: keyof ByChange<unknown>, n: number) => string;
+type ChangePhrase = (f: keyof ByWriteKind<unknown>, n: number) => string;
 
-export const money: ValueNounsHi = {
+export const MONEY_NOUNS: ValueNounsHi = {
   formatAmount: rupees,
   changeSingular: 'पेमेंट',
   changePlural: 'पेमेंट',
@@ -55,7 +55,7 @@ const other =
     [noun, recordNoun, valueNoun]: readonly [string, string, string],
     oblique = usual,
   ) =>
-  (terms: Terms): ValueNounsHi => {
+  (terms: ValueTerms): ValueNounsHi => {
     const { mapLabel: formatAmount = usual, changeSingular = noun, changePlural = noun } = terms;
     const obliqueAmount = terms.mapLabel ?? oblique;
     const changeName = (_: unknown, n: number) => {
@@ -85,8 +85,8 @@ const other =
 
 const announced = (sum: ValueNouns['formatAmount']) => other(sum, ['अनाउंसमेंट', 'बोर्ड', 'बोर्ड']);
 
-const NOUNS: Readonly<Record<ValueKind, (terms: Terms) => ValueNounsHi>> = {
-  rupees: () => money,
+const NOUNS: Readonly<Record<ValueKind, (terms: ValueTerms) => ValueNounsHi>> = {
+  rupees: () => MONEY_NOUNS,
   minutes: announced((n) => `${count(n)} मिनट`),
   score: announced(scoreText),
   platform: announced((n) => (n === 0 ? 'प्लेटफ़ॉर्म तय नहीं' : `प्लेटफ़ॉर्म ${count(n)}`)),
@@ -111,7 +111,7 @@ const NOUNS: Readonly<Record<ValueKind, (terms: Terms) => ValueNounsHi>> = {
   ),
 };
 
-export function nounsOf(subject: Subject): ValueNounsHi {
-  const [kind, terms] = readSubject(subject);
+export function valueNounsFor(subject: ValueSubject): ValueNounsHi {
+  const [kind, terms] = kindAndTermsOf(subject);
   return NOUNS[kind](terms);
 }

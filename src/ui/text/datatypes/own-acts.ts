@@ -22,7 +22,7 @@ interface ContentEditLabels {
   };
 }
 
-export const OWN_ACTS: Readonly<Record<Language, ContentEditLabels>> = {
+export const CONTENT_EDIT_LABELS: Readonly<Record<Language, ContentEditLabels>> = {
   en: {
     list: { placeholder: 'What to add', submitLabel: 'Add', emptyText: 'Nothing is on the list.' },
     text: {

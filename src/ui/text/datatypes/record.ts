@@ -27,10 +27,10 @@ export type TermTemplates = Readonly<
 >;
 
 /** The kind of value that a text describes, optionally with a system's own words for it. */
-export type Subject = ValueKind | (TermTemplates & { readonly kind: ValueKind });
+export type ValueSubject = ValueKind | (TermTemplates & { readonly kind: ValueKind });
 
 /** A `T` for each kind of write that a client can request. */
-export type ByChange<T> = Readonly<Record<'pay' | 'add' | 'write', T>>;
+export type ByWriteKind<T> = Readonly<Record<'pay' | 'add' | 'write', T>>;
 
 export interface ValueNouns {
   /** Formats an amount, e.g. "₹400" or "4 minutes". */

@@ -1,6 +1,6 @@
 /** Reads a system's own words for values, for changes, and for the read and write buttons. */
 import { count } from '../format.ts';
-import type { Subject, TermTemplates, ValueKind } from './record.ts';
+import type { ValueSubject, TermTemplates, ValueKind } from './record.ts';
 
 const counted =
   (template: string, format = count) =>
@@ -10,7 +10,7 @@ const counted =
     return (form ?? forms.at(-1)!).replace('#', format(n));
   };
 
-export function termsOf({ value, write, read, noun, format }: TermTemplates) {
+export function compileTermTemplates({ value, write, read, noun, format }: TermTemplates) {
   const mapLabel = value ? counted(value, format) : undefined;
   // If the values have names, show the name on the write button too, because the number would mean
   // nothing to the user.
@@ -23,7 +23,7 @@ export function termsOf({ value, write, read, noun, format }: TermTemplates) {
   };
 }
 
-export type Terms = ReturnType<typeof termsOf>;
+export type ValueTerms = ReturnType<typeof compileTermTemplates>;
 
-export const readSubject = (subject: Subject): readonly [ValueKind, Terms] =>
-  typeof subject === 'string' ? [subject, {}] : [subject.kind, termsOf(subject)];
+export const kindAndTermsOf = (subject: ValueSubject): readonly [ValueKind, ValueTerms] =>
+  typeof subject === 'string' ? [subject, {}] : [subject.kind, compileTermTemplates(subject)];

@@ -1,5 +1,5 @@
 import { count, plural } from '../format.ts';
-import { nounsOf } from '../datatypes/en.ts';
+import { valueNounsFor } from '../datatypes/en.ts';
 import { upperFirst } from '../datatypes/record.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 
@@ -21,7 +21,7 @@ const UNITS: Readonly<Record<ValueKind, string>> = {
 
 /** Returns the editor's labels for a kind of value other than money. */
 const forValueKind = (name: ValueKind) => {
-  const { recordNoun } = nounsOf(name);
+  const { recordNoun } = valueNounsFor(name);
   const unit = UNITS[name];
   return {
     fields: {

@@ -1,4 +1,4 @@
-import { nounsOf } from '../datatypes/hi-latn.ts';
+import { valueNounsFor } from '../datatypes/hi-latn.ts';
 import { upperFirst } from '../datatypes/record.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import { count, plural } from '../format.ts';
@@ -19,7 +19,7 @@ const UNITS: Readonly<Record<ValueKind, string>> = {
 };
 
 const ofKept: EditorMessages['forValueKind'] = (name) => {
-  const { recordNoun } = nounsOf(name);
+  const { recordNoun } = valueNounsFor(name);
   const unit = UNITS[name];
   return {
     fields: {

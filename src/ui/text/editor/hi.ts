@@ -1,4 +1,4 @@
-import { nounsOf } from '../datatypes/hi.ts';
+import { valueNounsFor } from '../datatypes/hi.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import { count } from '../format.ts';
 import type { EditorMessages } from './en.ts';
@@ -18,7 +18,7 @@ const UNITS: Readonly<Record<ValueKind, string>> = {
 };
 
 const ofKept: EditorMessages['forValueKind'] = (name) => {
-  const { recordNoun } = nounsOf(name);
+  const { recordNoun } = valueNounsFor(name);
   const unit = UNITS[name];
   return {
     fields: {

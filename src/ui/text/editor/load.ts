@@ -1,6 +1,6 @@
 import { catalogueLoader } from '../catalogue.ts';
 
-export const loadEditor = catalogueLoader({
+export const loadEditorMessages = catalogueLoader({
   en: () => import('./en.ts'),
   'hi-Latn': () => import('./hi-latn.ts'),
   hi: () => import('./hi.ts'),

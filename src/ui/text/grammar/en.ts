@@ -1,30 +1,35 @@
 import { count } from '../format.ts';
 
 const numbers = ['No', 'One', 'Two', 'Three', 'Four', 'Five'];
-export const inWords = (n: number): string => numbers[n] ?? count(n);
+export const spellOutNumber = (n: number): string => numbers[n] ?? count(n);
 /** True if a name takes a plural verb, e.g. "BKC and Andheri" or "The western suburbs". */
 const many = (name: string): boolean => / and |suburbs$/i.test(name);
-export const isCutOff = (cut: string): string => `${cut} ${many(cut) ? 'are' : 'is'} cut off.`;
-export const noMajority = (side: string): string =>
+export const cutOffSentence = (cut: string): string =>
+  `${cut} ${many(cut) ? 'are' : 'is'} cut off.`;
+export const noMajorityClause = (side: string): string =>
   `${side} ${many(side) ? 'have' : 'has'} no majority`;
-export const cablesCut = (n: number): string =>
-  n === 1 ? 'A cable is cut' : `${inWords(n)} cables are cut`;
+export const cablesCutClause = (n: number): string =>
+  n === 1 ? 'A cable is cut' : `${spellOutNumber(n)} cables are cut`;
 
 /** The location of the replicas that a consistency level waits for. */
-export type Where = 'anywhere' | 'own-region' | 'every-region';
-export type Can = 'both' | 'read' | 'write' | 'neither';
+export type QuorumLocation = 'anywhere' | 'own-region' | 'every-region';
+export type PossibleOperations = 'both' | 'read' | 'write' | 'neither';
 
-export interface QuorumShare {
+export interface QuorumSizeParams {
   readonly need: number;
   readonly total: number;
-  readonly where: Where;
+  readonly where: QuorumLocation;
 }
 
 /**
  * Appends the required location to a replica count, e.g. "2 in its own region". Pass `'each'` if
  * the count is per region.
  */
-export function ofReplicas(replicaCount: string, where: Where, perRegion?: 'each'): string {
+export function withQuorumLocation(
+  replicaCount: string,
+  where: QuorumLocation,
+  perRegion?: 'each',
+): string {
   if (where === 'anywhere') return replicaCount;
   if (where === 'own-region') return `${replicaCount} in its own region`;
   return perRegion
@@ -33,5 +38,5 @@ export function ofReplicas(replicaCount: string, where: Where, perRegion?: 'each
 }
 
 const SHORT_WHERE = { anywhere: '', 'own-region': ' locally', 'every-region': ' in each' } as const;
-export const shareOf = ({ need, total, where }: QuorumShare): string =>
+export const quorumSizeText = ({ need, total, where }: QuorumSizeParams): string =>
   `${need} of ${total}${SHORT_WHERE[where]}`;

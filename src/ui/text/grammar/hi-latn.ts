@@ -1,12 +1,12 @@
 import { count } from '../format.ts';
-import type { QuorumShare, Where } from './en.ts';
+import type { QuorumSizeParams, QuorumLocation } from './en.ts';
 
 const numbers = ['Koi nahi', 'Ek', 'Do', 'Teen', 'Chaar', 'Paanch'];
-export const inWords = (n: number): string => numbers[n] ?? count(n);
-export const cablesCut = (n: number): string =>
+export const spellOutNumber = (n: number): string => numbers[n] ?? count(n);
+export const cablesCutClause = (n: number): string =>
   n === 1 ? 'Ek cable kati hai' : `${count(n)} cables kati hain`;
 
-export function ofReplicas(replicaCount: string, where: Where): string {
+export function withQuorumLocation(replicaCount: string, where: QuorumLocation): string {
   if (where === 'anywhere') return replicaCount;
   return where === 'own-region'
     ? `apne region ke ${replicaCount}`
@@ -14,7 +14,7 @@ export function ofReplicas(replicaCount: string, where: Where): string {
 }
 
 /** Says in Hinglish that the places named in `cut` are cut off from the rest. The verb agrees in number. */
-export const isApart = (cut: string): string =>
+export const cutOffSentence = (cut: string): string =>
   `${cut} baaki se alag ${/ aur /.test(cut) ? 'hain' : 'hai'}.`;
 
 /** Formats an age in whole seconds, with the unit in full or as "sec". */
@@ -24,5 +24,5 @@ export function seconds(micros: number, short?: 'sec'): string {
 }
 
 const WHOSE = { anywhere: '', 'own-region': 'apne region ke ', 'every-region': 'har region ke ' };
-export const shareOf = ({ need, total, where }: QuorumShare): string =>
+export const quorumSizeText = ({ need, total, where }: QuorumSizeParams): string =>
   `${WHOSE[where]}${total} mein se ${need}`;

@@ -1,12 +1,12 @@
 import { count } from '../format.ts';
-import type { QuorumShare, Where } from './en.ts';
+import type { QuorumSizeParams, QuorumLocation } from './en.ts';
 
 const numbers = ['कोई नहीं', 'एक', 'दो', 'तीन', 'चार', 'पाँच'];
-export const inWords = (n: number): string => numbers[n] ?? count(n);
-export const cablesCut = (n: number): string =>
+export const spellOutNumber = (n: number): string => numbers[n] ?? count(n);
+export const cablesCutClause = (n: number): string =>
   n === 1 ? 'एक केबल कटी है' : `${count(n)} केबल कटी हैं`;
 
-export function ofReplicas(replicaCount: string, where: Where): string {
+export function withQuorumLocation(replicaCount: string, where: QuorumLocation): string {
   if (where === 'anywhere') return replicaCount;
   return where === 'own-region'
     ? `अपने region के ${replicaCount}`
@@ -14,11 +14,11 @@ export function ofReplicas(replicaCount: string, where: Where): string {
 }
 
 /** Says in Hindi that the places named in `cut` are cut off from the rest. The verb agrees in number. */
-export const isApart = (cut: string): string =>
+export const cutOffSentence = (cut: string): string =>
   `${cut} बाक़ी से अलग ${/ और /.test(cut) ? 'हैं' : 'है'}।`;
 
 export const seconds = (micros: number): string => `${Math.floor(micros / 1_000_000)}\u00a0सेकंड`;
 
 const WHOSE = { anywhere: '', 'own-region': 'अपने region के ', 'every-region': 'हर region के ' };
-export const shareOf = ({ need, total, where }: QuorumShare): string =>
+export const quorumSizeText = ({ need, total, where }: QuorumSizeParams): string =>
   `${WHOSE[where]}${total} में से ${need}`;

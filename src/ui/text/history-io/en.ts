@@ -390,4 +390,4 @@ export const en = {
   },
 };
 
-export type RecordMessages = typeof en;
+export type HistoryIoMessages = typeof en;

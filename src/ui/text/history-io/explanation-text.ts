@@ -1,6 +1,6 @@
-import { notation } from '../../../engine/internal.ts';
+import { formatHistoryValue } from '../../../engine/internal.ts';
 import { list } from '../format.ts';
-import type { RecordMessages } from './en.ts';
+import type { HistoryIoMessages } from './en.ts';
 
 export interface ExplainedOperationLike {
   readonly process: number | string;
@@ -24,7 +24,7 @@ export interface ExplainedOperationLike {
 interface OrderingEdge {
   readonly from: number;
   readonly to: number;
-  readonly why: keyof RecordMessages['explanation']['because'];
+  readonly why: keyof HistoryIoMessages['explanation']['because'];
   /**
    * Set when `why` is `overwrite`: the read that proves the order. It came after the write `from`, yet returned the
    * value written by `to`.
@@ -42,7 +42,7 @@ export interface ExplanationLike {
     readonly before: readonly OrderingEdge[];
   } | null;
   /** The kind of anomaly, if a read returned something that no ordering of the operations can explain. */
-  readonly flaw: keyof RecordMessages['explanation']['flaws'] | null;
+  readonly flaw: keyof HistoryIoMessages['explanation']['flaws'] | null;
   /**
    * The index of the operation with the invalid result. `validResults` lists the results that would
    * have been valid.
@@ -56,12 +56,12 @@ export interface ExplanationLike {
 }
 
 /** Returns the label of the operation at index `at` in a proof: A to Z, then A1, B1 and so on. */
-export function letter(at: number): string {
+export function operationLetter(at: number): string {
   const name = String.fromCharCode(65 + (at % 26));
   return at < 26 ? name : `${name}${Math.floor(at / 26)}`;
 }
 
-export function explanationSentences(words: RecordMessages, result: ExplanationLike): string[] {
+export function explanationSentences(words: HistoryIoMessages, result: ExplanationLike): string[] {
   return [
     ...operationSentences(words, result.operations, result.elements),
     ...reasonSentences(words, result),
@@ -69,18 +69,18 @@ export function explanationSentences(words: RecordMessages, result: ExplanationL
 }
 
 export function operationSentences(
-  words: RecordMessages,
+  words: HistoryIoMessages,
   operations: readonly ExplainedOperationLike[],
   elements?: readonly unknown[],
 ): string[] {
   return operations.map((operation, at) => {
     const { process, inFile } = operation;
     const who = {
-      operationLabel: letter(at),
+      operationLabel: operationLetter(at),
       description: operationNotation(words, operation, elements),
-      process: String(process).trim() === '' ? notation(process) : String(process),
+      process: String(process).trim() === '' ? formatHistoryValue(process) : String(process),
     };
-    const [call, end] = eventsOf(operation) ?? [null, null];
+    const [call, end] = operationEventNumbers(operation) ?? [null, null];
     if (call === null)
       return end === null
         ? words.operation.ofSession(who)
@@ -99,7 +99,7 @@ export function operationSentences(
  * Returns the event numbers of an operation's invocation and completion. A number is null if the
  * file does not have that event.
  */
-export function eventsOf({ at, inFile }: ExplainedOperationLike) {
+export function operationEventNumbers({ at, inFile }: ExplainedOperationLike) {
   if (inFile) return [inFile.call.event, inFile.end.event] as const;
   return at && ([at.call, at.end === Infinity ? null : at.end] as const);
 }
@@ -110,17 +110,19 @@ const MOST_RESULTS = 4;
  * Lists a few of the results that would have been valid, and says how many more there are. Values
  * that the proof's other operations wrote come first.
  */
-function resultsText({ explanation: say }: RecordMessages, result: ExplanationLike): string {
-  const all = result.validResults.map(notation);
+function resultsText({ explanation: say }: HistoryIoMessages, result: ExplanationLike): string {
+  const all = result.validResults.map(formatHistoryValue);
   if (all.length <= MOST_RESULTS) return list(all, say.or);
-  const written = new Set(result.operations.map(({ invokedValue }) => notation(invokedValue)));
+  const written = new Set(
+    result.operations.map(({ invokedValue }) => formatHistoryValue(invokedValue)),
+  );
   const few = all
     .toSorted((a, b) => Number(written.has(b)) - Number(written.has(a)))
     .slice(0, MOST_RESULTS - 1);
   return list([...few, say.more({ moreCount: String(all.length - few.length) })], say.or);
 }
 
-export function reasonSentences(words: RecordMessages, result: ExplanationLike): string[] {
+export function reasonSentences(words: HistoryIoMessages, result: ExplanationLike): string[] {
   const { validResults, offendingIndex } = result;
   const say = words.explanation;
   const why = reason(words, result);
@@ -128,20 +130,20 @@ export function reasonSentences(words: RecordMessages, result: ExplanationLike):
   return [
     why,
     say.fine({
-      operation: letter(offendingIndex),
+      operation: operationLetter(offendingIndex),
       validResults: resultsText(words, result),
     }),
   ];
 }
 
-function reason(words: RecordMessages, result: ExplanationLike): string {
+function reason(words: HistoryIoMessages, result: ExplanationLike): string {
   const { operations, contradiction, flaw } = result;
   const say = words.explanation;
   if (flaw)
     return say.flaws[flaw]({
-      operation: letter(0),
-      otherOperation: letter(1),
-      evidenceValue: notation(result.value),
+      operation: operationLetter(0),
+      otherOperation: operationLetter(1),
+      evidenceValue: formatHistoryValue(result.value),
     });
   if (contradiction) {
     const because = (edges: readonly OrderingEdge[]): string =>
@@ -150,8 +152,8 @@ function reason(words: RecordMessages, result: ExplanationLike): string {
         say.and,
       );
     const { after, before } = contradiction;
-    const operation = letter(0);
-    const otherOperation = letter(1);
+    const operation = operationLetter(0);
+    const otherOperation = operationLetter(1);
     return say.contradiction({
       operation,
       otherOperation,
@@ -159,16 +161,17 @@ function reason(words: RecordMessages, result: ExplanationLike): string {
       beforeReason: because(before),
     });
   }
-  const all = operations.map((_, at) => letter(at));
+  const all = operations.map((_, at) => operationLetter(at));
   if (all.length === 1) return say.alone({ operation: all[0]! });
   return say.together({ operationNames: list(all, say.and) });
 }
 
-function becauseText({ explanation }: RecordMessages, because: OrderingEdge): string {
+function becauseText({ explanation }: HistoryIoMessages, because: OrderingEdge): string {
   const { from, to, why, reader, replaced } = because;
-  const edge = { earlierOperation: letter(from), laterOperation: letter(to) };
-  if (reader !== undefined) return explanation.missed({ ...edge, reader: letter(reader) });
-  if (replaced !== undefined) return explanation.replaced({ ...edge, writer: letter(replaced) });
+  const edge = { earlierOperation: operationLetter(from), laterOperation: operationLetter(to) };
+  if (reader !== undefined) return explanation.missed({ ...edge, reader: operationLetter(reader) });
+  if (replaced !== undefined)
+    return explanation.replaced({ ...edge, writer: operationLetter(replaced) });
   return explanation.because[why](edge);
 }
 
@@ -176,7 +179,7 @@ const ASKS = new Set(['read', 'r', 'get', 'dequeue']);
 
 /** Formats an operation in history notation: `read x → 3`, `cas [0,1] (refused)`. */
 export function operationNotation(
-  words: RecordMessages,
+  words: HistoryIoMessages,
   operation: ExplainedOperationLike,
   elements?: readonly unknown[],
 ): string {
@@ -201,11 +204,11 @@ export function operationNotation(
  * Summarizes a large set by its size and by which of `elements` it contains, e.g. `16 elements,
  * without 1075`.
  */
-function setText(words: RecordMessages, set: readonly unknown[], elements: readonly unknown[]) {
-  const held = new Set(set.map(notation));
+function setText(words: HistoryIoMessages, set: readonly unknown[], elements: readonly unknown[]) {
+  const held = new Set(set.map(formatHistoryValue));
   const listOf = (isHeld: boolean): string =>
     elements
-      .map(notation)
+      .map(formatHistoryValue)
       .filter((element) => held.has(element) === isHeld)
       .join(', ');
   return words.operation.set({
@@ -224,6 +227,6 @@ const isSteps = (value: unknown): value is readonly Step[] =>
 
 function actText(f: string, key: string | null, value: unknown, result: boolean): string {
   const name = key === null ? f : `${f} ${key}`;
-  if (ASKS.has(f)) return result ? `${name} → ${notation(value)}` : name;
-  return value === null ? name : `${name} ${notation(value)}`;
+  if (ASKS.has(f)) return result ? `${name} → ${formatHistoryValue(value)}` : name;
+  return value === null ? name : `${name} ${formatHistoryValue(value)}`;
 }

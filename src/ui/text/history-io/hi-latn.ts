@@ -1,7 +1,7 @@
 import { hiLatn as textbook } from '../textbook/hi-latn.ts';
-import type { RecordMessages } from './en.ts';
+import type { HistoryIoMessages } from './en.ts';
 
-export const hiLatn: RecordMessages = {
+export const hiLatn: HistoryIoMessages = {
   textbook,
   line: (p) => `line ${p.line}`,
   thisLine: 'isi line',

@@ -1,7 +1,7 @@
 import { hi as textbook } from '../textbook/hi.ts';
-import type { RecordMessages } from './en.ts';
+import type { HistoryIoMessages } from './en.ts';
 
-export const hi: RecordMessages = {
+export const hi: HistoryIoMessages = {
   textbook,
   line: (p) => `लाइन ${p.line}`,
   thisLine: 'इसी लाइन',

@@ -1,6 +1,6 @@
 import { catalogueLoader } from '../catalogue.ts';
 
-export const loadRecords = catalogueLoader({
+export const loadHistoryIoMessages = catalogueLoader({
   en: () => import('./en.ts'),
   'hi-Latn': () => import('./hi-latn.ts'),
   hi: () => import('./hi.ts'),

@@ -1,6 +1,6 @@
 import { catalogueLoader } from '../catalogue.ts';
 
-export const loadInside = catalogueLoader({
+export const loadInspectorMessages = catalogueLoader({
   en: () => import('./en/index.ts'),
   'hi-Latn': () => import('./hi-latn/index.ts'),
   hi: () => import('./hi/index.ts'),

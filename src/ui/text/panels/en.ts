@@ -1,6 +1,6 @@
-import { exactSeconds, moment } from '../format.ts';
-import { nounsOf, money } from '../datatypes/en.ts';
-import type { Subject } from '../datatypes/record.ts';
+import { exactSeconds, formatSimTime } from '../format.ts';
+import { valueNounsFor, MONEY_NOUNS } from '../datatypes/en.ts';
+import type { ValueSubject } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
 const panelMessages = (nouns: ValueNounsEn) => ({
@@ -70,25 +70,26 @@ const panelMessages = (nouns: ValueNounsEn) => ({
     revision: 'Engine revision',
     replicas: 'Replicas',
     start: (p: { initialValue: number }) =>
-      nouns === money
+      nouns === MONEY_NOUNS
         ? `The wallet starts with ${nouns.formatAmount(p.initialValue)}.`
         : nouns.initialValue(p.initialValue),
     timeline: 'What the scenario itself does',
     acts: 'Interventions, in order',
     noActs: 'Nothing yet.',
     act: {
-      cut: (p: { time: number; cableNames: string }) => `${moment(p.time)}: cut ${p.cableNames}`,
+      cut: (p: { time: number; cableNames: string }) =>
+        `${formatSimTime(p.time)}: cut ${p.cableNames}`,
       heal: (p: { time: number; cableNames: string }) =>
-        `${moment(p.time)}: repaired ${p.cableNames}`,
+        `${formatSimTime(p.time)}: repaired ${p.cableNames}`,
       pay: (p: { time: number; clientName: string; amount: number }) =>
-        `${moment(p.time)}: ${p.clientName} ${nouns.pastTense('pay', p.amount)}`,
+        `${formatSimTime(p.time)}: ${p.clientName} ${nouns.pastTense('pay', p.amount)}`,
       check: (p: { time: number; clientName: string }) =>
-        `${moment(p.time)}: ${p.clientName} ${nouns === money ? 'checked' : 'looked'}`,
-      fault: (p: { time: number; faultText: string }) => `${moment(p.time)}: ${p.faultText}`,
+        `${formatSimTime(p.time)}: ${p.clientName} ${nouns === MONEY_NOUNS ? 'checked' : 'looked'}`,
+      fault: (p: { time: number; faultText: string }) => `${formatSimTime(p.time)}: ${p.faultText}`,
       add: (p: { time: number; clientName: string; amount: number }) =>
-        `${moment(p.time)}: ${p.clientName} ${nouns.pastTense('add', p.amount)}`,
+        `${formatSimTime(p.time)}: ${p.clientName} ${nouns.pastTense('add', p.amount)}`,
       set: (p: { time: number; clientName: string; amount: number }) =>
-        `${moment(p.time)}: ${p.clientName} ${nouns.pastTense('write', p.amount)}`,
+        `${formatSimTime(p.time)}: ${p.clientName} ${nouns.pastTense('write', p.amount)}`,
     },
     pinned:
       'The opening’s seed is picked so that the leader sits in the north. Its delays and timeouts are drawn from it; the amounts and the scripted taps are ours.',
@@ -137,5 +138,6 @@ const panelMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type PanelMessages = ReturnType<typeof panelMessages>;
-export const forValueKind = (subject: Subject): PanelMessages => panelMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): PanelMessages =>
+  panelMessages(valueNounsFor(subject));
 export const en = forValueKind('rupees');

@@ -1,7 +1,7 @@
-import { exactSeconds, moment } from '../format.ts';
+import { exactSeconds, formatSimTime } from '../format.ts';
 import type { PanelMessages } from './en.ts';
-import { nounsOf, money } from '../datatypes/hi-latn.ts';
-import type { Subject } from '../datatypes/record.ts';
+import { valueNounsFor, MONEY_NOUNS } from '../datatypes/hi-latn.ts';
+import type { ValueSubject } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
@@ -69,24 +69,24 @@ const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
     revision: 'Engine revision',
     replicas: 'Replicas',
     start: (p) =>
-      nouns === money
+      nouns === MONEY_NOUNS
         ? `Wallet ${nouns.formatAmount(p.initialValue)} se shuru hota hai.`
         : nouns.initialValue(p.initialValue),
     timeline: 'Scenario khud kya karta hai',
     acts: 'Interventions, order se',
     noActs: 'Abhi kuch nahi.',
     act: {
-      cut: (p) => `${moment(p.time)}: Cut: ${p.cableNames}`,
-      heal: (p) => `${moment(p.time)}: Repair: ${p.cableNames}`,
+      cut: (p) => `${formatSimTime(p.time)}: Cut: ${p.cableNames}`,
+      heal: (p) => `${formatSimTime(p.time)}: Repair: ${p.cableNames}`,
       pay: (p) =>
-        `${moment(p.time)}: ${p.clientName} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}`,
+        `${formatSimTime(p.time)}: ${p.clientName} ka ${nouns === MONEY_NOUNS ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}`,
       check: (p) =>
-        `${moment(p.time)}: ${p.clientName} ka ${nouns === money ? 'balance check' : nouns.nouns.check}`,
-      fault: (p) => `${moment(p.time)}: ${p.faultText}`,
+        `${formatSimTime(p.time)}: ${p.clientName} ka ${nouns === MONEY_NOUNS ? 'balance check' : nouns.nouns.check}`,
+      fault: (p) => `${formatSimTime(p.time)}: ${p.faultText}`,
       add: (p) =>
-        `${moment(p.time)}: ${p.clientName} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka deposit` : nouns.changeName('add', p.amount)}`,
+        `${formatSimTime(p.time)}: ${p.clientName} ka ${nouns === MONEY_NOUNS ? `${nouns.formatAmount(p.amount)} ka deposit` : nouns.changeName('add', p.amount)}`,
       set: (p) =>
-        `${moment(p.time)}: ${p.clientName} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} write` : nouns.changeName('write', p.amount)}`,
+        `${formatSimTime(p.time)}: ${p.clientName} ka ${nouns === MONEY_NOUNS ? `${nouns.formatAmount(p.amount)} write` : nouns.changeName('write', p.amount)}`,
     },
     pinned:
       'Opening ka seed aise chuna hai ki leader north mein ho. Delays aur timeouts usi se nikalte hain; amounts aur scripted taps hamare hain.',
@@ -135,5 +135,6 @@ const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
   },
 });
 
-export const forValueKind = (subject: Subject): PanelMessages => panelMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): PanelMessages =>
+  panelMessages(valueNounsFor(subject));
 export const hiLatn = forValueKind('rupees');

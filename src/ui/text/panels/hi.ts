@@ -1,7 +1,7 @@
-import { exactSeconds, moment } from '../format.ts';
+import { exactSeconds, formatSimTime } from '../format.ts';
 import type { PanelMessages } from './en.ts';
-import { nounsOf, money } from '../datatypes/hi.ts';
-import type { Subject } from '../datatypes/record.ts';
+import { valueNounsFor, MONEY_NOUNS } from '../datatypes/hi.ts';
+import type { ValueSubject } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
@@ -68,20 +68,23 @@ const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
     revision: 'इंजन रिवीज़न',
     replicas: 'Replicas',
     start: (p) =>
-      nouns === money
+      nouns === MONEY_NOUNS
         ? `वॉलेट ${nouns.formatAmount(p.initialValue)} से शुरू होता है।`
         : nouns.initialValue(p.initialValue),
     timeline: 'सिनेरियो ख़ुद क्या करता है',
     acts: 'Interventions, क्रम से',
     noActs: 'अभी कुछ नहीं।',
     act: {
-      cut: (p) => `${moment(p.time)}: कट: ${p.cableNames}`,
-      heal: (p) => `${moment(p.time)}: रिपेयर: ${p.cableNames}`,
-      pay: (p) => `${moment(p.time)}: ${p.clientName} का ${nouns.changeName('pay', p.amount)}`,
-      check: (p) => `${moment(p.time)}: ${p.clientName} ने ${nouns.valueNoun} देखा`,
-      fault: (p) => `${moment(p.time)}: ${p.faultText}`,
-      add: (p) => `${moment(p.time)}: ${p.clientName} का ${nouns.changeName('add', p.amount)}`,
-      set: (p) => `${moment(p.time)}: ${p.clientName} का ${nouns.changeName('write', p.amount)}`,
+      cut: (p) => `${formatSimTime(p.time)}: कट: ${p.cableNames}`,
+      heal: (p) => `${formatSimTime(p.time)}: रिपेयर: ${p.cableNames}`,
+      pay: (p) =>
+        `${formatSimTime(p.time)}: ${p.clientName} का ${nouns.changeName('pay', p.amount)}`,
+      check: (p) => `${formatSimTime(p.time)}: ${p.clientName} ने ${nouns.valueNoun} देखा`,
+      fault: (p) => `${formatSimTime(p.time)}: ${p.faultText}`,
+      add: (p) =>
+        `${formatSimTime(p.time)}: ${p.clientName} का ${nouns.changeName('add', p.amount)}`,
+      set: (p) =>
+        `${formatSimTime(p.time)}: ${p.clientName} का ${nouns.changeName('write', p.amount)}`,
     },
     pinned:
       'शुरुआत का seed ऐसे चुना है कि leader नॉर्थ में हो। देरी और timeout उसी से निकलते हैं; रक़म और तय टैप हमारे हैं।',
@@ -129,5 +132,6 @@ const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
   },
 });
 
-export const forValueKind = (subject: Subject): PanelMessages => panelMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): PanelMessages =>
+  panelMessages(valueNounsFor(subject));
 export const hi = forValueKind('rupees');

@@ -1,4 +1,4 @@
-import { moment } from '../format.ts';
+import { formatSimTime } from '../format.ts';
 
 /** Ends an error message with the suggestion `suggestedValue`, or with a full stop if that is ''. */
 const isIt = ({ suggestedValue }: { readonly suggestedValue: string }): string =>
@@ -320,10 +320,10 @@ export const en = {
      * microseconds, or null if there is none.
      */
     replayed: (p: { violationAt: number | null; originalViolationAt: number | null }) =>
-      `Replayed here: ${p.violationAt === null ? 'no violation' : `first violation at ${moment(p.violationAt)}`}` +
+      `Replayed here: ${p.violationAt === null ? 'no violation' : `first violation at ${formatSimTime(p.violationAt)}`}` +
       (p.violationAt === null && p.originalViolationAt === null
         ? ', as before.'
-        : ` (was ${p.originalViolationAt === null ? 'none' : moment(p.originalViolationAt)}).`),
+        : ` (was ${p.originalViolationAt === null ? 'none' : formatSimTime(p.originalViolationAt)}).`),
   },
   'not-a-link': 'It does not look like a link of ours.',
   'unknown-version': 'It was made by a newer version of this page.',

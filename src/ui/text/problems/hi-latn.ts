@@ -1,4 +1,4 @@
-import { moment } from '../format.ts';
+import { formatSimTime } from '../format.ts';
 import type { ProblemMessages } from './en.ts';
 
 const isIt = ({ suggestedValue }: { readonly suggestedValue: string }): string =>
@@ -277,10 +277,10 @@ export const hiLatn: ProblemMessages = {
     made: 'Yeh run naye engine se bana tha.',
     same: 'Yahan bhi bilkul waisa hi chala.',
     replayed: (p) =>
-      `Yahan dobara chalane par: ${p.violationAt === null ? 'koi violation nahi' : `pehla violation ${moment(p.violationAt)} par`}` +
+      `Yahan dobara chalane par: ${p.violationAt === null ? 'koi violation nahi' : `pehla violation ${formatSimTime(p.violationAt)} par`}` +
       (p.violationAt === null && p.originalViolationAt === null
         ? ', pehle bhi nahi tha.'
-        : ` (pehle ${p.originalViolationAt === null ? 'koi nahi' : `${moment(p.originalViolationAt)} par`} tha).`),
+        : ` (pehle ${p.originalViolationAt === null ? 'koi nahi' : `${formatSimTime(p.originalViolationAt)} par`} tha).`),
   },
   'not-a-link': 'Yeh hamara link nahi lagta.',
   'unknown-version': 'Yeh is page ke naye version se bana hai.',

@@ -1,4 +1,4 @@
-import { moment } from '../format.ts';
+import { formatSimTime } from '../format.ts';
 import type { ProblemMessages } from './en.ts';
 
 const isIt = ({ suggestedValue }: { readonly suggestedValue: string }): string =>
@@ -263,10 +263,10 @@ export const hi: ProblemMessages = {
     made: 'यह रन नए इंजन से बना था।',
     same: 'यहाँ भी बिल्कुल वैसा ही चला।',
     replayed: (p) =>
-      `यहाँ दोबारा चलाने पर: ${p.violationAt === null ? 'कोई violation नहीं' : `पहला violation ${moment(p.violationAt)} पर`}` +
+      `यहाँ दोबारा चलाने पर: ${p.violationAt === null ? 'कोई violation नहीं' : `पहला violation ${formatSimTime(p.violationAt)} पर`}` +
       (p.violationAt === null && p.originalViolationAt === null
         ? ', पहले भी नहीं था।'
-        : ` (पहले ${p.originalViolationAt === null ? 'कोई नहीं' : `${moment(p.originalViolationAt)} पर`} था)।`),
+        : ` (पहले ${p.originalViolationAt === null ? 'कोई नहीं' : `${formatSimTime(p.originalViolationAt)} पर`} था)।`),
   },
   'not-a-link': 'यह हमारा लिंक नहीं लगता।',
   'unknown-version': 'यह इस पेज के नए version से बना है।',

@@ -1,28 +1,28 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { TimeMessages } from './text/en.ts';
-import { bandsOf } from '../../charts/bands.ts';
-import type { TimeBand } from '../../charts/bands.ts';
+import type { TimelinePanelMessages } from './text/en.ts';
+import { faultTimeBands } from '../../charts/bands.ts';
+import type { FaultTimeBand } from '../../charts/bands.ts';
 import { useApp } from '../../kit/context.ts';
 import type { TimelineScale } from './scale.ts';
-import { playedRunOf } from '../../../app/run/played.ts';
+import { runAsPlayed } from '../../../app/run/played.ts';
 
-export function useBands(): readonly TimeBand[] {
+export function useFaultBands(): readonly FaultTimeBand[] {
   const [scenario, run, playedUntil] = useApp(
-    useShallow((state) => [state.scenario, playedRunOf(state), state.playedUntil]),
+    useShallow((state) => [state.scenario, runAsPlayed(state), state.playedUntil]),
   );
-  return useMemo(() => bandsOf(scenario, run, playedUntil), [scenario, run, playedUntil]);
+  return useMemo(() => faultTimeBands(scenario, run, playedUntil), [scenario, run, playedUntil]);
 }
 
-export function Bands({
+export function FaultBands({
   bands,
   scale,
   text,
 }: {
-  readonly bands: readonly TimeBand[];
+  readonly bands: readonly FaultTimeBand[];
   readonly scale: TimelineScale;
   /** The texts for labelling the timeline's fault intervals. If omitted, they are unlabelled. */
-  readonly text?: TimeMessages;
+  readonly text?: TimelinePanelMessages;
 }) {
   return bands.map(({ kind, from, to }) => (
     <span

@@ -3,16 +3,16 @@ import type { Micros } from '../../../engine/internal.ts';
 import type { HighlightLayers } from '../../map/components/map-stage.tsx';
 import { MapTags } from '../../map/components/map-tags.tsx';
 import type { MapLayout } from '../../map/render/layout.ts';
-import { grown } from '../../map/render/geometry.ts';
-import { loadTime } from './text/load.ts';
-import type { TimeMessages } from './text/en.ts';
+import { inflateRect } from '../../map/render/geometry.ts';
+import { loadTimelinePanelMessages } from './text/load.ts';
+import type { TimelinePanelMessages } from './text/en.ts';
 import type { Language } from '../../text/load.ts';
 import { useShallow } from 'zustand/shallow';
 import { useApp } from '../../kit/context.ts';
 import './timeline.css';
 
-export async function differencesIn(language: Language): Promise<HighlightLayers> {
-  const strings = await loadTime(language);
+export async function loadBranchDifferenceLayers(language: Language): Promise<HighlightLayers> {
+  const strings = await loadTimelinePanelMessages(language);
   return {
     cableOverlay: () => null,
     signOverlay: (layout) => <OtherNumbers layout={layout} text={strings} />,
@@ -27,7 +27,7 @@ function OtherNumbers({
   text: strings,
 }: {
   readonly layout: MapLayout;
-  readonly text: TimeMessages;
+  readonly text: TimelinePanelMessages;
 }) {
   const [scenario, comparison, isCurrent] = useApp(
     useShallow((state) => {
@@ -61,7 +61,7 @@ function OtherNumbers({
   return (
     <g className="time-others" aria-hidden="true">
       {differing.map(({ rect, tag }) => (
-        <rect key={tag.id} className="time-ring" {...grown(rect, 3)} rx={6} />
+        <rect key={tag.id} className="time-ring" {...inflateRect(rect, 3)} rx={6} />
       ))}
       <MapTags layer="story" tags={differing.map(({ tag }) => tag)} />
     </g>

@@ -5,10 +5,10 @@ import type { State } from '../../../app/state/state.ts';
 const SPANS: readonly Micros[] = [10, 20, 30, 60, 120, 300, 600].map((s) => s * 1_000_000);
 
 /** How far the playhead can be dragged, as a fraction of the timeline. Beyond this, the timeline would rescale. */
-export const FARTHEST = 0.95;
+export const MAX_DRAG_SHARE = 0.95;
 
 /** Number of columns into which the timeline groups events: about as many as the eye can tell apart. */
-export const COLUMNS = 120;
+export const TIMELINE_COLUMN_COUNT = 120;
 
 export interface TimelineScale {
   readonly span: Micros;
@@ -26,14 +26,17 @@ export interface TimelineScale {
  * the furthest time played.
  */
 export const timelineSpan = (playedUntil: Micros): Micros =>
-  SPANS.find((span) => playedUntil <= span * FARTHEST) ?? Math.max(playedUntil, SPANS.at(-1)!);
+  SPANS.find((span) => playedUntil <= span * MAX_DRAG_SHARE) ??
+  Math.max(playedUntil, SPANS.at(-1)!);
 
 const within = (x: number): number => Math.min(100, Math.max(0, x));
 
 const edgesOf = (time: TimelineScale['timeAtX']): readonly Micros[] =>
-  Array.from({ length: COLUMNS + 1 }, (_, i) => time((i / COLUMNS) * 100));
+  Array.from({ length: TIMELINE_COLUMN_COUNT + 1 }, (_, i) =>
+    time((i / TIMELINE_COLUMN_COUNT) * 100),
+  );
 
-export function evenScale(span: Micros): TimelineScale {
+export function linearTimelineScale(span: Micros): TimelineScale {
   const x = (at: Micros): number => within((at / span) * 100);
   const timeAtX = (place: number): Micros => Math.round((place / 100) * span);
   const ticks = [0, 20, 40, 60, 80, 100].map((place) => ({ x: place, time: timeAtX(place) }));
@@ -77,7 +80,7 @@ function stretchesOf(span: Micros, moments: readonly Micros[]): readonly AxisStr
 }
 
 /** Returns a scale that is linear around `moments` and collapses the idle time between them. */
-export function foldedScale(span: Micros, moments: readonly Micros[]): TimelineScale {
+export function collapsedTimelineScale(span: Micros, moments: readonly Micros[]): TimelineScale {
   const stretches = stretchesOf(span, moments);
   const totalWidth = stretches.reduce((sum, { width }) => sum + width, 0);
   let edge = 0;

@@ -3,9 +3,9 @@ import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent, PointerEvent, ReactNode, RefObject } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Micros } from '../../../engine/internal.ts';
-import type { TimeMessages } from './text/en.ts';
+import type { TimelinePanelMessages } from './text/en.ts';
 import { useActions, useApp, useShell } from '../../kit/context.ts';
-import { FARTHEST } from './scale.ts';
+import { MAX_DRAG_SHARE } from './scale.ts';
 import type { TimelineScale } from './scale.ts';
 
 type SliderScale = Pick<TimelineScale, 'span' | 'x' | 'timeAtX' | 'collapsedGaps'>;
@@ -133,7 +133,7 @@ export function TimeSlider({
   isDuplicate = false,
   children,
 }: {
-  readonly text: TimeMessages;
+  readonly text: TimelinePanelMessages;
   readonly scale: SliderScale;
   /** If true, a pointer cannot seek beyond what has been played. */
   readonly stopsAtEnd?: boolean;
@@ -155,7 +155,7 @@ export function TimeSlider({
   const timeAt = ({ clientX }: PointerEvent): Micros => {
     const { left, width } = line.current!.getBoundingClientRect();
     const place = Math.min(100, Math.max(0, ((clientX - left) / width) * 100));
-    const farthest = stopsAtEnd ? playedUntil : Math.round(FARTHEST * scale.span);
+    const farthest = stopsAtEnd ? playedUntil : Math.round(MAX_DRAG_SHARE * scale.span);
     return Math.min(scale.timeAtX(place), farthest);
   };
   const { held, handlers } = useDrag(timeAt, onTap);

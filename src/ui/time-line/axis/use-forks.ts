@@ -8,9 +8,10 @@ import { runDifference, divergenceTime } from '../../../app/run/branch-tree.ts';
 import type { State } from '../../../app/state/state.ts';
 import { useShell } from '../../kit/context.ts';
 import { interventionPhrases, type TimelineTextContext } from '../../wording/time-phrases.ts';
-import { demoIdOf, isScriptOver } from '../../../app/player/guided.ts';
+import { currentDemoId, isScriptOver } from '../../../app/player/guided.ts';
 
-const isDemoPlaying = (state: State): boolean => demoIdOf(state) !== null && !isScriptOver(state);
+const isDemoPlaying = (state: State): boolean =>
+  currentDemoId(state) !== null && !isScriptOver(state);
 
 interface Fork {
   readonly at: Micros;
@@ -31,7 +32,7 @@ function forkIn(now: State, before: State): Fork | null {
   return { at, missingInterventions: runDifference(now.run, left.run).onlyInOther };
 }
 
-export function useForks(context: TimelineTextContext): void {
+export function useNewBranchNotice(context: TimelineTextContext): void {
   const { app } = useShell();
   useEffect(
     () =>

@@ -1,9 +1,9 @@
 import { useShallow } from 'zustand/shallow';
 import { useApp } from '../../kit/context.ts';
-import { steppedText } from '../../wording/time-phrases.ts';
+import { describeStep } from '../../wording/time-phrases.ts';
 import type { TimelineTextContext } from '../../wording/time-phrases.ts';
 import { playedInterventions } from '../../../engine/internal.ts';
-import { playedRunOf } from '../../../app/run/played.ts';
+import { runAsPlayed } from '../../../app/run/played.ts';
 
 /** Describes the event that the user just stepped to, or says none was found. Null if the user did not step. */
 export function useStepText(context: TimelineTextContext): string | null {
@@ -11,12 +11,12 @@ export function useStepText(context: TimelineTextContext): string | null {
     useShallow((state) => [
       state.playhead,
       state.timelineResults?.lastStep ?? null,
-      playedRunOf(state),
+      runAsPlayed(state),
       state.scenario,
     ]),
   );
   if (!stepped) return null;
   if (stepped.at === null) return context.text.none[stepped.direction < 0 ? 'before' : 'after'];
   if (stepped.at !== playhead) return null;
-  return steppedText(context, stepped, playedInterventions(scenario, run));
+  return describeStep(context, stepped, playedInterventions(scenario, run));
 }

@@ -6,18 +6,18 @@
  * a system can reproduce the history without any concurrency, so the full search is not needed.
  */
 import type { BoardAction } from '../actions.ts';
-import { actionsOn, withDeliveries, withStep } from '../board.ts';
+import { boardActions, withDeliveries, withStep } from '../board.ts';
 import type { Board } from '../board.ts';
 import { MODE_TRAITS, replicaIdsOf } from '../settings.ts';
-import { mayBegin, requestFor } from './target.ts';
-import type { Target } from './target.ts';
+import { mayBegin, toRequestAction } from './target.ts';
+import type { TargetHistory } from './target.ts';
 
 /**
  * Returns a valid order as a list of client indexes, each standing for that client's next
  * operation, or null if there is no valid order. A write that never completed is always included,
  * since nothing has to wait for it and it can come last.
  */
-export function legalOrder(target: Target): number[] | null {
+export function findLegalOrder(target: TargetHistory): number[] | null {
   const deadEnds = new Set<string>();
   function from(
     ended: readonly number[],
@@ -71,7 +71,7 @@ function homeOf({ settings, simulation }: Board, client: number): string | undef
  */
 export function playOrder(
   start: Board,
-  target: Target,
+  target: TargetHistory,
   order: readonly number[],
 ): BoardAction[] | null {
   const remaining = target.map((own) => [...own]);
@@ -79,10 +79,10 @@ export function playOrder(
   for (const client of order) {
     const asked = withStep(
       board,
-      requestFor(remaining[client]!.shift()!, client, homeOf(start, client)),
+      toRequestAction(remaining[client]!.shift()!, client, homeOf(start, client)),
     );
     if (!asked) return null;
     board = withDeliveries(asked);
   }
-  return actionsOn(board);
+  return boardActions(board);
 }

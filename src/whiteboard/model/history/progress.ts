@@ -5,19 +5,19 @@
  * ended. That is enough, because a run is rejected as soon as a result differs from the target's,
  * and no operation is started before the target's real-time order allows it.
  */
-import type { ClientEvent, HistoryKeeper, SearchHistory } from '../search/histories.ts';
-import type { Target } from './target.ts';
+import type { ClientEvent, HistoryTracker, SearchHistory } from '../search/histories.ts';
+import type { TargetHistory } from './target.ts';
 
 interface Progress extends SearchHistory {
   readonly successors: Map<readonly ClientEvent[], Progress | null>;
 }
 
-export class ProgressKeeper implements HistoryKeeper {
+export class TargetProgressTracker implements HistoryTracker {
   readonly empty: Progress;
-  private readonly target: Target;
+  private readonly target: TargetHistory;
   private readonly known = new Map<string, Progress>();
 
-  constructor(target: Target) {
+  constructor(target: TargetHistory) {
     this.target = target;
     this.empty = this.progressOf(target.map(() => ({ began: 0, ended: 0 })));
   }

@@ -2,13 +2,13 @@
  * Replays a run that the search has found, to verify that it reproduces the target (the history
  * that the user typed) and to remove unnecessary steps.
  */
-import { perform } from '../actions.ts';
-import type { BoardAction, Stage } from '../actions.ts';
+import { performStep } from '../actions.ts';
+import type { BoardAction, BoardSimulation } from '../actions.ts';
 import type { Board } from '../board.ts';
-import { CLIENTS } from '../settings.ts';
-import type { Target } from './target.ts';
+import { BOARD_CLIENT_IDS } from '../settings.ts';
+import type { TargetHistory } from './target.ts';
 
-function matchesTarget({ simulation }: Stage, target: Target): boolean {
+function matchesTarget({ simulation }: BoardSimulation, target: TargetHistory): boolean {
   const records = target.map((_, client) => simulation.operations.ofClient(client));
   return target.every((own, client) =>
     own.every(({ kind, value, after, isOpen }, at) => {
@@ -27,37 +27,45 @@ function matchesTarget({ simulation }: Stage, target: Target): boolean {
  * Returns whether every action is possible and the resulting run gives the target's results in the
  * target's real-time order. `start` must be a board without steps.
  */
-export function reproduces(start: Board, actions: readonly BoardAction[], target: Target): boolean {
+export function reproducesTarget(
+  start: Board,
+  actions: readonly BoardAction[],
+  target: TargetHistory,
+): boolean {
   const stage = { settings: start.settings, simulation: start.simulation.clone() };
-  return actions.every((action) => perform(stage, action)) && matchesTarget(stage, target);
+  return actions.every((action) => performStep(stage, action)) && matchesTarget(stage, target);
 }
 
 /**
  * Adds an action that drops the reply to each write that has no reply in the target. The write then
  * stays unanswered however many replicas receive it.
  */
-export function withAnswersLost(actions: readonly BoardAction[], target: Target): BoardAction[] {
+export function withOpenWriteRepliesDropped(
+  actions: readonly BoardAction[],
+  target: TargetHistory,
+): BoardAction[] {
   return actions.flatMap((action, at): BoardAction[] => {
     if (action.kind !== 'request') return [action];
     const { client } = action;
     const last = actions.findLastIndex(
       (other) => other.kind === 'request' && other.client === client,
     );
-    const isOpen = at === last && target[CLIENTS.indexOf(client)]!.at(-1)!.isOpen;
+    const isOpen = at === last && target[BOARD_CLIENT_IDS.indexOf(client)]!.at(-1)!.isOpen;
     return isOpen ? [{ kind: 'lose-answer', client }, action] : [action];
   });
 }
 
 /** Removes each message delivery that is not needed to reproduce the target. */
-export function withoutIdleDeliveries(
+export function withoutUnneededDeliveries(
   start: Board,
   actions: readonly BoardAction[],
-  target: Target,
+  target: TargetHistory,
 ): readonly BoardAction[] {
   let needed = actions;
   for (let at = actions.length - 1; at >= 0; at--) {
     const shorter = needed.toSpliced(at, 1);
-    if (needed[at]!.kind === 'deliver' && reproduces(start, shorter, target)) needed = shorter;
+    if (needed[at]!.kind === 'deliver' && reproducesTarget(start, shorter, target))
+      needed = shorter;
   }
   return needed;
 }

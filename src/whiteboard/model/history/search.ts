@@ -14,22 +14,30 @@
  */
 import { SECOND } from '../../../engine/model.ts';
 import type { BoardAction } from '../actions.ts';
-import { actionsOn, emptyBoard, withStep } from '../board.ts';
+import { boardActions, emptyBoard, withStep } from '../board.ts';
 import type { Board } from '../board.ts';
-import { bestFirst } from '../search/best-first.ts';
-import { breadthFirst } from '../search/breadth-first.ts';
-import type { Finding, Space } from '../search/breadth-first.ts';
-import { actionsOf } from '../search/paths.ts';
-import { BOARD_LIMITS, CLIENTS, MODE_TRAITS, replicaIdsOf } from '../settings.ts';
+import { bestFirstSearch } from '../search/best-first.ts';
+import { breadthFirstSearch } from '../search/breadth-first.ts';
+import type { SearchOutcome, SearchSpace } from '../search/breadth-first.ts';
+import { pathToActions } from '../search/paths.ts';
+import { BOARD_LIMITS, BOARD_CLIENT_IDS, MODE_TRAITS, replicaIdsOf } from '../settings.ts';
 import type { BoardSettings } from '../settings.ts';
-import { legalOrder, playOrder } from './legal-order.ts';
-import { reproduces, withAnswersLost, withoutIdleDeliveries } from './replay.ts';
-import { isComplete, targetSpaces } from './space.ts';
+import { findLegalOrder, playOrder } from './legal-order.ts';
+import {
+  reproducesTarget,
+  withOpenWriteRepliesDropped,
+  withoutUnneededDeliveries,
+} from './replay.ts';
+import { hasCompletedTarget, targetSpaces } from './space.ts';
 import type { TargetState } from './space.ts';
 import { SYSTEM_TRAITS, usesClocks } from './systems.ts';
 import type { HistorySystem } from './systems.ts';
-import { clientsWithAwaitedWrite, readOfUnwritten, withLastOpen } from './target.ts';
-import type { Target } from './target.ts';
+import {
+  clientsWithAwaitedWrite,
+  findReadOfUnwrittenValue,
+  withLastWriteUnanswered,
+} from './target.ts';
+import type { TargetHistory } from './target.ts';
 
 /**
  * Extra freedoms that the search may use if the system cannot reproduce the history without them.
@@ -45,7 +53,7 @@ export interface Relaxations {
 }
 
 export interface HistorySearch {
-  readonly target: Target;
+  readonly target: TargetHistory;
   readonly system: HistorySystem;
   readonly allows?: Relaxations;
   readonly maxStates?: number;
@@ -86,8 +94,8 @@ interface Counted {
   readonly states: number;
 }
 
-export type SystemAnswer = Counted & (Yes | No | Undecided);
-export type SystemProgress = SystemAnswer | Searching;
+export type HistorySearchResult = Counted & (Yes | No | Undecided);
+export type HistorySearchProgress = HistorySearchResult | Searching;
 type Searching = Counted & { readonly kind: 'searching' };
 
 /** The maximum number of states to explore for one system, summed over all its searches. */
@@ -100,7 +108,7 @@ const SLOW_CLOCK = -60 * SECOND;
  * null, the run must match the typed history exactly.
  */
 interface Attempt extends Pick<Yes, 'slowClock' | 'openWrite'> {
-  readonly target: Target;
+  readonly target: TargetHistory;
 }
 
 /**
@@ -112,10 +120,10 @@ function attemptsFor(
   { settings }: Board,
 ): Attempt[] {
   const opened = (allows.openWrite ? clientsWithAwaitedWrite(target) : []).map((client) => ({
-    target: withLastOpen(target, client),
+    target: withLastWriteUnanswered(target, client),
     openWrite: target[client]!.at(-1)!.index,
   }));
-  const writers = CLIENTS.filter((_, client) =>
+  const writers = BOARD_CLIENT_IDS.filter((_, client) =>
     target[client]?.some(({ kind }) => kind === 'write'),
   );
   const timestampingHosts = MODE_TRAITS[settings.mode].clientsCoordinate
@@ -148,7 +156,7 @@ class SystemSearch {
   }
 
   *answer(): Generator<Searching, Yes | No | Undecided> {
-    const unwritten = readOfUnwritten(this.search.target);
+    const unwritten = findReadOfUnwrittenValue(this.search.target);
     if (unwritten) return { kind: 'no', basis: 'unwritten', read: unwritten.index };
     let withoutRun: No | Undecided | undefined;
     for (const attempt of attemptsFor(this.search, this.empty)) {
@@ -161,10 +169,10 @@ class SystemSearch {
 
   private *answerTo(attempt: Attempt): Generator<Searching, Yes | No | Undecided> {
     const { target, slowClock } = attempt;
-    const order = slowClock ? null : legalOrder(target);
+    const order = slowClock ? null : findLegalOrder(target);
     if (order) {
       const played = playOrder(this.empty, target, order);
-      const actions = played && withAnswersLost(played, target);
+      const actions = played && withOpenWriteRepliesDropped(played, target);
       const fits = actions && actions.length <= BOARD_LIMITS.steps;
       return fits ? this.yes(attempt, actions, 'none') : { kind: 'undecided', limit: 'steps' };
     }
@@ -174,10 +182,13 @@ class SystemSearch {
       ? withStep(this.empty, { kind: 'clock', host: slowClock, offset: SLOW_CLOCK })!
       : this.empty;
     const spaces = targetSpaces(start, target);
-    const actionsAlong = ({ path }: Finding & { readonly kind: 'found' }) => {
+    const actionsAlong = ({ path }: SearchOutcome & { readonly kind: 'found' }) => {
       const stage = { settings: start.settings, simulation: start.simulation.clone() };
-      const actions = withAnswersLost([...actionsOn(start), ...actionsOf(stage, path)], target);
-      return withoutIdleDeliveries(this.empty, actions, target);
+      const actions = withOpenWriteRepliesDropped(
+        [...boardActions(start), ...pathToActions(stage, path)],
+        target,
+      );
+      return withoutUnneededDeliveries(this.empty, actions, target);
     };
     const anywhere = yield* this.explore(spaces.hopping, target);
     if (anywhere.kind === 'none') return { kind: 'no', basis: 'search' };
@@ -191,24 +202,31 @@ class SystemSearch {
     return this.yes(attempt, actions, atHome.kind === 'none' ? 'needed' : 'used');
   }
 
-  private *explore(space: Space<TargetState>, target: Target): Generator<Searching, Finding> {
+  private *explore(
+    space: SearchSpace<TargetState>,
+    target: TargetHistory,
+  ): Generator<Searching, SearchOutcome> {
     const statesLeft = () => (this.search.maxStates ?? HISTORY_STATES) - this.states;
     const question = {
-      isGoal: (state: TargetState) => isComplete(state, target),
+      isGoal: (state: TargetState) => hasCompletedTarget(state, target),
       // Reserve steps for setting a clock, and for dropping one reply per client.
       maxSteps: BOARD_LIMITS.steps - 1 - target.length,
     };
     const maxStates = Math.min(BREADTH_FIRST_STATES, statesLeft());
     const shortest = yield* this.counted(
-      breadthFirst(space, { ...question, isFinal: () => false, maxStates }),
+      breadthFirstSearch(space, { ...question, isFinal: () => false, maxStates }),
     );
     if (shortest.kind !== 'unfinished') return shortest;
     const rankOf = ({ history }: TargetState) =>
       history.clients.reduce((sum, { ended }) => sum + ended, 0);
-    return yield* this.counted(bestFirst(space, { ...question, rankOf, maxStates: statesLeft() }));
+    return yield* this.counted(
+      bestFirstSearch(space, { ...question, rankOf, maxStates: statesLeft() }),
+    );
   }
 
-  private *counted(explorer: Generator<Counted, Counted & Finding>): Generator<Searching, Finding> {
+  private *counted(
+    explorer: Generator<Counted, Counted & SearchOutcome>,
+  ): Generator<Searching, SearchOutcome> {
     const before = this.states;
     for (;;) {
       const { done, value } = explorer.next();
@@ -220,7 +238,7 @@ class SystemSearch {
 
   private yes(attempt: Attempt, actions: readonly BoardAction[], hopping: Yes['hopping']): Yes {
     const { target, slowClock, openWrite } = attempt;
-    if (!reproduces(this.empty, actions, target))
+    if (!reproducesTarget(this.empty, actions, target))
       throw new Error('the run that was found does not answer like the history');
     return { kind: 'yes', settings: this.empty.settings, actions, hopping, slowClock, openWrite };
   }
@@ -230,7 +248,7 @@ class SystemSearch {
  * Searches for a run of the system that reproduces the target history. The generator yields its
  * progress about ten times a second, and then the answer. To cancel the search, stop iterating.
  */
-export function* searchHistory(search: HistorySearch): Generator<SystemProgress> {
+export function* searchHistory(search: HistorySearch): Generator<HistorySearchProgress> {
   const running = new SystemSearch(search);
   const answer = yield* running.answer();
   yield { ...answer, states: running.states };

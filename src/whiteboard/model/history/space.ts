@@ -18,15 +18,15 @@
  */
 import { mixHash } from '../../../engine/kernel/random.ts';
 import type { Board } from '../board.ts';
-import type { Space } from '../search/breadth-first.ts';
+import type { SearchSpace } from '../search/breadth-first.ts';
 import type { MessagePart } from '../search/parts.ts';
 import type { SearchEvent } from '../search/paths.ts';
 import { StateSpace } from '../search/space.ts';
-import type { Move, SearchState } from '../search/space.ts';
+import type { SearchMove, SearchState } from '../search/space.ts';
 import { MODE_TRAITS, replicaIdsOf } from '../settings.ts';
-import { ProgressKeeper } from './progress.ts';
-import { mayBegin, requestFor } from './target.ts';
-import type { Target } from './target.ts';
+import { TargetProgressTracker } from './progress.ts';
+import { mayBegin, toRequestAction } from './target.ts';
+import type { TargetHistory } from './target.ts';
 
 export interface TargetState extends SearchState {
   /**
@@ -49,17 +49,17 @@ interface Step {
  * switch replicas, and in `sticky` it may not. `start` must be a board without requests. Its only
  * action, if it has any, makes a clock slow.
  */
-export function targetSpaces(start: Board, target: Target) {
+export function targetSpaces(start: Board, target: TargetHistory) {
   const { settings } = start;
-  const options = { histories: new ProgressKeeper(target), hasOnlyStoppedClocks: true };
+  const options = { histories: new TargetProgressTracker(target), hasOnlyStoppedClocks: true };
   const space = new StateSpace(start, [], {}, options);
   const replicas = MODE_TRAITS[settings.mode].clientsCoordinate
     ? [undefined]
     : replicaIdsOf(settings);
   /** The request moves, indexed by client, then operation, then replica. */
-  const moves: Move[][][] = target.map((own, client) =>
+  const moves: SearchMove[][][] = target.map((own, client) =>
     own.map((operation, at) =>
-      replicas.map((replica) => space.moveOf(requestFor(operation, client, replica), at)),
+      replicas.map((replica) => space.moveOf(toRequestAction(operation, client, replica), at)),
     ),
   );
 
@@ -97,7 +97,7 @@ export function targetSpaces(start: Board, target: Target) {
     return { ...answered, messages, homes };
   }
 
-  const spaceWhere = (isSticky: boolean): Space<TargetState> => ({
+  const spaceWhere = (isSticky: boolean): SearchSpace<TargetState> => ({
     initial: { ...space.initial, homes: 0 },
     get bytes() {
       return space.bytes;
@@ -118,7 +118,7 @@ export function targetSpaces(start: Board, target: Target) {
  * Returns whether every operation of the target has ended. A write that gets no reply only needs to
  * have begun.
  */
-export const isComplete = ({ history }: SearchState, target: Target): boolean =>
+export const hasCompletedTarget = ({ history }: SearchState, target: TargetHistory): boolean =>
   history.clients.every(({ began, ended }, client) => {
     const own = target[client]!;
     return (own.at(-1)!.isOpen ? began : ended) === own.length;

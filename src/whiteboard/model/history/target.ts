@@ -4,7 +4,7 @@
  * A target is plain data, so it can be sent to a worker.
  */
 import type { ActionOf } from '../actions.ts';
-import { CLIENTS } from '../settings.ts';
+import { BOARD_CLIENT_IDS } from '../settings.ts';
 
 export interface TargetOperation {
   /** The operation's index in the typed history. */
@@ -26,7 +26,7 @@ export interface TargetOperation {
 }
 
 /** The operations of a history, as one list per client in that client's order. */
-export type Target = readonly (readonly TargetOperation[])[];
+export type TargetHistory = readonly (readonly TargetOperation[])[];
 
 /**
  * Returns whether all operations that must precede this operation have ended. `ended` holds the
@@ -35,14 +35,14 @@ export type Target = readonly (readonly TargetOperation[])[];
 export const mayBegin = ({ after }: TargetOperation, ended: readonly number[]): boolean =>
   after.every((count, client) => ended[client]! >= count);
 
-export function requestFor(
+export function toRequestAction(
   { kind, key, value }: TargetOperation,
   client: number,
   replica: string | undefined,
 ): ActionOf<'request'> {
   return {
     kind: 'request',
-    client: CLIENTS[client]!,
+    client: BOARD_CLIENT_IDS[client]!,
     request:
       kind === 'read'
         ? { kind: 'check', key }
@@ -56,7 +56,7 @@ export function requestFor(
  * Only these writes are worth leaving unanswered: for any other write, doing so would change
  * nothing or would block its client's later operations.
  */
-export const clientsWithAwaitedWrite = (target: Target): number[] =>
+export const clientsWithAwaitedWrite = (target: TargetHistory): number[] =>
   [...target.keys()].filter((client) => {
     const own = target[client]!;
     const isAwaited = target.flat().some(({ after }) => after[client] === own.length);
@@ -67,7 +67,7 @@ export const clientsWithAwaitedWrite = (target: Target): number[] =>
  * Returns a copy of the target in which the last operation of `client` is never answered, so that
  * no other operation has to wait for it.
  */
-export function withLastOpen(target: Target, client: number): Target {
+export function withLastWriteUnanswered(target: TargetHistory, client: number): TargetHistory {
   const last = target[client]!.at(-1)!;
   const answered = target[client]!.length - 1;
   return target.map((operations) =>
@@ -80,7 +80,7 @@ export function withLastOpen(target: Target, client: number): Target {
 }
 
 /** Finds a read of a value that is not the initial value and that no operation writes. */
-export function readOfUnwritten(target: Target): TargetOperation | undefined {
+export function findReadOfUnwrittenValue(target: TargetHistory): TargetOperation | undefined {
   const operations = target.flat();
   const isWritten = ({ key, value }: TargetOperation): boolean =>
     operations.some(

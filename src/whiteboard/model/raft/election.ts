@@ -6,10 +6,10 @@ import type { Flight } from '../../../engine/kernel/ports.ts';
 import type { RaftNote } from '../../../engine/protocol/raft/messages.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import { beginStep, releaseReply } from '../actions.ts';
-import type { Stage } from '../actions.ts';
-import { deliverable } from '../messages.ts';
+import type { BoardSimulation } from '../actions.ts';
+import { deliverableFlights } from '../messages.ts';
 import { replicaIdsOf } from '../settings.ts';
-import { isUp, replicaOn } from '../situation.ts';
+import { isUp, replicaOnHost } from '../situation.ts';
 
 type Refusal = Extract<RaftNote, { kind: 'refused-vote' }>;
 
@@ -38,7 +38,7 @@ export interface Election {
 function deliverVotes(simulation: Simulation, firstId: number): Flight[] {
   const delivered: Flight[] = [];
   for (;;) {
-    const round = deliverable(simulation).filter(
+    const round = deliverableFlights(simulation).filter(
       ({ id, messageClass, serves }) => id >= firstId && messageClass === 'vote' && serves === 0,
     );
     if (round.length === 0) return delivered;
@@ -51,8 +51,11 @@ function deliverVotes(simulation: Simulation, firstId: number): Flight[] {
  * Simulates the election that `host` would start if it timed out now. Returns null if the server is
  * down or is already the leader.
  */
-export function electionOf({ settings, simulation: now }: Stage, host: string): Election | null {
-  const { slot } = replicaOn(now, host)!;
+export function simulateElection(
+  { settings, simulation: now }: BoardSimulation,
+  host: string,
+): Election | null {
+  const { slot } = replicaOnHost(now, host)!;
   const facts = now.facts(slot);
   if (!facts || facts.role === 'leader') return null;
   const simulation = now.clone();
@@ -61,7 +64,7 @@ export function electionOf({ settings, simulation: now }: Stage, host: string): 
   const delivered = deliverVotes(simulation, now.messages.sent);
   const votes = replicaIdsOf(settings).map((voter): Vote => {
     if (voter === host) return 'granted';
-    const voterSlot = replicaOn(now, voter)!.slot;
+    const voterSlot = replicaOnHost(now, voter)!.slot;
     const reply = delivered.findLast(({ from }) => from === voterSlot);
     if (!reply) return isUp(now, voter) ? 'cut' : 'down';
     if ((reply.payload as { readonly granted: boolean }).granted) return 'granted';

@@ -5,8 +5,8 @@
 import type { LogEntry, OperationId } from '../../../engine/model.ts';
 import type { Board } from '../board.ts';
 import { replicaIdsOf } from '../settings.ts';
-import { isUp, replicaOn } from '../situation.ts';
-import { electionOf } from './election.ts';
+import { isUp, replicaOnHost } from '../situation.ts';
+import { simulateElection } from './election.ts';
 import type { Election } from './election.ts';
 
 export interface BoardEntry {
@@ -70,7 +70,7 @@ export function raftServers(board: Board): RaftServer[] {
   if (settings.mode !== 'cp') return [];
   const committed = committedEntries(board);
   return replicaIdsOf(settings).map((id) => {
-    const { slot } = replicaOn(simulation, id)!;
+    const { slot } = replicaOnHost(simulation, id)!;
     const { role = 'down', term = null } = simulation.facts(slot) ?? {};
     const lastUp = boardsUpTo(board).find((earlier) => isUp(earlier.simulation, id))!;
     const log = entriesAt(lastUp, slot)!.map((entry, at) => ({
@@ -79,6 +79,12 @@ export function raftServers(board: Board): RaftServer[] {
       isNoOp: !entry.request && !settings.logs.some((typed) => typed.log[at] === entry.term),
       isCommitted: committed[at]?.term === entry.term,
     }));
-    return { id, role: role as RaftServer['role'], term, log, election: electionOf(board, id) };
+    return {
+      id,
+      role: role as RaftServer['role'],
+      term,
+      log,
+      election: simulateElection(board, id),
+    };
   });
 }

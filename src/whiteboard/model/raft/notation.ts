@@ -9,7 +9,7 @@
  * typed-logs.ts checks whether the lines are consistent with each other.
  */
 
-export interface TypedEntry {
+export interface ParsedLogEntry {
   /**
    * The entry's numbers: either just its term, or its term and a second number that may be its
    * index.
@@ -18,7 +18,7 @@ export interface TypedEntry {
   readonly command?: string;
 }
 
-export interface TypedLine {
+export interface ParsedServerLine {
   readonly name: string | undefined;
   readonly term: number | undefined;
   /**
@@ -26,7 +26,7 @@ export interface TypedLine {
    * voted, and undefined if the line does not say.
    */
   readonly votedFor: string | null | undefined;
-  readonly entries: readonly TypedEntry[];
+  readonly entries: readonly ParsedLogEntry[];
 }
 
 const CURRENT_TERM = /\bcurrent[ _]?term\s*[:=]?\s*(\d+)/gi;
@@ -68,7 +68,7 @@ const numberIn = (text: string): number => Number(NUMBER.exec(text)![1]);
  * Parses the text inside an entry's brackets. Either the numbers come before the command, or the
  * term comes after it.
  */
-function bracketedEntry(inside: string): TypedEntry {
+function bracketedEntry(inside: string): ParsedLogEntry {
   const parts = splitEntries(inside.replaceAll(/\b(?:term|index|cmd|command)[:= ]/gi, ''));
   const firstWord = parts.findIndex((part) => !NUMBER.test(part));
   if (firstWord < 0) return { numbers: parts.map(numberIn) };
@@ -81,7 +81,7 @@ function bracketedEntry(inside: string): TypedEntry {
  * Parses one entry. If the text has no term, the result has no numbers and the whole text is its
  * command.
  */
-function entryOf(text: string): TypedEntry {
+function entryOf(text: string): ParsedLogEntry {
   const inside = insideBrackets(text);
   if (inside !== undefined) return bracketedEntry(inside);
   const numbers = text.split(/[.:/@]/);
@@ -98,7 +98,7 @@ function entryOf(text: string): TypedEntry {
 /**
  * Parses the entries of a line. If a part cannot be parsed, returns that part as a string instead.
  */
-function entriesIn(text: string, entryBracket: string | undefined): TypedEntry[] | string {
+function entriesIn(text: string, entryBracket: string | undefined): ParsedLogEntry[] | string {
   const tight = text
     .replaceAll(/\s*(=|←|<-|→|->|:|@)\s*/g, '$1')
     .replaceAll(/<(\d[^<>]*)>/g, '($1)');
@@ -106,7 +106,7 @@ function entriesIn(text: string, entryBracket: string | undefined): TypedEntry[]
   const isList = outer.length === 1 && outer[0]![0] !== entryBracket;
   const list = isList ? insideBrackets(outer[0]!) : undefined;
   const parts = list === undefined ? outer : splitEntries(list);
-  const entries: TypedEntry[] = [];
+  const entries: ParsedLogEntry[] = [];
   // Ignore trailing dashes, with which tables pad a short log. A dash before an entry would be a
   // hole in the log, so it is still rejected.
   for (const part of parts.slice(0, parts.findLastIndex((token) => !NOTHING.test(token)) + 1)) {
@@ -127,11 +127,11 @@ function entriesIn(text: string, entryBracket: string | undefined): TypedEntry[]
  * bracketed. Without this, a log with a single bracketed entry would be mistaken for a bracketed
  * list.
  */
-export const entryBracketIn = (text: string): string | undefined =>
+export const detectEntryBracket = (text: string): string | undefined =>
   /\)[ ,|]*\(|\][ ,|]*\[|\}[ ,|]*\{|⟩[ ,|]*⟨/.exec(text)?.[0].at(-1);
 
 /** Parses one server's line. If a part cannot be parsed, returns that part as a string instead. */
-export function readLine(line: string, entryBracket?: string): TypedLine | string {
+export function parseServerLine(line: string, entryBracket?: string): ParsedServerLine | string {
   let rest = line;
   /**
    * Removes a field from the rest of the line and returns its value. A field that occurs several

@@ -8,12 +8,12 @@
  * have voted for the server with the most of those entries. Otherwise that term could elect a
  * second leader.
  */
-import { COMMANDS, LABEL_LENGTHS, entryId } from '../labels.ts';
+import { LOG_COMMANDS_LABEL_KEY, LABEL_LENGTHS, logEntryId } from '../labels.ts';
 import type { BoardLabels } from '../labels.ts';
-import { BOARD_LIMITS, REPLICAS } from '../settings.ts';
+import { BOARD_LIMITS, BOARD_REPLICA_IDS } from '../settings.ts';
 import type { BoardSettings, StartingLog } from '../settings.ts';
-import { entryBracketIn, readLine } from './notation.ts';
-import type { TypedEntry, TypedLine } from './notation.ts';
+import { detectEntryBracket, parseServerLine } from './notation.ts';
+import type { ParsedLogEntry, ParsedServerLine } from './notation.ts';
 
 const LOG_LIMITS = { characters: 4000, entries: 20, term: 999 } as const;
 
@@ -34,11 +34,11 @@ export type LogsProblem =
     }
   | { readonly kind: 'noMajority'; readonly term: number };
 
-export type TypedLogs =
+export type TypedLogsResult =
   | { readonly ok: true; readonly settings: Partial<BoardSettings>; readonly labels: BoardLabels }
   | { readonly ok: false; readonly problem: LogsProblem };
 
-interface Server extends Pick<TypedLine, 'term' | 'votedFor'> {
+interface Server extends Pick<ParsedServerLine, 'term' | 'votedFor'> {
   readonly line: number;
   readonly name: string;
   readonly log: readonly number[];
@@ -60,7 +60,7 @@ const NEXT_SERVER = /;(?![^([]*[)\]])(?!\s*(?:log|term|current|voted|commit|last
  * Finds out which number is the index when entries are written as pairs of numbers. Returns the
  * position (0 or 1) whose numbers count 1, 2, 3 in every log, or undefined if neither does.
  */
-const indexPosition = (lines: readonly TypedLine[]): number | undefined =>
+const indexPosition = (lines: readonly ParsedServerLine[]): number | undefined =>
   [0, 1].find((position) =>
     lines.every(({ entries }) =>
       entries.every(({ numbers }, at) => numbers.length < 2 || numbers[position] === at + 1),
@@ -71,7 +71,7 @@ const indexPosition = (lines: readonly TypedLine[]): number | undefined =>
  * Returns whether the line is an unnamed row of consecutive numbers. Above named servers, such a
  * line is more likely a row of indexes than a log.
  */
-const isRowOfIndexes = ({ name, entries }: TypedLine): boolean =>
+const isRowOfIndexes = ({ name, entries }: ParsedServerLine): boolean =>
   name === undefined &&
   entries.length > 1 &&
   entries.every(({ numbers }, at) => numbers[0] === entries[0]!.numbers[0]! + at);
@@ -80,13 +80,13 @@ const countsFromOne = (heading: string): boolean =>
   (heading.match(/\d+/g) ?? []).every((index, at) => Number(index) === at + 1);
 
 function serversIn(text: string): Server[] | LogsProblem {
-  const lines: (TypedLine & { readonly line: number })[] = [];
-  const entryBracket = entryBracketIn(text);
+  const lines: (ParsedServerLine & { readonly line: number })[] = [];
+  const entryBracket = detectEntryBracket(text);
   for (const [at, written] of text.split('\n').entries())
     for (const part of written.replaceAll(/[\s\p{Cc}]+/gu, ' ').split(NEXT_SERVER)) {
       if (HEADING.test(part) && !countsFromOne(part)) return { kind: 'indexes', line: at + 1 };
       if (part.trim() === '' || HEADING.test(part) || TITLE.test(part)) continue;
-      const read = readLine(part, entryBracket);
+      const read = parseServerLine(part, entryBracket);
       if (typeof read === 'string')
         return { kind: 'unreadable', line: at + 1, part: read.slice(0, LABEL_LENGTHS.name) };
       lines.push({ ...read, line: at + 1 });
@@ -99,9 +99,9 @@ function serversIn(text: string): Server[] | LogsProblem {
       part: first.entries.map(({ numbers }) => numbers[0]).join(' '),
     };
   const position = indexPosition(lines);
-  const termOf = ({ numbers }: TypedEntry): number => numbers.at(position === 0 ? -1 : 0)!;
+  const termOf = ({ numbers }: ParsedLogEntry): number => numbers.at(position === 0 ? -1 : 0)!;
   // If an entry's second number is not its index, treat it as the value that was written.
-  const commandOf = ({ numbers, command }: TypedEntry): string | undefined =>
+  const commandOf = ({ numbers, command }: ParsedLogEntry): string | undefined =>
     command ?? (position === undefined ? numbers[1]?.toString() : undefined);
   return lines.map(({ entries, name, ...rest }, at) => ({
     ...rest,
@@ -158,7 +158,7 @@ function startingLogs(servers: readonly Server[]): StartingLog[] {
     const leader = Math.max(...reach) < 0 ? -1 : reach.indexOf(Math.max(...reach));
     const vote =
       votedFor === undefined ? leader : votedFor ? positionOfName(servers, votedFor) : -1;
-    return { term, ...(vote >= 0 && { votedFor: REPLICAS[vote]! }), log };
+    return { term, ...(vote >= 0 && { votedFor: BOARD_REPLICA_IDS[vote]! }), log };
   });
 }
 
@@ -178,21 +178,21 @@ function problemOf(servers: readonly Server[]): LogsProblem | undefined {
   return 2 * reached.length > servers.length ? undefined : { kind: 'noMajority', term };
 }
 
-export function readTypedLogs(text: string): TypedLogs {
+export function readTypedLogs(text: string): TypedLogsResult {
   if (text.length > LOG_LIMITS.characters) return { ok: false, problem: { kind: 'tooLong' } };
   const servers = serversIn(text);
   if (!Array.isArray(servers)) return { ok: false, problem: servers };
   const problem = problemOf(servers);
   if (problem) return { ok: false, problem };
   const commands = servers.flatMap(({ log, commands: own }) =>
-    own.flatMap((command, at) => (command ? [[entryId(at + 1, log[at]!), command]] : [])),
+    own.flatMap((command, at) => (command ? [[logEntryId(at + 1, log[at]!), command]] : [])),
   );
   return {
     ok: true,
     settings: { mode: 'cp', replicas: servers.length, clients: 1, logs: startingLogs(servers) },
     labels: {
-      names: Object.fromEntries(servers.map(({ name }, at) => [REPLICAS[at]!, name])),
-      values: { [COMMANDS]: Object.fromEntries(commands) },
+      names: Object.fromEntries(servers.map(({ name }, at) => [BOARD_REPLICA_IDS[at]!, name])),
+      values: { [LOG_COMMANDS_LABEL_KEY]: Object.fromEntries(commands) },
     },
   };
 }

@@ -5,12 +5,16 @@
  * It reaches a deep goal much sooner than breadth-first search, but its path may not be the
  * shortest. If there is no goal, it visits every state, as breadth-first search does.
  */
-import { COST_OF_PLAYING, MOST_BYTES, REPORT_EVERY } from './breadth-first.ts';
-import type { Finding, Question, Space } from './breadth-first.ts';
+import {
+  SIMULATED_EVENT_COST,
+  MAX_SEARCH_BYTES,
+  STATES_PER_PROGRESS_REPORT,
+} from './breadth-first.ts';
+import type { SearchOutcome, SearchOptions, SearchSpace } from './breadth-first.ts';
 import { SeenStates } from './seen.ts';
 import type { SearchState } from './space.ts';
 
-export interface RankedQuestion<State> extends Omit<Question<State>, 'isFinal'> {
+export interface BestFirstOptions<State> extends Omit<SearchOptions<State>, 'isFinal'> {
   /** Returns a state's progress towards the goal, as a small non-negative integer. */
   readonly rankOf: (state: State) => number;
 }
@@ -19,10 +23,10 @@ interface Visited {
   readonly states: number;
 }
 
-export function* bestFirst<State extends SearchState>(
-  space: Space<State>,
-  { isGoal, rankOf, maxStates, maxSteps }: RankedQuestion<State>,
-): Generator<Visited, Visited & Finding> {
+export function* bestFirstSearch<State extends SearchState>(
+  space: SearchSpace<State>,
+  { isGoal, rankOf, maxStates, maxSteps }: BestFirstOptions<State>,
+): Generator<Visited, Visited & SearchOutcome> {
   const seen = new SeenStates();
   const isNew = (state: State) => seen.add(space.hashOf(state, 0), space.hashOf(state, 1));
   const waitingByRank = [[{ state: space.initial, steps: 0 }]];
@@ -36,7 +40,7 @@ export function* bestFirst<State extends SearchState>(
     if (!next)
       return hasCutPath ? { kind: 'unfinished', limit: 'steps', states } : { kind: 'none', states };
     if (states >= maxStates) return { kind: 'unfinished', limit: 'states', states };
-    if (space.bytes > MOST_BYTES) return { kind: 'unfinished', limit: 'memory', states };
+    if (space.bytes > MAX_SEARCH_BYTES) return { kind: 'unfinished', limit: 'memory', states };
     const successors = space.successors(next.state);
     const steps = next.steps + 1;
     // The first successor is added last, so that it is expanded first.
@@ -47,9 +51,9 @@ export function* bestFirst<State extends SearchState>(
       else (waitingByRank[rankOf(state)] ??= []).push({ state, steps });
     }
     visited += successors.length;
-    const work = visited + space.played * COST_OF_PLAYING;
+    const work = visited + space.played * SIMULATED_EVENT_COST;
     if (work < reportAt) continue;
-    reportAt = work + REPORT_EVERY;
+    reportAt = work + STATES_PER_PROGRESS_REPORT;
     yield { states: seen.size };
   }
 }

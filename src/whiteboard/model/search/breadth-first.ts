@@ -6,19 +6,19 @@
  * of its parent, and the step from that parent, and it recomputes the state when it is expanded.
  * The search is a generator that yields its progress regularly, so the caller can cancel it.
  */
-import { alongLineage } from './lineage.ts';
-import type { Path } from './paths.ts';
+import { memoizeAlongPath } from './lineage.ts';
+import type { SearchPath } from './paths.ts';
 import { SeenStates } from './seen.ts';
 import type { SearchState } from './space.ts';
 
-export interface Coverage {
+export interface SearchCoverage {
   readonly states: number;
   /** The depth that has been fully searched: no path of up to this many steps meets the goal. */
   readonly depth: number;
 }
 
 /** The ways in which a search can end without finding a goal. */
-export type Exhaustion =
+export type NotFoundResult =
   /** All states were visited, and no path of any length meets the goal. */
   | { readonly kind: 'none' }
   | { readonly kind: 'unfinished'; readonly limit: 'states' | 'steps' | 'memory' };
@@ -27,7 +27,7 @@ export type Exhaustion =
  * The interface of a state space, as the search algorithms need it. A step is identified by its
  * index in a state's list of successors.
  */
-export interface Space<State> {
+export interface SearchSpace<State> {
   readonly initial: State;
   /** An estimate of the memory that the state space uses, in bytes. */
   readonly bytes: number;
@@ -38,9 +38,9 @@ export interface Space<State> {
   successor(state: State, step: number): State;
 }
 
-export type Finding = Exhaustion | { readonly kind: 'found'; readonly path: Path };
+export type SearchOutcome = NotFoundResult | { readonly kind: 'found'; readonly path: SearchPath };
 
-export interface Question<State = SearchState> {
+export interface SearchOptions<State = SearchState> {
   readonly isGoal: (state: State) => boolean;
   /**
    * Returns true if the state need not be expanded, because its successors cannot be goals unless
@@ -55,14 +55,14 @@ export interface Question<State = SearchState> {
  * The memory limit for the cached replicas, messages and transitions, in bytes. The process uses
  * several times as much, because garbage is collected lazily.
  */
-export const MOST_BYTES = 20_000_000;
+export const MAX_SEARCH_BYTES = 20_000_000;
 /** The estimated cost of simulating one event, relative to the cost of visiting one state. */
-export const COST_OF_PLAYING = 100;
+export const SIMULATED_EVENT_COST = 100;
 /**
  * The number of visited states between two progress reports. It corresponds to about a tenth of a
  * second.
  */
-export const REPORT_EVERY = 50_000;
+export const STATES_PER_PROGRESS_REPORT = 50_000;
 
 /**
  * The queue of states to expand, in the order in which they were found. Each state is stored as two
@@ -91,14 +91,14 @@ class Queue {
   }
 }
 
-export function* breadthFirst<State extends SearchState>(
-  space: Space<State>,
-  { isGoal, isFinal, maxStates, maxSteps }: Question<State>,
-): Generator<Coverage, Coverage & Finding> {
+export function* breadthFirstSearch<State extends SearchState>(
+  space: SearchSpace<State>,
+  { isGoal, isFinal, maxStates, maxSteps }: SearchOptions<State>,
+): Generator<SearchCoverage, SearchCoverage & SearchOutcome> {
   const seen = new SeenStates();
   const queue = new Queue();
   const isNew = (state: State) => seen.add(space.hashOf(state, 0), space.hashOf(state, 1));
-  const stateAt = alongLineage(
+  const stateAt = memoizeAlongPath(
     [0, space.initial],
     (index: number) => queue.parentOf(index),
     (parent, index) => space.successor(parent, queue.stepTo(index)),
@@ -109,7 +109,7 @@ export function* breadthFirst<State extends SearchState>(
   let firstDeeper = 1;
   let visited = 0;
   let reportAt = 0;
-  const coverage = (): Coverage => ({ states: seen.size, depth });
+  const coverage = (): SearchCoverage => ({ states: seen.size, depth });
   for (let index = 0; index < queue.length; index++) {
     if (index === firstDeeper) {
       depth = depth + 1;
@@ -117,7 +117,8 @@ export function* breadthFirst<State extends SearchState>(
     }
     if (depth >= maxSteps) return { kind: 'unfinished', limit: 'steps', ...coverage() };
     if (seen.size >= maxStates) return { kind: 'unfinished', limit: 'states', ...coverage() };
-    if (space.bytes > MOST_BYTES) return { kind: 'unfinished', limit: 'memory', ...coverage() };
+    if (space.bytes > MAX_SEARCH_BYTES)
+      return { kind: 'unfinished', limit: 'memory', ...coverage() };
     const successors = space.successors(stateAt(index));
     for (let step = 0; step < successors.length; step++) {
       const state = successors[step];
@@ -126,9 +127,9 @@ export function* breadthFirst<State extends SearchState>(
       if (!isFinal(state)) queue.push(index, step);
     }
     visited += successors.length;
-    const work = visited + space.played * COST_OF_PLAYING;
+    const work = visited + space.played * SIMULATED_EVENT_COST;
     if (work < reportAt) continue;
-    reportAt = work + REPORT_EVERY;
+    reportAt = work + STATES_PER_PROGRESS_REPORT;
     yield coverage();
   }
   return { kind: 'none', states: seen.size, depth: depth + 1 };

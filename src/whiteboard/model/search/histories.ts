@@ -30,7 +30,7 @@ export interface SearchHistory {
 }
 
 /** Decides which differences between client histories make two states distinct. */
-export interface HistoryKeeper {
+export interface HistoryTracker {
   readonly empty: SearchHistory;
   /** Returns null if the search should prune a state in which these events have happened. */
   after(history: SearchHistory, events: readonly ClientEvent[]): SearchHistory | null;
@@ -59,7 +59,7 @@ function withEvent(
   return clients.with(event.client, next[event.kind]);
 }
 
-export class Histories implements HistoryKeeper {
+export class FullHistoryTracker implements HistoryTracker {
   readonly empty: WholeHistory;
   private readonly known = new Map<string, WholeHistory>();
 

@@ -4,7 +4,7 @@
  * consecutive nodes in a search share most of their ancestors. A larger cache would only fill the
  * heap's old generation with garbage.
  */
-export function alongLineage<Node, Value>(
+export function memoizeAlongPath<Node, Value>(
   root: readonly [Node, Value],
   parentOf: (node: Node) => Node,
   next: (ofParent: Value, node: Node) => Value,

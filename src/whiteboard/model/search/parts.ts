@@ -12,26 +12,26 @@
 import type { Flight } from '../../../engine/kernel/ports.ts';
 import { mixHash } from '../../../engine/kernel/random.ts';
 import type { Replica } from '../../../engine/kernel/replica.ts';
-import type { Transit } from '../../../engine/kernel/transit.ts';
+import type { TransitMessage } from '../../../engine/kernel/transit.ts';
 import { clientOf, ordinalOf } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
-import { customView } from '../../../engine/protocol/custom/search-view.ts';
-import { dynamoView } from '../../../engine/protocol/dynamo/search-view.ts';
-import { raftView } from '../../../engine/protocol/raft/search-view.ts';
-import type { SearchView, ViewContext } from '../../../engine/protocol/search-view.ts';
+import { customSearchView } from '../../../engine/protocol/custom/search-view.ts';
+import { dynamoSearchView } from '../../../engine/protocol/dynamo/search-view.ts';
+import { raftSearchView } from '../../../engine/protocol/raft/search-view.ts';
+import type { SearchView, SearchViewContext } from '../../../engine/protocol/search-view.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import type { BoardAction } from '../actions.ts';
-import { RECENTLY, STEP, SUBSTEP } from '../scenario.ts';
+import { MIN_TIMEOUT_MICROS, STEP_MICROS, SUBSTEP_MICROS } from '../scenario.ts';
 import { runningTimers } from '../timers.ts';
 
 const VIEWS: Readonly<Record<string, SearchView>> = {
-  raft: raftView,
-  dynamo: dynamoView,
-  custom: customView,
+  raft: raftSearchView,
+  dynamo: dynamoSearchView,
+  custom: customSearchView,
 };
 
 /** The kinds of fault that a search may inject. Each kind is injected at most once in a run. */
-export interface Allowances {
+export interface AllowedFaults {
   /** Allows one message or reply to be lost. The affected client may then resend its request. */
   readonly loss?: boolean;
   /**
@@ -84,15 +84,15 @@ export interface MessagePart extends Part {
  * time by its index in this list, so paths that do the same things at different times lead to the
  * same state. A time is appended when it is first referred to.
  */
-export type Ticks = number[];
+export type RankedTimes = number[];
 
-export class Parts {
+export class StatePartTable {
   /**
    * The total length of all interned strings, which accounts for most of the memory that the parts
    * use.
    */
   size = 0;
-  private readonly allows: Allowances;
+  private readonly allows: AllowedFaults;
   private readonly isExact: boolean;
   private readonly view: SearchView;
   private readonly numbers = new Map<string, number>();
@@ -103,13 +103,13 @@ export class Parts {
    * Creates an empty table of parts. If `isExact` is true, times are compared by their exact values
    * instead of by their order.
    */
-  constructor(protocol: string, allows: Allowances, isExact: boolean) {
+  constructor(protocol: string, allows: AllowedFaults, isExact: boolean) {
     this.allows = allows;
     this.isExact = isExact;
     this.view = VIEWS[protocol]!;
   }
 
-  replica(simulation: Simulation, slot: number, ticks: Ticks): ReplicaPart {
+  replica(simulation: Simulation, slot: number, ticks: RankedTimes): ReplicaPart {
     const replica = simulation.replicas[slot] as Replica;
     const { state, protocol } = replica;
     const { text } = this.context(simulation, ticks);
@@ -146,8 +146,8 @@ export class Parts {
     return part;
   }
 
-  message(simulation: Simulation, flight: Flight, ticks: Ticks): MessagePart {
-    const { from, to, serves, payload, cause, index } = flight as Transit;
+  message(simulation: Simulation, flight: Flight, ticks: RankedTimes): MessagePart {
+    const { from, to, serves, payload, cause, index } = flight as TransitMessage;
     const { timeout, loss } = this.allows;
     // When exact times matter, include the message's cause, because it seeds the random deadline of
     // any timer that the message sets.
@@ -178,26 +178,26 @@ export class Parts {
     return this.numbers.size;
   }
 
-  private context({ now }: Simulation, ticks: Ticks): ViewContext {
+  private context({ now }: Simulation, ticks: RankedTimes): SearchViewContext {
     const { isExact, view, allows } = this;
     const order = (time: Micros): number => {
-      if (isExact || time < STEP) return time;
-      const tick = Math.floor(time / SUBSTEP);
+      if (isExact || time < STEP_MICROS) return time;
+      const tick = Math.floor(time / SUBSTEP_MICROS);
       if (!ticks.includes(tick)) {
-        if (tick !== Math.floor(now / SUBSTEP))
+        if (tick !== Math.floor(now / SUBSTEP_MICROS))
           throw new Error(`the search has lost track of the time ${time}`);
         ticks.push(tick);
       }
-      return STEP + ticks.indexOf(tick) * SUBSTEP + (time % SUBSTEP);
+      return STEP_MICROS + ticks.indexOf(tick) * SUBSTEP_MICROS + (time % SUBSTEP_MICROS);
     };
     const replacer = (name: string, value: unknown): unknown => {
       const isListed = value !== undefined && value !== null && Object.hasOwn(view.fields, name);
       const seen = isListed ? view.fields[name]!(value as never, context) : value;
       return seen instanceof Map || seen instanceof Set ? [...seen] : seen;
     };
-    const context: ViewContext = {
+    const context: SearchViewContext = {
       order,
-      era: (time) => (isExact || time < 0 ? String(time) : Number(time >= RECENTLY)),
+      era: (time) => (isExact || time < 0 ? String(time) : Number(time >= MIN_TIMEOUT_MICROS)),
       // Replace double quotes, so that a string that is nested in other strings does not grow
       // through repeated escaping.
       text: (value) => (JSON.stringify(value, replacer) ?? '').replaceAll('"', "'"),

@@ -4,8 +4,8 @@
  */
 import type { Flight } from '../../../engine/kernel/ports.ts';
 import { beginStep, releaseReply } from '../actions.ts';
-import type { BoardAction, Stage } from '../actions.ts';
-import { nameAmong, waitingFlights } from '../messages.ts';
+import type { BoardAction, BoardSimulation } from '../actions.ts';
+import { nameOfWaitingFlight, waitingFlights } from '../messages.ts';
 
 /**
  * An event in the search. A message is identified by its index among the waiting messages. A
@@ -19,39 +19,45 @@ export type SearchEvent =
  * A sequence of events, as a linked list from the last event backwards. Null is the empty path.
  * `ticks` is the number of distinct timestamps that states along the path have recorded.
  */
-export type Path = {
-  readonly before: Path;
+export type SearchPath = {
+  readonly before: SearchPath;
   readonly event: SearchEvent;
   readonly ticks: number;
 } | null;
 
-export function eventsOf(path: Path): SearchEvent[] {
+export function pathEvents(path: SearchPath): SearchEvent[] {
   const events = [];
   for (let rest = path; rest; rest = rest.before) events.push(rest.event);
   return events.reverse();
 }
 
-export const flightOf = ({ simulation }: Stage, event: SearchEvent): Flight | undefined =>
+export const flightOfEvent = (
+  { simulation }: BoardSimulation,
+  event: SearchEvent,
+): Flight | undefined =>
   event.kind === 'act' ? undefined : waitingFlights(simulation)[event.index];
 
 /**
  * Converts an event to a whiteboard action. Returns null for a reply, which is not a separate step.
  */
-function actionOf({ simulation }: Stage, event: SearchEvent): BoardAction | null {
+function actionOf({ simulation }: BoardSimulation, event: SearchEvent): BoardAction | null {
   if (event.kind === 'act') return event.action;
   if (event.kind === 'reply') return null;
   const flights = waitingFlights(simulation);
-  return { kind: event.kind, message: nameAmong(simulation, flights, flights[event.index]!) };
+  return {
+    kind: event.kind,
+    message: nameOfWaitingFlight(simulation, flights, flights[event.index]!),
+  };
 }
 
 /**
  * Plays the event on the simulation. If the event is not possible, it returns false and changes
  * nothing.
  */
-export function playEvent(stage: Stage, event: SearchEvent): boolean {
+export function playEvent(stage: BoardSimulation, event: SearchEvent): boolean {
   const action = actionOf(stage, event);
   if (action) return beginStep(stage, action) !== null;
-  releaseReply(stage.simulation, flightOf(stage, event)!);
+  releaseReply(stage.simulation, flightOfEvent(stage, event)!);
   return true;
 }
 
@@ -59,8 +65,8 @@ export function playEvent(stage: Stage, event: SearchEvent): boolean {
  * Converts a path to whiteboard actions. This plays the path on `stage`, except for the last event,
  * which might throw an error from the user's code.
  */
-export function actionsOf(stage: Stage, path: Path): BoardAction[] {
-  const events = eventsOf(path);
+export function pathToActions(stage: BoardSimulation, path: SearchPath): BoardAction[] {
+  const events = pathEvents(path);
   return events.flatMap((event, at) => {
     const action = actionOf(stage, event);
     const next = events[at + 1];

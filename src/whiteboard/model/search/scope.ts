@@ -5,7 +5,7 @@
 import type { ActionOf, BoardAction } from '../actions.ts';
 import { MODE_TRAITS, clientIdsOf, replicaIdsOf } from '../settings.ts';
 import type { BoardSettings } from '../settings.ts';
-import type { Allowances } from './parts.ts';
+import type { AllowedFaults } from './parts.ts';
 
 type Kind = BoardAction['kind'];
 
@@ -13,13 +13,13 @@ type Kind = BoardAction['kind'];
  * For each kind of fault that can be allowed, the actions that count as such a fault (`uses`), and
  * the actions that can come only after such a fault (`follows`).
  */
-const ALLOWED_ACTIONS: Record<keyof Allowances, { uses: Kind[]; follows: Kind[] }> = {
+const ALLOWED_ACTIONS: Record<keyof AllowedFaults, { uses: Kind[]; follows: Kind[] }> = {
   loss: { uses: ['drop', 'lose-answer'], follows: ['resend'] },
   crash: { uses: ['crash'], follows: ['promote'] },
   timeout: { uses: ['timeout', 'give-up'], follows: [] },
 };
 
-export const ALLOWANCES = ['loss', 'crash', 'timeout'] as const;
+export const ALLOWABLE_FAULTS = ['loss', 'crash', 'timeout'] as const;
 
 const countOf = (actions: readonly BoardAction[], kinds: readonly Kind[]): number =>
   actions.filter(({ kind }) => kinds.includes(kind)).length;
@@ -28,8 +28,11 @@ const countOf = (actions: readonly BoardAction[], kinds: readonly Kind[]): numbe
  * Returns the kinds of fault that the search may use: those in `asked`, plus every kind that occurs
  * in `actions`.
  */
-export function allowancesFor(actions: readonly BoardAction[], asked: Allowances = {}): Allowances {
-  const allowed = ALLOWANCES.filter((name) => {
+export function allowedFaultsFor(
+  actions: readonly BoardAction[],
+  asked: AllowedFaults = {},
+): AllowedFaults {
+  const allowed = ALLOWABLE_FAULTS.filter((name) => {
     const { uses, follows } = ALLOWED_ACTIONS[name];
     return asked[name] === true || countOf(actions, [...uses, ...follows]) > 0;
   });
@@ -82,14 +85,14 @@ const hasClockChange = (actions: readonly BoardAction[]): boolean =>
  * A kind of fault that a board can contain but that the search never tries. `loss`, `crash` and
  * `timeout` here mean a second fault of that kind.
  */
-export type UntriedFault = keyof Allowances | 'resend' | 'promote' | 'clock';
+export type UntriedFault = keyof AllowedFaults | 'resend' | 'promote' | 'clock';
 
 /**
  * Returns the kinds of fault in `actions` that the search cannot try. A partition is never listed,
  * because the search gets the same effect by leaving messages undelivered.
  */
 export const untriedFaults = (actions: readonly BoardAction[]): UntriedFault[] => [
-  ...ALLOWANCES.filter((name) => countOf(actions, ALLOWED_ACTIONS[name].uses) > 1),
+  ...ALLOWABLE_FAULTS.filter((name) => countOf(actions, ALLOWED_ACTIONS[name].uses) > 1),
   ...(hasOtherRetry(actions) ? (['resend'] as const) : []),
   ...(hasOtherPromotion(actions) ? (['promote'] as const) : []),
   ...(hasClockChange(actions) ? (['clock'] as const) : []),
@@ -99,7 +102,7 @@ export const untriedFaults = (actions: readonly BoardAction[]): UntriedFault[] =
  * Adapts requests to a board's current settings. Requests from clients that no longer exist are
  * dropped, and a request to a replica that no longer exists goes to the last replica.
  */
-export function requestsUnder(
+export function adaptRequestsToSettings(
   settings: BoardSettings,
   requests: readonly ActionOf<'request'>[],
 ): ActionOf<'request'>[] {

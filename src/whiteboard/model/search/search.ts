@@ -12,19 +12,19 @@
 import { ProtocolError } from '../../../engine/protocol/custom/problem.ts';
 import type { ProtocolProblem } from '../../../engine/protocol/custom/problem.ts';
 import type { Run } from '../../../engine/scenario/types.ts';
-import type { ActionOf, BoardAction, Stage } from '../actions.ts';
-import { actionsOn, boardAt } from '../board.ts';
+import type { ActionOf, BoardAction, BoardSimulation } from '../actions.ts';
+import { boardActions, boardAt } from '../board.ts';
 import type { Board } from '../board.ts';
-import { firstToMeet, followsFromHistory, meetsGoal } from '../goals.ts';
+import { firstBoardMeetingGoal, isDecidedByHistoryAlone, meetsGoal } from '../goals.ts';
 import type { BoardGoal } from '../goals.ts';
-import { requestsOn } from '../memory.ts';
-import { boardOf, replayActions } from '../replay.ts';
+import { boardRequests } from '../memory.ts';
+import { boardFromRun, replayActions } from '../replay.ts';
 import { BOARD_LIMITS, MODE_TRAITS } from '../settings.ts';
-import { breadthFirst } from './breadth-first.ts';
-import type { Coverage, Exhaustion, Question } from './breadth-first.ts';
-import type { Allowances } from './parts.ts';
-import { actionsOf, eventsOf, playEvent } from './paths.ts';
-import { allowancesFor, requestsUnder, untriedFaults } from './scope.ts';
+import { breadthFirstSearch } from './breadth-first.ts';
+import type { SearchCoverage, NotFoundResult, SearchOptions } from './breadth-first.ts';
+import type { AllowedFaults } from './parts.ts';
+import { pathToActions, pathEvents, playEvent } from './paths.ts';
+import { allowedFaultsFor, adaptRequestsToSettings, untriedFaults } from './scope.ts';
 import type { UntriedFault } from './scope.ts';
 import { StateSpace } from './space.ts';
 
@@ -41,19 +41,19 @@ export interface BoardSearch {
   /** The anomaly to look for. The default is a violation of linearizability or a lost write. */
   readonly goal?: BoardGoal;
   /** The kinds of fault to allow in addition to those that the board contains. */
-  readonly allows?: Allowances;
+  readonly allows?: AllowedFaults;
   readonly maxStates?: number;
   readonly maxSteps?: number;
 }
 
-interface Scope extends Coverage {
+interface Scope extends SearchCoverage {
   /**
    * True if the result holds for any message delays. It is false if the result may depend on exact
    * clock values, in which case it holds only for the board's own timing.
    */
   readonly anyDelay: boolean;
   readonly requests: readonly ActionOf<'request'>[];
-  readonly allows: Allowances;
+  readonly allows: AllowedFaults;
   /**
    * The board's faults that the search cannot try. If there are any, the result is never `none`.
    */
@@ -82,7 +82,7 @@ export type BoardSearchResult = Scope &
         readonly run: Run;
         readonly problem: ProtocolProblem;
       }
-    | Exhaustion
+    | NotFoundResult
     | { readonly kind: 'unfinished'; readonly limit: 'faults' }
   );
 
@@ -100,7 +100,7 @@ export const SEARCH_LIMITS = { states: 1_000_000, mostStates: 2_000_000 } as con
  */
 const MAX_STATES_TO_SHORTEN = 50_000;
 
-const stageOf = ({ settings, simulation }: Board): Stage => ({
+const stageOf = ({ settings, simulation }: Board): BoardSimulation => ({
   settings,
   simulation: simulation.clone(),
 });
@@ -110,17 +110,17 @@ const stageOf = ({ settings, simulation }: Board): Stage => ({
  * the real checkers. Each distinct client history is tested only once. If the goal also depends on
  * the replicas' data, each combination of history and data is tested once.
  */
-function goalTest(start: Board, goal: BoardGoal): Question['isGoal'] {
+function goalTest(start: Board, goal: BoardGoal): SearchOptions['isGoal'] {
   const tried = new Set<number | string>();
   return ({ path, history, replicas }) => {
     if (history.clients.every(({ ended }) => ended === 0)) return false;
-    const key = followsFromHistory(goal)
+    const key = isDecidedByHistoryAlone(goal)
       ? history.id
       : [history.id, replicas.map(({ holdings }) => holdings)].join();
     if (tried.has(key)) return false;
     tried.add(key);
     const stage = stageOf(start);
-    for (const event of eventsOf(path)) playEvent(stage, event);
+    for (const event of pathEvents(path)) playEvent(stage, event);
     return meetsGoal(stage, goal);
   };
 }
@@ -155,7 +155,7 @@ function mayLoseWrite({ settings, simulation }: Board, { requests, allows }: Sco
 }
 
 const foundOn = (board: Board, isShortest: boolean) =>
-  ({ kind: 'found', actions: actionsOn(board), run: board.run, isShortest }) as const;
+  ({ kind: 'found', actions: boardActions(board), run: board.run, isShortest }) as const;
 
 /**
  * Searches a board for a shortest run that meets the goal. The generator yields its progress, and
@@ -165,16 +165,16 @@ const foundOn = (board: Board, isShortest: boolean) =>
  */
 export function* searchBoard(search: BoardSearch): Generator<BoardSearchProgress> {
   const { run, goal: wanted = 'anomaly', maxStates = SEARCH_LIMITS.states } = search;
-  const board = boardOf(run)?.board;
+  const board = boardFromRun(run)?.board;
   if (!board) throw new Error('only a whiteboard can be searched');
-  const own = firstToMeet(board, wanted);
+  const own = firstBoardMeetingGoal(board, wanted);
   const start = startOf(board);
-  const requests = requestsUnder(board.settings, search.requests ?? requestsOn(board));
-  const allows = allowancesFor(actionsOn(board), search.allows);
-  const untried = untriedFaults(actionsOn(board));
+  const requests = adaptRequestsToSettings(board.settings, search.requests ?? boardRequests(board));
+  const allows = allowedFaultsFor(boardActions(board), search.allows);
+  const untried = untriedFaults(boardActions(board));
   const space = new StateSpace(start, requests, allows);
-  const before = actionsOn(start);
-  const scopeOf = ({ states, depth }: Coverage): Scope => ({
+  const before = boardActions(start);
+  const scopeOf = ({ states, depth }: SearchCoverage): Scope => ({
     anyDelay: !space.isExact,
     requests,
     allows,
@@ -185,9 +185,9 @@ export function* searchBoard(search: BoardSearch): Generator<BoardSearchProgress
   let scope = scopeOf({ states: 1, depth: 0 });
   const goal = wanted === 'anomaly' && !mayLoseWrite(board, scope) ? 'violation' : wanted;
   const maxSteps = Math.min(search.maxSteps ?? Infinity, own?.steps.length ?? BOARD_LIMITS.steps);
-  const explorer = breadthFirst(space, {
+  const explorer = breadthFirstSearch(space, {
     isGoal: goalTest(start, goal),
-    isFinal: (state) => followsFromHistory(goal) && space.haveAllEnded(state),
+    isFinal: (state) => isDecidedByHistoryAlone(goal) && space.haveAllEnded(state),
     maxStates: Math.min(maxStates, own ? MAX_STATES_TO_SHORTEN : SEARCH_LIMITS.mostStates),
     maxSteps: maxSteps - before.length,
   });
@@ -197,7 +197,7 @@ export function* searchBoard(search: BoardSearch): Generator<BoardSearchProgress
       scope = scopeOf(value);
       if (!done) yield { kind: 'searching', ...scope };
       else if (value.kind === 'found') {
-        const found = replayActions(start, actionsOf(stageOf(start), value.path)).board;
+        const found = replayActions(start, pathToActions(stageOf(start), value.path)).board;
         return yield { ...scope, ...foundOn(found, true) };
       } else if (own) return yield { ...scope, ...foundOn(own, false) };
       else if (value.kind === 'none' && untried.length > 0)
@@ -206,7 +206,7 @@ export function* searchBoard(search: BoardSearch): Generator<BoardSearchProgress
     }
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
-    const actions = actionsOf(stageOf(start), space.transitions.latest);
+    const actions = pathToActions(stageOf(start), space.transitions.latest);
     const { run: untilThen } = replayActions(start, actions.slice(0, -1)).board;
     yield {
       kind: 'error',

@@ -13,18 +13,18 @@
 import { mixHash } from '../../../engine/kernel/random.ts';
 import type { Micros } from '../../../engine/model.ts';
 import { readsClock } from '../../../engine/protocol/custom/search-view.ts';
-import { MOST_REPLIES } from '../actions.ts';
+import { MAX_REPLIES_PER_STEP } from '../actions.ts';
 import type { ActionOf, BoardAction } from '../actions.ts';
 import type { Board } from '../board.ts';
-import { RECENTLY, STEP, SUBSTEP } from '../scenario.ts';
+import { MIN_TIMEOUT_MICROS, STEP_MICROS, SUBSTEP_MICROS } from '../scenario.ts';
 import { MODE_TRAITS, clientIdsOf, replicaIdsOf } from '../settings.ts';
-import { Histories } from './histories.ts';
-import type { HistoryKeeper, SearchHistory } from './histories.ts';
-import { Parts } from './parts.ts';
-import type { Allowances, MessagePart, ReplicaPart } from './parts.ts';
-import type { Path, SearchEvent } from './paths.ts';
-import { requestsUnder } from './scope.ts';
-import { Transitions } from './transitions.ts';
+import { FullHistoryTracker } from './histories.ts';
+import type { HistoryTracker, SearchHistory } from './histories.ts';
+import { StatePartTable } from './parts.ts';
+import type { AllowedFaults, MessagePart, ReplicaPart } from './parts.ts';
+import type { SearchPath, SearchEvent } from './paths.ts';
+import { adaptRequestsToSettings } from './scope.ts';
+import { TransitionSimulator } from './transitions.ts';
 import type { Transition } from './transitions.ts';
 
 /**
@@ -42,7 +42,7 @@ const RESENDER = 32;
 const resendingClient = (faults: number): number => Math.floor(faults / RESENDER) - 1;
 
 export interface SearchState {
-  readonly path: Path;
+  readonly path: SearchPath;
   readonly replicas: readonly ReplicaPart[];
   /**
    * The undelivered messages, in the same order as in the simulation. A message that can no longer
@@ -60,7 +60,7 @@ export interface SearchState {
  * An event that is not about a message, such as a request or a crash. `slot` is the index of the
  * replica that it affects.
  */
-export interface Move {
+export interface SearchMove {
   readonly kind: 'act';
   readonly action: BoardAction;
   readonly id: number;
@@ -72,7 +72,7 @@ interface SpaceOptions {
    * Decides which client histories count as different. By default, any difference that a
    * consistency checker could observe counts.
    */
-  readonly histories?: HistoryKeeper;
+  readonly histories?: HistoryTracker;
   /**
    * True if every clock that `start` skews stays below zero for the whole run. Such a clock's
    * timestamps simply count up from 1, so only the order of the steps matters, and not their exact
@@ -99,16 +99,16 @@ const unlessObsolete = (
 
 export class StateSpace {
   readonly initial: SearchState;
-  readonly transitions: Transitions;
-  private readonly parts: Parts;
-  private readonly allows: Allowances;
+  readonly transitions: TransitionSimulator;
+  private readonly parts: StatePartTable;
+  private readonly allows: AllowedFaults;
   /**
    * True if the protocol's behaviour may depend on exact clock values, and not only on their order.
    */
   readonly isExact: boolean;
-  private readonly histories: HistoryKeeper;
+  private readonly histories: HistoryTracker;
   private readonly hosts: readonly string[];
-  private readonly moves = new WeakMap<BoardAction, Move>();
+  private readonly moves = new WeakMap<BoardAction, SearchMove>();
   private readonly clients;
   private readonly replicas;
   /**
@@ -124,7 +124,7 @@ export class StateSpace {
   constructor(
     start: Board,
     requests: readonly ActionOf<'request'>[],
-    allows: Allowances,
+    allows: AllowedFaults,
     options: SpaceOptions = {},
   ) {
     const { settings, simulation, steps } = start;
@@ -136,13 +136,15 @@ export class StateSpace {
     const source = Object.values(simulation.scenario.services)[0]!.custom?.source ?? '';
     const isSkewed = steps.length > 0 && !options.hasOnlyStoppedClocks;
     this.isExact = isSkewed || isPaced || readsClock(source);
-    this.parts = new Parts(simulation.replicas[0]!.protocol.name, allows, this.isExact);
-    this.transitions = new Transitions(start, this.parts);
+    this.parts = new StatePartTable(simulation.replicas[0]!.protocol.name, allows, this.isExact);
+    this.transitions = new TransitionSimulator(start, this.parts);
     this.hosts = simulation.scenario.hosts.map(({ id }) => id);
     this.clients = clientIdsOf(settings).map((client) => {
       // Adapt the requests to the board's settings. A move's replica determines which part of the
       // state is updated, so it must be the replica that really receives the request.
-      const own = requestsUnder(settings, requests).filter((request) => request.client === client);
+      const own = adaptRequestsToSettings(settings, requests).filter(
+        (request) => request.client === client,
+      );
       return {
         requests: own,
         resends: own.map(({ replica }): BoardAction => ({
@@ -159,7 +161,7 @@ export class StateSpace {
       restart: { kind: 'restart', host } as const,
       promote: promotes ? ({ kind: 'promote', host } as const) : null,
     }));
-    this.histories = options.histories ?? new Histories(this.clients.length);
+    this.histories = options.histories ?? new FullHistoryTracker(this.clients.length);
     const history = this.histories.empty;
     this.initial = { ...this.transitions.initial(), path: null, history, faults: 0, replies: NONE };
   }
@@ -233,7 +235,7 @@ export class StateSpace {
   }
 
   private actionsIn({ history, faults, replicas }: SearchState): BoardAction[] {
-    const may = (fault: keyof Allowances): boolean =>
+    const may = (fault: keyof AllowedFaults): boolean =>
       this.allows[fault] === true && !(faults & USED[fault]);
     const actions: BoardAction[] = [];
     this.clients.forEach(({ requests, resends, giveUp, loseAnswer }, client) => {
@@ -255,10 +257,10 @@ export class StateSpace {
   }
 
   /**
-   * Returns the `Move` for an action, creating it if necessary. Two requests of one client can be
+   * Returns the `SearchMove` for an action, creating it if necessary. Two requests of one client can be
    * identical and still get different operation ids, so `ordinal` distinguishes them.
    */
-  moveOf(action: BoardAction, ordinal?: number): Move {
+  moveOf(action: BoardAction, ordinal?: number): SearchMove {
     let move = this.moves.get(action);
     if (move) return move;
     const host =
@@ -278,8 +280,8 @@ export class StateSpace {
    * event.
    */
   private clockOf({ now, path }: SearchState, isReply: boolean): number {
-    if (!this.isExact) return 2 * (path?.ticks ?? 0) + Number(now >= RECENTLY);
-    return (isReply ? now + 1 : STEP * Math.ceil((now + 1) / STEP)) / SUBSTEP;
+    if (!this.isExact) return 2 * (path?.ticks ?? 0) + Number(now >= MIN_TIMEOUT_MICROS);
+    return (isReply ? now + 1 : STEP_MICROS * Math.ceil((now + 1) / STEP_MICROS)) / SUBSTEP_MICROS;
   }
 
   private transitionOf(
@@ -312,12 +314,12 @@ export class StateSpace {
       // but only the clock advances.
       const path = { before: state.path, event, ticks: state.path!.ticks };
       const messages = state.messages.toSpliced(event.index, 1);
-      return { ...state, path, messages, now: state.now + SUBSTEP, replies: NONE };
+      return { ...state, path, messages, now: state.now + SUBSTEP_MICROS, replies: NONE };
     }
-    const slot = message ? message.to : (event as Move).slot;
+    const slot = message ? message.to : (event as SearchMove).slot;
     // Include the kind of event in the cache key, because the same message gives different
     // transitions: a delivery reports its replies, and a drop changes nothing.
-    const id = message ? 4 * message.id + KINDS[event.kind] : 4 * (event as Move).id;
+    const id = message ? 4 * message.id + KINDS[event.kind] : 4 * (event as SearchMove).id;
     const transition = this.transitionOf(state, event, slot, id);
     const history = transition && this.histories.after(state.history, transition.events);
     if (!history) return null;
@@ -342,7 +344,7 @@ export class StateSpace {
       faults: this.faultsAfter(state.faults, event, message),
       now: transition.now,
       replies: hasReplies
-        ? transition.replies.slice(0, MOST_REPLIES).map((at) => first + at)
+        ? transition.replies.slice(0, MAX_REPLIES_PER_STEP).map((at) => first + at)
         : NONE,
     };
   }

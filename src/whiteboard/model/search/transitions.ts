@@ -6,22 +6,22 @@
  * combination is simulated once, and the search reuses the result in every other state that
  * contains it.
  */
-import { NoTrace } from '../../../engine/kernel/no-trace.ts';
+import { NoopTrace } from '../../../engine/kernel/no-trace.ts';
 import type { RunObserver } from '../../../engine/kernel/ports.ts';
 import { clientOf } from '../../../engine/model.ts';
 import type { Micros, OperationId, Outcome } from '../../../engine/model.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
-import { perform } from '../actions.ts';
-import { SUBSTEP } from '../scenario.ts';
-import type { Stage } from '../actions.ts';
+import { performStep } from '../actions.ts';
+import { SUBSTEP_MICROS } from '../scenario.ts';
+import type { BoardSimulation } from '../actions.ts';
 import { startSimulation } from '../board.ts';
 import type { Board } from '../board.ts';
 import { isReplyTo, waitingFlights } from '../messages.ts';
 import type { ClientEvent } from './histories.ts';
-import { alongLineage } from './lineage.ts';
-import type { MessagePart, Parts, ReplicaPart, Ticks } from './parts.ts';
-import { flightOf, playEvent } from './paths.ts';
-import type { Path, SearchEvent } from './paths.ts';
+import { memoizeAlongPath } from './lineage.ts';
+import type { MessagePart, StatePartTable, ReplicaPart, RankedTimes } from './parts.ts';
+import { flightOfEvent, playEvent } from './paths.ts';
+import type { SearchPath, SearchEvent } from './paths.ts';
 
 export interface Transition {
   readonly replica: ReplicaPart;
@@ -37,11 +37,11 @@ export interface Transition {
   readonly ticks: number;
 }
 
-interface Played extends Stage {
-  readonly ticks: Ticks;
+interface Played extends BoardSimulation {
+  readonly ticks: RankedTimes;
 }
 
-export class Transitions {
+export class TransitionSimulator {
   /**
    * The number of events that have been simulated, including those that were replayed to restore a
    * state.
@@ -52,22 +52,22 @@ export class Transitions {
   /**
    * The most recently simulated path. If the user's protocol throws an error, this path caused it.
    */
-  latest: Path = null;
-  private readonly parts: Parts;
+  latest: SearchPath = null;
+  private readonly parts: StatePartTable;
   private readonly start: Played;
-  private readonly playedTo: (path: Path) => Played;
+  private readonly playedTo: (path: SearchPath) => Played;
   private responses: (readonly [OperationId, Outcome])[] = [];
 
-  constructor({ run, settings, steps }: Board, parts: Parts) {
+  constructor({ run, settings, steps }: Board, parts: StatePartTable) {
     const listener: RunObserver = {
       isShared: true,
       responded: (_now, _slot, id, { outcome }) => void this.responses.push([id, outcome]),
     };
-    const options = { measured: false, trace: new NoTrace(), observers: () => [listener] };
+    const options = { measured: false, trace: new NoopTrace(), observers: () => [listener] };
     this.parts = parts;
     this.start = { settings, simulation: startSimulation(run, options), ticks: [] };
-    for (const { action } of steps) perform(this.start, action);
-    this.playedTo = alongLineage<Path, Played>(
+    for (const { action } of steps) performStep(this.start, action);
+    this.playedTo = memoizeAlongPath<SearchPath, Played>(
       [null, this.start],
       (path) => path!.before,
       (before, path) => {
@@ -76,7 +76,7 @@ export class Transitions {
         this.played++;
         playEvent(stage, event);
         if (ticks > stage.ticks.length)
-          stage.ticks.push(Math.floor(stage.simulation.now / SUBSTEP));
+          stage.ticks.push(Math.floor(stage.simulation.now / SUBSTEP_MICROS));
         return stage;
       },
     );
@@ -98,11 +98,11 @@ export class Transitions {
    * Simulates `event` after `path`, and returns its effect on replica `slot`. Returns null if the
    * event is not possible.
    */
-  play(path: Path, event: SearchEvent, slot: number): Transition | null {
+  play(path: SearchPath, event: SearchEvent, slot: number): Transition | null {
     const before = this.playedTo(path);
     const stage = copyOf(before);
     const { simulation, ticks } = stage;
-    const delivered = event.kind === 'deliver' && flightOf(stage, event);
+    const delivered = event.kind === 'deliver' && flightOfEvent(stage, event);
     this.latest = { before: path, event, ticks: 0 };
     this.responses = [];
     this.stored++;

@@ -5,16 +5,21 @@ import { QUESTION_IDS } from '../../../../src/course/content/answers/questions.t
 import { CLASSIC_SCENES } from '../../../../src/course/content/classics/index.ts';
 import { LESSONS } from '../../../../src/course/content/lessons/index.ts';
 import { BUILT_IN_SYSTEMS } from '../../../../src/course/content/systems/index.ts';
-import { loadText } from '../../../../src/course/content/systems/load-text.ts';
-import { library } from '../../../../src/course/ask/library.ts';
-import { CONCEPTS } from '../../../../src/course/ask/match/concepts.ts';
+import { loadSystemText } from '../../../../src/course/content/systems/load-text.ts';
+import { searchLibrary } from '../../../../src/course/ask/library.ts';
+import { CONCEPT_SYNONYMS } from '../../../../src/course/ask/match/concepts.ts';
 import { SearchIndex } from '../../../../src/course/ask/match/search-index.ts';
-import { stemOf, termOfConcept, termsOf, wordsOf } from '../../../../src/course/ask/match/terms.ts';
+import {
+  stemOf,
+  termOfConcept,
+  indexTermsOfText,
+  splitSearchWords,
+} from '../../../../src/course/ask/match/terms.ts';
 import { SYMPTOMS } from '../../../../src/course/ask/symptoms/list.ts';
-import { SIGNS } from '../../../../src/course/ask/symptoms/signs.ts';
+import { SYMPTOM_SIGNS } from '../../../../src/course/ask/symptoms/signs.ts';
 import { loadAskText } from '../../../../src/course/ask/text/load.ts';
-import { loadWordings } from '../../../../src/course/ask/wordings/load.ts';
-import { ENTRIES } from '../../../../src/course/learn/glossary/entries.ts';
+import { loadSearchWordings } from '../../../../src/course/ask/wordings/load.ts';
+import { GLOSSARY_ENTRIES } from '../../../../src/course/learn/glossary/entries.ts';
 import { MODEL_TERMS } from '../../../../src/ui/consistency/text/terms.ts';
 import { GLOSSARY_TERMS } from '../../../../src/ui/text/glossary-terms.ts';
 import { LANGUAGE_CHOICES } from '../../../../src/ui/text/load.ts';
@@ -24,34 +29,34 @@ import { SAFEGUARD_NAMES } from '../../../../src/ui/text/safeguard-names.ts';
 import { installFeatures } from '../../../../src/ui/kit/registry.ts';
 import { loadEssayText } from '../../../../src/course/essay/text/load.ts';
 import { FEATURES } from '../../../../src/entries/features.ts';
-import { loadLearn } from '../../../../src/course/lesson/views/text/load.ts';
+import { loadLessonText } from '../../../../src/course/lesson/views/text/load.ts';
 import publicQuestions from './public-questions.json' with { type: 'json' };
 
 const LANGUAGES = LANGUAGE_CHOICES.map(({ id }) => id);
 
 beforeAll(async () => {
   installFeatures(FEATURES);
-  await Promise.all(LANGUAGES.map((language) => library.load(language)));
+  await Promise.all(LANGUAGES.map((language) => searchLibrary.load(language)));
 });
 
-const search = (query: string) => library.index.search(query).hits;
+const search = (query: string) => searchLibrary.index.search(query).hits;
 const firstThree = (query: string): string[] =>
   search(query)
     .slice(0, 3)
     .map(({ key }) => key);
-const isCovered = (query: string): boolean => library.index.search(query).isCovered;
+const isCovered = (query: string): boolean => searchLibrary.index.search(query).isCovered;
 
 /** Each entry's key and name, from the lists themselves, not from what the features offer. */
 async function namesIn(language: Language): Promise<(readonly [key: string, name: string])[]> {
   const [learn, essay, questions] = await Promise.all([
-    loadLearn(language),
+    loadLessonText(language),
     loadEssayText(language),
     loadQuestions(language),
   ]);
   const titleOf = (id: string): string => learn.lessons[id as keyof typeof learn.lessons].title;
   const systems = BUILT_IN_SYSTEMS.map(
     async ({ scenario: { name } }) =>
-      [`system/${name}`, (await loadText(name, language))['name']!] as const,
+      [`system/${name}`, (await loadSystemText(name, language))['name']!] as const,
   );
   return [
     ...LESSONS.map(({ id }) => [`lesson/${id}`, titleOf(id)] as const),
@@ -64,7 +69,7 @@ async function namesIn(language: Language): Promise<(readonly [key: string, name
     ...Object.entries({ ...essay.sections, 'what-to-choose': essay.choice }).map(
       ([id, { heading }]) => [`essay/${id}`, heading] as const,
     ),
-    ...GLOSSARY_TERMS.map((term) => [`term/${term}`, ENTRIES[term][0]] as const),
+    ...GLOSSARY_TERMS.map((term) => [`term/${term}`, GLOSSARY_ENTRIES[term][0]] as const),
     ...QUESTION_IDS.map((id) => [`question/${id}`, questions[id].question] as const),
     ...DATABASE_IDS.map((id) => [`database/${id}`, DATABASES[id].name] as const),
   ];
@@ -73,14 +78,14 @@ async function namesIn(language: Language): Promise<(readonly [key: string, name
 describe.each(LANGUAGES)('in %s', (language) => {
   it('every entry is found by its own name, behind none but a namesake', async () => {
     const names = await namesIn(language);
-    const entries = await library.load(language);
+    const entries = await searchLibrary.load(language);
     expect(names.length).toBeGreaterThan(150);
     for (const [key, name] of names) {
       const keys = firstThree(name);
       expect(keys, name).toContain(key);
       expect(entries.get(key)!.summary, key).not.toMatch(/^$|[{}]|\*\*/);
       const ahead = keys.slice(0, keys.indexOf(key));
-      const titles = await Promise.all(LANGUAGES.map((one) => library.load(one)));
+      const titles = await Promise.all(LANGUAGES.map((one) => searchLibrary.load(one)));
       for (const other of ahead)
         expect(
           titles.map((all) => all.get(other)!.title.toLowerCase()),
@@ -91,7 +96,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
 
   it('the entries and their parts are those of English', async () => {
     const shapeOf = async (one: Language) =>
-      [...(await library.load(one))]
+      [...(await searchLibrary.load(one))]
         .map(([key, { parts }]) => [key, parts?.length] as const)
         .toSorted(([a], [b]) => a.localeCompare(b));
     expect(await shapeOf(language)).toEqual(await shapeOf('en'));
@@ -103,8 +108,8 @@ describe.each(LANGUAGES)('in %s', (language) => {
   });
 
   it('every question and database has other wordings, and every wording has its entry', async () => {
-    const keys = Object.keys(await loadWordings(language));
-    const entries = await library.load(language);
+    const keys = Object.keys(await loadSearchWordings(language));
+    const entries = await searchLibrary.load(language);
     expect(keys.filter((key) => !entries.has(key))).toEqual([]);
     expect(
       [...entries.keys()].filter((key) => /^(question|database)/.test(key) && !keys.includes(key)),
@@ -213,10 +218,12 @@ describe('a symptom', () => {
   });
 
   it('names only entries and concepts that exist', async () => {
-    const entries = await library.load('en');
+    const entries = await searchLibrary.load('en');
     expect(SYMPTOMS.flatMap(([, keys]) => keys).filter((key) => !entries.has(key))).toEqual([]);
-    const concepts = Object.values(SIGNS).flatMap((cues) => cues.match(/(?<=#)[^,]+/g) ?? []);
-    expect(concepts.filter((concept) => !(concept in CONCEPTS))).toEqual([]);
+    const concepts = Object.values(SYMPTOM_SIGNS).flatMap(
+      (cues) => cues.match(/(?<=#)[^,]+/g) ?? [],
+    );
+    expect(concepts.filter((concept) => !(concept in CONCEPT_SYNONYMS))).toEqual([]);
   });
 
   // Each question is quoted from its source. Its answers are model-labelled, and none means that it is not covered.
@@ -238,7 +245,7 @@ describe('a symptom', () => {
 });
 
 it('every lesson is found by the caption of a step, and opens there', async () => {
-  const lessons = [...(await library.load('en'))].filter(([, { kind }]) => kind === 'lesson');
+  const lessons = [...(await searchLibrary.load('en'))].filter(([, { kind }]) => kind === 'lesson');
   for (const [key, { parts = [] }] of lessons) {
     // Several steps may share a short caption.
     const part = maxIndex(parts, ({ summary }) => summary.length);
@@ -268,14 +275,14 @@ it.each([
   ['vapas aaya server', 'wapas aya server'],
   ['ghadiyaan', 'ghadiyan'],
 ])('“%s” and “%s” are one spelling', (one, other) => {
-  expect(wordsOf(one).map(stemOf)).toEqual(wordsOf(other).map(stemOf));
+  expect(splitSearchWords(one).map(stemOf)).toEqual(splitSearchWords(other).map(stemOf));
 });
 
 it('the order of hits depends neither on earlier queries nor on which language loaded first', async () => {
   const other = new SearchIndex();
   for (const language of LANGUAGES.toReversed()) {
-    const wordings = await loadWordings(language);
-    for (const [key, entry] of await library.load(language)) other.add(entry, wordings[key]);
+    const wordings = await loadSearchWordings(language);
+    for (const [key, entry] of await searchLibrary.load(language)) other.add(entry, wordings[key]);
   }
   const queries = ['stale reads', 'leader crash', 'quorum', 'why', 'नेटवर्क कट जाए तो'];
   const backwards = queries.toReversed().map((query) => other.search(query).hits);
@@ -313,10 +320,12 @@ it('only the start of a very long query counts', () => {
 });
 
 it('no word or phrase belongs to two concepts', () => {
-  const strayed = Object.entries(CONCEPTS).flatMap(([concept, synonyms]) =>
+  const strayed = Object.entries(CONCEPT_SYNONYMS).flatMap(([concept, synonyms]) =>
     [concept, ...synonyms.split(', ')]
-      .filter((phrase) => phrase !== '' && termsOf(phrase).join() !== termOfConcept(concept))
-      .map((phrase) => `${phrase} (${concept}) gives ${termsOf(phrase).join()}`),
+      .filter(
+        (phrase) => phrase !== '' && indexTermsOfText(phrase).join() !== termOfConcept(concept),
+      )
+      .map((phrase) => `${phrase} (${concept}) gives ${indexTermsOfText(phrase).join()}`),
   );
   expect(strayed).toEqual([]);
 });

@@ -1,7 +1,7 @@
-import { counterAt, countOutcomes } from '../../../../src/engine/analysis/outcomes.ts';
-import { pays } from '../../../../src/course/content/answers/acts.ts';
+import { outcomeCounterFor, countOutcomes } from '../../../../src/engine/analysis/outcomes.ts';
+import { payAt } from '../../../../src/course/content/answers/acts.ts';
 import {
-  answerAt,
+  findAnswerById,
   answerIdOf,
   lessonOfAnswer,
 } from '../../../../src/course/content/answers/list.ts';
@@ -13,7 +13,7 @@ import { createSimulation } from '../../../../src/engine/run/create.ts';
 
 export const SEEDS = [1, 2, 3, 4, 5];
 
-export const lessonAt = (id: string): Lesson => lessonOfAnswer(answerAt(id)!);
+export const lessonAt = (id: string): Lesson => lessonOfAnswer(findAnswerById(id)!);
 
 /** The last step of each of a scene's runs. */
 export function runsOf(lesson: Lesson, seed = lesson.run.seed): Scene[] {
@@ -24,7 +24,7 @@ export function runsOf(lesson: Lesson, seed = lesson.run.seed): Scene[] {
 /** A safeguard's scene with it and without. Where it is about an election, both customers pay twice afterwards. */
 export function safeguardRuns(id: SafeguardId, seed = 1) {
   const more = ['preVote', 'checkQuorum', 'randomTimeouts'].includes(id)
-    ? [pays(3.5, 'asha'), pays(4, 'ravi'), pays(4.6, 'asha'), pays(5.1, 'ravi')]
+    ? [payAt(3.5, 'asha'), payAt(4, 'ravi'), payAt(4.6, 'asha'), payAt(5.1, 'ravi')]
     : [];
   const [on, off] = runsOf(lessonAt(answerIdOf({ safeguard: id })), seed).map(({ run }) => ({
     ...run,
@@ -41,7 +41,7 @@ export function safeguardRuns(id: SafeguardId, seed = 1) {
 export function played(run: Run, until: Micros) {
   const simulation = createSimulation(run, { notes: true });
   simulation.runUntil(until);
-  const { judge } = counterAt(simulation);
+  const { judge } = outcomeCounterFor(simulation);
   const { hosts } = Object.values(simulation.scenario.services)[0]!;
   const requests = simulation.manualOperations.map((record) => ({
     client: simulation.scenario.clients[record.client]!.id,

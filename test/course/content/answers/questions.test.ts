@@ -2,15 +2,15 @@
 import { expect, test } from 'vitest';
 import {
   NARIMAN_POINT,
-  apart,
-  checks,
+  blockMessagesBetween,
+  readBalanceAt,
   crash,
-  micros,
-  pays,
-  promotes,
+  secondsToMicros,
+  payAt,
+  promoteAt,
   slowDisk,
 } from '../../../../src/course/content/answers/acts.ts';
-import { lessonOfScript, step } from '../../../../src/course/content/answers/script.ts';
+import { lessonOfScript, scriptStep } from '../../../../src/course/content/answers/script.ts';
 import type { SceneScript } from '../../../../src/course/content/answers/script.ts';
 import type { Intervention } from '../../../../src/library.ts';
 import { SEEDS, lessonAt, played, runsOf } from './played.ts';
@@ -24,9 +24,9 @@ const playedWith = (setup: Setup, ...interventions: (Intervention | Intervention
       ...setup,
       shows: [],
       deeper: '',
-      steps: [step(5, interventions)],
+      steps: [scriptStep(5, interventions)],
     });
-    return played(runsOf(lesson, seed)[0]!.run, micros(5));
+    return played(runsOf(lesson, seed)[0]!.run, secondsToMicros(5));
   });
 const toldWith: (...all: Parameters<typeof playedWith>) => string[] = (...all) => [
   ...new Set(playedWith(...all).flatMap(({ told }) => told.join())),
@@ -35,14 +35,14 @@ const PAID = ['asha correct 500'];
 
 test('four replicas survive one failure, just as three do, and two survive none', () => {
   const toldAfter = (replicas: number, ...down: string[]) =>
-    toldWith({ settings: { replicas } }, crash(1, ...down), pays(2.5, 'asha'));
+    toldWith({ settings: { replicas } }, crash(1, ...down), payAt(2.5, 'asha'));
   expect([toldAfter(3, 'andheri'), toldAfter(4, 'andheri')]).toEqual([PAID, PAID]);
   for (const told of [toldAfter(2, 'andheri'), toldAfter(4, 'andheri', 'bkc')])
     expect(told).toEqual(['asha refused']);
 });
 
 test('QUORUM needs two of three, and ALL fails as soon as one is down', () => {
-  const interventions = [crash(1, 'andheri'), pays(1.8, 'asha')];
+  const interventions = [crash(1, 'andheri'), payAt(1.8, 'asha')];
   expect(toldWith({ mode: 'tunable', settings: { replicas: 3 } }, ...interventions)).toEqual(PAID);
   expect(toldWith({ mode: 'tunable', service: { write: 'ALL' } }, ...interventions)).toEqual([
     'asha refused',
@@ -52,10 +52,10 @@ test('QUORUM needs two of three, and ALL fails as soon as one is down', () => {
 test('a forced leader and an old one that is only cut off both take writes', () => {
   const { told } = playedWith(
     { service: { 'raft.members': [NARIMAN_POINT] } },
-    apart(2, NARIMAN_POINT, 'andheri', 'bkc', 'vashi', 'worli'),
-    promotes('takeover', 2.5, 'bkc'),
-    pays(3, 'asha'),
-    pays(3.2, 'ravi'),
+    blockMessagesBetween(2, NARIMAN_POINT, 'andheri', 'bkc', 'vashi', 'worli'),
+    promoteAt('takeover', 2.5, 'bkc'),
+    payAt(3, 'asha'),
+    payAt(3.2, 'ravi'),
   )[0]!;
   expect(told.map((one) => one.split(' ')[2])).toEqual(['500', '500']);
 });
@@ -63,8 +63,8 @@ test('a forced leader and an old one that is only cut off both take writes', () 
 test('the followers in a leader’s majority need not reach each other', () => {
   const interventions = [
     crash(2, 'andheri', 'vashi'),
-    apart(2, 'worli', NARIMAN_POINT),
-    pays(3, 'asha'),
+    blockMessagesBetween(2, 'worli', NARIMAN_POINT),
+    payAt(3, 'asha'),
   ];
   expect(toldWith({ leader: 'bkc' }, ...interventions)).toEqual(PAID);
 });
@@ -74,8 +74,8 @@ test('a slow leader is replaced just as a crashed one is', () => {
   for (const { elected } of playedWith(
     setup,
     slowDisk(2, 'bkc', 2),
-    pays(2.1, 'asha'),
-    checks(4, 'ravi'),
+    payAt(2.1, 'asha'),
+    readBalanceAt(4, 'ravi'),
   ))
     expect(elected.at(-1)!.host).not.toBe('bkc');
 });

@@ -2,15 +2,15 @@ import { describe, expect, test } from 'vitest';
 import {
   ANSWERS,
   lessonOfAnswer,
-  sceneNamed,
+  sceneOfAnswer,
 } from '../../../../src/course/content/answers/list.ts';
-import { parseLesson, walkLesson } from '../../../../src/course/model.ts';
+import { parseLesson, evaluateLessonSteps } from '../../../../src/course/model.ts';
 import { scenesOf, withSeed } from '../../../../src/formats/lesson/scenes.ts';
 import type { Run } from '../../../../src/engine/internal.ts';
 import type { Lesson, LessonStep } from '../../../../src/formats/lesson/types.ts';
 import type { Scene } from '../../../../src/formats/lesson/scenes.ts';
-import { markStep } from '../../../../src/course/model/lesson/walk.ts';
-import { loadLearnWithAnswers } from '../../../../src/course/lesson/views/text/load.ts';
+import { evaluateLessonStep } from '../../../../src/course/model/lesson/walk.ts';
+import { loadLessonTextWithAnswers } from '../../../../src/course/lesson/views/text/load.ts';
 import { sized } from '../../../tiers.ts';
 import { lessonAt } from './played.ts';
 
@@ -18,11 +18,14 @@ const SCENES = ANSWERS.filter(
   (answer, index) => ANSWERS.findIndex(({ scene }) => scene === answer.scene) === index,
 );
 const holdsIn = (step: LessonStep, scene: Scene, change: Partial<Run>): boolean =>
-  markStep({ assertions: step.assertions! }, { ...scene, run: { ...scene.run, ...change } }).holds;
+  evaluateLessonStep(
+    { assertions: step.assertions! },
+    { ...scene, run: { ...scene.run, ...change } },
+  ).holds;
 
 describe.each(SCENES)('the scene $scene', (answer) => {
   const lesson = lessonOfAnswer(answer);
-  const isExcerpt = 'picks' in sceneNamed(answer);
+  const isExcerpt = 'picks' in sceneOfAnswer(answer);
 
   test('has two to four steps, each with conditions that hold, and nothing to bet on or to do', () => {
     expect(lesson.steps.length).toBeOneOf([2, 3, 4]);
@@ -34,7 +37,7 @@ describe.each(SCENES)('the scene $scene', (answer) => {
     const others = isExcerpt ? [] : sized([], [2, 3, 4, 5]).map((seed) => withSeed(lesson, seed));
     for (const one of [lesson, ...others])
       expect(
-        [...walkLesson(one)].filter(({ holds }) => !holds).map(({ readings }) => readings),
+        [...evaluateLessonSteps(one)].filter(({ holds }) => !holds).map(({ readings }) => readings),
       ).toEqual([]);
   });
 
@@ -71,7 +74,7 @@ test.each([
 test.each(['en', 'hi-Latn', 'hi'] as const)(
   'with its words in %s, every answer is a valid lesson file',
   async (language) => {
-    const text = await loadLearnWithAnswers(language);
+    const text = await loadLessonTextWithAnswers(language);
     const all = text.lessons as Record<string, Record<string, string>>;
     for (const answer of ANSWERS) {
       const lesson = lessonOfAnswer(answer);

@@ -2,14 +2,14 @@
 import { describe, expect, test } from 'vitest';
 import { CLASSIC_SCENES } from '../../../../src/course/content/classics/index.ts';
 import { createSimulation, resolveScenario } from '../../../../src/engine/internal.ts';
-import { parseLesson, walkLesson } from '../../../../src/course/model.ts';
+import { parseLesson, evaluateLessonSteps } from '../../../../src/course/model.ts';
 import { scenesOf, withSeed } from '../../../../src/formats/lesson/scenes.ts';
 import type { Micros, RaftInspection, Run, Simulation } from '../../../../src/engine/internal.ts';
 import type { Lesson } from '../../../../src/formats/lesson/types.ts';
-import { wordsOf } from '../../../../src/course/model/lesson/schema.ts';
+import { textKeysOfStep } from '../../../../src/course/model/lesson/schema.ts';
 import { LINK_LANGUAGES } from '../../../../src/formats/link/link.ts';
 import { readShortFragment } from '../../../../src/formats/link/short-address.ts';
-import { loadLearn } from '../../../../src/course/lesson/views/text/load.ts';
+import { loadLessonText } from '../../../../src/course/lesson/views/text/load.ts';
 import { SCENE_STEPS } from '../../../limits.ts';
 
 const SEEDS = [1, 2, 3, 4, 5];
@@ -167,7 +167,7 @@ describe.each(CLASSIC_SCENES)('the scene $id', (lesson) => {
     const seeded = withSeed(lesson, seed);
     const found = decisiveSteps(seeded).map(({ run }, at) => find(run, finders[at]!));
     expect(found).toEqual(finders.map(() => expect.any(Number)));
-    expect([...walkLesson(seeded)].filter(({ holds }) => !holds)).toEqual([]);
+    expect([...evaluateLessonSteps(seeded)].filter(({ holds }) => !holds)).toEqual([]);
   });
 
   test('reaches each decisive moment during the step that stops for it, in at most six steps', () => {
@@ -177,14 +177,14 @@ describe.each(CLASSIC_SCENES)('the scene $id', (lesson) => {
       expect(moment).toBeGreaterThan(from);
       expect(moment).toBeLessThanOrEqual(until);
     }
-    expect([...walkLesson(lesson)].filter(({ holds }) => !holds)).toEqual([]);
+    expect([...evaluateLessonSteps(lesson)].filter(({ holds }) => !holds)).toEqual([]);
   });
 
   test.each(LINK_LANGUAGES)('is a valid lesson file with a credit, in %s', async (language) => {
-    const all: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
+    const all: Record<string, Record<string, string>> = (await loadLessonText(language)).lessons;
     const written = { ...lesson, text: { [language]: all[lesson.id]! } };
     expect(parseLesson(JSON.parse(JSON.stringify(written)))).toEqual({ ok: true, value: written });
-    const keys = ['title', 'aim', 'credit', ...lesson.steps.flatMap(wordsOf)];
+    const keys = ['title', 'aim', 'credit', ...lesson.steps.flatMap(textKeysOfStep)];
     expect(Object.keys(all[lesson.id]!)).toEqual([...new Set(keys)]);
   });
 
@@ -280,7 +280,7 @@ test.each(SEEDS)('the logs of figure 8 are the paper’s after each step, with s
 test.each(LINK_LANGUAGES)(
   'lessons and scenes use no term of Raft that they do not teach, in %s',
   async (language) => {
-    const all: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
+    const all: Record<string, Record<string, string>> = (await loadLessonText(language)).lessons;
     for (const [id, words] of Object.entries(all))
       expect(Object.values(words).join(), id).not.toMatch(/PreVote|CheckQuorum|AppendEntries/);
     // A scene can be opened alone, so each that counts terms says in its first caption what one is.

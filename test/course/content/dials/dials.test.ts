@@ -3,8 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { runFragment } from '../../../../src/course/figure/run/essay-runs.ts';
-import { DIALS, dialKey, dialPositions } from '../../../../src/course/content/dials/dials.ts';
-import { measureRun } from '../../../../src/course/model/dial/measure.ts';
+import {
+  DIALS,
+  dialPositionKey,
+  dialPositions,
+} from '../../../../src/course/content/dials/dials.ts';
+import { measureDialRun } from '../../../../src/course/model/dial/measure.ts';
 import { dialRuns } from '../../../../src/course/content/dials/runs.ts';
 import { command } from '../../../cli/command.ts';
 import { oneIn, sample } from '../../../tiers.ts';
@@ -18,7 +22,7 @@ test.each(Object.keys(DIALS))(
     const file = join(folder, 'history.jsonl');
     const positions = sample(dialPositions(id), oneIn(20));
     for (const position of [...DIALS[id].stops, ...positions])
-      for (const result of dialRuns(id, position).map(measureRun)) {
+      for (const result of dialRuns(id, position).map(measureDialRun)) {
         const link = `https://example.org/#${runFragment(result.run, result.until)}`;
         const simulated = await command([
           'simulate',
@@ -39,7 +43,7 @@ test.each(Object.keys(DIALS))(
           count('stale'),
         ]);
         if (!result.isPartitioned) expect(consistency.lostWrites).toBe(count('lost'));
-        expect([simulated.code, checked.code], dialKey(id, position)).toEqual([
+        expect([simulated.code, checked.code], dialPositionKey(id, position)).toEqual([
           0,
           result.isLinearizable ? 0 : 1,
         ]);
@@ -58,7 +62,7 @@ function trackOf(
     .filter((position) => Object.entries(fixed).every(([axis, value]) => position[axis] === value))
     .flatMap((position) => dialRuns(id, position))
     .map(({ run, ...times }) =>
-      measureRun({ ...times, run: { ...run, settings: run.settings.concat(bug ?? []) } }),
+      measureDialRun({ ...times, run: { ...run, settings: run.settings.concat(bug ?? []) } }),
     )
     .map(({ requests }) => requests.find((request) => request.client === client))
     .map(({ isViolation, seen }) => (isViolation ? 'X' : seen === null ? '-' : seen / 100))
@@ -110,7 +114,7 @@ test('the stale window over long cables ends at the read that measures it', () =
   const [{ run, ...times }] = dialRuns('distance', { cable: 20 });
   const [payment, read] = run.interventions;
   const isStaleAt = (at: number) =>
-    !measureRun({ ...times, run: { ...run, interventions: [payment, { ...read, at }] } })
+    !measureDialRun({ ...times, run: { ...run, interventions: [payment, { ...read, at }] } })
       .isLinearizable;
   expect([isStaleAt(read.at), isStaleAt(read.at + 2)]).toEqual([true, false]);
 });

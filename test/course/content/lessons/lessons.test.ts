@@ -1,32 +1,32 @@
 import { describe, expect, test } from 'vitest';
-import { dialAt } from '../../../../src/course/lesson/lesson-dials.ts';
-import { CHAPTERS, nameOf } from '../../../../src/course/content/chapters.ts';
+import { dialForStep } from '../../../../src/course/lesson/lesson-dials.ts';
+import { CHAPTERS, courseItemKey } from '../../../../src/course/content/chapters.ts';
 import { CLASSIC_SCENES } from '../../../../src/course/content/classics/index.ts';
 import { LESSONS } from '../../../../src/course/content/lessons/index.ts';
-import { allMet, readingsIn } from '../../../../src/engine/internal.ts';
+import { areAllConditionsMet, readingNamesIn } from '../../../../src/engine/internal.ts';
 import {
   LessonEvaluator,
-  isReached,
-  markStep,
+  isGoalReached,
+  evaluateLessonStep,
   parseLesson,
-  readingsFor,
-  trySpace,
-  walkLesson,
+  readingNamesForExercise,
+  trySettingCombinations,
+  evaluateLessonSteps,
 } from '../../../../src/course/model.ts';
-import { conductIn } from '../../../../src/formats/lesson/exercise-rules.ts';
+import { checkExerciseRules } from '../../../../src/formats/lesson/exercise-rules.ts';
 import { scenesOf, withSeed, solutionScene } from '../../../../src/formats/lesson/scenes.ts';
 import type { Lesson } from '../../../../src/formats/lesson/types.ts';
-import { wordsOf } from '../../../../src/course/model/lesson/schema.ts';
+import { textKeysOfStep } from '../../../../src/course/model/lesson/schema.ts';
 import { LINK_LANGUAGES, decodeLink } from '../../../../src/formats/link/link.ts';
 import {
-  NUMBERED,
-  SHEET,
-  TALKS,
+  SELF_STUDY_LESSONS,
+  TALK_PLAN,
+  TALK_LENGTHS_MINUTES,
   builtInLesson,
-  minutesOf,
-  stopsOf,
+  segmentMinutes,
+  stepsOfTalk,
 } from '../../../../src/course/lesson/talks.ts';
-import { loadLearn } from '../../../../src/course/lesson/views/text/load.ts';
+import { loadLessonText } from '../../../../src/course/lesson/views/text/load.ts';
 import { sized } from '../../../tiers.ts';
 
 import solutions from './solutions.json' with { type: 'json' };
@@ -65,7 +65,7 @@ describe.each(LESSONS)('the built-in lesson $id', (lesson) => {
       ),
     ];
     for (const seed of seeds) {
-      const steps = [...walkLesson(withSeed(lesson, seed))].map((marked, i) => ({
+      const steps = [...evaluateLessonSteps(withSeed(lesson, seed))].map((marked, i) => ({
         ...lesson.steps[i]!,
         marked,
       }));
@@ -74,7 +74,7 @@ describe.each(LESSONS)('the built-in lesson $id', (lesson) => {
       );
       const untrue = steps.filter(({ marked }) => !marked.holds);
       const solved = steps.filter(
-        ({ exercise, marked }) => exercise && allMet(exercise.goal, marked.readings),
+        ({ exercise, marked }) => exercise && areAllConditionsMet(exercise.goal, marked.readings),
       );
       expect({ seed, untrue, solved }).toEqual({ seed, untrue: [], solved: [] });
       const readings = JSON.stringify(
@@ -90,9 +90,9 @@ describe.each(LESSONS)('the built-in lesson $id', (lesson) => {
   test.each(LINK_LANGUAGES)(
     'passes the validation for user-written lessons, in the language %s',
     async (language) => {
-      const all: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
+      const all: Record<string, Record<string, string>> = (await loadLessonText(language)).lessons;
       const words = all[lesson.id] ?? {};
-      const missing = ['title', 'aim', ...lesson.steps.flatMap(wordsOf)].filter(
+      const missing = ['title', 'aim', ...lesson.steps.flatMap(textKeysOfStep)].filter(
         (key) => !words[key],
       );
       expect(
@@ -105,7 +105,7 @@ describe.each(LESSONS)('the built-in lesson $id', (lesson) => {
         value: written,
       });
       const used = lesson.steps.flatMap((step) => [
-        ...wordsOf(step),
+        ...textKeysOfStep(step),
         ...(step.exercise?.settings?.flatMap(({ values }) => values) ?? []),
       ]);
       const unused = Object.keys(words).filter((key) => !['title', 'aim', ...used].includes(key));
@@ -115,7 +115,7 @@ describe.each(LESSONS)('the built-in lesson $id', (lesson) => {
       ).toEqual([]);
       for (const { caption = '', assertions = [] } of lesson.steps) {
         const filled = [...words[caption]!.matchAll(/\{(.+?)\}/g)].map(([, name]) => name);
-        expect(readingsIn(assertions)).toEqual(expect.arrayContaining(filled));
+        expect(readingNamesIn(assertions)).toEqual(expect.arrayContaining(filled));
       }
     },
   );
@@ -124,8 +124,8 @@ describe.each(LESSONS)('the built-in lesson $id', (lesson) => {
 test('the chapters in src/course/content/chapters.ts hold every lesson and scene once, and one system each', () => {
   const all = CHAPTERS.flatMap(({ items, optional }) => [...items, ...optional]);
   const played = all.filter(({ kind }) => kind === 'lesson' || kind === 'scene');
-  expect(played.map(nameOf).toSorted()).toEqual(
-    [...NUMBERED, ...CLASSIC_SCENES].map(({ id }) => id).toSorted(),
+  expect(played.map(courseItemKey).toSorted()).toEqual(
+    [...SELF_STUDY_LESSONS, ...CLASSIC_SCENES].map(({ id }) => id).toSorted(),
   );
   for (const { items } of CHAPTERS)
     expect(items.filter(({ kind }) => kind === 'system')).toHaveLength(1);
@@ -148,10 +148,10 @@ test.each(LESSONS)(
   (lesson) => {
     // A dial has runs of its own, so a step that only shows one says nothing of the lesson's.
     const last = lesson.steps.findLastIndex(
-      ({ assertions }, index) => assertions ?? !dialAt(lesson, index),
+      ({ assertions }, index) => assertions ?? !dialForStep(lesson, index),
     );
     const scene = scenesOf(lesson)[last]!;
-    expect(markStep(lesson.steps[last]!, { ...scene, until: 1 }).holds).toBe(false);
+    expect(evaluateLessonStep(lesson.steps[last]!, { ...scene, until: 1 }).holds).toBe(false);
   },
 );
 
@@ -167,9 +167,13 @@ describe('the exercises of the built-in lessons', () => {
     ({ lesson, exercise, index }) => {
       const scene = scenesOf(lesson)[index]!;
       const solved = solutionScene(exercise, scene)!;
-      const readings = new LessonEvaluator().read(readingsFor(exercise), solved, scene.before);
-      expect(isReached(exercise.goal, readings), JSON.stringify(readings)).toBe(true);
-      expect(conductIn(exercise, scene.run, solved.run).foul).toBeNull();
+      const readings = new LessonEvaluator().read(
+        readingNamesForExercise(exercise),
+        solved,
+        scene.before,
+      );
+      expect(isGoalReached(exercise.goal, readings), JSON.stringify(readings)).toBe(true);
+      expect(checkExerciseRules(exercise, scene.run, solved.run).foul).toBeNull();
     },
   );
 
@@ -193,15 +197,15 @@ describe('the exercises of the built-in lessons', () => {
       const scene = scenesOf(lesson)[place!.step]!;
       expect(`${lesson.id} ${caption}`).toBe(name);
       const readings = new LessonEvaluator().read(
-        readingsIn(exercise!.goal),
+        readingNamesIn(exercise!.goal),
         { ...scene, run, until: playhead },
         null,
       );
-      expect({ readings, isMet: allMet(exercise!.goal, readings) }).toEqual({
+      expect({ readings, isMet: areAllConditionsMet(exercise!.goal, readings) }).toEqual({
         readings,
         isMet: true,
       });
-      expect(conductIn(exercise!, scene.run, run).foul).toBeNull();
+      expect(checkExerciseRules(exercise!, scene.run, run).foul).toBeNull();
     },
   );
 
@@ -218,7 +222,9 @@ describe('the exercises of the built-in lessons', () => {
   test('in the quorum lesson, every choice of W and R that keeps the minority side available causes violations', () => {
     const quorum = builtInLesson('quorum')!;
     const step = quorum.steps.findIndex(({ caption }) => caption === 'andRight');
-    const cells = [...trySpace(quorum.steps[step]!.exercise!, scenesOf(quorum)[step]!)];
+    const cells = [
+      ...trySettingCombinations(quorum.steps[step]!.exercise!, scenesOf(quorum)[step]!),
+    ];
     const answering = cells.filter(({ readings }) => readings['asha.outcome'] === 'ok');
     expect(cells).toHaveLength(25);
     expect(answering.map(({ readings }) => readings['violations'])).toEqual([2, 2, 2, 2]);
@@ -230,7 +236,7 @@ describe('the lesson that challenges the learner to beat the CAP theorem', () =>
   const beat = builtInLesson('beat')!;
 
   test('shows that every possible pair of replies to a write and a read loses consistency or availability', () => {
-    const { judged } = [...walkLesson(beat)].find(({ desk }) => desk)!.desk!;
+    const { judged } = [...evaluateLessonSteps(beat)].find(({ desk }) => desk)!.desk!;
     const lost = judged.map(({ answers, worlds }) => [
       answers.confirms,
       answers.replyValue,
@@ -252,26 +258,31 @@ describe('the lesson that challenges the learner to beat the CAP theorem', () =>
       interventions: step.interventions?.filter(({ kind }) => kind !== 'cut') ?? [],
     }));
     const asked = beat.steps.findIndex(({ bet }) => bet);
-    const { right } = [...walkLesson({ ...beat, steps })][asked]!;
+    const { right } = [...evaluateLessonSteps({ ...beat, steps })][asked]!;
     expect(right.map((i) => beat.steps[asked]!.bet!.options[i]!.label)).toEqual(['ifItWaits']);
   });
 });
 
-test.each(TALKS)(
+test.each(TALK_LENGTHS_MINUTES)(
   'the schedule of the %i-minute classroom talk adds up to that length and refers only to existing lesson steps',
   (talk) => {
-    expect(SHEET.reduce((sum, row) => sum + minutesOf(row, talk), 0)).toBe(talk);
-    expect(stopsOf(talk).filter(({ lesson, stepIndex }) => !lesson.steps[stepIndex])).toEqual([]);
+    expect(TALK_PLAN.reduce((sum, row) => sum + segmentMinutes(row, talk), 0)).toBe(talk);
+    expect(stepsOfTalk(talk).filter(({ lesson, stepIndex }) => !lesson.steps[stepIndex])).toEqual(
+      [],
+    );
   },
 );
 
-test.each(TALKS)('the %i-minute talk shows the step that each conclusion follows', (talk) => {
-  const stops = stopsOf(talk);
-  const conclusions = stops.filter(({ lesson, stepIndex }) => !lesson.steps[stepIndex + 1]);
-  for (const stop of conclusions) {
-    const { lesson, stepIndex } = stops[stops.indexOf(stop) - 1]!;
-    const evidence = lesson.steps.findLastIndex(({ exercise, bet }) => exercise ?? bet);
-    expect(lesson).toBe(stop.lesson);
-    expect(stepIndex).toBeGreaterThanOrEqual(evidence);
-  }
-});
+test.each(TALK_LENGTHS_MINUTES)(
+  'the %i-minute talk shows the step that each conclusion follows',
+  (talk) => {
+    const stops = stepsOfTalk(talk);
+    const conclusions = stops.filter(({ lesson, stepIndex }) => !lesson.steps[stepIndex + 1]);
+    for (const stop of conclusions) {
+      const { lesson, stepIndex } = stops[stops.indexOf(stop) - 1]!;
+      const evidence = lesson.steps.findLastIndex(({ exercise, bet }) => exercise ?? bet);
+      expect(lesson).toBe(stop.lesson);
+      expect(stepIndex).toBeGreaterThanOrEqual(evidence);
+    }
+  },
+);

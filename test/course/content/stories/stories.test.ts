@@ -1,32 +1,32 @@
 import { describe, expect, test } from 'vitest';
 import { builtInLesson } from '../../../../src/course/lesson/talks.ts';
-import { STORIES } from '../../../../src/course/content/stories/index.ts';
-import { boardOf, changeBoardSettings } from '../../../../src/whiteboard/model.ts';
-import { parseLesson, walkLesson } from '../../../../src/course/model.ts';
+import { WHITEBOARD_STORIES } from '../../../../src/course/content/stories/index.ts';
+import { boardFromRun, changeBoardSettings } from '../../../../src/whiteboard/model.ts';
+import { parseLesson, evaluateLessonSteps } from '../../../../src/course/model.ts';
 import { scenesOf } from '../../../../src/formats/lesson/scenes.ts';
 import type { BoardSettings } from '../../../../src/whiteboard/model.ts';
 import { LINK_LANGUAGES } from '../../../../src/formats/link/tables.ts';
-import { loadLearn } from '../../../../src/course/lesson/views/text/load.ts';
+import { loadLessonText } from '../../../../src/course/lesson/views/text/load.ts';
 import { answersOf } from '../../../whiteboard/model/staging.ts';
 
 const boardAfter = (id: string, step = -1) =>
-  boardOf(scenesOf(builtInLesson(id)!).at(step)!.run)!.board;
+  boardFromRun(scenesOf(builtInLesson(id)!).at(step)!.run)!.board;
 
-describe.each(STORIES)('the story $id', (lesson) => {
+describe.each(WHITEBOARD_STORIES)('the story $id', (lesson) => {
   test('has assertions for each caption, and they hold', () => {
     expect(lesson.steps.filter(({ assertions }) => !assertions?.length)).toEqual([]);
-    expect([...walkLesson(lesson)].filter(({ holds }) => !holds)).toEqual([]);
+    expect([...evaluateLessonSteps(lesson)].filter(({ holds }) => !holds)).toEqual([]);
   });
 
   test('is at each step the very run that the whiteboard makes', () => {
     for (const { run, until } of scenesOf(lesson)) {
-      const { board, skipped } = boardOf(run)!;
+      const { board, skipped } = boardFromRun(run)!;
       expect([board.run, board.simulation.now, skipped]).toEqual([run, until, 0]);
     }
   });
 
   test.each(LINK_LANGUAGES)('is a valid lesson file with a credit, in %s', async (language) => {
-    const all: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
+    const all: Record<string, Record<string, string>> = (await loadLessonText(language)).lessons;
     const written = { ...lesson, text: { [language]: all[lesson.id]! } };
     expect(parseLesson(JSON.parse(JSON.stringify(written)))).toMatchObject({ ok: true });
     const captions = lesson.steps.map(({ caption }) => caption);

@@ -4,13 +4,13 @@ import { BUILT_IN_SYSTEMS } from '../../../../src/course/content/systems/index.t
 import {
   resolveScenario,
   builtInSystem,
-  freeRunOf,
-  judgeSystem,
-  measureTrial,
+  freePlayRunOf,
+  validateSystem,
+  runExerciseTrial,
 } from '../../../../src/engine/internal.ts';
 import { measureClaims } from '../../../../src/course/model.ts';
-import { answersAmong } from '../../../../src/course/systems/trials.ts';
-import { focusOf } from '../../../../src/worker/shared/focus.ts';
+import { cheapestPassingOptions } from '../../../../src/course/systems/trials.ts';
+import { displayedDataOf } from '../../../../src/worker/shared/focus.ts';
 import { sized } from '../../../tiers.ts';
 import { SECOND, runOf, simulated } from '../../../engine/runs.ts';
 
@@ -19,8 +19,15 @@ const optionsOf = (name: string) => builtInSystem(name)!.exercise!.options;
 
 function trialOf(name: string, option, seed = OPENING_SEED) {
   const system = builtInSystem(name)!;
-  const { service, key } = focusOf(system.scenario);
-  return measureTrial({ system, option, scenario: name, seed, text: {}, focus: { service, key } });
+  const { service, key } = displayedDataOf(system.scenario);
+  return runExerciseTrial({
+    system,
+    option,
+    scenario: name,
+    seed,
+    text: {},
+    focus: { service, key },
+  });
 }
 
 describe.each(SEEDS)('on seed %i', { timeout: 120_000 }, (seed) => {
@@ -33,7 +40,7 @@ describe.each(SEEDS)('on seed %i', { timeout: 120_000 }, (seed) => {
     ['cassandra-india', 'fail fail best pass'],
   ])('the options of %s’s exercise: %s', (name, expected) => {
     const trials = optionsOf(name).map((option) => trialOf(name, option, seed));
-    const best = answersAmong(trials, builtInSystem(name)!.exercise!.price);
+    const best = cheapestPassingOptions(trials, builtInSystem(name)!.exercise!.price);
     expect(
       trials
         .map(({ passes }, at) => (best.includes(at) ? 'best' : passes ? 'pass' : 'fail'))
@@ -123,14 +130,18 @@ test.each([
 ])('an exercise with %j is refused at %s', (change, path) => {
   const system = builtInSystem('tiers')!;
   const file = { version: 1, ...system, exercise: { ...system.exercise, ...change } };
-  expect(judgeSystem(file, false).problems).toMatchObject([{ path }]);
+  expect(validateSystem(file, false).problems).toMatchObject([{ path }]);
 });
 
 test.each(BUILT_IN_SYSTEMS)(
   'every demo of $scenario.name is handed over without a scripted fault, and offers one',
   (system) => {
     for (const demo of system.demos!) {
-      const { run, fault } = freeRunOf(system, { scenario: system.scenario.name, seed: 1 }, demo);
+      const { run, fault } = freePlayRunOf(
+        system,
+        { scenario: system.scenario.name, seed: 1 },
+        demo,
+      );
       const scenario = resolveScenario({ ...run, interventions: [{ ...fault, at: SECOND }] });
       expect(scenario.ok, demo.id).toBe(true);
       expect(scenario.value.timeline.map(({ kind }) => kind).join()).not.toMatch(

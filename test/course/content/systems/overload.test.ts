@@ -1,10 +1,13 @@
 /** Extra checks of the overload systems `irctc` and `big-billion-days`. */
 import { describe, expect, test } from 'vitest';
-import { simulationFor, valuesOf } from '../../../../src/engine/reading/evaluate.ts';
+import {
+  createSimulationForReadings,
+  evaluateReadings,
+} from '../../../../src/engine/reading/evaluate.ts';
 import type { Intervention, Setting } from '../../../../src/engine/scenario/types.ts';
-import { BIG_BILLION_DAYS } from '../../../../src/course/content/systems/big-billion-days/index.ts';
-import { saleSecond } from '../../../../src/course/content/systems/big-billion-days/scenario.ts';
-import { IRCTC } from '../../../../src/course/content/systems/irctc/index.ts';
+import { BIG_BILLION_DAYS_SYSTEM } from '../../../../src/course/content/systems/big-billion-days/index.ts';
+import { timeIntoSale } from '../../../../src/course/content/systems/big-billion-days/scenario.ts';
+import { IRCTC_SYSTEM } from '../../../../src/course/content/systems/irctc/index.ts';
 import { KeyedRandom } from '../../../../src/engine/kernel/random.ts';
 import type { SystemRecord } from '../../../../src/engine/systems/system.ts';
 import { ms, outage, partition, runOf } from '../../../engine/runs.ts';
@@ -17,12 +20,12 @@ function measured(
   seed = 1,
   interventions: Intervention[] = [],
 ) {
-  const run = simulationFor(
+  const run = createSimulationForReadings(
     runOf({ scenario: system.scenario.name, settings, seed, interventions }),
     Object.values(system.readings),
   );
   run.runUntil(until);
-  return { run, values: valuesOf(system.readings, run) as Record<string, number> };
+  return { run, values: evaluateReadings(system.readings, run) as Record<string, number> };
 }
 
 describe('the IRCTC system: railway ticket booking under overload', () => {
@@ -30,7 +33,7 @@ describe('the IRCTC system: railway ticket booking under overload', () => {
 
   test('the same burst of booking requests arrives under every overload-handling strategy', () => {
     const taps = (strategy: string) =>
-      measured(IRCTC, ms(7000), [
+      measured(IRCTC_SYSTEM, ms(7000), [
         ...under(strategy),
         { path: 'waitingRoom.rate', value: 0 },
       ]).run.history.map(({ id, invokedAt }) => [id, invokedAt]);
@@ -43,7 +46,7 @@ describe('the IRCTC system: railway ticket booking under overload', () => {
     'after the leader crashes, passengers book the berths through the new one (%s)',
     (strategy) => {
       const crash: Intervention = { kind: 'crash', at: ms(5100), host: 'delhi-1' };
-      const { values } = measured(IRCTC, ms(30_000), under(strategy), 1, [crash]);
+      const { values } = measured(IRCTC_SYSTEM, ms(30_000), under(strategy), 1, [crash]);
       expect(values).toMatchObject({ answered: 240, 'sold-twice': 0 });
       expect(values['confirmed']).toBe(strategy === 'split' ? 57 : 60);
     },
@@ -57,14 +60,16 @@ describe('the IRCTC system: railway ticket booking under overload', () => {
       const at = ms(4500 + below('start', 4000));
       const end = at + ms(1 + below('length', 3000));
       const host = `delhi-${1 + below('host', 3)}`;
-      const fibres = [IRCTC.scenario.fibres[below('cable', 7)]!.id];
+      const fibres = [IRCTC_SYSTEM.scenario.fibres[below('cable', 7)]!.id];
       return i % 2 === 0 ? outage(host, at, end) : partition(fibres, at, end);
     });
   }
 
   const seeds = Array.from({ length: sized(2, 50) }, (_, i) => i + 1);
   const afterFaults = (strategy: string) =>
-    seeds.map((seed) => measured(IRCTC, ms(35_000), under(strategy), seed, faults(seed)).values);
+    seeds.map(
+      (seed) => measured(IRCTC_SYSTEM, ms(35_000), under(strategy), seed, faults(seed)).values,
+    );
 
   test.each(['plain', 'room', 'split'])(
     'no train berth is sold twice under random crashes and link cuts (strategy %s)',
@@ -80,7 +85,7 @@ describe('the IRCTC system: railway ticket booking under overload', () => {
 
   test('a message that a cut and a repair reschedule to its first time is served once', () => {
     // The kernel's assertions throw if a message ends twice.
-    expect(() => measured(IRCTC, ms(6400), under('later'), 40, faults(40))).not.toThrow();
+    expect(() => measured(IRCTC_SYSTEM, ms(6400), under('later'), 40, faults(40))).not.toThrow();
   });
 
   test('in AP mode, most runs with random crashes and link cuts sell some train berths twice', () => {
@@ -101,14 +106,14 @@ describe('the `big-billion-days` system of an overloaded online sale', () => {
   ] as const;
 
   test('the scenario scripts four operator decisions: three mode switches and the opening of a waiting room', () => {
-    expect(BIG_BILLION_DAYS.scenario.timeline.map(({ id }) => id)).toEqual(
+    expect(BIG_BILLION_DAYS_SYSTEM.scenario.timeline.map(({ id }) => id)).toEqual(
       DECISIONS.map(([id]) => id),
     );
   });
 
   test('the reading `waiting` counts only the requests of the service that it names', () => {
-    const settings = [{ path: 'timeline.room.at', value: saleSecond(0) }];
-    const { values } = measured(BIG_BILLION_DAYS, saleSecond(4), settings);
+    const settings = [{ path: 'timeline.room.at', value: timeIntoSale(0) }];
+    const { values } = measured(BIG_BILLION_DAYS_SYSTEM, timeIntoSale(4), settings);
     // Half of the customers ask for stock, and half pay.
     expect(values['buyers-waiting']! / values['waiting']!).toBeCloseTo(0.5, 1);
   });
@@ -118,9 +123,12 @@ describe('the `big-billion-days` system of an overloaded online sale', () => {
     (id, later, end, reading) => {
       const [asItWent, putOff, takenBack] = [
         [],
-        [{ path: `timeline.${id}.at`, value: saleSecond(later) }],
+        [{ path: `timeline.${id}.at`, value: timeIntoSale(later) }],
         [{ path: `timeline.${id}.off`, value: true }],
-      ].map((settings) => measured(BIG_BILLION_DAYS, saleSecond(end), settings).values[reading]!);
+      ].map(
+        (settings) =>
+          measured(BIG_BILLION_DAYS_SYSTEM, timeIntoSale(end), settings).values[reading]!,
+      );
       expect(asItWent).toBeGreaterThan(putOff! + 100);
       expect(putOff).toBeGreaterThan(takenBack! + 100);
     },

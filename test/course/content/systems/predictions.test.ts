@@ -2,18 +2,18 @@
 import { describe, expect, test } from 'vitest';
 import { OPENING_SEED } from '../../../../src/app/run/first-run.ts';
 import { BUILT_IN_SYSTEMS } from '../../../../src/course/content/systems/index.ts';
-import { loadText } from '../../../../src/course/content/systems/load-text.ts';
+import { loadSystemText } from '../../../../src/course/content/systems/load-text.ts';
 import {
   builtInSystem,
   chaptersOf,
-  judgeSystem,
+  validateSystem,
   mainDemos,
   planDemo,
   predictionAnsweredBy,
-  rightOption,
+  correctOptionIndex,
 } from '../../../../src/engine/internal.ts';
 import type { SystemRecord } from '../../../../src/engine/internal.ts';
-import { PATH } from '../../../../src/course/content/chapters.ts';
+import { COURSE_PATH } from '../../../../src/course/content/chapters.ts';
 import { decodeLink } from '../../../../src/formats/link/link.ts';
 import { fragmentOf } from '../../../app/app-harness.ts';
 import { sized } from '../../../tiers.ts';
@@ -38,7 +38,7 @@ describe.each(BUILT_IN_SYSTEMS)('the prediction of $scenario.name', (system) => 
   test('is about the first demo, and has its sentences', async () => {
     const { demo, options } = system.prediction!;
     expect(demo).toBe(firstDemo(system).id);
-    expect(Object.keys(await loadText(name, 'en'))).toEqual(
+    expect(Object.keys(await loadSystemText(name, 'en'))).toEqual(
       expect.arrayContaining([
         'prediction',
         'cap',
@@ -51,7 +51,7 @@ describe.each(BUILT_IN_SYSTEMS)('the prediction of $scenario.name', (system) => 
   test('has one right option, the same under every seed', () => {
     const right = SEEDS.map((seed) => {
       const { end, missedStep } = planOf(system, firstDemo(system), seed);
-      return missedStep === null ? rightOption(system.prediction!, end.values) : null;
+      return missedStep === null ? correctOptionIndex(system.prediction!, end.values) : null;
     });
     expect(right).not.toContain(null);
     expect(new Set(right).size).toBe(1);
@@ -59,7 +59,7 @@ describe.each(BUILT_IN_SYSTEMS)('the prediction of $scenario.name', (system) => 
 });
 
 const PATH_SEEDS = [OPENING_SEED, 750_001, ...sized([], [1, 2, 3, 4])];
-const ON_PATH = PATH.filter(({ kind }) => kind === 'system').map(({ id }) => id);
+const ON_PATH = COURSE_PATH.filter(({ kind }) => kind === 'system').map(({ id }) => id);
 
 describe.each(BUILT_IN_SYSTEMS)('the story of $scenario.name', (system) => {
   const { name } = system.scenario;
@@ -68,7 +68,7 @@ describe.each(BUILT_IN_SYSTEMS)('the story of $scenario.name', (system) => {
     const keys = chaptersOf(system)
       .slice(1)
       .flatMap(({ id }) => [`chapter.${id}.question`, `chapter.${id}.setting`]);
-    expect(Object.keys(await loadText(name, 'en'))).toEqual(expect.arrayContaining(keys));
+    expect(Object.keys(await loadSystemText(name, 'en'))).toEqual(expect.arrayContaining(keys));
     expect([2, 3, 4]).toContain(mainDemos(system).length);
   });
 
@@ -78,13 +78,13 @@ describe.each(BUILT_IN_SYSTEMS)('the story of $scenario.name', (system) => {
       async (demo) => {
         const prediction = predictionAnsweredBy(system, demo)!;
         const keys = [prediction.ask, ...prediction.options.map(({ caption }) => caption)];
-        expect(Object.keys(await loadText(name, 'en'))).toEqual(expect.arrayContaining(keys));
+        expect(Object.keys(await loadSystemText(name, 'en'))).toEqual(expect.arrayContaining(keys));
         const right = (ON_PATH.includes(name) ? PATH_SEEDS : SEEDS).map((seed) => {
           const { end, missedStep } = planOf(system, demo, seed);
           // After a reload, the story recognises its demo by the run in the address.
           const link = decodeLink(fragmentOf({ run: end.run, playhead: end.at }));
           expect(link.ok && link.value.run).toEqual(end.run);
-          return missedStep === null ? rightOption(prediction, end.values) : null;
+          return missedStep === null ? correctOptionIndex(prediction, end.values) : null;
         });
         expect(right).not.toContain(null);
         expect(new Set(right).size).toBe(1);
@@ -101,7 +101,7 @@ test('following the next system visits them all', () => {
 
 test('no option is right if the run bears out none, or several', () => {
   const options = [1, 2].map((least) => ({ if: [['n', '>=', least] as const], caption: 'option' }));
-  expect([0, 1, 2].map((n) => rightOption({ options }, { n }))).toEqual([null, 0, null]);
+  expect([0, 1, 2].map((n) => correctOptionIndex({ options }, { n }))).toEqual([null, 0, null]);
 });
 
 test('a file is refused if its prediction or next system names something that is not there', () => {
@@ -115,7 +115,7 @@ test('a file is refused if its prediction or next system names something that is
     further: { chapters: ['gone'], demos: ['gone'] },
     nextSystem: 'moon',
   };
-  expect(judgeSystem(file, false).problems.map(({ path }) => path)).toEqual([
+  expect(validateSystem(file, false).problems.map(({ path }) => path)).toEqual([
     'predictions.0.demo',
     'prediction.demo',
     'prediction.options.0.if.0.0',

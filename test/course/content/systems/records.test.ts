@@ -1,30 +1,30 @@
 import { describe, expect, test } from 'vitest';
 import { BUILT_IN_SYSTEMS } from '../../../../src/course/content/systems/index.ts';
-import { loadText } from '../../../../src/course/content/systems/load-text.ts';
+import { loadSystemText } from '../../../../src/course/content/systems/load-text.ts';
 import {
   resolveScenario,
   TOPICS,
-  allColumns,
+  allScoreboardColumns,
   chaptersOf,
-  judgeSystem,
-  endingOf,
+  validateSystem,
+  endingTextKeysOf,
   readingsInTemplate,
 } from '../../../../src/engine/internal.ts';
 import type { SystemRecord, SystemText, Demo } from '../../../../src/engine/internal.ts';
-import { readingsIn as readingsOfConditions } from '../../../../src/engine/reading/conditions.ts';
-import { runOf as runOfSetup } from '../../../../src/engine/systems/runs.ts';
-import { TRAINS } from '../../../../src/course/content/systems/trains/index.ts';
+import { readingNamesIn as readingsOfConditions } from '../../../../src/engine/reading/conditions.ts';
+import { runOfSystem as runOfSetup } from '../../../../src/engine/systems/runs.ts';
+import { TRAINS_SYSTEM } from '../../../../src/course/content/systems/trains/index.ts';
 import { en } from '../../../../src/ui/text/page/outcomes/en.ts';
-import { withCountNames } from '../../../../src/ui/text/scoreboard.ts';
+import { withDefaultMetricLabels } from '../../../../src/ui/text/scoreboard.ts';
 import { runOf } from '../../../engine/runs.ts';
 
 function missingIn(system: SystemRecord, text: SystemText): string[] {
   const { scenario, demos = [], views = [], grid } = system;
-  const scoreboard = allColumns(system);
+  const scoreboard = allScoreboardColumns(system);
   const choices = [system, ...views].flatMap((one) => one.choices ?? []);
   const endings = [system, ...demos].flatMap((one) => one.endings ?? []);
   const steps = demos.flatMap((demo) => demo.steps);
-  const keys = Object.keys(withCountNames(en, system.readings, text));
+  const keys = Object.keys(withDefaultMetricLabels(en, system.readings, text));
   const after = (prefix: string): string[] =>
     keys.filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));
   const run = runOf({ scenario, seed: 1 });
@@ -114,17 +114,20 @@ describe.each(BUILT_IN_SYSTEMS)('the built-in system $scenario.name', (system) =
   test.each(['hi-Latn', 'hi'] as const)(
     'has the same message keys and placeholders in the language %s as in English',
     async (language) => {
-      const [english, other] = await Promise.all([loadText(name, 'en'), loadText(name, language)]);
+      const [english, other] = await Promise.all([
+        loadSystemText(name, 'en'),
+        loadSystemText(name, language),
+      ]);
       expect(placeholdersOf(other)).toEqual(placeholdersOf(english));
     },
   );
 
   test('the system refers to nothing that is undefined, such as a missing text or metric', async () => {
-    expect(missingIn(system, await loadText(name, 'en'))).toEqual([]);
+    expect(missingIn(system, await loadSystemText(name, 'en'))).toEqual([]);
   });
 
   test('passes the checks of a system file', () => {
-    expect(judgeSystem({ version: 1, ...system }, false).problems).toEqual([]);
+    expect(validateSystem({ version: 1, ...system }, false).problems).toEqual([]);
   });
 
   test('compares the strategies of a table on the same machines, with the same customers', () => {
@@ -149,7 +152,7 @@ describe.each(BUILT_IN_SYSTEMS)('the built-in system $scenario.name', (system) =
 
   test('tells its story in Hindi and Hinglish without the clipped forms of a headline', async () => {
     for (const language of ['hi-Latn', 'hi'] as const) {
-      const story = Object.entries(await loadText(name, language)).filter(([key]) =>
+      const story = Object.entries(await loadSystemText(name, language)).filter(([key]) =>
         /^(say\.|end\.|demo\..*\.(\d|rule)$)|question$/.test(key),
       );
       expect(story.filter(([, sentence]) => CLIPPED.test(sentence))).toEqual([]);
@@ -157,7 +160,7 @@ describe.each(BUILT_IN_SYSTEMS)('the built-in system $scenario.name', (system) =
   });
 
   test('ends a demo that has a rule on at most two numbers', async () => {
-    const text = await loadText(name, 'en');
+    const text = await loadSystemText(name, 'en');
     const endings = (system.demos ?? [])
       .filter(({ id }) => `demo.${id}.rule` in text)
       .flatMap((demo) => demo.endings ?? []);
@@ -176,8 +179,8 @@ test('validating a system reports references to hosts, keys, metrics and texts t
     steps: [{ after: 0, action: { kind: 'strategy', name: 'pray' }, caption: 'demo.wait.9' }],
     endings: [{ if: [['luck', 'is', 0]], caption: 'end.mixed' }],
   };
-  const text = { ...(await loadText('trains', 'en')), why: '{fate}', 'claim.gone': 'Gone' };
-  expect(missingIn({ ...TRAINS, demos: [planted] }, text)).toEqual([
+  const text = { ...(await loadSystemText('trains', 'en')), why: '{fate}', 'claim.gone': 'Gone' };
+  expect(missingIn({ ...TRAINS_SYSTEM, demos: [planted] }, text)).toEqual([
     'text demo.wait.9',
     'reading fate',
     'reading luck',
@@ -207,12 +210,12 @@ describe('the message shown at the end of a system’s run', () => {
     [1, ['some']],
     [2, ['many', 'some']],
   ])('the message is chosen by the value of a metric of the run (value: %s)', (n, keys) => {
-    expect(endingOf({ endings }, undefined, { n })).toEqual(keys);
+    expect(endingTextKeysOf({ endings }, undefined, { n })).toEqual(keys);
   });
 
   test('a demo’s own closing message replaces the system’s default one, but only if its condition holds', () => {
-    expect(endingOf({ endings }, tried, { n: 1 })).toEqual(['own']);
-    expect(endingOf({ endings }, tried, { n: 0 })).toEqual(['none']);
-    expect(endingOf({}, tried, { n: 0 })).toEqual([]);
+    expect(endingTextKeysOf({ endings }, tried, { n: 1 })).toEqual(['own']);
+    expect(endingTextKeysOf({ endings }, tried, { n: 0 })).toEqual(['none']);
+    expect(endingTextKeysOf({}, tried, { n: 0 })).toEqual([]);
   });
 });

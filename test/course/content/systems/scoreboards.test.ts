@@ -2,32 +2,32 @@ import { expect, it } from 'vitest';
 import { SECOND } from '../../../engine/runs.ts';
 import { BUILT_IN_SYSTEMS } from '../../../../src/course/content/systems/index.ts';
 import {
-  allColumns,
+  allScoreboardColumns,
   createSimulation,
-  casesOf,
-  evaluate,
-  freeRunOf,
-  runOf,
+  metricCasesOf,
+  evaluateReading,
+  freePlayRunOf,
+  runOfSystem,
 } from '../../../../src/engine/internal.ts';
 import type { OperationRecord, Simulation } from '../../../../src/engine/internal.ts';
-import { CASES_MAX } from '../../../../src/engine/reading/cases.ts';
-import { isRegisterAt } from '../../../../src/engine/scenario/key-operations.ts';
-import type { Setup } from '../../../../src/engine/systems/system.ts';
+import { MAX_LISTED_CASES } from '../../../../src/engine/reading/cases.ts';
+import { isRegisterKey } from '../../../../src/engine/scenario/key-operations.ts';
+import type { SystemSetup } from '../../../../src/engine/systems/system.ts';
 import { en } from '../../../../src/ui/text/en.ts';
-import { cellOf } from '../../../../src/ui/text/readings.ts';
+import { metricCellText } from '../../../../src/ui/text/readings.ts';
 import { focusOptions } from '../../../../src/worker/shared/focus.ts';
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
-function play(name: string, setup: Setup, seconds: number) {
+function play(name: string, setup: SystemSetup, seconds: number) {
   const record = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === name)!;
-  const run = createSimulation(runOf(record, setup, 1));
+  const run = createSimulation(runOfSystem(record, setup, 1));
   run.runUntil(seconds * SECOND);
-  const cases = (reading: string) => casesOf(record.readings[reading]!, run);
+  const cases = (reading: string) => metricCasesOf(record.readings[reading]!, run);
   return {
     run,
     cases,
-    value: (reading: string) => evaluate(record.readings[reading]!, run).value,
+    value: (reading: string) => evaluateReading(record.readings[reading]!, run).value,
     casesAmount: (reading: string) => sum(cases(reading).map(({ amount }) => amount)),
     count: (is: (one: OperationRecord) => boolean) => run.history.filter(is).length,
   };
@@ -57,8 +57,8 @@ it('the `money-created` metric equals the increase in the sum of all bank balanc
   expect([value('on-accounts'), value('in-transit')]).toEqual([atFirst + created, 0]);
   expect(value('timed-out')).toBe(count(({ outcome }) => outcome === 'unknown'));
   const [group] = cases('money-created');
-  expect(group!.count).toBeGreaterThan(CASES_MAX);
-  expect(group!.listedCases).toHaveLength(CASES_MAX);
+  expect(group!.count).toBeGreaterThan(MAX_LISTED_CASES);
+  expect(group!.listedCases).toHaveLength(MAX_LISTED_CASES);
 });
 
 it('a system’s metrics count money in transit and pending payments during a partition', () => {
@@ -135,13 +135,13 @@ it('the UI and the checker agree on which keys are registers', () => {
       expect([scenario.name, key, isRegister]).toEqual([
         scenario.name,
         key,
-        isRegisterAt(settings, key),
+        isRegisterKey(settings, key),
       ]);
 });
 
 it('no table counts requests from a moment of its script, which would miss the user’s own cut', () => {
   for (const system of BUILT_IN_SYSTEMS)
-    for (const { reading } of allColumns(system))
+    for (const { reading } of allScoreboardColumns(system))
       expect(JSON.stringify(system.readings[reading]), reading).not.toMatch(/"(from|to)":\d/);
 });
 
@@ -153,10 +153,10 @@ it('a count that runs until the repair goes on through a second cut', () => {
     at: (4 + 2 * at) * SECOND,
     fibres,
   }));
-  const run = createSimulation({ ...runOf(tiers, {}, 1), interventions });
+  const run = createSimulation({ ...runOfSystem(tiers, {}, 1), interventions });
   run.runUntil(12 * SECOND);
   const answered = run.history.filter((one) => one.outcome === 'ok' && one.invokedAt >= 4 * SECOND);
-  expect(evaluate(tiers.readings['answered-in-flood']!, run).value).toBe(answered.length);
+  expect(evaluateReading(tiers.readings['answered-in-flood']!, run).value).toBe(answered.length);
 });
 
 it('a wait counts from the user’s own request', () => {
@@ -165,19 +165,19 @@ it('a wait counts from the user’s own request', () => {
   const request = { f: 'update', key: 'neft:family', change: { kind: 'pay', amount: 10 } } as const;
   const interventions = [{ kind: 'invoke', at, client: 'kabir-neft', request } as const];
   const demo = paytm.demos!.find(({ view }) => view?.service === 'neft')!;
-  const { run: free } = freeRunOf(paytm, { scenario: 'paytm', seed: 1 }, demo);
+  const { run: free } = freePlayRunOf(paytm, { scenario: 'paytm', seed: 1 }, demo);
   const run = createSimulation({ ...free, interventions });
   run.runUntil(at + 30 * SECOND);
   const [order] = run.manualOperations;
   const end = Math.max(...run.flows!.way(order!.id).map(({ answer }) => answer?.at ?? 0));
-  expect(evaluate(paytm.readings['order-wait']!, run).value).toBe((end - at) / 1000);
+  expect(evaluateReading(paytm.readings['order-wait']!, run).value).toBe((end - at) / 1000);
 });
 
 it('a table says that stale reads were not checked where the data merges', () => {
   const stale = (strategy: string) => play('delivery', { strategy }, 8).value('stale-reads');
   expect([stale('majority'), stale('sequence')]).toEqual([0, null]);
   const { readings } = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'delivery')!;
-  expect(cellOf(en, readings, 'stale-reads', { 'stale-reads': null })).toEqual([
+  expect(metricCellText(en, readings, 'stale-reads', { 'stale-reads': null })).toEqual([
     en.outcomes.verdict.unchecked,
     '',
   ]);

@@ -1,8 +1,8 @@
 import { fireEvent, render, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { createDialTables } from '../../../../src/course/lesson/dial-tables.ts';
-import { readFigure } from '../../../../src/course/figure/run/figure-run.ts';
-import { DIALS, dialKey } from '../../../../src/course/content/dials/dials.ts';
+import { createDialTableLoader } from '../../../../src/course/lesson/dial-tables.ts';
+import { parseFigureFragment } from '../../../../src/course/figure/run/figure-run.ts';
+import { DIALS, dialPositionKey } from '../../../../src/course/content/dials/dials.ts';
 import { DialFigure } from '../../../../src/course/figure/dial/dial-figure.tsx';
 import { loadDialTexts } from '../../../../src/course/figure/dial/host.ts';
 import { simulated } from '../../../engine/runs.ts';
@@ -12,7 +12,7 @@ import { click } from '../../../ui/shell/user.ts';
 const host = {
   ...(await loadDialTexts('en')),
   siteUrl: '',
-  tables: createDialTables(openEagerWorker),
+  tables: createDialTableLoader(openEagerWorker),
 };
 const text = host.dialText;
 
@@ -34,9 +34,9 @@ test.each(Object.keys(DIALS))(
       rerender(<DialFigure host={host} id={id} stop={stop} />);
       const links = screen
         .getAllByRole('link')
-        .map((link) => readFigure(link.getAttribute('href').slice(1)).link);
+        .map((link) => parseFigureFragment(link.getAttribute('href').slice(1)).link);
       expect(links.map(({ run, playhead }) => simulated(run, playhead).history)).toEqual(
-        table[dialKey(id, position)].map(({ run, until }) => simulated(run, until).history),
+        table[dialPositionKey(id, position)].map(({ run, until }) => simulated(run, until).history),
       );
     }
   },
@@ -99,7 +99,7 @@ test('a dial whose worker dies says so, and is measured again', async () => {
     (_, crash) => ({ send: () => queueMicrotask(crash), close() {} }),
     openEagerWorker,
   ];
-  const tables = createDialTables((...listeners) => workers.shift()(...listeners));
+  const tables = createDialTableLoader((...listeners) => workers.shift()(...listeners));
   render(<DialFigure host={{ ...host, tables }} id="proof" />);
   await screen.findByRole('alert');
   fireEvent(window, new Event('online'));

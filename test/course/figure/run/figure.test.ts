@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { figureQuery, parseFigureQuery } from '../../../../src/app/routes/figure-address.ts';
-import { readFigure } from '../../../../src/course/figure/run/figure-run.ts';
-import type { OpenChannel } from '../../../../src/worker/client/channel.ts';
+import { parseFigureFragment } from '../../../../src/course/figure/run/figure-run.ts';
+import type { OpenWorkerChannel } from '../../../../src/worker/client/channel.ts';
 import { sharedChannel } from '../../../../src/worker/client/shared-channel.ts';
-import type { FromWorker, ToWorker } from '../../../../src/worker/shared/messages.ts';
-import { shortPath, stylesFor } from '../../../../src/build/essay/shrink.ts';
+import type { FromWorkerMessage, ToWorkerMessage } from '../../../../src/worker/shared/messages.ts';
+import { shortenSvgPath, removeUnusedStyles } from '../../../../src/build/essay/shrink.ts';
 import { runOf } from '../../../engine/runs.ts';
 import { fragmentOf } from '../../../app/app-harness.ts';
 
@@ -34,28 +34,30 @@ describe('a figure’s address', () => {
   test('is refused if its link is cut short, names no lesson, or holds a user’s protocol', () => {
     const link = { run: runOf({}), playhead: 0 };
     const custom = { path: 'services.main.custom.source', value: 'function onRequest() {}' };
-    expect(readFigure(fragmentOf(link))).toMatchObject({ lesson: null });
-    expect(readFigure('proof-3')).toMatchObject({ lesson: { id: 'proof' } });
-    expect(readFigure(fragmentOf(link).slice(0, 8))).toBe('damaged');
+    expect(parseFigureFragment(fragmentOf(link))).toMatchObject({ lesson: null });
+    expect(parseFigureFragment('proof-3')).toMatchObject({ lesson: { id: 'proof' } });
+    expect(parseFigureFragment(fragmentOf(link).slice(0, 8))).toBe('damaged');
     const inLesson = (source: string | object) => ({
       ...link,
       lesson: { source, step: 0, talkMinutes: 0 },
     });
-    expect(readFigure(fragmentOf(inLesson('gone')))).toBe('damaged');
-    expect(readFigure(fragmentOf(inLesson({ run: { settings: [custom] } })))).toBe('holdsCode');
+    expect(parseFigureFragment(fragmentOf(inLesson('gone')))).toBe('damaged');
+    expect(parseFigureFragment(fragmentOf(inLesson({ run: { settings: [custom] } })))).toBe(
+      'holdsCode',
+    );
   });
 });
 
 describe('a worker that several figures share', () => {
   function twoClients() {
     const workers: {
-      posts: ToWorker[];
-      reply: (message: FromWorker) => void;
+      posts: ToWorkerMessage[];
+      reply: (message: FromWorkerMessage) => void;
       die: () => void;
       isOpen: boolean;
     }[] = [];
-    const open: OpenChannel = (reply, die) => {
-      const worker = { posts: [] as ToWorker[], reply, die, isOpen: true };
+    const open: OpenWorkerChannel = (reply, die) => {
+      const worker = { posts: [] as ToWorkerMessage[], reply, die, isOpen: true };
       workers.push(worker);
       return {
         post: (message) => worker.posts.push(message),
@@ -64,7 +66,7 @@ describe('a worker that several figures share', () => {
     };
     const shared = sharedChannel(open);
     const clients = [0, 1].map(() => {
-      const heard: (FromWorker | 'died')[] = [];
+      const heard: (FromWorkerMessage | 'died')[] = [];
       const channel = shared(
         (message) => heard.push(message),
         () => heard.push('died'),
@@ -113,14 +115,14 @@ describe('a worker that several figures share', () => {
 
 describe('a still', () => {
   test('keeps a line’s corners, drops the points between them, and leaves curves alone', () => {
-    expect(shortPath('M10 10L15 10.1L20 10L20 -5Z')).toBe('m10 10 10 0 0-15Z');
-    expect(shortPath('M0 0Q5 5 10 0')).toBe('M0 0Q5 5 10 0');
+    expect(shortenSvgPath('M10 10L15 10.1L20 10L20 -5Z')).toBe('m10 10 10 0 0-15Z');
+    expect(shortenSvgPath('M0 0Q5 5 10 0')).toBe('M0 0Q5 5 10 0');
   });
 
   test('keeps the styles of its classes, and those of no class', () => {
     const css =
       'p{a:1}.used{a:2}.idle{a:3}i:not(.idle){a:4}@media print{.idle{a:5}}@media (x){.used b{a:6}}';
-    expect(stylesFor('<p class="x used">', css)).toBe(
+    expect(removeUnusedStyles('<p class="x used">', css)).toBe(
       'p{a:1}.used{a:2}i:not(.idle){a:4}@media (x){.used b{a:6}}',
     );
   });

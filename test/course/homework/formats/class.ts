@@ -1,5 +1,5 @@
 /** A task and a class's answers, whose verdicts follow from how each was made. */
-import { builtIn, SECOND, TRAFFIC } from '../../../../src/engine/internal.ts';
+import { builtIn, SECOND, TRAFFIC_SETTING_PATH } from '../../../../src/engine/internal.ts';
 import { scenesOf } from '../../../../src/formats/lesson/scenes.ts';
 import type { Intervention, Run } from '../../../../src/engine/internal.ts';
 import type { Exercise, Lesson } from '../../../../src/formats/lesson/types.ts';
@@ -19,7 +19,12 @@ const EXERCISE: Exercise = {
 const lessonWith = (exercise: Exercise): Lesson => ({
   version: 1,
   id: 'homework',
-  run: { scenario: 'mumbai', mode: 'cp', seed: 7, settings: [{ path: TRAFFIC, value: 'light' }] },
+  run: {
+    scenario: 'mumbai',
+    mode: 'cp',
+    seed: 7,
+    settings: [{ path: TRAFFIC_SETTING_PATH, value: 'light' }],
+  },
   startsAt: SECOND,
   steps: [{ caption: 'task', exercise }],
   text: { en: { title: 'Homework', task: 'Let Ravi pay while Asha cannot.' } },

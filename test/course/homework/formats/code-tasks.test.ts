@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { CHALLENGES } from '../../../../src/tools/model.ts';
 import { loadSandbox } from '../../../../src/library.ts';
-import { batchesOf } from '../../../../src/course/homework/formats/batches.ts';
+import { groupIntoBatches } from '../../../../src/course/homework/formats/batches.ts';
 import { gradeBatch } from '../../../../src/course/homework/formats/grade.ts';
 import {
   challengeTasks,
-  leftOutOf,
+  omittedTestPart,
   readTask,
   taskAddress,
 } from '../../../../src/course/homework/formats/task.ts';
@@ -46,12 +46,12 @@ test('a bug that only the search reaches fails a new task, and leaves an old one
 
 test('a task that was set without the test of liveness keeps its link, and offers that test', () => {
   const released = '?code=raft-commit&search=1';
-  expect([taskAddress(taskAt(released)), leftOutOf(taskAt(released))]).toEqual([
+  expect([taskAddress(taskAt(released)), omittedTestPart(taskAt(released))]).toEqual([
     released,
     'liveness',
   ]);
   expect(taskAt('?code=raft-commit').search).toEqual({ safetyOnly: true });
-  expect(challengeTasks().filter(leftOutOf)).toEqual([]);
+  expect(challengeTasks().filter(omittedTestPart)).toEqual([]);
 });
 
 test('links with exactly the same code share one test', () => {
@@ -59,6 +59,6 @@ test('links with exactly the same code share one test', () => {
   const first = answerWith(solution);
   const later = answerWith(solution, 1000);
   const other = answerWith(`${solution}\n`);
-  const batches = batchesOf(taskAt('?code=converge'), [first, other, '', later, first]);
+  const batches = groupIntoBatches(taskAt('?code=converge'), [first, other, '', later, first]);
   expect(batches.map(({ answers }) => answers)).toEqual([[first, later], [other], ['']]);
 });

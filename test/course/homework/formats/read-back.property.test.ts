@@ -14,7 +14,7 @@ import {
   taskFileText,
 } from '../../../../src/course/homework/formats/task.ts';
 import type { HomeworkTask } from '../../../../src/course/homework/formats/task.ts';
-import { csvOf } from '../../../../src/formats/csv.ts';
+import { toCsv } from '../../../../src/formats/csv.ts';
 import { en } from '../../../../src/course/homework/text/en.ts';
 import { hiLatn } from '../../../../src/course/homework/text/hi-latn.ts';
 import { hi } from '../../../../src/course/homework/text/hi.ts';
@@ -84,7 +84,7 @@ test('saved grades read back with the same students and answers, or are refused 
     (students, heading, width, text) => {
       const head = [heading, 'Link', ...Array.from({ length: width - 2 }, (_, i) => `Q${i}`)];
       const first = ['Ravi', 'https://example.org/#1.BBBBBBBB'];
-      const list = listOf(csvOf([...(heading ? [head] : []), first, ...students]));
+      const list = listOf(toCsv([...(heading ? [head] : []), first, ...students]));
       const grades = list.rows.map(() => ({ reason: 'goalReached', fingerprint: 'x' }) as const);
       const csv = resultsCsv(text, list, gradedRows(list, grades), () => '');
       expect(csv === null).toBe(heading !== null && width + 3 > columns);

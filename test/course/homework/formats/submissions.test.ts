@@ -2,8 +2,8 @@ import { windows1252fromString } from '@exodus/bytes/single-byte.js';
 import { expect, test } from 'vitest';
 import {
   SUBMISSION_LIMITS,
-  linksIn,
-  listTextOf,
+  findLinkFragments,
+  readClassListFile,
   readSubmissions,
 } from '../../../../src/course/homework/formats/submissions.ts';
 import { linkOf, solutionAt } from './class.ts';
@@ -14,7 +14,7 @@ const B = 'https://example.org/#1.BBBB';
 function read(text: string, column?: string) {
   const result = readSubmissions(text, column);
   return result.ok
-    ? result.value.rows.map(({ name, answer }) => [name, ...linksIn(answer)])
+    ? result.value.rows.map(({ name, answer }) => [name, ...findLinkFragments(answer)])
     : result.problem;
 }
 
@@ -57,7 +57,10 @@ test.each([
       for (const header of ['', 'Name,Link\r\n'])
         for (const [encoding, encode] of Object.entries(all)) {
           const text = `${header}${name},${link}\r\n${`Asha Rao,${link}\r\n`.repeat(others)}`;
-          expect(await listTextOf(encode(text)), encoding).toEqual({ ok: true, value: text });
+          expect(await readClassListFile(encode(text)), encoding).toEqual({
+            ok: true,
+            value: text,
+          });
         }
   },
 );

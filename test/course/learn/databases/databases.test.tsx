@@ -1,16 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { act, screen, within } from '@testing-library/react';
 import { afterEach, expect, test, vi } from 'vitest';
-import { REAL_DATABASES } from '../../../../src/course/content/chapters.ts';
+import { REAL_DATABASES_ITEM } from '../../../../src/course/content/chapters.ts';
 import { hasEnded, isFinished } from '../../../../src/course/path/marks.ts';
-import { openItem } from '../../../../src/course/path/navigation.ts';
+import { openCourseItem } from '../../../../src/course/path/navigation.ts';
 import { RECORDINGS_LESSON } from '../../../../src/course/content/lessons/recordings.ts';
-import { openPageAt, placeOn } from '../../../../src/app/state/page-place.ts';
+import { openPageAt, pageLocationInUrl } from '../../../../src/app/state/page-place.ts';
 import { DATABASES } from '../../../../src/course/content/answers/databases.ts';
 import {
   RECORDED_SETTINGS,
-  recordingAt,
-  sideOf,
+  findRecordingByName,
+  lanesOfSide,
 } from '../../../../src/course/learn/databases/recordings.ts';
 import { en as text } from '../../../../src/course/learn/databases/text/en.ts';
 import { en } from '../../../../src/course/learn/databases/text/settings/en.ts';
@@ -31,8 +31,8 @@ afterEach(() => void vi.unstubAllGlobals());
 test('the picture has a row for each recorded setting, whose lanes are sentences and follow the leader', async () => {
   const { app } = await renderLessonApp();
   act(() => openPageAt(app, 'databases', ''));
-  const recording = recordingAt('mongodb-one-minority')!;
-  const { writes } = sideOf(recording, 'minority');
+  const recording = findRecordingByName('mongodb-one-minority')!;
+  const { writes } = lanesOfSide(recording, 'minority');
   const row = await recordedRow('MongoDB w: 1');
   expect(row.parentElement!.children).toHaveLength(RECORDED_SETTINGS.length);
   expect(row).toHaveTextContent(lanes.marks.lost(recording.lost));
@@ -42,7 +42,7 @@ test('the picture has a row for each recorded setting, whose lanes are sentences
   act(() => get.radio(text.placements.majority).click());
   expect(await recordedRow('MongoDB w: 1')).toHaveTextContent(text.linearizableHere);
   expect(screen.getByText(text.noFailover)).toBeVisible();
-  expect(placeOn('databases')).toBe('majority');
+  expect(pageLocationInUrl('databases')).toBe('majority');
 });
 
 test('a row opens its own page at an address, and the way back leads to that row', async () => {
@@ -52,10 +52,10 @@ test('a row opens its own page at an address, and the way back leads to that row
   act(() => within(row).getByRole('link').click());
   expect(screen.getByRole('heading', { name: 'MongoDB, w: 1' })).toHaveFocus();
   expect(screen.getByRole('main')).toHaveTextContent(text.causes.oldLeader);
-  const { value } = recordingAt('mongodb-one-minority')!.offence!;
+  const { value } = findRecordingByName('mongodb-one-minority')!.offence!;
   expect(screen.getByText(text.acts.confirmed({ side: 'minority', value }))).toBeVisible();
-  expect(placeOn('databases')).toBe('mongodb-one-minority');
-  expect(isFinished(app.storage, REAL_DATABASES)).toBe(true);
+  expect(pageLocationInUrl('databases')).toBe('mongodb-one-minority');
+  expect(isFinished(app.storage, REAL_DATABASES_ITEM)).toBe(true);
   expect(get.button(text.seeWhy)).toBeVisible();
   act(() => get.radio(text.placements.majority).click());
   expect(get.button(text.seeRelated)).toBeVisible();
@@ -114,7 +114,7 @@ test('an unknown address opens the picture, above the databases that are told fr
   act(() => summary.click());
   // Kafka has words, and no run.
   expect(within(await rowOf(kafka.settings.all.name)).queryByRole('button')).toBeNull();
-  expect(placeOn('databases')).toBe('kafka');
+  expect(pageLocationInUrl('databases')).toBe('kafka');
   act(() => screen.getByText(dynamodb.summary, { exact: false }).click());
   const row = await rowOf(dynamodb.settings.eventual.name);
   for (const words of [en.default, en.cutOffSide.answers, en.anomalies.staleAndLost, en.run])
@@ -125,19 +125,23 @@ test('the 45-minute talk shows the recordings in place of the map', async () => 
   const { ui, start } = await renderLessonApp();
   await start(RECORDINGS_LESSON, 1, 45);
   expect(
-    await screen.findByText(lanes.marks.lost(recordingAt('mongodb-one')!.lost), undefined, LOADED),
+    await screen.findByText(
+      lanes.marks.lost(findRecordingByName('mongodb-one')!.lost),
+      undefined,
+      LOADED,
+    ),
   ).toBeVisible();
   expect(ui.state().guided).toMatchObject({ script: { id: 'talk-45' }, step: { hidesMap: true } });
 });
 
 test('as a step of the course, the page leads on to the chapter’s questions', async () => {
   const { app, ui } = await renderLessonApp();
-  act(() => openItem(app, REAL_DATABASES));
+  act(() => openCourseItem(app, REAL_DATABASES_ITEM));
   await find.button(course.next.practice);
-  expect(hasEnded(app.storage, REAL_DATABASES)).toBe(false);
+  expect(hasEnded(app.storage, REAL_DATABASES_ITEM)).toBe(false);
   click(course.next.practice);
-  expect(hasEnded(app.storage, REAL_DATABASES)).toBe(true);
-  expect(isFinished(app.storage, REAL_DATABASES)).toBe(false);
+  expect(hasEnded(app.storage, REAL_DATABASES_ITEM)).toBe(true);
+  expect(isFinished(app.storage, REAL_DATABASES_ITEM)).toBe(false);
   expect(ui.state().page).toBe('practice');
 });
 

@@ -2,25 +2,25 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { check } from '../../../../src/cli/check.ts';
+import { checkCommand } from '../../../../src/cli/check.ts';
 import { DATABASES } from '../../../../src/course/content/answers/databases.ts';
 import {
   RECORDED_SETTINGS,
   RECORDINGS,
-  SIDES,
+  PARTITION_SIDES,
   isPromisedLinearizable,
-  recordingAt,
-  recordingOf,
-  sideOf,
+  findRecordingByName,
+  findRecording,
+  lanesOfSide,
 } from '../../../../src/course/learn/databases/recordings.ts';
 import {
-  findingOf,
-  glossOf,
-  shareOf,
-  spreadOf,
-  toneOf,
+  recordingResult,
+  resultNote,
+  answeredPercent,
+  describeRepetitions,
+  resultColourKey,
 } from '../../../../src/course/learn/databases/sentences.ts';
-import { TALK_ROWS } from '../../../../src/course/learn/databases/talk-picture.tsx';
+import { LECTURE_SETTINGS_BY_STEP } from '../../../../src/course/learn/databases/talk-picture.tsx';
 import { en } from '../../../../src/course/learn/databases/text/en.ts';
 import { loadRecordingWords } from '../../../../src/course/learn/databases/text/load.ts';
 
@@ -87,7 +87,7 @@ describe.each(RECORDINGS)('the recording $id', (recording) => {
 
   test('is decided, and has the same figures on the page, with `check`, in a recount and among its runs', async () => {
     expect(['ok', 'violated']).toContain(verdict);
-    const printed = await check([pathOf(id), '--json']);
+    const printed = await checkCommand([pathOf(id), '--json']);
     const result = JSON.parse(typeof printed === 'string' ? printed : printed.text) as object;
     expect(result).toMatchObject({ verdict, counts: { stale, dirty, lost } });
     expect(recount(eventsOf(id))).toEqual({ stale, dirty, lost, outageMs });
@@ -108,9 +108,9 @@ describe.each(RECORDINGS)('the recording $id', (recording) => {
     expect(id).toBe(`${database}-${setting}-${leader}`);
     expect(DATABASES[database].settings).toHaveProperty(setting);
     expect(en.labels).toHaveProperty(`${database}-${setting}`);
-    expect(recordingAt(id)).toBe(recording);
+    expect(findRecordingByName(id)).toBe(recording);
     expect(leader === 'none').toBe(database === 'cassandra');
-    expect(lanes.pairs.map(({ name }) => name)).toEqual(SIDES);
+    expect(lanes.pairs.map(({ name }) => name)).toEqual(PARTITION_SIDES);
     expect(lanes.faults).toHaveLength(1);
     expect(Math.round(lanes.faultMs! / 1000)).toBe(45);
     for (const { reads, writes } of lanes.pairs)
@@ -119,7 +119,7 @@ describe.each(RECORDINGS)('the recording $id', (recording) => {
   });
 
   test('either falls silent or goes wrong, in a way that the page can name, and keeps what is promised', () => {
-    const finding = findingOf(recording);
+    const finding = recordingResult(recording);
     if (finding === 'other') {
       const reads = operationsIn(eventsOf(id)).filter(({ f, isOk }) => f === 'read' && isOk);
       const wentBack = reads.some(({ shows, time }) =>
@@ -129,7 +129,8 @@ describe.each(RECORDINGS)('the recording $id', (recording) => {
       );
       expect(wentBack).toBe(true);
     }
-    if (finding === 'none') expect(shareOf(sideOf(recording, 'minority').writes)).toBeLessThan(100);
+    if (finding === 'none')
+      expect(answeredPercent(lanesOfSide(recording, 'minority').writes)).toBeLessThan(100);
     if (isPromisedLinearizable(recording))
       expect([verdict, ...runs.map((run) => run.stale + run.dirty + run.lost)]).toEqual([
         'ok',
@@ -149,7 +150,7 @@ describe.each(RECORDINGS)('the recording $id', (recording) => {
       other: /^unconfirmed shows lacks$/,
     };
     expect(offence?.steps.map(({ act }) => act).join(' ') ?? '').toMatch(
-      told[findingOf(recording)],
+      told[recordingResult(recording)],
     );
     if (!offence) return;
     const events = eventsOf(id);
@@ -176,7 +177,7 @@ describe.each(RECORDINGS)('the recording $id', (recording) => {
   });
 });
 
-const at = (place: string) => recordingAt(place)!;
+const at = (place: string) => findRecordingByName(place)!;
 const settingsOf = (database: string) =>
   RECORDINGS.filter(({ id }) => id.startsWith(database)).map(({ serverSettings }) =>
     JSON.stringify(serverSettings),
@@ -184,7 +185,7 @@ const settingsOf = (database: string) =>
 
 test('only PostgreSQL’s failover lacks a placement, and its note tells what we did', () => {
   const lacking = RECORDED_SETTINGS.filter(
-    (setting) => !SIDES.every((side) => recordingOf(setting, side)),
+    (setting) => !PARTITION_SIDES.every((side) => findRecording(setting, side)),
   );
   expect(lacking).toEqual([{ database: 'postgresql', setting: 'failover' }]);
   const events = eventsOf(at('postgresql-failover').id);
@@ -221,7 +222,7 @@ test('the notes on outages fit their recordings', () => {
 
 test('lost writes beyond those of the cut were confirmed just after the repair', () => {
   for (const recording of RECORDINGS) {
-    const { lost, answeredInFault } = sideOf(recording, 'minority').writes;
+    const { lost, answeredInFault } = lanesOfSide(recording, 'minority').writes;
     if (lost <= answeredInFault) continue;
     const events = eventsOf(recording.id);
     const all = operationsIn(events);
@@ -236,16 +237,16 @@ test('lost writes beyond those of the cut were confirmed just after the repair',
 });
 
 test('a clean recording without a promise is not green, and names what the other placement showed', () => {
-  expect(toneOf(at('etcd-linearizable-minority'))).toBe('none');
-  expect(toneOf(at('zookeeper-local-minority'))).toBe('unpromised');
-  expect(glossOf(words, at('zookeeper-local-minority'))).toBe(
+  expect(resultColourKey(at('etcd-linearizable-minority'))).toBe('none');
+  expect(resultColourKey(at('zookeeper-local-minority'))).toBe('unpromised');
+  expect(resultNote(words, at('zookeeper-local-minority'))).toBe(
     `leader in majority: ${at('zookeeper-local-majority').stale} stale reads`,
   );
 });
 
 test('the recordings differ from their models as the page says', () => {
   const writesOf = (place: string) =>
-    SIDES.map((side) => sideOf(at(place), side).writes.answeredInFault);
+    PARTITION_SIDES.map((side) => lanesOfSide(at(place), side).writes.answeredInFault);
   const said: Record<keyof typeof words.databases.unlikeModel, (place: string) => boolean> = {
     'mongodb-majority': (place) => at(place).dirty > 2 * at(place).stale,
     'postgresql-synchronous': (place) => writesOf(place).join() === '0,0',
@@ -275,7 +276,7 @@ test('at QUORUM, Cassandra’s minority times out before it refuses, as its note
 
 test('a row states the range of its recordings, also for a mark that the shown one lacks', () => {
   const spread = (...runs: [outageMs: number | null, stale: number, lost: number][]) =>
-    spreadOf(words, {
+    describeRepetitions(words, {
       ...RECORDINGS[0]!,
       runs: runs.map(([outageMs, stale, lost]) => ({
         outageMs,
@@ -294,14 +295,14 @@ test('a row states the range of its recordings, also for a mark that the shown o
 });
 
 test('the talk shows five defaults, and then a database whose settings choose between silence and loss', () => {
-  const [defaults, settings] = TALK_ROWS.map((rows) =>
-    rows.map((row) => recordingOf(row, 'minority')!),
+  const [defaults, settings] = LECTURE_SETTINGS_BY_STEP.map((rows) =>
+    rows.map((row) => findRecording(row, 'minority')!),
   );
   expect(
     defaults!.map(({ database, setting }) =>
       Object.keys(DATABASES[database].settings).indexOf(setting),
     ),
   ).toEqual([0, 0, 0, 0, 0]);
-  expect(settings!.map(findingOf)).toEqual(['dirty', 'none', 'lost']);
-  expect(sideOf(settings![1]!, 'minority').reads.answeredInFault).toBe(0);
+  expect(settings!.map(recordingResult)).toEqual(['dirty', 'none', 'lost']);
+  expect(lanesOfSide(settings![1]!, 'minority').reads.answeredInFault).toBe(0);
 });

@@ -1,33 +1,33 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { builtInSystem, evaluate, planDemo } from '../../../../src/engine/internal.ts';
+import { builtInSystem, evaluateReading, planDemo } from '../../../../src/engine/internal.ts';
 import { scenesOf } from '../../../../src/formats/lesson/scenes.ts';
-import { walkLesson } from '../../../../src/course/model.ts';
-import type { Happening, RaftInspection, Simulation } from '../../../../src/engine/internal.ts';
+import { evaluateLessonSteps } from '../../../../src/course/model.ts';
+import type { RunEvent, RaftInspection, Simulation } from '../../../../src/engine/internal.ts';
 import { modelReportOfRun } from '../../../../src/library.ts';
-import { lessonsOf } from '../../../../src/course/lesson/lessons.ts';
+import { lessonControllerOf } from '../../../../src/course/lesson/lessons.ts';
 import { enabledBugs } from '../../../../src/app/run/fault-status.ts';
 import { secondsToMicros } from '../../../../src/course/learn/glossary/small-runs.ts';
 import { createScreen } from '../../../../src/ui/kit/screen.ts';
-import { ENTRIES } from '../../../../src/course/learn/glossary/entries.ts';
-import { openExample } from '../../../../src/course/learn/glossary/examples.ts';
+import { GLOSSARY_ENTRIES } from '../../../../src/course/learn/glossary/entries.ts';
+import { openGlossaryExample } from '../../../../src/course/learn/glossary/examples.ts';
 import { en } from '../../../../src/ui/text/en.ts';
-import { GLOSSARY_TERMS, type Term } from '../../../../src/ui/text/glossary-terms.ts';
+import { GLOSSARY_TERMS, type GlossaryTerm } from '../../../../src/ui/text/glossary-terms.ts';
 import { openAppHarness } from '../../../app/app-harness.ts';
 import { simulated } from '../../../ui/shell/runs.ts';
 import { fakeLessonWorkers } from '../../../ports/task-workers.ts';
-import { progressOf } from '../../../../src/course/lesson/progress.ts';
+import { combineLessonProgress } from '../../../../src/course/lesson/progress.ts';
 
 /** Opens a glossary term's example run. A demo needs its page to play, so its planned end stands in for it. */
-function open(term: Term) {
+function open(term: GlossaryTerm) {
   const harness = openAppHarness({ frameMs: 200 });
   const { app } = harness;
   onTestFinished(app.stop);
-  const lessons = lessonsOf(app, fakeLessonWorkers().open);
+  const lessons = lessonControllerOf(app, fakeLessonWorkers().open);
   app.actions.skipOpening();
   harness.frame();
   const screen = createScreen();
-  const example = ENTRIES[term][2]!;
-  openExample({ app, screen, words: en, language: 'en' }, example, 'Watch.');
+  const example = GLOSSARY_ENTRIES[term][2]!;
+  openGlossaryExample({ app, screen, words: en, language: 'en' }, example, 'Watch.');
   harness.until(({ seekStatus }) => seekStatus === null);
   let state = harness.state();
   if ('demoId' in example) {
@@ -38,7 +38,7 @@ function open(term: Term) {
   }
   return {
     state,
-    progress: progressOf(lessons.grader.store.getState(), app.store.getState().guided),
+    progress: combineLessonProgress(lessons.grader.store.getState(), app.store.getState().guided),
   };
 }
 
@@ -61,12 +61,12 @@ const balances = (it: Simulation) => it.replicas.map(({ slot }) => it.held(slot,
 const rafts = (it: Simulation) =>
   it.replicas.flatMap(({ slot }) => (it.inside(slot) as RaftInspection | undefined) ?? []);
 const leaders = (it: Simulation) => rafts(it).filter(({ role }) => role === 'leader');
-const noted = <Kind extends Happening['kind']>({ chronicle }: Simulation, kind: Kind) =>
+const noted = <Kind extends RunEvent['kind']>({ chronicle }: Simulation, kind: Kind) =>
   chronicle
     .map(({ event }) => event)
-    .filter((one): one is Extract<Happening, { kind: Kind }> => one.kind === kind);
+    .filter((one): one is Extract<RunEvent, { kind: Kind }> => one.kind === kind);
 const reading = (it: Simulation, name: string) =>
-  evaluate(builtInSystem(it.scenario.name)!.readings[name]!, it).value!;
+  evaluateReading(builtInSystem(it.scenario.name)!.readings[name]!, it).value!;
 const accounts = (it: Simulation) => [reading(it, 'meera-balance'), reading(it, 'divya-balance')];
 const SOUTH = new Set(['nariman-point', 'worli']);
 /** For each partition side, whether the requests invoked between `from` and `to` seconds were answered. */
@@ -87,10 +87,13 @@ function answered({ history, scenario }: Simulation, from: number, to: number) {
 const all = (balance: number) => Array.from({ length: 5 }, () => balance);
 const BOTH_PAID = ['asha ok', 'ravi ok'];
 
-const CHECKS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof shownBy>) => void> = {
+const CHECKS: Record<
+  Exclude<GlossaryTerm, 'rpo' | 'rto'>,
+  (shown: ReturnType<typeof shownBy>) => void
+> = {
   cap: ({ lesson, later }) => {
     expect(later(0).replicas).toHaveLength(2);
-    const { desk } = [...walkLesson(lesson!)].findLast((marked) => marked.desk)!;
+    const { desk } = [...evaluateLessonSteps(lesson!)].findLast((marked) => marked.desk)!;
     expect(desk!.judged).toHaveLength(6);
     for (const { worlds } of desk!.judged)
       expect(worlds.some(({ oneStory, refused }) => !oneStory || refused.length > 0)).toBe(true);
@@ -267,14 +270,14 @@ const CHECKS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof sho
 
 describe('the glossary’s example simulations', () => {
   it('every entry except RPO and RTO has an example', () => {
-    expect(GLOSSARY_TERMS.filter((term) => !ENTRIES[term][2])).toEqual(['rpo', 'rto']);
+    expect(GLOSSARY_TERMS.filter((term) => !GLOSSARY_ENTRIES[term][2])).toEqual(['rpo', 'rto']);
   });
 
   it.each(Object.entries(CHECKS))(
     'the example for the entry `%s` shows the behaviour that the entry defines',
     (term, check) => {
       expect.hasAssertions();
-      check(shownBy(open(term as Term)));
+      check(shownBy(open(term as GlossaryTerm)));
     },
   );
 });

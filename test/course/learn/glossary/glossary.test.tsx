@@ -4,14 +4,14 @@ import { describe, expect, it, vi } from 'vitest';
 import { LESSONS } from '../../../../src/course/content/lessons/index.ts';
 import { mumbai } from '../../../../src/engine/internal.ts';
 import type { Language } from '../../../../src/engine/internal.ts';
-import { lessonsOf } from '../../../../src/course/lesson/lessons.ts';
+import { lessonControllerOf } from '../../../../src/course/lesson/lessons.ts';
 import { builtInLesson } from '../../../../src/course/lesson/talks.ts';
 import { currentLessonPlace } from '../../../../src/app/player/guided.ts';
-import { ENTRIES } from '../../../../src/course/learn/glossary/entries.ts';
+import { GLOSSARY_ENTRIES } from '../../../../src/course/learn/glossary/entries.ts';
 import { en as says } from '../../../../src/course/learn/glossary/text/en.ts';
 import { GLOSSARY_TERMS, findTerms } from '../../../../src/ui/text/glossary-terms.ts';
 import { loadGlossary } from '../../../../src/course/learn/glossary/text/load.ts';
-import { loadLearn } from '../../../../src/course/lesson/views/text/load.ts';
+import { loadLessonText } from '../../../../src/course/lesson/views/text/load.ts';
 import { renderApp } from '../../../ui/shell/render-app.tsx';
 import { runOf } from '../../../ui/shell/runs.ts';
 import { find, get, textsOf } from '../../../ui/shell/user.ts';
@@ -21,7 +21,7 @@ async function openPage(language: Language = 'en') {
   const ui = await renderApp({
     free: true,
     language,
-    prepare: ({ app }) => void lessonsOf(app, fakeLessonWorkers().open),
+    prepare: ({ app }) => void lessonControllerOf(app, fakeLessonWorkers().open),
   });
   const { app } = ui.harness;
   /** Runs `action`, then waits for the lazy imports and worker messages that it triggers. */
@@ -32,7 +32,7 @@ async function openPage(language: Language = 'en') {
     await act(() => vi.dynamicImportSettled());
   };
   await run(() => undefined);
-  return { ui, app, run, lessons: lessonsOf(app) };
+  return { ui, app, run, lessons: lessonControllerOf(app) };
 }
 
 /** Outside the playground, the dashboard's headings link to the glossary. */
@@ -59,7 +59,7 @@ describe('the glossary', () => {
 
   it('opens each entry’s example run', async () => {
     const { ui, app, run } = await openPage();
-    for (const [term, [name, , example]] of Object.entries(ENTRIES)) {
+    for (const [term, [name, , example]] of Object.entries(GLOSSARY_ENTRIES)) {
       await run(() => app.actions.openPanel('glossary'));
       const button = screen.queryByLabelText(`${says.show}: ${name}`);
       expect(button !== null, term).toBe(example !== undefined);
@@ -74,7 +74,9 @@ describe('the glossary', () => {
       if ('system' in example) expect(scenario.name).toBe(example.system);
       if (!('run' in example)) continue;
       expect(shown.interventions, term).toEqual(example.run.interventions);
-      expect(notice?.parameters['story']).toBe(says.entries[term as keyof typeof ENTRIES][2]);
+      expect(notice?.parameters['story']).toBe(
+        says.entries[term as keyof typeof GLOSSARY_ENTRIES][2],
+      );
     }
   });
 
@@ -83,12 +85,14 @@ describe('the glossary', () => {
     async (language) => {
       const { entries } = await loadGlossary(language);
       const without = GLOSSARY_TERMS.filter((term) => entries[term][2] === undefined);
-      expect(without).toEqual(GLOSSARY_TERMS.filter((term) => !ENTRIES[term][2]));
+      expect(without).toEqual(GLOSSARY_TERMS.filter((term) => !GLOSSARY_ENTRIES[term][2]));
     },
   );
 
   it('automatic linking recognises the name of every glossary entry except the everyday words “term” and “log”', () => {
-    const odd = GLOSSARY_TERMS.filter((term) => findTerms(ENTRIES[term][0])[0]?.term !== term);
+    const odd = GLOSSARY_TERMS.filter(
+      (term) => findTerms(GLOSSARY_ENTRIES[term][0])[0]?.term !== term,
+    );
     // Auto-linking deliberately ignores the bare words "term" and "log", because they are also everyday words.
     expect(odd).toEqual(['term', 'log']);
   });
@@ -112,7 +116,7 @@ describe('a glossary term in the UI', () => {
 
   it('activating the term’s link opens its entry above the current panel, and Escape returns focus to the link', async () => {
     const { ui, app, run } = await openPage();
-    const { interview } = await loadLearn('en');
+    const { interview } = await loadLessonText('en');
     await run(() => app.actions.openPanel('interview'));
     const panel = screen.getByRole('main');
     await run(() => {
@@ -123,7 +127,7 @@ describe('a glossary term in the UI', () => {
     link.closest('details')!.open = true;
     link.focus();
     await userEvent.keyboard('{Enter}');
-    const [name] = ENTRIES[link.dataset['term'] as keyof typeof ENTRIES];
+    const [name] = GLOSSARY_ENTRIES[link.dataset['term'] as keyof typeof GLOSSARY_ENTRIES];
     const dialog = await screen.findByRole('dialog', { name: (it) => it.startsWith(name) });
     expect(dialog).toContainElement(document.activeElement as HTMLElement);
     await userEvent.keyboard('{Escape}');
@@ -151,7 +155,7 @@ describe('a glossary term in the UI', () => {
 
   it('does not advance a lesson when clicked', async () => {
     const { run, lessons } = await openPage();
-    const { lessons: lessonTexts } = await loadLearn('en');
+    const { lessons: lessonTexts } = await loadLessonText('en');
     // Finds a lesson step that contains a glossary term and does not advance simulated time.
     const [stop] = LESSONS.flatMap((lesson) =>
       lesson.steps.flatMap(({ caption, duration, bet, exercise }, stepIndex) => {

@@ -1,10 +1,10 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { LESSONS } from '../../../../src/course/content/lessons/index.ts';
-import { allMet, readingsIn } from '../../../../src/engine/internal.ts';
+import { areAllConditionsMet, readingNamesIn } from '../../../../src/engine/internal.ts';
 import { LessonEvaluator } from '../../../../src/course/model.ts';
 import type { Lesson } from '../../../../src/formats/lesson/types.ts';
-import { dialAt } from '../../../../src/course/lesson/lesson-dials.ts';
+import { dialForStep } from '../../../../src/course/lesson/lesson-dials.ts';
 import { builtInLesson } from '../../../../src/course/lesson/talks.ts';
 import solutions from '../../content/lessons/solutions.json' with { type: 'json' };
 import { click, get } from '../../../ui/shell/user.ts';
@@ -20,12 +20,12 @@ function expectEvidence({ ui, now }: LessonApp): void {
   const { run, summary } = ui.state();
   const { shown, before } = scenes[stepIndex]!;
   const readings = new LessonEvaluator().read(
-    readingsIn(assertions),
+    readingNamesIn(assertions),
     { run, until: summary.time, shown },
     before,
   );
   expect(assertions).not.toEqual([]);
-  expect(allMet(assertions, readings), JSON.stringify(readings)).toBe(true);
+  expect(areAllConditionsMet(assertions, readings), JSON.stringify(readings)).toBe(true);
 }
 
 async function press({ settle }: LessonApp): Promise<void> {
@@ -53,7 +53,7 @@ async function walkToEnd(page: LessonApp, lesson: Lesson): Promise<void> {
     if (exercise?.solution && !page.now().solution) await showSolution(page);
     if (page.now().stepIndex < lesson.steps.length - 1) await press(page);
   }
-  if (dialAt(lesson, lesson.steps.length - 1)) {
+  if (dialForStep(lesson, lesson.steps.length - 1)) {
     await page.settle();
     return expect(await screen.findByRole('slider')).toBeEnabled();
   }
@@ -61,7 +61,7 @@ async function walkToEnd(page: LessonApp, lesson: Lesson): Promise<void> {
   const rows = within(screen.getByRole('table', { name: 'In the run on the map' })).getAllByRole(
     'row',
   );
-  expect(rows).toHaveLength(readingsIn(lesson.steps.at(-1)!.assertions!).length);
+  expect(rows).toHaveLength(readingNamesIn(lesson.steps.at(-1)!.assertions!).length);
 }
 
 // The likes take as long as all other lessons together.

@@ -2,11 +2,11 @@ import { act, cleanup, fireEvent, screen, within } from '@testing-library/react'
 import { describe, expect, it } from 'vitest';
 import { LESSONS } from '../../../../src/course/content/lessons/index.ts';
 import { LINK_LANGUAGES, encodeLink } from '../../../../src/formats/link/link.ts';
-import { fragmentOf } from '../../../../src/course/lesson/links.ts';
-import { isRevealed } from '../../../../src/app/player/guided.ts';
-import { builtInLesson, stopsOf } from '../../../../src/course/lesson/talks.ts';
+import { lessonStepFragment } from '../../../../src/course/lesson/links.ts';
+import { isControlRevealed } from '../../../../src/app/player/guided.ts';
+import { builtInLesson, stepsOfTalk } from '../../../../src/course/lesson/talks.ts';
 import { INTERVIEW_DEMOS } from '../../../../src/course/learn/interview-page.tsx';
-import { loadLearn } from '../../../../src/course/lesson/views/text/load.ts';
+import { loadLessonText } from '../../../../src/course/lesson/views/text/load.ts';
 
 import { EXAMPLE, lessonOf } from '../../model/lesson/example.ts';
 import solutions from '../../content/lessons/solutions.json' with { type: 'json' };
@@ -140,7 +140,7 @@ describe('a lesson exercise', () => {
     expect(screen.getByText('Solved.')).toBeVisible();
     const { run, playhead } = now().solution!;
     const forged = { run: { ...run, seed: 8 }, playhead };
-    act(() => app.actions.openLink(fragmentOf({ lesson: pending, stepIndex: 3 }, forged)));
+    act(() => app.actions.openLink(lessonStepFragment({ lesson: pending, stepIndex: 3 }, forged)));
     await settle();
     await settle();
     expect(screen.getByText(text.task.notFree)).toBeVisible();
@@ -152,7 +152,10 @@ describe('a lesson exercise', () => {
       mode: 'cp',
       interventions: [pay(ms(1100), 'asha', 200), pay(ms(1500), 'asha', 200)],
     });
-    const fragment = fragmentOf({ lesson: pending, stepIndex: 3 }, { run, playhead: ms(1570) });
+    const fragment = lessonStepFragment(
+      { lesson: pending, stepIndex: 3 },
+      { run, playhead: ms(1570) },
+    );
     const { now } = await renderLessonApp({ fragment });
     expect(now().latestJudgement).toMatchObject({
       readings: { 'asha.debited': 400, 'asha.confirmed': 200 },
@@ -171,7 +174,10 @@ describe('a lesson exercise', () => {
       const cut = { kind: 'cut' as const, at: ms(1100 + after), fibres: ISLAND };
       const run = runOf({ mode: 'cp', interventions: [pay(ms(1100), 'asha', 200), cut] });
       await renderLessonApp({
-        fragment: fragmentOf({ lesson: pending, stepIndex: 3 }, { run, playhead: ms(2500) }),
+        fragment: lessonStepFragment(
+          { lesson: pending, stepIndex: 3 },
+          { run, playhead: ms(2500) },
+        ),
       });
       expect(said()).toMatch(note);
     },
@@ -179,7 +185,7 @@ describe('a lesson exercise', () => {
 
   it('starts by playing its scripted setup when opened from a share link', async () => {
     const { now } = await renderLessonApp({
-      fragment: fragmentOf({ lesson: builtInLesson('down')!, stepIndex: 6 }),
+      fragment: lessonStepFragment({ lesson: builtInLesson('down')!, stepIndex: 6 }),
     });
     expect(now().phase).toBe('playing');
   });
@@ -270,7 +276,9 @@ describe('a share link to a lesson step', () => {
   ])(
     'shows an error if a multiple-choice question in the lesson has no correct option, or more than one',
     async (text, why) => {
-      await renderLessonApp({ fragment: fragmentOf({ lesson: lessonOf(text), stepIndex: 0 }) });
+      await renderLessonApp({
+        fragment: lessonStepFragment({ lesson: lessonOf(text), stepIndex: 0 }),
+      });
       expect(screen.getByRole('alert')).toHaveTextContent(why);
     },
   );
@@ -289,7 +297,7 @@ describe('a share link to a lesson step', () => {
 
   it('shows a warning with the measured values if the lesson’s caption contradicts the result of its run', async () => {
     const lesson = lessonOf(EXAMPLE.replace('"15 ms"', '"40 ms"'));
-    await renderLessonApp({ fragment: fragmentOf({ lesson, stepIndex: 1 }) });
+    await renderLessonApp({ fragment: lessonStepFragment({ lesson, stepIndex: 1 }) });
     expect(said()).toMatch(
       /sees ₹400.*This run came out otherwise\. Asha’s payment: Pending · Ravi sees: ₹400/,
     );
@@ -316,7 +324,7 @@ it('PageDown visits every lesson step of the 10-minute classroom talk in order',
     await settle();
   }
   expect([...seen]).toEqual(
-    stopsOf(10).map(({ lesson, stepIndex }) => `${lesson.id} ${stepIndex}`),
+    stepsOfTalk(10).map(({ lesson, stepIndex }) => `${lesson.id} ${stepIndex}`),
   );
   expect(await find.dialog('The theorem')).toHaveTextContent(
     /C or A, not both.*refused Asha.*lost a payment.*PACELC/,
@@ -327,10 +335,10 @@ it('a talk does not mark a replica as refusing before or while it asks whether i
   const { ui, app, start } = await renderLessonApp();
   await start(builtInLesson('story')!, 1, 10);
   act(() => app.player.finish());
-  expect(isRevealed(ui.state(), 'refusals')).toBe(false);
+  expect(isControlRevealed(ui.state(), 'refusals')).toBe(false);
   await start(builtInLesson('story')!, 2, 10);
   expect(ui.state().summary.refusedByHost).toHaveProperty('worli');
-  expect(isRevealed(ui.state(), 'refusals')).toBe(false);
+  expect(isControlRevealed(ui.state(), 'refusals')).toBe(false);
 });
 
 it('an open lesson is presented from its current step', async () => {
@@ -385,7 +393,9 @@ it('an interview answer in Hindi has the English one a tap away', async () => {
     (await screen.findByText(text.interview.questions.timeout[0]!)).closest('details')!,
   );
   fireEvent.click(part.getByText(text.interview.inEnglish));
-  const english = await part.findByText((await loadLearn('en')).interview.questions.timeout[1]!);
+  const english = await part.findByText(
+    (await loadLessonText('en')).interview.questions.timeout[1]!,
+  );
   expect(english.closest('[lang]')).toHaveAttribute('lang', 'en');
 });
 

@@ -1,17 +1,23 @@
 import { describe, expect, test } from 'vitest';
 import { LessonEvaluator } from '../../../../src/course/model.ts';
 import type { Run, Scenario } from '../../../../src/engine/internal.ts';
-import { NUMBERED } from '../../../../src/course/lesson/talks.ts';
-import { measurementsOf, rightOptions } from '../../../../src/course/learn/practice/question.ts';
-import type { Option, Wording } from '../../../../src/course/learn/practice/question.ts';
-import { runOf } from '../../../../src/course/learn/practice/scene.ts';
+import { SELF_STUDY_LESSONS } from '../../../../src/course/lesson/talks.ts';
 import {
-  KINDS,
+  measurementTasksOf,
+  rightOptions,
+} from '../../../../src/course/learn/practice/question.ts';
+import type {
+  QuestionOption,
+  QuestionTextContext,
+} from '../../../../src/course/learn/practice/question.ts';
+import { runOfScene } from '../../../../src/course/learn/practice/scene.ts';
+import {
+  QUESTION_KINDS,
   drawQuestion,
-  drawReachedSet,
+  drawSetForLessons,
   drawSet,
 } from '../../../../src/course/learn/practice/set.ts';
-import type { Kind } from '../../../../src/course/learn/practice/set.ts';
+import type { QuestionKind } from '../../../../src/course/learn/practice/set.ts';
 import { loadPracticeText } from '../../../../src/course/learn/practice/text/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../../src/ui/text/load.ts';
 import { personName, placeName } from '../../../../src/ui/text/names.ts';
@@ -23,7 +29,7 @@ const DRAWN = 600;
 const seeds = (count: number) => Array.from({ length: count }, (_, index) => index + 1);
 
 const WORDINGS = await Promise.all(
-  LANGUAGE_CHOICES.map(async ({ id }): Promise<Wording> => {
+  LANGUAGE_CHOICES.map(async ({ id }): Promise<QuestionTextContext> => {
     const words = await loadWords(id);
     return {
       text: await loadPracticeText(id),
@@ -89,7 +95,7 @@ const served = ({ first, second }: Arithmetic) =>
   first.ok === second.ok ? (first.ok ? 'both' : 'neither') : (first.ok ? first : second).client;
 
 /** The id of the right option of a prediction, or whether a choice meets its requirement. */
-const EXPECTED: Record<Kind, (facts: Arithmetic) => string | number | boolean> = {
+const EXPECTED: Record<QuestionKind, (facts: Arithmetic) => string | number | boolean> = {
   majority: served,
   quorum: served,
   crash: ({ first }) => (first.ok ? 'yes' : 'no'),
@@ -115,26 +121,26 @@ const EXPECTED: Record<Kind, (facts: Arithmetic) => string | number | boolean> =
     (first.ok && second.ok) === first.amount + second.amount <= start,
 };
 
-function expectedOf(kind: Kind, options: readonly Option[]): Option[] {
+function expectedOf(kind: QuestionKind, options: readonly QuestionOption[]): QuestionOption[] {
   return options.filter(({ id, scene }) => {
-    const expected = EXPECTED[kind](arithmeticOf(runOf(scene)));
+    const expected = EXPECTED[kind](arithmeticOf(runOfScene(scene)));
     return expected === true || String(expected) === id;
   });
 }
 
-describe.each(KINDS)('practice questions of the kind %s', (kind) => {
+describe.each(QUESTION_KINDS)('practice questions of the kind %s', (kind) => {
   test(`have one right option, which arithmetic confirms, and whole sentences (${SIMULATED} simulated)`, () => {
     for (const seed of seeds(SIMULATED)) {
       const question = drawQuestion({ kind, seed });
       const evaluator = new LessonEvaluator();
-      const readings = measurementsOf(question).map(({ readingNames, moment }) =>
+      const readings = measurementTasksOf(question).map(({ readingNames, moment }) =>
         evaluator.read(readingNames, moment, null),
       );
       const right = rightOptions(question, readings).map(({ id }) => id);
       const context = `seed ${seed}: ${JSON.stringify(readings)}`;
       expect(right, context).toHaveLength(1);
       expect(right, context).toEqual(expectedOf(kind, question.options).map(({ id }) => id));
-      expect(NUMBERED.map(({ id }) => id)).toContain(question.lesson);
+      expect(SELF_STUDY_LESSONS.map(({ id }) => id)).toContain(question.lesson);
       for (const wording of WORDINGS) {
         const labels = question.options.map(({ label }) => label(wording));
         expect(new Set(labels).size).toBe(labels.length);
@@ -156,7 +162,7 @@ describe.each(KINDS)('practice questions of the kind %s', (kind) => {
     });
     const count = drawn[0]!.options.length;
     /** How often a guesser is right who picks at random among the options with the highest score. */
-    const shareOf = (score: (option: Option, index: number) => number) =>
+    const shareOf = (score: (option: QuestionOption, index: number) => number) =>
       drawn.reduce((sum, { options, right }) => {
         const best = Math.max(...options.map(score));
         const picked = options.filter((option, index) => score(option, index) === best);
@@ -180,15 +186,15 @@ describe('a set', () => {
       expect(new Set(kinds).size).toBe(10);
       expect(kinds.slice(0, 2)).toEqual(['clock', 'race']);
     }
-    expect(drawSet(1, KINDS)).toHaveLength(10);
+    expect(drawSet(1, QUESTION_KINDS)).toHaveLength(10);
   });
 
-  test.each([2, 3, NUMBERED.length])(
+  test.each([2, 3, SELF_STUDY_LESSONS.length])(
     'on the first %i lessons asks ten questions about only those',
     (count) => {
-      const had = NUMBERED.slice(0, count).map(({ id }) => id);
+      const had = SELF_STUDY_LESSONS.slice(0, count).map(({ id }) => id);
       for (const seed of seeds(20)) {
-        const lessons = drawReachedSet(seed, [], had).map((one) => drawQuestion(one).lesson);
+        const lessons = drawSetForLessons(seed, [], had).map((one) => drawQuestion(one).lesson);
         expect(lessons).toHaveLength(10);
         expect(had).toEqual(expect.arrayContaining(lessons));
       }

@@ -1,11 +1,14 @@
 import { act, cleanup, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { dueKinds, recordAnswer } from '../../../../src/course/lesson/practice-record.ts';
+import {
+  questionKindsDueForReview,
+  recordPracticeAnswer,
+} from '../../../../src/course/lesson/practice-record.ts';
 import { createWorkLibrary } from '../../../../src/app/my-work/library.ts';
-import { setNumberIn } from '../../../../src/course/learn/practice/set.ts';
-import type { Kind } from '../../../../src/course/learn/practice/set.ts';
-import { sittingOf } from '../../../../src/course/learn/practice/own-sitting.ts';
+import { setNumberFromQuery } from '../../../../src/course/learn/practice/set.ts';
+import type { QuestionKind } from '../../../../src/course/learn/practice/set.ts';
+import { practiceQuizOf } from '../../../../src/course/learn/practice/own-sitting.ts';
 import { backupText, restoreBackup } from '../../../../src/playground/my-work/backup.ts';
 import { openAppHarness } from '../../../app/app-harness.ts';
 import { fakeEngine } from '../../../ports/engine.ts';
@@ -35,7 +38,7 @@ async function openPractice(query = '?practice', saved = new Map<string, string>
   const ui = await renderApp({ free: true, saved });
   act(() => ui.actions.openPanel('practice'));
   await find.button('Start ten questions');
-  return { ui, saved, sitting: () => sittingOf(ui.harness.app).store.getState()! };
+  return { ui, saved, sitting: () => practiceQuizOf(ui.harness.app).store.getState()! };
 }
 
 async function start(): Promise<void> {
@@ -55,9 +58,9 @@ async function answer(option: HTMLElement): Promise<void> {
 }
 
 /** Opens one question of the given kind. */
-async function ask(kind: Kind, seed: number) {
+async function ask(kind: QuestionKind, seed: number) {
   const opened = await openPractice();
-  act(() => sittingOf(opened.ui.harness.app).start([{ kind, seed }], null));
+  act(() => practiceQuizOf(opened.ui.harness.app).start([{ kind, seed }], null));
   await frames(3);
   return opened;
 }
@@ -129,7 +132,7 @@ describe('a sitting', () => {
     const kinds = () => sitting().questions.map(({ kind }) => kind);
     const missed = [kinds()[2]!, kinds()[6]!];
     act(() => {
-      const { answer: record, next } = sittingOf(ui.harness.app);
+      const { answer: record, next } = practiceQuizOf(ui.harness.app);
       while (sitting().index < kinds().length) {
         record({ option: '', isRight: ![2, 6, 11].includes(sitting().index) });
         next();
@@ -144,7 +147,7 @@ describe('a sitting', () => {
 
   test('from a teacher’s link has the same questions, whatever the student has missed', async () => {
     const saved = new Map<string, string>();
-    recordAnswer(fakeStorage(saved), 'race', false, 1);
+    recordPracticeAnswer(fakeStorage(saved), 'race', false, 1);
     const { sitting } = await openPractice('?practice=7', saved);
     click('Start ten questions');
     expect(sitting().questions[0]).toEqual({ kind: 'majority', seed: 7 });
@@ -172,7 +175,7 @@ describe('a sitting', () => {
       cleanup();
       return (await renderAt(query, { tab: new Map(ui.harness.tab) })).harness.app;
     };
-    expect(sittingOf(await reopen('?practice=7')).store.getState()).toEqual(before);
+    expect(practiceQuizOf(await reopen('?practice=7')).store.getState()).toEqual(before);
     expect(page()).toContain('Question 2 of 10');
     await reopen('?practice=8');
     expect(page()).toMatch(/This is set 8\..*Continue your set/);
@@ -184,7 +187,7 @@ describe('a sitting', () => {
     '{"sitting":{"questions":[{"kind":"x","seed":1}],"answers":[],"index":0,"size":1}}',
   ])('is not resumed from the damaged text %j', (text) => {
     const { app } = openAppHarness({ tab: new Map([['cap-local-practice-set', text]]) });
-    expect(sittingOf(app).store.getState()).toBeNull();
+    expect(practiceQuizOf(app).store.getState()).toBeNull();
   });
 
   test('can be left and continued', async () => {
@@ -209,14 +212,14 @@ describe('the practice page', () => {
 
   test('pictures the missed topic that the next set starts with', async () => {
     const saved = new Map<string, string>();
-    recordAnswer(fakeStorage(saved), 'quorum', false, 1);
+    recordPracticeAnswer(fakeStorage(saved), 'quorum', false, 1);
     await openPractice('?practice', saved);
     expect(page()).toMatch(/Tunable: N = 5.*You missed 1 topic/);
   });
 
   test('says when a link names no set', async () => {
     for (const text of ['0', '1e3', '1000000'])
-      expect(setNumberIn(`?practice=${text}`)).toBe('damaged');
+      expect(setNumberFromQuery(`?practice=${text}`)).toBe('damaged');
     await openPractice('?practice=abc');
     expect(within(screen.getByRole('main')).getByRole('alert')).toHaveTextContent('names no set');
   });
@@ -235,8 +238,8 @@ describe('what Practice remembers', () => {
   test('keeps a missed kind due until it is answered right on a later day', () => {
     const storage = fakeStorage(new Map());
     const dueAfter = (isRight: boolean, time: number) => {
-      recordAnswer(storage, 'read', isRight, time);
-      return dueKinds(storage);
+      recordPracticeAnswer(storage, 'read', isRight, time);
+      return questionKindsDueForReview(storage);
     };
     expect(dueAfter(true, at(1, 8))).toEqual([]);
     expect(dueAfter(false, at(1, 9))).toEqual(['read']);
@@ -249,8 +252,8 @@ describe('what Practice remembers', () => {
     'starts afresh from the damaged text %j',
     (text) => {
       const storage = fakeStorage(new Map([['cap-local-practice', text]]));
-      recordAnswer(storage, 'race', false, at(1, 9));
-      expect(dueKinds(storage)).toEqual(['race']);
+      recordPracticeAnswer(storage, 'race', false, at(1, 9));
+      expect(questionKindsDueForReview(storage)).toEqual(['race']);
     },
   );
 
@@ -259,9 +262,9 @@ describe('what Practice remembers', () => {
       storage,
       work: createWorkLibrary(storage),
     }));
-    for (const kind of ['read', 'race']) recordAnswer(from!.storage, kind, false, at(1, 9));
-    recordAnswer(to!.storage, 'read', true, at(2, 9));
+    for (const kind of ['read', 'race']) recordPracticeAnswer(from!.storage, kind, false, at(1, 9));
+    recordPracticeAnswer(to!.storage, 'read', true, at(2, 9));
     await restoreBackup(to!, new Blob([backupText(from!)]));
-    expect(dueKinds(to!.storage)).toEqual(['race']);
+    expect(questionKindsDueForReview(to!.storage)).toEqual(['race']);
   });
 });

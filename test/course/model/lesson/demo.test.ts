@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import {
   parseLesson,
-  walkLesson,
+  evaluateLessonSteps,
   lessonOfDemo,
   parseRecordedDemo,
 } from '../../../../src/course/model.ts';
@@ -18,7 +18,7 @@ const lesson = lessonOfDemo(demoWith({}), 'en', () => '');
 
 test('the answer of an author’s own question is the one they marked', () => {
   expect(parseLesson(lesson).ok).toBe(true);
-  expect([...walkLesson(lesson)].map(({ right }) => right)).toEqual([[], [1]]);
+  expect([...evaluateLessonSteps(lesson)].map(({ right }) => right)).toEqual([[], [1]]);
 });
 
 const worded = { label: 'title' };

@@ -1,13 +1,13 @@
 // @everyday
 import { describe, expect, test } from 'vitest';
 import { LESSONS } from '../../../../src/course/content/lessons/index.ts';
-import { LessonEvaluator, markStep, parseLesson } from '../../../../src/course/model.ts';
+import { LessonEvaluator, evaluateLessonStep, parseLesson } from '../../../../src/course/model.ts';
 import { scenesOf, withSeed } from '../../../../src/formats/lesson/scenes.ts';
 import type { FigureData, FigureBox } from '../../../../src/course/model.ts';
 import type { Lesson, LessonStep } from '../../../../src/formats/lesson/types.ts';
-import { FIGURES } from '../../../../src/formats/lesson/types.ts';
+import { FIGURE_KINDS } from '../../../../src/formats/lesson/types.ts';
 import { builtInLesson } from '../../../../src/course/lesson/talks.ts';
-import { loadLearn } from '../../../../src/course/lesson/views/text/load.ts';
+import { loadLessonText } from '../../../../src/course/lesson/views/text/load.ts';
 import { sized } from '../../../tiers.ts';
 
 const SEEDS = sized([7], [7, 1, 2, 3, 4]);
@@ -15,13 +15,13 @@ const SEEDS = sized([7], [7, 1, 2, 3, 4]);
 const SEEDS_THAT_ELECT_BKC = sized([7], [7, 5, 6, 14, 15]);
 
 function drawn<As extends FigureData['as']>(as: As, lesson: Lesson, step: number) {
-  const { drawing } = markStep(lesson.steps[step]!, scenesOf(lesson)[step]!);
+  const { drawing } = evaluateLessonStep(lesson.steps[step]!, scenesOf(lesson)[step]!);
   expect(drawing?.as).toBe(as);
   return drawing as Extract<FigureData, { as: As }>;
 }
 
 const lessonOf = (id: string): Lesson => builtInLesson(id)!;
-const withFigure = (lesson: Lesson, kind: (typeof FIGURES)[number]): Lesson => ({
+const withFigure = (lesson: Lesson, kind: (typeof FIGURE_KINDS)[number]): Lesson => ({
   ...lesson,
   steps: lesson.steps.map((step) => ({ ...step, figure: { kind, title: 'title' } })),
 });
@@ -222,12 +222,15 @@ describe('figures in a lesson file', () => {
     text: { en: { title: 'Title' } },
   });
 
-  test.each(FIGURES)('a figure of kind %s can be drawn for a run with no operations', (kind) => {
-    const lesson = written({ figure: { kind, title: 'title' } });
-    expect(parseLesson(lesson).ok).toBe(true);
-    const { drawing } = markStep(lesson.steps[0]!, scenesOf(lesson)[0]!);
-    expect(drawing!.rows.length).toBeLessThan(2);
-  });
+  test.each(FIGURE_KINDS)(
+    'a figure of kind %s can be drawn for a run with no operations',
+    (kind) => {
+      const lesson = written({ figure: { kind, title: 'title' } });
+      expect(parseLesson(lesson).ok).toBe(true);
+      const { drawing } = evaluateLessonStep(lesson.steps[0]!, scenesOf(lesson)[0]!);
+      expect(drawing!.rows.length).toBeLessThan(2);
+    },
+  );
 
   test.each([
     ['steps.0.figure.kind', { figure: { kind: 'pie', title: 'title' } }],
@@ -251,7 +254,7 @@ describe('figures in a lesson file', () => {
 test.each(['en', 'hi-Latn', 'hi'] as const)(
   'in the language %s, the first eight lessons mention every key technical term',
   async (language) => {
-    const words: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
+    const words: Record<string, Record<string, string>> = (await loadLessonText(language)).lessons;
     // A step shows one text of each group, depending on the option that the learner chooses.
     const groups = LESSONS.slice(0, 8).flatMap(({ id, steps }) =>
       steps

@@ -1,29 +1,29 @@
 // @everyday
 import { describe, expect, test } from 'vitest';
-import { isMet } from '../../../../src/engine/internal.ts';
+import { isConditionMet } from '../../../../src/engine/internal.ts';
 import {
   LESSON_READINGS,
   LessonEvaluator,
   parseLesson,
-  walkLesson,
+  evaluateLessonSteps,
 } from '../../../../src/course/model.ts';
-import { conductIn } from '../../../../src/formats/lesson/exercise-rules.ts';
+import { checkExerciseRules } from '../../../../src/formats/lesson/exercise-rules.ts';
 import { scenesOf, withSeed } from '../../../../src/formats/lesson/scenes.ts';
-import type { Condition, Intervention, Run } from '../../../../src/engine/internal.ts';
+import type { ReadingCondition, Intervention, Run } from '../../../../src/engine/internal.ts';
 import type { Lesson } from '../../../../src/formats/lesson/types.ts';
 import { decodeLink, encodeLink } from '../../../../src/formats/link/link.ts';
-import { fragmentOf, readLessonText } from '../../../../src/course/lesson/links.ts';
+import { lessonStepFragment, readLessonText } from '../../../../src/course/lesson/links.ts';
 import { ISLAND, ms, pay, runOf } from '../../../engine/runs.ts';
 import { EXAMPLE, PAGE, lessonOf } from './example.ts';
 import { sized } from '../../../tiers.ts';
 import { LINK_CHARACTERS } from '../../../limits.ts';
 
 const example = lessonOf(EXAMPLE);
-const rightIn = (lesson: Lesson) => [...walkLesson(lesson)][2]!.right;
+const rightIn = (lesson: Lesson) => [...evaluateLessonSteps(lesson)][2]!.right;
 
 describe('the lesson documentation', () => {
   test('contains an example lesson that passes all its own assertions when played', () => {
-    expect([...walkLesson(example)].map(({ holds }) => holds)).not.toContain(false);
+    expect([...evaluateLessonSteps(example)].map(({ holds }) => holds)).not.toContain(false);
     expect(rightIn(example)).toEqual([1]);
   });
 
@@ -52,7 +52,7 @@ describe('the correct answer to a lesson’s prediction question is computed fro
 
   test('no option is marked correct if changed settings lead to an outcome that the question does not offer', () => {
     const settings = [{ path: 'services.main.initial.wallet', value: 1000 }];
-    const marks = [...walkLesson({ ...example, run: { ...example.run, settings } })];
+    const marks = [...evaluateLessonSteps({ ...example, run: { ...example.run, settings } })];
     expect(marks[2]).toMatchObject({ right: [], readings: { 'ravi.lastRead': 800 } });
     expect(marks[1]!.holds).toBe(false);
   });
@@ -127,7 +127,7 @@ describe('lesson validation', () => {
 
 describe('share links for lessons', () => {
   test('a link carries a custom lesson and its step, and is short enough for a QR code', () => {
-    const fragment = fragmentOf({ lesson: example, stepIndex: 2 });
+    const fragment = lessonStepFragment({ lesson: example, stepIndex: 2 });
     expect(decodeLink(fragment)).toMatchObject({
       value: { lesson: { source: example, step: 2, talkMinutes: 0 } },
     });
@@ -146,7 +146,7 @@ describe('share links for lessons', () => {
   });
 });
 
-test.each<[Condition, boolean]>([
+test.each<[ReadingCondition, boolean]>([
   [['lost', '>=', 2], true],
   [['lost', '>=', 3], false],
   [['lost', '<=', 1], false],
@@ -159,7 +159,7 @@ test.each<[Condition, boolean]>([
   'a lesson’s condition compares a metric with constants or with another metric: %j is %s',
   (condition, met) => {
     expect(
-      isMet(condition, { lost: 2, stale: 3, 'asha.outcome': 'ok', 'asha.lastRead': null }),
+      isConditionMet(condition, { lost: 2, stale: 3, 'asha.outcome': 'ok', 'asha.lastRead': null }),
     ).toBe(met);
   },
 );
@@ -266,7 +266,7 @@ describe('a learner’s attempt at a lesson exercise', () => {
   ])(
     'is checked against the exercise’s limits on what the learner may change: %s',
     (_, change, foul) => {
-      expect(conductIn(exercise, set, { ...set, ...change }).foul).toBe(foul);
+      expect(checkExerciseRules(exercise, set, { ...set, ...change }).foul).toBe(foul);
     },
   );
 });

@@ -6,11 +6,11 @@ import { act } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { OPENING_SEED } from '../../../../src/app/run/first-run.ts';
 import { BUILT_IN_SYSTEMS } from '../../../../src/course/content/systems/index.ts';
-import { loadText } from '../../../../src/course/content/systems/load-text.ts';
+import { loadSystemText } from '../../../../src/course/content/systems/load-text.ts';
 import {
   chapterOf,
   invariantRowsOf,
-  isMet,
+  isConditionMet,
   pickReadings,
   readingsInTemplate,
   withResultParts,
@@ -23,7 +23,7 @@ import type {
   Demo,
 } from '../../../../src/engine/internal.ts';
 import { en } from '../../../../src/ui/text/page/outcomes/en.ts';
-import { cellOf, filled } from '../../../../src/ui/text/readings.ts';
+import { metricCellText, fillMetricTemplate } from '../../../../src/ui/text/readings.ts';
 import { renderOpened } from '../../../ui/shell/render-app.tsx';
 import type { RenderedApp } from '../../../ui/shell/render-app.tsx';
 import { clickStep, skipToEnd, startDemo, textAt } from '../story-page.ts';
@@ -67,17 +67,19 @@ async function checkMoment(
   ]);
   await ui.eventually(() => {
     expect(textAt('.strategy-table [aria-current] td b')).toEqual(
-      columns.map(({ reading }) => cellOf(en, system.readings, reading, moment.values)[0]),
+      columns.map(({ reading }) => metricCellText(en, system.readings, reading, moment.values)[0]),
     );
     expect(textAt('.story-live').join().includes('Availability')).toBe(dashboard);
   });
   const isBroken =
     ui.state().summary.breaksInvariant ||
-    invariants.some(({ reading, must }) => values[reading] !== null && !isMet(must!, values));
+    invariants.some(
+      ({ reading, must }) => values[reading] !== null && !isConditionMet(must!, values),
+    );
   const green = textAt('[data-meter=consistency] [data-grade=good]');
   expect(isBroken ? green : []).toEqual([]);
   expect(readingsInTemplate(template).filter((name) => values[name] === null)).toEqual([]);
-  return filled(en, template, system.readings, values);
+  return fillMetricTemplate(en, template, system.readings, values);
 }
 
 for (const system of BUILT_IN_SYSTEMS)
@@ -86,7 +88,7 @@ for (const system of BUILT_IN_SYSTEMS)
 
     for (const demo of sample(demos, (_, index) => index === 0))
       it.each(SEEDS)(`every step of ${demo.id} agrees with the screen (seed %i)`, async (seed) => {
-        const context = { system, demo, text: await loadText(scenario.name, 'en') };
+        const context = { system, demo, text: await loadSystemText(scenario.name, 'en') };
         const ui = await renderOpened(scenario.name);
         if (seed !== OPENING_SEED) act(() => ui.actions.openRun({ ...ui.state().run, seed }, 0));
         const { steps, end, missedStep } = await startDemo(ui, demo.id);

@@ -3,8 +3,8 @@ import { act, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { isScriptOver } from '../../../../src/app/player/guided.ts';
-import { STARTER } from '../../../../src/cli/system-starter.ts';
-import { storyOf } from '../../../../src/course/systems/story/story.ts';
+import { STARTER_SYSTEM_FILE } from '../../../../src/cli/system-starter.ts';
+import { storyControllerOf } from '../../../../src/course/systems/story/story.ts';
 import { SECOND } from '../../../engine/runs.ts';
 import { renderApp, renderOpened, renderStage } from '../../../ui/shell/render-app.tsx';
 import { click, find, get } from '../../../ui/shell/user.ts';
@@ -13,7 +13,7 @@ import { stubTaskWorkers } from '../../../ports/task-workers.ts';
 
 stubTaskWorkers();
 
-const GUIDED = STARTER.replace(
+const GUIDED = STARTER_SYSTEM_FILE.replace(
   '"choices"',
   `"nextSystem": "trains", "prediction": { "options": [
     { "if": [["refused", ">=", 1]], "caption": "none" }, { "if": [["old", ">=", 1]], "caption": "stale" } ] }, "choices"`,
@@ -22,7 +22,7 @@ const GUIDED = STARTER.replace(
   '"prediction": "What does Delhi get?", "none": "No price", "stale": "An old price", "cap": "Each read chooses.", "blank":',
 );
 
-async function openFile(text = STARTER, firstButton = 'Show me') {
+async function openFile(text = STARTER_SYSTEM_FILE, firstButton = 'Show me') {
   const ui = await renderApp({ free: true });
   act(() => ui.actions.openFile(text));
   await find.button(firstButton);
@@ -194,7 +194,7 @@ it('a cut during a demo hands the run over, every row is measured under it, and 
 it('a chapter can ask for the meters, where a linearizable run loses its green once an invariant breaks', async () => {
   const columns = '[{ "reading": "refused", "must": ["refused", "is", 0] }]';
   const ui = await openFile(
-    STARTER.replace('"goal"', '"must"')
+    STARTER_SYSTEM_FILE.replace('"goal"', '"must"')
       .replace(
         '"demos"',
         `"chapters": [{ "id": "all", "columns": ${columns}, "dashboard": true }], "demos"`,
@@ -210,7 +210,9 @@ it('a chapter can ask for the meters, where a linearizable run loses its green o
 });
 
 it('a demo whose event never comes says so, and states no rule', async () => {
-  const ui = await openFile(STARTER.replace('["refused", ">=", 1]', '["old", ">=", 1]'));
+  const ui = await openFile(
+    STARTER_SYSTEM_FILE.replace('["refused", ">=", 1]', '["old", ">=", 1]'),
+  );
   await startDemo(ui, 'refuse');
   skipToEnd(ui);
   expect(textAt('.story-conclusion')).toEqual([
@@ -220,7 +222,7 @@ it('a demo whose event never comes says so, and states no rule', async () => {
 
 it('a demo can play a variant with a timeline of its own, and compare it with another strategy', async () => {
   const ui = await openFile(
-    STARTER.replace(
+    STARTER_SYSTEM_FILE.replace(
       '"choices"',
       '"variants": { "early": { "timeline": [{ "kind": "cut", "at": "2 s", "fibres": ["mumbai-delhi"] }] } }, "choices"',
     ).replace(
@@ -281,7 +283,7 @@ it('free play counts down to the opening of the booking, and speaks only of bert
 
 it('a demo can be asked for before its system has loaded', async () => {
   const ui = await renderApp({ free: true });
-  act(() => storyOf(ui.shell).openDemo('irctc', 'room'));
+  act(() => storyControllerOf(ui.shell).openDemo('irctc', 'room'));
   // The demo plays on while its column loads, so the caption may be that of any step.
   await ui.eventually(() => expect(ui.state().guided?.script.id).toBe('room'));
   await ui.eventually(() =>

@@ -2,7 +2,7 @@ import { act, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { en as text } from '../../../../src/course/systems/story/text/en.ts';
-import { storyOf } from '../../../../src/course/systems/story/story.ts';
+import { storyControllerOf } from '../../../../src/course/systems/story/story.ts';
 import { stubTaskWorkers } from '../../../ports/task-workers.ts';
 import { renderOpened } from '../../../ui/shell/render-app.tsx';
 import { click, find, get } from '../../../ui/shell/user.ts';
@@ -31,7 +31,7 @@ it('Try it yourself waits, drops the demo’s sentences, and replays the user’
   const ui = await renderOpened('ledgers');
   await startDemo(ui, 'bank');
   await ui.eventually(() => expect(textAt('.mechanism')[0]).toContain('Delhi has 3 votes'));
-  act(() => storyOf(ui.shell).tryYourself());
+  act(() => storyControllerOf(ui.shell).tryYourself());
   await ui.eventually(() => expect(textAt('.mechanism')[0]).toContain('₹500'));
   expect(textAt('.mechanism')[0]).not.toContain('votes');
   expect(ui.state()).toMatchObject({ playing: false, run: { interventions: [] } });
@@ -49,7 +49,7 @@ it('the clicker shows an exercise’s answer, and then has nothing more', async 
   await ui.eventually(() =>
     expect(get.button(text.showAnswer)).toHaveAttribute('aria-disabled', 'false'),
   );
-  act(() => void storyOf(ui.shell).next());
+  act(() => void storyControllerOf(ui.shell).next());
   expect(get.radio(/LOCAL_.SERIAL/)).toBeChecked();
-  expect(storyOf(ui.shell).next()).toBe(false);
+  expect(storyControllerOf(ui.shell).next()).toBe(false);
 });

@@ -1,8 +1,8 @@
 import { fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { loadText } from '../../../../src/course/content/systems/load-text.ts';
+import { loadSystemText } from '../../../../src/course/content/systems/load-text.ts';
 import { builtInSystem } from '../../../../src/engine/internal.ts';
-import { keepFocus } from '../../../../src/ui/shell/access/keep-focus.ts';
+import { attachFocusKeeper } from '../../../../src/ui/shell/access/keep-focus.ts';
 import { watchPointerFocus } from '../../../../src/ui/shell/keys/pointer-focus.ts';
 import { renderApp, renderOpened } from '../../../ui/shell/render-app.tsx';
 import type { RenderedApp } from '../../../ui/shell/render-app.tsx';
@@ -54,7 +54,7 @@ describe('presenter view, operated with a presentation remote’s keys', () => {
         <button type="button">Answer</button> <a href="?glossary=mode">mode</a>
       </p>,
     );
-    onTestFinished(keepFocus(pointer));
+    onTestFinished(attachFocusKeeper(pointer));
     vi.spyOn(document, 'hasFocus').mockReturnValue(true);
     get.button('Answer').focus();
     press('PageUp');
@@ -173,7 +173,7 @@ it('in presenter view, PageDown steps through the opening and then through the s
   expect(stepIdOf(ui.state())).toBe('end');
   press('PageDown');
   ui.untilScenario('trains');
-  const text = await loadText('trains', 'en');
+  const text = await loadSystemText('trains', 'en');
   await screen.findByRole('heading', { name: text['question']! });
   press('PageDown');
   await screen.findByRole('group', { name: text['prediction']! });

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { judgeDomain } from '../../../../src/engine/checker/domain/judge.ts';
-import { imported } from '../../../../src/engine/checker/imported.ts';
+import { toOperationRecords } from '../../../../src/engine/checker/imported.ts';
 import { History } from '../../../../src/engine/history/recorder.ts';
-import { domainOfRun } from '../../../../src/engine/internal.ts';
+import { judgeDomainOfRun } from '../../../../src/engine/internal.ts';
 import type { Operation, Simulation } from '../../../../src/engine/internal.ts';
 import { ISLAND, ms, pay, simulated } from '../../runs.ts';
 import { litmus } from '../litmus.ts';
@@ -94,7 +94,7 @@ describe('wallet invariant checks on the history of a run', () => {
     );
 
   test('under AP, spending the same balance on both sides of a partition is reported as double booking and overselling', () => {
-    const { doubleBooking, overselling, negative } = domainOfRun(paid('ap', 400, 300));
+    const { doubleBooking, overselling, negative } = judgeDomainOfRun(paid('ap', 400, 300));
     expect(doubleBooking!.first).toMatchObject({ at: 1, blame: [0], of: 'wallet' });
     expect(overselling!.first).toMatchObject({ at: 1, blame: [0], found: 700, expected: 600 });
     // Each side's balance stays positive, so no replica notices the overdraft.
@@ -102,18 +102,18 @@ describe('wallet invariant checks on the history of a run', () => {
   });
 
   test('under AP, two payments from the same version are double booking, but not overselling if the balance covers both', () => {
-    const { doubleBooking, overselling } = domainOfRun(paid('ap', 100, 200));
+    const { doubleBooking, overselling } = judgeDomainOfRun(paid('ap', 100, 200));
     expect([doubleBooking!.verdict, overselling!.verdict]).toEqual(['violated', 'ok']);
   });
 
   test('under CP, payments during a partition cause neither double booking nor overselling', () => {
-    const { doubleBooking, overselling } = domainOfRun(paid('cp', 400, 300));
+    const { doubleBooking, overselling } = judgeDomainOfRun(paid('cp', 400, 300));
     expect([doubleBooking!.verdict, overselling!.verdict]).toEqual(['ok', 'ok']);
     expect(overselling!.checked).toBe(1);
   });
 
   test('a negative balance returned to a client is reported', () => {
-    const { records } = imported(litmus('A w x 1\nB r x 1'))!;
+    const { records } = toOperationRecords(litmus('A w x 1\nB r x 1'))!;
     const below = records.map((record) =>
       record.op.f === 'read' ? { ...record, seen: { id: record.seen!.id, data: -5 } } : record,
     );

@@ -1,8 +1,8 @@
 /** Compares the offline checker's verdicts and witnesses with brute force on short random histories. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { operationsUntil, objectsOf } from '../../../../src/engine/checker/search/objects.ts';
-import { sourcesOf } from '../../../../src/engine/checker/search/sources.ts';
+import { operationsUntil, splitByObject } from '../../../../src/engine/checker/search/objects.ts';
+import { findSourceWrites } from '../../../../src/engine/checker/search/sources.ts';
 import { HistorySubset } from '../../../../src/engine/checker/search/witness.ts';
 import {
   isTransactional,
@@ -114,8 +114,13 @@ test.each(MODELS.filter((model) => !isTransactional(model)))(
       const { firstBad, witness } = judgeLinearizable(history);
       if (firstBad === null) return;
       proofs++;
-      const known = operationsUntil(objectsOf(history)[0]!, firstBad);
-      const part = new HistorySubset(model, known, sourcesOf(model, known)!, witness!.operations);
+      const known = operationsUntil(splitByObject(history)[0]!, firstBad);
+      const part = new HistorySubset(
+        model,
+        known,
+        findSourceWrites(model, known)!,
+        witness!.operations,
+      );
       expect(isExplained(alone(history, part.operations))).toBe(false);
       for (const member of witness!.operations) {
         // Check minimality: the counterexample becomes linearizable once any one operation is removed, along with the

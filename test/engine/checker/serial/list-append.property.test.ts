@@ -1,13 +1,13 @@
 // @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isolationOf } from '../../../../src/engine/checker/serial/judge.ts';
+import { classifyIsolation } from '../../../../src/engine/checker/serial/judge.ts';
 import { ListAppendAnalysis } from '../../../../src/engine/checker/serial/list-append.ts';
 import type { MicroOperation, RecordedTransaction } from '../../../../src/engine/checker/steps.ts';
 import { forAll } from '../../../for-all.ts';
 
 const judge = (transactions: readonly RecordedTransaction[]) =>
-  isolationOf(transactions, new ListAppendAnalysis(transactions, {}));
+  classifyIsolation(transactions, new ListAppendAnalysis(transactions, {}));
 
 interface Plan {
   readonly process: number;

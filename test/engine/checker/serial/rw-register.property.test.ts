@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { historyOf, JUDGED_MODELS } from '../../../bench/workloads.ts';
-import { judgePromised } from '../../../../src/engine/checker/promised-models.ts';
+import { judgePromisedModels } from '../../../../src/engine/checker/promised-models.ts';
 import {
   judgeIsolation,
   judgeLinearizable,
@@ -9,9 +9,9 @@ import {
 } from '../../../../src/engine/internal.ts';
 import type { RecordedEvent } from '../../../../src/engine/internal.ts';
 import {
-  ISOLATION,
-  strongestDespite,
-  weaker,
+  ISOLATION_LEVELS,
+  strongestLevelPermitting,
+  weakerLevel,
 } from '../../../../src/engine/checker/serial/anomalies.ts';
 import { transactionOf } from '../../../../src/engine/checker/steps.ts';
 import type { RecordedTransaction } from '../../../../src/engine/checker/steps.ts';
@@ -88,9 +88,9 @@ test('the checker reports the strongest isolation level for which a brute-force 
       ...(isUntimed && { isUntimed }),
     });
     // The named anomalies account for the level: none is too grave, and one is grave enough.
-    const named = anomalies.map(({ name }) => strongestDespite(name));
-    expect(named.reduce(weaker, ISOLATION[from]!)).toBe(holds);
-    const reported = ISOLATION.slice(0, LEVELS.length).findIndex((model) => model === holds);
+    const named = anomalies.map(({ name }) => strongestLevelPermitting(name));
+    expect(named.reduce(weakerLevel, ISOLATION_LEVELS[from]!)).toBe(holds);
+    const reported = ISOLATION_LEVELS.slice(0, LEVELS.length).findIndex((model) => model === holds);
     expect([verdict, reported, isUnproven]).toEqual([
       level === from ? 'ok' : 'violated',
       level,
@@ -143,7 +143,7 @@ test.each([
     await forAll(sized(500, 10_000), numbers, (ns) => {
       const history = recordedFrom('rw-register', ns, { operations: 6, lies: 50 });
       const holds = hasOrderedSnapshots(operationsOf(history.events).map(transactionOf), isFirst);
-      expect(judgePromised(history, [model]).verdict).toBe(holds ? 'ok' : 'violated');
+      expect(judgePromisedModels(history, [model]).verdict).toBe(holds ? 'ok' : 'violated');
     });
   },
 );
@@ -167,8 +167,8 @@ test('strong snapshot isolation holds if one order of two blind writes allows it
     return { process, type, f: 'txn', key: null, value: transactions[process]! };
   });
   const history = { model: 'rw-register', init: null, events } as const;
-  expect(judgePromised(history, ['strong-serializable']).verdict).toBe('violated');
-  expect(judgePromised(history, ['strong-snapshot-isolation'])).toMatchObject({
+  expect(judgePromisedModels(history, ['strong-serializable']).verdict).toBe('violated');
+  expect(judgePromisedModels(history, ['strong-snapshot-isolation'])).toMatchObject({
     verdict: 'ok',
     anomalies: [],
   });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { contradictionIn } from '../../../../src/engine/checker/weak/cycle.ts';
+import { findOrderCycle } from '../../../../src/engine/checker/weak/cycle.ts';
 import type { OrderEdge } from '../../../../src/engine/checker/weak/cycle.ts';
 
 const path = (...places: readonly number[]): OrderEdge[] =>
@@ -8,12 +8,12 @@ const path = (...places: readonly number[]): OrderEdge[] =>
 test('a cycle is detected in a graph where a long path joins two cycles', () => {
   const between = Array.from({ length: 100 }, (_, at) => at);
   const edges = [...path(...between), ...path(100, 101, 100, 0), ...path(99, 102, 103, 102)];
-  const found = contradictionIn(104, edges)!;
+  const found = findOrderCycle(104, edges)!;
   expect(new Set(found.cycle.map(({ from }) => from))).toEqual(new Set([102, 103]));
-  expect(contradictionIn(104, path(...between, 102, 103, 100, 101))).toBeNull();
+  expect(findOrderCycle(104, path(...between, 102, 103, 100, 101))).toBeNull();
 });
 
 test('cycle detection reports the shortest of several cycles', () => {
   const edges = [...path(0, 1, 2, 3, 0), ...path(3, 4, 5, 3), ...path(5, 6, 5)];
-  expect(contradictionIn(7, edges)!.cycle.map(({ from }) => from)).toEqual([5, 6]);
+  expect(findOrderCycle(7, edges)!.cycle.map(({ from }) => from)).toEqual([5, 6]);
 });

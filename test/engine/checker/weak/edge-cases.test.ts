@@ -1,6 +1,6 @@
 /** Small histories that violate a weak model for reasons that a naive checker would miss. */
 import { expect, test } from 'vitest';
-import { WeakModels } from '../../../../src/engine/checker/weak/models.ts';
+import { WeakModelChecker } from '../../../../src/engine/checker/weak/models.ts';
 import type { WeakModel } from '../../../../src/engine/checker/weak/models.ts';
 import { PartialOrder } from '../../../../src/engine/checker/weak/partial-order.ts';
 import type {
@@ -100,5 +100,5 @@ test('the happens-before relation stays transitive whatever order its edges are 
 test.each(CASES)('detects a violation of %s consistency in the history: %s', (model, lines) => {
   const transactions = transactionsIn(lines);
   expect(oracleHolds(model, transactions)).toBe(false);
-  expect(new WeakModels(transactions).judge(model).verdict).toBe('violated');
+  expect(new WeakModelChecker(transactions).judge(model).verdict).toBe('violated');
 });

@@ -1,7 +1,7 @@
 /** Generates small histories with late, reordered or lost replication and non-sticky clients. */
 import { History } from '../../../../src/engine/history/recorder.ts';
 import type { OperationRecord } from '../../../../src/engine/history/history.ts';
-import { INITIAL, operationId } from '../../../../src/engine/model.ts';
+import { INITIAL_VERSION_ID, operationId } from '../../../../src/engine/model.ts';
 import type { Operation, OperationId, VersionId } from '../../../../src/engine/model.ts';
 import { invocationOf } from '../../history/history-records.ts';
 
@@ -24,7 +24,10 @@ export function storeHistory(
   { clients = 3, copies = 2, operations = 10, lies = 3 } = {},
 ): readonly OperationRecord[] {
   const history = new History();
-  const stores = Array.from({ length: copies }, (): ReplicaStore => ({ x: INITIAL, y: INITIAL }));
+  const stores = Array.from({ length: copies }, (): ReplicaStore => ({
+    x: INITIAL_VERSION_ID,
+    y: INITIAL_VERSION_ID,
+  }));
   const travelling: {
     readonly key: keyof ReplicaStore;
     readonly version: VersionId;
@@ -32,7 +35,10 @@ export function storeHistory(
   }[] = [];
   const open: (Open | null)[] = Array.from({ length: clients }, () => null);
   const ordinals = open.map(() => 0);
-  const versions: Record<string, VersionId[]> = { x: [INITIAL], y: [INITIAL] };
+  const versions: Record<string, VersionId[]> = {
+    x: [INITIAL_VERSION_ID],
+    y: [INITIAL_VERSION_ID],
+  };
   let at = 0;
   const take = (below: number): number => (numbers[at++] ?? 0) % below;
   const home = (client: number): number => (take(8) === 0 ? take(copies) : client % copies);

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { WeakModels } from '../../../../src/engine/checker/weak/models.ts';
+import { WeakModelChecker } from '../../../../src/engine/checker/weak/models.ts';
 import type { WeakModel } from '../../../../src/engine/checker/weak/models.ts';
 import { subHistory } from '../../../../src/engine/checker/weak/proof.ts';
 import type {
@@ -86,13 +86,13 @@ describe.each([
       const seen = { ok: 0, violated: 0 };
       await forAll(RUNS, draws(accesses), (drawn) => {
         const transactions = transactionsFrom(drawn, accesses === 1);
-        const { verdict, proof } = new WeakModels(transactions).judge(model);
+        const { verdict, proof } = new WeakModelChecker(transactions).judge(model);
         expect(verdict).toBe(oracleHolds(model, transactions) ? 'ok' : 'violated');
         seen[verdict as 'ok' | 'violated']++;
         if (proof?.kind !== 'cycle' && proof?.kind !== 'search') return;
         const { operations } = proof;
         const judged = (left: readonly number[]): unknown =>
-          new WeakModels(subHistory(transactions, left)).judge(model).verdict;
+          new WeakModelChecker(subHistory(transactions, left)).judge(model).verdict;
         expect(judged(operations)).toBe('violated');
         for (const operation of operations) {
           expect(judged(operations.filter((other) => other !== operation))).toBe('ok');
@@ -125,7 +125,7 @@ describe('a history that is not sequentially consistent, although no single depe
   );
 
   test('the search detects the violation, and its proof includes every transaction', () => {
-    const models = new WeakModels(transactions);
+    const models = new WeakModelChecker(transactions);
     expect(models.judge('causal').verdict).toBe('ok');
     expect(models.judge('causal-convergence').verdict).toBe('ok');
     const { verdict, proof } = models.judge('sequential');
@@ -144,13 +144,13 @@ describe('a history that is not sequentially consistent, although no single depe
     });
     const link = { f: 'write', key: 'x-go', value: 99 } as const;
     const all = [...transactions, ...noise, { session: 0, certain: true, accesses: [link] }];
-    const { verdict, proof } = new WeakModels(all).judge('sequential');
+    const { verdict, proof } = new WeakModelChecker(all).judge('sequential');
     expect([verdict, proof?.kind]).toEqual(['violated', 'search']);
     expect(proof!.operations.length).toBeGreaterThan(transactions.length);
   });
 
   test('the checker gives the verdict `unknown` if its search budget is small', () => {
-    const judged = new WeakModels(transactions, 20).judge('sequential');
+    const judged = new WeakModelChecker(transactions, 20).judge('sequential');
     expect(judged).toEqual({ verdict: 'unknown', why: 'budget', proof: null });
   });
 });
@@ -166,7 +166,7 @@ test('the verdict is `unknown` if the checker cannot tell which write a read saw
     const sessions = (value === 1 ? [write, write, read] : [write, read]).map(
       (access, session): WeakModelTransaction => ({ session, certain: true, accesses: [access!] }),
     );
-    expect(new WeakModels(sessions).judge('causal')).toEqual(undecided);
+    expect(new WeakModelChecker(sessions).judge('causal')).toEqual(undecided);
   }
 });
 
@@ -174,9 +174,9 @@ test('a causal consistency check of 6,000 sessions on one key gives the verdict 
   const sessions = Array.from({ length: 6000 }, (_, session): WeakModelTransaction => {
     return { session, certain: true, accesses: [{ f: 'write', key: 'x', value: session + 1 }] };
   });
-  const judged = new WeakModels(sessions).judge('causal');
+  const judged = new WeakModelChecker(sessions).judge('causal');
   expect(judged).toEqual({ verdict: 'unknown', why: 'budget', proof: null });
   const first: TransactionAccess = { f: 'read', key: 'x', value: -1 };
   const flawed = [...sessions, { session: 0, certain: true, accesses: [first] }];
-  expect(new WeakModels(flawed).judge('causal').verdict).toBe('violated');
+  expect(new WeakModelChecker(flawed).judge('causal').verdict).toBe('violated');
 });

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { WeakModels } from '../../../../src/engine/checker/weak/models.ts';
+import { WeakModelChecker } from '../../../../src/engine/checker/weak/models.ts';
 import type { WeakModel } from '../../../../src/engine/checker/weak/models.ts';
 import { transactionsOfRecords } from '../../../../src/engine/checker/weak/of-records.ts';
 import type {
@@ -14,7 +14,7 @@ import { oracleHolds } from './oracle.ts';
 type Judge = (model: WeakModel, records: readonly OperationRecord[]) => boolean;
 
 const judge = (model: WeakModel, transactions: readonly WeakModelTransaction[]): boolean =>
-  new WeakModels(transactions).judge(model).verdict === 'ok';
+  new WeakModelChecker(transactions).judge(model).verdict === 'ok';
 
 const distorting =
   (

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { imported } from '../../../../src/engine/checker/imported.ts';
+import { toOperationRecords } from '../../../../src/engine/checker/imported.ts';
 import {
   modelReportOf,
   modelReportOfTransactions,
 } from '../../../../src/engine/checker/model-report.ts';
-import { convergenceOfReplicas } from '../../../../src/engine/checker/weak/agreement.ts';
+import { judgeConvergenceFromReplicas } from '../../../../src/engine/checker/weak/agreement.ts';
 import { transactionsOfRecords } from '../../../../src/engine/checker/weak/of-records.ts';
 import { transactionsOf } from '../../../../src/engine/checker/weak/transactions.ts';
 import type { OperationRecord } from '../../../../src/engine/history/history.ts';
 import { litmus } from '../litmus.ts';
 
-const { records } = imported(litmus('A w x 1\nB r x 1\nC u x 1 2'))!;
+const { records } = toOperationRecords(litmus('A w x 1\nB r x 1\nC u x 1 2'))!;
 const [write, read, update] = records as [OperationRecord, OperationRecord, OperationRecord];
 
 test('an operation is converted to a transaction of its known reads and its possible writes', () => {
@@ -38,9 +38,9 @@ test('an operation is converted to a transaction of its known reads and its poss
 test('a lost acknowledged write violates strong eventual consistency, but not eventual consistency', () => {
   const copies = { due: true, converged: true, forgotten: [] };
   const refused = { ...write, id: 1, outcome: 'failed' } as const;
-  const held = convergenceOfReplicas([...records, refused], copies);
+  const held = judgeConvergenceFromReplicas([...records, refused], copies);
   expect(held['strong-eventual']).toEqual({ verdict: 'ok', checkedCount: 2, operations: [] });
-  const lost = convergenceOfReplicas(records, { ...copies, forgotten: [update.id] });
+  const lost = judgeConvergenceFromReplicas(records, { ...copies, forgotten: [update.id] });
   expect(lost['strong-eventual']).toEqual({
     verdict: 'violated',
     checkedCount: 2,

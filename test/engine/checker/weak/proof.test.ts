@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { imported } from '../../../../src/engine/checker/imported.ts';
-import { WeakModels } from '../../../../src/engine/checker/weak/models.ts';
+import { toOperationRecords } from '../../../../src/engine/checker/imported.ts';
+import { WeakModelChecker } from '../../../../src/engine/checker/weak/models.ts';
 import { transactionsOfRecords } from '../../../../src/engine/checker/weak/of-records.ts';
 import {
   judgeTransactions,
@@ -151,14 +151,14 @@ test('a transaction that reads 1, 2, then 1 again is reported as the cause of a 
 });
 
 test('when two updates read the same value, the proof of the violation includes the write of that value', () => {
-  const { records } = imported(litmus('A w x 1\nA u x 1 2\nB u x 1 3'))!;
-  const proof = new WeakModels(transactionsOfRecords(records)).proofInTime([1, 2]);
+  const { records } = toOperationRecords(litmus('A w x 1\nA u x 1 2\nB u x 1 3'))!;
+  const proof = new WeakModelChecker(transactionsOfRecords(records)).proofInTime([1, 2]);
   expect(proof).toMatchObject({ kind: 'cycle', operations: [0, 1, 2], blame: 2 });
 });
 
 test('reading the value of a failed write is reported as a `thin-air` read', () => {
   const rungsWhere = (history: RecordedHistory, refused: number) => {
-    const { records } = imported(history)!;
+    const { records } = toOperationRecords(history)!;
     return modelReportOf(
       records.map((record, at) =>
         at === refused ? { ...record, outcome: 'failed' as const } : record,

@@ -1,7 +1,7 @@
 // @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { account, accountOf } from '../../../../src/engine/datatypes/account/record.ts';
+import { accountKind, accountOf } from '../../../../src/engine/datatypes/account/record.ts';
 import type { Change, Content, OperationId } from '../../../../src/engine/model.ts';
 import '../../../seeded.ts';
 
@@ -37,12 +37,12 @@ const postingsOf = (
 
 function after(postings: readonly Posting[], from: Content): Content {
   return postings.reduce(
-    (content, { id, change }) => account.change(content, change, { replica: 0, id }) ?? content,
+    (content, { id, change }) => accountKind.change(content, change, { replica: 0, id }) ?? content,
     from,
   );
 }
 
-const start = account.initial(BALANCE);
+const start = accountKind.initial(BALANCE);
 
 test('a repeated debit or credit changes nothing and gets the same reply', async () => {
   const property = fc.property(
@@ -55,8 +55,8 @@ test('a repeated debit or credit changes nothing and gets the same reply', async
       const twice = after(repeated, once);
       expect(twice).toEqual(once);
       for (const { id, change } of postings)
-        expect(account.storedResult!(twice, id, change)).toBe(
-          account.storedResult!(once, id, change),
+        expect(accountKind.storedResult!(twice, id, change)).toBe(
+          accountKind.storedResult!(once, id, change),
         );
     },
   );
@@ -81,9 +81,9 @@ test('a debit or credit is cancelled by its undo, whichever of the two arrives f
 
 test('an overdraft is declined, and so is its retry', () => {
   const take = act('take', { amount: BALANCE + 1 });
-  const content = account.change(start, take, { replica: 0, id: 1 })!;
+  const content = accountKind.change(start, take, { replica: 0, id: 1 })!;
   expect(content.data).toBe(BALANCE);
-  expect(account.storedResult!(content, 1, take)).toBe('insufficient');
+  expect(accountKind.storedResult!(content, 1, take)).toBe('insufficient');
   const richer = after(
     [
       { id: 2, change: act('give', { amount: 50 }) },
@@ -92,7 +92,7 @@ test('an overdraft is declined, and so is its retry', () => {
     content,
   );
   expect(richer.data).toBe(BALANCE + 50);
-  expect(account.storedResult!(richer, 1, take)).toBe('insufficient');
+  expect(accountKind.storedResult!(richer, 1, take)).toBe('insufficient');
 });
 
 test('reserving a debit lowers the balance at once, but reserving a credit raises it only on settlement', () => {

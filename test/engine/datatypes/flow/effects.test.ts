@@ -3,15 +3,15 @@ import { expect, test } from 'vitest';
 import { simulateRun } from '../../../../src/cli/report.ts';
 import { parseScenario } from '../../../../src/library.ts';
 import type { Intervention, Run, Simulation } from '../../../../src/library.ts';
-import { evaluate } from '../../../../src/engine/reading/evaluate.ts';
-import type { Filter } from '../../../../src/engine/reading/types.ts';
-import { microservices } from '../../../../src/course/content/systems/microservices/scenario.ts';
+import { evaluateReading } from '../../../../src/engine/reading/evaluate.ts';
+import type { OperationFilter } from '../../../../src/engine/reading/types.ts';
+import { microservicesScenario } from '../../../../src/course/content/systems/microservices/scenario.ts';
 import { ms, partition, runOf, simulated } from '../../runs.ts';
 
 const scenario = {
-  ...microservices,
+  ...microservicesScenario,
   duration: ms(12_000),
-  clients: microservices.clients.slice(0, 2),
+  clients: microservicesScenario.clients.slice(0, 2),
 };
 
 /** `client` orders food at 1 s, and the saga calls the kitchen at 6 s. Client Kabir's dish is sold out. */
@@ -25,15 +25,15 @@ function order(client: string, strategy: string | null, ...faults: Intervention[
   });
 }
 const off = (callee: string) => partition([`${callee}-line`], ms(3000), ms(8000));
-const count = (run: Simulation, filter: Filter) =>
-  evaluate({ measure: 'requests', ...filter }, run).value;
+const count = (run: Simulation, filter: OperationFilter) =>
+  evaluateReading({ measure: 'requests', ...filter }, run).value;
 const callsOf = (run: Simulation) => Object.values(run.flows!.seen('desk').trails)[0]!.calls;
 
 test('a saga stage with a delay stays in progress for that time, then makes its call', () => {
   const waiting = simulated(order('meera', null), ms(5900));
   expect(callsOf(waiting).map(({ name }) => name)).toEqual(['save', 'charge']);
   expect(count(waiting, { stage: 'cooking' })).toBe(1);
-  expect(evaluate({ measure: 'inProgress' }, waiting).value).toBe(1);
+  expect(evaluateReading({ measure: 'inProgress' }, waiting).value).toBe(1);
   const [, charge, cook] = callsOf(simulated(order('meera', null)));
   expect(Math.floor((cook!.askedAt - charge!.answer!.at) / ms(100))).toBe(50);
 });
@@ -70,9 +70,9 @@ test.each([
     } as const;
     const run = simulated(order('meera', strategy, slow));
     expect(count(run, { duplicated: ['charge'] })).toBe(twice);
-    expect(evaluate({ measure: 'stored', service: 'pay', key: 'pay:meera' }, run).value).toBe(
-      balance,
-    );
+    expect(
+      evaluateReading({ measure: 'stored', service: 'pay', key: 'pay:meera' }, run).value,
+    ).toBe(balance);
   },
 );
 

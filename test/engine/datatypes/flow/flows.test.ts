@@ -3,8 +3,8 @@ import { simulateRun } from '../../../../src/cli/report.ts';
 import { paymentsOf } from '../../../../src/engine/datatypes/flow/record.ts';
 import type { FlowStage, FlowTable } from '../../../../src/engine/datatypes/flow/table.ts';
 import * as named from '../../../../src/engine/datatypes/flow/tables.ts';
-import { KINDS } from '../../../../src/engine/datatypes/index.ts';
-import { parseScenario, respelledRun } from '../../../../src/engine/internal.ts';
+import { DATA_KINDS } from '../../../../src/engine/datatypes/index.ts';
+import { parseScenario, normalizeRunSpelling } from '../../../../src/engine/internal.ts';
 import type {
   Change,
   Intervention,
@@ -12,7 +12,7 @@ import type {
   Run,
   Scenario,
 } from '../../../../src/engine/internal.ts';
-import { assign } from '../../../../src/engine/scenario/assign.ts';
+import { assignAtPath } from '../../../../src/engine/scenario/assign.ts';
 import { checkFlow } from '../../../../src/engine/scenario/references/flows.ts';
 import type { ServiceSettings } from '../../../../src/engine/scenario/types.ts';
 import { problemText } from '../../../../src/ui/text/problems.ts';
@@ -161,15 +161,29 @@ test.each(['payments', 'saga', 'two-phase'] as const)(
   'the built-in transaction type “%s” behaves the same when it is defined inline in the scenario',
   (kind) => {
     const timeline = [...PAYMENTS, ...CUT];
-    expect(played(shop(own(KINDS[kind].flow!), timeline)).hash).toBe(
+    expect(played(shop(own(DATA_KINDS[kind].flow!), timeline)).hash).toBe(
       played(shop({ kind }, timeline)).hash,
     );
   },
 );
 
 test('the built-in transaction definitions (`FlowTable`) pass the same validation as user-defined ones', () => {
-  const { UPI_FLOW, SAGA, HASTY, TWO_PHASE, TERMINAL, ORDERS } = named;
-  for (const table of [UPI_FLOW, SAGA, HASTY, TWO_PHASE, TERMINAL, ORDERS])
+  const {
+    UPI_FLOW,
+    SAGA_FLOW,
+    REFUND_ON_TIMEOUT_FLOW,
+    TWO_PHASE_COMMIT_FLOW,
+    CARD_TERMINAL_FLOW,
+    ORDER_OUTBOX_FLOW,
+  } = named;
+  for (const table of [
+    UPI_FLOW,
+    SAGA_FLOW,
+    REFUND_ON_TIMEOUT_FLOW,
+    TWO_PHASE_COMMIT_FLOW,
+    CARD_TERMINAL_FLOW,
+    ORDER_OUTBOX_FLOW,
+  ])
     expect(checkFlow(table, '')).toBeNull();
 });
 
@@ -223,7 +237,7 @@ describe('a checkout saga that reserves an item from a stock ledger, then charge
   });
 
   test('an undo cancels a withdrawal from the ledger even if the undo arrives first', () => {
-    const { initial, change, join } = KINDS.ledger;
+    const { initial, change, join } = DATA_KINDS.ledger;
     const take = { kind: 'act', name: 'take', fields: { amount: 1 } } as const;
     const undone = change(
       initial(2),
@@ -239,7 +253,7 @@ describe('a checkout saga that reserves an item from a stock ledger, then charge
 describe('validation reports the path and kind of each error in a transaction definition (`FlowTable`)', () => {
   function problemOf(path: string, value: unknown) {
     const scenario = shop(own(outbox()));
-    assign(scenario, `${FLOW}.${path}`, value as string);
+    assignAtPath(scenario, `${FLOW}.${path}`, value as string);
     const parsed = parseScenario(JSON.parse(JSON.stringify(scenario)));
     return parsed.ok ? null : parsed.problem;
   }
@@ -302,5 +316,5 @@ describe('validation reports the path and kind of each error in a transaction de
 
 test('in a multi-step payment’s definition, the names of stages and calls ignore letter case and surrounding spaces', () => {
   const typed = outbox({ call: ['Credit'], onOk: ' PAID' });
-  expect(respelledRun(runWith(shop(own(typed))))).toEqual(runWith(shop(own(outbox()))));
+  expect(normalizeRunSpelling(runWith(shop(own(typed))))).toEqual(runWith(shop(own(outbox()))));
 });

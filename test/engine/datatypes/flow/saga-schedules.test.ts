@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Intervention, Scenario, Simulation } from '../../../../src/library.ts';
 import { parentOperation } from '../../../../src/engine/model.ts';
-import { flipkart } from '../../../../src/course/content/systems/flipkart/scenario.ts';
-import { microservices } from '../../../../src/course/content/systems/microservices/scenario.ts';
+import { flipkartScenario } from '../../../../src/course/content/systems/flipkart/scenario.ts';
+import { microservicesScenario } from '../../../../src/course/content/systems/microservices/scenario.ts';
 import { blockage, ms, outage, partition, SECOND, simulationOf } from '../../runs.ts';
 import { sized } from '../../../tiers.ts';
 
@@ -112,7 +112,7 @@ describe.each([
   {
     name: 'flipkart',
     // Buyers 145 and 147 have no money, so they exercise declined payments.
-    scenario: shortened(flipkart, /^buyer-([1-6]|145|147)$/, ['catalogue', 'cart']),
+    scenario: shortened(flipkartScenario, /^buyer-([1-6]|145|147)$/, ['catalogue', 'cart']),
     settings: [{ path: 'services.stock.initial.stock:phones', value: 10 }],
     disagreements: shopDisagreements,
     delivered: (run: Simulation) => changeOf(run, 'orders', 'orders'),
@@ -121,7 +121,7 @@ describe.each([
   {
     name: 'microservices',
     // Diners 5 and 10 order sold-out dishes. The cooking stage is cut to 1 s so that faults can hit every saga stage.
-    scenario: shortened(microservices, /^diner-([1-5]|10)$/),
+    scenario: shortened(microservicesScenario, /^diner-([1-5]|10)$/),
     settings: [{ path: 'services.desk.keys.pay:.flow.stages.cooking.delay', value: SECOND }],
     disagreements: lunchDisagreements,
     delivered: (run: Simulation) => -changeOf(run, 'kitchen', 'pay:diner-1'),

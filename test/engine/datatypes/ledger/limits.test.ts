@@ -1,8 +1,8 @@
 /** Tests that a request that hits a configured limit is `failed`, while one that lacks funds is `declined`. */
 import { describe, expect, test } from 'vitest';
 import { findingWarnings } from '../../../../src/cli/findings-text.ts';
-import { KINDS } from '../../../../src/engine/datatypes/index.ts';
-import type { Kind } from '../../../../src/engine/datatypes/record.ts';
+import { DATA_KINDS } from '../../../../src/engine/datatypes/index.ts';
+import type { DataKind } from '../../../../src/engine/datatypes/record.ts';
 import { scenarioProblems } from '../../../../src/engine/internal.ts';
 import type { Change } from '../../../../src/engine/internal.ts';
 import type { KeySettings } from '../../../../src/engine/scenario/types.ts';
@@ -110,7 +110,7 @@ test.each(['ap', 'cp'] as const)(
 const PAY: Change = { kind: 'pay', amount: 1 };
 const PAY_TO = act('pay-to', { to: 'bank:b', amount: 1 });
 
-test.each<[keyof typeof KINDS, number, (n: number) => Change]>([
+test.each<[keyof typeof DATA_KINDS, number, (n: number) => Change]>([
   ['ledger', 1000, () => PAY],
   ['terminal', 1000, () => PAY],
   ['orders', 1000, () => PAY],
@@ -122,7 +122,7 @@ test.each<[keyof typeof KINDS, number, (n: number) => Change]>([
 ])(
   'a data type refuses new entries once it reaches its size limit (type %s, limit %i)',
   (name, limit, changeOf) => {
-    const kind: Kind = KINDS[name];
+    const kind: DataKind = DATA_KINDS[name];
     let content = kind.initial(name === 'ledger' ? 5000 : 0);
     for (let id = 1; id <= limit; id++)
       content = kind.change(content, changeOf(id), { id, replica: 0 })!;

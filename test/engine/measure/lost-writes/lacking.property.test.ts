@@ -4,10 +4,10 @@
  */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { judgeOf } from '../../../../src/engine/analysis/judge-of.ts';
+import { createRequestJudge } from '../../../../src/engine/analysis/judge-of.ts';
 import { OutcomeCounter } from '../../../../src/engine/analysis/outcomes.ts';
-import { TRAFFIC } from '../../../../src/engine/internal.ts';
-import { evaluate } from '../../../../src/engine/reading/evaluate.ts';
+import { TRAFFIC_SETTING_PATH } from '../../../../src/engine/internal.ts';
+import { evaluateReading } from '../../../../src/engine/reading/evaluate.ts';
 import { createSimulation } from '../../../../src/library.ts';
 import { forAll } from '../../../for-all.ts';
 import { sized } from '../../../tiers.ts';
@@ -91,7 +91,7 @@ function recount(run, { history }) {
 /** Compares a run's outcomes with the recount, and returns those that occurred. */
 function expectRecount(run): string[] {
   const simulation = simulated(run, undefined, { chronicle: false });
-  const { judge } = judgeOf(simulation);
+  const { judge } = createRequestJudge(simulation);
   const recounted = recount(run, simulation);
   for (const { answer, outcome, lacked, surviving, balances } of recounted) {
     expect(judge.outcomeWhenSettled(answer), `the answer at ${answer.finishedAt}`).toBe(outcome);
@@ -109,7 +109,7 @@ function expectRecount(run): string[] {
   const counter = new OutcomeCounter(simulation);
   const { wholeRun } = counter.read();
   expect(simulation.measures().staleReads).toBe(wholeRun.staleRead);
-  expect(evaluate({ measure: 'staleReads' }, simulation).value).toBe(wholeRun.staleRead);
+  expect(evaluateReading({ measure: 'staleReads' }, simulation).value).toBe(wholeRun.staleRead);
   for (const followsSides of [false, true])
     expect(anomaliesOfFaults(counter, followsSides)).toBeLessThanOrEqual(wholeRun.anomalies);
   return recounted.map(({ outcome }) => outcome);
@@ -160,7 +160,7 @@ test.each([
 test('a chain of clones finds the same missing payments as a run that was never cloned', () => {
   const run = runOf({
     mode: 'ap',
-    settings: [{ path: TRAFFIC, value: 'round' }],
+    settings: [{ path: TRAFFIC_SETTING_PATH, value: 'round' }],
     interventions: [
       ...partition(ISLAND, ms(2000), ms(15_000)),
       ...partition(ISLAND, ms(20_000), ms(35_000)),

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
-import { EventCache } from '../../../../src/engine/protocol/custom/event-cache.ts';
-import { loadSandbox, loadedSandbox } from '../../../../src/engine/protocol/custom/load.ts';
-import { declaredBallotsOf } from '../../../../src/worker/run/election.ts';
+import { HandlerResultCache } from '../../../../src/engine/protocol/custom/event-cache.ts';
+import { loadSandbox, getLoadedSandbox } from '../../../../src/engine/protocol/custom/load.ts';
+import { customProtocolVoteCounts } from '../../../../src/worker/run/election.ts';
 import { COURSE_RAFT, undeclared } from '../../../tools/model/challenge/planted-bugs.ts';
 import { example, runOf, simulate } from './protocols.ts';
 
@@ -30,17 +30,17 @@ test.each([
 ])('%s.js has the trace hash of release 1b45c7b0a, also from the cache', (name, hash) => {
   const hashOf = () =>
     simulate(runOf(example(name), { interventions: [...RESTART] }), 4).traceHash();
-  const cache = new EventCache();
-  expect(loadedSandbox().using({ cache }, hashOf)).toBe(hash);
+  const cache = new HandlerResultCache();
+  expect(getLoadedSandbox().using({ cache }, hashOf)).toBe(hash);
   const { misses } = cache;
-  expect(loadedSandbox().using({ cache }, hashOf)).toBe(hash);
+  expect(getLoadedSandbox().using({ cache }, hashOf)).toBe(hash);
   expect(cache.misses).toBe(misses);
 });
 
 test('a cached event that reads the clock is not repeated with an old time', () => {
   const source = `${NO_REQUESTS}function onStart(node) { node.setTimer('t', 100); }
     function onTimer(node) { node.log(node.now); node.setTimer('t', 100); }`;
-  const { printed } = loadedSandbox().using({ cache: new EventCache() }, () =>
+  const { printed } = getLoadedSandbox().using({ cache: new HandlerResultCache() }, () =>
     simulate(runOf(source), 0.35).inside(0),
   );
   expect(printed.map(({ text }) => text)).toEqual(['100', '200', '300']);
@@ -51,12 +51,12 @@ test('a limit that a cached event passes is reported at its line', () => {
     function onMessage(node) {
       node.send(node.id, 1);
     }`;
-  expect(loadedSandbox().using({ cache: new EventCache() }, () => problemOf(source))).toMatchObject(
-    {
-      cause: 'message-storm',
-      line: 4,
-    },
-  );
+  expect(
+    getLoadedSandbox().using({ cache: new HandlerResultCache() }, () => problemOf(source)),
+  ).toMatchObject({
+    cause: 'message-storm',
+    line: 4,
+  });
 });
 
 test('a Set and a Map survive in state, on disk, in the list and in a message', () => {
@@ -104,9 +104,10 @@ test('what a declaration changes in the state is discarded', () => {
 
 test('a declared Raft shows its candidate, and then its leader and committed log', () => {
   const simulation = simulate(runOf(COURSE_RAFT), 0.5);
-  expect(declaredBallotsOf(simulation)).toEqual([]);
-  while (declaredBallotsOf(simulation).length === 0) simulation.runUntil(simulation.nextAt());
-  expect(declaredBallotsOf(simulation)).toMatchObject([{ votes: 1, need: 3 }]);
+  expect(customProtocolVoteCounts(simulation)).toEqual([]);
+  while (customProtocolVoteCounts(simulation).length === 0)
+    simulation.runUntil(simulation.nextAt());
+  expect(customProtocolVoteCounts(simulation)).toMatchObject([{ votes: 1, need: 3 }]);
   simulation.runUntil(2_500_000);
   const leaders = simulation.replicas.filter(
     ({ slot }) => simulation.facts(slot).role === 'leader',
@@ -117,5 +118,5 @@ test('a declared Raft shows its candidate, and then its leader and committed log
   expect(committed).toBeGreaterThan(0);
   expect(committed).toBe(simulation.facts(slot).commitIndex);
   expect(simulation.operation(log.entries[1].request.id)).toBeDefined();
-  expect(declaredBallotsOf(simulate(runOf(undeclared(COURSE_RAFT)), 1))).toBeNull();
+  expect(customProtocolVoteCounts(simulate(runOf(undeclared(COURSE_RAFT)), 1))).toBeNull();
 });

@@ -1,18 +1,18 @@
 import { beforeAll, expect, test } from 'vitest';
 import { BUILT_IN } from '../../../../src/course/content/systems/index.ts';
 import {
-  BUGS,
+  INJECTABLE_BUGS,
   DEFAULT_PROFILE,
   modelReportOf,
-  valueRulesIn,
+  valueRulesOfScenario,
 } from '../../../../src/engine/internal.ts';
 import { customProfile } from '../../../../src/tools/model.ts';
 import { modelReportOfRun } from '../../../../src/library.ts';
-import { trySeed } from '../../../../src/tools/model/swarm/swarm.ts';
+import { checkSwarmSeed } from '../../../../src/tools/model/swarm/swarm.ts';
 import { loadSandbox } from '../../../../src/engine/protocol/custom/load.ts';
-import { drawRun } from '../../../../src/tools/model/swarm/draw.ts';
+import { drawSwarmRun } from '../../../../src/tools/model/swarm/draw.ts';
 import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../../../src/formats/link/link.ts';
-import { groupsIn } from '../../../../src/worker/shared/groups.ts';
+import { currentPartitionSides } from '../../../../src/worker/shared/groups.ts';
 import { takeSummary } from '../../../../src/worker/run/summary.ts';
 import { edited, example, runOf, simulate } from './protocols.ts';
 import { isSmall, oneIn, sample, sized } from '../../../tiers.ts';
@@ -67,7 +67,7 @@ test.each(['gossip', 'primary-backup'])('the map claims no quorum for %s.js', (n
   const { fibres } = simulation.scenario.cuts[0]!;
   simulation.intervene({ kind: 'cut', at: simulation.now + 1, fibres });
   simulation.runUntil(simulation.now + 1);
-  const groups = groupsIn(simulation, fibres);
+  const groups = currentPartitionSides(simulation, fibres);
   expect(groups.map(({ ability }) => ability)).toEqual(['none', 'none']);
   expect(takeSummary(simulation).refusedByHost).toEqual({});
 });
@@ -75,7 +75,7 @@ test.each(['gossip', 'primary-backup'])('the map claims no quorum for %s.js', (n
 test.each(sized([1], [1, 251, 501, 751]))('raft.js passes drawn runs from seed %d', (first) => {
   const profile = customProfile(example('raft'));
   for (let seed = first; seed < first + sized(2, 250); seed++)
-    expect(trySeed(seed, profile)?.property, `seed ${seed}`).toBeUndefined();
+    expect(checkSwarmSeed(seed, profile)?.property, `seed ${seed}`).toBeUndefined();
 });
 
 test('raft.js loses no write, although it applies several in one event', () => {
@@ -84,13 +84,13 @@ test('raft.js loses no write, although it applies several in one event', () => {
 
 test('drawn runs catch a Raft that commits without a majority', () => {
   const profile = customProfile(edited(example('raft'), '[node.majority - 1]', '[0]'));
-  expect(Array.from({ length: 30 }).some((_, seed) => trySeed(seed, profile, 'linearizable'))).toBe(
-    true,
-  );
+  expect(
+    Array.from({ length: 30 }).some((_, seed) => checkSwarmSeed(seed, profile, 'linearizable')),
+  ).toBe(true);
 });
 
 test('the built-in protocols give no wrong amount or decline', () => {
-  const profiles = [DEFAULT_PROFILE, ...BUGS.map(({ profile }) => profile)];
+  const profiles = [DEFAULT_PROFILE, ...INJECTABLE_BUGS.map(({ profile }) => profile)];
   const runs = [
     ...sample(BUILT_IN, isSmall).map(({ name }) => ({
       ...runOf(''),
@@ -98,7 +98,7 @@ test('the built-in protocols give no wrong amount or decline', () => {
       settings: [],
     })),
     ...sample(profiles, oneIn(3)).flatMap((profile) =>
-      Array.from({ length: sized(1, 10) }, (_, seed) => drawRun(seed, profile)),
+      Array.from({ length: sized(1, 10) }, (_, seed) => drawSwarmRun(seed, profile)),
     ),
   ];
   for (const run of runs)
@@ -124,7 +124,8 @@ test('a primary that declines everything is not linearizable, live or offline', 
 test('a wrong amount in the history of the built-in Raft is found', () => {
   const { history, scenario } = simulate({ ...runOf(''), settings: [] }, 2);
   const verdictOf = (records: typeof history) =>
-    modelReportOf(records, { valueRules: valueRulesIn(scenario) }).rungs.linearizable.verdict;
+    modelReportOf(records, { valueRules: valueRulesOfScenario(scenario) }).rungs.linearizable
+      .verdict;
   const at = history.findIndex(({ data }) => data !== undefined);
   expect(verdictOf(history)).toBe('ok');
   expect(verdictOf(history.with(at, { ...history[at]!, data: 1 }))).toBe('violated');

@@ -4,13 +4,13 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dynamoConfig } from '../../../../src/engine/protocol/dynamo/config.ts';
 import {
-  justEnough,
-  requirement,
-  shortage,
+  pickMinimalQuorum,
+  quorumRequirementFor,
+  findQuorumShortfall,
 } from '../../../../src/engine/protocol/dynamo/levels.ts';
 import type { ConsistencyLevel } from '../../../../src/engine/protocol/dynamo/levels.ts';
 import { placeReplicas as placedOf } from '../../../../src/engine/protocol/dynamo/placement.ts';
-import { walkUnder } from '../../../../src/engine/protocol/dynamo/quorum-math.ts';
+import { preferenceListForConfig } from '../../../../src/engine/protocol/dynamo/quorum-math.ts';
 import { Cluster, groups, read, SECOND, write } from '../../../trace/dynamo/cluster.ts';
 import { forAll } from '../../../for-all.ts';
 import { LEVELS } from '../../analysis/quorum-prediction-runs.ts';
@@ -64,8 +64,8 @@ test('every consistency level is satisfied exactly when Cassandra’s definition
   await forAll(1000, placed, anyLevel, ([regions, answered], level) => {
     const owners = regions.map((_, replica) => replica);
     const regionOf = (replica: number): string => regions[replica]!;
-    const required = requirement(level, owners, regionOf, regions[0]!);
-    const enough = shortage(required, answered, regionOf) === null;
+    const required = quorumRequirementFor(level, owners, regionOf, regions[0]!);
+    const enough = findQuorumShortfall(required, answered, regionOf) === null;
     expect(enough).toBe(isEnough(level, regions, answered));
   });
 });
@@ -74,9 +74,9 @@ test('a read contacts only as many replicas as its consistency level needs', asy
   await forAll(1000, placed, anyLevel, ([regions, live], level) => {
     const owners = regions.map((_, replica) => replica);
     const regionOf = (replica: number): string => regions[replica]!;
-    const required = requirement(level, owners, regionOf, regions[0]!);
-    if (shortage(required, live, regionOf) !== null) return;
-    const asked = justEnough(required, live, regionOf);
+    const required = quorumRequirementFor(level, owners, regionOf, regions[0]!);
+    if (findQuorumShortfall(required, live, regionOf) !== null) return;
+    const asked = pickMinimalQuorum(required, live, regionOf);
     expect(isEnough(level, regions, asked)).toBe(true);
     for (const one of asked) {
       const rest = asked.filter((replica) => replica !== one);
@@ -89,7 +89,7 @@ test('QUORUM needs a majority of all replicas, and LOCAL_QUORUM a majority of th
   const regionOf = (replica: number): string => (replica < 3 ? 'mumbai' : 'delhi');
   const owners = [0, 1, 2, 3, 4, 5];
   const need = (level: ConsistencyLevel): number =>
-    requirement(level, owners, regionOf, 'mumbai').reduce(
+    quorumRequirementFor(level, owners, regionOf, 'mumbai').reduce(
       (sum, share) => sum + share.requiredCount,
       0,
     );
@@ -163,7 +163,7 @@ test('a sloppy quorum picks a fallback replica in the same datacentre as the una
   const settings = { regions: ALTERNATING, perRegion: 1, quorum: 'sloppy' } as const;
   const config = dynamoConfig([0, 1, 2, 3, 4, 5], settings);
   for (const key of ['wallet', 'bonus', 'rent']) {
-    const walk = walkUnder(config, key);
+    const walk = preferenceListForConfig(config, key);
     const { targets } = placedOf(walk, config, (replica) => walk.fallbacks.includes(replica));
     expect(targets).toHaveLength(2);
     for (const { replica, owner } of targets) expect(inCityOf(owner)).toContain(replica);

@@ -1,7 +1,7 @@
 // @everyday
 import { expect, test } from 'vitest';
-import { KINDS } from '../../../../src/engine/datatypes/index.ts';
-import type { Kind } from '../../../../src/engine/datatypes/record.ts';
+import { DATA_KINDS } from '../../../../src/engine/datatypes/index.ts';
+import type { DataKind } from '../../../../src/engine/datatypes/record.ts';
 import type { Change } from '../../../../src/engine/model.ts';
 import { dynamoProtocol } from '../../../../src/engine/protocol/dynamo/dynamo.ts';
 import { DYNAMO_BUGS } from '../../../../src/engine/protocol/dynamo/types.ts';
@@ -184,10 +184,14 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
 
   // This bug sums the counters when it merges them, so an increment that both replicas have is counted twice.
   'adds-when-merging': (given) =>
-    writtenTogether(given, KINDS.counter, () => ({ kind: 'add', amount: 1 })),
+    writtenTogether(given, DATA_KINDS.counter, () => ({ kind: 'add', amount: 1 })),
   // This bug derives OR-set tags from the clock. All the adds here happen within one second, so their tags collide.
   'tags-by-clock': (given) =>
-    writtenTogether(given, KINDS.set, (item) => ({ kind: 'act', name: 'add', fields: { item } })),
+    writtenTogether(given, DATA_KINDS.set, (item) => ({
+      kind: 'act',
+      name: 'add',
+      fields: { item },
+    })),
 
   'promise-not-synced': (given) => {
     const nodes = serial(3, given);
@@ -204,7 +208,7 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
     const words = ['laddoos ', 'diyas ', 'flowers '].map(
       (text) => ({ kind: 'act', name: 'write', fields: { text } }) as const,
     );
-    const pages = writtenApart(given, KINDS.text, words);
+    const pages = writtenApart(given, DATA_KINDS.text, words);
     return pages.every((page) => page === 'laddoos diyas flowers ');
   },
 };
@@ -212,7 +216,11 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
 const ONE = { read: 'ONE', write: 'ONE', initial: { wallet: 0 } } as const;
 
 /** Makes one CRDT update, then two concurrent ones. Returns true if both replicas end up with all three updates. */
-function writtenTogether(given: Given, kind: Kind, changing: (name: string) => Change): boolean {
+function writtenTogether(
+  given: Given,
+  kind: DataKind,
+  changing: (name: string) => Change,
+): boolean {
   const nodes = new Cluster(2, { ...given, ...ONE, kindOf: () => kind });
   const change = (replica: number, name: string): void => {
     nodes.invoke(replica, { f: 'update', key: 'wallet', change: changing(name) });
@@ -226,7 +234,7 @@ function writtenTogether(given: Given, kind: Kind, changing: (name: string) => C
 }
 
 /** Applies one change at each of three isolated replicas, heals the network, and returns their values. */
-function writtenApart(given: Given, kind: Kind, changes: readonly Change[]): unknown[] {
+function writtenApart(given: Given, kind: DataKind, changes: readonly Change[]): unknown[] {
   const nodes = new Cluster(3, { ...given, ...ONE, kindOf: () => kind });
   const alone = groups([0], [1], [2]);
   nodes.run(SECOND, alone);

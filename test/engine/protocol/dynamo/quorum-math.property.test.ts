@@ -1,28 +1,31 @@
 /** Checks Dynamo's quorum arithmetic against brute force and against simulated replicas. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { requirement, shortage } from '../../../../src/engine/protocol/dynamo/levels.ts';
+import {
+  quorumRequirementFor,
+  findQuorumShortfall,
+} from '../../../../src/engine/protocol/dynamo/levels.ts';
 import type {
   ConsistencyLevel,
-  Requirement,
+  QuorumRequirement,
 } from '../../../../src/engine/protocol/dynamo/levels.ts';
 import {
-  fewestShared,
-  leastOverlap,
-  quorumAbilitiesOf,
-  walkUnder,
+  minQuorumOverlap,
+  leastOverlappingQuorums,
+  canReachQuorums,
+  preferenceListForConfig,
 } from '../../../../src/engine/protocol/dynamo/quorum-math.ts';
 import { LEVELS, allSettings } from '../../analysis/quorum-prediction-runs.ts';
 import { Cluster, groups, read, SECOND, write } from '../../../trace/dynamo/cluster.ts';
 import { forAll } from '../../../for-all.ts';
 
 /** All smallest replica sets that satisfy the requirement. */
-function choices(required: Requirement, regions: readonly string[]): number[][] {
+function choices(required: QuorumRequirement, regions: readonly string[]): number[][] {
   const regionOf = (replica: number): string => regions[replica]!;
   const all = Array.from({ length: 2 ** regions.length }, (_, bits) =>
     regions.flatMap((_region, replica) => ((bits >> replica) & 1 ? [replica] : [])),
   );
-  const enough = all.filter((some) => shortage(required, some, regionOf) === null);
+  const enough = all.filter((some) => findQuorumShortfall(required, some, regionOf) === null);
   const least = Math.min(...enough.map((some) => some.length));
   return enough.filter((some) => some.length === least);
 }
@@ -47,26 +50,26 @@ test('the computed minimum overlap of read and write quorums matches brute force
     (regions, w, r, at, at2) => {
       const owners = regions.map((_, replica) => replica);
       const regionOf = (replica: number): string => regions[replica]!;
-      const asked = (level: ConsistencyLevel, local: number): Requirement =>
-        requirement(level, owners, regionOf, regions[local % regions.length]!);
+      const asked = (level: ConsistencyLevel, local: number): QuorumRequirement =>
+        quorumRequirementFor(level, owners, regionOf, regions[local % regions.length]!);
       const waits = asked(w, at);
       const asks = asked(r, at2);
-      const possible = (required: Requirement): boolean =>
-        shortage(required, owners, regionOf) === null;
+      const possible = (required: QuorumRequirement): boolean =>
+        findQuorumShortfall(required, owners, regionOf) === null;
       if (!possible(waits) || !possible(asks)) return;
       const oracle = Math.min(
         ...choices(waits, regions).flatMap((some) =>
           choices(asks, regions).map((others) => shared(some, others)),
         ),
       );
-      expect(fewestShared(waits, asks, owners.length)).toBe(oracle);
-      const shown = leastOverlap(waits, asks, owners, regionOf);
+      expect(minQuorumOverlap(waits, asks, owners.length)).toBe(oracle);
+      const shown = leastOverlappingQuorums(waits, asks, owners, regionOf);
       expect(shared(shown.write, shown.read)).toBe(oracle);
       for (const [required, cover] of [
         [waits, shown.write],
         [asks, shown.read],
       ] as const) {
-        expect(shortage(required, cover, regionOf)).toBeNull();
+        expect(findQuorumShortfall(required, cover, regionOf)).toBeNull();
         expect(new Set(cover).size).toBe(
           required.reduce((sum, { requiredCount }) => sum + requiredCount, 0),
         );
@@ -91,11 +94,9 @@ describe.each([
     for (const setting of allSettings(n)) {
       const nodes = new Cluster(replicas, { ...setting, n, regions: members.map(() => 'mumbai') });
       nodes.run(SECOND / 2, joined);
-      const walk = walkUnder(nodes.config, 'wallet');
+      const walk = preferenceListForConfig(nodes.config, 'wallet');
       for (const side of sides) {
-        const powers = quorumAbilitiesOf(nodes.config, walk, side[0]!, (each) =>
-          side.includes(each),
-        );
+        const powers = canReachQuorums(nodes.config, walk, side[0]!, (each) => side.includes(each));
         const asked = nodes.invoke(side[0]!, read());
         const written = nodes.invoke(side[0]!, write(500));
         nodes.run(SECOND / 10, joined);

@@ -3,11 +3,11 @@
 import { expect, test } from 'vitest';
 import {
   advanceVector,
-  compare,
+  compareVectors,
   joinVectors,
 } from '../../../../src/engine/causality/version-vector.ts';
 import { dynamoProtocol } from '../../../../src/engine/protocol/dynamo/dynamo.ts';
-import { preferenceOrder, ringOf } from '../../../../src/engine/protocol/dynamo/ring.ts';
+import { preferenceOrder, createRing } from '../../../../src/engine/protocol/dynamo/ring.ts';
 import {
   ALWAYS_AN_ANSWER,
   cas,
@@ -24,8 +24,8 @@ import {
 const ISLAND = groups([0, 1], [2, 3, 4]);
 
 test('Dynamo §4.2 a joining replica takes over some keys, and no key moves between the existing replicas', () => {
-  const four = ringOf([0, 1, 2, 3], 1);
-  const five = ringOf([0, 1, 2, 3, 4], 1);
+  const four = createRing([0, 1, 2, 3], 1);
+  const five = createRing([0, 1, 2, 3, 4], 1);
   const keys = Array.from({ length: 1000 }, (_, index) => `wallet-${index}`);
   const first = (ring: typeof four, key: string): number => preferenceOrder(ring, key)[0]!;
   const moved = keys.filter((key) => first(four, key) !== first(five, key));
@@ -53,11 +53,11 @@ test('Dynamo §4.4: in the paper’s vector clock example, version D5 reconciles
   const d2 = advanceVector(d1, Sx, 2);
   const d3 = advanceVector(d2, Sy, 1);
   const d4 = advanceVector(d2, Sz, 1);
-  expect(compare(d1, d2)).toBe('before');
-  expect(compare(d3, d4)).toBe('concurrent');
+  expect(compareVectors(d1, d2)).toBe('before');
+  expect(compareVectors(d3, d4)).toBe('concurrent');
   const d5 = advanceVector(joinVectors(d3, d4), Sx, 3);
   expect(d5).toEqual([3, 1, 1]);
-  expect([compare(d5, d3), compare(d5, d4)]).toEqual(['after', 'after']);
+  expect([compareVectors(d5, d3), compareVectors(d5, d4)]).toEqual(['after', 'after']);
 });
 
 test('Dynamo §4.5 any node can coordinate a request, even for a key that it does not store', () => {

@@ -6,11 +6,11 @@ import {
   scenarioProblems,
 } from '../../../../src/engine/internal.ts';
 import type { Intervention, Scenario, Simulation } from '../../../../src/engine/internal.ts';
-import { evaluate } from '../../../../src/engine/reading/evaluate.ts';
+import { evaluateReading } from '../../../../src/engine/reading/evaluate.ts';
 import { MEMPOOL_MAX } from '../../../../src/engine/protocol/state-machine/blocks.ts';
 import { fullEngineParts } from '../../../../src/engine/simulation/parts.ts';
-import { LEDGERS } from '../../../../src/course/content/systems/ledgers/index.ts';
-import { runOf as ledgersRun } from '../../../../src/engine/systems/runs.ts';
+import { LEDGERS_SYSTEM } from '../../../../src/course/content/systems/ledgers/index.ts';
+import { runOfSystem as ledgersRun } from '../../../../src/engine/systems/runs.ts';
 import { SECOND, check, ms, pay, runOf, simulated } from '../../runs.ts';
 import { sized } from '../../../tiers.ts';
 
@@ -155,7 +155,7 @@ describe('Nakamoto consensus after a partition', () => {
     run.runUntil(102 * SECOND);
     expect(chainAt(run, 'small').slice(0, longer!.length)).toEqual(longer);
     expect(lostIn(run)).toEqual([run.manualOperations[0]!.id]);
-    expect(evaluate({ measure: 'blocks', service: 'main', forked: true }, run).value).toBe(
+    expect(evaluateReading({ measure: 'blocks', service: 'main', forked: true }, run).value).toBe(
       shorter!.length - 1,
     );
     expect([0, 1].map((slot) => run.held(slot, 'wallet')?.data)).toEqual([200, 200]);
@@ -206,7 +206,7 @@ describe('Nakamoto consensus after a partition', () => {
 test('a blockchain payment counts as rolled back exactly when it was confirmed but is missing from the final balances', () => {
   let total = 0;
   for (let seed = 1; seed <= sized(5, 100); seed++) {
-    const run = simulated(ledgersRun(LEDGERS, { strategy: 'chain' }, seed));
+    const run = simulated(ledgersRun(LEDGERS_SYSTEM, { strategy: 'chain' }, seed));
     // Recompute from balances and client replies only, without using blocks, versions or metrics.
     const missing = Object.keys(run.scenario.services['main']!.initial).flatMap((key) => {
       const payments = run.history.filter(({ op }) => op.key === key);
@@ -224,12 +224,13 @@ test('a blockchain payment counts as rolled back exactly when it was confirmed b
         .toSpliced(confirmed.indexOf(debited!), Number(confirmed.includes(debited!)))
         .map((amount) => `${key} ${amount}`);
     });
-    const counted = evaluate({ measure: 'lostWrites', cause: 'rollback' }, run).operations.map(
-      (id) => {
-        const { op } = run.operation(id)!;
-        return `${op.key} ${(op as { change: { amount: number } }).change.amount}`;
-      },
-    );
+    const counted = evaluateReading(
+      { measure: 'lostWrites', cause: 'rollback' },
+      run,
+    ).operations.map((id) => {
+      const { op } = run.operation(id)!;
+      return `${op.key} ${(op as { change: { amount: number } }).change.amount}`;
+    });
     expect(counted.toSorted()).toEqual(missing.toSorted());
     total += missing.length;
   }
@@ -295,7 +296,7 @@ test('when a scenario would produce too many blocks or votes, validation rejects
   expect(problems(twoMiners({ blockInterval: ms(1) }))).toEqual([
     expect.stringContaining('nakamoto.blockInterval'),
   ]);
-  const { scenario } = LEDGERS;
+  const { scenario } = LEDGERS_SYSTEM;
   const busy = (mode: 'cp' | 'bft', gap: number, heartbeat = SECOND): Scenario => ({
     ...scenario,
     strategies: {},

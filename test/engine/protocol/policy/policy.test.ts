@@ -3,12 +3,12 @@ import {
   ENGINE_REVISION,
   createSimulation,
   resolveScenario,
-  evaluate,
-  ruleOf,
+  evaluateReading,
+  activePolicyRuleOf,
 } from '../../../../src/engine/internal.ts';
 import type { Intervention, Run, Scenario, Simulation } from '../../../../src/engine/internal.ts';
-import { invariantsOf } from '../../../../src/engine/run/invariants.ts';
-import { cable, ms } from '../../../../src/engine/scenario/common.ts';
+import { evaluateInvariants } from '../../../../src/engine/run/invariants.ts';
+import { uniformLatencyFibre, ms } from '../../../../src/engine/scenario/common.ts';
 import type {
   PolicyRule,
   PolicySettings,
@@ -27,7 +27,7 @@ const scenarioWith = (policy: PolicySettings, mode: 'cp' | 'tunable'): Scenario 
   duration: ms(20_000),
   detectionDelay: ms(50),
   sites: HOSTS.map((id, index) => ({ id, lon: 72 + index, lat: 19 + (index % 2) })),
-  fibres: ['ab', 'bc', 'ac'].map((id) => cable(id, id[0]!, id[1]!, 4000, 6000)),
+  fibres: ['ab', 'bc', 'ac'].map((id) => uniformLatencyFibre(id, id[0]!, id[1]!, 4000, 6000)),
   hosts: HOSTS.map((id) => ({ id, site: id })),
   services: { main: { mode, switchable: true, hosts: HOSTS, initial: { k: 0 }, policy } },
   clients: HOSTS.map((id) => ({
@@ -162,7 +162,7 @@ describe('the rules of an adaptive consistency policy', () => {
     ];
     const run = until(4, runWith({ rules: [{ id: 'always', hosts: ['a'], ...ONE }] }, faults));
     expect(changes(run)).toEqual(['1 a always', '1.5 a -', '3.5 a always']);
-    expect(evaluate({ measure: 'policyChanges' }, run).value).toBe(2);
+    expect(evaluateReading({ measure: 'policyChanges' }, run).value).toBe(2);
   });
 
   test.each(['ap', 'cp'] as const)(
@@ -293,7 +293,7 @@ describe('a policy that changes the consistency level of one replica during a ru
     expect(run.abilities('main', 'k', ['c'])).toEqual([{ read: false, write: false }]);
     expect(run.readStatuses('main', 'k')[2]).toBeNull();
     run.runUntil(ms(5000));
-    expect(ruleOf(run.replicas[2]!.state)).toEqual({ id: 'silent', ...ONE });
+    expect(activePolicyRuleOf(run.replicas[2]!.state)).toEqual({ id: 'silent', ...ONE });
     expect(run.abilities('main', 'k', ['c'])).toEqual([{ read: true, write: true }]);
     expect(run.abilities('main', 'k', ['a'])).toEqual([{ read: false, write: false }]);
     expect(run.readStatuses('main', 'k')[2]).toEqual({});
@@ -302,7 +302,7 @@ describe('a policy that changes the consistency level of one replica during a ru
 
   test('if one replica lowers its level to ONE, even the replicas that still use QUORUM return stale reads', () => {
     const stale = (run: Simulation, filter: object) =>
-      evaluate({ measure: 'staleReads', ...filter }, run).value;
+      evaluateReading({ measure: 'staleReads', ...filter }, run).value;
     const run = until(9, runWith({ rules }, faults));
     expect(stale(run, { to: ms(3000) })).toBe(0);
     expect(stale(run, { host: ['a', 'b'] })).toBeGreaterThan(0);
@@ -325,7 +325,7 @@ describe('a policy that changes the consistency level of one replica during a ru
     const promised = (rule: string) => {
       const settings = [{ path: `services.main.policy.rules.${rule}.off`, value: false }];
       const run = until(0.1, { ...runWith({ rules }), scenario, settings });
-      return invariantsOf(run, run.measures(), null).map((one) => one.promised);
+      return evaluateInvariants(run, run.measures(), null).map((one) => one.promised);
     };
     expect(promised('alone')).toEqual([true, true]);
     expect(promised('silent')).toEqual([false, true]);
@@ -338,7 +338,8 @@ describe('metrics that rate the decisions of an adaptive consistency policy', ()
     const at = (host: string) =>
       (['needless', 'late', 'blind'] as const).filter(
         (verdict) =>
-          evaluate({ measure: 'policyVerdicts', verdict, host, strategy: 'none' }, run).value,
+          evaluateReading({ measure: 'policyVerdicts', verdict, host, strategy: 'none' }, run)
+            .value,
       );
     return { a: at('a'), c: at('c') };
   };
@@ -360,8 +361,8 @@ describe('metrics that rate the decisions of an adaptive consistency policy', ()
   test('a replica’s third change of policy rule within 10 s counts as an oscillation', () => {
     const faults = [isolateC(500), rejoinC(1500), isolateC(2500), rejoinC(3500), isolateC(15_500)];
     const run = until(17, runWith({ rules: [SILENT] }, faults));
-    expect(evaluate({ measure: 'policyChanges', host: 'c' }, run).value).toBe(5);
-    expect(evaluate({ measure: 'policyOscillations', host: 'c' }, run).value).toBe(2);
+    expect(evaluateReading({ measure: 'policyChanges', host: 'c' }, run).value).toBe(5);
+    expect(evaluateReading({ measure: 'policyOscillations', host: 'c' }, run).value).toBe(2);
   });
 });
 

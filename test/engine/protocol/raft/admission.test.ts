@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Intervention, Run, Scenario } from '../../../../src/library.ts';
-import { evaluate } from '../../../../src/engine/reading/evaluate.ts';
+import { evaluateReading } from '../../../../src/engine/reading/evaluate.ts';
 import type { Reading } from '../../../../src/engine/reading/types.ts';
 import { parseScenario } from '../../../../src/engine/scenario/schema.ts';
 import { resolveScenario } from '../../../../src/engine/run/resolve.ts';
@@ -16,7 +16,7 @@ function ran(
   more: Partial<Run> = {},
 ) {
   const run = simulated({ scenario, interventions, ...more }, ms(until));
-  return Object.assign(run, { read: (reading: Reading) => evaluate(reading, run).value });
+  return Object.assign(run, { read: (reading: Reading) => evaluateReading(reading, run).value });
 }
 
 /** Builds a scenario whose clients time out after 500 ms and retry after 1 s, then after 2 s. */
@@ -88,7 +88,9 @@ describe('client retries', () => {
   test('the `repeatedDebits` metric counts a second debit caused by a retry, but not a new payment of the same amount', () => {
     const ledger = retrying('new', { keys: { stock: { kind: 'ledger' } } });
     const run = ran(ledger, 7000, [pays(2000, 'north', 100), dropAnswer, pays(6000, 'north', 100)]);
-    expect(evaluate({ measure: 'repeatedDebits' }, run).operations).toEqual([run.history[1]!.id]);
+    expect(evaluateReading({ measure: 'repeatedDebits' }, run).operations).toEqual([
+      run.history[1]!.id,
+    ]);
     expect([true, false].map((retried) => run.read({ measure: 'requests', retried }))).toEqual([
       2, 1,
     ]);

@@ -5,19 +5,24 @@ import {
   closeBreaker,
   recordBreakerTimeout,
 } from '../../../../src/engine/protocol/raft/breakers.ts';
-import type { Breakers } from '../../../../src/engine/protocol/raft/breakers.ts';
+import type { CircuitBreakers } from '../../../../src/engine/protocol/raft/breakers.ts';
 
 const SETTINGS = { after: 3, pause: 100 };
 const EARLIER = 1;
 const TRIAL = 2;
-const entered = (breakers: Breakers, requiredServices: string[], now: number, isUnderWay = true) =>
+const entered = (
+  breakers: CircuitBreakers,
+  requiredServices: string[],
+  now: number,
+  isUnderWay = true,
+) =>
   admitThroughBreakers(breakers, { id: TRIAL, requiredServices }, SETTINGS, now, () => isUnderWay);
-const timeouts = (count: number, from: Breakers, now: number): Breakers =>
-  Array.from({ length: count }).reduce<Breakers>(
+const timeouts = (count: number, from: CircuitBreakers, now: number): CircuitBreakers =>
+  Array.from({ length: count }).reduce<CircuitBreakers>(
     (breakers) => recordBreakerTimeout(breakers, 'bank', EARLIER, SETTINGS, now),
     from,
   );
-const letsIn = (breakers: Breakers, now: number): boolean =>
+const letsIn = (breakers: CircuitBreakers, now: number): boolean =>
   entered(breakers, ['bank', 'other'], now) !== null;
 
 test('a circuit breaker stays closed while the number of consecutive timeouts is below its threshold', () => {

@@ -1,7 +1,7 @@
 // @everyday
 import { describe, expect, test } from 'vitest';
 import type { Reply } from '../../../../src/engine/model.ts';
-import { createRegisters } from '../../../../src/engine/protocol/state-machine/register.ts';
+import { createRegisterMachine } from '../../../../src/engine/protocol/state-machine/register.ts';
 import { Cluster, elected } from '../../../trace/raft/cluster.ts';
 import { read, write } from './logs.ts';
 
@@ -318,7 +318,7 @@ describe('register operations under Raft', () => {
   });
 
   test('a read applied through the log leaves the state unchanged', () => {
-    const registers = createRegisters({ x: 5 });
+    const registers = createRegisterMachine({ x: 5 });
     const state = registers.initial();
     const seen = { id: 0, data: 5 };
     expect(registers.apply(state, { id: 9, client: 0, op: read }, 3, 1)).toMatchObject({ seen });

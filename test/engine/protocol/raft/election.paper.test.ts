@@ -1,6 +1,6 @@
 // @everyday
 import { expect, test } from 'vitest';
-import type { RaftRecord } from '../../../../src/engine/protocol/raft/messages.ts';
+import type { RaftJournalRecord } from '../../../../src/engine/protocol/raft/messages.ts';
 import { Cluster, elected } from '../../../trace/raft/cluster.ts';
 import { appendEntries, logOf } from './logs.ts';
 
@@ -150,7 +150,7 @@ test.each([
 
 test('a Raft candidate needs a majority of the members listed in its log, not just of the peers that it can reach', () => {
   const members = [0, 1, 2, 3, 4];
-  const record: RaftRecord = {
+  const record: RaftJournalRecord = {
     kind: 'entries',
     from: 0,
     entries: [{ term: 0, kind: 'configuration', members }],

@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { SECOND } from '../../runs.ts';
 import { entriesFrom, lastIndex } from '../../../../src/engine/protocol/raft/log.ts';
-import type { RaftRecord } from '../../../../src/engine/protocol/raft/messages.ts';
+import type { RaftJournalRecord } from '../../../../src/engine/protocol/raft/messages.ts';
 import { createRaft } from '../../../../src/engine/protocol/raft/raft.ts';
 import { raftConfig } from '../../../../src/engine/protocol/raft/settings.ts';
-import { createRegisters } from '../../../../src/engine/protocol/state-machine/register.ts';
+import { createRegisterMachine } from '../../../../src/engine/protocol/state-machine/register.ts';
 import * as dynamo from '../../../trace/dynamo/cluster.ts';
 import { Cluster, elected } from '../../../trace/raft/cluster.ts';
 
@@ -59,8 +59,8 @@ test('a Raft replica that is configured to start with a term and a log still has
   const members = [0, 1];
   const past = { term: 1, log: [1], elapsed: 0 };
   const config = { ...raftConfig(members), past };
-  const raft = createRaft(createRegisters({ x: 0 }));
-  const journal: RaftRecord[] = [];
+  const raft = createRaft(createRegisterMachine({ x: 0 }));
+  const journal: RaftJournalRecord[] = [];
   const nothing = (): void => {};
   const out = {
     send: nothing,
@@ -69,7 +69,7 @@ test('a Raft replica that is configured to start with a term and a log still has
     cancelTimer: nothing,
     call: nothing,
   };
-  const persist = (record: RaftRecord): unknown => journal.push(record);
+  const persist = (record: RaftJournalRecord): unknown => journal.push(record);
   const first = raft.boot(0, config, journal);
   const persistence = { persist, persistMeanwhile: () => true };
   raft.step(first, { kind: 'started', now: 0 }, config, { ...out, ...persistence, note: nothing });

@@ -8,14 +8,14 @@ import {
   termAt,
   truncateFrom,
 } from '../../../../src/engine/protocol/raft/log.ts';
-import type { Log } from '../../../../src/engine/protocol/raft/log.ts';
+import type { RaftLog } from '../../../../src/engine/protocol/raft/log.ts';
 
-function logFrom(first: number, terms: readonly number[]): Log {
+function logFrom(first: number, terms: readonly number[]): RaftLog {
   const log = createLog(first);
   for (const term of terms) appendEntry(log, { term, kind: 'no-op' });
   return log;
 }
-const termsOf = (log: Log): number[] => entriesFrom(log, log.first).map(({ term }) => term);
+const termsOf = (log: RaftLog): number[] => entriesFrom(log, log.first).map(({ term }) => term);
 
 test('appends to a Raft log and to its clone do not affect each other', () => {
   const log = logFrom(0, [0, 1]);

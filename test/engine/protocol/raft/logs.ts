@@ -1,10 +1,13 @@
-import type { RaftMessage, RaftRecord } from '../../../../src/engine/protocol/raft/messages.ts';
+import type {
+  RaftMessage,
+  RaftJournalRecord,
+} from '../../../../src/engine/protocol/raft/messages.ts';
 import { operationId } from '../../../../src/engine/model.ts';
 
 const MEMBERS = [0, 1, 2, 3, 4, 5, 6];
 
 /** Builds the journal of a replica in `term`. `terms` gives each log entry's term, from index 1. */
-export function logOf(term: number, terms: readonly number[], size = 2): RaftRecord[] {
+export function logOf(term: number, terms: readonly number[], size = 2): RaftJournalRecord[] {
   const members = MEMBERS.slice(0, size);
   const entries = terms.map((entryTerm, i) => {
     const id = operationId(entryTerm, i);

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { lastIndex, termAt } from '../../../../src/engine/protocol/raft/log.ts';
 import type { RaftState } from '../../../../src/engine/protocol/raft/state.ts';
-import { messageClass, serves } from '../../../../src/engine/protocol/raft/wire.ts';
+import { messageClass, servedOperationId } from '../../../../src/engine/protocol/raft/wire.ts';
 import { Cluster, elected } from '../../../trace/raft/cluster.ts';
 import { appendEntries, logOf, noop, write } from './logs.ts';
 
@@ -203,16 +203,16 @@ test('§5.3 lost entries are resent after the next heartbeat', () => {
 test('an AppendEntries message is attributed to the client request that it carries, even when resent', () => {
   const cluster = elected({ size: 2 });
   const id = cluster.invoke(0, write(7));
-  expect(serves(cluster.take(0, 1).message)).toBe(id);
+  expect(servedOperationId(cluster.take(0, 1).message)).toBe(id);
   cluster.timeout(0, 'heartbeat');
   const heartbeat = cluster.take(0, 1).message;
-  expect(serves(heartbeat)).toBe(0);
+  expect(servedOperationId(heartbeat)).toBe(0);
   // The follower lacks the entry, so it rejects the heartbeat.
   cluster.inject(0, 1, heartbeat);
   const refusal = cluster.take(1, 0).message;
   cluster.inject(1, 0, refusal);
   const copy = cluster.take(0, 1).message;
-  expect(serves(copy)).toBe(id);
+  expect(servedOperationId(copy)).toBe(id);
   cluster.inject(0, 1, copy);
   expect([refusal, cluster.take(1, 0).message].map(messageClass)).toEqual(['beat', 'answer']);
 });

@@ -1,9 +1,9 @@
 /** Tests Raft log shipping to learners, forced takeovers, leadership transfers and local reads. */
 import { describe, expect, test } from 'vitest';
-import { evaluate } from '../../../../src/engine/reading/evaluate.ts';
-import type { Operand } from '../../../../src/engine/reading/types.ts';
+import { evaluateReading } from '../../../../src/engine/reading/evaluate.ts';
+import type { ReadingOperand } from '../../../../src/engine/reading/types.ts';
 import { createSimulation } from '../../../../src/engine/run/create.ts';
-import { invariantsOf } from '../../../../src/engine/run/invariants.ts';
+import { evaluateInvariants } from '../../../../src/engine/run/invariants.ts';
 import type { Simulation } from '../../../../src/engine/simulation/simulation.ts';
 import { decodeLink, encodeLink } from '../../../../src/formats/link/link.ts';
 import { BALANCE, MS, S, runOf, sites } from './shipping-sites.ts';
@@ -50,7 +50,7 @@ function played(raft: object, timeline: object[], until = 12 * S, more = {}): Si
   return simulation;
 }
 const value = (simulation: Simulation, measure: string, more = {}) =>
-  evaluate({ measure, ...more } as Operand, simulation).value;
+  evaluateReading({ measure, ...more } as ReadingOperand, simulation).value;
 const leaders = (simulation: Simulation) =>
   ['a', 'b', 'c'].filter((_, slot) => simulation.facts(slot)?.role === 'leader');
 const applied = (simulation: Simulation, slot: number) => simulation.facts(slot)!.lastApplied;
@@ -190,7 +190,7 @@ describe('a forced takeover, in which a replica claims Raft leadership without a
     }));
     const promised = (timeline: object[]) => {
       const simulation = played(ASYNC, timeline, 6 * S, { invariants });
-      return invariantsOf(simulation, simulation.measures(), null).map((one) => one.promised);
+      return evaluateInvariants(simulation, simulation.measures(), null).map((one) => one.promised);
     };
     expect(promised([takeover(4 * S, 'b')])).toEqual([false, false, true]);
     expect(promised([transfer(4 * S, 'b')])).toEqual([true, true, true]);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { accountOf } from '../../../../src/engine/datatypes/account/record.ts';
 import { parentOperation } from '../../../../src/engine/model.ts';
-import { evaluate } from '../../../../src/engine/reading/evaluate.ts';
+import { evaluateReading } from '../../../../src/engine/reading/evaluate.ts';
 import { createSimulation } from '../../../../src/engine/run/create.ts';
 import type { Simulation } from '../../../../src/engine/simulation/simulation.ts';
 import { BALANCE, MS, S, runOf, sites } from './shipping-sites.ts';
@@ -137,15 +137,15 @@ describe('a multi-step payment during the failover of a service that it calls', 
       later.runUntil(12 * S);
       const missing = missingFromBooks(later);
       expect(missing.length).toBeGreaterThan(15);
-      expect(evaluate({ measure: 'lostWrites' }, later).operations).toEqual(missing);
-      const paid = evaluate({ measure: 'amount', outcome: 'ok' }, later).value!;
+      expect(evaluateReading({ measure: 'lostWrites' }, later).operations).toEqual(missing);
+      const paid = evaluateReading({ measure: 'amount', outcome: 'ok' }, later).value!;
       expect(later.held(1, 'x')!.data).toBe(BALANCE - paid + missing.length);
     },
   );
 
   test('during split brain, the `notApplied` filter finds the acknowledged payments that the new primary has not debited', () => {
     const simulation = played(shop(100_000), 3900 * MS);
-    const { operations } = evaluate({ measure: 'ok', notApplied: ['debit'] }, simulation);
+    const { operations } = evaluateReading({ measure: 'ok', notApplied: ['debit'] }, simulation);
     expect(operations).toEqual(missingFromBooks(simulation));
   });
 });

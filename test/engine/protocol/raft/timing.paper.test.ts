@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
-import type { Delay } from '../../../../src/engine/kernel/delay.ts';
+import type { DelayDistribution } from '../../../../src/engine/kernel/delay.ts';
 import { Kernel } from '../../../../src/engine/kernel/kernel.ts';
-import type { Observer } from '../../../../src/engine/kernel/ports.ts';
+import type { CloneableObserver } from '../../../../src/engine/kernel/ports.ts';
 import type { KernelSpec } from '../../../../src/engine/kernel/spec.ts';
 import type { Micros } from '../../../../src/engine/model.ts';
 import { FibreNetwork } from '../../../../src/engine/network/fibre-network.ts';
@@ -9,7 +9,7 @@ import type { RaftNote } from '../../../../src/engine/protocol/raft/messages.ts'
 import { createRaft } from '../../../../src/engine/protocol/raft/raft.ts';
 import { raftConfig } from '../../../../src/engine/protocol/raft/settings.ts';
 import type { RaftSettings } from '../../../../src/engine/protocol/raft/settings.ts';
-import { createRegisters } from '../../../../src/engine/protocol/state-machine/register.ts';
+import { createRegisterMachine } from '../../../../src/engine/protocol/state-machine/register.ts';
 import { SimulatedClients } from '../../../../src/engine/workload/clients.ts';
 import { sized } from '../../../tiers.ts';
 
@@ -28,7 +28,7 @@ interface Elected {
 function elections(
   seed: number,
   settings: RaftSettings,
-  latency: Delay,
+  latency: DelayDistribution,
   down: number,
   until: Micros,
 ): Elected[] {
@@ -38,7 +38,7 @@ function elections(
   const fibres = members.flatMap((a) =>
     members.filter((b) => b > a).map((b) => ({ a, b, latency, loss: 0 })),
   );
-  const watcher: Observer = {
+  const watcher: CloneableObserver = {
     clone: () => watcher,
     noted: (at, _slot, note): void => {
       const said = note as RaftNote;
@@ -50,7 +50,7 @@ function elections(
     services: [
       {
         id: 'raft',
-        protocol: createRaft(createRegisters({})),
+        protocol: createRaft(createRegisterMachine({})),
         replicas: members.map((host) => ({ host, config })),
       },
     ],
@@ -70,7 +70,7 @@ function elections(
 test('WAN election time matches the published figures (5 servers, 300-600 ms timeouts, 30-40 ms one-way)', () => {
   const runs = 2000 * SCALE;
   const settings = { electionTimeoutMin: 300 * MS, electionTimeoutMax: 600 * MS };
-  const latency: Delay = { kind: 'uniform', min: 30 * MS, max: 40 * MS };
+  const latency: DelayDistribution = { kind: 'uniform', min: 30 * MS, max: 40 * MS };
   const times = Array.from(
     { length: runs },
     (_, seed) => elections(seed + 1, settings, latency, 0, 60_000 * MS)[0]!.at / MS,
@@ -95,7 +95,7 @@ test.each([
   (latency, published) => {
     const runs = 2000 * SCALE;
     const settings = { electionTimeoutMin: 1000 * MS, electionTimeoutMax: 2000 * MS };
-    const delay: Delay = { kind: 'constant', micros: latency * 1000 * MS };
+    const delay: DelayDistribution = { kind: 'constant', micros: latency * 1000 * MS };
     let split = 0;
     for (let seed = 1; seed <= runs; seed++) {
       if (elections(seed, settings, delay, 1, 10_000 * MS)[0]?.term !== 1) split++;

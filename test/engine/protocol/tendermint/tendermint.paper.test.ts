@@ -4,13 +4,13 @@
  */
 import { expect, test } from 'vitest';
 import { operationId } from '../../../../src/engine/model.ts';
-import { createRegisters } from '../../../../src/engine/protocol/state-machine/register.ts';
+import { createRegisterMachine } from '../../../../src/engine/protocol/state-machine/register.ts';
 import type { LedgerBlock } from '../../../../src/engine/protocol/blocks.ts';
 import { MEMPOOL_MAX } from '../../../../src/engine/protocol/state-machine/blocks.ts';
 import {
-  quorumAmong,
-  sealed,
-  toleratedOf,
+  bftQuorumSize,
+  withBlockHash,
+  maxByzantineReplicas,
 } from '../../../../src/engine/protocol/tendermint/state.ts';
 import { tendermintProtocol as protocol } from '../../../../src/engine/protocol/tendermint/tendermint.ts';
 
@@ -21,7 +21,7 @@ const payment = (client: number) =>
     op: { f: 'update', key: 'wallet', change: { kind: 'pay', amount: 100 } },
   }) as const;
 const block = (id: number, more: Partial<LedgerBlock> = {}): LedgerBlock =>
-  sealed({ parent: 0, height: 1, by: 0, requests: [payment(id)], ...more });
+  withBlockHash({ parent: 0, height: 1, by: 0, requests: [payment(id)], ...more });
 const A = block(1);
 const B = block(2);
 const NAMES = new Map<unknown, string>([
@@ -34,7 +34,7 @@ const NAMES = new Map<unknown, string>([
 function replica(self = 3, byzantine: number[] = [], seed?: number) {
   const config = {
     replicas: [0, 1, 2, 3],
-    wallets: createRegisters({ wallet: 500 }),
+    wallets: createRegisterMachine({ wallet: 500 }),
     timeout: 300,
     timeoutDelta: 100,
     heartbeat: 1000,
@@ -105,10 +105,10 @@ function replica(self = 3, byzantine: number[] = [], seed?: number) {
 
 test('any two quorums share a correct replica, and the correct replicas alone are a quorum', () => {
   for (let n = 1; n <= 16; n++) {
-    expect(2 * quorumAmong(n) - n).toBeGreaterThan(toleratedOf(n));
-    expect(quorumAmong(n)).toBeLessThanOrEqual(n - toleratedOf(n));
+    expect(2 * bftQuorumSize(n) - n).toBeGreaterThan(maxByzantineReplicas(n));
+    expect(bftQuorumSize(n)).toBeLessThanOrEqual(n - maxByzantineReplicas(n));
   }
-  expect([4, 7, 10].map(quorumAmong)).toEqual([3, 5, 7]);
+  expect([4, 7, 10].map(bftQuorumSize)).toEqual([3, 5, 7]);
 });
 
 test('Algorithm 1, lines 22, 36, 49: a replica precommits after 2f + 1 prevotes and decides after 2f + 1 precommits', () => {

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { BUILT_IN } from '../../../../src/course/content/systems/index.ts';
-import { typicalOf } from '../../../../src/engine/internal.ts';
+import { typicalLatencyOf } from '../../../../src/engine/internal.ts';
 import type { Run, Scenario } from '../../../../src/engine/internal.ts';
 import { hi as placeNames } from '../../../../src/ui/text/page/places/hi.ts';
-import { draftFromRun, draftText, problemsOf } from '../../../../src/app/my-work/draft.ts';
+import { draftFromRun, draftText, draftProblems } from '../../../../src/app/my-work/draft.ts';
 import {
   builtInDraft,
   citiesDraft,
@@ -14,7 +14,7 @@ import {
   smallDraft,
   defaultLink,
 } from '../../../../src/playground/editor/draft/draft.ts';
-import { firstRun } from '../../../../src/formats/scenario/run-file.ts';
+import { newRunOf } from '../../../../src/formats/scenario/run-file.ts';
 import {
   cutSides,
   newCut,
@@ -22,18 +22,18 @@ import {
   withSideName,
 } from '../../../../src/playground/editor/draft/cuts.ts';
 import {
-  LISTS,
+  ENTITY_LIST_FIELDS,
   renameEntity,
   withValue,
   removeEntity,
 } from '../../../../src/playground/editor/draft/edits.ts';
 import type { EntityKind } from '../../../../src/playground/editor/draft/edits.ts';
-import { withName } from '../../../../src/playground/editor/state/names.ts';
-import { LATENCY_KINDS, latencyAs } from '../../../../src/playground/editor/state/latency.ts';
+import { withEntityName } from '../../../../src/playground/editor/state/names.ts';
+import { LATENCY_KINDS, convertLatency } from '../../../../src/playground/editor/state/latency.ts';
 import {
-  withHosts,
+  withServiceHosts,
   withServiceName,
-  withServiceOf,
+  withClientService,
   withWalletName,
   withoutService,
   withoutWallet,
@@ -55,9 +55,9 @@ test.each(BUILT_IN.map(({ name }) => name))(
   'the built-in scenario %s loads into the editor without errors and still produces the same trace',
   (name) => {
     const draft = draftFromRun(runOf({ scenario: name }))!;
-    expect(problemsOf(draft)).toEqual([]);
+    expect(draftProblems(draft)).toEqual([]);
     expect(builtInDraft(name)).not.toBeNull();
-    const run = { ...firstRun(draft), seed: 7 };
+    const run = { ...newRunOf(draft), seed: 7 };
     expect(hashOf(run, ms(4000))).toBe(hashOf({ ...runOf({ scenario: name }), seed: 7 }, ms(4000)));
   },
 );
@@ -77,7 +77,7 @@ test('a run keeps its mode, settings and interventions when it is turned into a 
   const draft = draftFromRun(run)!;
   expect(draft.timeline).toHaveLength(4);
   expect(draft.services['main']).toMatchObject({ mode: 'tunable', read: 'ONE' });
-  expect(hashOf(firstRun(draft), ms(5000))).toBe(hashOf(run, ms(5000)));
+  expect(hashOf(newRunOf(draft), ms(5000))).toBe(hashOf(run, ms(5000)));
 });
 
 test.each(SOUND.map((scenario) => [scenario.name, scenario] as const))(
@@ -86,7 +86,7 @@ test.each(SOUND.map((scenario) => [scenario.name, scenario] as const))(
     const file = new Blob([draftText(scenario)]);
     expect(await readDraft(file)).toEqual({ ok: true, draft: { ...scenario } });
     const link = decodeLink(draftLink(scenario));
-    expect(link.ok && link.value.run).toEqual(firstRun(scenario));
+    expect(link.ok && link.value.run).toEqual(newRunOf(scenario));
   },
 );
 
@@ -134,7 +134,7 @@ test('removing or renaming an entity in a scenario draft leaves no dangling refe
     const text = JSON.stringify(scenario);
     let draft = scenario;
     for (const [step, { what, at, to }] of edits.entries()) {
-      const items = draft[LISTS[what]];
+      const items = draft[ENTITY_LIST_FIELDS[what]];
       const id = items[at % Math.max(1, items.length)]?.id;
       if (id === undefined) continue;
       const edited =
@@ -142,7 +142,7 @@ test('removing or renaming an entity in a scenario draft leaves no dangling refe
           ? removeEntity(draft, what, id)
           : renameEntity(draft, what, id, `${to}-${step}`);
       draft = syncStrategyPaths(draft, edited);
-      const left = problemsOf(draft).filter(({ kind }) => !TOLERATED.test(kind));
+      const left = draftProblems(draft).filter(({ kind }) => !TOLERATED.test(kind));
       expect(left).toEqual([]);
     }
     expect(JSON.stringify(scenario)).toBe(text);
@@ -154,12 +154,12 @@ test('a strategy stays valid when the hosts of hundreds of its clients are remov
     (draft, host) => removeEntity(draft, 'host', host),
     builtInDraft('irctc')!,
   );
-  expect(problemsOf(left).filter(({ kind }) => !TOLERATED.test(kind))).toEqual([]);
+  expect(draftProblems(left).filter(({ kind }) => !TOLERATED.test(kind))).toEqual([]);
 });
 
 test('renaming a bank service also updates the references to its accounts', () => {
   const next = withServiceName(builtInDraft('upi-evening')!, 'bank-delhi', 'bank-noida');
-  expect(problemsOf(next)).toEqual([]);
+  expect(draftProblems(next)).toEqual([]);
   expect(JSON.stringify(next)).not.toContain('bank-delhi:');
 });
 
@@ -170,9 +170,9 @@ test.each(sample(SOUND, (one) => isSmall(one) || one.name === 'bank'))(
     const isLarge = ['paytm', 'flipkart', 'microservices'].includes(scenario.name);
     const most = sized(isLarge || scenario.name === 'bank' ? 3 : Infinity, isLarge ? 12 : Infinity);
     for (const what of ['site', 'fibre', 'host', 'client', 'cut'] as const) {
-      for (const { id } of scenario[LISTS[what]].slice(0, most)) {
+      for (const { id } of scenario[ENTITY_LIST_FIELDS[what]].slice(0, most)) {
         const next = renameEntity(scenario, what, id, 'another-name');
-        expect(problemsOf(next)).toEqual([]);
+        expect(draftProblems(next)).toEqual([]);
         expect(renameEntity(next, what, 'another-name', id)).toEqual(scenario);
       }
     }
@@ -181,17 +181,17 @@ test.each(sample(SOUND, (one) => isSmall(one) || one.name === 'bank'))(
       // Keep the key's bank prefix (`bank:`) and rename only the part after it.
       const name = key.replace(/[^:]*$/, 'purse');
       const next = withWalletName(scenario, service, key, name);
-      expect(problemsOf(next)).toEqual([]);
+      expect(draftProblems(next)).toEqual([]);
       expect(withWalletName(next, service, name, key)).toEqual(scenario);
       // Removing a key makes the draft invalid if a multi-step transaction uses that key. In the `migration` scenario,
       // transactions use every key.
       const isCalled =
         scenario.name === 'migration' ||
         JSON.stringify(scenario.services).includes(`"key":"${key}"`);
-      expect(problemsOf(withoutWallet(scenario, service, key)).length > 0).toBe(isCalled);
+      expect(draftProblems(withoutWallet(scenario, service, key)).length > 0).toBe(isCalled);
     }
     const next = withServiceName(scenario, service, 'ledger');
-    expect(problemsOf(next)).toEqual([]);
+    expect(draftProblems(next)).toEqual([]);
     expect(withServiceName(next, 'ledger', service)).toEqual(scenario);
   },
 );
@@ -201,15 +201,15 @@ test('when a host or wallet is removed from a draft scenario, its clients move t
     const service = Object.keys(scenario.services)[0]!;
     const { hosts } = scenario.services[service]!;
     for (const gone of hosts) {
-      const left = withHosts(
+      const left = withServiceHosts(
         scenario,
         service,
         hosts.filter((host) => host !== gone),
       );
-      expect(problemsOf(left).filter(({ kind }) => !TOLERATED.test(kind))).toEqual([]);
+      expect(draftProblems(left).filter(({ kind }) => !TOLERATED.test(kind))).toEqual([]);
       expect(left.clients).toHaveLength(scenario.clients.length);
     }
-    expect(withHosts(scenario, service, hosts)).toEqual(scenario);
+    expect(withServiceHosts(scenario, service, hosts)).toEqual(scenario);
   }
   const paid = draftFromRun(runOf({ interventions: [pay(ms(1200), 'asha', 100)] }))!;
   const other = withValue(paid, ['services', 'main', 'initial', 'purse'], 50);
@@ -275,7 +275,7 @@ test('a partition added in the scenario editor is valid, and its sides can be na
     const cut = newCut({ ...scenario, cuts: [] })!;
     const [least] = cutSides(scenario, cut);
     const name = withSideName(cut, least!, 'alone');
-    expect(problemsOf({ ...scenario, cuts: [name] })).toEqual([]);
+    expect(draftProblems({ ...scenario, cuts: [name] })).toEqual([]);
     expect(name.groups).toEqual([{ name: 'alone', hosts: least!.hosts }]);
     expect(withSideName(name, { ...least!, groupIndex: 0 }, '')).toEqual(cut);
   }
@@ -288,18 +288,18 @@ test('changing the kind of a link’s latency distribution roughly preserves the
   for (const from of LATENCY_KINDS) {
     for (const to of LATENCY_KINDS) {
       if (from === 'mixture' && to === 'mixture') continue;
-      const next = latencyAs(to, latencyAs(from, latency));
+      const next = convertLatency(to, convertLatency(from, latency));
       expect(next.kind).toBe(to);
-      expect(problemsOf(withValue(smallDraft(), ['fibres', 0, 'latency'], next))).toEqual([]);
-      const { median } = typicalOf(next);
+      expect(draftProblems(withValue(smallDraft(), ['fibres', 0, 'latency'], next))).toEqual([]);
+      const { median } = typicalLatencyOf(next);
       expect(median, `${from} to ${to}`).toBeGreaterThan(15_900);
       expect(median, `${from} to ${to}`).toBeLessThan(17_500);
     }
   }
   const none = { kind: 'uniform' as const, min: Number.NaN, max: 17_000 };
   for (const to of LATENCY_KINDS) {
-    const next = latencyAs(to, none);
-    expect(problemsOf(withValue(smallDraft(), ['fibres', 0, 'latency'], next))).toEqual([]);
+    const next = convertLatency(to, none);
+    expect(draftProblems(withValue(smallDraft(), ['fibres', 0, 'latency'], next))).toEqual([]);
   }
 });
 
@@ -311,15 +311,15 @@ test('removing one of two services moves its clients to the other', () => {
     clients: [...clients, { ...clients[0]!, id: 'till', service: 'shop', key: 'till' }],
     crowd: { ...RICH.crowd!, service: 'main' },
   };
-  expect(problemsOf(two)).toEqual([]);
+  expect(draftProblems(two)).toEqual([]);
   for (const gone of ['main', 'shop']) {
     const left = withoutService(two, gone);
-    expect(problemsOf(left)).toEqual([]);
+    expect(draftProblems(left)).toEqual([]);
     expect(Object.keys(left.services)).toHaveLength(1);
     expect(left.clients).toHaveLength(two.clients.length);
   }
   expect(withoutService(two, 'shop').timeline).toEqual(timeline);
-  expect(problemsOf(withServiceOf(two, clients[0]!.id, 'shop'))).toEqual([]);
+  expect(draftProblems(withClientService(two, clients[0]!.id, 'shop'))).toEqual([]);
   expect(withoutService(RICH, 'main')).toBe(RICH);
 });
 
@@ -336,11 +336,11 @@ test('renaming a site also renames the hosts, links and region named after it', 
   const site = { kind: 'site', id: 'delhi' } as const;
   // Rename once per keystroke, as the editor does while the user types.
   const draft = ['p', 'pu', 'pun', 'pune'].reduce(
-    ({ now, id }, to) => ({ now: withName(now, { ...site, id }, to), id: to }),
+    ({ now, id }, to) => ({ now: withEntityName(now, { ...site, id }, to), id: to }),
     { now: citiesDraft(), id: 'delhi' },
   ).now;
   expect(JSON.stringify(draft)).not.toContain('delhi');
   expect(draft.sites.find(({ id }) => id === 'pune')?.region).toBe('pune');
   expect(draft.hosts.map(({ id }) => id).join()).toContain('pune');
-  expect(problemsOf(draft)).toEqual([]);
+  expect(draftProblems(draft)).toEqual([]);
 });

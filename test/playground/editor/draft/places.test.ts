@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { draftFromRun, problemsOf } from '../../../../src/app/my-work/draft.ts';
-import { sidesOf } from '../../../../src/engine/internal.ts';
+import { draftFromRun, draftProblems } from '../../../../src/app/my-work/draft.ts';
+import { partitionSidesOf } from '../../../../src/engine/internal.ts';
 import type { Scenario } from '../../../../src/engine/internal.ts';
 import { syncCutSides } from '../../../../src/playground/editor/draft/cuts.ts';
 import { syncDefaults } from '../../../../src/playground/editor/draft/defaults.ts';
@@ -10,18 +10,18 @@ import {
   draftWarnings,
   emptyDraft,
 } from '../../../../src/playground/editor/draft/draft.ts';
-import { firstRun } from '../../../../src/formats/scenario/run-file.ts';
+import { newRunOf } from '../../../../src/formats/scenario/run-file.ts';
 import {
   removeEntity,
   renameEntity,
   withValue,
 } from '../../../../src/playground/editor/draft/edits.ts';
-import { ownPlace, withPlace } from '../../../../src/playground/editor/draft/places.ts';
-import type { Place } from '../../../../src/playground/editor/map-frame.ts';
+import { newCustomSite, withPlace } from '../../../../src/playground/editor/draft/places.ts';
+import type { Coordinates } from '../../../../src/playground/editor/map-frame.ts';
 
-const add = (draft: Scenario, at?: Place): Scenario =>
-  syncCutSides(draft, syncDefaults(draft, withPlace(draft, ownPlace(draft, at))));
-const spot = (n: number): Place => ({
+const add = (draft: Scenario, at?: Coordinates): Scenario =>
+  syncCutSides(draft, syncDefaults(draft, withPlace(draft, newCustomSite(draft, at))));
+const spot = (n: number): Coordinates => ({
   lon: 72.8 + (n % 30) / 100,
   lat: 18.9 + Math.floor(n / 30) / 100,
 });
@@ -38,8 +38,8 @@ test('any four places can run, and their cut leaves two replicas and one phone o
   await fc.assert(
     fc.property(fc.uniqueArray(fc.nat(899), { minLength: 4, maxLength: 4 }), (spots) => {
       const draft = built(spots);
-      expect([...problemsOf(draft), ...draftWarnings(draft, [])]).toEqual([]);
-      for (const { hosts } of sidesOf(draft, draft.cuts[0]!.fibres)) {
+      expect([...draftProblems(draft), ...draftWarnings(draft, [])]).toEqual([]);
+      for (const { hosts } of partitionSidesOf(draft, draft.cuts[0]!.fibres)) {
         expect(hosts).toHaveLength(2);
         expect(homes(draft).filter((site) => hosts.includes(site))).toHaveLength(1);
       }
@@ -48,7 +48,7 @@ test('any four places can run, and their cut leaves two replicas and one phone o
 });
 
 test('the phones move to the farthest places, also after a run, until the user changes one', () => {
-  const draft = draftFromRun(firstRun(built([0, 10])))!;
+  const draft = draftFromRun(newRunOf(built([0, 10])))!;
   expect(homes(add(draft, spot(20)))).toEqual(['A', 'C']);
   const changed = withValue(draft, ['clients', 1, 'deadline'], 500_000);
   expect(add(changed, spot(20)).clients).toEqual(changed.clients);
@@ -61,11 +61,11 @@ test.each([
 ])('%s can run with one more place, which bridges none of its cuts', (name, at) => {
   const sideCounts = (draft: Scenario) =>
     [...draft.cuts, ...draft.timeline].flatMap((cut) =>
-      'fibres' in cut ? sidesOf(draft, cut.fibres).length : [],
+      'fibres' in cut ? partitionSidesOf(draft, cut.fibres).length : [],
     );
   const before = builtInDraft(name)!;
   const after = add(before, at);
-  expect([...problemsOf(after), ...draftWarnings(after, [])]).toEqual([]);
+  expect([...draftProblems(after), ...draftWarnings(after, [])]).toEqual([]);
   expect(sideCounts(after)).toEqual(sideCounts(before));
 });
 
@@ -77,7 +77,7 @@ test.each([
   '%s with replicas=%s can still run after a place is added, renamed or removed',
   (scenario, value, count) => {
     const settings = [{ path: 'replicas', value }];
-    const draft = draftFromRun({ ...firstRun(emptyDraft()), scenario, settings })!;
+    const draft = draftFromRun({ ...newRunOf(emptyDraft()), scenario, settings })!;
     expect(draft.hosts).toHaveLength(count);
     const { id } = draft.sites[3]!;
     for (const edited of [
@@ -85,6 +85,6 @@ test.each([
       renameEntity(draft, 'site', id, 'home'),
       removeEntity(draft, 'site', id),
     ])
-      expect(problemsOf(syncCutSides(draft, edited))).toEqual([]);
+      expect(draftProblems(syncCutSides(draft, edited))).toEqual([]);
   },
 );

@@ -1,14 +1,18 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { draftText, problemsOf, unfinishedDraft } from '../../../../src/app/my-work/draft.ts';
-import { scenarioContent } from '../../../../src/app/my-work/scenario-content.ts';
-import { LIMITS, builtInSystem, scenarioCarrying } from '../../../../src/engine/internal.ts';
+import { draftText, draftProblems, parseDraft } from '../../../../src/app/my-work/draft.ts';
+import { scenarioToWorkContent } from '../../../../src/app/my-work/scenario-content.ts';
+import {
+  LIMITS,
+  builtInSystem,
+  scenarioWithEmbeddedSystem,
+} from '../../../../src/engine/internal.ts';
 import type { Scenario } from '../../../../src/engine/internal.ts';
 import {
   citiesDraft,
   exceededLimit,
   readDraft,
-  reducedIn,
+  prunedSystemFields,
 } from '../../../../src/playground/editor/draft/draft.ts';
 import { withValue } from '../../../../src/playground/editor/draft/edits.ts';
 import { RICH } from '../../../formats/link/rich.ts';
@@ -49,7 +53,7 @@ const edit = fc.oneof<fc.Arbitrary<Edit>[]>(
   }),
 );
 
-const STARTS = [citiesDraft(), RICH, scenarioCarrying(builtInSystem('bank')!)];
+const STARTS = [citiesDraft(), RICH, scenarioWithEmbeddedSystem(builtInSystem('bank')!)];
 
 test('an edited scenario or system is past a limit, or reads back equal from My work and from its file', async () => {
   const property = fc.property(fc.nat(STARTS.length - 1), edit, async (start, change) => {
@@ -59,9 +63,9 @@ test('an edited scenario or system is past a limit, or reads back equal from My 
       expect(limit.parameters['limit']).toBeGreaterThan(0);
       return;
     }
-    expect(unfinishedDraft(scenarioContent(draft).text)).toEqual(draft);
+    expect(parseDraft(scenarioToWorkContent(draft).text)).toEqual(draft);
     // The editor names the parts of a system that an edit has made invalid, and its file leaves them out.
-    if (problemsOf(draft).length === 0 && reducedIn(draft).length > 0) return;
+    if (draftProblems(draft).length === 0 && prunedSystemFields(draft).length > 0) return;
     expect(await readDraft(new Blob([draftText(draft)]))).toEqual({ ok: true, draft });
   });
   await fc.assert(property, { numRuns: sized(40, 1500), endOnFailure: true });

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { builtIn, writtenScenario } from '../../../../src/engine/internal.ts';
+import { builtIn, scenarioAsSaved } from '../../../../src/engine/internal.ts';
 import type { Scenario, Setting } from '../../../../src/engine/internal.ts';
-import { merging as played } from '../../../../src/course/content/systems/merging/scenario.ts';
-import { problemsOf } from '../../../../src/app/my-work/draft.ts';
+import { mergingScenario as played } from '../../../../src/course/content/systems/merging/scenario.ts';
+import { draftProblems } from '../../../../src/app/my-work/draft.ts';
 import { builtInDraft } from '../../../../src/playground/editor/draft/draft.ts';
-import { firstRun } from '../../../../src/formats/scenario/run-file.ts';
+import { newRunOf } from '../../../../src/formats/scenario/run-file.ts';
 import {
-  LISTS,
+  ENTITY_LIST_FIELDS,
   renameEntity,
   removeEntity,
 } from '../../../../src/playground/editor/draft/edits.ts';
 import { syncStrategyPaths } from '../../../../src/playground/editor/draft/strategies.ts';
 import {
-  withHosts,
+  withServiceHosts,
   withServiceName,
   withWalletName,
   withoutService,
@@ -54,8 +54,8 @@ const NAMED: Scenario = {
 };
 
 function chosen(scenario: Scenario, name: string): Scenario {
-  const run = { ...firstRun(scenario), settings: [set('strategy', name)] };
-  const written = writtenScenario(run);
+  const run = { ...newRunOf(scenario), settings: [set('strategy', name)] };
+  const written = scenarioAsSaved(run);
   if (!written.ok) throw new Error(`${name}: ${JSON.stringify(written.problem)}`);
   return written.value;
 }
@@ -66,7 +66,7 @@ type Edit = (scenario: Scenario) => Scenario;
 function renamings(scenario: Scenario): [string, Edit][] {
   const said = JSON.stringify(scenario.strategies);
   const things = (['site', 'fibre', 'host', 'client'] as const).flatMap((what) =>
-    scenario[LISTS[what]]
+    scenario[ENTITY_LIST_FIELDS[what]]
       .filter(({ id }) => said.includes(id))
       .map(({ id }): [string, Edit] => [id, (now) => renameEntity(now, what, id, 'another')]),
   );
@@ -120,14 +120,14 @@ test('removing a key, service or client also removes it from every strategy (a n
     [removeEntity(NAMED, 'fibre', 'mumbai-delhi'), Object.keys(NAMED.strategies!)],
   ];
   for (const [draft, names] of left) {
-    expect(problemsOf(draft)).toEqual([]);
+    expect(draftProblems(draft)).toEqual([]);
     expect(Object.keys(draft.strategies!)).toEqual(names);
     for (const name of names) chosen(draft, name);
   }
   const other = { ...trains.services['boards']!, initial: { wallet: 600 }, keys: {} };
   const two = { ...trains, services: { ...trains.services, other } };
   const bare = withoutService(two, 'boards');
-  expect(problemsOf(bare)).toEqual([]);
+  expect(draftProblems(bare)).toEqual([]);
   expect(bare).not.toHaveProperty('strategies');
   expect(bare.invariants?.flatMap(({ guaranteedIn }) => guaranteedIn)).not.toContain('say-how-old');
 });
@@ -162,7 +162,7 @@ test('an index in a setting path such as `clients.2.deadline` is updated when an
   expect(paths({ ...draft, timeline: draft.timeline.toSpliced(act, 1) })).toEqual([own[0], own[2]]);
   expect(paths(removeEntity(draft, 'client', 'kabir'))).toEqual(own.slice(1));
   const hosts = ['mumbai-1', 'bengaluru-1'];
-  expect(paths(withHosts(draft, 'shared', hosts))[2]).toBe('services.shared.hosts.1');
+  expect(paths(withServiceHosts(draft, 'shared', hosts))[2]).toBe('services.shared.hosts.1');
 });
 
 test('removing a timeline event, or its host, also removes that event’s settings from every preset', () => {
@@ -175,6 +175,6 @@ test('removing a timeline event, or its host, also removes that event’s settin
     const next = syncStrategyPaths(draft, edited);
     expect(settingsFor(next, 'open-new')).toEqual([]);
     expect(settingsFor(next, 'close-old')).toEqual(settingsFor(draft, 'close-old'));
-    expect(problemsOf(next)).toEqual([]);
+    expect(draftProblems(next)).toEqual([]);
   }
 });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { Scenario } from '../../../../src/library.ts';
-import { MERGING } from '../../../../src/course/content/systems/merging/index.ts';
+import { MERGING_SYSTEM } from '../../../../src/course/content/systems/merging/index.ts';
 import { partitionedTrains } from '../../../engine/systems/trains-run.ts';
 import { logFocusFilter } from '../../../../src/playground/inspect/messages/focus-filter.ts';
-import { slotsOf } from '../../../../src/ui/wording/slots.ts';
+import { replicaIndexesOf } from '../../../../src/ui/wording/slots.ts';
 import { runOf, SECOND, simulated } from '../../../engine/runs.ts';
 
-const { scenario } = MERGING;
+const { scenario } = MERGING_SYSTEM;
 const focusedOn = (service: string, key: string): Scenario => ({
   ...scenario,
   shown: { service, key },
@@ -21,7 +21,7 @@ test('the event log hides events of services and keys that are not being viewed,
   ] as const) {
     const shown = focusedOn(service, key);
     const lines = visibleEvents(shown);
-    const own = slotsOf(shown, service);
+    const own = replicaIndexesOf(shown, service);
     const keys = new Set(lines.flatMap(({ operations }) => operations.map(({ op }) => op.key)));
     expect([...keys]).toEqual([key]);
     expect(lines.every(({ slot }) => slot < 0 || own.includes(slot))).toBe(true);

@@ -8,7 +8,7 @@ import type {
 } from '../../../../src/engine/internal.ts';
 import { captionText } from '../../../../src/ui/wording/run-caption.ts';
 import { takeSummary } from '../../../../src/worker/run/summary.ts';
-import { whyText } from '../../../../src/ui/proof/operations.tsx';
+import { failureReasonText } from '../../../../src/ui/proof/operations.tsx';
 import { en } from '../../../../src/ui/text/en.ts';
 import {
   EN,
@@ -27,7 +27,7 @@ import { openingReadings } from '../../../../src/playground/opening/readings.ts'
 import { openingCaption } from '../../../../src/playground/opening/captions.ts';
 
 const explanationOf = ({ words, text }: ProofCatalogues, one: OperationRecord, host: string) =>
-  whyText(words, text, one, host);
+  failureReasonText(words, text, one, host);
 
 function only({ history }: Simulation): OperationRecord {
   expect(history.length).toBe(1);

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import type { RaftInspection } from '../../../../src/engine/internal.ts';
 import {
   alignedLogs,
-  firstColumn,
-  lastColumn,
+  firstShownLogIndex,
+  lastShownLogIndex,
 } from '../../../../src/playground/protocols/raft/aligned-logs.ts';
 
 function log(terms: readonly number[], commitIndex: number, from = 0): RaftInspection {
@@ -37,7 +37,7 @@ test('the Raft log view classifies each replica’s entry at each index as commi
 
 test('the Raft log view’s columns start at the highest first index of any log and end at the highest last index', () => {
   const logs = [log([3, 3, 3], 10, 8), log([3, 3], 9, 8), null];
-  expect([firstColumn(logs), lastColumn(logs)]).toEqual([8, 10]);
+  expect([firstShownLogIndex(logs), lastShownLogIndex(logs)]).toEqual([8, 10]);
   expect(alignedLogs(logs, 8, 10)[1]?.map(({ entry }) => entry?.index ?? null)).toEqual([
     8,
     9,

@@ -1,7 +1,7 @@
 import { screen, within } from '@testing-library/react';
 import Papa from 'papaparse';
 import { expect, it } from 'vitest';
-import { csvOf, mergeTables } from '../../../../src/formats/csv.ts';
+import { toCsv, mergeTables } from '../../../../src/formats/csv.ts';
 import { renderPlayed } from '../../../ui/shell/render-app.tsx';
 import type { RenderedApp } from '../../../ui/shell/render-app.tsx';
 import { DOUBLE_SPEND, ISLAND, check, ms, pay, runOf } from '../../../ui/shell/runs.ts';
@@ -139,11 +139,11 @@ it('`mergeTables` combines columns with the same name, and leaves a cell empty i
 
 it('CSV export preserves commas, quotes and newlines, and escapes spreadsheet formulas', () => {
   const cells = ['a,b', 'say "hi"', 'two\r\nlines', '=1+1', '-4 s', -4, null];
-  expect(readCsv(csvOf([cells]))).toEqual([
+  expect(readCsv(toCsv([cells]))).toEqual([
     ['a,b', 'say "hi"', 'two\r\nlines', "'=1+1", "'-4 s", '-4', ''],
   ]);
 });
 
 it('CSV export quotes a cell that holds a semicolon or a tab', () => {
-  expect(csvOf([['b;=2*3', 'c\t@d', 'e f']])).toBe('\uFEFF"b;=2*3","c\t@d",e f\r\n');
+  expect(toCsv([['b;=2*3', 'c\t@d', 'e f']])).toBe('\uFEFF"b;=2*3","c\t@d",e f\r\n');
 });

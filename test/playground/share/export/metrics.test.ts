@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { totals } from '../../../../src/playground/share/export/metrics.ts';
+import { totalsTable } from '../../../../src/playground/share/export/metrics.ts';
 import { en as words } from '../../../../src/ui/text/en.ts';
 import { en as metricsText } from '../../../../src/playground/inspect/metrics/text/en.ts';
 import type { Intervention } from '../../../../src/library.ts';
@@ -11,7 +11,7 @@ function answeredRows(interventions: Intervention[]) {
   const simulation = simulated(run, 10 * SECOND);
   const summary = takeSummary(simulation);
   const state = { scenario: simulation.scenario, run, mode: run.mode, summary };
-  const rows = totals({ words, metricsText, state }).filter(([name]) =>
+  const rows = totalsTable({ words, metricsText, state }).filter(([name]) =>
     String(name).startsWith('answered.'),
   );
   return Object.fromEntries(rows.map(([name, answered, asked]) => [name, [answered, asked]]));

@@ -4,7 +4,7 @@ import { parseLesson } from '../../../../src/course/model.ts';
 import { scenesOf } from '../../../../src/formats/lesson/scenes.ts';
 import type { Run } from '../../../../src/engine/internal.ts';
 import { en as record } from '../../../../src/course/record/text/en.ts';
-import { tellerOf } from '../../../../src/playground/share/story/teller.ts';
+import { storyTellerOf } from '../../../../src/playground/share/story/teller.ts';
 import { en as text } from '../../../../src/playground/share/story/text/en.ts';
 import { decodeLink } from '../../../../src/formats/link/link.ts';
 import { en as share } from '../../../../src/ui/share/text/en.ts';
@@ -146,7 +146,7 @@ it('a reload returns to the step of the story or of its replay, and after the st
   const resumed = async (mode: string) => {
     const { app, state, frames } = reloaded();
     expect(state()).toMatchObject({ playhead: END, sharedRun: lossy });
-    tellerOf(app).resume(() => Promise.resolve({}));
+    storyTellerOf(app).resume(() => Promise.resolve({}));
     for (let turn = 0; turn < 100; turn++) await Promise.resolve(frames(1));
     expect(state()).toMatchObject({ mode, guided: { index: 1 } });
     app.stop();
@@ -195,7 +195,7 @@ it('of many faults, tells those that changed most, and counts the others', async
   const settings = [{ path: 'traffic', value: 'light' }];
   const ui = await receive({ run: runOf({ settings, interventions }), playhead: 15 * SECOND });
   expect(await begin(ui)).toHaveTextContent(text.skipped({ skippedCount: 4 }));
-  const { stretches } = tellerOf(ui.harness.app).store.getState()!.story;
+  const { stretches } = storyTellerOf(ui.harness.app).store.getState()!.story;
   expect(stretches.flatMap(({ event }) => event?.at ?? [])).toEqual(
     [5, 7, 12].map((at) => at * SECOND),
   );

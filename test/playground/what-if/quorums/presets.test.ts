@@ -3,35 +3,46 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { amountOf, mumbai } from '../../../../src/engine/internal.ts';
 import type { Intervention } from '../../../../src/engine/internal.ts';
-import { isPresetInForce, presetChanges, presetsFor } from '../../../../src/app/run/presets.ts';
-import { tunableOf } from '../../../../src/app/run/tunable.ts';
-import { tuned } from '../../../../src/app/run/tuning.ts';
+import {
+  isPresetActive,
+  presetChanges,
+  availableQuorumPresets,
+} from '../../../../src/app/run/presets.ts';
+import { describeTunableService } from '../../../../src/app/run/tunable.ts';
+import { applySettingChanges } from '../../../../src/app/run/tuning.ts';
 import { blockage, outage, partition } from '../../../engine/runs.ts';
 import { ISLAND, check, ms, pay, runOf, simulated } from '../../../ui/shell/runs.ts';
 import { sized } from '../../../tiers.ts';
 
 const START = runOf({ mode: 'cp' });
-const BEFORE = tunableOf(START, [])!;
+const BEFORE = describeTunableService(START, [])!;
 
 function runWith(id: string) {
-  const preset = presetsFor(BEFORE).find((one) => one.id === id)!;
-  return tuned({ run: START, savedTunableSettings: [] }, presetChanges(BEFORE, preset), 'tunable')
-    .run;
+  const preset = availableQuorumPresets(BEFORE).find((one) => one.id === id)!;
+  return applySettingChanges(
+    { run: START, savedTunableSettings: [] },
+    presetChanges(BEFORE, preset),
+    'tunable',
+  ).run;
 }
 
 const CUT: Intervention = { kind: 'cut', at: ms(500), fibres: ISLAND };
 const AT_ONCE = [pay(ms(1500), 'asha', 400), pay(ms(1500), 'ravi', 300)];
 
 test('after a quorum preset is applied, it is the only one marked as active', () => {
-  for (const { id } of presetsFor(BEFORE)) {
-    const after = tunableOf(runWith(id), [])!;
-    expect(presetsFor(after).filter((one) => isPresetInForce(after, one))).toMatchObject([{ id }]);
+  for (const { id } of availableQuorumPresets(BEFORE)) {
+    const after = describeTunableService(runWith(id), [])!;
+    expect(availableQuorumPresets(after).filter((one) => isPresetActive(after, one))).toMatchObject(
+      [{ id }],
+    );
   }
-  expect(presetsFor(BEFORE)).toHaveLength(4);
+  expect(availableQuorumPresets(BEFORE)).toHaveLength(4);
 });
 
 test('no quorum preset is offered if the replication factor is set per region', () => {
-  expect(presetsFor(tunableOf(runOf({ scenario: 'india' }), [])!)).toEqual([]);
+  expect(availableQuorumPresets(describeTunableService(runOf({ scenario: 'india' }), [])!)).toEqual(
+    [],
+  );
 });
 
 describe.each([1, 2, 3, 4, 5])('the quorum presets, simulated with seed %i', (seed) => {

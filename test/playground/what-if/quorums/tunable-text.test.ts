@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { quorumAnalysisOf } from '../../../../src/engine/analysis/quorum-analysis.ts';
 import type { Scenario } from '../../../../src/engine/scenario/types.ts';
 import {
-  cutText,
+  partitionAbilitiesText,
   quorumOverlapText,
   allowsSplitBrain,
 } from '../../../../src/playground/what-if/quorums/tunable-text.ts';
@@ -32,7 +32,9 @@ async function panelText(topology: Scenario, setting: Partial<Setting>, language
   return {
     agreement,
     sharing: quorumOverlapText(text, agreement),
-    cuts: agreement.cuts.map((cut) => cutText(words, text, cut, agreement.replicas.length)),
+    cuts: agreement.cuts.map((cut) =>
+      partitionAbilitiesText(words, text, cut, agreement.replicas.length),
+    ),
   };
 }
 

@@ -1,8 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { CauseMessage, CauseStep, FailingRun } from '../../../../src/tools/model.ts';
-import { fieldsOf, lineNow, lostIn, rowsOf } from '../../../../src/tools/code/cause/layout.ts';
-import { lanesAt, replicasAt } from '../../../../src/tools/code/cause/moment.ts';
-import { violationText } from '../../../../src/tools/code/counterexample-text.ts';
+import {
+  abbreviateMessageFields,
+  lineInEditedSource,
+  lostMessagesOfStep,
+  failureTimelineRows,
+} from '../../../../src/tools/code/cause/layout.ts';
+import { diagramAroundStep, replicaStatesAtStep } from '../../../../src/tools/code/cause/moment.ts';
+import { raftViolationText } from '../../../../src/tools/code/counterexample-text.ts';
 import { en } from '../../../../src/tools/code/text/en.ts';
 
 const MS = 1000;
@@ -32,7 +37,11 @@ describe('the diagram of a cause', () => {
     { kind: 'crash', at: 950 * MS, host: 'a' },
   ];
   const run = { scenario: { hosts: [{ id: 'a' }, { id: 'b' }] }, interventions };
-  const rows = rowsOf({ run, cause: { steps }, at: 900 * MS } as unknown as FailingRun);
+  const rows = failureTimelineRows({
+    run,
+    cause: { steps },
+    at: 900 * MS,
+  } as unknown as FailingRun);
 
   it('has a crash between the steps, its restart once, and nothing after the failure', () => {
     expect(rows.map(({ kind }) => kind)).toEqual(['step', 'step', 'crash', 'step', 'step']);
@@ -47,7 +56,7 @@ describe('the diagram of a cause', () => {
   const failing = { run, trace, at: 900 * MS };
 
   it('shows a replica as down from its crash until its restart', () => {
-    expect(trace.map((one) => replicasAt(failing, one)[1].isDown)).toEqual([
+    expect(trace.map((one) => replicaStatesAtStep(failing, one)[1].isDown)).toEqual([
       false,
       true,
       false,
@@ -56,14 +65,14 @@ describe('the diagram of a cause', () => {
   });
 
   it('draws a delayed message from when it was sent, and a lost one only near its sending', () => {
-    const arrowsAt = (id: number) => lanesAt(failing, trace[id]).messages;
+    const arrowsAt = (id: number) => diagramAroundStep(failing, trace[id]).messages;
     expect(arrowsAt(3)).toMatchObject([{ sentAt: 10 * MS, endsAt: 900 * MS, end: 'arrived' }]);
     expect(arrowsAt(0)).toMatchObject([{ end: 'flying' }, { end: 'loss' }]);
   });
 
   it('does not call a message lost that may still be on its way', () => {
-    expect(lostIn(steps[0]!, 900 * MS)).toEqual([lost]);
-    expect(lostIn(steps[0]!, 20 * MS)).toEqual([]);
+    expect(lostMessagesOfStep(steps[0]!, 900 * MS)).toEqual([lost]);
+    expect(lostMessagesOfStep(steps[0]!, 20 * MS)).toEqual([]);
   });
 });
 
@@ -75,12 +84,12 @@ it.each([
   ['"Append"', []],
   ['null', ['null']],
 ])('the message %s is summed up by its fields', (json, fields) => {
-  expect(fieldsOf({ json, kind: 'Append' })).toEqual(fields);
+  expect(abbreviateMessageFields({ json, kind: 'Append' })).toEqual(fields);
 });
 
 it('a line of the tested code follows an edit above it, and is dropped once it is edited', () => {
-  expect(lineNow(2, 'a\nb\nc', 'new\na\nb\nc')).toBe(3);
-  expect(lineNow(2, 'a\nb\nc', 'a\nB\nc')).toBeUndefined();
+  expect(lineInEditedSource(2, 'a\nb\nc', 'new\na\nb\nc')).toBe(3);
+  expect(lineInEditedSource(2, 'a\nb\nc', 'a\nB\nc')).toBeUndefined();
 });
 
 it('a lost entry is told with the term of the entry and that of its commit', () => {
@@ -94,7 +103,7 @@ it('a lost entry is told with the term of the entry and that of its commit', () 
   };
   const witnesses = [committer, { ...committer, replica: 1, term: 5, log: [] }] as const;
   const violation = { property: 'leader-completeness', at: 1, index: 1, witnesses } as const;
-  expect(violationText(en, violation, (replica) => 'AB'[replica]!)).toBe(
+  expect(raftViolationText(en, violation, (replica) => 'AB'[replica]!)).toBe(
     'In term 4, A committed index 1, an entry of term 2. B became leader of term 5 without it.',
   );
 });

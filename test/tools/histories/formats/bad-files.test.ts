@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import type { ReadRecord } from '../../../../src/tools/histories/formats/record.ts';
-import { RecordReader } from '../../../../src/tools/histories/formats/reader.ts';
+import type { ParsedHistoryRecord } from '../../../../src/tools/histories/formats/record.ts';
+import { HistoryFileReader } from '../../../../src/tools/histories/formats/reader.ts';
 import { RECORD_LIMITS } from '../../../../src/tools/histories/formats/limits.ts';
 import { en } from '../../../../src/ui/text/history-io/en.ts';
 import { hi } from '../../../../src/ui/text/history-io/hi.ts';
 import { hiLatn } from '../../../../src/ui/text/history-io/hi-latn.ts';
-import { recordProblemText } from '../../../../src/tools/histories/problem-text.ts';
+import { historyFileProblemText } from '../../../../src/tools/histories/problem-text.ts';
 import { read } from './history-files.ts';
 
 const invoke = '{:process 0, :type :invoke, :f :read, :value nil}';
@@ -122,7 +122,7 @@ const BAD: readonly (readonly [what: string, text: string, message: string])[] =
   ],
 ];
 
-const problemOf = (record: ReadRecord | undefined) => {
+const problemOf = (record: ParsedHistoryRecord | undefined) => {
   if (record?.kind !== 'broken') throw new Error(`not refused: ${JSON.stringify(record)}`);
   return record.problem;
 };
@@ -135,9 +135,9 @@ describe('an invalid history file is rejected with a line number and a reason', 
         const records = read(text, {}, piece);
         expect(records).toHaveLength(1);
         const problem = problemOf(records[0]);
-        expect(recordProblemText(en, problem)).toContain(message);
+        expect(historyFileProblemText(en, problem)).toContain(message);
         for (const words of [hiLatn, hi]) {
-          const sentence = recordProblemText(words, problem);
+          const sentence = historyFileProblemText(words, problem);
           expect(sentence).toMatch(/[.।]$/);
           expect(sentence).not.toMatch(/undefined|NaN|object Object/);
         }
@@ -176,8 +176,8 @@ describe('the streaming history reader, given oversized input', () => {
   const MB = 1_000_000;
 
   /** Streams `first`, then repeats `piece` up to `length` characters. */
-  function readLong(first: string, piece: string, length: number): ReadRecord[] {
-    const reader = new RecordReader({ name: 'file', format: null, model: null });
+  function readLong(first: string, piece: string, length: number): ParsedHistoryRecord[] {
+    const reader = new HistoryFileReader({ name: 'file', format: null, model: null });
     const records = reader.push(first);
     const large = piece.repeat(Math.ceil(MB / piece.length));
     for (let at = 0; at < length; at += large.length) records.push(...reader.push(large));

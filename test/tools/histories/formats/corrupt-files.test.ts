@@ -2,13 +2,13 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { judgeRecord } from '../../../../src/tools/histories/formats/check.ts';
-import type { ReadRecord } from '../../../../src/tools/histories/formats/record.ts';
+import type { ParsedHistoryRecord } from '../../../../src/tools/histories/formats/record.ts';
 import { writeHistories } from '../../../../src/formats/history/write.ts';
 import { en } from '../../../../src/ui/text/history-io/en.ts';
 import { explanationSentences } from '../../../../src/ui/text/history-io/explanation-text.ts';
 import { hi } from '../../../../src/ui/text/history-io/hi.ts';
 import { hiLatn } from '../../../../src/ui/text/history-io/hi-latn.ts';
-import { recordProblemText } from '../../../../src/tools/histories/problem-text.ts';
+import { historyFileProblemText } from '../../../../src/tools/histories/problem-text.ts';
 import { NOTATIONS, historyArbitrary, read } from './history-files.ts';
 import { forAll } from '../../../for-all.ts';
 import { sized } from '../../../tiers.ts';
@@ -70,12 +70,12 @@ const damaged = fc
     ),
   );
 
-function expectAnswer(record: ReadRecord): void {
+function expectAnswer(record: ParsedHistoryRecord): void {
   const judged = judgeRecord(record, { maxSteps: 1_000 });
   for (const words of [en, hiLatn, hi]) {
     const sentences =
       judged.kind === 'broken'
-        ? [recordProblemText(words, judged.problem)]
+        ? [historyFileProblemText(words, judged.problem)]
         : judged.explanation
           ? explanationSentences(words, judged.explanation)
           : [];

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { LANE_CELLS } from '../../../../src/engine/internal.ts';
+import { LANE_CELL_COUNT } from '../../../../src/engine/internal.ts';
 import type { Lane } from '../../../../src/engine/internal.ts';
 import { judgeRecord } from '../../../../src/tools/histories/formats/check.ts';
-import { lanesOfRecord } from '../../../../src/tools/histories/formats/lanes.ts';
-import { RecordReader } from '../../../../src/tools/histories/formats/reader.ts';
+import { historyTimelineLanes } from '../../../../src/tools/histories/formats/lanes.ts';
+import { HistoryFileReader } from '../../../../src/tools/histories/formats/reader.ts';
 import { sized } from '../../../tiers.ts';
 
 interface Operation {
@@ -30,11 +30,11 @@ const fault = (f: string, at: number) =>
   [at - 0.01, at].map((time) => ({ process: 'nemesis', type: 'info', f, time }));
 
 function checkedText(text: string, init?: unknown) {
-  const reader = new RecordReader({ name: 'test', format: null, model: null, init });
+  const reader = new HistoryFileReader({ name: 'test', format: null, model: null, init });
   const record = [...reader.push(text), ...reader.end()][0]!;
   const judged = judgeRecord(record, { explained: false });
   if (judged.kind !== 'history') throw new Error(JSON.stringify(judged));
-  return { ...judged, lanes: lanesOfRecord(record, judged) };
+  return { ...judged, lanes: historyTimelineLanes(record, judged) };
 }
 
 function checked(
@@ -119,7 +119,7 @@ describe('the counts agree with a plain recount', () => {
             expect(judgement.verdict).toBe('violated');
           }
           for (const lane of allLanes) {
-            expect(lane.stretches.reduce((sum, [, cells]) => sum + cells, 0)).toBe(LANE_CELLS);
+            expect(lane.stretches.reduce((sum, [, cells]) => sum + cells, 0)).toBe(LANE_CELL_COUNT);
             expect(statesOf(lane).some((one) => one !== 'answered' && one !== 'silent')).toBe(
               lane.lost + lane.stale + lane.dirty + lane.violation > 0,
             );
@@ -295,7 +295,7 @@ describe('lanes', () => {
   ])('shade the faults of a nemesis that does %j', (names, spans) => {
     const nemesis = names.flatMap((f, at) => fault(f, at + 1));
     const { faults } = checked([op('write', 1, 0), op('write', 2, 9.9)], { nemesis }).lanes!;
-    const second = (cell: number) => Math.round((10 * cell) / LANE_CELLS);
+    const second = (cell: number) => Math.round((10 * cell) / LANE_CELL_COUNT);
     expect(faults.map(({ from, to }) => [second(from), second(to)])).toEqual(spans);
   });
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { checkedText } from '../../../../src/cli/check-text.ts';
+import { formatCheckResultsAsText } from '../../../../src/cli/check-text.ts';
 import { judgeRecord, recordVerdict } from '../../../../src/tools/histories/formats/check.ts';
-import type { RecordOptions } from '../../../../src/tools/histories/formats/judge.ts';
-import type { ReadOptions } from '../../../../src/tools/histories/formats/record.ts';
+import type { HistoryCheckOptions } from '../../../../src/tools/histories/formats/judge.ts';
+import type { HistoryReadOptions } from '../../../../src/tools/histories/formats/record.ts';
 import { en as consistency } from '../../../../src/ui/consistency/text/en.ts';
 import { en } from '../../../../src/ui/text/history-io/en.ts';
 import { edn, judged, read } from './history-files.ts';
@@ -17,7 +17,7 @@ const NUMBERED = [
   '{"Input":{"Op":0,"Key":"k"},"Call":2,"Output":{"Value":"v"},"Return":3}',
 ].join('\n');
 
-type Choice = Partial<ReadOptions> & RecordOptions;
+type Choice = Partial<HistoryReadOptions> & HistoryCheckOptions;
 const resultOf = (text: string, choice: Choice) => judgeRecord(read(text, choice)[0]!, choice);
 
 test.each<[kind: string, text: string, settledBy: Choice | null]>([
@@ -65,7 +65,7 @@ test.each<[kind: string, text: string, settledBy: Choice | null]>([
   const option = settledBy.ignoredFields
     ? `--ignore-fields ${settledBy.ignoredFields[0]}`
     : '--model';
-  expect(checkedText([judged(text)], en, consistency.rules)).toContain(option);
+  expect(formatCheckResultsAsText([judged(text)], en, consistency.rules)).toContain(option);
   expect(resultOf(text, settledBy)).toMatchObject({ judgement: { verdict: 'ok' }, warnings: [] });
 });
 

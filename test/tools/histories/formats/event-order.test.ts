@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { RecordedHistory } from '../../../../src/library.ts';
-import { checkedText } from '../../../../src/cli/check-text.ts';
+import { formatCheckResultsAsText } from '../../../../src/cli/check-text.ts';
 import { en as consistency } from '../../../../src/ui/consistency/text/en.ts';
 import { en } from '../../../../src/ui/text/history-io/en.ts';
 import { judgeRecord, recordVerdict } from '../../../../src/tools/histories/formats/check.ts';
@@ -13,7 +13,8 @@ import { historyArbitrary, judged, read } from './history-files.ts';
 
 const linesOf = (events: readonly object[]): string =>
   events.map((event) => JSON.stringify(event)).join('\n');
-const printed = (text: string): string => checkedText([judged(text)], en, consistency.rules);
+const printed = (text: string): string =>
+  formatCheckResultsAsText([judged(text)], en, consistency.rules);
 
 /** Two clients' logs, joined. Each row is a process, an operation, its value, and the stamps of its two events. */
 const joined = (field: string, ...rows: [number, string, number, unknown, unknown][]): string =>

@@ -6,14 +6,14 @@ import { BUILT_IN } from '../../../../src/course/content/systems/index.ts';
 import {
   createSimulation,
   ENGINE_REVISION,
-  INITIAL,
+  INITIAL_VERSION_ID,
   MODES,
   resolveScenario,
-  STRATEGY,
+  STRATEGY_SETTING_PATH,
 } from '../../../../src/engine/internal.ts';
 import type { Intervention, Run, Simulation } from '../../../../src/engine/internal.ts';
 import { judgeRecord } from '../../../../src/tools/histories/formats/check.ts';
-import { runText } from '../../../../src/formats/history/run-histories.ts';
+import { serializeRunHistories } from '../../../../src/formats/history/run-histories.ts';
 import { explainedReportOfRun } from '../../../../src/worker/check/explained-report.ts';
 import { read } from './history-files.ts';
 import { sample, sized } from '../../../tiers.ts';
@@ -24,7 +24,7 @@ const PLAIN = { seed: 1, settings: [], interventions: [], engineRevision: ENGINE
 const CASES = BUILT_IN.flatMap((scenario) =>
   [null, ...Object.keys(scenario.strategies ?? {})].flatMap((strategy) =>
     MODES.flatMap((mode) => {
-      const settings = strategy === null ? [] : [{ path: STRATEGY, value: strategy }];
+      const settings = strategy === null ? [] : [{ path: STRATEGY_SETTING_PATH, value: strategy }];
       const run: Run = { ...PLAIN, scenario: scenario.name, mode, settings };
       const resolved = resolveScenario(run);
       const name = [scenario.name, mode, strategy ?? 'default settings'].join(', ');
@@ -42,7 +42,7 @@ const FORMS = [
 /** For each export format, returns the history check's result and the number of unchecked operations. */
 const checked = (simulation: Simulation) =>
   FORMS.map(([format, updates]) => {
-    const judgements = read(runText(simulation, format, updates)).map((record) => {
+    const judgements = read(serializeRunHistories(simulation, format, updates)).map((record) => {
       const judged = judgeRecord(record, { explained: false });
       if (judged.kind !== 'history') throw new Error(JSON.stringify(judged));
       return judged.judgement;
@@ -129,7 +129,7 @@ test('reading a value that a service wrote internally, with no client write, is 
   const simulation = createSimulation({ ...PLAIN, scenario: 'paytm' });
   simulation.runUntil(40 * SECOND);
   const { history, scenario } = simulation;
-  const made = new Set([INITIAL, ...history.map(({ id }) => id)]);
+  const made = new Set([INITIAL_VERSION_ID, ...history.map(({ id }) => id)]);
   const orders = history.filter(({ service }) => service.startsWith('orders'));
   expect(orders.some(({ seen }) => seen && !made.has(seen.id))).toBe(true);
   expect(checked(simulation)).toEqual(inAllForms('ok', history.length));
@@ -146,7 +146,7 @@ test.each(BUILT_IN.map(({ name }) => name))(
   (scenario) => {
     const simulation = createSimulation({ ...PLAIN, scenario });
     expect(checked(simulation)).toEqual(inAllForms('ok', 0));
-    expect(judgeRecord(read(runText(simulation, 'edn'))[0]!)).toMatchObject({
+    expect(judgeRecord(read(serializeRunHistories(simulation, 'edn'))[0]!)).toMatchObject({
       warnings: [{ kind: 'no-answers' }],
     });
   },

@@ -6,24 +6,27 @@ import type {
 } from '../../../../src/engine/internal.ts';
 import { judgeRecord } from '../../../../src/tools/histories/formats/check.ts';
 import type { JudgedRecord } from '../../../../src/tools/histories/formats/check.ts';
-import { RecordReader } from '../../../../src/tools/histories/formats/reader.ts';
-import type { ReadOptions, ReadRecord } from '../../../../src/tools/histories/formats/record.ts';
+import { HistoryFileReader } from '../../../../src/tools/histories/formats/reader.ts';
+import type {
+  HistoryReadOptions,
+  ParsedHistoryRecord,
+} from '../../../../src/tools/histories/formats/record.ts';
 import { writeHistories } from '../../../../src/formats/history/write.ts';
 
 export function read(
   text: string,
-  options: Partial<ReadOptions> = {},
+  options: Partial<HistoryReadOptions> = {},
   piece = text.length,
-): ReadRecord[] {
-  const reader = new RecordReader({ name: 'file', format: null, model: null, ...options });
-  const records: ReadRecord[] = [];
+): ParsedHistoryRecord[] {
+  const reader = new HistoryFileReader({ name: 'file', format: null, model: null, ...options });
+  const records: ParsedHistoryRecord[] = [];
   for (let at = 0; at < text.length; at += Math.max(piece, 1)) {
     records.push(...reader.push(text.slice(at, at + piece)));
   }
   return [...records, ...reader.end()];
 }
 
-export function readOne(text: string, options: Partial<ReadOptions> = {}): RecordedHistory {
+export function readOne(text: string, options: Partial<HistoryReadOptions> = {}): RecordedHistory {
   const records = read(text, options);
   const [record] = records;
   if (records.length !== 1 || record?.kind !== 'history') {
@@ -34,7 +37,7 @@ export function readOne(text: string, options: Partial<ReadOptions> = {}): Recor
 
 export type Judged = Extract<JudgedRecord, { kind: 'history' }>;
 
-export function judged(text: string, options: Partial<ReadOptions> = {}): Judged {
+export function judged(text: string, options: Partial<HistoryReadOptions> = {}): Judged {
   const records = read(text, options).map((one) => judgeRecord(one));
   const [record] = records;
   if (records.length !== 1 || record?.kind !== 'history') throw new Error(JSON.stringify(records));

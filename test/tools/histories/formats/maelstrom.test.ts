@@ -1,5 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { checkedJson, checkedText } from '../../../../src/cli/check-text.ts';
+import {
+  formatCheckResultsAsJson,
+  formatCheckResultsAsText,
+} from '../../../../src/cli/check-text.ts';
 import { en as says } from '../../../../src/ui/consistency/text/en.ts';
 import { en } from '../../../../src/ui/text/history-io/en.ts';
 import { hiLatn } from '../../../../src/ui/text/history-io/hi-latn.ts';
@@ -155,7 +158,7 @@ describe.each([
         expected,
       );
       for (const words of [en, hiLatn, hi]) {
-        expect(checkedText([record], words, says.rules)).not.toMatch(/undefined|NaN/);
+        expect(formatCheckResultsAsText([record], words, says.rules)).not.toMatch(/undefined|NaN/);
       }
     },
   );
@@ -163,8 +166,10 @@ describe.each([
   test('if a history is only eventually consistent, the report suggests the `--model` option that would accept it', () => {
     const converging = judged(edn(...cases[0]![1].flat()));
     expect(converging.judgement.verdict).toBe('violated');
-    expect(checkedText([converging], en, says.rules)).toContain(`--model ${model}`);
-    expect(JSON.parse(checkedJson([converging], en))).toMatchObject({ converges: model });
+    expect(formatCheckResultsAsText([converging], en, says.rules)).toContain(`--model ${model}`);
+    expect(JSON.parse(formatCheckResultsAsJson([converging], en))).toMatchObject({
+      converges: model,
+    });
     expect(judged(edn(...cases[2]![1].flat())).satisfiedEventualModel).toBeNull();
   });
 });
@@ -201,7 +206,7 @@ test('a Maelstrom broadcast workload is checked as an eventually consistent set'
 
 test('an element that nobody added is called so, and not lost', () => {
   const text = edn(...add(1), ...reads(1, '[1 99]'), ...final(1, '[1]'));
-  const printed = checkedText([judged(text)], en, says.rules);
+  const printed = formatCheckResultsAsText([judged(text)], en, says.rules);
   expect(printed).toContain('A shows 99, which nobody had added.');
   expect(printed).toContain('“99” was seen, but nobody had added it');
   expect(judged(text, { init: [99] }).breaches).toMatchObject([{ kind: 'lost', of: '99' }]);

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { judgeRecord, recordVerdict } from '../../../../src/tools/histories/formats/check.ts';
 import { en } from '../../../../src/ui/text/history-io/en.ts';
-import { recordProblemText } from '../../../../src/tools/histories/problem-text.ts';
+import { historyFileProblemText } from '../../../../src/tools/histories/problem-text.ts';
 import { judged, read } from './history-files.ts';
 import { forAll } from '../../../for-all.ts';
 import { sized } from '../../../tiers.ts';
@@ -156,7 +156,9 @@ test.each([
   ['a return before its call', '{"Input":{"Op":"get"},"Call":5,"Return":4}', 'Return is earlier'],
 ])('the parser rejects an invalid Porcupine history and says why: %s', (_, text, message) => {
   const [record] = read(text);
-  expect(record?.kind === 'broken' && recordProblemText(en, record.problem)).toContain(message);
+  expect(record?.kind === 'broken' && historyFileProblemText(en, record.problem)).toContain(
+    message,
+  );
 });
 
 test('the checker agrees with a brute-force search on histories of MIT course 6.5840’s versioned key-value store', async () => {

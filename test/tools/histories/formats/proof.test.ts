@@ -1,13 +1,16 @@
 import { expect, test } from 'vitest';
-import { checkedJson, checkedText } from '../../../../src/cli/check-text.ts';
+import {
+  formatCheckResultsAsJson,
+  formatCheckResultsAsText,
+} from '../../../../src/cli/check-text.ts';
 import { judgeRecord } from '../../../../src/tools/histories/formats/check.ts';
-import type { ReadOptions } from '../../../../src/tools/histories/formats/record.ts';
+import type { HistoryReadOptions } from '../../../../src/tools/histories/formats/record.ts';
 import { en as consistency } from '../../../../src/ui/consistency/text/en.ts';
 import { en } from '../../../../src/ui/text/history-io/en.ts';
 import { edn, judged, read } from './history-files.ts';
 
-const printed = (text: string, options: Partial<ReadOptions> = {}): string =>
-  checkedText([judged(text, options)], en, consistency.rules);
+const printed = (text: string, options: Partial<HistoryReadOptions> = {}): string =>
+  formatCheckResultsAsText([judged(text, options)], en, consistency.rules);
 const upTo = (n: number): number[] => Array.from({ length: n }, (_, i) => i + 1);
 const added = (n: number): string[] =>
   upTo(n).flatMap((i) => [`0 invoke add ${i}`, `0 ok add ${i}`]);
@@ -58,8 +61,8 @@ test('an excerpt’s events are numbered as in its file, without those that comp
       '2 ok txn [[:r 1 [6 7 9]]]',
     ),
   );
-  expect(JSON.parse(checkedJson([found], en))).toMatchObject({ firstBad: 2 });
-  const text = checkedText([found], en, consistency.rules);
+  expect(JSON.parse(formatCheckResultsAsJson([found], en))).toMatchObject({ firstBad: 2 });
+  const text = formatCheckResultsAsText([found], en, consistency.rules);
   expect(text).toContain('by process 2, events 1 to 2.');
   expect(text).toContain('by process 1, until event 0.');
 });

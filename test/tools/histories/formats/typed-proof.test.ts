@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { judgeRecord } from '../../../../src/tools/histories/formats/check.ts';
-import { RecordReader } from '../../../../src/tools/histories/formats/reader.ts';
-import { typedTextOf } from '../../../../src/tools/histories/formats/typed-proof.ts';
+import { HistoryFileReader } from '../../../../src/tools/histories/formats/reader.ts';
+import { toTextbookNotation } from '../../../../src/tools/histories/formats/typed-proof.ts';
 
 type Operation = readonly [process: number, f: string, value: unknown];
 
@@ -11,10 +11,10 @@ function typedProofOf(...operations: Operation[]): string | null {
     [process, 'invoke', f, f === 'read' ? null : value],
     [process, 'ok', f, value],
   ]);
-  const reader = new RecordReader({ name: 'incident', format: null, model: null });
+  const reader = new HistoryFileReader({ name: 'incident', format: null, model: null });
   const file = JSON.stringify({ model: 'cas-register', init: 0, events });
   const [record] = [...reader.push(file), ...reader.end()];
-  return typedTextOf(judgeRecord(record!));
+  return toTextbookNotation(judgeRecord(record!));
 }
 
 test('a proof of reads and writes is typed without the rest of its history', () => {

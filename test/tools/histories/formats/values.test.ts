@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkedText } from '../../../../src/cli/check-text.ts';
+import { formatCheckResultsAsText } from '../../../../src/cli/check-text.ts';
 import { en as consistency } from '../../../../src/ui/consistency/text/en.ts';
 import { en } from '../../../../src/ui/text/history-io/en.ts';
 import { edn, judged } from './history-files.ts';
@@ -77,7 +77,7 @@ test.each([
   ['{:a [:b]}', '{:a ["b"]}', '{:a ["b"]}', '{:a [:b]}'],
 ])('%s and %s are printed so that their difference shows', (written, seen, wrong, right) => {
   const result = judged(edn(...writtenAndRead(written, seen)));
-  const text = checkedText([result], en, consistency.rules);
+  const text = formatCheckResultsAsText([result], en, consistency.rules);
   expect(text).toContain(`A is read → ${wrong} by`);
   expect(text).toContain(`could rightly have answered ${right}.`);
 });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { IsolationModel } from '../../../../src/engine/internal.ts';
 import { judgeRecord, recordVerdict } from '../../../../src/tools/histories/formats/check.ts';
 import { en } from '../../../../src/ui/text/history-io/en.ts';
-import { verdictText } from '../../../../src/tools/histories/judged-text.ts';
+import { historyVerdictText } from '../../../../src/tools/histories/judged-text.ts';
 import { edn, judged, read } from './history-files.ts';
 
 const done = (process: number, f: string, asked: string, answered = asked): string[] => [
@@ -30,7 +30,7 @@ describe('a verdict that rests on a guess', () => {
     [...done(0, 'txn', '[[:read :k 4]]'), ...done(1, 'txn', '[[:write :k 4]]')],
   ])('is unknown until --init says whether a later value was there at first: %s', (...events) => {
     const text = edn(...events);
-    expect(verdictText(en, judged(text))).toMatch(/^undecided.*--init/);
+    expect(historyVerdictText(en, judged(text))).toMatch(/^undecided.*--init/);
     expect([undefined, null, 4].map((init) => judged(text, { init }).judgement.verdict)).toEqual([
       'unknown',
       'violated',
@@ -59,7 +59,7 @@ describe('a verdict that rests on a guess', () => {
         })),
       );
     const swap = file({ Expected: 'a' });
-    expect(verdictText(en, judged(swap))).toMatch(/^undecided.*--model kv-append/);
+    expect(historyVerdictText(en, judged(swap))).toMatch(/^undecided.*--model kv-append/);
     expect(judged(swap, { model: 'kv-append' }).judgement.verdict).toBe('violated');
     expect(judged(file({})).judgement.verdict).toBe('violated');
   });

@@ -1,8 +1,8 @@
 /** Correct protocols pass the search: a small one every day, and ten times the real one in `npm run prove`. */
 import { beforeAll, expect, test } from 'vitest';
 import { CHALLENGES, searchProtocol, testChallenge } from '../../../../src/tools/model.ts';
-import { RULES } from '../../../../src/tools/model/challenge/rules.ts';
-import { search as searchUnder } from '../../../../src/tools/model/challenge/search.ts';
+import { RULES_BY_CHALLENGE } from '../../../../src/tools/model/challenge/rules.ts';
+import { testAgainstRules as searchUnder } from '../../../../src/tools/model/challenge/search.ts';
 import { loadSandbox } from '../../../../src/engine/protocol/custom/load.ts';
 import { CHAIN, PAXOS } from './correct-protocols.ts';
 import { plainRaft, preVoteRaft } from './other-rafts.ts';
@@ -53,7 +53,7 @@ test.each(
   (_, least, most, raft) => {
     const { runs } = CHALLENGES.find(({ id }) => id === 'raft-commit');
     const result = [
-      ...searchUnder(raft(least, most), RULES['raft-commit'], sized(0, runs), {
+      ...searchUnder(raft(least, most), RULES_BY_CHALLENGE['raft-commit'], sized(0, runs), {
         effort: sized(0.015, 5),
       }),
     ].at(-1);

@@ -1,7 +1,7 @@
 import { vi } from 'vitest';
-import { explain } from '../../../../src/tools/model/challenge/cause/cause.ts';
-import { momentOf } from '../../../../src/tools/model/challenge/play.ts';
-import type { Played } from '../../../../src/tools/model/challenge/play.ts';
+import { explainFailure } from '../../../../src/tools/model/challenge/cause/cause.ts';
+import { failureTimeOf } from '../../../../src/tools/model/challenge/play.ts';
+import type { TrialResult } from '../../../../src/tools/model/challenge/play.ts';
 import { customProtocol } from '../../../../src/engine/protocol/custom/custom.ts';
 
 /** All that one step does, on a copy of its replica. */
@@ -21,7 +21,7 @@ function effectsOf([state, input, config, out], source: string): string {
 }
 
 /** The steps of a failure's cause in which the correct code, given the same state and input, would have done otherwise. */
-export function faultyStepsInCause(played: Played, correct: string): number[] {
+export function faultyStepsInCause(played: TrialResult, correct: string): number[] {
   const inputs = [];
   const step = customProtocol.step.bind(customProtocol);
   const spy = vi.spyOn(customProtocol, 'step').mockImplementation((state, input, config, out) => {
@@ -29,7 +29,7 @@ export function faultyStepsInCause(played: Played, correct: string): number[] {
       inputs.push([customProtocol.clone(state), { ...input }, config, out]);
     step(state, input, config, out);
   });
-  const { cause } = explain(played.run, momentOf(played), played.failure);
+  const { cause } = explainFailure(played.run, failureTimeOf(played), played.failure);
   spy.mockRestore();
   if (inputs.length !== cause.stepCount) throw new Error('the steps were not all seen');
   return cause.steps

@@ -1,13 +1,13 @@
 import { beforeAll, expect, test } from 'vitest';
 import { failureLines } from '../../../../src/cli/protocol-test-text.ts';
-import { play } from '../../../../src/tools/model/challenge/play.ts';
+import { playTrial } from '../../../../src/tools/model/challenge/play.ts';
 import { raftCourseSource } from '../../../../src/tools/model/challenge/raft-course.ts';
-import { RULES } from '../../../../src/tools/model/challenge/rules.ts';
+import { RULES_BY_CHALLENGE } from '../../../../src/tools/model/challenge/rules.ts';
 import { searchScenario } from '../../../../src/tools/model/challenge/schedules.ts';
-import { search } from '../../../../src/tools/model/challenge/search.ts';
+import { testAgainstRules } from '../../../../src/tools/model/challenge/search.ts';
 import { loadSandbox } from '../../../../src/engine/protocol/custom/load.ts';
 import { en } from '../../../../src/tools/code/text/en.ts';
-import { stepsOf } from '../../../../src/worker/run/steps.ts';
+import { eventTimesOf } from '../../../../src/worker/run/steps.ts';
 import { COURSE_RAFT } from './planted-bugs.ts';
 import { edited, example, runOf, simulate } from '../../../engine/protocol/custom/protocols.ts';
 import { STALLS } from './stalls.ts';
@@ -16,7 +16,7 @@ beforeAll(loadSandbox);
 
 const ELECTION = raftCourseSource(1, 'solution');
 const resultOf = (source: string, id: string, options = {}, fixedRuns = 0) =>
-  [...search(source, RULES[id], fixedRuns, options)].at(-1);
+  [...testAgainstRules(source, RULES_BY_CHALLENGE[id], fixedRuns, options)].at(-1);
 const textOf = async ({ counterexample }) =>
   (await failureLines('en', counterexample, counterexample)).join('\n');
 
@@ -64,7 +64,7 @@ test('a calm ends blocks and holds', () => {
     [{ kind: 'hold', at: 1, pairs: [[b, a]] }],
   ];
   const calm = { from: 2, members: [0, 1], timeout: 1_200_000, timeouts: 20, change: 'pay' };
-  const { simulation } = play({
+  const { simulation } = playTrial({
     run: runOf(COURSE_RAFT, { scenario }),
     steps,
     until: 2,
@@ -123,7 +123,7 @@ test('a duplicated vote has the code’s own name, and the timeline stops at its
   const text = await textOf(result);
   expect(text).toMatch(/the message (Request)?Vote from/i);
   expect(text).not.toContain('a heartbeat');
-  const { event, contradiction } = stepsOf(simulate(run, (at + 1.5) / 1e6));
+  const { event, contradiction } = eventTimesOf(simulate(run, (at + 1.5) / 1e6));
   expect(contradiction).toEqual([raft.at]);
   expect(event).toEqual(expect.arrayContaining(raft.witnesses.map((witness) => witness.at)));
 });

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { RaftSafety } from '../../../../src/engine/measure/raft-safety.ts';
+import { RaftSafetyChecker } from '../../../../src/engine/measure/raft-safety.ts';
 
 /** A replica, its role and term, its log as `1a 2b` (term, then request), and its commit index. */
 type State = [replica: number, role: string, term: number, log?: string, commitIndex?: number];
 
 function violationsIn(states: State[]) {
-  const safety = new RaftSafety(3);
+  const safety = new RaftSafetyChecker(3);
   states.forEach(([replica, role, term, text = '', commitIndex = 0], at) => {
     const log = (text.match(/\S+/g) ?? []).map((entry) => ({
       term: parseInt(entry),

@@ -1,14 +1,14 @@
 /** Every planted bug has a run that shows its harm. `npm run prove` also measures how many the search finds. */
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { prolonged } from '../../../../src/tools/model/challenge/calm.ts';
-import { play } from '../../../../src/tools/model/challenge/play.ts';
-import { RULES } from '../../../../src/tools/model/challenge/rules.ts';
+import { prolongCalm } from '../../../../src/tools/model/challenge/calm.ts';
+import { playTrial } from '../../../../src/tools/model/challenge/play.ts';
+import { RULES_BY_CHALLENGE } from '../../../../src/tools/model/challenge/rules.ts';
 import {
   challengeScenario,
   searchScenario,
 } from '../../../../src/tools/model/challenge/schedules.ts';
-import { search } from '../../../../src/tools/model/challenge/search.ts';
+import { testAgainstRules } from '../../../../src/tools/model/challenge/search.ts';
 import { searchProtocol, testChallenge } from '../../../../src/tools/model.ts';
 import { loadSandbox } from '../../../../src/engine/protocol/custom/load.ts';
 import { HELD_OUT_BUGS } from './held-out-bugs.ts';
@@ -34,9 +34,9 @@ test.each(BUGS)(
   ({ name, challenge, source, base }) => {
     const { kind, replicas, isFixed, seed, until, interventions } = WITNESSES[name];
     const scenario = isFixed ? challengeScenario(0) : searchScenario(replicas, 0);
-    const { searchGoals: goals, properties } = RULES[challenge];
+    const { searchGoals: goals, properties } = RULES_BY_CHALLENGE[challenge];
     const playedBy = (code: string) =>
-      play({
+      playTrial({
         run: runOf(code, { scenario, seed }),
         steps: [interventions],
         until,
@@ -102,15 +102,15 @@ test.each(Object.values(STALL_LISTS).flat())(
   ({ name, challenge, source, base }) => {
     const { replicas, seed, calm, interventions } = STALL_WITNESSES[name];
     const playedBy = (code: string, period) =>
-      play({
+      playTrial({
         run: runOf(code, { scenario: searchScenario(replicas, 0), seed }),
         steps: [interventions],
         until: calm.from,
         calm: period,
         goals: [],
-        properties: RULES[challenge].properties,
+        properties: RULES_BY_CHALLENGE[challenge].properties,
       });
-    const played = playedBy(source, sized(calm, prolonged(calm)));
+    const played = playedBy(source, sized(calm, prolongCalm(calm)));
     expect(played.failure?.kind).toBe('stuck');
     const { failure, problem } = playedBy(base, calm);
     expect(failure ?? problem).toBeUndefined();
@@ -126,7 +126,8 @@ test.each(Object.entries(STALL_LISTS))(
     const missed = bugs
       .filter(
         ({ source, challenge }) =>
-          [...search(source, RULES[challenge], 0, { effort: 0.8 })].at(-1).kind !== 'failed',
+          [...testAgainstRules(source, RULES_BY_CHALLENGE[challenge], 0, { effort: 0.8 })].at(-1)
+            .kind !== 'failed',
       )
       .map(({ name }) => name);
     console.info(

@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { Explorer } from '../../../../src/tools/model/challenge/explore/explore.ts';
-import { RULES } from '../../../../src/tools/model/challenge/rules.ts';
+import { SafetySearch } from '../../../../src/tools/model/challenge/explore/explore.ts';
+import { RULES_BY_CHALLENGE } from '../../../../src/tools/model/challenge/rules.ts';
 import { searchScenario } from '../../../../src/tools/model/challenge/schedules.ts';
 import { CHALLENGES, searchProtocol, testChallenge } from '../../../../src/tools/model.ts';
-import { EventCache } from '../../../../src/engine/protocol/custom/event-cache.ts';
+import { HandlerResultCache } from '../../../../src/engine/protocol/custom/event-cache.ts';
 import { loadSandbox } from '../../../../src/engine/protocol/custom/load.ts';
 import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../../../src/formats/link/link.ts';
 import { COURSE_RAFT, DEVELOPMENT_BUGS, undeclared } from './planted-bugs.ts';
@@ -197,12 +197,12 @@ test.each([
       seen.stopped = Math.max(seen.stopped, down + paused);
     }
   };
-  const explorer = new Explorer({
+  const explorer = new SafetySearch({
     runOf: (replicas, seed) => runOf(source, { scenario: searchScenario(replicas, 120e6), seed }),
-    model: RULES[id].faults,
+    model: RULES_BY_CHALLENGE[id].faults,
     goals: [note],
     properties: [],
-    cache: new EventCache(),
+    cache: new HandlerResultCache(),
     seed: 1,
   });
   while (explorer.runs < 60) explorer.next();

@@ -1,14 +1,14 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
-  changesBetween,
-  overwrittenEntry,
-  topFields,
+  diffFields,
+  diffOverwrittenEntry,
+  topLevelFields,
 } from '../../../../src/tools/model/challenge/cause/changes.ts';
 
 const fields = (state: object) =>
   new Map(Object.entries(state).map(([name, value]) => [name, JSON.stringify(value)]));
-const changes = (before: object, after: object) => changesBetween(fields(before), fields(after));
+const changes = (before: object, after: object) => diffFields(fields(before), fields(after));
 
 test('short values are shown whole, and unchanged fields are left out', () => {
   expect(changes({ term: 1, role: 'leader', gone: [] }, { term: 2, role: 'leader' })).toEqual([
@@ -74,11 +74,11 @@ test('a changed value never looks the same before and after, and stays short', a
 });
 
 test('an overwritten entry of the list is a change, unlike one that is added or removed', () => {
-  expect(overwrittenEntry(['1', '2'], ['1', '3'])).toEqual([
+  expect(diffOverwrittenEntry(['1', '2'], ['1', '3'])).toEqual([
     { field: 'list.get(1)', before: '2', after: '3' },
   ]);
-  expect(overwrittenEntry(['1', '2'], ['1'])).toEqual([]);
-  expect(overwrittenEntry(['1'], ['1', '2'])).toEqual([]);
+  expect(diffOverwrittenEntry(['1', '2'], ['1'])).toEqual([]);
+  expect(diffOverwrittenEntry(['1'], ['1', '2'])).toEqual([]);
 });
 
 test('a long object that is added shows its short members', () => {
@@ -93,5 +93,5 @@ test.each([
   ['{"new Set":[1]}', ['state']],
   ['3', ['state']],
 ])('the state %s has the fields %j', (json, names) => {
-  expect([...topFields('state', json).keys()]).toEqual(names);
+  expect([...topLevelFields('state', json).keys()]).toEqual(names);
 });

@@ -2,28 +2,31 @@ import { describe, expect, test, vi } from 'vitest';
 import {
   isInIndia,
   planLayoutChange,
-  recommend,
-  totalOf,
+  recommendLevel,
+  totalOutcomeCost,
   yearCostsOf,
 } from '../../../../src/tools/model.ts';
 import { en } from '../../../../src/tools/test-layout/text/decide/en.ts';
 import { decisionData } from '../../../../src/tools/reports/decision/data.ts';
-import { rupeeLines, trafficText } from '../../../../src/tools/reports/decision/parts.ts';
+import { yearlyCostTable, trafficText } from '../../../../src/tools/reports/decision/parts.ts';
 import { layoutChangeText } from '../../../../src/tools/reports/decision/layout-change.ts';
 import {
   cellFigures,
   decisionNoteText,
-  gridKey,
+  gridLegendText,
   gridNotes,
-  toneOf,
+  cellTone,
 } from '../../../../src/tools/reports/decision/text.ts';
 import type { MeasuredGrid } from '../../../../src/tools/reports/decision/text.ts';
 import { recommendationText, stepRows } from '../../../../src/tools/reports/decision/verdict.ts';
-import { settingsCaveats, settingsOf } from '../../../../src/tools/reports/decision/settings.ts';
-import { createDraft } from '../../../../src/tools/test-layout/round-trips/state/decision-draft.ts';
+import {
+  settingsCaveats,
+  recommendedSettings,
+} from '../../../../src/tools/reports/decision/settings.ts';
+import { createDecisionDraft } from '../../../../src/tools/test-layout/round-trips/state/decision-draft.ts';
 import { changeBetween, fileOf, measured, planOf, resolved } from './measured.ts';
 import { decisionSummary } from '../../../../src/tools/reports/decision/summary.ts';
-import { linesOf } from '../../../../src/tools/reports/plain-text.ts';
+import { plainTextLines } from '../../../../src/tools/reports/plain-text.ts';
 import { summaryElements } from '../../../../src/tools/reports/survival.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -33,7 +36,7 @@ const ONE_ABROAD = { Mumbai: [1, 4], Hyderabad: [1, 4], Frankfurt: [1, 4] } as c
 const plan = (...given: Parameters<typeof fileOf>) => planOf(fileOf(...given));
 const verdictOf = (grid: MeasuredGrid): string =>
   [
-    summaryElements(decisionSummary(en, grid)).flatMap(linesOf),
+    summaryElements(decisionSummary(en, grid)).flatMap(plainTextLines),
     ...Object.values(recommendationText(en, grid)),
   ]
     .flat(2)
@@ -77,7 +80,7 @@ describe('hours unanswered', () => {
           sites: calm!.sites.map((site) => ({ ...site, requests, uptime: 0.98 + row / 100 })),
         },
       ]);
-      return recommend(grid.plan, cells, grid.tables).chosen?.level;
+      return recommendLevel(grid.plan, cells, grid.tables).chosen?.level;
     };
     expect([chosenWith(100), chosenWith(100_000)]).toEqual(['LOCAL_QUORUM', 'ALL']);
   });
@@ -209,7 +212,7 @@ describe('a witness', () => {
     expect(decisionSummary(en, today).headline).toBe(
       'Raft misses the goal: one machine down stops writes everywhere.',
     );
-    const draft = createDraft();
+    const draft = createDecisionDraft();
     draft.edit(file);
     draft.applyChange(larger.plan.decision);
     expect(resolved(draft.store.getState().file).decision).toEqual(larger.plan.decision);
@@ -253,7 +256,7 @@ describe('a witness', () => {
     const larger = measured(planLayoutChange(today.plan.decision, 'RAFT')!, ['siteLost']);
     const grid = { ...today, change: changeBetween(today, larger) };
     expect(verdictOf(grid)).toMatch(/without success.*Misses the deadline/);
-    expect(settingsOf(grid)).toEqual([]);
+    expect(recommendedSettings(grid)).toEqual([]);
   });
 
   test.each([
@@ -304,7 +307,7 @@ test('a slow replica that is alone at its site adds 50 ms each way, to its clien
 test('Cassandra’s settings give the replication map, the levels and the timeouts that were measured', () => {
   const sites = { 'Navi Mumbai': [2, 4], "it's Pune": [2, 4], Goa: [1, 0] } as const;
   const grid = measured(plan(sites, 12, { levels: ['SERIAL'], deadline: '3 s' }));
-  expect(settingsOf(grid)[0]!.lines).toEqual([
+  expect(recommendedSettings(grid)[0]!.lines).toEqual([
     "CREATE KEYSPACE app WITH replication = {'class': 'NetworkTopologyStrategy', 'Navi Mumbai': 2, 'it''s Pune': 2, 'Goa': 1};",
     'datastax-java-driver {',
     '  basic.load-balancing-policy.local-datacenter = "Navi Mumbai"',
@@ -338,7 +341,7 @@ describe('the report', () => {
   test('does not colour a cell as good if it answers everything but loses writes', () => {
     const cell = measured(plan(THREE, 90, { levels: ['ONE'] }), ['siteIsolated']).cells[0]![1]!;
     expect(cell.availability).toBe(1);
-    expect([cell, { ...cell, lostWrites: 0, doubledWrites: 0 }].map(toneOf)).toEqual([
+    expect([cell, { ...cell, lostWrites: 0, doubledWrites: 0 }].map(cellTone)).toEqual([
       'bad',
       'good',
     ]);
@@ -355,8 +358,8 @@ describe('the report', () => {
   });
 
   test('names stale reads in the key only where cells count them', () => {
-    expect(gridKey(en, plan(THREE, 10, { data: 'merges' }))).toContain('stale reads');
-    expect(gridKey(en, plan(THREE, 10))).not.toContain('stale');
+    expect(gridLegendText(en, plan(THREE, 10, { data: 'merges' }))).toContain('stale reads');
+    expect(gridLegendText(en, plan(THREE, 10))).not.toContain('stale');
   });
 
   test('says that a site without replicas is in no pair', () => {
@@ -382,7 +385,7 @@ describe('costs', () => {
         prices: { ...grid.plan.decision.prices, busyKeysPercent },
       };
       return yearCostsOf({ ...grid.plan, decision }, grid.cells, 'SERIAL').map(
-        (year) => totalOf(year).value,
+        (year) => totalOutcomeCost(year).value,
       );
     };
     expect(at(0)).toEqual([0, 0]);
@@ -399,7 +402,7 @@ describe('costs', () => {
     );
     expect(grid.cells[1]![0]!.lostWrites).toBe(0);
     expect(decisionData(grid, []).rupees[1]).toMatchObject({ ranking: null, breakEven: null });
-    const { rows, notes } = rupeeLines(en, grid);
+    const { rows, notes } = yearlyCostTable(en, grid);
     expect(rows[0]![1]).toBe('₹43,000');
     expect(rows[1]![4]!.replaceAll(',', '')).toMatch(/^₹\d\d0* \(₹\d\d0* to ₹\d\d0*\)$/);
     expect(notes[0]).toMatch(/cannot be ranked.*LOCAL_ONE was struck out/);

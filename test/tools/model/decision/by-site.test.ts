@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import {
   createTaskCache,
   goalStatusOf,
-  layoutChangesFor,
+  candidateLayoutChanges,
   measureWithCosts,
   planGrid,
   summariseCell,
@@ -10,12 +10,12 @@ import {
 } from '../../../../src/tools/model.ts';
 import type { GridPlan } from '../../../../src/tools/model.ts';
 import { measureFailures } from '../../../../src/tools/model/decision/measure.ts';
-import { remediesOf } from '../../../../src/tools/model/decision/remedies.ts';
-import { findChange } from '../../../../src/tools/model/survival/change.ts';
+import { findRemedies } from '../../../../src/tools/model/decision/remedies.ts';
+import { findSurvivalChange } from '../../../../src/tools/model/survival/change.ts';
 import { SHARED_TASKS } from '../../../../src/tools/model/tasks.ts';
 import { decisionSummary } from '../../../../src/tools/reports/decision/summary.ts';
 import { recommendationText } from '../../../../src/tools/reports/decision/verdict.ts';
-import { rowText, shareText } from '../../../../src/tools/reports/survival.ts';
+import { survivalRowText, trafficShareText } from '../../../../src/tools/reports/survival.ts';
 import { en } from '../../../../src/tools/test-layout/text/decide/en.ts';
 import { meshOf, runOfLayout, tableOf, timing } from '../survival/layouts.ts';
 import { fileOf, measured, planOf } from './measured.ts';
@@ -31,14 +31,14 @@ test.each([
   const grid = measured(plan({ A: [1, a], B: [1, b], C: [1, c] }, 10), [], 1, true);
   const { wording, table, bySite } = decisionSummary(en, grid);
   expect(goalStatusOf(table, 'link')).toBe(status);
-  expect(rowText(wording, table[2]!).cells[0]!.text).toMatch(cell);
+  expect(survivalRowText(wording, table[2]!).cells[0]!.text).toMatch(cell);
   expect(bySite!.rows[2]!.slice(2).join('|').replaceAll('\u00a0', ' ')).toMatch(
     /^20 ms\|20 ms \([AB]\)\|One link, under some leaders; Site \+ machine$/,
   );
 });
 
 test('a share is never rounded to none, half or all', () => {
-  expect([0, 1e-4, 0.4999, 0.5, 0.5001, 0.9999, 1].map(shareText).join(' ')).toBe(
+  expect([0, 1e-4, 0.4999, 0.5, 0.5001, 0.9999, 1].map(trafficShareText).join(' ')).toBe(
     '0% <0.1% <50% 50% >50% >99.9% 100%',
   );
 });
@@ -49,14 +49,14 @@ test.each([
   [{ A: [3, 5], B: [0, 0] }, [1, 1, 1]],
 ] as const)('the empty sites of %j get replicas before a site is invented', (sites, replicas) => {
   const { plan: today, recommendation } = measured(plan(sites, 10, { survive: 'site' }));
-  const [first] = layoutChangesFor(today.decision, recommendation);
+  const [first] = candidateLayoutChanges(today.decision, recommendation);
   expect(first!.decision.sites.map((site) => site.replicas)).toEqual(replicas);
 });
 
 test('the battery also fills an empty site before it invents one', () => {
   const sites = [1, 1, 0].map((voters, i) => ({ voters, learners: 0, home: voters ? i : null }));
   const run = runOfLayout({ level: 'QUORUM', sites, cables: meshOf(3) });
-  const change = findChange({ run, table: tableOf(run), goal: 'site', timing })!;
+  const change = findSurvivalChange({ run, table: tableOf(run), goal: 'site', timing })!;
   expect(Object.fromEntries(change.table[0]!.layout)).toEqual({ s0: 1, s1: 1, s2: 1 });
 });
 
@@ -94,13 +94,13 @@ test.each([
   ],
 ] as const)('against %s, only what helped in a run is advised', (_, ms, more, advice) => {
   const grid = measured(plan(THREE, ms, more));
-  const { details } = recommendationText(en, { ...grid, remedies: remediesOf(grid, calmOf)! });
+  const { details } = recommendationText(en, { ...grid, remedies: findRemedies(grid, calmOf)! });
   expect(details.at(-1)![1]).toMatch(advice);
 });
 
 test('Raft is not advised where it would lose writes too', () => {
   const grid = measured(plan({ A: [2, 3], B: [1, 0] }, 12, { levels: ['SERIAL'], keys: 400 }));
-  expect([grid.recommendation.chosen, remediesOf(grid, calmOf)]).toEqual([null, []]);
+  expect([grid.recommendation.chosen, findRemedies(grid, calmOf)]).toEqual([null, []]);
 });
 
 test('finished results stay while the runs for costs and exports are made', () => {

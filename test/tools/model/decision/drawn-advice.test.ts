@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { layoutChangesFor, planLayoutChange, stopsWrites } from '../../../../src/tools/model.ts';
+import {
+  candidateLayoutChanges,
+  planLayoutChange,
+  stopsWrites,
+} from '../../../../src/tools/model.ts';
 import type { GridPlan } from '../../../../src/tools/model.ts';
 import { changeBetween, measured, planOf } from './measured.ts';
 import { losesWrites, outlives } from './quorum-model.ts';
@@ -45,7 +49,8 @@ test.each(await drawn(sized(3, 200), 3))(
       expect(isMerged || hasOneOrder, where).toBe(true);
     } else expect(weaknessesOf(plan, 'RAFT').losing, where).toBeGreaterThan(0);
 
-    const level = (chosen ?? layoutChangesFor(plan.decision, recommendation)[0]!.rows[0]!).level;
+    const level = (chosen ?? candidateLayoutChanges(plan.decision, recommendation)[0]!.rows[0]!)
+      .level;
     const before = weaknessesOf(plan, level);
     const proposed = planLayoutChange(plan.decision, level);
     const isFragile = !keepsWriting(plan.decision.sites, level, 'machine');

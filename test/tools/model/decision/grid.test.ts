@@ -1,7 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { measureLoad } from '../../../../src/tools/model/decision/load.ts';
 import { measureFailures } from '../../../../src/tools/model/decision/measure.ts';
-import { createSimulation, evaluate, resolveScenario } from '../../../../src/engine/internal.ts';
+import {
+  createSimulation,
+  evaluateReading,
+  resolveScenario,
+} from '../../../../src/engine/internal.ts';
 import type {
   DecisionInput,
   DecisionLevel,
@@ -11,15 +15,15 @@ import type {
 import {
   DECISION_LEVELS,
   DEFAULT_DECISION,
-  DESTROYED_AT,
+  SITE_DESTROYED_AT,
   FAILURE_SPAN,
   GRID_RUN_END,
 } from '../../../../src/tools/model/decision/decision.ts';
-import { ceilingOf } from '../../../../src/tools/model/decision/ceiling.ts';
+import { throughputLimitOf } from '../../../../src/tools/model/decision/ceiling.ts';
 import { gridTask, planGrid, summariseCell } from '../../../../src/tools/model/decision/grid.ts';
-import { hourCostOf, yearCostsOf } from '../../../../src/tools/model/decision/cost.ts';
-import { recommend } from '../../../../src/tools/model/decision/recommend.ts';
-import { branchesOf } from '../../../../src/engine/reading/branches.ts';
+import { hourlyFailureCost, yearCostsOf } from '../../../../src/tools/model/decision/cost.ts';
+import { recommendLevel } from '../../../../src/tools/model/decision/recommend.ts';
+import { simulateBranches } from '../../../../src/engine/reading/branches.ts';
 import { simulated } from '../../../engine/runs.ts';
 import { sized } from '../../../tiers.ts';
 
@@ -102,7 +106,11 @@ describe(
     );
 
     test('when the data is money, levels that lose writes are ruled out, and the fastest of the rest is chosen', () => {
-      const { standings, chosen, tied, mostAvailableUnsafe } = recommend(plan, grid(), NO_TABLES);
+      const { standings, chosen, tied, mostAvailableUnsafe } = recommendLevel(
+        plan,
+        grid(),
+        NO_TABLES,
+      );
       expect(standings.map(({ ruledOutBecause }) => ruledOutBecause)).toEqual([
         null,
         null,
@@ -118,7 +126,7 @@ describe(
 
     test('the recommended level changes when the assumed hours of outage cross the reported break-even value', () => {
       const own = { ...DEFAULT_DECISION.hours, slow: 9 };
-      const { closestRival } = recommend(
+      const { closestRival } = recommendLevel(
         { ...plan, decision: decisionWith({ hours: own }) },
         grid(),
         NO_TABLES,
@@ -127,7 +135,7 @@ describe(
         const decision = decisionWith({
           hours: { ...own, [closestRival!.kind]: hours },
         });
-        return recommend({ ...plan, decision }, grid(), NO_TABLES).chosen?.level;
+        return recommendLevel({ ...plan, decision }, grid(), NO_TABLES).chosen?.level;
       };
       const step = closestRival!.more ? 0.001 : -0.001;
       expect([chosenAt(closestRival!.hours - step), chosenAt(closestRival!.hours + step)]).toEqual([
@@ -139,7 +147,7 @@ describe(
     test('a consistency level that lacks the required guarantee is not recommended, even if its runs show no anomaly', () => {
       const clean = grid()[2]!.map((one) => ({ ...one, lostWrites: 0, doubledWrites: 0 }));
       const rows = plan.rows.slice(2).toReversed();
-      const { standings, chosen, leastUnsafe } = recommend(
+      const { standings, chosen, leastUnsafe } = recommendLevel(
         { ...plan, rows },
         [grid()[3]!, clean],
         NO_TABLES,
@@ -157,7 +165,7 @@ describe(
 
     test('the cost of an outage includes refused payments: refusing 10 a second for an hour costs ₹36,000', () => {
       expect(
-        hourCostOf(plan, 'RAFT', 'siteIsolated', cell('RAFT', 'off:Delhi')).refused.value,
+        hourlyFailureCost(plan, 'RAFT', 'siteIsolated', cell('RAFT', 'off:Delhi')).refused.value,
       ).toBeCloseTo(36_000);
     });
 
@@ -178,7 +186,7 @@ describe(
         }));
         // Of 108,000 requests, a tenth is lost (0.1 % of them at ₹575) and a fifth is late (1 % of them at ₹100).
         const priced = { ...plan, decision: decisionWith({ data }) };
-        expect(hourCostOf(priced, 'RAFT', 'none', { ...calm, sites })).toMatchObject({
+        expect(hourlyFailureCost(priced, 'RAFT', 'none', { ...calm, sites })).toMatchObject({
           refused: { value: 0 },
           lost: { value: expect.closeTo(6210) },
           late: { value: expect.closeTo(late) },
@@ -222,7 +230,7 @@ describe(
         const simulation = createSimulation({ ...run, interventions });
         simulation.runUntil(GRID_RUN_END);
         const value = (measure: 'lostWrites' | 'staleReads') =>
-          evaluate({ measure, ...FAILURE_SPAN }, simulation).value;
+          evaluateReading({ measure, ...FAILURE_SPAN }, simulation).value;
         const forks = simulation.measures().violations.filter(({ kind, blame }) => {
           const { invokedAt } = simulation.operation(blame)!;
           return kind === 'fork' && invokedAt >= FAILURE_SPAN.from && invokedAt < FAILURE_SPAN.to;
@@ -241,7 +249,7 @@ describe(
 
 test('a run forked from another run midway has the same trace hash as one simulated from the start', () => {
   const { run, interventionsByColumn } = plan.rows[0]!;
-  const until = DESTROYED_AT + 500_000;
+  const until = SITE_DESTROYED_AT + 500_000;
   const alone = interventionsByColumn.map((interventions) => {
     const simulation = simulated({ ...run, interventions: [...interventions] }, until, {
       measured: false,
@@ -249,7 +257,7 @@ test('a run forked from another run midway has the same trace hash as one simula
     return simulation.traceHash();
   });
   const branches = [
-    ...branchesOf(createSimulation(run, { measured: false }), interventionsByColumn, until),
+    ...simulateBranches(createSimulation(run, { measured: false }), interventionsByColumn, until),
   ];
   expect(branches.map((branch) => branch.traceHash())).toEqual(alone);
   expect(new Set(alone).size).toBe(interventionsByColumn.length);
@@ -335,7 +343,7 @@ test.each(sized(CEILINGS.slice(0, 1), CEILINGS))(
   { timeout: LONG },
   (level, counted) => {
     const decision = decisionWith({ machine: { rate: 500, busyPercent: 50 } });
-    const { top, isReached } = ceilingOf([...measureLoad({ decision, level })]);
+    const { top, isReached } = throughputLimitOf([...measureLoad({ decision, level })]);
     expect(isReached).toBe(true);
     expect(Math.abs(top!.offered / counted - 1)).toBeLessThan(0.1);
     expect(top!.busy).toBeGreaterThan(0.85);
@@ -347,6 +355,6 @@ test(
   { timeout: LONG },
   () => {
     const decision = decisionWith({ machine: { rate: 1_000_000, busyPercent: 100 } });
-    expect(ceilingOf([...measureLoad({ decision, level: 'RAFT' })]).isReached).toBe(false);
+    expect(throughputLimitOf([...measureLoad({ decision, level: 'RAFT' })]).isReached).toBe(false);
   },
 );

@@ -1,12 +1,12 @@
 import { measureFailures } from '../../../../src/tools/model/decision/measure.ts';
-import { measureFamily } from '../../../../src/tools/model/survival/measure.ts';
+import { measureFailureFamily } from '../../../../src/tools/model/survival/measure.ts';
 import {
-  layoutChangeOf,
+  evaluateLayoutChange,
   survivalSubjectOf,
   survivalTasks,
   gridTask,
   planGrid,
-  recommend,
+  recommendLevel,
   summariseCell,
 } from '../../../../src/tools/model.ts';
 import type { DecisionFile, FailureKind, GridPlan } from '../../../../src/tools/model.ts';
@@ -38,7 +38,7 @@ export const planOf = (file: DecisionFile): GridPlan => planGrid(resolved(file).
 
 export const tablesOf = ({ decision }: GridPlan) =>
   decision.levels.map((level) =>
-    survivalTasks(survivalSubjectOf(decision, level)).map(measureFamily),
+    survivalTasks(survivalSubjectOf(decision, level)).map(measureFailureFamily),
   );
 
 /** Runs one seed with no failure and with the failures of `kinds`. The hours of the other kinds count as calm. */
@@ -61,10 +61,10 @@ export function measured(
     [...measureFailures(gridTask(plan, row, seed))].map((run) => summariseCell([run])),
   );
   const tables = hasTables ? tablesOf(plan) : plan.rows.map(() => []);
-  return { plan, cells, tables, runs: 1, recommendation: recommend(plan, cells, tables) };
+  return { plan, cells, tables, runs: 1, recommendation: recommendLevel(plan, cells, tables) };
 }
 
 type Measured = ReturnType<typeof measured>;
 
 export const changeBetween = (today: Measured, { plan, cells, tables }: Measured) =>
-  layoutChangeOf(today, plan, cells[0]!, tables[0]!);
+  evaluateLayoutChange(today, plan, cells[0]!, tables[0]!);

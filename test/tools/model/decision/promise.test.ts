@@ -5,12 +5,12 @@ import {
   DECISION_RUNS,
   measureDecision,
   parseDecisionFile,
-  totalOf,
+  totalOutcomeCost,
   yearCostsOf,
 } from '../../../../src/tools/model.ts';
-import type { DecisionFile, Need } from '../../../../src/tools/model.ts';
-import { measureFamily } from '../../../../src/tools/model/survival/measure.ts';
-import { createDraft } from '../../../../src/tools/test-layout/round-trips/state/decision-draft.ts';
+import type { DecisionFile, RequestTaskResults } from '../../../../src/tools/model.ts';
+import { measureFailureFamily } from '../../../../src/tools/model/survival/measure.ts';
+import { createDecisionDraft } from '../../../../src/tools/test-layout/round-trips/state/decision-draft.ts';
 import { layoutChangeText } from '../../../../src/tools/reports/decision/layout-change.ts';
 import { decisionSummary } from '../../../../src/tools/reports/decision/summary.ts';
 import { hoursList } from '../../../../src/tools/reports/decision/text.ts';
@@ -26,15 +26,15 @@ const need = ((name: string, inputs: readonly never[]) =>
   inputs.map((input) => {
     const key = name + JSON.stringify(input);
     if (!known.has(key))
-      known.set(key, name === 'grid' ? [...measureFailures(input)] : [measureFamily(input)]);
+      known.set(key, name === 'grid' ? [...measureFailures(input)] : [measureFailureFamily(input)]);
     return known.get(key);
-  })) as Need;
+  })) as RequestTaskResults;
 
 /** Measures a file, and again after pressing Apply. Null if no change is offered. */
 function applied(written: DecisionFile, runs: number) {
   const read = parseDecisionFile(written);
   if (!read.ok) throw new Error(read.problem.kind);
-  const draft = createDraft();
+  const draft = createDecisionDraft();
   draft.edit(read.value);
   const measure = () => measureDecision(need, planOf(draft.store.getState().file), runs).results!;
   const before = measure();
@@ -48,7 +48,7 @@ function expectKept({ before, change, after }: NonNullable<ReturnType<typeof app
   const row = after.plan.decision.levels.indexOf(level);
   const year = ({ plan, cells }: MeasuredGrid) => yearCostsOf(plan, cells, level)[row]!;
   expect(after.recommendation.standings[row]).toMatchObject({ downHours, writeP99 });
-  expect(totalOf(year(before)).value - totalOf(year(after)).value).toBeCloseTo(
+  expect(totalOutcomeCost(year(before)).value - totalOutcomeCost(year(after)).value).toBeCloseTo(
     change.yearlySaving.value,
     2,
   );

@@ -5,9 +5,14 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { setImmediate as others } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
-import { EXPERIMENTS, fitOf, estimateRows, runExperiment } from '../../../../src/tools/model.ts';
+import {
+  EXPERIMENTS,
+  compareWithPublished,
+  estimateRows,
+  runExperiment,
+} from '../../../../src/tools/model.ts';
 import type { Scenario } from '../../../../src/engine/internal.ts';
-import type { Experiment, Published, ExperimentSample } from '../../../../src/tools/model.ts';
+import type { Experiment, PublishedResult, ExperimentSample } from '../../../../src/tools/model.ts';
 import { parseScenario } from '../../../../src/engine/scenario/schema.ts';
 import { valueOf } from '../../../engine/runs.ts';
 import { sample } from '../../../tiers.ts';
@@ -88,8 +93,8 @@ function contradicted(asked: Part, { runs, settles }: SmokeCheck): unknown[] {
   const wide = estimateRows(asked, samples, 4);
   return asked.published.flatMap((row, i) => {
     const right = settles.includes(row.row)
-      ? fitOf(row, usual[i]!) === 'fits'
-      : wide[i]!.estimate !== null && fitOf(row, wide[i]!) !== 'differs';
+      ? compareWithPublished(row, usual[i]!) === 'fits'
+      : wide[i]!.estimate !== null && compareWithPublished(row, wide[i]!) !== 'differs';
     return right ? [] : [[row, usual[i]]];
   });
 }
@@ -132,7 +137,9 @@ test.each([
   'against a published value of 100 ± 5 %%, the rating is "%s" for an estimate of %f with confidence interval %f to %f',
   (fit, value, low, high) => {
     const row = { ...EXPERIMENTS[0]!.published[0]!, value: 100, tolerance: 0.05 };
-    expect(fitOf(row, { row: row.row, estimate: { value, low, high, count: 9 } })).toBe(fit);
+    expect(
+      compareWithPublished(row, { row: row.row, estimate: { value, low, high, count: 9 } }),
+    ).toBe(fit);
   },
 );
 
@@ -146,7 +153,9 @@ async function settle(asked: Part, most: number): Promise<ExperimentSample[]> {
     const usual = estimateRows(asked, samples, 2);
     const wide = estimateRows(asked, samples, 4);
     return asked.published.some(
-      (row, i) => fitOf(row, usual[i]!) !== 'fits' && fitOf(row, wide[i]!) !== 'differs',
+      (row, i) =>
+        compareWithPublished(row, usual[i]!) !== 'fits' &&
+        compareWithPublished(row, wide[i]!) !== 'differs',
     );
   };
   for (let next = 20; samples.length < most && open(); next = Math.ceil(next * 1.2)) {
@@ -169,8 +178,8 @@ test.each(PARTS)(
     const asked = part(experiment, name);
     const samples = await settle(asked, experiment.runs * MAX_RUNS_FACTOR);
     const results = estimateRows(asked, samples);
-    const rows = asked.published.map((row: Published, i) => ({ ...row, ...results[i]! }));
-    expect(rows.filter((row) => fitOf(row, row) !== 'fits')).toEqual([]);
+    const rows = asked.published.map((row: PublishedResult, i) => ({ ...row, ...results[i]! }));
+    expect(rows.filter((row) => compareWithPublished(row, row) !== 'fits')).toEqual([]);
   },
 );
 

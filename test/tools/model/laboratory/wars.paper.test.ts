@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { simulateRun } from '../../../../src/cli/report.ts';
-import { fitOf, estimateRows, runExperiment } from '../../../../src/tools/model.ts';
+import { compareWithPublished, estimateRows, runExperiment } from '../../../../src/tools/model.ts';
 import type { LatencySpec, Scenario } from '../../../../src/engine/internal.ts';
-import type { Experiment, Published } from '../../../../src/tools/model.ts';
+import type { Experiment, PublishedResult } from '../../../../src/tools/model.ts';
 import { sampleDelay } from '../../../../src/engine/kernel/delay.ts';
-import { quorumSystem } from '../../../../src/tools/model/laboratory/quorum-system.ts';
+import { quorumSystemScenario } from '../../../../src/tools/model/laboratory/quorum-system.ts';
 import { parseScenario } from '../../../../src/engine/scenario/schema.ts';
 import { SeededRandom } from '../../../../src/engine/dice.ts';
 import { runOf } from '../../../engine/runs.ts';
@@ -66,9 +66,9 @@ const dice = new SeededRandom(2012);
 const sampler = (latency: LatencySpec) => (): number =>
   sampleDelay(latency, dice.integerBelow(2 ** 32) / 2 ** 32) / 1000;
 
-function rowsOf({ fresh, read, write }: Outcome, after: readonly number[]): Published[] {
+function rowsOf({ fresh, read, write }: Outcome, after: readonly number[]): PublishedResult[] {
   const common = { subject: { kind: 'leader-mean' }, tolerance: 0.02 } as const;
-  const quantiles = [0.5, 0.9, 0.99].flatMap((share): Published[] =>
+  const quantiles = [0.5, 0.9, 0.99].flatMap((share): PublishedResult[] =>
     (
       [
         ['read', read],
@@ -83,7 +83,7 @@ function rowsOf({ fresh, read, write }: Outcome, after: readonly number[]): Publ
       statistic: { kind: 'quantile', share },
     })),
   );
-  const shares = fresh.map((value, i): Published => ({
+  const shares = fresh.map((value, i): PublishedResult => ({
     ...common,
     row: `fresh ${after[i]}`,
     value,
@@ -95,7 +95,7 @@ function rowsOf({ fresh, read, write }: Outcome, after: readonly number[]): Publ
 }
 
 /** Returns the rows where engine and model differ by more than sampling error plus 2 %. */
-function differing(scenario: Scenario, published: Published[]): unknown[] {
+function differing(scenario: Scenario, published: PublishedResult[]): unknown[] {
   const experiment: Experiment = {
     id: 'wars',
     source: { paper: '', where: '' },
@@ -106,7 +106,7 @@ function differing(scenario: Scenario, published: Published[]): unknown[] {
   const samples = Array.from({ length: RUNS }, (_, i) => runExperiment(experiment, i + 1));
   const results = estimateRows(experiment, samples, 4);
   return published.flatMap((row, i) =>
-    fitOf(row, results[i]!) === 'differs' ? [[row, results[i]]] : [],
+    compareWithPublished(row, results[i]!) === 'differs' ? [[row, results[i]]] : [],
   );
 }
 
@@ -127,7 +127,7 @@ const AFTER = [0, 5, 40];
 const LEGS = { w: sampler(W), a: sampler(A), r: sampler(R), s: sampler(S) };
 
 const systemOf = (replicationFactor: number, readQuorum: number, writeQuorum: number): Scenario =>
-  quorumSystem({
+  quorumSystemScenario({
     name: 'wars',
     replicationFactor,
     readQuorum,
@@ -182,7 +182,7 @@ test('the simulator matches the WARS model of quorum staleness across three data
 });
 
 test('the CLI and `runExperiment` agree on a run’s fraction of non-stale reads and on its write latency', () => {
-  const scenario = quorumSystem({
+  const scenario = quorumSystemScenario({
     name: 'told',
     replicationFactor: 3,
     readQuorum: 1,
@@ -194,7 +194,7 @@ test('the CLI and `runExperiment` agree on a run’s fraction of non-stale reads
   });
   const run = runOf({ scenario });
   const { metrics, latencyMs } = simulateRun(run, null).report;
-  const statistic = (series: string, below: number): Published => ({
+  const statistic = (series: string, below: number): PublishedResult => ({
     row: `${series} ${below}`,
     subject: { kind: 'leader-mean' },
     value: 0,

@@ -3,7 +3,11 @@
  * order. It shares no code with the ladder or with the engine's checkers.
  */
 import type { LadderModel } from '../../../../src/tools/model/ladder/types.ts';
-import { initialValueOf, precedes, valueOf } from '../../../../src/tools/model/textbook/history.ts';
+import {
+  initialValueOf,
+  precedes,
+  operationValueOf,
+} from '../../../../src/tools/model/textbook/history.ts';
 import type {
   TextbookHistory,
   TextbookOperation as Operation,
@@ -19,7 +23,7 @@ const inProcess: Relation = (a, b) => a.process === b.process && a.start < b.sta
 function* matchings(history: TextbookHistory, reads: readonly Operation[]): Generator<Matching> {
   const [read, ...rest] = reads;
   if (!read) return yield new Map();
-  const value = valueOf(history, read);
+  const value = operationValueOf(history, read);
   const sources = [
     ...history.operations.filter((o) => isWrite(o) && o.key === read.key && o.value === value),
     ...(initialValueOf(history, read.key).value === value ? [null] : []),

@@ -6,13 +6,13 @@ import type { LadderModel, LadderOrder } from '../../../../src/tools/model/ladde
 import {
   assumedZeroKeys,
   initialValueOf,
-  keysOf,
+  textbookKeysOf,
   precedes,
   recordedHistoryOf,
-  valueOf,
+  operationValueOf,
 } from '../../../../src/tools/model/textbook/history.ts';
 import type { TextbookHistory } from '../../../../src/tools/model/textbook/history.ts';
-import { ladderOfTextbook } from '../../../../src/tools/model/textbook/ladder.ts';
+import { checkModelsOfTextbook } from '../../../../src/tools/model/textbook/ladder.ts';
 import { sized } from '../../../tiers.ts';
 import { drawnHistory, parsed } from '../textbook/histories.ts';
 import { holdsByBruteForce } from './brute-force.ts';
@@ -21,12 +21,12 @@ const random = new SeededRandom(1);
 const drawn = Array.from({ length: sized(1500, 40_000) }, (_, at) => {
   const text = drawnHistory(random, 3 + (at % 6));
   const history = parsed(text);
-  return { text, history, ladder: ladderOfTextbook(history) };
+  return { text, history, ladder: checkModelsOfTextbook(history) };
 });
 
 /** Only some operations of `history`, from the same initial values. */
 function part(history: TextbookHistory, indices: readonly number[]): TextbookHistory {
-  const initial = keysOf(history).map((key): [string, string] => [
+  const initial = textbookKeysOf(history).map((key): [string, string] => [
     key,
     initialValueOf(history, key).value ?? 'nothing',
   ]);
@@ -49,7 +49,7 @@ function works(history: TextbookHistory, model: LadderModel, order: LadderOrder)
     const latest = ordered.slice(0, at + 1).findLast((o) => o.kind === 'write' && o.key === key);
     const isEarly = ordered.slice(at).some((later) => precedes(timing, later, operation));
     const current = latest?.value ?? initialValueOf(history, key).value;
-    return !isEarly && valueOf(history, operation) === current;
+    return !isEarly && operationValueOf(history, operation) === current;
   });
   return isComplete && isLegal;
 }

@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_PROFILE } from '../../../../src/engine/internal.ts';
-import { THRESHOLDS, Watch, incidentOf } from '../../../../src/tools/model.ts';
+import {
+  DEFAULT_ALERT_THRESHOLDS,
+  MonitoredSimulation,
+  buildIncidentReport,
+} from '../../../../src/tools/model.ts';
 import type { Run } from '../../../../src/engine/internal.ts';
-import type { AlertName, Incident } from '../../../../src/tools/model.ts';
-import { drawRun } from '../../../../src/tools/model/swarm/draw.ts';
+import type { AlertName, IncidentReport } from '../../../../src/tools/model.ts';
+import { drawSwarmRun } from '../../../../src/tools/model/swarm/draw.ts';
 import { ISLAND, SECOND, ms, runOf, simulated } from '../../../engine/runs.ts';
 import { RECOUNTED, recount } from './recount.ts';
 import { sized } from '../../../tiers.ts';
@@ -15,7 +19,7 @@ const SEEDS = sized(
 );
 const UNTIL = 45 * SECOND;
 const EDITED = {
-  ...THRESHOLDS,
+  ...DEFAULT_ALERT_THRESHOLDS,
   suspicion: 2,
   lag: 2 * SECOND,
   violation: 2,
@@ -24,7 +28,7 @@ const EDITED = {
   window: 2 * SECOND,
 };
 
-const spansOf = ({ alerts }: Incident, name: AlertName) =>
+const spansOf = ({ alerts }: IncidentReport, name: AlertName) =>
   alerts
     .filter((alert) => alert.name === name)
     .map(({ raisedAt, clearedAt }) => [raisedAt, clearedAt]);
@@ -35,9 +39,9 @@ test(
   () => {
     const seen: Record<string, { raised: number; cleared: number; false: number }> = {};
     for (const seed of SEEDS) {
-      const run = drawRun(seed, DEFAULT_PROFILE);
-      const limits = seed % 2 === 0 ? EDITED : THRESHOLDS;
-      const incident = incidentOf(new Watch(run).runUntil(UNTIL), limits);
+      const run = drawSwarmRun(seed, DEFAULT_PROFILE);
+      const limits = seed % 2 === 0 ? EDITED : DEFAULT_ALERT_THRESHOLDS;
+      const incident = buildIncidentReport(new MonitoredSimulation(run).runUntil(UNTIL), limits);
       const { alerts, protocolAt } = recount(run, UNTIL, limits);
       expect
         .soft(
@@ -70,9 +74,9 @@ test(
   },
 );
 
-const crowded = (mode: 'cp' | 'ap', interventions: Run['interventions']): Incident =>
-  incidentOf(
-    new Watch(
+const crowded = (mode: 'cp' | 'ap', interventions: Run['interventions']): IncidentReport =>
+  buildIncidentReport(
+    new MonitoredSimulation(
       runOf({ mode, interventions, settings: [{ path: 'crowd.size', value: 10 }] }),
     ).runUntil(15 * SECOND),
   );
@@ -114,7 +118,9 @@ test('suspecting a leader that crashed does not count as a false alarm, even if 
     { kind: 'crash', at: 3 * SECOND, host },
     { kind: 'restart', at: 3 * SECOND + ms(1), host },
   ];
-  const { alerts } = incidentOf(new Watch(runOf({ mode: 'cp', interventions })).runUntil(ms(4500)));
+  const { alerts } = buildIncidentReport(
+    new MonitoredSimulation(runOf({ mode: 'cp', interventions })).runUntil(ms(4500)),
+  );
   expect(alerts).toMatchObject([{ name: 'suspicion', isTruePositive: true }]);
 });
 
@@ -125,7 +131,7 @@ test('the incident report does not list a scheduled failover as a suspected lead
   const interventions: Run['interventions'] = [
     { kind: 'takeover', at: 2 * SECOND, service: 'main', host, delay: SECOND },
   ];
-  const watch = new Watch(runOf({ mode: 'cp', interventions })).runUntil(4 * SECOND);
+  const watch = new MonitoredSimulation(runOf({ mode: 'cp', interventions })).runUntil(4 * SECOND);
   expect(watch.simulation.facts(follower.slot)!.role).toBe('leader');
-  expect(incidentOf(watch).suspicions).toEqual([]);
+  expect(buildIncidentReport(watch).suspicions).toEqual([]);
 });

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { wordingIn } from '../../../../src/cli/incident.ts';
+import { cliWordingFor } from '../../../../src/cli/incident.ts';
 import { BUILT_IN } from '../../../../src/course/content/systems/index.ts';
 import {
   BATTERY_TESTS,
-  TARGETS,
+  KPI_TARGET_PRESETS,
   batteryRunsOf,
   checklistOf,
-  incidentIn,
-  testsOf,
+  simulateIncident,
+  summariseBatteryTests,
 } from '../../../../src/tools/model.ts';
 import type { Run } from '../../../../src/engine/internal.ts';
 import { planBattery } from '../../../../src/tools/model/operate/battery.ts';
@@ -19,13 +19,16 @@ import { sized } from '../../../tiers.ts';
 
 function batteryOf(run: Run) {
   const plan = planBattery(run);
-  const all = batteryRunsOf(plan, plan.cases.map(incidentIn));
-  const answers = checklistOf(plan, all, TARGETS.fintech);
+  const all = batteryRunsOf(plan, plan.cases.map(simulateIncident));
+  const answers = checklistOf(plan, all, KPI_TARGET_PRESETS.fintech);
   return {
     plan,
     all,
     verdicts: Object.fromEntries(
-      testsOf(all, TARGETS.fintech).map(({ name, verdict }) => [name, verdict]),
+      summariseBatteryTests(all, KPI_TARGET_PRESETS.fintech).map(({ name, verdict }) => [
+        name,
+        verdict,
+      ]),
     ),
     answers: Object.fromEntries(answers.map(({ name, answer }) => [name, answer])),
   };
@@ -82,7 +85,7 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
       const link = decodeLink(linkTo(one)!);
       if (!link.ok) throw new Error(link.problem.kind);
       const { run, playhead: until } = link.value;
-      expect(incidentIn({ run, until })!.violatedGuarantees).toEqual(['money-conserved']);
+      expect(simulateIncident({ run, until })!.violatedGuarantees).toEqual(['money-conserved']);
     }
   });
 
@@ -95,11 +98,14 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
       host,
     }));
     const run = { ...isolation.run, interventions: crashes };
-    const incident = incidentIn({ run, until: ms(5000) })!;
+    const incident = simulateIncident({ run, until: ms(5000) })!;
     expect(incident.unanswered).toBeGreaterThan(0);
     const all = batteryRunsOf({ ...plan, cases: [isolation] }, [incident]);
     expect(all.map(({ verdict }) => verdict)).toEqual(['untested']);
-    expect(checklistOf(plan, all, TARGETS.fintech)[0]).toMatchObject({ answer: 'no', value: 0 });
+    expect(checklistOf(plan, all, KPI_TARGET_PRESETS.fintech)[0]).toMatchObject({
+      answer: 'no',
+      value: 0,
+    });
   });
 
   test('the readiness checklist reports a missed SLA if the waiting room lets almost no requests in', () => {
@@ -107,17 +113,17 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     const isolation = plan.cases.find((one) => one.test === 'isolation')!;
     const closed = { kind: 'set', at: 0, path: 'waitingRoom.rate', value: 1 } as const;
     const run = { ...isolation.run, interventions: [closed] };
-    const incident = incidentIn({ run, until: ms(5000) })!;
+    const incident = simulateIncident({ run, until: ms(5000) })!;
     expect(incident.kpis.availability).toBeLessThan(0.1);
     const all = batteryRunsOf({ ...plan, cases: [isolation] }, [incident]);
     const { queuedRequests } = incident;
-    expect(checklistOf(plan, all, TARGETS.fintech)[0]).toMatchObject({
+    expect(checklistOf(plan, all, KPI_TARGET_PRESETS.fintech)[0]).toMatchObject({
       answer: 'no',
       value: Math.min(
         ...incident.sites.map(({ requests, overdue }) => requests / (requests + overdue)),
       ),
     });
-    const w = wordingIn('en');
+    const w = cliWordingFor('en');
     expect(batteryRunText(w, all[0]!).text).toContain(
       w.messages.battery.waiting({ requestCount: queuedRequests }),
     );
@@ -130,12 +136,13 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
       );
       const all = batteryRunsOf(
         plan,
-        plan.cases.map((one) => (one.test === 'load' ? incidentIn(one) : null)),
+        plan.cases.map((one) => (one.test === 'load' ? simulateIncident(one) : null)),
       );
       const [once, twice, fourTimes] = all.map(({ incident }) => incident.requests);
       expect([twice! / once!, fourTimes! / once!].map(Math.round)).toEqual([2, 4]);
-      return checklistOf(plan, all, TARGETS.fintech).find(({ name }) => name === 'capacity')!
-        .answer;
+      return checklistOf(plan, all, KPI_TARGET_PRESETS.fintech).find(
+        ({ name }) => name === 'capacity',
+      )!.answer;
     };
     expect([ms(0.2), ms(5)].map(capacityAt)).toEqual(['yes', 'no']);
   });

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { sideAt, sidesOf } from '../../../../src/engine/internal.ts';
-import { OUTAGE, incidentIn } from '../../../../src/tools/model.ts';
+import { partitionSideAtSite, partitionSidesOf } from '../../../../src/engine/internal.ts';
+import { MIN_OUTAGE_MICROS, simulateIncident } from '../../../../src/tools/model.ts';
 import type { Run, Scenario } from '../../../../src/engine/internal.ts';
 import type { BreakFinding, BreakGoal } from '../../../../src/tools/model.ts';
 import { searchForBreak } from '../../../../src/tools/model/operate/break.ts';
 import { en } from '../../../../src/tools/test-layout/text/operate/en.ts';
-import { findingLines } from '../../../../src/tools/reports/operate/wording.ts';
+import { faultSearchLines } from '../../../../src/tools/reports/operate/wording.ts';
 import { linkTo } from '../../../../src/formats/link/link-to.ts';
 import { decodeLink } from '../../../../src/formats/link/link.ts';
 import { ms, runOf, simulated } from '../../../engine/runs.ts';
@@ -25,7 +25,8 @@ function replayed(found: BreakFinding | null) {
 function fewestLinks(scenario: Scenario): number {
   const silences = (cut: string[]): boolean =>
     scenario.clients.some(({ site }) => {
-      const { hosts = [] } = sideAt(scenario, cut, sidesOf(scenario, cut), site) ?? {};
+      const { hosts = [] } =
+        partitionSideAtSite(scenario, cut, partitionSidesOf(scenario, cut), site) ?? {};
       return 2 * hosts.length <= scenario.hosts.length;
     });
   let sets: string[][] = [[]];
@@ -72,11 +73,11 @@ describe(
           unansweredOrInconsistent,
           requests,
           suspicions,
-        } = incidentIn({
+        } = simulateIncident({
           run: counterexample!.run,
           until: counterexample!.showAt,
         })!;
-        expect(kpis.longestOutage).toBeGreaterThanOrEqual(OUTAGE);
+        expect(kpis.longestOutage).toBeGreaterThanOrEqual(MIN_OUTAGE_MICROS);
         expect({ wrong: unansweredOrInconsistent, skipped: unsentRequests }).toEqual({
           wrong: requests,
           skipped: 0,
@@ -93,7 +94,7 @@ describe(
         expect(to - Math.max(...finished)).toBeLessThanOrEqual(ms(100));
         expect(
           simulation.history.at(-2)!.finishedAt - simulation.history[0]!.invokedAt,
-        ).toBeLessThan(OUTAGE);
+        ).toBeLessThan(MIN_OUTAGE_MICROS);
       },
     );
 
@@ -110,7 +111,7 @@ describe(
       const idle = clients.map(({ key: _key, workload: _workload, ...client }) => client);
       const run = runOf({ scenario: { ...rest, clients: idle, timeline: [] }, mode: 'ap' });
       const last = [...searchForBreak({ run, goal: 'violation', maxRuns: 2 })].at(-1)!;
-      const lines = findingLines({ messages: en, name: (__, id) => id }, 'violation', last);
+      const lines = faultSearchLines({ messages: en, name: (__, id) => id }, 'violation', last);
       expect(lines).toEqual([expect.stringContaining('no requests')]);
     });
 

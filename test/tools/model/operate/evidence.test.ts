@@ -1,9 +1,13 @@
 /** The incident report names no cause, and promises no cure, that the run's own events contradict. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { wordingIn } from '../../../../src/cli/incident.ts';
+import { cliWordingFor } from '../../../../src/cli/incident.ts';
 import { isServed } from '../../../../src/engine/internal.ts';
-import { adviceOf, alternativesTo, incidentIn } from '../../../../src/tools/model.ts';
+import {
+  adviceFromReruns,
+  alternativeRunsFor,
+  simulateIncident,
+} from '../../../../src/tools/model.ts';
 import type { Intervention, Run, Scenario, RunObserver } from '../../../../src/engine/internal.ts';
 import type { ImpactCause } from '../../../../src/tools/model.ts';
 import { adviceText } from '../../../../src/tools/reports/operate/wording.ts';
@@ -45,7 +49,7 @@ function scenarioOf(hosts: string[], service: object, timeline: readonly object[
 
 const THREE = ['a', 'b', 'c'];
 const FIVE = [...THREE, 'd', 'e'];
-const incidentOf = (run: Run) => incidentIn({ run, until })!;
+const incidentOf = (run: Run) => simulateIncident({ run, until })!;
 const reasonsIn = (run: Run) => incidentOf(run).causes.map(({ reason }) => reason);
 const loss = (fibre: string, value: number, from = FROM, to = TO) => [
   { kind: 'set', at: from, path: `fibres.${fibre}.loss`, value },
@@ -274,11 +278,11 @@ test('over drawn faults, an advice names a guarantee exactly if it is weaker', a
   await forAll(sized(4, 300), drawnRun, (run) => {
     const { scenario } = simulated(run, 0);
     const before = incidentOf(run);
-    const reruns = alternativesTo(run, scenario);
-    const results = reruns.map((rerun) => incidentIn({ run: rerun.run, until }));
-    for (const advice of adviceOf(before, reruns, results)) {
+    const reruns = alternativeRunsFor(run, scenario);
+    const results = reruns.map((rerun) => simulateIncident({ run: rerun.run, until }));
+    for (const advice of adviceFromReruns(before, reruns, results)) {
       const isWeaker = strengthOf(simulated(advice.run, 0).scenario) < strengthOf(scenario);
-      const { text } = adviceText(wordingIn('en'), before, advice);
+      const { text } = adviceText(cliWordingFor('en'), before, advice);
       expect(text.includes('given up'), `${advice.id}: ${text}`).toBe(isWeaker);
       weaker += Number(isWeaker);
     }

@@ -1,18 +1,23 @@
 import { describe, expect, test } from 'vitest';
 import {
-  BUGS,
+  INJECTABLE_BUGS,
   countOutcomes,
   createSimulation,
   resolveScenario,
   isServed,
 } from '../../../../src/engine/internal.ts';
-import { Watch, adviceOf, alternativesTo, incidentIn } from '../../../../src/tools/model.ts';
+import {
+  MonitoredSimulation,
+  adviceFromReruns,
+  alternativeRunsFor,
+  simulateIncident,
+} from '../../../../src/tools/model.ts';
 import type { Intervention, Mode, Run, Scenario } from '../../../../src/engine/internal.ts';
-import type { Incident } from '../../../../src/tools/model.ts';
-import { trySeed } from '../../../../src/tools/model/swarm/swarm.ts';
+import type { IncidentReport } from '../../../../src/tools/model.ts';
+import { checkSwarmSeed } from '../../../../src/tools/model/swarm/swarm.ts';
 import { createIncidentReporter } from '../../../../src/tools/test-layout/open-run/incident-task.ts';
 import { anomaliesOf } from '../../../../src/tools/model/operate/anomalies.ts';
-import { THRESHOLDS } from '../../../../src/tools/model/operate/targets.ts';
+import { DEFAULT_ALERT_THRESHOLDS } from '../../../../src/tools/model/operate/targets.ts';
 import { ISLAND, SECOND, check, ms, pay, runOf, simulated } from '../../../engine/runs.ts';
 
 const UNTIL = 10 * SECOND;
@@ -32,7 +37,7 @@ const planted = (
     interventions,
     settings: Object.entries(settings).map(([path, value]) => ({ path, value })),
   });
-const incidentOf = (run: Run, until = UNTIL): Incident => incidentIn({ run, until })!;
+const incidentOf = (run: Run, until = UNTIL): IncidentReport => simulateIncident({ run, until })!;
 const cut = (fibres: string[]): Intervention => ({ kind: 'cut', at, fibres });
 const onAllLinks = (what: string, value: number): Intervention[] =>
   FIBRES.map((id) => ({ kind: 'set', at, path: `fibres.${id}.${what}`, value }));
@@ -166,9 +171,9 @@ describe('the root-cause analysis in the incident report', () => {
   ])(
     'the report blames a software bug and names the violated guarantee (injected bug %s, guarantee %s)',
     (name, guarantee) => {
-      const { profile } = BUGS.find((bug) => bug.name === name)!;
+      const { profile } = INJECTABLE_BUGS.find((bug) => bug.name === name)!;
       let found = null;
-      for (let seed = 1; !found; seed++) found = trySeed(seed, profile, guarantee);
+      for (let seed = 1; !found; seed++) found = checkSwarmSeed(seed, profile, guarantee);
       const { countsByClass, violatedGuarantees } = incidentOf(
         found.run,
         found.run.scenario.duration,
@@ -211,7 +216,9 @@ describe.each(['cp', 'ap', 'tunable'] as const)(
       expect(sorted(incident.causes.flatMap(({ operations }) => operations))).toEqual(
         sorted(wrong),
       );
-      expect(new Watch(run).runUntil(UNTIL).simulation.traceHash()).toBe(simulation.traceHash());
+      expect(new MonitoredSimulation(run).runUntil(UNTIL).simulation.traceHash()).toBe(
+        simulation.traceHash(),
+      );
     });
 
     test('shows that replicas suspect unreachable peers within a second, and stop once the partition heals', () => {
@@ -270,7 +277,7 @@ test('the worker’s incident report is the same whether computed incrementally 
     const question = {
       run,
       until: seconds * SECOND,
-      thresholds: THRESHOLDS,
+      thresholds: DEFAULT_ALERT_THRESHOLDS,
     } as const;
     expect(ask(question)).toEqual(createIncidentReporter()(question));
   }
@@ -278,9 +285,9 @@ test('the worker’s incident report is the same whether computed incrementally 
 
 describe('advice on which settings would have lessened an incident', () => {
   function advised(run: Run) {
-    const others = alternativesTo(run, (resolveScenario(run) as { value: Scenario }).value);
-    const results = others.map((other) => incidentIn({ run: other.run, until: UNTIL }));
-    return { others, advice: adviceOf(incidentOf(run), others, results) };
+    const others = alternativeRunsFor(run, (resolveScenario(run) as { value: Scenario }).value);
+    const results = others.map((other) => simulateIncident({ run: other.run, until: UNTIL }));
+    return { others, advice: adviceFromReruns(incidentOf(run), others, results) };
   }
 
   test('recommends the mode that stays available in a partition, with figures from a rerun in that mode', () => {
@@ -308,7 +315,7 @@ describe('advice on which settings would have lessened an incident', () => {
 
 test('racing payments under overlapping quorums are all reported, but break no guarantee', () => {
   const run = planted('tunable', [], { traffic: 'heavy' });
-  const watch = new Watch(run);
+  const watch = new MonitoredSimulation(run);
   watch.runUntil(3 * SECOND);
   const { simulation } = watch;
   const wrong = [...anomaliesOf(watch, simulation.measures()).wrong.values()];

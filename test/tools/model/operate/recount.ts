@@ -1,8 +1,12 @@
 /** Independently recomputes a run's alerts from replica state, as src/docs/measures.md defines them. */
 import { createSimulation } from '../../../../src/engine/internal.ts';
 import type { OperationRecord, Run, Simulation } from '../../../../src/engine/internal.ts';
-import type { AlertName, Thresholds } from '../../../../src/tools/model.ts';
-import type { Flight, Observer, ReplicaView } from '../../../../src/engine/kernel/ports.ts';
+import type { AlertName, AlertThresholds } from '../../../../src/tools/model.ts';
+import type {
+  Flight,
+  CloneableObserver,
+  ReplicaView,
+} from '../../../../src/engine/kernel/ports.ts';
 import type { DynamoState } from '../../../../src/engine/protocol/dynamo/types.ts';
 import type { RaftState } from '../../../../src/engine/protocol/raft/state.ts';
 import { SECOND } from '../../../engine/runs.ts';
@@ -54,7 +58,7 @@ function faultLog(simulation: () => Simulation) {
       }
     }
   };
-  const observer: Observer = {
+  const observer: CloneableObserver = {
     clone: () => observer,
     crashed: changed,
     restarted: changed,
@@ -118,7 +122,7 @@ function suspicionLog(simulation: () => Simulation, faultyUntil: ReadonlyMap<str
     known.set(by, state.leader);
   }
 
-  const observer: Observer = {
+  const observer: CloneableObserver = {
     clone: () => observer,
     delivered({ from, to, kind, sentAt }: Flight) {
       if (from < 0 || to < 0) return;
@@ -230,11 +234,11 @@ function unrecovered(all: readonly Settled[], outcomes: string[]): (time: number
  * Independently recomputes a run's monitoring alerts, for comparison with the engine's. The run must have a single Raft
  * or Dynamo service whose keys are registers.
  */
-export function recount(run: Run, until: number, limits: Thresholds) {
+export function recount(run: Run, until: number, limits: AlertThresholds) {
   const faults = faultLog(() => simulation);
   const suspicions = suspicionLog(() => simulation, faults.faultyUntil);
   let era = 0;
-  const eras: Observer = {
+  const eras: CloneableObserver = {
     clone: () => eras,
     switched: (_now, _service, to) => {
       if (to) era++;

@@ -1,18 +1,25 @@
 import { expect, test } from 'vitest';
-import { TARGETS, batteryRunsOf, checklistOf, incidentIn } from '../../../../src/tools/model.ts';
+import {
+  KPI_TARGET_PRESETS,
+  batteryRunsOf,
+  checklistOf,
+  simulateIncident,
+} from '../../../../src/tools/model.ts';
 import type { Run } from '../../../../src/engine/internal.ts';
-import type { Targets } from '../../../../src/tools/model.ts';
+import type { KpiTargets } from '../../../../src/tools/model.ts';
 import { planBattery } from '../../../../src/tools/model/operate/battery.ts';
-import { measureFamily } from '../../../../src/tools/model/survival/measure.ts';
+import { measureFailureFamily } from '../../../../src/tools/model/survival/measure.ts';
 import { SECOND } from '../../../engine/runs.ts';
 import { timing } from '../survival/layouts.ts';
 import { shop } from './shop.ts';
 
-function answerOf(run: Run, targets: Targets = TARGETS.fintech) {
+function answerOf(run: Run, targets: KpiTargets = KPI_TARGET_PRESETS.fintech) {
   const plan = planBattery(run);
-  const incidents = plan.cases.map((one) => (one.test === 'site-loss' ? incidentIn(one) : null));
+  const incidents = plan.cases.map((one) =>
+    one.test === 'site-loss' ? simulateIncident(one) : null,
+  );
   const answers = checklistOf(plan, batteryRunsOf(plan, incidents), targets, [
-    measureFamily({ run, family: 'site', timing }),
+    measureFailureFamily({ run, family: 'site', timing }),
   ]);
   return answers.find(({ name }) => name === 'site-loss')!;
 }
@@ -30,7 +37,7 @@ test.each([
 });
 
 test('a generous target for outages does not pass two sites that stop each other', () => {
-  const generous = { ...TARGETS.fintech, longestOutage: 60 * SECOND };
+  const generous = { ...KPI_TARGET_PRESETS.fintech, longestOutage: 60 * SECOND };
   expect([2, 3].map((cities) => answerOf(shop({ cities }), generous).answer)).toEqual([
     'no',
     'yes',

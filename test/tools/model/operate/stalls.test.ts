@@ -1,33 +1,33 @@
 import { describe, expect, test } from 'vitest';
-import { wordingIn } from '../../../../src/cli/incident.ts';
-import { FAILOVER_READINGS, isServed, valuesOf } from '../../../../src/engine/internal.ts';
+import { cliWordingFor } from '../../../../src/cli/incident.ts';
+import { FAILOVER_READINGS, isServed, evaluateReadings } from '../../../../src/engine/internal.ts';
 import {
-  THRESHOLDS,
-  Watch,
-  adviceOf,
-  alternativesTo,
-  incidentIn,
-  incidentOf,
+  DEFAULT_ALERT_THRESHOLDS,
+  MonitoredSimulation,
+  adviceFromReruns,
+  alternativeRunsFor,
+  simulateIncident,
+  buildIncidentReport,
 } from '../../../../src/tools/model.ts';
 import type { Intervention, Run, Simulation } from '../../../../src/engine/internal.ts';
-import type { AlertName, Incident } from '../../../../src/tools/model.ts';
-import { SERVICE_MODES } from '../../../../src/engine/protocol/modes.ts';
+import type { AlertName, IncidentReport } from '../../../../src/tools/model.ts';
+import { ALL_MODES } from '../../../../src/engine/protocol/modes.ts';
 import { SeededRandom } from '../../../../src/engine/dice.ts';
-import { summaryOf } from '../../../../src/tools/reports/operate/incident-report.ts';
+import { incidentSummary } from '../../../../src/tools/reports/operate/incident-report.ts';
 import { createIncidentReporter } from '../../../../src/tools/test-layout/open-run/incident-task.ts';
 import { SECOND, ms, simulated } from '../../../engine/runs.ts';
 import { CITIES, cutBetween, shop } from './shop.ts';
 import type { Shop } from './shop.ts';
 import { sized } from '../../../tiers.ts';
 
-const BUILT_IN_MODES = SERVICE_MODES.filter((mode) => mode !== 'custom');
+const BUILT_IN_MODES = ALL_MODES.filter((mode) => mode !== 'custom');
 const UNTIL = 45 * SECOND;
 const RETRY = { backoff: [2, 4, 8, 16].map((n) => n * SECOND), id: 'same' } as const;
-const reportOn = (run: Run, until = UNTIL): Incident => incidentIn({ run, until })!;
-const alertsIn = ({ alerts }: Incident, name: AlertName) =>
+const reportOn = (run: Run, until = UNTIL): IncidentReport => simulateIncident({ run, until })!;
+const alertsIn = ({ alerts }: IncidentReport, name: AlertName) =>
   alerts.filter((alert) => alert.name === name);
-const summary = (incident: Incident): string =>
-  JSON.stringify(summaryOf(wordingIn('en'), incident));
+const summary = (incident: IncidentReport): string =>
+  JSON.stringify(incidentSummary(cliWordingFor('en'), incident));
 
 describe('an outage in which no operation fails', () => {
   test.each<[string, Shop]>([
@@ -43,9 +43,9 @@ describe('an outage in which no operation fails', () => {
       expect(incident.outcomes.wholeRun).toMatchObject({ refused: 0, timedOut: 0 });
       expect(incident.kpis.availability).toBeLessThan(0.95);
       expect(incident.kpis.longestOutage).toBeGreaterThan(8 * SECOND);
-      expect(valuesOf(FAILOVER_READINGS, simulated(run, until))['longestOutage']).toBeGreaterThan(
-        8000,
-      );
+      expect(
+        evaluateReadings(FAILOVER_READINGS, simulated(run, until))['longestOutage'],
+      ).toBeGreaterThan(8000);
       expect(alertsIn(incident, 'errors')[0]!.raisedAt).toBeLessThan(ms(5500));
       expect(alertsIn(incident, 'outage')).toHaveLength(1);
       expect(summary(incident)).toContain('Outage in pune');
@@ -72,7 +72,7 @@ describe('an outage in which no operation fails', () => {
     const run = shop({ ...patient, service: { mode: 'longest-chain', nakamoto } });
     const ask = createIncidentReporter();
     for (let until = SECOND; until <= UNTIL; until += 2 * SECOND) {
-      const incident = ask({ run, until, thresholds: THRESHOLDS });
+      const incident = ask({ run, until, thresholds: DEFAULT_ALERT_THRESHOLDS });
       expect([incident.kpis.longestOutage, alertsIn(incident, 'outage')]).toEqual([0, []]);
     }
     expect(reportOn(run).p99).toBeGreaterThan(7 * SECOND);
@@ -133,7 +133,10 @@ describe('a takeover across a partition', () => {
 
   test('is reported as a split brain, with its hosts and the time that the reading gives', () => {
     const incident = reportOn(run);
-    const { splitBrainTime, recoveryPoint } = valuesOf(FAILOVER_READINGS, simulated(run, UNTIL));
+    const { splitBrainTime, recoveryPoint } = evaluateReadings(
+      FAILOVER_READINGS,
+      simulated(run, UNTIL),
+    );
     const until = takeover.at + Math.round(splitBrainTime! * 1000);
     expect(incident.splitBrains).toEqual([
       { service: 'till', hosts: ['pune', 'nashik'], since: takeover.at, until },
@@ -149,8 +152,8 @@ describe('a takeover across a partition', () => {
   });
 
   test('is rerun without the takeover and in other modes, though the service is not switchable', () => {
-    const others = alternativesTo(run, run.scenario);
-    const advice = adviceOf(
+    const others = alternativeRunsFor(run, run.scenario);
+    const advice = adviceFromReruns(
       reportOn(run),
       others,
       others.map((other) => reportOn(other.run)),
@@ -244,10 +247,10 @@ test(
     const outages: Record<string, number> = {};
     for (let seed = 1; seed <= RUNS; seed++) {
       const { mode, healthy, faulty } = drawn(seed);
-      const calm = new Watch(healthy).runUntil(UNTIL);
-      const hit = new Watch(faulty).runUntil(UNTIL);
-      const quiet = incidentOf(calm);
-      const incident = incidentOf(hit);
+      const calm = new MonitoredSimulation(healthy).runUntil(UNTIL);
+      const hit = new MonitoredSimulation(faulty).runUntil(UNTIL);
+      const quiet = buildIncidentReport(calm);
+      const incident = buildIncidentReport(hit);
       const label = `seed ${seed}, ${mode}`;
       expect.soft([quiet.stalls, alertsIn(quiet, 'outage')], label).toEqual([[], []]);
       const { requests, availability, overdue } = incident.outcomes.wholeRun;

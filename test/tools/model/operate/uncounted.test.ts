@@ -1,8 +1,12 @@
 import { expect, test } from 'vitest';
-import { incidentJson, wordingIn } from '../../../../src/cli/incident.ts';
-import { TARGETS, adviceOf, incidentIn } from '../../../../src/tools/model.ts';
+import { incidentJson, cliWordingFor } from '../../../../src/cli/incident.ts';
+import {
+  KPI_TARGET_PRESETS,
+  adviceFromReruns,
+  simulateIncident,
+} from '../../../../src/tools/model.ts';
 import type { Run } from '../../../../src/engine/internal.ts';
-import { kpiCell, summaryOf } from '../../../../src/tools/reports/operate/incident-report.ts';
+import { kpiCell, incidentSummary } from '../../../../src/tools/reports/operate/incident-report.ts';
 import { ISLAND, SECOND, runOf, simulated, update } from '../../../engine/runs.ts';
 
 const until = 8 * SECOND;
@@ -11,7 +15,7 @@ const crowded = (interventions: Run['interventions']): Run =>
 const offered = simulated(crowded([]), until).history.length;
 
 function expectStated(run: Run, what: 'waiting' | 'skipped'): void {
-  const incident = incidentIn({ run, until })!;
+  const incident = simulateIncident({ run, until })!;
   const n = incidentJson(incident)[what];
   expect(n).toBeGreaterThan(0);
   expect(n + simulated(run, until).history.length).toBe(offered);
@@ -19,12 +23,12 @@ function expectStated(run: Run, what: 'waiting' | 'skipped'): void {
   const { requests, waiting, [figure]: stated } = incident.outcomes.wholeRun;
   expect(requests + waiting).toBe(offered);
   for (const language of ['en', 'hi-Latn', 'hi'] as const) {
-    const w = wordingIn(language);
-    const summary = JSON.stringify(summaryOf(w, incident));
+    const w = cliWordingFor(language);
+    const summary = JSON.stringify(incidentSummary(w, incident));
     expect(summary).toContain(w.messages.outcomes.count[figure]({ count: stated }));
     expect(summary).not.toContain(w.messages.report.fine({ requestCount: requests }));
     expect(
-      JSON.stringify(kpiCell(w, 'availability', incident, Object.values(TARGETS)[0]!)),
+      JSON.stringify(kpiCell(w, 'availability', incident, Object.values(KPI_TARGET_PRESETS)[0]!)),
     ).toContain('✕');
   }
 }
@@ -41,18 +45,18 @@ test('the incident report counts the requests that a client never sent because i
 });
 
 test('the availability KPI prints the share that it judges, with the clients of a crashed replica', () => {
-  const incident = incidentIn({
+  const incident = simulateIncident({
     run: { ...crowded([{ kind: 'crash', at: SECOND, host: 'vashi' }]), mode: 'ap' },
     until,
   })!;
-  const cell = kpiCell(wordingIn('en'), 'availability', incident, TARGETS.fintech);
+  const cell = kpiCell(cliWordingFor('en'), 'availability', incident, KPI_TARGET_PRESETS.fintech);
   expect(JSON.stringify(cell)).toMatch(
     /"[78]\d[.\d]*\s%.*✕.*counting \d+ to a replica that was down/,
   );
 });
 
 test('answers that no checker covers do not count as consistent', () => {
-  const incident = incidentIn({ run: runOf({ scenario: 'merging' }), until: 3 * SECOND })!;
+  const incident = simulateIncident({ run: runOf({ scenario: 'merging' }), until: 3 * SECOND })!;
   expect(incident.requests).toBeGreaterThan(0);
   expect(incident.kpis.consistentAnswers).toBeNull();
 });
@@ -62,9 +66,9 @@ test('the report gives no advice against writes that were only overwritten', () 
     update(2 * SECOND, client, 'wallet', { kind: 'set', amount }),
   );
   const run = runOf({ mode: 'cp', interventions });
-  const before = incidentIn({ run: { ...run, mode: 'ap' }, until })!;
+  const before = simulateIncident({ run: { ...run, mode: 'ap' }, until })!;
   expect(before.outcomes.wholeRun.overwritten).toBe(1);
-  expect(adviceOf(before, [{ kind: 'mode', id: 'cp', run }], [incidentIn({ run, until })])).toEqual(
-    [],
-  );
+  expect(
+    adviceFromReruns(before, [{ kind: 'mode', id: 'cp', run }], [simulateIncident({ run, until })]),
+  ).toEqual([]);
 });

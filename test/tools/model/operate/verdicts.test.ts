@@ -2,12 +2,12 @@
 import { describe, expect, test } from 'vitest';
 import {
   BATTERY_TESTS,
-  TARGETS,
+  KPI_TARGET_PRESETS,
   availabilityVerdictOf,
   batteryRunsOf,
   checklistOf,
-  incidentIn,
-  testsOf,
+  simulateIncident,
+  summariseBatteryTests,
   whyUntested,
 } from '../../../../src/tools/model.ts';
 import type { BatteryCase, ChecklistAnswer } from '../../../../src/tools/model.ts';
@@ -22,13 +22,16 @@ function tested(options: Shop, name: BatteryCase['test'], seed = 7) {
   const first = plan.cases.find((one) => one.test === name && one.failureTargets[0] !== '1');
   const runs = batteryRunsOf(
     plan,
-    plan.cases.map((one) => (one === first ? incidentIn(one) : null)),
+    plan.cases.map((one) => (one === first ? simulateIncident(one) : null)),
   );
   return {
     run: runs[0]!,
-    result: testsOf(runs, TARGETS.fintech).find((one) => one.name === name),
+    result: summariseBatteryTests(runs, KPI_TARGET_PRESETS.fintech).find(
+      (one) => one.name === name,
+    ),
     answerTo: (question: ChecklistAnswer['name']) =>
-      checklistOf(plan, runs, TARGETS.fintech).find((one) => one.name === question)!.answer,
+      checklistOf(plan, runs, KPI_TARGET_PRESETS.fintech).find((one) => one.name === question)!
+        .answer,
   };
 }
 
@@ -152,7 +155,7 @@ test('a cascade is missed even if no survivor has a client of its own', () => {
     { cities: 5, service, gap: (city) => (city === 0 ? ms(600) : null) },
     'cascade',
   );
-  expect(availabilityVerdictOf(run, TARGETS.fintech)).toBe('missed');
+  expect(availabilityVerdictOf(run, KPI_TARGET_PRESETS.fintech)).toBe('missed');
 });
 
 test('a failover is judged by the clients that exist, not by background clients that do not', () => {

@@ -1,22 +1,26 @@
 import { expect, test, vi } from 'vitest';
 import {
-  adviceOf,
-  alternativesTo,
+  adviceFromReruns,
+  alternativeRunsFor,
   familyStatusOf,
-  incidentIn,
-  layoutChangesFor,
+  simulateIncident,
+  candidateLayoutChanges,
   planLayoutChange,
 } from '../../../../src/tools/model.ts';
 import type { Run } from '../../../../src/engine/internal.ts';
 import type { FailureFamily } from '../../../../src/tools/model.ts';
 import { searchForBreak } from '../../../../src/tools/model/operate/break.ts';
-import { findChange } from '../../../../src/tools/model/survival/change.ts';
-import { measureFamily } from '../../../../src/tools/model/survival/measure.ts';
+import { findSurvivalChange } from '../../../../src/tools/model/survival/change.ts';
+import { measureFailureFamily } from '../../../../src/tools/model/survival/measure.ts';
 import { decisionData } from '../../../../src/tools/reports/decision/data.ts';
 import { decisionSummary } from '../../../../src/tools/reports/decision/summary.ts';
 import { en } from '../../../../src/tools/test-layout/text/decide/en.ts';
 import { createSimulation } from '../../../../src/engine/run/create.ts';
-import { findingOf, rowText, timeoutsText } from '../../../../src/tools/reports/survival.ts';
+import {
+  survivalFinding,
+  survivalRowText,
+  timeoutsText,
+} from '../../../../src/tools/reports/survival.ts';
 import { noChangeText } from '../../../../src/tools/reports/survival-change.ts';
 import { readRoundTripTable } from '../../../../src/tools/test-layout/formats/round-trip-table.ts';
 import { en as text } from '../../../../src/tools/test-layout/text/survival/en.ts';
@@ -38,16 +42,17 @@ function layout(level: string, sites: string, service = {}, cables?: number[][])
   return runOfLayout({ level, sites: all, cables: cables ?? meshOf(all.length) }, service);
 }
 
-const rowOf = (run: Run, family: FailureFamily) => measureFamily({ run, family, timing });
+const rowOf = (run: Run, family: FailureFamily) => measureFailureFamily({ run, family, timing });
 const wording = { text, name: (id: string) => id };
-const cellsOf = (run: Run, family: FailureFamily) => rowText(wording, rowOf(run, family)).cells;
+const cellsOf = (run: Run, family: FailureFamily) =>
+  survivalRowText(wording, rowOf(run, family)).cells;
 
 test('the gateway and the cables of an application’s site fail too, and a second cable cures that', () => {
   const run = layout('QUORUM', 'v v v - c', {}, [...meshOf(4), [3, 4]]);
   const table = tableOf(run);
   expect(table[1]!.outcomes[0]).toMatchObject({ failure: { sites: ['s3'] }, writing: 'stops' });
   expect(table[2]!.outcomes[0]).toMatchObject({ failure: { fibre: 's3-s4' }, writing: 'stops' });
-  expect(findChange({ run, table, goal: 'site', timing })?.cables).toHaveLength(1);
+  expect(findSurvivalChange({ run, table, goal: 'site', timing })?.cables).toHaveLength(1);
 });
 
 test('a quorum that no client reaches is no pass', () => {
@@ -69,7 +74,9 @@ test.each(sized([1, 2], [1, 2, 3, 4]))(
     for (const client of run.scenario.clients) client.deadline = ms(82);
     for (const family of ['site', 'restart'] as const) {
       const row = rowOf(run, family);
-      expect(rowText(wording, row).cells[0]!.text).toMatch(/Misses the deadline.* if s2 leads/);
+      expect(survivalRowText(wording, row).cells[0]!.text).toMatch(
+        /Misses the deadline.* if s2 leads/,
+      );
       expect(row.timeouts.client).toBe(ms(80));
       expect(row.lateWrite).toBeGreaterThan(ms(80));
     }
@@ -80,7 +87,7 @@ test('a row says that a probe stood in, and which failover it needs', () => {
   const run = layout('QUORUM', 'v vc vv v');
   const row = rowOf(run, 'machine');
   expect(cellsOf(run, 'site')[0]!.notes).toEqual([text.standIn({ a: 's1', b: 's2' })]);
-  expect(rowText(wording, row).cells[0]!.notes).toEqual([text.failover.site]);
+  expect(survivalRowText(wording, row).cells[0]!.notes).toEqual([text.failover.site]);
   expect(timeoutsText(text, [row])).toContain('max-nodes-per-remote-dc');
 });
 
@@ -95,7 +102,7 @@ test('a standby loses up to its whole interval, and more if the primary is cut o
   const raft = { members: ['s0-1'], shipEvery: { 's1-1': 45 * SECOND } };
   const run = layout('RAFT', 'vc l', { raft });
   const table = [rowOf(run, 'site')];
-  expect(rowText(wording, table[0]!).cells[2]).toMatchObject({
+  expect(survivalRowText(wording, table[0]!).cells[2]).toMatchObject({
     text: expect.stringMatching(/Up to the last 45\ss/),
     notes: [text.lost.cutFirst],
     shown: { failure: { kind: 'lost', sites: ['s0'] } },
@@ -106,14 +113,14 @@ test('a standby loses up to its whole interval, and more if the primary is cut o
 
 test.each([4, 20])('the case to watch loses nearly all of a standby’s %i s', (seconds) => {
   const raft = { members: ['s0-1'], shipEvery: { 's1-1': seconds * SECOND } };
-  const row = measureFamily({ run: layout('RAFT', 'vc l', { raft }), family: 'site' });
-  const { lostWrites } = rowText(wording, row).cells[2]!.shown!;
+  const row = measureFailureFamily({ run: layout('RAFT', 'vc l', { raft }), family: 'site' });
+  const { lostWrites } = survivalRowText(wording, row).cells[2]!.shown!;
   expect(lostWrites / 4).toBeGreaterThan(seconds - 1);
 });
 
 test('EACH_QUORUM needs a majority in each site, and has no tie to break', () => {
   const row = rowOf(layout('EACH_QUORUM', 'vvvc vvc'), 'machine');
-  expect(findingOf(wording, [row]).why).toBe(text.eachQuorum({ sizes: '2 of 3, 2 of 2' }));
+  expect(survivalFinding(wording, [row]).why).toBe(text.eachQuorum({ sizes: '2 of 3, 2 of 2' }));
   expect(
     resolved(fileOf({ A: [2, 1], B: [2, 1] }, 9, { levels: ['EACH_QUORUM'] })).warnings,
   ).toEqual([]);
@@ -121,14 +128,14 @@ test('EACH_QUORUM needs a majority in each site, and has no tie to break', () =>
 
 test('a learner gets a vote before a machine is added', () => {
   const run = layout('RAFT', 'vvc vvc l');
-  const change = findChange({ run, table: tableOf(run), goal: 'site', timing })!;
+  const change = findSurvivalChange({ run, table: tableOf(run), goal: 'site', timing })!;
   expect([change.promoted, change.table[0]!.layout.length]).toEqual([['s2-1'], 3]);
 });
 
 test('the change is sought for a level that it can cure', () => {
   const file = fileOf({ A: [2, 3], B: [1, 0] }, 10, { levels: ['LOCAL_SERIAL', 'RAFT'] });
   const { plan, recommendation } = measured(planOf(file));
-  expect(layoutChangesFor(plan.decision, recommendation)).toMatchObject([
+  expect(candidateLayoutChanges(plan.decision, recommendation)).toMatchObject([
     { rows: [{ level: 'RAFT' }] },
   ]);
 });
@@ -155,9 +162,9 @@ test.each(['EU,NA,80\nNA,X,60\nEU,X,90', ',EU,NA,X\nEU,NA,80,90\nNA,NA,NA,60\nX,
 test('an incident whose round trips exceed the election timeout is cured by longer timeouts', () => {
   const run = shop({ latency: ms(190), deadline: 2 * SECOND, gap: () => ms(2100) });
   const until = 20 * SECOND;
-  const reruns = alternativesTo(run, run.scenario);
-  const results = reruns.map((rerun) => incidentIn({ run: rerun.run, until }));
-  expect(adviceOf(incidentIn({ run, until })!, reruns, results)[0]!.id).toContain(
+  const reruns = alternativeRunsFor(run, run.scenario);
+  const results = reruns.map((rerun) => simulateIncident({ run: rerun.run, until }));
+  expect(adviceFromReruns(simulateIncident({ run, until })!, reruns, results)[0]!.id).toContain(
     'electionTimeoutMin',
   );
 });
@@ -227,12 +234,13 @@ test('a broken link that leaves a distant majority makes writes late, and does n
 
 test('a replica moves to the application’s site before a witness is added, whose distance is stated', () => {
   const run = layout('RAFT', 'vvc v c');
-  const change = findChange({ run, table: tableOf(run), goal: 'site', timing })!;
+  const change = findSurvivalChange({ run, table: tableOf(run), goal: 'site', timing })!;
   expect(Object.fromEntries(change.table[0]!.layout)).toEqual({ s0: 1, s1: 1, s2: 1 });
   const file = fileOf({ A: [1, 2], B: [1, 0], C: [0, 2] }, 10, { survive: 'site' });
   const today = measured(planOf(file), ['siteLost']);
-  const [near, far] = layoutChangesFor(today.plan.decision, today.recommendation).map((plan) =>
-    decisionSummary(en, { ...today, change: changeBetween(today, measured(plan, ['siteLost'])) }),
+  const [near, far] = candidateLayoutChanges(today.plan.decision, today.recommendation).map(
+    (plan) =>
+      decisionSummary(en, { ...today, change: changeBetween(today, measured(plan, ['siteLost'])) }),
   );
   expect(near!.headline).toMatch(/^Raft misses the goal: /);
   expect(near!.change).toContain('add 1 replica in C.');

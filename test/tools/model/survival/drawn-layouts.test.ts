@@ -9,10 +9,10 @@ import {
   survivalSubjectOf,
   survivalTasks,
 } from '../../../../src/tools/model.ts';
-import type { Failure, GridPlan, SurvivalTable } from '../../../../src/tools/model.ts';
-import { findChange } from '../../../../src/tools/model/survival/change.ts';
-import { isCureOf } from '../../../../src/tools/model/survival/layouts.ts';
-import { measureFamily } from '../../../../src/tools/model/survival/measure.ts';
+import type { LayoutFailure, GridPlan, SurvivalTable } from '../../../../src/tools/model.ts';
+import { findSurvivalChange } from '../../../../src/tools/model/survival/change.ts';
+import { isSurvivalImproved } from '../../../../src/tools/model/survival/layouts.ts';
+import { measureFailureFamily } from '../../../../src/tools/model/survival/measure.ts';
 import { decisionData } from '../../../../src/tools/reports/decision/data.ts';
 import { sized } from '../../../tiers.ts';
 import { fileOf, measured, planOf } from '../decision/measured.ts';
@@ -58,7 +58,7 @@ const layouts = fc
 
 const listed = (cases: readonly Case[]): string[] => cases.map((one) => JSON.stringify(one)).sort();
 const indexOf = (id: string): number => Number(id[1]);
-const caseOf = ({ kind, sites, machine, fibre }: Failure): Case => ({
+const caseOf = ({ kind, sites, machine, fibre }: LayoutFailure): Case => ({
   kind: fibre ? 'cable' : kind,
   sites: sites.map(indexOf),
   ...(machine && { machine: [indexOf(machine), Number(machine[3]) - 1] }),
@@ -107,7 +107,7 @@ function planFor({ level, sites }: Layout, rates: readonly number[], more: objec
 /** The table as the battery judges it, which knows no rates. */
 function unweighted({ decision }: GridPlan): SurvivalTable {
   const { rates: _, ...subject } = survivalSubjectOf(decision, decision.levels[0]!);
-  return survivalTasks(subject).map(measureFamily);
+  return survivalTasks(subject).map(measureFailureFamily);
 }
 
 const COUNTER = {
@@ -144,11 +144,11 @@ test.each(
 
     const proposed = planLayoutChange(plan.decision, plan.rows[0]!.level);
     const after = proposed && unweighted(proposed);
-    const change = findChange({ run, table, goal, timing });
+    const change = findSurvivalChange({ run, table, goal, timing });
     const sizesIn = ([row]: SurvivalTable) => row!.layout.map(([, machines]) => machines);
     // The battery may also change the level, which this decision rules out.
     expect(change?.settings.length === 0 ? sizesIn(change.table) : null, where).toEqual(
-      after && isCureOf(decided, after, goal) ? sizesIn(after) : null,
+      after && isSurvivalImproved(decided, after, goal) ? sizesIn(after) : null,
     );
   },
 );

@@ -8,13 +8,13 @@ import {
 } from '../../../../src/tools/model.ts';
 import type { Run } from '../../../../src/engine/internal.ts';
 import type { FailureFamily } from '../../../../src/tools/model.ts';
-import { findChange } from '../../../../src/tools/model/survival/change.ts';
-import { measureFamily } from '../../../../src/tools/model/survival/measure.ts';
-import { rupeeLines } from '../../../../src/tools/reports/decision/parts.ts';
-import { settingsOf } from '../../../../src/tools/reports/decision/settings.ts';
+import { findSurvivalChange } from '../../../../src/tools/model/survival/change.ts';
+import { measureFailureFamily } from '../../../../src/tools/model/survival/measure.ts';
+import { yearlyCostTable } from '../../../../src/tools/reports/decision/parts.ts';
+import { recommendedSettings } from '../../../../src/tools/reports/decision/settings.ts';
 import { decisionSummary } from '../../../../src/tools/reports/decision/summary.ts';
-import { linesOf } from '../../../../src/tools/reports/plain-text.ts';
-import { rowText, summaryElements } from '../../../../src/tools/reports/survival.ts';
+import { plainTextLines } from '../../../../src/tools/reports/plain-text.ts';
+import { survivalRowText, summaryElements } from '../../../../src/tools/reports/survival.ts';
 import { en } from '../../../../src/tools/test-layout/text/decide/en.ts';
 import { changeBetween, fileOf, measured, planOf } from '../decision/measured.ts';
 import { shop } from '../operate/shop.ts';
@@ -24,7 +24,7 @@ import { WORDS } from '../../../limits.ts';
 vi.setConfig({ testTimeout: 300_000 });
 
 const timing = { warmUp: SECOND, shortest: 2 * SECOND, longest: 6 * SECOND };
-const rowOf = (run: Run, family: FailureFamily) => measureFamily({ run, family, timing });
+const rowOf = (run: Run, family: FailureFamily) => measureFailureFamily({ run, family, timing });
 const wording = { text: en.survival, name: (id: string) => id };
 const plan = (...given: Parameters<typeof fileOf>) => planOf(fileOf(...given));
 
@@ -79,8 +79,8 @@ describe('a row', () => {
 
   test('finds the loss with a majority’s site that happened not to lead', () => {
     const { decision } = plan({ A: [2, 1], B: [1, 30] }, 10);
-    const row = measureFamily({ ...survivalSubjectOf(decision, 'RAFT'), family: 'site' });
-    expect(rowText(wording, row).cells[2]!.text).toContain('Up to the last');
+    const row = measureFailureFamily({ ...survivalSubjectOf(decision, 'RAFT'), family: 'site' });
+    expect(survivalRowText(wording, row).cells[2]!.text).toContain('Up to the last');
   });
 
   test('is no pass if no write is ever confirmed', () => {
@@ -92,8 +92,8 @@ describe('a row', () => {
       Array.from({ length: 12 }, (_, i) => [`dc${i}`, [1, 1] as const]),
     );
     const { run } = survivalSubjectOf(plan(sites, 10).decision, 'ONE');
-    const row = measureFamily({ run, family: 'link', timing: { ...timing, shortest: 1 } });
-    expect([survivalStatusOf(row), rowText(wording, row).tried]).toEqual([
+    const row = measureFailureFamily({ run, family: 'link', timing: { ...timing, shortest: 1 } });
+    expect([survivalStatusOf(row), survivalRowText(wording, row).tried]).toEqual([
       'not-tested',
       '40 of 198 tried',
     ]);
@@ -123,8 +123,8 @@ test.each([
   ],
 ] as const)('the battery proposes a measured cure for %s', (_, options, cure) => {
   const run = shop(options);
-  const table = survivalTasks({ run, timing }).map(measureFamily);
-  expect(findChange({ run, table, goal: 'machine', timing })).toMatchObject(cure);
+  const table = survivalTasks({ run, timing }).map(measureFailureFamily);
+  expect(findSurvivalChange({ run, table, goal: 'machine', timing })).toMatchObject(cure);
 });
 
 describe('Decide', () => {
@@ -153,7 +153,7 @@ describe('Decide', () => {
       /add 1 replica in B\. Tested: it survives any one machine\. Even then, losing any site erases confirmed writes/,
     );
     const words = summaryElements(summary)
-      .flatMap(linesOf)
+      .flatMap(plainTextLines)
       .join(' ')
       .match(/\S*\w\S*/g)!;
     expect(words.length).toBeLessThanOrEqual(WORDS.survivalSummary);
@@ -162,7 +162,7 @@ describe('Decide', () => {
   test('writes a counter in one round trip, and prints the commit log that it measured', () => {
     const grid = measured(plan(THREE, 50, { data: 'merges', levels: ['TWO'], deadline: '60 ms' }));
     expect(grid.recommendation.chosen!.writeP99).toBeCloseTo(50, 0);
-    expect(settingsOf(grid)[0]!.lines.join()).toContain('commitlog_sync: batch');
+    expect(recommendedSettings(grid)[0]!.lines.join()).toContain('commitlog_sync: batch');
   });
 
   test('rules a level out by capacity only on the user’s own machine', () => {
@@ -183,7 +183,7 @@ describe('Decide', () => {
       ]);
     const assumed = given({});
     expect(assumed.recommendation.chosen!.level).toBe('RAFT');
-    expect(rupeeLines(en, assumed).notes[0]).toBe(en.rupees.unranked);
+    expect(yearlyCostTable(en, assumed).notes[0]).toBe(en.rupees.unranked);
     expect(given({ hours: { pairPartitioned: 3 } }).recommendation.chosen!.level).toBe('SERIAL');
   });
 });

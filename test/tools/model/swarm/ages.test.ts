@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { DEFAULT_PROFILE } from '../../../../src/engine/bugs/profile.ts';
-import type { Profile } from '../../../../src/engine/bugs/profile.ts';
-import { trySeed } from '../../../../src/tools/model/swarm/swarm.ts';
+import type { RandomRunProfile } from '../../../../src/engine/bugs/profile.ts';
+import { checkSwarmSeed } from '../../../../src/tools/model/swarm/swarm.ts';
 import { sized } from '../../../tiers.ts';
 
 const bug = vi.hoisted(() => ({ on: false }));
@@ -17,7 +17,7 @@ vi.setConfig({ testTimeout: 3_000_000 });
 
 const SEEDS = sized(8, 1000);
 const PLACES = 4;
-const AGED: Profile = {
+const AGED: RandomRunProfile = {
   ...DEFAULT_PROFILE,
   modes: ['ap', 'tunable'],
   service: { read: 'ONE', write: 'ONE' },
@@ -28,7 +28,7 @@ const AGED: Profile = {
 };
 
 const broken = (): (string | undefined)[] =>
-  Array.from({ length: SEEDS }, (_, i) => trySeed(i + 1, AGED))
+  Array.from({ length: SEEDS }, (_, i) => checkSwarmSeed(i + 1, AGED))
     .filter((caught) => caught !== null)
     .map(({ property }) => property);
 

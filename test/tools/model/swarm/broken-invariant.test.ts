@@ -1,16 +1,16 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { kernelAssertions } from '../../../../src/engine/kernel/assertions.ts';
-import { Suspects } from '../../../../src/engine/measure/lost-writes/suspects.ts';
+import { SuspectedLosses } from '../../../../src/engine/measure/lost-writes/suspects.ts';
 import { raftExtension } from '../../../../src/engine/protocol/raft/extension.ts';
 import { withAssertions } from '../../../../src/engine/run/assertions.ts';
 import {
   shrinkBrokenInvariant,
-  trySeedAsserted,
+  trySeedWithAssertions,
 } from '../../../../src/tools/model/swarm/broken-invariant.ts';
 import { DEFAULT_PROFILE } from '../../../../src/engine/bugs/profile.ts';
-import type { Profile } from '../../../../src/engine/bugs/profile.ts';
+import type { RandomRunProfile } from '../../../../src/engine/bugs/profile.ts';
 
-const PROFILE: Profile = { ...DEFAULT_PROFILE, modes: ['cp'], switches: 0, places: 3 };
+const PROFILE: RandomRunProfile = { ...DEFAULT_PROFILE, modes: ['cp'], switches: 0, places: 3 };
 
 afterEach(() => void vi.restoreAllMocks());
 
@@ -22,7 +22,7 @@ test('a random run that breaks an invariant fails with its place and stack, and 
   vi.spyOn(raftExtension, 'afterStep').mockImplementation((state, { now }) => {
     if (now > 8_000_000) state.term--;
   });
-  const failure = withAssertions(false, () => trySeedAsserted(3, PROFILE))!;
+  const failure = withAssertions(false, () => trySeedWithAssertions(3, PROFILE))!;
   expect(failure).toMatchObject({
     seed: 3,
     property: 'term-never-goes-back',
@@ -40,8 +40,10 @@ test('a random run that breaks an invariant fails with its place and stack, and 
 });
 
 test('a random run whose lost writes are miscounted fails, and still does with fewer faults', () => {
-  vi.spyOn(Suspects.prototype, 'add').mockReturnValue();
-  const failure = withAssertions(false, () => trySeedAsserted(3, { ...PROFILE, modes: ['ap'] }))!;
+  vi.spyOn(SuspectedLosses.prototype, 'add').mockReturnValue();
+  const failure = withAssertions(false, () =>
+    trySeedWithAssertions(3, { ...PROFILE, modes: ['ap'] }),
+  )!;
   expect(failure.property).toBe('a-replaced-write-is-accounted-for');
   const { run } = shrinkBrokenInvariant(failure.run, failure.assertion!);
   expect(run.scenario.timeline.length).toBeLessThan(failure.run.scenario.timeline.length);
@@ -51,5 +53,5 @@ test('any other error in a random run is thrown', () => {
   vi.spyOn(raftExtension, 'afterStep').mockImplementation(() => {
     throw new TypeError('planted');
   });
-  expect(() => trySeedAsserted(3, PROFILE)).toThrow('planted');
+  expect(() => trySeedWithAssertions(3, PROFILE)).toThrow('planted');
 });

@@ -10,8 +10,12 @@ import type {
   Scenario,
   Simulation,
 } from '../../../../src/engine/internal.ts';
-import type { Observer } from '../../../../src/engine/kernel/ports.ts';
-import { uniformInteger, KeyedRandom, purpose } from '../../../../src/engine/kernel/random.ts';
+import type { CloneableObserver } from '../../../../src/engine/kernel/ports.ts';
+import {
+  uniformInteger,
+  KeyedRandom,
+  randomPurpose,
+} from '../../../../src/engine/kernel/random.ts';
 import { ordinalOf } from '../../../../src/engine/model.ts';
 import type { RaftState } from '../../../../src/engine/protocol/raft/state.ts';
 import { mumbai } from '../../../../src/engine/scenario/library/mumbai.ts';
@@ -25,7 +29,7 @@ const CRASHES_A_RUN = 4;
 const RUNS = INSTANTS / CRASHES_A_RUN;
 const END = 14 * SECOND;
 const KEYS = mumbai.hosts.map((_, i) => `wallet-${i}`);
-const CRASH = purpose('test/crash');
+const CRASH = randomPurpose('test/crash');
 
 /** Creates a client that is the only writer of its key, so its last acknowledged write must survive. */
 function client(index: number): ClientSettings {
@@ -78,7 +82,11 @@ function scenario(mode: 'cp' | 'ap', commitLog: 'batch' | 'periodic' = 'batch'):
   };
 }
 
-function crashed(whole: Scenario, seed: number, observers: readonly Observer[] = []): Simulation {
+function crashed(
+  whole: Scenario,
+  seed: number,
+  observers: readonly CloneableObserver[] = [],
+): Simulation {
   const interventions = crashes(seed).toSorted((a, b) => a.at - b.at);
   const run: Run = { scenario: whole, settings: [], seed, interventions, engineRevision: 1 };
   return simulated(run, END, { observers: () => observers });
@@ -87,7 +95,7 @@ function crashed(whole: Scenario, seed: number, observers: readonly Observer[] =
 const acknowledged = ({ history }: Simulation): OperationRecord[] =>
   history.filter(({ outcome }) => outcome === 'ok');
 
-class Votes implements Observer {
+class Votes implements CloneableObserver {
   readonly twice: string[] = [];
   given = 0;
   private readonly votes = new Map<string, number>();

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { compareStamps } from '../../../../src/engine/causality/stamp.ts';
-import { INITIAL } from '../../../../src/engine/model.ts';
+import { INITIAL_VERSION_ID } from '../../../../src/engine/model.ts';
 import { dynamoProtocol } from '../../../../src/engine/protocol/dynamo/dynamo.ts';
 import type { DynamoConfig } from '../../../../src/engine/protocol/dynamo/types.ts';
 import { Cluster, MS, pay, read, SECOND, write } from '../../../trace/dynamo/cluster.ts';
@@ -60,7 +60,7 @@ function heal(nodes: Cluster, duration: number): void {
 
 function survivors(nodes: Cluster, key: string): number[] {
   const ids = nodes.states.flatMap((state) => state!.store.get(key)?.value.id ?? []);
-  return [...new Set(ids)].filter((id) => id !== INITIAL);
+  return [...new Set(ids)].filter((id) => id !== INITIAL_VERSION_ID);
 }
 
 /**

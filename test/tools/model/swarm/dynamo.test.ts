@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import type { OperationRecord } from '../../../../src/engine/history/history.ts';
 import { compareStamps } from '../../../../src/engine/causality/stamp.ts';
 import type { Stamp } from '../../../../src/engine/causality/stamp.ts';
-import type { DynamoRecord } from '../../../../src/engine/protocol/dynamo/types.ts';
+import type { DynamoJournalRecord } from '../../../../src/engine/protocol/dynamo/types.ts';
 import type { Simulation } from '../../../../src/engine/simulation/simulation.ts';
 import { unconverged, runRandomDynamo } from './dynamo-random-run.ts';
 import type { Knobs } from './dynamo-random-run.ts';
@@ -46,7 +46,7 @@ test.each<{ means: string; knobs: Knobs }>([
 function stampsOf(simulation: Simulation): Map<number, Stamp> {
   const stamps = new Map<number, Stamp>();
   for (const { journal } of simulation.replicas) {
-    for (const record of journal as readonly DynamoRecord[]) {
+    for (const record of journal as readonly DynamoJournalRecord[]) {
       if (record.kind === 'applied') stamps.set(record.version.value.id, record.version.stamp);
     }
   }

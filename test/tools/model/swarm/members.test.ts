@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { DEFAULT_PROFILE } from '../../../../src/engine/bugs/profile.ts';
-import type { Profile } from '../../../../src/engine/bugs/profile.ts';
-import { trySeed } from '../../../../src/tools/model/swarm/swarm.ts';
+import type { RandomRunProfile } from '../../../../src/engine/bugs/profile.ts';
+import { checkSwarmSeed } from '../../../../src/tools/model/swarm/swarm.ts';
 import { sized } from '../../../tiers.ts';
 
 const operator = vi.hoisted(() => ({ ignored: false }));
@@ -9,8 +9,8 @@ vi.mock(import('../../../../src/engine/protocol/raft/membership.ts'), async (ori
   const real = await original();
   return {
     ...real,
-    changeMembers: (...given) => {
-      if (!operator.ignored) real.changeMembers(...given);
+    advanceMembershipChange: (...given) => {
+      if (!operator.ignored) real.advanceMembershipChange(...given);
     },
   };
 });
@@ -18,10 +18,10 @@ vi.mock(import('../../../../src/engine/protocol/raft/membership.ts'), async (ori
 vi.setConfig({ testTimeout: 3_000_000 });
 
 const SEEDS = sized(10, 1000);
-const PROFILE: Profile = { ...DEFAULT_PROFILE, modes: ['cp'], changes: 2_000_000 };
-const broken = (weather: Profile['weather']): number[] =>
+const PROFILE: RandomRunProfile = { ...DEFAULT_PROFILE, modes: ['cp'], changes: 2_000_000 };
+const broken = (weather: RandomRunProfile['weather']): number[] =>
   Array.from({ length: SEEDS }, (_, i) => i + 1).filter((seed) =>
-    trySeed(seed, { ...PROFILE, weather }, 'members-change'),
+    checkSwarmSeed(seed, { ...PROFILE, weather }, 'members-change'),
   );
 
 test('in random Raft runs, the last requested membership change eventually completes', () => {

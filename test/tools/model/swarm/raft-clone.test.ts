@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Input, Out } from '../../../../src/engine/model.ts';
+import type { Input, StepEffects } from '../../../../src/engine/model.ts';
 import { entriesFrom, termAt } from '../../../../src/engine/protocol/raft/log.ts';
 import type { RaftState, RaftTypes } from '../../../../src/engine/protocol/raft/state.ts';
 import { runAdversary } from './raft-adversary.ts';
@@ -10,7 +10,7 @@ function snapshotOf(state: RaftState): unknown {
   return structuredClone({ ...rest, first: log.first, log: entriesFrom(log, log.first) });
 }
 
-function recorder(): { out: Out<RaftTypes>; effects: unknown[] } {
+function recorder(): { out: StepEffects<RaftTypes>; effects: unknown[] } {
   const effects: unknown[] = [];
   const record =
     (kind: string) =>

@@ -1,14 +1,14 @@
 /** A random Raft run. At REPAIRED_AT all faults heal, leaving time to recover. */
 import { LinearizabilityChecker } from '../../../../src/engine/checker/linearizability.ts';
 import type { Violation } from '../../../../src/engine/checker/verdict.ts';
-import type { Delay } from '../../../../src/engine/kernel/delay.ts';
+import type { DelayDistribution } from '../../../../src/engine/kernel/delay.ts';
 import { Kernel } from '../../../../src/engine/kernel/kernel.ts';
 import type { KernelSpec, ResolvedIntervention } from '../../../../src/engine/kernel/spec.ts';
 import { FibreNetwork } from '../../../../src/engine/network/fibre-network.ts';
 import type { RaftBug } from '../../../../src/engine/protocol/raft/bugs.ts';
 import { createRaft } from '../../../../src/engine/protocol/raft/raft.ts';
 import { raftConfig } from '../../../../src/engine/protocol/raft/settings.ts';
-import { createRegisters } from '../../../../src/engine/protocol/state-machine/register.ts';
+import { createRegisterMachine } from '../../../../src/engine/protocol/state-machine/register.ts';
 import { RaftInvariants, observeRaft } from '../../../../src/tools/model/swarm/raft/invariants.ts';
 import { SimulatedClients } from '../../../../src/engine/workload/clients.ts';
 import type { ClientConfig } from '../../../../src/engine/workload/client-config.ts';
@@ -37,7 +37,7 @@ function drawFibres(roll: Roll, sites: number): { a: number; b: number }[] {
   return fibres;
 }
 
-function drawLatency(roll: Roll): Delay {
+function drawLatency(roll: Roll): DelayDistribution {
   const min = (1 + roll(20)) * MS;
   const max = min + roll(20) * MS;
   if (roll(4) > 0) return { kind: 'uniform', min, max };
@@ -107,7 +107,7 @@ export function runRandomRaft(seed: number, bug?: RaftBug): RandomRaftRun {
     latency: drawLatency(roll),
     loss,
   }));
-  const disk = (): Delay | null =>
+  const disk = (): DelayDistribution | null =>
     roll(2) === 0 ? null : { kind: 'uniform', min: MS, max: (1 + roll(10)) * MS };
   const invariants = new RaftInvariants();
   const clients = new SimulatedClients(drawClients(roll, size));
@@ -122,7 +122,7 @@ export function runRandomRaft(seed: number, bug?: RaftBug): RandomRaftRun {
     services: [
       {
         id: 'wallets',
-        protocol: createRaft(createRegisters(initial)),
+        protocol: createRaft(createRegisterMachine(initial)),
         replicas: Array.from({ length: size }, (_, host) => ({ host, config })),
       },
     ],

@@ -2,16 +2,20 @@
 import { describe, expect, test } from 'vitest';
 import { ledgerOf } from '../../../../src/engine/datatypes/ledger/record.ts';
 import type { Input } from '../../../../src/engine/model.ts';
-import type { Snapshot } from '../../../../src/engine/protocol/raft/messages.ts';
+import type { RaftSnapshot } from '../../../../src/engine/protocol/raft/messages.ts';
 import type { RaftTypes } from '../../../../src/engine/protocol/raft/state.ts';
-import { evaluate } from '../../../../src/engine/reading/evaluate.ts';
+import { evaluateReading } from '../../../../src/engine/reading/evaluate.ts';
 import { createSimulation } from '../../../../src/engine/run/create.ts';
 import type { Simulation } from '../../../../src/engine/simulation/simulation.ts';
 import { SeededRandom } from '../../../../src/engine/dice.ts';
-import { END, REPAIRED_AT, drawRun } from '../../../../src/tools/model/swarm/draw.ts';
+import {
+  SWARM_RUN_END,
+  REPAIRED_AT,
+  drawSwarmRun,
+} from '../../../../src/tools/model/swarm/draw.ts';
 import type { SwarmRun } from '../../../../src/tools/model/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../../../src/engine/bugs/profile.ts';
-import type { Profile } from '../../../../src/engine/bugs/profile.ts';
+import type { RandomRunProfile } from '../../../../src/engine/bugs/profile.ts';
 import { applicableProperties } from '../../../../src/tools/model/swarm/properties.ts';
 import { RaftInvariants, observeRaft } from '../../../../src/tools/model/swarm/raft/invariants.ts';
 import { sized } from '../../../tiers.ts';
@@ -22,7 +26,7 @@ const FEW = SEEDS.slice(0, 12);
 const TIMEOUT = sized(60_000, 900_000);
 const MS = 1000;
 const S = 1000 * MS;
-const RAFT: Profile = { ...DEFAULT_PROFILE, modes: ['cp'], switches: 0, stops: true };
+const RAFT: RandomRunProfile = { ...DEFAULT_PROFILE, modes: ['cp'], switches: 0, stops: true };
 
 /** Rewrites the inputs of every replica, to inject a bug. */
 type Tamper = (input: Input<RaftTypes>) => Input<RaftTypes>;
@@ -36,7 +40,7 @@ function plant({ replicas }: Simulation, tamper?: Tamper): void {
 function played(run: SwarmRun, tamper?: Tamper): Simulation {
   const simulation = createSimulation(run, { chronicle: false });
   plant(simulation, tamper);
-  simulation.runUntil(END);
+  simulation.runUntil(SWARM_RUN_END);
   return simulation;
 }
 
@@ -46,8 +50,12 @@ function withTimeline(run: SwarmRun, added: readonly object[]): SwarmRun {
 }
 
 /** Draws a random run in which some hosts are Raft learners, most of which receive the log only periodically. */
-function withLearners(seed: number, dice: SeededRandom, profile: Partial<Profile>): SwarmRun {
-  const run = drawRun(seed, { ...RAFT, ...profile });
+function withLearners(
+  seed: number,
+  dice: SeededRandom,
+  profile: Partial<RandomRunProfile>,
+): SwarmRun {
+  const run = drawSwarmRun(seed, { ...RAFT, ...profile });
   const { hosts, raft } = run.scenario.services['main']!;
   raft!.members = hosts.slice(0, dice.between(1, hosts.length));
   raft!.shipEvery = Object.fromEntries(
@@ -87,7 +95,7 @@ describe('random Raft runs with log shipping and forced failovers (takeovers)', 
       .map(({ id }) => id);
   }
   const lost = (simulation: Simulation) =>
-    evaluate({ measure: 'lostWrites' }, simulation).operations;
+    evaluateReading({ measure: 'lostWrites' }, simulation).operations;
   const isAlike = ({ replicas }: Simulation): boolean =>
     new Set(replicas.map(({ protocol, state }) => JSON.stringify(protocol.versions(state!))))
       .size === 1;
@@ -103,7 +111,7 @@ describe('random Raft runs with log shipping and forced failovers (takeovers)', 
         const { convergedAt, violations, splitBrains = {} } = simulation.measures();
         expect(lost(simulation), `seed ${seed}`).toEqual(gone);
         expect(
-          evaluate({ measure: 'discrepancies', kind: 'lost' }, simulation).value,
+          evaluateReading({ measure: 'discrepancies', kind: 'lost' }, simulation).value,
           `seed ${seed}`,
         ).toBe(gone.length);
         expect(isAlike(simulation) && convergedAt !== null, `seed ${seed}`).toBe(true);
@@ -124,7 +132,7 @@ describe('random Raft runs with log shipping and forced failovers (takeovers)', 
   );
 
   const inSnapshot =
-    (change: (snapshot: Snapshot) => Snapshot): Tamper =>
+    (change: (snapshot: RaftSnapshot) => RaftSnapshot): Tamper =>
     (input) =>
       input.message?.snapshot
         ? { ...input, message: { ...input.message, snapshot: change(input.message.snapshot) } }
@@ -153,7 +161,9 @@ describe('random Raft runs with log shipping and forced failovers (takeovers)', 
 
   test('Raft’s safety invariants are skipped for forced failovers, but checked for planned leadership transfers', () => {
     expect(applicableProperties(drawn(1).scenario).properties).toEqual([]);
-    const { properties } = applicableProperties(drawRun(1, { ...RAFT, transfers: S }).scenario);
+    const { properties } = applicableProperties(
+      drawSwarmRun(1, { ...RAFT, transfers: S }).scenario,
+    );
     expect(properties.map(({ name }) => name)).toContain('leader-completeness');
   });
 });
@@ -163,7 +173,9 @@ describe('Raft with random leadership transfers and no forced takeover', () => {
     const dice = new SeededRandom(seed, 21);
     const profile = { transfers: dice.oneOf([S / 4, S, 3 * S]), stops: null };
     const run =
-      seed % 2 === 0 ? drawRun(seed, { ...RAFT, ...profile }) : withLearners(seed, dice, profile);
+      seed % 2 === 0
+        ? drawSwarmRun(seed, { ...RAFT, ...profile })
+        : withLearners(seed, dice, profile);
     const invariants = new RaftInvariants();
     let handovers = 0;
     const counter = {
@@ -174,7 +186,7 @@ describe('Raft with random leadership transfers and no forced takeover', () => {
       observers: (replicas) => [observeRaft(invariants, replicas), counter],
     });
     plant(simulation, tamper);
-    simulation.runUntil(END);
+    simulation.runUntil(SWARM_RUN_END);
     const { properties, conditions } = applicableProperties(run.scenario);
     const broken = properties.filter(({ holds }) => !holds({ simulation, invariants }, conditions));
     return { broken: broken.map(({ name }) => name), handovers };
@@ -290,7 +302,8 @@ describe('Raft reads served from a replica’s local state, in random runs', () 
         run.scenario.hosts.at(-1)!.clockDrift = -500_000;
         const simulation = played(run);
         return (
-          tooOld(simulation, S) > 0 && evaluate({ measure: 'ageViolations' }, simulation).value! > 0
+          tooOld(simulation, S) > 0 &&
+          evaluateReading({ measure: 'ageViolations' }, simulation).value! > 0
         );
       };
       expect(FEW.some(breaks)).toBe(true);

@@ -2,8 +2,8 @@ import { expect, test, vi } from 'vitest';
 import type { DynamoScenarioSettings } from '../../../../src/engine/protocol/dynamo/settings-schema.ts';
 import { parseRun, scenarioProblems } from '../../../../src/engine/scenario/schema.ts';
 import type { ConsistencyLevelName, Scenario } from '../../../../src/engine/scenario/types.ts';
-import { BUGS } from '../../../../src/engine/bugs/bugs.ts';
-import { RECOVERED_AT, drawRun } from '../../../../src/tools/model/swarm/draw.ts';
+import { INJECTABLE_BUGS } from '../../../../src/engine/bugs/bugs.ts';
+import { RECOVERED_AT, drawSwarmRun } from '../../../../src/tools/model/swarm/draw.ts';
 import { SERIAL_PROFILE } from '../../../../src/engine/bugs/dynamo/bugs.ts';
 import { PAYMENT_PROFILE } from '../../../../src/engine/bugs/raft/payment-bugs.ts';
 import { DEFAULT_PROFILE } from '../../../../src/engine/bugs/profile.ts';
@@ -15,7 +15,7 @@ import {
   locateViolation,
   firstViolatedProperty,
   shrinkFailure,
-  trySeed,
+  checkSwarmSeed,
 } from '../../../../src/tools/model/swarm/swarm.ts';
 import { simulated } from '../../../engine/runs.ts';
 import { sample, sized } from '../../../tiers.ts';
@@ -69,33 +69,33 @@ const QUICK = [
 // CI already makes random runs with new seeds for each commit.
 test(`no correctness property is violated in ${SEEDS} random runs @prove`, () => {
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const caught = trySeed(seed, DEFAULT_PROFILE);
+    const caught = checkSwarmSeed(seed, DEFAULT_PROFILE);
     expect([seed, caught?.property]).toEqual([seed, undefined]);
   }
 });
 
 test(`${MERGED} random runs with CRDT lists, texts and counters violate no correctness property`, () => {
   for (let seed = 1; seed <= MERGED; seed++) {
-    expect([seed, trySeed(seed, MERGING)?.property]).toEqual([seed, undefined]);
+    expect([seed, checkSwarmSeed(seed, MERGING)?.property]).toEqual([seed, undefined]);
   }
 });
 
 test(`money is conserved and no payment stays pending in ${PAID} random runs with interbank payments`, () => {
   for (let seed = 1; seed <= PAID; seed++) {
-    expect([seed, trySeed(seed, PAYMENT_PROFILE)?.property]).toEqual([seed, undefined]);
+    expect([seed, checkSwarmSeed(seed, PAYMENT_PROFILE)?.property]).toEqual([seed, undefined]);
   }
 });
 
 test(`${SERIAL} random runs at consistency level SERIAL are linearizable and answer every client once faults heal`, () => {
   for (let seed = 1; seed <= SERIAL; seed++) {
-    expect([seed, trySeed(seed, SERIAL_PROFILE)?.property]).toEqual([seed, undefined]);
+    expect([seed, checkSwarmSeed(seed, SERIAL_PROFILE)?.property]).toEqual([seed, undefined]);
   }
 });
 
 test('randomly generated runs at consistency level SERIAL are valid and exercise Paxos contention and recovery from faults', () => {
   const seen = new Set<string>();
   for (let seed = 1; seed <= 10; seed++) {
-    const run = drawRun(seed, SERIAL_PROFILE);
+    const run = drawSwarmRun(seed, SERIAL_PROFILE);
     expect(scenarioProblems(run.scenario)).toEqual([]);
     const names = applicableProperties(run.scenario).properties.map(({ name }) => name);
     expect(names).toEqual(expect.arrayContaining(['serial-is-linearizable', 'answers-again']));
@@ -112,14 +112,14 @@ test('the random run generator makes valid runs that together exercise every cor
   const given = new Set<string>();
   for (let seed = 1; seed <= sized(300, 1000); seed++) {
     const profile = seed % 10 === 0 ? MERGING : seed % 10 === 5 ? PAYMENT_PROFILE : DEFAULT_PROFILE;
-    const run = drawRun(seed, profile);
+    const run = drawSwarmRun(seed, profile);
     expect(parseRun(run).ok).toBe(true);
     expect(scenarioProblems(run.scenario)).toEqual([]);
-    expect(drawRun(seed, profile)).toEqual(run);
+    expect(drawSwarmRun(seed, profile)).toEqual(run);
     for (const { name } of applicableProperties(run.scenario).properties) given.add(name);
   }
   // Random runs never enable Dynamo's `reportsStaleness` option (reads report their staleness), so add a run that does.
-  const aged = drawRun(1, {
+  const aged = drawSwarmRun(1, {
     ...DEFAULT_PROFILE,
     modes: ['ap'],
     places: 3,
@@ -127,8 +127,8 @@ test('the random run generator makes valid runs that together exercise every cor
   });
   for (const { scenario } of [
     aged,
-    drawRun(1, SERIAL_PROFILE),
-    ...ON_BLOCKS.map((profile) => drawRun(1, profile)),
+    drawSwarmRun(1, SERIAL_PROFILE),
+    ...ON_BLOCKS.map((profile) => drawSwarmRun(1, profile)),
   ])
     for (const { name } of applicableProperties(scenario).properties) given.add(name);
   expect([...given].toSorted()).toEqual(SWARM_PROPERTIES.map(({ name }) => name).toSorted());
@@ -138,7 +138,7 @@ test('reads are checked for freshness only when read and write quorums overlap a
   // True if the freshness check applies when reads and writes use `level`. The fixed settings below are chosen so that
   // they do not disable that check.
   const applies = (dynamo: DynamoScenarioSettings, level: ConsistencyLevelName): boolean => {
-    const { scenario } = drawRun(1, {
+    const { scenario } = drawSwarmRun(1, {
       ...DEFAULT_PROFILE,
       modes: ['tunable'],
       clocks: false,
@@ -162,21 +162,21 @@ test('reads are checked for freshness only when read and write quorums overlap a
   expect(applies({ n: 1 }, 'ONE')).toBe(true);
 });
 
-const SOUGHT = sample(BUGS, ({ name }) => QUICK.includes(name));
+const SOUGHT = sample(INJECTABLE_BUGS, ({ name }) => QUICK.includes(name));
 
 test.each(SOUGHT.map((bug) => [bug.name, bug] as const))(
   'random runs find %s',
   (_, { profile, property }) => {
     const seeds = Array.from({ length: MAX_SEEDS }, (_, index) => index + 1);
-    expect(seeds.some((seed) => trySeed(seed, profile, property) !== null)).toBe(true);
+    expect(seeds.some((seed) => checkSwarmSeed(seed, profile, property) !== null)).toBe(true);
   },
 );
 
 test('shrinking a failing random run leaves a minimal set of faults that still violates the same property', () => {
-  const { profile } = BUGS.find(({ name }) => name === 'majority-of-reachable')!;
+  const { profile } = INJECTABLE_BUGS.find(({ name }) => name === 'majority-of-reachable')!;
   let seed = 1;
-  let caught = trySeed(seed, profile);
-  while (!caught && seed < 50) caught = trySeed(++seed, profile);
+  let caught = checkSwarmSeed(seed, profile);
+  while (!caught && seed < 50) caught = checkSwarmSeed(++seed, profile);
   if (!caught) throw new Error('nothing was found to shrink');
   const { at: until } = locateViolation(caught);
   const { scenario, ...run } = shrinkFailure(caught);
@@ -192,10 +192,10 @@ test('shrinking a failing random run leaves a minimal set of faults that still v
 });
 
 test('when a payment is applied twice, the violation’s evidence names a replica whose balance is too low', () => {
-  const { profile, property } = BUGS.find(({ name }) => name === 'no-dedupe')!;
+  const { profile, property } = INJECTABLE_BUGS.find(({ name }) => name === 'no-dedupe')!;
   let seed = 1;
-  let caught = trySeed(seed, profile, property);
-  while (!caught && seed < 50) caught = trySeed(++seed, profile, property);
+  let caught = checkSwarmSeed(seed, profile, property);
+  while (!caught && seed < 50) caught = checkSwarmSeed(++seed, profile, property);
   const { evidence, at } = locateViolation(caught!);
   if (evidence?.kind !== 'taken-twice') throw new Error('nothing was taken twice');
   const { host, key, held, right } = evidence;

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { DEFAULT_PROFILE } from '../../../../src/engine/bugs/profile.ts';
-import { trySeed } from '../../../../src/tools/model/swarm/swarm.ts';
+import { checkSwarmSeed } from '../../../../src/tools/model/swarm/swarm.ts';
 import { oneIn, sample, sized } from '../../../tiers.ts';
 
 const injectedBug = vi.hoisted(() => ({ on: false }));
@@ -8,13 +8,14 @@ vi.mock(import('../../../../src/engine/protocol/raft/merging.ts'), async (origin
   const real = await original();
   return {
     ...real,
-    createMerging: (machine, deciders) => {
-      const merging = real.createMerging(machine, deciders);
+    createMergingStateMachine: (machine, deciders) => {
+      const merging = real.createMergingStateMachine(machine, deciders);
       return {
         ...merging,
         apply(state, request, index, term) {
           const reply = merging.apply(state, request, index, term);
-          if (!injectedBug.on || !real.isMerge(request) || request.merge === 'open') return reply;
+          if (!injectedBug.on || !real.isMergeRequest(request) || request.merge === 'open')
+            return reply;
           for (const { key, value } of request.merge.versions) {
             const op = { f: 'write', key, data: value.data } as const;
             machine.apply(state.inner as never, { ...request, id: value.id, op }, index, term);
@@ -31,7 +32,7 @@ vi.setConfig({ testTimeout: 3_000_000 });
 const SEEDS = sized(40, 2000);
 const ALL = Array.from({ length: SEEDS }, (_, i) => i);
 const violatedProperty = (i: number): string | undefined =>
-  trySeed(i + 1, { ...DEFAULT_PROFILE, switches: 1 + (i % 3) })?.property;
+  checkSwarmSeed(i + 1, { ...DEFAULT_PROFILE, switches: 1 + (i % 3) })?.property;
 
 const CLEAN = sample(ALL, oneIn(2));
 
@@ -47,5 +48,5 @@ test('random runs with mode switches catch an injected bug in which a rejoining 
 
 test('replicas count as converged when a switch away from Raft gives one version different timestamps', () => {
   injectedBug.on = false;
-  expect(trySeed(3_613_875_854, DEFAULT_PROFILE)).toBeNull();
+  expect(checkSwarmSeed(3_613_875_854, DEFAULT_PROFILE)).toBeNull();
 });

@@ -1,22 +1,22 @@
 /** Checks that dropping, delaying or duplicating single messages violates no property. */
 import { expect, test, vi } from 'vitest';
-import { CALM } from '../../../../src/engine/bugs/bug.ts';
-import { drawRun } from '../../../../src/tools/model/swarm/draw.ts';
+import { NO_FAULT_WEIGHTS } from '../../../../src/engine/bugs/bug.ts';
+import { drawSwarmRun } from '../../../../src/tools/model/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../../../src/engine/bugs/profile.ts';
-import type { Profile } from '../../../../src/engine/bugs/profile.ts';
-import { trySeed } from '../../../../src/tools/model/swarm/swarm.ts';
+import type { RandomRunProfile } from '../../../../src/engine/bugs/profile.ts';
+import { checkSwarmSeed } from '../../../../src/tools/model/swarm/swarm.ts';
 import { simulated } from '../../../engine/runs.ts';
 import { sized } from '../../../tiers.ts';
 
 vi.setConfig({ testTimeout: 3_000_000 });
 
 const SEEDS = sized(6, 2000);
-const MESSAGE_FAULTS: Profile = { ...DEFAULT_PROFILE, touches: 200 };
+const MESSAGE_FAULTS: RandomRunProfile = { ...DEFAULT_PROFILE, touches: 200 };
 
 test(`no correctness property is violated in ${SEEDS} random runs, each with 200 faults that target a single message`, () => {
-  const caught = Array.from({ length: SEEDS }, (_, i) => trySeed(i + 1, MESSAGE_FAULTS));
+  const caught = Array.from({ length: SEEDS }, (_, i) => checkSwarmSeed(i + 1, MESSAGE_FAULTS));
   expect(caught.flatMap((one) => (one ? [[one.seed, one.property]] : []))).toEqual([]);
-  const simulation = simulated(drawRun(1, MESSAGE_FAULTS), 45_000_000);
+  const simulation = simulated(drawSwarmRun(1, MESSAGE_FAULTS), 45_000_000);
   // More than 30 of the 200 faults must affect a message. `inVain` lists the faults that matched no message.
   expect(simulation.faults.messages?.inVain.length).toBeLessThan(170);
 });
@@ -31,19 +31,19 @@ test.each([
 ] as const)(
   'with client retries off, random runs expose the deduplication bug %s only when message faults are injected',
   (_, promise, knobs) => {
-    const profile: Profile = {
+    const profile: RandomRunProfile = {
       ...DEFAULT_PROFILE,
       ...knobs,
-      weather: CALM,
+      weather: NO_FAULT_WEIGHTS,
       retries: 0,
       retryAfter: 0,
       changes: 0,
       switches: 0,
     };
     const found = (touches: number): boolean =>
-      Array.from({ length: 5 }, (_, i) => trySeed(i + 1, { ...profile, touches }, promise)).some(
-        (caught) => caught !== null,
-      );
+      Array.from({ length: 5 }, (_, i) =>
+        checkSwarmSeed(i + 1, { ...profile, touches }, promise),
+      ).some((caught) => caught !== null);
     expect(found(200)).toBe(true);
     expect(found(0)).toBe(false);
   },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { textAfterMove, textWithRealTime } from '../../../../src/tools/model/textbook/edit.ts';
-import { withExample } from '../../../../src/tools/model/textbook/examples.ts';
+import { explainTextbookProblem } from '../../../../src/tools/model/textbook/examples.ts';
 import type { TextbookProblem } from '../../../../src/tools/model/textbook/parse.ts';
 import { en } from '../../../../src/ui/text/textbook/en.ts';
 import { parsed } from './histories.ts';
@@ -40,7 +40,7 @@ test('switching real time off and on again restores the text', () => {
 test.each(Object.keys(en.problems) as TextbookProblem['kind'][])(
   'the example for the problem %s can be read',
   (kind) => {
-    const { example } = withExample({ kind, line: 1, column: 1, found: '' });
+    const { example } = explainTextbookProblem({ kind, line: 1, column: 1, found: '' });
     expect(parsed(`${example}\nP9: W(y)1`).processes).toContain('P9');
   },
 );

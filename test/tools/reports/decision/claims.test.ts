@@ -1,14 +1,17 @@
 /** The advice claims no more than was tested. */
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { planLayoutChange, recommend } from '../../../../src/tools/model.ts';
-import { remediesOf } from '../../../../src/tools/model/decision/remedies.ts';
+import { planLayoutChange, recommendLevel } from '../../../../src/tools/model.ts';
+import { findRemedies } from '../../../../src/tools/model/decision/remedies.ts';
 import { layoutChangeText } from '../../../../src/tools/reports/decision/layout-change.ts';
-import { priceLines, rupeeLines } from '../../../../src/tools/reports/decision/parts.ts';
-import { settingsCaveats, settingsOf } from '../../../../src/tools/reports/decision/settings.ts';
+import { priceLines, yearlyCostTable } from '../../../../src/tools/reports/decision/parts.ts';
+import {
+  settingsCaveats,
+  recommendedSettings,
+} from '../../../../src/tools/reports/decision/settings.ts';
 import type { MeasuredGrid } from '../../../../src/tools/reports/decision/text.ts';
 import {
-  neverText,
+  safetyRequirementText,
   recommendationText,
   stepNotes,
   stepRows,
@@ -84,7 +87,7 @@ test.each([
 test('the driver’s heartbeat is printed with its delay, and outlasts the longest round trip', () => {
   const more = { data: 'merges', levels: ['QUORUM'], deadline: '3 s' };
   const grid = measured(plan(THREE, 600, more), [], 1, true);
-  expect(settingsOf(grid)[0]!.lines).toContain('  advanced.heartbeat.timeout = 2 seconds');
+  expect(recommendedSettings(grid)[0]!.lines).toContain('  advanced.heartbeat.timeout = 2 seconds');
   expect(settingsCaveats(en, grid)).toContain(en.settings.heartbeat({ seconds: 4 }));
   expect(timeoutsText(en.survival, grid.tables[0]!)).toContain('advanced.heartbeat');
 });
@@ -95,7 +98,7 @@ test.each([
 ])('a counter at %s needs an ordinary column: %s', (level, isNeeded) => {
   const grid = measured(plan({ A: [3, 2], B: [3, 0] }, 10, { data: 'merges', levels: [level] }));
   expect(decisionSummary(en, grid).reason.includes(en.settings.ordinaryColumn)).toBe(isNeeded);
-  expect(neverText(en, grid).includes('CRDT counter')).toBe(!isNeeded);
+  expect(safetyRequirementText(en, grid).includes('CRDT counter')).toBe(!isNeeded);
   expect(settingsCaveats(en, grid).length).toBeLessThan(8);
 });
 
@@ -136,7 +139,10 @@ test('a level over capacity is nearer than an unsafe one, is not priced, and is 
   const grid = measured(plan({ A: [3, 1600], B: [3, 30] }, 16, more), ['siteLost']);
   expect(grid.recommendation.leastUnsafe.map(({ level }) => level)).toEqual(more.levels);
   expect(raftChangeText(grid)).toMatch(/^[^₹]*without success[^₹]*$/);
-  expect(rupeeLines(en, grid).rows.map((row) => row.join().includes('₹'))).toEqual([false, true]);
+  expect(yearlyCostTable(en, grid).rows.map((row) => row.join().includes('₹'))).toEqual([
+    false,
+    true,
+  ]);
   for (const best of grid.recommendation.standings) {
     const recommendation = { ...grid.recommendation, leastUnsafe: [best] };
     expect(recommendationText(en, { ...grid, recommendation }).requirements.join()).toContain(
@@ -149,7 +155,7 @@ test('a city that is marked down is charged its unanswered share of the hours, a
   const grid = measured(plan(THREE, 10, { hours: { slow: 10 } }), ['slow']);
   const [calm, slow] = grid.cells[0]!;
   const sites = slow!.sites.map((site) => ({ ...site, uptime: 0.4 }));
-  const { chosen } = recommend(grid.plan, [[calm!, { ...slow!, sites }]], grid.tables);
+  const { chosen } = recommendLevel(grid.plan, [[calm!, { ...slow!, sites }]], grid.tables);
   expect(chosen!.downHours.value).toBeCloseTo(6);
   expect(en.grid.worstCity).toContain('10 h at 40% count as 6 h');
 });
@@ -164,7 +170,7 @@ test('a break-even names the level that becomes cheaper, one threshold, and then
     ...cell,
     sites: cell.sites.map((site) => ({ ...site, lostWrites: 100, requestsDuringFailure: 15_000 })),
   }));
-  expect(rupeeLines(en, { ...grid, cells: grid.cells.with(1, row) }).notes[0]).toMatch(
+  expect(yearlyCostTable(en, { ...grid, cells: grid.cells.with(1, row) }).notes[0]).toMatch(
     /LOCAL_ONE would be the cheaper one if .* over about [\d.]+\sh a year \(assumed: 3\sh\)\. .* as low as .* as high as/,
   );
 });
@@ -183,7 +189,7 @@ test.each(['writeMs', 'readMs'])(
     const calm = grid.cells[0]![0]!;
     const sites = calm.sites.with(1, { ...calm.sites[1]!, [kind]: { p50: 20, p99: Infinity } });
     const late = { ...grid, cells: [[{ ...calm, sites }]] };
-    const remedies = remediesOf(late, () => calm)!;
+    const remedies = findRemedies(late, () => calm)!;
     const { details } = recommendationText(en, { ...late, remedies });
     expect(decisionSummary(en, late).headline).toBe(
       `${decisionSummary(en, grid).headline} Its p99 is beyond the deadline even with no failure.`,

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { decisionData } from '../../../../src/tools/reports/decision/data.ts';
 import { decisionSummary } from '../../../../src/tools/reports/decision/summary.ts';
-import type { WordedNote } from '../../../../src/tools/reports/decision/text.ts';
+import type { DecisionNote } from '../../../../src/tools/reports/decision/text.ts';
 import { en } from '../../../../src/tools/test-layout/text/decide/en.ts';
 import { fileOf, measured, planOf, resolved } from '../../model/decision/measured.ts';
 
-function resultOf(file: ReturnType<typeof fileOf>, notes: readonly WordedNote[] = []) {
+function resultOf(file: ReturnType<typeof fileOf>, notes: readonly DecisionNote[] = []) {
   const grid = measured(planOf(file));
   const warnings = [...notes, ...resolved(file).warnings];
   const { recommended, undecided, levels } = decisionData(grid, warnings);
@@ -26,7 +26,7 @@ const ESTIMATES = Array.from({ length: 3 }, () => ['estimate', 'estimate', 'esti
 const RANGE = { kind: 'cell-range', parameters: {} } as const;
 const UNREAD = { kind: 'unread-time', parameters: { line: 4, text: 'A to D: 55 ms' } } as const;
 
-test.each<[string, ReturnType<typeof fileOf>, WordedNote[]?]>([
+test.each<[string, ReturnType<typeof fileOf>, DecisionNote[]?]>([
   ['capacity-untested', fileOf(sites(50_000), 10)],
   ['busier-keys', fileOf(sites(100), 1, { levels: ['SERIAL'], keys: 1 })],
   ['faster-than-light', fileOf(CITIES, 6)],

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { cityNamed } from '../../../../src/engine/internal.ts';
+import { findCityByName } from '../../../../src/engine/internal.ts';
 import { DEFAULT_DECISION } from '../../../../src/tools/model.ts';
 import { en } from '../../../../src/tools/test-layout/text/decide/en.ts';
 import { en as problems } from '../../../../src/ui/text/problems/en.ts';
@@ -22,7 +22,7 @@ function valueOf<T>(read: ResultWithNotes<T>): T {
 
 function pasted(text: string, sites?: readonly string[]) {
   const table = valueOf(readRoundTripTable(text));
-  const file = valueOf(files.withTable(DEFAULT_DECISION, table, sites ?? table.names));
+  const file = valueOf(files.withSitesFromTable(DEFAULT_DECISION, table, sites ?? table.names));
   const { decision, warnings } = valueOf(files.resolveDecision(file));
   return {
     ...decision,
@@ -199,7 +199,7 @@ describe('parsing a table of round-trip times between sites', () => {
       'asia-south2',
       'Singapore',
     ];
-    expect(names.map((name) => cityNamed(name)?.name)).toEqual([
+    expect(names.map((name) => findCityByName(name)?.name)).toEqual([
       'Mumbai',
       'Hyderabad',
       'Pune',
@@ -252,7 +252,7 @@ describe('the input file for comparing consistency levels (a decision file)', ()
 
   test('is unchanged by saving and reloading it, or by a round trip through a share link', () => {
     const file = { ...DEFAULT_DECISION, deadline: 123_456, keys: 7 };
-    expect(valueOf(files.readDecisionFile(files.decisionText(file)))).toEqual(file);
+    expect(valueOf(files.readDecisionFile(files.serializeDecisionFile(file)))).toEqual(file);
     expect(JSON.parse(decodeDecision(encodeDecision(file))!)).toEqual(file);
     expect(decodeDecision(encodeDecision(file).slice(0, -9))).toBeNull();
   });

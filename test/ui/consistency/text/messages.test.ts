@@ -1,10 +1,10 @@
 // @everyday
 import { describe, expect, it } from 'vitest';
-import { loadJudge } from '../../../../src/ui/consistency/text/load.ts';
+import { loadCheckerMessages } from '../../../../src/ui/consistency/text/load.ts';
 import { LANGUAGE_CHOICES } from '../../../../src/ui/text/load.ts';
 
 const all = await Promise.all(
-  LANGUAGE_CHOICES.map(async ({ id }) => [id, await loadJudge(id)] as const),
+  LANGUAGE_CHOICES.map(async ({ id }) => [id, await loadCheckerMessages(id)] as const),
 );
 
 describe.each(all)(

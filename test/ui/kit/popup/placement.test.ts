@@ -3,7 +3,7 @@ import { computePosition, platform } from '@floating-ui/dom';
 import type { Dimensions, Rect } from '@floating-ui/dom';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { overlaps } from '../../../../src/ui/map/render/geometry.ts';
+import { rectsOverlap } from '../../../../src/ui/map/render/geometry.ts';
 import { positionConfig } from '../../../../src/ui/kit/popup/placement.ts';
 import type { PlacementOptions } from '../../../../src/ui/kit/popup/placement.ts';
 
@@ -59,7 +59,7 @@ test('a popup stays within the viewport, and avoids covering its target whenever
     const aside = Math.max(x, VIEWPORT.width - x - long) - width;
     if (Math.max(room, aside) < 8) return;
     free++;
-    expect(overlaps(popup, target)).toBe(false);
+    expect(rectsOverlap(popup, target)).toBe(false);
   });
   await fc.assert(property);
   expect(free).toBeGreaterThan(10);

@@ -1,26 +1,26 @@
 // @everyday
 import { describe, expect, test } from 'vitest';
-import { COUNTRY } from '../../../../src/ui/map/atlas/india.ts';
+import { INDIA_OUTLINE } from '../../../../src/ui/map/atlas/india.ts';
 import {
   INDIA_CUTS,
   INDIA_FIBRES,
   INDIA_HOSTS,
   india,
 } from '../../../../src/engine/scenario/library/india.ts';
-import { countryAtlasOf } from '../../../../src/ui/map/components/country-atlas.ts';
+import { buildCountryAtlas } from '../../../../src/ui/map/components/country-atlas.ts';
 import { isAcrossIndia } from '../../../../src/ui/wording/map-choice.ts';
 import { mumbai } from '../../../../src/engine/scenario/library/mumbai.ts';
 import { connectedComponents, withJunctions } from '../../../../src/ui/map/render/groups.ts';
-import { nearestPlace, pointOnCable } from '../../../../src/ui/map/render/cable-curve.ts';
+import { nearestPointOnCable, pointOnCable } from '../../../../src/ui/map/render/cable-curve.ts';
 import { distance, insidePolygon } from '../../../../src/ui/map/render/geometry.ts';
-import { layOut } from '../../../../src/ui/map/render/layout.ts';
-import { straightStroke } from '../../../../src/ui/map/render/straight-stroke.ts';
+import { layOutMap } from '../../../../src/ui/map/render/layout.ts';
+import { findStraightCutLine } from '../../../../src/ui/map/render/straight-stroke.ts';
 import { boxesOf, faultsOf } from '../boxes.ts';
 import { MODEL } from '../map-model.ts';
 import { misplacedNodes } from '../misplaced-nodes.ts';
-import { groupsOf } from '../../../../src/worker/shared/groups.ts';
+import { partitionSidesFor } from '../../../../src/worker/shared/groups.ts';
 
-const atlas = countryAtlasOf(india);
+const atlas = buildCountryAtlas(india);
 const CITIES = ['mumbai', 'delhi', 'bengaluru'];
 const NAMES: Record<string, string[]> = {
   English: ['Mumbai', 'Delhi', 'Bengaluru'],
@@ -45,7 +45,7 @@ const VIEWPORTS = Object.entries(NAMES).flatMap(([language, names]) =>
 describe.each(VIEWPORTS)(
   'the layout of the India map with $language names at $width x $height',
   ({ names, width, height }) => {
-    const layout = layOut(
+    const layout = layOutMap(
       atlas,
       { width, height },
       CITIES.map((host, i) => ({
@@ -80,7 +80,7 @@ describe.each(VIEWPORTS)(
 
     test('one straight drag across the map can cut the links that isolate Delhi', () => {
       const across = (fibres: readonly string[]) =>
-        straightStroke(layout.cables, Object.values(layout.nodes), fibres, 20);
+        findStraightCutLine(layout.cables, Object.values(layout.nodes), fibres, 20);
       expect(across(INDIA_CUTS[0]!.fibres)).not.toBeNull();
       if (height >= 300) expect(across(['mumbai-delhi'])).not.toBeNull();
     });
@@ -90,7 +90,7 @@ describe.each(VIEWPORTS)(
         const middle = pointOnCable(cable, 500);
         for (const other of layout.cables) {
           if (other === cable) continue;
-          const apart = nearestPlace(other, middle).distance > 6;
+          const apart = nearestPointOnCable(other, middle).distance > 6;
           expect([cable.fibre, other.fibre, apart]).toEqual([cable.fibre, other.fibre, true]);
         }
       }
@@ -99,7 +99,7 @@ describe.each(VIEWPORTS)(
     test('with Delhi isolated, each node lies in its own side’s hull and in no other', () => {
       const cut = INDIA_CUTS[0]!.fibres;
       const joined = withJunctions(
-        groupsOf(india, cut, 'cp'),
+        partitionSidesFor(india, cut, 'cp'),
         Object.keys(layout.nodes),
         layout.cables,
         new Set(cut),
@@ -135,7 +135,7 @@ test('the India map draws exactly the India scenario’s network links, and they
 });
 
 test('the map’s outline of India includes border regions such as Aksai Chin and excludes cities of neighbouring countries', () => {
-  const [mainland, ...islands] = COUNTRY;
+  const [mainland, ...islands] = INDIA_OUTLINE;
   const inside = (lon: number, lat: number): boolean =>
     insidePolygon(
       { x: lon, y: lat },

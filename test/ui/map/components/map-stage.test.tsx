@@ -1,13 +1,13 @@
 import { fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, test, vi } from 'vitest';
-import { MUMBAI } from '../../../../src/ui/map/atlas/mumbai.ts';
+import { MUMBAI_ATLAS } from '../../../../src/ui/map/atlas/mumbai.ts';
 import { pointOnCable } from '../../../../src/ui/map/render/cable-curve.ts';
 import type { Point } from '../../../../src/ui/map/render/geometry.ts';
-import { layOut } from '../../../../src/ui/map/render/layout.ts';
+import { layOutMap } from '../../../../src/ui/map/render/layout.ts';
 import type { CableModel, MapModel } from '../../../../src/ui/map/render/map-model.ts';
-import { straightStroke } from '../../../../src/ui/map/render/straight-stroke.ts';
-import { opened } from '../../../../src/ui/map/components/lazy-parts.tsx';
+import { findStraightCutLine } from '../../../../src/ui/map/render/straight-stroke.ts';
+import { mapPopupsModule } from '../../../../src/ui/map/components/lazy-parts.tsx';
 import { MapStage } from '../../../../src/ui/map/components/map-stage.tsx';
 import type { MapStageProps } from '../../../../src/ui/map/components/map-stage.tsx';
 import { get, press, textsOf } from '../../shell/user.ts';
@@ -40,8 +40,8 @@ const modelWith = (states: Readonly<Record<string, CableModel['state']>> = {}): 
 });
 const CUT = Object.fromEntries(ISLAND.map((fibre) => [fibre, 'cut' as const]));
 
-const layout = layOut(MUMBAI, SIZE, modelWith().signs);
-const islandStroke = straightStroke(layout.cables, Object.values(layout.nodes), ISLAND, 40);
+const layout = layOutMap(MUMBAI_ATLAS, SIZE, modelWith().signs);
+const islandStroke = findStraightCutLine(layout.cables, Object.values(layout.nodes), ISLAND, 40);
 const on = (fibre: string, where: number): Point => {
   const cable = layout.cables.find((one) => one.fibre === fibre);
   if (!cable) throw new Error(`no cable ${fibre}`);
@@ -59,7 +59,7 @@ test('the map exposes replicas and network links as labelled buttons, and client
   for (const name of Object.values(NAMES)) {
     expect(get.button(`${name} has 600 rupees`)).toBeInTheDocument();
   }
-  for (const { fibre } of MUMBAI.cables) {
+  for (const { fibre } of MUMBAI_ATLAS.cables) {
     expect(get.button(`Cable ${fibre}`)).toBeInTheDocument();
   }
   expect(screen.getByRole('img', { name: 'Asha at Churchgate' })).toBeInTheDocument();
@@ -207,7 +207,7 @@ test('a tap near a network link selects it, and a tap on empty map does not', ()
 test('a network link on the map can be cut by keyboard: Enter shows its Cut button, and Enter again presses the button', async () => {
   const user = userEvent.setup();
   const run = vi.fn();
-  await opened.load();
+  await mapPopupsModule.load();
   show({ cableAction: (fibre) => ({ label: `Cut ${fibre}`, run }) });
 
   get.button('Cable airoli').focus();

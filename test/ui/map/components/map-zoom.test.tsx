@@ -1,13 +1,13 @@
 import { act, fireEvent, render, screen } from '@testing-library/react';
 import { useLayoutEffect, useState } from 'react';
 import { expect, test, vi } from 'vitest';
-import { MUMBAI } from '../../../../src/ui/map/atlas/mumbai.ts';
+import { MUMBAI_ATLAS } from '../../../../src/ui/map/atlas/mumbai.ts';
 import { distance, lerpPoint } from '../../../../src/ui/map/render/geometry.ts';
 import type { Point } from '../../../../src/ui/map/render/geometry.ts';
-import { layOut } from '../../../../src/ui/map/render/layout.ts';
+import { layOutMap } from '../../../../src/ui/map/render/layout.ts';
 import type { MapLayout } from '../../../../src/ui/map/render/layout.ts';
-import { straightStroke } from '../../../../src/ui/map/render/straight-stroke.ts';
-import { CLOSEST, WHOLE, zoomedView } from '../../../../src/ui/map/render/view.ts';
+import { findStraightCutLine } from '../../../../src/ui/map/render/straight-stroke.ts';
+import { MAX_ZOOM, WHOLE_MAP_VIEW, zoomedView } from '../../../../src/ui/map/render/view.ts';
 import type { MapViewTransform } from '../../../../src/ui/map/render/view.ts';
 import { zoomedLayout } from '../../../../src/ui/map/render/zoomed.ts';
 import { MapStage } from '../../../../src/ui/map/components/map-stage.tsx';
@@ -18,13 +18,13 @@ import { drag, line, pointer, stage } from '../map-pointer.ts';
 
 const SIZE = { width: 704, height: 660 };
 const MODEL = { ...WITH_PEOPLE, clients: [] };
-const WHOLE_LAYOUT = layOut(MUMBAI, SIZE, MODEL.signs);
+const WHOLE_LAYOUT = layOutMap(MUMBAI_ATLAS, SIZE, MODEL.signs);
 const WEST = ['western-line', 'airoli'];
 
 let currentView: MapViewTransform;
 
 function ControlledMap({
-  from = WHOLE,
+  from = WHOLE_MAP_VIEW,
   ...props
 }: Partial<MapStageProps> & { from?: MapViewTransform }) {
   const [view, setView] = useState(from);
@@ -75,7 +75,7 @@ const finger = (id: number) => ({ pointerType: 'touch', pointerId: id, isPrimary
 /** Pointer positions for a drag that crosses exactly these links at the current zoom. */
 const across = (fibres: readonly string[]): Point[] => {
   const { cables, nodes } = layoutNow();
-  const stroke = straightStroke(cables, Object.values(nodes), fibres, 40);
+  const stroke = findStraightCutLine(cables, Object.values(nodes), fibres, 40);
   if (!stroke) throw new Error('no such line');
   return line(stroke.from, stroke.to);
 };
@@ -91,11 +91,11 @@ test('the mouse wheel zooms the map around the pointer and never scrolls the pag
   expect(whole()).toBeInTheDocument();
 
   for (let i = 0; i < 12; i += 1) await wheel(at, { deltaY: -500 });
-  expect(currentView.zoom).toBe(CLOSEST);
+  expect(currentView.zoom).toBe(MAX_ZOOM);
   expect(distance(node('bkc'), at)).toBeLessThan(1e-6);
 
   for (let i = 0; i < 12; i += 1) expect(await wheel(at, { deltaY: 500 })).toBe(false);
-  expect(currentView).toBe(WHOLE);
+  expect(currentView).toBe(WHOLE_MAP_VIEW);
   expect(whole()).toBeNull();
 });
 
@@ -142,7 +142,7 @@ test('a drag on a zoomed map cuts exactly the links that it crosses', () => {
   const at = WHOLE_LAYOUT.nodes['andheri'] ?? { x: 0, y: 0 };
   render(
     <ControlledMap
-      from={zoomedView(WHOLE, { x: at.x / SIZE.width, y: at.y / SIZE.height }, 2.5)}
+      from={zoomedView(WHOLE_MAP_VIEW, { x: at.x / SIZE.width, y: at.y / SIZE.height }, 2.5)}
       onStrokeEnd={onStrokeEnd}
     />,
   );
@@ -162,7 +162,7 @@ test('the mouse wheel does not zoom the map during a drag that cuts network link
   drag(drawn);
 
   expect(await wheel(node('bkc'), { deltaY: -500 })).toBe(false);
-  expect(currentView).toBe(WHOLE);
+  expect(currentView).toBe(WHOLE_MAP_VIEW);
   pointer('Up', drawn.at(-1) ?? { x: 0, y: 0 });
   expect(onStrokeEnd).toHaveBeenCalledTimes(1);
 });
@@ -225,14 +225,17 @@ test('when the `pointerup` event of a touch is missed, later touches are not mis
     pointer('Up', tip, next);
   }
   await frame();
-  expect(currentView).toBe(WHOLE);
+  expect(currentView).toBe(WHOLE_MAP_VIEW);
   expect(onStrokeEnd).toHaveBeenCalledTimes(1);
 });
 
 test('Shift-drag pans the map when it is zoomed in, and cuts network links when it is not', async () => {
   const onStrokeStart = vi.fn();
   const { unmount } = render(
-    <ControlledMap from={zoomedView(WHOLE, { x: 0.5, y: 0.5 }, 3)} onStrokeStart={onStrokeStart} />,
+    <ControlledMap
+      from={zoomedView(WHOLE_MAP_VIEW, { x: 0.5, y: 0.5 }, 3)}
+      onStrokeStart={onStrokeStart}
+    />,
   );
   for (const how of [{ shiftKey: true }, { button: 1 }]) {
     const before = node('bkc');
@@ -252,11 +255,11 @@ test('Shift-drag pans the map when it is zoomed in, and cuts network links when 
 });
 
 test('the “Whole map” button resets the zoom', () => {
-  render(<ControlledMap from={zoomedView(WHOLE, { x: 0.2, y: 0.2 }, 4)} />);
+  render(<ControlledMap from={zoomedView(WHOLE_MAP_VIEW, { x: 0.2, y: 0.2 }, 4)} />);
 
   click('Whole map');
 
-  expect(currentView).toBe(WHOLE);
+  expect(currentView).toBe(WHOLE_MAP_VIEW);
   expect(whole()).toBeNull();
 });
 
@@ -267,7 +270,7 @@ test('a map without a zoom handler does not zoom on the mouse wheel, but still k
 });
 
 test('keyboard focus pans an off-screen replica into view, but pointer focus does not', () => {
-  render(<ControlledMap from={zoomedView(WHOLE, { x: 0.1, y: 0.9 }, 4)} />);
+  render(<ControlledMap from={zoomedView(WHOLE_MAP_VIEW, { x: 0.1, y: 0.9 }, 4)} />);
   const vashi = get.button('vashi: 600 rupees');
   const before = currentView;
   const byKey = vi.spyOn(Element.prototype, 'matches').mockImplementation(() => false);

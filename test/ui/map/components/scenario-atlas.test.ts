@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { MUMBAI } from '../../../../src/ui/map/atlas/mumbai.ts';
+import { MUMBAI_ATLAS } from '../../../../src/ui/map/atlas/mumbai.ts';
 import { india } from '../../../../src/engine/scenario/library/india.ts';
 import { mumbai } from '../../../../src/engine/scenario/library/mumbai.ts';
 import type { Scenario } from '../../../../src/library.ts';
-import { isAroundMumbai, isDrawnTopology } from '../../../../src/ui/wording/map-choice.ts';
-import { atlasOf } from '../../../../src/ui/map/components/scenario-atlas.ts';
-import { mapModel } from '../../../../src/ui/map/run/map-model.ts';
+import { isAroundMumbai, isBuiltInMumbaiTopology } from '../../../../src/ui/wording/map-choice.ts';
+import { buildCityAtlas } from '../../../../src/ui/map/components/scenario-atlas.ts';
+import { buildMapModel } from '../../../../src/ui/map/run/map-model.ts';
 import { initialState, initialSummary } from '../../../../src/app/run/initial.ts';
-import { NOTHING_SAVED } from '../../../../src/app/persistence/saved.ts';
-import { overlaps, squareAround } from '../../../../src/ui/map/render/geometry.ts';
-import { layOut } from '../../../../src/ui/map/render/layout.ts';
+import { DEFAULT_PREFERENCES } from '../../../../src/app/persistence/saved.ts';
+import { rectsOverlap, squareAround } from '../../../../src/ui/map/render/geometry.ts';
+import { layOutMap } from '../../../../src/ui/map/render/layout.ts';
 import { en } from '../../../../src/ui/text/en.ts';
 
 const SIZE = { width: 704, height: 659 };
@@ -33,20 +33,20 @@ const scenarioWith = (
 });
 
 const layoutOf = (scenario: Scenario) =>
-  layOut(
-    atlasOf(scenario),
+  layOutMap(
+    buildCityAtlas(scenario),
     SIZE,
     scenario.hosts.map(({ id }) => ({ host: id, name: id, shortName: id, value: '600' })),
   );
 
 describe('the map geometry of a scenario', () => {
   it('uses the hand-drawn map only for the unmodified Mumbai scenario', () => {
-    expect(isDrawnTopology(mumbai)).toBe(true);
+    expect(isBuiltInMumbaiTopology(mumbai)).toBe(true);
     const [asha, ...others] = mumbai.clients;
     if (!asha) throw new Error('the stage has two phones');
     const moved = { ...asha, site: 'vashi', host: 'vashi', lon: 72.9986, lat: 19.0631 };
-    expect(isDrawnTopology({ ...mumbai, clients: [moved, ...others] })).toBe(false);
-    expect(isDrawnTopology({ ...mumbai, fibres: mumbai.fibres.slice(1) })).toBe(false);
+    expect(isBuiltInMumbaiTopology({ ...mumbai, clients: [moved, ...others] })).toBe(false);
+    expect(isBuiltInMumbaiTopology({ ...mumbai, fibres: mumbai.fibres.slice(1) })).toBe(false);
   });
 
   it('contains exactly the sites, links, replicas and clients of a custom scenario', () => {
@@ -85,9 +85,9 @@ describe('the map geometry of a scenario', () => {
 
   it('reuses the hand-drawn geometry of known sites and links', () => {
     const subset = { ...mumbai, fibres: mumbai.fibres.slice(1) };
-    const atlas = atlasOf(subset);
-    expect(atlas.cables).toEqual(MUMBAI.cables.slice(1));
-    expect(atlas.signs).toEqual(MUMBAI.signs);
+    const atlas = buildCityAtlas(subset);
+    expect(atlas.cables).toEqual(MUMBAI_ATLAS.cables.slice(1));
+    expect(atlas.signs).toEqual(MUMBAI_ATLAS.signs);
     const texts = subset.hosts.map(({ id }) => ({
       host: id,
       name: id,
@@ -96,11 +96,11 @@ describe('the map geometry of a scenario', () => {
     }));
     for (const size of [SIZE, { width: 390, height: 437 }]) {
       const sidesOn = (drawn: typeof atlas) =>
-        layOut(drawn, size, texts).signs.map(({ connectorLine: [node, foot] }) => [
+        layOutMap(drawn, size, texts).signs.map(({ connectorLine: [node, foot] }) => [
           Math.round(foot.x - node.x),
           Math.round(foot.y - node.y),
         ]);
-      expect(sidesOn(atlas)).toEqual(sidesOn(MUMBAI));
+      expect(sidesOn(atlas)).toEqual(sidesOn(MUMBAI_ATLAS));
     }
   });
 
@@ -116,19 +116,23 @@ describe('the map geometry of a scenario', () => {
     for (const places of left.flatMap((some) => [some, ...added.map((one) => [...some, one])])) {
       const ids = places.map(([id]) => id);
       const fibres = ids.slice(1).map((id) => [`to-${id}`, ids[0]!, id] as const);
-      const atlas = { ...atlasOf(scenarioWith(places, fibres, ids)), landRings: [], lakes: [] };
+      const atlas = {
+        ...buildCityAtlas(scenarioWith(places, fibres, ids)),
+        landRings: [],
+        lakes: [],
+      };
       for (const [width, height] of [
         [704, 659],
         [390, 437],
         [360, 260],
       ] as const) {
         const texts = ids.map((host) => ({ host, name: host, shortName: host, value: '₹600' }));
-        const { signs, nodes, unitPx } = layOut(atlas, { width, height }, texts);
+        const { signs, nodes, unitPx } = layOutMap(atlas, { width, height }, texts);
         const hidden = signs.flatMap(({ host, rect }) => [
           ...Object.keys(nodes).filter((id) =>
-            overlaps(rect, squareAround(nodes[id]!, 0.4 * unitPx)),
+            rectsOverlap(rect, squareAround(nodes[id]!, 0.4 * unitPx)),
           ),
-          ...signs.filter((sign) => sign.host !== host && overlaps(rect, sign.rect)),
+          ...signs.filter((sign) => sign.host !== host && rectsOverlap(rect, sign.rect)),
         ]);
         expect([ids, width, hidden]).toEqual([ids, width, []]);
       }
@@ -143,7 +147,7 @@ describe('the map geometry of a scenario', () => {
       hosts: [...mumbai.hosts, { id: 'pune', site: 'pune' }],
     };
     expect(isAroundMumbai(own)).toBe(true);
-    const atlas = atlasOf(own);
+    const atlas = buildCityAtlas(own);
     expect(atlas.offMapDistancesKm).toEqual({ pune: 115 });
     const layout = layoutOf(own);
     const home = layoutOf(mumbai);
@@ -151,16 +155,16 @@ describe('the map geometry of a scenario', () => {
       (nodes['vashi']?.x ?? 0) - (nodes['worli']?.x ?? 0);
     expect(wide(layout)).toBeGreaterThan(0.6 * wide(home));
     const at = layout.nodes['pune']!;
-    for (const host of Object.keys(MUMBAI.hosts)) {
+    for (const host of Object.keys(MUMBAI_ATLAS.hosts)) {
       expect(at.x).toBeGreaterThan(layout.nodes[host]!.x);
     }
     expect(at.y).toBeGreaterThan(layout.nodes['vashi']!.y);
     for (const { rect } of layout.signs) {
-      expect(layout.signs.filter((other) => overlaps(other.rect, rect))).toHaveLength(1);
+      expect(layout.signs.filter((other) => rectsOverlap(other.rect, rect))).toHaveLength(1);
     }
-    const [sign] = mapModel(
+    const [sign] = buildMapModel(
       en,
-      { ...initialState(NOTHING_SAVED, false), scenario: own, summary: initialSummary(own) },
+      { ...initialState(DEFAULT_PREFERENCES, false), scenario: own, summary: initialSummary(own) },
       [],
       false,
       atlas,

@@ -1,7 +1,7 @@
 import { render } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import type { DisplayValue } from '../../../../src/engine/internal.ts';
-import { MUMBAI } from '../../../../src/ui/map/atlas/mumbai.ts';
+import { MUMBAI_ATLAS } from '../../../../src/ui/map/atlas/mumbai.ts';
 import { displayValueText, signText } from '../../../../src/ui/kit/value-text.ts';
 import { MapStage } from '../../../../src/ui/map/components/map-stage.tsx';
 import { loadRewording } from '../../../../src/ui/text/datatypes/page/index.ts';
@@ -39,7 +39,7 @@ test('a value too long for a replica’s map label is cut at a word boundary and
 
 test('when a value on the map changes from “1 min” to “12 min”, only the new digit is animated', () => {
   const model = (value: string) => ({
-    signs: Object.keys(MUMBAI.hosts).map((host) => ({
+    signs: Object.keys(MUMBAI_ATLAS.hosts).map((host) => ({
       host,
       name: host,
       shortName: host,

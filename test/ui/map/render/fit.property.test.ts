@@ -1,30 +1,35 @@
 // @everyday
 import { describe, expect, test } from 'vitest';
-import { BANK_DRAWING } from '../../../../src/ui/map/atlas/india.ts';
+import { BANK_LAYOUT } from '../../../../src/ui/map/atlas/india.ts';
 import { builtIn } from '../../../../src/library.ts';
-import { MUMBAI } from '../../../../src/ui/map/atlas/mumbai.ts';
+import { MUMBAI_ATLAS } from '../../../../src/ui/map/atlas/mumbai.ts';
 import { INDIA_CUTS, india } from '../../../../src/engine/scenario/library/india.ts';
-import { countryAtlasOf } from '../../../../src/ui/map/components/country-atlas.ts';
+import { buildCountryAtlas } from '../../../../src/ui/map/components/country-atlas.ts';
 import { indiaFiveCities } from '../../../../src/engine/scenario/library/india-five-cities.ts';
 import { crowdShape } from '../../../../src/ui/map/render/crowd.ts';
 import { placeLabels } from '../../../../src/ui/map/render/labels.ts';
-import { contains, overlaps } from '../../../../src/ui/map/render/geometry.ts';
+import { containsRect, rectsOverlap } from '../../../../src/ui/map/render/geometry.ts';
 import type { Rect } from '../../../../src/ui/map/render/geometry.ts';
-import { layOut } from '../../../../src/ui/map/render/layout.ts';
+import { layOutMap } from '../../../../src/ui/map/render/layout.ts';
 import type { PresenterScale } from '../../../../src/ui/map/render/layout.ts';
-import type { DotModel } from '../../../../src/ui/map/render/map-model.ts';
-import { namedAt } from '../../../../src/ui/map/render/message-names.ts';
-import type { NamesShown } from '../../../../src/ui/map/render/message-names.ts';
-import { strokeCuts, sparingRacks } from '../../../../src/ui/map/render/stroke.ts';
+import type { MessageDotModel } from '../../../../src/ui/map/render/map-model.ts';
+import { chooseMessagesToLabel } from '../../../../src/ui/map/render/message-names.ts';
+import type { VisibleMessageLabels } from '../../../../src/ui/map/render/message-names.ts';
+import { cutsOfStroke, withoutRackLinkCuts } from '../../../../src/ui/map/render/stroke.ts';
 import { en } from '../../../../src/ui/text/en.ts';
 import { placeName, shortPlaceName } from '../../../../src/ui/text/names.ts';
 
 const MAPS = [
-  { map: 'Mumbai', atlas: MUMBAI, hosts: Object.keys(MUMBAI.hosts), lamps: 1 },
-  { map: 'India', atlas: countryAtlasOf(india), hosts: ['mumbai', 'delhi', 'bengaluru'], lamps: 3 },
+  { map: 'Mumbai', atlas: MUMBAI_ATLAS, hosts: Object.keys(MUMBAI_ATLAS.hosts), lamps: 1 },
+  {
+    map: 'India',
+    atlas: buildCountryAtlas(india),
+    hosts: ['mumbai', 'delhi', 'bengaluru'],
+    lamps: 3,
+  },
   {
     map: 'five cities',
-    atlas: countryAtlasOf(indiaFiveCities),
+    atlas: buildCountryAtlas(indiaFiveCities),
     hosts: indiaFiveCities.hosts.map(({ id }) => id),
     lamps: 1,
   },
@@ -75,7 +80,7 @@ describe.each(VIEWPORTS)(
       value,
       replicaCount,
     }));
-    const layout = layOut(atlas, { width, height }, texts, undefined, room, overlays);
+    const layout = layOutMap(atlas, { width, height }, texts, undefined, room, overlays);
     const signs = layout.signs.map(({ rect }) => rect);
 
     test('the network spans about half or more of the viewport’s shorter side', () => {
@@ -97,7 +102,7 @@ describe.each(VIEWPORTS)(
         const others = [...signs, ...overlays, ...blocks];
         expect(
           blocks.filter((block) =>
-            others.some((other) => other !== block && overlaps(block, other)),
+            others.some((other) => other !== block && rectsOverlap(block, other)),
           ),
         ).toEqual([]);
       },
@@ -114,8 +119,8 @@ describe.each(VIEWPORTS)(
             y: y + units * layout.unitPx * Math.sin((i * Math.PI) / 16),
           }));
           for (const pointer of ['mouse', 'finger'] as const) {
-            const marks = strokeCuts(loop, layout.cables, Object.values(layout.nodes), pointer);
-            const cut = sparingRacks(marks, layout.cables, layout.offsetNodeIds).map(
+            const marks = cutsOfStroke(loop, layout.cables, Object.values(layout.nodes), pointer);
+            const cut = withoutRackLinkCuts(marks, layout.cables, layout.offsetNodeIds).map(
               ({ fibre }) => fibre,
             );
             expect(cut.toSorted()).toEqual(INDIA_CUTS[0]!.fibres.toSorted());
@@ -125,14 +130,14 @@ describe.each(VIEWPORTS)(
 
       test('dragging across the link between a city and one of its racks cuts it, provided the drag crosses no other link', () => {
         const marks = [{ fibre: 'delhi-1-link', positionPerMille: 500 }];
-        expect(sparingRacks(marks, layout.cables, layout.offsetNodeIds)).toEqual(marks);
+        expect(withoutRackLinkCuts(marks, layout.cables, layout.offsetNodeIds)).toEqual(marks);
       });
     }
   },
 );
 
 test('six replica labels fit on a map only 214 px high without overlapping', () => {
-  const hosts = Object.keys(BANK_DRAWING.signs);
+  const hosts = Object.keys(BANK_LAYOUT.signs);
   const texts = hosts.map((host) => ({
     host,
     name: host,
@@ -141,8 +146,8 @@ test('six replica labels fit on a map only 214 px high without overlapping', () 
     replicaCount: host.startsWith('bank') ? 3 : 1,
   }));
   const plate = { x: 264, y: 164, width: 90, height: 44 };
-  const { signs } = layOut(
-    countryAtlasOf(builtIn('upi')!),
+  const { signs } = layOutMap(
+    buildCountryAtlas(builtIn('upi')!),
     { width: 360, height: 214 },
     texts,
     undefined,
@@ -152,13 +157,17 @@ test('six replica labels fit on a map only 214 px high without overlapping', () 
   expect(signs).toHaveLength(6);
   const all = [plate, ...signs.map(({ rect }) => rect)];
   for (const rect of all) {
-    expect(all.filter((other) => overlaps(other, rect))).toEqual([rect]);
-    expect(contains({ x: 0, y: 0, width: 360, height: 214 }, rect)).toBe(true);
+    expect(all.filter((other) => rectsOverlap(other, rect))).toEqual([rect]);
+    expect(containsRect({ x: 0, y: 0, width: 360, height: 214 }, rect)).toBe(true);
   }
 });
 
 describe('message labels on the map', () => {
-  const dot = (id: number, name: string, prominence: DotModel['prominence']): DotModel => ({
+  const dot = (
+    id: number,
+    name: string,
+    prominence: MessageDotModel['prominence'],
+  ): MessageDotModel => ({
     id,
     name,
     prominence,
@@ -168,24 +177,26 @@ describe('message labels on the map', () => {
     isDropped: false,
     label: null,
   });
-  const ids = (dots: readonly DotModel[]) => dots.map(({ id }) => id);
+  const ids = (dots: readonly MessageDotModel[]) => dots.map(({ id }) => id);
 
   test('a message sent to several replicas is labelled only once', () => {
     const dots = ['write', 'write', 'ack', 'hint'].map((name, id) => dot(id, name, 'background'));
-    expect(ids(namedAt(new Map(), dots, 0, 2))).toEqual([0, 2]);
+    expect(ids(chooseMessagesToLabel(new Map(), dots, 0, 2))).toEqual([0, 2]);
   });
 
   test('when the number of labels is limited, user-caused messages take priority over background messages', () => {
-    const shown: NamesShown = new Map();
+    const shown: VisibleMessageLabels = new Map();
     const beat = dot(1, 'heartbeat', 'background');
-    expect(ids(namedAt(shown, [beat], 0, 3))).toEqual([1]);
-    expect(ids(namedAt(shown, [beat, dot(2, 'write', 'related')], 16, 3))).toEqual([2]);
+    expect(ids(chooseMessagesToLabel(shown, [beat], 0, 3))).toEqual([1]);
+    expect(ids(chooseMessagesToLabel(shown, [beat, dot(2, 'write', 'related')], 16, 3))).toEqual([
+      2,
+    ]);
   });
 
   test('the label of a short-lived message stays on screen long enough to be read', () => {
-    const shown: NamesShown = new Map();
-    namedAt(shown, [dot(1, 'read', 'related')], 0, 3);
-    expect(ids(namedAt(shown, [], 300, 3))).toEqual([1]);
-    expect(namedAt(shown, [], 1000, 3)).toEqual([]);
+    const shown: VisibleMessageLabels = new Map();
+    chooseMessagesToLabel(shown, [dot(1, 'read', 'related')], 0, 3);
+    expect(ids(chooseMessagesToLabel(shown, [], 300, 3))).toEqual([1]);
+    expect(chooseMessagesToLabel(shown, [], 1000, 3)).toEqual([]);
   });
 });

@@ -1,26 +1,26 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { MUMBAI } from '../../../../src/ui/map/atlas/mumbai.ts';
+import { MUMBAI_ATLAS } from '../../../../src/ui/map/atlas/mumbai.ts';
 import { MUMBAI_CUTS } from '../../../../src/engine/scenario/library/mumbai.ts';
 import {
   distanceToRect,
-  grown,
-  holds,
+  inflateRect,
+  containsPoint,
   insidePolygon,
-  overlaps,
+  rectsOverlap,
   signedArea,
 } from '../../../../src/ui/map/render/geometry.ts';
 import type { Point, Rect } from '../../../../src/ui/map/render/geometry.ts';
-import { clockwise, smoothed } from '../../../../src/ui/map/render/coast.ts';
+import { toClockwise, smoothRing } from '../../../../src/ui/map/render/coast.ts';
 import { connectedComponents } from '../../../../src/ui/map/render/groups.ts';
-import { layOut } from '../../../../src/ui/map/render/layout.ts';
-import { bubbleCorner } from '../../../../src/ui/map/render/plates.ts';
-import { fitTo, textWidth } from '../../../../src/ui/map/render/text-width.ts';
+import { layOutMap } from '../../../../src/ui/map/render/layout.ts';
+import { cutTooltipCorner } from '../../../../src/ui/map/render/plates.ts';
+import { calibrateTextWidths, textWidth } from '../../../../src/ui/map/render/text-width.ts';
 import { hullsOf } from '../../../../src/ui/map/render/hulls.ts';
 import { boxesOf, faultsOf } from '../boxes.ts';
 import { MODEL } from '../map-model.ts';
 import { misplacedNodes } from '../misplaced-nodes.ts';
 import { en } from '../../../../src/ui/text/en.ts';
-import { groupName } from '../../../../src/ui/text/names.ts';
+import { sideNameForTitle } from '../../../../src/ui/text/names.ts';
 
 const NAMES: Record<string, Record<string, [name: string, short: string]>> = {
   English: {
@@ -67,7 +67,7 @@ describe.each(VIEWPORTS)(
       shortName,
       value: '₹600',
     }));
-    const layout = layOut(MUMBAI, { width, height }, texts);
+    const layout = layOutMap(MUMBAI_ATLAS, { width, height }, texts);
     const whole: Rect = { x: 0, y: 0, width, height };
     const inside = (r: Rect): boolean =>
       r.x >= 0 && r.y >= 0 && r.x + r.width <= width && r.y + r.height <= height;
@@ -77,10 +77,10 @@ describe.each(VIEWPORTS)(
       for (const sign of layout.signs) {
         for (const other of layout.signs) {
           if (other === sign) continue;
-          expect(overlaps(grown(sign.rect, layout.minLabelGap), other.rect)).toBe(false);
+          expect(rectsOverlap(inflateRect(sign.rect, layout.minLabelGap), other.rect)).toBe(false);
         }
         const near = layout.cables.filter(({ points }) =>
-          points.some((p) => holds(grown(sign.rect, 0.5 * layout.cableWidth), p)),
+          points.some((p) => containsPoint(inflateRect(sign.rect, 0.5 * layout.cableWidth), p)),
         );
         expect(near.map(({ fibre }) => fibre)).toEqual([]);
       }
@@ -88,8 +88,8 @@ describe.each(VIEWPORTS)(
 
     test('replica labels keep their places from ₹0 to ₹90,000', () => {
       for (const value of ['₹0', '₹90,000']) {
-        const { signs } = layOut(
-          MUMBAI,
+        const { signs } = layOutMap(
+          MUMBAI_ATLAS,
           { width, height },
           texts.map((text) => ({ ...text, value })),
         );
@@ -149,9 +149,9 @@ describe.each(VIEWPORTS)(
         expect(sides).toHaveLength(parts.length);
         if (width > 360) expect(boxes.map(({ id }) => id)).toContain('counter');
         for (const { rect } of sides)
-          expect(layout.cables.some(({ points }) => points.some((p) => holds(rect, p)))).toBe(
-            false,
-          );
+          expect(
+            layout.cables.some(({ points }) => points.some((p) => containsPoint(rect, p))),
+          ).toBe(false);
       },
     );
 
@@ -159,9 +159,9 @@ describe.each(VIEWPORTS)(
       const size = { width: 180, height: 34 };
       for (const share of [0, 0.25, 0.5, 0.75, 1]) {
         const tip: Point = { x: share * width, y: (1 - share) * height };
-        const corner = bubbleCorner(layout, size, tip, [], 'finger');
+        const corner = cutTooltipCorner(layout, size, tip, [], 'finger');
         expect(inside({ ...corner, ...size })).toBe(true);
-        expect(holds({ ...corner, ...size }, tip)).toBe(false);
+        expect(containsPoint({ ...corner, ...size }, tip)).toBe(false);
       }
       expect(whole.width).toBe(width);
     });
@@ -179,14 +179,14 @@ describe.each(VIEWPORTS)(
 );
 
 test('no area of the map is shaded when there is no partition', () => {
-  const texts = Object.keys(MUMBAI.hosts).map((host) => ({
+  const texts = Object.keys(MUMBAI_ATLAS.hosts).map((host) => ({
     host,
     name: host,
     shortName: host,
     value: '₹600',
   }));
-  const layout = layOut(MUMBAI, { width: 704, height: 660 }, texts);
-  const all = [{ hosts: Object.keys(MUMBAI.hosts), sideColour: 2 as const }];
+  const layout = layOutMap(MUMBAI_ATLAS, { width: 704, height: 660 }, texts);
+  const all = [{ hosts: Object.keys(MUMBAI_ATLAS.hosts), sideColour: 2 as const }];
   expect(hullsOf(layout, all)).toEqual([]);
 });
 
@@ -198,8 +198,8 @@ test('a polygon keeps most of its area when it is ordered clockwise and smoothed
     { x: 10, y: 0 },
   ];
   expect(signedArea(square)).toBeLessThan(0);
-  expect(signedArea(clockwise(square))).toBe(200);
-  const round = smoothed(clockwise(square), 2);
+  expect(signedArea(toClockwise(square))).toBe(200);
+  const round = smoothRing(toClockwise(square), 2);
   expect(round).toHaveLength(16);
   expect(signedArea(round)).toBeGreaterThan(150);
   expect(signedArea(round)).toBeLessThan(200);
@@ -209,8 +209,8 @@ test('a polygon keeps most of its area when it is ordered clockwise and smoothed
 describe.each([1, 1.1, 1.2, 1.28])(
   'the map layout with a font %f times as wide as the default',
   (times) => {
-    beforeAll(() => void fitTo((text) => times * textWidth(text, 100)));
-    afterAll(() => void fitTo(() => 0));
+    beforeAll(() => void calibrateTextWidths((text) => times * textWidth(text, 100)));
+    afterAll(() => void calibrateTextWidths(() => 0));
 
     test.each(MUMBAI_CUTS)(
       'on a phone, the label of each partition side has room for its replica count (partition $id)',
@@ -224,7 +224,7 @@ describe.each([1, 1.1, 1.2, 1.28])(
           return {
             group: name,
             sideColour: 1 as const,
-            name: groupName(en, name),
+            name: sideNameForTitle(en, name),
             replicaCountText: ofReplicas({ replicaCount: hosts.length, totalReplicas: 5 }),
             shortCountText: `${hosts.length}/5`,
             widestStatement: statementText,
@@ -242,7 +242,7 @@ describe.each([1, 1.1, 1.2, 1.28])(
           { width: 360, height: 260 },
           { width: 390, height: 437 },
         ]) {
-          const layout = layOut(MUMBAI, size, texts);
+          const layout = layOutMap(MUMBAI_ATLAS, size, texts);
           const boxes = boxesOf(layout, { ...MODEL, sideLabels: chips });
           expect(boxes.filter(({ id }) => id.startsWith('side'))).toHaveLength(chips.length);
         }
@@ -266,11 +266,11 @@ test.each([
         shortName,
         value: '₹600',
       }));
-      const { cables, signs } = layOut(MUMBAI, { width, height }, texts, 'wide', true);
+      const { cables, signs } = layOutMap(MUMBAI_ATLAS, { width, height }, texts, 'wide', true);
       for (const { host, rect } of signs) {
-        const under = cables.filter(({ points }) => points.some((p) => holds(rect, p)));
+        const under = cables.filter(({ points }) => points.some((p) => containsPoint(rect, p)));
         expect([host, under.map(({ fibre }) => fibre)]).toEqual([host, []]);
-        expect(signs.filter((other) => overlaps(other.rect, rect))).toHaveLength(1);
+        expect(signs.filter((other) => rectsOverlap(other.rect, rect))).toHaveLength(1);
       }
     }
   },
@@ -285,7 +285,12 @@ test.each([176, 200, 206, 212, 218, 230])(
       shortName,
       value: '₹600',
     }));
-    const { signs, nodes, cables, unitPx } = layOut(MUMBAI, { width: 360, height }, texts, 'phone');
+    const { signs, nodes, cables, unitPx } = layOutMap(
+      MUMBAI_ATLAS,
+      { width: 360, height },
+      texts,
+      'phone',
+    );
     for (const { host, rect } of signs) {
       expect(distanceToRect(nodes[host]!, rect)).toBeLessThan(2.5 * unitPx);
       for (const { points } of cables)

@@ -1,22 +1,26 @@
 import { expect, test } from 'vitest';
-import { MUMBAI } from '../../../../src/ui/map/atlas/mumbai.ts';
-import { crossesAt } from '../../../../src/ui/map/render/dropped-messages.ts';
+import { MUMBAI_ATLAS } from '../../../../src/ui/map/atlas/mumbai.ts';
+import { updateDropCrosses } from '../../../../src/ui/map/render/dropped-messages.ts';
 import type { DroppedMessageMarks } from '../../../../src/ui/map/render/dropped-messages.ts';
-import { layOut } from '../../../../src/ui/map/render/layout.ts';
-import type { DotModel } from '../../../../src/ui/map/render/map-model.ts';
-import { paintTrail } from '../../../../src/ui/map/render/paint-trail.ts';
-import { paintMessages, messagePosition, routesOf } from '../../../../src/ui/map/render/paint.ts';
+import { layOutMap } from '../../../../src/ui/map/render/layout.ts';
+import type { MessageDotModel } from '../../../../src/ui/map/render/map-model.ts';
+import { paintCutLine } from '../../../../src/ui/map/render/paint-trail.ts';
+import {
+  paintMessages,
+  messagePosition,
+  buildMessageRoutes,
+} from '../../../../src/ui/map/render/paint.ts';
 import type { Palette } from '../../../../src/ui/map/render/paint.ts';
 import { SvgContext } from '../../../../src/ui/map/render/svg-context.ts';
 
-const signs = Object.keys(MUMBAI.hosts).map((host) => ({
+const signs = Object.keys(MUMBAI_ATLAS.hosts).map((host) => ({
   host,
   name: host,
   shortName: host,
   value: '₹600',
 }));
-const layout = layOut(MUMBAI, { width: 704, height: 660 }, signs);
-const routes = routesOf(layout);
+const layout = layOutMap(MUMBAI_ATLAS, { width: 704, height: 660 }, signs);
+const routes = buildMessageRoutes(layout);
 const palette: Palette = {
   background: 'page',
   ink: 'ink',
@@ -27,7 +31,7 @@ const palette: Palette = {
   warning: 'warning',
   font: 'sans',
 };
-const dot = (more: Partial<DotModel>): DotModel => ({
+const dot = (more: Partial<MessageDotModel>): MessageDotModel => ({
   id: 1,
   shape: 'copy',
   prominence: 'related',
@@ -59,11 +63,11 @@ const named = (calls: readonly Call[], name: string): Call[] =>
   calls.filter(([called]) => called === name);
 
 test('messages are drawn without labels on the small side-by-side maps of presenter view', () => {
-  const part = layOut(MUMBAI, { width: 427, height: 325 }, signs, undefined, 'part');
+  const part = layOutMap(MUMBAI_ATLAS, { width: 427, height: 325 }, signs, undefined, 'part');
   const dots = [dot({ prominence: 'hero', label: 'pay ₹300' })];
   const labelled = [layout, part].map((each) => {
     const { ctx, calls } = recorder();
-    paintMessages(ctx, each, routesOf(each), { dots, dropMarks: [] }, palette, false);
+    paintMessages(ctx, each, buildMessageRoutes(each), { dots, dropMarks: [] }, palette, false);
     return named(calls, 'fillText').length;
   });
   expect(labelled).toEqual([1, 0]);
@@ -184,8 +188,8 @@ test('the SVG context draws messages at their map positions, with labels as esca
 test('the cross that marks a dropped message fades out after 1.5 s and does not reappear', () => {
   const drops: DroppedMessageMarks = new Map();
   const dead = dot({ id: 7, isDropped: true });
-  const opacity = (now: number, dots: DotModel[]): number | undefined =>
-    crossesAt(drops, dots, now)[0]?.opacity;
+  const opacity = (now: number, dots: MessageDotModel[]): number | undefined =>
+    updateDropCrosses(drops, dots, now)[0]?.opacity;
 
   expect(opacity(1000, [dead])).toBe(0);
   expect(opacity(1050, [dead])).toBeCloseTo(0.5);
@@ -201,8 +205,8 @@ test('the cross that marks a dropped message fades out after 1.5 s and does not 
 
 test('each link shows a cross only for its most recently dropped message', () => {
   const drops: DroppedMessageMarks = new Map();
-  crossesAt(drops, [dot({ id: 1, isDropped: true, shape: 'vote' })], 0);
-  const crosses = crossesAt(
+  updateDropCrosses(drops, [dot({ id: 1, isDropped: true, shape: 'vote' })], 0);
+  const crosses = updateDropCrosses(
     drops,
     [
       dot({ id: 1, isDropped: true, shape: 'vote' }),
@@ -217,7 +221,7 @@ test('when the user drags across the map to cut links, the trail tapers towards 
   const line = Array.from({ length: 50 }, (_, i) => ({ x: 100 + 6 * i, y: 200 }));
   const draw = (): Call[] => {
     const { ctx, calls } = recorder();
-    paintTrail(ctx, line, 16, palette);
+    paintCutLine(ctx, line, 16, palette);
     return calls;
   };
   const edge = named(draw(), 'lineTo').map(([, x, y]) => ({ x: Number(x), y: Number(y) }));

@@ -2,20 +2,20 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { essayFigures } from '../../../../src/course/figure/run/essay-runs.ts';
-import { readFigure } from '../../../../src/course/figure/run/figure-run.ts';
+import { parseFigureFragment } from '../../../../src/course/figure/run/figure-run.ts';
 import {
   compileLessonStep,
   mechanismAt,
   showsDiagram,
 } from '../../../../src/course/lesson/lesson-steps.ts';
-import { NOTHING_SAVED } from '../../../../src/app/persistence/saved.ts';
-import { guidedAt } from '../../../../src/app/player/guided.ts';
+import { DEFAULT_PREFERENCES } from '../../../../src/app/persistence/saved.ts';
+import { guidedStateAtStep } from '../../../../src/app/player/guided.ts';
 import { OPENING_SEED } from '../../../../src/app/run/first-run.ts';
 import { initialState } from '../../../../src/app/run/initial.ts';
 import { CLASSIC_SCENES } from '../../../../src/course/content/classics/index.ts';
 import { LESSONS } from '../../../../src/course/content/lessons/index.ts';
 import { BUILT_IN_SYSTEMS } from '../../../../src/course/content/systems/index.ts';
-import { loadText } from '../../../../src/course/content/systems/load-text.ts';
+import { loadSystemText } from '../../../../src/course/content/systems/load-text.ts';
 import {
   createSimulation,
   resolveScenario,
@@ -31,40 +31,43 @@ import type {
   SystemText,
 } from '../../../../src/engine/internal.ts';
 import type { Lesson } from '../../../../src/formats/lesson/types.ts';
-import { lessonAtlas, storyAtlas } from '../../../../src/ui/story/story-atlas.ts';
+import { createLessonAtlasFitter, fitAtlasToStory } from '../../../../src/ui/story/story-atlas.ts';
 import { loadBlockWords } from '../../../../src/ui/text/blocks/load.ts';
 import { loadRewording } from '../../../../src/ui/text/datatypes/page/index.ts';
 import { loadFaultMessages } from '../../../../src/ui/faults/text/load.ts';
 import { loadFlowWords } from '../../../../src/ui/text/flows/load.ts';
 import { loadWords } from '../../../../src/ui/text/load.ts';
-import type { StoryMap } from '../../../../src/ui/kit/screen.ts';
-import { MUMBAI } from '../../../../src/ui/map/atlas/mumbai.ts';
-import { countryAtlasOf } from '../../../../src/ui/map/components/country-atlas.ts';
-import { atlasOf } from '../../../../src/ui/map/components/scenario-atlas.ts';
-import { kindFor } from '../../../../src/ui/map/render/layout.ts';
-import { WHOLE, zoomedView } from '../../../../src/ui/map/render/view.ts';
+import type { StoryMapSettings } from '../../../../src/ui/kit/screen.ts';
+import { MUMBAI_ATLAS } from '../../../../src/ui/map/atlas/mumbai.ts';
+import { buildCountryAtlas } from '../../../../src/ui/map/components/country-atlas.ts';
+import { buildCityAtlas } from '../../../../src/ui/map/components/scenario-atlas.ts';
+import { layoutKindFor } from '../../../../src/ui/map/render/layout.ts';
+import { WHOLE_MAP_VIEW, zoomedView } from '../../../../src/ui/map/render/view.ts';
 import { zoomedLayout } from '../../../../src/ui/map/render/zoomed.ts';
 
-import { pinTags } from '../../../../src/course/figure/pin-tags.ts';
+import { clientReplyTags } from '../../../../src/course/figure/pin-tags.ts';
 import { loadFigureText } from '../../../../src/course/figure/text/load.ts';
 import { blockTags } from '../../../../src/ui/map/run/block-tags.ts';
-import { queueAt } from '../../../../src/ui/map/run/data-tags.ts';
-import { mapModel } from '../../../../src/ui/map/run/map-model.ts';
-import { serviceChips, serviceSign } from '../../../../src/ui/map/run/service-signs.ts';
+import { longestQueueOfSign } from '../../../../src/ui/map/run/data-tags.ts';
+import { buildMapModel } from '../../../../src/ui/map/run/map-model.ts';
+import {
+  adaptSideLabelsToService,
+  adaptSignToService,
+} from '../../../../src/ui/map/run/service-signs.ts';
 import { trafficTags } from '../../../../src/ui/map/run/traffic-tags.ts';
-import { faultTags, strainOf } from '../../../../src/ui/faults/map-marks.tsx';
-import { actorsOf } from '../../../../src/course/systems/story/story-order.ts';
-import { withNames } from '../../../../src/ui/systems/system-names.ts';
+import { faultTags, linkFaultTokens } from '../../../../src/ui/faults/map-marks.tsx';
+import { demoClientIds } from '../../../../src/course/systems/story/story-order.ts';
+import { withSystemNames } from '../../../../src/ui/systems/system-names.ts';
 import { faultTextContext } from '../../../../src/ui/wording/fault-text-context.ts';
 import {
   isAcrossIndia,
   isAroundMumbai,
-  isDrawnTopology,
+  isBuiltInMumbaiTopology,
 } from '../../../../src/ui/wording/map-choice.ts';
 import { needsFlowWords } from '../../../../src/ui/wording/use-flows.ts';
-import { takePicture } from '../../../../src/worker/run/picture.ts';
+import { captureFrame } from '../../../../src/worker/run/picture.ts';
 import { takeSummary } from '../../../../src/worker/run/summary.ts';
-import { focusOf, withFocus } from '../../../../src/worker/shared/focus.ts';
+import { displayedDataOf, withFocus } from '../../../../src/worker/shared/focus.ts';
 import type { State } from '../../../../src/app/state/state.ts';
 import { SECOND, runOf, valueOf } from '../../../engine/runs.ts';
 import { oneIn, sample, sized } from '../../../tiers.ts';
@@ -122,26 +125,33 @@ interface Moment {
   readonly steppers?: readonly string[];
   readonly shown?: Scenario['shown'] | null;
   readonly guided?: State['guided'];
-  readonly storyMap?: (isCompact: boolean) => StoryMap;
+  readonly storyMap?: (isCompact: boolean) => StoryMapSettings;
   readonly system?: (typeof BUILT_IN_SYSTEMS)[number];
 }
 
 type Language = 'en' | 'hi';
 
 function atlasFor(scenario: Scenario) {
-  if (isDrawnTopology(scenario)) return MUMBAI;
-  return (isAcrossIndia(scenario) && !isAroundMumbai(scenario) ? countryAtlasOf : atlasOf)(
-    scenario,
-  );
+  if (isBuiltInMumbaiTopology(scenario)) return MUMBAI_ATLAS;
+  return (
+    isAcrossIndia(scenario) && !isAroundMumbai(scenario) ? buildCountryAtlas : buildCityAtlas
+  )(scenario);
 }
 
 function stateAt(simulation: Simulation, { run, at, shown, guided = null }: Moment) {
   simulation.runUntil(at);
   const scenario = withFocus(simulation.scenario, shown);
   const summary = takeSummary(simulation, scenario);
-  const mode = simulation.mode(focusOf(scenario).service);
-  const state = { ...initialState(NOTHING_SAVED, false), run, scenario, summary, guided, mode };
-  return { state, replicas: takePicture(simulation, scenario).replicas };
+  const mode = simulation.mode(displayedDataOf(scenario).service);
+  const state = {
+    ...initialState(DEFAULT_PREFERENCES, false),
+    run,
+    scenario,
+    summary,
+    guided,
+    mode,
+  };
+  return { state, replicas: captureFrame(simulation, scenario).replicas };
 }
 
 /** Composes a map as `LiveMap` and its layers do. */
@@ -152,9 +162,9 @@ async function mapOf(
   language: Language,
 ) {
   const { scenario, summary } = state;
-  const systemText: SystemText = system ? await loadText(system.scenario.name, language) : {};
-  const named = withNames(await loadWords(language), systemText, scenario);
-  const { valueKind, service, key } = focusOf(scenario);
+  const systemText: SystemText = system ? await loadSystemText(system.scenario.name, language) : {};
+  const named = withSystemNames(await loadWords(language), systemText, scenario);
+  const { valueKind, service, key } = displayedDataOf(scenario);
   const value = systemText[`value.${service}.${key}`];
   const words =
     valueKind === 'rupees'
@@ -163,22 +173,24 @@ async function mapOf(
   const flowContext = needsFlowWords(state)
     ? { words, scenario, systemText, text: await loadFlowWords(language) }
     : null;
-  const isSmall = (map.kind ?? kindFor(map)) === 'phone';
+  const isSmall = (map.kind ?? layoutKindFor(map)) === 'phone';
   const isShort = isSmall || Boolean(map.presenter);
   const storyMap = storyMapOf?.(map.width <= 360) ?? null;
   const atlas = atlasFor(scenario);
-  const usual = mapModel(
+  const usual = buildMapModel(
     words,
     { ...state, storyMap, isCompared: screen === 'sideBySide' },
     replicas,
     isShort,
     atlas,
-    (sign) => (flowContext ? serviceSign(flowContext, summary, sign, isShort) : sign),
+    (sign) => (flowContext ? adaptSignToService(flowContext, summary, sign, isShort) : sign),
   );
-  const sideLabels = flowContext ? serviceChips(flowContext, usual.sideLabels) : usual.sideLabels;
+  const sideLabels = flowContext
+    ? adaptSideLabelsToService(flowContext, usual.sideLabels)
+    : usual.sideLabels;
   const cables = usual.cables.map((cable, i) => ({
     ...cable,
-    faultKeywords: strainOf(summary, scenario.fibres[i]!),
+    faultKeywords: linkFaultTokens(summary, scenario.fibres[i]!),
   }));
   const model = { ...usual, sideLabels, cables };
   const fitted = storyMap?.fitAtlas?.(atlas, scenario) ?? atlas;
@@ -188,12 +200,15 @@ async function mapOf(
   const layout =
     summary.faults.blocked.length > 0 && !storyMap ? whole : withoutRacks(whole, model);
   const queues = model.signs
-    .map((sign) => [sign.host, queueAt(sign, scenario, summary.meters.queueLengths)] as const)
+    .map(
+      (sign) =>
+        [sign.host, longestQueueOfSign(sign, scenario, summary.meters.queueLengths)] as const,
+    )
     .filter(([, length]) => length > 1);
   const textContext = faultTextContext(words, await loadFaultMessages(language), scenario);
   const tags = [
     ...(isShort ? [] : stepperTags(steppers)),
-    ...(screen === 'figure' ? pinTags(words, await loadFigureText(language), state) : []),
+    ...(screen === 'figure' ? clientReplyTags(words, await loadFigureText(language), state) : []),
     ...faultTags({ layout, textContext, summary }),
     ...trafficTags(
       { words, flowContext, systemText, isSmall, isStory: storyMap !== null },
@@ -249,7 +264,10 @@ function stepsOf(lesson: Lesson): Moment[] {
     ),
   );
   return scenes.map(({ run, until, shown }, index) => {
-    const guided = guidedAt({ kind: 'lesson', id: lesson.id, inputMode: 'locked', steps }, index);
+    const guided = guidedStateAtStep(
+      { kind: 'lesson', id: lesson.id, inputMode: 'locked', steps },
+      index,
+    );
     const boards = clients.length === 0 && showsDiagram(lesson, index) ? [] : undefined;
     return {
       name: `step ${index + 1}`,
@@ -265,7 +283,7 @@ function stepsOf(lesson: Lesson): Moment[] {
         clients,
         leaderName: 'leader',
         boards,
-        fitAtlas: lessonAtlas(clients, isCompact),
+        fitAtlas: createLessonAtlasFitter(clients, isCompact),
       }),
     };
   });
@@ -300,7 +318,7 @@ describe('no box on the map covers another or a replica, and each is nearest to 
   test.each(Object.entries(essayFigures()).filter(([, figure]) => 'address' in figure))(
     'in the essay’s figure %s',
     async (name, { address }) => {
-      const figure = readFigure(address.split('#')[1]);
+      const figure = parseFigureFragment(address.split('#')[1]);
       if (typeof figure === 'string') throw new Error(figure);
       const { run, playhead: at } = figure.link;
       const storyMap = () => ({ clients: ['asha', 'ravi'], leaderName: 'leader' });
@@ -317,12 +335,12 @@ describe('no box on the map covers another or a replica, and each is nearest to 
         // Simulating takes most of the time, so CI stops early.
         const demo = { ...whole, steps: sample(whole.steps, (_, index) => index < 3) };
         const scenario = system.scenario.name;
-        const text = await loadText(scenario, 'en');
+        const text = await loadSystemText(scenario, 'en');
         const { steps, end } = planDemo({ system, demo, text, scenario, seed: OPENING_SEED });
         const view = demo.view ?? system.scenario.shown ?? system.views?.[0];
-        const storyMap = (isCompact: boolean): StoryMap => {
+        const storyMap = (isCompact: boolean): StoryMapSettings => {
           const parts = {
-            clients: actorsOf(demo),
+            clients: demoClientIds(demo),
             omit: demo.omit ?? system.omit ?? [],
             isCompact,
           };
@@ -330,7 +348,7 @@ describe('no box on the map covers another or a replica, and each is nearest to 
             ...parts,
             leaderName: text['mechanism.leader'] ?? 'leader',
             boards: demo.boards ?? system.boards,
-            fitAtlas: (atlas, shown) => storyAtlas(atlas, shown, parts),
+            fitAtlas: (atlas, shown) => fitAtlasToStory(atlas, shown, parts),
           };
         };
         const moments = sized(steps, [...steps, end]).map(({ run, at }, index): Moment => ({
@@ -434,22 +452,25 @@ describe('on a partitioned map', async () => {
     ]);
   });
 
-  test.each(Object.keys(MUMBAI.hosts))('zooming in on %s leaves its side labelled', (host) => {
-    const { x, y } = layout.nodes[host]!;
-    const at = { x: x / layout.width, y: y / layout.height };
-    const { group } = model.sideLabels.find(({ hosts }) => hosts.includes(host))!;
-    for (const zoom of [1.3, 2.5, 6]) {
-      const closer = zoomedLayout(layout, zoomedView(WHOLE, at, zoom));
-      const boxes = boxesOf(closer, model);
-      expect(boxes.map(({ id }) => id)).toContain(`side ${group}`);
-      // Boards and pins follow their nodes, out of view too.
-      expect(faultsOf(closer, boxes).filter((fault) => !/^(board|pin) /.test(fault))).toEqual([]);
-    }
-  });
+  test.each(Object.keys(MUMBAI_ATLAS.hosts))(
+    'zooming in on %s leaves its side labelled',
+    (host) => {
+      const { x, y } = layout.nodes[host]!;
+      const at = { x: x / layout.width, y: y / layout.height };
+      const { group } = model.sideLabels.find(({ hosts }) => hosts.includes(host))!;
+      for (const zoom of [1.3, 2.5, 6]) {
+        const closer = zoomedLayout(layout, zoomedView(WHOLE_MAP_VIEW, at, zoom));
+        const boxes = boxesOf(closer, model);
+        expect(boxes.map(({ id }) => id)).toContain(`side ${group}`);
+        // Boards and pins follow their nodes, out of view too.
+        expect(faultsOf(closer, boxes).filter((fault) => !/^(board|pin) /.test(fault))).toEqual([]);
+      }
+    },
+  );
 });
 
 test('a tag without room is left out, unless it is required', () => {
-  const layout = layoutOf(MUMBAI, MODEL, frame(360, 288));
+  const layout = layoutOf(MUMBAI_ATLAS, MODEL, frame(360, 288));
   const tag = { id: 'long', on: 'board', subject: 'bkc', text: 'long '.repeat(20) } as const;
   const isShown = (isRequired: boolean) =>
     boxesOf(layout, MODEL, [{ ...tag, isRequired }]).some(({ id }) => id === 'tag long');

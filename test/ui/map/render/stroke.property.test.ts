@@ -1,8 +1,12 @@
 // @everyday
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { MUMBAI } from '../../../../src/ui/map/atlas/mumbai.ts';
-import { nearestPlace, pointOnCable, portion } from '../../../../src/ui/map/render/cable-curve.ts';
+import { MUMBAI_ATLAS } from '../../../../src/ui/map/atlas/mumbai.ts';
+import {
+  nearestPointOnCable,
+  pointOnCable,
+  cableSection,
+} from '../../../../src/ui/map/render/cable-curve.ts';
 import type { CableCurve } from '../../../../src/ui/map/render/cable-curve.ts';
 import {
   distance,
@@ -10,14 +14,14 @@ import {
   segmentCrossing,
 } from '../../../../src/ui/map/render/geometry.ts';
 import type { Point } from '../../../../src/ui/map/render/geometry.ts';
-import { connectedComponents, defaultGroups } from '../../../../src/ui/map/render/groups.ts';
-import { layOut } from '../../../../src/ui/map/render/layout.ts';
+import { connectedComponents, defaultPreviewGroups } from '../../../../src/ui/map/render/groups.ts';
+import { layOutMap } from '../../../../src/ui/map/render/layout.ts';
 import type { MapLayout } from '../../../../src/ui/map/render/layout.ts';
-import { straightStroke } from '../../../../src/ui/map/render/straight-stroke.ts';
-import { strokeCuts } from '../../../../src/ui/map/render/stroke.ts';
+import { findStraightCutLine } from '../../../../src/ui/map/render/straight-stroke.ts';
+import { cutsOfStroke } from '../../../../src/ui/map/render/stroke.ts';
 import { forAll } from '../../../for-all.ts';
 
-const TEXTS = Object.keys(MUMBAI.hosts).map((host) => ({
+const TEXTS = Object.keys(MUMBAI_ATLAS.hosts).map((host) => ({
   host,
   name: host === 'nariman-point' ? 'Nariman Point' : host,
   shortName: host === 'nariman-point' ? 'Nariman Pt' : host,
@@ -36,11 +40,11 @@ const SIZES: [width: number, height: number][] = [
   [360, 248],
 ];
 const layoutFor = ([width, height]: [number, number]): MapLayout =>
-  layOut(MUMBAI, { width, height }, TEXTS);
+  layOutMap(MUMBAI_ATLAS, { width, height }, TEXTS);
 const nodesOf = (layout: MapLayout): Point[] => Object.values(layout.nodes);
 const anyLayout = fc.constantFrom(...SIZES.map(layoutFor));
 const anyCable = fc
-  .tuple(anyLayout, fc.nat(MUMBAI.cables.length - 1))
+  .tuple(anyLayout, fc.nat(MUMBAI_ATLAS.cables.length - 1))
   .map(([layout, index]): [MapLayout, CableCurve] => {
     const cable = layout.cables[index];
     if (!cable) throw new Error('no such link');
@@ -64,7 +68,7 @@ describe.each(SIZES)(
     test.each(Object.entries(NAMED))(
       'one straight drag across the map cuts exactly the links that isolate the region “%s”',
       (_, { fibres, apart }) => {
-        const stroke = straightStroke(layout.cables, nodesOf(layout), fibres, 40);
+        const stroke = findStraightCutLine(layout.cables, nodesOf(layout), fibres, 40);
 
         expect(stroke?.marks.map(({ fibre }) => fibre).toSorted()).toEqual(fibres.toSorted());
         if (!stroke) return;
@@ -74,7 +78,7 @@ describe.each(SIZES)(
           y: from.y + ((to.y - from.y) * i) / 60,
         }));
         for (const pointer of ['mouse', 'finger'] as const) {
-          const marks = strokeCuts(line, layout.cables, nodesOf(layout), pointer);
+          const marks = cutsOfStroke(line, layout.cables, nodesOf(layout), pointer);
           expect(marks.map(({ fibre }) => fibre).toSorted()).toEqual(fibres.toSorted());
           expect(
             marks.every(
@@ -97,7 +101,7 @@ describe.each(SIZES)(
           x: node.x + 16 * Math.cos((i / 39) * 2 * Math.PI),
           y: node.y + 16 * Math.sin((i / 39) * 2 * Math.PI),
         }));
-        const cut = strokeCuts(ring, layout.cables, nodesOf(layout), 'mouse').map(
+        const cut = cutsOfStroke(ring, layout.cables, nodesOf(layout), 'mouse').map(
           ({ fibre }) => fibre,
         );
         const its = layout.cables.filter(({ a, b }) => a === host || b === host);
@@ -114,13 +118,13 @@ test('positions along a network link’s curve on the map are evenly spaced by a
     // Adjacent positions are a thousandth of the link's length apart, within 10 % sampling error.
     expect(distance(here, next)).toBeGreaterThan(0.0009 * cable.length);
     expect(distance(here, next)).toBeLessThan(0.0011 * cable.length);
-    expect(nearestPlace(cable, here).positionPerMille).toBeCloseTo(where, 3);
-    expect(nearestPlace(cable, next).positionPerMille).toBeGreaterThan(
-      nearestPlace(cable, here).positionPerMille,
+    expect(nearestPointOnCable(cable, here).positionPerMille).toBeCloseTo(where, 3);
+    expect(nearestPointOnCable(cable, next).positionPerMille).toBeGreaterThan(
+      nearestPointOnCable(cable, here).positionPerMille,
     );
   });
   await forAll(anyCable, fc.nat(1000), fc.nat(1000), ([, cable], one, other) => {
-    const part = portion(cable, Math.min(one, other), Math.max(one, other));
+    const part = cableSection(cable, Math.min(one, other), Math.max(one, other));
     const length = part.reduce(
       (sum, p, i) => sum + (i === 0 ? 0 : distance(p, part[i - 1] ?? p)),
       0,
@@ -141,7 +145,7 @@ test('a drag across the map cuts a network link only if it crosses the link an o
         y: y - sign * 40 * Math.cos(angle),
       });
       const line = Array.from({ length: times + 1 }, (_, i) => side(i % 2 === 0 ? 1 : -1));
-      const marks = strokeCuts(line, [cable], nodesOf(layout), 'mouse');
+      const marks = cutsOfStroke(line, [cable], nodesOf(layout), 'mouse');
       expect(marks.map(({ fibre }) => fibre)).toEqual(times % 2 === 1 ? [cable.fibre] : []);
       if (marks[0]) expect(Math.abs(marks[0].positionPerMille - where)).toBeLessThanOrEqual(2);
     },
@@ -156,9 +160,9 @@ test('a drag across the map cuts a network link if it ends within the pointer’
       y: y - far * Math.cos(angle),
     });
     // The link curves, so the point `away(far)` may be less than `far` from it. Measure the actual distance.
-    const reaches = (far: number): number => nearestPlace(cable, away(far)).distance;
+    const reaches = (far: number): number => nearestPointOnCable(cable, away(far)).distance;
     const cut = (to: number, pointer: 'mouse' | 'finger'): number =>
-      strokeCuts([away(60), away(to)], [cable], nodesOf(layout), pointer).length;
+      cutsOfStroke([away(60), away(to)], [cable], nodesOf(layout), pointer).length;
     fc.pre(reaches(60) > 30);
     expect(cut(8, 'mouse')).toBe(1);
     expect(cut(18, 'mouse')).toBe(reaches(18) <= 12 ? 1 : 0);
@@ -183,7 +187,9 @@ test('a loop drawn on the map cuts exactly the network links between its inside 
       return node !== undefined && insidePolygon(node, ring);
     });
     fc.pre(within.length > 0);
-    const cut = strokeCuts(ring, layout.cables, nodesOf(layout), 'mouse').map(({ fibre }) => fibre);
+    const cut = cutsOfStroke(ring, layout.cables, nodesOf(layout), 'mouse').map(
+      ({ fibre }) => fibre,
+    );
     const between = layout.cables.filter(({ a, b }) => within.includes(a) !== within.includes(b));
     expect(cut).toEqual(between.map(({ fibre }) => fibre));
     const parts = connectedComponents(HOSTS, layout.cables, new Set(cut));
@@ -240,9 +246,10 @@ test('connected components match the transitive closure of the uncut links', asy
 test('on the map, the largest side of a partition is shaded plain, and the other sides are striped or dotted', () => {
   const layout = layoutFor([704, 660]);
   const patterns = (fibres: string[]): number[] =>
-    defaultGroups(connectedComponents(HOSTS, layout.cables, new Set(fibres)), (host) => host).map(
-      ({ sideColour }) => sideColour,
-    );
+    defaultPreviewGroups(
+      connectedComponents(HOSTS, layout.cables, new Set(fibres)),
+      (host) => host,
+    ).map(({ sideColour }) => sideColour);
   expect(patterns(NAMED['island city'].fibres)).toEqual([1, 2]);
   expect(patterns(NAMED['navi mumbai'].fibres)).toEqual([2, 3]);
   expect(patterns([...NAMED['island city'].fibres, ...NAMED['navi mumbai'].fibres])).toEqual([

@@ -1,39 +1,39 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { MUMBAI } from '../../../../src/ui/map/atlas/mumbai.ts';
-import { nearestPlace, pointOnCable } from '../../../../src/ui/map/render/cable-curve.ts';
+import { MUMBAI_ATLAS } from '../../../../src/ui/map/atlas/mumbai.ts';
+import { nearestPointOnCable, pointOnCable } from '../../../../src/ui/map/render/cable-curve.ts';
 import {
-  contains,
+  containsRect,
   distance,
-  grown,
-  holds,
+  inflateRect,
+  containsPoint,
   insidePolygon,
 } from '../../../../src/ui/map/render/geometry.ts';
 import type { Point } from '../../../../src/ui/map/render/geometry.ts';
 import { connectedComponents } from '../../../../src/ui/map/render/groups.ts';
-import { layOut } from '../../../../src/ui/map/render/layout.ts';
+import { layOutMap } from '../../../../src/ui/map/render/layout.ts';
 import type { MapLayout } from '../../../../src/ui/map/render/layout.ts';
-import { crossings, strokeCuts, SNAP } from '../../../../src/ui/map/render/stroke.ts';
+import { cableCrossings, cutsOfStroke, CUT_SNAP_PX } from '../../../../src/ui/map/render/stroke.ts';
 import {
-  CLOSEST,
+  MAX_ZOOM,
   isWholeMap,
-  moved,
-  panned,
-  WHOLE,
+  zoomAndPanView,
+  pannedView,
+  WHOLE_MAP_VIEW,
   zoomedView,
 } from '../../../../src/ui/map/render/view.ts';
 import type { MapViewTransform } from '../../../../src/ui/map/render/view.ts';
 import { misplacedNodes } from '../misplaced-nodes.ts';
 import {
-  carriedLabels,
+  moveLabelsWithView,
   panIntoViewport,
-  seenAt,
-  shownPlace,
+  applyViewTransform,
+  visibleCablePosition,
   zoomedLayout,
 } from '../../../../src/ui/map/render/zoomed.ts';
 import { forAll } from '../../../for-all.ts';
 
-const TEXTS = Object.keys(MUMBAI.hosts).map((host) => ({
+const TEXTS = Object.keys(MUMBAI_ATLAS.hosts).map((host) => ({
   host,
   name: host === 'nariman-point' ? 'Nariman Point' : host,
   shortName: host === 'nariman-point' ? 'Nariman Pt' : host,
@@ -46,7 +46,7 @@ const SIZES = [
   [390, 592],
   [360, 248],
 ] as const;
-const LAYOUTS = SIZES.map(([width, height]) => layOut(MUMBAI, { width, height }, TEXTS));
+const LAYOUTS = SIZES.map(([width, height]) => layOutMap(MUMBAI_ATLAS, { width, height }, TEXTS));
 const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
 const WEST = ['western-line', 'airoli'];
 
@@ -54,8 +54,8 @@ const share = fc.double({ min: 0, max: 1, noNaN: true });
 const spot = fc.record({ x: share, y: share });
 const factor = fc.double({ min: 0.1, max: 10, noNaN: true });
 const anyView: fc.Arbitrary<MapViewTransform> = fc
-  .tuple(fc.double({ min: 1.01, max: CLOSEST, noNaN: true }), spot)
-  .map(([k, at]) => zoomedView(WHOLE, at, k));
+  .tuple(fc.double({ min: 1.01, max: MAX_ZOOM, noNaN: true }), spot)
+  .map(([k, at]) => zoomedView(WHOLE_MAP_VIEW, at, k));
 /** Generates an index into `LAYOUTS` rather than a layout, so that a failing case does not print a whole layout. */
 const anyLayoutIndex = fc.nat(LAYOUTS.length - 1);
 const layoutAt = (index: number): MapLayout => {
@@ -74,16 +74,16 @@ describe('the map’s zoom and pan transform', () => {
   test('stays within its limits under any gestures', async () => {
     const act = fc.tuple(spot, spot, factor);
     await forAll(fc.array(act, { maxLength: 30 }), (acts) => {
-      let view = WHOLE;
+      let view = WHOLE_MAP_VIEW;
       for (const [from, to, by] of acts) {
-        view = moved(view, from, to, by);
+        view = zoomAndPanView(view, from, to, by);
         expect(view.zoom).toBeGreaterThanOrEqual(1);
-        expect(view.zoom).toBeLessThanOrEqual(CLOSEST);
+        expect(view.zoom).toBeLessThanOrEqual(MAX_ZOOM);
         for (const offset of [view.x, view.y]) {
           expect(offset).toBeLessThanOrEqual(0);
           expect(offset).toBeGreaterThanOrEqual(1 - view.zoom);
         }
-        if (view.zoom === 1) expect(view).toBe(WHOLE);
+        if (view.zoom === 1) expect(view).toBe(WHOLE_MAP_VIEW);
       }
     });
   });
@@ -98,7 +98,7 @@ describe('the map’s zoom and pan transform', () => {
 
   test('keeps a pinched point under the fingers unless clamped at the edge', async () => {
     await forAll(anyView, spot, spot, factor, (view, from, to, by) => {
-      const next = moved(view, from, to, by);
+      const next = zoomAndPanView(view, from, to, by);
       const place = unzoomed(view, from);
       const inFrame =
         !isWholeMap(next) &&
@@ -108,18 +108,18 @@ describe('the map’s zoom and pan transform', () => {
   });
 
   test('returns the same object when a gesture changes nothing', () => {
-    expect(zoomedView(WHOLE, { x: 0.3, y: 0.9 }, 0.5)).toBe(WHOLE);
-    expect(panned(WHOLE, 0.4, -0.4)).toBe(WHOLE);
-    const closest = zoomedView(WHOLE, { x: 0.2, y: 0.7 }, 100);
-    expect(closest.zoom).toBe(CLOSEST);
+    expect(zoomedView(WHOLE_MAP_VIEW, { x: 0.3, y: 0.9 }, 0.5)).toBe(WHOLE_MAP_VIEW);
+    expect(pannedView(WHOLE_MAP_VIEW, 0.4, -0.4)).toBe(WHOLE_MAP_VIEW);
+    const closest = zoomedView(WHOLE_MAP_VIEW, { x: 0.2, y: 0.7 }, 100);
+    expect(closest.zoom).toBe(MAX_ZOOM);
     expect(zoomedView(closest, { x: 0.5, y: 0.5 }, 2)).toBe(closest);
-    expect(zoomedView(closest, { x: 0.5, y: 0.5 }, 0.01)).toBe(WHOLE);
+    expect(zoomedView(closest, { x: 0.5, y: 0.5 }, 0.01)).toBe(WHOLE_MAP_VIEW);
   });
 });
 
 describe('the map layout after zooming', () => {
   test('at zoom level 1, the unzoomed layout object itself is returned', () => {
-    for (const whole of LAYOUTS) expect(zoomedLayout(whole, WHOLE)).toBe(whole);
+    for (const whole of LAYOUTS) expect(zoomedLayout(whole, WHOLE_MAP_VIEW)).toBe(whole);
   });
 
   test('node and link positions are scaled, while replica labels and client markers keep their size and offset', async () => {
@@ -130,7 +130,7 @@ describe('the map layout after zooming', () => {
         const was = whole.nodes[host];
         const is = closer.nodes[host];
         if (!was || !is) throw new Error(`no node ${host}`);
-        expect(is).toEqual(seenAt(view, whole, was));
+        expect(is).toEqual(applyViewTransform(view, whole, was));
         const [before, after] = [whole, closer].map(({ signs }) =>
           signs.find((sign) => sign.host === host),
         );
@@ -145,7 +145,7 @@ describe('the map layout after zooming', () => {
       whole.clients.forEach(({ anchor, pin }, i) => {
         const is = closer.clients[i];
         if (!is) throw new Error('a client is missing after zooming');
-        expect(is.anchor).toEqual(seenAt(view, whole, anchor));
+        expect(is.anchor).toEqual(applyViewTransform(view, whole, anchor));
         expect(is.pin.x - is.anchor.x).toBeCloseTo(pin.x - anchor.x, 6);
         expect(is.pin.y - is.anchor.y).toBeCloseTo(pin.y - anchor.y, 6);
       });
@@ -153,7 +153,7 @@ describe('the map layout after zooming', () => {
         const is = closer.cables[i];
         if (!is) throw new Error('a link is missing after zooming');
         for (const where of [0, 120, 500, 1000]) {
-          const at = seenAt(view, whole, pointOnCable(cable, where));
+          const at = applyViewTransform(view, whole, pointOnCable(cable, where));
           expect(distance(pointOnCable(is, where), at)).toBeLessThan(1e-6);
         }
       });
@@ -166,8 +166,8 @@ describe('the map layout after zooming', () => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
       const p = { x: at.x * whole.width, y: at.y * whole.height };
-      const seen = seenAt(view, whole, p);
-      fc.pre(holds({ x: 0, y: 0, width: whole.width, height: whole.height }, seen));
+      const seen = applyViewTransform(view, whole, p);
+      fc.pre(containsPoint({ x: 0, y: 0, width: whole.width, height: whole.height }, seen));
       // The unzoomed coast is simplified by a pixel or two, so skip points near it.
       const rings = whole.lands.flatMap(({ polygon }) => polygon);
       fc.pre(rings.every((corner) => distance(corner, p) > 12));
@@ -186,12 +186,12 @@ describe('dragging across a zoomed map to cut links', () => {
       const whole = layoutAt(index);
       const closer = zoomedLayout(whole, view);
       const drawn = shares.map(({ x, y }) => ({ x: x * whole.width, y: y * whole.height }));
-      const seen = drawn.map((p) => seenAt(view, whole, p));
+      const seen = drawn.map((p) => applyViewTransform(view, whole, p));
       whole.cables.forEach((cable, i) => {
         const is = closer.cables[i];
         if (!is) throw new Error('a link is missing after zooming');
-        const before = crossings(drawn, cable);
-        const after = crossings(seen, is);
+        const before = cableCrossings(drawn, cable);
+        const after = cableCrossings(seen, is);
         expect(after).toHaveLength(before.length);
         after.forEach((where, j) => expect(where).toBeCloseTo(before[j] ?? NaN, 4));
       });
@@ -222,14 +222,16 @@ describe('dragging across a zoomed map to cut links', () => {
       fc.pre(first !== undefined && last !== undefined && distance(first, last) > 40);
       fc.pre(
         ends.every((end) =>
-          whole.cables.every((cable) => nearestPlace(cable, end).distance > SNAP.finger),
+          whole.cables.every(
+            (cable) => nearestPointOnCable(cable, end).distance > CUT_SNAP_PX.finger,
+          ),
         ),
       );
       const set = (layout: MapLayout, points: readonly Point[]): string[] =>
-        strokeCuts(points, layout.cables, Object.values(layout.nodes), 'finger').map(
+        cutsOfStroke(points, layout.cables, Object.values(layout.nodes), 'finger').map(
           ({ fibre }) => fibre,
         );
-      const seen = drawn.map((p) => seenAt(view, whole, p));
+      const seen = drawn.map((p) => applyViewTransform(view, whole, p));
       expect(set(closer, seen)).toEqual(set(whole, drawn));
     });
   });
@@ -245,9 +247,13 @@ describe('the map’s shading of each side of a partition', () => {
         sideColour: ([1, 2, 3] as const)[i] ?? 3,
       }));
       for (const whole of LAYOUTS) {
-        for (const k of [1.3, 2.5, CLOSEST]) {
+        for (const k of [1.3, 2.5, MAX_ZOOM]) {
           for (const at of Object.values(whole.nodes)) {
-            const view = zoomedView(WHOLE, { x: at.x / whole.width, y: at.y / whole.height }, k);
+            const view = zoomedView(
+              WHOLE_MAP_VIEW,
+              { x: at.x / whole.width, y: at.y / whole.height },
+              k,
+            );
             const closer = zoomedLayout(whole, view);
             expect(misplacedNodes(closer, groups)).toEqual([]);
           }
@@ -263,7 +269,7 @@ test('during a gesture a label keeps its size, and its offset from what it names
     const [was, is] = [from, to].map((view) => zoomedLayout(whole, view).nodes['bkc']!);
     const rect = { x: was!.x + 10, y: was!.y, width: 40, height: 20 };
     const labels = new Map([['label', { rect, anchor: was!, variant: 0, cost: 0 }]]);
-    const carried = carriedLabels(labels, whole, from, to).get('label')!.rect;
+    const carried = moveLabelsWithView(labels, whole, from, to).get('label')!.rect;
     expect(carried).toEqual({ ...rect, x: expect.closeTo(is!.x + 10), y: expect.closeTo(is!.y) });
   });
 });
@@ -276,10 +282,10 @@ describe('keyboard focus on a zoomed map', () => {
       const rect = layout.signs.find((sign) => sign.host === host)?.rect;
       if (!rect) throw new Error('the replica has no label');
       const off = panIntoViewport(layout, rect);
-      const next = off ? panned(view, off.x / layout.width, off.y / layout.height) : view;
+      const next = off ? pannedView(view, off.x / layout.width, off.y / layout.height) : view;
       const now = zoomedLayout(whole, next).signs.find((sign) => sign.host === host)?.rect;
-      const frame = grown({ x: 0, y: 0, width: whole.width, height: whole.height }, 0.01);
-      expect(now && contains(frame, now)).toBe(true);
+      const frame = inflateRect({ x: 0, y: 0, width: whole.width, height: whole.height }, 0.01);
+      expect(now && containsRect(frame, now)).toBe(true);
     });
   });
 
@@ -290,10 +296,12 @@ describe('keyboard focus on a zoomed map', () => {
       const frame = { x: 0, y: 0, width: layout.width, height: layout.height };
       for (const cable of layout.cables) {
         const places = Array.from({ length: 49 }, (_, i) => pointOnCable(cable, 20 + 20 * i));
-        if (!places.some((p) => holds(frame, p))) continue;
-        expect(holds(frame, pointOnCable(cable, shownPlace(layout, cable)))).toBe(true);
+        if (!places.some((p) => containsPoint(frame, p))) continue;
+        expect(containsPoint(frame, pointOnCable(cable, visibleCablePosition(layout, cable)))).toBe(
+          true,
+        );
       }
-      for (const cable of whole.cables) expect(shownPlace(whole, cable)).toBe(500);
+      for (const cable of whole.cables) expect(visibleCablePosition(whole, cable)).toBe(500);
     });
   });
 });

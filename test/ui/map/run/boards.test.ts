@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { loadText } from '../../../../src/course/content/systems/load-text.ts';
+import { loadSystemText } from '../../../../src/course/content/systems/load-text.ts';
 import { createSimulation, builtInSystem, planDemo } from '../../../../src/engine/internal.ts';
 import { partitionedTrains } from '../../../engine/systems/trains-run.ts';
-import { NOTHING_SAVED } from '../../../../src/app/persistence/saved.ts';
+import { DEFAULT_PREFERENCES } from '../../../../src/app/persistence/saved.ts';
 import { OPENING_SEED } from '../../../../src/app/run/first-run.ts';
 import { initialState } from '../../../../src/app/run/initial.ts';
 import { displayValueText } from '../../../../src/ui/kit/value-text.ts';
-import { mapModel } from '../../../../src/ui/map/run/map-model.ts';
+import { buildMapModel } from '../../../../src/ui/map/run/map-model.ts';
 import type { MapState } from '../../../../src/ui/map/run/map-model.ts';
 import { loadRewording } from '../../../../src/ui/text/datatypes/page/index.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../../src/ui/text/load.ts';
 import type { Language } from '../../../../src/ui/text/load.ts';
 import { personInitial } from '../../../../src/ui/text/names.ts';
-import { takePicture } from '../../../../src/worker/run/picture.ts';
+import { captureFrame } from '../../../../src/worker/run/picture.ts';
 import { takeSummary } from '../../../../src/worker/run/summary.ts';
 import { SECOND, simulated } from '../../../engine/runs.ts';
 
@@ -28,9 +28,15 @@ async function signsAt(
   const { scenario } = simulation;
   const summary = takeSummary(simulation);
   const words = (await loadRewording(language))(await loadWords(language), 'minutes');
-  const state = { ...initialState(NOTHING_SAVED, false), guided: null, scenario, run, summary };
-  const { replicas } = takePicture(simulation);
-  const { signs } = mapModel(words, { ...state, ...story }, replicas, false);
+  const state = {
+    ...initialState(DEFAULT_PREFERENCES, false),
+    guided: null,
+    scenario,
+    run,
+    summary,
+  };
+  const { replicas } = captureFrame(simulation);
+  const { signs } = buildMapModel(words, { ...state, ...story }, replicas, false);
   return Object.fromEntries(signs.map((sign) => [sign.host, sign]));
 }
 
@@ -109,7 +115,7 @@ test.each(LANGUAGE_CHOICES)(
 test.each(LANGUAGE_CHOICES)(
   'in $name, a city’s tag says how many of all the replicas it asks',
   async ({ id }) => {
-    const text = await loadText('adaptive', id);
+    const text = await loadSystemText('adaptive', id);
     const numbersOf = (level: string) => text[`level.${level}`]!.match(/\d+/g)!.toSorted();
     expect([numbersOf('QUORUM'), numbersOf('ONE')]).toEqual([
       ['5', '9'],
@@ -135,20 +141,25 @@ test.each([
 ])('in the bank’s demo %s, of two primaries only %j look able to confirm', async (id, able) => {
   const system = builtInSystem('bank')!;
   const demo = system.demos!.find((one) => one.id === id)!;
-  const text = await loadText('bank', 'en');
+  const text = await loadSystemText('bank', 'en');
   const { run, at } = planDemo({ system, demo, text, scenario: 'bank', seed: OPENING_SEED })
     .steps[1]!;
   const simulation = simulated(run, at);
   const summary = takeSummary(simulation);
   const storyMap = { clients: [], leaderName: 'primary' };
   const state = {
-    ...initialState(NOTHING_SAVED, false),
+    ...initialState(DEFAULT_PREFERENCES, false),
     scenario: simulation.scenario,
     summary,
     storyMap,
     guided: null,
   };
-  const { signs } = mapModel(await loadWords('en'), state, takePicture(simulation).replicas, false);
+  const { signs } = buildMapModel(
+    await loadWords('en'),
+    state,
+    captureFrame(simulation).replicas,
+    false,
+  );
   const primaries = signs.filter(({ isLeader }) => isLeader);
   expect(primaries).toHaveLength(2);
   expect(primaries.filter((primary) => !primary.cannotConfirm).map(({ host }) => host)).toEqual(

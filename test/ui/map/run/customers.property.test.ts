@@ -1,15 +1,15 @@
 /** The customers on the map and the phones are compared with a fresh judge that reads the whole history. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { judgeOf } from '../../../../src/engine/analysis/judge-of.ts';
+import { createRequestJudge } from '../../../../src/engine/analysis/judge-of.ts';
 import type { Intervention } from '../../../../src/engine/internal.ts';
 import { isAnomaly } from '../../../../src/engine/measure/outcomes/judge.ts';
 import { en } from '../../../../src/ui/text/en.ts';
 import { rupees } from '../../../../src/ui/text/format.ts';
 import { customerOutcomes } from '../../../../src/ui/map/run/customer-outcome.ts';
-import { judgedMark, phoneAnswer } from '../../../../src/ui/wording/phone-answer.ts';
-import { ticketText } from '../../../../src/ui/wording/phone-text.ts';
-import type { Phone, RunSummary } from '../../../../src/worker/shared/summary-types.ts';
+import { judgedResultIcon, phoneAnswer } from '../../../../src/ui/wording/phone-answer.ts';
+import { operationResultText } from '../../../../src/ui/wording/phone-text.ts';
+import type { PhoneState, RunSummary } from '../../../../src/worker/shared/summary-types.ts';
 import { takeSummary } from '../../../../src/worker/run/summary.ts';
 import {
   ISLAND,
@@ -25,8 +25,8 @@ import { sized } from '../../../tiers.ts';
 import { plays } from '../../wording/true-screen/cases.ts';
 import { readingsOf } from '../../wording/true-screen/meter-claims.ts';
 
-const answerOf = (phone: Phone, shouldBe: RunSummary['expectedBalance']) =>
-  phoneAnswer(en, phone, ticketText(en, phone.lastOperation!, 'worli'), shouldBe);
+const answerOf = (phone: PhoneState, shouldBe: RunSummary['expectedBalance']) =>
+  phoneAnswer(en, phone, operationResultText(en, phone.lastOperation!, 'worli'), shouldBe);
 
 const DRAWN = {
   correct: ['right', 'declined'],
@@ -62,7 +62,7 @@ test('the customers and the phones agree with each other and with the engine’s
         simulation.runUntil(time);
         const summary = takeSummary(simulation);
         const drawnAs = customerOutcomes({ scenario, summary });
-        const { judge } = judgeOf(simulation);
+        const { judge } = createRequestJudge(simulation);
         const ended = simulation.history
           .filter(({ outcome }) => outcome !== null)
           .toSorted((a, b) => a.finishedIndex - b.finishedIndex);
@@ -121,10 +121,10 @@ test('Ravi’s phone follows a partition: right, overtaken, paid from a stale ba
 test('a ticket keeps its tick only while its answer is right and uncontradicted', () => {
   const marks = [2.5, 4, 6, 15].map((time) => {
     const { phones, expectedBalance } = phonesAt(time);
-    return judgedMark(phones[1]!, time === 6 ? 'paid' : 'checked', expectedBalance);
+    return judgedResultIcon(phones[1]!, time === 6 ? 'paid' : 'checked', expectedBalance);
   });
   expect(marks).toEqual(['checked', 'stale', 'stale', 'agreed']);
-  expect(judgedMark(phonesAt(6).phones[1]!, 'paid', undefined)).toBe('stale');
+  expect(judgedResultIcon(phonesAt(6).phones[1]!, 'paid', undefined)).toBe('stale');
 });
 
 test('after a double debit the phone, the map and the meter all say that the balance is wrong', () => {

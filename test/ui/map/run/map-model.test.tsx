@@ -5,20 +5,20 @@ import type { Intervention, Mode } from '../../../../src/engine/internal.ts';
 import type { SignModel } from '../../../../src/ui/map/render/map-model.ts';
 import { builtInLesson } from '../../../../src/course/lesson/talks.ts';
 import { createFrameSource } from '../../../../src/ui/map/run/frame-source.ts';
-import { mapModel } from '../../../../src/ui/map/run/map-model.ts';
+import { buildMapModel } from '../../../../src/ui/map/run/map-model.ts';
 import { en } from '../../../../src/ui/text/en.ts';
 import { rupees } from '../../../../src/ui/text/format.ts';
 import { loadLegendWords } from '../../../../src/ui/map/run/text/load.ts';
 import { LANGUAGE_CHOICES } from '../../../../src/ui/text/load.ts';
-import { takePicture } from '../../../../src/worker/run/picture.ts';
+import { captureFrame } from '../../../../src/worker/run/picture.ts';
 import { takeSummary } from '../../../../src/worker/run/summary.ts';
 import { find, get, press } from '../../shell/user.ts';
 import { compileLessonStep } from '../../../../src/course/lesson/lesson-steps.ts';
 import type { App } from '../../../../src/app/state/app.ts';
-import type { Guided } from '../../../../src/app/player/script.ts';
+import type { GuidedState } from '../../../../src/app/player/script.ts';
 import { appAt, modelOf, show } from '../paused-map.tsx';
 import { ANY_LESSON, openingAt } from '../../../app/guided.ts';
-import { guidedAt } from '../../../../src/app/player/guided.ts';
+import { guidedStateAtStep } from '../../../../src/app/player/guided.ts';
 import { installFeatures } from '../../../../src/ui/kit/registry.ts';
 import { FEATURES } from '../../../../src/entries/features.ts';
 
@@ -93,8 +93,11 @@ test('in a lesson, the map marks replicas as unavailable only after the user has
   const steps = scenesOf(lesson).map((scene, index) =>
     compileLessonStep({ lesson, stepIndex: index }, scene, 0),
   );
-  const markedAt = (index: number, progress: Partial<Guided>): number => {
-    const guided = guidedAt({ kind: 'lesson', id: lesson.id, inputMode: 'locked', steps }, index);
+  const markedAt = (index: number, progress: Partial<GuidedState>): number => {
+    const guided = guidedStateAtStep(
+      { kind: 'lesson', id: lesson.id, inputMode: 'locked', steps },
+      index,
+    );
     act(() => shell.app.store.setState({ guided: { ...guided, ...progress } }));
     return screen.queryAllByRole('button', { name: /Refuses/ }).length;
   };
@@ -162,7 +165,12 @@ test('after the leader crashes, the map marks the replica that asks for votes', 
   while (simulation.now < 3e6) {
     simulation.runUntil(simulation.now + 10_000);
     const summary = takeSummary(simulation);
-    const { signs } = mapModel(en, { ...state, summary }, takePicture(simulation).replicas, false);
+    const { signs } = buildMapModel(
+      en,
+      { ...state, summary },
+      captureFrame(simulation).replicas,
+      false,
+    );
     for (const { leaderBadgeText } of signs) if (leaderBadgeText) badges.add(leaderBadgeText);
   }
   expect([...badges]).toEqual(['candidate', expect.stringMatching(/^leader, term/)]);
@@ -260,7 +268,7 @@ describe('under light traffic', () => {
     for (let step = 0; step < 100; step++) {
       simulation.runUntil(simulation.now + 10_000);
       seen.add(
-        modelOf({ ...at, frame: takePicture(simulation) })
+        modelOf({ ...at, frame: captureFrame(simulation) })
           .signs.map(read)
           .join(),
       );
@@ -347,12 +355,12 @@ describe('under light traffic', () => {
   test('sampled messages move on between two frames of a playing run, and stop soon after it does', () => {
     const speed = { auto: false, multiplier: 1, reason: 'chosen' } as const;
     const { app, simulation } = appAt('ap', { settings }, 3e6, { speed, playing: true });
-    let frame = takePicture(simulation);
+    let frame = captureFrame(simulation);
     const source = createFrameSource({ ...app, frame: () => frame }, en);
     const placesAt = (now: number) => source(now)!.dots.map(({ at }) => at.positionPerMille);
     for (let now = 0; now <= 480; now += 48) {
       simulation.runUntil(3e6 + 1000 * now);
-      frame = takePicture(simulation);
+      frame = captureFrame(simulation);
       placesAt(now);
     }
     const first = placesAt(496);
@@ -371,7 +379,7 @@ describe('under light traffic', () => {
         playing: true,
       });
       const source = createFrameSource(
-        { ...app, frame: () => takePicture(simulation) },
+        { ...app, frame: () => captureFrame(simulation) },
         en,
         undefined,
         true,
@@ -405,7 +413,7 @@ describe('under light traffic', () => {
       speed,
       playing: true,
     });
-    const source = createFrameSource({ ...app, frame: () => takePicture(simulation) }, en);
+    const source = createFrameSource({ ...app, frame: () => captureFrame(simulation) }, en);
     const origins = new Set<string>();
     while (simulation.now < 4e6) {
       simulation.runUntil(simulation.now + 10_000);
@@ -434,7 +442,7 @@ describe('under light traffic', () => {
       speed,
       playing: true,
     });
-    const source = createFrameSource({ ...app, frame: () => takePicture(simulation) }, en);
+    const source = createFrameSource({ ...app, frame: () => captureFrame(simulation) }, en);
     const real = new Set<number>();
     const frames = Array.from({ length: 150 }, () => {
       simulation.runUntil(simulation.now + 20_000);
@@ -496,7 +504,7 @@ test('messages on the map are labelled with their type, such as RequestVote, in 
   const names = (mode: Mode, multiplier: number) => {
     const speed = { auto: false, multiplier, reason: 'chosen' } as const;
     const { app, simulation } = appAt(mode, { settings: [crowd(12)] }, 0, { speed, playing: true });
-    const source = createFrameSource({ ...app, frame: () => takePicture(simulation) }, en);
+    const source = createFrameSource({ ...app, frame: () => captureFrame(simulation) }, en);
     const seen = new Set<string | undefined>();
     for (let time = 0; time < 2e6; time += 1000) {
       simulation.runUntil(time);

@@ -1,20 +1,26 @@
-/** Tests the map's labels and caption for Raft with many learners (the `edge` scenario). */
+/** Tests the map's labels and caption for Raft with many learners (the `edgeScenario` scenario). */
 import { renderHook } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import type { Intervention } from '../../../../src/library.ts';
 import { createSimulation } from '../../../../src/engine/run/create.ts';
-import { MUMBAI_CABLES, secondSite } from '../../../../src/course/content/systems/bank/scenario.ts';
-import { EDGE_OFF, edge } from '../../../../src/course/content/systems/edge/scenario.ts';
+import {
+  MUMBAI_CABLES,
+  bankScenario,
+} from '../../../../src/course/content/systems/bank/scenario.ts';
+import {
+  EDGE_SITE_PARTITION,
+  edgeScenario,
+} from '../../../../src/course/content/systems/edge/scenario.ts';
 import { en } from '../../../../src/ui/text/en.ts';
 import { hiLatn } from '../../../../src/ui/text/hi-latn.ts';
 import { hi } from '../../../../src/ui/text/hi.ts';
-import { contains, overlaps } from '../../../../src/ui/map/render/geometry.ts';
-import { NOTHING_SAVED } from '../../../../src/app/persistence/saved.ts';
+import { containsRect, rectsOverlap } from '../../../../src/ui/map/render/geometry.ts';
+import { DEFAULT_PREFERENCES } from '../../../../src/app/persistence/saved.ts';
 import { initialState } from '../../../../src/app/run/initial.ts';
-import { countryAtlasOf } from '../../../../src/ui/map/components/country-atlas.ts';
-import { useLayout } from '../../../../src/ui/map/components/map-selectors.ts';
-import { mapModel } from '../../../../src/ui/map/run/map-model.ts';
-import { withReplication } from '../../../../src/ui/map/run/replication-signs.ts';
+import { buildCountryAtlas } from '../../../../src/ui/map/components/country-atlas.ts';
+import { useMapLayout } from '../../../../src/ui/map/components/map-selectors.ts';
+import { buildMapModel } from '../../../../src/ui/map/run/map-model.ts';
+import { withReplicationStatus } from '../../../../src/ui/map/run/replication-signs.ts';
 import { captionText } from '../../../../src/ui/wording/run-caption.ts';
 import { sideName } from '../../../../src/ui/wording/sides.ts';
 import { takeSummary } from '../../../../src/worker/run/summary.ts';
@@ -24,14 +30,14 @@ const NOW = 6_500_000;
 const cut = (...fibres: string[]): Intervention => ({ kind: 'cut', at: 2_500_000, fibres });
 
 function pageAfter(...interventions: Intervention[]) {
-  const run = runOf({ scenario: edge, interventions });
+  const run = runOf({ scenario: edgeScenario, interventions });
   const simulation = simulated(run, NOW);
   const summary = takeSummary(simulation);
-  const first = initialState(NOTHING_SAVED, false);
+  const first = initialState(DEFAULT_PREFERENCES, false);
   const state = {
     ...first,
     guided: null,
-    scenario: edge,
+    scenario: edgeScenario,
     run,
     mode: 'cp',
     summary,
@@ -42,7 +48,8 @@ function pageAfter(...interventions: Intervention[]) {
     up,
     value: 600,
   }));
-  const signs = (short: boolean) => mapModel(en, state, frames, short, countryAtlasOf(edge)).signs;
+  const signs = (short: boolean) =>
+    buildMapModel(en, state, frames, short, buildCountryAtlas(edgeScenario)).signs;
   const status = (place: string) => signs(false).find(({ host }) => host === place).status.lines;
   return { state, signs, status };
 }
@@ -62,7 +69,7 @@ test('on a small map, a host is labelled only if it is the primary, serves clien
 
 test('a cut-off follower’s lag gauge shows a large lag even when the map is too small for the follower’s label', () => {
   const { state } = pageAfter(cut('goa-mumbai'));
-  const { lags, signs } = mapModel(en, state, [], true, countryAtlasOf(edge));
+  const { lags, signs } = buildMapModel(en, state, [], true, buildCountryAtlas(edgeScenario));
   expect(signs.map(({ host }) => host)).not.toContain('goa');
   expect(lags.goa).toBeGreaterThan(0.6);
   expect(lags.lucknow ?? 0).toBeLessThan(0.4);
@@ -78,14 +85,14 @@ test('on a phone-sized map, no replica label covers another or lies under a butt
   ];
   const size = { width: 360, height: 230 };
   const { result } = renderHook(() =>
-    useLayout(countryAtlasOf(edge), size, { signs }, 'phone', false, overlays),
+    useMapLayout(buildCountryAtlas(edgeScenario), size, { signs }, 'phone', false, overlays),
   );
   const boxes = result.current.signs;
   expect(boxes).toHaveLength(3);
   for (const { rect, nameSize } of boxes) {
     const others = boxes.map((box) => box.rect).filter((other) => other !== rect);
-    expect([...overlays, ...others].filter((other) => overlaps(rect, other))).toEqual([]);
-    expect(contains({ x: 0, y: 0, ...size }, rect)).toBe(true);
+    expect([...overlays, ...others].filter((other) => rectsOverlap(rect, other))).toEqual([]);
+    expect(containsRect({ x: 0, y: 0, ...size }, rect)).toBe(true);
     expect(nameSize).toBeGreaterThan(10);
   }
 });
@@ -93,17 +100,17 @@ test('on a phone-sized map, no replica label covers another or lies under a butt
 test('a lagging follower’s label shows “<0.1 s” instead of rounding its lag to zero', () => {
   const [sign] = pageAfter().signs(false);
   const role = { role: 'follower', lag: { time: 0, entries: 3 } };
-  const { lines } = withReplication(en, sign, role, false).status;
+  const { lines } = withReplicationStatus(en, sign, role, false).status;
   expect(lines).toEqual(['follower, lag <0.1 s', '3 entries behind']);
 });
 
 test('with a single Raft voter, each side of a partition is labelled as having or lacking the primary', () => {
-  const run = runOf({ scenario: secondSite, interventions: [cut(...MUMBAI_CABLES)] });
+  const run = runOf({ scenario: bankScenario, interventions: [cut(...MUMBAI_CABLES)] });
   const simulation = createSimulation(run);
   simulation.runUntil(3_000_000);
   const summary = takeSummary(simulation);
-  const state = { ...initialState(NOTHING_SAVED, false), scenario: secondSite, summary };
-  const { sideLabels } = mapModel(en, state, [], false);
+  const state = { ...initialState(DEFAULT_PREFERENCES, false), scenario: bankScenario, summary };
+  const { sideLabels } = buildMapModel(en, state, [], false);
   expect(
     sideLabels.map(({ hosts, replicaCountText }) => [hosts.includes('mumbai'), replicaCountText]),
   ).toEqual(
@@ -115,7 +122,7 @@ test('with a single Raft voter, each side of a partition is labelled as having o
 });
 
 test('when a service with follower reads is partitioned, the caption says that local reads may be stale', () => {
-  const { state } = pageAfter(cut(...EDGE_OFF.fibres));
+  const { state } = pageAfter(cut(...EDGE_SITE_PARTITION.fibres));
   expect(captionText(en, state).main).toMatch(
     /Writes need a majority; local reads may be stale\.$/,
   );
@@ -125,7 +132,7 @@ test('when a service with follower reads is partitioned, the caption says that l
 
 test('a partition side with many sites is named by its first site and a count of the rest', () => {
   const { groups } = pageAfter(cut('goa-mumbai')).state.summary;
-  expect(groups.map(({ name }) => sideName(en, edge, [name]))).toEqual([
+  expect(groups.map(({ name }) => sideName(en, edgeScenario, [name]))).toEqual([
     expect.stringMatching(/^goa$/i),
     expect.stringMatching(/^ahmedabad \+6$/i),
   ]);

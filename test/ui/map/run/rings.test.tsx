@@ -4,8 +4,8 @@ import type { State } from '../../../../src/app/state/state.ts';
 import type { Intervention, RaftInspection } from '../../../../src/engine/internal.ts';
 import { en } from '../../../../src/ui/text/en.ts';
 import { createFrameSource } from '../../../../src/ui/map/run/frame-source.ts';
-import { ringsOf } from '../../../../src/ui/map/run/rings.ts';
-import { takePicture } from '../../../../src/worker/run/picture.ts';
+import { timeoutRingsOf } from '../../../../src/ui/map/run/rings.ts';
+import { captureFrame } from '../../../../src/worker/run/picture.ts';
 import { takeSummary } from '../../../../src/worker/run/summary.ts';
 import { openingAt } from '../../../app/guided.ts';
 import { appAt, modelOf, show } from '../paused-map.tsx';
@@ -26,14 +26,15 @@ function* watch(start: Paused, until: number, step: number): Generator<Paused> {
   while (simulation.now < until) {
     simulation.runUntil(simulation.now + step);
     const summary = takeSummary(simulation);
-    yield { ...start, state: { ...state, summary }, frame: takePicture(simulation) };
+    yield { ...start, state: { ...state, summary }, frame: captureFrame(simulation) };
   }
 }
 
 const hostsOf = ({ state }: Paused) => state.scenario.services['main']!.hosts;
 const raftAt = (now: Paused, host: string) =>
   now.simulation.inside(hostsOf(now).indexOf(host)) as RaftInspection | undefined;
-const ringedHosts = ({ frame, state }: Paused) => ringsOf(frame, state).map(({ host }) => host);
+const ringedHosts = ({ frame, state }: Paused) =>
+  timeoutRingsOf(frame, state).map(({ host }) => host);
 
 describe.each([
   ['mumbai', 3],
@@ -55,7 +56,7 @@ describe.each([
     const lefts: number[] = [];
     for (const now of watch(appAt('cp', { scenario }, 3e6, SLOW), 3.3e6, 5000)) {
       expect(ringedHosts(now)).toEqual(followers);
-      lefts.push(ringsOf(now.frame, now.state)[0]!.left);
+      lefts.push(timeoutRingsOf(now.frame, now.state)[0]!.left);
     }
     expect(lefts.filter((left, i) => left > lefts[i - 1]!).length).toBeGreaterThanOrEqual(5);
     expect(Math.min(...lefts)).toBeGreaterThan(0.5);
@@ -65,7 +66,7 @@ describe.each([
     const stood = new Set<string>();
     let before = new Map<string, number>();
     for (const now of watch(afterCrash(FULL_SPEED), 4.2e6, 2000)) {
-      const rings = ringsOf(now.frame, now.state);
+      const rings = timeoutRingsOf(now.frame, now.state);
       const following = followers.filter((host) => raftAt(now, host)!.role === 'follower');
       for (const [host, left] of before) {
         // 2 ms is at most a 75th of the shortest timeout.
@@ -123,7 +124,7 @@ describe.each([
     const shown = new Set([...watch(now, 10e6, 50_000)].flatMap(ringedHosts));
     expect(shown).toEqual(new Set(groups[0]!.hosts));
     expect(modelOf(now).ballots).toEqual([]);
-    expect(ringsOf(now.frame, { ...now.state, reducedMotion: true })).toEqual([]);
+    expect(timeoutRingsOf(now.frame, { ...now.state, reducedMotion: true })).toEqual([]);
   });
 
   test('neither AP nor the opening has rings', () => {

@@ -1,12 +1,12 @@
 /** A system's labels on the map follow its run. */
 import { expect, test } from 'vitest';
-import { loadText } from '../../../../src/course/content/systems/load-text.ts';
+import { loadSystemText } from '../../../../src/course/content/systems/load-text.ts';
 import type { Intervention } from '../../../../src/engine/internal.ts';
-import { mapModel } from '../../../../src/ui/map/run/map-model.ts';
-import { serviceSign } from '../../../../src/ui/map/run/service-signs.ts';
+import { buildMapModel } from '../../../../src/ui/map/run/map-model.ts';
+import { adaptSignToService } from '../../../../src/ui/map/run/service-signs.ts';
 import { en as words } from '../../../../src/ui/text/en.ts';
 import { en as text } from '../../../../src/ui/text/flows/en.ts';
-import { takePicture } from '../../../../src/worker/run/picture.ts';
+import { captureFrame } from '../../../../src/worker/run/picture.ts';
 import { SECOND, runOf, simulated } from '../../../engine/runs.ts';
 import { stateOf } from '../../wording/true-screen/system-screen.ts';
 
@@ -20,14 +20,14 @@ async function mapAt(name: string, strategy: string, seconds: number, cut: strin
   );
   const state = stateOf(simulation, simulation.scenario.shown);
   const { scenario, summary } = state;
-  const flowWords = { words, text, systemText: await loadText(name, 'en'), scenario };
-  const { signs, sideLabels } = mapModel(
+  const flowWords = { words, text, systemText: await loadSystemText(name, 'en'), scenario };
+  const { signs, sideLabels } = buildMapModel(
     words,
     state,
-    takePicture(simulation).replicas,
+    captureFrame(simulation).replicas,
     false,
     {},
-    (sign) => serviceSign(flowWords, summary, sign, false),
+    (sign) => adaptSignToService(flowWords, summary, sign, false),
   );
   return { sideLabels, signOf: (host: string) => signs.find((sign) => sign.host === host)! };
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { WriteColumn, WritesSnapshot } from '../../../../src/engine/internal.ts';
-import { placeColumns } from '../../../../src/ui/mechanism/log/layout.ts';
-import { placeRuns } from '../../../../src/ui/mechanism/log/runs.ts';
+import { layOutWriteColumns } from '../../../../src/ui/mechanism/log/layout.ts';
+import { layOutCountColumns } from '../../../../src/ui/mechanism/log/runs.ts';
 
 const column = (id: string, rank: number, more: Partial<WriteColumn> = {}): WriteColumn => ({
   id,
@@ -18,7 +18,8 @@ const column = (id: string, rank: number, more: Partial<WriteColumn> = {}): Writ
 test('writes too wide for their room give way by rank, and leave their count and marks to the next', () => {
   const columns = [column('a', 1), column('b', 2, { skipped: 4, marks: ['cut'] }), column('c', 0)];
   const snapshot: WritesSnapshot = { view: 'writes', rows: [], sides: [], marks: [], columns };
-  const placed = (availableWidth: number) => placeColumns(snapshot, 3, availableWidth, () => 4);
+  const placed = (availableWidth: number) =>
+    layOutWriteColumns(snapshot, 3, availableWidth, () => 4);
   expect(placed(20).flatMap((slot) => slot.column?.id ?? [])).toEqual(['a', 'b', 'c']);
   const narrow = placed(12);
   expect(narrow.slice(0, 3)).toMatchObject([
@@ -38,5 +39,5 @@ test.each([
     count: [1, 2, 3, 6][at]!,
     cells: [{ state, clients: [] }],
   }));
-  expect(placeRuns(columns, null, availableWidth, () => 2).widths).toEqual(widths);
+  expect(layOutCountColumns(columns, null, availableWidth, () => 2).widths).toEqual(widths);
 });

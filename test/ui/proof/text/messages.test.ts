@@ -1,11 +1,11 @@
 // @everyday
 import { describe, expect, it } from 'vitest';
-import { loadProof } from '../../../../src/ui/proof/text/load.ts';
+import { loadProofMessages } from '../../../../src/ui/proof/text/load.ts';
 import type { OperationLabel } from '../../../../src/ui/proof/text/en.ts';
 import { LANGUAGE_CHOICES } from '../../../../src/ui/text/load.ts';
 
 const all = await Promise.all(
-  LANGUAGE_CHOICES.map(async ({ id }) => [id, await loadProof(id)] as const),
+  LANGUAGE_CHOICES.map(async ({ id }) => [id, await loadProofMessages(id)] as const),
 );
 
 const operationLabel = (

@@ -1,9 +1,9 @@
 import { act, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { ANNOUNCED, SILENT, announced } from '../../../../src/ui/kit/announced.ts';
+import { ANNOUNCED, NOT_ANNOUNCED, announcementProps } from '../../../../src/ui/kit/announced.ts';
 import { attachAnnouncer } from '../../../../src/ui/shell/access/announcer.ts';
 import type { RunPace } from '../../../../src/ui/shell/access/announcer.ts';
-import { paceOf } from '../../../../src/ui/shell/access/run-pace.ts';
+import { runPaceOf } from '../../../../src/ui/shell/access/run-pace.ts';
 import { SeededRandom } from '../../../../src/engine/internal.ts';
 import { sized } from '../../../tiers.ts';
 import { renderFreePlay } from '../render-app.tsx';
@@ -31,14 +31,15 @@ describe('the announcer @everyday', () => {
   test('speaks all that an action changed at once, in order, and nothing that stayed', async () => {
     const page = (mode: string) => (
       <>
-        <p {...announced({ order: 'figures' })}>Figures of {mode}</p>
+        <p {...announcementProps({ order: 'figures' })}>Figures of {mode}</p>
         <div {...ANNOUNCED}>
           <p>The same.</p>
           <p>
-            Caption of {mode}. <span {...SILENT}>3 s ago</span> <i aria-hidden="true">icon</i>
+            Caption of {mode}. <span {...NOT_ANNOUNCED}>3 s ago</span>{' '}
+            <i aria-hidden="true">icon</i>
           </p>
         </div>
-        <p {...announced({ order: 'action', text: `Mode ${mode}.` })}>drawn otherwise</p>
+        <p {...announcementProps({ order: 'action', text: `Mode ${mode}.` })}>drawn otherwise</p>
       </>
     );
     const { rerender } = render(page('CP'));
@@ -65,7 +66,7 @@ describe('the announcer @everyday', () => {
   });
 
   test('speaks figures again only when their topic changes', async () => {
-    const page = (topic: string, text: string) => <p {...announced({ topic })}>{text}</p>;
+    const page = (topic: string, text: string) => <p {...announcementProps({ topic })}>{text}</p>;
     const { rerender } = render(page('good', '100 of 100'));
     const heard = listen();
     rerender(page('good', '200 of 200'));
@@ -107,7 +108,7 @@ describe('in the playground', () => {
     });
     ui.settleAfter(({ summary }) => summary.time > 4_000_000);
     fakeClock();
-    const heard = listen(() => paceOf(ui.state()));
+    const heard = listen(() => runPaceOf(ui.state()));
     /** Returns what is announced in the next `seconds`. */
     const watch = async (seconds: number): Promise<string[]> => {
       for (let i = 0; i < 5 * seconds; i++)

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { renderApp, renderFreePlay } from '../render-app.tsx';
 import { get } from '../user.ts';
 import { stepIdOf } from '../../../app/guided.ts';
-import { promptOf } from '../../../../src/app/player/guided.ts';
+import { currentPrompt } from '../../../../src/app/player/guided.ts';
 
 const button = (name: string | RegExp): HTMLElement => screen.getAllByRole('button', { name })[0]!;
 
@@ -37,25 +37,25 @@ describe('keyboard shortcuts', () => {
 
   it('Enter advances the opening regardless of which button was last clicked', async () => {
     const ui = await renderApp();
-    ui.until((state) => promptOf(state) === 'cut');
+    ui.until((state) => currentPrompt(state) === 'cut');
     const user = userEvent.setup();
     await user.click(button('Cut it for me'));
-    ui.until((state) => promptOf(state) === 'pay');
+    ui.until((state) => currentPrompt(state) === 'pay');
     await user.click(button('Undo'));
-    ui.settleAfter((state) => promptOf(state) === 'cut');
+    ui.settleAfter((state) => currentPrompt(state) === 'cut');
     await user.keyboard('{Enter}');
     ui.until((state) => stepIdOf(state) === 'parted');
     await user.click(button('English'));
-    ui.until((state) => promptOf(state) === 'pay');
+    ui.until((state) => currentPrompt(state) === 'pay');
     await user.keyboard('{Enter}');
     ui.until((state) => stepIdOf(state) === 'refused');
   });
 
   it('an auto-repeated Enter does not advance the opening', async () => {
     const ui = await renderApp();
-    ui.until((state) => promptOf(state) === 'cut');
+    ui.until((state) => currentPrompt(state) === 'cut');
     fireEvent.keyDown(document.body, { key: 'Enter', repeat: true });
-    expect(promptOf(ui.state())).toBe('cut');
+    expect(currentPrompt(ui.state())).toBe('cut');
   });
 });
 

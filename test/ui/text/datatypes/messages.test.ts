@@ -1,17 +1,17 @@
 // @everyday
 import { describe, expect, test } from 'vitest';
-import { CHANGES } from '../../../../src/worker/shared/focus.ts';
+import { WRITE_KIND_BY_VALUE_KIND } from '../../../../src/worker/shared/focus.ts';
 import { loadRewording } from '../../../../src/ui/text/datatypes/page/index.ts';
 import type { ValueKind } from '../../../../src/ui/text/datatypes/record.ts';
-import { loadInside } from '../../../../src/ui/text/inspector/load.ts';
+import { loadInspectorMessages } from '../../../../src/ui/text/inspector/load.ts';
 import { loadCompareMessages } from '../../../../src/ui/compare/text/load.ts';
 import { loadMeters } from '../../../../src/playground/inspect/metrics/text/load.ts';
-import { loadPanels } from '../../../../src/ui/text/panels/load.ts';
-import { loadProof } from '../../../../src/ui/proof/text/load.ts';
+import { loadPanelMessages } from '../../../../src/ui/text/panels/load.ts';
+import { loadProofMessages } from '../../../../src/ui/proof/text/load.ts';
 import { loadPresenterMessages } from '../../../../src/course/teach/presenter/text/load.ts';
-import { loadShare } from '../../../../src/ui/share/text/load.ts';
+import { loadShareMessages } from '../../../../src/ui/share/text/load.ts';
 import { loadSpaceTime } from '../../../../src/playground/inspect/why/diagram/text/load.ts';
-import { loadTime } from '../../../../src/ui/time-line/axis/text/load.ts';
+import { loadTimelinePanelMessages } from '../../../../src/ui/time-line/axis/text/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../../src/ui/text/load.ts';
 import type { Language } from '../../../../src/ui/text/load.ts';
 
@@ -85,20 +85,22 @@ function sentences(node: unknown, path: string): [path: string, text: string][] 
 async function messagesFor(language: Language, name: ValueKind): Promise<[string, string][]> {
   const catalogues = {
     page: (await loadRewording(language))(await loadWords(language), name),
-    proof: await loadProof(language, name),
+    proof: await loadProofMessages(language, name),
     lanes: await loadCompareMessages(language, name),
-    feed: (await loadInside(language, name)).feed,
+    feed: (await loadInspectorMessages(language, name)).feed,
     meters: await loadMeters(language, name),
-    time: await loadTime(language, name),
+    time: await loadTimelinePanelMessages(language, name),
     'space-time': await loadSpaceTime(language, name),
     room: await loadPresenterMessages(language, name),
-    about: (await loadPanels(language, name)).about.act,
-    lent: (await loadShare(language, name)).lent,
+    about: (await loadPanelMessages(language, name)).about.act,
+    lent: (await loadShareMessages(language, name)).lent,
   };
   return Object.entries(catalogues).flatMap(([path, all]) => sentences(all, path));
 }
 
-const others = (Object.keys(CHANGES) as ValueKind[]).filter((name) => name !== 'rupees');
+const others = (Object.keys(WRITE_KIND_BY_VALUE_KIND) as ValueKind[]).filter(
+  (name) => name !== 'rupees',
+);
 
 describe.each(LANGUAGE_CHOICES.map(({ id }) => id))(
   'UI messages for each kind of stored value, in the language %s',

@@ -1,11 +1,11 @@
 // @everyday
 import { describe, expect, it } from 'vitest';
 import type { Problem } from '../../../../src/library.ts';
-import { openText } from '../../../../src/app/persistence/documents.ts';
-import { firstRun } from '../../../../src/formats/scenario/run-file.ts';
-import { draftProblemText, refusalText } from '../../../../src/ui/wording/problem-text.ts';
-import { loadEditor } from '../../../../src/ui/text/editor/load.ts';
-import { loadProblems } from '../../../../src/ui/text/problems/load.ts';
+import { parseRunFileText } from '../../../../src/app/persistence/documents.ts';
+import { newRunOf } from '../../../../src/formats/scenario/run-file.ts';
+import { draftProblemText, rejectedInputText } from '../../../../src/ui/wording/problem-text.ts';
+import { loadEditorMessages } from '../../../../src/ui/text/editor/load.ts';
+import { loadProblemMessages } from '../../../../src/ui/text/problems/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../../src/ui/text/load.ts';
 import { fibreName } from '../../../../src/ui/text/names.ts';
 import { RICH } from '../../../formats/link/rich.ts';
@@ -13,7 +13,12 @@ import { RICH } from '../../../formats/link/rich.ts';
 const all = await Promise.all(
   LANGUAGE_CHOICES.map(
     async ({ id }) =>
-      [id, await loadEditor(id), await loadWords(id), await loadProblems(id)] as const,
+      [
+        id,
+        await loadEditorMessages(id),
+        await loadWords(id),
+        await loadProblemMessages(id),
+      ] as const,
   ),
 );
 
@@ -62,12 +67,12 @@ describe.each(all)('scenario editor messages in the language %s', (_, strings, w
     const scenario = { ...RICH, fibres: [...RICH.fibres.slice(0, -1), bad] };
     for (const [file, field] of [
       [scenario, path],
-      [{ ...firstRun(RICH), scenario }, `scenario.${path}`],
+      [{ ...newRunOf(RICH), scenario }, `scenario.${path}`],
     ] as const) {
-      const opened = openText(JSON.stringify(file));
+      const opened = parseRunFileText(JSON.stringify(file));
       const rendered = opened.ok
         ? ''
-        : refusalText({ words, text: strings, problems }, opened.notice);
+        : rejectedInputText({ words, text: strings, problems }, opened.notice);
       expect(rendered).toContain(strings.things.fibres({ name: fibreName(words, fibre.id) }));
       expect(rendered).toContain(strings.fields.min);
       expect(rendered).toContain('0.001\u00a0ms');

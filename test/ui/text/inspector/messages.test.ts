@@ -2,8 +2,8 @@
 import { describe, expect, it, vi } from 'vitest';
 import { createSimulation, ENGINE_REVISION } from '../../../../src/engine/internal.ts';
 import type {
-  LogEvent,
-  Happening,
+  EventLogLine,
+  RunEvent,
   Intervention,
   Mode,
   Run,
@@ -12,23 +12,28 @@ import { CALL_NOTES, DYNAMO_NOTES, RAFT_NOTES } from '../../../trace/notes.ts';
 import { mumbai } from '../../../../src/engine/scenario/library/mumbai.ts';
 import { compareDefaults } from '../../../../src/app/run/as-shipped.ts';
 import { FEED_KINDS, feedKindOf } from '../../../../src/playground/inspect/messages/kinds.ts';
-import type { TextContext } from '../../../../src/ui/wording/parts.ts';
-import { placesOf } from '../../../../src/ui/wording/places.ts';
-import { sentenceOf } from '../../../../src/ui/wording/sentence.ts';
+import type { EventLogTextContext } from '../../../../src/ui/wording/parts.ts';
+import { createHostLookup } from '../../../../src/ui/wording/places.ts';
+import { logEventSentence } from '../../../../src/ui/wording/sentence.ts';
 import { PROTOCOL_UI } from '../../../../src/playground/protocols/index.ts';
-import { loadInside } from '../../../../src/ui/text/inspector/load.ts';
+import { loadInspectorMessages } from '../../../../src/ui/text/inspector/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../../src/ui/text/load.ts';
 import { runOf } from '../../../engine/runs.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
 const contexts = await Promise.all(
-  LANGUAGE_CHOICES.map(async ({ id }): Promise<[string, TextContext]> => {
+  LANGUAGE_CHOICES.map(async ({ id }): Promise<[string, EventLogTextContext]> => {
     const words = await loadWords(id);
     const scenario = mumbai;
     return [
       id,
-      { words, inspectorText: await loadInside(id), scenario, places: placesOf(words, scenario) },
+      {
+        words,
+        inspectorText: await loadInspectorMessages(id),
+        scenario,
+        places: createHostLookup(words, scenario),
+      },
     ];
   }),
 );
@@ -89,8 +94,8 @@ const REASONS: Readonly<Record<string, readonly string[]>> = {
   died: ['cut', 'loss', 'down', 'overload', 'block', 'switch'],
 };
 
-function sample(kind: string, why: string): LogEvent {
-  const event = { ...ANY, kind, why } as unknown as Happening;
+function sample(kind: string, why: string): EventLogLine {
+  const event = { ...ANY, kind, why } as unknown as RunEvent;
   return {
     serial: 1,
     first: 1,
@@ -129,7 +134,7 @@ describe.each(contexts)('event-log sentences in language %s', (language, context
   it.each(ALL)('the event %s has a sentence and a log category', (kind) => {
     for (const why of REASONS[kind] ?? ['']) {
       const line = sample(kind, why);
-      expectSentence(sentenceOf(context, line));
+      expectSentence(logEventSentence(context, line));
       expect(FEED_KINDS).toContain(feedKindOf(line));
     }
   });
@@ -142,7 +147,7 @@ describe.each(contexts)('event-log sentences in language %s', (language, context
     ] as const) {
       const lines = [...linesOf(scenario, mode), ...linesOf(scenario, mode, SWITCHES)];
       for (const line of lines) {
-        const sentence = sentenceOf(context, line);
+        const sentence = logEventSentence(context, line);
         expectSentence(sentence);
         expect(/[ऀ-ॿ]/.test(sentence)).toBe(language === 'hi');
       }
@@ -157,12 +162,12 @@ const SWITCHES = (['ap', 'cp'] as const).map((mode, i): Intervention => ({
   mode,
 }));
 
-const known = new Map<string, readonly LogEvent[]>();
+const known = new Map<string, readonly EventLogLine[]>();
 function linesOf(
   scenario: string,
   mode: Mode,
   interventions: Intervention[] = [],
-): readonly LogEvent[] {
+): readonly EventLogLine[] {
   const name = `${scenario} ${mode} ${interventions.length}`;
   const run: Run = {
     scenario,

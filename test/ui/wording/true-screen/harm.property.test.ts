@@ -3,8 +3,8 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { State } from '../../../../src/app/state/state.ts';
 import type { Intervention, Micros, Run } from '../../../../src/library.ts';
-import { bannerText } from '../../../../src/playground/share/story/banner.ts';
-import { harmsOf } from '../../../../src/playground/share/story/harm.ts';
+import { storyBannerText } from '../../../../src/playground/share/story/banner.ts';
+import { attributeHarms } from '../../../../src/playground/share/story/harm.ts';
 import { planStory } from '../../../../src/playground/share/story/plan.ts';
 import { en as text } from '../../../../src/playground/share/story/text/en.ts';
 import { fragmentOf, isShown, openAppHarness } from '../../../app/app-harness.ts';
@@ -43,7 +43,9 @@ test('both repairs that lose a payment are told', () => {
   const interventions = inOrder([...cut(2, 5), ...cut(8, 11), ...payments]);
   const end = endOf(runOf({ mode: 'ap', interventions }), 14 * SECOND);
   expect(toldIn(end)).toEqual([2, 5, 11]);
-  expect(bannerText(text, end)).toBe('Network partitions hit a shared wallet: 2 payments lost.');
+  expect(storyBannerText(text, end)).toBe(
+    'Network partitions hit a shared wallet: 2 payments lost.',
+  );
 });
 
 test('harmless faults during a partition are not credited with its failures', () => {
@@ -71,7 +73,7 @@ test.each([
     'but for other reasons',
   ],
 ])('the banner of faults %s names those that did the harm', (_, run, expected) => {
-  expect(bannerText(text, endOf(run, 18 * SECOND))).toContain(expected);
+  expect(storyBannerText(text, endOf(run, 18 * SECOND))).toContain(expected);
 });
 
 /** The failed requests of a run's history, each with the kinds of fault in force when it was sent. */
@@ -109,7 +111,7 @@ test(
       const run = { ...drawn.run, interventions };
       const time = (interventions.length + 1) * 4 * SECOND;
       const about = JSON.stringify(run);
-      const harms = harmsOf(endOf(run, time)).filter(({ kind }) => kind === 'failed');
+      const harms = attributeHarms(endOf(run, time)).filter(({ kind }) => kind === 'failed');
       const failures = failuresOf(run, time);
       const blamed = (fits: (kinds: string[]) => boolean) =>
         harms.reduce(

@@ -1,15 +1,15 @@
 /** Checks the meters, the caption and the spoken summary against each other and against the engine's outcomes. */
 import type { State } from '../../../../src/app/state/state.ts';
-import { counterAt } from '../../../../src/engine/analysis/outcomes.ts';
+import { outcomeCounterFor } from '../../../../src/engine/analysis/outcomes.ts';
 import { ANOMALY_OUTCOMES, SECOND } from '../../../../src/engine/internal.ts';
 import type { Simulation } from '../../../../src/engine/internal.ts';
 import { en as labels } from '../../../../src/ui/meters/text/en.ts';
 import { en as words } from '../../../../src/ui/text/en.ts';
-import { figuresText } from '../../../../src/ui/summary/sentences.ts';
+import { meterFiguresText } from '../../../../src/ui/summary/sentences.ts';
 import { en as text } from '../../../../src/ui/summary/text/en.ts';
 import { hasWrongPhone } from '../../../../src/ui/wording/expected-balance.ts';
 import { sharePercentText } from '../../../../src/ui/wording/figures.ts';
-import { latencyReading } from '../../../../src/ui/wording/latency-line.ts';
+import { latencyLineText } from '../../../../src/ui/wording/latency-line.ts';
 import { cableSlowdownOf } from '../../../../src/ui/wording/map-choice.ts';
 import { availabilityMeter, consistencyMeter } from '../../../../src/ui/wording/meters.ts';
 import { verdictsOf } from '../../../../src/ui/wording/outcomes.ts';
@@ -32,7 +32,7 @@ export function readingsOf({
       isPhoneWrong: hasWrongPhone(summary),
       isScripted: false,
     }),
-    latency: latencyReading(run),
+    latency: latencyLineText(run),
   };
 }
 
@@ -42,7 +42,7 @@ export function* meterErrors(state: State, simulation: Simulation) {
   const { faultsChangedAt, wholeRun, live } = state.summary;
   const ended = simulation.history.filter(({ outcome }) => outcome !== null);
   const outcomesOf = (requests: typeof ended) =>
-    requests.map((request) => counterAt(simulation).judge.outcome(request));
+    requests.map((request) => outcomeCounterFor(simulation).judge.outcome(request));
   const isAnomaly = (outcome: string) => ANOMALY_OUTCOMES.some((anomaly) => anomaly === outcome);
   const sinceChange = ended.filter(({ invokedAt }) => invokedAt >= faultsChangedAt);
   // The meters count at least these. A second's margin allows for the time that a request was queued.
@@ -90,7 +90,7 @@ export function* meterErrors(state: State, simulation: Simulation) {
       yield 'latency is wrong about the cables';
   }
 
-  const spoken = figuresText({ words, text, labels }, readings);
+  const spoken = meterFiguresText({ words, text, labels }, readings);
   const shown = [availability, consistency].flatMap(({ share, verdict, bars }) => [
     verdict.text,
     share === null ? '' : sharePercentText(share),

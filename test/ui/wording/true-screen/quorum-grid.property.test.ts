@@ -1,19 +1,19 @@
 /** Each cell of the grid of R and W agrees with quorum arithmetic, and with the run that a press on it opens. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { tunableOf } from '../../../../src/app/run/tunable.ts';
-import { tuned } from '../../../../src/app/run/tuning.ts';
+import { describeTunableService } from '../../../../src/app/run/tunable.ts';
+import { applySettingChanges } from '../../../../src/app/run/tuning.ts';
 import {
-  conclusionOf,
-  hasBoth,
-  serviceText,
-  verdictOf,
+  gridConclusion,
+  isAvailableAndConsistent,
+  cellServiceText,
+  cellVerdict,
 } from '../../../../src/playground/what-if/r-and-w/cell-text.ts';
 import {
-  nearestFirst,
-  offeredSizes,
+  cellsNearestFirst,
+  offeredQuorumSizes,
   quorumChanges,
-  runWith,
+  runWithQuorumSizes,
 } from '../../../../src/playground/what-if/r-and-w/options.ts';
 import { en as text } from '../../../../src/playground/what-if/r-and-w/text/en.ts';
 import { en } from '../../../../src/ui/text/en.ts';
@@ -28,10 +28,10 @@ import { all, faultsAfter, networkUnder, truthOf } from './truth.ts';
 
 /** Measures the grid at each of `times` in turn, as it does when it follows a playing run. */
 function gridOf(run, ...times) {
-  const tunable = tunableOf(run, []);
+  const tunable = describeTunableService(run, []);
   const replicaCount = tunable.quorumAnalysis.replicas.length;
-  const settings = nearestFirst(offeredSizes(replicaCount), { read: 1, write: 1 });
-  const runs = settings.map((sizes) => runWith(run, tunable, sizes));
+  const settings = cellsNearestFirst(offeredQuorumSizes(replicaCount), { read: 1, write: 1 });
+  const runs = settings.map((sizes) => runWithQuorumSizes(run, tunable, sizes));
   const measure = createQuorumMeasurer();
   const cells = times
     .map((until) => [...measure({ runs, until, isWholeRun: false })])
@@ -40,14 +40,18 @@ function gridOf(run, ...times) {
   return settings.map((sizes, index) => ({
     ...sizes,
     cell: cells[index],
-    verdict: verdictOf(en, text, cells[index], sizes.read + sizes.write > replicaCount),
-    pressed: tuned({ run, savedTunableSettings: [] }, quorumChanges(tunable, sizes), 'tunable').run,
+    verdict: cellVerdict(en, text, cells[index], sizes.read + sizes.write > replicaCount),
+    pressed: applySettingChanges(
+      { run, savedTunableSettings: [] },
+      quorumChanges(tunable, sizes),
+      'tunable',
+    ).run,
   }));
 }
 
 const whoIn = (scenario, cell) =>
   /^Reads: (.+) \(.+\)\. Payments: (.+) \(.+\)\.$/
-    .exec(serviceText(en, text, scenario, cell))
+    .exec(cellServiceText(en, text, scenario, cell))
     ?.slice(1);
 
 const medianOf = (records) =>
@@ -129,9 +133,10 @@ test(
       const grid = gridOf({ ...run, mode: 'tunable' }, lastActionAt - SECOND, until);
       const both = grid.map((one) => expectTrueCell(one, until));
       const cells = grid.map(({ cell }) => cell);
-      const [headline] = conclusionOf(text, cells, true);
+      const [headline] = gridConclusion(text, cells, true);
       if (headline === text.conclusions.none) expect(both).not.toContain(true);
-      if (headline.includes('answered every request')) expect(cells.map(hasBoth)).toEqual(both);
+      if (headline.includes('answered every request'))
+        expect(cells.map(isAvailableAndConsistent)).toEqual(both);
       if (cells.some(({ served }) => served)) named++;
     }
     expect(named).toBeGreaterThan(CASES / 2);
@@ -171,7 +176,7 @@ test('under the creek’s cut, no R and W answers everybody and is never wrong',
     nobody,
   ]);
   const cells = grid.map(({ cell }) => cell);
-  expect(conclusionOf(text, cells, true)).toEqual([
+  expect(gridConclusion(text, cells, true)).toEqual([
     text.conclusions.none,
     text.conclusions.theorem,
   ]);
@@ -184,5 +189,5 @@ test.each([
   [6, [1, 2, 4, 5, 6]],
   [9, [1, 2, 5, 8, 9]],
 ])('of %i replicas, the grid offers quorums of %j', (replicaCount, sizes) => {
-  expect(offeredSizes(replicaCount)).toEqual(sizes);
+  expect(offeredQuorumSizes(replicaCount)).toEqual(sizes);
 });

@@ -5,11 +5,18 @@ import { scenesOfDemo } from '../../../../src/course/model.ts';
 import type { Micros, Run } from '../../../../src/engine/internal.ts';
 import { demoOfStory } from '../../../../src/course/record/from-story.ts';
 import { hasStory } from '../../../../src/playground/share/has-story.ts';
-import { countedIn, countsWholeRun } from '../../../../src/playground/share/story/counted.ts';
-import { captioned, eventText, tell } from '../../../../src/playground/share/story/narration.ts';
-import { tellerOf } from '../../../../src/playground/share/story/teller.ts';
-import type { Telling } from '../../../../src/playground/share/story/teller.ts';
-import { linesOf, loadCatalogues } from '../../../../src/playground/share/story/step-text.ts';
+import { storyOutcomes, countsWholeRun } from '../../../../src/playground/share/story/counted.ts';
+import {
+  toCaptionedStory,
+  storyEventText,
+  narrateStep,
+} from '../../../../src/playground/share/story/narration.ts';
+import { storyTellerOf } from '../../../../src/playground/share/story/teller.ts';
+import type { StoryPlayback } from '../../../../src/playground/share/story/teller.ts';
+import {
+  stepLines,
+  loadStoryCatalogues,
+} from '../../../../src/playground/share/story/step-text.ts';
 import { en } from '../../../../src/ui/text/en.ts';
 import { fragmentOf, isShown, openAppHarness } from '../../../app/app-harness.ts';
 import { SECOND, pay, resolved, simulated, switchTo } from '../../../engine/runs.ts';
@@ -25,7 +32,7 @@ import {
 } from './story-claims.ts';
 import { truthOf } from './truth.ts';
 
-const wording = { ...(await loadCatalogues('en')), words: en };
+const wording = { ...(await loadStoryCatalogues('en')), words: en };
 const SPACING = 5 * SECOND;
 const SETTLING = 3 * SECOND;
 
@@ -73,12 +80,12 @@ function truthAt(run: Run, at: Micros) {
   return truthOf(simulation, changedAt + SETTLING);
 }
 
-function* falseSentences({ story, measured }: Telling) {
+function* falseSentences({ story, measured }: StoryPlayback) {
   const { end, stretches, others } = story;
   for (const [index, stretch] of stretches.entries()) {
     const { kind, until, event } = stretch;
-    const told = tell(wording, story, measured, index)!;
-    const said = [told.headline, ...linesOf(told)];
+    const told = narrateStep(wording, story, measured, index)!;
+    const said = [told.headline, ...stepLines(told)];
     if (stretch.skipped) {
       const { at } = stretch.skipped;
       const [, time, what] = /^Earlier, at ([\d.]+)\ss: (.*)/.exec(said.pop()!)!;
@@ -103,15 +110,22 @@ function* falseSentences({ story, measured }: Telling) {
       // Other actions are named as the timeline names them.
       const isWorded = done.every((one) => one.kind in wording.text.events);
       if (isWorded)
-        yield* judgeCaption([eventText(wording, end, stretch)], truth, summary, claims).untrue;
+        yield* judgeCaption([storyEventText(wording, end, stretch)], truth, summary, claims).untrue;
       yield* judgeCaption(said, truth, summary, [claims.at(-1)!, ...electionClaims(truth)]).untrue;
     } else if (kind === 'outcome')
-      yield* judgeCaption(said, truth, end.summary, outcomeClaims(truth, countedIn(end.summary)))
-        .untrue;
+      yield* judgeCaption(
+        said,
+        truth,
+        end.summary,
+        outcomeClaims(truth, storyOutcomes(end.summary)),
+      ).untrue;
     else if (told.headline !== wording.text.tooEarly)
       for (const sentence of told.headline.split(/(?<=\.) /)) {
         const at = others.findIndex(({ mode }) => sentence.toLowerCase().startsWith(mode));
-        const counted = countedIn(measured.at(at - others.length)!, countsWholeRun(end.summary));
+        const counted = storyOutcomes(
+          measured.at(at - others.length)!,
+          countsWholeRun(end.summary),
+        );
         if (!isOtherModeTrue(sentence, truthAt(others[at]!.run, until), counted)) yield sentence;
       }
   }
@@ -132,7 +146,7 @@ function watch(run: Run, playhead: Micros) {
     return { traceHash, outcomes, wholeRun, link: app.actions.link({}).fragment };
   };
   const linked = figures();
-  const teller = tellerOf(app);
+  const teller = storyTellerOf(app);
   teller.play(() => Promise.resolve({}));
   const { stretches } = teller.store.getState()!.story;
   let watchedMs = 0;
@@ -174,7 +188,7 @@ test.each(Object.entries(VARIANTS))(
       expect(watchedMs, 'on the test’s own clock').toBeLessThan(15_000);
       expect.soft([...falseSentences(telling)], about).toEqual([]);
 
-      const scenes = scenesOfDemo(demoOfStory(captioned(wording, telling, '')));
+      const scenes = scenesOfDemo(demoOfStory(toCaptionedStory(wording, telling, '')));
       const last = scenes.findLast((scene) => scene.run.mode === run.mode)!;
       expect(simulated(last.run, last.until).traceHash(), about).toBe(traceHash);
     }

@@ -1,12 +1,12 @@
 /** Free play in the systems: the strategies that share a table, and cuts, crashes and repairs made under one of them. */
-import { changesTo, choicesInView } from '../../../../src/app/run/choices.ts';
-import { tuned } from '../../../../src/app/run/tuning.ts';
+import { changesForOption, choiceControlForView } from '../../../../src/app/run/choices.ts';
+import { applySettingChanges } from '../../../../src/app/run/tuning.ts';
 import {
   chaptersOf,
   createSimulation,
   defaultColumns,
-  freeRunOf,
-  withMeaning,
+  freePlayRunOf,
+  withRecordedIntent,
 } from '../../../../src/engine/internal.ts';
 import type {
   Intervention,
@@ -16,7 +16,7 @@ import type {
   SystemRecord,
 } from '../../../../src/engine/internal.ts';
 import type { SeededRandom } from '../../../../src/engine/dice.ts';
-import { focusOf, withFocus } from '../../../../src/worker/shared/focus.ts';
+import { displayedDataOf, withFocus } from '../../../../src/worker/shared/focus.ts';
 import { SECOND, ms, resolved, runOf } from '../../../engine/runs.ts';
 import { sized } from '../../../tiers.ts';
 
@@ -41,7 +41,7 @@ export function tablesOf(system: SystemRecord, seed: number): Table[] {
     columns,
     strategies: demos.map((demo) => ({
       name: `demo ${demo.id}`,
-      run: freeRunOf(system, base, demo).run,
+      run: freePlayRunOf(system, base, demo).run,
       view: demo.view ?? scenario.shown ?? views[0],
       from: demo.from,
     })),
@@ -52,10 +52,10 @@ export function tablesOf(system: SystemRecord, seed: number): Table[] {
       scenario: withFocus(resolved(base), view),
       savedTunableSettings: [],
     };
-    const choices = choicesInView(system, state.scenario);
+    const choices = choiceControlForView(system, state.scenario);
     const strategies = choices.options.map((option) => ({
       name: `${view?.service ?? 'choice'} ${option.id}`,
-      run: tuned(state, ...changesTo(choices, option, state), view).run,
+      run: applySettingChanges(state, ...changesForOption(choices, option, state), view).run,
       view,
       from: 4 * SECOND,
     }));
@@ -77,7 +77,7 @@ function drawFault(dice: SeededRandom, scenario: Scenario): Fault {
     { kind: 'cut', fibres: cuts.length > 0 ? dice.oneOf(cuts).fibres : [] },
     around((site) => site === id),
     around((site) => sites.some((one) => one.id === site && one.region === region)),
-    { kind: 'crash', host: dice.oneOf(focusOf(scenario).settings.hosts) },
+    { kind: 'crash', host: dice.oneOf(displayedDataOf(scenario).settings.hosts) },
     { kind: 'crash', host: dice.oneOf(hosts).id },
   ];
   return dice.oneOf(faults.filter((fault) => fault.kind === 'crash' || fault.fibres.length > 0));
@@ -92,7 +92,7 @@ const repairOf = (fault: Fault) =>
 export function drawActions(dice: SeededRandom, { run, view, from }: Strategy): Intervention[] {
   const simulation = createSimulation(run, { chronicle: false });
   const scenario = withFocus(simulation.scenario, view);
-  const scope = { service: focusOf(scenario).service, isStepping: false };
+  const scope = { service: displayedDataOf(scenario).service, isStepping: false };
   const unrepaired: Fault[] = [];
   const count = dice.oneOf([1, 1, 2, 2, 3]);
   // Later, a script has moved leaders and voters.
@@ -105,7 +105,7 @@ export function drawActions(dice: SeededRandom, { run, view, from }: Strategy): 
     const seen = simulation.clone();
     seen.runUntil(at - 1);
     const action = { ...(repaired ? repairOf(repaired) : unrepaired.at(-1)!), at };
-    simulation.replay(withMeaning(seen, action, scope));
+    simulation.replay(withRecordedIntent(seen, action, scope));
   }
   return [...simulation.run.interventions];
 }

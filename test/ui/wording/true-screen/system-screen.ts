@@ -1,5 +1,5 @@
 /** What the page makes of a system's simulation. */
-import { NOTHING_SAVED } from '../../../../src/app/persistence/saved.ts';
+import { DEFAULT_PREFERENCES } from '../../../../src/app/persistence/saved.ts';
 import { initialState } from '../../../../src/app/run/initial.ts';
 import type { State } from '../../../../src/app/state/state.ts';
 import type { Scenario, Simulation, SystemText } from '../../../../src/engine/internal.ts';
@@ -8,16 +8,16 @@ import { en as text } from '../../../../src/ui/text/flows/en.ts';
 import { captionText } from '../../../../src/ui/wording/run-caption.ts';
 import { flowCaption } from '../../../../src/ui/wording/flow-text.ts';
 import { takeSummary } from '../../../../src/worker/run/summary.ts';
-import { focusOf, withFocus } from '../../../../src/worker/shared/focus.ts';
+import { displayedDataOf, withFocus } from '../../../../src/worker/shared/focus.ts';
 
 export function stateOf(simulation: Simulation, view: Scenario['shown']): State {
   const scenario = withFocus(simulation.scenario, view);
   return {
-    ...initialState(NOTHING_SAVED, false),
+    ...initialState(DEFAULT_PREFERENCES, false),
     guided: null,
     scenario,
     summary: takeSummary(simulation, scenario),
-    mode: focusOf(scenario).settings.mode,
+    mode: displayedDataOf(scenario).settings.mode,
     run: simulation.run,
     playhead: simulation.now,
   };

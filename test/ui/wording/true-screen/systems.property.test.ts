@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import type { State } from '../../../../src/app/state/state.ts';
 import { BUILT_IN_SYSTEMS } from '../../../../src/course/content/systems/index.ts';
-import { loadText } from '../../../../src/course/content/systems/load-text.ts';
+import { loadSystemText } from '../../../../src/course/content/systems/load-text.ts';
 import {
-  evaluate,
+  evaluateReading,
   pickReadings,
   readingsOfColumns,
   resolveScenario,
@@ -19,7 +19,11 @@ import type {
 } from '../../../../src/engine/internal.ts';
 import { SeededRandom } from '../../../../src/engine/dice.ts';
 import { sideOfClient } from '../../../../src/ui/wording/client-location.ts';
-import { focusOf, isAbout, measuredPart } from '../../../../src/worker/shared/focus.ts';
+import {
+  displayedDataOf,
+  focusOperationFilter,
+  measuredKeyFilter,
+} from '../../../../src/worker/shared/focus.ts';
 import { createRowMeasurer } from '../../../../src/course/systems/live-rows-task.ts';
 import { ObservedRun, recount } from '../../../engine/analysis/outcome-recount.ts';
 import type { Recounted } from '../../../engine/analysis/outcome-recount.ts';
@@ -40,7 +44,7 @@ const isAnswered = ({ outcome }: OperationRecord) => outcome === 'ok' || outcome
 
 function* captionErrors(state: State, truth: Truth, systemText: SystemText, isSystem: boolean) {
   const { scenario, summary } = state;
-  const focus = focusOf(scenario);
+  const focus = displayedDataOf(scenario);
   const caption = shownCaption(state, systemText, isSystem);
   const claims = systemClaims(truth, focus, summary);
   const { untrue, named } = judgeCaption(caption, truth, summary, claims);
@@ -132,7 +136,7 @@ function* tableErrors(readings: Readings, truth: Truth, hasRow: boolean) {
     ? createRowMeasurer()({ runs: [simulation.run], readings, at: simulation.now })
     : [];
   for (const [name, reading] of Object.entries(readings)) {
-    const { value } = evaluate(reading, simulation);
+    const { value } = evaluateReading(reading, simulation);
     if (row && row[name] !== value) yield `the row’s ${name} changes when it is chosen`;
     const expected = recounted(reading, truth);
     if (expected !== undefined && expected !== value) yield `the table miscounts ${name}`;
@@ -162,9 +166,9 @@ function* replayErrors(
   const { simulation } = observed;
   const state = stateOf(simulation, view);
   const { scenario } = state;
-  const focus = focusOf(scenario);
+  const focus = displayedDataOf(scenario);
   const changedAt = Math.max(quietFrom, simulation.policyChanges.at(-1)?.time ?? 0);
-  const isShown = measuredPart(scenario) ? isAbout(focus) : () => true;
+  const isShown = measuredKeyFilter(scenario) ? focusOperationFilter(focus) : () => true;
   const ended = recount(observed).flatMap(({ record, dueAt, isDown }) =>
     record?.outcome && isShown(record) ? { ...record, dueAt, isDown } : [],
   );
@@ -184,7 +188,7 @@ test.each(BUILT_IN_SYSTEMS.map((system) => [system.scenario.name, system] as con
   'in %s, every strategy replays drawn faults, and caption, sides, counts and table are true',
   { timeout: SEEDS.length * 120_000 },
   async (name, system) => {
-    const all = Object.entries(await loadText(name, 'en'));
+    const all = Object.entries(await loadSystemText(name, 'en'));
     const text = Object.fromEntries(all.filter(([key]) => key.endsWith('.partition')));
     // One run for each kind of error, so that one pass reports them all.
     const examples: Record<string, string> = {};

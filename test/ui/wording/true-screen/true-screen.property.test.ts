@@ -1,14 +1,14 @@
 /** Whatever the user breaks, what the playground says of it agrees with the history and with who reaches whom. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { NOTHING_SAVED } from '../../../../src/app/persistence/saved.ts';
+import { DEFAULT_PREFERENCES } from '../../../../src/app/persistence/saved.ts';
 import { initialState } from '../../../../src/app/run/initial.ts';
 import type { State } from '../../../../src/app/state/state.ts';
 import { en as dashboard } from '../../../../src/ui/meters/text/en.ts';
 import { en } from '../../../../src/ui/text/en.ts';
 import { hiLatn } from '../../../../src/ui/text/hi-latn.ts';
 import { hi } from '../../../../src/ui/text/hi.ts';
-import { mapModel } from '../../../../src/ui/map/run/map-model.ts';
+import { buildMapModel } from '../../../../src/ui/map/run/map-model.ts';
 import { cableSlowdownOf } from '../../../../src/ui/wording/map-choice.ts';
 import { otherModeText } from '../../../../src/ui/wording/other-mode-text.ts';
 import { verdictsOf } from '../../../../src/ui/wording/outcomes.ts';
@@ -24,8 +24,8 @@ import { judgeCaption } from './claims.ts';
 import { meterErrors } from './meter-claims.ts';
 import { all, faultsAfter, networkUnder, none, truthOf } from './truth.ts';
 import type { Truth } from './truth.ts';
-import { headlineOf } from '../../../../src/playground/compare/headline.ts';
-import { systemNames } from '../../../../src/ui/choices/controls.ts';
+import { comparisonHeadline } from '../../../../src/playground/compare/headline.ts';
+import { comparedRunNames } from '../../../../src/ui/choices/controls.ts';
 import { en as compare } from '../../../../src/ui/compare/text/en.ts';
 import { CHARACTERS } from '../../../limits.ts';
 
@@ -55,7 +55,7 @@ function* mapErrors(state: State, truth: Truth) {
   const frames = truth.simulation.replicas.map(
     ({ up, paused }) => ({ up, paused, role: 'member', term: 0, value: 0, stale: false }) as const,
   );
-  const { signs, sideLabels } = mapModel(en, state, frames, false);
+  const { signs, sideLabels } = buildMapModel(en, state, frames, false);
   if (truth.sides.length > 1 && sideLabels.length < truth.sides.length) yield 'a side has no label';
   for (const { hosts, replicaCountText } of sideLabels)
     if (!replicaCountText.startsWith(`${truth.upAmong(hosts).length} of ${truth.hosts.length}`))
@@ -152,11 +152,11 @@ function* otherModeErrors({ scenario, summary }: State, { simulation, requests }
 
 function* comparisonErrors(runs: readonly (readonly [State, Truth])[]) {
   const states = runs.map(([state]) => state);
-  const line = headlineOf({ words: en }, compare, states)?.replaceAll('\u00a0', ' ') ?? '';
+  const line = comparisonHeadline({ words: en }, compare, states)?.replaceAll('\u00a0', ' ') ?? '';
   const isSlowed = cableSlowdownOf(states[0]!.scenario) !== null;
   if (isSlowed && /\d ms/.test(line) && !line.includes('cables slowed'))
     yield 'Compare gives a latency without its label';
-  const names = systemNames({ words: en }, states);
+  const names = comparedRunNames({ words: en }, states);
   for (const sentence of line.split(/(?<=\.) /).filter(Boolean)) {
     if (sentence.startsWith('Latency: ')) continue;
     const [, subject = '', clause = ''] = /^(?:Under )?(.+?)[,:] (.+)$/.exec(sentence) ?? [];
@@ -194,7 +194,7 @@ function* comparisonErrors(runs: readonly (readonly [State, Truth])[]) {
 function judge({ run, other, lastActionAt }: Play) {
   const playhead = lastActionAt + SETTLING + WATCHING;
   const stateOf = (simulation: Truth['simulation']): State => ({
-    ...initialState(NOTHING_SAVED, false),
+    ...initialState(DEFAULT_PREFERENCES, false),
     guided: null,
     scenario: simulation.scenario,
     summary: takeSummary(simulation),

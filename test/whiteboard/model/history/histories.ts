@@ -1,8 +1,8 @@
 /** The typed histories that the tests and the benchmark share. */
 import { parseTextbookHistory } from '../../../../src/tools/model.ts';
 import type { TextbookHistory } from '../../../../src/tools/model.ts';
-import { fitHistory, searchHistory } from '../../../../src/whiteboard/model.ts';
-import type { HistorySystem, SystemAnswer } from '../../../../src/whiteboard/model.ts';
+import { fitHistoryToBoard, searchHistory } from '../../../../src/whiteboard/model.ts';
+import type { HistorySystem, HistorySearchResult } from '../../../../src/whiteboard/model.ts';
 import type { HistorySearch } from '../../../../src/whiteboard/model/history/search.ts';
 
 export function typed(...lines: readonly string[]): TextbookHistory {
@@ -12,7 +12,7 @@ export function typed(...lines: readonly string[]): TextbookHistory {
 }
 
 export function fitted(history: TextbookHistory) {
-  const fit = fitHistory(history);
+  const fit = fitHistoryToBoard(history);
   if (!fit.ok) throw new Error(`the history has too many ${fit.misfit.kind}`);
   return fit;
 }
@@ -21,7 +21,10 @@ export const answerOf = (
   history: TextbookHistory,
   system: HistorySystem,
   more: Partial<HistorySearch> = {},
-) => [...searchHistory({ target: fitted(history).target, system, ...more })].at(-1) as SystemAnswer;
+) =>
+  [...searchHistory({ target: fitted(history).target, system, ...more })].at(
+    -1,
+  ) as HistorySearchResult;
 
 /** None of them is linearizable, so every system but Raft is searched. */
 export const HISTORIES = {

@@ -1,11 +1,11 @@
 /** Slower ways to decide whether a system can answer like a history, and a check of a run that is said to. */
 import { expect } from 'vitest';
-import { keysOf, precedes, valueOf } from '../../../../src/tools/model.ts';
+import { textbookKeysOf, precedes, operationValueOf } from '../../../../src/tools/model.ts';
 import type { TextbookHistory } from '../../../../src/tools/model.ts';
 import { decodeLink } from '../../../../src/formats/link/link.ts';
 import { linkTo } from '../../../../src/formats/link/link-to.ts';
 import {
-  boardOf,
+  boardFromRun,
   emptyBoard,
   replayActions,
   withLabels,
@@ -13,32 +13,32 @@ import {
 import type {
   BoardAction,
   HistorySystem,
-  SystemAnswer,
-  Target,
+  HistorySearchResult,
+  TargetHistory,
 } from '../../../../src/whiteboard/model.ts';
-import { perform } from '../../../../src/whiteboard/model/actions.ts';
-import type { Stage } from '../../../../src/whiteboard/model/actions.ts';
+import { performStep } from '../../../../src/whiteboard/model/actions.ts';
+import type { BoardSimulation } from '../../../../src/whiteboard/model/actions.ts';
 import { startSimulation } from '../../../../src/whiteboard/model/board.ts';
-import { ProgressKeeper } from '../../../../src/whiteboard/model/history/progress.ts';
-import { isComplete } from '../../../../src/whiteboard/model/history/space.ts';
+import { TargetProgressTracker } from '../../../../src/whiteboard/model/history/progress.ts';
+import { hasCompletedTarget } from '../../../../src/whiteboard/model/history/space.ts';
 import { SYSTEM_TRAITS } from '../../../../src/whiteboard/model/history/systems.ts';
-import { mayBegin, requestFor } from '../../../../src/whiteboard/model/history/target.ts';
+import { mayBegin, toRequestAction } from '../../../../src/whiteboard/model/history/target.ts';
 import { labelsOfRun } from '../../../../src/whiteboard/model/labels.ts';
 import { waitingMessages } from '../../../../src/whiteboard/model/messages.ts';
-import { breadthFirst } from '../../../../src/whiteboard/model/search/breadth-first.ts';
+import { breadthFirstSearch } from '../../../../src/whiteboard/model/search/breadth-first.ts';
 import { StateSpace } from '../../../../src/whiteboard/model/search/space.ts';
 import type { SearchState } from '../../../../src/whiteboard/model/search/space.ts';
 import { MODE_TRAITS, replicaIdsOf } from '../../../../src/whiteboard/model/settings.ts';
 import { fitted } from './histories.ts';
 
 /** Opens the run from its link, and compares what the board shows, in its labels' words, with what was typed. */
-export function expectReplay(history: TextbookHistory, answer: SystemAnswer): void {
+export function expectReplay(history: TextbookHistory, answer: HistorySearchResult): void {
   if (answer.kind !== 'yes') throw new Error(`the answer is ${answer.kind}`);
   const played = replayActions(emptyBoard(answer.settings), answer.actions);
   const run = withLabels(played.board.run, fitted(history).labels);
   const link = decodeLink(linkTo({ run, until: played.board.simulation.now })!);
   if (!link.ok) throw new Error('the link cannot be read');
-  const { board, skipped } = boardOf(link.value.run)!;
+  const { board, skipped } = boardFromRun(link.value.run)!;
   expect(played.skipped + skipped).toBe(0);
   const { names = {}, values = {} } = labelsOfRun(link.value.run);
   const { history: records, scenario } = board.simulation;
@@ -55,13 +55,13 @@ export function expectReplay(history: TextbookHistory, answer: SystemAnswer): vo
     }),
   );
   expect(records).toHaveLength(operations.length);
-  expect(Object.keys(values)).toHaveLength(keysOf(history).length);
+  expect(Object.keys(values)).toHaveLength(textbookKeysOf(history).length);
   for (const [operation, { op, outcome, seen, invokedAt }] of recordOf) {
     const number = op.f === 'write' ? op.data : seen!.data;
     expect([op.f, names[op.key], values[op.key]![number!], outcome]).toEqual([
       operation.kind,
       operation.key,
-      valueOf(history, operation) ?? 'NIL',
+      operationValueOf(history, operation) ?? 'NIL',
       operation.isOpen ? null : 'ok',
     ]);
     for (const [earlier, { finishedAt }] of recordOf)
@@ -69,7 +69,7 @@ export function expectReplay(history: TextbookHistory, answer: SystemAnswer): vo
   }
 }
 
-const boardFor = (target: Target, system: HistorySystem) =>
+const boardFor = (target: TargetHistory, system: HistorySystem) =>
   emptyBoard({ ...SYSTEM_TRAITS[system].settings, clients: target.length });
 
 interface PlainOptions {
@@ -81,7 +81,7 @@ interface PlainOptions {
 
 /** Tries every order of requests and deliveries on the simulator itself. It merges no states and skips no message. */
 export function plainlyPossible(
-  target: Target,
+  target: TargetHistory,
   system: HistorySystem,
   options: PlainOptions = {},
 ): boolean {
@@ -91,7 +91,7 @@ export function plainlyPossible(
     ? [undefined]
     : replicaIdsOf(settings);
   function from(
-    { simulation }: Stage,
+    { simulation }: BoardSimulation,
     homes: Readonly<Record<string, string | undefined>>,
   ): boolean {
     const made = target.map((_, client) => simulation.operations.ofClient(client));
@@ -110,7 +110,7 @@ export function plainlyPossible(
     const requests = target.flatMap((own, client) => {
       const next = own[made[client]!.length];
       return next && mayBegin(next, ended)
-        ? replicas.map((replica) => requestFor(next, client, replica))
+        ? replicas.map((replica) => toRequestAction(next, client, replica))
         : [];
     });
     const actions: BoardAction[] = [
@@ -124,7 +124,7 @@ export function plainlyPossible(
     ];
     return actions.some((action) => {
       const next = { settings, simulation: simulation.clone() };
-      const step = perform(next, action);
+      const step = performStep(next, action);
       // Holding a reply where there is none is the same step as delivering.
       if (!step || ('holdsReply' in action && !('holdsReply' in step.action))) return false;
       return from(
@@ -137,20 +137,20 @@ export function plainlyPossible(
     settings,
     simulation: startSimulation(run, { measured: false, chronicle: false }),
   };
-  for (const action of first) perform(start, action);
+  for (const action of first) performStep(start, action);
   return from(start, {});
 }
 
 /** Uses the steps of "Find a violation", which also hold replies back. It is for quorums, whose clients choose no replica. */
-export function possibleWithHeldReplies(target: Target, system: HistorySystem): boolean {
+export function possibleWithHeldReplies(target: TargetHistory, system: HistorySystem): boolean {
   const requests = target.flatMap((own, client) =>
-    own.map((operation) => requestFor(operation, client, undefined)),
+    own.map((operation) => toRequestAction(operation, client, undefined)),
   );
   const space = new StateSpace(
     boardFor(target, system),
     requests,
     {},
-    { histories: new ProgressKeeper(target) },
+    { histories: new TargetProgressTracker(target) },
   );
   const isOutOfOrder = ({ history: { clients } }: SearchState): boolean => {
     const ended = clients.map((counts) => counts.ended);
@@ -158,8 +158,8 @@ export function possibleWithHeldReplies(target: Target, system: HistorySystem): 
       ({ began }, client) => began > 0 && !mayBegin(target[client]![began - 1]!, ended),
     );
   };
-  const explorer = breadthFirst(space, {
-    isGoal: (state) => !isOutOfOrder(state) && isComplete(state, target),
+  const explorer = breadthFirstSearch(space, {
+    isGoal: (state) => !isOutOfOrder(state) && hasCompletedTarget(state, target),
     isFinal: isOutOfOrder,
     maxStates: Infinity,
     maxSteps: Infinity,

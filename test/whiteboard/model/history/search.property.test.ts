@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../../src/engine/model.ts';
-import { ladderOfTextbook } from '../../../../src/tools/model.ts';
+import { checkModelsOfTextbook } from '../../../../src/tools/model.ts';
 import type { TextbookHistory, TextbookOperation } from '../../../../src/tools/model.ts';
 import { HISTORY_SYSTEMS } from '../../../../src/whiteboard/model.ts';
-import { legalOrder } from '../../../../src/whiteboard/model/history/legal-order.ts';
-import { readOfUnwritten } from '../../../../src/whiteboard/model/history/target.ts';
+import { findLegalOrder } from '../../../../src/whiteboard/model/history/legal-order.ts';
+import { findReadOfUnwrittenValue } from '../../../../src/whiteboard/model/history/target.ts';
 import { forAll } from '../../../for-all.ts';
 import { sized } from '../../../tiers.ts';
 import { answerOf, fitted, typed } from './histories.ts';
@@ -50,7 +50,9 @@ const searched = (maxLength: number, maxWrites = maxLength) =>
   histories(maxLength).filter((history) => {
     const { target } = fitted(history);
     const writes = history.operations.filter(({ kind }) => kind === 'write');
-    return writes.length <= maxWrites && !readOfUnwritten(target) && !legalOrder(target);
+    return (
+      writes.length <= maxWrites && !findReadOfUnwrittenValue(target) && !findLegalOrder(target)
+    );
   });
 
 test(
@@ -79,7 +81,7 @@ test(
   () =>
     forAll(sized(100, 2000), histories(7), (history) => {
       const { verdict } =
-        ladderOfTextbook(history)[history.isTimed ? 'linearizable' : 'sequential'];
+        checkModelsOfTextbook(history)[history.isTimed ? 'linearizable' : 'sequential'];
       expect(answerOf(history, 'cp').kind).toBe(verdict === 'ok' ? 'yes' : 'no');
     }),
   SLOW,

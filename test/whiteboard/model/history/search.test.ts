@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest';
-import { HISTORY_SYSTEMS, fitHistory, searchHistory } from '../../../../src/whiteboard/model.ts';
-import type { SystemAnswer } from '../../../../src/whiteboard/model.ts';
+import {
+  HISTORY_SYSTEMS,
+  fitHistoryToBoard,
+  searchHistory,
+} from '../../../../src/whiteboard/model.ts';
+import type { HistorySearchResult } from '../../../../src/whiteboard/model.ts';
 import type { TextbookHistory } from '../../../../src/tools/model.ts';
 import { HISTORIES, answerOf, fitted, typed } from './histories.ts';
 import { expectReplay } from './references.ts';
@@ -8,7 +12,7 @@ import { expectReplay } from './references.ts';
 const SLOW = 120_000;
 
 /** The answers of AP, the primary, quorums without and with read repair, and Raft. Each "yes" is replayed. */
-function kindsFor(history: TextbookHistory): SystemAnswer['kind'][] {
+function kindsFor(history: TextbookHistory): HistorySearchResult['kind'][] {
   return HISTORY_SYSTEMS.map((system) => {
     const answer = answerOf(history, system);
     if (answer.kind === 'yes') expectReplay(history, answer);
@@ -157,5 +161,5 @@ test.each([
   [['P1: W(a)1 W(b)1 W(c)1 W(d)1'], { kind: 'keys', count: 4, limit: 3 }],
   [[`P1: W(x)${'a'.repeat(61)}`], { kind: 'characters', count: 61, limit: 60 }],
 ])('a history that a board cannot hold is refused: %j', (lines, misfit) => {
-  expect(fitHistory(typed(...lines))).toEqual({ ok: false, misfit });
+  expect(fitHistoryToBoard(typed(...lines))).toEqual({ ok: false, misfit });
 });

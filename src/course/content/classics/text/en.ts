@@ -124,7 +124,7 @@ const BOB_READS = {
 };
 
 /** Texts of the scenes' guided versions, which add prediction questions. */
-export const guided = {
+export const guidedSceneText = {
   'match-result-guided': {
     ...en['match-result'],
     ...judgedRead('0–0', '1–0'),

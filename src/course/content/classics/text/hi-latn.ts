@@ -120,7 +120,7 @@ const BOB_READS = {
   nothing: 'Koi jawab nahi',
 };
 
-export const guided = {
+export const guidedSceneText = {
   'match-result-guided': {
     ...hiLatn['match-result'],
     ...judgedRead('0–0', '1–0'),

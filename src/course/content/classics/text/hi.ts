@@ -120,7 +120,7 @@ const BOB_READS = {
   nothing: 'कोई जवाब नहीं',
 };
 
-export const guided = {
+export const guidedSceneText = {
   'match-result-guided': {
     ...hi['match-result'],
     ...judgedRead('0–0', '1–0'),

@@ -2,9 +2,17 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import type { Intervention, Setting } from '../../../../engine/scenario/types.ts';
-import { claimsOn } from '../../../../engine/systems/system.ts';
-import type { Variant } from '../../../../engine/systems/system.ts';
-import { CLOSING, FROM_DELHI, LONG_CABLES, PEAK, REGULARS, SHOPPERS, policy } from './scenario.ts';
+import { claimBuilderFor } from '../../../../engine/systems/system.ts';
+import type { SystemVariant } from '../../../../engine/systems/system.ts';
+import {
+  PEAK_END,
+  HOST_PAIRS_FROM_DELHI,
+  INTERCITY_CABLES,
+  PEAK_START,
+  BASE_CLIENT_COUNT,
+  SHOPPERS,
+  policySetting,
+} from './scenario.ts';
 
 /** Faults start at this time: after a second of normal traffic, and between two evaluations of the adaptive policy. */
 const FAULT = ms(1500);
@@ -23,7 +31,7 @@ const elsewhere = ['mumbai-*', 'bengaluru-*'];
 export const READINGS = {
   answered,
   'mumbai-answered': { ...answered, site: 'mumbai' },
-  'mumbai-at-peak': { ...answered, site: 'mumbai', from: PEAK, to: CLOSING },
+  'mumbai-at-peak': { ...answered, site: 'mumbai', from: PEAK_START, to: PEAK_END },
   'in-storm': { ...answered, from: FAULT },
   'delhi-one-way': { ...answered, site: 'delhi', from: 'partition' },
   'delhi-later': { ...answered, site: 'delhi', from: FAULT + ms(4000) },
@@ -55,23 +63,23 @@ const workload = (id: string, field: string, value: number): Setting => ({
   value,
 });
 const othersStart = (at: number) =>
-  SHOPPERS.slice(REGULARS).map(({ id }) => workload(id, 'start', at));
+  SHOPPERS.slice(BASE_CLIENT_COUNT).map(({ id }) => workload(id, 'start', at));
 const ALL_AT_ONCE = othersStart(0);
-const ONLY_REGULARS = othersStart(CLOSING);
+const ONLY_REGULARS = othersStart(PEAK_END);
 
 /** Settings in which Mumbai's clients only write, at level ONE, and all others only read, at QUORUM. */
 const MIXED_LEVELS = [
   ...ONLY_REGULARS,
-  ...SHOPPERS.slice(0, REGULARS).map(({ id, site }) =>
+  ...SHOPPERS.slice(0, BASE_CLIENT_COUNT).map(({ id, site }) =>
     workload(id, 'readShare', site === 'mumbai' ? 0 : 1),
   ),
-  ...['peak', 'busy', 'mumbai'].map((id) => policy(`rules.${id}.off`, id !== 'mumbai')),
+  ...['peak', 'busy', 'mumbai'].map((id) => policySetting(`rules.${id}.off`, id !== 'mumbai')),
 ];
 
 const STORM: Intervention[] = [
-  { kind: 'storm', at: FAULT, fibres: LONG_CABLES, duration: HALF_MINUTE },
+  { kind: 'storm', at: FAULT, fibres: INTERCITY_CABLES, duration: HALF_MINUTE },
 ];
-const ONE_WAY: Intervention[] = [{ kind: 'block', at: FAULT, pairs: FROM_DELHI }];
+const ONE_WAY: Intervention[] = [{ kind: 'block', at: FAULT, pairs: HOST_PAIRS_FROM_DELHI }];
 const DATAGRAMS = { path: 'transport', value: 'datagram' };
 const pays = (client: string, amount: number, at: number): Intervention => ({
   kind: 'invoke',
@@ -80,15 +88,15 @@ const pays = (client: string, amount: number, at: number): Intervention => ({
   request: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
 });
 
-export const VARIANTS: Readonly<Record<string, Variant>> = {
+export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   peak: { settings: ALL_AT_ONCE },
-  'peak-no-hold': { settings: [...ALL_AT_ONCE, policy('hold', 0)] },
+  'peak-no-hold': { settings: [...ALL_AT_ONCE, policySetting('hold', 0)] },
   storm: { settings: ONLY_REGULARS, timeline: STORM },
   'storm-datagrams': { settings: [...ONLY_REGULARS, DATAGRAMS], timeline: STORM },
   mixed: { settings: MIXED_LEVELS },
   'mixed-storm': { settings: [...MIXED_LEVELS, DATAGRAMS], timeline: STORM },
   'one-way': { timeline: ONE_WAY },
-  'one-way-slow': { settings: [policy('every', ms(5000))], timeline: ONE_WAY },
+  'one-way-slow': { settings: [policySetting('every', ms(5000))], timeline: ONE_WAY },
   // Causes a double spend: client Meera pays at level ONE after client Kabir's payment has read but not yet written.
   money: {
     settings: ALL_AT_ONCE,
@@ -102,7 +110,7 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
  * and scenario variant.
  */
 const on = (strategy: string | null, variant?: string, at?: number) => {
-  const claim = claimsOn<typeof READINGS>({
+  const claim = claimBuilderFor<typeof READINGS>({
     ...(strategy && { strategy }),
     ...(variant && { variant }),
   });
@@ -111,7 +119,7 @@ const on = (strategy: string | null, variant?: string, at?: number) => {
 };
 const AFTER_STORM = FAULT + HALF_MINUTE;
 
-export const CLAIMS = [
+export const EXPECTED_RESULTS = [
   // These two availability ranges are measured from runs, not derived from theory (see docs/models.md).
   on('quorum', 'peak', HALF_MINUTE)('peak-answered', 'answered', [0.5, 0.8]),
   on('quorum', 'peak', HALF_MINUTE)('peak-mumbai', 'mumbai-answered', [0.3, 0.62]),

@@ -1,13 +1,13 @@
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero } from '../../../../engine/systems/controls.ts';
-import type { Controls } from '../../../../engine/systems/controls.ts';
-import { adaptive, policy } from './scenario.ts';
+import type { SystemControls } from '../../../../engine/systems/controls.ts';
+import { adaptiveScenario, policySetting } from './scenario.ts';
 
-const NO_HOLD = [policy('hold', 0)];
-const EVERY_FIVE = [policy('every', ms(5000))];
+const NO_HOLD = [policySetting('hold', 0)];
+const EVERY_FIVE = [policySetting('every', ms(5000))];
 
-export const CONTROLS: Controls = {
-  choices: Object.keys(adaptive.strategies!),
+export const PAGE_CONTROLS: SystemControls = {
+  choices: Object.keys(adaptiveScenario.strategies!),
   sliders: [
     {
       id: 'hold',

@@ -1,16 +1,16 @@
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
-import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
-import { CONTROLS } from './controls.ts';
-import { adaptive } from './scenario.ts';
-import { LOAD, STORY, STORY_READINGS } from './story.ts';
+import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
+import { PAGE_CONTROLS } from './controls.ts';
+import { adaptiveScenario } from './scenario.ts';
+import { LOAD_VIEW, GUIDED_DEMOS, DEMO_METRICS } from './story.ts';
 
-export const ADAPTIVE: SystemRecord = {
-  scenario: adaptive,
+export const ADAPTIVE_SYSTEM: SystemRecord = {
+  scenario: adaptiveScenario,
   topic: 'operations',
-  mechanism: LOAD,
-  variants: VARIANTS,
-  readings: { ...READINGS, ...STORY_READINGS },
-  claims: CLAIMS,
-  ...CONTROLS,
-  ...STORY,
+  mechanism: LOAD_VIEW,
+  variants: SCENARIO_VARIANTS,
+  readings: { ...READINGS, ...DEMO_METRICS },
+  claims: EXPECTED_RESULTS,
+  ...PAGE_CONTROLS,
+  ...GUIDED_DEMOS,
 };

@@ -1,15 +1,15 @@
 /** A shop's prices on the `india` topology, with a policy that picks each replica's consistency level. */
-import { CITY_ACCESS, ms } from '../../../../engine/scenario/common.ts';
+import { CITY_ACCESS_LATENCY, ms } from '../../../../engine/scenario/common.ts';
 import { INDIA_HOSTS, india } from '../../../../engine/scenario/library/india.ts';
 import type { ClientSettings, Scenario, Setting } from '../../../../engine/scenario/types.ts';
 
 /** Length of each of the three load phases, which have 52, 80 and 120 clients. The load then returns to 52. */
 const BUSY = ms(12_000);
-export const PEAK = 2 * BUSY;
+export const PEAK_START = 2 * BUSY;
 /** The time at which the peak ends and the additional clients leave. */
-export const CLOSING = 3 * BUSY;
+export const PEAK_END = 3 * BUSY;
 /** The number of clients that are active for the whole run. */
-export const REGULARS = 52;
+export const BASE_CLIENT_COUNT = 52;
 const WHEN_BUSY = 80;
 const AT_PEAK = 120;
 
@@ -19,13 +19,16 @@ const PRICES = ['price', ...Array.from({ length: 19 }, (_, index) => `price-${in
 export const SHOPPERS = Array.from({ length: AT_PEAK }, (_, index): ClientSettings => {
   const site = ['mumbai', 'delhi', 'mumbai', 'bengaluru'][index % 4]!;
   const rack = Math.floor(index / (site === 'mumbai' ? 2 : 4)) % 3;
-  const visit = index < REGULARS ? {} : { start: index < WHEN_BUSY ? BUSY : PEAK, end: CLOSING };
+  const visit =
+    index < BASE_CLIENT_COUNT
+      ? {}
+      : { start: index < WHEN_BUSY ? BUSY : PEAK_START, end: PEAK_END };
   return {
     id: `crowd-${index + 1}`,
     site,
     host: `${site}-${rack + 1}`,
     service: 'shop',
-    access: CITY_ACCESS,
+    access: CITY_ACCESS_LATENCY,
     deadline: ms(250),
     workload: {
       kind: 'open-loop',
@@ -45,7 +48,7 @@ export const SHOPPERS = Array.from({ length: AT_PEAK }, (_, index): ClientSettin
 const at = <Level extends string>(level: Level) => ({ read: level, write: level });
 
 /** Returns a setting for one field of the shop's adaptive policy. */
-export const policy = (field: string, value: Setting['value']): Setting => ({
+export const policySetting = (field: string, value: Setting['value']): Setting => ({
   path: `services.shop.policy.${field}`,
   value,
 });
@@ -55,23 +58,25 @@ const strategy = (rules: readonly string[], level?: string): Setting[] => [
   ...(level
     ? ['read', 'write'].map((field) => ({ path: `services.shop.${field}`, value: level }))
     : []),
-  ...['peak', 'busy', 'late', 'silent'].map((id) => policy(`rules.${id}.off`, !rules.includes(id))),
+  ...['peak', 'busy', 'late', 'silent'].map((id) =>
+    policySetting(`rules.${id}.off`, !rules.includes(id)),
+  ),
 ];
 
 const DELHI = INDIA_HOSTS.filter((host) => host.startsWith('delhi'));
 const ELSEWHERE = INDIA_HOSTS.filter((host) => !DELHI.includes(host));
 
 /** Host pairs for a one-way partition: Delhi's outgoing messages are dropped, its incoming ones are not. */
-export const FROM_DELHI = DELHI.flatMap((from) =>
+export const HOST_PAIRS_FROM_DELHI = DELHI.flatMap((from) =>
   ELSEWHERE.map((to): [string, string] => [from, to]),
 );
 
 const { crowd: _, ...map } = india;
 
-export const adaptive: Scenario = {
+export const adaptiveScenario: Scenario = {
   ...map,
   name: 'adaptive',
-  duration: CLOSING,
+  duration: PEAK_END,
   services: {
     shop: {
       mode: 'tunable',
@@ -112,4 +117,4 @@ export const adaptive: Scenario = {
   },
 };
 
-export const LONG_CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
+export const INTERCITY_CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];

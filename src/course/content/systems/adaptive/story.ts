@@ -2,14 +2,19 @@ import type { Mechanism } from '../../../../engine/mechanism/types.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero } from '../../../../engine/systems/controls.ts';
-import { lasting, on, predict, askBefore } from '../../../../engine/systems/story.ts';
+import {
+  withLastStepAt,
+  captionWhen,
+  predictionFor,
+  predictionBeforeDemo,
+} from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
 import { READINGS } from './claims.ts';
-import { FROM_DELHI } from './scenario.ts';
+import { HOST_PAIRS_FROM_DELHI } from './scenario.ts';
 
 const WITHOUT_POLICY = { strategy: 'quorum' };
 
-export const STORY_READINGS: Readings = {
+export const DEMO_METRICS: Readings = {
   'quorum-answered': { ...READINGS.answered, ...WITHOUT_POLICY },
   'quorum-stale': { ...READINGS.stale, ...WITHOUT_POLICY },
   unanswered: { measure: 'unanswered', unit: 'count' },
@@ -27,17 +32,17 @@ export const STORY_READINGS: Readings = {
 const demo = (id: string, strategy: string, steps: readonly DemoStep[]) => ({
   id,
   strategy,
-  steps: lasting(ms(10_000), steps),
+  steps: withLastStepAt(ms(10_000), steps),
   endings: [{ caption: `end.${id}` }],
 });
 
-export const LOAD: Mechanism = { view: 'load', large: true };
+export const LOAD_VIEW: Mechanism = { view: 'load', large: true };
 
 const peak = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   ...demo(id, strategy, [{ wait: ms(400), caption: `demo.${id}.1` }, ...steps]),
   variant: 'peak',
   from: 0,
-  mechanism: { ...LOAD, id },
+  mechanism: { ...LOAD_VIEW, id },
 });
 
 /**
@@ -45,7 +50,7 @@ const peak = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
  * requests to show.
  */
 const BLOCK_FROM_DELHI: DemoStep[] = [
-  { action: { kind: 'block', pairs: FROM_DELHI } },
+  { action: { kind: 'block', pairs: HOST_PAIRS_FROM_DELHI } },
   { wait: ms(300), caption: 'say.one-way' },
 ];
 const oneWay = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
@@ -55,7 +60,7 @@ const oneWay = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   mechanism: { view: 'lanes', by: 'time', id: 'one-way', from: 'partition' },
 });
 
-const PREDICTION = predict(
+const PREDICTION = predictionFor(
   'quorum',
   [['stale', '>=', 1]],
   [
@@ -68,7 +73,7 @@ const PREDICTION = predict(
   ],
 );
 
-export const STORY: SystemStory = {
+export const GUIDED_DEMOS: SystemStory = {
   exercise: {
     // THREE is not offered, because it loads a server so close to its limit that the outcome
     // depends on the seed.
@@ -84,12 +89,12 @@ export const STORY: SystemStory = {
     at: ms(10_000),
     goal: ['unanswered', 'is', 0],
     price: 'stale',
-    mechanism: LOAD,
+    mechanism: LOAD_VIEW,
   },
   prediction: PREDICTION,
   predictions: [
     { ...PREDICTION, demo: 'one' },
-    askBefore(
+    predictionBeforeDemo(
       'peak',
       [
         ['mumbai-changes', '>=', 1],
@@ -110,25 +115,25 @@ export const STORY: SystemStory = {
     { id: 'one-way', columns: ['unanswered-in-fault', 'stale'].map(ideallyZero) },
   ],
   demos: [
-    peak('quorum', 'quorum', on('demo.quorum.2', ['unanswered', '>=', 100])),
-    peak('one', 'one', on('demo.one.2', ['stale', '>=', 1])),
+    peak('quorum', 'quorum', captionWhen('demo.quorum.2', ['unanswered', '>=', 100])),
+    peak('one', 'one', captionWhen('demo.one.2', ['stale', '>=', 1])),
     peak(
       'peak',
       'by-load',
-      on('demo.peak.2', ['mumbai-changes', '>=', 3]),
-      on('demo.peak.3', ['mumbai-lately', 'is', 1], ['delhi-changes', 'is', 0]),
+      captionWhen('demo.peak.2', ['mumbai-changes', '>=', 3]),
+      captionWhen('demo.peak.3', ['mumbai-lately', 'is', 1], ['delhi-changes', 'is', 0]),
     ),
     oneWay(
       'blind',
       'by-silence',
-      on('demo.blind.2', ['changes', '>=', 6]),
-      on('demo.blind.3', ['delhi-unanswered', '>=', 100], ['delhi-changes', 'is', 0]),
+      captionWhen('demo.blind.2', ['changes', '>=', 6]),
+      captionWhen('demo.blind.3', ['delhi-unanswered', '>=', 100], ['delhi-changes', 'is', 0]),
     ),
     oneWay(
       'late',
       'by-lateness',
-      on('demo.late.2', ['delhi-changes', '>=', 3]),
-      on('demo.late.3', ['delhi-lately', 'is', 1], ['stale', '>=', 10]),
+      captionWhen('demo.late.2', ['delhi-changes', '>=', 3]),
+      captionWhen('demo.late.3', ['delhi-lately', 'is', 1], ['stale', '>=', 10]),
     ),
   ],
   endings: [{ if: [['changes', '>=', 1]], caption: 'end.changes' }, { caption: 'end.no-change' }],

@@ -1,9 +1,15 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import type { Intervention } from '../../../../engine/scenario/types.ts';
-import { claimsOn } from '../../../../engine/systems/system.ts';
-import type { Claim, Variant } from '../../../../engine/systems/system.ts';
-import { CUSTOMERS, JOINT, MUMBAI_CABLES, SERVICE, failoverAfter } from './scenario.ts';
+import { claimBuilderFor } from '../../../../engine/systems/system.ts';
+import type { Claim, SystemVariant } from '../../../../engine/systems/system.ts';
+import {
+  CUSTOMERS,
+  JOINT_ACCOUNT_KEY,
+  MUMBAI_CABLES,
+  ACCOUNTS_SERVICE,
+  failoverAfterSeconds,
+} from './scenario.ts';
 
 const seconds = (count: number) => ms(count * 1000);
 const host = 'mumbai';
@@ -20,7 +26,7 @@ const cutUntil = (end: number): Intervention[] => [
 const switchover = (at: number, to: string): Intervention => ({
   kind: 'transfer',
   at: seconds(at),
-  service: SERVICE,
+  service: ACCOUNTS_SERVICE,
   host: to,
 });
 const DRILL = [switchover(10, 'hyderabad'), switchover(20, 'mumbai')];
@@ -40,12 +46,12 @@ const REDIRECT = CUSTOMERS.map(({ id }): Intervention => ({
   host: 'hyderabad',
 }));
 
-export const VARIANTS: Readonly<Record<string, Variant>> = {
+export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   'site-lost': { timeline: SITE_LOST },
-  'site-lost-operator': { timeline: SITE_LOST, settings: failoverAfter(30) },
+  'site-lost-operator': { timeline: SITE_LOST, settings: failoverAfterSeconds(30) },
   'site-lost-old': { timeline: [...SITE_LOST, ...REDIRECT], settings: OLD_MACHINE },
   partition: { timeline: cutUntil(35) },
-  'partition-operator': { timeline: cutUntil(35), settings: failoverAfter(30) },
+  'partition-operator': { timeline: cutUntil(35), settings: failoverAfterSeconds(30) },
   'two-faults': {
     timeline: [
       ...cutUntil(50),
@@ -66,15 +72,15 @@ export const READINGS = {
   // after a failover.
   rto: { measure: 'longestOutage', ...hyderabad, unit: 'ms' },
   'rto-mumbai': { measure: 'longestOutage', site: 'mumbai', unit: 'ms' },
-  'split-brain': { measure: 'splitBrainTime', service: SERVICE, unit: 'ms' },
-  lag: { measure: 'replicationLag', service: SERVICE, unit: 'ms' },
+  'split-brain': { measure: 'splitBrainTime', service: ACCOUNTS_SERVICE, unit: 'ms' },
+  lag: { measure: 'replicationLag', service: ACCOUNTS_SERVICE, unit: 'ms' },
   unanswered: { measure: 'unanswered', unit: 'count' },
   slowest: { measure: 'latency', percentile: 100, unit: 'ms' },
   median: { measure: 'latency', percentile: 50, site: 'mumbai', to: 'crash', unit: 'ms' },
   'second-confirmed': { measure: 'ok', ...hyderabad, from: 'partition', to: 'heal', unit: 'count' },
   'last-availability': { measure: 'availability', last: seconds(8), unit: 'share' },
   'first-unanswered': { measure: 'unanswered', to: seconds(9), unit: 'count' },
-  'joint-paid': { measure: 'amount', key: JOINT, outcome: 'ok', unit: 'rupees' },
+  'joint-paid': { measure: 'amount', key: JOINT_ACCOUNT_KEY, outcome: 'ok', unit: 'rupees' },
 } satisfies Readings;
 
 type Row = [keyof typeof READINGS, Claim['range'] | number];
@@ -82,7 +88,7 @@ type Row = [keyof typeof READINGS, Claim['range'] | number];
 /** Builds one `Claim` per row, stating that the row's metric is in the row's range at time `at`, in seconds. */
 const claimsFor = (variant: string, strategy: string, at: number, ...rows: Row[]): Claim[] =>
   rows.map(([reading, range]) =>
-    claimsOn<typeof READINGS>({ variant, strategy })(
+    claimBuilderFor<typeof READINGS>({ variant, strategy })(
       `${variant}-${strategy}-${reading}`,
       reading,
       range,
@@ -92,7 +98,7 @@ const claimsFor = (variant: string, strategy: string, at: number, ...rows: Row[]
 
 const AUTOMATIC_RECOVERY_TIME: Row = ['rto', [7800, 8500]];
 
-export const CLAIMS: Claim[] = [
+export const EXPECTED_RESULTS: Claim[] = [
   // About 25 payments are lost: there are 50 a second, and the standby last received the log 0.5 s before the crash.
   ...claimsFor(
     'site-lost',

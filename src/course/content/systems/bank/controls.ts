@@ -1,22 +1,22 @@
 import { SECOND } from '../../../../engine/model.ts';
 import { mustBeZero } from '../../../../engine/systems/controls.ts';
-import type { Controls } from '../../../../engine/systems/controls.ts';
-import { JOINT, SERVICE, failoverAfter } from './scenario.ts';
+import type { SystemControls } from '../../../../engine/systems/controls.ts';
+import { JOINT_ACCOUNT_KEY, ACCOUNTS_SERVICE, failoverAfterSeconds } from './scenario.ts';
 
 const STRATEGIES = ['async', 'sync', 'semi-sync', 'majority'];
 
-export const CONTROLS: Controls = {
+export const PAGE_CONTROLS: SystemControls = {
   choices: STRATEGIES,
   sliders: [
     {
       id: 'failover',
       steps: [
-        { id: 'automatic', settings: failoverAfter(5) },
-        { id: 'operator', settings: failoverAfter(30) },
+        { id: 'automatic', settings: failoverAfterSeconds(5) },
+        { id: 'operator', settings: failoverAfterSeconds(30) },
       ],
     },
   ],
-  views: [{ service: SERVICE, key: JOINT, amounts: [500, 100] }],
+  views: [{ service: ACCOUNTS_SERVICE, key: JOINT_ACCOUNT_KEY, amounts: [500, 100] }],
   scoreboard: [
     mustBeZero('lost', 'lag'),
     { reading: 'rpo' },

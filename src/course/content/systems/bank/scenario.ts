@@ -3,12 +3,17 @@
  * receiving messages from Mumbai.
  */
 import { SECOND } from '../../../../engine/model.ts';
-import { CITY_ACCESS, DEFAULT_INVARIANTS, cable, ms } from '../../../../engine/scenario/common.ts';
+import {
+  CITY_ACCESS_LATENCY,
+  DEFAULT_INVARIANTS,
+  uniformLatencyFibre,
+  ms,
+} from '../../../../engine/scenario/common.ts';
 import type { ClientSettings, Scenario, Setting } from '../../../../engine/scenario/types.ts';
 
-export const SERVICE = 'accounts';
+export const ACCOUNTS_SERVICE = 'accounts';
 /** The key of the account shared by the clients Asha and Ravi. */
-export const JOINT = 'joint';
+export const JOINT_ACCOUNT_KEY = 'joint';
 
 const SITES = [
   { id: 'mumbai', lon: 72.9986, lat: 19.0631 },
@@ -21,14 +26,14 @@ const BOTH = ['mumbai', 'hyderabad'];
 export const MUMBAI_CABLES = ['mumbai-hyderabad', 'mumbai-bengaluru'];
 
 const link = (a: string, b: string, millis: number) =>
-  cable(`${a}-${b}`, a, b, ms(millis - 0.5), ms(millis + 0.5));
+  uniformLatencyFibre(`${a}-${b}`, a, b, ms(millis - 0.5), ms(millis + 0.5));
 
 const person = (id: string, site: string): ClientSettings => ({
   id,
   site,
-  service: SERVICE,
+  service: ACCOUNTS_SERVICE,
   host: site,
-  access: CITY_ACCESS,
+  access: CITY_ACCESS_LATENCY,
   deadline: SECOND,
 });
 
@@ -48,7 +53,7 @@ export const CUSTOMERS = Array.from({ length: 100 }, (_, i): ClientSettings => (
 }));
 
 const set = (path: string, value: Setting['value']): Setting => ({
-  path: `services.${SERVICE}.${path}`,
+  path: `services.${ACCOUNTS_SERVICE}.${path}`,
   value,
 });
 
@@ -56,13 +61,13 @@ const set = (path: string, value: Setting['value']): Setting => ({
  * Returns the settings with which the standby starts a failover after `seconds` without a message
  * from the primary.
  */
-export const failoverAfter = (seconds: number): Setting[] => [
+export const failoverAfterSeconds = (seconds: number): Setting[] => [
   set('policy.rules.failover.when.silentAfter', seconds * SECOND),
 ];
 
 const SYNCHRONOUS = [set('raft.members', BOTH), set('policy.rules.together.off', false)];
 
-export const secondSite: Scenario = {
+export const bankScenario: Scenario = {
   version: 1,
   name: 'bank',
   duration: 60 * SECOND,
@@ -80,10 +85,13 @@ export const secondSite: Scenario = {
     serviceMicros: ms(2),
   })),
   services: {
-    [SERVICE]: {
+    [ACCOUNTS_SERVICE]: {
       mode: 'cp',
       hosts: BOTH,
-      initial: { [JOINT]: 600, ...Object.fromEntries(CUSTOMERS.map(({ id }) => [id, 100_000])) },
+      initial: {
+        [JOINT_ACCOUNT_KEY]: 600,
+        ...Object.fromEntries(CUSTOMERS.map(({ id }) => [id, 100_000])),
+      },
       raft: {
         members: ['mumbai'],
         shipEvery: { mumbai: SECOND, hyderabad: SECOND },
@@ -118,8 +126,8 @@ export const secondSite: Scenario = {
     },
   },
   clients: [
-    { ...person('asha', 'mumbai'), key: JOINT },
-    { ...person('ravi', 'hyderabad'), key: JOINT },
+    { ...person('asha', 'mumbai'), key: JOINT_ACCOUNT_KEY },
+    { ...person('ravi', 'hyderabad'), key: JOINT_ACCOUNT_KEY },
     ...CUSTOMERS,
   ],
   cuts: [{ id: 'mumbai-alone', fibres: MUMBAI_CABLES, groups: [] }],

@@ -2,9 +2,13 @@ import { SECOND } from '../../../../engine/model.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { on, predict, askBefore } from '../../../../engine/systems/story.ts';
-import type { Action, SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
-import { JOINT, MUMBAI_CABLES } from './scenario.ts';
+import {
+  captionWhen,
+  predictionFor,
+  predictionBeforeDemo,
+} from '../../../../engine/systems/story.ts';
+import type { DemoAction, SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
+import { JOINT_ACCOUNT_KEY, MUMBAI_CABLES } from './scenario.ts';
 
 const FROM = 5 * SECOND;
 /**
@@ -13,16 +17,16 @@ const FROM = 5 * SECOND;
  */
 const FAULT_DELAY = ms(500);
 
-export const STORY_READINGS: Readings = {
+export const DEMO_METRICS: Readings = {
   'at-risk': { measure: 'atRisk', unit: 'count' },
   'joint-payments': { measure: 'ok', manual: true, unit: 'count' },
   reopened: { measure: 'ok', site: 'hyderabad', from: FROM + FAULT_DELAY, unit: 'count' },
 };
 
-const pays = (client: string): Action => ({
+const pays = (client: string): DemoAction => ({
   kind: 'invoke',
   client,
-  request: { kind: 'change', key: JOINT, change: { kind: 'pay', amount: 500 } },
+  request: { kind: 'change', key: JOINT_ACCOUNT_KEY, change: { kind: 'pay', amount: 500 } },
 });
 
 const demo = (id: string, strategy: string, steps: DemoStep[]): Demo => ({
@@ -40,13 +44,13 @@ const failover = (id: string): Demo =>
     // learns that the payment is committed.
     { after: FAULT_DELAY - ms(10), caption: `demo.${id}.1` },
     { after: FAULT_DELAY, action: { kind: 'crash', host: 'mumbai' }, caption: 'say.crash' },
-    on(`demo.${id}.3`, ['reopened', '>=', 20]),
+    captionWhen(`demo.${id}.3`, ['reopened', '>=', 20]),
   ]);
 
 const partition = (id: string, strategy: string, ...more: DemoStep[]): Demo => ({
   ...demo(id, strategy, [
     { after: FAULT_DELAY, action: { kind: 'cut', fibres: MUMBAI_CABLES }, caption: 'say.cut' },
-    on(`demo.${id}.2`, ['reopened', '>=', 1]),
+    captionWhen(`demo.${id}.2`, ['reopened', '>=', 1]),
     { after: 10 * SECOND, action: pays('asha') },
     { wait: ms(500), action: pays('ravi') },
     // Delay the caption until the follower's label on the map also shows Ravi's payment.
@@ -56,19 +60,24 @@ const partition = (id: string, strategy: string, ...more: DemoStep[]): Demo => (
   chapter: 'cut',
 });
 
-const PREDICTION = predict('async', [['lost', 'is', 0]], [['lost', 'is', 1]], [['lost', '>=', 2]]);
+const PREDICTION = predictionFor(
+  'async',
+  [['lost', 'is', 0]],
+  [['lost', 'is', 1]],
+  [['lost', '>=', 2]],
+);
 
-export const STORY: SystemStory = {
+export const GUIDED_DEMOS: SystemStory = {
   prediction: PREDICTION,
   predictions: [
     { ...PREDICTION, demo: 'sync' },
-    askBefore(
+    predictionBeforeDemo(
       'split-brain',
       [['joint-payments', 'is', 0]],
       [['joint-payments', 'is', 1]],
       [['joint-payments', 'is', 2]],
     ),
-    askBefore(
+    predictionBeforeDemo(
       'majority',
       [['joint-payments', 'is', 0]],
       [['joint-payments', 'is', 1]],
@@ -102,7 +111,7 @@ export const STORY: SystemStory = {
       'split-brain',
       'async',
       { action: { kind: 'repair' } },
-      on('say.repair', ['at-risk', 'is', 0]),
+      captionWhen('say.repair', ['at-risk', 'is', 0]),
     ),
     { ...partition('majority', 'majority'), omit: [] },
   ],

@@ -1,21 +1,21 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
-import { claimsOn } from '../../../../engine/systems/system.ts';
-import type { Variant } from '../../../../engine/systems/system.ts';
-import { MERGED_STOCK, saleSecond, tapAgain } from './scenario.ts';
+import { claimBuilderFor } from '../../../../engine/systems/system.ts';
+import type { SystemVariant } from '../../../../engine/systems/system.ts';
+import { MERGED_STOCK_SETTINGS, timeIntoSale, retryOnceSettings } from './scenario.ts';
 
 /**
  * Scenario variants. In `new-id`, a customer retries a payment under a new id. `remedies` applies two independent
  * fixes: retries keep the same id, and stock counts are merged.
  */
-export const VARIANTS: Record<string, Variant> = {
-  'new-id': { settings: tapAgain('new') },
-  remedies: { settings: [...tapAgain('same'), ...MERGED_STOCK] },
+export const SCENARIO_VARIANTS: Record<string, SystemVariant> = {
+  'new-id': { settings: retryOnceSettings('new') },
+  remedies: { settings: [...retryOnceSettings('same'), ...MERGED_STOCK_SETTINGS] },
 };
 
 const pay = (from: number, to: number) => ({
   service: 'pay',
-  from: saleSecond(from),
-  to: saleSecond(to),
+  from: timeIntoSale(from),
+  to: timeIntoSale(to),
 });
 const share = (from: number, to: number) =>
   ({ measure: 'availability', ...pay(from, to), unit: 'share' }) as const;
@@ -34,10 +34,10 @@ export const READINGS = {
 } as const satisfies Readings;
 
 const claimBuilder = (strategy: string, variant: string | null, until: number) => {
-  const claim = claimsOn<typeof READINGS>({ strategy, ...(variant && { variant }) });
+  const claim = claimBuilderFor<typeof READINGS>({ strategy, ...(variant && { variant }) });
   const name = variant ? `${strategy}-${variant}` : strategy;
   return (reading: keyof typeof READINGS, range: Parameters<typeof claim>[2]) =>
-    claim(`${name}-${reading}`, reading, range, { at: saleSecond(until) });
+    claim(`${name}-${reading}`, reading, range, { at: timeIntoSale(until) });
 };
 
 /** An upper bound above any run's request count, for ranges that mean "at least". */
@@ -46,7 +46,7 @@ const story = claimBuilder('story', null, 181);
 const handsOff = claimBuilder('hands-off', null, 181);
 const roomFirst = claimBuilder('room-first', null, 181);
 
-export const CLAIMS = [
+export const EXPECTED_RESULTS = [
   handsOff('paid-in-3-hours', [1000, 5000]),
   handsOff('first-hour', [0.05, 0.3]),
   handsOff('untold-in-3-hours', [5000, 7500]),

@@ -1,10 +1,10 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
-import { ideallyZero, mustBeZero, toggle } from '../../../../engine/systems/controls.ts';
-import type { Controls } from '../../../../engine/systems/controls.ts';
-import { MERGED_STOCK, PIECES, tapAgain } from './scenario.ts';
+import { ideallyZero, mustBeZero, onOffSlider } from '../../../../engine/systems/controls.ts';
+import type { SystemControls } from '../../../../engine/systems/controls.ts';
+import { MERGED_STOCK_SETTINGS, INITIAL_STOCK, retryOnceSettings } from './scenario.ts';
 
 /** The scoreboard's metrics. `price` is the assumed value or cost, in rupees, of each item counted. */
-export const SCOREBOARD_READINGS: Readings = {
+export const SCOREBOARD_METRICS: Readings = {
   paid: { measure: 'ok', service: 'pay', operation: 'write', unit: 'count', price: 250 },
   untold: { measure: 'posted', service: 'pay', outcome: 'unknown', unit: 'count', price: 200 },
   // Items oversold: the larger of (confirmed sales minus initial stock) and how far the stock counter is below 0.
@@ -12,7 +12,7 @@ export const SCOREBOARD_READINGS: Readings = {
     op: 'max',
     of: [
       0,
-      { op: 'minus', of: [{ measure: 'amount', service: 'stock', outcome: 'ok' }, PIECES] },
+      { op: 'minus', of: [{ measure: 'amount', service: 'stock', outcome: 'ok' }, INITIAL_STOCK] },
       { op: 'minus', of: [0, { measure: 'stored', service: 'stock' }] },
     ],
     unit: 'count',
@@ -21,18 +21,18 @@ export const SCOREBOARD_READINGS: Readings = {
   waiting: { measure: 'waiting', unit: 'count' },
 };
 
-export const CONTROLS: Controls = {
+export const PAGE_CONTROLS: SystemControls = {
   choices: ['story', 'hands-off', 'room-first'],
   sliders: [
     {
       id: 'again',
       steps: [
         { id: 'never', settings: [] },
-        { id: 'new', settings: tapAgain('new') },
-        { id: 'same', settings: tapAgain('same') },
+        { id: 'new', settings: retryOnceSettings('new') },
+        { id: 'same', settings: retryOnceSettings('same') },
       ],
     },
-    toggle('merged', MERGED_STOCK),
+    onOffSlider('merged', MERGED_STOCK_SETTINGS),
   ],
   views: [
     { service: 'pay', key: 'account-0', amounts: [100] },

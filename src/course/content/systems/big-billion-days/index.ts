@@ -1,16 +1,16 @@
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
-import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
-import { CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
-import { bigBillionDays } from './scenario.ts';
-import { STORY, STORY_READINGS } from './story.ts';
+import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
+import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
+import { bigBillionDaysScenario } from './scenario.ts';
+import { GUIDED_DEMOS, DEMO_METRICS } from './story.ts';
 
-export const BIG_BILLION_DAYS: SystemRecord = {
-  scenario: bigBillionDays,
+export const BIG_BILLION_DAYS_SYSTEM: SystemRecord = {
+  scenario: bigBillionDaysScenario,
   topic: 'overload',
   mechanism: { view: 'queue' },
-  variants: VARIANTS,
-  readings: { ...READINGS, ...SCOREBOARD_READINGS, ...STORY_READINGS },
-  claims: CLAIMS,
-  ...CONTROLS,
-  ...STORY,
+  variants: SCENARIO_VARIANTS,
+  readings: { ...READINGS, ...SCOREBOARD_METRICS, ...DEMO_METRICS },
+  claims: EXPECTED_RESULTS,
+  ...PAGE_CONTROLS,
+  ...GUIDED_DEMOS,
 };

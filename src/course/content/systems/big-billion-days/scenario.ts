@@ -2,7 +2,11 @@
  * A fictional online sale in which 100 requests/s overload hosts that can serve 40 requests/s.
  */
 import type { Micros } from '../../../../engine/model.ts';
-import { CITY_ACCESS, cable, ms } from '../../../../engine/scenario/common.ts';
+import {
+  CITY_ACCESS_LATENCY,
+  uniformLatencyFibre,
+  ms,
+} from '../../../../engine/scenario/common.ts';
 import { INDIA_FIBRES, INDIA_SITES } from '../../../../engine/scenario/library/india.ts';
 import type {
   ClientSettings,
@@ -15,10 +19,10 @@ import type {
  * Returns the simulated time `count` seconds after the sale opens. The sale opens 30 s into the
  * run.
  */
-export const saleSecond = (count: number): Micros => ms(30_000 + count * 1000);
+export const timeIntoSale = (count: number): Micros => ms(30_000 + count * 1000);
 
 /** The number of items in stock when the sale opens. */
-export const PIECES = 2500;
+export const INITIAL_STOCK = 2500;
 const CITIES = ['mumbai', 'delhi', 'bengaluru'];
 const SERVICES = ['pay', 'stock'] as const;
 /** Number of clients per service. `REGULARS` of them are already active before the sale. */
@@ -44,7 +48,7 @@ const client = (id: string, of: string, city: string): ClientSettings => ({
   site: city,
   service: of,
   host: `${of}-${city}`,
-  access: CITY_ACCESS,
+  access: CITY_ACCESS_LATENCY,
   deadline: ms(850),
 });
 
@@ -54,7 +58,7 @@ const customers = (name: string, of: string, keyOf: (n: number) => string, amoun
     ...client(`${name}-${n}`, of, CITIES[n % CITIES.length]!),
     workload: {
       kind: 'open-loop',
-      start: n <= REGULARS ? ms(2000) : saleSecond(0),
+      start: n <= REGULARS ? ms(2000) : timeIntoSale(0),
       gapMin: ms(900),
       gapMax: ms(1100),
       keys: [keyOf(n)],
@@ -69,19 +73,21 @@ const setEventsOff = (off: boolean, ...ids: string[]): Setting[] =>
 const SWITCHES = ['stock-to-ap', 'pay-to-ap', 'pay-to-cp'];
 
 /** Settings that make a client retry an unanswered payment once, with the same or a new request id. */
-export const tapAgain = (id: 'same' | 'new'): Setting[] => [
+export const retryOnceSettings = (id: 'same' | 'new'): Setting[] => [
   { path: 'services.pay.retry.backoff', value: [ms(100)] },
   { path: 'services.pay.retry.id', value: id },
 ];
 /** Settings that make the stock counter a CRDT, so that concurrent sales are merged. */
-export const MERGED_STOCK: Setting[] = [{ path: 'services.stock.keys.deal.join', value: 'merge' }];
+export const MERGED_STOCK_SETTINGS: Setting[] = [
+  { path: 'services.stock.keys.deal.join', value: 'merge' },
+];
 
 const by = 'operator';
 
-export const bigBillionDays: Scenario = {
+export const bigBillionDaysScenario: Scenario = {
   version: 1,
   name: 'big-billion-days',
-  duration: saleSecond(210),
+  duration: timeIntoSale(210),
   detectionDelay: ms(200),
   sites: INDIA_SITES.filter(({ id }) => CITIES.includes(id)).flatMap((city) => [
     city,
@@ -90,13 +96,15 @@ export const bigBillionDays: Scenario = {
   fibres: [
     ...INDIA_FIBRES.filter(({ a, b }) => CITIES.includes(a) && CITIES.includes(b)),
     ...CITIES.flatMap((city) =>
-      SERVICES.map((of) => cable(`${of}-${city}-link`, `${of}-${city}`, city, 500, 700)),
+      SERVICES.map((of) =>
+        uniformLatencyFibre(`${of}-${city}-link`, `${of}-${city}`, city, 500, 700),
+      ),
     ),
   ],
   hosts: SERVICES.flatMap(hostsOf).map((id) => ({ id, site: id })),
   services: {
     stock: service('stock', {
-      initial: { deal: PIECES },
+      initial: { deal: INITIAL_STOCK },
       keys: { deal: { kind: 'counter', join: 'last-writer', unit: 'pieces' } },
     }),
     pay: service('pay', {
@@ -114,14 +122,14 @@ export const bigBillionDays: Scenario = {
   shown: { service: 'pay', key: 'account-0' },
   cuts: [{ id: 'delhi-off', fibres: ['mumbai-delhi', 'delhi-bengaluru'], groups: [] }],
   timeline: [
-    { id: 'stock-to-ap', by, kind: 'switch', at: saleSecond(15), service: 'stock', mode: 'ap' },
-    { id: 'pay-to-ap', by, kind: 'switch', at: saleSecond(60), service: 'pay', mode: 'ap' },
-    { id: 'pay-to-cp', by, kind: 'switch', at: saleSecond(120), service: 'pay', mode: 'cp' },
+    { id: 'stock-to-ap', by, kind: 'switch', at: timeIntoSale(15), service: 'stock', mode: 'ap' },
+    { id: 'pay-to-ap', by, kind: 'switch', at: timeIntoSale(60), service: 'pay', mode: 'ap' },
+    { id: 'pay-to-cp', by, kind: 'switch', at: timeIntoSale(120), service: 'pay', mode: 'cp' },
     {
       id: 'room',
       by,
       kind: 'set',
-      at: saleSecond(180),
+      at: timeIntoSale(180),
       path: 'waitingRoom.rate',
       value: ROOM_RATE,
     },
@@ -131,7 +139,7 @@ export const bigBillionDays: Scenario = {
     'hands-off': setEventsOff(true, ...SWITCHES, 'room'),
     'room-first': [
       ...setEventsOff(true, ...SWITCHES),
-      { path: 'timeline.room.at', value: saleSecond(5) },
+      { path: 'timeline.room.at', value: timeIntoSale(5) },
     ],
   },
 };

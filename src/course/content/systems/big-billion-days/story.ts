@@ -1,14 +1,14 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { lasting, on, predict } from '../../../../engine/systems/story.ts';
+import { withLastStepAt, captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
-import { saleSecond, tapAgain } from './scenario.ts';
+import { timeIntoSale, retryOnceSettings } from './scenario.ts';
 
 const recentAvailability = (service: string) =>
   ({ measure: 'availability', service, last: ms(10_000), unit: 'share' }) as const;
 
-export const STORY_READINGS: Readings = {
+export const DEMO_METRICS: Readings = {
   'stock-lately': recentAvailability('stock'),
   'pay-lately': recentAvailability('pay'),
   'buyers-unanswered': { measure: 'unanswered', service: 'stock', unit: 'count' },
@@ -22,7 +22,7 @@ export const STORY_READINGS: Readings = {
 const atOpening = (decision: string): DemoStep => ({
   action: {
     kind: 'settings',
-    settings: [{ path: `timeline.${decision}.at`, value: saleSecond(0) }],
+    settings: [{ path: `timeline.${decision}.at`, value: timeIntoSale(0) }],
   },
 });
 
@@ -33,13 +33,13 @@ const atOpening = (decision: string): DemoStep => ({
 const rush = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy,
-  from: saleSecond(0),
+  from: timeIntoSale(0),
   ...(id === 'stock' && {
     boards: ['mumbai', 'delhi', 'bengaluru'].map((city) => `stock-${city}`),
   }),
   view: { service: 'stock', key: 'deal' },
   mechanism: { view: 'queue', id, total: 4500 },
-  steps: lasting(ms(40_000), steps),
+  steps: withLastStepAt(ms(40_000), steps),
   endings: [{ caption: `end.${id}` }],
 });
 
@@ -47,19 +47,19 @@ const retry = (id: string, requestId: 'new' | 'same', result: DemoStep): Demo =>
   id,
   chapter: 'retry',
   strategy: 'hands-off',
-  from: saleSecond(0),
+  from: timeIntoSale(0),
   view: { service: 'pay', key: 'account-1' },
   mechanism: { view: 'queue', id: 'retry', repeatedDebits: true, total: 1400 },
   steps: [
-    { action: { kind: 'settings', settings: tapAgain(requestId) }, caption: 'say.pay' },
-    on('say.untold', ['untold', '>=', 10]),
+    { action: { kind: 'settings', settings: retryOnceSettings(requestId) }, caption: 'say.pay' },
+    captionWhen('say.untold', ['untold', '>=', 10]),
     { ...result, after: ms(10_000) },
   ],
   endings: [{ caption: `end.${id}` }],
 });
 
-export const STORY: SystemStory = {
-  prediction: predict(
+export const GUIDED_DEMOS: SystemStory = {
+  prediction: predictionFor(
     'hands-off',
     [['oversold', '>=', 1]],
     [
@@ -93,28 +93,28 @@ export const STORY: SystemStory = {
       'hands-off',
       'hands-off',
       { caption: 'demo.hands-off.1' },
-      on('demo.hands-off.2', ['buyers-unanswered', '>=', 100]),
-      on('demo.hands-off.3', ['buyers-timed-out', '>=', 500]),
+      captionWhen('demo.hands-off.2', ['buyers-unanswered', '>=', 100]),
+      captionWhen('demo.hands-off.3', ['buyers-timed-out', '>=', 500]),
     ),
     rush(
       'stock',
       'story',
       { ...atOpening('stock-to-ap'), caption: 'demo.stock.1' },
-      on('demo.stock.2', ['promised', '>=', 1000], ['left', '>=', 1600]),
-      on('demo.stock.3', ['oversold', '>=', 1]),
+      captionWhen('demo.stock.2', ['promised', '>=', 1000], ['left', '>=', 1600]),
+      captionWhen('demo.stock.3', ['oversold', '>=', 1]),
     ),
     rush(
       'room-first',
       'room-first',
       { ...atOpening('room'), caption: 'demo.room-first.1' },
-      on('demo.room-first.2', ['promised', '>=', 300]),
-      on('demo.room-first.3', ['buyers-waiting', '>=', 2000]),
+      captionWhen('demo.room-first.2', ['promised', '>=', 300]),
+      captionWhen('demo.room-first.3', ['buyers-waiting', '>=', 2000]),
     ),
-    retry('again', 'new', on('demo.again.3', ['charged-twice', '>=', 10])),
+    retry('again', 'new', captionWhen('demo.again.3', ['charged-twice', '>=', 10])),
     retry(
       'same-id',
       'same',
-      on('demo.same-id.3', ['untold', '>=', 30], ['charged-twice', 'is', 0]),
+      captionWhen('demo.same-id.3', ['untold', '>=', 30], ['charged-twice', 'is', 0]),
     ),
   ],
   endings: [

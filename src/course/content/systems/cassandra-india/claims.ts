@@ -2,15 +2,15 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import type { Intervention } from '../../../../engine/scenario/types.ts';
-import { claimsOn } from '../../../../engine/systems/system.ts';
-import type { Variant } from '../../../../engine/systems/system.ts';
+import { claimBuilderFor } from '../../../../engine/systems/system.ts';
+import type { SystemVariant } from '../../../../engine/systems/system.ts';
 import {
-  CUSTOMERS_PAY,
-  LOCAL_WALLETS,
-  RUPEES_AT_START,
-  STRATEGIES,
-  fibresOf,
-  writes,
+  BACKGROUND_PAYMENT_SETTINGS,
+  LOCAL_WALLET_SETTINGS,
+  TOTAL_INITIAL_RUPEES,
+  CONSISTENCY_LEVEL_IDS,
+  fibresOfCut,
+  walletWrite,
 } from './scenario.ts';
 
 const median = { measure: 'latency', percentile: 50, operation: 'write', unit: 'ms' } as const;
@@ -37,7 +37,7 @@ export const READINGS = {
         op: 'minus',
         of: [
           { measure: 'amount', operation: 'write', outcome: 'ok' },
-          { op: 'minus', of: [RUPEES_AT_START, { measure: 'stored' }] },
+          { op: 'minus', of: [TOTAL_INITIAL_RUPEES, { measure: 'stored' }] },
         ],
       },
     ],
@@ -45,9 +45,9 @@ export const READINGS = {
   },
 } as const satisfies Readings;
 
-export const PARTITIONS = ['joined', 'one-rack', 'two-racks', 'delhi-off', 'all-apart'];
+export const PARTITION_IDS = ['joined', 'one-rack', 'two-racks', 'delhi-off', 'all-apart'];
 
-/** The cities that can serve requests. The arrays below have one such list for each partition in `PARTITIONS`. */
+/** The cities that can serve requests. The arrays below have one such list for each partition in `PARTITION_IDS`. */
 const BOTH = ['mumbai', 'delhi'];
 const MUMBAI = ['mumbai'];
 const DELHI = ['delhi'];
@@ -66,51 +66,51 @@ const ANSWERED: Readonly<Record<string, readonly (readonly string[])[]>> = {
 const cut = (name: string, at: number): Intervention => ({
   kind: 'cut',
   at: ms(at),
-  fibres: fibresOf(name),
+  fibres: fibresOfCut(name),
 });
 
 /**
  * Builds a scenario variant in which the named partition starts at 0.2 s ('joined' means no partition). A client in
  * Mumbai then pays at 1.2 s, and a client in Delhi at 1.5 s.
  */
-const cell = (partition: string): Variant => ({
+const cell = (partition: string): SystemVariant => ({
   timeline: [
     ...(partition === 'joined' ? [] : [cut(partition, 200)]),
-    { ...writes('meera', 'pay', 100), at: ms(1200) },
-    { ...writes('kabir', 'pay', 50), at: ms(1500) },
+    { ...walletWrite('meera', 'pay', 100), at: ms(1200) },
+    { ...walletWrite('kabir', 'pay', 50), at: ms(1500) },
   ],
 });
 /** The time at which each cell of the grid of consistency levels and partitions is measured. */
-export const CELLS_MEASURED_AT = ms(2000);
+export const GRID_MEASUREMENT_TIME = ms(2000);
 
 const fiveTimes = (kind: 'pay' | 'set', amount: number, from: number): Intervention[] =>
-  [0, 1, 2, 3, 4].map((n) => ({ ...writes('meera', kind, amount), at: ms(from + 250 * n) }));
+  [0, 1, 2, 3, 4].map((n) => ({ ...walletWrite('meera', kind, amount), at: ms(from + 250 * n) }));
 
-export const VARIANTS: Readonly<Record<string, Variant>> = {
-  ...Object.fromEntries(PARTITIONS.map((partition) => [partition, cell(partition)])),
+export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
+  ...Object.fromEntries(PARTITION_IDS.map((partition) => [partition, cell(partition)])),
   'no-rival': { timeline: [...fiveTimes('set', 600, 500), ...fiveTimes('pay', 10, PAYMENTS_FROM)] },
-  wallets: { settings: CUSTOMERS_PAY },
-  'local-wallets': { settings: [...CUSTOMERS_PAY, ...LOCAL_WALLETS] },
+  wallets: { settings: BACKGROUND_PAYMENT_SETTINGS },
+  'local-wallets': { settings: [...BACKGROUND_PAYMENT_SETTINGS, ...LOCAL_WALLET_SETTINGS] },
   'wallets-delhi-off': {
-    settings: CUSTOMERS_PAY,
+    settings: BACKGROUND_PAYMENT_SETTINGS,
     timeline: [
       cut('delhi-off', 10_000),
-      { kind: 'heal', at: ms(30_000), fibres: fibresOf('delhi-off') },
+      { kind: 'heal', at: ms(30_000), fibres: fibresOfCut('delhi-off') },
     ],
   },
 };
 
 const claimBuilder = (variant: string, strategy: string) =>
-  claimsOn<typeof READINGS>({ variant, strategy });
+  claimBuilderFor<typeof READINGS>({ variant, strategy });
 
-const CELLS = STRATEGIES.flatMap((level) =>
-  PARTITIONS.flatMap((partition, column) =>
+const CELLS = CONSISTENCY_LEVEL_IDS.flatMap((level) =>
+  PARTITION_IDS.flatMap((partition, column) =>
     (['mumbai', 'delhi'] as const).map((city) =>
       claimBuilder(partition, level)(
         `${level}-${partition}-${city}`,
         `${city}-answered`,
         Number((ANSWERED[level]?.[column] ?? BOTH).includes(city)),
-        { at: CELLS_MEASURED_AT },
+        { at: GRID_MEASUREMENT_TIME },
       ),
     ),
   ),
@@ -119,7 +119,7 @@ const CELLS = STRATEGIES.flatMap((level) =>
 const WRITTEN = { at: ms(PAYMENTS_FROM) };
 const PAID = { at: ms(3500) };
 
-export const CLAIMS = [
+export const EXPECTED_RESULTS = [
   ...CELLS,
 
   // A write takes 3 ms plus the round trip to the farthest replica it waits for. Round trips are 2.4 ms locally, 42.4

@@ -1,11 +1,11 @@
-import { mustBeZero, toggle } from '../../../../engine/systems/controls.ts';
-import type { Controls } from '../../../../engine/systems/controls.ts';
-import { CELLS_MEASURED_AT, PARTITIONS } from './claims.ts';
-import { CUSTOMERS_PAY, STRATEGIES } from './scenario.ts';
+import { mustBeZero, onOffSlider } from '../../../../engine/systems/controls.ts';
+import type { SystemControls } from '../../../../engine/systems/controls.ts';
+import { GRID_MEASUREMENT_TIME, PARTITION_IDS } from './claims.ts';
+import { BACKGROUND_PAYMENT_SETTINGS, CONSISTENCY_LEVEL_IDS } from './scenario.ts';
 
-export const CONTROLS: Controls = {
-  choices: STRATEGIES,
-  sliders: [toggle('customers', CUSTOMERS_PAY)],
+export const PAGE_CONTROLS: SystemControls = {
+  choices: CONSISTENCY_LEVEL_IDS,
+  sliders: [onOffSlider('customers', BACKGROUND_PAYMENT_SETTINGS)],
   scoreboard: [
     { reading: 'mumbai-answered', goal: ['mumbai-answered', '>=', 0.95] },
     { reading: 'delhi-answered', goal: ['delhi-answered', '>=', 0.95] },
@@ -13,9 +13,9 @@ export const CONTROLS: Controls = {
     mustBeZero('never-debited'),
   ],
   grid: {
-    rows: STRATEGIES,
-    columns: PARTITIONS,
+    rows: CONSISTENCY_LEVEL_IDS,
+    columns: PARTITION_IDS,
     cell: ['mumbai-answered', 'delhi-answered', 'payment-p50'],
-    at: CELLS_MEASURED_AT,
+    at: GRID_MEASUREMENT_TIME,
   },
 };

@@ -1,16 +1,16 @@
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
-import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
-import { CONTROLS } from './controls.ts';
-import { cassandraIndia } from './scenario.ts';
-import { ORDER, STORY, STORY_READINGS } from './story.ts';
+import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
+import { PAGE_CONTROLS } from './controls.ts';
+import { cassandraIndiaScenario } from './scenario.ts';
+import { WRITE_ORDER_VIEW, GUIDED_DEMOS, DEMO_METRICS } from './story.ts';
 
-export const CASSANDRA_INDIA: SystemRecord = {
-  scenario: cassandraIndia,
+export const CASSANDRA_INDIA_SYSTEM: SystemRecord = {
+  scenario: cassandraIndiaScenario,
   topic: 'conflicts',
-  mechanism: ORDER,
-  variants: VARIANTS,
-  readings: { ...READINGS, ...STORY_READINGS },
-  claims: CLAIMS,
-  ...CONTROLS,
-  ...STORY,
+  mechanism: WRITE_ORDER_VIEW,
+  variants: SCENARIO_VARIANTS,
+  readings: { ...READINGS, ...DEMO_METRICS },
+  claims: EXPECTED_RESULTS,
+  ...PAGE_CONTROLS,
+  ...GUIDED_DEMOS,
 };

@@ -1,5 +1,5 @@
 /** The `india` topology as one Cassandra cluster with three replicas per city. The user picks its consistency level. */
-import { CITY_ACCESS, ms } from '../../../../engine/scenario/common.ts';
+import { CITY_ACCESS_LATENCY, ms } from '../../../../engine/scenario/common.ts';
 import { INDIA_CUTS, INDIA_HOSTS, india } from '../../../../engine/scenario/library/india.ts';
 import type {
   ClientSettings,
@@ -7,7 +7,7 @@ import type {
   Scenario,
   Setting,
 } from '../../../../engine/scenario/types.ts';
-import type { Untimed } from '../../../../engine/simulation/repair-all.ts';
+import type { WithoutTime } from '../../../../engine/simulation/repair-all.ts';
 
 /** The consistency levels, ordered by how many replicas a request waits for, fewest first. */
 const LEVELS = [
@@ -33,7 +33,7 @@ const strategies = Object.fromEntries(
     ],
   ]),
 );
-export const STRATEGIES = Object.keys(strategies);
+export const CONSISTENCY_LEVEL_IDS = Object.keys(strategies);
 
 const CITIES = ['mumbai', 'delhi', 'bengaluru'];
 const hostsIn = (city: string) => INDIA_HOSTS.filter((host) => host.startsWith(city));
@@ -53,13 +53,13 @@ const CUSTOMERS = CITIES.flatMap((site, city) =>
   })),
 );
 
-/** Background clients, which stay idle unless the `CUSTOMERS_PAY` settings are applied. */
+/** Background clients, which stay idle unless the `BACKGROUND_PAYMENT_SETTINGS` settings are applied. */
 const customers = CUSTOMERS.map(({ id, site, host, shared }): ClientSettings => ({
   id,
   site,
   host,
   service: 'main',
-  access: CITY_ACCESS,
+  access: CITY_ACCESS_LATENCY,
   deadline: ms(1000),
   workload: {
     kind: 'open-loop',
@@ -74,13 +74,13 @@ const customers = CUSTOMERS.map(({ id, site, host, shared }): ClientSettings => 
 }));
 
 /** Settings that make the background clients send payments from 2 s to 57 s. */
-export const CUSTOMERS_PAY: Setting[] = CUSTOMERS.flatMap(({ id }) => [
+export const BACKGROUND_PAYMENT_SETTINGS: Setting[] = CUSTOMERS.flatMap(({ id }) => [
   { path: `clients.${id}.workload.start`, value: ms(2000) },
   { path: `clients.${id}.workload.end`, value: ms(57_000) },
 ]);
 
 /** Settings that make every background client use a wallet of its own city, so that cities share no wallets. */
-export const LOCAL_WALLETS: Setting[] = CUSTOMERS.filter(
+export const LOCAL_WALLET_SETTINGS: Setting[] = CUSTOMERS.filter(
   ({ shared, local }) => shared !== local,
 ).map(({ id, local }) => ({ path: `clients.${id}.workload.keys`, value: [local] }));
 
@@ -88,7 +88,7 @@ const initial = {
   wallet: 600,
   ...Object.fromEntries(CUSTOMERS.map(({ local }) => [local, 5000])),
 };
-export const RUPEES_AT_START = Object.values(initial).reduce((sum, rupees) => sum + rupees);
+export const TOTAL_INITIAL_RUPEES = Object.values(initial).reduce((sum, rupees) => sum + rupees);
 
 const TWO_RACKS = ['mumbai-2', 'mumbai-3'];
 const CUTS: NamedCut[] = [
@@ -108,13 +108,13 @@ const CUTS: NamedCut[] = [
   },
 ];
 
-export const fibresOf = (cut: string): string[] => CUTS.find(({ id }) => id === cut)!.fibres;
+export const fibresOfCut = (cut: string): string[] => CUTS.find(({ id }) => id === cut)!.fibres;
 
-export const writes = (
+export const walletWrite = (
   client: string,
   kind: 'pay' | 'set',
   amount: number,
-): Untimed<Scenario['timeline'][number]> => ({
+): WithoutTime<Scenario['timeline'][number]> => ({
   kind: 'invoke',
   client,
   request: { kind: 'change', key: 'wallet', change: { kind, amount } },
@@ -123,7 +123,7 @@ export const writes = (
 // Drop the generated background clients (`crowd`), since `customers` replaces them.
 const { crowd: _, ...map } = india;
 
-export const cassandraIndia: Scenario = {
+export const cassandraIndiaScenario: Scenario = {
   ...map,
   name: 'cassandra-india',
   services: {

@@ -1,18 +1,18 @@
-import type { Condition } from '../../../../engine/reading/conditions.ts';
+import type { ReadingCondition } from '../../../../engine/reading/conditions.ts';
 import type { Mechanism } from '../../../../engine/mechanism/types.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { on, predict } from '../../../../engine/systems/story.ts';
+import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
 import { READINGS } from './claims.ts';
-import { fibresOf, writes } from './scenario.ts';
+import { fibresOfCut, walletWrite } from './scenario.ts';
 
 const payments = { operation: 'write', change: 'pay', key: 'wallet' } as const;
 const paid = { measure: 'amount', ...payments, outcome: 'ok' } as const;
 const doubleSpendsAt = (strategy: string) => ({ ...READINGS['double-spends'], strategy });
 
-export const STORY_READINGS: Readings = {
+export const DEMO_METRICS: Readings = {
   'quorum-double-spends': doubleSpendsAt('quorum'),
   'serial-double-spends': doubleSpendsAt('serial'),
   'local-serial-double-spends': doubleSpendsAt('local-serial'),
@@ -26,18 +26,18 @@ export const STORY_READINGS: Readings = {
   },
 };
 
-export const ORDER: Mechanism = { view: 'order', large: true, span: ms(500) };
+export const WRITE_ORDER_VIEW: Mechanism = { view: 'order', large: true, span: ms(500) };
 
-const ONE_PAID: Condition = ['paid', '>=', 300];
-const BOTH_PAID: Condition = ['paid', '>=', 700];
+const ONE_PAID: ReadingCondition = ['paid', '>=', 300];
+const BOTH_PAID: ReadingCondition = ['paid', '>=', 700];
 
 /**
  * Returns demo steps in which the clients Meera and Kabir pay at the same instant, ₹700 in total,
  * from one wallet of ₹600.
  */
 const bothPay = (wait: number): DemoStep[] => [
-  { wait, action: writes('meera', 'pay', 400) },
-  { wait: 0, action: writes('kabir', 'pay', 300) },
+  { wait, action: walletWrite('meera', 'pay', 400) },
+  { wait: 0, action: walletWrite('kabir', 'pay', 300) },
   { wait: ms(1), caption: 'say.both-pay' },
 ];
 
@@ -53,7 +53,7 @@ const race = (strategy: string, firstRound: number, ...steps: DemoStep[]): Demo 
   endings: [{ caption: `end.${strategy}` }],
 });
 
-const withDelhiCutOff = (strategy: string, ...result: Condition[]): Demo => ({
+const withDelhiCutOff = (strategy: string, ...result: ReadingCondition[]): Demo => ({
   id: `cut-${strategy}`,
   chapter: 'cut',
   mechanism: { view: 'values', id: 'cut' },
@@ -61,23 +61,26 @@ const withDelhiCutOff = (strategy: string, ...result: Condition[]): Demo => ({
   strategy,
   from: ms(1000),
   steps: [
-    { action: { kind: 'cut', fibres: fibresOf('delhi-off') }, caption: `demo.cut-${strategy}.1` },
+    {
+      action: { kind: 'cut', fibres: fibresOfCut('delhi-off') },
+      caption: `demo.cut-${strategy}.1`,
+    },
     ...bothPay(ms(1000)),
-    { wait: ms(500), ...on(`demo.cut-${strategy}.3`, ...result) },
+    { wait: ms(500), ...captionWhen(`demo.cut-${strategy}.3`, ...result) },
   ],
   endings: [{ caption: `end.cut-${strategy}` }],
 });
 
 const BALANCE = [{ reading: 'paid' }, mustBeZero('double-spends')];
 
-const PREDICTION = predict(
+const PREDICTION = predictionFor(
   'quorum',
   [['paid', 'is', 700]],
   [['paid', 'in', [300, 400]]],
   [['paid', 'is', 0]],
 );
 
-export const STORY: SystemStory = {
+export const GUIDED_DEMOS: SystemStory = {
   exercise: {
     options: ['local-quorum', 'all', 'local-serial', 'serial'].map((id) => ({
       id,
@@ -88,13 +91,13 @@ export const STORY: SystemStory = {
       ],
     })),
     timeline: [
-      { ...writes('meera', 'pay', 400), at: ms(1000) },
-      { ...writes('kabir', 'pay', 300), at: ms(1000) },
+      { ...walletWrite('meera', 'pay', 400), at: ms(1000) },
+      { ...walletWrite('kabir', 'pay', 300), at: ms(1000) },
     ],
     at: ms(4000),
     goal: ['paid', 'in', [300, 400]],
     price: 'longest-wait',
-    mechanism: ORDER,
+    mechanism: WRITE_ORDER_VIEW,
   },
   prediction: PREDICTION,
   predictions: [
@@ -111,14 +114,14 @@ export const STORY: SystemStory = {
     { id: 'cut', columns: [...BALANCE, ideallyZero('unanswered')] },
   ],
   demos: [
-    race('quorum', ms(46), on('demo.quorum.3', BOTH_PAID), {
+    race('quorum', ms(46), captionWhen('demo.quorum.3', BOTH_PAID), {
       wait: ms(200),
-      ...on('say.overwritten', ['never-debited', '>=', 1]),
+      ...captionWhen('say.overwritten', ['never-debited', '>=', 1]),
     }),
-    race('serial', ms(46), on('demo.serial.3', ONE_PAID, ['declined', '>=', 1])),
-    race('local-serial', ms(3), on('demo.local-serial.3', BOTH_PAID), {
+    race('serial', ms(46), captionWhen('demo.serial.3', ONE_PAID, ['declined', '>=', 1])),
+    race('local-serial', ms(3), captionWhen('demo.local-serial.3', BOTH_PAID), {
       wait: ms(200),
-      ...on('say.overwritten', ['never-debited', '>=', 1]),
+      ...captionWhen('say.overwritten', ['never-debited', '>=', 1]),
     }),
     withDelhiCutOff('all', ['unanswered', '>=', 2]),
     withDelhiCutOff('local-quorum', BOTH_PAID),

@@ -1,59 +1,80 @@
-import type { Filter, Reading, NamedReading, Readings } from '../../../../engine/reading/types.ts';
+import type {
+  OperationFilter,
+  Reading,
+  NamedReading,
+  Readings,
+} from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { claimsOn } from '../../../../engine/systems/system.ts';
-import type { Variant } from '../../../../engine/systems/system.ts';
-import { CUT, HANDOVER, HEAL, RIDERS, SKEW, STORM, TRACK, sendsEvery } from './scenario.ts';
+import { claimBuilderFor } from '../../../../engine/systems/system.ts';
+import type { SystemVariant } from '../../../../engine/systems/system.ts';
+import {
+  PARTITION_EVENT,
+  REPLICA_SWITCH_EVENT,
+  HEAL_EVENT,
+  RIDER_IDS,
+  CLOCK_SKEW_EVENT,
+  STORM_EVENT,
+  RIDER_TRACK,
+  sendIntervalSettings,
+} from './scenario.ts';
 
-export const VARIANTS: Readonly<Record<string, Variant>> = {
-  partition: { timeline: [CUT, SKEW, HANDOVER, HEAL] },
-  skew: { timeline: [SKEW, HANDOVER] },
-  rain: { timeline: [STORM, HANDOVER], settings: RIDERS.flatMap((id) => sendsEvery(id, 20)) },
+export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
+  partition: { timeline: [PARTITION_EVENT, CLOCK_SKEW_EVENT, REPLICA_SWITCH_EVENT, HEAL_EVENT] },
+  skew: { timeline: [CLOCK_SKEW_EVENT, REPLICA_SWITCH_EVENT] },
+  rain: {
+    timeline: [STORM_EVENT, REPLICA_SWITCH_EVENT],
+    settings: RIDER_IDS.flatMap((id) => sendIntervalSettings(id, 20)),
+  },
 };
 
 /** Converts a time metric to the distance in metres that a delivery rider covers in that time. */
-export const metres = (time: Reading): NamedReading => ({
+export const metresTravelledIn = (time: Reading): NamedReading => ({
   op: 'ratio',
-  of: [time, 3600 / TRACK.speed],
+  of: [time, 3600 / RIDER_TRACK.speed],
   unit: 'metres',
 });
 /**
  * Returns a metric for how many metres a rider's displayed position lags behind the real position,
  * at the given percentile of reads.
  */
-export const behind = (percentile: number, filter: Filter) =>
-  metres({ measure: 'valueAge', percentile, ...filter });
+export const positionLagMetric = (percentile: number, filter: OperationFilter) =>
+  metresTravelledIn({ measure: 'valueAge', percentile, ...filter });
 
-const asha = { client: TRACK.watcher };
-const calm = { from: ms(5000), to: CUT.at };
-const inCut = { from: CUT.at, to: HEAL.at };
+const asha = { client: RIDER_TRACK.watcher };
+const calm = { from: ms(5000), to: PARTITION_EVENT.at };
+const inCut = { from: PARTITION_EVENT.at, to: HEAL_EVENT.at };
 /**
  * Selects requests at the isolated site during the partition, except in its first 0.5 s (the time to detect it) and its
  * last 1 s.
  */
-const cutOff = { site: 'andheri', from: CUT.at + ms(500), to: HEAL.at - ms(1000) };
+const cutOff = {
+  site: 'andheri',
+  from: PARTITION_EVENT.at + ms(500),
+  to: HEAL_EVENT.at - ms(1000),
+};
 const inRain = { from: ms(40_000) };
 
 export const READINGS = {
-  median: behind(50, asha),
-  worst: behind(100, asha),
-  back: metres({ measure: 'largestDrop', ...asha }),
-  leap: metres({ measure: 'largestRise', ...asha, from: HEAL.at }),
+  median: positionLagMetric(50, asha),
+  worst: positionLagMetric(100, asha),
+  back: metresTravelledIn({ measure: 'largestDrop', ...asha }),
+  leap: metresTravelledIn({ measure: 'largestRise', ...asha, from: HEAL_EVENT.at }),
   standstill: { measure: 'longestUnchanged', ...asha, unit: 'ms' },
   refused: { measure: 'unanswered', ...asha, unit: 'count' },
-  'calm-median': behind(50, calm),
-  'calm-worst': behind(100, calm),
-  'cut-worst': behind(100, inCut),
+  'calm-median': positionLagMetric(50, calm),
+  'calm-worst': positionLagMetric(100, calm),
+  'cut-worst': positionLagMetric(100, inCut),
   availability: { measure: 'availability', operation: 'read', unit: 'share' },
   'cut-off-reads': { measure: 'requests', operation: 'read', ...cutOff, unit: 'count' },
   'cut-off-answers': { measure: 'ok', ...cutOff, unit: 'count' },
   // The largest forward jump in the position of a rider at the isolated Andheri site, as read at Vashi during the
   // partition.
-  'cut-off-riders': metres({ measure: 'largestRise', ...cutOff, site: 'vashi' }),
-  'healed-standstill': { measure: 'longestUnchanged', ...asha, from: HEAL.at, unit: 'ms' },
-  'healed-worst': behind(100, { ...asha, from: HEAL.at + ms(7000) }),
-  'all-back': metres({ measure: 'largestDrop' }),
-  'rain-median': behind(50, inRain),
-  'rain-worst': behind(100, inRain),
+  'cut-off-riders': metresTravelledIn({ measure: 'largestRise', ...cutOff, site: 'vashi' }),
+  'healed-standstill': { measure: 'longestUnchanged', ...asha, from: HEAL_EVENT.at, unit: 'ms' },
+  'healed-worst': positionLagMetric(100, { ...asha, from: HEAL_EVENT.at + ms(7000) }),
+  'all-back': metresTravelledIn({ measure: 'largestDrop' }),
+  'rain-median': positionLagMetric(50, inRain),
+  'rain-worst': positionLagMetric(100, inRain),
   'rain-writes': {
     measure: 'requests',
     operation: 'write',
@@ -64,17 +85,17 @@ export const READINGS = {
 } satisfies Readings;
 
 const claimBuilder = (strategy: string, variant = 'partition') =>
-  claimsOn<typeof READINGS>({ variant, strategy });
+  claimBuilderFor<typeof READINGS>({ variant, strategy });
 const clock = claimBuilder('clock');
 const logical = claimBuilder('logical');
 const sequence = claimBuilder('sequence');
 const majority = claimBuilder('majority');
 const skew = claimBuilder('clock', 'skew');
 const rain = claimBuilder('clock', 'rain');
-const atHeal = { at: HEAL.at };
+const atHeal = { at: HEAL_EVENT.at };
 const soonAfter = { at: ms(80_000) };
 
-export const CLAIMS = [
+export const EXPECTED_RESULTS = [
   // The median error in a delivery rider's displayed position is about 18 m: the rider moves at 6.94 m/s, and the
   // position is 0 to 5 s old plus 0.1 s in transit.
   clock('calm-median', 'calm-median', [14, 21]),

@@ -1,8 +1,8 @@
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import type { Controls } from '../../../../engine/systems/controls.ts';
-import { TRACK, sendsEvery } from './scenario.ts';
+import type { SystemControls } from '../../../../engine/systems/controls.ts';
+import { RIDER_TRACK, sendIntervalSettings } from './scenario.ts';
 
-export const CONTROLS: Controls = {
+export const PAGE_CONTROLS: SystemControls = {
   choices: ['clock', 'logical', 'sequence', 'majority'],
   sliders: [
     {
@@ -10,7 +10,7 @@ export const CONTROLS: Controls = {
       ordered: true,
       steps: [5, 10, 20, 60].map((seconds) => ({
         id: `every-${seconds}`,
-        settings: sendsEvery(TRACK.client, seconds),
+        settings: sendIntervalSettings(RIDER_TRACK.client, seconds),
       })),
     },
   ],

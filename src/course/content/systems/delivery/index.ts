@@ -1,17 +1,17 @@
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
-import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
-import { CONTROLS } from './controls.ts';
-import { TRACK, delivery } from './scenario.ts';
-import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
+import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
+import { PAGE_CONTROLS } from './controls.ts';
+import { RIDER_TRACK, deliveryScenario } from './scenario.ts';
+import { GUIDED_DEMOS, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
 
-export const DELIVERY: SystemRecord = {
-  scenario: delivery,
+export const DELIVERY_SYSTEM: SystemRecord = {
+  scenario: deliveryScenario,
   topic: 'staleness',
   mechanism: { view: 'values' },
-  track: TRACK,
-  variants: { ...VARIANTS, ...STORY_VARIANTS },
-  readings: { ...READINGS, ...STORY_READINGS },
-  claims: CLAIMS,
-  ...CONTROLS,
-  ...STORY,
+  track: RIDER_TRACK,
+  variants: { ...SCENARIO_VARIANTS, ...DEMO_VARIANTS },
+  readings: { ...READINGS, ...DEMO_METRICS },
+  claims: EXPECTED_RESULTS,
+  ...PAGE_CONTROLS,
+  ...GUIDED_DEMOS,
 };

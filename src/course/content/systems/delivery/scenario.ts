@@ -10,7 +10,7 @@ const PLACES = ['bkc', 'andheri', 'vashi'];
 const FIBRES = mumbai.fibres.filter(({ a, b }) => PLACES.includes(a) && PLACES.includes(b));
 
 /** The delivery rider shown on the map. He reaches the middle of his 6.4 km route after 44 s. */
-export const TRACK: TrackSettings = {
+export const RIDER_TRACK: TrackSettings = {
   client: 'imran',
   watcher: 'asha',
   fromSite: 'bkc',
@@ -59,13 +59,13 @@ function ride(n: number, place: number, rider = `rider-${n}`, customer = `custom
 }
 
 const RIDES = [
-  ride(0, PLACES.indexOf(TRACK.fromSite), TRACK.client, TRACK.watcher),
+  ride(0, PLACES.indexOf(RIDER_TRACK.fromSite), RIDER_TRACK.client, RIDER_TRACK.watcher),
   ...Array.from({ length: 24 }, (_, i) => ride(i + 1, i % PLACES.length)),
 ];
-export const RIDERS = RIDES.map(({ rider }) => rider.id);
+export const RIDER_IDS = RIDES.map(({ rider }) => rider.id);
 
 /** Returns settings that make the rider send a position every `seconds`. */
-export const sendsEvery = (rider: string, seconds: number): Setting[] =>
+export const sendIntervalSettings = (rider: string, seconds: number): Setting[] =>
   ['gapMin', 'gapMax'].map((gap) => ({
     path: `clients.${rider}.workload.${gap}`,
     value: ms(seconds * 1000),
@@ -73,22 +73,22 @@ export const sendsEvery = (rider: string, seconds: number): Setting[] =>
 
 const fibres = ['western-line', 'airoli'];
 
-export const CUT = { kind: 'cut', at: ms(30_000), fibres } satisfies Intervention;
-export const SKEW = {
+export const PARTITION_EVENT = { kind: 'cut', at: ms(30_000), fibres } satisfies Intervention;
+export const CLOCK_SKEW_EVENT = {
   kind: 'skew',
   at: ms(31_000),
   host: 'bkc',
   offset: ms(60_000),
 } satisfies Intervention;
 /** Halfway along the route, the rider switches to Andheri's replica, which is then the nearest. */
-export const HANDOVER = {
+export const REPLICA_SWITCH_EVENT = {
   kind: 'move',
   at: ms(44_000),
-  client: TRACK.client,
+  client: RIDER_TRACK.client,
   host: 'andheri',
 } satisfies Intervention;
-export const HEAL = { kind: 'heal', at: ms(62_000), fibres } satisfies Intervention;
-export const STORM = {
+export const HEAL_EVENT = { kind: 'heal', at: ms(62_000), fibres } satisfies Intervention;
+export const STORM_EVENT = {
   kind: 'storm',
   at: ms(20_000),
   fibres: FIBRES.map(({ id }) => id),
@@ -97,7 +97,7 @@ export const STORM = {
 
 const RAW_TIMESTAMPS_PATH = 'services.positions.dynamo.rawTimestamps';
 
-export const delivery: Scenario = {
+export const deliveryScenario: Scenario = {
   version: 1,
   name: 'delivery',
   duration: ms(120_000),
@@ -116,7 +116,7 @@ export const delivery: Scenario = {
   },
   clients: RIDES.flatMap(({ rider, customer }) => [rider, customer]),
   cuts: [{ id: 'western-suburbs', fibres, groups: [] }],
-  timeline: [HANDOVER],
+  timeline: [REPLICA_SWITCH_EVENT],
   invariants: [{ name: 'linearizable', guaranteedIn: ['cp'] }],
   strategies: {
     clock: [{ path: RAW_TIMESTAMPS_PATH, value: true }],

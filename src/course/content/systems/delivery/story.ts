@@ -1,43 +1,50 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { on, predict } from '../../../../engine/systems/story.ts';
-import type { Action, SystemStory, Demo } from '../../../../engine/systems/story.ts';
-import type { Variant } from '../../../../engine/systems/system.ts';
-import { behind, metres } from './claims.ts';
-import { CUT, HANDOVER, HEAL, SKEW, TRACK, delivery } from './scenario.ts';
+import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
+import type { DemoAction, SystemStory, Demo } from '../../../../engine/systems/story.ts';
+import type { SystemVariant } from '../../../../engine/systems/system.ts';
+import { positionLagMetric, metresTravelledIn } from './claims.ts';
+import {
+  PARTITION_EVENT,
+  REPLICA_SWITCH_EVENT,
+  HEAL_EVENT,
+  CLOCK_SKEW_EVENT,
+  RIDER_TRACK,
+  deliveryScenario,
+} from './scenario.ts';
 
-const asha = { client: TRACK.watcher };
+const asha = { client: RIDER_TRACK.watcher };
 
-export const STORY_READINGS: Readings = {
+export const DEMO_METRICS: Readings = {
   'stale-reads': { measure: 'staleReads', ...asha, unit: 'count' },
   // A position is stored as the time at which the rider was there. So the current time minus the
   // last value read is the age of the displayed position.
-  'behind-now': metres({
+  'behind-now': metresTravelledIn({
     op: 'minus',
     of: [
       { measure: 'elapsed', since: 0 },
       { measure: 'lastRead', ...asha },
     ],
   }),
-  'behind-in-cut': behind(100, { ...asha, from: 'partition', to: 'heal' }),
+  'behind-in-cut': positionLagMetric(100, { ...asha, from: 'partition', to: 'heal' }),
   'reads-in-cut': { measure: 'requests', ...asha, from: 'partition', unit: 'count' },
   'reads-after-repair': { measure: 'requests', ...asha, from: 'heal', unit: 'count' },
 };
 
-export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
+export const DEMO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   // Only the rider Imran and the customer Asha are active, so that the page's counts cover only
   // their requests.
   'one-ride': {
     settings: ['rider', 'customer'].map((role) => ({
       path: `clients.${role}-*.workload.start`,
-      value: delivery.duration,
+      value: deliveryScenario.duration,
     })),
   },
 };
 
 // Cut the links off-centre, or the cut's label on the map would cover the delivery rider's marker.
-const cut: Action = { kind: 'cut', fibres: CUT.fibres, where: [750, 300] };
+const cut: DemoAction = { kind: 'cut', fibres: PARTITION_EVENT.fibres, where: [750, 300] };
 
 const partition = (id: string, strategy: string, symptom: string): Demo => ({
   id,
@@ -46,8 +53,8 @@ const partition = (id: string, strategy: string, symptom: string): Demo => ({
   from: ms(12_000),
   steps: [
     { action: cut, caption: 'say.cut' },
-    on(`demo.${id}.2`, [symptom, '>=', 2]),
-    on(`demo.${id}.3`, ['reads-in-cut', '>=', 10]),
+    captionWhen(`demo.${id}.2`, [symptom, '>=', 2]),
+    captionWhen(`demo.${id}.3`, ['reads-in-cut', '>=', 10]),
   ],
   endings: [{ caption: `end.${id}` }],
 });
@@ -61,24 +68,27 @@ const skewedClock = (id: string): Demo => ({
   chapter: 'clock',
   strategy: id,
   variant: 'one-ride',
-  from: CUT.at,
+  from: PARTITION_EVENT.at,
   steps: [
     { action: cut },
     {
-      after: SKEW.at - CUT.at,
-      action: { kind: 'skew', host: SKEW.host, offset: SKEW.offset },
+      after: CLOCK_SKEW_EVENT.at - PARTITION_EVENT.at,
+      action: { kind: 'skew', host: CLOCK_SKEW_EVENT.host, offset: CLOCK_SKEW_EVENT.offset },
       caption: 'say.skew',
     },
-    { after: HANDOVER.at - CUT.at, ...on(`demo.${id}.2`, ['behind-now', '<=', 40]) },
-    { after: HEAL.at - CUT.at, action: { kind: 'repair' } },
-    on(`demo.${id}.3`, ['reads-after-repair', '>=', 2]),
+    {
+      after: REPLICA_SWITCH_EVENT.at - PARTITION_EVENT.at,
+      ...captionWhen(`demo.${id}.2`, ['behind-now', '<=', 40]),
+    },
+    { after: HEAL_EVENT.at - PARTITION_EVENT.at, action: { kind: 'repair' } },
+    captionWhen(`demo.${id}.3`, ['reads-after-repair', '>=', 2]),
   ],
   endings: [{ caption: `end.${id}` }],
 });
 
 const BEHIND = { reading: 'behind-now', goal: ['behind-now', '<=', 40] } as const;
 
-const PREDICTION = predict(
+const PREDICTION = predictionFor(
   'stale',
   [
     ['stale-reads', '>=', 1],
@@ -91,7 +101,7 @@ const PREDICTION = predict(
   [['refused', '>=', 1]],
 );
 
-export const STORY: SystemStory = {
+export const GUIDED_DEMOS: SystemStory = {
   prediction: PREDICTION,
   predictions: [{ ...PREDICTION, demo: 'refuse' }],
   further: { chapters: ['clock'] },

@@ -1,15 +1,22 @@
-import type { Filter, NamedReading, Readings } from '../../../../engine/reading/types.ts';
+import type { OperationFilter, NamedReading, Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import type { NamedCut } from '../../../../engine/scenario/types.ts';
-import { claimsOn } from '../../../../engine/systems/system.ts';
-import type { Variant } from '../../../../engine/systems/system.ts';
-import { EDGE_OFF, LIKES, REGION_OFF, SLOW_CLOCK, WALLET, pays } from './scenario.ts';
+import { claimBuilderFor } from '../../../../engine/systems/system.ts';
+import type { SystemVariant } from '../../../../engine/systems/system.ts';
+import {
+  EDGE_SITE_PARTITION,
+  LIKES_DATA,
+  REGION_PARTITION,
+  SLOW_CLOCK_SETTING,
+  WALLET_DATA,
+  walletPayment,
+} from './scenario.ts';
 
 const CUT = ms(20_000);
 const HEAL = ms(60_000);
 const COUNTED = HEAL + ms(2000);
 
-const cutOf = ({ fibres }: NamedCut): Variant => ({
+const cutOf = ({ fibres }: NamedCut): SystemVariant => ({
   timeline: [
     { kind: 'cut', at: CUT, fibres },
     { kind: 'heal', at: HEAL, fibres },
@@ -20,18 +27,22 @@ const cutOf = ({ fibres }: NamedCut): Variant => ({
 const walletOnly = { service: 'wallets-*' };
 
 /** A variant in which two clients pay ₹400 and ₹300 from one ₹600 wallet, `later` ms apart. */
-const race = (later: number): Variant => ({
+const race = (later: number): SystemVariant => ({
   only: walletOnly,
   timeline: [
-    { ...pays('asha', 400), at: ms(3000) },
-    { ...pays('ravi', 300), at: ms(3000 + later) },
+    { ...walletPayment('asha', 400), at: ms(3000) },
+    { ...walletPayment('ravi', 300), at: ms(3000 + later) },
   ],
 });
 
-export const VARIANTS: Readonly<Record<string, Variant>> = {
-  'edge-off': cutOf(EDGE_OFF),
-  'region-off': cutOf(REGION_OFF),
-  'slow-clock': { timeline: cutOf(EDGE_OFF).timeline!, settings: [SLOW_CLOCK], only: walletOnly },
+export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
+  'edge-off': cutOf(EDGE_SITE_PARTITION),
+  'region-off': cutOf(REGION_PARTITION),
+  'slow-clock': {
+    timeline: cutOf(EDGE_SITE_PARTITION).timeline!,
+    settings: [SLOW_CLOCK_SETTING],
+    only: walletOnly,
+  },
   race: race(20),
   'no-race': race(200),
 };
@@ -43,7 +54,7 @@ const median = (client: string): NamedReading => ({
   to: CUT,
   unit: 'ms',
 });
-const share = (filter: Filter): NamedReading => ({
+const share = (filter: OperationFilter): NamedReading => ({
   measure: 'availability',
   ...filter,
   unit: 'share',
@@ -76,15 +87,15 @@ export const READINGS = {
   'likes-missing': {
     op: 'minus',
     of: [
-      { measure: 'ok', service: LIKES.service, operation: 'write' },
+      { measure: 'ok', service: LIKES_DATA.service, operation: 'write' },
       {
         op: 'min',
-        of: ['ahmedabad', 'lucknow'].map((host) => ({ measure: 'stored', ...LIKES, host })),
+        of: ['ahmedabad', 'lucknow'].map((host) => ({ measure: 'stored', ...LIKES_DATA, host })),
       },
     ],
     unit: 'count',
   },
-  paid: { measure: 'amount', ...WALLET, outcome: 'ok', unit: 'rupees' },
+  paid: { measure: 'amount', ...WALLET_DATA, outcome: 'ok', unit: 'rupees' },
   'pay-refused': { measure: 'unanswered', site: 'ahmedabad', client: 'pay-*', unit: 'count' },
   'far-refused': { measure: 'unanswered', site: 'ahmedabad', client: 'exact-far-*', unit: 'count' },
   'bounded-lasted': {
@@ -113,7 +124,7 @@ export const READINGS = {
 } satisfies Readings;
 
 const claimBuilder = (variant: string, strategy = 'home', at = COUNTED) => {
-  const claim = claimsOn<typeof READINGS>({ variant, strategy });
+  const claim = claimBuilderFor<typeof READINGS>({ variant, strategy });
   return (reading: keyof typeof READINGS, range: number | readonly [number, number], more = {}) =>
     claim(`${variant}-${strategy}-${reading}`, reading, range, { at, ...more });
 };
@@ -127,7 +138,7 @@ const slow = claimBuilder('slow-clock', 'home', ms(35_000));
  */
 const FEW_READS_ANSWERED = [[0.05, 0.15], { mean: [0.08, 0.13] }] as const;
 
-export const CLAIMS = [
+export const EXPECTED_RESULTS = [
   // A payment should take a 14.2 ms round trip to the leader, plus 2.4 ms to commit. If the leader is in another
   // region, add 26 to 31 ms each way.
   edgeOff('pay-median', [14, 22]),

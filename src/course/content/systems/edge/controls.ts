@@ -1,7 +1,13 @@
 import { ms } from '../../../../engine/scenario/common.ts';
-import { mustBeZero, toggle } from '../../../../engine/systems/controls.ts';
-import type { Controls, ScoreboardRow } from '../../../../engine/systems/controls.ts';
-import { LIKES, PAGE, SLOW_CLOCK, WALLET, onWallets } from './scenario.ts';
+import { mustBeZero, onOffSlider } from '../../../../engine/systems/controls.ts';
+import type { SystemControls, ScoreboardRow } from '../../../../engine/systems/controls.ts';
+import {
+  LIKES_DATA,
+  PRODUCT_PAGE_DATA,
+  SLOW_CLOCK_SETTING,
+  WALLET_DATA,
+  walletServiceSettings,
+} from './scenario.ts';
 
 const answered = (reading: string, ...related: string[]): ScoreboardRow => ({
   reading,
@@ -9,21 +15,21 @@ const answered = (reading: string, ...related: string[]): ScoreboardRow => ({
   ...(related.length > 0 && { related }),
 });
 
-export const CONTROLS: Controls = {
+export const PAGE_CONTROLS: SystemControls = {
   choices: ['home', 'everywhere'],
   views: [
     {
-      ...WALLET,
+      ...WALLET_DATA,
       sliders: [
         {
           id: 'bound',
           ordered: true,
           steps: [2, 5, 15, 60].map((seconds) => ({
             id: `max-${seconds}`,
-            settings: onWallets('raft.maxAge', ms(seconds * 1000)),
+            settings: walletServiceSettings('raft.maxAge', ms(seconds * 1000)),
           })),
         },
-        toggle('slow-clock', [SLOW_CLOCK]),
+        onOffSlider('slow-clock', [SLOW_CLOCK_SETTING]),
       ],
       scoreboard: [
         answered('pay-now', 'exact-now'),
@@ -32,7 +38,15 @@ export const CONTROLS: Controls = {
         mustBeZero('wrong', 'too-old', 'lost'),
       ],
     },
-    { ...PAGE, choices: [], scoreboard: [answered('cached-now'), { reading: 'page-age' }] },
-    { ...LIKES, choices: [], scoreboard: [answered('cached-now'), { reading: 'likes-missing' }] },
+    {
+      ...PRODUCT_PAGE_DATA,
+      choices: [],
+      scoreboard: [answered('cached-now'), { reading: 'page-age' }],
+    },
+    {
+      ...LIKES_DATA,
+      choices: [],
+      scoreboard: [answered('cached-now'), { reading: 'likes-missing' }],
+    },
   ],
 };

@@ -1,11 +1,11 @@
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
-import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
-import { CONTROLS } from './controls.ts';
-import { edge } from './scenario.ts';
-import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
+import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
+import { PAGE_CONTROLS } from './controls.ts';
+import { edgeScenario } from './scenario.ts';
+import { GUIDED_DEMOS, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
 
-export const EDGE: SystemRecord = {
-  scenario: edge,
+export const EDGE_SYSTEM: SystemRecord = {
+  scenario: edgeScenario,
   topic: 'staleness',
   mechanism: {
     view: 'lanes',
@@ -18,9 +18,9 @@ export const EDGE: SystemRecord = {
       { id: 'like', client: 'like-1' },
     ],
   },
-  variants: { ...VARIANTS, ...STORY_VARIANTS },
-  readings: { ...READINGS, ...STORY_READINGS },
-  claims: CLAIMS,
-  ...CONTROLS,
-  ...STORY,
+  variants: { ...SCENARIO_VARIANTS, ...DEMO_VARIANTS },
+  readings: { ...READINGS, ...DEMO_METRICS },
+  claims: EXPECTED_RESULTS,
+  ...PAGE_CONTROLS,
+  ...GUIDED_DEMOS,
 };

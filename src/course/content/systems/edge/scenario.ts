@@ -1,5 +1,9 @@
 /** Four edge sites, three regions and a cloud, linked as a tree. Each request type is served at a different tier. */
-import { CITY_ACCESS, cable, ms } from '../../../../engine/scenario/common.ts';
+import {
+  CITY_ACCESS_LATENCY,
+  uniformLatencyFibre,
+  ms,
+} from '../../../../engine/scenario/common.ts';
 import type {
   ClientSettings,
   Intervention,
@@ -12,7 +16,7 @@ import type {
   Site,
   Workload,
 } from '../../../../engine/scenario/types.ts';
-import type { Untimed } from '../../../../engine/simulation/repair-all.ts';
+import type { WithoutTime } from '../../../../engine/simulation/repair-all.ts';
 
 const CLOUD = { id: 'hyderabad', lon: 78.4867, lat: 17.385 };
 /** The regional data centres. `toCloud` is the one-way latency to the cloud, in ms. */
@@ -43,7 +47,7 @@ const SITES: Site[] = [
   ),
 ];
 const link = (a: string, b: string, millis: number) =>
-  cable(`${a}-${b}`, a, b, ms(millis) - 500, ms(millis) + 500);
+  uniformLatencyFibre(`${a}-${b}`, a, b, ms(millis) - 500, ms(millis) + 500);
 
 const dynamo = { heartbeat: ms(500), suspectAfter: ms(1500) };
 
@@ -66,9 +70,9 @@ const raftServiceIn = (centre: string, initial: ServiceSettings['initial'], read
     dynamo,
   }) satisfies ServiceSettings;
 
-export const WALLET = { service: 'wallets-mumbai', key: 'wallet' };
-export const PAGE = { service: 'pages', key: 'price' };
-export const LIKES = { service: 'likes', key: 'likes' };
+export const WALLET_DATA = { service: 'wallets-mumbai', key: 'wallet' };
+export const PRODUCT_PAGE_DATA = { service: 'pages', key: 'price' };
+export const LIKES_DATA = { service: 'likes', key: 'likes' };
 
 const WALLETS = REGIONS.map(({ id }): [string, ServiceSettings] => {
   const own = EDGES.filter(({ home }) => home === id).map((edge) => [`family-${edge.id}`, 50_000]);
@@ -76,10 +80,10 @@ const WALLETS = REGIONS.map(({ id }): [string, ServiceSettings] => {
   return [`wallets-${id}`, raftServiceIn(id, initial, { maxAge: ms(5000) })];
 });
 /** Returns settings that set `field` to `value` in the wallet service of every region. */
-export const onWallets = (field: string, value: Setting['value']): Setting[] =>
+export const walletServiceSettings = (field: string, value: Setting['value']): Setting[] =>
   WALLETS.map(([id]) => ({ path: `services.${id}.${field}`, value }));
 
-type Focus = typeof WALLET;
+type Focus = typeof WALLET_DATA;
 const walletAt = (edge: string): Focus => ({
   service: `wallets-${EDGES.find(({ id }) => id === edge)!.home}`,
   key: `family-${edge}`,
@@ -91,7 +95,7 @@ const phone = (id: string, host: string, { service, key }: Focus): ClientSetting
   host,
   service,
   key,
-  access: CITY_ACCESS,
+  access: CITY_ACCESS_LATENCY,
   deadline: ms(800),
 });
 
@@ -116,8 +120,8 @@ const CUSTOMERS = EDGES.flatMap(({ id, near, far }, index): ClientSettings[] => 
     { ...backgroundClient(`exact-far-${n}`, id, walletAt(far)), linearizableReads: true },
     backgroundClient(`bounded-near-${n}`, id, walletAt(near)),
     backgroundClient(`bounded-far-${n}`, id, walletAt(far)),
-    backgroundClient(`page-${n}`, id, PAGE),
-    backgroundClient(`like-${n}`, id, LIKES, { readShare: 0, change: 'add', payMax: 1 }),
+    backgroundClient(`page-${n}`, id, PRODUCT_PAGE_DATA),
+    backgroundClient(`like-${n}`, id, LIKES_DATA, { readShare: 0, change: 'add', payMax: 1 }),
   ];
 });
 
@@ -129,8 +133,10 @@ const cutOff = (id: string, fibre: string, name: string, hosts: string[]): Named
     { name: 'all-others', hosts: HOSTS.filter((host) => !hosts.includes(host)) },
   ],
 });
-export const EDGE_OFF = cutOff('edge-off', 'ahmedabad-mumbai', 'ahmedabad', ['ahmedabad']);
-export const REGION_OFF = cutOff('region-off', 'mumbai-hyderabad', 'mumbai-region', [
+export const EDGE_SITE_PARTITION = cutOff('edge-off', 'ahmedabad-mumbai', 'ahmedabad', [
+  'ahmedabad',
+]);
+export const REGION_PARTITION = cutOff('region-off', 'mumbai-hyderabad', 'mumbai-region', [
   'ahmedabad',
   'goa',
   ...racksOf('mumbai'),
@@ -145,15 +151,15 @@ const CLOUD_OFF = {
  * Runs the Ahmedabad clock at half speed, so that host underestimates its data's age and can exceed a staleness bound.
  * A constant clock offset could not cause that.
  */
-export const SLOW_CLOCK: Setting = { path: 'hosts.ahmedabad.clockDrift', value: -500_000 };
+export const SLOW_CLOCK_SETTING: Setting = { path: 'hosts.ahmedabad.clockDrift', value: -500_000 };
 
-export const pays = (client: string, amount: number): Untimed<Intervention> => ({
+export const walletPayment = (client: string, amount: number): WithoutTime<Intervention> => ({
   kind: 'invoke',
   client,
-  request: { kind: 'change', key: WALLET.key, change: { kind: 'pay', amount } },
+  request: { kind: 'change', key: WALLET_DATA.key, change: { kind: 'pay', amount } },
 });
 
-export const edge: Scenario = {
+export const edgeScenario: Scenario = {
   version: 1,
   name: 'edge',
   duration: ms(90_000),
@@ -163,7 +169,7 @@ export const edge: Scenario = {
     ...EDGES.map(({ id, home }) => link(id, home, 5)),
     ...REGIONS.map(({ id, toCloud }) => link(id, CLOUD.id, toCloud)),
     ...CENTRES.flatMap(({ id }) =>
-      racksOf(id).map((rack) => cable(`${rack}-link`, rack, id, 500, 700)),
+      racksOf(id).map((rack) => uniformLatencyFibre(`${rack}-link`, rack, id, 500, 700)),
     ),
   ],
   hosts: HOSTS.map((id) => ({ id, site: id })),
@@ -182,22 +188,25 @@ export const edge: Scenario = {
     },
   },
   clients: [
-    phone('asha', 'ahmedabad', WALLET),
-    phone('ravi', 'lucknow', WALLET),
-    { ...phone('asha-page', 'ahmedabad', PAGE), onlyReads: true },
-    { ...phone('ravi-page', 'lucknow', PAGE), onlyReads: true },
-    phone('asha-likes', 'ahmedabad', LIKES),
-    phone('ravi-likes', 'lucknow', LIKES),
+    phone('asha', 'ahmedabad', WALLET_DATA),
+    phone('ravi', 'lucknow', WALLET_DATA),
+    { ...phone('asha-page', 'ahmedabad', PRODUCT_PAGE_DATA), onlyReads: true },
+    { ...phone('ravi-page', 'lucknow', PRODUCT_PAGE_DATA), onlyReads: true },
+    phone('asha-likes', 'ahmedabad', LIKES_DATA),
+    phone('ravi-likes', 'lucknow', LIKES_DATA),
     ...CUSTOMERS,
-    backgroundClient('shop', 'hyderabad-1', PAGE, {
+    backgroundClient('shop', 'hyderabad-1', PRODUCT_PAGE_DATA, {
       readShare: 0,
       blind: true,
       payMin: 400,
       payMax: 600,
     }),
   ],
-  cuts: [EDGE_OFF, REGION_OFF, CLOUD_OFF],
+  cuts: [EDGE_SITE_PARTITION, REGION_PARTITION, CLOUD_OFF],
   timeline: [],
   invariants: [{ name: 'no-double-spend', guaranteedIn: ['home'] }],
-  strategies: { home: onWallets('mode', 'cp'), everywhere: onWallets('mode', 'ap') },
+  strategies: {
+    home: walletServiceSettings('mode', 'cp'),
+    everywhere: walletServiceSettings('mode', 'ap'),
+  },
 };

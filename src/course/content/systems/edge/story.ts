@@ -1,37 +1,43 @@
-import type { Condition } from '../../../../engine/reading/conditions.ts';
+import type { ReadingCondition } from '../../../../engine/reading/conditions.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { predict } from '../../../../engine/systems/story.ts';
+import { predictionFor } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
-import type { Variant } from '../../../../engine/systems/system.ts';
-import { EDGE_OFF, WALLET, edge, onWallets, pays } from './scenario.ts';
+import type { SystemVariant } from '../../../../engine/systems/system.ts';
+import {
+  EDGE_SITE_PARTITION,
+  WALLET_DATA,
+  edgeScenario,
+  walletServiceSettings,
+  walletPayment,
+} from './scenario.ts';
 
 /**
  * Returns a scenario variant without the background wallet clients, so that every number on the
  * page describes the wallet shown on the map.
  */
-const phonesOnly = (...settings: NonNullable<Variant['settings']>): Variant => ({
+const phonesOnly = (...settings: NonNullable<SystemVariant['settings']>): SystemVariant => ({
   settings: [
     ...['pay', 'exact', 'bounded'].map((kind) => ({
       path: `clients.${kind}-*.workload.start`,
-      value: edge.duration,
+      value: edgeScenario.duration,
     })),
     ...settings,
   ],
 });
 
-export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
+export const DEMO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   phones: phonesOnly(),
-  'phones-cached': phonesOnly(...onWallets('raft.maxAge', ms(60_000))),
+  'phones-cached': phonesOnly(...walletServiceSettings('raft.maxAge', ms(60_000))),
   'phones-exact': phonesOnly({ path: 'clients.asha.linearizableReads', value: true }),
 };
 
-export const STORY_READINGS: Readings = {
+export const DEMO_METRICS: Readings = {
   'read-time': {
     measure: 'latency',
     percentile: 100,
-    ...WALLET,
+    ...WALLET_DATA,
     operation: 'read',
     to: 'partition',
     unit: 'ms',
@@ -39,42 +45,45 @@ export const STORY_READINGS: Readings = {
   'pay-time': {
     measure: 'latency',
     percentile: 100,
-    ...WALLET,
+    ...WALLET_DATA,
     client: 'ravi',
     operation: 'write',
     unit: 'ms',
   },
   overspent: {
     op: 'max',
-    of: [0, { op: 'minus', of: [{ measure: 'amount', ...WALLET, outcome: 'ok' }, 600] }],
+    of: [0, { op: 'minus', of: [{ measure: 'amount', ...WALLET_DATA, outcome: 'ok' }, 600] }],
     unit: 'rupees',
   },
-  stale: { measure: 'staleReads', ...WALLET, unit: 'count' },
-  refused: { measure: 'unanswered', ...WALLET, unit: 'count' },
+  stale: { measure: 'staleReads', ...WALLET_DATA, unit: 'count' },
+  refused: { measure: 'unanswered', ...WALLET_DATA, unit: 'count' },
 };
 
 const START = {
   from: ms(4000),
-  view: WALLET,
+  view: WALLET_DATA,
   mechanism: { view: 'lanes', id: 'phones', manual: true, large: true },
 } as const;
-const CUT: DemoStep = { after: ms(1000), action: { kind: 'cut', fibres: EDGE_OFF.fibres } };
+const CUT: DemoStep = {
+  after: ms(1000),
+  action: { kind: 'cut', fibres: EDGE_SITE_PARTITION.fibres },
+};
 const ASHA_READS: DemoStep = {
-  action: { kind: 'invoke', client: 'asha', request: { kind: 'check', key: WALLET.key } },
+  action: { kind: 'invoke', client: 'asha', request: { kind: 'check', key: WALLET_DATA.key } },
 };
 
 /**
  * Builds a demo in which Asha reads once before a partition, and again 3 s and 8 s into it. The
  * last two reads fall on either side of the 5 s staleness bound.
  */
-const reads = (id: string, variant: string, soon: string, ...result: Condition[]): Demo => ({
+const reads = (id: string, variant: string, soon: string, ...result: ReadingCondition[]): Demo => ({
   id,
   variant,
   ...START,
   steps: [
     { ...ASHA_READS, caption: `demo.${id}.1` },
     CUT,
-    { after: ms(2000), action: pays('ravi', 400), caption: 'say.cut' },
+    { after: ms(2000), action: walletPayment('ravi', 400), caption: 'say.cut' },
     { ...ASHA_READS, after: ms(4000), caption: soon },
     { ...ASHA_READS, after: ms(9000) },
     { when: result, caption: `demo.${id}.4` },
@@ -82,7 +91,7 @@ const reads = (id: string, variant: string, soon: string, ...result: Condition[]
   endings: [{ caption: `end.${id}` }],
 });
 
-const payments = (strategy: string, result: Condition): Demo => ({
+const payments = (strategy: string, result: ReadingCondition): Demo => ({
   id: strategy,
   chapter: 'payments',
   strategy,
@@ -91,17 +100,17 @@ const payments = (strategy: string, result: Condition): Demo => ({
   mechanism: { view: 'values', id: 'paying' },
   steps: [
     { ...CUT, caption: `demo.${strategy}.1` },
-    { after: ms(3000), action: pays('ravi', 400) },
+    { after: ms(3000), action: walletPayment('ravi', 400) },
     // Delay the caption until Mumbai's label on the map also shows the payment.
     { after: ms(3500), caption: `demo.${strategy}.2` },
-    { after: ms(7000), action: pays('asha', 300) },
+    { after: ms(7000), action: walletPayment('asha', 300) },
     { when: [result], caption: `demo.${strategy}.3` },
   ],
   endings: [{ caption: `end.${strategy}` }],
 });
 
-export const STORY: SystemStory = {
-  prediction: predict(
+export const GUIDED_DEMOS: SystemStory = {
+  prediction: predictionFor(
     'cached',
     [
       ['stale', 'is', 0],

@@ -1,19 +1,30 @@
 import { SECOND } from '../../../../engine/model.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { claimsOn } from '../../../../engine/systems/system.ts';
-import type { Claim, Variant } from '../../../../engine/systems/system.ts';
-import { CITIES, CUT, PLENTY, STOCK, buys } from './scenario.ts';
+import { claimBuilderFor } from '../../../../engine/systems/system.ts';
+import type { Claim, SystemVariant } from '../../../../engine/systems/system.ts';
+import {
+  CITIES,
+  PARTITION_PERIOD,
+  AMPLE_STOCK_SETTING,
+  STOCK_DATA,
+  purchaseBy,
+} from './scenario.ts';
 
 const checkouts = { service: 'checkout-*', operation: 'write' } as const;
 const SOLD = { measure: 'stored', service: 'orders' } as const;
-const LEFT = { measure: 'stored', ...STOCK } as const;
+const LEFT = { measure: 'stored', ...STOCK_DATA } as const;
 const REFUSED = { measure: 'unanswered', ...checkouts } as const;
 const withoutOrder = { ...checkouts, notApplied: ['order'] } as const;
 const HELD = { measure: 'requests', ...withoutOrder, applied: ['reserve'] } as const;
 
 const prices = { service: 'catalogue', operation: 'read' } as const;
-const whileCut = { ...prices, site: 'hyderabad', from: ms(25_100), to: CUT.to } as const;
+const whileCut = {
+  ...prices,
+  site: 'hyderabad',
+  from: ms(25_100),
+  to: PARTITION_PERIOD.to,
+} as const;
 const carts = { measure: 'replicas', service: 'cart', unit: 'count' } as const;
 
 export const READINGS = {
@@ -68,15 +79,15 @@ export const READINGS = {
 const only = { service: ['stock', 'payment', 'orders', 'checkout-*'] };
 const CRASH = 14 * SECOND;
 
-export const VARIANTS: Record<string, Variant> = {
+export const SCENARIO_VARIANTS: Record<string, SystemVariant> = {
   sale: { only },
   calm: { only, timeline: [] },
-  plenty: { only, settings: [PLENTY] },
+  plenty: { only, settings: [AMPLE_STOCK_SETTING] },
   // The Chennai host crashes 20 ms after the client Asha starts to buy, around the time stock is reserved.
   crash: {
     only,
     timeline: [
-      { ...buys('asha'), at: CRASH - ms(20) },
+      { ...purchaseBy('asha'), at: CRASH - ms(20) },
       { kind: 'crash', at: CRASH, host: 'chennai' },
       { kind: 'restart', at: CRASH + 15 * SECOND, host: 'chennai' },
     ],
@@ -88,11 +99,11 @@ export const VARIANTS: Record<string, Variant> = {
 /**
  * Measures a metric 10 s after the partition heals, which is longer than the longest retry backoff.
  */
-const SETTLED = { at: CUT.to + 10 * SECOND };
-type Row = Parameters<ReturnType<typeof claimsOn<typeof READINGS>>>;
+const SETTLED = { at: PARTITION_PERIOD.to + 10 * SECOND };
+type Row = Parameters<ReturnType<typeof claimBuilderFor<typeof READINGS>>>;
 
 function claimsFor(variant: string, strategy: string | null, ...rows: [Row[1], Row[2], Row[3]?][]) {
-  const claim = claimsOn<typeof READINGS>({ variant, ...(strategy && { strategy }) });
+  const claim = claimBuilderFor<typeof READINGS>({ variant, ...(strategy && { strategy }) });
   return rows.map(([reading, range, when = SETTLED], i) => {
     const isRepeated = rows.slice(0, i).some(([other]) => other === reading);
     const id = [variant, strategy, reading, isRepeated && 'later'].filter(Boolean).join('-');
@@ -102,14 +113,14 @@ function claimsFor(variant: string, strategy: string | null, ...rows: [Row[1], R
 
 const AFTER_RESTART = { at: CRASH + 30 * SECOND };
 
-export const CLAIMS: Claim[] = [
+export const EXPECTED_RESULTS: Claim[] = [
   // The partition covers 28 s of the 30 s sale, so it affects about 47 of the cut-off city's 50 buyers.
   ...claimsFor(
     'sale',
     null,
     // One item may stay unsold: a reservation that the partition interrupts is released only after the sale ends.
     ['sold', [59, 60]],
-    ['sold-or-stranded', 60, { at: CUT.to - SECOND }],
+    ['sold-or-stranded', 60, { at: PARTITION_PERIOD.to - SECOND }],
     ['oversold', 0],
     ['refused-in-hyderabad', [40, 50]],
     ['held', 0],

@@ -1,14 +1,14 @@
-import { DEFAULT_CHOICE, mustBeZero, toggle } from '../../../../engine/systems/controls.ts';
-import type { Controls } from '../../../../engine/systems/controls.ts';
-import { PLENTY, PRICE, STOCK } from './scenario.ts';
+import { DEFAULT_CHOICE, mustBeZero, onOffSlider } from '../../../../engine/systems/controls.ts';
+import type { SystemControls } from '../../../../engine/systems/controls.ts';
+import { AMPLE_STOCK_SETTING, PHONE_PRICE, STOCK_DATA } from './scenario.ts';
 
-export const CONTROLS: Controls = {
+export const PAGE_CONTROLS: SystemControls = {
   choices: ['cp', 'ap'],
   views: [
     {
-      ...STOCK,
-      amounts: [PRICE],
-      sliders: [toggle('plenty', [PLENTY])],
+      ...STOCK_DATA,
+      amounts: [PHONE_PRICE],
+      sliders: [onOffSlider('plenty', [AMPLE_STOCK_SETTING])],
       scoreboard: [
         { reading: 'sold', related: ['left', 'held', 'paid-without-order'] },
         mustBeZero('oversold'),
@@ -24,7 +24,7 @@ export const CONTROLS: Controls = {
     {
       service: 'catalogue',
       key: 'price',
-      amounts: [14_000, PRICE, 16_000],
+      amounts: [14_000, PHONE_PRICE, 16_000],
       choices: [],
       scoreboard: [{ reading: 'prices-answered' }, { reading: 'stale-prices' }],
     },

@@ -1,17 +1,17 @@
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
-import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
-import { CONTROLS } from './controls.ts';
-import { ALL_CASH, flipkart } from './scenario.ts';
-import { STORY, STORY_READINGS } from './story.ts';
+import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
+import { PAGE_CONTROLS } from './controls.ts';
+import { CASH_ON_DELIVERY_SETTINGS, flipkartScenario } from './scenario.ts';
+import { GUIDED_DEMOS, DEMO_METRICS } from './story.ts';
 
-export const FLIPKART: SystemRecord = {
-  scenario: flipkart,
+export const FLIPKART_SYSTEM: SystemRecord = {
+  scenario: flipkartScenario,
   topic: 'transactions',
   mechanism: { view: 'lanes' },
-  variants: { ...VARIANTS, cash: { settings: ALL_CASH, timeline: [] } },
-  readings: { ...READINGS, ...STORY_READINGS },
-  claims: CLAIMS,
+  variants: { ...SCENARIO_VARIANTS, cash: { settings: CASH_ON_DELIVERY_SETTINGS, timeline: [] } },
+  readings: { ...READINGS, ...DEMO_METRICS },
+  claims: EXPECTED_RESULTS,
   freePlay: true,
-  ...CONTROLS,
-  ...STORY,
+  ...PAGE_CONTROLS,
+  ...GUIDED_DEMOS,
 };

@@ -4,8 +4,12 @@
  */
 import type { FlowTable } from '../../../../engine/datatypes/flow/table.ts';
 import { SECOND } from '../../../../engine/model.ts';
-import type { Change, Replacement } from '../../../../engine/model.ts';
-import { CITY_ACCESS, cable, ms } from '../../../../engine/scenario/common.ts';
+import type { Change, OverwriteRequest } from '../../../../engine/model.ts';
+import {
+  CITY_ACCESS_LATENCY,
+  uniformLatencyFibre,
+  ms,
+} from '../../../../engine/scenario/common.ts';
 import type {
   ClientSettings,
   Scenario,
@@ -14,18 +18,18 @@ import type {
 } from '../../../../engine/scenario/types.ts';
 
 export const CITIES = ['chennai', 'hyderabad', 'mumbai'];
-export const HYDERABAD_OFF = ['hyderabad-chennai', 'mumbai-hyderabad'];
-export const SALE = { from: 10 * SECOND, to: 40 * SECOND };
-export const CUT = { from: 12 * SECOND, to: 50 * SECOND };
-export const PRICE = 15_000;
+export const HYDERABAD_CABLES = ['hyderabad-chennai', 'mumbai-hyderabad'];
+export const SALE_PERIOD = { from: 10 * SECOND, to: 40 * SECOND };
+export const PARTITION_PERIOD = { from: 12 * SECOND, to: 50 * SECOND };
+export const PHONE_PRICE = 15_000;
 
 /**
  * The service and key that hold the number of phones in stock. The UI groups keys by prefix, so the checkout keys below
  * also start with `stock:`.
  */
-export const STOCK = { service: 'stock', key: 'stock:phones' };
+export const STOCK_DATA = { service: 'stock', key: 'stock:phones' };
 /** A setting that raises the stock above the number of buyers. */
-export const PLENTY = { path: `services.stock.initial.${STOCK.key}`, value: 500 };
+export const AMPLE_STOCK_SETTING = { path: `services.stock.initial.${STOCK_DATA.key}`, value: 500 };
 const ONLINE = 'stock:';
 const ON_DELIVERY = 'stock:cash-';
 
@@ -36,9 +40,9 @@ const ON_DELIVERY = 'stock:cash-';
 const CASH = {
   request: 'pay',
   calls: {
-    reserve: { act: 'take', ...STOCK, amount: 1 },
+    reserve: { act: 'take', ...STOCK_DATA, amount: 1 },
     order: { act: 'give', service: 'orders', key: 'orders', amount: 1 },
-    release: { act: 'undo', of: 'reserve', ...STOCK },
+    release: { act: 'undo', of: 'reserve', ...STOCK_DATA },
   },
   start: 'reserving',
   stages: {
@@ -86,7 +90,7 @@ const PREPAID = {
  * Settings that remove the payment step from every order. The stock service's consistency mode then
  * alone decides which buyers are refused.
  */
-export const ALL_CASH = CITIES.map((city) => ({
+export const CASH_ON_DELIVERY_SETTINGS = CITIES.map((city) => ({
   path: `services.checkout-${city}.keys.${ONLINE}.flow.stages.reserving.onOk`,
   value: 'ordering',
 }));
@@ -96,7 +100,7 @@ const person = (id: string, city: string, service = `checkout-${city}`): ClientS
   site: city,
   service,
   host: city,
-  access: CITY_ACCESS,
+  access: CITY_ACCESS_LATENCY,
   // Checkout clients need longer: their saga may wait 2 s for the stock and 2 s for the payment.
   deadline: service.startsWith('checkout') ? 5 * SECOND : SECOND,
 });
@@ -108,8 +112,8 @@ const every = (gap: number, key: string, more: Partial<Workload>): Workload => (
   gapMax: gap,
   start: SECOND,
   readShare: 0,
-  payMin: PRICE,
-  payMax: PRICE,
+  payMin: PHONE_PRICE,
+  payMax: PHONE_PRICE,
   ...more,
 });
 
@@ -117,7 +121,10 @@ const every = (gap: number, key: string, more: Partial<Workload>): Workload => (
 const BUYERS = Array.from({ length: 150 }, (_, i) => {
   const id = `buyer-${i + 1}`;
   const key = (i % 2 === 0 ? ONLINE : ON_DELIVERY) + id;
-  const workload = every(SALE.to - SALE.from, key, { start: SALE.from, end: SALE.to - 1 });
+  const workload = every(SALE_PERIOD.to - SALE_PERIOD.from, key, {
+    start: SALE_PERIOD.from,
+    end: SALE_PERIOD.to - 1,
+  });
   return { ...person(id, CITIES[i % 3]!), workload };
 });
 
@@ -163,17 +170,17 @@ const checkout = (city: string): ServiceSettings => ({
   raft: { ...raft, checkQuorum: false },
 });
 
-const writeBy = (client: string, change: Change | Replacement) =>
+const writeBy = (client: string, change: Change | OverwriteRequest) =>
   ({
     kind: 'invoke',
     client,
     request: { kind: 'change', key: PHONES.find(({ id }) => id === client)!.key!, change },
   }) as const;
-export const buys = (client: string) => writeBy(client, { kind: 'pay', amount: PRICE });
-export const edits = (client: string, name: 'add' | 'remove', item: string) =>
+export const purchaseBy = (client: string) => writeBy(client, { kind: 'pay', amount: PHONE_PRICE });
+export const cartEdit = (client: string, name: 'add' | 'remove', item: string) =>
   writeBy(client, { kind: 'act', name, fields: { item } });
 
-export const flipkart: Scenario = {
+export const flipkartScenario: Scenario = {
   version: 1,
   name: 'flipkart',
   duration: 90 * SECOND,
@@ -184,9 +191,9 @@ export const flipkart: Scenario = {
     { id: 'mumbai', lon: 72.8777, lat: 19.076 },
   ],
   fibres: [
-    cable('hyderabad-chennai', 'hyderabad', 'chennai', ms(11.5), ms(12.5)),
-    cable('mumbai-hyderabad', 'mumbai', 'hyderabad', ms(13.5), ms(14.5)),
-    cable('mumbai-chennai', 'mumbai', 'chennai', ms(17.5), ms(18.5)),
+    uniformLatencyFibre('hyderabad-chennai', 'hyderabad', 'chennai', ms(11.5), ms(12.5)),
+    uniformLatencyFibre('mumbai-hyderabad', 'mumbai', 'hyderabad', ms(13.5), ms(14.5)),
+    uniformLatencyFibre('mumbai-chennai', 'mumbai', 'chennai', ms(17.5), ms(18.5)),
   ],
   hosts: CITIES.map((site) => ({ id: site, site })),
   services: {
@@ -194,7 +201,7 @@ export const flipkart: Scenario = {
       mode: 'cp',
       switchable: true,
       ...everywhere,
-      initial: { [STOCK.key]: 60 },
+      initial: { [STOCK_DATA.key]: 60 },
       keys: { 'stock:': pieces },
       raft,
     },
@@ -209,7 +216,7 @@ export const flipkart: Scenario = {
     catalogue: {
       mode: 'ap',
       ...everywhere,
-      initial: { price: PRICE },
+      initial: { price: PHONE_PRICE },
       keys: { price: { kind: 'board' } },
     },
     cart: {
@@ -224,7 +231,7 @@ export const flipkart: Scenario = {
   cuts: [
     {
       id: 'hyderabad-off',
-      fibres: HYDERABAD_OFF,
+      fibres: HYDERABAD_CABLES,
       groups: [
         { name: 'hyderabad', hosts: ['hyderabad'] },
         { name: 'all-others', hosts: ['chennai', 'mumbai'] },
@@ -232,13 +239,13 @@ export const flipkart: Scenario = {
     },
   ],
   timeline: [
-    { ...edits('asha-cart', 'add', 'toaster'), at: 2 * SECOND },
-    { ...edits('asha-cart', 'add', 'kettle'), at: 3 * SECOND },
-    { kind: 'cut', at: CUT.from, fibres: HYDERABAD_OFF },
-    { ...edits('asha-cart', 'add', 'lamp'), at: 15 * SECOND },
-    { ...edits('ravi-cart', 'remove', 'toaster'), at: 20 * SECOND },
+    { ...cartEdit('asha-cart', 'add', 'toaster'), at: 2 * SECOND },
+    { ...cartEdit('asha-cart', 'add', 'kettle'), at: 3 * SECOND },
+    { kind: 'cut', at: PARTITION_PERIOD.from, fibres: HYDERABAD_CABLES },
+    { ...cartEdit('asha-cart', 'add', 'lamp'), at: 15 * SECOND },
+    { ...cartEdit('ravi-cart', 'remove', 'toaster'), at: 20 * SECOND },
     { ...writeBy('seller', { kind: 'set', amount: 16_000 }), at: 25 * SECOND },
-    { kind: 'heal', at: CUT.to, fibres: HYDERABAD_OFF },
+    { kind: 'heal', at: PARTITION_PERIOD.to, fibres: HYDERABAD_CABLES },
   ],
   strategies: {
     'stock-cp': [{ path: 'services.stock.mode', value: 'cp' }],

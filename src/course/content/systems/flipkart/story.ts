@@ -1,23 +1,27 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { on, predict } from '../../../../engine/systems/story.ts';
+import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
-import { HYDERABAD_OFF, SALE, STOCK, edits } from './scenario.ts';
+import { HYDERABAD_CABLES, SALE_PERIOD, STOCK_DATA, cartEdit } from './scenario.ts';
 
-export const STORY_READINGS: Readings = {
+export const DEMO_METRICS: Readings = {
   'buyers-done': { measure: 'requests', service: 'checkout-*', unit: 'count' },
   'told-no': { measure: 'requests', service: 'checkout-*', outcome: 'declined', unit: 'count' },
   'sold-in-hyderabad': { measure: 'ok', service: 'checkout-hyderabad', unit: 'count' },
-  'left-in-hyderabad': { measure: 'stored', ...STOCK, host: 'hyderabad', unit: 'count' },
-  'left-in-mumbai': { measure: 'stored', ...STOCK, host: 'mumbai', unit: 'count' },
+  'left-in-hyderabad': { measure: 'stored', ...STOCK_DATA, host: 'hyderabad', unit: 'count' },
+  'left-in-mumbai': { measure: 'stored', ...STOCK_DATA, host: 'mumbai', unit: 'count' },
   'time-apart': { measure: 'partitionTime', unit: 'ms' },
 };
 
-const cut = { kind: 'cut', fibres: HYDERABAD_OFF } as const;
+const cut = { kind: 'cut', fibres: HYDERABAD_CABLES } as const;
 const repair = { kind: 'repair' } as const;
 const UNDER_AP: DemoStep = { action: { kind: 'mode', mode: 'ap' } };
-const BOTH_SELL = on('say.both-sell', ['sold-in-hyderabad', '>=', 5], ['refused', 'is', 0]);
+const BOTH_SELL = captionWhen(
+  'say.both-sell',
+  ['sold-in-hyderabad', '>=', 5],
+  ['refused', 'is', 0],
+);
 
 /**
  * Builds a demo of the sale. Hyderabad is cut off for the whole sale, so each side of the partition
@@ -26,8 +30,8 @@ const BOTH_SELL = on('say.both-sell', ['sold-in-hyderabad', '>=', 5], ['refused'
 const sale = (id: string, setup: readonly DemoStep[], during: DemoStep): Demo => ({
   id,
   variant: 'cash',
-  from: SALE.from - ms(1000),
-  view: STOCK,
+  from: SALE_PERIOD.from - ms(1000),
+  view: STOCK_DATA,
   mechanism: { view: 'values', id: 'stock' },
   steps: [
     ...setup,
@@ -35,7 +39,7 @@ const sale = (id: string, setup: readonly DemoStep[], during: DemoStep): Demo =>
     during,
     { when: [['buyers-done', 'is', 150]] },
     { wait: ms(500), action: repair },
-    on(
+    captionWhen(
       `demo.${id}.3`,
       ['unfinished', 'is', 0],
       ['left-in-hyderabad', 'is', 'left'],
@@ -52,21 +56,30 @@ const cart = (id: string, cartsWithLamp: number): Demo => ({
   view: { service: 'cart', key: 'cart' },
   mechanism: { view: 'values', id: 'cart' },
   steps: [
-    { action: edits('asha-cart', 'add', 'toaster') },
+    { action: cartEdit('asha-cart', 'add', 'toaster') },
     { wait: ms(500), action: cut },
-    { wait: ms(1), action: edits('asha-cart', 'add', 'lamp') },
+    { wait: ms(1), action: cartEdit('asha-cart', 'add', 'lamp') },
     // Delay the caption until Mumbai's label on the map also shows the lamp in the cart.
     { wait: ms(300), caption: 'say.lamp' },
-    { wait: ms(700), action: edits('ravi-cart', 'remove', 'toaster'), caption: 'say.toaster' },
+    { wait: ms(700), action: cartEdit('ravi-cart', 'remove', 'toaster'), caption: 'say.toaster' },
     { wait: ms(1000), action: repair },
-    on(`demo.${id}.3`, ['carts-with-toaster', 'is', 0], ['carts-with-lamp', 'is', cartsWithLamp]),
+    captionWhen(
+      `demo.${id}.3`,
+      ['carts-with-toaster', 'is', 0],
+      ['carts-with-lamp', 'is', cartsWithLamp],
+    ),
   ],
   endings: [{ caption: `end.${id}` }],
 });
 
-const PREDICTION = predict('ap', [['sold', '<=', 59]], [['sold', 'is', 60]], [['sold', '>=', 61]]);
+const PREDICTION = predictionFor(
+  'ap',
+  [['sold', '<=', 59]],
+  [['sold', 'is', 60]],
+  [['sold', '>=', 61]],
+);
 
-export const STORY: SystemStory = {
+export const GUIDED_DEMOS: SystemStory = {
   prediction: PREDICTION,
   predictions: [{ ...PREDICTION, demo: 'cp' }],
   further: { chapters: ['cart'] },
@@ -77,7 +90,7 @@ export const STORY: SystemStory = {
   ],
   demos: [
     sale('ap', [UNDER_AP], BOTH_SELL),
-    sale('cp', [], on('demo.cp.2', ['refused-in-hyderabad', '>=', 10])),
+    sale('cp', [], captionWhen('demo.cp.2', ['refused-in-hyderabad', '>=', 10])),
     { ...cart('cart', 0), strategy: 'cart-lww' },
     cart('cart-merge', 3),
   ],

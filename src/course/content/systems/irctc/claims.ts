@@ -1,9 +1,17 @@
 import type { Reading, Readings } from '../../../../engine/reading/types.ts';
-import { claimsOn } from '../../../../engine/systems/system.ts';
-import type { Range, Variant } from '../../../../engine/systems/system.ts';
-import { BERTHS, CUT_MUMBAI, REPAIR, TEN_O_CLOCK } from './scenario.ts';
+import { claimBuilderFor } from '../../../../engine/systems/system.ts';
+import type { InclusiveRange, SystemVariant } from '../../../../engine/systems/system.ts';
+import {
+  BERTH_COUNT,
+  ISOLATE_MUMBAI_SETTINGS,
+  PARTITION_HEALS_AT,
+  BOOKING_OPENS_AT,
+} from './scenario.ts';
 
-export const VARIANTS: Record<string, Variant> = { whole: {}, cut: { settings: CUT_MUMBAI } };
+export const SCENARIO_VARIANTS: Record<string, SystemVariant> = {
+  whole: {},
+  cut: { settings: ISOLATE_MUMBAI_SETTINGS },
+};
 
 const CONFIRMED = { measure: 'amount', outcome: 'ok' } as const;
 const answered = (site?: string): Reading => ({
@@ -27,12 +35,16 @@ export const READINGS = {
   confirmed: { ...CONFIRMED, unit: 'count' },
   'sold-twice': {
     op: 'max',
-    of: [0, { op: 'minus', of: [CONFIRMED, BERTHS] }],
+    of: [0, { op: 'minus', of: [CONFIRMED, BERTH_COUNT] }],
     unit: 'count',
     price: 1000,
   },
   empty: { op: 'max', of: [0, { measure: 'stored' }], unit: 'count', price: 2000 },
-  'taken-untold': { op: 'minus', of: [BERTHS, { measure: 'stored' }, CONFIRMED], unit: 'count' },
+  'taken-untold': {
+    op: 'minus',
+    of: [BERTH_COUNT, { measure: 'stored' }, CONFIRMED],
+    unit: 'count',
+  },
   'sold-out': { measure: 'requests', outcome: 'declined', unit: 'count' },
   answered: { ...answered(), unit: 'count' },
   'mumbai-answered': { ...answered('mumbai'), unit: 'count' },
@@ -42,14 +54,14 @@ export const READINGS = {
     of: [RETRIED, { op: 'plus', of: [{ measure: 'requests' }, { measure: 'open' }] }],
     unit: 'share',
   },
-  'last-answer': { measure: 'completionTime', manual: false, since: TEN_O_CLOCK, unit: 'ms' },
-  'last-berth': { measure: 'completionTime', since: TEN_O_CLOCK, outcome: 'ok', unit: 'ms' },
+  'last-answer': { measure: 'completionTime', manual: false, since: BOOKING_OPENS_AT, unit: 'ms' },
+  'last-berth': { measure: 'completionTime', since: BOOKING_OPENS_AT, outcome: 'ok', unit: 'ms' },
 } as const satisfies Readings;
 
 /** Results are measured just before the partition heals, when all connected clients have stopped retrying. */
-const SETTLED = REPAIR - 1;
+const SETTLED = PARTITION_HEALS_AT - 1;
 
-type Expected = Range | number;
+type Expected = InclusiveRange | number;
 
 /**
  * Builds the expected results of one strategy. `whole` has the ranges without a partition, and
@@ -62,7 +74,7 @@ function outcome(
 ) {
   const claims = (variant: string, expected: Partial<Record<keyof typeof READINGS, Expected>>) =>
     Object.entries(expected).map(([reading, range]) =>
-      claimsOn({ strategy, variant })(`${strategy}-${variant}-${reading}`, reading, range, {
+      claimBuilderFor({ strategy, variant })(`${strategy}-${variant}-${reading}`, reading, range, {
         at: SETTLED,
       }),
     );
@@ -73,7 +85,7 @@ function outcome(
   ];
 }
 
-export const CLAIMS = [
+export const EXPECTED_RESULTS = [
   ...outcome(
     'plain',
     {
@@ -90,7 +102,7 @@ export const CLAIMS = [
     { confirmed: 60, 'sold-twice': 0, 'retried-share': [0, 0.02], 'last-answer': [9500, 10_000] },
     { 'mumbai-answered': 0, 'sold-twice': 0 },
   ),
-  claimsOn<typeof READINGS>({ strategy: 'room', variant: 'whole' })(
+  claimBuilderFor<typeof READINGS>({ strategy: 'room', variant: 'whole' })(
     'room-last-berth',
     'last-berth',
     [2400, 3500],

@@ -1,9 +1,9 @@
-import { toggle } from '../../../../engine/systems/controls.ts';
-import type { Controls } from '../../../../engine/systems/controls.ts';
-import { CUT_MUMBAI, KEY } from './scenario.ts';
+import { onOffSlider } from '../../../../engine/systems/controls.ts';
+import type { SystemControls } from '../../../../engine/systems/controls.ts';
+import { ISOLATE_MUMBAI_SETTINGS, BERTHS_KEY } from './scenario.ts';
 
-export const CONTROLS: Controls = {
+export const PAGE_CONTROLS: SystemControls = {
   choices: ['later', 'split', 'plain', 'room'],
-  sliders: [toggle('cut', CUT_MUMBAI)],
-  views: [{ service: 'train', key: KEY, amounts: [1] }],
+  sliders: [onOffSlider('cut', ISOLATE_MUMBAI_SETTINGS)],
+  views: [{ service: 'train', key: BERTHS_KEY, amounts: [1] }],
 };

@@ -2,7 +2,11 @@
  * Booking opens for one night train: 240 people ask for 60 berths within 2 s. The train's berths are kept by the
  * reservation centre in Delhi. A simplified model, not affiliated with Indian Railways.
  */
-import { CITY_ACCESS, cable, ms } from '../../../../engine/scenario/common.ts';
+import {
+  CITY_ACCESS_LATENCY,
+  uniformLatencyFibre,
+  ms,
+} from '../../../../engine/scenario/common.ts';
 import type {
   ClientSettings,
   NamedCut,
@@ -11,11 +15,11 @@ import type {
   Setting,
 } from '../../../../engine/scenario/types.ts';
 
-export const BERTHS = 60;
-export const KEY = 'train:berths';
+export const BERTH_COUNT = 60;
+export const BERTHS_KEY = 'train:berths';
 /** The simulated time at which booking opens, which the demos call ten o'clock. */
-export const TEN_O_CLOCK = ms(5000);
-export const REPAIR = ms(40_000);
+export const BOOKING_OPENS_AT = ms(5000);
+export const PARTITION_HEALS_AT = ms(40_000);
 const RUSH = ms(2000);
 
 const CENTRES = [
@@ -31,8 +35,8 @@ const centre = (id: string, berths: number): ServiceSettings => ({
   mode: 'cp',
   hosts: hostsIn(id),
   serviceMicros: ms(10),
-  initial: { [KEY]: berths },
-  keys: { [KEY]: { kind: 'ledger', join: 'merge', unit: 'seats' } },
+  initial: { [BERTHS_KEY]: berths },
+  keys: { [BERTHS_KEY]: { kind: 'ledger', join: 'merge', unit: 'seats' } },
   // Start the client-facing host's election timer early, so that it becomes the Raft leader.
   raft: { start: { [`${id}-1`]: { elapsed: ms(300) } } },
   retry: { backoff: [1000, 2000, 4000, 8000].map(ms), id: 'same' },
@@ -44,18 +48,18 @@ const person = (id: string, site: string): ClientSettings => ({
   service: 'train',
   host: 'delhi-1',
   failsOver: true,
-  access: CITY_ACCESS,
+  access: CITY_ACCESS_LATENCY,
   deadline: ms(1900),
 });
 
 /** Each client sends exactly one request, because the gap between requests is as long as the workload lasts. */
 const ONE_TAP = {
   kind: 'open-loop' as const,
-  start: TEN_O_CLOCK,
-  end: TEN_O_CLOCK + RUSH,
+  start: BOOKING_OPENS_AT,
+  end: BOOKING_OPENS_AT + RUSH,
   gapMin: RUSH,
   gapMax: RUSH,
-  keys: [KEY],
+  keys: [BERTHS_KEY],
   readShare: 0,
   payMin: 1,
   payMax: 1,
@@ -76,8 +80,8 @@ const ASK_OWN_CENTRE = OTHERS.flatMap((city) => settingsForCity(city, 'host', `$
 
 const MUMBAI_CABLES = ['mumbai-delhi', 'mumbai-chennai'];
 
-/** Settings that isolate Mumbai. The partition starts just before booking opens and heals at `REPAIR`. */
-export const CUT_MUMBAI: Setting[] = [
+/** Settings that isolate Mumbai. The partition starts just before booking opens and heals at `PARTITION_HEALS_AT`. */
+export const ISOLATE_MUMBAI_SETTINGS: Setting[] = [
   { path: 'timeline.cut.off', value: false },
   { path: 'timeline.repair.off', value: false },
 ];
@@ -91,7 +95,7 @@ const alone = (city: string, fibres: string[]): NamedCut => ({
   ],
 });
 
-export const irctc: Scenario = {
+export const irctcScenario: Scenario = {
   version: 1,
   name: 'irctc',
   duration: ms(60_000),
@@ -100,18 +104,18 @@ export const irctc: Scenario = {
     [id, ...hostsIn(id)].map((site) => ({ id: site, lon, lat, region: id })),
   ),
   fibres: [
-    cable('mumbai-delhi', 'mumbai', 'delhi', 19_500, 20_500),
-    cable('delhi-kolkata', 'delhi', 'kolkata', 22_500, 23_500),
-    cable('mumbai-chennai', 'mumbai', 'chennai', 17_500, 18_500),
-    cable('kolkata-chennai', 'kolkata', 'chennai', 23_500, 24_500),
+    uniformLatencyFibre('mumbai-delhi', 'mumbai', 'delhi', 19_500, 20_500),
+    uniformLatencyFibre('delhi-kolkata', 'delhi', 'kolkata', 22_500, 23_500),
+    uniformLatencyFibre('mumbai-chennai', 'mumbai', 'chennai', 17_500, 18_500),
+    uniformLatencyFibre('kolkata-chennai', 'kolkata', 'chennai', 23_500, 24_500),
     ...CENTRES.flatMap(({ id }) =>
-      hostsIn(id).map((host) => cable(`${host}-link`, host, id, 500, 700)),
+      hostsIn(id).map((host) => uniformLatencyFibre(`${host}-link`, host, id, 500, 700)),
     ),
   ],
   hosts: CENTRES.flatMap(({ id }) => hostsIn(id)).map((id) => ({ id, site: id })),
   // Delhi starts with all the berths. Only the `split` strategy gives the other booking centres a quota.
   services: Object.fromEntries(
-    CENTRES.map(({ id, service }) => [service, centre(id, service === 'train' ? BERTHS : 0)]),
+    CENTRES.map(({ id, service }) => [service, centre(id, service === 'train' ? BERTH_COUNT : 0)]),
   ),
   clients: [
     ...CENTRES.flatMap(({ id, people }) =>
@@ -120,7 +124,9 @@ export const irctc: Scenario = {
         workload: ONE_TAP,
       })),
     ),
-    ...CENTRES.flatMap(({ id, phone }) => (phone ? [{ ...person(phone, id), key: KEY }] : [])),
+    ...CENTRES.flatMap(({ id, phone }) =>
+      phone ? [{ ...person(phone, id), key: BERTHS_KEY }] : [],
+    ),
   ],
   waitingRoom: { rate: 0 },
   cuts: [
@@ -130,7 +136,7 @@ export const irctc: Scenario = {
   ],
   timeline: [
     { id: 'cut', off: true, kind: 'cut', at: ms(4000), fibres: MUMBAI_CABLES },
-    { id: 'repair', off: true, kind: 'heal', at: REPAIR, fibres: MUMBAI_CABLES },
+    { id: 'repair', off: true, kind: 'heal', at: PARTITION_HEALS_AT, fibres: MUMBAI_CABLES },
   ],
   invariants: [{ name: 'not-below-zero', guaranteedIn: ['cp'] }],
   strategies: {
@@ -138,8 +144,8 @@ export const irctc: Scenario = {
     room: [{ path: 'waitingRoom.rate', value: 25 }],
     split: [
       ...CENTRES.map(({ service }) => ({
-        path: `services.${service}.initial.${KEY}`,
-        value: BERTHS / CENTRES.length,
+        path: `services.${service}.initial.${BERTHS_KEY}`,
+        value: BERTH_COUNT / CENTRES.length,
       })),
       ...OTHERS.flatMap((city) => settingsForCity(city, 'service', city.service)),
       ...ASK_OWN_CENTRE,

@@ -1,11 +1,11 @@
-import type { Condition } from '../../../../engine/reading/conditions.ts';
+import type { ReadingCondition } from '../../../../engine/reading/conditions.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { on, predict } from '../../../../engine/systems/story.ts';
+import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
-import { BERTHS, TEN_O_CLOCK } from './scenario.ts';
+import { BERTH_COUNT, BOOKING_OPENS_AT } from './scenario.ts';
 
-export const STORY_READINGS: Readings = {
+export const DEMO_METRICS: Readings = {
   'delhi-copy': { measure: 'stored', service: 'train', host: 'delhi-1', unit: 'count' },
   'merged-copies': { measure: 'stored', service: 'train', unit: 'count' },
   'in-room': { measure: 'waiting', unit: 'count' },
@@ -14,9 +14,9 @@ export const STORY_READINGS: Readings = {
   'gave-up': { measure: 'unanswered', unit: 'count' },
 };
 
-const ALL_ANSWERED: Condition = ['answered', 'is', 240];
-const SOLD_OUT: Condition = ['sold-out', '>=', 1];
-const FULL: Condition = ['confirmed', '>=', BERTHS];
+const ALL_ANSWERED: ReadingCondition = ['answered', 'is', 240];
+const SOLD_OUT: ReadingCondition = ['sold-out', '>=', 1];
+const FULL: ReadingCondition = ['confirmed', '>=', BERTH_COUNT];
 /**
  * A step that waits until nearly all requests are answered. The following step then has only a
  * short wait, and short waits are polled more often, so it fires right at the last answer.
@@ -26,7 +26,7 @@ const NEARLY_DONE: DemoStep = { when: [['answered', '>=', 237]] };
 const rush = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy,
-  from: TEN_O_CLOCK,
+  from: BOOKING_OPENS_AT,
   // With quotas, show no values on the map, because the view under the map already draws each
   // city's quota.
   boards: strategy === 'split' ? [] : ['delhi'],
@@ -42,8 +42,8 @@ const withMumbaiCutOff = (demo: Demo): Demo => ({
   mechanism: { view: 'queue', service: '*', operation: 'write', id: 'cut' },
 });
 
-export const STORY: SystemStory = {
-  prediction: predict(
+export const GUIDED_DEMOS: SystemStory = {
+  prediction: predictionFor(
     'later',
     [['sold-twice', '>=', 1]],
     [
@@ -76,42 +76,47 @@ export const STORY: SystemStory = {
     rush(
       'later',
       'later',
-      on('demo.later.2', ['sold-twice', '>=', 1]),
-      on('demo.later.3', ALL_ANSWERED, ['delhi-copy', 'is', 'merged-copies']),
+      captionWhen('demo.later.2', ['sold-twice', '>=', 1]),
+      captionWhen('demo.later.3', ALL_ANSWERED, ['delhi-copy', 'is', 'merged-copies']),
     ),
-    rush('quota', 'split', on('demo.quota.2', SOLD_OUT), on('demo.quota.3', ALL_ANSWERED)),
+    rush(
+      'quota',
+      'split',
+      captionWhen('demo.quota.2', SOLD_OUT),
+      captionWhen('demo.quota.3', ALL_ANSWERED),
+    ),
     rush(
       'plain',
       'plain',
-      on('demo.plain.2', ['retried', '>=', 40]),
+      captionWhen('demo.plain.2', ['retried', '>=', 40]),
       NEARLY_DONE,
-      on('demo.plain.3', ALL_ANSWERED),
+      captionWhen('demo.plain.3', ALL_ANSWERED),
     ),
     rush(
       'room',
       'room',
-      on('demo.room.2', FULL, ['in-room', '>=', 1]),
+      captionWhen('demo.room.2', FULL, ['in-room', '>=', 1]),
       NEARLY_DONE,
-      on('demo.room.3', ALL_ANSWERED),
+      captionWhen('demo.room.3', ALL_ANSWERED),
     ),
     ...[
       rush(
         'cut-later',
         'later',
-        on('demo.cut-later.2', ['sold-twice', '>=', 1]),
-        on('demo.cut-later.3', ALL_ANSWERED),
+        captionWhen('demo.cut-later.2', ['sold-twice', '>=', 1]),
+        captionWhen('demo.cut-later.3', ALL_ANSWERED),
       ),
       rush(
         'cut',
         'plain',
-        on('demo.cut.2', FULL, ['mumbai-retrying', '>=', 1]),
-        on('demo.cut.3', ['gave-up', '>=', 72]),
+        captionWhen('demo.cut.2', FULL, ['mumbai-retrying', '>=', 1]),
+        captionWhen('demo.cut.3', ['gave-up', '>=', 72]),
       ),
       rush(
         'split',
         'split',
-        on('demo.split.2', ['mumbai-confirmed', '>=', 15]),
-        on('demo.quota.3', ALL_ANSWERED),
+        captionWhen('demo.split.2', ['mumbai-confirmed', '>=', 15]),
+        captionWhen('demo.quota.3', ALL_ANSWERED),
       ),
     ].map(withMumbaiCutOff),
   ],

@@ -1,26 +1,27 @@
 /** Expected results per protocol: who gets replies while Delhi is cut off, and which payments survive the heal. */
-import type { Filter, Reading, Readings } from '../../../../engine/reading/types.ts';
+import type { OperationFilter, Reading, Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { claimsOn } from '../../../../engine/systems/system.ts';
-import type { Variant } from '../../../../engine/systems/system.ts';
+import { claimBuilderFor } from '../../../../engine/systems/system.ts';
+import type { SystemVariant } from '../../../../engine/systems/system.ts';
 import {
-  BYZANTINE,
+  BYZANTINE_HOST_SETTING,
   CUT_AT,
-  DELHI_OFF,
-  FAMILIES,
-  LONGER_PARTITION,
-  MAJORITY,
-  ONE_RACK,
-  ONLY_THROUGH_MUMBAI,
+  DELHI_CABLES,
+  WALLET_COUNT,
+  LONGER_PARTITION_SETTING,
+  PLAIN_MAJORITY_BUG_SETTING,
+  ONE_RACK_CABLES,
+  BLOCK_DELHI_BENGALURU,
   REPAIRED_AT,
-  confirmations,
-  ledgers,
-  pays,
+  confirmationDepthSetting,
+  ledgersScenario,
+  walletPayment,
 } from './scenario.ts';
 
 const SOUTH = ['mumbai', 'bengaluru'];
-const paid = (filter: Filter = {}) => ({ measure: 'ok', operation: 'write', ...filter }) as const;
-const answered = (filter: Filter = {}): Reading => ({
+const paid = (filter: OperationFilter = {}) =>
+  ({ measure: 'ok', operation: 'write', ...filter }) as const;
+const answered = (filter: OperationFilter = {}): Reading => ({
   op: 'minus',
   of: [
     { measure: 'requests', ...filter },
@@ -49,13 +50,13 @@ export const READINGS = {
   'since-repair': { measure: 'elapsed', since: 'heal', unit: 'ms' },
   'others-answered': {
     measure: 'availability',
-    host: ledgers.services['main']!.hosts.filter((host) => host !== 'delhi-1'),
+    host: ledgersScenario.services['main']!.hosts.filter((host) => host !== 'delhi-1'),
     unit: 'share',
   },
   'double-spends': count(doubleSpends),
   'all-paid-twice': ifAny({
     op: 'max',
-    of: [0, { op: 'minus', of: [doubleSpends, FAMILIES - 1] }],
+    of: [0, { op: 'minus', of: [doubleSpends, WALLET_COUNT - 1] }],
   }),
   undone: count(undone),
   'undone-less-twice': count({ op: 'minus', of: [undone, doubleSpends] }),
@@ -72,38 +73,38 @@ export const READINGS = {
   'payment-p50': { measure: 'latency', percentile: 50, operation: 'write', unit: 'ms' },
 } as const satisfies Readings;
 
-const withByzantine = (...settings: NonNullable<Variant['settings']>): Variant => ({
-  settings: [BYZANTINE, ...settings],
-  timeline: [{ ...ONLY_THROUGH_MUMBAI, at: CUT_AT }],
+const withByzantine = (...settings: NonNullable<SystemVariant['settings']>): SystemVariant => ({
+  settings: [BYZANTINE_HOST_SETTING, ...settings],
+  timeline: [{ ...BLOCK_DELHI_BENGALURU, at: CUT_AT }],
   only: { site: ['delhi', 'bengaluru'] },
 });
 
-export const VARIANTS: Readonly<Record<string, Variant>> = {
+export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   joined: { timeline: [] },
-  'one-rack': { timeline: [{ kind: 'cut', at: CUT_AT, fibres: ONE_RACK }] },
+  'one-rack': { timeline: [{ kind: 'cut', at: CUT_AT, fibres: ONE_RACK_CABLES }] },
   'delhi-off': {},
   'longer-partition': {
-    settings: [confirmations(12), { path: 'duration', value: ms(160_000) }],
+    settings: [confirmationDepthSetting(12), { path: 'duration', value: ms(160_000) }],
     timeline: [
-      ledgers.timeline[0]!,
-      { ...pays('kabir', 400), at: ms(11_000) },
-      { ...pays('divya', 300), at: ms(11_000) },
-      { kind: 'heal', at: LONGER_PARTITION.value as number, fibres: DELHI_OFF },
+      ledgersScenario.timeline[0]!,
+      { ...walletPayment('kabir', 400), at: ms(11_000) },
+      { ...walletPayment('divya', 300), at: ms(11_000) },
+      { kind: 'heal', at: LONGER_PARTITION_SETTING.value as number, fibres: DELHI_CABLES },
     ],
   },
   byzantine: withByzantine(),
-  'byzantine-majority': withByzantine(MAJORITY),
+  'byzantine-majority': withByzantine(PLAIN_MAJORITY_BUG_SETTING),
 };
 
 const claimBuilder = (strategy: string, variant = 'delhi-off') =>
-  claimsOn<typeof READINGS>({ variant, strategy });
+  claimBuilderFor<typeof READINGS>({ variant, strategy });
 const bank = claimBuilder('bank');
 const votes = claimBuilder('votes');
 const chain = claimBuilder('chain');
 const BEFORE_REPAIR = { at: REPAIRED_AT };
 const AFTER_PAYMENTS = { at: ms(40_000) };
 
-export const CLAIMS = [
+export const EXPECTED_RESULTS = [
   bank('bank-south', 'south-settled', 1, BEFORE_REPAIR),
   bank('bank-delhi', 'delhi-answered', 0, BEFORE_REPAIR),
   bank('bank-violations', 'violations', 0, BEFORE_REPAIR),

@@ -1,22 +1,29 @@
 import { mustBeZero } from '../../../../engine/systems/controls.ts';
-import type { Controls } from '../../../../engine/systems/controls.ts';
-import { BYZANTINE, MAJORITY, confirmations } from './scenario.ts';
+import type { SystemControls } from '../../../../engine/systems/controls.ts';
+import {
+  BYZANTINE_HOST_SETTING,
+  PLAIN_MAJORITY_BUG_SETTING,
+  confirmationDepthSetting,
+} from './scenario.ts';
 
 const PROTOCOLS = ['chain', 'votes', 'bank'];
 
-export const CONTROLS: Controls = {
+export const PAGE_CONTROLS: SystemControls = {
   choices: PROTOCOLS,
   sliders: [
     {
       id: 'confirmations',
-      steps: [1, 6, 12].map((depth) => ({ id: `deep-${depth}`, settings: [confirmations(depth)] })),
+      steps: [1, 6, 12].map((depth) => ({
+        id: `deep-${depth}`,
+        settings: [confirmationDepthSetting(depth)],
+      })),
     },
     {
       id: 'mumbai',
       steps: [
         { id: 'honest', settings: [] },
-        { id: 'byzantine', settings: [BYZANTINE] },
-        { id: 'majority', settings: [BYZANTINE, MAJORITY] },
+        { id: 'byzantine', settings: [BYZANTINE_HOST_SETTING] },
+        { id: 'majority', settings: [BYZANTINE_HOST_SETTING, PLAIN_MAJORITY_BUG_SETTING] },
       ],
     },
   ],

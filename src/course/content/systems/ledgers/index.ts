@@ -1,16 +1,16 @@
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
-import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
-import { CONTROLS } from './controls.ts';
-import { ledgers } from './scenario.ts';
-import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
+import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
+import { PAGE_CONTROLS } from './controls.ts';
+import { ledgersScenario } from './scenario.ts';
+import { GUIDED_DEMOS, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
 
-export const LEDGERS: SystemRecord = {
-  scenario: ledgers,
+export const LEDGERS_SYSTEM: SystemRecord = {
+  scenario: ledgersScenario,
   topic: 'partitions',
   mechanism: { view: 'log', large: true, hosts: ['delhi-1', 'mumbai-1', 'bengaluru-1'] },
-  variants: { ...VARIANTS, ...STORY_VARIANTS },
-  readings: { ...READINGS, ...STORY_READINGS },
-  claims: CLAIMS,
-  ...CONTROLS,
-  ...STORY,
+  variants: { ...SCENARIO_VARIANTS, ...DEMO_VARIANTS },
+  readings: { ...READINGS, ...DEMO_METRICS },
+  claims: EXPECTED_RESULTS,
+  ...PAGE_CONTROLS,
+  ...GUIDED_DEMOS,
 };

@@ -1,8 +1,8 @@
 /** Compares three protocols for ordering payments, using shared wallets on seven hosts in three cities. */
-import { CITY_ACCESS, ms } from '../../../../engine/scenario/common.ts';
+import { CITY_ACCESS_LATENCY, ms } from '../../../../engine/scenario/common.ts';
 import { INDIA_FIBRES, INDIA_SITES } from '../../../../engine/scenario/library/india.ts';
 import type { ClientSettings, Scenario, Setting } from '../../../../engine/scenario/types.ts';
-import type { Untimed } from '../../../../engine/simulation/repair-all.ts';
+import type { WithoutTime } from '../../../../engine/simulation/repair-all.ts';
 
 const racksIn = (city: string) => [1, 2, 3].map((rack) => `${city}-${rack}`);
 const DELHI = racksIn('delhi');
@@ -14,16 +14,16 @@ const cityOf = (host: string) => host.slice(0, -2);
 /** Each city has a hub site. Delhi and Bengaluru also have a site per host; Mumbai's only host sits at its hub. */
 const SITES = ['mumbai', 'delhi', 'bengaluru', ...DELHI, ...BENGALURU];
 
-export const FAMILIES = 50;
+export const WALLET_COUNT = 50;
 const BALANCE = 500;
-const WALLETS = Array.from({ length: FAMILIES }, (_, index) => `family-${index + 1}`);
+const WALLETS = Array.from({ length: WALLET_COUNT }, (_, index) => `family-${index + 1}`);
 
 const client = (id: string, host: string) => ({
   id,
   site: cityOf(host),
   host,
   service: 'main',
-  access: CITY_ACCESS,
+  access: CITY_ACCESS_LATENCY,
 });
 
 /** A client that makes one payment, 11 to 20 s into the run. It spends over half of `wallet`'s balance. */
@@ -49,21 +49,21 @@ const phone = (id: string, host: string): ClientSettings => ({
   key: 'wallet',
 });
 
-type Action = Untimed<Scenario['timeline'][number]>;
+type Action = WithoutTime<Scenario['timeline'][number]>;
 
-export const pays = (who: string, amount: number): Action => ({
+export const walletPayment = (who: string, amount: number): Action => ({
   kind: 'invoke',
   client: who,
   request: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
 });
 
-export const DELHI_OFF = ['mumbai-delhi', 'delhi-bengaluru'];
-export const ONE_RACK = ['delhi-1-link'];
+export const DELHI_CABLES = ['mumbai-delhi', 'delhi-bengaluru'];
+export const ONE_RACK_CABLES = ['delhi-1-link'];
 export const CUT_AT = ms(10_000);
 export const REPAIRED_AT = ms(70_000);
 
 /** Blocks messages between Delhi and Bengaluru; both can still reach Mumbai. */
-export const ONLY_THROUGH_MUMBAI: Action = {
+export const BLOCK_DELHI_BENGALURU: Action = {
   kind: 'block',
   pairs: DELHI.flatMap((a) =>
     BENGALURU.flatMap((b): [string, string][] => [
@@ -73,20 +73,23 @@ export const ONLY_THROUGH_MUMBAI: Action = {
   ),
 };
 
-export const BYZANTINE: Setting = {
+export const BYZANTINE_HOST_SETTING: Setting = {
   path: 'services.main.tendermint.byzantine',
   value: ['mumbai-1'],
 };
-export const MAJORITY: Setting = { path: 'services.main.tendermint.bug', value: 'plain-majority' };
-export const confirmations = (value: number): Setting => ({
+export const PLAIN_MAJORITY_BUG_SETTING: Setting = {
+  path: 'services.main.tendermint.bug',
+  value: 'plain-majority',
+};
+export const confirmationDepthSetting = (value: number): Setting => ({
   path: 'services.main.nakamoto.confirmations',
   value,
 });
-export const LONGER_PARTITION: Setting = { path: 'timeline.repair.at', value: ms(130_000) };
+export const LONGER_PARTITION_SETTING: Setting = { path: 'timeline.repair.at', value: ms(130_000) };
 
 const mode = (value: string): Setting[] => [{ path: 'services.main.mode', value }];
 
-export const ledgers: Scenario = {
+export const ledgersScenario: Scenario = {
   version: 1,
   name: 'ledgers',
   duration: ms(120_000),
@@ -115,7 +118,7 @@ export const ledgers: Scenario = {
   cuts: [
     {
       id: 'delhi-off',
-      fibres: DELHI_OFF,
+      fibres: DELHI_CABLES,
       groups: [
         { name: 'delhi', hosts: DELHI },
         { name: 'mumbai-and-bengaluru', hosts: SOUTH },
@@ -123,7 +126,7 @@ export const ledgers: Scenario = {
     },
     {
       id: 'one-rack',
-      fibres: ONE_RACK,
+      fibres: ONE_RACK_CABLES,
       groups: [
         { name: 'one-rack', hosts: ['delhi-1'] },
         { name: 'other-racks', hosts: HOSTS.filter((host) => host !== 'delhi-1') },
@@ -131,8 +134,8 @@ export const ledgers: Scenario = {
     },
   ],
   timeline: [
-    { kind: 'cut', at: CUT_AT, fibres: DELHI_OFF },
-    { kind: 'heal', at: REPAIRED_AT, fibres: DELHI_OFF, id: 'repair' },
+    { kind: 'cut', at: CUT_AT, fibres: DELHI_CABLES },
+    { kind: 'heal', at: REPAIRED_AT, fibres: DELHI_CABLES, id: 'repair' },
   ],
   invariants: [
     { name: 'linearizable', guaranteedIn: ['cp', 'bft'] },

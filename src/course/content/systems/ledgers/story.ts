@@ -1,17 +1,17 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { on, predict } from '../../../../engine/systems/story.ts';
+import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
-import type { Variant } from '../../../../engine/systems/system.ts';
+import type { SystemVariant } from '../../../../engine/systems/system.ts';
 import { READINGS } from './claims.ts';
 import {
-  BYZANTINE,
-  DELHI_OFF,
-  MAJORITY,
-  ONLY_THROUGH_MUMBAI,
-  confirmations,
-  pays,
+  BYZANTINE_HOST_SETTING,
+  DELHI_CABLES,
+  PLAIN_MAJORITY_BUG_SETTING,
+  BLOCK_DELHI_BENGALURU,
+  confirmationDepthSetting,
+  walletPayment,
 } from './scenario.ts';
 
 const DURATION = ms(180_000);
@@ -20,7 +20,7 @@ const DURATION = ms(180_000);
  * Returns a scenario variant without background clients and without the scheduled partition. Mining
  * takes a random time, so each demo cuts and repairs the cables itself.
  */
-const phonesOnly = (...settings: NonNullable<Variant['settings']>): Variant => ({
+const phonesOnly = (...settings: NonNullable<SystemVariant['settings']>): SystemVariant => ({
   timeline: [],
   settings: [
     { path: 'duration', value: DURATION },
@@ -30,7 +30,7 @@ const phonesOnly = (...settings: NonNullable<Variant['settings']>): Variant => (
   ],
 });
 
-export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
+export const DEMO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   phones: phonesOnly(),
   // Make a replica in Bengaluru the leader, so that Divya's payment there does not have to wait for
   // an election.
@@ -38,12 +38,12 @@ export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
     path: 'services.main.raft.start.bengaluru-1.elapsed',
     value: ms(800),
   }),
-  'phones-deeper': phonesOnly(confirmations(12)),
-  'phones-byzantine': phonesOnly(BYZANTINE),
-  'phones-majority': phonesOnly(BYZANTINE, MAJORITY),
+  'phones-deeper': phonesOnly(confirmationDepthSetting(12)),
+  'phones-byzantine': phonesOnly(BYZANTINE_HOST_SETTING),
+  'phones-majority': phonesOnly(BYZANTINE_HOST_SETTING, PLAIN_MAJORITY_BUG_SETTING),
 };
 
-export const STORY_READINGS: Readings = {
+export const DEMO_METRICS: Readings = {
   'chain-undone': { ...READINGS.undone, strategy: 'chain' },
   'chain-double-spends': { ...READINGS['double-spends'], strategy: 'chain' },
   'phones-paid': { measure: 'amount', manual: true, outcome: 'ok', unit: 'rupees' },
@@ -77,46 +77,46 @@ const bothPay =
       // After a cut, delay the caption, because at that moment the diagram has no block to show
       // yet.
       { wait: chapter === 'cut' ? ms(2900) : 0, caption: `demo.${id}.1` },
-      { wait: ms(100), action: pays('kabir', 400) },
-      { wait: 0, action: pays('divya', 300) },
+      { wait: ms(100), action: walletPayment('kabir', 400) },
+      { wait: 0, action: walletPayment('divya', 300) },
       ...steps,
     ],
     endings: [{ caption: `end.${id}` }],
   });
-const cutOff = bothPay({ kind: 'cut', fibres: DELHI_OFF }, 'cut');
-const withLiar = bothPay(ONLY_THROUGH_MUMBAI, 'liar');
+const cutOff = bothPay({ kind: 'cut', fibres: DELHI_CABLES }, 'cut');
+const withLiar = bothPay(BLOCK_DELHI_BENGALURU, 'liar');
 
 const SENT: DemoStep = { wait: ms(1), caption: 'say.both-pay' };
-const bothPaid = (caption: string): DemoStep => on(caption, ['phones-paid', '>=', 700]);
+const bothPaid = (caption: string): DemoStep => captionWhen(caption, ['phones-paid', '>=', 700]);
 const bothWait = (caption: string): DemoStep => ({
   wait: ms(20_000),
-  ...on(caption, ['waiting', '>=', 2]),
+  ...captionWhen(caption, ['waiting', '>=', 2]),
 });
 const FORK_DISCARDED: DemoStep[] = [
   { wait: ms(1000), action: { kind: 'repair' } },
-  on('say.discarded', ['undone', '>=', 1]),
+  captionWhen('say.discarded', ['undone', '>=', 1]),
 ];
 
-export const STORY: SystemStory = {
+export const GUIDED_DEMOS: SystemStory = {
   exercise: {
     options: [1, 2, 12, 24].map((depth) => ({
       id: `deep-${depth}`,
       strategy: 'chain',
       variant: 'phones',
-      settings: [confirmations(depth)],
+      settings: [confirmationDepthSetting(depth)],
     })),
     timeline: [
-      { kind: 'cut', at: ms(4000), fibres: DELHI_OFF },
-      { ...pays('kabir', 400), at: ms(4100) },
-      { ...pays('divya', 300), at: ms(4100) },
-      { kind: 'heal', at: ms(34_000), fibres: DELHI_OFF },
+      { kind: 'cut', at: ms(4000), fibres: DELHI_CABLES },
+      { ...walletPayment('kabir', 400), at: ms(4100) },
+      { ...walletPayment('divya', 300), at: ms(4100) },
+      { kind: 'heal', at: ms(34_000), fibres: DELHI_CABLES },
     ],
     at: ms(40_000),
     goal: ['undone', 'is', 0],
     price: 'confirmed-after',
     mechanism: { view: 'log' },
   },
-  prediction: predict(
+  prediction: predictionFor(
     'chain',
     [
       ['undone', 'is', 0],
@@ -146,7 +146,7 @@ export const STORY: SystemStory = {
     cutOff('votes', 'votes', 'phones', bothWait('demo.votes.3')),
     cutOff('bank', 'bank', 'phones-raft', SENT, {
       wait: ms(1000),
-      ...on('demo.bank.3', ['south-paid', '>=', 1], ['waiting', 'is', 0]),
+      ...captionWhen('demo.bank.3', ['south-paid', '>=', 1], ['waiting', 'is', 0]),
     }),
     withLiar('majority', 'votes', 'phones-majority', bothPaid('demo.majority.3')),
     withLiar('byzantine', 'votes', 'phones-byzantine', bothWait('demo.byzantine.3')),

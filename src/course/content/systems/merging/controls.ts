@@ -1,11 +1,11 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
-import { STRATEGY } from '../../../../engine/scenario/strategy-path.ts';
-import { toggle } from '../../../../engine/systems/controls.ts';
-import type { Controls, View } from '../../../../engine/systems/controls.ts';
+import { STRATEGY_SETTING_PATH } from '../../../../engine/scenario/strategy-path.ts';
+import { onOffSlider } from '../../../../engine/systems/controls.ts';
+import type { SystemControls, SystemView } from '../../../../engine/systems/controls.ts';
 
 const writes = (key: string) => ({ key, operation: 'write', unit: 'count' }) as const;
 
-export const SCOREBOARD_READINGS: Readings = {
+export const SCOREBOARD_METRICS: Readings = {
   'likes-accepted': { measure: 'ok', ...writes('likes') },
   'likes-refused': { measure: 'unanswered', ...writes('likes') },
   'tickets-sold': { measure: 'ok', ...writes('seats') },
@@ -17,10 +17,12 @@ export const SCOREBOARD_READINGS: Readings = {
   'seats-in-stock': { measure: 'stored', key: 'seats', unit: 'count' },
 };
 
-const optional = (strategy: string) => [toggle(strategy, [{ path: STRATEGY, value: strategy }])];
+const optional = (strategy: string) => [
+  onOffSlider(strategy, [{ path: STRATEGY_SETTING_PATH, value: strategy }]),
+];
 const rows = (...names: string[]) => names.map((reading) => ({ reading }));
 
-const views: View[] = [
+const views: SystemView[] = [
   {
     service: 'likes',
     key: 'likes',
@@ -46,4 +48,4 @@ const views: View[] = [
   { service: 'shared', key: 'page', scoreboard: rows('page-edits', 'page-refused') },
 ];
 
-export const CONTROLS: Controls = { views };
+export const PAGE_CONTROLS: SystemControls = { views };

@@ -1,25 +1,28 @@
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
-import { CLAIMS, READINGS } from './claims.ts';
-import { CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
-import { BACKWARDS } from './people.ts';
-import { merging, timelineWith } from './scenario.ts';
-import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
+import { EXPECTED_RESULTS, READINGS } from './claims.ts';
+import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
+import { EDITS_TYPED_BACKWARDS } from './people.ts';
+import { mergingScenario, timelineWithPartition } from './scenario.ts';
+import { GUIDED_DEMOS, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
 
-export const MERGING: SystemRecord = {
-  scenario: merging,
+export const MERGING_SYSTEM: SystemRecord = {
+  scenario: mergingScenario,
   topic: 'conflicts',
   mechanism: { view: 'values' },
   variants: {
     likes: { only: { service: 'likes' } },
     list: { only: { service: 'shared' } },
-    backwards: { only: { service: 'shared' }, timeline: timelineWith(BACKWARDS) },
+    backwards: {
+      only: { service: 'shared' },
+      timeline: timelineWithPartition(EDITS_TYPED_BACKWARDS),
+    },
     seats: { only: { service: 'seats' } },
     'one-city': { only: { service: 'seats', site: 'mumbai' } },
-    ...STORY_VARIANTS,
+    ...DEMO_VARIANTS,
   },
-  readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },
-  ...CONTROLS,
-  claims: CLAIMS,
+  readings: { ...READINGS, ...DEMO_METRICS, ...SCOREBOARD_METRICS },
+  ...PAGE_CONTROLS,
+  claims: EXPECTED_RESULTS,
   freePlay: true,
-  ...STORY,
+  ...GUIDED_DEMOS,
 };

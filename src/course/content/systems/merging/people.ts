@@ -13,7 +13,7 @@ const friend = (id: string, site: string, city: string): ClientSettings => ({
   key: 'list',
 });
 
-export const FRIENDS: readonly ClientSettings[] = [
+export const EDITING_CLIENTS: readonly ClientSettings[] = [
   friend('meera', 'mumbai', 'mumbai'),
   friend('kabir', 'delhi', 'delhi'),
   friend('divya', 'bengaluru', 'bengaluru'),
@@ -36,7 +36,7 @@ const act = (
 const HEADING = 'Diwali: ';
 const WORDS = { meera: 'laddoos ', kabir: 'diyas ', divya: 'flowers ' } as const;
 /** The expected text of the shared page once all edits are merged. */
-export const PAGE = HEADING + Object.values(WORDS).join('');
+export const MERGED_PAGE_TEXT = HEADING + Object.values(WORDS).join('');
 
 /** All writers type concurrently during the partition: one character every 200 ms, from 12 s. */
 const typed = (
@@ -50,7 +50,7 @@ const typed = (
   );
 
 /** When a scripted client reads the shopping list, after the partition has healed. */
-export const LATER = ms(45_000);
+export const LIST_READ_TIME = ms(45_000);
 
 const COMMON_EDITS: readonly Intervention[] = [
   act(ms(2000), 'meera', 'list', 'add', { item: 'diyas' }),
@@ -60,20 +60,20 @@ const COMMON_EDITS: readonly Intervention[] = [
   act(ms(15_500), 'meera', 'list', 'remove', { item: 'sweets' }),
   act(ms(20_000), 'kabir', 'list', 'add', { item: 'diyas' }),
   act(ms(20_000), 'divya', 'list', 'add', { item: 'lamps' }),
-  { kind: 'invoke', at: LATER, client: 'lata', request: { kind: 'check', key: 'list' } },
-  act(LATER + ms(1000), 'lata', 'list', 'add', { item: 'rangoli' }),
+  { kind: 'invoke', at: LIST_READ_TIME, client: 'lata', request: { kind: 'check', key: 'list' } },
+  act(LIST_READ_TIME + ms(1000), 'lata', 'list', 'add', { item: 'rangoli' }),
 ];
 
-export const ACTS: readonly Intervention[] = [
+export const SCRIPTED_EDITS: readonly Intervention[] = [
   ...COMMON_EDITS,
   ...typed((character) => ['write', { text: character }], false),
 ];
 
 /**
- * The same edits as `ACTS`, but each word is typed last letter first. Every letter is inserted right after the heading,
+ * The same edits as `SCRIPTED_EDITS`, but each word is typed last letter first. Every letter is inserted right after the heading,
  * so the word still reads forwards.
  */
-export const BACKWARDS: readonly Intervention[] = [
+export const EDITS_TYPED_BACKWARDS: readonly Intervention[] = [
   ...COMMON_EDITS,
   ...typed((character) => ['insert', { at: HEADING.length, text: character }], true),
 ];

@@ -2,7 +2,7 @@
  * A CRDT system: three cities accept all writes during a partition and merge afterwards. A counter of available seats
  * therefore sells each seat three times.
  */
-import { cable, ms } from '../../../../engine/scenario/common.ts';
+import { uniformLatencyFibre, ms } from '../../../../engine/scenario/common.ts';
 import type {
   ClientSettings,
   Intervention,
@@ -10,15 +10,15 @@ import type {
   Scenario,
   Workload,
 } from '../../../../engine/scenario/types.ts';
-import { ACTS, FRIENDS } from './people.ts';
+import { SCRIPTED_EDITS, EDITING_CLIENTS } from './people.ts';
 
 export const CITIES = ['mumbai', 'delhi', 'bengaluru'] as const;
 const HOSTS = CITIES.map((city) => `${city}-1`);
-export const APART = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
-export const CUT = { from: ms(10_000), to: ms(40_000) };
+export const INTERCITY_CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
+export const PARTITION_PERIOD = { from: ms(10_000), to: ms(40_000) };
 /** Time at which the generated workloads stop. */
 const LIKED_UNTIL = ms(55_000);
-export const SEATS = 90;
+export const SEAT_COUNT = 90;
 const PEOPLE = 20;
 
 type Keys = Readonly<Record<string, Omit<KeySettings, 'join'>>>;
@@ -75,9 +75,9 @@ const byHand = (names: readonly string[], key: string): ClientSettings[] =>
 /**
  * Returns a timeline with the given interventions and a partition that separates all three cities.
  */
-export const timelineWith = (interventions: readonly Intervention[]): Intervention[] => [
-  { kind: 'cut', at: CUT.from, fibres: APART },
-  { kind: 'heal', at: CUT.to, fibres: APART },
+export const timelineWithPartition = (interventions: readonly Intervention[]): Intervention[] => [
+  { kind: 'cut', at: PARTITION_PERIOD.from, fibres: INTERCITY_CABLES },
+  { kind: 'heal', at: PARTITION_PERIOD.to, fibres: INTERCITY_CABLES },
   ...interventions,
 ];
 
@@ -87,7 +87,7 @@ const strategies: NonNullable<Scenario['strategies']> = {
   'shared-out': [{ path: 'services.seats.keys.seats.kind', value: 'shares' }],
 };
 
-export const merging: Scenario = {
+export const mergingScenario: Scenario = {
   version: 1,
   name: 'merging',
   duration: ms(60_000),
@@ -99,19 +99,19 @@ export const merging: Scenario = {
     { id: 'indore', lon: 75.8577, lat: 22.7196, region: 'mumbai' },
   ],
   fibres: [
-    cable('mumbai-delhi', 'mumbai', 'delhi', 19_500, 20_500),
-    cable('mumbai-bengaluru', 'mumbai', 'bengaluru', 24_500, 25_500),
-    cable('delhi-bengaluru', 'delhi', 'bengaluru', 22_000, 23_000),
-    cable('indore-mumbai', 'indore', 'mumbai', 5500, 6500),
+    uniformLatencyFibre('mumbai-delhi', 'mumbai', 'delhi', 19_500, 20_500),
+    uniformLatencyFibre('mumbai-bengaluru', 'mumbai', 'bengaluru', 24_500, 25_500),
+    uniformLatencyFibre('delhi-bengaluru', 'delhi', 'bengaluru', 22_000, 23_000),
+    uniformLatencyFibre('indore-mumbai', 'indore', 'mumbai', 5500, 6500),
   ],
   hosts: HOSTS.map((id, i) => ({ id, site: CITIES[i]! })),
   services: {
     likes: service({ likes: 0 }, { likes: { kind: 'counter', unit: 'likes' } }),
-    seats: service({ seats: SEATS }, { seats: { kind: 'counter', unit: 'seats' } }),
+    seats: service({ seats: SEAT_COUNT }, { seats: { kind: 'counter', unit: 'seats' } }),
     shared: service({ list: 0, page: 0 }, { list: { kind: 'set' }, page: { kind: 'text' } }),
   },
   clients: [
-    ...FRIENDS,
+    ...EDITING_CLIENTS,
     ...crowd('fan', 'likes', workloadWith({ keys: ['likes'], change: 'add' })),
     ...crowd('buyer', 'seats', workloadWith({ keys: ['seats'], start: ms(12_000) })),
     ...byHand(['sunita', 'arjun', 'farah'], 'likes'),
@@ -120,7 +120,7 @@ export const merging: Scenario = {
   cuts: [
     {
       id: 'each-alone',
-      fibres: APART,
+      fibres: INTERCITY_CABLES,
       groups: HOSTS.map((host, i) => ({ name: CITIES[i]!, hosts: [host] })),
     },
     {
@@ -132,7 +132,7 @@ export const merging: Scenario = {
       ],
     },
   ],
-  timeline: timelineWith(ACTS),
+  timeline: timelineWithPartition(SCRIPTED_EDITS),
   strategies,
   invariants: [
     { name: 'converged', guaranteedIn: ['cp', 'ap', 'tunable'] },

@@ -1,10 +1,10 @@
 import type { Reading, Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { on, predict } from '../../../../engine/systems/story.ts';
-import type { Action, Ending, SystemStory, Demo } from '../../../../engine/systems/story.ts';
-import type { Variant } from '../../../../engine/systems/system.ts';
-import { APART, CITIES, SEATS } from './scenario.ts';
+import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
+import type { DemoAction, Ending, SystemStory, Demo } from '../../../../engine/systems/story.ts';
+import type { SystemVariant } from '../../../../engine/systems/system.ts';
+import { INTERCITY_CABLES, CITIES, SEAT_COUNT } from './scenario.ts';
 
 /** An item that a metric below looks for in the shared list. */
 const ITEM = 'candles';
@@ -24,7 +24,7 @@ const citiesWith = (key: string, ...containing: string[]) =>
 const excess = (of: Reading, over: Reading | number) =>
   ({ op: 'max', of: [{ op: 'minus', of: [of, over] }, 0], unit: 'count' }) as const;
 
-export const STORY_READINGS: Readings = {
+export const DEMO_METRICS: Readings = {
   'likes-ok': { ...likes, unit: 'count' },
   'likes-lowest': { ...lowest, unit: 'count' },
   'likes-highest': { ...highest, unit: 'count' },
@@ -32,7 +32,7 @@ export const STORY_READINGS: Readings = {
   // The number of acknowledged likes that are missing from the stored count. It is never negative,
   // although a like is stored before it is acknowledged.
   'likes-lost': { measure: 'lostWrites', key: 'likes', unit: 'count' },
-  'seats-oversold': excess({ measure: 'ok', key: 'seats' }, SEATS),
+  'seats-oversold': excess({ measure: 'ok', key: 'seats' }, SEAT_COUNT),
   'lists-with-candles': citiesWith('list', ITEM),
   'pages-with-both-lines': citiesWith('page', ...Object.values(LINES)),
   'likes-unseen': { ...likes, minority: true, unit: 'count' },
@@ -50,12 +50,12 @@ const BURSTS = [
   { path: 'clients.buyer-bengaluru-*.workload.start', value: ms(59_999) },
 ];
 
-export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
+export const DEMO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   burst: { timeline: [], settings: BURSTS },
   'burst-cp': { timeline: [], settings: [...BURSTS, { path: 'services.likes.mode', value: 'cp' }] },
 };
 
-const cut: Action = { kind: 'cut', fibres: APART };
+const cut: DemoAction = { kind: 'cut', fibres: INTERCITY_CABLES };
 
 /**
  * Builds a demo that partitions the cities just before the burst of requests on `key`, and heals
@@ -69,9 +69,9 @@ const partitionDemo = (id: string, key: 'likes' | 'seats', effect: string): Demo
   view: { service: key, key },
   steps: [
     { action: cut, caption: `demo.${id}.1` },
-    { wait: ms(3200), ...on(`demo.${id}.2`, [effect, '>=', 1]) },
+    { wait: ms(3200), ...captionWhen(`demo.${id}.2`, [effect, '>=', 1]) },
     { wait: ms(500), action: { kind: 'repair' } },
-    { wait: ms(2500), ...on(`demo.${id}.3`, ['convergence', '>=', 0]) },
+    { wait: ms(2500), ...captionWhen(`demo.${id}.3`, ['convergence', '>=', 0]) },
   ],
   ...(key === 'seats' && { mechanism: { view: 'values', id: key } }),
   endings: [{ caption: `end.${id}` }],
@@ -82,8 +82,8 @@ const SEAT_ENDINGS: readonly Ending[] = [
   { if: [['seats-sold', '>=', 1]], caption: 'end.sold' },
 ];
 
-export const STORY: SystemStory = {
-  prediction: predict(
+export const GUIDED_DEMOS: SystemStory = {
+  prediction: predictionFor(
     'later-wins',
     [['likes-lost', 'is', 0]],
     [

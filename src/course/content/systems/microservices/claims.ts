@@ -1,10 +1,10 @@
 import { SECOND } from '../../../../engine/model.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { claimsOn } from '../../../../engine/systems/system.ts';
-import type { Claim, Variant } from '../../../../engine/systems/system.ts';
+import { claimBuilderFor } from '../../../../engine/systems/system.ts';
+import type { Claim, SystemVariant } from '../../../../engine/systems/system.ts';
 import { READ_MODEL_VARIANTS } from './read-model.ts';
-import { FLOW, PRICE, lineOf, orderBy } from './scenario.ts';
+import { SAGA_SETTINGS_PATH, LUNCH_PRICE, cablesToService, lunchOrderBy } from './scenario.ts';
 
 const orders = { measure: 'requests', operation: 'write', unit: 'count' } as const;
 const ended = { ...orders, stage: ['served', 'cancelled', 'unconfirmed'] } as const;
@@ -17,7 +17,7 @@ export const READINGS = {
   lunches: { ...LUNCHES, unit: 'count' },
   unanswered: { measure: 'unanswered', operation: 'write', unit: 'count' },
   unfinished: { measure: 'inProgress', unit: 'count' },
-  'no-lunch': { ...ended, applied: ['charge'], notApplied: ['cook'], price: PRICE },
+  'no-lunch': { ...ended, applied: ['charge'], notApplied: ['cook'], price: LUNCH_PRICE },
   'no-order': { ...ended, applied: ['cook'], notApplied: ['save'] },
   'unpaid-lunch': { ...ended, applied: ['cook'], notApplied: ['charge'] },
   'done-twice': { ...orders, duplicated: ['charge', 'reward'] },
@@ -44,10 +44,10 @@ export const READINGS = {
   forwarded: { op: 'minus', of: [LISTS, { ...LISTS, within: ms(3) }], unit: 'count' },
 } as const satisfies Readings;
 
-const withServiceCutOff = (callee: string, from: number, to: number): Variant => ({
+const withServiceCutOff = (callee: string, from: number, to: number): SystemVariant => ({
   timeline: [
-    { kind: 'cut', at: from * SECOND, fibres: lineOf(callee) },
-    { kind: 'heal', at: to * SECOND, fibres: lineOf(callee) },
+    { kind: 'cut', at: from * SECOND, fibres: cablesToService(callee) },
+    { kind: 'heal', at: to * SECOND, fibres: cablesToService(callee) },
   ],
 });
 /** Slows the link between the ordering service and `callee` by `millis` in each direction. */
@@ -55,7 +55,7 @@ const slow = (callee: string, millis: number) =>
   ({ kind: 'set', path: `fibres.${callee}-line.extra`, value: ms(millis) }) as const;
 
 /** The time of Meera's order, which triggers the payment service's cold start. */
-export const FIRST_CALL = 5 * SECOND;
+export const COLD_START_TIME = 5 * SECOND;
 
 /**
  * A scenario variant that models the payment service as a serverless function with a cold start.
@@ -67,13 +67,13 @@ const COLD_START = {
   // Raft would merge a retry with the original call while that call is still being written.
   settings: [{ path: 'hosts.pay.serviceMicros', value: ms(5) }],
   timeline: [
-    { kind: 'pause', at: FIRST_CALL - SECOND, host: 'pay' },
-    { ...orderBy('meera'), at: FIRST_CALL },
-    { kind: 'resume', at: FIRST_CALL + ms(1500), host: 'pay' },
+    { kind: 'pause', at: COLD_START_TIME - SECOND, host: 'pay' },
+    { ...lunchOrderBy('meera'), at: COLD_START_TIME },
+    { kind: 'resume', at: COLD_START_TIME + ms(1500), host: 'pay' },
   ],
-} satisfies Variant;
+} satisfies SystemVariant;
 
-export const VARIANTS: Record<string, Variant> = {
+export const SCENARIO_VARIANTS: Record<string, SystemVariant> = {
   'kitchen-off': withServiceCutOff('kitchen', 20, 25),
   'orders-off': withServiceCutOff('orders', 20, 25),
   'pay-off': withServiceCutOff('pay', 35, 45),
@@ -91,7 +91,7 @@ export const VARIANTS: Record<string, Variant> = {
     ...COLD_START,
     settings: [
       ...COLD_START.settings,
-      { path: `${FLOW}.stages.charging.backoff`, value: [3 * SECOND] },
+      { path: `${SAGA_SETTINGS_PATH}.stages.charging.backoff`, value: [3 * SECOND] },
     ],
   },
   ...READ_MODEL_VARIANTS,
@@ -103,7 +103,7 @@ function claimsFor(variant: string | null, strategy: string | null, ...rows: Row
   const setup = { ...(variant && { variant }), ...(strategy && { strategy }) };
   return rows.map(([reading, range, mean]) => {
     const id = [variant ?? 'calm', strategy, reading].filter(Boolean).join('-');
-    return claimsOn<typeof READINGS>(setup)(id, reading, range, { ...(mean && { mean }) });
+    return claimBuilderFor<typeof READINGS>(setup)(id, reading, range, { ...(mean && { mean }) });
   });
 }
 
@@ -113,7 +113,7 @@ const NO_VICTIM: Row[] = [
   ['unfinished', 0],
 ];
 
-export const CLAIMS: Claim[] = [
+export const EXPECTED_RESULTS: Claim[] = [
   ...claimsFor(
     null,
     null,

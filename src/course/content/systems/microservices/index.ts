@@ -1,32 +1,32 @@
 import { DEFAULT_CHOICE, mustBeZero } from '../../../../engine/systems/controls.ts';
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
-import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
-import { PRICE, keyOf, microservices } from './scenario.ts';
-import { STORY, STORY_READINGS } from './story.ts';
+import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
+import { LUNCH_PRICE, dinerKey, microservicesScenario } from './scenario.ts';
+import { GUIDED_DEMOS, DEMO_METRICS } from './story.ts';
 
-export const MICROSERVICES: SystemRecord = {
-  scenario: microservices,
+export const MICROSERVICES_SYSTEM: SystemRecord = {
+  scenario: microservicesScenario,
   topic: 'transactions',
   mechanism: { view: 'lanes', large: true },
-  variants: VARIANTS,
-  readings: { ...READINGS, ...STORY_READINGS },
-  claims: CLAIMS,
+  variants: SCENARIO_VARIANTS,
+  readings: { ...READINGS, ...DEMO_METRICS },
+  claims: EXPECTED_RESULTS,
   choices: [DEFAULT_CHOICE, 'dual-write', 'refund-once', 'no-key'],
   sliders: [
     {
       id: 'first',
       steps: [
         { id: 'save', settings: [] },
-        { id: 'charge', settings: microservices.strategies!['charge-first']! },
+        { id: 'charge', settings: microservicesScenario.strategies!['charge-first']! },
       ],
     },
   ],
-  views: [{ service: 'desk', key: keyOf('meera'), amounts: [PRICE] }],
+  views: [{ service: 'desk', key: dinerKey('meera'), amounts: [LUNCH_PRICE] }],
   scoreboard: [
     { reading: 'lunches', related: ['orders', 'unanswered', 'unfinished'] },
     mustBeZero('no-lunch'),
     mustBeZero('done-twice', 'extra-points'),
     mustBeZero('no-order'),
   ],
-  ...STORY,
+  ...GUIDED_DEMOS,
 };

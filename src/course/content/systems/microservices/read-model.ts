@@ -5,24 +5,30 @@
 import { SECOND } from '../../../../engine/model.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import type { Intervention, Setting } from '../../../../engine/scenario/types.ts';
-import type { Variant } from '../../../../engine/systems/system.ts';
-import { CROWD, FLOW, KEYS, keyOf, lineOf } from './scenario.ts';
+import type { SystemVariant } from '../../../../engine/systems/system.ts';
+import {
+  BACKGROUND_DINER_IDS,
+  SAGA_SETTINGS_PATH,
+  KEY_PREFIX,
+  dinerKey,
+  cablesToService,
+} from './scenario.ts';
 
-export const FIRST_ORDER = ms(5050);
+export const FIRST_ORDER_TIME = ms(5050);
 /**
  * The customers, in the order in which they place orders. Meera comes last, so that she orders just
  * after an update of the read model.
  */
-const DINERS = [...CROWD, 'meera'];
-export const LOOKS = DINERS.length;
+const DINERS = [...BACKGROUND_DINER_IDS, 'meera'];
+export const LIST_READ_COUNT = DINERS.length;
 
 /**
  * The scheduled requests. An order is placed every 0.1 s, and each customer reads the order list
  * 0.5 s after ordering.
  */
 const ORDERS_AND_READS = DINERS.flatMap((client, i): Intervention[] => {
-  const at = FIRST_ORDER + i * ms(100);
-  const key = keyOf(client);
+  const at = FIRST_ORDER_TIME + i * ms(100);
+  const key = dinerKey(client);
   return [
     {
       kind: 'invoke',
@@ -39,11 +45,11 @@ const set = (path: string, value: Setting['value']): Setting => ({
   value,
 });
 
-const readModel = (session: boolean, ...faults: Intervention[]): Variant => ({
+const readModel = (session: boolean, ...faults: Intervention[]): SystemVariant => ({
   settings: [
     set('hosts', ['orders', 'desk']),
-    set(`keys.${KEYS}.kind`, 'counter'),
-    set(`keys.${KEYS}.unit`, 'pieces'),
+    set(`keys.${KEY_PREFIX}.kind`, 'counter'),
+    set(`keys.${KEY_PREFIX}.unit`, 'pieces'),
     set('raft.members', ['orders']),
     set('raft.shipEvery.desk', SECOND),
     set('raft.reads', 'local'),
@@ -51,7 +57,7 @@ const readModel = (session: boolean, ...faults: Intervention[]): Variant => ({
     // Point the saga's calls at another service. The saga never runs in this variant, but
     // validation requires its calls to target accounts, and `orders` now holds counters.
     ...['save', 'cancel'].map((call) => ({
-      path: `${FLOW}.calls.${call}.service`,
+      path: `${SAGA_SETTINGS_PATH}.calls.${call}.service`,
       value: 'points',
     })),
     { path: 'clients.*.service', value: 'orders' },
@@ -64,7 +70,7 @@ const readModel = (session: boolean, ...faults: Intervention[]): Variant => ({
 });
 
 /** A partition that starts after Meera's order and before her read. */
-const CUT: Intervention = { kind: 'cut', at: ms(11_500), fibres: lineOf('orders') };
+const CUT: Intervention = { kind: 'cut', at: ms(11_500), fibres: cablesToService('orders') };
 
 export const READ_MODEL_VARIANTS = {
   'read-model': readModel(false),

@@ -4,7 +4,11 @@
  */
 import type { FlowTable } from '../../../../engine/datatypes/flow/table.ts';
 import { SECOND } from '../../../../engine/model.ts';
-import { CITY_ACCESS, cable, ms } from '../../../../engine/scenario/common.ts';
+import {
+  CITY_ACCESS_LATENCY,
+  uniformLatencyFibre,
+  ms,
+} from '../../../../engine/scenario/common.ts';
 import type {
   ClientSettings,
   KeySettings,
@@ -12,17 +16,21 @@ import type {
   Setting,
 } from '../../../../engine/scenario/types.ts';
 
-export const PRICE = 200;
-export const BALANCE = 5000;
+export const LUNCH_PRICE = 200;
+export const INITIAL_BALANCE = 5000;
 /** The key prefix for all services. The UI groups keys by prefix, so it shows them with the payment accounts. */
-export const KEYS = 'pay:';
-export const keyOf = (diner: string): string => KEYS + diner;
+export const KEY_PREFIX = 'pay:';
+export const dinerKey = (diner: string): string => KEY_PREFIX + diner;
 
-export const orderBy = (client: string) =>
+export const lunchOrderBy = (client: string) =>
   ({
     kind: 'invoke',
     client,
-    request: { kind: 'change', key: keyOf(client), change: { kind: 'pay', amount: PRICE } },
+    request: {
+      kind: 'change',
+      key: dinerKey(client),
+      change: { kind: 'pay', amount: LUNCH_PRICE },
+    },
   }) as const;
 
 /** Saga stage settings that disable retries. The call times out before the first retry is due. */
@@ -84,14 +92,14 @@ const ORDER: FlowTable = {
 };
 
 /** The settings path of the order saga's definition. */
-export const FLOW = `services.desk.keys.${KEYS}.flow`;
+export const SAGA_SETTINGS_PATH = `services.desk.keys.${KEY_PREFIX}.flow`;
 const sentOnce = (stage: string, onTimeout: string): Setting[] =>
   Object.entries({ ...NO_RETRY, onTimeout }).map(([field, value]) => ({
-    path: `${FLOW}.stages.${stage}.${field}`,
+    path: `${SAGA_SETTINGS_PATH}.stages.${stage}.${field}`,
     value,
   }));
 const NO_KEY = ['pay', 'points'].map((service) => ({
-  path: `services.${service}.keys.${KEYS}.idempotent`,
+  path: `services.${service}.keys.${KEY_PREFIX}.idempotent`,
   value: false,
 }));
 
@@ -100,20 +108,21 @@ const diner = (id: string): ClientSettings => ({
   site: 'desk',
   service: 'desk',
   host: 'desk',
-  access: CITY_ACCESS,
+  access: CITY_ACCESS_LATENCY,
   deadline: SECOND,
 });
 
-export const CROWD = Array.from({ length: 60 }, (_, i) => `diner-${i + 1}`);
-const DINERS = ['meera', 'kabir', ...CROWD];
+export const BACKGROUND_DINER_IDS = Array.from({ length: 60 }, (_, i) => `diner-${i + 1}`);
+const DINERS = ['meera', 'kabir', ...BACKGROUND_DINER_IDS];
 /** True if this client orders a sold-out dish: Kabir does, and so does every fifth background client. */
-const isSoldOut = (id: string): boolean => id === 'kabir' || CROWD.indexOf(id) % 5 === 4;
+const isSoldOut = (id: string): boolean =>
+  id === 'kabir' || BACKGROUND_DINER_IDS.indexOf(id) % 5 === 4;
 
 const service = (host: string, keys: KeySettings, first: (diner: string) => number) => ({
   mode: 'cp' as const,
   hosts: [host],
-  initial: Object.fromEntries(DINERS.map((id) => [keyOf(id), first(id)])),
-  keys: { [KEYS]: keys },
+  initial: Object.fromEntries(DINERS.map((id) => [dinerKey(id), first(id)])),
+  keys: { [KEY_PREFIX]: keys },
   raft: { checkQuorum: false },
 });
 const counting = { kind: 'account', unit: 'count' } as const;
@@ -128,43 +137,43 @@ const SITES = [
 ];
 
 /** Returns the link between the ordering service (`desk`) and the service `callee`. */
-export const lineOf = (callee: string): string[] => [`${callee}-line`];
+export const cablesToService = (callee: string): string[] => [`${callee}-line`];
 
-export const microservices: Scenario = {
+export const microservicesScenario: Scenario = {
   version: 1,
   name: 'microservices',
   duration: 100 * SECOND,
   detectionDelay: ms(200),
   sites: SITES,
-  fibres: SITES.slice(1).map(({ id }) => cable(`${id}-line`, 'desk', id, 900, 1100)),
+  fibres: SITES.slice(1).map(({ id }) => uniformLatencyFibre(`${id}-line`, 'desk', id, 900, 1100)),
   hosts: SITES.map(({ id }) => ({ id, site: id, disk: { kind: 'constant', micros: ms(2) } })),
   services: {
     desk: service('desk', { kind: 'flow', flow: ORDER }, () => 0),
     orders: service('orders', counting, () => 0),
-    pay: service('pay', { kind: 'account', idempotent: true }, () => BALANCE),
+    pay: service('pay', { kind: 'account', idempotent: true }, () => INITIAL_BALANCE),
     kitchen: service('kitchen', counting, (id) => (isSoldOut(id) ? 0 : 20)),
     points: service('points', { ...counting, idempotent: true }, () => 0),
   },
   clients: [
-    ...['meera', 'kabir'].map((id) => ({ ...diner(id), key: keyOf(id) })),
-    ...CROWD.map((id) => ({
+    ...['meera', 'kabir'].map((id) => ({ ...diner(id), key: dinerKey(id) })),
+    ...BACKGROUND_DINER_IDS.map((id) => ({
       ...diner(id),
       workload: {
         kind: 'open-loop' as const,
-        keys: [keyOf(id)],
+        keys: [dinerKey(id)],
         gapMin: 5 * SECOND,
         gapMax: 7 * SECOND,
         start: 5 * SECOND,
         end: 65 * SECOND,
         readShare: 0,
-        payMin: PRICE,
-        payMax: PRICE,
+        payMin: LUNCH_PRICE,
+        payMax: LUNCH_PRICE,
       },
     })),
   ],
   cuts: ['kitchen', 'orders', 'pay'].map((id) => ({
     id: `${id}-off`,
-    fibres: lineOf(id),
+    fibres: cablesToService(id),
     groups: [
       { name: id, hosts: [id] },
       { name: 'all-others', hosts: SITES.flatMap((site) => (site.id === id ? [] : site.id)) },
@@ -173,12 +182,12 @@ export const microservices: Scenario = {
   timeline: [],
   strategies: {
     'dual-write': sentOnce('cooking', 'unconfirmed'),
-    'charge-first': [{ path: `${FLOW}.start`, value: 'charging-first' }],
+    'charge-first': [{ path: `${SAGA_SETTINGS_PATH}.start`, value: 'charging-first' }],
     'refund-once': sentOnce('refunding', 'cancelling'),
     'no-key': NO_KEY,
     'no-key-patient': [
       ...NO_KEY,
-      { path: `${FLOW}.stages.rewarding.backoff`, value: [3 * SECOND] },
+      { path: `${SAGA_SETTINGS_PATH}.stages.rewarding.backoff`, value: [3 * SECOND] },
     ],
     'forgets-undos': [{ path: 'services.pay.raft.bug', value: 'forgets-undos' }],
   },

@@ -2,19 +2,19 @@ import { SECOND } from '../../../../engine/model.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { on, predict } from '../../../../engine/systems/story.ts';
+import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
-import { FIRST_CALL } from './claims.ts';
-import { FIRST_ORDER, LOOKS } from './read-model.ts';
-import { BALANCE, keyOf, lineOf, orderBy } from './scenario.ts';
+import { COLD_START_TIME } from './claims.ts';
+import { FIRST_ORDER_TIME, LIST_READ_COUNT } from './read-model.ts';
+import { INITIAL_BALANCE, dinerKey, cablesToService, lunchOrderBy } from './scenario.ts';
 
 /** The time at which the demos start. By then, all background customers have begun to order. */
 const BUSY = 12 * SECOND;
 
-export const STORY_READINGS: Readings = {
+export const DEMO_METRICS: Readings = {
   'meera-paid': {
     op: 'minus',
-    of: [BALANCE, { measure: 'stored', service: 'pay', key: keyOf('meera') }],
+    of: [INITIAL_BALANCE, { measure: 'stored', service: 'pay', key: dinerKey('meera') }],
     unit: 'rupees',
   },
   'meera-unfinished': { measure: 'inProgress', client: 'meera', unit: 'count' },
@@ -24,7 +24,7 @@ export const STORY_READINGS: Readings = {
 const demo = (id: string, steps: DemoStep[]): Demo => ({
   id,
   from: BUSY,
-  view: { service: 'desk', key: keyOf('meera') },
+  view: { service: 'desk', key: dinerKey('meera') },
   steps,
   endings: [{ caption: `end.${id}` }],
 });
@@ -35,13 +35,13 @@ const demo = (id: string, steps: DemoStep[]): Demo => ({
  */
 const kitchenOff = (id: string): Demo =>
   demo(id, [
-    { action: orderBy('meera') },
+    { action: lunchOrderBy('meera') },
     { when: [['meera-paid', '>=', 1]] },
     { wait: ms(100), caption: 'say.ordered' },
-    { after: ms(3000), action: { kind: 'cut', fibres: lineOf('kitchen') } },
+    { after: ms(3000), action: { kind: 'cut', fibres: cablesToService('kitchen') } },
     { after: ms(6200), caption: `demo.${id}.2` },
     { after: ms(8000), action: { kind: 'repair' } },
-    { ...on(`demo.${id}.3`, ['meera-unfinished', 'is', 0]), wait: ms(1500) },
+    { ...captionWhen(`demo.${id}.3`, ['meera-unfinished', 'is', 0]), wait: ms(1500) },
   ]);
 
 const coldStart = (id: string): Demo => ({
@@ -53,26 +53,26 @@ const coldStart = (id: string): Demo => ({
   ]),
   chapter: 'cold-start',
   variant: 'cold-start',
-  from: FIRST_CALL,
+  from: COLD_START_TIME,
 });
 
 const list = (id: string, symptom: string): Demo => ({
   id,
   chapter: 'list',
   variant: id,
-  from: FIRST_ORDER,
-  view: { service: 'orders', key: keyOf('meera') },
+  from: FIRST_ORDER_TIME,
+  view: { service: 'orders', key: dinerKey('meera') },
   mechanism: { view: 'log', id: 'list' },
   steps: [
     { after: ms(50), caption: `demo.${id}.1` },
-    on(`demo.${id}.2`, [symptom, '>=', 1]),
-    on(`demo.${id}.3`, ['lists', 'is', LOOKS]),
+    captionWhen(`demo.${id}.2`, [symptom, '>=', 1]),
+    captionWhen(`demo.${id}.3`, ['lists', 'is', LIST_READ_COUNT]),
   ],
   endings: [{ caption: `end.${id}` }],
 });
 
-export const STORY: SystemStory = {
-  prediction: predict(
+export const GUIDED_DEMOS: SystemStory = {
+  prediction: predictionFor(
     'dual-write',
     [['meera-wait', 'is', null]],
     [['meera-wait', '>=', 6001]],

@@ -2,32 +2,40 @@ import { SECOND } from '../../../../engine/model.ts';
 import type { Micros } from '../../../../engine/model.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { claimsOn } from '../../../../engine/systems/system.ts';
-import type { Claim, Variant } from '../../../../engine/systems/system.ts';
-import { PHASE, PHASE_VARIANTS } from './phases.ts';
-import { COPY, LINK, MOVE, SERVICE, SLOW_MACHINES, TRIAL, migration } from './scenario.ts';
+import { claimBuilderFor } from '../../../../engine/systems/system.ts';
+import type { Claim, SystemVariant } from '../../../../engine/systems/system.ts';
+import { PHASE_DURATION, PHASED_MIGRATION_VARIANTS } from './phases.ts';
+import {
+  COPY_DURATION,
+  OLD_TO_NEW_CABLES,
+  MIGRATION_START,
+  WALLETS_SERVICE,
+  SLOW_HOST_SETTINGS,
+  TIME_UNTIL_ROLLBACK,
+  migrationScenario,
+} from './scenario.ts';
 
 /** Builds a variant of the scenario in which the link to the new database's sites is cut for 10 s, starting at `at`. */
-const cutFrom = (at: Micros): Variant => ({
+const cutFrom = (at: Micros): SystemVariant => ({
   timeline: [
-    ...migration.timeline,
-    { kind: 'cut', at, fibres: LINK },
-    { kind: 'heal', at: at + 10 * SECOND, fibres: LINK },
+    ...migrationScenario.timeline,
+    { kind: 'cut', at, fibres: OLD_TO_NEW_CABLES },
+    { kind: 'heal', at: at + 10 * SECOND, fibres: OLD_TO_NEW_CABLES },
   ],
 });
 
-export const VARIANTS: Readonly<Record<string, Variant>> = {
+export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   calm: {},
-  'cut-before': cutFrom(MOVE - 12 * SECOND),
-  'cut-during': cutFrom(MOVE - 4 * SECOND),
-  slow: { settings: SLOW_MACHINES },
+  'cut-before': cutFrom(MIGRATION_START - 12 * SECOND),
+  'cut-during': cutFrom(MIGRATION_START - 4 * SECOND),
+  slow: { settings: SLOW_HOST_SETTINGS },
   // Widen the window of the displayed statistics, so that it covers the migration as well as the
   // partition.
   'cut-and-move': {
-    ...cutFrom(MOVE - 12 * SECOND),
+    ...cutFrom(MIGRATION_START - 12 * SECOND),
     settings: [{ path: 'shown.window.since', value: SECOND }],
   },
-  ...PHASE_VARIANTS,
+  ...PHASED_MIGRATION_VARIANTS,
 };
 
 /** Selects acknowledged payments that reached only the old database, and that the application has stopped retrying. */
@@ -38,7 +46,7 @@ const ONLY_OLD = {
   notApplied: ['new'],
 } as const;
 const payments = { measure: 'latency', percentile: 50, operation: 'write', unit: 'ms' } as const;
-const cutOver = { from: MOVE - SECOND, to: MOVE + SECOND } as const;
+const cutOver = { from: MIGRATION_START - SECOND, to: MIGRATION_START + SECOND } as const;
 
 export const READINGS = {
   lost: {
@@ -49,9 +57,9 @@ export const READINGS = {
   'only-old': { measure: 'amount', ...ONLY_OLD, unit: 'rupees' },
   unanswered: { measure: 'unanswered', unit: 'count' },
   outage: { measure: 'longestOutage', unit: 'ms' },
-  lag: { measure: 'replicationLag', service: SERVICE, unit: 'ms' },
+  lag: { measure: 'replicationLag', service: WALLETS_SERVICE, unit: 'ms' },
   median: { ...payments, last: 3 * SECOND },
-  'median-before': { ...payments, to: MOVE },
+  'median-before': { ...payments, to: MIGRATION_START },
   slowest: { measure: 'latency', percentile: 100, unit: 'ms' },
   // Requests delayed by the cut-over: those not answered within 70 ms. An undelayed request takes at most 65 ms.
   held: {
@@ -71,14 +79,14 @@ export const READINGS = {
 type Row = [keyof typeof READINGS, Claim['range'] | number];
 
 const AT = {
-  tried: 2 * PHASE + 2 * SECOND,
-  undone: 5 * PHASE,
-  unrepaired: MOVE - 2 * SECOND - 1,
-  repaired: MOVE - ms(1300),
-  moved: MOVE + 10 * SECOND,
-  copied: MOVE + COPY + 2 * SECOND,
-  back: MOVE + TRIAL + 8 * SECOND,
-  reopened: MOVE + COPY + TRIAL + 2 * SECOND,
+  tried: 2 * PHASE_DURATION + 2 * SECOND,
+  undone: 5 * PHASE_DURATION,
+  unrepaired: MIGRATION_START - 2 * SECOND - 1,
+  repaired: MIGRATION_START - ms(1300),
+  moved: MIGRATION_START + 10 * SECOND,
+  copied: MIGRATION_START + COPY_DURATION + 2 * SECOND,
+  back: MIGRATION_START + TIME_UNTIL_ROLLBACK + 8 * SECOND,
+  reopened: MIGRATION_START + COPY_DURATION + TIME_UNTIL_ROLLBACK + 2 * SECOND,
 };
 
 const claimsFor = (
@@ -88,7 +96,7 @@ const claimsFor = (
   ...rows: Row[]
 ): Claim[] =>
   rows.map(([reading, range]) =>
-    claimsOn<typeof READINGS>({ variant, strategy })(
+    claimBuilderFor<typeof READINGS>({ variant, strategy })(
       `${variant}-${strategy}-${at}-${reading}`,
       reading,
       range,
@@ -98,7 +106,9 @@ const claimsFor = (
 
 const inPhases = (variant: string, at: keyof typeof AT, ...rows: Row[]): Claim[] =>
   rows.map(([reading, range]) =>
-    claimsOn<typeof READINGS>({ variant })(`${variant}-${reading}`, reading, range, { at: AT[at] }),
+    claimBuilderFor<typeof READINGS>({ variant })(`${variant}-${reading}`, reading, range, {
+      at: AT[at],
+    }),
   );
 
 const UNNOTICED: Row[] = [
@@ -106,7 +116,7 @@ const UNNOTICED: Row[] = [
   ['unanswered', 0],
 ];
 
-export const CLAIMS: Claim[] = [
+export const EXPECTED_RESULTS: Claim[] = [
   // The database is down for 12 s while it is copied. Requests sent in the last 0.3 s of that time are held and then
   // answered. The rest, about 700 (60 a second for 11.7 s), go unanswered.
   ...claimsFor('calm', 'stop-and-copy', 'copied', ['unanswered', [675, 730]], ['lost', 0]),

@@ -1,18 +1,23 @@
 import { SECOND } from '../../../../engine/model.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import type { Controls } from '../../../../engine/systems/controls.ts';
-import { COPY, MOVE, SLOW_MACHINES, TRIAL } from './scenario.ts';
+import type { SystemControls } from '../../../../engine/systems/controls.ts';
+import {
+  COPY_DURATION,
+  MIGRATION_START,
+  SLOW_HOST_SETTINGS,
+  TIME_UNTIL_ROLLBACK,
+} from './scenario.ts';
 
 const STRATEGIES = ['log-shipping', 'dual-writes', 'stop-and-copy', 'in-place'];
 
-export const CONTROLS: Controls = {
+export const PAGE_CONTROLS: SystemControls = {
   choices: STRATEGIES,
   sliders: [
     {
       id: 'machines',
       steps: [
         { id: 'fast', settings: [] },
-        { id: 'slow', settings: SLOW_MACHINES },
+        { id: 'slow', settings: SLOW_HOST_SETTINGS },
       ],
     },
   ],
@@ -25,6 +30,6 @@ export const CONTROLS: Controls = {
     rows: STRATEGIES,
     columns: ['calm', 'cut-before'],
     cell: ['lost', 'unanswered'],
-    at: MOVE + COPY + TRIAL + 2 * SECOND,
+    at: MIGRATION_START + COPY_DURATION + TIME_UNTIL_ROLLBACK + 2 * SECOND,
   },
 };

@@ -1,16 +1,16 @@
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
-import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
-import { CONTROLS } from './controls.ts';
-import { migration } from './scenario.ts';
-import { STORY, STORY_READINGS } from './story.ts';
+import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
+import { PAGE_CONTROLS } from './controls.ts';
+import { migrationScenario } from './scenario.ts';
+import { GUIDED_DEMOS, DEMO_METRICS } from './story.ts';
 
-export const MIGRATION: SystemRecord = {
-  scenario: migration,
+export const MIGRATION_SYSTEM: SystemRecord = {
+  scenario: migrationScenario,
   topic: 'operations',
   mechanism: { view: 'log', hosts: ['mumbai', 'hyderabad'] },
-  variants: VARIANTS,
-  readings: { ...READINGS, ...STORY_READINGS },
-  claims: CLAIMS,
-  ...CONTROLS,
-  ...STORY,
+  variants: SCENARIO_VARIANTS,
+  readings: { ...READINGS, ...DEMO_METRICS },
+  claims: EXPECTED_RESULTS,
+  ...PAGE_CONTROLS,
+  ...GUIDED_DEMOS,
 };

@@ -5,10 +5,17 @@
 import { SECOND } from '../../../../engine/model.ts';
 import type { Micros } from '../../../../engine/model.ts';
 import type { Intervention, Setting } from '../../../../engine/scenario/types.ts';
-import type { Variant } from '../../../../engine/systems/system.ts';
-import { NEW, OLD, SERVICE, SLOW_MACHINES, migration, walletOf } from './scenario.ts';
+import type { SystemVariant } from '../../../../engine/systems/system.ts';
+import {
+  NEW_HOSTS,
+  OLD_HOSTS,
+  WALLETS_SERVICE,
+  SLOW_HOST_SETTINGS,
+  migrationScenario,
+  walletKeyOf,
+} from './scenario.ts';
 
-export const PHASE = 5 * SECOND;
+export const PHASE_DURATION = 5 * SECOND;
 
 /**
  * The clients that only read. A client uses a single host, so reads can move separately from writes
@@ -17,11 +24,11 @@ export const PHASE = 5 * SECOND;
  */
 const READERS = Array.from({ length: 60 }, (_, i) => ({
   id: `customer-${61 + i}`,
-  key: walletOf(`${1 + i}`),
+  key: walletKeyOf(`${1 + i}`),
 }));
 
 const SEPARATE_READS: Setting[] = [
-  { path: `services.${SERVICE}.raft.reads`, value: 'local' },
+  { path: `services.${WALLETS_SERVICE}.raft.reads`, value: 'local' },
   { path: 'clients.customer-*.workload.readShare', value: 0 },
   ...READERS.flatMap(({ id, key }) => [
     { path: `clients.${id}.workload.readShare`, value: 1 },
@@ -34,7 +41,7 @@ const readsTo = (hosts: string[], at: Micros): Intervention[] =>
 const writesTo = (hosts: string[], at: Micros): Intervention => ({
   kind: 'transfer',
   at,
-  service: SERVICE,
+  service: WALLETS_SERVICE,
   host: hosts[0]!,
   hosts,
 });
@@ -43,31 +50,35 @@ const writesTo = (hosts: string[], at: Micros): Intervention => ({
  * The scenario's own timeline entries, switched off and moved to the end of the run. They cannot be
  * removed, because the strategies' settings refer to them by id.
  */
-const UNUSED_PLANS = migration.timeline.map((entry) => ({
+const UNUSED_PLANS = migrationScenario.timeline.map((entry) => ({
   ...entry,
-  at: migration.duration,
+  at: migrationScenario.duration,
   off: true,
 }));
 
-const plan = (machines: Setting[], ...steps: Intervention[]): Variant => ({
+const plan = (machines: Setting[], ...steps: Intervention[]): SystemVariant => ({
   settings: [...SEPARATE_READS, ...machines],
   timeline: [...steps, ...UNUSED_PLANS],
 });
 
-export const PHASE_VARIANTS = {
+export const PHASED_MIGRATION_VARIANTS = {
   // Migrate by changing the Raft voters, because a leadership transfer to such slow machines would
   // time out.
   'at-once-slow': plan(
-    SLOW_MACHINES,
-    { kind: 'members', at: PHASE, service: SERVICE, hosts: NEW },
-    ...readsTo(NEW, PHASE),
+    SLOW_HOST_SETTINGS,
+    { kind: 'members', at: PHASE_DURATION, service: WALLETS_SERVICE, hosts: NEW_HOSTS },
+    ...readsTo(NEW_HOSTS, PHASE_DURATION),
   ),
-  'reads-first-slow': plan(SLOW_MACHINES, ...readsTo(NEW, PHASE), ...readsTo(OLD, 2 * PHASE)),
+  'reads-first-slow': plan(
+    SLOW_HOST_SETTINGS,
+    ...readsTo(NEW_HOSTS, PHASE_DURATION),
+    ...readsTo(OLD_HOSTS, 2 * PHASE_DURATION),
+  ),
   phases: plan(
     [],
-    ...readsTo(NEW, PHASE),
-    writesTo(NEW, 2 * PHASE),
-    writesTo(OLD, 3 * PHASE),
-    ...readsTo(OLD, 4 * PHASE),
+    ...readsTo(NEW_HOSTS, PHASE_DURATION),
+    writesTo(NEW_HOSTS, 2 * PHASE_DURATION),
+    writesTo(OLD_HOSTS, 3 * PHASE_DURATION),
+    ...readsTo(OLD_HOSTS, 4 * PHASE_DURATION),
   ),
 };

@@ -4,13 +4,18 @@
  */
 import type { FlowTable } from '../../../../engine/datatypes/flow/table.ts';
 import { SECOND } from '../../../../engine/model.ts';
-import { CITY_ACCESS, DEFAULT_INVARIANTS, cable, ms } from '../../../../engine/scenario/common.ts';
+import {
+  CITY_ACCESS_LATENCY,
+  DEFAULT_INVARIANTS,
+  uniformLatencyFibre,
+  ms,
+} from '../../../../engine/scenario/common.ts';
 import type { ClientSettings, Scenario, Setting } from '../../../../engine/scenario/types.ts';
 
 /** The service being migrated. The dual-writes variant replaces it with three: `app`, `old` and `new`. */
-export const SERVICE = 'wallets';
-export const OLD = ['mumbai'];
-export const NEW = ['hyderabad', 'chennai', 'bengaluru'];
+export const WALLETS_SERVICE = 'wallets';
+export const OLD_HOSTS = ['mumbai'];
+export const NEW_HOSTS = ['hyderabad', 'chennai', 'bengaluru'];
 
 const SITES = [
   { id: 'mumbai', lon: 72.8777, lat: 19.076 },
@@ -20,29 +25,29 @@ const SITES = [
 ];
 
 /** The only link between the old site and the new ones. */
-export const LINK = ['mumbai-hyderabad'];
+export const OLD_TO_NEW_CABLES = ['mumbai-hyderabad'];
 
 const link = (a: string, b: string, millis: number) =>
-  cable(`${a}-${b}`, a, b, ms(millis - 0.5), ms(millis + 0.5));
+  uniformLatencyFibre(`${a}-${b}`, a, b, ms(millis - 0.5), ms(millis + 0.5));
 
-export const MOVE = 15 * SECOND;
+export const MIGRATION_START = 15 * SECOND;
 /** Time to copy the database: 120 wallets at ten per second. */
-export const COPY = 12 * SECOND;
+export const COPY_DURATION = 12 * SECOND;
 /** The migration is rolled back this long after the new database starts serving. */
-export const TRIAL = 20 * SECOND;
+export const TIME_UNTIL_ROLLBACK = 20 * SECOND;
 
-export const walletOf = (person: string): string => `wallet-${person}`;
+export const walletKeyOf = (person: string): string => `wallet-${person}`;
 const CUSTOMERS = Array.from({ length: 120 }, (_, i) => `${i + 1}`);
 const wallets = (amount: number) =>
-  Object.fromEntries(['asha', ...CUSTOMERS].map((id) => [walletOf(id), amount]));
+  Object.fromEntries(['asha', ...CUSTOMERS].map((id) => [walletKeyOf(id), amount]));
 const BALANCE = 10_000;
 
 const person = (id: string): ClientSettings => ({
   id,
   site: 'mumbai',
-  service: SERVICE,
+  service: WALLETS_SERVICE,
   host: 'mumbai',
-  access: CITY_ACCESS,
+  access: CITY_ACCESS_LATENCY,
   deadline: SECOND,
 });
 
@@ -69,27 +74,53 @@ const DUAL_WRITE: FlowTable = {
   },
 };
 
-const service = SERVICE;
-const OPEN = MOVE + COPY;
-const TO_NEW = { host: 'hyderabad', hosts: NEW };
+const service = WALLETS_SERVICE;
+const OPEN = MIGRATION_START + COPY_DURATION;
+const TO_NEW = { host: 'hyderabad', hosts: NEW_HOSTS };
 
 /** The timeline for each way to migrate: first the migration, then its rollback. */
 const PLANS = {
   'stop-and-copy': [
-    // Takes the old database offline while it is copied. This is simulated as a failover with a delay of `COPY`.
-    { id: 'close-old', kind: 'takeover', at: MOVE, service, host: 'mumbai', delay: COPY },
+    // Takes the old database offline while it is copied. This is simulated as a failover with a delay of `COPY_DURATION`.
+    {
+      id: 'close-old',
+      kind: 'takeover',
+      at: MIGRATION_START,
+      service,
+      host: 'mumbai',
+      delay: COPY_DURATION,
+    },
     { id: 'open-new', kind: 'transfer', at: OPEN + ms(100), service, ...TO_NEW },
-    { id: 'reopen-old', kind: 'takeover', at: OPEN + TRIAL, service, host: 'mumbai' },
+    { id: 'reopen-old', kind: 'takeover', at: OPEN + TIME_UNTIL_ROLLBACK, service, host: 'mumbai' },
   ],
   'log-shipping': [
-    { id: 'cut-over', kind: 'transfer', at: MOVE, service, ...TO_NEW },
-    { id: 'cut-back', kind: 'transfer', at: MOVE + TRIAL, service, host: 'mumbai', hosts: OLD },
+    { id: 'cut-over', kind: 'transfer', at: MIGRATION_START, service, ...TO_NEW },
+    {
+      id: 'cut-back',
+      kind: 'transfer',
+      at: MIGRATION_START + TIME_UNTIL_ROLLBACK,
+      service,
+      host: 'mumbai',
+      hosts: OLD_HOSTS,
+    },
   ],
   'in-place': [
-    { id: 'to-cp', kind: 'switch', at: MOVE - 5 * SECOND, service, mode: 'cp' },
-    { id: 'to-new', kind: 'members', at: MOVE, service, hosts: NEW },
-    { id: 'to-old', kind: 'members', at: MOVE + TRIAL, service, hosts: OLD },
-    { id: 'to-ap', kind: 'switch', at: MOVE + TRIAL + 5 * SECOND, service, mode: 'ap' },
+    { id: 'to-cp', kind: 'switch', at: MIGRATION_START - 5 * SECOND, service, mode: 'cp' },
+    { id: 'to-new', kind: 'members', at: MIGRATION_START, service, hosts: NEW_HOSTS },
+    {
+      id: 'to-old',
+      kind: 'members',
+      at: MIGRATION_START + TIME_UNTIL_ROLLBACK,
+      service,
+      hosts: OLD_HOSTS,
+    },
+    {
+      id: 'to-ap',
+      kind: 'switch',
+      at: MIGRATION_START + TIME_UNTIL_ROLLBACK + 5 * SECOND,
+      service,
+      mode: 'ap',
+    },
   ],
 } satisfies Record<string, Scenario['timeline']>;
 
@@ -101,13 +132,13 @@ const follow = (chosen: keyof typeof PLANS | null): Setting[] =>
   );
 
 const set = (path: string, value: Setting['value']): Setting => ({
-  path: `services.${SERVICE}.${path}`,
+  path: `services.${WALLETS_SERVICE}.${path}`,
   value,
 });
 const NEVER = 3600 * SECOND;
 
 /** Settings that make the new database's hosts too slow for the load. */
-export const SLOW_MACHINES: Setting[] = NEW.map((id) => ({
+export const SLOW_HOST_SETTINGS: Setting[] = NEW_HOSTS.map((id) => ({
   path: `hosts.${id}.serviceMicros`,
   value: ms(50),
 }));
@@ -121,7 +152,7 @@ const alone = (host: string) => ({
   raft: { checkQuorum: false },
 });
 
-export const migration: Scenario = {
+export const migrationScenario: Scenario = {
   version: 1,
   name: 'migration',
   duration: 60 * SECOND,
@@ -138,28 +169,28 @@ export const migration: Scenario = {
     // The services `old`, `new` and `app` are used only in the dual-write migration. They are listed first so that the
     // UI, which shows only each host's first service, displays them.
     old: { ...alone('mumbai'), ...ACCOUNTS },
-    new: { mode: 'cp', hosts: NEW, raft: ELECTIONS, ...ACCOUNTS },
+    new: { mode: 'cp', hosts: NEW_HOSTS, raft: ELECTIONS, ...ACCOUNTS },
     app: {
       ...alone('mumbai'),
       initial: wallets(0),
       keys: { wallet: { kind: 'flow', flow: DUAL_WRITE } },
     },
-    [SERVICE]: {
+    [WALLETS_SERVICE]: {
       mode: 'cp',
-      hosts: [...OLD, ...NEW],
+      hosts: [...OLD_HOSTS, ...NEW_HOSTS],
       initial: wallets(BALANCE),
       raft: {
-        members: OLD,
-        shipEvery: Object.fromEntries(NEW.map((id) => [id, ms(500)])),
+        members: OLD_HOSTS,
+        shipEvery: Object.fromEntries(NEW_HOSTS.map((id) => [id, ms(500)])),
         ...ELECTIONS,
         // How long a request may wait for a Raft leader. It covers the handover of leadership to the new hosts.
         leaderSearchTimeout: ms(300),
       },
     },
   },
-  shown: { service: SERVICE, key: walletOf('asha') },
+  shown: { service: WALLETS_SERVICE, key: walletKeyOf('asha') },
   clients: [
-    { ...person('asha'), key: walletOf('asha') },
+    { ...person('asha'), key: walletKeyOf('asha') },
     // Background clients: 60 requests/s in total, half of them payments.
     ...CUSTOMERS.map((id): ClientSettings => ({
       ...person(`customer-${id}`),
@@ -168,14 +199,14 @@ export const migration: Scenario = {
         start: SECOND,
         gapMin: ms(1500),
         gapMax: ms(2500),
-        keys: [walletOf(id)],
+        keys: [walletKeyOf(id)],
         readShare: 0.5,
         payMin: 10,
         payMax: 100,
       },
     })),
   ],
-  cuts: [{ id: 'new-unheard', fibres: LINK, groups: [] }],
+  cuts: [{ id: 'new-unheard', fibres: OLD_TO_NEW_CABLES, groups: [] }],
   timeline: Object.entries(PLANS)
     .flatMap(([name, steps]) => steps.map((step) => ({ ...step, off: name !== DEFAULT_PLAN })))
     .toSorted((a, b) => a.at - b.at),

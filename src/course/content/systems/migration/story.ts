@@ -2,21 +2,21 @@ import { SECOND } from '../../../../engine/model.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { on, predict } from '../../../../engine/systems/story.ts';
-import type { Action, SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
-import { PHASE } from './phases.ts';
-import { COPY, MOVE, walletOf } from './scenario.ts';
+import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
+import type { DemoAction, SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
+import { PHASE_DURATION } from './phases.ts';
+import { COPY_DURATION, MIGRATION_START, walletKeyOf } from './scenario.ts';
 
-export const STORY_READINGS: Readings = {
-  reopened: { measure: 'ok', from: MOVE + COPY, unit: 'count' },
+export const DEMO_METRICS: Readings = {
+  reopened: { measure: 'ok', from: MIGRATION_START + COPY_DURATION, unit: 'count' },
   unfinished: { measure: 'inProgress', unit: 'count' },
-  moved: { measure: 'ok', from: MOVE, unit: 'count' },
+  moved: { measure: 'ok', from: MIGRATION_START, unit: 'count' },
 };
 
-const pays: Action = {
+const pays: DemoAction = {
   kind: 'invoke',
   client: 'asha',
-  request: { kind: 'change', key: walletOf('asha'), change: { kind: 'pay', amount: 500 } },
+  request: { kind: 'change', key: walletKeyOf('asha'), change: { kind: 'pay', amount: 500 } },
 };
 
 const FROM = 2 * SECOND;
@@ -59,8 +59,8 @@ const switching = (id: string, variant: string, ...steps: DemoStep[]): Demo => (
   },
 });
 
-export const STORY: SystemStory = {
-  prediction: predict(
+export const GUIDED_DEMOS: SystemStory = {
+  prediction: predictionFor(
     'dual-writes',
     [
       ['lost', 'is', 0],
@@ -91,37 +91,43 @@ export const STORY: SystemStory = {
       ...copying(
         'dual-writes',
         { ...at(8 * SECOND), action: pays, caption: 'demo.dual-writes.2' },
-        { ...at(MOVE), ...on('demo.dual-writes.3', ['lost', '>=', 1], ['unfinished', 'is', 0]) },
+        {
+          ...at(MIGRATION_START),
+          ...captionWhen('demo.dual-writes.3', ['lost', '>=', 1], ['unfinished', 'is', 0]),
+        },
       ),
-      view: { service: 'app', key: walletOf('asha') },
+      view: { service: 'app', key: walletKeyOf('asha') },
       mechanism: { view: 'log', id: 'dual', hosts: ['mumbai', 'hyderabad'] },
     },
     copying(
       'stop-and-copy',
       { ...at(8 * SECOND), action: pays },
-      on('demo.stop-and-copy.2', ['unanswered', '>=', 60]),
-      on('demo.stop-and-copy.3', ['reopened', '>=', 60]),
+      captionWhen('demo.stop-and-copy.2', ['unanswered', '>=', 60]),
+      captionWhen('demo.stop-and-copy.3', ['reopened', '>=', 60]),
     ),
     {
       ...copying(
         'log-shipping',
         { ...at(8 * SECOND), action: pays, caption: 'demo.log-shipping.2' },
-        on('demo.log-shipping.3', ['moved', '>=', 60]),
+        captionWhen('demo.log-shipping.3', ['moved', '>=', 60]),
       ),
       mechanism: { view: 'log', hosts: ['mumbai', 'hyderabad'], catchUp: true },
     },
     switching(
       'slow',
       'at-once-slow',
-      { ...at(PHASE + ms(600)), caption: 'demo.slow.1' },
-      { ...at(2 * PHASE + 2 * SECOND), ...on('demo.slow.2', ['failed-payments', '>=', 10]) },
+      { ...at(PHASE_DURATION + ms(600)), caption: 'demo.slow.1' },
+      {
+        ...at(2 * PHASE_DURATION + 2 * SECOND),
+        ...captionWhen('demo.slow.2', ['failed-payments', '>=', 10]),
+      },
     ),
     switching(
       'reads-first',
       'reads-first-slow',
-      { ...at(PHASE + ms(300)), caption: 'demo.reads-first.1' },
-      on('demo.reads-first.2', ['failed-reads', '>=', 10]),
-      { ...at(2 * PHASE + 2 * SECOND), caption: 'demo.reads-first.3' },
+      { ...at(PHASE_DURATION + ms(300)), caption: 'demo.reads-first.1' },
+      captionWhen('demo.reads-first.2', ['failed-reads', '>=', 10]),
+      { ...at(2 * PHASE_DURATION + 2 * SECOND), caption: 'demo.reads-first.3' },
     ),
   ],
 };

@@ -1,8 +1,8 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { claimsOn } from '../../../../engine/systems/system.ts';
-import type { Range } from '../../../../engine/systems/system.ts';
-import { hour } from './scenario.ts';
+import { claimBuilderFor } from '../../../../engine/systems/system.ts';
+import type { InclusiveRange } from '../../../../engine/systems/system.ts';
+import { fictionalHoursToMicros } from './scenario.ts';
 
 const orders = { service: 'orders' } as const;
 const available = (site: string) => ({ measure: 'availability', ...orders, site }) as const;
@@ -16,9 +16,9 @@ export const READINGS = {
   },
   'unanswered-on-detour': {
     measure: 'unanswered',
-    from: hour(2.5) + ms(1000),
+    from: fictionalHoursToMicros(2.5) + ms(1000),
     // End the measurement 600 ms before the second link is cut, so that this cut cannot fail any counted request.
-    to: hour(4) - ms(600),
+    to: fictionalHoursToMicros(4) - ms(600),
     unit: 'count',
   },
   violations: { measure: 'violations', ...orders, unit: 'count' },
@@ -29,9 +29,14 @@ export const READINGS = {
   'pay-violations': { measure: 'violations', service: 'pay', unit: 'count' },
 } as const satisfies Readings;
 
-const claimBuilder = (strategy: string) => claimsOn<typeof READINGS>({ strategy });
+const claimBuilder = (strategy: string) => claimBuilderFor<typeof READINGS>({ strategy });
 
-function outcome(strategy: string, andheri: Range, elsewhere: number, lost: Range | number) {
+function outcome(
+  strategy: string,
+  andheri: InclusiveRange,
+  elsewhere: number,
+  lost: InclusiveRange | number,
+) {
   const claim = claimBuilder(strategy);
   return [
     claim(`${strategy}-andheri`, 'andheri-availability', andheri),
@@ -45,10 +50,10 @@ function outcome(strategy: string, andheri: Range, elsewhere: number, lost: Rang
   ];
 }
 
-export const CLAIMS = [
+export const EXPECTED_RESULTS = [
   // With only one link cut, traffic detours through Vashi, so no request in this interval goes unanswered.
   claimBuilder('story')('detour', 'unanswered-on-detour', 0),
-  claimBuilder('story')('before-ap', 'violations', 0, { at: hour(5) - 1 }),
+  claimBuilder('story')('before-ap', 'violations', 0, { at: fictionalHoursToMicros(5) - 1 }),
   // The partitioned site refuses requests for 25 s of 178 s, so its availability is about 86%. After the switch to AP,
   // the site accepts about 100 writes that are later lost.
   ...outcome('story', [0.83, 0.88], 0.97, [80, 140]),

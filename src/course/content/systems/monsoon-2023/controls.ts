@@ -1,42 +1,52 @@
-import type { Measurement, Operand, Reading, Readings } from '../../../../engine/reading/types.ts';
+import type {
+  Measurement,
+  ReadingOperand,
+  Reading,
+  Readings,
+} from '../../../../engine/reading/types.ts';
 import { mustBeZero } from '../../../../engine/systems/controls.ts';
-import type { Controls } from '../../../../engine/systems/controls.ts';
-import { hour } from './scenario.ts';
+import type { SystemControls } from '../../../../engine/systems/controls.ts';
+import { fictionalHoursToMicros } from './scenario.ts';
 
 /** The assumed cost, in rupees, of one refused request and of one lost write. */
 const PRICES = { refusal: 20, lostWrite: 300 };
 
 const andheri = { service: 'orders', site: 'andheri' } as const;
-export const REFUSED = { measure: 'unanswered', ...andheri } as const;
+export const REFUSED_AT_ANDHERI_METRIC = { measure: 'unanswered', ...andheri } as const;
 const LOST = { measure: 'lostWrites', service: 'orders' } as const;
 
-const refusals = (n: Operand): Reading => ({
+const refusals = (n: ReadingOperand): Reading => ({
   op: 'times',
   of: [n, PRICES.refusal],
   priceOf: 'andheri-unanswered',
 });
-const lostWrites = (n: Operand): Reading => ({
+const lostWrites = (n: ReadingOperand): Reading => ({
   op: 'times',
   of: [n, PRICES.lostWrite],
   priceOf: 'orders-lost',
 });
 const cost = (run: Pick<Measurement, 'strategy'>): Reading => ({
   op: 'plus',
-  of: [refusals({ ...REFUSED, ...run }), lostWrites({ ...LOST, ...run })],
+  of: [refusals({ ...REFUSED_AT_ANDHERI_METRIC, ...run }), lostWrites({ ...LOST, ...run })],
 });
 
-export const SCOREBOARD_READINGS: Readings = {
-  'andheri-now': { measure: 'availability', ...andheri, last: hour(0.5), unit: 'share' },
-  'andheri-unanswered': { ...REFUSED, unit: 'count', price: PRICES.refusal },
+export const SCOREBOARD_METRICS: Readings = {
+  'andheri-now': {
+    measure: 'availability',
+    ...andheri,
+    last: fictionalHoursToMicros(0.5),
+    unit: 'share',
+  },
+  'andheri-unanswered': { ...REFUSED_AT_ANDHERI_METRIC, unit: 'count', price: PRICES.refusal },
   'orders-lost': { ...LOST, unit: 'count', price: PRICES.lostWrite },
   'refusal-price': { ...refusals(1), unit: 'rupees' },
   'lost-write-price': { ...lostWrites(1), unit: 'rupees' },
   cost: { ...cost({}), unit: 'rupees' },
   'cost-hands-off': { ...cost({ strategy: 'hands-off' }), unit: 'rupees' },
-  'pay-unanswered': { ...REFUSED, service: 'pay', unit: 'count' },
+  'pay-unanswered': { ...REFUSED_AT_ANDHERI_METRIC, service: 'pay', unit: 'count' },
 };
 
-export const CONTROLS: Controls = {
+export const PAGE_CONTROLS: SystemControls = {
   choices: ['story', 'hands-off', 'stay', 'forward'],
   views: [
     { service: 'orders', key: 'order-1', amounts: [0, 1, 2, 3] },

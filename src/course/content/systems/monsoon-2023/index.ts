@@ -1,16 +1,16 @@
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
-import { CLAIMS, READINGS } from './claims.ts';
-import { CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
-import { monsoon } from './scenario.ts';
-import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
+import { EXPECTED_RESULTS, READINGS } from './claims.ts';
+import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
+import { monsoonScenario } from './scenario.ts';
+import { GUIDED_DEMOS, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
 
-export const MONSOON: SystemRecord = {
-  scenario: monsoon,
+export const MONSOON_SYSTEM: SystemRecord = {
+  scenario: monsoonScenario,
   topic: 'operations',
   mechanism: { view: 'log', hosts: ['bkc', 'andheri'] },
-  variants: STORY_VARIANTS,
-  readings: { ...READINGS, ...SCOREBOARD_READINGS, ...STORY_READINGS },
-  claims: CLAIMS,
-  ...CONTROLS,
-  ...STORY,
+  variants: DEMO_VARIANTS,
+  readings: { ...READINGS, ...SCOREBOARD_METRICS, ...DEMO_METRICS },
+  claims: EXPECTED_RESULTS,
+  ...PAGE_CONTROLS,
+  ...GUIDED_DEMOS,
 };

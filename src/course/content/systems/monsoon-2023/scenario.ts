@@ -3,7 +3,7 @@
  * consistency mode twice. One hour of the story is 10 s of the run, which starts at midnight.
  */
 import type { Micros } from '../../../../engine/model.ts';
-import { CITY_ACCESS, DEFAULT_INVARIANTS, ms } from '../../../../engine/scenario/common.ts';
+import { CITY_ACCESS_LATENCY, DEFAULT_INVARIANTS, ms } from '../../../../engine/scenario/common.ts';
 import { MUMBAI_FIBRES, MUMBAI_SITES, mumbai } from '../../../../engine/scenario/library/mumbai.ts';
 import type { ClientSettings, Fibre, Scenario } from '../../../../engine/scenario/types.ts';
 import type { ServiceSettings, Setting, Workload } from '../../../../engine/scenario/types.ts';
@@ -12,7 +12,7 @@ import type { ServiceSettings, Setting, Workload } from '../../../../engine/scen
  * Returns the simulated time that corresponds to `count` hours after midnight on the fictional
  * clock.
  */
-export const hour = (count: number): Micros => ms(count * 10_000);
+export const fictionalHoursToMicros = (count: number): Micros => ms(count * 10_000);
 
 const PLACES = MUMBAI_SITES.map(({ id }) => id);
 const ORDERS = Array.from({ length: 10 }, (_, i) => `order-${i + 1}`);
@@ -44,7 +44,7 @@ const person = (
   site,
   service,
   host: site,
-  access: CITY_ACCESS,
+  access: CITY_ACCESS_LATENCY,
   deadline: ms(600),
   workload: {
     kind: 'open-loop',
@@ -84,7 +84,7 @@ const phone = (id: string, site: string, service: string, key: string): ClientSe
   site,
   service,
   host: site,
-  access: CITY_ACCESS,
+  access: CITY_ACCESS_LATENCY,
   deadline: ms(600),
   key,
 });
@@ -110,10 +110,10 @@ const WRITE_THE_TIME: Setting[] = customers.flatMap(({ id }) => [
   { path: `clients.${id}.workload.payMax`, value: 0 },
 ]);
 
-export const monsoon: Scenario = {
+export const monsoonScenario: Scenario = {
   version: 1,
   name: 'monsoon-2023',
-  duration: hour(18),
+  duration: fictionalHoursToMicros(18),
   detectionDelay: mumbai.detectionDelay,
   sites: MUMBAI_SITES,
   fibres: MUMBAI_FIBRES.map(inRain),
@@ -128,12 +128,50 @@ export const monsoon: Scenario = {
   clients: [...customers, ...payers, ...phones],
   cuts: mumbai.cuts,
   timeline: [
-    { id: 'first-cut', by: 'rain', kind: 'cut', at: hour(2.5), fibres: ['western-line'] },
-    { id: 'second-cut', by: 'rain', kind: 'cut', at: hour(4), fibres: ['airoli'] },
-    { id: 'to-ap', by: 'operator', kind: 'switch', at: hour(5), service: 'orders', mode: 'ap' },
-    { id: 'to-cp', by: 'operator', kind: 'switch', at: hour(10), service: 'orders', mode: 'cp' },
-    { id: 'first-repair', by: 'crew', kind: 'heal', at: hour(11.5), fibres: ['airoli'] },
-    { id: 'second-repair', by: 'crew', kind: 'heal', at: hour(14), fibres: ['western-line'] },
+    {
+      id: 'first-cut',
+      by: 'rain',
+      kind: 'cut',
+      at: fictionalHoursToMicros(2.5),
+      fibres: ['western-line'],
+    },
+    {
+      id: 'second-cut',
+      by: 'rain',
+      kind: 'cut',
+      at: fictionalHoursToMicros(4),
+      fibres: ['airoli'],
+    },
+    {
+      id: 'to-ap',
+      by: 'operator',
+      kind: 'switch',
+      at: fictionalHoursToMicros(5),
+      service: 'orders',
+      mode: 'ap',
+    },
+    {
+      id: 'to-cp',
+      by: 'operator',
+      kind: 'switch',
+      at: fictionalHoursToMicros(10),
+      service: 'orders',
+      mode: 'cp',
+    },
+    {
+      id: 'first-repair',
+      by: 'crew',
+      kind: 'heal',
+      at: fictionalHoursToMicros(11.5),
+      fibres: ['airoli'],
+    },
+    {
+      id: 'second-repair',
+      by: 'crew',
+      kind: 'heal',
+      at: fictionalHoursToMicros(14),
+      fibres: ['western-line'],
+    },
   ],
   invariants: [
     ...DEFAULT_INVARIANTS,
@@ -142,7 +180,7 @@ export const monsoon: Scenario = {
   strategies: {
     story: decisions(false),
     'hands-off': decisions(true),
-    stay: [{ path: 'timeline.to-cp.at', value: hour(15) }],
+    stay: [{ path: 'timeline.to-cp.at', value: fictionalHoursToMicros(15) }],
     forward: [
       ...decisions(true),
       { path: 'services.orders.mode', value: 'ap' },

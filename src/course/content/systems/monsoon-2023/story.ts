@@ -1,22 +1,22 @@
-import type { Condition } from '../../../../engine/reading/conditions.ts';
+import type { ReadingCondition } from '../../../../engine/reading/conditions.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { on, predict } from '../../../../engine/systems/story.ts';
+import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
-import type { Variant } from '../../../../engine/systems/system.ts';
-import { REFUSED } from './controls.ts';
-import { hour, monsoon } from './scenario.ts';
+import type { SystemVariant } from '../../../../engine/systems/system.ts';
+import { REFUSED_AT_ANDHERI_METRIC } from './controls.ts';
+import { fictionalHoursToMicros, monsoonScenario } from './scenario.ts';
 
 const ORDER = { service: 'orders', key: 'order-1' };
-const REPLICAS = monsoon.hosts.map(
+const REPLICAS = monsoonScenario.hosts.map(
   ({ id }) => ({ measure: 'stored', service: ORDER.service, host: id }) as const,
 );
 
-const ELSEWHERE = monsoon.sites.map(({ id }) => id).filter((id) => id !== 'andheri');
+const ELSEWHERE = monsoonScenario.sites.map(({ id }) => id).filter((id) => id !== 'andheri');
 const lostWrites = { measure: 'lostWrites', service: ORDER.service, unit: 'count' } as const;
 
-export const STORY_READINGS: Readings = {
+export const DEMO_METRICS: Readings = {
   status: { measure: 'stored', ...ORDER, host: 'andheri', unit: 'count' },
   'andheri-lost': { ...lostWrites, site: 'andheri' },
   'others-lost': { ...lostWrites, site: ELSEWHERE },
@@ -30,27 +30,50 @@ export const STORY_READINGS: Readings = {
   },
   'answers-gained': {
     op: 'minus',
-    of: [{ ...REFUSED, strategy: 'hands-off' }, REFUSED],
+    of: [{ ...REFUSED_AT_ANDHERI_METRIC, strategy: 'hands-off' }, REFUSED_AT_ANDHERI_METRIC],
     unit: 'count',
   },
-  'updates-unanswered': { ...REFUSED, operation: 'write', unit: 'count' },
-  'andheri-served': { ...REFUSED, measure: 'ok', from: hour(5), unit: 'count' },
-  'reads-alone': { ...REFUSED, measure: 'ok', operation: 'read', minority: true, unit: 'count' },
-  'refused-last-hour': { ...REFUSED, last: hour(1), unit: 'count' },
-  'requests-last-hour': { ...REFUSED, measure: 'requests', last: hour(1), unit: 'count' },
+  'updates-unanswered': { ...REFUSED_AT_ANDHERI_METRIC, operation: 'write', unit: 'count' },
+  'andheri-served': {
+    ...REFUSED_AT_ANDHERI_METRIC,
+    measure: 'ok',
+    from: fictionalHoursToMicros(5),
+    unit: 'count',
+  },
+  'reads-alone': {
+    ...REFUSED_AT_ANDHERI_METRIC,
+    measure: 'ok',
+    operation: 'read',
+    minority: true,
+    unit: 'count',
+  },
+  'refused-last-hour': {
+    ...REFUSED_AT_ANDHERI_METRIC,
+    last: fictionalHoursToMicros(1),
+    unit: 'count',
+  },
+  'requests-last-hour': {
+    ...REFUSED_AT_ANDHERI_METRIC,
+    measure: 'requests',
+    last: fictionalHoursToMicros(1),
+    unit: 'count',
+  },
 };
 
 /**
  * A scenario variant without background clients and without scheduled events. Only the demo's own
  * steps change an order, or cut and repair cables.
  */
-export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
+export const DEMO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   'one-order': {
     settings: [
-      ...monsoon.timeline.map(({ id }) => ({ path: `timeline.${id}.off`, value: true })),
-      ...monsoon.clients
+      ...monsoonScenario.timeline.map(({ id }) => ({ path: `timeline.${id}.off`, value: true })),
+      ...monsoonScenario.clients
         .filter(({ workload }) => workload)
-        .map(({ id }) => ({ path: `clients.${id}.workload.start`, value: monsoon.duration })),
+        .map(({ id }) => ({
+          path: `clients.${id}.workload.start`,
+          value: monsoonScenario.duration,
+        })),
     ],
   },
 };
@@ -75,7 +98,7 @@ const marks = (client: string, amount: number, caption: string): DemoStep => ({
 const oneOrder = (
   id: string,
   strategy: string,
-  result: Condition[],
+  result: ReadingCondition[],
   ...setup: DemoStep[]
 ): Demo => ({
   id,
@@ -90,7 +113,7 @@ const oneOrder = (
     marks('ravi', STATUS.delivered, `demo.${id}.1`),
     marks('asha', STATUS.cooked, 'say.cooked'),
     { wait: ms(1500), action: { kind: 'repair' } },
-    { wait: ms(1500), ...on(`demo.${id}.3`, REPLICAS_AGREE, ...result) },
+    { wait: ms(1500), ...captionWhen(`demo.${id}.3`, REPLICAS_AGREE, ...result) },
   ],
   endings: [{ caption: `end.${id}` }],
 });
@@ -101,16 +124,16 @@ const START = 3.8;
  * Returns a demo step that waits until the fictional clock reaches the hour `time`, and then until
  * the conditions hold.
  */
-const at = (time: number, caption: string, ...when: Condition[]): DemoStep => ({
-  after: Math.round(hour(time - START)),
-  ...on(caption, ...when),
+const at = (time: number, caption: string, ...when: ReadingCondition[]): DemoStep => ({
+  after: Math.round(fictionalHoursToMicros(time - START)),
+  ...captionWhen(caption, ...when),
 });
 
 const night = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   id,
   chapter: 'night',
   strategy,
-  from: hour(START),
+  from: fictionalHoursToMicros(START),
   view: ORDER,
   // Draw the requests instead of the replicas' logs. By the end the logs agree again, and no longer
   // show which requests were refused.
@@ -128,23 +151,23 @@ const night = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   endings: [{ caption: `end.${id}` }],
 });
 
-const SERVED: Condition = ['andheri-served', '>=', 1];
-const LOST: Condition = ['orders-lost', '>=', 1];
-const NONE_LOST: Condition = ['orders-lost', 'is', 0];
+const SERVED: ReadingCondition = ['andheri-served', '>=', 1];
+const LOST: ReadingCondition = ['orders-lost', '>=', 1];
+const NONE_LOST: ReadingCondition = ['orders-lost', 'is', 0];
 /**
  * The condition that all replicas hold the same value. Demos wait for it before a final caption,
  * because an update that is still in flight would look like a failed repair.
  */
-const REPLICAS_AGREE: Condition = ['replica-spread', 'is', 0];
+const REPLICAS_AGREE: ReadingCondition = ['replica-spread', 'is', 0];
 
-const PREDICTION = predict(
+const PREDICTION = predictionFor(
   'refuse',
   [['status', 'is', 0]],
   [['status', 'is', 1]],
   [['status', 'is', 3]],
 );
 
-export const STORY: SystemStory = {
+export const GUIDED_DEMOS: SystemStory = {
   prediction: PREDICTION,
   predictions: [
     { ...PREDICTION, demo: 'last-write' },
@@ -153,7 +176,7 @@ export const STORY: SystemStory = {
   further: { chapters: ['night'] },
   nextSystem: 'bank',
   boards: [],
-  clock: { hour: hour(1) },
+  clock: { hour: fictionalHoursToMicros(1) },
   chapters: [
     { id: 'order', columns: [ideallyZero('updates-unanswered'), mustBeZero('orders-lost')] },
     {

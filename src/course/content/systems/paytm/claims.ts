@@ -1,7 +1,13 @@
-import type { Filter, Reading, Readings } from '../../../../engine/reading/types.ts';
+import type { OperationFilter, Reading, Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { claimsOn } from '../../../../engine/systems/system.ts';
-import { CARD, CUT, LIMIT, NORTH, WALLET } from './scenario.ts';
+import { claimBuilderFor } from '../../../../engine/systems/system.ts';
+import {
+  CARD_KEY,
+  PARTITION_PERIOD,
+  PARTITION_SPENDING_LIMIT,
+  NORTH_CITIES,
+  WALLET_KEY,
+} from './scenario.ts';
 
 /** Maximum rupees per offline card sale. */
 const FLOOR_LIMIT = 500;
@@ -9,20 +15,20 @@ const FLOOR_LIMIT = 500;
 const wallet = { service: 'wallet', operation: 'write' } as const;
 const inCut = { from: 'partition', to: 'heal' } as const;
 /** A filter for the requests that background clients in the north make during the partition. */
-const cutOff = { ...inCut, client: 'customer-*', site: NORTH };
+const cutOff = { ...inCut, client: 'customer-*', site: NORTH_CITIES };
 const cards = { ...cutOff, service: 'terminals-*' };
 const orders = { ...cutOff, service: 'orders-*' };
 const atLimit = { reason: 'partition-limit' } as const;
 const overdrafts = { measure: 'discrepancies', kind: 'overdraft', unit: 'count' } as const;
 const lost = { measure: 'discrepancies', kind: 'lost', unit: 'count' } as const;
 const rupees = { measure: 'discrepancyAmount', unit: 'rupees' } as const;
-const crowd = { key: `${WALLET}-*` };
+const crowd = { key: `${WALLET_KEY}-*` };
 
 const ratio = (part: Reading, whole: Reading) =>
   ({ op: 'ratio', of: [part, whole], unit: 'share' }) as const;
 const minus = (...of: Reading[]) => ({ op: 'minus', of, unit: 'count' }) as const;
-const requests = (filter: Filter) => ({ measure: 'requests', ...filter }) as const;
-const ok = (filter: Filter) => ({ measure: 'ok', ...filter }) as const;
+const requests = (filter: OperationFilter) => ({ measure: 'requests', ...filter }) as const;
+const ok = (filter: OperationFilter) => ({ measure: 'ok', ...filter }) as const;
 const paidBy = (...client: string[]) => ({ ...ok({ client }), unit: 'count' }) as const;
 
 export const READINGS = {
@@ -36,10 +42,10 @@ export const READINGS = {
   'family-paid': paidBy('kabir', 'divya'),
   'divya-paid': paidBy('divya'),
   'kabir-paid': paidBy('kabir'),
-  'family-balance': { measure: 'stored', key: WALLET, unit: 'rupees' },
-  'family-lost-rupees': { ...rupees, kind: 'lost', key: WALLET },
+  'family-balance': { measure: 'stored', key: WALLET_KEY, unit: 'rupees' },
+  'family-lost-rupees': { ...rupees, kind: 'lost', key: WALLET_KEY },
   overdrafts,
-  'overdrafts-beyond-limit': { ...overdrafts, above: LIMIT },
+  'overdrafts-beyond-limit': { ...overdrafts, above: PARTITION_SPENDING_LIMIT },
   'crowd-overdrafts': { ...overdrafts, ...crowd },
   'lost-payments': lost,
   'crowd-lost-payments': { ...lost, ...crowd },
@@ -54,7 +60,7 @@ export const READINGS = {
     of: [requests(cards), ok(cards)],
   }),
   'family-card-paid': paidBy('kabir-card', 'divya-card'),
-  'family-card-declined-rupees': { ...rupees, kind: 'declined', key: CARD },
+  'family-card-declined-rupees': { ...rupees, kind: 'declined', key: CARD_KEY },
   'orders-accepted': ratio(ok(orders), requests(orders)),
   'orders-posted': ratio({ measure: 'posted', ...orders }, requests(orders)),
   convergence: { measure: 'convergenceTime', since: 'heal', unit: 'ms' },
@@ -66,13 +72,13 @@ export const READINGS = {
   ),
 } as const satisfies Readings;
 
-const on = claimsOn<typeof READINGS>;
+const on = claimBuilderFor<typeof READINGS>;
 const merged = on({});
 const lastWriteWins = on({ variant: 'wallet', strategy: 'later-wins' });
 const escrow = on({ variant: 'wallet', strategy: 'shared-out' });
 const majority = on({ variant: 'wallet', strategy: 'majority' });
 
-export const CLAIMS = [
+export const EXPECTED_RESULTS = [
   // Only a payment over the partition limit (Rs 300 per wallet per city) fails, so at least 98% succeed.
   merged('merge-answered', 'wallet-availability', [0.98, 1]),
   merged('merge-failed', 'failed-below-limit', 0),
@@ -117,7 +123,7 @@ export const CLAIMS = [
   merged('cards-family-paid', 'family-card-paid', 2),
   merged('cards-merchant-lacks', 'family-card-declined-rupees', 300),
   merged('neft-accepted', 'orders-accepted', 1),
-  merged('neft-paid-in-cut', 'orders-posted', 0, { at: CUT.to }),
+  merged('neft-paid-in-cut', 'orders-posted', 0, { at: PARTITION_PERIOD.to }),
   // Bank transfers settle in batches. The first batch after the heal runs at 60 s and is done by 62 s.
   merged('neft-paid-after', 'orders-posted', 1, { at: ms(62_000) }),
   // Replicas converge within 1 s, because hinted handoff starts as soon as a replica is reachable again.

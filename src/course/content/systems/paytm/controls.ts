@@ -1,7 +1,7 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { DEFAULT_CHOICE, ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import type { Controls, ScoreboardRow } from '../../../../engine/systems/controls.ts';
-import { ACCOUNT, CARD, WALLET } from './scenario.ts';
+import type { SystemControls, ScoreboardRow } from '../../../../engine/systems/controls.ts';
+import { ACCOUNT_KEY, CARD_KEY, WALLET_KEY } from './scenario.ts';
 
 const inRupees = { measure: 'discrepancyAmount', unit: 'rupees' } as const;
 
@@ -26,7 +26,7 @@ function reconciliationOf(service: string, asked: string): Readings {
   };
 }
 
-export const SCOREBOARD_READINGS: Readings = {
+export const SCOREBOARD_METRICS: Readings = {
   ...reconciliationOf('wallet', 'wallet'),
   ...reconciliationOf('cards', 'terminals-*'),
   ...reconciliationOf('neft', 'orders-*'),
@@ -44,12 +44,12 @@ const scoreboardOf = (service: string, ...own: ScoreboardRow[]): ScoreboardRow[]
   { reading: `${service}-difference`, related: [`${service}-promised`, `${service}-covered`] },
 ];
 
-export const CONTROLS: Controls = {
+export const PAGE_CONTROLS: SystemControls = {
   choices: [DEFAULT_CHOICE, 'later-wins', 'majority', 'shared-out'],
   views: [
     {
       service: 'wallet',
-      key: WALLET,
+      key: WALLET_KEY,
       scoreboard: scoreboardOf(
         'wallet',
         mustBeZero('wallet-overdrawn'),
@@ -58,7 +58,7 @@ export const CONTROLS: Controls = {
     },
     {
       service: 'cards',
-      key: CARD,
+      key: CARD_KEY,
       choices: [],
       scoreboard: scoreboardOf(
         'cards',
@@ -68,7 +68,7 @@ export const CONTROLS: Controls = {
     },
     {
       service: 'neft',
-      key: ACCOUNT,
+      key: ACCOUNT_KEY,
       choices: [],
       scoreboard: scoreboardOf(
         'neft',

@@ -1,18 +1,18 @@
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
-import { CLAIMS, READINGS } from './claims.ts';
-import { CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
-import { paytm } from './scenario.ts';
-import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
+import { EXPECTED_RESULTS, READINGS } from './claims.ts';
+import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
+import { paytmScenario } from './scenario.ts';
+import { GUIDED_DEMOS, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
 
-export const PAYTM: SystemRecord = {
-  scenario: paytm,
+export const PAYTM_SYSTEM: SystemRecord = {
+  scenario: paytmScenario,
   topic: 'conflicts',
   mechanism: { view: 'values' },
   // Runs only the wallet service, since wallet settings do not affect cards or bank transfers.
-  variants: { wallet: { only: { service: 'wallet' } }, ...STORY_VARIANTS },
-  readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },
-  ...CONTROLS,
-  claims: CLAIMS,
+  variants: { wallet: { only: { service: 'wallet' } }, ...DEMO_VARIANTS },
+  readings: { ...READINGS, ...DEMO_METRICS, ...SCOREBOARD_METRICS },
+  ...PAGE_CONTROLS,
+  claims: EXPECTED_RESULTS,
   freePlay: true,
-  ...STORY,
+  ...GUIDED_DEMOS,
 };

@@ -7,7 +7,7 @@
  * Link latencies are chosen so that no detour beats a direct link.
  */
 import { SECOND } from '../../../../engine/model.ts';
-import { cable, ms } from '../../../../engine/scenario/common.ts';
+import { uniformLatencyFibre, ms } from '../../../../engine/scenario/common.ts';
 import type {
   ClientSettings,
   Intervention,
@@ -30,7 +30,7 @@ const SITES: readonly Site[] = [
 ];
 /** The city ids, which also serve as host ids. */
 const CITIES = SITES.map(({ id }) => id);
-export const NORTH: readonly string[] = ['mumbai', 'delhi'];
+export const NORTH_CITIES: readonly string[] = ['mumbai', 'delhi'];
 
 /** The links between the cities. `time` is the one-way latency in ms. */
 const CABLES: readonly (readonly [a: string, b: string, time: number])[] = [
@@ -43,16 +43,16 @@ const CABLES: readonly (readonly [a: string, b: string, time: number])[] = [
   ['hyderabad', 'chennai', 12],
   ['bengaluru', 'chennai', 8],
 ];
-export const NORTH_OFF = [
+export const NORTH_SOUTH_CABLES = [
   'mumbai-bengaluru',
   'mumbai-hyderabad',
   'delhi-bengaluru',
   'delhi-hyderabad',
 ];
-export const CUT = { from: 20 * SECOND, to: 50 * SECOND };
+export const PARTITION_PERIOD = { from: 20 * SECOND, to: 50 * SECOND };
 
 /** The limit, in rupees, on one city's payments from a wallet that other cities have not yet acknowledged. */
-export const LIMIT = 300;
+export const PARTITION_SPENDING_LIMIT = 300;
 /** The batch interval, a scaled-down version of the half hour used by NEFT (Indian bank transfers). */
 const BATCH = 10 * SECOND;
 const ELECTIONS = { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800), heartbeat: ms(100) };
@@ -61,11 +61,11 @@ const ELECTIONS = { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800), he
  * The keys of the wallet, card and bank account that the two user-driven clients, Kabir and Divya, share. `IN_WALLET`
  * is the wallet's initial balance.
  */
-export const WALLET = 'wallet';
-export const CARD = 'cards:family';
-export const ACCOUNT = 'neft:family';
+export const WALLET_KEY = 'wallet';
+export const CARD_KEY = 'cards:family';
+export const ACCOUNT_KEY = 'neft:family';
 const IN_WALLET = 300;
-const OF_FAMILY: Readonly<Record<string, number>> = { [CARD]: 500, [ACCOUNT]: 900 };
+const OF_FAMILY: Readonly<Record<string, number>> = { [CARD_KEY]: 500, [ACCOUNT_KEY]: 900 };
 const IN_EACH_WALLET = 500;
 const IN_EACH_ACCOUNT = 20_000;
 
@@ -92,9 +92,9 @@ const FAMILY = [
 ] as const;
 
 const PHONES: readonly ClientSettings[] = [
-  ...FAMILY.map(([name, city]) => ({ ...person(name, 'wallet', city), key: WALLET })),
-  ...FAMILY.map(([name, city]) => ({ ...person(`${name}-card`, 'cards', city), key: CARD })),
-  ...FAMILY.map(([name, city]) => ({ ...person(`${name}-neft`, 'neft', city), key: ACCOUNT })),
+  ...FAMILY.map(([name, city]) => ({ ...person(name, 'wallet', city), key: WALLET_KEY })),
+  ...FAMILY.map(([name, city]) => ({ ...person(`${name}-card`, 'cards', city), key: CARD_KEY })),
+  ...FAMILY.map(([name, city]) => ({ ...person(`${name}-neft`, 'neft', city), key: ACCOUNT_KEY })),
 ];
 
 function customer(number: number, way: PaymentMethod, city: string, key: string): ClientSettings {
@@ -111,7 +111,7 @@ const cityAt = (place: number): string => CITIES[place % CITIES.length]!;
 const CROWD: readonly ClientSettings[] = [
   ...Array.from({ length: 100 }, (_, i) => {
     const wallet = Math.floor(i / 2);
-    return customer(i + 1, 'wallet', cityAt(wallet + (i % 2)), `${WALLET}-${wallet + 1}`);
+    return customer(i + 1, 'wallet', cityAt(wallet + (i % 2)), `${WALLET_KEY}-${wallet + 1}`);
   }),
   ...Array.from({ length: 25 }, (_, i) => customer(101 + i, 'cards', cityAt(i), `cards:${i + 1}`)),
   ...Array.from({ length: 25 }, (_, i) => customer(126 + i, 'neft', cityAt(i), `neft:${i + 1}`)),
@@ -156,7 +156,7 @@ const entryServices = (way: PaymentMethod, keys: KeySettings): Record<string, Se
     ]),
   );
 
-export const pays = (client: string, amount: number) =>
+export const paymentBy = (client: string, amount: number) =>
   ({
     kind: 'invoke',
     client,
@@ -168,29 +168,31 @@ export const pays = (client: string, amount: number) =>
   }) as const;
 
 const TIMELINE: Intervention[] = [
-  { kind: 'cut', at: CUT.from, fibres: NORTH_OFF },
-  { ...pays('kabir', 200), at: 25 * SECOND },
-  { ...pays('divya', 200), at: 27 * SECOND },
-  { ...pays('divya-card', 400), at: 30 * SECOND },
-  { ...pays('kabir-card', 300), at: 32 * SECOND },
-  { kind: 'heal', at: CUT.to, fibres: NORTH_OFF },
+  { kind: 'cut', at: PARTITION_PERIOD.from, fibres: NORTH_SOUTH_CABLES },
+  { ...paymentBy('kabir', 200), at: 25 * SECOND },
+  { ...paymentBy('divya', 200), at: 27 * SECOND },
+  { ...paymentBy('divya-card', 400), at: 30 * SECOND },
+  { ...paymentBy('kabir-card', 300), at: 32 * SECOND },
+  { kind: 'heal', at: PARTITION_PERIOD.to, fibres: NORTH_SOUTH_CABLES },
 ];
 
-export const paytm: Scenario = {
+export const paytmScenario: Scenario = {
   version: 1,
   name: 'paytm',
   duration: 90 * SECOND,
   detectionDelay: ms(200),
   sites: [...SITES],
-  fibres: CABLES.map(([a, b, time]) => cable(`${a}-${b}`, a, b, ms(time - 0.5), ms(time + 0.5))),
+  fibres: CABLES.map(([a, b, time]) =>
+    uniformLatencyFibre(`${a}-${b}`, a, b, ms(time - 0.5), ms(time + 0.5)),
+  ),
   hosts: CITIES.map((site) => ({ id: site, site })),
   services: {
     wallet: {
       mode: 'ap',
       switchable: true,
       hosts: CITIES,
-      initial: keysAt(['wallet'], (key) => (key === WALLET ? IN_WALLET : IN_EACH_WALLET)),
-      keys: { [WALLET]: { kind: 'ledger', join: 'merge', limit: LIMIT } },
+      initial: keysAt(['wallet'], (key) => (key === WALLET_KEY ? IN_WALLET : IN_EACH_WALLET)),
+      keys: { [WALLET_KEY]: { kind: 'ledger', join: 'merge', limit: PARTITION_SPENDING_LIMIT } },
       raft: ELECTIONS,
     },
     cards: accountService('cards', { kind: 'account' }),
@@ -202,10 +204,10 @@ export const paytm: Scenario = {
   cuts: [
     {
       id: 'north-off',
-      fibres: NORTH_OFF,
+      fibres: NORTH_SOUTH_CABLES,
       groups: [
-        { name: 'north', hosts: [...NORTH] },
-        { name: 'south', hosts: CITIES.filter((city) => !NORTH.includes(city)) },
+        { name: 'north', hosts: [...NORTH_CITIES] },
+        { name: 'south', hosts: CITIES.filter((city) => !NORTH_CITIES.includes(city)) },
       ],
     },
     {

@@ -1,13 +1,13 @@
-import type { Filter, Readings } from '../../../../engine/reading/types.ts';
+import type { OperationFilter, Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { on, predict } from '../../../../engine/systems/story.ts';
-import type { Action, Ending, SystemStory, Demo } from '../../../../engine/systems/story.ts';
-import type { Variant } from '../../../../engine/systems/system.ts';
-import { ACCOUNT, CARD, NORTH_OFF, WALLET, pays } from './scenario.ts';
+import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
+import type { DemoAction, Ending, SystemStory, Demo } from '../../../../engine/systems/story.ts';
+import type { SystemVariant } from '../../../../engine/systems/system.ts';
+import { ACCOUNT_KEY, CARD_KEY, NORTH_SOUTH_CABLES, WALLET_KEY, paymentBy } from './scenario.ts';
 
 const wallet = { service: 'wallet', operation: 'write' } as const;
-const count = (measure: 'requests' | 'ok', filter: Filter) =>
+const count = (measure: 'requests' | 'ok', filter: OperationFilter) =>
   ({ measure, ...filter, unit: 'count' }) as const;
 const cutOff = (service: string) => ({ service, operation: 'write', minority: true }) as const;
 const rupees = { measure: 'discrepancyAmount', unit: 'rupees' } as const;
@@ -19,7 +19,7 @@ const rupees = { measure: 'discrepancyAmount', unit: 'rupees' } as const;
 const BANK_CUT = ms(4000);
 const KABIR_ORDERS = ms(7000);
 
-export const STORY_READINGS: Readings = {
+export const DEMO_METRICS: Readings = {
   wallets: { measure: 'keys', ...wallet, unit: 'count' },
   'wallet-requests': count('requests', wallet),
   'wallet-answered': {
@@ -39,12 +39,12 @@ export const STORY_READINGS: Readings = {
   'minority-neft-ok': count('ok', cutOff('orders-*')),
   'overdraft-rupees': { ...rupees, kind: 'overdraft' },
   'lost-rupees': { ...rupees, kind: 'lost' },
-  'family-requests': count('requests', { ...wallet, key: WALLET }),
-  'family-ok': count('ok', { ...wallet, key: WALLET }),
-  'family-unanswered': { measure: 'unanswered', ...wallet, key: WALLET, unit: 'count' },
-  'family-overdraft-rupees': { ...rupees, kind: 'overdraft', key: WALLET },
+  'family-requests': count('requests', { ...wallet, key: WALLET_KEY }),
+  'family-ok': count('ok', { ...wallet, key: WALLET_KEY }),
+  'family-unanswered': { measure: 'unanswered', ...wallet, key: WALLET_KEY, unit: 'count' },
+  'family-overdraft-rupees': { ...rupees, kind: 'overdraft', key: WALLET_KEY },
   'order-wait': { measure: 'completionTime', client: 'kabir-neft', unit: 'ms' },
-  'family-neft-delay': { measure: 'postingDelay', key: ACCOUNT, unit: 'ms' },
+  'family-neft-delay': { measure: 'postingDelay', key: ACCOUNT_KEY, unit: 'ms' },
 };
 
 /**
@@ -53,18 +53,18 @@ export const STORY_READINGS: Readings = {
  */
 const FAMILY_ONLY = { path: 'clients.customer-*.workload.start', value: ms(25_000) };
 
-export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
+export const DEMO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   family: { timeline: [], settings: [FAMILY_ONLY] },
   // Give the bank account the same initial balance as the card, so that the two demos can be
   // compared.
   'equal-balances': {
     timeline: [],
-    settings: [FAMILY_ONLY, { path: `services.neft.initial.${ACCOUNT}`, value: 500 }],
+    settings: [FAMILY_ONLY, { path: `services.neft.initial.${ACCOUNT_KEY}`, value: 500 }],
   },
 };
 
-const cut: Action = { kind: 'cut', fibres: NORTH_OFF };
-const repair: Action = { kind: 'repair' };
+const cut: DemoAction = { kind: 'cut', fibres: NORTH_SOUTH_CABLES };
+const repair: DemoAction = { kind: 'repair' };
 /**
  * The time that every service needs to elect a leader, after the run starts or after a partition.
  */
@@ -80,13 +80,13 @@ const WALLET_ENDINGS: readonly Ending[] = [
 const bothPay = (id: string): Demo => ({
   id,
   from: ELECTION_TIME,
-  view: { service: 'wallet', key: WALLET },
+  view: { service: 'wallet', key: WALLET_KEY },
   steps: [
     { action: cut, caption: `demo.${id}.1` },
-    { wait: ELECTION_TIME, action: pays('divya', 200) },
-    { wait: ms(500), action: pays('kabir', 200), caption: `demo.${id}.2` },
+    { wait: ELECTION_TIME, action: paymentBy('divya', 200) },
+    { wait: ms(500), action: paymentBy('kabir', 200), caption: `demo.${id}.2` },
     { wait: ms(1000), when: [['family-requests', '>=', 2]], action: repair },
-    { wait: ms(1000), ...on(`demo.${id}.3`, ['convergence', '>=', 0]) },
+    { wait: ms(1000), ...captionWhen(`demo.${id}.3`, ['convergence', '>=', 0]) },
   ],
   endings: [{ caption: `end.${id}` }],
 });
@@ -100,8 +100,12 @@ const throughBank = (id: string, view: NonNullable<Demo['view']>, price: string)
   mechanism: { view: 'values', id },
   steps: [
     { action: cut },
-    { wait: ELECTION_TIME, action: pays(`divya-${id}`, 400), caption: `demo.${id}.1` },
-    { after: KABIR_ORDERS - BANK_CUT, action: pays(`kabir-${id}`, 300), caption: `demo.${id}.2` },
+    { wait: ELECTION_TIME, action: paymentBy(`divya-${id}`, 400), caption: `demo.${id}.1` },
+    {
+      after: KABIR_ORDERS - BANK_CUT,
+      action: paymentBy(`kabir-${id}`, 300),
+      caption: `demo.${id}.2`,
+    },
     { wait: ms(4000), action: repair },
     {
       when: [
@@ -114,8 +118,8 @@ const throughBank = (id: string, view: NonNullable<Demo['view']>, price: string)
   endings: [{ caption: `end.${id}` }],
 });
 
-export const STORY: SystemStory = {
-  prediction: predict(
+export const GUIDED_DEMOS: SystemStory = {
+  prediction: predictionFor(
     'both',
     [['family-unanswered', '>=', 1]],
     [
@@ -151,8 +155,8 @@ export const STORY: SystemStory = {
       ...bothPay(strategy),
       strategy,
     })),
-    throughBank('card', { service: 'cards', key: CARD }, 'family-card-declined-rupees'),
-    throughBank('neft', { service: 'neft', key: ACCOUNT }, 'order-wait'),
+    throughBank('card', { service: 'cards', key: CARD_KEY }, 'family-card-declined-rupees'),
+    throughBank('neft', { service: 'neft', key: ACCOUNT_KEY }, 'order-wait'),
   ],
   endings: [...WALLET_ENDINGS, { if: [['minority-requests', '>=', 1]], caption: 'end.minority' }],
 };

@@ -1,14 +1,20 @@
 import { SECOND } from '../../../../engine/model.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
-import { claimsOn } from '../../../../engine/systems/system.ts';
-import type { Claim, Variant } from '../../../../engine/systems/system.ts';
-import { FLOOD, GROWTH, MONSOON_SEASON, REPAIR, growingAt } from './scenario.ts';
+import { claimBuilderFor } from '../../../../engine/systems/system.ts';
+import type { Claim, SystemVariant } from '../../../../engine/systems/system.ts';
+import {
+  FLOOD_PERIOD,
+  MEMBERSHIP_CHANGE_TIMES,
+  MONSOON_SETTINGS,
+  REPAIRED_AT,
+  variantAddingReplicasAt,
+} from './scenario.ts';
 
-export const VARIANTS: Readonly<Record<string, Variant>> = {
+export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   dry: {},
-  monsoon: { settings: MONSOON_SEASON },
-  'grow-early': growingAt(GROWTH.early),
-  'grow-late': growingAt(GROWTH.late),
+  monsoon: { settings: MONSOON_SETTINGS },
+  'grow-early': variantAddingReplicasAt(MEMBERSHIP_CHANGE_TIMES.early),
+  'grow-late': variantAddingReplicasAt(MEMBERSHIP_CHANGE_TIMES.late),
 };
 
 const wait = (site: string) =>
@@ -33,11 +39,11 @@ type Row = [keyof typeof READINGS, Claim['range'] | number, mean?: Claim['range'
 
 const claimsFor = (variant: string, strategy: string, ...rows: Row[]): Claim[] =>
   rows.map(([reading, range, mean]) =>
-    claimsOn<typeof READINGS>({ variant, strategy })(
+    claimBuilderFor<typeof READINGS>({ variant, strategy })(
       `${variant}-${strategy}-${reading}`,
       reading,
       range,
-      { at: REPAIR + 5 * SECOND, ...(mean && { mean }) },
+      { at: REPAIRED_AT + 5 * SECOND, ...(mean && { mean }) },
     ),
   );
 
@@ -51,14 +57,14 @@ const ONE_CUT = [55, 78] as const;
 const LOCAL = [2, 4] as const;
 
 function growth(variant: string, answered: Claim['range'] | number): Claim[] {
-  const claim = claimsOn<typeof READINGS>({ variant });
+  const claim = claimBuilderFor<typeof READINGS>({ variant });
   return [
-    claim(`${variant}-answered`, 'answered-in-flood', answered, { at: FLOOD.to }),
+    claim(`${variant}-answered`, 'answered-in-flood', answered, { at: FLOOD_PERIOD.to }),
     claim(`${variant}-violations`, 'violations', 0),
   ];
 }
 
-export const CLAIMS: Claim[] = [
+export const EXPECTED_RESULTS: Claim[] = [
   // With three replicas, a quorum consists of the client's own replica and its nearest neighbour.
   // So a read takes one round trip on the cable between them.
   ...claimsFor(

@@ -1,23 +1,23 @@
-import { ideallyZero, toggle } from '../../../../engine/systems/controls.ts';
+import { ideallyZero, onOffSlider } from '../../../../engine/systems/controls.ts';
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
-import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
-import { KEY, MONSOON_SEASON, SERVICE, tiers } from './scenario.ts';
-import { SPREAD, STORY, STORY_READINGS } from './story.ts';
+import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
+import { PRICE_KEY, MONSOON_SETTINGS, PRICES_SERVICE, tiersScenario } from './scenario.ts';
+import { WRITE_SPREAD_VIEW, GUIDED_DEMOS, DEMO_METRICS } from './story.ts';
 
-export const NETWORK_TIERS: SystemRecord = {
-  scenario: tiers,
+export const NETWORK_TIERS_SYSTEM: SystemRecord = {
+  scenario: tiersScenario,
   topic: 'partitions',
-  mechanism: SPREAD,
-  variants: VARIANTS,
-  readings: { ...READINGS, ...STORY_READINGS },
-  claims: CLAIMS,
+  mechanism: WRITE_SPREAD_VIEW,
+  variants: SCENARIO_VARIANTS,
+  readings: { ...READINGS, ...DEMO_METRICS },
+  claims: EXPECTED_RESULTS,
   choices: ['quorum', 'one', 'by-tier', 'five'],
-  sliders: [toggle('monsoon', MONSOON_SEASON)],
-  views: [{ service: SERVICE, key: KEY, amounts: [1800, 2400] }],
+  sliders: [onOffSlider('monsoon', MONSOON_SETTINGS)],
+  views: [{ service: PRICES_SERVICE, key: PRICE_KEY, amounts: [1800, 2400] }],
   scoreboard: [
     { reading: 'village-wait', related: ['metro-wait'] },
     ideallyZero('unanswered'),
     ideallyZero('stale'),
   ],
-  ...STORY,
+  ...GUIDED_DEMOS,
 };

@@ -3,7 +3,11 @@
  * (large city), a town and a village. The three sites are linked in a chain.
  */
 import { SECOND } from '../../../../engine/model.ts';
-import { CITY_ACCESS, cable, ms } from '../../../../engine/scenario/common.ts';
+import {
+  CITY_ACCESS_LATENCY,
+  uniformLatencyFibre,
+  ms,
+} from '../../../../engine/scenario/common.ts';
 import type {
   ClientSettings,
   NamedCut,
@@ -12,9 +16,9 @@ import type {
   Workload,
 } from '../../../../engine/scenario/types.ts';
 
-export const SERVICE = 'prices';
-export const KEY = 'onions';
-export const TIERS = ['metro', 'town', 'village'];
+export const PRICES_SERVICE = 'prices';
+export const PRICE_KEY = 'onions';
+export const TIER_SITE_IDS = ['metro', 'town', 'village'];
 
 /**
  * The sites. The metro is Mumbai, the town is Nagpur, and the village is in Odisha. Two more metros
@@ -37,23 +41,23 @@ const LINKS = [
 ];
 const oneWay = (roundTrip: number) => ms(roundTrip) / 2;
 
-export const START = 2 * SECOND;
-export const VILLAGE_CUT = 10 * SECOND;
+export const WORKLOAD_START = 2 * SECOND;
+export const VILLAGE_CUT_AT = 10 * SECOND;
 const TOWN_CUT = 25 * SECOND;
-export const REPAIR = 40 * SECOND;
+export const REPAIRED_AT = 40 * SECOND;
 
 const FLOODS = [
-  { id: 'flood-village', kind: 'cut', at: VILLAGE_CUT, fibres: ['village-line'] },
+  { id: 'flood-village', kind: 'cut', at: VILLAGE_CUT_AT, fibres: ['village-line'] },
   { id: 'flood-town', kind: 'cut', at: TOWN_CUT, fibres: ['town-line'] },
   { id: 'flood-village-over', kind: 'heal', at: TOWN_CUT, fibres: ['village-line'] },
-  { id: 'flood-town-over', kind: 'heal', at: REPAIR, fibres: ['town-line'] },
+  { id: 'flood-town-over', kind: 'heal', at: REPAIRED_AT, fibres: ['town-line'] },
 ] satisfies Scenario['timeline'];
 
 /**
  * Settings that triple every cable's latency, and cut first the village's cable and then the
  * town's.
  */
-export const MONSOON_SEASON: Setting[] = [
+export const MONSOON_SETTINGS: Setting[] = [
   ...LINKS.flatMap(({ to, min, max }) => [
     { path: `fibres.${to}-line.latency.min`, value: 3 * oneWay(min) },
     { path: `fibres.${to}-line.latency.max`, value: 3 * oneWay(max) },
@@ -70,18 +74,18 @@ const DEADLINE = 4 * SECOND;
 const person = (id: string, site: string): ClientSettings => ({
   id,
   site,
-  service: SERVICE,
+  service: PRICES_SERVICE,
   host: site,
-  access: CITY_ACCESS,
+  access: CITY_ACCESS_LATENCY,
   deadline: DEADLINE,
 });
 
 const READING: Workload = {
   kind: 'open-loop',
-  start: START,
+  start: WORKLOAD_START,
   gapMin: ms(4500),
   gapMax: ms(5500),
-  keys: [KEY],
+  keys: [PRICE_KEY],
   readShare: 1,
   payMin: 1500,
   payMax: 2500,
@@ -91,7 +95,7 @@ const READING: Workload = {
  * The background clients. Each of the three sites has 20 buyers, who together read four times a
  * second, and one trader. The traders take turns to set the price.
  */
-const CROWD = TIERS.flatMap((tier, turn): ClientSettings[] => [
+const CROWD = TIER_SITE_IDS.flatMap((tier, turn): ClientSettings[] => [
   {
     ...person(`trader-${turn + 1}`, tier),
     workload: {
@@ -110,26 +114,26 @@ const CROWD = TIERS.flatMap((tier, turn): ClientSettings[] => [
 ]);
 
 const set = (path: string, value: Setting['value']): Setting => ({
-  path: `services.${SERVICE}.${path}`,
+  path: `services.${PRICES_SERVICE}.${path}`,
   value,
 });
 const level = (name: string): Setting[] => [set('read', name), set('write', name)];
 
-export const FLOOD = { from: 20 * SECOND, to: REPAIR };
+export const FLOOD_PERIOD = { from: 20 * SECOND, to: REPAIRED_AT };
 /** The two times at which the cluster may grow to five replicas: before the flood, or during it. */
-export const GROWTH = { early: 12 * SECOND, late: 24 * SECOND };
+export const MEMBERSHIP_CHANGE_TIMES = { early: 12 * SECOND, late: 24 * SECOND };
 
 /**
  * Returns a scenario variant that runs Raft, and starts a membership change from three to five
  * voters at time `at`. A flood cuts the village's and the town's cables together.
  */
-export function growingAt(at: number) {
+export function variantAddingReplicasAt(at: number) {
   const hosts = SITES.map(({ id }) => id);
   const fibres = ['village-line', 'town-line'];
   const timeline: Scenario['timeline'] = [
-    { kind: 'members', at, service: SERVICE, hosts },
-    { kind: 'cut', at: FLOOD.from, fibres },
-    { kind: 'heal', at: FLOOD.to, fibres },
+    { kind: 'members', at, service: PRICES_SERVICE, hosts },
+    { kind: 'cut', at: FLOOD_PERIOD.from, fibres },
+    { kind: 'heal', at: FLOOD_PERIOD.to, fibres },
   ];
   return {
     settings: [
@@ -138,7 +142,7 @@ export function growingAt(at: number) {
       // levels, which Raft does not have.
       { path: 'strategies.by-tier.0.value', value: true },
       set('hosts', hosts),
-      set('raft.members', TIERS),
+      set('raft.members', TIER_SITE_IDS),
       set('raft.electionTimeoutMin', 2 * SECOND),
       set('raft.electionTimeoutMax', 4 * SECOND),
       set('raft.heartbeat', ms(300)),
@@ -156,24 +160,24 @@ const cutOff = (site: string, name: string, hosts: string[]): NamedCut => ({
   ],
 });
 
-export const tiers: Scenario = {
+export const tiersScenario: Scenario = {
   version: 1,
   name: 'tiers',
   duration: 60 * SECOND,
   detectionDelay: ms(200),
   sites: SITES,
   fibres: LINKS.map(({ from, to, min, max }) =>
-    cable(`${to}-line`, from, to, oneWay(min), oneWay(max)),
+    uniformLatencyFibre(`${to}-line`, from, to, oneWay(min), oneWay(max)),
   ),
   hosts: SITES.map(({ id }) => ({ id, site: id })),
   services: {
-    [SERVICE]: {
+    [PRICES_SERVICE]: {
       mode: 'tunable',
-      hosts: TIERS,
+      hosts: TIER_SITE_IDS,
       read: 'QUORUM',
       write: 'QUORUM',
-      initial: { [KEY]: 2000 },
-      keys: { [KEY]: { kind: 'board' } },
+      initial: { [PRICE_KEY]: 2000 },
+      keys: { [PRICE_KEY]: { kind: 'board' } },
       dynamo: {
         heartbeat: ms(500),
         suspectAfter: ms(1500),
@@ -190,8 +194,8 @@ export const tiers: Scenario = {
     },
   },
   clients: [
-    { ...person('asha', 'metro'), key: KEY },
-    { ...person('ravi', 'village'), key: KEY },
+    { ...person('asha', 'metro'), key: PRICE_KEY },
+    { ...person('ravi', 'village'), key: PRICE_KEY },
     ...CROWD,
   ],
   cuts: [cutOff('village', 'village', ['village']), cutOff('town', 'inland', ['town', 'village'])],

@@ -3,26 +3,38 @@ import { SECOND } from '../../../../engine/model.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { on, predict, askBefore } from '../../../../engine/systems/story.ts';
+import {
+  captionWhen,
+  predictionFor,
+  predictionBeforeDemo,
+} from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
-import { FLOOD, GROWTH, REPAIR, SERVICE, START, TIERS, VILLAGE_CUT } from './scenario.ts';
+import {
+  FLOOD_PERIOD,
+  MEMBERSHIP_CHANGE_TIMES,
+  REPAIRED_AT,
+  PRICES_SERVICE,
+  WORKLOAD_START,
+  TIER_SITE_IDS,
+  VILLAGE_CUT_AT,
+} from './scenario.ts';
 
-const lanes = TIERS.map((id) => ({ id, site: id }));
+const lanes = TIER_SITE_IDS.map((id) => ({ id, site: id }));
 
-export const SPREAD: Mechanism = {
+export const WRITE_SPREAD_VIEW: Mechanism = {
   view: 'spread',
   large: true,
   site: 'metro',
-  hosts: TIERS,
+  hosts: TIER_SITE_IDS,
 };
 
 /**
  * The start time of the diagram in the monsoon demos. It is a little before the first partition, so
  * that the first step already has requests to show.
  */
-const MONSOON_DIAGRAM_START = VILLAGE_CUT - 5 * SECOND;
+const MONSOON_DIAGRAM_START = VILLAGE_CUT_AT - 5 * SECOND;
 
-export const STORY_READINGS: Readings = {
+export const DEMO_METRICS: Readings = {
   'metro-answers': { measure: 'ok', site: 'metro', unit: 'count' },
   'metro-stale-in-floods': {
     measure: 'staleReads',
@@ -40,7 +52,7 @@ const dry = (id: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy: id,
   boards: [],
-  from: START + 2 * SECOND,
+  from: WORKLOAD_START + 2 * SECOND,
   steps: [
     // Delay the caption until the village's first price has reached every replica.
     { after: ms(3500), caption: `demo.${id}.1` },
@@ -58,11 +70,14 @@ const monsoon = (strategy: string, firstCut: string, secondCut: string): Demo =>
     strategy,
     variant: 'monsoon',
     mechanism: { view: 'lanes', id: 'monsoon', by: 'time', lanes, from: MONSOON_DIAGRAM_START },
-    from: VILLAGE_CUT - SECOND,
+    from: VILLAGE_CUT_AT - SECOND,
     steps: [
       { caption: `demo.${id}.1` },
-      { ...on(`demo.${id}.2`, [firstCut, '>=', 5]), after: 5 * SECOND },
-      { ...on(`demo.${id}.3`, [secondCut, '>=', 5]), after: REPAIR - VILLAGE_CUT - SECOND },
+      { ...captionWhen(`demo.${id}.2`, [firstCut, '>=', 5]), after: 5 * SECOND },
+      {
+        ...captionWhen(`demo.${id}.3`, [secondCut, '>=', 5]),
+        after: REPAIRED_AT - VILLAGE_CUT_AT - SECOND,
+      },
     ],
     endings: [{ caption: `end.${id}` }],
   };
@@ -74,32 +89,38 @@ const grow = (id: string, ...steps: DemoStep[]): Demo => ({
   variant: id,
   omit: [],
   boards: [],
-  mechanism: { view: 'lanes', id: 'grow', by: 'time', lanes, from: GROWTH.early - 2 * SECOND },
-  from: GROWTH.early,
+  mechanism: {
+    view: 'lanes',
+    id: 'grow',
+    by: 'time',
+    lanes,
+    from: MEMBERSHIP_CHANGE_TIMES.early - 2 * SECOND,
+  },
+  from: MEMBERSHIP_CHANGE_TIMES.early,
   steps: steps.map((step, at) => ({ ...step, caption: `demo.${id}.${at + 1}` })),
   endings: [{ caption: `end.${id}` }],
 });
-const sinceGrowth = (at: number): DemoStep => ({ after: at - GROWTH.early });
-const FLOOD_ENDS = sinceGrowth(FLOOD.to - ms(100));
+const sinceGrowth = (at: number): DemoStep => ({ after: at - MEMBERSHIP_CHANGE_TIMES.early });
+const FLOOD_ENDS = sinceGrowth(FLOOD_PERIOD.to - ms(100));
 
 const LEVELS = ['ONE', 'QUORUM', 'ALL'];
 const levels = (write: number, read: number) => ({
   id: `w${write}-r${read}`,
   settings: Object.entries({ write, read }).map(([field, replicas]) => ({
-    path: `services.${SERVICE}.${field}`,
+    path: `services.${PRICES_SERVICE}.${field}`,
     value: LEVELS[replicas - 1]!,
   })),
 });
 
-export const STORY: SystemStory = {
+export const GUIDED_DEMOS: SystemStory = {
   exercise: {
     options: [levels(1, 1), levels(1, 2), levels(2, 1), levels(2, 2), levels(3, 1)],
     at: 44 * SECOND,
     goal: ['stale', 'is', 0],
     price: 'village-wait',
-    mechanism: SPREAD,
+    mechanism: WRITE_SPREAD_VIEW,
   },
-  prediction: predict(
+  prediction: predictionFor(
     'quorum',
     [
       ['village-wait', '>=', 200],
@@ -115,7 +136,7 @@ export const STORY: SystemStory = {
     ],
   ),
   predictions: [
-    askBefore(
+    predictionBeforeDemo(
       'one',
       [['village-wait', '>=', 200]],
       [
@@ -127,7 +148,7 @@ export const STORY: SystemStory = {
         ['stale', '>=', 1],
       ],
     ),
-    askBefore('by-tier', [['metro-stale', '>=', 1]], [['metro-stale', 'is', 0]]),
+    predictionBeforeDemo('by-tier', [['metro-stale', '>=', 1]], [['metro-stale', 'is', 0]]),
   ],
   further: { chapters: ['monsoon', 'grow'] },
   nextSystem: 'whatif',
@@ -155,19 +176,29 @@ export const STORY: SystemStory = {
     },
   ],
   demos: [
-    dry('quorum', { wait: SECOND, ...on('demo.quorum.2', ['metro-answers', '>=', 8]) }),
-    dry('one', { wait: SECOND, ...on('demo.one.2', ['stale', '>=', 1]) }),
+    dry('quorum', { wait: SECOND, ...captionWhen('demo.quorum.2', ['metro-answers', '>=', 8]) }),
+    dry('one', { wait: SECOND, ...captionWhen('demo.one.2', ['stale', '>=', 1]) }),
     dry('by-tier'),
     monsoon('quorum', 'village-unanswered', 'metro-unanswered'),
     monsoon('by-tier', 'metro-stale-in-floods', 'metro-unanswered'),
     { ...monsoon('five', 'village-unanswered', 'town-unanswered'), omit: [] },
-    grow('grow-late', sinceGrowth(FLOOD.from + SECOND), sinceGrowth(GROWTH.late + SECOND), {
-      ...FLOOD_ENDS,
-      when: [['answered-in-flood', 'is', 0]],
-    }),
-    grow('grow-early', sinceGrowth(GROWTH.early + 3 * SECOND), sinceGrowth(FLOOD.from + SECOND), {
-      ...FLOOD_ENDS,
-      when: [['answered-in-flood', '>=', 1]],
-    }),
+    grow(
+      'grow-late',
+      sinceGrowth(FLOOD_PERIOD.from + SECOND),
+      sinceGrowth(MEMBERSHIP_CHANGE_TIMES.late + SECOND),
+      {
+        ...FLOOD_ENDS,
+        when: [['answered-in-flood', 'is', 0]],
+      },
+    ),
+    grow(
+      'grow-early',
+      sinceGrowth(MEMBERSHIP_CHANGE_TIMES.early + 3 * SECOND),
+      sinceGrowth(FLOOD_PERIOD.from + SECOND),
+      {
+        ...FLOOD_ENDS,
+        when: [['answered-in-flood', '>=', 1]],
+      },
+    ),
   ],
 };

@@ -1,6 +1,6 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { claimsOn } from '../../../../engine/systems/system.ts';
+import { claimBuilderFor } from '../../../../engine/systems/system.ts';
 
 const CUT = { from: ms(20_000), to: ms(40_000) };
 const NORTH = ['andheri', 'borivali'];
@@ -42,7 +42,7 @@ export const READINGS = {
   'boards-with-6': { measure: 'replicas', key: 'platform', holding: 6, unit: 'count' },
 } as const satisfies Readings;
 
-const on = claimsOn<typeof READINGS>;
+const on = claimBuilderFor<typeof READINGS>;
 const wholeCp = on({ variant: 'whole', strategy: 'wait' });
 const wholeAp = on({ variant: 'whole', strategy: 'guess' });
 const cutCp = on({ variant: 'cut', strategy: 'wait' });
@@ -53,7 +53,7 @@ const controlCp = on({ variant: 'control', strategy: 'wait' });
 const BEFORE_HEAL = { at: CUT.to - 1 };
 const AFTER_HEAL = { at: CUT.to + ms(1000) };
 
-export const CLAIMS = [
+export const EXPECTED_RESULTS = [
   wholeCp('whole-cp-answered', 'read-availability', 1),
   wholeCp('whole-cp-behind', 'stale-reads', 0),
   wholeAp('whole-ap-answered', 'read-availability', 1),

@@ -1,14 +1,14 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { mustBeZero } from '../../../../engine/systems/controls.ts';
-import type { Controls } from '../../../../engine/systems/controls.ts';
+import type { SystemControls } from '../../../../engine/systems/controls.ts';
 
-export const SCOREBOARD_READINGS: Readings = {
+export const SCOREBOARD_METRICS: Readings = {
   'blank-boards': { measure: 'unanswered', operation: 'read', unit: 'count' },
   'worst-staleness': { measure: 'staleness', operation: 'read', unit: 'ms' },
   'lost-announcements': { measure: 'lostWrites', unit: 'count' },
 };
 
-export const CONTROLS: Controls = {
+export const PAGE_CONTROLS: SystemControls = {
   choices: ['cp', 'ap', 'say-how-old', 'tunable'],
   views: [
     { service: 'boards', key: 'expected' },

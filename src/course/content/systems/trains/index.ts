@@ -1,10 +1,10 @@
 import { ms } from '../../../../engine/scenario/common.ts';
 import type { Intervention } from '../../../../engine/scenario/types.ts';
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
-import { CLAIMS, READINGS } from './claims.ts';
-import { CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
-import { CONTROL, announcer, trains } from './scenario.ts';
-import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
+import { EXPECTED_RESULTS, READINGS } from './claims.ts';
+import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
+import { CONTROL_ROOM_CABLE, announcerClient, trainsScenario } from './scenario.ts';
+import { GUIDED_DEMOS, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
 
 const announce = (at: number, client: string, platform: number): Intervention => ({
   kind: 'invoke',
@@ -13,8 +13,8 @@ const announce = (at: number, client: string, platform: number): Intervention =>
   request: { kind: 'change', key: 'platform', change: { kind: 'set', amount: platform } },
 });
 
-export const TRAINS: SystemRecord = {
-  scenario: trains,
+export const TRAINS_SYSTEM: SystemRecord = {
+  scenario: trainsScenario,
   topic: 'partitions',
   mechanism: { view: 'values' },
   variants: {
@@ -22,19 +22,22 @@ export const TRAINS: SystemRecord = {
     // Clients on both sides of the partition write the train's platform number.
     cut: {
       timeline: [
-        ...trains.timeline,
-        announce(28_000, announcer.id, 4),
+        ...trainsScenario.timeline,
+        announce(28_000, announcerClient.id, 4),
         announce(32_000, 'station-master', 6),
       ],
     },
     control: {
-      timeline: trains.timeline.map((intervention) => ({ ...intervention, fibres: [CONTROL] })),
+      timeline: trainsScenario.timeline.map((intervention) => ({
+        ...intervention,
+        fibres: [CONTROL_ROOM_CABLE],
+      })),
     },
-    ...STORY_VARIANTS,
+    ...DEMO_VARIANTS,
   },
-  readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },
-  ...CONTROLS,
-  claims: CLAIMS,
+  readings: { ...READINGS, ...DEMO_METRICS, ...SCOREBOARD_METRICS },
+  ...PAGE_CONTROLS,
+  claims: EXPECTED_RESULTS,
   freePlay: true,
-  ...STORY,
+  ...GUIDED_DEMOS,
 };

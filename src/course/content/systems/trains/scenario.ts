@@ -9,7 +9,7 @@ import type {
   Site,
   Workload,
 } from '../../../../engine/scenario/types.ts';
-import { cable, ms } from '../../../../engine/scenario/common.ts';
+import { uniformLatencyFibre, ms } from '../../../../engine/scenario/common.ts';
 
 const STATIONS: readonly Site[] = [
   { id: 'churchgate', lon: 72.8272, lat: 18.9352 },
@@ -19,9 +19,9 @@ const STATIONS: readonly Site[] = [
   { id: 'borivali', lon: 72.8574, lat: 19.2291 },
 ];
 const HOSTS = STATIONS.map(({ id }) => id);
-export const NORTH = 'dadar-andheri';
+export const NORTH_CABLE = 'dadar-andheri';
 /** The cable whose cut leaves the control room on the minority side. */
-export const CONTROL = 'mumbai-central-dadar';
+export const CONTROL_ROOM_CABLE = 'mumbai-central-dadar';
 
 /** Returns a client that connects to the replica at its own station. */
 const clientAt = (station: string, id: string, more: Partial<ClientSettings>): ClientSettings => ({
@@ -35,7 +35,7 @@ const clientAt = (station: string, id: string, more: Partial<ClientSettings>): C
 });
 
 /** The client through which the user makes train announcements. */
-export const announcer = clientAt('mumbai-central', 'announcer', { key: 'expected' });
+export const announcerClient = clientAt('mumbai-central', 'announcer', { key: 'expected' });
 
 const PASSENGERS = 4;
 const looksUp: Workload = {
@@ -89,14 +89,14 @@ const strategies: NonNullable<Scenario['strategies']> = {
   ],
 };
 
-export const trains: Scenario = {
+export const trainsScenario: Scenario = {
   version: 1,
   name: 'trains',
   duration: ms(60_000),
   detectionDelay: ms(200),
   sites: [...STATIONS],
   fibres: HOSTS.slice(1).map((station, i) =>
-    cable(`${HOSTS[i]!}-${station}`, HOSTS[i]!, station, ms(7), ms(9)),
+    uniformLatencyFibre(`${HOSTS[i]!}-${station}`, HOSTS[i]!, station, ms(7), ms(9)),
   ),
   hosts: HOSTS.map((id) => ({ id, site: id })),
   services: {
@@ -112,7 +112,7 @@ export const trains: Scenario = {
     },
   },
   clients: [
-    announcer,
+    announcerClient,
     clientAt('borivali', 'kabir', { key: 'expected', onlyReads: true }),
     clientAt('churchgate', 'meera', { key: 'expected', onlyReads: true }),
     clientAt('mumbai-central', 'control-room', { workload: announces }),
@@ -120,11 +120,11 @@ export const trains: Scenario = {
     ...passengers,
   ],
   cuts: [
-    part('north-off', [NORTH], 3),
-    part('control-off', [CONTROL], 2),
+    part('north-off', [NORTH_CABLE], 3),
+    part('control-off', [CONTROL_ROOM_CABLE], 2),
     {
       id: 'both-off',
-      fibres: [CONTROL, NORTH],
+      fibres: [CONTROL_ROOM_CABLE, NORTH_CABLE],
       groups: [
         { name: 'south', hosts: HOSTS.slice(0, 2) },
         { name: 'dadar', hosts: ['dadar'] },
@@ -133,8 +133,8 @@ export const trains: Scenario = {
     },
   ],
   timeline: [
-    { kind: 'cut', at: ms(20_000), fibres: [NORTH] },
-    { kind: 'heal', at: ms(40_000), fibres: [NORTH] },
+    { kind: 'cut', at: ms(20_000), fibres: [NORTH_CABLE] },
+    { kind: 'heal', at: ms(40_000), fibres: [NORTH_CABLE] },
   ],
   invariants: [
     { name: 'linearizable', guaranteedIn: ['cp'] },

@@ -1,16 +1,16 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero } from '../../../../engine/systems/controls.ts';
-import { predict } from '../../../../engine/systems/story.ts';
-import type { Action, SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
-import type { Variant } from '../../../../engine/systems/system.ts';
-import { NORTH, announcer, trains } from './scenario.ts';
+import { predictionFor } from '../../../../engine/systems/story.ts';
+import type { DemoAction, SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
+import type { SystemVariant } from '../../../../engine/systems/system.ts';
+import { NORTH_CABLE, announcerClient, trainsScenario } from './scenario.ts';
 
 const reads = { operation: 'read', unit: 'count' } as const;
 const cutOff = { ...reads, minority: true } as const;
 const writes = { operation: 'write', minority: true, unit: 'count' } as const;
 
-export const STORY_READINGS: Readings = {
+export const DEMO_METRICS: Readings = {
   reads: { measure: 'requests', ...reads },
   'reads-ok': { measure: 'ok', ...reads },
   'minority-reads': { measure: 'requests', ...cutOff },
@@ -22,20 +22,20 @@ export const STORY_READINGS: Readings = {
   'partition-time': { measure: 'partitionTime', unit: 'ms' },
 };
 
-export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
+export const DEMO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   // Disable the control room's workload, so that the display boards change only when the demo makes
   // an announcement.
   quiet: {
     timeline: [],
-    settings: [{ path: 'clients.control-room.workload.start', value: trains.duration }],
+    settings: [{ path: 'clients.control-room.workload.start', value: trainsScenario.duration }],
   },
 };
 
 const key = 'expected';
-const kabirReads: Action = { kind: 'invoke', client: 'kabir', request: { kind: 'check', key } };
-const announceDelay: Action = {
+const kabirReads: DemoAction = { kind: 'invoke', client: 'kabir', request: { kind: 'check', key } };
+const announceDelay: DemoAction = {
   kind: 'invoke',
-  client: announcer.id,
+  client: announcerClient.id,
   request: { kind: 'change', key, change: { kind: 'set', amount: 15 } },
 };
 
@@ -47,7 +47,7 @@ const lateTrain = (id: string, when: NonNullable<DemoStep['when']>): Demo => ({
   view: { service: 'boards', key },
   host: 'borivali',
   steps: [
-    { action: { kind: 'cut', fibres: [NORTH] }, caption: `demo.${id}.1` },
+    { action: { kind: 'cut', fibres: [NORTH_CABLE] }, caption: `demo.${id}.1` },
     // Wait before announcing the delay, because the southern replicas may first have to elect a
     // leader.
     { wait: ms(2000), action: announceDelay, caption: `demo.${id}.2` },
@@ -57,8 +57,8 @@ const lateTrain = (id: string, when: NonNullable<DemoStep['when']>): Demo => ({
   endings: [{ caption: `end.${id}` }],
 });
 
-export const STORY: SystemStory = {
-  prediction: predict(
+export const GUIDED_DEMOS: SystemStory = {
+  prediction: predictionFor(
     'guess',
     [
       ['stale-reads', 'is', 0],

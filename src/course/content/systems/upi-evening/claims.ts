@@ -1,16 +1,21 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { claimsOn } from '../../../../engine/systems/system.ts';
-import { addressOf, bankServiceOf } from '../upi/scenario.ts';
-import { CUT } from './scenario.ts';
+import { claimBuilderFor } from '../../../../engine/systems/system.ts';
+import { accountKeyOf, bankServiceOf } from '../upi/scenario.ts';
+import { PARTITION_PERIOD } from './scenario.ts';
 
 const payments = { operation: 'write' } as const;
 const timedOut = { ...payments, outcome: 'unknown' } as const;
 
 /** Key patterns for the accounts at the two banks that are not cut off. */
-export const OTHER_BANKS = [addressOf('*', 'mumbai'), addressOf('*', 'delhi')];
+export const UNAFFECTED_BANK_ACCOUNTS = [accountKeyOf('*', 'mumbai'), accountKeyOf('*', 'delhi')];
 /** Selects payments between the unaffected banks, from the first timeout until 10 s after the partition heals. */
-const bystanders = { key: OTHER_BANKS, payee: OTHER_BANKS, from: ms(85_000), to: ms(110_000) };
+const bystanders = {
+  key: UNAFFECTED_BANK_ACCOUNTS,
+  payee: UNAFFECTED_BANK_ACCOUNTS,
+  from: ms(85_000),
+  to: ms(110_000),
+};
 
 export const READINGS = {
   'payment-availability': { measure: 'availability', ...payments, unit: 'share' },
@@ -31,7 +36,7 @@ export const READINGS = {
   'money-created': { measure: 'moneyCreated', unit: 'rupees' },
 } as const satisfies Readings;
 
-const on = claimsOn<typeof READINGS>;
+const on = claimBuilderFor<typeof READINGS>;
 const whole = on({ variant: 'whole' });
 const cut = on({});
 const cutUnder = (strategy: string) => on({ strategy });
@@ -43,7 +48,7 @@ const ALL_FINISHED = { at: ms(165_000) };
 const BYSTANDERS_FINISHED = { at: bystanders.to + ms(15_000) };
 const IN_THE_CUT = { at: ms(90_000) };
 
-export const CLAIMS = [
+export const EXPECTED_RESULTS = [
   whole('whole-answered', 'payment-availability', [0.99, 1], ALL_FINISHED),
   whole('whole-pending', 'timed-out', 0, ALL_FINISHED),
   // A typical payment needs three Raft commits (24 to 28 ms each) and two calls to banks. Processing its nine messages
@@ -74,7 +79,7 @@ export const CLAIMS = [
   // About 48 payments (8 per second for 6 s) time out before the circuit breaker opens, and few do afterwards.
   cutUnder('breaker')('breaker-pending', 'timed-out', [35, 85], ALL_FINISHED),
   // Under two-phase commit no client times out: the coordinator aborts if a bank has not voted yes within 6 s.
-  cutUnder('two-phase')('two-phase-pending', 'timed-out-since-cut', 0, { at: CUT.to }),
+  cutUnder('two-phase')('two-phase-pending', 'timed-out-since-cut', 0, { at: PARTITION_PERIOD.to }),
   // Expect about one payment in doubt when the partition starts: 8 payments/s x 140 ms to reach a decision.
   cutUnder('two-phase')('two-phase-doubt', 'in-doubt', [0, 5], { ...IN_THE_CUT, mean: [0.8, 1.5] }),
   cutUnder('two-phase')('two-phase-money', 'money-created', 0, ALL_FINISHED),

@@ -1,28 +1,28 @@
 import { oneWayCutBlock } from '../../../../engine/scenario/one-way.ts';
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
-import { ANSWERS_LOST } from '../upi/scenario.ts';
-import { CLAIMS, READINGS } from './claims.ts';
-import { CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
-import { CUT, upiEvening } from './scenario.ts';
-import { LOAD, STORY, STORY_READINGS } from './story.ts';
+import { LOST_REPLIES_PARTITION } from '../upi/scenario.ts';
+import { EXPECTED_RESULTS, READINGS } from './claims.ts';
+import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
+import { PARTITION_PERIOD, upiEveningScenario } from './scenario.ts';
+import { LOAD_VIEW, GUIDED_DEMOS, DEMO_METRICS } from './story.ts';
 
-const { pairs } = oneWayCutBlock(upiEvening, ANSWERS_LOST);
+const { pairs } = oneWayCutBlock(upiEveningScenario, LOST_REPLIES_PARTITION);
 
-export const UPI_EVENING: SystemRecord = {
-  scenario: upiEvening,
+export const UPI_EVENING_SYSTEM: SystemRecord = {
+  scenario: upiEveningScenario,
   topic: 'overload',
-  mechanism: LOAD,
+  mechanism: LOAD_VIEW,
   variants: {
     whole: { timeline: [] },
     'answers-lost': {
       timeline: [
-        { kind: 'block', at: CUT.from, pairs },
-        { kind: 'unblock', at: CUT.to, pairs },
+        { kind: 'block', at: PARTITION_PERIOD.from, pairs },
+        { kind: 'unblock', at: PARTITION_PERIOD.to, pairs },
       ],
     },
   },
-  readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },
-  ...CONTROLS,
-  claims: CLAIMS,
-  ...STORY,
+  readings: { ...READINGS, ...DEMO_METRICS, ...SCOREBOARD_METRICS },
+  ...PAGE_CONTROLS,
+  claims: EXPECTED_RESULTS,
+  ...GUIDED_DEMOS,
 };

@@ -1,19 +1,25 @@
 /** The `upi` topology with many background customers, a traffic spike and a partition. */
 import { SECOND } from '../../../../engine/model.ts';
 import type { Scenario, Workload } from '../../../../engine/scenario/types.ts';
-import { BANKS, BANK_LINE, CHECKS, addressOf, network } from '../upi/scenario.ts';
+import {
+  BANK_CITIES,
+  BENGALURU_BANK_CABLES,
+  STATUS_POLL_SCHEDULES,
+  accountKeyOf,
+  buildUpiScenario,
+} from '../upi/scenario.ts';
 import type { BankCity } from '../upi/scenario.ts';
 
 /** The number of background customers per bank. */
 const CROWD = 80;
-const crowdNames = BANKS.flatMap((city) =>
+const crowdNames = BANK_CITIES.flatMap((city) =>
   Array.from({ length: CROWD }, (_, i) => [`${city}-${i + 1}`, city] as const),
 );
 
 const paysOthers = (name: string, city: BankCity): Workload => ({
   kind: 'open-loop',
-  keys: [addressOf(name, city)],
-  payees: BANKS.flatMap((home) => (home === city ? [] : [addressOf(`${home}-`, home)])),
+  keys: [accountKeyOf(name, city)],
+  payees: BANK_CITIES.flatMap((home) => (home === city ? [] : [accountKeyOf(`${home}-`, home)])),
   readShare: 0,
   payMin: 10,
   payMax: 500,
@@ -24,13 +30,19 @@ const paysOthers = (name: string, city: BankCity): Workload => ({
   end: 150 * SECOND,
 });
 
-export const CUT = { from: 70 * SECOND, to: 100 * SECOND };
+export const PARTITION_PERIOD = { from: 70 * SECOND, to: 100 * SECOND };
 
 /** The Bengaluru bank is partitioned for 30 s while traffic is ten times the usual. */
-export const upiEvening: Scenario = {
-  ...network('upi-evening', 300 * SECOND, crowdNames, CHECKS.rule, paysOthers),
+export const upiEveningScenario: Scenario = {
+  ...buildUpiScenario(
+    'upi-evening',
+    300 * SECOND,
+    crowdNames,
+    STATUS_POLL_SCHEDULES.rule,
+    paysOthers,
+  ),
   timeline: [
-    { kind: 'cut', at: CUT.from, fibres: BANK_LINE },
-    { kind: 'heal', at: CUT.to, fibres: BANK_LINE },
+    { kind: 'cut', at: PARTITION_PERIOD.from, fibres: BENGALURU_BANK_CABLES },
+    { kind: 'heal', at: PARTITION_PERIOD.to, fibres: BENGALURU_BANK_CABLES },
   ],
 };

@@ -2,12 +2,12 @@ import type { Mechanism } from '../../../../engine/mechanism/types.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero } from '../../../../engine/systems/controls.ts';
-import { lasting, on, predict } from '../../../../engine/systems/story.ts';
+import { withLastStepAt, captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
-import { upi } from '../upi/scenario.ts';
-import { MEERA, MONEY_ENDINGS } from '../upi/story.ts';
-import { OTHER_BANKS } from './claims.ts';
-import { CUT } from './scenario.ts';
+import { upiScenario } from '../upi/scenario.ts';
+import { MEERA_ACCOUNT_VIEW, MONEY_SUMMARY_SENTENCES } from '../upi/story.ts';
+import { UNAFFECTED_BANK_ACCOUNTS } from './claims.ts';
+import { PARTITION_PERIOD } from './scenario.ts';
 
 const timedOut = { operation: 'write', outcome: 'unknown' } as const;
 const refused = {
@@ -17,7 +17,7 @@ const refused = {
   from: 'partition',
 } as const;
 
-export const STORY_READINGS: Readings = {
+export const DEMO_METRICS: Readings = {
   payments: { measure: 'requests', operation: 'write', unit: 'count' },
   'money-lost': { op: 'minus', of: [0, { measure: 'moneyCreated' }], unit: 'rupees' },
   pending: { measure: 'pending', unit: 'count' },
@@ -34,17 +34,25 @@ export const STORY_READINGS: Readings = {
     of: [refused, { ...refused, reason: 'breaker-open' }],
     unit: 'count',
   },
-  'bystanders-refused': { ...refused, key: OTHER_BANKS, payee: OTHER_BANKS, unit: 'count' },
+  'bystanders-refused': {
+    ...refused,
+    key: UNAFFECTED_BANK_ACCOUNTS,
+    payee: UNAFFECTED_BANK_ACCOUNTS,
+    unit: 'count',
+  },
 };
 
-export const LOAD = {
+export const LOAD_VIEW = {
   view: 'load',
   large: true,
   operation: 'write',
-  from: CUT.from - ms(6000),
+  from: PARTITION_PERIOD.from - ms(6000),
   span: ms(36_000),
   ceiling: 2.5,
-  lanes: [{ id: 'others', key: OTHER_BANKS, payee: OTHER_BANKS }, { id: 'bengaluru' }],
+  lanes: [
+    { id: 'others', key: UNAFFECTED_BANK_ACCOUNTS, payee: UNAFFECTED_BANK_ACCOUNTS },
+    { id: 'bengaluru' },
+  ],
 } satisfies Mechanism;
 
 /**
@@ -54,9 +62,9 @@ export const LOAD = {
 const outage = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy,
-  from: CUT.from,
-  view: MEERA,
-  steps: lasting(CUT.to - CUT.from - ms(100), steps),
+  from: PARTITION_PERIOD.from,
+  view: MEERA_ACCOUNT_VIEW,
+  steps: withLastStepAt(PARTITION_PERIOD.to - PARTITION_PERIOD.from - ms(100), steps),
   endings: [{ caption: `end.${id}` }],
 });
 /**
@@ -65,7 +73,7 @@ const outage = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
  */
 const CUT_OFF = { after: ms(3000), caption: 'say.cut' };
 
-export const STORY: SystemStory = {
+export const GUIDED_DEMOS: SystemStory = {
   exercise: {
     // No polling interval between 2 s and 16 s is offered, because the outcome there depends on the
     // seed.
@@ -82,9 +90,9 @@ export const STORY: SystemStory = {
     at: ms(164_000),
     goal: ['bystanders-refused', 'is', 0],
     price: 'news-delay',
-    mechanism: { ...LOAD, span: ms(100_000) },
+    mechanism: { ...LOAD_VIEW, span: ms(100_000) },
   },
-  prediction: predict(
+  prediction: predictionFor(
     'storm',
     [['bystanders-refused', 'is', 0]],
     [['bystanders-refused', '>=', 1]],
@@ -103,23 +111,23 @@ export const STORY: SystemStory = {
       'storm',
       'storm',
       CUT_OFF,
-      on('demo.storm.2', ['pending', '>=', 10]),
-      on('demo.storm.3', ['bystanders-refused', '>=', 1]),
+      captionWhen('demo.storm.2', ['pending', '>=', 10]),
+      captionWhen('demo.storm.3', ['bystanders-refused', '>=', 1]),
     ),
     outage(
       'backoff',
       'growing',
       CUT_OFF,
-      on('demo.backoff.2', ['pending', '>=', 10]),
-      on('demo.backoff.3', ['pending', '>=', 80], ['refused-by-overload', 'is', 0]),
+      captionWhen('demo.backoff.2', ['pending', '>=', 10]),
+      captionWhen('demo.backoff.3', ['pending', '>=', 80], ['refused-by-overload', 'is', 0]),
     ),
     outage(
       'storm-breaker',
       'breaker',
-      { action: { kind: 'settings', settings: upi.strategies!['growing']! } },
+      { action: { kind: 'settings', settings: upiScenario.strategies!['growing']! } },
       CUT_OFF,
-      on('demo.storm-breaker.2', ['refused-by-breaker', '>=', 10]),
-      on('demo.storm-breaker.3', ['pending', '>=', 25]),
+      captionWhen('demo.storm-breaker.2', ['refused-by-breaker', '>=', 10]),
+      captionWhen('demo.storm-breaker.3', ['pending', '>=', 25]),
     ),
   ],
   endings: [
@@ -133,7 +141,7 @@ export const STORY: SystemStory = {
       continues: true,
     },
     { if: [['last-resolved-at', '>=', 0]], caption: 'end.resolved', continues: true },
-    ...MONEY_ENDINGS,
+    ...MONEY_SUMMARY_SENTENCES,
     { if: [['pending', '>=', 1]], caption: 'end.still-pending' },
   ],
 };

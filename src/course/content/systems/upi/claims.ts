@@ -1,6 +1,6 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { claimsOn } from '../../../../engine/systems/system.ts';
+import { claimBuilderFor } from '../../../../engine/systems/system.ts';
 
 export const READINGS = {
   prepared: { measure: 'prepared', unit: 'count' },
@@ -8,11 +8,11 @@ export const READINGS = {
   'since-crash': { measure: 'elapsed', since: 'crash', unit: 'ms' },
 } as const satisfies Readings;
 
-const onOne = claimsOn<typeof READINGS>;
+const onOne = claimBuilderFor<typeof READINGS>;
 const twoPhase = (variant: string) => onOne({ variant, strategy: 'two-phase' });
 const RELEASED = { at: { reading: 'prepared', equals: 0, every: ms(10) } };
 
-export const CLAIMS = [
+export const EXPECTED_RESULTS = [
   // After the two-phase commit coordinator crashes, its successor releases the locked funds within 3 s. That allows for
   // three elections of 0.4 to 0.8 s each.
   twoPhase('failover')('successor-frees', 'since-crash', [0, 3000], RELEASED),

@@ -1,12 +1,12 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
-import { DEFAULT_CHOICE, mustBeZero, toggle } from '../../../../engine/systems/controls.ts';
-import type { Controls, Slider } from '../../../../engine/systems/controls.ts';
-import { CHECKS, upi } from './scenario.ts';
+import { DEFAULT_CHOICE, mustBeZero, onOffSlider } from '../../../../engine/systems/controls.ts';
+import type { SystemControls, Slider } from '../../../../engine/systems/controls.ts';
+import { STATUS_POLL_SCHEDULES, upiScenario } from './scenario.ts';
 
 const payments = { measure: 'requests', operation: 'write', unit: 'count' } as const;
 const timedOut = { ...payments, outcome: 'unknown' } as const;
 
-export const SCOREBOARD_READINGS: Readings = {
+export const SCOREBOARD_METRICS: Readings = {
   'money-created': { measure: 'moneyCreated', unit: 'rupees' },
   'on-accounts': { measure: 'stored', service: 'bank-*', unit: 'rupees' },
   'in-transit': { measure: 'moneyInTransit', unit: 'rupees' },
@@ -25,12 +25,12 @@ const {
   breaker,
   'slow-bank': slow,
   'slow-bank-limit': slowAndLimit,
-} = upi.strategies!;
+} = upiScenario.strategies!;
 
 const sliders: Slider[] = [
   {
     id: 'checks',
-    steps: Object.entries(CHECKS).map(([id, checks]) => ({
+    steps: Object.entries(STATUS_POLL_SCHEDULES).map(([id, checks]) => ({
       id,
       settings: Object.entries(checks).map(([name, value]) => ({
         path: `services.switch.checks.${name}`,
@@ -38,14 +38,14 @@ const sliders: Slider[] = [
       })),
     })),
   },
-  toggle('refund', hasty!.slice(saga!.length)),
-  toggle('breaker', breaker!),
-  toggle('slow', slow!),
-  toggle('limit', slowAndLimit!.slice(slow!.length)),
+  onOffSlider('refund', hasty!.slice(saga!.length)),
+  onOffSlider('breaker', breaker!),
+  onOffSlider('slow', slow!),
+  onOffSlider('limit', slowAndLimit!.slice(slow!.length)),
 ];
 
 /** The scoreboard rows that count pending and timed-out payments. */
-export const PENDING_ROWS = [
+export const PENDING_PAYMENT_ROWS = [
   { reading: 'pending-now' },
   {
     reading: 'timed-out',
@@ -53,12 +53,12 @@ export const PENDING_ROWS = [
   },
 ];
 
-export const CONTROLS: Controls = {
+export const PAGE_CONTROLS: SystemControls = {
   choices: [DEFAULT_CHOICE, 'saga', 'two-phase'],
   sliders,
   scoreboard: [
     mustBeZero('money-created', 'on-accounts', 'in-transit'),
     mustBeZero('credit-spent'),
-    ...PENDING_ROWS,
+    ...PENDING_PAYMENT_ROWS,
   ],
 };

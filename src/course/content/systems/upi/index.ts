@@ -1,18 +1,18 @@
 import { ms } from '../../../../engine/scenario/common.ts';
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
-import { CLAIMS, READINGS } from './claims.ts';
-import { CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
-import { BANK_LINE, upi } from './scenario.ts';
-import { STORY, STORY_READINGS, pays } from './story.ts';
+import { EXPECTED_RESULTS, READINGS } from './claims.ts';
+import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
+import { BENGALURU_BANK_CABLES, upiScenario } from './scenario.ts';
+import { GUIDED_DEMOS, DEMO_METRICS, paymentBetween } from './story.ts';
 
 const PAID_AT = ms(3000);
-const payment = { ...pays('meera', 'divya'), at: PAID_AT };
+const payment = { ...paymentBetween('meera', 'divya'), at: PAID_AT };
 
 const ONLY_SWITCH_HOST = 'switch-mumbai';
 const alone = [
   { path: 'services.switch.hosts', value: [ONLY_SWITCH_HOST] },
   { path: 'services.switch.raft.checkQuorum', value: false },
-  ...upi.clients.map(({ id }) => ({ path: `clients.${id}.host`, value: ONLY_SWITCH_HOST })),
+  ...upiScenario.clients.map(({ id }) => ({ path: `clients.${id}.host`, value: ONLY_SWITCH_HOST })),
 ];
 
 /** Crashes the two-phase commit coordinator as soon as both banks have voted yes. */
@@ -23,12 +23,12 @@ const crashLeader = {
   restartAfter: ms(20_000),
 };
 
-export const UPI: SystemRecord = {
-  scenario: upi,
+export const UPI_SYSTEM: SystemRecord = {
+  scenario: upiScenario,
   topic: 'transactions',
   mechanism: { view: 'lanes' },
   variants: {
-    cut: { timeline: [{ kind: 'cut', at: PAID_AT - 1, fibres: BANK_LINE }, payment] },
+    cut: { timeline: [{ kind: 'cut', at: PAID_AT - 1, fibres: BENGALURU_BANK_CABLES }, payment] },
     failover: { timeline: [payment], crashLeader },
     alone: { settings: alone, timeline: [payment], crashLeader },
     'alone-gone': {
@@ -36,8 +36,8 @@ export const UPI: SystemRecord = {
       timeline: [payment, { kind: 'crash', at: PAID_AT + ms(20), host: ONLY_SWITCH_HOST }],
     },
   },
-  readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },
-  ...CONTROLS,
-  claims: CLAIMS,
-  ...STORY,
+  readings: { ...READINGS, ...DEMO_METRICS, ...SCOREBOARD_METRICS },
+  ...PAGE_CONTROLS,
+  claims: EXPECTED_RESULTS,
+  ...GUIDED_DEMOS,
 };

@@ -4,9 +4,9 @@
  * latencies are chosen so that no detour beats a direct link.
  */
 import { SECOND } from '../../../../engine/model.ts';
-import { cable, ms } from '../../../../engine/scenario/common.ts';
+import { uniformLatencyFibre, ms } from '../../../../engine/scenario/common.ts';
 import type {
-  Checks,
+  StatusPollSchedule,
   ClientSettings,
   Host,
   Scenario,
@@ -35,15 +35,15 @@ const CABLES: readonly (readonly [a: string, b: string, time: number])[] = [
 ];
 
 const SWITCH = ['mumbai', 'hyderabad', 'chennai'] as const;
-export const BANKS = ['mumbai', 'delhi', 'bengaluru'] as const;
-export type BankCity = (typeof BANKS)[number];
+export const BANK_CITIES = ['mumbai', 'delhi', 'bengaluru'] as const;
+export type BankCity = (typeof BANK_CITIES)[number];
 
 export const bankServiceOf = (city: BankCity): string => `bank-${city}`;
 const machinesOf = (bank: string): string[] => [1, 2, 3].map((n) => `${bank}-${n}`);
 /** Offsets a bank's coordinates so that the map draws it beside its city. */
 const beside = (degrees: number): number => Number((degrees + 0.4).toFixed(4));
 
-const bankSites = BANKS.map((city): Site => {
+const bankSites = BANK_CITIES.map((city): Site => {
   const { lon, lat } = CITIES.find(({ id }) => id === city)!;
   return { id: bankServiceOf(city), lon: beside(lon), lat: beside(lat) };
 });
@@ -68,7 +68,8 @@ const NEAREST_SWITCH_HOST: Readonly<
 const DEADLINE = 15 * SECOND;
 
 /** Returns the key of a customer's account at the bank in `city`. */
-export const addressOf = (name: string, city: BankCity): string => `${bankServiceOf(city)}:${name}`;
+export const accountKeyOf = (name: string, city: BankCity): string =>
+  `${bankServiceOf(city)}:${name}`;
 
 function customer(id: string, city: BankCity, workload?: Workload): ClientSettings {
   const { host, min, max } = NEAREST_SWITCH_HOST[city];
@@ -79,7 +80,7 @@ function customer(id: string, city: BankCity, workload?: Workload): ClientSettin
     host,
     access: { kind: 'uniform', min: ms(min), max: ms(max) },
     deadline: DEADLINE,
-    ...(workload ? { workload } : { key: addressOf(id, city) }),
+    ...(workload ? { workload } : { key: accountKeyOf(id, city) }),
   };
 }
 
@@ -93,18 +94,18 @@ type Customers = readonly (readonly [name: string, city: BankCity])[];
 
 const accountsAt = (city: BankCity, customers: Customers, balance: number) =>
   Object.fromEntries(
-    customers.flatMap(([name, at]) => (at === city ? [[addressOf(name, at), balance]] : [])),
+    customers.flatMap(([name, at]) => (at === city ? [[accountKeyOf(name, at), balance]] : [])),
   );
 
 /** The polling schedules that a client can use to check the status of a Pending payment. */
-export const CHECKS = {
+export const STATUS_POLL_SCHEDULES = {
   // UPI's operator (NPCI) reportedly allows three polls, the first 90 s after the payment starts (April 2025 circular).
   // We assume the others come at 180 s and 360 s. `first` counts from the payment's timeout.
   rule: { first: 90 * SECOND - DEADLINE, pause: 90 * SECOND, growth: 2, maxChecks: 3 },
   growing: { first: SECOND, pause: 2 * SECOND, growth: 2, maxChecks: 12 },
   // Aggressive polling without backoff, as banks did in the UPI outage of 12 April 2025 (per NPCI's report).
   storm: { first: ms(500), pause: ms(500), growth: 1, maxChecks: 1000 },
-} as const satisfies Record<string, Checks>;
+} as const satisfies Record<string, StatusPollSchedule>;
 
 /** The circuit breaker opens after five consecutive timeouts. It allows a trial request 5 s after the last timeout. */
 const BREAKER = { after: 5, pause: 5 * SECOND } as const;
@@ -112,7 +113,7 @@ const BREAKER = { after: 5, pause: 5 * SECOND } as const;
 const within = (path: string, values: Readonly<Record<string, number>>): Setting[] =>
   Object.entries(values).map(([name, value]) => ({ path: `services.${path}.${name}`, value }));
 const flow = (kind: string): Setting => ({ path: 'services.switch.keys.bank-.kind', value: kind });
-const STORM = within('switch.checks', CHECKS.storm);
+const STORM = within('switch.checks', STATUS_POLL_SCHEDULES.storm);
 const GUARDED = within('switch.raft.breaker', BREAKER);
 const SLOW = within('bank-bengaluru.raft', { capacity: 5 });
 
@@ -120,7 +121,7 @@ const strategies: NonNullable<Scenario['strategies']> = {
   saga: [flow('saga')],
   'two-phase': [flow('two-phase')],
   hasty: [flow('saga'), { path: 'services.switch.raft.bug', value: 'gives-back-on-silence' }],
-  growing: within('switch.checks', CHECKS.growing),
+  growing: within('switch.checks', STATUS_POLL_SCHEDULES.growing),
   storm: STORM,
   breaker: GUARDED,
   'storm-breaker': [...STORM, ...GUARDED],
@@ -128,11 +129,11 @@ const strategies: NonNullable<Scenario['strategies']> = {
   'slow-bank-limit': [...SLOW, ...within('switch.raft.limits', { 'bank-bengaluru': 4 })],
 };
 
-export const BANK_LINE = ['bank-bengaluru-line'];
+export const BENGALURU_BANK_CABLES = ['bank-bengaluru-line'];
 const BANK = machinesOf('bank-bengaluru');
 const HOSTS: Host[] = [
   ...SWITCH.map((site) => ({ id: `switch-${site}`, site })),
-  ...BANKS.flatMap((city) =>
+  ...BANK_CITIES.flatMap((city) =>
     machinesOf(bankServiceOf(city)).map((id) => ({ id, site: bankServiceOf(city) })),
   ),
 ];
@@ -144,14 +145,19 @@ const SIDES = [
   { name: 'all-others', hosts: allBut(BANK) },
 ];
 /** A one-way partition: the Bengaluru bank receives requests, but its replies are lost. */
-export const ANSWERS_LOST = { id: 'answers-lost', fibres: BANK_LINE, oneWay: true, groups: SIDES };
+export const LOST_REPLIES_PARTITION = {
+  id: 'answers-lost',
+  fibres: BENGALURU_BANK_CABLES,
+  oneWay: true,
+  groups: SIDES,
+};
 
 /** Builds the scenario with three named clients plus the background clients in `crowd`. */
-export const network = (
+export const buildUpiScenario = (
   name: string,
   duration: number,
   crowd: Customers,
-  checks: Checks,
+  checks: StatusPollSchedule,
   workload?: (name: string, city: BankCity) => Workload,
 ): Scenario => ({
   version: 1,
@@ -160,9 +166,11 @@ export const network = (
   detectionDelay: ms(200),
   sites: [...CITIES, ...bankSites],
   fibres: [
-    ...CABLES.map(([a, b, time]) => cable(`${a}-${b}`, a, b, ms(time - 0.5), ms(time + 0.5))),
-    ...BANKS.map((city) =>
-      cable(`${bankServiceOf(city)}-line`, city, bankServiceOf(city), ms(1), ms(1)),
+    ...CABLES.map(([a, b, time]) =>
+      uniformLatencyFibre(`${a}-${b}`, a, b, ms(time - 0.5), ms(time + 0.5)),
+    ),
+    ...BANK_CITIES.map((city) =>
+      uniformLatencyFibre(`${bankServiceOf(city)}-line`, city, bankServiceOf(city), ms(1), ms(1)),
     ),
   ],
   hosts: HOSTS,
@@ -172,14 +180,14 @@ export const network = (
       hosts: SWITCH.map((site) => `switch-${site}`),
       serviceMicros: WORK,
       initial: Object.fromEntries(
-        [...FRIENDS, ...crowd].map(([who, city]) => [addressOf(who, city), 0]),
+        [...FRIENDS, ...crowd].map(([who, city]) => [accountKeyOf(who, city), 0]),
       ),
       keys: { 'bank-': { kind: 'payments' } },
       raft: ELECTIONS,
       checks,
     },
     ...Object.fromEntries(
-      BANKS.map((city) => [
+      BANK_CITIES.map((city) => [
         bankServiceOf(city),
         {
           mode: 'cp' as const,
@@ -195,8 +203,8 @@ export const network = (
     ...crowd.map(([name, city]) => customer(name, city, workload?.(name, city))),
   ],
   cuts: [
-    { id: 'bank-line', fibres: BANK_LINE, groups: SIDES },
-    ANSWERS_LOST,
+    { id: 'bank-line', fibres: BENGALURU_BANK_CABLES, groups: SIDES },
+    LOST_REPLIES_PARTITION,
     {
       id: 'mumbai-off',
       fibres: ['mumbai-delhi', 'mumbai-bengaluru', 'mumbai-hyderabad'],
@@ -210,4 +218,9 @@ export const network = (
   strategies,
 });
 
-export const upi: Scenario = network('upi', 120 * SECOND, [], CHECKS.growing);
+export const upiScenario: Scenario = buildUpiScenario(
+  'upi',
+  120 * SECOND,
+  [],
+  STATUS_POLL_SCHEDULES.growing,
+);

@@ -2,15 +2,15 @@ import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { oneWayCutBlock } from '../../../../engine/scenario/one-way.ts';
 import { mustBeZero } from '../../../../engine/systems/controls.ts';
-import { on, predict } from '../../../../engine/systems/story.ts';
+import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type { Ending, SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
-import { ANSWERS_LOST, addressOf, bankServiceOf, upi } from './scenario.ts';
+import { LOST_REPLIES_PARTITION, accountKeyOf, bankServiceOf, upiScenario } from './scenario.ts';
 
 const HOMES = { meera: 'mumbai', divya: 'bengaluru' } as const;
 type Friend = keyof typeof HOMES;
-const accountOf = (friend: Friend): string => addressOf(friend, HOMES[friend]);
+const accountOf = (friend: Friend): string => accountKeyOf(friend, HOMES[friend]);
 
-export const pays = (client: Friend, payee: Friend) =>
+export const paymentBetween = (client: Friend, payee: Friend) =>
   ({
     kind: 'invoke',
     client,
@@ -30,7 +30,7 @@ const balanceOf = (friend: Friend) =>
     unit: 'rupees',
   }) as const;
 
-export const STORY_READINGS: Readings = {
+export const DEMO_METRICS: Readings = {
   payments: { measure: 'requests', ...payments, unit: 'count' },
   // The median latency. Percentile 50.001 selects the higher of the two middle values when the count is even.
   'payment-median': { measure: 'latency', percentile: 50.001, ...payments, unit: 'ms' },
@@ -55,13 +55,13 @@ export const STORY_READINGS: Readings = {
  * Sentences that sum up a run by saying whether money was conserved. None is shown while a bank is down, because the
  * total is then unknown.
  */
-export const MONEY_ENDINGS: readonly Ending[] = [
+export const MONEY_SUMMARY_SENTENCES: readonly Ending[] = [
   { if: [['money-created', 'is', 0]], caption: 'end.money-conserved', continues: true },
   { if: [['money-created', '>=', 1]], caption: 'end.money-created', continues: true },
   { if: [['money-lost', '>=', 1]], caption: 'end.money-lost', continues: true },
 ];
 
-export const MEERA = { service: 'switch', key: accountOf('meera') };
+export const MEERA_ACCOUNT_VIEW = { service: 'switch', key: accountOf('meera') };
 
 /**
  * Builds a demo in which Meera pays Divya while the replies of Divya's bank are lost. It starts at
@@ -70,20 +70,20 @@ export const MEERA = { service: 'switch', key: accountOf('meera') };
 const payment = (id: string, ...steps: DemoStep[]): Demo => ({
   id,
   from: ms(3000),
-  view: MEERA,
+  view: MEERA_ACCOUNT_VIEW,
   steps: [
-    { action: oneWayCutBlock(upi, ANSWERS_LOST) },
-    { action: pays('meera', 'divya') },
+    { action: oneWayCutBlock(upiScenario, LOST_REPLIES_PARTITION) },
+    { action: paymentBetween('meera', 'divya') },
     ...steps,
   ],
   endings: [{ caption: `end.${id}` }],
 });
 const REPAIR: DemoStep = { wait: ms(4000), action: { kind: 'repair' } };
-const DEBITED = on('say.debited', ['in-transit', '>=', 1]);
-const CREDITED = on('say.credited', ['divya-received', '>=', 1]);
+const DEBITED = captionWhen('say.debited', ['in-transit', '>=', 1]);
+const CREDITED = captionWhen('say.credited', ['divya-received', '>=', 1]);
 
-export const STORY: SystemStory = {
-  prediction: predict(
+export const GUIDED_DEMOS: SystemStory = {
+  prediction: predictionFor(
     'pending',
     [['divya-received', 'is', 0]],
     [['divya-received', 'is', 300]],
@@ -107,16 +107,16 @@ export const STORY: SystemStory = {
       'pending',
       DEBITED,
       CREDITED,
-      on('demo.pending.3', ['pending-now', '>=', 1]),
+      captionWhen('demo.pending.3', ['pending-now', '>=', 1]),
       REPAIR,
-      on('demo.pending.4', ['pending-now', 'is', 0]),
+      captionWhen('demo.pending.4', ['pending-now', 'is', 0]),
     ),
     {
       ...payment(
         'hasty',
         DEBITED,
         CREDITED,
-        on('demo.hasty.3', ['payments', '>=', 1], ['unfinished', 'is', 0]),
+        captionWhen('demo.hasty.3', ['payments', '>=', 1], ['unfinished', 'is', 0]),
       ),
       strategy: 'hasty',
     },
@@ -124,19 +124,19 @@ export const STORY: SystemStory = {
       ...payment(
         'returned',
         CREDITED,
-        on('demo.returned.2', ['divya-received', 'is', 0]),
+        captionWhen('demo.returned.2', ['divya-received', 'is', 0]),
         { when: [['pending-now', '>=', 1]] },
         REPAIR,
-        on('demo.returned.3', ['pending-now', 'is', 0]),
+        captionWhen('demo.returned.3', ['pending-now', 'is', 0]),
       ),
       strategy: 'saga',
     },
     {
       ...payment(
         'two-phase',
-        on('demo.two-phase.1', ['prepared', 'is', 2]),
-        { ...on('demo.two-phase.2', ['prepared', 'is', 2]), wait: ms(1000) },
-        on('demo.two-phase.3', ['payments', '>=', 1], ['prepared', 'is', 0]),
+        captionWhen('demo.two-phase.1', ['prepared', 'is', 2]),
+        { ...captionWhen('demo.two-phase.2', ['prepared', 'is', 2]), wait: ms(1000) },
+        captionWhen('demo.two-phase.3', ['payments', '>=', 1], ['prepared', 'is', 0]),
       ),
       strategy: 'two-phase',
     },
@@ -145,6 +145,6 @@ export const STORY: SystemStory = {
     { if: [['payments', 'is', 0]], caption: 'end.no-payments' },
     { caption: 'end.payments', continues: true },
     { caption: 'end.balances', continues: true },
-    ...MONEY_ENDINGS,
+    ...MONEY_SUMMARY_SENTENCES,
   ],
 };

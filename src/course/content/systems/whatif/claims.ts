@@ -1,8 +1,8 @@
 /** Expected results: a faster network lowers CP's latency, but does not make CP more available in a partition. */
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { claimsOn } from '../../../../engine/systems/system.ts';
-import type { Range } from '../../../../engine/systems/system.ts';
+import { claimBuilderFor } from '../../../../engine/systems/system.ts';
+import type { InclusiveRange } from '../../../../engine/systems/system.ts';
 
 const payments = { measure: 'latency', percentile: 50, operation: 'write' } as const;
 const delhi = { measure: 'availability', site: 'delhi' } as const;
@@ -28,7 +28,7 @@ export const READINGS = {
   'not-converged': { measure: 'breaches', invariant: 'converged', unit: 'count' },
 } as const satisfies Readings;
 
-const on = claimsOn<typeof READINGS>;
+const on = claimBuilderFor<typeof READINGS>;
 const wholeCp = (strategy: string, leader = 'mumbai') =>
   on({ variant: `whole-${leader}`, strategy });
 const wholeAp = (strategy: string) => on({ variant: 'whole-ap', strategy });
@@ -36,19 +36,19 @@ const cutCp = (strategy: string) => on({ strategy });
 const cutAp = (strategy: string) => on({ variant: 'ap', strategy });
 
 /** A range of ±10 % around `time` (in ms), rounded to whole nanoseconds. */
-const roughly = (time: number): Range => [
+const roughly = (time: number): InclusiveRange => [
   Math.round(time * 900_000) / 1_000_000,
   Math.round(time * 1_100_000) / 1_000_000,
 ];
 /** Expected availability of a site that is unavailable only during the partition (20 s out of 59 s). */
-const OUTSIDE_PARTITION: Range = [0.65, 0.67];
+const OUTSIDE_PARTITION: InclusiveRange = [0.65, 0.67];
 /** Expected requests from Delhi during the partition: 33 to 35% of the 2,950 that Delhi sends in the whole run. */
-const THOUSAND: Range = [970, 1035];
+const THOUSAND: InclusiveRange = [970, 1035];
 /** No run reaches 12,000 requests, so in effect this range has no upper bound. */
-const AT_LEAST_800: Range = [800, 12_000];
+const AT_LEAST_800: InclusiveRange = [800, 12_000];
 const BEFORE_HEAL = { at: ms(30_000) - 1 };
 
-export const CLAIMS = [
+export const EXPECTED_RESULTS = [
   wholeCp('today')('today-cp-p50', 'payment-p50', roughly(127)),
   wholeAp('today')('today-ap-p50', 'payment-p50', roughly(41)),
   wholeCp('radio')('radio-cp-p50', 'payment-p50', roughly(87)),

@@ -1,20 +1,20 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { STRATEGY } from '../../../../engine/scenario/strategy-path.ts';
+import { STRATEGY_SETTING_PATH } from '../../../../engine/scenario/strategy-path.ts';
 import { mustBeZero } from '../../../../engine/systems/controls.ts';
-import type { Controls } from '../../../../engine/systems/controls.ts';
-import { whatif } from './scenario.ts';
+import type { SystemControls } from '../../../../engine/systems/controls.ts';
+import { whatifScenario } from './scenario.ts';
 
 const lately = { measure: 'availability', last: ms(2000), unit: 'share' } as const;
 
-export const SCOREBOARD_READINGS: Readings = {
+export const SCOREBOARD_METRICS: Readings = {
   'delhi-now': { ...lately, site: 'delhi' },
 };
 
 const DELAYS = ['today', 'radio', 'straight', 'nothing'];
 const SATELLITES = ['low-satellites', 'high-satellite'];
 
-export const CONTROLS: Controls = {
+export const PAGE_CONTROLS: SystemControls = {
   choices: ['cp', 'ap'],
   sliders: [
     {
@@ -22,7 +22,7 @@ export const CONTROLS: Controls = {
       ordered: true,
       steps: DELAYS.toReversed().map((id) => ({
         id,
-        settings: id === 'today' ? [] : [{ path: STRATEGY, value: id }],
+        settings: id === 'today' ? [] : [{ path: STRATEGY_SETTING_PATH, value: id }],
       })),
     },
     {
@@ -31,7 +31,7 @@ export const CONTROLS: Controls = {
       // strategy, and the `network` slider already does so.
       steps: ['none', ...SATELLITES, 'heads', 'tails'].map((id) => ({
         id,
-        settings: whatif.strategies![id] ?? [],
+        settings: whatifScenario.strategies![id] ?? [],
       })),
     },
   ],

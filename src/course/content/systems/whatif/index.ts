@@ -1,12 +1,12 @@
 import { ms } from '../../../../engine/scenario/common.ts';
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
-import { CLAIMS, READINGS } from './claims.ts';
-import { CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
-import { whatif } from './scenario.ts';
-import { STORY, STORY_READINGS, WAITS } from './story.ts';
+import { EXPECTED_RESULTS, READINGS } from './claims.ts';
+import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
+import { whatifScenario } from './scenario.ts';
+import { GUIDED_DEMOS, DEMO_METRICS, WAITING_TIMES_VIEW } from './story.ts';
 
 const AP = { path: 'services.main.mode', value: 'ap' };
-const NO_PARTITION = whatif.timeline.map(({ id }) => ({
+const NO_PARTITION = whatifScenario.timeline.map(({ id }) => ({
   path: `timeline.${id!}.off`,
   value: true,
 }));
@@ -20,10 +20,10 @@ const leader = (host: string) => ({
   value: ms(800),
 });
 
-export const WHATIF: SystemRecord = {
-  scenario: whatif,
+export const WHATIF_SYSTEM: SystemRecord = {
+  scenario: whatifScenario,
   topic: 'partitions',
-  mechanism: WAITS,
+  mechanism: WAITING_TIMES_VIEW,
   variants: {
     cp: {},
     ap: { settings: [AP] },
@@ -34,8 +34,8 @@ export const WHATIF: SystemRecord = {
     'whole-ap': { settings: [...NO_PARTITION, AP] },
     'storm-mumbai': { settings: [leader('mumbai-1')] },
   },
-  readings: { ...READINGS, ...SCOREBOARD_READINGS, ...STORY_READINGS },
-  claims: CLAIMS,
-  ...CONTROLS,
-  ...STORY,
+  readings: { ...READINGS, ...SCOREBOARD_METRICS, ...DEMO_METRICS },
+  claims: EXPECTED_RESULTS,
+  ...PAGE_CONTROLS,
+  ...GUIDED_DEMOS,
 };

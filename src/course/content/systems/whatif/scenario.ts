@@ -3,21 +3,21 @@
  * off from 10 s to 30 s. Replicas take no time to process a request.
  */
 import type { Micros } from '../../../../engine/model.ts';
-import { NO_CROWD, cable, ms } from '../../../../engine/scenario/common.ts';
+import { NO_CROWD, uniformLatencyFibre, ms } from '../../../../engine/scenario/common.ts';
 import { INDIA_CUTS, INDIA_FIBRES, india } from '../../../../engine/scenario/library/india.ts';
 import type { Scenario, Setting } from '../../../../engine/scenario/types.ts';
 
 const WALLET = 'family-1';
 
 const DELHI_OFF = INDIA_CUTS[0]!;
-export const DELHI_SATELLITES = DELHI_OFF.fibres.map((id) => `${id}-satellite`);
+export const DELHI_SATELLITE_LINKS = DELHI_OFF.fibres.map((id) => `${id}-satellite`);
 
 /**
  * Backup satellite links, used only when the fibres are cut. Light needs 7.5 ms from Mumbai to Delhi via a 550 km
  * orbit; the rest of the latency is assumed ground-station delay.
  */
 const SATELLITES = INDIA_FIBRES.slice(0, 3).map(({ id, a, b }) => ({
-  ...cable(`${id}-satellite`, a, b, ms(25), ms(35)),
+  ...uniformLatencyFibre(`${id}-satellite`, a, b, ms(25), ms(35)),
   medium: 'satellite' as const,
 }));
 
@@ -50,7 +50,7 @@ const onlyVoter = (host: string): Setting[] => [
   { path: 'services.main.raft.members', value: [host] },
 ];
 
-export const whatif: Scenario = {
+export const whatifScenario: Scenario = {
   ...india,
   name: 'whatif',
   fibres: [...INDIA_FIBRES, ...SATELLITES],
@@ -65,14 +65,26 @@ export const whatif: Scenario = {
     access: PHONE,
   },
   cuts: [
-    { ...DELHI_OFF, fibres: [...DELHI_OFF.fibres, ...DELHI_SATELLITES] },
+    { ...DELHI_OFF, fibres: [...DELHI_OFF.fibres, ...DELHI_SATELLITE_LINKS] },
     { id: 'cables-only', fibres: DELHI_OFF.fibres, groups: [] },
   ],
   timeline: [
     { id: 'cables-cut', by: 'storm', kind: 'cut', at: ms(10_000), fibres: DELHI_OFF.fibres },
-    { id: 'satellites-down', by: 'storm', kind: 'cut', at: ms(10_000), fibres: DELHI_SATELLITES },
+    {
+      id: 'satellites-down',
+      by: 'storm',
+      kind: 'cut',
+      at: ms(10_000),
+      fibres: DELHI_SATELLITE_LINKS,
+    },
     { id: 'cables-repaired', by: 'crew', kind: 'heal', at: ms(30_000), fibres: DELHI_OFF.fibres },
-    { id: 'satellites-up', by: 'crew', kind: 'heal', at: ms(30_000), fibres: DELHI_SATELLITES },
+    {
+      id: 'satellites-up',
+      by: 'crew',
+      kind: 'heal',
+      at: ms(30_000),
+      fibres: DELHI_SATELLITE_LINKS,
+    },
   ],
   strategies: {
     today: access(PHONE.min, PHONE.max),

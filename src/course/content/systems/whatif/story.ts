@@ -1,12 +1,12 @@
-import type { Condition } from '../../../../engine/reading/conditions.ts';
+import type { ReadingCondition } from '../../../../engine/reading/conditions.ts';
 import type { Mechanism } from '../../../../engine/mechanism/types.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { predict } from '../../../../engine/systems/story.ts';
+import { predictionFor } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo } from '../../../../engine/systems/story.ts';
-import type { Setup } from '../../../../engine/systems/system.ts';
-import { DELHI_SATELLITES } from './scenario.ts';
+import type { SystemSetup } from '../../../../engine/systems/system.ts';
+import { DELHI_SATELLITE_LINKS } from './scenario.ts';
 
 const today = { strategy: 'today', mode: 'cp' } as const;
 const refused = { measure: 'unanswered', unit: 'count' } as const;
@@ -17,7 +17,7 @@ const refused = { measure: 'unanswered', unit: 'count' } as const;
  */
 const REROUTED = ms(11_000);
 
-export const STORY_READINGS: Readings = {
+export const DEMO_METRICS: Readings = {
   'today-p50': { measure: 'latency', percentile: 50, operation: 'write', ...today, unit: 'ms' },
   'today-delhi-unanswered': { ...refused, site: 'delhi', ...today },
   'south-unanswered': { ...refused, site: ['mumbai', 'bengaluru'] },
@@ -42,7 +42,7 @@ export const STORY_READINGS: Readings = {
   'delhi-served': { measure: 'ok', site: 'delhi', from: 'partition', unit: 'count' },
 };
 
-export const WAITS: Mechanism = {
+export const WAITING_TIMES_VIEW: Mechanism = {
   view: 'waits',
   large: true,
   operation: 'write',
@@ -50,13 +50,18 @@ export const WAITS: Mechanism = {
   span: ms(300),
 };
 
-const DELHI_UNANSWERED: Condition = ['delhi-unanswered', '>=', 20];
+const DELHI_UNANSWERED: ReadingCondition = ['delhi-unanswered', '>=', 20];
 
 /**
  * Builds a demo in which a storm cuts Delhi off. Every demo ends 5 s into the partition, so that
  * their counts can be compared.
  */
-const storm = (id: string, setup: Setup, effect: Condition, caption = `demo.${id}.3`): Demo => ({
+const storm = (
+  id: string,
+  setup: SystemSetup,
+  effect: ReadingCondition,
+  caption = `demo.${id}.3`,
+): Demo => ({
   id,
   ...setup,
   from: ms(9500),
@@ -67,12 +72,12 @@ const storm = (id: string, setup: Setup, effect: Condition, caption = `demo.${id
   ],
   endings: [{ caption: `end.${id}` }],
 });
-const cp = (strategy: string): Setup => ({ strategy, variant: 'storm-mumbai' });
+const cp = (strategy: string): SystemSetup => ({ strategy, variant: 'storm-mumbai' });
 
 const SOUTH_SATELLITE = 'mumbai-bengaluru-satellite';
 const withSatellites = (demo: Demo): Demo => ({ ...demo, omit: [SOUTH_SATELLITE] });
 
-const PREDICTION = predict(
+const PREDICTION = predictionFor(
   'today',
   [
     ['unanswered', '>=', 1],
@@ -85,7 +90,7 @@ const PREDICTION = predict(
   ],
 );
 
-export const STORY: SystemStory = {
+export const GUIDED_DEMOS: SystemStory = {
   exercise: {
     options: [
       { id: 'no-delay', ...cp('nothing') },
@@ -96,7 +101,7 @@ export const STORY: SystemStory = {
     at: ms(15_000),
     goal: ['let-down', 'is', 0],
     price: 'delhi-wait',
-    mechanism: { ...WAITS, from: REROUTED },
+    mechanism: { ...WAITING_TIMES_VIEW, from: REROUTED },
   },
   prediction: PREDICTION,
   predictions: [
@@ -106,7 +111,7 @@ export const STORY: SystemStory = {
   further: { chapters: ['links'], demos: ['radio'] },
   nextSystem: 'ledgers',
   boards: [],
-  omit: [...DELHI_SATELLITES, SOUTH_SATELLITE],
+  omit: [...DELHI_SATELLITE_LINKS, SOUTH_SATELLITE],
   chapters: [
     {
       id: 'speed',
@@ -127,7 +132,7 @@ export const STORY: SystemStory = {
       ...demo,
       chapter: 'links',
       // Use the small diagram, to leave room for the map, which shows the alternative links.
-      mechanism: { ...WAITS, large: false },
+      mechanism: { ...WAITING_TIMES_VIEW, large: false },
     })),
   ],
   endings: [

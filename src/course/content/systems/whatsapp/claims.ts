@@ -1,16 +1,24 @@
-import type { Filter, NamedReading, Readings } from '../../../../engine/reading/types.ts';
+import type { OperationFilter, NamedReading, Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import type { NamedCut } from '../../../../engine/scenario/types.ts';
-import { claimsOn } from '../../../../engine/systems/system.ts';
-import type { Claim, Range, Variant } from '../../../../engine/systems/system.ts';
-import { ASHA, BACKBONE, MUMBAI_OFF, WITHDRAW } from './scenario.ts';
+import { claimBuilderFor } from '../../../../engine/systems/system.ts';
+import type { Claim, InclusiveRange, SystemVariant } from '../../../../engine/systems/system.ts';
+import {
+  ASHA_POSTS_DATA,
+  ALL_CABLES_CUT,
+  MUMBAI_PARTITION,
+  WITHDRAW_ROUTES_SETTINGS,
+} from './scenario.ts';
 
 const CUT = ms(30_000);
 const HEAL = ms(90_000);
 
 const postsEndAt = (value: number) => ({ path: 'clients.author-*.workload.end', value });
 
-const cutOf = ({ fibres }: NamedCut, ...settings: NonNullable<Variant['settings']>): Variant => ({
+const cutOf = (
+  { fibres }: NamedCut,
+  ...settings: NonNullable<SystemVariant['settings']>
+): SystemVariant => ({
   timeline: [
     { kind: 'cut', at: CUT, fibres },
     { kind: 'heal', at: HEAL, fibres },
@@ -19,7 +27,7 @@ const cutOf = ({ fibres }: NamedCut, ...settings: NonNullable<Variant['settings'
   settings: [postsEndAt(HEAL), ...settings],
 });
 
-export const VARIANTS: Readonly<Record<string, Variant>> = {
+export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   calm: {},
   /**
    * A variant in which about half of the reads are stale. Each read follows its write by half a
@@ -35,9 +43,9 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
       postsEndAt(ms(100_000)),
     ],
   },
-  'mumbai-off': cutOf(MUMBAI_OFF),
-  'october-2021': cutOf(BACKBONE, ...WITHDRAW),
-  'routes-stay': cutOf(BACKBONE),
+  'mumbai-off': cutOf(MUMBAI_PARTITION),
+  'october-2021': cutOf(ALL_CABLES_CUT, ...WITHDRAW_ROUTES_SETTINGS),
+  'routes-stay': cutOf(ALL_CABLES_CUT),
 };
 
 const TRAVELLERS = ['near-*', 'middle-*', 'far-*'];
@@ -49,7 +57,7 @@ const atHome = { client: ['author-*', 'friends-*'] };
  */
 const inCut = { from: CUT + ms(1500), to: HEAL - ms(1000) };
 
-const share = (filter: Filter): NamedReading => ({
+const share = (filter: OperationFilter): NamedReading => ({
   measure: 'availability',
   ...filter,
   unit: 'share',
@@ -88,15 +96,15 @@ export const READINGS = {
   'went-back': { measure: 'regressions', unit: 'count' },
   'cut-answered': share(inCut),
   'cut-home': share({ ...inCut, ...atHome }),
-  'cut-away': share({ ...inCut, service: ASHA.service, client: TRAVELLERS }),
+  'cut-away': share({ ...inCut, service: ASHA_POSTS_DATA.service, client: TRAVELLERS }),
   'cut-news': { measure: 'largestRise', ...inCut, client: 'friends-*', unit: 'count' },
   lost: { measure: 'lostWrites', unit: 'count' },
   agreed: { measure: 'convergenceTime', since: 'heal', unit: 'ms' },
 } satisfies Readings;
 
 const claimBuilder = (variant: string, strategy: string, at?: Claim['at']) => {
-  const claim = claimsOn<typeof READINGS>({ variant, strategy });
-  return (reading: keyof typeof READINGS, range: number | Range, mean?: Range) =>
+  const claim = claimBuilderFor<typeof READINGS>({ variant, strategy });
+  return (reading: keyof typeof READINGS, range: number | InclusiveRange, mean?: InclusiveRange) =>
     claim(`${variant}-${strategy}-${reading}`, reading, range, {
       ...(at && { at }),
       ...(mean && { mean }),
@@ -110,7 +118,7 @@ const routesStay = claimBuilder('routes-stay', 'session');
 
 // The system's expected results. An entry with two ranges gives one for a single run and one for the mean of all
 // runs.
-export const CLAIMS = [
+export const EXPECTED_RESULTS = [
   half('near-missing', [0.19, 0.81], [0.4, 0.6]),
   half('middle-missing', [0.3, 0.7], [0.43, 0.57]),
   half('far-missing', [0.1, 0.9], [0.42, 0.58]),

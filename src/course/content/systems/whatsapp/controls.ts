@@ -1,14 +1,14 @@
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero, mustBeZero, toggle } from '../../../../engine/systems/controls.ts';
-import type { Controls } from '../../../../engine/systems/controls.ts';
-import { ASHA, WITHDRAW } from './scenario.ts';
+import { ideallyZero, mustBeZero, onOffSlider } from '../../../../engine/systems/controls.ts';
+import type { SystemControls } from '../../../../engine/systems/controls.ts';
+import { ASHA_POSTS_DATA, WITHDRAW_ROUTES_SETTINGS } from './scenario.ts';
 
 const choices = ['eventual', 'session', 'majority'];
 
-export const CONTROLS: Controls = {
+export const PAGE_CONTROLS: SystemControls = {
   choices,
-  sliders: [toggle('routes', WITHDRAW)],
-  views: [{ ...ASHA, amounts: [1] }],
+  sliders: [onOffSlider('routes', WITHDRAW_ROUTES_SETTINGS)],
+  views: [{ ...ASHA_POSTS_DATA, amounts: [1] }],
   scoreboard: [
     mustBeZero('missing', 'stalest'),
     ideallyZero('own-refused'),

@@ -1,16 +1,16 @@
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
-import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
-import { CONTROLS } from './controls.ts';
-import { whatsapp } from './scenario.ts';
-import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
+import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
+import { PAGE_CONTROLS } from './controls.ts';
+import { whatsappScenario } from './scenario.ts';
+import { GUIDED_DEMOS, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
 
-export const WHATSAPP: SystemRecord = {
-  scenario: whatsapp,
+export const WHATSAPP_SYSTEM: SystemRecord = {
+  scenario: whatsappScenario,
   topic: 'staleness',
   mechanism: { view: 'log', key: 'posts-asha', hosts: ['mumbai', 'kolkata', 'guwahati'] },
-  variants: { ...VARIANTS, ...STORY_VARIANTS },
-  readings: { ...READINGS, ...STORY_READINGS },
-  claims: CLAIMS,
-  ...CONTROLS,
-  ...STORY,
+  variants: { ...SCENARIO_VARIANTS, ...DEMO_VARIANTS },
+  readings: { ...READINGS, ...DEMO_METRICS },
+  claims: EXPECTED_RESULTS,
+  ...PAGE_CONTROLS,
+  ...GUIDED_DEMOS,
 };

@@ -1,5 +1,5 @@
 /** Five regions with one host each. A region is the leader for its users' posts and replicates them in batches. */
-import { cable, ms } from '../../../../engine/scenario/common.ts';
+import { uniformLatencyFibre, ms } from '../../../../engine/scenario/common.ts';
 import type { ClientSettings, NamedCut, Scenario } from '../../../../engine/scenario/types.ts';
 import type { ServiceSettings, Setting, Workload } from '../../../../engine/scenario/types.ts';
 
@@ -13,7 +13,7 @@ const SITES = [
 const REGIONS = SITES.map(({ id }) => id);
 
 const link = (a: string, b: string, millis: number) =>
-  cable(`${a}-${b}`, a, b, ms(millis) - 500, ms(millis) + 500);
+  uniformLatencyFibre(`${a}-${b}`, a, b, ms(millis) - 500, ms(millis) + 500);
 const FIBRES = [
   link('mumbai', 'delhi', 20),
   link('mumbai', 'hyderabad', 14),
@@ -40,13 +40,13 @@ const PEOPLE = 12;
 const keysOf = (home: string): string[] =>
   Array.from({ length: PEOPLE }, (_, i) => `posts-${REGIONS.indexOf(home) * PEOPLE + i + 1}`);
 
-export const ASHA = { service: 'posts-mumbai', key: 'posts-asha' };
+export const ASHA_POSTS_DATA = { service: 'posts-mumbai', key: 'posts-asha' };
 
 const logOf = (home: string): ServiceSettings => ({
   mode: 'cp',
   hosts: REGIONS,
   initial: {
-    ...(home === 'mumbai' && { [ASHA.key]: 0 }),
+    ...(home === 'mumbai' && { [ASHA_POSTS_DATA.key]: 0 }),
     ...Object.fromEntries(keysOf(home).map((key) => [key, 0])),
   },
   keys: { posts: { kind: 'counter' } },
@@ -76,7 +76,7 @@ const onAll = (field: string, value: Setting['value']): Setting[] =>
  * Settings that make an isolated replica refuse all requests, like a server that withdraws its
  * network routes.
  */
-export const WITHDRAW = onAll('policy.off', false);
+export const WITHDRAW_ROUTES_SETTINGS = onAll('policy.off', false);
 
 const client = (id: string, host: string, home: string): ClientSettings => ({
   id,
@@ -130,14 +130,14 @@ const cutOff = (id: string, name: string, hosts: string[]): NamedCut => ({
     { name: 'all-others', hosts: REGIONS.filter((host) => !hosts.includes(host)) },
   ],
 });
-export const MUMBAI_OFF = cutOff('mumbai-off', 'mumbai', ['mumbai']);
-export const BACKBONE: NamedCut = {
+export const MUMBAI_PARTITION = cutOff('mumbai-off', 'mumbai', ['mumbai']);
+export const ALL_CABLES_CUT: NamedCut = {
   id: 'everything',
   fibres: FIBRES.map(({ id }) => id),
   groups: [],
 };
 
-export const whatsapp: Scenario = {
+export const whatsappScenario: Scenario = {
   version: 1,
   name: 'whatsapp',
   duration: ms(120_000),
@@ -147,11 +147,11 @@ export const whatsapp: Scenario = {
   hosts: REGIONS.map((id) => ({ id, site: id })),
   services: Object.fromEntries(REGIONS.map((home) => [`posts-${home}`, logOf(home)])),
   clients: [
-    { ...client('asha', 'mumbai', 'mumbai'), key: ASHA.key },
-    { ...client('ravi', 'guwahati', 'mumbai'), key: ASHA.key, onlyReads: true },
+    { ...client('asha', 'mumbai', 'mumbai'), key: ASHA_POSTS_DATA.key },
+    { ...client('ravi', 'guwahati', 'mumbai'), key: ASHA_POSTS_DATA.key, onlyReads: true },
     ...REGIONS.flatMap(peopleOf),
   ],
-  cuts: [MUMBAI_OFF, cutOff('east-off', 'east', ['kolkata', 'guwahati']), BACKBONE],
+  cuts: [MUMBAI_PARTITION, cutOff('east-off', 'east', ['kolkata', 'guwahati']), ALL_CABLES_CUT],
   timeline: [],
   invariants: [{ name: 'linearizable', guaranteedIn: ['majority'] }],
   strategies: {

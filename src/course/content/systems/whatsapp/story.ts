@@ -1,12 +1,17 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { predict } from '../../../../engine/systems/story.ts';
-import type { Action, SystemStory, Demo } from '../../../../engine/systems/story.ts';
-import type { Variant } from '../../../../engine/systems/system.ts';
-import { ASHA, BACKBONE, WITHDRAW, whatsapp } from './scenario.ts';
+import { predictionFor } from '../../../../engine/systems/story.ts';
+import type { DemoAction, SystemStory, Demo } from '../../../../engine/systems/story.ts';
+import type { SystemVariant } from '../../../../engine/systems/system.ts';
+import {
+  ASHA_POSTS_DATA,
+  ALL_CABLES_CUT,
+  WITHDRAW_ROUTES_SETTINGS,
+  whatsappScenario,
+} from './scenario.ts';
 
-export const STORY_READINGS: Readings = {
+export const DEMO_METRICS: Readings = {
   'friend-missing': { measure: 'staleReads', client: 'ravi', unit: 'count' },
   'asha-slowest': { measure: 'latency', percentile: 100, client: 'asha', unit: 'ms' },
 };
@@ -17,12 +22,12 @@ export const STORY_READINGS: Readings = {
  */
 const QUIET = ['author', 'friends'].map((role) => ({
   path: `clients.${role}-*.workload.start`,
-  value: whatsapp.duration,
+  value: whatsappScenario.duration,
 }));
 
-export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
+export const DEMO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   quiet: { settings: QUIET },
-  'quiet-withdrawn': { settings: [...QUIET, ...WITHDRAW] },
+  'quiet-withdrawn': { settings: [...QUIET, ...WITHDRAW_ROUTES_SETTINGS] },
 };
 
 /**
@@ -31,18 +36,18 @@ export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
  */
 const from = ms(3000);
 const wait = ms(1500);
-const { key } = ASHA;
-const posts: Action = {
+const { key } = ASHA_POSTS_DATA;
+const posts: DemoAction = {
   kind: 'invoke',
   client: 'asha',
   request: { kind: 'change', key, change: { kind: 'add', amount: 1 } },
 };
-const reads = (client: string): Action => ({
+const reads = (client: string): DemoAction => ({
   kind: 'invoke',
   client,
   request: { kind: 'check', key },
 });
-const travels: Action = { kind: 'move', client: 'asha', host: 'kolkata' };
+const travels: DemoAction = { kind: 'move', client: 'asha', host: 'kolkata' };
 
 const journey = (id: string, strategy: string): Demo => ({
   id,
@@ -66,7 +71,7 @@ const outage = (id: string, variant: string): Demo => ({
   from,
   mechanism: { view: 'lanes', id, manual: true, large: true },
   steps: [
-    { action: { kind: 'cut', fibres: BACKBONE.fibres }, caption: `demo.${id}.1` },
+    { action: { kind: 'cut', fibres: ALL_CABLES_CUT.fibres }, caption: `demo.${id}.1` },
     { wait: ms(2500), action: posts },
     { wait, action: reads('ravi'), caption: `demo.${id}.2` },
     { wait, action: travels },
@@ -75,8 +80,8 @@ const outage = (id: string, variant: string): Demo => ({
   endings: [{ caption: `end.${id}` }],
 });
 
-export const STORY: SystemStory = {
-  prediction: predict(
+export const GUIDED_DEMOS: SystemStory = {
+  prediction: predictionFor(
     'vanishes',
     [
       ['missing', 'is', 0],

@@ -1,7 +1,7 @@
 import { catalogueLoader } from '../../../../ui/text/catalogue.ts';
 import { loadDatabases } from './settings/load.ts';
 import type { Language } from '../../../../ui/text/load.ts';
-import { loadLanes } from '../../../../ui/lanes/text/load.ts';
+import { loadLaneMessages } from '../../../../ui/lanes/text/load.ts';
 
 const loadOwn = catalogueLoader({
   en: () => import('./en.ts'),
@@ -12,7 +12,7 @@ const loadOwn = catalogueLoader({
 export async function loadRecordingWords(language: Language) {
   const [text, lanes, databases] = await Promise.all([
     loadOwn(language),
-    loadLanes(language),
+    loadLaneMessages(language),
     loadDatabases(language),
   ]);
   return { text, lanes, databases };

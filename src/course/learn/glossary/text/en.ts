@@ -1,8 +1,8 @@
-import type { Term } from '../../../../ui/text/glossary-terms.ts';
+import type { GlossaryTerm } from '../../../../ui/text/glossary-terms.ts';
 
 type Entry = readonly [gloss: string, definition: string, whatToWatch?: string];
 
-const entries: Readonly<Record<Term, Entry>> = {
+const entries: Readonly<Record<GlossaryTerm, Entry>> = {
   cap: [
     'in a partition: consistency or availability',
     'Where the network may lose messages, no replicated read/write store can guarantee both consistency (linearizability) and availability. So during a network partition it must give up one of them. It is not “pick two of three”.',

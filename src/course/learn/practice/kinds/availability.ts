@@ -4,103 +4,125 @@
  * often than the others.
  */
 import { shuffled } from '../question.ts';
-import type { Draw, Option } from '../question.ts';
-import { HOSTS, MAJORITY, PEOPLE, drawLayout, isSplit, isWhole, sideOf, sizeOf } from '../scene.ts';
-import type { Layout, Scene } from '../scene.ts';
+import type { QuestionGenerator, QuestionOption } from '../question.ts';
 import {
-  AP,
-  CP,
-  QUORUMS,
-  confirmed,
-  drawWallet,
-  pays,
-  reads,
-  refused,
-  sidesSentence,
-  whoOptions,
+  HOSTS,
+  MAJORITY_SIZE,
+  PRACTICE_CLIENTS,
+  randomLayout,
+  areClientsSeparated,
+  hasNoPartition,
+  hostsOnSideOf,
+  sideSizeOf,
+} from '../scene.ts';
+import type { PartitionLayout, PracticeScene } from '../scene.ts';
+import {
+  AP_SETTING,
+  CP_SETTING,
+  QUORUM_SETTINGS,
+  paymentConfirmed,
+  randomWalletSetup,
+  paymentBy,
+  readBy,
+  paymentRefused,
+  describePartitionSides,
+  whoSucceedsOptions,
 } from './parts.ts';
 
 /** Generates a question on whose payment succeeds during a partition under CP. */
-export const majority: Draw = (random) => {
-  const { initial, firstAmount, secondAmount } = drawWallet(random);
-  const hasMajority = PEOPLE.map(() => random.chance(50));
-  const layout = drawLayout(
+export const drawMajorityQuestion: QuestionGenerator = (random) => {
+  const { initial, firstAmount, secondAmount } = randomWalletSetup(random);
+  const hasMajority = PRACTICE_CLIENTS.map(() => random.chance(50));
+  const layout = randomLayout(
     random,
     (candidate) =>
-      !isWhole(candidate) &&
-      PEOPLE.every((person, index) => sizeOf(candidate, person) >= MAJORITY === hasMajority[index]),
+      !hasNoPartition(candidate) &&
+      PRACTICE_CLIENTS.every(
+        (person, index) => sideSizeOf(candidate, person) >= MAJORITY_SIZE === hasMajority[index],
+      ),
   );
-  const acts = [pays('asha', firstAmount), pays('ravi', secondAmount)];
+  const acts = [paymentBy('asha', firstAmount), paymentBy('ravi', secondAmount)];
   return {
     lesson: 'refuse',
-    options: whoOptions('options', { setting: CP, layout, initial, acts }, (person, succeeds) =>
-      (succeeds ? confirmed : refused)(person),
+    options: whoSucceedsOptions(
+      'options',
+      { setting: CP_SETTING, layout, initial, acts },
+      (person, succeeds) => (succeeds ? paymentConfirmed : paymentRefused)(person),
     ),
     story: ({ text }) => text.majority.story,
     prompt: ({ text }) => text.majority.prompt,
-    why: (wording) => [wording.text.majority.why, sidesSentence(wording, layout)],
+    why: (wording) => [wording.text.majority.why, describePartitionSides(wording, layout)],
   };
 };
 
 /**
  * Generates a question on whether a read and a payment succeed during a partition, given R and W.
  */
-export const quorum: Draw = (random) => {
-  const { first: reader, second: payer, initial, firstAmount } = drawWallet(random);
+export const drawQuorumQuestion: QuestionGenerator = (random) => {
+  const { first: reader, second: payer, initial, firstAmount } = randomWalletSetup(random);
   const canRead = random.chance(50);
   const canPay = random.chance(50);
-  const settingsFor = (candidate: Layout) =>
-    QUORUMS.filter(
+  const settingsFor = (candidate: PartitionLayout) =>
+    QUORUM_SETTINGS.filter(
       ({ read, write }) =>
-        sizeOf(candidate, reader) >= read === canRead &&
-        sizeOf(candidate, payer) >= Math.max(read, write) === canPay,
+        sideSizeOf(candidate, reader) >= read === canRead &&
+        sideSizeOf(candidate, payer) >= Math.max(read, write) === canPay,
     );
-  const layout = drawLayout(
+  const layout = randomLayout(
     random,
-    (candidate) => isSplit(candidate) && settingsFor(candidate).length > 0,
+    (candidate) => areClientsSeparated(candidate) && settingsFor(candidate).length > 0,
   );
   const setting = random.oneOf(settingsFor(layout));
-  const acts = [reads(reader), pays(payer, firstAmount)];
+  const acts = [readBy(reader), paymentBy(payer, firstAmount)];
   return {
     lesson: 'quorum',
-    options: whoOptions('requestOptions', { setting, layout, initial, acts }, (person, succeeds) =>
-      person === payer
-        ? (succeeds ? confirmed : refused)(payer)
-        : [`${reader}.lastRead`, 'is', succeeds ? initial : null],
+    options: whoSucceedsOptions(
+      'requestOptions',
+      { setting, layout, initial, acts },
+      (person, succeeds) =>
+        person === payer
+          ? (succeeds ? paymentConfirmed : paymentRefused)(payer)
+          : [`${reader}.lastRead`, 'is', succeeds ? initial : null],
     ),
     story: ({ text, nameOf }) =>
       text.quorum.story({ reader: nameOf(reader), payer: nameOf(payer) }),
     prompt: ({ text }) => text.quorum.prompt,
     why: ({ text, nameOf }) => [
-      text.quorum.read({ reader: nameOf(reader), ...setting, size: sizeOf(layout, reader) }),
+      text.quorum.read({ reader: nameOf(reader), ...setting, size: sideSizeOf(layout, reader) }),
       text.quorum.pay({
         payer: nameOf(payer),
         need: Math.max(setting.read, setting.write),
-        size: sizeOf(layout, payer),
+        size: sideSizeOf(layout, payer),
       }),
     ],
   };
 };
 
 /** Generates a question on whether a payment succeeds under CP after some replicas have crashed. */
-export const crash: Draw = (random) => {
-  const { first: payer, initial, firstAmount } = drawWallet(random);
+export const drawCrashQuestion: QuestionGenerator = (random) => {
+  const { first: payer, initial, firstAmount } = randomWalletSetup(random);
   const isCut = random.chance(50);
-  const layout = drawLayout(random, (candidate) =>
+  const layout = randomLayout(random, (candidate) =>
     isCut
-      ? candidate.sides.length === 2 && sizeOf(candidate, payer) === MAJORITY + 1
-      : isWhole(candidate),
+      ? candidate.sides.length === 2 && sideSizeOf(candidate, payer) === MAJORITY_SIZE + 1
+      : hasNoPartition(candidate),
   );
-  const side = sideOf(layout, payer);
-  const running = MAJORITY - random.integerBelow(2);
+  const side = hostsOnSideOf(layout, payer);
+  const running = MAJORITY_SIZE - random.integerBelow(2);
   const others = side.filter((host) => host !== layout.hostOf[payer]);
   const crashed = shuffled(random, others).slice(0, side.length - running);
-  const scene = { setting: CP, layout, initial, crashed, acts: [pays(payer, firstAmount)] };
+  const scene = {
+    setting: CP_SETTING,
+    layout,
+    initial,
+    crashed,
+    acts: [paymentBy(payer, firstAmount)],
+  };
   return {
     lesson: 'down',
     options: [
-      { id: 'yes', label: ({ text }) => text.crash.yes, scene, if: [confirmed(payer)] },
-      { id: 'no', label: ({ text }) => text.crash.no, scene, if: [refused(payer)] },
+      { id: 'yes', label: ({ text }) => text.crash.yes, scene, if: [paymentConfirmed(payer)] },
+      { id: 'no', label: ({ text }) => text.crash.no, scene, if: [paymentRefused(payer)] },
     ],
     story: ({ text, placeOf }) =>
       text.crash.story({
@@ -118,18 +140,18 @@ export const crash: Draw = (random) => {
 const ROUND_TRIP_MS = 30;
 
 /** Generates a question on whose payment is confirmed sooner when there is no partition. */
-export const latency: Draw = (random) => {
-  const { first, second, initial, firstAmount, secondAmount } = drawWallet(random);
-  const layout = drawLayout(random, isWhole);
-  const near = random.oneOf([...PEOPLE, null]);
-  const scene: Scene = {
+export const drawLatencyQuestion: QuestionGenerator = (random) => {
+  const { first, second, initial, firstAmount, secondAmount } = randomWalletSetup(random);
+  const layout = randomLayout(random, hasNoPartition);
+  const near = random.oneOf([...PRACTICE_CLIENTS, null]);
+  const scene: PracticeScene = {
     layout,
     initial,
-    acts: [pays(first, firstAmount), pays(second, secondAmount)],
-    ...(near ? { setting: CP, leader: layout.hostOf[near] } : { setting: AP }),
+    acts: [paymentBy(first, firstAmount), paymentBy(second, secondAmount)],
+    ...(near ? { setting: CP_SETTING, leader: layout.hostOf[near] } : { setting: AP_SETTING }),
   };
-  const waits = PEOPLE.map((person) => `${person}.waitedMs`);
-  const sooner = PEOPLE.map((person, index): Option => ({
+  const waits = PRACTICE_CLIENTS.map((person) => `${person}.waitedMs`);
+  const sooner = PRACTICE_CLIENTS.map((person, index): QuestionOption => ({
     id: person,
     label: ({ text, nameOf }) => text.latency.sooner({ who: nameOf(person) }),
     scene,
@@ -154,7 +176,10 @@ export const latency: Draw = (random) => {
     why: ({ text, nameOf }, readings) => {
       const msOf = (person: string) => Number(readings[`${person}.waitedMs`]);
       if (!near)
-        return [text.latency.ap, text.latency.within({ waitMs: Math.max(...PEOPLE.map(msOf)) })];
+        return [
+          text.latency.ap,
+          text.latency.within({ waitMs: Math.max(...PRACTICE_CLIENTS.map(msOf)) }),
+        ];
       return [
         text.latency.cp({ who: nameOf(near) }),
         text.latency.waits({

@@ -2,33 +2,48 @@
  * Generates practice questions in which the learner chooses a setting. Each option has its own
  * simulated run, and the right option is the one whose run meets the stated requirement.
  */
-import type { Condition } from '../../../../engine/internal.ts';
-import type { Draw } from '../question.ts';
-import { HOSTS, MAJORITY, PEOPLE, drawLayout, isSplit, sizeOf } from '../scene.ts';
-import type { Scene } from '../scene.ts';
-import { AP, CP, QUORUMS, confirmed, drawWallet, pays, reads } from './parts.ts';
+import type { ReadingCondition } from '../../../../engine/internal.ts';
+import type { QuestionGenerator } from '../question.ts';
+import {
+  HOSTS,
+  MAJORITY_SIZE,
+  PRACTICE_CLIENTS,
+  randomLayout,
+  areClientsSeparated,
+  sideSizeOf,
+} from '../scene.ts';
+import type { PracticeScene } from '../scene.ts';
+import {
+  AP_SETTING,
+  CP_SETTING,
+  QUORUM_SETTINGS,
+  paymentConfirmed,
+  randomWalletSetup,
+  paymentBy,
+  readBy,
+} from './parts.ts';
 
 /**
  * Generates a question that asks for an R and W with which, during a partition, a payment succeeds
  * and no read is stale.
  */
-export const survive: Draw = (random) => {
-  const { first: payer, second: reader, initial, firstAmount } = drawWallet(random);
-  const layout = drawLayout(
+export const drawChooseQuorumsQuestion: QuestionGenerator = (random) => {
+  const { first: payer, second: reader, initial, firstAmount } = randomWalletSetup(random);
+  const layout = randomLayout(
     random,
-    (candidate) => isSplit(candidate) && sizeOf(candidate, payer) >= MAJORITY,
+    (candidate) => areClientsSeparated(candidate) && sideSizeOf(candidate, payer) >= MAJORITY_SIZE,
   );
-  const size = sizeOf(layout, payer);
-  const rest = sizeOf(layout, reader);
-  const acts = [pays(payer, firstAmount), reads(reader)];
-  const payable = QUORUMS.filter((quorum) => Math.max(quorum.read, quorum.write) <= size);
+  const size = sideSizeOf(layout, payer);
+  const rest = sideSizeOf(layout, reader);
+  const acts = [paymentBy(payer, firstAmount), readBy(reader)];
+  const payable = QUORUM_SETTINGS.filter((quorum) => Math.max(quorum.read, quorum.write) <= size);
   // Offer three settings: a safe setting, a setting that allows a stale read, and a setting that
   // refuses the payment. The safe setting also has R + W > N, so that the rule from the lesson
   // identifies it.
   const settings = [
     payable.filter((quorum) => quorum.read > rest && quorum.read + quorum.write > HOSTS.length),
     payable.filter((quorum) => quorum.read <= rest),
-    QUORUMS.filter((quorum) => !payable.includes(quorum)),
+    QUORUM_SETTINGS.filter((quorum) => !payable.includes(quorum)),
   ].map((group) => random.oneOf(group));
   return {
     chooses: 'quorums',
@@ -37,7 +52,7 @@ export const survive: Draw = (random) => {
       id: `${setting.read}/${setting.write}`,
       label: ({ text }) => text.survive.option(setting),
       scene: { setting, layout, initial, acts },
-      if: [confirmed(payer), ['stale', 'is', 0]],
+      if: [paymentConfirmed(payer), ['stale', 'is', 0]],
     })),
     story: ({ text, nameOf }) =>
       text.survive.story({ payer: nameOf(payer), reader: nameOf(reader) }),
@@ -62,31 +77,41 @@ export const survive: Draw = (random) => {
   };
 };
 
-const NOT_OVERSOLD: Condition[] = [['oversold', 'is', 0]];
-const ALL_SERVED = PEOPLE.map(confirmed);
+const NOT_OVERSOLD: ReadingCondition[] = [['oversold', 'is', 0]];
+const ALL_SERVED = PRACTICE_CLIENTS.map(paymentConfirmed);
 
-interface Product extends Omit<Scene, 'setting' | 'layout'> {
+interface Product extends Omit<PracticeScene, 'setting' | 'layout'> {
   readonly id: 'wallet' | 'seats' | 'feed' | 'metro';
-  readonly goal: readonly Condition[];
+  readonly goal: readonly ReadingCondition[];
 }
 
 const PRODUCTS: readonly Product[] = [
-  { id: 'wallet', goal: NOT_OVERSOLD, initial: 500, acts: [pays('asha', 400), pays('ravi', 300)] },
+  {
+    id: 'wallet',
+    goal: NOT_OVERSOLD,
+    initial: 500,
+    acts: [paymentBy('asha', 400), paymentBy('ravi', 300)],
+  },
   {
     id: 'seats',
     goal: NOT_OVERSOLD,
     initial: 1,
     data: { kind: 'counter', unit: 'seats', join: 'merge' },
-    acts: PEOPLE.map((by) => pays(by, 1)),
+    acts: PRACTICE_CLIENTS.map((by) => paymentBy(by, 1)),
   },
   {
     id: 'feed',
     goal: ALL_SERVED,
     initial: 40,
     data: { kind: 'counter', unit: 'likes', join: 'merge' },
-    acts: PEOPLE.map((by) => ({ kind: 'add', by, amount: 1 })),
+    acts: PRACTICE_CLIENTS.map((by) => ({ kind: 'add', by, amount: 1 })),
   },
-  { id: 'metro', goal: ALL_SERVED, initial: 200, acts: [pays('asha', 20), pays('ravi', 30)] },
+  {
+    id: 'metro',
+    goal: ALL_SERVED,
+    initial: 200,
+    acts: [paymentBy('asha', 20), paymentBy('ravi', 30)],
+  },
 ];
 
 /**
@@ -102,20 +127,20 @@ const SECOND_TRIES = {
 } as const;
 
 /** Generates a question on whether CP or AP suits a product, such as a wallet or a seat booking. */
-export const product: Draw = (random) => {
+export const drawChooseModeQuestion: QuestionGenerator = (random) => {
   const { id, goal, ...rest } = random.oneOf(PRODUCTS);
-  const layout = drawLayout(random, isSplit);
+  const layout = randomLayout(random, areClientsSeparated);
   return {
     chooses: 'mode',
     lesson: { wallet: 'always', seats: 'refuse', feed: 'likes', metro: 'always' }[id],
     secondTry: SECOND_TRIES[id],
-    options: [CP, AP].map((setting) => ({
+    options: [CP_SETTING, AP_SETTING].map((setting) => ({
       id: setting.mode,
       label: () => setting.mode.toUpperCase(),
       gloss: ({ text }) => text.modes[setting.mode],
       // Heal the partition in the metro's AP run, because a fare is lost only when the two sides
       // merge.
-      scene: { ...rest, setting, layout, repairs: id === 'metro' && setting === AP },
+      scene: { ...rest, setting, layout, repairs: id === 'metro' && setting === AP_SETTING },
       if: goal,
     })),
     story: ({ text }) => text.product[id].story,
@@ -123,7 +148,7 @@ export const product: Draw = (random) => {
     whyRight: ({ text }) => text.product[id].whyRight,
     measures: ['asha.outcome', 'asha.confirmed', 'ravi.confirmed', 'bkc.value'],
     why: ({ text, nameOf }, readings, { setting }) => [
-      setting === CP
+      setting === CP_SETTING
         ? text.product[id].cp({ who: nameOf(readings['asha.outcome'] === 'ok' ? 'ravi' : 'asha') })
         : text.product[id].ap({
             initial: rest.initial,

@@ -2,32 +2,53 @@
  * Generates practice questions about what a read returns, and about what two payments do to one
  * balance.
  */
-import type { Draw } from '../question.ts';
-import { HOSTS, MAJORITY, areTogether, drawLayout, isSplit, isWhole, sizeOf } from '../scene.ts';
-import type { Layout, Setting } from '../scene.ts';
-import { AP, CP, QUORUMS, amountOption, confirmed, drawWallet, pays, reads } from './parts.ts';
+import type { QuestionGenerator } from '../question.ts';
+import {
+  HOSTS,
+  MAJORITY_SIZE,
+  areClientsOnSameSide,
+  randomLayout,
+  areClientsSeparated,
+  hasNoPartition,
+  sideSizeOf,
+} from '../scene.ts';
+import type { PartitionLayout, ConsistencySetting } from '../scene.ts';
+import {
+  AP_SETTING,
+  CP_SETTING,
+  QUORUM_SETTINGS,
+  amountOption,
+  paymentConfirmed,
+  randomWalletSetup,
+  paymentBy,
+  readBy,
+} from './parts.ts';
 import { quorumOverlap } from '../../../../engine/internal.ts';
 
 /**
  * Generates a question on what a read returns during a partition, after another client's payment.
  */
-export const read: Draw = (random) => {
-  const { first: payer, second: reader, initial, firstAmount: amount } = drawWallet(random);
-  const hasMajority = (candidate: Layout) => sizeOf(candidate, reader) >= MAJORITY;
-  const cases: readonly (readonly [Setting, (layout: Layout) => boolean])[] = [
-    [AP, isSplit],
-    [AP, areTogether],
-    [CP, (candidate) => isSplit(candidate) && hasMajority(candidate)],
-    [CP, (candidate) => areTogether(candidate) && hasMajority(candidate)],
-    [CP, (candidate) => isSplit(candidate) && !hasMajority(candidate)],
-    [CP, (candidate) => !hasMajority(candidate)],
+export const drawReadQuestion: QuestionGenerator = (random) => {
+  const { first: payer, second: reader, initial, firstAmount: amount } = randomWalletSetup(random);
+  const hasMajority = (candidate: PartitionLayout) =>
+    sideSizeOf(candidate, reader) >= MAJORITY_SIZE;
+  const cases: readonly (readonly [ConsistencySetting, (layout: PartitionLayout) => boolean])[] = [
+    [AP_SETTING, areClientsSeparated],
+    [AP_SETTING, areClientsOnSameSide],
+    [CP_SETTING, (candidate) => areClientsSeparated(candidate) && hasMajority(candidate)],
+    [CP_SETTING, (candidate) => areClientsOnSameSide(candidate) && hasMajority(candidate)],
+    [CP_SETTING, (candidate) => areClientsSeparated(candidate) && !hasMajority(candidate)],
+    [CP_SETTING, (candidate) => !hasMajority(candidate)],
   ];
   const [setting, fits] = random.oneOf(cases);
-  const layout = drawLayout(random, (candidate) => candidate.sides.length === 2 && fits(candidate));
-  const scene = { setting, layout, initial, acts: [pays(payer, amount), reads(reader)] };
+  const layout = randomLayout(
+    random,
+    (candidate) => candidate.sides.length === 2 && fits(candidate),
+  );
+  const scene = { setting, layout, initial, acts: [paymentBy(payer, amount), readBy(reader)] };
   const seen = `${reader}.lastRead`;
   return {
-    lesson: setting === AP ? 'boards' : 'refuse',
+    lesson: setting === AP_SETTING ? 'boards' : 'refuse',
     options: [
       ...[initial, initial - amount].map((balance) =>
         amountOption(scene, balance, [[seen, 'is', balance]]),
@@ -36,7 +57,7 @@ export const read: Draw = (random) => {
         id: 'error',
         label: ({ text }) => text.read.error,
         mistake: ({ text, nameOf }) =>
-          setting === AP
+          setting === AP_SETTING
             ? text.read.neverRefuses
             : text.read.hasMajority({ reader: nameOf(reader) }),
         scene,
@@ -66,22 +87,22 @@ export const read: Draw = (random) => {
  * worst case: the payment reaches exactly W replicas, and the reader can reach only the other
  * replicas.
  */
-export const overlap: Draw = (random) => {
-  const { first: payer, second: reader, initial, firstAmount: amount } = drawWallet(random);
+export const drawOverlapQuestion: QuestionGenerator = (random) => {
+  const { first: payer, second: reader, initial, firstAmount: amount } = randomWalletSetup(random);
   const overlaps = random.chance(50);
   // Keep R at most W. A payment also reads, so with a larger R it would need to reach more than W
   // replicas.
   const setting = random.oneOf(
-    QUORUMS.filter(
+    QUORUM_SETTINGS.filter(
       ({ read: r, write: w }) =>
         r <= w && w < HOSTS.length && quorumOverlap(r, w, HOSTS.length) > 0 === overlaps,
     ),
   );
-  const layout = drawLayout(
+  const layout = randomLayout(
     random,
-    (candidate) => isSplit(candidate) && sizeOf(candidate, payer) === setting.write,
+    (candidate) => areClientsSeparated(candidate) && sideSizeOf(candidate, payer) === setting.write,
   );
-  const scene = { setting, layout, initial, acts: [pays(payer, amount), reads(reader)] };
+  const scene = { setting, layout, initial, acts: [paymentBy(payer, amount), readBy(reader)] };
   return {
     lesson: 'quorum',
     shown: { ...scene, layout: { ...layout, cut: [], sides: [HOSTS] } },
@@ -90,13 +111,13 @@ export const overlap: Draw = (random) => {
         id: 'can',
         label: ({ text }) => text.overlap.can,
         scene,
-        if: [confirmed(payer), ['stale', 'is', 1]],
+        if: [paymentConfirmed(payer), ['stale', 'is', 1]],
       },
       {
         id: 'cannot',
         label: ({ text }) => text.overlap.cannot,
         scene,
-        if: [confirmed(payer), ['stale', 'is', 0]],
+        if: [paymentConfirmed(payer), ['stale', 'is', 0]],
       },
     ],
     story: ({ text, nameOf }) =>
@@ -115,19 +136,19 @@ export const overlap: Draw = (random) => {
 /**
  * Generates a question on how many of two payments succeed, if the balance covers only one of them.
  */
-export const race: Draw = (random) => {
-  const { first, second } = drawWallet(random);
+export const drawRaceQuestion: QuestionGenerator = (random) => {
+  const { first, second } = randomWalletSetup(random);
   const initial = 100 * random.between(4, 7);
   const amount = initial - 100;
-  const strict = { mode: 'tunable', read: MAJORITY, write: random.between(3, 4) } as const;
-  const [setting, isConcurrent] = random.oneOf<readonly [Setting, boolean]>([
-    [CP, true],
+  const strict = { mode: 'tunable', read: MAJORITY_SIZE, write: random.between(3, 4) } as const;
+  const [setting, isConcurrent] = random.oneOf<readonly [ConsistencySetting, boolean]>([
+    [CP_SETTING, true],
     [strict, false],
     [strict, true],
     [strict, true],
   ]);
-  const acts = [pays(first, amount), { ...pays(second, amount), isConcurrent }];
-  const scene = { setting, layout: drawLayout(random, isWhole), initial, acts };
+  const acts = [paymentBy(first, amount), { ...paymentBy(second, amount), isConcurrent }];
+  const scene = { setting, layout: randomLayout(random, hasNoPartition), initial, acts };
   return {
     lesson: 'lock',
     options: [
@@ -139,7 +160,7 @@ export const race: Draw = (random) => {
     why: ({ text }, readings) => [
       readings['paid'] === 2
         ? text.race.noLock({ initial, left: initial - amount })
-        : text.race[setting === CP ? 'ordered' : 'overlap']({ left: initial - amount }),
+        : text.race[setting === CP_SETTING ? 'ordered' : 'overlap']({ left: initial - amount }),
     ],
   };
 };

@@ -1,18 +1,30 @@
 /** Generates practice questions about which writes survive once a partition has healed. */
-import type { Draw, Option, Wording } from '../question.ts';
-import { CLOCK_LEAD_MINUTES, areTogether, drawLayout, isSplit } from '../scene.ts';
-import type { Scene } from '../scene.ts';
-import { AP, CP, amountOption, drawWallet, pays, settlesAt } from './parts.ts';
+import type { QuestionGenerator, QuestionOption, QuestionTextContext } from '../question.ts';
+import {
+  CLOCK_LEAD_MINUTES,
+  areClientsOnSameSide,
+  randomLayout,
+  areClientsSeparated,
+} from '../scene.ts';
+import type { PracticeScene } from '../scene.ts';
+import {
+  AP_SETTING,
+  CP_SETTING,
+  amountOption,
+  randomWalletSetup,
+  paymentBy,
+  replicasConvergeTo,
+} from './parts.ts';
 
-type Wallet = ReturnType<typeof drawWallet>;
+type Wallet = ReturnType<typeof randomWalletSetup>;
 
 const paymentsOf = ({ first, second, firstAmount, secondAmount, initial }: Wallet) => ({
   initial,
-  acts: [pays(first, firstAmount), pays(second, secondAmount)],
+  acts: [paymentBy(first, firstAmount), paymentBy(second, secondAmount)],
   repairs: true,
 });
 
-const named = ({ nameOf }: Wording, wallet: Wallet) => ({
+const named = ({ nameOf }: QuestionTextContext, wallet: Wallet) => ({
   ...wallet,
   first: nameOf(wallet.first),
   second: nameOf(wallet.second),
@@ -22,20 +34,20 @@ const named = ({ nameOf }: Wording, wallet: Wallet) => ({
  * The feedback for choosing the sum of both sides' changes, which is the most common wrong answer
  * under last write wins.
  */
-const NO_SUM = { mistake: ({ text }: Wording) => text.repair.noSum };
+const NO_SUM = { mistake: ({ text }: QuestionTextContext) => text.repair.noSum };
 
 /**
  * Returns the options for which payment is lost: the first payer's, the second payer's, or neither.
  */
-function lostPaymentOptions(scene: Scene, wallet: Wallet): Option[] {
+function lostPaymentOptions(scene: PracticeScene, wallet: Wallet): QuestionOption[] {
   const { first, second, firstAmount, secondAmount, initial } = wallet;
-  const lostBy = [first, second].map((person): Option => ({
+  const lostBy = [first, second].map((person): QuestionOption => ({
     id: person,
     label: ({ text, nameOf }) => text.repair.of({ who: nameOf(person) }),
     scene,
     if: [
       ['lost', 'is', 1],
-      ...settlesAt(initial - (person === first ? secondAmount : firstAmount)),
+      ...replicasConvergeTo(initial - (person === first ? secondAmount : firstAmount)),
     ],
   }));
   return [
@@ -45,15 +57,18 @@ function lostPaymentOptions(scene: Scene, wallet: Wallet): Option[] {
 }
 
 /** Generates a question on which of two payments made during a partition is lost. */
-export const repair: Draw = (random) => {
-  const wallet = drawWallet(random);
+export const drawRepairQuestion: QuestionGenerator = (random) => {
+  const wallet = randomWalletSetup(random);
   const { first, second } = wallet;
   const [setting, fits] = random.oneOf([
-    ...Array.from({ length: 4 }, () => [AP, isSplit] as const),
-    [AP, areTogether] as const,
-    [CP, isSplit] as const,
+    ...Array.from({ length: 4 }, () => [AP_SETTING, areClientsSeparated] as const),
+    [AP_SETTING, areClientsOnSameSide] as const,
+    [CP_SETTING, areClientsSeparated] as const,
   ]);
-  const layout = drawLayout(random, (candidate) => candidate.sides.length === 2 && fits(candidate));
+  const layout = randomLayout(
+    random,
+    (candidate) => candidate.sides.length === 2 && fits(candidate),
+  );
   const scene = { setting, layout, ...paymentsOf(wallet) };
   return {
     lesson: 'always',
@@ -77,14 +92,17 @@ export const repair: Draw = (random) => {
  * `repair`, the lost payment is nearly always the first payment. That generator cannot be changed,
  * because published links depend on the questions that it generates.
  */
-export const lost: Draw = (random) => {
-  const wallet = drawWallet(random);
+export const drawLostWriteQuestion: QuestionGenerator = (random) => {
+  const wallet = randomWalletSetup(random);
   const situation = random.oneOf(['split', 'fastClock', 'together'] as const);
-  const fits = situation === 'together' ? areTogether : isSplit;
-  const layout = drawLayout(random, (candidate) => candidate.sides.length === 2 && fits(candidate));
+  const fits = situation === 'together' ? areClientsOnSameSide : areClientsSeparated;
+  const layout = randomLayout(
+    random,
+    (candidate) => candidate.sides.length === 2 && fits(candidate),
+  );
   const hasFastClock = situation === 'fastClock';
   const scene = {
-    setting: AP,
+    setting: AP_SETTING,
     layout,
     ...(hasFastClock && { fastClock: layout.hostOf[wallet.first] }),
     ...paymentsOf(wallet),
@@ -112,16 +130,21 @@ export const lost: Draw = (random) => {
  * Generates a question on the final balance under last write wins, when one replica's clock is
  * ahead.
  */
-export const clock: Draw = (random) => {
-  const wallet = drawWallet(random);
+export const drawClockSkewQuestion: QuestionGenerator = (random) => {
+  const wallet = randomWalletSetup(random);
   const { first, second, firstAmount, secondAmount, initial } = wallet;
-  const layout = drawLayout(random, isSplit);
+  const layout = randomLayout(random, areClientsSeparated);
   const fast = random.chance(65) ? first : second;
-  const scene = { setting: AP, layout, fastClock: layout.hostOf[fast], ...paymentsOf(wallet) };
+  const scene = {
+    setting: AP_SETTING,
+    layout,
+    fastClock: layout.hostOf[fast],
+    ...paymentsOf(wallet),
+  };
   return {
     lesson: 'always',
     options: [firstAmount, secondAmount, firstAmount + secondAmount].map((spent) => ({
-      ...amountOption(scene, initial - spent, settlesAt(initial - spent)),
+      ...amountOption(scene, initial - spent, replicasConvergeTo(initial - spent)),
       ...(spent === firstAmount + secondAmount && NO_SUM),
     })),
     story: (wording) =>
@@ -143,15 +166,15 @@ export const clock: Draw = (random) => {
 /**
  * Generates a question on the final count of likes, with either a CRDT counter or last write wins.
  */
-export const merge: Draw = (random) => {
-  const { first, second, firstAmount, secondAmount } = drawWallet(random);
+export const drawMergeQuestion: QuestionGenerator = (random) => {
+  const { first, second, firstAmount, secondAmount } = randomWalletSetup(random);
   const initial = 10 * random.between(2, 8);
   const firstLikes = firstAmount / 100 + 1;
   const secondLikes = secondAmount / 100 + 1;
   const join = random.oneOf(['merge', 'last-writer'] as const);
-  const scene: Scene = {
-    setting: AP,
-    layout: drawLayout(random, isSplit),
+  const scene: PracticeScene = {
+    setting: AP_SETTING,
+    layout: randomLayout(random, areClientsSeparated),
     initial,
     data: { kind: 'counter', unit: 'likes', join },
     acts: [
@@ -160,7 +183,7 @@ export const merge: Draw = (random) => {
     ],
     repairs: true,
   };
-  const likes = ({ nameOf }: Wording) => ({
+  const likes = ({ nameOf }: QuestionTextContext) => ({
     first: nameOf(first),
     second: nameOf(second),
     initial,
@@ -173,7 +196,7 @@ export const merge: Draw = (random) => {
       id: String(initial + added),
       label: ({ text }) => text.merge.likes({ count: initial + added }),
       scene,
-      if: settlesAt(initial + added),
+      if: replicasConvergeTo(initial + added),
       ...(added === firstLikes + secondLikes && NO_SUM),
     })),
     story: (wording) =>

@@ -1,9 +1,9 @@
 /** Generates practice questions about what happened to a payment that timed out. */
 import type { SeededRandom } from '../../../../engine/internal.ts';
-import type { Draw, Option } from '../question.ts';
-import { MAJORITY, drawLayout, sideOf, sizeOf } from '../scene.ts';
-import type { Scene } from '../scene.ts';
-import { CP, drawWallet, pays } from './parts.ts';
+import type { QuestionGenerator, QuestionOption } from '../question.ts';
+import { MAJORITY_SIZE, randomLayout, hostsOnSideOf, sideSizeOf } from '../scene.ts';
+import type { PracticeScene } from '../scene.ts';
+import { CP_SETTING, randomWalletSetup, paymentBy } from './parts.ts';
 
 const LEADER = 'bkc';
 /**
@@ -14,24 +14,24 @@ const ON_THE_CABLE = 10_000;
 /** A delay after the request, in µs, at which the payment has already reached the leader. */
 const AT_THE_LEADER = 40_000;
 
-function drawInterrupted(random: SeededRandom, how: Pick<Scene, 'cutAfter' | 'retryId'>) {
-  const { first: payer, initial, firstAmount: amount } = drawWallet(random);
-  const layout = drawLayout(
+function drawInterrupted(random: SeededRandom, how: Pick<PracticeScene, 'cutAfter' | 'retryId'>) {
+  const { first: payer, initial, firstAmount: amount } = randomWalletSetup(random);
+  const layout = randomLayout(
     random,
     (candidate) =>
       candidate.sides.length === 2 &&
-      sizeOf(candidate, payer) < MAJORITY &&
-      !sideOf(candidate, payer).includes(LEADER),
+      sideSizeOf(candidate, payer) < MAJORITY_SIZE &&
+      !hostsOnSideOf(candidate, payer).includes(LEADER),
   );
   const scene = {
-    setting: CP,
+    setting: CP_SETTING,
     layout,
     initial,
     leader: LEADER,
-    acts: [pays(payer, amount)],
+    acts: [paymentBy(payer, amount)],
     ...how,
   };
-  const debited = (times: 0 | 1 | 2): Option => ({
+  const debited = (times: 0 | 1 | 2): QuestionOption => ({
     id: String(times),
     label: ({ text }) => text.timeout.debits[times]!,
     scene,
@@ -40,7 +40,7 @@ function drawInterrupted(random: SeededRandom, how: Pick<Scene, 'cutAfter' | 're
   return { payer, amount, debited };
 }
 
-export const timeout: Draw = (random) => {
+export const drawTimeoutQuestion: QuestionGenerator = (random) => {
   const when = random.oneOf(['early', 'late'] as const);
   const { payer, amount, debited } = drawInterrupted(random, {
     cutAfter: when === 'early' ? ON_THE_CABLE : AT_THE_LEADER,
@@ -55,7 +55,7 @@ export const timeout: Draw = (random) => {
   };
 };
 
-export const retry: Draw = (random) => {
+export const drawRetryQuestion: QuestionGenerator = (random) => {
   const retryId = random.oneOf(['same', 'new'] as const);
   const { payer, amount, debited } = drawInterrupted(random, { cutAfter: AT_THE_LEADER, retryId });
   return {

@@ -21,7 +21,7 @@ const busySpanOf = ({ from, marks, messages, requests }: Diagram): number =>
     ...requests.map(({ record }) => record.finishedAt - from),
   );
 
-export function Events(props: DrawingProps<'events'> & { readonly step: LessonStep }) {
+export function EventsFigure(props: DrawingProps<'events'> & { readonly step: LessonStep }) {
   const { rows, runs: names, step } = props;
   const { words } = props.textContext;
   const text = props.textContext.text.diagram;

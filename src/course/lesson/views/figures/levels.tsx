@@ -6,7 +6,7 @@ import type { DrawingProps } from './props.ts';
  * Draws a grid that shows, for each read and write quorum size, whose payments succeed and whether
  * the history is linearizable.
  */
-export function Levels({ textContext: { words, text }, rows }: DrawingProps<'levels'>) {
+export function QuorumLevelsFigure({ textContext: { words, text }, rows }: DrawingProps<'levels'>) {
   const { levels } = text.figures;
   const namesOf = (paid: readonly string[]): string =>
     paid.length === 2

@@ -5,7 +5,7 @@
  */
 import { duration } from '../../../../ui/text/format.ts';
 import { shortPlaceName } from '../../../../ui/text/names.ts';
-import { FLAG } from '../../../../ui/log-grid/cell.tsx';
+import { LEADER_FLAG_ICON } from '../../../../ui/log-grid/cell.tsx';
 import type { DrawingProps } from './props.ts';
 import './silence.css';
 
@@ -35,7 +35,7 @@ function World(props: Props & { readonly world: Props['rows'][number] }) {
         <span>
           <b className="figure-plate">
             {shortPlaceName(textContext.words, leader)}
-            {silentCount > 1 ? ` + ${silentCount - 1}` : FLAG}
+            {silentCount > 1 ? ` + ${silentCount - 1}` : LEADER_FLAG_ICON}
           </b>{' '}
           <small>{text.roles.leader} </small>
         </span>
@@ -97,7 +97,7 @@ function World(props: Props & { readonly world: Props['rows'][number] }) {
 const CROSS = 'M-3.5-3.5l7 7m0-7l-7 7';
 const HEART = 'M0 5.5L-5.2 0a3.2 3.2 0 0 1 5.2-3.6A3.2 3.2 0 0 1 5.2 0z';
 
-export function Silence(props: Props) {
+export function SilentLeaderFigure(props: Props) {
   const { textContext, follower, silentCount, replicaCount: total, isAlike, rows } = props;
   const text = textContext.text.figures.silence;
   const named = (host: string) => ({ name: shortPlaceName(textContext.words, host) });

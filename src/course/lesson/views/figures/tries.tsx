@@ -4,10 +4,10 @@
  */
 import { rupees } from '../../../../ui/text/format.ts';
 import { personName, shortPlaceName } from '../../../../ui/text/names.ts';
-import { FLAG } from '../../../../ui/log-grid/cell.tsx';
+import { LEADER_FLAG_ICON } from '../../../../ui/log-grid/cell.tsx';
 import type { LessonTextProps } from '../kit.ts';
 import { outcomeText } from '../lesson-text.ts';
-import { Tick } from '../tick.tsx';
+import { GoalStatusIcon } from '../tick.tsx';
 import type { DrawingProps } from './props.ts';
 import './tries.css';
 
@@ -95,7 +95,7 @@ function Total({ textContext, run, name }: LessonTextProps & { run: Run; name?: 
   const isRight = count === 1 && run.tries.some(({ answer }) => answer === 'ok');
   return (
     <p className="tries-total">
-      {(isRight || count > 1) && <Tick status={isRight ? 'met' : 'wrong'} />}
+      {(isRight || count > 1) && <GoalStatusIcon status={isRight ? 'met' : 'wrong'} />}
       <span>
         {name && `${name}: `}
         <b data-outcome={count > 1 ? 'failed' : isRight ? 'ok' : undefined}>
@@ -107,7 +107,7 @@ function Total({ textContext, run, name }: LessonTextProps & { run: Run; name?: 
   );
 }
 
-export function Tries({ textContext, rows, runs }: DrawingProps<'tries'>) {
+export function PaymentAttemptsFigure({ textContext, rows, runs }: DrawingProps<'tries'>) {
   const { words } = textContext;
   const { figures } = textContext.text;
   const run = rows.at(-1);
@@ -119,7 +119,7 @@ export function Tries({ textContext, rows, runs }: DrawingProps<'tries'>) {
         <b>{figures.boxes.payer({ name: personName(words, run.client) })}</b>{' '}
         <b className="figure-plate">
           {figures.tries.leader({ name: run.leader ? shortPlaceName(words, run.leader) : '' })}
-          {FLAG}
+          {LEADER_FLAG_ICON}
         </b>{' '}
       </p>
       <ol>

@@ -5,7 +5,7 @@
  */
 import { DATABASE_MODELS } from '../../../content/answers/database-models.ts';
 import { DATABASES } from '../../../content/answers/databases.ts';
-import { ANSWERS, lessonIdOf, sceneNamed } from '../../../content/answers/list.ts';
+import { ANSWERS, lessonIdOfAnswer, sceneOfAnswer } from '../../../content/answers/list.ts';
 import type { DatabaseModelId } from '../../../content/answers/database-models.ts';
 import type { Answer, SceneId } from '../../../content/answers/list.ts';
 import { loadBugMessages } from '../../../../ui/text/bugs/load.ts';
@@ -23,7 +23,10 @@ type ByScene = Readonly<Partial<Record<SceneId, readonly (string | null)[]>>>;
 const numbered = (key: string, texts: readonly (string | null)[] = []): Words =>
   Object.fromEntries(texts.flatMap((text, index) => (text ? [[`${key}${index + 1}`, text]] : [])));
 
-export async function withAnswers(text: LearnMessages, language: Language): Promise<LearnMessages> {
+export async function withAnswerTexts(
+  text: LearnMessages,
+  language: Language,
+): Promise<LearnMessages> {
   const [scenes, questions, bugs, databases] = await Promise.all([
     loadScenes(language),
     loadQuestions(language),
@@ -60,7 +63,7 @@ export async function withAnswers(text: LearnMessages, language: Language): Prom
 
   function sceneWordsOf(answer: Answer): Words {
     const id = answer.scene as SceneId;
-    const scene = sceneNamed(answer);
+    const scene = sceneOfAnswer(answer);
     const name = (SAFEGUARD_NAMES as Words)[id];
     const switched = name ? [scenes.with({ name }), scenes.without({ name })] : [scenes.oneRun];
     return {
@@ -76,7 +79,7 @@ export async function withAnswers(text: LearnMessages, language: Language): Prom
       'database' in subject
         ? modelWordsOf(scene as DatabaseModelId, `${subject.database}-${subject.setting}`)
         : sceneWordsOf(answer);
-    return [lessonIdOf(answer), { ...words, ...headingOf(answer) }];
+    return [lessonIdOfAnswer(answer), { ...words, ...headingOf(answer) }];
   });
   return {
     ...text,

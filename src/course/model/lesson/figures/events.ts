@@ -3,9 +3,9 @@
  * a space-time diagram.
  */
 import { diagramOf } from '../../../../engine/diagram/diagram.ts';
-import { replayOf } from '../../../../engine/diagram/recording.ts';
+import { replayFromStart } from '../../../../engine/diagram/recording.ts';
 import type { Diagram } from '../../../../engine/diagram/types.ts';
-import { paidBy } from '../../../../engine/reading/debits.ts';
+import { walletPaymentAmount } from '../../../../engine/reading/debits.ts';
 import type { ObservedRun } from '../short-forms.ts';
 import type { LessonFigure } from '../../../../formats/lesson/types.ts';
 
@@ -17,19 +17,19 @@ export interface RunEvents {
   readonly initial: number | null;
 }
 
-export function eventsOf(seen: ObservedRun, figure: LessonFigure): RunEvents {
+export function eventsFigureData(seen: ObservedRun, figure: LessonFigure): RunEvents {
   const { simulation, interventions, service, key } = seen;
   // The `leaders` figure starts just before the partition, because the partition is what causes a
   // second leader.
   const cutAt = interventions.find(({ kind }) => kind === 'cut')?.at ?? 1;
   const { since = 0, shows = [] } =
     figure.kind === 'leaders' ? { since: cutAt - 1, shows: ['elections'] } : figure;
-  const replay = replayOf({ ...simulation.run, interventions: [...interventions] });
+  const replay = replayFromStart({ ...simulation.run, interventions: [...interventions] });
   const diagram = diagramOf({ simulation, replay }, { service, key, from: since, shows });
   const confirmed = diagram.requests.filter(({ record }) => record.outcome === 'ok');
   return {
     diagram,
-    paid: confirmed.reduce((sum, { record }) => sum + paidBy(record), 0),
+    paid: confirmed.reduce((sum, { record }) => sum + walletPaymentAmount(record), 0),
     initial: simulation.initialContent(service, key).data,
   };
 }

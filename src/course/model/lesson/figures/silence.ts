@@ -7,13 +7,16 @@
  * receive exactly the same heartbeats. `isAlike` reports whether it really did.
  */
 import type { Flight } from '../../../../engine/kernel/ports.ts';
-import { hostOf, replicasOf } from '../../../../engine/mechanism/source.ts';
+import { contactedHostOf, replicasByHost } from '../../../../engine/mechanism/source.ts';
 import type { Micros } from '../../../../engine/model.ts';
-import { runningReplicas, sidesNow } from '../../../../engine/reading/replica-view.ts';
+import {
+  runningReplicas,
+  partitionSidesOfSimulation,
+} from '../../../../engine/reading/replica-view.ts';
 import type { Intervention } from '../../../../engine/scenario/types.ts';
 import { leaderOf, leadersOf } from '../../../../engine/simulation/leader.ts';
 import type { ObservedRun } from '../short-forms.ts';
-import { paymentsIn, restarted } from './replay.ts';
+import { manualPaymentsIn, restartSimulation } from './replay.ts';
 
 interface SilentWorld {
   readonly fault: 'crash' | 'cut';
@@ -28,7 +31,7 @@ interface SilentWorld {
   readonly newLeader: string | null;
 }
 
-export interface Silence {
+export interface SilentLeaderData {
   readonly leader: string;
   /** The first replica to time out on the paying client's side of the fault. */
   readonly follower: string;
@@ -50,7 +53,7 @@ const isFault = ({ kind }: Intervention): boolean => kind === 'crash' || kind ==
 
 function record(seen: ObservedRun, interventions: readonly Intervention[], faultAt: Micros) {
   const flights: Flight[] = [];
-  const simulation = restarted(
+  const simulation = restartSimulation(
     seen,
     { interventions: interventions.toSorted((a, b) => a.at - b.at) },
     { sent: (flight) => void flights.push(flight) },
@@ -92,14 +95,14 @@ const inputOf = ({ heartbeats, timeoutAt }: SilentWorld): string =>
  * Computes the figure's data. Returns null unless a crash or a cut has separated a paying client
  * from the leader.
  */
-export function silenceOf(seen: ObservedRun): Silence | null {
+export function silentLeaderFigureData(seen: ObservedRun): SilentLeaderData | null {
   const { simulation, service, interventions } = seen;
-  const [payment] = paymentsIn(seen);
+  const [payment] = manualPaymentsIn(seen);
   const first = interventions.find(isFault);
   if (!payment || !first || first.at > simulation.now) return null;
-  const replicas = replicasOf(simulation, service);
-  const side = sidesNow(simulation).find(({ hosts }) =>
-    hosts.includes(hostOf(simulation, payment)),
+  const replicas = replicasByHost(simulation, service);
+  const side = partitionSidesOfSimulation(simulation).find(({ hosts }) =>
+    hosts.includes(contactedHostOf(simulation, payment)),
   );
   const near = runningReplicas(simulation, service)
     .map(({ host }) => host)

@@ -4,10 +4,10 @@
  */
 import type { RunObserver } from '../../../../engine/kernel/ports.ts';
 import type { OperationId, Outcome } from '../../../../engine/model.ts';
-import { paidBy } from '../../../../engine/reading/debits.ts';
+import { walletPaymentAmount } from '../../../../engine/reading/debits.ts';
 import { leaderOf } from '../../../../engine/simulation/leader.ts';
 import type { ObservedRun } from '../short-forms.ts';
-import { paymentsIn, restarted } from './replay.ts';
+import { manualPaymentsIn, restartSimulation } from './replay.ts';
 
 interface PaymentTry {
   readonly id: OperationId;
@@ -22,7 +22,7 @@ interface PaymentTry {
   answer: Outcome | null;
 }
 
-export interface TriesRun {
+export interface PaymentAttemptsData {
   readonly client: string;
   readonly leader: string | null;
   /** True if the client automatically retried a payment. */
@@ -36,11 +36,11 @@ export interface TriesRun {
  * Replays the run and records the attempts of the first client that paid. Returns null if no client
  * paid.
  */
-export function triesOf(seen: ObservedRun): TriesRun | null {
-  const [first] = paymentsIn(seen);
+export function paymentAttemptsFigureData(seen: ObservedRun): PaymentAttemptsData | null {
+  const [first] = manualPaymentsIn(seen);
   if (!first) return null;
   const own = seen.history.filter(
-    (operation) => operation.client === first.client && paidBy(operation),
+    (operation) => operation.client === first.client && walletPaymentAmount(operation),
   );
   const tries: PaymentTry[] = [];
   const latest = (id?: OperationId) => tries.findLast((attempt) => attempt.id === id);
@@ -52,7 +52,13 @@ export function triesOf(seen: ObservedRun): TriesRun | null {
       // A client sends again only after giving up on the previous attempt, so mark that attempt's
       // outcome as unknown.
       if (tries.length > 0) tries.at(-1)!.answer ??= 'unknown';
-      tries.push({ id, amount: paidBy(payment), idsSeen: null, balance: null, answer: null });
+      tries.push({
+        id,
+        amount: walletPaymentAmount(payment),
+        idsSeen: null,
+        balance: null,
+        answer: null,
+      });
     },
     delivered({ to, serves, kind }) {
       const arrived = latest(serves);
@@ -73,7 +79,7 @@ export function triesOf(seen: ObservedRun): TriesRun | null {
       if (answered) answered.answer ??= outcome;
     },
   };
-  const simulation = restarted(seen, {}, observer);
+  const simulation = restartSimulation(seen, {}, observer);
   simulation.runUntil(seen.simulation.now);
   for (const { id, outcome } of own) if (latest(id)) latest(id)!.answer = outcome;
   return {

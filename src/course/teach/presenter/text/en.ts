@@ -1,6 +1,6 @@
-import { dailyPriceOf } from './price/en.ts';
-import { nounsOf } from '../../../../ui/text/datatypes/en.ts';
-import type { Subject } from '../../../../ui/text/datatypes/record.ts';
+import { latencyCostFormatter } from './price/en.ts';
+import { valueNounsFor } from '../../../../ui/text/datatypes/en.ts';
+import type { ValueSubject } from '../../../../ui/text/datatypes/record.ts';
 import type { ValueNounsEn } from '../../../../ui/text/datatypes/en.ts';
 
 const presenterMessages = (nouns: ValueNounsEn) => ({
@@ -18,10 +18,10 @@ const presenterMessages = (nouns: ValueNounsEn) => ({
     repair: 'Next: everything is repaired.',
     story: 'Next: the whole story, from its beginning.',
   },
-  dailyPrice: dailyPriceOf(nouns),
+  dailyPrice: latencyCostFormatter(nouns),
 });
 
 export type PresenterMessages = ReturnType<typeof presenterMessages>;
-export const forValueKind = (subject: Subject): PresenterMessages =>
-  presenterMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): PresenterMessages =>
+  presenterMessages(valueNounsFor(subject));
 export const en = forValueKind('rupees');

@@ -1,7 +1,7 @@
 import { dailyPriceOf } from './price/hi-latn.ts';
 import type { PresenterMessages } from './en.ts';
-import { nounsOf, money } from '../../../../ui/text/datatypes/hi-latn.ts';
-import type { Subject } from '../../../../ui/text/datatypes/record.ts';
+import { valueNounsFor, MONEY_NOUNS } from '../../../../ui/text/datatypes/hi-latn.ts';
+import type { ValueSubject } from '../../../../ui/text/datatypes/record.ts';
 import type { ValueNounsHi } from '../../../../ui/text/datatypes/hi.ts';
 
 const presenterMessages = (nouns: ValueNounsHi): PresenterMessages => ({
@@ -11,7 +11,7 @@ const presenterMessages = (nouns: ValueNounsHi): PresenterMessages => ({
   next: {
     cut: (p) => `Ab cut: ${p.cutName}.`,
     pay: (p) =>
-      `Ab ${p.clientName} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}.`,
+      `Ab ${p.clientName} ka ${nouns === MONEY_NOUNS ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}.`,
     read: (p) => `Ab ${p.clientName} ka sawaal.`,
     mode: (p) => `Ab wahi taps, mode “${p.mode}”.`,
     system: (p) => `Ab: ${p.systemName}. ${p.systemSummary}`,
@@ -21,6 +21,6 @@ const presenterMessages = (nouns: ValueNounsHi): PresenterMessages => ({
   dailyPrice: dailyPriceOf(nouns),
 });
 
-export const forValueKind = (subject: Subject): PresenterMessages =>
-  presenterMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): PresenterMessages =>
+  presenterMessages(valueNounsFor(subject));
 export const hiLatn = forValueKind('rupees');

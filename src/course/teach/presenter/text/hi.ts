@@ -1,7 +1,7 @@
 import { dailyPriceOf } from './price/hi.ts';
 import type { PresenterMessages } from './en.ts';
-import { nounsOf } from '../../../../ui/text/datatypes/hi.ts';
-import type { Subject } from '../../../../ui/text/datatypes/record.ts';
+import { valueNounsFor } from '../../../../ui/text/datatypes/hi.ts';
+import type { ValueSubject } from '../../../../ui/text/datatypes/record.ts';
 import type { ValueNounsHi } from '../../../../ui/text/datatypes/hi.ts';
 
 const presenterMessages = (nouns: ValueNounsHi): PresenterMessages => ({
@@ -20,6 +20,6 @@ const presenterMessages = (nouns: ValueNounsHi): PresenterMessages => ({
   dailyPrice: dailyPriceOf(nouns),
 });
 
-export const forValueKind = (subject: Subject): PresenterMessages =>
-  presenterMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): PresenterMessages =>
+  presenterMessages(valueNounsFor(subject));
 export const hi = forValueKind('rupees');

@@ -5,15 +5,15 @@
 import { PROTOCOL_LIMITS } from '../limits.ts';
 import type { ProtocolProblem } from '../problem.ts';
 
-export const FILE_NAME = 'protocol.js';
+export const USER_SOURCE_FILE_NAME = 'protocol.js';
 
-export const ENDLESS_LOOP: ProtocolProblem = {
+export const ENDLESS_LOOP_PROBLEM: ProtocolProblem = {
   cause: 'endless-loop',
   detail: '',
   limit: PROTOCOL_LIMITS.steps,
 };
-export const RECURSION: ProtocolProblem = { cause: 'recursion', detail: '' };
-export const MEMORY: ProtocolProblem = {
+export const RECURSION_PROBLEM: ProtocolProblem = { cause: 'recursion', detail: '' };
+export const OUT_OF_MEMORY_PROBLEM: ProtocolProblem = {
   cause: 'memory',
   detail: '',
   limit: PROTOCOL_LIMITS.memoryMegabytes,
@@ -34,7 +34,7 @@ interface Thrown {
 export const linesOnStack = (stack: string): number[] =>
   Array.from(stack.matchAll(/protocol\.js:(\d+)/g), ([, line]) => Number(line));
 
-export const lineOfThrown = (thrown: unknown): number | undefined =>
+export const lineOfException = (thrown: unknown): number | undefined =>
   linesOnStack(String((thrown as Thrown | null)?.stack))[0];
 
 /**
@@ -50,18 +50,18 @@ function assignsConstant(message: string, source: string): boolean {
   );
 }
 
-export function diagnose(thrown: unknown, source: string): ProtocolProblem {
+export function diagnoseException(thrown: unknown, source: string): ProtocolProblem {
   // Report a lack of memory. With no memory left for an error object, QuickJS throws null, or
   // cannot describe what it threw.
-  if (thrown === null || thrown === '') return MEMORY;
+  if (thrown === null || thrown === '') return OUT_OF_MEMORY_PROBLEM;
   const { name, message } = (thrown ?? {}) as Thrown;
   if (typeof message !== 'string' || typeof name !== 'string')
     return {
       cause: 'exception',
       detail: JSON.stringify(thrown) ?? 'undefined',
     };
-  if (/^(out of memory|string too long)/.test(message)) return MEMORY;
-  if (message === 'stack overflow') return RECURSION;
+  if (/^(out of memory|string too long)/.test(message)) return OUT_OF_MEMORY_PROBLEM;
+  if (message === 'stack overflow') return RECURSION_PROBLEM;
   if (message === 'circular reference') return { cause: 'not-json', detail: message };
   const missing = UNAVAILABLE.exec(message)?.[1];
   if (missing) return { cause: 'unavailable', detail: missing };
@@ -75,7 +75,11 @@ export function diagnose(thrown: unknown, source: string): ProtocolProblem {
  * There is no stack trace, because the state is converted after the handler has returned. So the
  * code is searched for an assignment to the field's name, preferably at or after `handlerLine`.
  */
-export function lineOfField(field: string, code: string, handlerLine = 1): number | undefined {
+export function findLineThatSetsField(
+  field: string,
+  code: string,
+  handlerLine = 1,
+): number | undefined {
   const lines = code.split('\n').map((line) => line.replace(/\/\/.*/, ''));
   for (const name of field
     .match(/[a-z_]\w*/gi)!

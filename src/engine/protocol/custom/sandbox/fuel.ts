@@ -189,7 +189,7 @@ export interface MeteredExports {
  * Returns a copy of a WebAssembly module that consumes fuel as it runs, and that also exports the
  * globals in `MeteredExports`.
  */
-export function withFuel(wasm: Uint8Array): Uint8Array {
+export function addFuelMetering(wasm: Uint8Array): Uint8Array {
   const reader = new Reader(wasm.subarray(PREAMBLE_BYTES));
   const parts: ArrayLike<number>[] = [wasm.subarray(0, PREAMBLE_BYTES)];
   while (reader.at < reader.bytes.length) {

@@ -11,7 +11,7 @@ import { gunzipSync } from 'fflate';
 import variant from '@jitl/quickjs-wasmfile-release-sync';
 import { newQuickJSWASMModuleFromVariant, newVariant } from 'quickjs-emscripten-core';
 import { PROTOCOL_LIMITS } from '../limits.ts';
-import { withFuel } from './fuel.ts';
+import { addFuelMetering } from './fuel.ts';
 import type { MeteredExports } from './fuel.ts';
 
 /**
@@ -49,7 +49,7 @@ async function loadBinary(): Promise<Uint8Array> {
 }
 
 export async function startInterpreter() {
-  const compiled = await WebAssembly.compile(withFuel(await loadBinary()));
+  const compiled = await WebAssembly.compile(addFuelMetering(await loadBinary()));
   const pages = PROTOCOL_LIMITS.memoryMegabytes * PAGES_PER_MEGABYTE;
   const memory = new WebAssembly.Memory({ initial: pages, maximum: pages });
   let meters!: MeteredExports;

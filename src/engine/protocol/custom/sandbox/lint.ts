@@ -3,7 +3,7 @@ import type { AnyNode, Program } from 'acorn';
 import type { ProtocolWarning } from '../problem.ts';
 
 /** Returns every syntax node under `root`, including `root`, outermost first. */
-export function nodesIn(root: AnyNode): AnyNode[] {
+export function listSyntaxNodes(root: AnyNode): AnyNode[] {
   const values: object[] = [root];
   for (const value of values)
     for (const part of Object.values(value))
@@ -11,7 +11,7 @@ export function nodesIn(root: AnyNode): AnyNode[] {
   return values.filter((value): value is AnyNode => 'type' in value);
 }
 
-export const lineOf = ({ loc }: AnyNode): number => loc!.start.line;
+export const startLineOf = ({ loc }: AnyNode): number => loc!.start.line;
 
 const nameOf = (node?: AnyNode | null): string | undefined =>
   node && 'name' in node ? node.name : undefined;
@@ -44,10 +44,10 @@ function missingSender(handler?: AnyNode): ProtocolWarning[] {
     name === undefined
       ? second.type === 'ObjectPattern' || second.type === 'ArrayPattern'
       : /^(m|msg|message)$/.test(name) ||
-        nodesIn(handler).some(
+        listSyntaxNodes(handler).some(
           (node) => node.type === 'MemberExpression' && nameOf(node.object) === name,
         );
-  return isUsedAsMessage ? [{ kind: 'no-sender', detail: '', line: lineOf(handler) }] : [];
+  return isUsedAsMessage ? [{ kind: 'no-sender', detail: '', line: startLineOf(handler) }] : [];
 }
 
 /**
@@ -55,8 +55,9 @@ function missingSender(handler?: AnyNode): ProtocolWarning[] {
  * captured variable. Freezing cannot prevent such changes, and they are lost after each event.
  */
 function hidesState(maker: AnyNode): boolean {
-  const nodes = nodesIn(maker);
-  const changedIn = (inner: AnyNode) => nodesIn(inner).flatMap((node) => assignedIn(node) ?? []);
+  const nodes = listSyntaxNodes(maker);
+  const changedIn = (inner: AnyNode) =>
+    listSyntaxNodes(inner).flatMap((node) => assignedIn(node) ?? []);
   if (maker.type === 'ClassDeclaration' || maker.type === 'ClassExpression')
     return nodes
       .filter((node) => node.type === 'MethodDefinition' && node.kind !== 'constructor')
@@ -77,7 +78,7 @@ function hidesState(maker: AnyNode): boolean {
       ? statements.filter(({ type }) => type === 'ReturnStatement')
       : [body];
   return results
-    .flatMap(nodesIn)
+    .flatMap(listSyntaxNodes)
     .filter((node) => 'params' in node)
     .flatMap(changedIn)
     .some((target) => target.type === 'Identifier' && captured.has(target.name));
@@ -88,7 +89,7 @@ function hidesState(maker: AnyNode): boolean {
  * or `{ ...version, value }` passed directly to `put` or `reply`.
  */
 function ownVersions(program: Program): ProtocolWarning[] {
-  const nodes = nodesIn(program);
+  const nodes = listSyntaxNodes(program);
   const stored = new Set<AnyNode>(
     nodes.flatMap((node) =>
       node.type === 'CallExpression' &&
@@ -105,17 +106,19 @@ function ownVersions(program: Program): ProtocolWarning[] {
     );
     const isVersion =
       keys.includes('...') && keys.includes('value') && (keys.includes('time') || stored.has(node));
-    return isVersion ? { kind: 'own-version' as const, detail: '', line: lineOf(node) } : [];
+    return isVersion ? { kind: 'own-version' as const, detail: '', line: startLineOf(node) } : [];
   });
 }
 
-export function warningsIn(program: Program): ProtocolWarning[] {
+export function lintProgram(program: Program): ProtocolWarning[] {
   const definitions = definitionsIn(program);
   const resets = [...definitions].flatMap(([name, value]): ProtocolWarning[] => {
     if (!name || !('callee' in value)) return [];
     const callee = nameOf(value.callee);
     const maker = callee === undefined ? value.callee : definitions.get(callee);
-    return maker && hidesState(maker) ? [{ kind: 'reset', detail: name, line: lineOf(value) }] : [];
+    return maker && hidesState(maker)
+      ? [{ kind: 'reset', detail: name, line: startLineOf(value) }]
+      : [];
   });
   return [...resets, ...missingSender(definitions.get('onMessage')), ...ownVersions(program)];
 }

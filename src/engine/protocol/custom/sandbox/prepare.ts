@@ -11,8 +11,8 @@ import { parse } from 'acorn';
 import type { Identifier, Pattern, Program } from 'acorn';
 import { ProtocolError } from '../problem.ts';
 import type { ProtocolWarning } from '../problem.ts';
-import { DECLARATION, HANDLERS } from '../types.ts';
-import { lineOf, nodesIn, warningsIn } from './lint.ts';
+import { RAFT_STATE_FUNCTION_NAME, HANDLER_NAMES } from '../types.ts';
+import { startLineOf, listSyntaxNodes, lintProgram } from './lint.ts';
 
 /**
  * The directive that is prepended to the source. It has no line break, so that line numbers do not
@@ -86,13 +86,13 @@ function withoutTypes(source: string, javaScriptError: ProtocolError): string {
  * within its event, and the sandbox has no modules.
  */
 function refuseUnavailable(program: Program): void {
-  for (const node of nodesIn(program)) {
+  for (const node of listSyntaxNodes(program)) {
     const keyword = 'async' in node && node.async ? 'async' : /^(Im|Ex)port/.exec(node.type)?.[0];
     if (keyword)
       throw new ProtocolError({
         cause: 'unavailable',
         detail: keyword.toLowerCase(),
-        line: lineOf(node),
+        line: startLineOf(node),
       });
   }
 }
@@ -155,7 +155,7 @@ export function prepareSource(source: string): PreparedSource {
   const constants: string[] = [];
   const classes: string[] = [];
   for (const statement of program.body) {
-    const line = lineOf(statement);
+    const line = startLineOf(statement);
     const declare = (list: string[], name: string): void => {
       list.push(name);
       lines.set(name, line);
@@ -172,10 +172,10 @@ export function prepareSource(source: string): PreparedSource {
   }
   if (!lines.has('onRequest'))
     throw new ProtocolError({ cause: 'no-handler', detail: 'onRequest' });
-  const handlers = HANDLERS.filter((name) => lines.has(name));
+  const handlers = HANDLER_NAMES.filter((name) => lines.has(name));
   const lists = [functions, constants, classes].map((names) => `[${names.join()}]`);
-  const declares = exported.has(DECLARATION) && lines.has(DECLARATION);
-  if (declares) lists.push(DECLARATION);
+  const declares = exported.has(RAFT_STATE_FUNCTION_NAME) && lines.has(RAFT_STATE_FUNCTION_NAME);
+  if (declares) lists.push(RAFT_STATE_FUNCTION_NAME);
   const code = `(() => {${plain}\n;return [{${handlers.join()}},${lists.join()}]})`;
-  return { code, lines, declares, warnings: warningsIn(program) };
+  return { code, lines, declares, warnings: lintProgram(program) };
 }

@@ -8,19 +8,19 @@
  * restored from a copy, because a trap can leave it inconsistent.
  */
 import type { QuickJSHandle } from 'quickjs-emscripten-core';
-import { EventCalls } from '../event-cache.ts';
+import { HandlerCallLog } from '../event-cache.ts';
 import { PROTOCOL_LIMITS } from '../limits.ts';
 import { ProtocolError, checkSize } from '../problem.ts';
 import type { ProtocolProblem } from '../problem.ts';
-import type { EventOutcome, Sandbox, SandboxEvent, SandboxOptions } from '../types.ts';
+import type { HandlerOutcome, Sandbox, SandboxEvent, SandboxOptions } from '../types.ts';
 import {
-  ENDLESS_LOOP,
-  FILE_NAME,
-  MEMORY,
-  RECURSION,
-  diagnose,
-  lineOfField,
-  lineOfThrown,
+  ENDLESS_LOOP_PROBLEM,
+  USER_SOURCE_FILE_NAME,
+  OUT_OF_MEMORY_PROBLEM,
+  RECURSION_PROBLEM,
+  diagnoseException,
+  findLineThatSetsField,
+  lineOfException,
   linesOnStack,
 } from './diagnose.ts';
 import guestSource from './guest.js?raw';
@@ -54,7 +54,7 @@ class QuickJsSandbox implements Sandbox {
   private readonly restore: () => void;
   private readonly programs = new Map<string, Program>();
   private options: SandboxOptions = {};
-  private calls: EventCalls | null = null;
+  private calls: HandlerCallLog | null = null;
   private stackLines: readonly number[] = [];
   private steps = 0;
   /**
@@ -87,11 +87,11 @@ class QuickJsSandbox implements Sandbox {
     return this.programOf(source);
   }
 
-  run(source: string, event: SandboxEvent): EventOutcome {
+  run(source: string, event: SandboxEvent): HandlerOutcome {
     const { lines, code } = this.programOf(source);
     const { cache, onCall } = this.options;
     const input = `${event.handler}\n${event.header}\n${event.memory}\n${event.disk}`;
-    const calls = new EventCalls(event);
+    const calls = new HandlerCallLog(event);
     try {
       let outcome = onCall ? undefined : cache?.replay(input, calls);
       if (!outcome) {
@@ -103,7 +103,7 @@ class QuickJsSandbox implements Sandbox {
     } catch (error) {
       const problem = this.problemOf(error);
       const handlerLine = lines.get(event.handler);
-      const fieldLine = problem.field && lineOfField(problem.field, code, handlerLine);
+      const fieldLine = problem.field && findLineThatSetsField(problem.field, code, handlerLine);
       const line = problem.line ?? (fieldLine || handlerLine);
       this.reset();
       throw new ProtocolError({ ...problem, ...(line && { line }) });
@@ -115,7 +115,7 @@ class QuickJsSandbox implements Sandbox {
    * an error in such a call has no line number. If the handler fails, it is therefore run again
    * without queueing, to find the line.
    */
-  private interpret(source: string, input: string, calls: EventCalls): EventOutcome {
+  private interpret(source: string, input: string, calls: HandlerCallLog): HandlerOutcome {
     if (this.options.onCall) return this.attempt(source, input, calls, CALL_BY_CALL | WITH_STACKS);
     try {
       return this.attempt(source, input, calls, 0);
@@ -125,7 +125,12 @@ class QuickJsSandbox implements Sandbox {
     }
   }
 
-  private attempt(source: string, input: string, calls: EventCalls, flags: number): EventOutcome {
+  private attempt(
+    source: string,
+    input: string,
+    calls: HandlerCallLog,
+    flags: number,
+  ): HandlerOutcome {
     this.calls = calls;
     calls.rewind();
     this.steps = 0;
@@ -135,7 +140,7 @@ class QuickJsSandbox implements Sandbox {
     const output = this.evaluate(this.programOf(source), `${allFlags}\n${input}`);
     const [memory, disk, declaration, ...queued] = output.split('\n');
     if (memory === undefined || disk === undefined || declaration === undefined)
-      throw new ProtocolError(MEMORY);
+      throw new ProtocolError(OUT_OF_MEMORY_PROBLEM);
     this.perform(queued);
     checkSize('node.state', memory.length, PROTOCOL_LIMITS.state);
     checkSize('node.disk', disk.length, PROTOCOL_LIMITS.state);
@@ -163,7 +168,7 @@ class QuickJsSandbox implements Sandbox {
   private evaluate(program: Program, text: string): string {
     const { context } = this.interpreter;
     if (!program.declare) {
-      const compiled = context.evalCode(program.code, FILE_NAME, { type: 'global' });
+      const compiled = context.evalCode(program.code, USER_SOURCE_FILE_NAME, { type: 'global' });
       if (compiled.error) throw this.errorOf(compiled.error, program);
       program.declare = compiled.value;
     }
@@ -180,22 +185,25 @@ class QuickJsSandbox implements Sandbox {
   private errorOf(handle: QuickJSHandle, { code }: Program): ProtocolError {
     const { problem } = this;
     const thrown: unknown = this.interpreter.context.dump(handle);
-    const line = lineOfThrown(thrown);
-    return new ProtocolError({ ...(problem ?? diagnose(thrown, code)), ...(line && { line }) });
+    const line = lineOfException(thrown);
+    return new ProtocolError({
+      ...(problem ?? diagnoseException(thrown, code)),
+      ...(line && { line }),
+    });
   }
 
   private problemOf(error: unknown): ProtocolProblem {
     if (error instanceof ProtocolError) return error.problem;
-    if (this.interpreter.isOutOfFuel()) return this.problem ?? ENDLESS_LOOP;
+    if (this.interpreter.isOutOfFuel()) return this.problem ?? ENDLESS_LOOP_PROBLEM;
     const detail = String(error);
     // Report a stack overflow of the outer JavaScript engine as recursion. It happens inside
     // built-in functions whose depth QuickJS does not check.
-    return /call stack|recursion/.test(detail) ? RECURSION : { cause: 'exception', detail };
+    return /call stack|recursion/.test(detail) ? RECURSION_PROBLEM : { cause: 'exception', detail };
   }
 
   private mustStopAfter(steps: number): boolean {
     this.steps += steps;
-    if (this.steps > PROTOCOL_LIMITS.steps) this.problem ??= ENDLESS_LOOP;
+    if (this.steps > PROTOCOL_LIMITS.steps) this.problem ??= ENDLESS_LOOP_PROBLEM;
     return this.problem !== null;
   }
 
@@ -204,7 +212,8 @@ class QuickJsSandbox implements Sandbox {
    * has two lines for each call (its method and its arguments), and ends with an empty line.
    */
   private perform(lines: readonly string[]): string | undefined {
-    if (lines.length % 2 === 0 || lines.at(-1) !== '') throw new ProtocolError(MEMORY);
+    if (lines.length % 2 === 0 || lines.at(-1) !== '')
+      throw new ProtocolError(OUT_OF_MEMORY_PROBLEM);
     let result: string | undefined;
     for (let at = 0; at + 1 < lines.length; at += 2) {
       const method = lines[at]!;

@@ -4,10 +4,10 @@
  */
 import type { Key } from '../../../model.ts';
 import { dynamoAssertions } from '../assertions.ts';
-import { apply, stored } from '../store.ts';
+import { applyVersion, storedVersion } from '../store.ts';
 import type { DynamoState, DynamoStep } from '../types.ts';
-import { NO_BALLOT, higherOf, isHigher } from './ballot.ts';
-import type { Acceptor, MessageOf, PaxosMessage, WritingProposal } from './types.ts';
+import { NO_BALLOT, higherBallot, isHigherBallot } from './ballot.ts';
+import type { Acceptor, PaxosMessageOfKind, PaxosMessage, ProposalWithVersion } from './types.ts';
 
 const UNUSED: Acceptor = { promised: NO_BALLOT, accepted: null, committed: false };
 
@@ -27,10 +27,11 @@ function save(step: DynamoStep, key: Key, acceptor: Acceptor): void {
  */
 function onPrepare(
   step: DynamoStep,
-  { operation, key, ballot }: MessageOf<'paxos-prepare'>,
+  { operation, key, ballot }: PaxosMessageOfKind<'paxos-prepare'>,
 ): PaxosMessage {
   const { promised, accepted, committed } = acceptorOf(step.state, key);
-  if (isHigher(promised, ballot)) return { kind: 'paxos-reject', operation, key, ballot, promised };
+  if (isHigherBallot(promised, ballot))
+    return { kind: 'paxos-reject', operation, key, ballot, promised };
   const acceptor = { promised: ballot, accepted, committed };
   if (step.config.bug === 'promise-not-synced') step.state.paxos.acceptors.set(key, acceptor);
   else save(step, key, acceptor);
@@ -39,10 +40,10 @@ function onPrepare(
 
 function onRead(
   step: DynamoStep,
-  { operation, key, ballot, missed }: MessageOf<'paxos-read'>,
+  { operation, key, ballot, missed }: PaxosMessageOfKind<'paxos-read'>,
 ): PaxosMessage {
   if (missed) learn(step, key, missed);
-  const version = stored(step.state, step.config, key);
+  const version = storedVersion(step.state, step.config, key);
   return { kind: 'paxos-read-reply', operation, key, ballot, version };
 }
 
@@ -52,22 +53,23 @@ function onRead(
  */
 function onPropose(
   step: DynamoStep,
-  { operation, key, ballot, proposal }: MessageOf<'paxos-propose'>,
+  { operation, key, ballot, proposal }: PaxosMessageOfKind<'paxos-propose'>,
 ): PaxosMessage {
   const { promised, accepted, committed } = acceptorOf(step.state, key);
-  if (isHigher(promised, ballot)) return { kind: 'paxos-reject', operation, key, ballot, promised };
+  if (isHigherBallot(promised, ballot))
+    return { kind: 'paxos-reject', operation, key, ballot, promised };
   // A Propose may arrive after the Commit of the same ballot, and must not clear `committed`.
-  const isKnown = committed && !isHigher(ballot, accepted!.ballot);
+  const isKnown = committed && !isHigherBallot(ballot, accepted!.ballot);
   save(step, key, { promised: ballot, accepted: proposal, committed: isKnown });
   return { kind: 'paxos-accepted', operation, key, ballot };
 }
 
 function onCommit(
   step: DynamoStep,
-  { operation, key, ballot, proposal, acceptor }: MessageOf<'paxos-commit'>,
+  { operation, key, ballot, proposal, acceptor }: PaxosMessageOfKind<'paxos-commit'>,
 ): PaxosMessage {
   if (acceptor) learn(step, key, proposal);
-  else apply(step, proposal.version);
+  else applyVersion(step, proposal.version);
   return { kind: 'paxos-commit-ack', operation, key, ballot, versionId: proposal.version.value.id };
 }
 
@@ -75,19 +77,19 @@ function onCommit(
  * Stores a version that Paxos has chosen. Saving the acceptor's state forces a disk sync, so the version is durable
  * even if the commit log syncs only periodically.
  */
-function learn(step: DynamoStep, key: Key, chosen: WritingProposal): void {
-  apply(step, chosen.version);
+function learn(step: DynamoStep, key: Key, chosen: ProposalWithVersion): void {
+  applyVersion(step, chosen.version);
   const before = acceptorOf(step.state, key);
-  const isOld = before.accepted !== null && isHigher(before.accepted.ballot, chosen.ballot);
-  const promised = higherOf(before.promised, chosen.ballot);
+  const isOld = before.accepted !== null && isHigherBallot(before.accepted.ballot, chosen.ballot);
+  const promised = higherBallot(before.promised, chosen.ballot);
   save(step, key, isOld ? before : { promised, accepted: chosen, committed: true });
 }
 
-export type AcceptorRequest = MessageOf<
+export type AcceptorRequest = PaxosMessageOfKind<
   'paxos-prepare' | 'paxos-read' | 'paxos-propose' | 'paxos-commit'
 >;
 
-export function acceptorReply(step: DynamoStep, request: AcceptorRequest): PaxosMessage {
+export function handleAcceptorRequest(step: DynamoStep, request: AcceptorRequest): PaxosMessage {
   switch (request.kind) {
     case 'paxos-prepare':
       return onPrepare(step, request);

@@ -9,8 +9,8 @@ export const NO_BALLOT: Ballot = [0, -1];
 
 export const compareBallots = (a: Ballot, b: Ballot): number => a[0] - b[0] || a[1] - b[1];
 
-export const isHigher = (a: Ballot, b: Ballot): boolean => compareBallots(a, b) > 0;
-export const higherOf = (a: Ballot, b: Ballot): Ballot => (isHigher(b, a) ? b : a);
+export const isHigherBallot = (a: Ballot, b: Ballot): boolean => compareBallots(a, b) > 0;
+export const higherBallot = (a: Ballot, b: Ballot): Ballot => (isHigherBallot(b, a) ? b : a);
 
 const MILLISECOND: Micros = 1000;
 

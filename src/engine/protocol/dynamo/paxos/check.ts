@@ -5,7 +5,10 @@ import { isSerial } from '../../../validation/level.ts';
 import type { ProtocolSetup } from '../../record.ts';
 import type { DynamoScenarioSettings } from '../settings-schema.ts';
 
-export function checkPaxos(setup: ProtocolSetup, path: string): ValidationFailure | null {
+export function validatePaxosSettings(
+  setup: ProtocolSetup,
+  path: string,
+): ValidationFailure | null {
   const { read, write, quorum, initial, kindOf } = setup;
   if (!isSerial(read) && !isSerial(write)) return null;
   const [level, other] = isSerial(write) ? ['write', 'read'] : ['read', 'write'];

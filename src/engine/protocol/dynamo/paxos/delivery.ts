@@ -1,11 +1,11 @@
 /** Hinted handoff for Paxos commits: a hint is stored for any replica that is down or does not acknowledge in time. */
 import type { ReplicaId, VersionId } from '../../../model.ts';
 import { isAlive } from '../failure-detector.ts';
-import { hintFor } from '../hinted-handoff.ts';
+import { storeHintIfWithinWindow } from '../hinted-handoff.ts';
 import type { DynamoStep, DynamoVersion } from '../types.ts';
 
 /** Starts waiting for `owners` to acknowledge a committed version. */
-export function trackDelivery(
+export function trackCommitDelivery(
   step: DynamoStep,
   version: DynamoVersion,
   owners: readonly ReplicaId[],
@@ -13,7 +13,8 @@ export function trackDelivery(
   const { state, config, out } = step;
   if (!config.hintedHandoff) return;
   const others = owners.filter((owner) => owner !== state.self);
-  for (const owner of others) if (!isAlive(state, owner)) hintFor(step, owner, version);
+  for (const owner of others)
+    if (!isAlive(state, owner)) storeHintIfWithinWindow(step, owner, version);
   const awaitedReplicas = others.filter((owner) => isAlive(state, owner));
   if (awaitedReplicas.length === 0) return;
   const { id } = version.value;
@@ -38,10 +39,11 @@ export function markCommitDelivered(
   }
 }
 
-export function onDeliveryTimeout(step: DynamoStep, id: VersionId): void {
+export function onCommitDeliveryTimeout(step: DynamoStep, id: VersionId): void {
   const { pendingCommits } = step.state.paxos;
   const delivery = pendingCommits.get(id);
   if (delivery === undefined) return;
   pendingCommits.delete(id);
-  for (const owner of delivery.awaitedReplicas) hintFor(step, owner, delivery.version);
+  for (const owner of delivery.awaitedReplicas)
+    storeHintIfWithinWindow(step, owner, delivery.version);
 }

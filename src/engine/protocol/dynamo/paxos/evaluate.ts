@@ -1,6 +1,6 @@
 import { clientOf } from '../../../model.ts';
 import type { OperationId, Request } from '../../../model.ts';
-import { changedVersion, newVersion } from '../new-version.ts';
+import { applyUpdateToVersion, newVersion } from '../new-version.ts';
 import type { DynamoStep, DynamoVersion } from '../types.ts';
 import { ballotTime } from './ballot.ts';
 import type { Ballot } from './ballot.ts';
@@ -58,7 +58,7 @@ function evaluateWrite(
   // Replicas use last-writer-wins, so give this write a later timestamp than the version it replaces.
   const time = Math.max(ballotTime(ballot), current.stamp[0] + 1);
   if (op.f === 'update') {
-    const made = changedVersion(step, request, op, current, time);
+    const made = applyUpdateToVersion(step, request, op, current, time);
     if (made === null)
       return { version: null, reply: { outcome: 'declined', why: 'insufficient', seen } };
     return 'why' in made ? { version: null, reply: { outcome: 'failed', ...made } } : written(made);

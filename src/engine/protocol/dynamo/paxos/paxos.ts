@@ -5,12 +5,12 @@
  */
 import type { ReplicaId } from '../../../model.ts';
 import type { DynamoStep } from '../types.ts';
-import { acceptorReply } from './acceptor.ts';
-import { markCommitDelivered, onDeliveryTimeout } from './delivery.ts';
-import { giveUp, onAnswer, onBackOffEnd } from './proposer.ts';
+import { handleAcceptorRequest } from './acceptor.ts';
+import { markCommitDelivered, onCommitDeliveryTimeout } from './delivery.ts';
+import { abandonPaxosOperation, onAcceptorReply, onBackOffEnd } from './proposer.ts';
 import type { PaxosMessage, PaxosState, PaxosTimer } from './types.ts';
 
-export const emptyPaxos = (): PaxosState => ({
+export const emptyPaxosState = (): PaxosState => ({
   acceptors: new Map(),
   highestBallots: new Map(),
   proposers: new Map(),
@@ -30,15 +30,15 @@ export function onPaxosMessage(step: DynamoStep, from: ReplicaId, message: Paxos
     case 'paxos-read':
     case 'paxos-propose':
     case 'paxos-commit':
-      return step.out.send(from, acceptorReply(step, message));
+      return step.out.send(from, handleAcceptorRequest(step, message));
     case 'paxos-commit-ack':
       markCommitDelivered(step, from, message.versionId);
-      return onAnswer(step, from, message);
+      return onAcceptorReply(step, from, message);
     case 'paxos-promise':
     case 'paxos-reject':
     case 'paxos-read-reply':
     case 'paxos-accepted':
-      return onAnswer(step, from, message);
+      return onAcceptorReply(step, from, message);
     default:
       message satisfies never;
   }
@@ -49,6 +49,6 @@ export const isPaxosTimer = (timer: string): timer is PaxosTimer => timer.starts
 export function onPaxosTimer(step: DynamoStep, timer: PaxosTimer): void {
   const [, purpose, id] = timer.split('/');
   if (purpose === 'back-off') onBackOffEnd(step, Number(id));
-  else if (purpose === 'deadline') giveUp(step, Number(id));
-  else onDeliveryTimeout(step, Number(id));
+  else if (purpose === 'deadline') abandonPaxosOperation(step, Number(id));
+  else onCommitDeliveryTimeout(step, Number(id));
 }

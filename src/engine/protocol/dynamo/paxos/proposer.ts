@@ -13,35 +13,35 @@
  * even after a crash. Each proposal also carries every client's latest result, so that a retried
  * request is not applied twice.
  */
-import { appended } from '../../../model.ts';
+import { withItemAppended } from '../../../model.ts';
 import type { OperationId, ReplicaId, Request } from '../../../model.ts';
 import { isAlive } from '../failure-detector.ts';
-import { shortage } from '../levels.ts';
-import { placementOf, regionOf } from '../placement.ts';
-import { walkOf } from '../ring.ts';
-import { newestOf } from '../store.ts';
+import { findQuorumShortfall } from '../levels.ts';
+import { placementOf, regionLookupFor } from '../placement.ts';
+import { preferenceListOf } from '../ring.ts';
+import { newestVersionOf } from '../store.ts';
 import type { DynamoStep } from '../types.ts';
-import { acceptorOf, acceptorReply } from './acceptor.ts';
+import { acceptorOf, handleAcceptorRequest } from './acceptor.ts';
 import type { AcceptorRequest } from './acceptor.ts';
 import { backOffRange } from './back-off.ts';
-import { NO_BALLOT, ballotAbove, compareBallots, higherOf, isHigher } from './ballot.ts';
-import { trackDelivery } from './delivery.ts';
+import { NO_BALLOT, ballotAbove, compareBallots, higherBallot, isHigherBallot } from './ballot.ts';
+import { trackCommitDelivery } from './delivery.ts';
 import { isAbandoned, proposalFor, decidedReply } from './evaluate.ts';
 import type {
-  MessageOf,
+  PaxosMessageOfKind,
   PaxosMessage,
   Proposal,
   Proposer,
   ClientResult,
   PaxosRound,
-  WritingProposal,
+  ProposalWithVersion,
 } from './types.ts';
 
-const hasNewVersion = (proposal: Proposal): proposal is WritingProposal =>
+const hasNewVersion = (proposal: Proposal): proposal is ProposalWithVersion =>
   proposal.version !== null;
 
 const isQuorum = (step: DynamoStep, { quorum }: Proposer, replicas: readonly ReplicaId[]) =>
-  shortage(quorum, replicas, regionOf(step.config)) === null;
+  findQuorumShortfall(quorum, replicas, regionLookupFor(step.config)) === null;
 
 const liveOf = ({ state }: DynamoStep, replicas: readonly ReplicaId[]): readonly ReplicaId[] =>
   replicas.filter((replica) => isAlive(state, replica));
@@ -53,17 +53,17 @@ const headerOf = ({ request, ballot }: Proposer) => ({
 });
 
 /** Starts Paxos for a client request, or refuses the request before sending anything. */
-export function startOperation(step: DynamoStep, request: Request): void {
+export function startPaxosOperation(step: DynamoStep, request: Request): void {
   const { state, config, out } = step;
   const { id, op } = request;
   const { key } = op;
-  const regionOfReplica = regionOf(config);
+  const regionOfReplica = regionLookupFor(config);
   const quorum = placementOf(step, key).required.write;
   const { region } = quorum[0]!;
-  const acceptors = walkOf(state.ring, key).owners.filter(
+  const acceptors = preferenceListOf(state.ring, key).owners.filter(
     (owner) => region === null || regionOfReplica(owner) === region,
   );
-  const short = shortage(quorum, liveOf(step, acceptors), regionOfReplica);
+  const short = findQuorumShortfall(quorum, liveOf(step, acceptors), regionOfReplica);
   if (short !== null) {
     const phase = op.f === 'read' ? 'read' : 'write';
     out.note({ kind: 'unavailable', operation: id, key, phase, ...short });
@@ -115,7 +115,8 @@ function ask(
   state.paxos.proposers.set(request.operation, withRound(proposer, round, []));
   const asked = liveOf(step, proposer.acceptors);
   for (const acceptor of asked) if (acceptor !== state.self) out.send(acceptor, request);
-  if (asked.includes(state.self)) onAnswer(step, state.self, acceptorReply(step, request));
+  if (asked.includes(state.self))
+    onAcceptorReply(step, state.self, handleAcceptorRequest(step, request));
 }
 
 /** Starts the prepare round (phase 1a): picks a new ballot and asks the acceptors to promise it. */
@@ -123,8 +124,8 @@ function prepare(step: DynamoStep, before: Proposer): void {
   const { state, config, now, out } = step;
   const { key } = before.request.op;
   if (step.monotonicNow - before.startedAt >= (config.contentionTimeout ?? Infinity))
-    return giveUp(step, before.request.id);
-  const known = higherOf(
+    return abandonPaxosOperation(step, before.request.id);
+  const known = higherBallot(
     state.paxos.highestBallots.get(key) ?? NO_BALLOT,
     acceptorOf(state, key).promised,
   );
@@ -144,7 +145,7 @@ function prepare(step: DynamoStep, before: Proposer): void {
 function onPromised(
   step: DynamoStep,
   proposer: Proposer,
-  promises: readonly MessageOf<'paxos-promise'>[],
+  promises: readonly PaxosMessageOfKind<'paxos-promise'>[],
 ): void {
   const header = headerOf(proposer);
   step.out.note({ kind: 'paxos-promised', ...header, by: proposer.acceptedBy });
@@ -156,11 +157,11 @@ function onPromised(
     .flatMap(({ accepted }) => accepted ?? [])
     .toSorted((a, b) => compareBallots(b.ballot, a.ballot));
   if (latest && isAbandoned(latest.results, header.operation))
-    return giveUp(step, header.operation);
+    return abandonPaxosOperation(step, header.operation);
   // If no proposal was accepted, or it writes nothing, there is no earlier write to complete.
   if (latest === undefined || !hasNewVersion(latest)) return read(step, proposer, latest, null);
   const commits = promises.filter(
-    ({ accepted, committed }) => committed && !isHigher(latest.ballot, accepted!.ballot),
+    ({ accepted, committed }) => committed && !isHigherBallot(latest.ballot, accepted!.ballot),
   );
   if (commits.length === 0) {
     step.out.note({ kind: 'paxos-finishing', ...header, version: latest.version.value.id });
@@ -178,7 +179,7 @@ function read(
   step: DynamoStep,
   proposer: Proposer,
   latest: Proposal | undefined,
-  missed: WritingProposal | null,
+  missed: ProposalWithVersion | null,
 ): void {
   const round = { name: 'read', results: latest?.results ?? [], versions: [] } as const;
   ask(step, proposer, round, { kind: 'paxos-read', ...headerOf(proposer), missed });
@@ -195,7 +196,7 @@ function onRead(
 ): void {
   const { request, ballot } = proposer;
   const header = headerOf(proposer);
-  const current = newestOf(versions, step.config);
+  const current = newestVersionOf(versions, step.config);
   const isRead = request.op.f === 'read';
   const proposal = proposalFor(step, request, ballot, current, results);
   if (decidedReply(results, request.id)) step.out.note({ kind: 'paxos-recognised', ...header });
@@ -242,14 +243,14 @@ function onChosen(
 }
 
 /** Sends the chosen version to all live replicas of the key, but waits only for acceptors to acknowledge. */
-function commit(step: DynamoStep, proposer: Proposer, proposal: WritingProposal): void {
+function commit(step: DynamoStep, proposer: Proposer, proposal: ProposalWithVersion): void {
   const request = { kind: 'paxos-commit', ...headerOf(proposer), proposal } as const;
-  const { owners } = walkOf(step.state.ring, request.key);
+  const { owners } = preferenceListOf(step.state.ring, request.key);
   for (const owner of liveOf(step, owners)) {
     if (!proposer.acceptors.includes(owner)) step.out.send(owner, { ...request, acceptor: false });
   }
   ask(step, proposer, { name: 'commit', proposal }, { ...request, acceptor: true });
-  trackDelivery(step, proposal.version, owners);
+  trackCommitDelivery(step, proposal.version, owners);
 }
 
 /**
@@ -279,12 +280,12 @@ function onReject(
   step: DynamoStep,
   proposer: Proposer,
   from: ReplicaId,
-  { key, operation, promised }: MessageOf<'paxos-reject'>,
+  { key, operation, promised }: PaxosMessageOfKind<'paxos-reject'>,
 ): void {
   const { state, out } = step;
   const { highestBallots, proposers } = state.paxos;
   const { round, ballotsLost } = proposer;
-  highestBallots.set(key, higherOf(highestBallots.get(key)!, promised));
+  highestBallots.set(key, higherBallot(highestBallots.get(key)!, promised));
   if (round.name === 'propose') {
     const possibleAcceptors = round.possibleAcceptors.filter((acceptor) => acceptor !== from);
     proposers.set(operation, { ...proposer, round: { ...round, possibleAcceptors } });
@@ -318,9 +319,9 @@ function endIfPartlyAccepted(step: DynamoStep, proposer: Proposer): void {
   if (!round.possibleAcceptors.every((acceptor) => acceptedBy.includes(acceptor))) return;
   const header = headerOf(proposer);
   const higher = step.state.paxos.highestBallots.get(header.key)!;
-  if (isHigher(higher, header.ballot))
+  if (isHigherBallot(higher, header.ballot))
     step.out.note({ kind: 'paxos-lost', ...header, round: 'propose', higher, isPartial: true });
-  giveUp(step, header.operation);
+  abandonPaxosOperation(step, header.operation);
 }
 
 /**
@@ -328,15 +329,15 @@ function endIfPartlyAccepted(step: DynamoStep, proposer: Proposer): void {
  */
 function withAnswer(round: PaxosRound, answer: PaxosMessage): PaxosRound | null {
   if (round.name === 'prepare' && answer.kind === 'paxos-promise')
-    return { ...round, promises: appended(round.promises, answer) };
+    return { ...round, promises: withItemAppended(round.promises, answer) };
   if (round.name === 'read' && answer.kind === 'paxos-read-reply')
-    return { ...round, versions: appended(round.versions, answer.version) };
+    return { ...round, versions: withItemAppended(round.versions, answer.version) };
   if (round.name === 'propose' && answer.kind === 'paxos-accepted') return round;
   return round.name === 'commit' && answer.kind === 'paxos-commit-ack' ? round : null;
 }
 
 /** Counts each acceptor's reply once, if it is for the current ballot and round. A majority completes the round. */
-export function onAnswer(step: DynamoStep, from: ReplicaId, answer: PaxosMessage): void {
+export function onAcceptorReply(step: DynamoStep, from: ReplicaId, answer: PaxosMessage): void {
   const { proposers } = step.state.paxos;
   const before = proposers.get(answer.operation);
   if (before === undefined || compareBallots(before.ballot, answer.ballot) !== 0) return;
@@ -344,7 +345,7 @@ export function onAnswer(step: DynamoStep, from: ReplicaId, answer: PaxosMessage
   if (answer.kind === 'paxos-reject') return onReject(step, before, from, answer);
   const round = withAnswer(before.round, answer);
   if (round === null) return;
-  const proposer = withRound(before, round, appended(before.acceptedBy, from));
+  const proposer = withRound(before, round, withItemAppended(before.acceptedBy, from));
   proposers.set(answer.operation, proposer);
   if (!isQuorum(step, proposer, proposer.acceptedBy)) return endIfPartlyAccepted(step, proposer);
   if (round.name === 'prepare') onPromised(step, proposer, round.promises);
@@ -359,7 +360,7 @@ export function onBackOffEnd(step: DynamoStep, operation: OperationId): void {
 }
 
 /** Gives up with an unknown outcome, since an acceptor may hold the proposal and a later proposer may complete it. */
-export function giveUp({ state, out }: DynamoStep, operation: OperationId): void {
+export function abandonPaxosOperation({ state, out }: DynamoStep, operation: OperationId): void {
   const proposer = state.paxos.proposers.get(operation);
   if (proposer === undefined) return;
   const { request, acceptedBy } = proposer;

@@ -7,7 +7,7 @@ import type {
   Request,
   VersionId,
 } from '../../../model.ts';
-import type { Requirement } from '../levels.ts';
+import type { QuorumRequirement } from '../levels.ts';
 import type { DynamoVersion } from '../types.ts';
 import type { Ballot } from './ballot.ts';
 
@@ -25,7 +25,7 @@ export interface Proposal {
   readonly results: readonly ClientResult[];
 }
 
-export interface WritingProposal extends Proposal {
+export interface ProposalWithVersion extends Proposal {
   readonly version: DynamoVersion;
 }
 
@@ -56,7 +56,7 @@ export type PaxosMessage = Header &
     /** Rejects a Prepare or Propose message, because the acceptor has already promised the higher ballot `promised`. */
     | { readonly kind: 'paxos-reject'; readonly promised: Ballot }
     /** `missed`, if not null, is a committed proposal that the acceptor may lack and must apply before reading. */
-    | { readonly kind: 'paxos-read'; readonly missed: WritingProposal | null }
+    | { readonly kind: 'paxos-read'; readonly missed: ProposalWithVersion | null }
     | { readonly kind: 'paxos-read-reply'; readonly version: DynamoVersion }
     | { readonly kind: 'paxos-propose'; readonly proposal: Proposal }
     | { readonly kind: 'paxos-accepted' }
@@ -66,13 +66,16 @@ export type PaxosMessage = Header &
      */
     | {
         readonly kind: 'paxos-commit';
-        readonly proposal: WritingProposal;
+        readonly proposal: ProposalWithVersion;
         readonly acceptor: boolean;
       }
     | { readonly kind: 'paxos-commit-ack'; readonly versionId: VersionId }
   );
 
-export type MessageOf<Kind extends PaxosMessage['kind']> = Extract<PaxosMessage, { kind: Kind }>;
+export type PaxosMessageOfKind<Kind extends PaxosMessage['kind']> = Extract<
+  PaxosMessage,
+  { kind: Kind }
+>;
 
 /**
  * Returns true if this is a Paxos message, which is the only kind with a ballot. The `in` test is
@@ -80,7 +83,7 @@ export type MessageOf<Kind extends PaxosMessage['kind']> = Extract<PaxosMessage,
  */
 export const isPaxosMessage = (message: object): message is PaxosMessage => 'ballot' in message;
 
-export type PaxosRecord =
+export type PaxosJournalRecord =
   | { readonly kind: 'paxos-acceptor'; readonly key: Key; readonly acceptor: Acceptor }
   | { readonly kind: 'paxos-ballot'; readonly key: Key; readonly ballot: Ballot };
 
@@ -90,7 +93,7 @@ export type PaxosTimer =
 
 /** A proposer's current Paxos round, with the data collected from that round's replies. */
 export type PaxosRound =
-  | { readonly name: 'prepare'; readonly promises: readonly MessageOf<'paxos-promise'>[] }
+  | { readonly name: 'prepare'; readonly promises: readonly PaxosMessageOfKind<'paxos-promise'>[] }
   | {
       readonly name: 'read';
       readonly results: readonly ClientResult[];
@@ -107,7 +110,7 @@ export type PaxosRound =
       readonly possibleAcceptors: readonly ReplicaId[];
       readonly finishesEarlierBallot: boolean;
     }
-  | { readonly name: 'commit'; readonly proposal: WritingProposal }
+  | { readonly name: 'commit'; readonly proposal: ProposalWithVersion }
   | { readonly name: 'back-off' };
 
 /**
@@ -118,7 +121,7 @@ export interface Proposer {
   readonly request: Request;
   /** The key's acceptors. `quorum` is how many of them each round needs: a majority. */
   readonly acceptors: readonly ReplicaId[];
-  readonly quorum: Requirement;
+  readonly quorum: QuorumRequirement;
   readonly ballot: Ballot;
   readonly ballotsLost: number;
   /** When the request arrived, on the monotonic clock. */

@@ -2,7 +2,7 @@ import type { MessageClass } from '../../../model.ts';
 import type { DynamoVersion } from '../types.ts';
 import type { PaxosMessage, Proposal } from './types.ts';
 
-export const PAXOS_CLASSES: Readonly<Record<PaxosMessage['kind'], MessageClass>> = {
+export const PAXOS_MESSAGE_CLASSES: Readonly<Record<PaxosMessage['kind'], MessageClass>> = {
   'paxos-prepare': 'request',
   'paxos-promise': 'answer',
   'paxos-reject': 'answer',
@@ -36,5 +36,5 @@ export const isStoredByReceiver = ({ kind }: PaxosMessage): boolean =>
  * Returns the modelled size of a Paxos message in words, not counting the data version that it
  * carries. The ballot takes two words, and each client result in the proposal takes three.
  */
-export const paxosWords = (message: PaxosMessage): number =>
+export const paxosMessageSizeInWords = (message: PaxosMessage): number =>
   2 + 3 * (proposalIn(message)?.results.length ?? 0);

@@ -1,46 +1,46 @@
 import { memo, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { LogEvent } from '../../../../engine/internal.ts';
-import type { Feed } from '../../../../app/state/state.ts';
-import { count, fineMoment } from '../../../../ui/text/format.ts';
-import type { InsideMessages } from '../../../../ui/text/inspector/en/index.ts';
+import type { EventLogLine } from '../../../../engine/internal.ts';
+import type { EventLog } from '../../../../app/state/state.ts';
+import { count, simTimeToMillis } from '../../../../ui/text/format.ts';
+import type { InspectorMessages } from '../../../../ui/text/inspector/en/index.ts';
 import { useActions, useApp, useMessages } from '../../../../ui/kit/context.ts';
-import { linkTerms } from '../../../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../../../ui/kit/terms.tsx';
 import { FocusNote } from '../../focus-notes.tsx';
 import { KindIcon } from './kind-icon.tsx';
 import { logFocusFilter } from '../focus-filter.ts';
-import { FEED_KINDS, concerns, feedKindOf, repeatsOf } from '../kinds.ts';
+import { FEED_KINDS, involvesHost, feedKindOf, displayedRepeatCount } from '../kinds.ts';
 import type { FeedKind } from '../kinds.ts';
-import type { TextContext } from '../../../../ui/wording/parts.ts';
-import { placesOf } from '../../../../ui/wording/places.ts';
-import { sentenceOf } from '../../../../ui/wording/sentence.ts';
+import type { EventLogTextContext } from '../../../../ui/wording/parts.ts';
+import { createHostLookup } from '../../../../ui/wording/places.ts';
+import { logEventSentence } from '../../../../ui/wording/sentence.ts';
 import { LinkButton, ToggleButton } from '../../../../ui/kit/buttons.tsx';
 import { Select } from '../../../../ui/kit/inputs.tsx';
-import { loadInside } from '../../../../ui/text/inspector/load.ts';
+import { loadInspectorMessages } from '../../../../ui/text/inspector/load.ts';
 import { usePanelChunk } from '../../../../ui/kit/lazy.ts';
 import './feed.css';
 
-const EMPTY: Feed = { firstSerial: 0, lines: [] };
+const EMPTY: EventLog = { firstSerial: 0, lines: [] };
 
 export function LogView() {
-  const inspectorText = usePanelChunk(loadInside);
+  const inspectorText = usePanelChunk(loadInspectorMessages);
   return inspectorText && <Log inspectorText={inspectorText} />;
 }
 
-function Log({ inspectorText }: { readonly inspectorText: InsideMessages }) {
+function Log({ inspectorText }: { readonly inspectorText: InspectorMessages }) {
   const words = useMessages();
   const [scenario, feed, playing] = useApp(
     useShallow((state) => [state.scenario, state.eventLog ?? EMPTY, state.playing]),
   );
-  const places = useMemo(() => placesOf(words, scenario), [words, scenario]);
+  const places = useMemo(() => createHostLookup(words, scenario), [words, scenario]);
   const context = useMemo(
-    (): TextContext => ({ words, inspectorText, scenario, places }),
+    (): EventLogTextContext => ({ words, inspectorText, scenario, places }),
     [words, inspectorText, scenario, places],
   );
   const [kinds, setKinds] = useState<ReadonlySet<FeedKind>>(new Set());
   const [host, setHost] = useState('');
   // A frozen copy of the log, shown on hover or focus so that lines stay still while the user tries to click one.
-  const [held, setHeld] = useState<Feed | null>(null);
+  const [held, setHeld] = useState<EventLog | null>(null);
   const shown = playing && held ? held : feed;
   const about = useMemo(() => logFocusFilter(scenario), [scenario]);
   const last = shown.lines.at(-1)?.serial ?? -1;
@@ -48,7 +48,7 @@ function Log({ inspectorText }: { readonly inspectorText: InsideMessages }) {
   const lines = shown.lines
     .flatMap(about)
     .filter((line) => kinds.size === 0 || kinds.has(feedKindOf(line)))
-    .filter((line) => host === '' || concerns(line, host, places, scenario))
+    .filter((line) => host === '' || involvesHost(line, host, places, scenario))
     .toReversed();
   const hold = () => {
     if (playing && !held) setHeld(feed);
@@ -56,7 +56,7 @@ function Log({ inspectorText }: { readonly inspectorText: InsideMessages }) {
   const release = () => setHeld(null);
   return (
     <>
-      <p className="second feed-means">{linkTerms(inspectorText.feed.means)}</p>
+      <p className="second feed-means">{linkGlossaryTerms(inspectorText.feed.means)}</p>
       <FocusNote />
       <Filters
         textContext={context}
@@ -94,7 +94,7 @@ function Log({ inspectorText }: { readonly inspectorText: InsideMessages }) {
 }
 
 function Filters(props: {
-  readonly textContext: TextContext;
+  readonly textContext: EventLogTextContext;
   readonly kinds: ReadonlySet<FeedKind>;
   readonly onKinds: (kinds: ReadonlySet<FeedKind>) => void;
   readonly host: string;
@@ -136,7 +136,7 @@ function OnScreen({
   newerCount,
   onRelease,
 }: {
-  readonly textContext: TextContext;
+  readonly textContext: EventLogTextContext;
   readonly newerCount: number;
   readonly onRelease: () => void;
 }) {
@@ -148,7 +148,7 @@ function OnScreen({
   return (
     <div className="feed-now">
       <span>
-        {feed.onScreen} <b>{fineMoment(playhead)}</b>
+        {feed.onScreen} <b>{simTimeToMillis(playhead)}</b>
       </span>
       {newerCount > 0 && (
         <LinkButton onClick={onRelease}>{feed.newer({ eventCount: newerCount })}</LinkButton>
@@ -171,14 +171,14 @@ const Line = memo(function FeedLine({
   textContext,
   onSeek,
 }: {
-  readonly line: LogEvent;
-  readonly textContext: TextContext;
+  readonly line: EventLogLine;
+  readonly textContext: EventLogTextContext;
   readonly onSeek: () => void;
 }) {
   const actions = useActions();
   const { feed } = textContext.inspectorText;
   const kind = feedKindOf(line);
-  const repeats = repeatsOf(line);
+  const repeats = displayedRepeatCount(line);
   return (
     <li className={`feed-line feed-${kind} feed-is-${line.event.kind}`}>
       <button
@@ -188,16 +188,16 @@ const Line = memo(function FeedLine({
           onSeek();
         }}
       >
-        <span className="feed-time">{fineMoment(line.first)}</span>
+        <span className="feed-time">{simTimeToMillis(line.first)}</span>
         <KindIcon kind={kind} />
         <span className="feed-says">
-          {sentenceOf(textContext, line)}
+          {logEventSentence(textContext, line)}
           {repeats > 1 && (
             <small>
               {' '}
               <span className="feed-count">{`×${count(repeats)}`}</span>
               <span className="sr-only"> {feed.times({ repeatCount: repeats })}</span>{' '}
-              {fineMoment(line.last) !== fineMoment(line.first) &&
+              {simTimeToMillis(line.last) !== simTimeToMillis(line.first) &&
                 feed.until({ endTime: line.last })}
             </small>
           )}

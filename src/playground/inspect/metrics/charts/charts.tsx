@@ -1,7 +1,7 @@
 import type { Measures } from '../../../../engine/internal.ts';
 import { ChartFrame } from './frame.tsx';
 import type { SharedChartState } from './frame.tsx';
-import { divergenceSeries, messagesOf } from '../../../../ui/charts/series.ts';
+import { divergenceSeries, messageRateSeries } from '../../../../ui/charts/series.ts';
 
 interface ChartProps {
   readonly shared: SharedChartState;
@@ -27,7 +27,7 @@ export function DivergenceChart({ shared, samples }: ChartProps) {
 
 export function MessagesChart({ shared, samples }: ChartProps) {
   const { charts } = shared.metricsText;
-  const { sent, serving, dropped } = messagesOf(shared.columns, samples);
+  const { sent, serving, dropped } = messageRateSeries(shared.columns, samples);
   return (
     <ChartFrame
       shared={shared}

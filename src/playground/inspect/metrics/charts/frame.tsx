@@ -4,22 +4,22 @@ import type { MeterMessages } from '../text/en.ts';
 import { RowTable } from '../../../../ui/kit/facts.tsx';
 import { LinkButton, NumberButton } from '../../../../ui/kit/buttons.tsx';
 import { OperationsLink } from '../../../../ui/meters/operations-link.tsx';
-import { idsOf } from '../ids.ts';
+import { operationIdsOf } from '../ids.ts';
 import { count } from '../../../../ui/text/format.ts';
 import { Chart } from '../../../../ui/kit/chart/chart.tsx';
 import { ChartFigure, useChartWidth } from '../../../../ui/kit/chart/figure.tsx';
-import { widthOf } from '../../../../ui/kit/chart/layout.ts';
-import type { Values } from '../../../../ui/charts/series.ts';
-import type { TimeBand } from '../../../../ui/charts/bands.ts';
+import { estimateLabelWidth } from '../../../../ui/kit/chart/layout.ts';
+import type { ColumnValues } from '../../../../ui/charts/series.ts';
+import type { FaultTimeBand } from '../../../../ui/charts/bands.ts';
 import type { TimeBuckets } from '../../../../ui/charts/buckets.ts';
-import { stripRowY, faultStripRows, middleOf, plotOf } from './plot.ts';
+import { stripRowY, faultStripRows, columnMidpointSeconds, layOutPlot } from './plot.ts';
 import type { Plot } from './plot.ts';
 import './charts.css';
 
 export interface SharedChartState {
   readonly metricsText: MeterMessages;
   readonly columns: TimeBuckets;
-  readonly bands: readonly TimeBand[];
+  readonly bands: readonly FaultTimeBand[];
   readonly violationTimes: readonly number[];
   /** The index of the selected column, or null to keep the newest column selected. */
   readonly selectedColumn: number | null;
@@ -34,7 +34,7 @@ interface ChartFrameProps {
   readonly series: readonly {
     readonly name: string;
     readonly shortName: string;
-    readonly values: Values;
+    readonly values: ColumnValues;
   }[];
   readonly hasWholeValues: boolean;
 }
@@ -135,10 +135,10 @@ function PlotView(props: ChartFrameProps) {
   const lines = series.map(({ shortName, values }, i) => ({
     ...LINE_STYLES[i],
     label: shortName,
-    points: values.map((value, column) => ({ at: middleOf(columns, column), value })),
+    points: values.map((value, column) => ({ at: columnMidpointSeconds(columns, column), value })),
   }));
-  const violations = violationLayoutOf(shared, plotOf(columns, options, 0));
-  const plot = plotOf(columns, options, kinds + violations.laneCount);
+  const violations = violationLayoutOf(shared, layOutPlot(columns, options, 0));
+  const plot = layOutPlot(columns, options, kinds + violations.laneCount);
   const column = Math.min(
     shared.selectedColumn ?? columns.elapsedCount - 1,
     columns.elapsedCount - 1,
@@ -193,7 +193,7 @@ function PlotView(props: ChartFrameProps) {
       <p className="chart-foot">{props.footnote}</p>
       <p className="chart-says">
         <b>{readout[0]}</b> {readout.slice(1).join(' · ')}{' '}
-        <OperationsLink count={closed.length} ids={() => idsOf(closed)}>
+        <OperationsLink count={closed.length} ids={() => operationIdsOf(closed)}>
           {metricsText.show({ operationCount: closed.length })}
         </OperationsLink>{' '}
         {shared.selectedColumn !== null && (
@@ -248,7 +248,7 @@ function violationLayoutOf(
   const at = [...new Set(violations.map((time) => Math.round(plot.xOfTime(time) / 6) * 6))];
   const first = at[0] ?? 0;
   const last = at.at(-1) ?? 0;
-  const labelWidth = widthOf(metricsText.charts.contradiction) + 12;
+  const labelWidth = estimateLabelWidth(metricsText.charts.contradiction) + 12;
   if (last + labelWidth < plot.width) {
     return { at, label: { x: last + 9, anchor: 'start' }, laneCount: at.length === 0 ? 0 : 1 };
   }

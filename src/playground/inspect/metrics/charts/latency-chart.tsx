@@ -1,18 +1,18 @@
 import { group, max } from 'd3-array';
-import { loadDashboard } from '../../../../ui/meters/text/load.ts';
+import { loadDashboardMessages } from '../../../../ui/meters/text/load.ts';
 import type { Scenario } from '../../../../engine/internal.ts';
 import { useMessages } from '../../../../ui/kit/context.ts';
 import { useLazy } from '../../../../ui/kit/lazy.ts';
 import { slowedCablesText } from '../../../../ui/wording/latency.ts';
 import { laneName } from '../../../../ui/wording/live.ts';
-import type { Figures } from '../../../../worker/shared/metrics.ts';
+import type { DashboardFigures } from '../../../../worker/shared/metrics.ts';
 import { ChartFrame } from './frame.tsx';
 import type { SharedChartState } from './frame.tsx';
 
 interface LatencyChartProps {
   readonly shared: SharedChartState;
   readonly scenario: Scenario;
-  readonly figures: Pick<Figures, 'series' | 'live'>;
+  readonly figures: Pick<DashboardFigures, 'series' | 'live'>;
 }
 
 /**
@@ -21,7 +21,7 @@ interface LatencyChartProps {
  */
 export function LatencyChart({ shared, scenario, figures }: LatencyChartProps) {
   const words = useMessages();
-  const text = useLazy(loadDashboard);
+  const text = useLazy(loadDashboardMessages);
   if (!text) return null;
   const { charts } = shared.metricsText;
   const { columnDuration, elapsedCount } = shared.columns;

@@ -1,35 +1,35 @@
 import { SECOND } from '../../../../engine/internal.ts';
-import { linearLayout, widthOf } from '../../../../ui/kit/chart/layout.ts';
+import { linearChartLayout, estimateLabelWidth } from '../../../../ui/kit/chart/layout.ts';
 import type { LinearLayoutOptions } from '../../../../ui/kit/chart/layout.ts';
-import type { TimeBand } from '../../../../ui/charts/bands.ts';
+import type { FaultTimeBand } from '../../../../ui/charts/bands.ts';
 import type { TimeBuckets } from '../../../../ui/charts/buckets.ts';
 
 const ROW_HEIGHT = 18;
 
-export type Plot = ReturnType<typeof plotOf>;
+export type Plot = ReturnType<typeof layOutPlot>;
 
 /**
  * Returns the time at the middle of a chart column, in seconds, which is the unit of the x axis.
  */
-export const middleOf = ({ columnDuration }: TimeBuckets, column: number): number =>
+export const columnMidpointSeconds = ({ columnDuration }: TimeBuckets, column: number): number =>
   ((column + 0.5) * columnDuration) / SECOND;
 
 /**
  * Lays out a chart with one column per time bucket of a run. Space is reserved above the plot for
  * `rows` rows of fault and violation markers.
  */
-export function plotOf(
+export function layOutPlot(
   columns: TimeBuckets,
   options: Omit<LinearLayoutOptions, 'xMax' | 'topPadding'>,
   rows: number,
 ) {
   const xMax = (columns.drawnColumnCount * columns.columnDuration) / SECOND;
-  const layout = linearLayout({ ...options, xMax, topPadding: rows * ROW_HEIGHT });
+  const layout = linearChartLayout({ ...options, xMax, topPadding: rows * ROW_HEIGHT });
   return {
     ...layout,
     columnWidth: (layout.right - layout.left) / columns.drawnColumnCount,
     xOfTime: (time: number): number => layout.x.scale(time / SECOND),
-    xOfColumn: (column: number): number => layout.x.scale(middleOf(columns, column)),
+    xOfColumn: (column: number): number => layout.x.scale(columnMidpointSeconds(columns, column)),
   };
 }
 
@@ -45,8 +45,8 @@ export const stripRowY = (row: number): number => 4 + row * ROW_HEIGHT;
 /** Lays out the fault bars above a chart, in one labelled row for each kind of fault. */
 export function faultStripRows(
   plot: Plot,
-  bands: readonly TimeBand[],
-  nameOf: (kind: TimeBand['kind']) => string,
+  bands: readonly FaultTimeBand[],
+  nameOf: (kind: FaultTimeBand['kind']) => string,
 ): readonly FaultStripRow[] {
   return [...new Set(bands.map(({ kind }) => kind))].map((kind, row) => {
     const bars = bands
@@ -57,7 +57,7 @@ export function faultStripRows(
       });
     const name = nameOf(kind);
     const first = bars[0]!;
-    const labelWidth = widthOf(name) + 8;
+    const labelWidth = estimateLabelWidth(name) + 8;
     const after = first.x + (first.width > labelWidth ? 5 : first.width + 5);
     const label =
       after + labelWidth <= plot.right + 30

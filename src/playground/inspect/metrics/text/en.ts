@@ -1,6 +1,13 @@
-import { count, duration, exactMoment, list, moment, plural } from '../../../../ui/text/format.ts';
-import { nounsOf, money } from '../../../../ui/text/datatypes/en.ts';
-import type { Subject } from '../../../../ui/text/datatypes/record.ts';
+import {
+  count,
+  duration,
+  simTimeToHundredths,
+  list,
+  formatSimTime,
+  plural,
+} from '../../../../ui/text/format.ts';
+import { valueNounsFor, MONEY_NOUNS } from '../../../../ui/text/datatypes/en.ts';
+import type { ValueSubject } from '../../../../ui/text/datatypes/record.ts';
 import type { ValueNounsEn } from '../../../../ui/text/datatypes/en.ts';
 
 const meterMessages = (nouns: ValueNounsEn) => ({
@@ -24,7 +31,7 @@ const meterMessages = (nouns: ValueNounsEn) => ({
   fresh: (p: { fresh: number; readCount: number }) =>
     `${count(p.fresh)} of ${plural(p.readCount, 'read', 'reads')} of the last 10 seconds were fresh, not stale.`,
   sinceAgreed: (p: { since: number; switched: boolean; violationCount: number }) =>
-    `Since ${p.switched ? 'the mode changed' : 'the replicas converged'} at ${moment(p.since)}: ${p.violationCount === 0 ? 'no violation' : plural(p.violationCount, 'violation', 'violations')}.`,
+    `Since ${p.switched ? 'the mode changed' : 'the replicas converged'} at ${formatSimTime(p.since)}: ${p.violationCount === 0 ? 'no violation' : plural(p.violationCount, 'violation', 'violations')}.`,
   show: (p: { operationCount: number }) =>
     p.operationCount === 1
       ? 'Show this operation'
@@ -73,8 +80,8 @@ const meterMessages = (nouns: ValueNounsEn) => ({
     `Not yet: repaired ${duration(p.after)} ago, and some replicas still lack writes.`,
   converged: (p: { duration: number; at: number }) =>
     p.duration === 0
-      ? `At the repair, at ${exactMoment(p.at)}, no replica lacked anything.`
-      : `${duration(p.duration)} after the repair the replicas had converged, at ${exactMoment(p.at)}.`,
+      ? `At the repair, at ${simTimeToHundredths(p.at)}, no replica lacked anything.`
+      : `${duration(p.duration)} after the repair the replicas had converged, at ${simTimeToHundredths(p.at)}.`,
   seek: 'Look at that moment',
 
   hints: 'writes kept for unreachable replicas, until hinted handoff',
@@ -105,7 +112,7 @@ const meterMessages = (nouns: ValueNounsEn) => ({
   standing: 'So far',
   guarantees: {
     'read-your-writes': {
-      description: nouns === money ? 'what you paid, you see' : 'what you changed, you see',
+      description: nouns === MONEY_NOUNS ? 'what you paid, you see' : 'what you changed, you see',
       term: 'Read-your-writes',
     },
     'monotonic-reads': { description: 'what you saw never goes back', term: 'Monotonic reads' },
@@ -132,28 +139,28 @@ const meterMessages = (nouns: ValueNounsEn) => ({
       valueShown: string;
       writerName: string;
     }) =>
-      `${p.clientName} had been told “${nouns.successText}”. At ${exactMoment(p.answeredAt)} the answer was ${p.valueShown}, from before that.`,
+      `${p.clientName} had been told “${nouns.successText}”. At ${simTimeToHundredths(p.answeredAt)} the answer was ${p.valueShown}, from before that.`,
     'monotonic-reads': (p: {
       clientName: string;
       answeredAt: number;
       valueShown: string;
       writerName: string;
     }) =>
-      `${p.clientName} had seen something newer. At ${exactMoment(p.answeredAt)} the answer was the older ${p.valueShown}.`,
+      `${p.clientName} had seen something newer. At ${simTimeToHundredths(p.answeredAt)} the answer was the older ${p.valueShown}.`,
     'monotonic-writes': (p: {
       clientName: string;
       answeredAt: number;
       valueShown: string;
       writerName: string;
     }) =>
-      `${p.clientName} had seen ${nouns.nounWithArticle} by ${p.writerName}. At ${exactMoment(p.answeredAt)} the answer was ${p.valueShown}, from before an earlier one by ${p.writerName}.`,
+      `${p.clientName} had seen ${nouns.nounWithArticle} by ${p.writerName}. At ${simTimeToHundredths(p.answeredAt)} the answer was ${p.valueShown}, from before an earlier one by ${p.writerName}.`,
     'writes-follow-reads': (p: {
       clientName: string;
       answeredAt: number;
       valueShown: string;
       writerName: string;
     }) =>
-      `${p.clientName} had seen ${nouns.nounWithArticle} by ${p.writerName}. At ${exactMoment(p.answeredAt)} the answer was ${p.valueShown}, older than what ${p.writerName} had seen before ${nouns === money ? 'paying' : 'that'}.`,
+      `${p.clientName} had seen ${nouns.nounWithArticle} by ${p.writerName}. At ${simTimeToHundredths(p.answeredAt)} the answer was ${p.valueShown}, older than what ${p.writerName} had seen before ${nouns === MONEY_NOUNS ? 'paying' : 'that'}.`,
   },
   nothing: 'nothing',
   answersOf: (p: { clientName: string; answerCount: number }) =>
@@ -209,5 +216,6 @@ const meterMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type MeterMessages = ReturnType<typeof meterMessages>;
-export const forValueKind = (subject: Subject): MeterMessages => meterMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): MeterMessages =>
+  meterMessages(valueNounsFor(subject));
 export const en = forValueKind('rupees');

@@ -1,7 +1,14 @@
-import { count, duration, exactMoment, list, moment, plural } from '../../../../ui/text/format.ts';
+import {
+  count,
+  duration,
+  simTimeToHundredths,
+  list,
+  formatSimTime,
+  plural,
+} from '../../../../ui/text/format.ts';
 import type { MeterMessages } from './en.ts';
-import { nounsOf, money } from '../../../../ui/text/datatypes/hi-latn.ts';
-import type { Subject } from '../../../../ui/text/datatypes/record.ts';
+import { valueNounsFor, MONEY_NOUNS } from '../../../../ui/text/datatypes/hi-latn.ts';
+import type { ValueSubject } from '../../../../ui/text/datatypes/record.ts';
 import type { ValueNounsHi } from '../../../../ui/text/datatypes/hi.ts';
 
 const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
@@ -25,7 +32,7 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
   fresh: (p) =>
     `Pichhle 10 seconds mein ${nouns.valueNoun} ${count(p.readCount)} baar padha gaya; ${count(p.fresh)} baar sabse nayi value mili.`,
   sinceAgreed: (p) =>
-    `${moment(p.since)} par ${p.switched ? 'mode badla' : 'replicas converge hue'}, uske baad: ${p.violationCount === 0 ? 'koi violation nahi' : plural(p.violationCount, 'violation')}.`,
+    `${formatSimTime(p.since)} par ${p.switched ? 'mode badla' : 'replicas converge hue'}, uske baad: ${p.violationCount === 0 ? 'koi violation nahi' : plural(p.violationCount, 'violation')}.`,
   show: (p) =>
     p.operationCount === 1
       ? 'Yeh operation dikhaiye'
@@ -72,8 +79,8 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
     `Abhi nahi: repair ${duration(p.after)} pehle hua, par kuch replicas ko abhi saare writes nahi mile.`,
   converged: (p) =>
     p.duration === 0
-      ? `${exactMoment(p.at)} par repair hua, tab kisi replica mein kuch kam nahi tha.`
-      : `Repair ke ${duration(p.duration)} baad, ${exactMoment(p.at)} par, saare replicas converge ho gaye.`,
+      ? `${simTimeToHundredths(p.at)} par repair hua, tab kisi replica mein kuch kam nahi tha.`
+      : `Repair ke ${duration(p.duration)} baad, ${simTimeToHundredths(p.at)} par, saare replicas converge ho gaye.`,
   seek: 'Woh pal dekhiye',
 
   hints: 'offline replicas ke liye hinted handoff tak rakhe writes',
@@ -101,7 +108,7 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
   standing: 'Ab tak',
   guarantees: {
     'read-your-writes': {
-      description: `jo aapne ${nouns === money ? 'pay kiya' : 'badla'}, woh aapko dikhe`,
+      description: `jo aapne ${nouns === MONEY_NOUNS ? 'pay kiya' : 'badla'}, woh aapko dikhe`,
       term: 'Read-your-writes',
     },
     'monotonic-reads': { description: 'jo dekh liya, woh peeche na jaye', term: 'Monotonic reads' },
@@ -123,13 +130,13 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
   vacuous: 'Abhi parkha hi nahi gaya, isliye isse kuch pata nahi chalta',
   evidence: {
     'read-your-writes': (p) =>
-      `${p.clientName} ko “${nouns.successText}” bataya gaya tha. ${exactMoment(p.answeredAt)} par jawab mila ${p.valueShown}, usse pehle ka.`,
+      `${p.clientName} ko “${nouns.successText}” bataya gaya tha. ${simTimeToHundredths(p.answeredAt)} par jawab mila ${p.valueShown}, usse pehle ka.`,
     'monotonic-reads': (p) =>
-      `${p.clientName} ko isse naya dikh chuka tha. ${exactMoment(p.answeredAt)} par jawab mila purana ${p.valueShown}.`,
+      `${p.clientName} ko isse naya dikh chuka tha. ${simTimeToHundredths(p.answeredAt)} par jawab mila purana ${p.valueShown}.`,
     'monotonic-writes': (p) =>
-      `${p.clientName} ko ${p.writerName} ka ${nouns.changeSingular} dikh chuka tha. ${exactMoment(p.answeredAt)} par jawab mila ${p.valueShown}, ${p.writerName} ke usse pehle wale ${nouns.changeSingular} se bhi purana.`,
+      `${p.clientName} ko ${p.writerName} ka ${nouns.changeSingular} dikh chuka tha. ${simTimeToHundredths(p.answeredAt)} par jawab mila ${p.valueShown}, ${p.writerName} ke usse pehle wale ${nouns.changeSingular} se bhi purana.`,
     'writes-follow-reads': (p) =>
-      `${p.clientName} ko ${p.writerName} ka ${nouns.changeSingular} dikh chuka tha. ${exactMoment(p.answeredAt)} par jawab mila ${p.valueShown}, usse purana jo ${p.writerName} ko ${nouns.changeSingular} se pehle dikha tha.`,
+      `${p.clientName} ko ${p.writerName} ka ${nouns.changeSingular} dikh chuka tha. ${simTimeToHundredths(p.answeredAt)} par jawab mila ${p.valueShown}, usse purana jo ${p.writerName} ko ${nouns.changeSingular} se pehle dikha tha.`,
   },
   nothing: 'kuch nahi',
   answersOf: (p) =>
@@ -183,5 +190,6 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
   },
 });
 
-export const forValueKind = (subject: Subject): MeterMessages => meterMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): MeterMessages =>
+  meterMessages(valueNounsFor(subject));
 export const hiLatn = forValueKind('rupees');

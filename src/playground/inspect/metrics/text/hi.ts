@@ -1,7 +1,13 @@
-import { count, duration, exactMoment, list, moment } from '../../../../ui/text/format.ts';
+import {
+  count,
+  duration,
+  simTimeToHundredths,
+  list,
+  formatSimTime,
+} from '../../../../ui/text/format.ts';
 import type { MeterMessages } from './en.ts';
-import { nounsOf } from '../../../../ui/text/datatypes/hi.ts';
-import type { Subject } from '../../../../ui/text/datatypes/record.ts';
+import { valueNounsFor } from '../../../../ui/text/datatypes/hi.ts';
+import type { ValueSubject } from '../../../../ui/text/datatypes/record.ts';
 import type { ValueNounsHi } from '../../../../ui/text/datatypes/hi.ts';
 
 const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
@@ -25,7 +31,7 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
   fresh: (p) =>
     `पिछले 10 सेकंड में ${nouns.valueNoun} ${count(p.readCount)} बार पढ़ा गया; ${count(p.fresh)} बार सबसे नई वैल्यू मिली।`,
   sinceAgreed: (p) =>
-    `${moment(p.since)} पर ${p.switched ? 'mode बदला' : 'replica converge हुए'}, उसके बाद: ${p.violationCount === 0 ? 'कोई violation नहीं' : `${count(p.violationCount)} violation`}।`,
+    `${formatSimTime(p.since)} पर ${p.switched ? 'mode बदला' : 'replica converge हुए'}, उसके बाद: ${p.violationCount === 0 ? 'कोई violation नहीं' : `${count(p.violationCount)} violation`}।`,
   show: (p) =>
     p.operationCount === 1 ? 'यह ऑपरेशन दिखाइए' : `ये ${count(p.operationCount)} ऑपरेशन दिखाइए`,
 
@@ -70,8 +76,8 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
     `अभी नहीं: रिपेयर ${duration(p.after)} पहले हुआ, पर कुछ replica को अभी सारे write नहीं मिले।`,
   converged: (p) =>
     p.duration === 0
-      ? `${exactMoment(p.at)} पर रिपेयर हुआ, तब किसी replica में कुछ कम नहीं था।`
-      : `रिपेयर के ${duration(p.duration)} बाद, ${exactMoment(p.at)} पर, सारे replica converge हो गए।`,
+      ? `${simTimeToHundredths(p.at)} पर रिपेयर हुआ, तब किसी replica में कुछ कम नहीं था।`
+      : `रिपेयर के ${duration(p.duration)} बाद, ${simTimeToHundredths(p.at)} पर, सारे replica converge हो गए।`,
   seek: 'वह पल देखिए',
 
   hints: 'ऑफ़लाइन replica के लिए hinted handoff तक रखे write',
@@ -121,13 +127,13 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
   vacuous: 'अभी परखा ही नहीं गया, इसलिए इससे कुछ पता नहीं चलता',
   evidence: {
     'read-your-writes': (p) =>
-      `${p.clientName} को “${nouns.successText}” बताया गया था। ${exactMoment(p.answeredAt)} पर जवाब मिला ${p.valueShown}, उससे पहले का।`,
+      `${p.clientName} को “${nouns.successText}” बताया गया था। ${simTimeToHundredths(p.answeredAt)} पर जवाब मिला ${p.valueShown}, उससे पहले का।`,
     'monotonic-reads': (p) =>
-      `${p.clientName} को इससे नया दिख चुका था। ${exactMoment(p.answeredAt)} पर जवाब मिला पुराना ${p.valueShown}।`,
+      `${p.clientName} को इससे नया दिख चुका था। ${simTimeToHundredths(p.answeredAt)} पर जवाब मिला पुराना ${p.valueShown}।`,
     'monotonic-writes': (p) =>
-      `${p.clientName} को ${p.writerName} का ${nouns.changeSingular} दिख चुका था। ${exactMoment(p.answeredAt)} पर जवाब मिला ${p.valueShown}, ${p.writerName} के उससे पहले वाले ${nouns.changeSingular} से भी पुराना।`,
+      `${p.clientName} को ${p.writerName} का ${nouns.changeSingular} दिख चुका था। ${simTimeToHundredths(p.answeredAt)} पर जवाब मिला ${p.valueShown}, ${p.writerName} के उससे पहले वाले ${nouns.changeSingular} से भी पुराना।`,
     'writes-follow-reads': (p) =>
-      `${p.clientName} को ${p.writerName} का ${nouns.changeSingular} दिख चुका था। ${exactMoment(p.answeredAt)} पर जवाब मिला ${p.valueShown}, उससे पुराना जो ${p.writerName} को ${nouns.changeSingular} से पहले दिखा था।`,
+      `${p.clientName} को ${p.writerName} का ${nouns.changeSingular} दिख चुका था। ${simTimeToHundredths(p.answeredAt)} पर जवाब मिला ${p.valueShown}, उससे पुराना जो ${p.writerName} को ${nouns.changeSingular} से पहले दिखा था।`,
   },
   nothing: 'कुछ नहीं',
   answersOf: (p) =>
@@ -181,5 +187,6 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
   },
 });
 
-export const forValueKind = (subject: Subject): MeterMessages => meterMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): MeterMessages =>
+  meterMessages(valueNounsFor(subject));
 export const hi = forValueKind('rupees');

@@ -1,8 +1,8 @@
 /** A table that lists the individual occurrences behind a metric, such as each overdraft. */
 import { useState } from 'react';
-import type { Case, CaseGroup, NamedReading } from '../../../../engine/internal.ts';
-import { focusOf, focusOptions } from '../../../../app/run/focus.ts';
-import { count, moment, rupees } from '../../../../ui/text/format.ts';
+import type { MetricCase, MetricCaseGroup, NamedReading } from '../../../../engine/internal.ts';
+import { displayedDataOf, focusOptions } from '../../../../app/run/focus.ts';
+import { count, formatSimTime, rupees } from '../../../../ui/text/format.ts';
 import type { ControlMessages } from '../../../../ui/text/controls/en.ts';
 import { personName, placeName } from '../../../../ui/text/names.ts';
 import { useActions, useApp, useMessages } from '../../../../ui/kit/context.ts';
@@ -24,10 +24,10 @@ export function CaseTable(props: {
   readonly text: CaseFormatting['text'];
   readonly reading: NamedReading;
   readonly title: string;
-  readonly groups: readonly CaseGroup[];
+  readonly groups: readonly MetricCaseGroup[];
 }) {
   const { text, reading, title, groups } = props;
-  const isMoney = useApp(({ scenario }) => focusOf(scenario).valueKind === 'rupees');
+  const isMoney = useApp(({ scenario }) => displayedDataOf(scenario).valueKind === 'rupees');
   const isAmount =
     reading.unit === 'rupees' || ('measure' in reading && reading.measure === 'stored');
   const hasAmounts = isAmount || (isMoney && groups.some(({ amount }) => amount !== 0));
@@ -58,7 +58,7 @@ export function CaseTable(props: {
   );
 }
 
-function Group({ text, format, group }: CaseFormatting & { readonly group: CaseGroup }) {
+function Group({ text, format, group }: CaseFormatting & { readonly group: MetricCaseGroup }) {
   const [isOpen, setOpen] = useState(false);
   const { kind, listedCases } = group;
   const shown = isOpen ? listedCases : listedCases.slice(0, COLLAPSED_ROWS);
@@ -97,7 +97,7 @@ function Group({ text, format, group }: CaseFormatting & { readonly group: CaseG
   );
 }
 
-function CaseLines({ text, format, item }: CaseFormatting & { readonly item: Case }) {
+function CaseLines({ text, format, item }: CaseFormatting & { readonly item: MetricCase }) {
   const words = useMessages();
   const { seekAndPause, setFocus, play } = useActions();
   const { key, operations, balanceBefore, postedAt } = item;
@@ -120,7 +120,7 @@ function CaseLines({ text, format, item }: CaseFormatting & { readonly item: Cas
               seekAndPause(at);
             }}
           >
-            {moment(at)}
+            {formatSimTime(at)}
           </LinkButton>
           : {format && amount !== 0 ? format(amount) : text[isRead ? 'read' : 'write']}
           {outcome !== null &&

@@ -4,17 +4,17 @@
 import { useId } from 'react';
 import type { NamedReading } from '../../../../engine/internal.ts';
 import { count, rupees } from '../../../../ui/text/format.ts';
-import { loadControls } from '../../../../ui/text/controls/load.ts';
+import { loadControlMessages } from '../../../../ui/text/controls/load.ts';
 import type { ControlMessages } from '../../../../ui/text/controls/en.ts';
 import { useScreen, useShell } from '../../../../ui/kit/context.ts';
 import { usePanelChunk } from '../../../../ui/kit/lazy.ts';
 import { useScoreboard } from '../../../../ui/systems/scoreboard.ts';
-import { cellOf } from '../../../../ui/text/readings.ts';
+import { metricCellText } from '../../../../ui/text/readings.ts';
 import { useCases, useReadings, useSystemText } from '../../../../ui/systems/system.ts';
 import { CaseTable } from './case-table.tsx';
-import { linkTerms } from '../../../../ui/kit/terms.tsx';
+import { linkGlossaryTerms } from '../../../../ui/kit/terms.tsx';
 import { NumberField } from '../../../../ui/kit/number-field.tsx';
-import { SILENT } from '../../../../ui/kit/announced.ts';
+import { NOT_ANNOUNCED } from '../../../../ui/kit/announced.ts';
 import './cases.css';
 
 /**
@@ -28,7 +28,7 @@ const isReconciliation = (reading: NamedReading | undefined): boolean =>
   reading.kind === undefined;
 
 export function CasesView() {
-  const text = usePanelChunk(loadControls)?.cases;
+  const text = usePanelChunk(loadControlMessages)?.cases;
   const shell = useShell();
   const chosen = useScreen(({ casesMetric }) => casesMetric);
   const { rows, readings, labelOf } = useScoreboard(text, chosen);
@@ -51,7 +51,7 @@ export function CasesView() {
       prices: { ...prices, [system]: { ...prices?.[system], [name]: price } },
     }));
   const valueOf = (metric: string): string =>
-    cellOf(shell.words, readings, metric, values ?? {})
+    metricCellText(shell.words, readings, metric, values ?? {})
       .filter(Boolean)
       .join(', ');
   const chip = (metric: string) => (
@@ -59,7 +59,7 @@ export function CasesView() {
       {labelOf(metric)} <b>{valueOf(metric)}</b>
     </button>
   );
-  return linkTerms(
+  return linkGlossaryTerms(
     <>
       <h3>{reading ? `${text.title}: ${labelOf(name)}` : text.title}</h3>
       {reading ? (
@@ -121,7 +121,7 @@ function Price(props: {
         value={price}
         onChange={onChange}
       />
-      <output htmlFor={id} {...SILENT}>
+      <output htmlFor={id} {...NOT_ANNOUNCED}>
         {`${count(caseCount)} × ₹${price} = ${rupees(Math.round(caseCount * price))}`}
       </output>
     </p>

@@ -22,11 +22,20 @@ import { fibreName } from '../../../../ui/text/names.ts';
 import { shortHash } from '../../../../ui/wording/block-sentence.ts';
 import { callStepSentence } from '../../../../ui/wording/call-sentence.ts';
 import { ballotNumber, ballotText } from '../../../../ui/wording/paxos-sentence.ts';
-import { ticketClause, ticketText, wordsOf } from '../../../../ui/wording/phone-text.ts';
-import { byId, endName, operationNameById, operationNamesByIds } from './text-context.ts';
+import {
+  resultAsClause,
+  operationResultText,
+  messagesForRequest,
+} from '../../../../ui/wording/phone-text.ts';
+import {
+  indexOperationsById,
+  endpointName,
+  operationNameById,
+  operationNamesByIds,
+} from './text-context.ts';
 import type { OperationsById, DiagramTextContext } from './text-context.ts';
 
-export function shortText(
+export function shortMessageText(
   context: DiagramTextContext,
   operations: OperationsById,
   message: TracedMessage,
@@ -39,13 +48,16 @@ export function shortText(
   });
 }
 
-export const endsText = (context: DiagramTextContext, { from, to }: TracedMessage): string =>
-  context.text.between({ sender: endName(context, from), receiver: endName(context, to) });
+export const endpointsText = (context: DiagramTextContext, { from, to }: TracedMessage): string =>
+  context.text.between({
+    sender: endpointName(context, from),
+    receiver: endpointName(context, to),
+  });
 
 export function deliveryText(context: DiagramTextContext, message: TracedMessage): string {
   const { delivery } = context.text;
   const { sentAt, dueAt, endedAt, death: drop } = message;
-  const receiver = endName(context, message.to);
+  const receiver = endpointName(context, message.to);
   switch (message.status) {
     case 'flying':
       return delivery.flying({ dueAt });
@@ -66,7 +78,7 @@ export function deliveryText(context: DiagramTextContext, message: TracedMessage
 
 export function contentsText(context: DiagramTextContext, details: MessageDetails): string {
   const { payload, message } = details;
-  const parts = new PayloadDescriber(context, message, byId(details.operations));
+  const parts = new PayloadDescriber(context, message, indexOperationsById(details.operations));
   const isBetweenServices = message.from >= 0 && message.to >= 0;
   if ('reply' in payload && !('kind' in payload))
     return isBetweenServices ? parts.callReply(payload) : parts.reply(payload, details.status);
@@ -89,8 +101,8 @@ class PayloadDescriber {
     this.message = message;
     this.operations = operations;
     this.endpoints = {
-      sender: endName(context, message.from),
-      receiver: endName(context, message.to),
+      sender: endpointName(context, message.from),
+      receiver: endpointName(context, message.to),
     };
   }
 
@@ -109,17 +121,17 @@ class PayloadDescriber {
     const record = this.operations.get(serves);
     const unknown = text.payloads.replyUnknown(this.endpoints);
     if (!record || reply.outcome === 'unknown') return unknown;
-    const answer = (ticket: Parameters<typeof ticketClause>[0]): string =>
-      text.payloads.reply({ ...this.endpoints, reply: ticketClause(ticket) });
+    const answer = (ticket: Parameters<typeof resultAsClause>[0]): string =>
+      text.payloads.reply({ ...this.endpoints, reply: resultAsClause(ticket) });
     if (id !== serves) {
-      const ticket = status && wordsOf(words, record).flowReply?.(record, status);
+      const ticket = status && messagesForRequest(words, record).flowReply?.(record, status);
       return ticket ? answer(ticket) : unknown;
     }
     // Describe the reply itself. The client may have timed out before the reply arrived, in which
     // case the outcome and reason in its record are not those of the reply.
     const { why: _, ...asked } = record;
     const answered: OperationRecord = { ...asked, ...reply, reply };
-    const sentence = answer(ticketText(words, answered, places.hostOfSlot(from) ?? ''));
+    const sentence = answer(operationResultText(words, answered, places.hostOfSlot(from) ?? ''));
     const isLate = record.outcome === 'unknown' && record.finishedAt < dueAt;
     return isLate ? `${sentence} ${text.payloads.tooLate}` : sentence;
   }
@@ -149,7 +161,7 @@ class PayloadDescriber {
     );
     return {
       call,
-      place: endName(this.textContext, callerSlot),
+      place: endpointName(this.textContext, callerSlot),
       callee: serviceBySlot[calleeSlot]!,
       request: this.operations.get(serves),
       operationName: this.operationName(serves),

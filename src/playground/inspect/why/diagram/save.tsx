@@ -22,7 +22,7 @@ function idNames({
 
 const FORMATS = ['json', 'log'] as const;
 
-export function Save({
+export function TraceExportSection({
   textContext,
   diagram,
 }: {

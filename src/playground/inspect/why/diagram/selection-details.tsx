@@ -2,22 +2,22 @@ import type {
   Diagram,
   DiagramPart,
   MessageDetails,
-  PartDetails,
+  DiagramPartDetails,
   TracedMessage,
 } from '../../../../engine/internal.ts';
-import { fineMoment } from '../../../../ui/text/format.ts';
+import { simTimeToMillis } from '../../../../ui/text/format.ts';
 import { personName } from '../../../../ui/text/names.ts';
-import { loadProof } from '../../../../ui/proof/text/load.ts';
+import { loadProofMessages } from '../../../../ui/proof/text/load.ts';
 import { ANNOUNCED } from '../../../../ui/kit/announced.ts';
 import { Button, QuietButton } from '../../../../ui/kit/buttons.tsx';
 import { useActions } from '../../../../ui/kit/context.ts';
 import { useLazy } from '../../../../ui/kit/lazy.ts';
-import { whyText } from '../../../../ui/proof/operations.tsx';
-import { askedHost } from '../../../../ui/wording/client-location.ts';
+import { failureReasonText } from '../../../../ui/proof/operations.tsx';
+import { hostOfOperation } from '../../../../ui/wording/client-location.ts';
 import { operationName } from '../../../../ui/wording/parts.ts';
-import { ticketClause, ticketText } from '../../../../ui/wording/phone-text.ts';
-import { contentsText, endsText, deliveryText, shortText } from './message-text.ts';
-import { byId, endName, operationNameById } from './text-context.ts';
+import { resultAsClause, operationResultText } from '../../../../ui/wording/phone-text.ts';
+import { contentsText, endpointsText, deliveryText, shortMessageText } from './message-text.ts';
+import { indexOperationsById, endpointName, operationNameById } from './text-context.ts';
 import type { OperationsById, DiagramTextContext } from './text-context.ts';
 
 interface Props {
@@ -25,12 +25,16 @@ interface Props {
   readonly onSelect: (part: DiagramPart | null) => void;
 }
 
-function leadText(context: DiagramTextContext, details: PartDetails): string {
+function leadText(context: DiagramTextContext, details: DiagramPartDetails): string {
   if (details.kind === 'message')
     return `${contentsText(context, details)} ${deliveryText(context, details.message)}`;
   const { record } = details;
-  const ticket = ticketText(context.words, record, askedHost(context.scenario, record));
-  return `${operationName(context, record)}: ${ticketClause(ticket)}.`;
+  const ticket = operationResultText(
+    context.words,
+    record,
+    hostOfOperation(context.scenario, record),
+  );
+  return `${operationName(context, record)}: ${resultAsClause(ticket)}.`;
 }
 
 /**
@@ -38,18 +42,18 @@ function leadText(context: DiagramTextContext, details: PartDetails): string {
  * alone may not show the reason.
  */
 function useReason({ words, scenario }: DiagramTextContext, { requests }: Diagram) {
-  const proofText = useLazy(loadProof);
+  const proofText = useLazy(loadProofMessages);
   const record = requests.findLast((request) => request.record.why !== undefined)?.record;
   if (!proofText || !record) return null;
   const name = personName(words, scenario.clients[record.client]!.id);
-  const reason = whyText(words, proofText, record, askedHost(scenario, record));
+  const reason = failureReasonText(words, proofText, record, hostOfOperation(scenario, record));
   return reason && `${name}: ${reason}`;
 }
 
 export function SelectionDetails(
   props: Props & {
     readonly diagram: Diagram;
-    readonly details: PartDetails | null;
+    readonly details: DiagramPartDetails | null;
     readonly onOnly: (request: number) => void;
   },
 ) {
@@ -89,7 +93,7 @@ export function SelectionDetails(
 function Chain({ details, textContext, onSelect }: Props & { readonly details: MessageDetails }) {
   const { text } = textContext;
   const { message, causes, omittedCauseCount, effects } = details;
-  const operations = byId(details.operations);
+  const operations = indexOperationsById(details.operations);
   const link = (linked: TracedMessage) => (
     <li key={linked.id}>
       <button
@@ -97,9 +101,9 @@ function Chain({ details, textContext, onSelect }: Props & { readonly details: M
         className="st-link"
         onClick={() => onSelect({ kind: 'message', id: linked.id })}
       >
-        <b>{endsText(textContext, linked)}</b>{' '}
-        <span className="st-time">{fineMoment(linked.sentAt)}</span>
-        <small>{shortText(textContext, operations, linked)}</small>
+        <b>{endpointsText(textContext, linked)}</b>{' '}
+        <span className="st-time">{simTimeToMillis(linked.sentAt)}</span>
+        <small>{shortMessageText(textContext, operations, linked)}</small>
       </button>
     </li>
   );
@@ -113,8 +117,8 @@ function Chain({ details, textContext, onSelect }: Props & { readonly details: M
         )}
         {causes.map(link)}
         <li aria-current="true">
-          <b>{endsText(textContext, message)}</b>
-          <small>{shortText(textContext, operations, message)}</small>
+          <b>{endpointsText(textContext, message)}</b>
+          <small>{shortMessageText(textContext, operations, message)}</small>
         </li>
       </ol>
       <h3>{text.led}</h3>
@@ -137,11 +141,11 @@ function rootCauseText(
   if (!origin) return began.unknown;
   switch (origin.kind) {
     case 'boot':
-      return began.boot({ place: endName(context, origin.slot) });
+      return began.boot({ place: endpointName(context, origin.slot) });
     case 'timer': {
       const [name] = origin.timer.split('/');
       const text = began.timers[name as keyof typeof began.timers];
-      return text({ place: endName(context, origin.slot) });
+      return text({ place: endpointName(context, origin.slot) });
     }
     case 'attempt': {
       const record = operations.get(origin.id);

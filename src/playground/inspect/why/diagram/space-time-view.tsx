@@ -1,28 +1,31 @@
 import { useMemo, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import type { Diagram, DiagramPart } from '../../../../engine/internal.ts';
-import { isVoted } from '../../../../app/run/main-service.ts';
-import { fineMoment } from '../../../../ui/text/format.ts';
-import { loadInside } from '../../../../ui/text/inspector/load.ts';
+import { isConsensusMode } from '../../../../app/run/main-service.ts';
+import { simTimeToMillis } from '../../../../ui/text/format.ts';
+import { loadInspectorMessages } from '../../../../ui/text/inspector/load.ts';
 import type { Language } from '../../../../ui/text/load.ts';
 import { ToggleButton } from '../../../../ui/kit/buttons.tsx';
 import { useActions, useApp, useMessages } from '../../../../ui/kit/context.ts';
 import { Select } from '../../../../ui/kit/inputs.tsx';
 import { usePanelChunk } from '../../../../ui/kit/lazy.ts';
 import { SpaceTimeDiagram } from '../../../../ui/diagram/diagram.tsx';
-import type { DiagramWords } from '../../../../ui/diagram/labels.ts';
-import type { Selection } from '../../../../ui/diagram/plot.tsx';
-import { sentencesOf } from '../../../../ui/diagram/sentences.ts';
-import { useDiagram, useDiagramWords } from '../../../../ui/diagram/use-diagram.ts';
-import { placesOf } from '../../../../ui/wording/places.ts';
-import { Save } from './save.tsx';
+import type { DiagramLabelContext } from '../../../../ui/diagram/labels.ts';
+import type { DiagramSelectionProps } from '../../../../ui/diagram/plot.tsx';
+import { diagramSentences } from '../../../../ui/diagram/sentences.ts';
+import { useDiagram, useDiagramLabelContext } from '../../../../ui/diagram/use-diagram.ts';
+import { createHostLookup } from '../../../../ui/wording/places.ts';
+import { TraceExportSection } from './save.tsx';
 import { SelectionDetails } from './selection-details.tsx';
 import type { DiagramTextContext } from './text-context.ts';
 import { loadSpaceTime } from './text/load.ts';
 import './space-time.css';
 
 const loadWords = async (language: Language) => {
-  const [inspectorText, text] = await Promise.all([loadInside(language), loadSpaceTime(language)]);
+  const [inspectorText, text] = await Promise.all([
+    loadInspectorMessages(language),
+    loadSpaceTime(language),
+  ]);
   return { inspectorText, text };
 };
 
@@ -31,7 +34,7 @@ function useTextContext(): DiagramTextContext | null {
   const words = useMessages();
   const scenario = useApp((state) => state.scenario);
   return useMemo(
-    () => loaded && { ...loaded, words, scenario, places: placesOf(words, scenario) },
+    () => loaded && { ...loaded, words, scenario, places: createHostLookup(words, scenario) },
     [loaded, words, scenario],
   );
 }
@@ -60,7 +63,9 @@ const toggled = (all: readonly string[], item: string) =>
 function SpaceTime({ ids }: { readonly ids: readonly number[] }) {
   const textContext = useTextContext();
   const { openPanel } = useActions();
-  const hasElections = useApp(({ summary, mode }) => summary.leader !== null || isVoted(mode));
+  const hasElections = useApp(
+    ({ summary, mode }) => summary.leader !== null || isConsensusMode(mode),
+  );
   const [subject, setSubject] = useState(ids.length > 0 ? 'chosen' : 'latest');
   const [options, setOptions] = useState<readonly string[]>([]);
   const [zoom, setZoom] = useState(1);
@@ -70,7 +75,7 @@ function SpaceTime({ ids }: { readonly ids: readonly number[] }) {
   const shows = options.filter((option) => option !== 'table');
   const snapshot = useDiagram({ shows, ...(about && { about }), ...(selected && { selected }) });
   const isTrueToTime = options.includes('times');
-  const context = useDiagramWords(isTrueToTime);
+  const context = useDiagramLabelContext(isTrueToTime);
   const runs = useMemo(() => snapshot?.diagrams.map((diagram) => ({ diagram })) ?? [], [snapshot]);
   const diagram = snapshot?.diagrams[0];
   if (!textContext || !context || !diagram) return <div className="space-time" aria-busy />;
@@ -140,7 +145,7 @@ function SpaceTime({ ids }: { readonly ids: readonly number[] }) {
         onSelect={select}
         onOnly={(id) => openPanel('space-time', [id])}
       />
-      <Save textContext={textContext} diagram={diagram} />
+      <TraceExportSection textContext={textContext} diagram={diagram} />
     </div>
   );
 }
@@ -173,8 +178,8 @@ function SubjectSelect(props: {
 }
 
 function Table(
-  props: Selection & {
-    readonly context: DiagramWords;
+  props: DiagramSelectionProps & {
+    readonly context: DiagramLabelContext;
     readonly diagram: Diagram;
     readonly textContext: DiagramTextContext;
   },
@@ -192,9 +197,9 @@ function Table(
           </tr>
         </thead>
         <tbody>
-          {sentencesOf(context, diagram).map(({ at, text, part }, row) => (
+          {diagramSentences(context, diagram).map(({ at, text, part }, row) => (
             <tr key={row}>
-              <th scope="row">{fineMoment(at)}</th>
+              <th scope="row">{simTimeToMillis(at)}</th>
               <td>
                 {part ? (
                   <button

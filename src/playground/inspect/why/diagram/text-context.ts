@@ -3,7 +3,7 @@ import { list } from '../../../../ui/text/format.ts';
 import type { SpaceTimeMessages } from './text/en.ts';
 import { personName } from '../../../../ui/text/names.ts';
 import { operationName } from '../../../../ui/wording/parts.ts';
-import type { TextContext as Feed } from '../../../../ui/wording/parts.ts';
+import type { EventLogTextContext as Feed } from '../../../../ui/wording/parts.ts';
 
 export interface DiagramTextContext extends Feed {
   readonly text: SpaceTimeMessages;
@@ -13,14 +13,14 @@ export interface DiagramTextContext extends Feed {
  * Returns the display name of a message's sender or receiver. `end` is a replica's index, or -(c +
  * 1) for client c.
  */
-export function endName({ words, scenario, places }: DiagramTextContext, end: number): string {
+export function endpointName({ words, scenario, places }: DiagramTextContext, end: number): string {
   if (end >= 0) return places.hostName(places.hostOfSlot(end));
   return personName(words, scenario.clients[-1 - end]?.id ?? '');
 }
 
 export type OperationsById = ReadonlyMap<number, OperationRecord>;
 
-export const byId = (operations: readonly OperationRecord[]): OperationsById =>
+export const indexOperationsById = (operations: readonly OperationRecord[]): OperationsById =>
   new Map(operations.map((record) => [record.id, record]));
 
 /**

@@ -4,7 +4,7 @@
  */
 import { useMemo } from 'react';
 import type { OperationRecord } from '../../../../engine/internal.ts';
-import { loadProof } from '../../../../ui/proof/text/load.ts';
+import { loadProofMessages } from '../../../../ui/proof/text/load.ts';
 import type { ProofMessages } from '../../../../ui/proof/text/en.ts';
 import { useApp, useMessages } from '../../../../ui/kit/context.ts';
 import { OutcomeMark } from '../../../../ui/kit/icons/icons.tsx';
@@ -17,13 +17,13 @@ import {
 } from '../../../../ui/wording/evidence.ts';
 import type { EvidenceContext } from '../../../../ui/wording/evidence.ts';
 import { contentEditOf } from '../../../../ui/wording/content-edit.ts';
-import { amountAsked, balanceInReply } from '../../../../ui/wording/phone-text.ts';
+import { requestedAmountOf, balanceInReply } from '../../../../ui/wording/phone-text.ts';
 import './good-run.css';
 
 const MAX_LISTED = 8;
 
-export function MergedRun() {
-  const strings = usePanelChunk(loadProof);
+export function CrdtRunExplanation() {
+  const strings = usePanelChunk(loadProofMessages);
   return strings && <MergedVerdict text={strings} />;
 }
 
@@ -37,7 +37,7 @@ function MergedVerdict({ text }: { readonly text: ProofMessages }) {
   const confirmedCount = confirmed.length;
   return (
     <>
-      <Stock text={text} />
+      <StockSalesSummary text={text} />
       <p>{merged.lead}</p>
       <ul>
         <li>{unlike ? merged.unlike(unlike) : merged.alike({ checkCount: compared })}</li>
@@ -56,7 +56,7 @@ function MergedVerdict({ text }: { readonly text: ProofMessages }) {
  * Says whether more items were sold than were in stock. Renders nothing if the scenario has no
  * stock.
  */
-export function Stock({ text }: { readonly text: ProofMessages }) {
+export function StockSalesSummary({ text }: { readonly text: ProofMessages }) {
   const words = useMessages();
   const summary = useApp((state) => state.summary);
   const { stockSales } = summary;
@@ -108,7 +108,7 @@ function linesOf(
         ? steps.declined({ clientName: who, balanceLeft: balance })
         : operation.op.f === 'read'
           ? steps.saw({ clientName: who, valueSeen: balance })
-          : steps.paid({ clientName: who, amount: amountAsked(operation) });
+          : steps.paid({ clientName: who, amount: requestedAmountOf(operation) });
     lines.push({ operation, text });
   }
   return lines;

@@ -1,7 +1,7 @@
 /** Labels a proof's operations by client, adding the amount or time where needed to tell them apart. */
 import type { OperationRecord } from '../../../../engine/internal.ts';
 import type { OperationLabel } from '../../../../ui/proof/text/en.ts';
-import { amountAsked, writeVerb } from '../../../../ui/wording/phone-text.ts';
+import { requestedAmountOf, writeVerb } from '../../../../ui/wording/phone-text.ts';
 import { clientName } from '../../../../ui/wording/evidence.ts';
 import type { EvidenceContext } from '../../../../ui/wording/evidence.ts';
 
@@ -19,13 +19,13 @@ export function operationLabeler(
     const alike = operations.filter(
       (other) => other.client === operation.client && kindOf(other) === operationKind,
     );
-    const same = alike.filter((other) => amountAsked(other) === amountAsked(operation));
+    const same = alike.filter((other) => requestedAmountOf(other) === requestedAmountOf(operation));
     const pays = operationKind !== 'check';
     return {
       clientName: clientName(evidence, operation),
       operationKind,
       isNameOnly: false,
-      amount: alike.length > 1 && pays ? amountAsked(operation) : null,
+      amount: alike.length > 1 && pays ? requestedAmountOf(operation) : null,
       startedAt: same.length > 1 && (alike.length > 1 || !pays) ? operation.invokedAt : null,
     };
   };

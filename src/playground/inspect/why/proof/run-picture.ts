@@ -5,11 +5,11 @@ import type {
   OperationRecord,
 } from '../../../../engine/internal.ts';
 import type { ProofMessages } from '../../../../ui/proof/text/en.ts';
-import { amountAsked, balanceInReply, writeVerb } from '../../../../ui/wording/phone-text.ts';
+import { requestedAmountOf, balanceInReply, writeVerb } from '../../../../ui/wording/phone-text.ts';
 import { clientName } from '../../../../ui/wording/evidence.ts';
 import type { EvidenceContext } from '../../../../ui/wording/evidence.ts';
-import { causeLinks } from '../../../../ui/proof/cause-text.ts';
-import { noteOf, proofRoles, buildProofDiagram } from '../../../../ui/proof/picture.ts';
+import { linksCausingViolation } from '../../../../ui/proof/cause-text.ts';
+import { proofRoleNote, proofRoles, buildProofDiagram } from '../../../../ui/proof/picture.ts';
 import type { ProofDiagramModel } from '../../../../ui/proof/picture.ts';
 
 /**
@@ -17,7 +17,7 @@ import type { ProofDiagramModel } from '../../../../ui/proof/picture.ts';
  * cycle, and a band for the partition that caused the violation. Events are positioned by their
  * order, not by their exact times.
  */
-export function runPicture(drawn: {
+export function runProofDiagram(drawn: {
   readonly text: ProofMessages;
   readonly evidence: EvidenceContext;
   readonly interventions: readonly Intervention[];
@@ -36,7 +36,7 @@ export function runPicture(drawn: {
       clientName: clientName(evidence, operation),
       bar: {
         text: barText(text, operation),
-        note: noteOf(text, roleOf(place)),
+        note: proofRoleNote(text, roleOf(place)),
         start: at(operation.invokedAt, operation.invokedIndex),
         end: answered(operation) ? at(operation.finishedAt, operation.finishedIndex) : Infinity,
         role: roleOf(place),
@@ -59,7 +59,7 @@ const answered = ({ outcome }: OperationRecord): boolean =>
   outcome !== null && outcome !== 'unknown';
 
 function barText({ bar }: ProofMessages, operation: OperationRecord): string {
-  const amount = amountAsked(operation);
+  const amount = requestedAmountOf(operation);
   const left = balanceInReply(operation);
   if (operation.op.f === 'read')
     return left === null ? bar.nothing : bar.check({ valueSeen: left });
@@ -112,7 +112,7 @@ function cutAround(
   interventions: readonly Intervention[],
 ): { readonly from: number; readonly to: number } | null {
   const { cause, time } = violation;
-  const fibres = cause.kind === 'cut' ? causeLinks(evidence, violation) : [];
+  const fibres = cause.kind === 'cut' ? linksCausingViolation(evidence, violation) : [];
   const touches = (intervention: Intervention, kind: 'cut' | 'heal'): boolean =>
     intervention.kind === kind && intervention.fibres.some((fibre) => fibres.includes(fibre));
   const from = interventions

@@ -8,25 +8,29 @@
  * shows.
  */
 
-import { explainAmong, explainViolation, reindexCycle } from '../../../../engine/internal.ts';
+import {
+  findContradictionAmong,
+  explainViolation,
+  reindexCycle,
+} from '../../../../engine/internal.ts';
 import type {
-  JudgedEdge,
+  OrderingEdge,
   OrderCycle,
-  Explained,
+  ViolationExplanation,
   FoundViolation,
   Intervention,
   OperationRecord,
 } from '../../../../engine/internal.ts';
 import type { ProofMessages } from '../../../../ui/proof/text/en.ts';
 import { clientName, evidenceContext, violationText } from '../../../../ui/wording/evidence.ts';
-import { amountAsked, changeVerb } from '../../../../ui/wording/phone-text.ts';
+import { requestedAmountOf, changeVerb } from '../../../../ui/wording/phone-text.ts';
 import type { EvidenceContext } from '../../../../ui/wording/evidence.ts';
-import { causeText } from '../../../../ui/proof/cause-text.ts';
+import { violationCauseText } from '../../../../ui/proof/cause-text.ts';
 import { operationLabeler } from './operation-labels.ts';
 import type { OperationLabeler } from './operation-labels.ts';
 import { validReplyText } from './valid-reply-text.ts';
 import type { ProofDiagramModel } from '../../../../ui/proof/picture.ts';
-import { runPicture } from './run-picture.ts';
+import { runProofDiagram } from './run-picture.ts';
 
 export interface RunProof {
   readonly headline: string;
@@ -58,9 +62,9 @@ export function runProof(
     headline: headlineOf(text, pictured, simplified),
     operations,
     orderSentences: cycle && orderSentencesOf(text, evidence, operations, cycle),
-    cause: causeText(text, pictured, violation, interventions),
+    cause: violationCauseText(text, pictured, violation, interventions),
     validResultsText: validReplyText(text, evidence, simplified),
-    diagram: runPicture({
+    diagram: runProofDiagram({
       text,
       evidence,
       interventions,
@@ -86,7 +90,7 @@ function headlineOf(
     operationKind: changeVerb(blamed.op.change),
     valueShown: blamed.seen?.data ?? 0,
     clientName: clientName(evidence, missed),
-    amount: amountAsked(missed),
+    amount: requestedAmountOf(missed),
   });
 }
 
@@ -141,12 +145,12 @@ function neededIndices(
 function shortestExplanation(
   { operations }: EvidenceContext,
   violation: FoundViolation,
-): Explained {
+): ViolationExplanation {
   const { reader, missed } = violation.cause;
   const misled = operations.get(reader ?? -1);
   const direct = [misled, operations.get(missed ?? -1), operations.get(misled?.seen?.id ?? -1)];
   const members = [...new Set(direct.filter((operation) => operation !== undefined))];
-  const found = misled ? explainAmong(members, misled.id) : null;
+  const found = misled ? findContradictionAmong(members, misled.id) : null;
   return found ?? explainViolation(violation, (id) => operations.get(id));
 }
 
@@ -157,7 +161,7 @@ function shortestExplanation(
 function reclassify(
   violation: FoundViolation,
   operations: readonly OperationRecord[],
-  [first, then]: readonly JudgedEdge[],
+  [first, then]: readonly OrderingEdge[],
 ): FoundViolation {
   const [misled] = operations;
   const missed = first && operations[first.to];
@@ -189,7 +193,7 @@ function orderSentencesOf(
   );
   const isNameOnly = involved.size === 2 && a.client !== b.client;
   const briefly: OperationLabeler = (operation) => ({ ...name(operation), isNameOnly });
-  const reasons = (steps: readonly JudgedEdge[]): string[] =>
+  const reasons = (steps: readonly OrderingEdge[]): string[] =>
     steps.map((step) => reason(text, briefly, operations, step));
   return {
     after: text.must.after({
@@ -205,7 +209,7 @@ function reason(
   { because: text }: ProofMessages,
   name: OperationLabeler,
   operations: readonly OperationRecord[],
-  { from, to, why, reader }: JudgedEdge,
+  { from, to, why, reader }: OrderingEdge,
 ): string {
   const x = operations[from]!;
   const y = operations[to]!;

@@ -2,10 +2,10 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { FoundViolation } from '../../../../engine/internal.ts';
 import type { App } from '../../../../app/state/app.ts';
-import { WHOLE } from '../../../../ui/map/render/view.ts';
+import { WHOLE_MAP_VIEW } from '../../../../ui/map/render/view.ts';
 import type { Screen } from '../../../../ui/kit/screen.ts';
 
-export function showMoment(
+export function seekToViolationCause(
   { store, actions }: App,
   screen: StoreApi<Screen>,
   violation: FoundViolation,
@@ -14,7 +14,7 @@ export function showMoment(
   const { missed, reader, at = violation.time } = violation.cause;
   actions.seekAndPause(at);
   // Zoom out to the whole map, so that the message whose loss caused the violation is in view.
-  screen.setState({ mapView: WHOLE });
+  screen.setState({ mapView: WHOLE_MAP_VIEW });
   store.setState({
     panel: null,
     notice: null,

@@ -1,7 +1,7 @@
 /** Says which reply would have kept the history linearizable, if that is certain. */
 import type { FoundViolation, OperationRecord } from '../../../../engine/internal.ts';
 import type { ProofMessages } from '../../../../ui/proof/text/en.ts';
-import { clientName, dataOf } from '../../../../ui/wording/evidence.ts';
+import { clientName, balanceOfVersion } from '../../../../ui/wording/evidence.ts';
 import type { EvidenceContext } from '../../../../ui/wording/evidence.ts';
 
 export function validReplyText(
@@ -14,7 +14,7 @@ export function validReplyText(
   const b = clientName(evidence, blamed);
   if (violation.kind === 'fork') return text.fineIfNo({ clientName: b });
   const fine = validVersion(evidence.operations, violation);
-  const rupees = fine && dataOf(evidence, fine.id);
+  const rupees = fine && balanceOfVersion(evidence, fine.id);
   return rupees === null ? null : text.fineIf({ clientName: b, validBalance: rupees });
 }
 

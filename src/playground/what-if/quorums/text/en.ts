@@ -1,9 +1,13 @@
 import { count, duration, plural } from '../../../../ui/text/format.ts';
-import { inWords, isCutOff, ofReplicas } from '../../../../ui/text/grammar/en.ts';
-import type { Can, Where } from '../../../../ui/text/grammar/en.ts';
+import {
+  spellOutNumber,
+  cutOffSentence,
+  withQuorumLocation,
+} from '../../../../ui/text/grammar/en.ts';
+import type { PossibleOperations, QuorumLocation } from '../../../../ui/text/grammar/en.ts';
 
 /** How to word the overlap of the read and write quorums: all replicas, exactly n, or at least n. */
-export type Extent = 'every' | 'just' | 'atLeast';
+export type OverlapQualifier = 'every' | 'just' | 'atLeast';
 
 export const en = {
   whatIf: {
@@ -70,23 +74,23 @@ export const en = {
     'A consistency level, such as QUORUM, follows the number of replicas. Under Tunable, − and + make it a number.',
   replays:
     'A change replays the same requests and cuts from the start, so earlier answers may change.',
-  waits: (p: { need: number; where: Where }) =>
-    ofReplicas(plural(p.need, 'replica', 'replicas'), p.where),
-  asks: (p: { need: number; where: Where }) => ofReplicas(count(p.need), p.where),
+  waits: (p: { need: number; where: QuorumLocation }) =>
+    withQuorumLocation(plural(p.need, 'replica', 'replicas'), p.where),
+  asks: (p: { need: number; where: QuorumLocation }) => withQuorumLocation(count(p.need), p.where),
   shares: (p: {
     writeQuorum: string;
     readQuorum: string;
     overlapSize: number;
-    overlapQualifier: Extent;
+    overlapQualifier: OverlapQualifier;
   }) => {
-    const some = inWords(p.overlapSize).toLowerCase();
+    const some = spellOutNumber(p.overlapSize).toLowerCase();
     const shared = { every: 'every replica', just: some, atLeast: `at least ${some}` }[
       p.overlapQualifier
     ];
     return `A write waits for ${p.writeQuorum}, a read asks ${p.readQuorum}: the quorums overlap in ${shared}.`;
   },
   sharesAtHome: (p: { writeQuorum: string; readQuorum: string; overlapSize: number }) =>
-    `A write waits for ${p.writeQuorum}, a read asks ${p.readQuorum}: within a region the quorums overlap in at least ${inWords(p.overlapSize).toLowerCase()}; across regions they may not overlap.`,
+    `A write waits for ${p.writeQuorum}, a read asks ${p.readQuorum}: within a region the quorums overlap in at least ${spellOutNumber(p.overlapSize).toLowerCase()}; across regions they may not overlap.`,
   misses: (p: { writeQuorum: string; readQuorum: string }) =>
     `A write waits for ${p.writeQuorum}, a read asks ${p.readQuorum}: the quorums may not overlap.`,
   standInsMiss: (p: { writeQuorum: string; readQuorum: string }) =>
@@ -121,7 +125,7 @@ export const en = {
     'western-suburbs': 'If the western suburbs are cut off',
     'navi-mumbai': 'If Navi Mumbai is cut off',
   },
-  ifCutOther: (p: { cutName: string }) => `If ${isCutOff(p.cutName).slice(0, -1)}`,
+  ifCutOther: (p: { cutName: string }) => `If ${cutOffSentence(p.cutName).slice(0, -1)}`,
   cutLine: (p: { conditionText: string; sideAbilitiesText: string }) =>
     `${p.conditionText}: ${p.sideAbilitiesText}.`,
   others: 'everybody else',
@@ -137,7 +141,7 @@ export const en = {
       : `${p.sideName} (${p.replicaCount} of ${p.totalReplicas}, ${plural(p.fallbackCount, 'fallback', 'fallbacks')})`,
   can: (p: {
     sideNames: string;
-    allowedOperations: Can;
+    allowedOperations: PossibleOperations;
     isPlural: boolean;
     isRepeatedPhrase: boolean;
   }) =>

@@ -1,9 +1,9 @@
 import { count, duration, plural } from '../../../../ui/text/format.ts';
-import { inWords, ofReplicas } from '../../../../ui/text/grammar/hi-latn.ts';
+import { spellOutNumber, withQuorumLocation } from '../../../../ui/text/grammar/hi-latn.ts';
 import type { TunableMessages } from './en.ts';
 
 const replicasInWords = (n: number): string =>
-  `${inWords(n).toLowerCase()} ${n === 1 ? 'replica' : 'replicas'}`;
+  `${spellOutNumber(n).toLowerCase()} ${n === 1 ? 'replica' : 'replicas'}`;
 const quorums = (p: { writeQuorum: string; readQuorum: string }): string =>
   `Write ${p.writeQuorum} ka wait karta hai, read ${p.readQuorum} se poochta hai`;
 
@@ -71,8 +71,8 @@ export const hiLatn: TunableMessages = {
     'QUORUM jaisa consistency level replicas ki ginti ke saath badalta hai. Tunable mein − ya + dabane par woh number ban jaata hai.',
   replays:
     'Number badalne par wahi requests aur cuts shuru se phir chalte hain, isliye ab tak mile jawab badal sakte hain.',
-  waits: (p) => ofReplicas(plural(p.need, 'replica'), p.where),
-  asks: (p) => ofReplicas(count(p.need), p.where),
+  waits: (p) => withQuorumLocation(plural(p.need, 'replica'), p.where),
+  asks: (p) => withQuorumLocation(count(p.need), p.where),
   shares: (p) => {
     const some = replicasInWords(p.overlapSize);
     const shared = { every: 'har replica', just: some, atLeast: `kam se kam ${some}` }[

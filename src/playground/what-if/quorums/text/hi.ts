@@ -1,5 +1,5 @@
 import { count, duration } from '../../../../ui/text/format.ts';
-import { inWords, ofReplicas } from '../../../../ui/text/grammar/hi.ts';
+import { spellOutNumber, withQuorumLocation } from '../../../../ui/text/grammar/hi.ts';
 import type { TunableMessages } from './en.ts';
 
 const quorums = (p: { writeQuorum: string; readQuorum: string }): string =>
@@ -66,17 +66,17 @@ export const hi: TunableMessages = {
   numbers:
     'QUORUM जैसा consistency level replica की गिनती के साथ बदलता है। Tunable में − या + दबाने पर वह नंबर बन जाता है।',
   replays: 'नंबर बदलने पर वही रिक्वेस्ट और कट शुरू से फिर चलते हैं, इसलिए अब तक मिले जवाब बदल सकते हैं।',
-  waits: (p) => ofReplicas(`${count(p.need)} replica`, p.where),
-  asks: (p) => ofReplicas(count(p.need), p.where),
+  waits: (p) => withQuorumLocation(`${count(p.need)} replica`, p.where),
+  asks: (p) => withQuorumLocation(count(p.need), p.where),
   shares: (p) => {
-    const some = `${inWords(p.overlapSize)} replica`;
+    const some = `${spellOutNumber(p.overlapSize)} replica`;
     const shared = { every: 'हर replica', just: some, atLeast: `कम से कम ${some}` }[
       p.overlapQualifier
     ];
     return `${quorums(p)}: ${shared} पर overlap पक्का है।`;
   },
   sharesAtHome: (p) =>
-    `${quorums(p)}: एक ही region में कम से कम ${inWords(p.overlapSize)} replica पर overlap पक्का है; अलग region के बीच पक्का नहीं।`,
+    `${quorums(p)}: एक ही region में कम से कम ${spellOutNumber(p.overlapSize)} replica पर overlap पक्का है; अलग region के बीच पक्का नहीं।`,
   misses: (p) => `${quorums(p)}: quorum का overlap पक्का नहीं।`,
   standInsMiss: (p) =>
     `${quorums(p)}: sloppy quorum में write कोई fallback ले सकता है, इसलिए overlap पक्का नहीं।`,

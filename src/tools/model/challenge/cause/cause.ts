@@ -10,7 +10,7 @@
  * truncated a log or committed too early.
  */
 import type { OperationId } from '../../../../engine/model.ts';
-import { loadedSandbox } from '../../../../engine/protocol/custom/load.ts';
+import { getLoadedSandbox } from '../../../../engine/protocol/custom/load.ts';
 import { ProtocolError } from '../../../../engine/protocol/custom/problem.ts';
 import { createSimulation } from '../../../../engine/run/create.ts';
 import {
@@ -19,12 +19,12 @@ import {
 } from '../../../../engine/scenario/custom-protocol.ts';
 import type { Run } from '../../../../engine/scenario/types.ts';
 import type { ReplicaSummary } from '../explore/views.ts';
-import { hasRetracted, suspicionOf } from '../explore/warnings.ts';
-import type { Retraction } from '../explore/warnings.ts';
-import type { Failure } from '../goals.ts';
-import { commonLength } from '../../../../engine/measure/raft-safety.ts';
+import { hasRetractedVote, suspicionLevelOf } from '../explore/warnings.ts';
+import type { VoteRetraction } from '../explore/warnings.ts';
+import type { GoalFailure } from '../goals.ts';
+import { sharedPrefixLength } from '../../../../engine/measure/raft-safety.ts';
 import { StepRecorder } from './recorder.ts';
-import type { CauseStep, Explanation } from './types.ts';
+import type { CauseStep, FailureExplanation } from './types.ts';
 import { isMajority } from '../../../../engine/quorum.ts';
 
 /**
@@ -38,7 +38,7 @@ const DISTANCE = { message: 1, restart: 1, log: 2, other: 3 };
 
 /** Replays the run up to `until`, and returns the recorder with its steps. */
 function record(run: Run, until: number): StepRecorder {
-  const sandbox = loadedSandbox();
+  const sandbox = getLoadedSandbox();
   const { lines } = sandbox.outline(protocolSourceOf(run) ?? protocolSourcesIn(run)[0]!);
   let recorder!: StepRecorder;
   try {
@@ -60,7 +60,7 @@ function record(run: Run, until: number): StepRecorder {
  * Returns the steps at which the failure appears. They are the starting points of the backward
  * search.
  */
-function failingSteps({ steps }: StepRecorder, failure: Failure | null): CauseStep[] {
+function failingSteps({ steps }: StepRecorder, failure: GoalFailure | null): CauseStep[] {
   if (!failure) return steps.slice(-1);
   if (failure.raft)
     return failure.raft.witnesses.flatMap(({ replica, at, role }) => {
@@ -105,7 +105,7 @@ function lastConsequences(steps: readonly CauseStep[], first: CauseStep): CauseS
 function firstSuspect({ steps, summaries }: StepRecorder, last: number): CauseStep | undefined {
   const all: ReplicaSummary[] = [];
   const confirmed = new Set<OperationId>();
-  let retraction: Retraction | null = null;
+  let retraction: VoteRetraction | null = null;
   let suspect: CauseStep | undefined;
   for (const step of steps.slice(0, last)) {
     const before = all[step.replica];
@@ -113,9 +113,9 @@ function firstSuspect({ steps, summaries }: StepRecorder, last: number): CauseSt
     all[step.replica] = after;
     for (const id of step.answered) confirmed.add(id);
     if (!before) continue;
-    if (hasRetracted(before, after)) retraction = { ...before, replica: step.replica };
+    if (hasRetractedVote(before, after)) retraction = { ...before, replica: step.replica };
     suspect =
-      suspicionOf(all, retraction, { confirmed, latestAnswered: [0, 0] }) > 0
+      suspicionLevelOf(all, retraction, { confirmed, latestAnswered: [0, 0] }) > 0
         ? (suspect ?? step)
         : undefined;
   }
@@ -133,10 +133,12 @@ function hazardsIn({ steps, summaries }: StepRecorder): number[] {
     const after = summaries[id]!;
     all[replica] = after;
     if (!before) return [];
-    const holders = all.filter(({ log }) => commonLength(log, after.log) >= after.commitIndex);
+    const holders = all.filter(
+      ({ log }) => sharedPrefixLength(log, after.log) >= after.commitIndex,
+    );
     const commitsEarly =
       after.commitIndex > before.commitIndex && !isMajority(holders.length, all.length);
-    return commitsEarly || commonLength(before.log, after.log) < before.log.length ? id : [];
+    return commitsEarly || sharedPrefixLength(before.log, after.log) < before.log.length ? id : [];
   });
 }
 
@@ -152,7 +154,7 @@ function weightsOf({ steps, summaries }: StepRecorder): (number | undefined)[] {
     latest[replica] = after;
     if (!before) return undefined;
     if (trigger.kind === 'restart') return DISTANCE.restart;
-    const common = commonLength(before.log, after.log);
+    const common = sharedPrefixLength(before.log, after.log);
     const isSameLog = common === before.log.length && common === after.log.length;
     if (!isSameLog || before.stamp[1] !== after.stamp[1]) return DISTANCE.log;
     const fields = ['role', 'term', 'votedFor', 'commitIndex'] as const;
@@ -170,7 +172,11 @@ function weightsOf({ steps, summaries }: StepRecorder): (number | undefined)[] {
  * Replays the run up to `until`, and returns the steps that led to `failure`, together with the
  * full trace. Pass null as `failure` if the run ends because the user's code throws.
  */
-export function explain(run: Run, until: number, failure: Failure | null): Explanation {
+export function explainFailure(
+  run: Run,
+  until: number,
+  failure: GoalFailure | null,
+): FailureExplanation {
   const recorder = record(run, until);
   const { steps } = recorder;
   const failing = failingSteps(recorder, failure).map(({ id }) => id);

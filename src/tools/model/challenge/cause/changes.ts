@@ -46,7 +46,7 @@ const fieldsWithin = (field: string, json: string): Fields =>
  * Splits the JSON of `node.state` or `node.disk` into its fields. If the whole value has no
  * members, such as a number or a Set, it becomes a single field named `owner`.
  */
-export function topFields(owner: string, json: string): Fields {
+export function topLevelFields(owner: string, json: string): Fields {
   const fields = fieldsWithin(owner, json);
   return fields.size > 0 || json === '{}' ? fields : new Map([[owner, json]]);
 }
@@ -66,7 +66,7 @@ function changedMembers(field: string, before: string, after: string): StateChan
   const isReplaced = ![...old.keys()].some((name) => current.has(name));
   // Give up if a member's name gets too long. This also limits the depth of the recursion.
   if (isReplaced || changedNames(old, current).some(({ length }) => length > VALUE_MAX)) return [];
-  const changes = changesBetween(old, current);
+  const changes = diffFields(old, current);
   return changes.length <= MEMBERS_MAX ? changes : [];
 }
 
@@ -107,7 +107,7 @@ function outline(json: string | undefined): string | undefined {
  * Returns the fields that differ, with their old and new values. A long value is reported as one
  * change for each member that differs.
  */
-export function changesBetween(before: Fields, after: Fields): StateChange[] {
+export function diffFields(before: Fields, after: Fields): StateChange[] {
   return changedNames(before, after).flatMap((field) => {
     const old = before.get(field);
     const current = after.get(field);
@@ -126,11 +126,11 @@ export function changesBetween(before: Fields, after: Fields): StateChange[] {
  * would not reveal it. Later entries are not reported, because they were truncated together with
  * the first.
  */
-export function overwrittenEntry(
+export function diffOverwrittenEntry(
   before: readonly string[],
   after: readonly string[],
 ): StateChange[] {
   const at = before.findIndex((entry, index) => index < after.length && entry !== after[index]);
   const entryOf = (list: readonly string[]): Fields => new Map([[`list.get(${at})`, list[at]!]]);
-  return at < 0 ? [] : changesBetween(entryOf(before), entryOf(after));
+  return at < 0 ? [] : diffFields(entryOf(before), entryOf(after));
 }

@@ -11,17 +11,17 @@ import type {
   CustomMessage,
   CustomState,
   CustomTypes,
-  Handler,
+  HandlerName,
   TracedCall,
 } from '../../../../engine/protocol/custom/types.ts';
 import { shapeOfMessage } from '../explore/message-kind.ts';
-import { Summaries } from '../explore/views.ts';
+import { ReplicaSummarizer } from '../explore/views.ts';
 import type { ReplicaSummary } from '../explore/views.ts';
-import { changesBetween, overwrittenEntry, topFields } from './changes.ts';
-import type { CauseMessage, CauseStep, Trigger } from './types.ts';
-import { Writers } from './writers.ts';
+import { diffFields, diffOverwrittenEntry, topLevelFields } from './changes.ts';
+import type { CauseMessage, CauseStep, StepTrigger } from './types.ts';
+import { LastWriters } from './writers.ts';
 
-const HANDLER_OF: Record<Trigger['kind'], Handler> = {
+const HANDLER_OF: Record<StepTrigger['kind'], HandlerName> = {
   start: 'onStart',
   restart: 'onStart',
   timer: 'onTimer',
@@ -47,7 +47,7 @@ const EFFECTS = new Set([
 const handlingLine = (stack: TracedCall['lines']): number | undefined => stack.at(-2) ?? stack[0];
 
 function fieldsOf({ memory, disk, list, store }: CustomState): Map<string, string> {
-  const fields = new Map([...topFields('disk', disk), ...topFields('state', memory)]);
+  const fields = new Map([...topLevelFields('disk', disk), ...topLevelFields('state', memory)]);
   for (const [key, { value }] of store) fields.set(key, JSON.stringify(value.data));
   return fields.set('list', String(list.length));
 }
@@ -68,10 +68,10 @@ export class StepRecorder implements RunObserver {
    */
   readonly touchedKinds: (string | undefined)[] = [];
   private isTouchDue = false;
-  private readonly writers: Writers[] = [];
+  private readonly writers: LastWriters[] = [];
   private readonly replicas: () => readonly ReplicaView[];
   private readonly lines: ReadonlyMap<string, number>;
-  private readonly summarizer = new Summaries();
+  private readonly summarizer = new ReplicaSummarizer();
   private readonly latest: {
     fields: Map<string, string>;
     list: string[];
@@ -135,14 +135,14 @@ export class StepRecorder implements RunObserver {
         return line ? { method, line } : [];
       }),
       changes: before
-        ? [...overwrittenEntry(before.list, state.list), ...changesBetween(before.fields, fields)]
+        ? [...diffOverwrittenEntry(before.list, state.list), ...diffFields(before.fields, fields)]
         : [],
       sent: [],
       timers: [...state.timers.keys()],
       answered: [],
       declared: state.declared && (declared as CauseStep['declared']),
     });
-    const writers = (this.writers[replica] ??= new Writers());
+    const writers = (this.writers[replica] ??= new LastWriters());
     this.writersBefore.push(writers.steps);
     writers.observe(id, state);
     this.summaries.push(summary);
@@ -185,7 +185,7 @@ export class StepRecorder implements RunObserver {
     this.steps[message.sentBy]!.sent.push(message);
   }
 
-  private triggerOf(input: Input<CustomTypes>, replica: number): Trigger | undefined {
+  private triggerOf(input: Input<CustomTypes>, replica: number): StepTrigger | undefined {
     if (input.kind === 'started') return { kind: this.latest[replica] ? 'restart' : 'start' };
     if (input.kind === 'invoke') return { kind: 'request', operation: input.request.id };
     if (input.kind === 'timeout')

@@ -1,5 +1,5 @@
 import type { Micros, OperationId, ReplicaId } from '../../../../engine/model.ts';
-import type { DeclaredState } from '../../../../engine/protocol/custom/declaration.ts';
+import type { DeclaredRaftState } from '../../../../engine/protocol/custom/declaration.ts';
 
 /** A message between two replicas of a user's protocol, as an explanation of a failure shows it. */
 export interface CauseMessage {
@@ -24,7 +24,7 @@ export interface CauseMessage {
 }
 
 /** The event that caused a handler to run. */
-export type Trigger =
+export type StepTrigger =
   | { readonly kind: 'start' | 'restart' }
   | { readonly kind: 'timer'; readonly name: string }
   | { readonly kind: 'request'; readonly operation: OperationId }
@@ -50,7 +50,7 @@ export interface CauseStep {
   readonly id: number;
   readonly at: Micros;
   readonly replica: ReplicaId;
-  readonly trigger: Trigger;
+  readonly trigger: StepTrigger;
   /** The first source line of the handler. */
   readonly handlerLine: number | undefined;
   /**
@@ -65,7 +65,7 @@ export interface CauseStep {
   /** Set if the handler stopped with an error. The run ends with this step. */
   readonly hasThrown?: true;
   /** The replica's Raft state after the step, or null if the code does not export `raftState`. */
-  readonly declared: Omit<DeclaredState, 'missing' | 'texts'> | null;
+  readonly declared: Omit<DeclaredRaftState, 'missing' | 'texts'> | null;
 }
 
 /** The few steps that led to a failure. */
@@ -82,7 +82,7 @@ interface Cause {
 }
 
 /** The result of tracing a failure of a user's protocol back to its cause. */
-export interface Explanation {
+export interface FailureExplanation {
   readonly cause: Cause;
   /** Every step of the run, indexed by its id. */
   readonly trace: readonly CauseStep[];

@@ -21,7 +21,7 @@ function partsOf({ memory, disk, list, timers }: CustomState): Map<string, strin
   return parts.set('timers', [...timers.keys()].sort().join());
 }
 
-export class Writers {
+export class LastWriters {
   private parts = new Map<string, { readonly json: string; readonly step: number }>();
   /**
    * For each timer that is no longer pending, the step after which it had fired or been cancelled

@@ -5,17 +5,17 @@
  * It has its own random generator and event cache, so the safety search plays the same runs whether
  * or not liveness is tested.
  */
-import { EventCache } from '../../../../engine/protocol/custom/event-cache.ts';
-import { loadedSandbox } from '../../../../engine/protocol/custom/load.ts';
+import { HandlerResultCache } from '../../../../engine/protocol/custom/event-cache.ts';
+import { getLoadedSandbox } from '../../../../engine/protocol/custom/load.ts';
 import { ProtocolError } from '../../../../engine/protocol/custom/problem.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { SeededRandom } from '../../../../engine/dice.ts';
-import { CALM_TIMEOUTS, TIMEOUT_MAX, keepBusy, staysStuck } from '../calm.ts';
-import type { Calm } from '../calm.ts';
+import { TIMEOUTS_PER_CALM, CALM_TIMEOUT_MAX, runBusyPeriod, isStuckDuringCalm } from '../calm.ts';
+import type { CalmPeriod } from '../calm.ts';
 import type { ChallengeRules } from '../rules.ts';
-import type { Execution } from './execution.ts';
-import { NEW_EVENT, NEW_RUN } from './explore.ts';
-import type { Finding } from './explore.ts';
+import type { SearchExecution } from './execution.ts';
+import { CACHE_MISS_COST, RUN_START_COST } from './explore.ts';
+import type { SearchFinding } from './explore.ts';
 import { longestTimer } from './moves.ts';
 import { majorityOf } from '../../../../engine/quorum.ts';
 
@@ -32,9 +32,9 @@ const TIMEOUT_MIN = ms(300);
  */
 const BUSY_PERIOD = { percent: 6, rounds: 12 };
 
-export class CalmSearch {
+export class LivenessSearch {
   runs = 0;
-  readonly cache = new EventCache();
+  readonly cache = new HandlerResultCache();
   private timeout = TIMEOUT_MIN;
   private readonly dice: SeededRandom;
   private readonly rules: ChallengeRules;
@@ -44,9 +44,9 @@ export class CalmSearch {
     this.dice = new SeededRandom(seed);
   }
 
-  /** Returns the work done so far, in the weighted event count that `Explorer.spent` uses. */
+  /** Returns the work done so far, in the weighted event count that `SafetySearch.spent` uses. */
   get spent(): number {
-    return this.cache.events + NEW_EVENT * this.cache.misses + NEW_RUN * this.runs;
+    return this.cache.events + CACHE_MISS_COST * this.cache.misses + RUN_START_COST * this.runs;
   }
 
   /**
@@ -54,17 +54,17 @@ export class CalmSearch {
    * code throws. Safety is not checked during the calm, so the caller must replay the run to get a
    * verdict.
    */
-  follow(execution: Execution): (Finding & { readonly calm: Calm }) | undefined {
+  follow(execution: SearchExecution): (SearchFinding & { readonly calm: CalmPeriod }) | undefined {
     const { faults, safety } = execution;
     if (safety.violations.length > 0) return undefined;
     this.runs++;
-    this.timeout = Math.max(this.timeout, longestTimer(execution, TIMEOUT_MAX));
+    this.timeout = Math.max(this.timeout, longestTimer(execution, CALM_TIMEOUT_MAX));
     const simulation = execution.unobservedCopy();
     let calm = {
       from: Math.max(simulation.now, ...faults.backAt) + 1,
       members: this.drawMembers(execution),
       timeout: this.timeout,
-      timeouts: CALM_TIMEOUTS,
+      timeouts: TIMEOUTS_PER_CALM,
       change: this.rules.faults.change,
     };
     const advance = (until: number): boolean => {
@@ -73,13 +73,17 @@ export class CalmSearch {
     };
     const isStuck = (): boolean => {
       if (calm.change && this.dice.chance(BUSY_PERIOD.percent)) {
-        keepBusy(simulation, { ...calm, members: this.drawMembers(execution) }, BUSY_PERIOD.rounds);
+        runBusyPeriod(
+          simulation,
+          { ...calm, members: this.drawMembers(execution) },
+          BUSY_PERIOD.rounds,
+        );
         calm = { ...calm, from: simulation.now };
       }
-      return staysStuck(simulation, calm, advance);
+      return isStuckDuringCalm(simulation, calm, advance);
     };
     try {
-      if (!loadedSandbox().using({ cache: this.cache }, isStuck)) return undefined;
+      if (!getLoadedSandbox().using({ cache: this.cache }, isStuck)) return undefined;
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
     }
@@ -95,7 +99,7 @@ export class CalmSearch {
    * which exposes far more bugs than the full cluster because every member is needed. Sometimes it
    * excludes the leader, to force an election.
    */
-  private drawMembers({ simulation: { replicas }, coordinator }: Execution): number[] {
+  private drawMembers({ simulation: { replicas }, coordinator }: SearchExecution): number[] {
     const { dice } = this;
     const members = new Set(replicas.map(({ id }) => id));
     if (this.rules.calm === 'all' || dice.chance(15)) return [...members];

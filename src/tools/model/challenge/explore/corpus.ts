@@ -7,10 +7,10 @@
  * Selection favours short executions whose behaviour was rarely reached and rarely chosen.
  */
 import type { SeededRandom } from '../../../../engine/dice.ts';
-import type { Execution } from './execution.ts';
+import type { SearchExecution } from './execution.ts';
 
 interface Entry {
-  execution: Execution;
+  execution: SearchExecution;
   /** The number of runs that have reached the behaviour. */
   reached: number;
   /** The number of runs that have started from this entry. */
@@ -41,8 +41,8 @@ export class Corpus {
   }
 
   /** Stores a copy of the execution if one of the behaviours is new, or is reached by a shorter run. */
-  offer(behaviours: readonly string[], execution: Execution, run: number): void {
-    let copy: Execution | undefined;
+  offer(behaviours: readonly string[], execution: SearchExecution, run: number): void {
+    let copy: SearchExecution | undefined;
     for (const [at, behaviour] of behaviours.entries()) {
       const { byBehaviour, entries } = (this.grains[at] ??= {
         byBehaviour: new Map(),
@@ -63,7 +63,7 @@ export class Corpus {
   }
 
   /** Returns a copy of a stored execution to continue from, or undefined if the corpus is empty. */
-  choose(dice: SeededRandom): Execution | undefined {
+  choose(dice: SeededRandom): SearchExecution | undefined {
     if (this.grains.length === 0) return undefined;
     const { entries } = dice.oneOf(this.grains);
     let best = dice.oneOf(entries);

@@ -6,7 +6,7 @@
  * Terms and log indexes are represented only by their relative order, and replicas only by their
  * state. So runs that differ only in absolute numbers or replica ids have the same behaviours.
  */
-import { commonLength } from '../../../../engine/measure/raft-safety.ts';
+import { sharedPrefixLength } from '../../../../engine/measure/raft-safety.ts';
 import type { ReplicaSummary } from './views.ts';
 
 export interface ObservedStep {
@@ -32,9 +32,9 @@ export interface ObservedStep {
 }
 
 /** Returns '<', '=' or '>', according to how `a` compares with `b`. */
-export const order = (a: number, b: number): string => (a < b ? '<' : a > b ? '>' : '=');
+export const comparisonSymbol = (a: number, b: number): string => (a < b ? '<' : a > b ? '>' : '=');
 const stampOrder = (a: readonly number[], b: readonly number[]): string =>
-  order(a[0]!, b[0]!) + (a[0] === b[0] && a[1] !== b[1] ? '!' : '');
+  comparisonSymbol(a[0]!, b[0]!) + (a[0] === b[0] && a[1] !== b[1] ? '!' : '');
 const termAt = ({ log }: ReplicaSummary, length: number): number => log[length - 1]?.term ?? 0;
 
 const rankIn = (values: readonly number[], value: number): number =>
@@ -52,7 +52,7 @@ const TERMS_MAX = 3;
  * beyond the prefix.
  */
 function logShapes(all: readonly ReplicaSummary[]): string[] {
-  const from = Math.min(...all.map(({ log }) => commonLength(all[0]!.log, log)));
+  const from = Math.min(...all.map(({ log }) => sharedPrefixLength(all[0]!.log, log)));
   const terms = all.flatMap(({ log }) => log.slice(from).map(({ term }) => term));
   if (new Set(terms).size > TERMS_MAX) return [];
   return all.map(({ log, commitIndex }) => {
@@ -66,14 +66,14 @@ function logShapes(all: readonly ReplicaSummary[]): string[] {
 const asSet = (texts: readonly string[]): string => [...new Set(texts)].sort().join();
 
 function describeChange({ trigger, sent, before }: ObservedStep, own: ReplicaSummary): string {
-  const common = commonLength(before.log, own.log);
+  const common = sharedPrefixLength(before.log, own.log);
   return [
     trigger,
     before.role,
     own.role,
     sent,
-    order(own.log.length, common) + order(before.log.length, common),
-    order(own.commitIndex, before.commitIndex),
+    comparisonSymbol(own.log.length, common) + comparisonSymbol(before.log.length, common),
+    comparisonSymbol(own.commitIndex, before.commitIndex),
     own.commitIndex > before.commitIndex && termAt(own, own.commitIndex) < own.term,
   ].join();
 }
@@ -86,12 +86,12 @@ export function behavioursOf(step: ObservedStep): string[] {
   const shapes = logShapes(all);
   const vote = own.votedFor === null ? '' : own.votedFor === replica;
   const rivals = asSet(
-    others.map(({ role, term }) => (term === own.term ? role : order(own.term, term))),
+    others.map(({ role, term }) => (term === own.term ? role : comparisonSymbol(own.term, term))),
   );
   return [
     `${describeChange(step, own)} ${stampOrder(own.stamp, latestAnswered)}`,
     `${own.role} ${vote} ${hasRestarted} ${rivals}`,
-    `${own.role} ${own.detail} ${held} ${order(own.commitIndex, own.log.length)}`,
+    `${own.role} ${own.detail} ${held} ${comparisonSymbol(own.commitIndex, own.log.length)}`,
     asSet(shapes),
     takesOver ? `${shapes[replica]} ${asSet(shapes)}` : '',
     `${own.role} ${stampOrder(own.stamp, latestAnswered)} ${asSet(others.map(({ stamp }) => stampOrder(stamp, latestAnswered)))}`,

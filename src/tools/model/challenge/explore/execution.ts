@@ -1,5 +1,5 @@
 /**
- * An `Execution` is a simulation that the search for bugs advances event by event. It also holds
+ * An `SearchExecution` is a simulation that the search for bugs advances event by event. It also holds
  * the faults injected so far, a summary of each replica, and the state of the safety checks. It can
  * be cloned at any point, so that many runs can continue from the same prefix.
  *
@@ -16,16 +16,16 @@ import type {
 import { createSimulation } from '../../../../engine/run/create.ts';
 import type { Run } from '../../../../engine/scenario/types.ts';
 import type { Simulation } from '../../../../engine/simulation/simulation.ts';
-import { RaftSafety } from '../../../../engine/measure/raft-safety.ts';
-import { order } from './coverage.ts';
+import { RaftSafetyChecker } from '../../../../engine/measure/raft-safety.ts';
+import { comparisonSymbol } from './coverage.ts';
 import type { ObservedStep } from './coverage.ts';
-import { Faults } from './faults.ts';
-import { memoized } from './memoized.ts';
+import { FaultInjector } from './faults.ts';
+import { memoizeByString } from './memoized.ts';
 import { shapeOfMessage } from './message-kind.ts';
-import { hasRetracted, suspicionOf } from './warnings.ts';
-import type { Retraction } from './warnings.ts';
-import { Versions } from './versions.ts';
-import { Summaries } from './views.ts';
+import { hasRetractedVote, suspicionLevelOf } from './warnings.ts';
+import type { VoteRetraction } from './warnings.ts';
+import { VersionTracker } from './versions.ts';
+import { ReplicaSummarizer } from './views.ts';
 import type { ReplicaSummary } from './views.ts';
 
 /**
@@ -34,8 +34,8 @@ import type { ReplicaSummary } from './views.ts';
  */
 export class SearchObserver implements RunObserver {
   readonly isShared = true;
-  readonly summaries = new Summaries();
-  readonly shapeOf = memoized(shapeOfMessage);
+  readonly summaries = new ReplicaSummarizer();
+  readonly shapeOf = memoizeByString(shapeOfMessage);
   /** The kinds of message that the protocol has sent. */
   readonly kinds: string[] = [];
   /**
@@ -43,7 +43,7 @@ export class SearchObserver implements RunObserver {
    * heartbeat.
    */
   sendsUnasked = false;
-  advancing: Execution | null = null;
+  advancing: SearchExecution | null = null;
   readonly checksSafety: boolean;
   private isDoubling = false;
 
@@ -74,10 +74,10 @@ export class SearchObserver implements RunObserver {
 
 type Writable<Type> = { -readonly [Field in keyof Type]: Type[Field] };
 
-export class Execution {
+export class SearchExecution {
   readonly simulation: Simulation;
-  readonly faults: Faults;
-  readonly safety: RaftSafety;
+  readonly faults: FaultInjector;
+  readonly safety: RaftSafetyChecker;
   /** The replica whose state changed last. */
   actor: number;
   /**
@@ -91,8 +91,8 @@ export class Execution {
   broadcasts = 0;
   /** How many steps have changed a replica's state. */
   changes: number;
-  readonly versions: Versions;
-  private retraction: Retraction | null;
+  readonly versions: VersionTracker;
+  private retraction: VoteRetraction | null;
   private readonly observer: SearchObserver;
   private readonly summaries: ReplicaSummary[];
   private readonly states: string[];
@@ -104,19 +104,20 @@ export class Execution {
    */
   private recipients: Set<number> | null = null;
 
-  constructor(observer: SearchObserver, from: Run | Execution) {
-    const original = from instanceof Execution ? from : undefined;
+  constructor(observer: SearchObserver, from: Run | SearchExecution) {
+    const original = from instanceof SearchExecution ? from : undefined;
     this.observer = observer;
     observer.advancing = original ? observer.advancing : null;
     this.simulation =
       original?.simulation.clone() ??
       createSimulation(from as Run, { chronicle: false, observers: () => [observer] });
-    this.faults = new Faults(this.simulation, observer, original?.faults);
-    this.safety = original?.safety.clone() ?? new RaftSafety(this.simulation.replicas.length);
+    this.faults = new FaultInjector(this.simulation, observer, original?.faults);
+    this.safety =
+      original?.safety.clone() ?? new RaftSafetyChecker(this.simulation.replicas.length);
     this.actor = original?.actor ?? 0;
     this.coordinator = original?.coordinator ?? null;
     this.changes = original?.changes ?? 0;
-    this.versions = new Versions(original?.versions);
+    this.versions = new VersionTracker(original?.versions);
     this.retraction = original?.retraction ?? null;
     this.summaries =
       original?.summaries.slice() ??
@@ -140,11 +141,13 @@ export class Execution {
    * forked, and the run fails as soon as clients see both branches.
    */
   get suspicion(): number {
-    return this.versions.isForked ? 3 : suspicionOf(this.summaries, this.retraction, this.versions);
+    return this.versions.isForked
+      ? 3
+      : suspicionLevelOf(this.summaries, this.retraction, this.versions);
   }
 
-  clone(): Execution {
-    return new Execution(this.observer, this);
+  clone(): SearchExecution {
+    return new SearchExecution(this.observer, this);
   }
 
   /**
@@ -193,7 +196,7 @@ export class Execution {
           version,
           this.simulation.operation(version.value.id)?.op.f === 'write',
         );
-      if (hasRetracted(before, summary)) this.retraction = { ...before, replica };
+      if (hasRetractedVote(before, summary)) this.retraction = { ...before, replica };
     }
     const { term } = this.summaries[replica]!;
     this.steps.push({
@@ -234,6 +237,6 @@ export class Execution {
     if (input.kind === 'timeout') return /^\D*/.exec(input.timer)![0];
     if (input.kind !== 'deliver') return input.kind;
     const { variant, epoch = term } = this.observer.shapeOf(input.message.json);
-    return variant + order(epoch, term);
+    return variant + comparisonSymbol(epoch, term);
   }
 }

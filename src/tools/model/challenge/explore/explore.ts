@@ -15,50 +15,50 @@
  */
 import { SECOND } from '../../../../engine/model.ts';
 import type { Micros } from '../../../../engine/model.ts';
-import type { EventCache } from '../../../../engine/protocol/custom/event-cache.ts';
-import { loadedSandbox } from '../../../../engine/protocol/custom/load.ts';
+import type { HandlerResultCache } from '../../../../engine/protocol/custom/event-cache.ts';
+import { getLoadedSandbox } from '../../../../engine/protocol/custom/load.ts';
 import { ProtocolError } from '../../../../engine/protocol/custom/problem.ts';
 import type { Run } from '../../../../engine/scenario/types.ts';
 import { SeededRandom } from '../../../../engine/dice.ts';
-import type { Goal } from '../goals.ts';
+import type { ChallengeGoal } from '../goals.ts';
 import { raftFailureOf } from '../play.ts';
-import type { RaftProperty, RaftSafety } from '../../../../engine/measure/raft-safety.ts';
-import type { Step } from '../schedules.ts';
+import type { RaftProperty, RaftSafetyChecker } from '../../../../engine/measure/raft-safety.ts';
+import type { ScheduleStep } from '../schedules.ts';
 import { Corpus } from './corpus.ts';
 import { behavioursOf } from './coverage.ts';
-import { Execution, SearchObserver } from './execution.ts';
-import { TIMER_MAX, drawMoves, request } from './moves.ts';
-import type { FaultModel, Turn } from './moves.ts';
+import { SearchExecution, SearchObserver } from './execution.ts';
+import { TIMER_WAIT_MAX, drawMoves, sendRandomRequest } from './moves.ts';
+import type { FaultModel, MoveContext } from './moves.ts';
 import {
   askStaleLeader,
-  bringLeaderBack,
+  reelectFormerLeader,
   changeLeaders,
   interruptRequests,
-  letClientsLook,
+  recoverAndProbe,
 } from './sequences.ts';
-import type { Sequence, TimedTurn } from './sequences.ts';
+import type { MoveSequence, SequenceContext } from './sequences.ts';
 
 export interface SearchPlan {
   /** Creates a run with the given number of replicas and no interventions. */
   readonly runOf: (replicas: 3 | 5, seed: number) => Run;
   readonly model: FaultModel;
-  readonly goals: readonly Goal[];
+  readonly goals: readonly ChallengeGoal[];
   /**
    * The Raft properties to check if the code exports `raftState`. A run that violates any other
    * property is abandoned, and is not a failure.
    */
   readonly properties: readonly RaftProperty[];
-  readonly cache: EventCache;
+  readonly cache: HandlerResultCache;
   readonly seed: number;
-  readonly onRunEnd?: (safety: RaftSafety) => void;
+  readonly onRunEnd?: (safety: RaftSafetyChecker) => void;
 }
 
 /** A run in which the search saw a failure. */
-export interface Finding {
+export interface SearchFinding {
   /** The run without its interventions. */
   readonly run: Run;
   /** The interventions that led to the failure, grouped as the shrinker removes them. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly ScheduleStep[];
   /** The time by which the failure had appeared. */
   readonly until: number;
 }
@@ -67,9 +67,9 @@ export interface Finding {
  * The extra cost of an event that misses the cache and must be interpreted, as a rough multiple of
  * the cost of a cached event.
  */
-export const NEW_EVENT = 6;
+export const CACHE_MISS_COST = 6;
 /** The cost of starting a run, as a rough multiple of the cost of a cached event. */
-export const NEW_RUN = 20;
+export const RUN_START_COST = 20;
 /** How many state changes to wait for after a move. Each wait is drawn at random from this list. */
 const WAITS = [0, 1, 1, 2, 2, 3, 4, 6, 10];
 /**
@@ -89,10 +89,10 @@ export const RUN_TIME_MAX = 120 * SECOND;
 const STEPS_MAX = 250;
 const MOVES_MAX = 6;
 
-export class Explorer {
+export class SafetySearch {
   runs = 0;
   /** The run that `next` played last. */
-  latest: Execution | undefined;
+  latest: SearchExecution | undefined;
   private readonly plan: SearchPlan;
   private readonly dice: SeededRandom;
   private readonly observer: SearchObserver;
@@ -125,7 +125,7 @@ export class Explorer {
    */
   get spent(): number {
     const misses = this.plan.cache.misses - this.before.misses;
-    return this.events + NEW_EVENT * misses + NEW_RUN * this.runs;
+    return this.events + CACHE_MISS_COST * misses + RUN_START_COST * this.runs;
   }
 
   get behaviours(): number {
@@ -134,7 +134,7 @@ export class Explorer {
   }
 
   /** Plays one more run, and returns it if it fails. */
-  next(): Finding | undefined {
+  next(): SearchFinding | undefined {
     const { dice, corpora, spent } = this;
     // Give five replicas only a quarter of the budget, because three replicas expose most bugs in
     // far fewer events.
@@ -144,26 +144,29 @@ export class Explorer {
         candidate.size > 0 && dice.chance(suspicion > 0 ? 15 + 6000 / (100 + candidate.runs) : 92),
     );
     this.runs++;
-    const finding = loadedSandbox().using({ cache: this.plan.cache }, () =>
+    const finding = getLoadedSandbox().using({ cache: this.plan.cache }, () =>
       this.tryRun(
         corpus?.choose(dice) ??
-          new Execution(this.observer, this.plan.runOf(replicas, dice.integerBelow(1_000_000))),
+          new SearchExecution(
+            this.observer,
+            this.plan.runOf(replicas, dice.integerBelow(1_000_000)),
+          ),
       ),
     );
     corpora[replicas].spent += this.spent - spent;
     return finding;
   }
 
-  private tryRun(execution: Execution): Finding | undefined {
+  private tryRun(execution: SearchExecution): SearchFinding | undefined {
     const { simulation, faults, safety } = execution;
     const { plan, dice } = this;
     this.latest = execution;
-    const finding = (): Finding => ({
+    const finding = (): SearchFinding => ({
       run: { ...simulation.run, interventions: [] },
       steps: faults.steps,
       until: simulation.now,
     });
-    const turn: TimedTurn = {
+    const turn: SequenceContext = {
       execution,
       dice,
       model: plan.model,
@@ -192,26 +195,26 @@ export class Explorer {
   }
 
   /** Chooses a scripted sequence for this run, or returns undefined to use random moves. */
-  private drawSequence({ suspicion, simulation }: Execution): Sequence | undefined {
+  private drawSequence({ suspicion, simulation }: SearchExecution): MoveSequence | undefined {
     const { dice } = this;
     const hasClients = this.plan.model.change !== null;
-    if (dice.chance(PROBE_PERCENTS[suspicion]!) && hasClients) return letClientsLook;
+    if (dice.chance(PROBE_PERCENTS[suspicion]!) && hasClients) return recoverAndProbe;
     if (!this.observer.sendsUnasked) return dice.chance(30) ? interruptRequests : undefined;
     if (dice.chance(30)) return changeLeaders;
     if (!hasClients || suspicion > 0) return undefined;
-    // Use `bringLeaderBack` only with five replicas. With three, the leader's minority is the
+    // Use `reelectFormerLeader` only with five replicas. With three, the leader's minority is the
     // leader alone, so it collects no acknowledgements that could later be stale.
-    if (simulation.replicas.length > 3) return dice.chance(20) ? bringLeaderBack : undefined;
+    if (simulation.replicas.length > 3) return dice.chance(20) ? reelectFormerLeader : undefined;
     return dice.chance(4) ? askStaleLeader : undefined;
   }
 
-  private isOver({ simulation, faults, safety }: Execution): boolean {
+  private isOver({ simulation, faults, safety }: SearchExecution): boolean {
     const isLong = simulation.now > RUN_TIME_MAX || faults.steps.length > STEPS_MAX;
     return isLong || safety.violations.length > 0;
   }
 
   /** Plays a few random moves (faults or requests), and waits for some state changes after each. */
-  private disturb(turn: Turn): void {
+  private disturb(turn: MoveContext): void {
     const { execution, dice } = turn;
     const { simulation, faults } = execution;
     const moves = drawMoves(dice);
@@ -221,10 +224,14 @@ export class Explorer {
       // Send a request if the network is idle, because many protocols do nothing until a client
       // asks.
       if (!this.observer.sendsUnasked && faults.inFlight().length === 0 && dice.chance(60))
-        request(turn);
+        sendRandomRequest(turn);
       const scale = simulation.replicas.length > 3 ? dice.between(1, 2) : 1;
       const wanted = execution.changes + scale * (left === 1 ? 6 : dice.oneOf(WAITS));
-      this.advance(execution, simulation.now + 2 * TIMER_MAX, () => execution.changes >= wanted);
+      this.advance(
+        execution,
+        simulation.now + 2 * TIMER_WAIT_MAX,
+        () => execution.changes >= wanted,
+      );
     }
   }
 
@@ -232,7 +239,7 @@ export class Explorer {
    * Advances the execution until `limit`, until `isEnough` returns true, or until the replicas are
    * idle. Offers each step's behaviours to the corpus.
    */
-  private advance(execution: Execution, limit: Micros, isEnough: () => boolean): void {
+  private advance(execution: SearchExecution, limit: Micros, isEnough: () => boolean): void {
     const { simulation, faults, safety } = execution;
     const { bySuspicion } = this.corpora[simulation.replicas.length as 3 | 5];
     if (this.isOver(execution)) return;

@@ -12,10 +12,10 @@ import type {
   MessageAction,
   Scenario,
 } from '../../../../engine/scenario/types.ts';
-import { kindOfMessage } from '../../../../engine/simulation/message-name.ts';
+import { describeMessageTarget } from '../../../../engine/simulation/message-name.ts';
 import type { Simulation } from '../../../../engine/simulation/simulation.ts';
-import type { Step } from '../schedules.ts';
-import { order } from './coverage.ts';
+import type { ScheduleStep } from '../schedules.ts';
+import { comparisonSymbol } from './coverage.ts';
 import type { SearchObserver } from './execution.ts';
 
 /**
@@ -23,18 +23,18 @@ import type { SearchObserver } from './execution.ts';
  * until they are released.
  */
 export type PairFault = 'block' | 'hold';
-export type PairTest = (from: number, to: number) => boolean;
+export type ReplicaPairPredicate = (from: number, to: number) => boolean;
 
 /**
  * What to do with one message. `double` duplicates it. `repeat` delivers it and holds a duplicate
  * for later. A number delays it by that many microseconds.
  */
-export type Treatment = 'drop' | 'hold' | 'double' | 'repeat' | Micros;
+export type MessageTreatment = 'drop' | 'hold' | 'double' | 'repeat' | Micros;
 
 /**
  * Chooses what to do with a message between two replicas, or returns undefined to leave it alone.
  */
-export type MessageFilter = (flight: Flight, kind: string) => Treatment | undefined;
+export type MessageFilter = (flight: Flight, kind: string) => MessageTreatment | undefined;
 
 interface HeldMessage {
   readonly id: number;
@@ -53,7 +53,7 @@ const HELD_MAX = 6;
  * with the same sender, receiver, class and request, the description includes their number as
  * `nth`.
  */
-export function nameAmong(scenario: Scenario, flight: Flight, all: readonly Flight[]) {
+export function messageSelectorFor(scenario: Scenario, flight: Flight, all: readonly Flight[]) {
   const { id, from, to, messageClass, serves } = flight;
   const nth = all.filter(
     (other) =>
@@ -63,24 +63,24 @@ export function nameAmong(scenario: Scenario, flight: Flight, all: readonly Flig
       other.messageClass === messageClass &&
       other.serves === serves,
   ).length;
-  const name = kindOfMessage(scenario, { ...flight, relayed: false });
+  const name = describeMessageTarget(scenario, { ...flight, relayed: false });
   return nth > 0 ? { ...name, nth } : name;
 }
 
-export class Faults {
+export class FaultInjector {
   /** Every intervention so far, grouped as the shrinker removes them. */
-  steps: readonly Step[];
+  steps: readonly ScheduleStep[];
   filters: readonly MessageFilter[];
   held: readonly HeldMessage[];
   /** For each replica, the time at which its crash or pause ends. */
   readonly backAt: Micros[];
   private readonly simulation: Simulation;
   private readonly observer: SearchObserver;
-  private readonly pairs: Record<PairFault, PairTest>;
-  private readonly planned: Map<number, Treatment | 'release'>;
+  private readonly pairs: Record<PairFault, ReplicaPairPredicate>;
+  private readonly planned: Map<number, MessageTreatment | 'release'>;
   private holdsDuplicates: boolean;
 
-  constructor(simulation: Simulation, observer: SearchObserver, original?: Faults) {
+  constructor(simulation: Simulation, observer: SearchObserver, original?: FaultInjector) {
     this.simulation = simulation;
     this.observer = observer;
     this.steps = original?.steps ?? [];
@@ -105,7 +105,7 @@ export class Faults {
    * Applies the fault to exactly the pairs of replicas that `affects` accepts, and lifts it from
    * all other pairs.
    */
-  setPairs(fault: PairFault, affects: PairTest): void {
+  setPairs(fault: PairFault, affects: ReplicaPairPredicate): void {
     const { hosts } = this.simulation.scenario;
     const before = this.pairs[fault];
     this.pairs[fault] = affects;
@@ -176,7 +176,7 @@ export class Faults {
   heldFor(replica: number, term: number): string {
     if (this.held.length === 0) return this.pairs.hold((replica + 1) % 3, replica) ? 'held' : '';
     const own = this.held.filter(({ to }) => to === replica);
-    return [...new Set(own.map(({ kind, epoch = term }) => kind + order(epoch, term)))]
+    return [...new Set(own.map(({ kind, epoch = term }) => kind + comparisonSymbol(epoch, term)))]
       .sort()
       .join();
   }
@@ -200,7 +200,11 @@ export class Faults {
     this.planned.clear();
   }
 
-  private treat(flight: Flight, treatment: Treatment | 'release', all: readonly Flight[]): void {
+  private treat(
+    flight: Flight,
+    treatment: MessageTreatment | 'release',
+    all: readonly Flight[],
+  ): void {
     const isFull = this.held.length >= HELD_MAX;
     if (typeof treatment === 'number') return this.touch('hold', flight, all, treatment);
     if (treatment === 'double' || treatment === 'repeat') {
@@ -219,7 +223,7 @@ export class Faults {
     all: readonly Flight[],
     duration?: Micros,
   ): void {
-    const message = nameAmong(this.simulation.scenario, flight, all);
+    const message = messageSelectorFor(this.simulation.scenario, flight, all);
     this.add({
       kind: 'message',
       at: this.soon,

@@ -2,7 +2,9 @@
 const SIZE_MAX = 8_000_000;
 
 /** Wraps a function of a string with a bounded cache of its results. */
-export function memoized<Result>(compute: (text: string) => Result): (text: string) => Result {
+export function memoizeByString<Result>(
+  compute: (text: string) => Result,
+): (text: string) => Result {
   const results = new Map<string, Result>();
   let size = 0;
   return (text) => {

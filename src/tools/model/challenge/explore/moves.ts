@@ -9,9 +9,9 @@ import type { CustomState } from '../../../../engine/protocol/custom/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import type { Simulation } from '../../../../engine/simulation/simulation.ts';
 import type { SeededRandom } from '../../../../engine/dice.ts';
-import { KEY } from '../schedules.ts';
-import type { Execution } from './execution.ts';
-import type { PairTest, Treatment } from './faults.ts';
+import { CHALLENGE_KEY } from '../schedules.ts';
+import type { SearchExecution } from './execution.ts';
+import type { ReplicaPairPredicate, MessageTreatment } from './faults.ts';
 import { majorityOf } from '../../../../engine/quorum.ts';
 
 /**
@@ -36,63 +36,67 @@ export interface FaultModel {
  * What a move needs: the execution to act on, a random generator, the allowed faults, and the kinds
  * of message seen so far.
  */
-export interface Turn {
-  readonly execution: Execution;
+export interface MoveContext {
+  readonly execution: SearchExecution;
   readonly dice: SeededRandom;
   readonly model: FaultModel;
   readonly kinds: readonly string[];
 }
 
-export type Move = (turn: Turn) => void;
+export type Move = (turn: MoveContext) => void;
 
-export const NONE: PairTest = () => false;
+export const NO_PAIRS: ReplicaPairPredicate = () => false;
 /** The longest time that the search waits for a timer. */
-export const TIMER_MAX = 3 * SECOND;
+export const TIMER_WAIT_MAX = 3 * SECOND;
 
-export const idsOf = ({ execution }: Turn): number[] =>
+export const allReplicaIds = ({ execution }: MoveContext): number[] =>
   execution.simulation.replicas.map(({ id }) => id);
 /**
  * Chooses the replica that a move acts on: usually the replica whose state changed last, otherwise
  * a random replica.
  */
-export const target = (turn: Turn): number =>
-  turn.dice.chance(60) ? turn.execution.actor : turn.dice.oneOf(idsOf(turn));
+export const drawTargetReplica = (turn: MoveContext): number =>
+  turn.dice.chance(60) ? turn.execution.actor : turn.dice.oneOf(allReplicaIds(turn));
 
 /** Returns a set of `size` replicas: the given replica, and others chosen at random. */
-function groupAround(turn: Turn, replica: number, size: number): Set<number> {
+function groupAround(turn: MoveContext, replica: number, size: number): Set<number> {
   const group = new Set([replica]);
-  while (group.size < size) group.add(turn.dice.oneOf(idsOf(turn)));
+  while (group.size < size) group.add(turn.dice.oneOf(allReplicaIds(turn)));
   return group;
 }
 
-export function minorityAround(turn: Turn, replica: number, size?: 'largest'): Set<number> {
-  const largest = idsOf(turn).length >> 1;
+export function drawMinorityWith(
+  turn: MoveContext,
+  replica: number,
+  size?: 'largest',
+): Set<number> {
+  const largest = allReplicaIds(turn).length >> 1;
   return groupAround(turn, replica, size ? largest : turn.dice.between(1, largest));
 }
 
 /** Returns a predicate for the pairs of replicas that have exactly one end in `side`. */
-export const splitOff =
-  (side: ReadonlySet<number>): PairTest =>
+export const crossesPartition =
+  (side: ReadonlySet<number>): ReplicaPairPredicate =>
   (from, to) =>
     side.has(from) !== side.has(to);
 
 /** Returns the presumed leader or, if there has been none, the replica whose state changed last. */
-export const coordinatorOf = ({ execution }: Turn): number =>
+export const presumedLeaderOf = ({ execution }: MoveContext): number =>
   execution.coordinator?.replica ?? execution.actor;
 
-function drawPairs(turn: Turn): PairTest {
+function drawPairs(turn: MoveContext): ReplicaPairPredicate {
   const { dice } = turn;
-  const chosen = target(turn);
-  const count = idsOf(turn).length;
-  const minority = minorityAround(turn, chosen);
+  const chosen = drawTargetReplica(turn);
+  const count = allReplicaIds(turn).length;
+  const minority = drawMinorityWith(turn, chosen);
   const majority = groupAround(turn, chosen, majorityOf(count));
-  const other = dice.oneOf(idsOf(turn).toSpliced(chosen, 1));
-  return dice.oneOf<PairTest>([
-    splitOff(minority),
-    splitOff(minority),
-    splitOff(minority),
-    splitOff(majority),
-    splitOff(majority),
+  const other = dice.oneOf(allReplicaIds(turn).toSpliced(chosen, 1));
+  return dice.oneOf<ReplicaPairPredicate>([
+    crossesPartition(minority),
+    crossesPartition(minority),
+    crossesPartition(minority),
+    crossesPartition(majority),
+    crossesPartition(majority),
     (from, to) => from === chosen && to !== chosen,
     (from, to) => minority.has(to) && !minority.has(from),
     (from, to) => (from === chosen && to === other) || (from === other && to === chosen),
@@ -105,17 +109,17 @@ const delay: Move = (turn) => turn.execution.faults.setPairs('hold', drawPairs(t
 
 const repair: Move = ({ execution: { faults }, dice }) => {
   faults.filters = [];
-  if (dice.chance(70)) faults.setPairs('block', NONE);
-  if (dice.chance(50)) faults.setPairs('hold', NONE);
+  if (dice.chance(70)) faults.setPairs('block', NO_PAIRS);
+  if (dice.chance(50)) faults.setPairs('hold', NO_PAIRS);
 };
 
 const release: Move = (turn) => {
   const { execution, dice } = turn;
   const { faults } = execution;
-  const to = target(turn);
+  const to = drawTargetReplica(turn);
   const isAll = dice.chance(30);
-  if (dice.chance(70)) faults.setPairs('block', NONE);
-  faults.setPairs('hold', NONE);
+  if (dice.chance(70)) faults.setPairs('block', NO_PAIRS);
+  faults.setPairs('hold', NO_PAIRS);
   faults.release((message) => isAll || message.to === to);
 };
 
@@ -130,12 +134,15 @@ const disturbOneKind: Move = (turn) => {
   const { kind, flight } =
     flying.length > 0 && dice.chance(70)
       ? dice.oneOf(flying.slice(dice.chance(50) ? -1 : 0))
-      : { kind: dice.oneOf(kinds), flight: { from: target(turn), to: dice.oneOf(idsOf(turn)) } };
-  const treatments: Treatment[] = ['drop', 'drop', 'hold', 'hold', drawDelay(dice)];
+      : {
+          kind: dice.oneOf(kinds),
+          flight: { from: drawTargetReplica(turn), to: dice.oneOf(allReplicaIds(turn)) },
+        };
+  const treatments: MessageTreatment[] = ['drop', 'drop', 'hold', 'hold', drawDelay(dice)];
   if (model.duplicates) treatments.push('double', 'repeat');
   const treatment = dice.oneOf(treatments);
   const { from: sender, to: receiver } = flight;
-  const applies = dice.oneOf<PairTest>([
+  const applies = dice.oneOf<ReplicaPairPredicate>([
     () => true,
     (from) => from === sender,
     (_, to) => to === receiver,
@@ -157,7 +164,10 @@ const reorder: Move = ({ execution, dice, model }) => {
   );
 };
 
-function canStop({ execution: { faults, simulation }, model }: Turn, replica: number): boolean {
+function canStop(
+  { execution: { faults, simulation }, model }: MoveContext,
+  replica: number,
+): boolean {
   const stopped = faults.backAt.filter((at) => at > simulation.now);
   return faults.backAt[replica]! <= simulation.now && stopped.length < model.stopped;
 }
@@ -166,7 +176,9 @@ const restart: Move = (turn) => {
   const { execution, dice, model } = turn;
   const until = execution.simulation.now + (dice.chance(80) ? ms(1) : ms(dice.between(50, 2000)));
   if (model.oneCrash && execution.faults.steps.some(([first]) => first!.kind === 'crash')) return;
-  for (const replica of dice.chance(85) ? [target(turn)] : dice.subsetOf(idsOf(turn)))
+  for (const replica of dice.chance(85)
+    ? [drawTargetReplica(turn)]
+    : dice.subsetOf(allReplicaIds(turn)))
     if (model.crashes && canStop(turn, replica)) execution.faults.stop('crash', replica, until);
 };
 
@@ -183,9 +195,9 @@ function timersOf(simulation: Simulation, replica: number) {
  */
 const collideTimers: Move = (turn) => {
   const { simulation, faults } = turn.execution;
-  const group = [...groupAround(turn, target(turn), turn.dice.between(1, 2))];
+  const group = [...groupAround(turn, drawTargetReplica(turn), turn.dice.between(1, 2))];
   const deadlines = group.flatMap((id) => timersOf(simulation, id).map((timer) => timer.deadline));
-  const until = Math.min(Math.max(0, ...deadlines) + 1, simulation.now + TIMER_MAX);
+  const until = Math.min(Math.max(0, ...deadlines) + 1, simulation.now + TIMER_WAIT_MAX);
   for (const replica of until > simulation.now ? group : [])
     if (canStop(turn, replica)) faults.stop('pause', replica, until);
 };
@@ -194,8 +206,8 @@ const collideTimers: Move = (turn) => {
  * Sends a request to `replica` if one of its clients is idle. `reads` is the percentage chance that
  * the request is a read.
  */
-export function ask(
-  { execution, dice, model: { change } }: Turn,
+export function sendRequestTo(
+  { execution, dice, model: { change } }: MoveContext,
   replica: number,
   reads = 25,
 ): void {
@@ -220,47 +232,53 @@ export function ask(
   faults.invoke(
     clients[client]!.id,
     dice.chance(reads)
-      ? { kind: 'check', key: KEY }
-      : { kind: 'change', key: KEY, change: { kind: change, amount } },
+      ? { kind: 'check', key: CHALLENGE_KEY }
+      : { kind: 'change', key: CHALLENGE_KEY, change: { kind: change, amount } },
   );
 }
 
-export const request: Move = (turn) => ask(turn, target(turn));
+export const sendRandomRequest: Move = (turn) => sendRequestTo(turn, drawTargetReplica(turn));
 
-const askEveryone: Move = (turn) => idsOf(turn).forEach((replica) => ask(turn, replica));
+const askEveryone: Move = (turn) =>
+  allReplicaIds(turn).forEach((replica) => sendRequestTo(turn, replica));
 
 /** Cuts off a minority that contains the presumed leader, so that another replica takes over. */
-export const depose: Move = (turn) =>
-  turn.execution.faults.setPairs('block', splitOff(minorityAround(turn, coordinatorOf(turn))));
+export const isolateLeader: Move = (turn) =>
+  turn.execution.faults.setPairs(
+    'block',
+    crossesPartition(drawMinorityWith(turn, presumedLeaderOf(turn))),
+  );
 
-export const askCoordinator: Move = (turn) => ask(turn, coordinatorOf(turn), 10);
+export const sendRequestToLeader: Move = (turn) => sendRequestTo(turn, presumedLeaderOf(turn), 10);
 
 /**
  * Stops dropping and delaying single messages, and at random keeps, repairs or replaces the
  * partition.
  */
-export const calm: Move = (turn) => {
+export const settleNetwork: Move = (turn) => {
   const { faults } = turn.execution;
-  const network = turn.dice.oneOf([null, NONE, NONE, drawPairs(turn), drawPairs(turn)]);
+  const network = turn.dice.oneOf([null, NO_PAIRS, NO_PAIRS, drawPairs(turn), drawPairs(turn)]);
   faults.filters = [];
   if (network) faults.setPairs('block', network);
-  if (network === NONE) faults.setPairs('hold', NONE);
+  if (network === NO_PAIRS) faults.setPairs('hold', NO_PAIRS);
 };
 
 /**
  * Sends a request to every replica, to expose any inconsistent state. Where payments are allowed
  * they are preferred, because a payment's reply also includes the version that it was applied to.
  */
-export const probe: Move = (turn) =>
-  idsOf(turn).forEach((replica) => ask(turn, replica, turn.model.change === 'pay' ? 20 : 70));
+export const probeAllReplicas: Move = (turn) =>
+  allReplicaIds(turn).forEach((replica) =>
+    sendRequestTo(turn, replica, turn.model.change === 'pay' ? 20 : 70),
+  );
 
 /**
  * Returns the duration of the replicas' longest pending timer, which is usually an election
  * timeout, capped at `most`.
  */
 export function longestTimer(
-  { simulation }: Pick<Execution, 'simulation'>,
-  most = TIMER_MAX,
+  { simulation }: Pick<SearchExecution, 'simulation'>,
+  most = TIMER_WAIT_MAX,
 ): Micros {
   const lengths = simulation.replicas.flatMap(({ id }) =>
     timersOf(simulation, id).map(({ setAt, deadline }) => deadline - setAt),
@@ -271,7 +289,7 @@ export function longestTimer(
 /** The random moves, each with its relative weight. */
 const MOVES: readonly (readonly [Move, number])[] = [
   [partition, 6],
-  [request, 6],
+  [sendRandomRequest, 6],
   [disturbOneKind, 4],
   [reorder, 3],
   [restart, 3],
@@ -291,5 +309,5 @@ export function drawMoves(dice: SeededRandom): Move[] {
   const moves = MOVES.flatMap(([move, weight]) =>
     dice.chance(65) ? Array.from({ length: weight }, () => move) : [],
   );
-  return moves.length > 0 ? moves : [request];
+  return moves.length > 0 ? moves : [sendRandomRequest];
 }

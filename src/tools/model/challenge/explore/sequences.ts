@@ -6,22 +6,22 @@
 import type { Micros } from '../../../../engine/model.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import {
-  NONE,
-  ask,
-  askCoordinator,
-  calm,
-  coordinatorOf,
-  depose,
-  idsOf,
+  NO_PAIRS,
+  sendRequestTo,
+  sendRequestToLeader,
+  settleNetwork,
+  presumedLeaderOf,
+  isolateLeader,
+  allReplicaIds,
   longestTimer,
-  minorityAround,
-  probe,
-  splitOff,
-  target,
+  drawMinorityWith,
+  probeAllReplicas,
+  crossesPartition,
+  drawTargetReplica,
 } from './moves.ts';
-import type { Turn } from './moves.ts';
+import type { MoveContext } from './moves.ts';
 
-export interface TimedTurn extends Turn {
+export interface SequenceContext extends MoveContext {
   /**
    * Advances the simulation by `time`. It stops early if `isEnough` returns true or the replicas
    * are idle.
@@ -30,15 +30,15 @@ export interface TimedTurn extends Turn {
   readonly isOver: () => boolean;
 }
 
-export type Sequence = (turn: TimedTurn) => void;
+export type MoveSequence = (turn: SequenceContext) => void;
 
-function endMessageFaults({ execution: { faults } }: Turn): void {
+function endMessageFaults({ execution: { faults } }: MoveContext): void {
   faults.filters = [];
-  faults.setPairs('hold', NONE);
+  faults.setPairs('hold', NO_PAIRS);
 }
 
 /** Waits for a new leader, and returns false if none appears within about two election timeouts. */
-function awaitTakeover({ execution, runFor }: TimedTurn): boolean {
+function awaitTakeover({ execution, runFor }: SequenceContext): boolean {
   const { coordinator } = execution;
   runFor(2 * longestTimer(execution) + ms(250), () => execution.coordinator !== coordinator);
   return execution.coordinator !== coordinator;
@@ -48,7 +48,7 @@ function awaitTakeover({ execution, runFor }: TimedTurn): boolean {
  * Waits until a client has received a successful reply. A request that is sent before that reply
  * may legally be ordered before the write, so it could not expose a stale read.
  */
-function awaitConfirmation({ execution: { simulation }, runFor }: TimedTurn): void {
+function awaitConfirmation({ execution: { simulation }, runFor }: SequenceContext): void {
   const confirmed = (): number =>
     simulation.history.filter(({ outcome }) => outcome === 'ok').length;
   const known = confirmed();
@@ -56,22 +56,22 @@ function awaitConfirmation({ execution: { simulation }, runFor }: TimedTurn): vo
 }
 
 /** Repairs the network and, if there has been no leader yet, waits for an election. */
-function startAfresh(turn: TimedTurn): void {
+function startAfresh(turn: SequenceContext): void {
   endMessageFaults(turn);
-  turn.execution.faults.setPairs('block', NONE);
+  turn.execution.faults.setPairs('block', NO_PAIRS);
   if (turn.execution.coordinator === null) awaitTakeover(turn);
 }
 
 /** Forces up to three quick changes of leader, so that the replicas' logs diverge. */
-export const changeLeaders: Sequence = (turn) => {
+export const changeLeaders: MoveSequence = (turn) => {
   const { dice, runFor } = turn;
   endMessageFaults(turn);
   for (let left = dice.between(1, 3); left > 0 && !turn.isOver(); left--) {
     const kind = dice.oneOf(['alone', 'alone', 'brief', 'long']);
-    if (dice.chance(kind === 'alone' ? 75 : 40)) askCoordinator(turn);
+    if (dice.chance(kind === 'alone' ? 75 : 40)) sendRequestToLeader(turn);
     if (kind === 'brief') runFor(ms(dice.between(10, 120)));
     if (kind === 'long') awaitConfirmation(turn);
-    depose(turn);
+    isolateLeader(turn);
     awaitTakeover(turn);
   }
   if (dice.chance(50)) runFor(ms(800));
@@ -81,23 +81,23 @@ export const changeLeaders: Sequence = (turn) => {
  * Makes a leader replicate entries to a minority only, lose them to its successor, and then win a
  * new election. This exposes state that the leader wrongly keeps from its earlier term.
  */
-export const bringLeaderBack: Sequence = (turn) => {
+export const reelectFormerLeader: MoveSequence = (turn) => {
   const { execution, dice, runFor } = turn;
   const { faults } = execution;
   const askTwice = (replica: number): void => {
-    ask(turn, replica, 10);
+    sendRequestTo(turn, replica, 10);
     runFor(ms(5));
-    ask(turn, replica, 10);
+    sendRequestTo(turn, replica, 10);
   };
   startAfresh(turn);
-  const former = coordinatorOf(turn);
-  const side = minorityAround(turn, former, 'largest');
-  faults.setPairs('block', splitOff(side));
+  const former = presumedLeaderOf(turn);
+  const side = drawMinorityWith(turn, former, 'largest');
+  faults.setPairs('block', crossesPartition(side));
   if (dice.chance(50)) faults.setPairs('hold', (from, to) => side.has(from) && to === former);
   askTwice(former);
   if (!awaitTakeover(turn)) return;
-  const successor = coordinatorOf(turn);
-  if (dice.chance(80)) ask(turn, successor, 10);
+  const successor = presumedLeaderOf(turn);
+  if (dice.chance(80)) sendRequestTo(turn, successor, 10);
   faults.setPairs('block', (from, to) => from !== successor && to !== successor);
   runFor(ms(400));
   // Let only the former leader reach a majority, so that no other of the five replicas can win the
@@ -107,9 +107,9 @@ export const bringLeaderBack: Sequence = (turn) => {
     (from, to) => (from !== former && to !== former) || from === successor || to === successor,
   );
   if (!awaitTakeover(turn) && !awaitTakeover(turn)) return;
-  const reached = minorityAround(turn, former, 'largest');
+  const reached = drawMinorityWith(turn, former, 'largest');
   faults.setPairs('block', (from, to) => from === former && !reached.has(to));
-  faults.setPairs('hold', NONE);
+  faults.setPairs('hold', NO_PAIRS);
   askTwice(former);
   runFor(ms(400));
 };
@@ -118,18 +118,18 @@ export const bringLeaderBack: Sequence = (turn) => {
  * Disconnects one follower from the leader so that the follower takes over. As soon as the new
  * leader has confirmed a write, a request goes to the old leader, which may answer with stale data.
  */
-export const askStaleLeader: Sequence = (turn) => {
+export const askStaleLeader: MoveSequence = (turn) => {
   const { execution, dice, runFor } = turn;
   startAfresh(turn);
-  const old = coordinatorOf(turn);
-  const rival = dice.oneOf(idsOf(turn).toSpliced(old, 1));
+  const old = presumedLeaderOf(turn);
+  const rival = dice.oneOf(allReplicaIds(turn).toSpliced(old, 1));
   const pair = new Set([old, rival]);
   execution.faults.setPairs('block', (from, to) => pair.has(from) && pair.has(to) && from !== to);
   if (!awaitTakeover(turn)) return;
-  execution.faults.setPairs('block', splitOff(new Set([old])));
-  ask(turn, coordinatorOf(turn), 0);
+  execution.faults.setPairs('block', crossesPartition(new Set([old])));
+  sendRequestTo(turn, presumedLeaderOf(turn), 0);
   awaitConfirmation(turn);
-  ask(turn, old, 75);
+  sendRequestTo(turn, old, 75);
   runFor(ms(300));
 };
 
@@ -137,16 +137,16 @@ export const askStaleLeader: Sequence = (turn) => {
  * Cuts a replica off between two rounds of a request's messages, so that the last round reaches
  * only a minority.
  */
-export const interruptRequests: Sequence = (turn) => {
+export const interruptRequests: MoveSequence = (turn) => {
   const { execution, dice, runFor } = turn;
   endMessageFaults(turn);
   for (let left = dice.between(1, 3); left > 0 && !turn.isOver(); left--) {
-    const replica = target(turn);
+    const replica = drawTargetReplica(turn);
     const { broadcasts } = execution;
-    execution.faults.setPairs('block', NONE);
-    ask(turn, replica, 50);
+    execution.faults.setPairs('block', NO_PAIRS);
+    sendRequestTo(turn, replica, 50);
     runFor(ms(300), () => execution.broadcasts > broadcasts);
-    execution.faults.setPairs('block', splitOff(minorityAround(turn, execution.actor)));
+    execution.faults.setPairs('block', crossesPartition(drawMinorityWith(turn, execution.actor)));
     runFor(ms(300));
   }
 };
@@ -155,12 +155,12 @@ export const interruptRequests: Sequence = (turn) => {
  * Gives the replicas time to recover and then sends requests to all of them, so that inconsistent
  * state becomes visible to clients.
  */
-export const letClientsLook: Sequence = (turn) => {
+export const recoverAndProbe: MoveSequence = (turn) => {
   const { execution, dice, runFor } = turn;
   for (let left = dice.between(1, 2); left > 0 && !turn.isOver(); left--) {
-    calm(turn);
+    settleNetwork(turn);
     if (dice.chance(60)) runFor(longestTimer(execution) + ms(250));
-    probe(turn);
+    probeAllReplicas(turn);
     runFor(ms(600));
   }
 };

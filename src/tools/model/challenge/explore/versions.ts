@@ -4,7 +4,7 @@
  */
 import type { HeldVersion, OperationId, Reply, VersionId } from '../../../../engine/model.ts';
 
-export class Versions {
+export class VersionTracker {
   /**
    * True once two versions were derived from the same parent, or the same write was applied to two
    * different parents.
@@ -17,7 +17,7 @@ export class Versions {
   private readonly byId: Map<VersionId, HeldVersion>;
   private readonly successors: Map<VersionId, VersionId>;
 
-  constructor(original?: Versions) {
+  constructor(original?: VersionTracker) {
     if (original) {
       this.isForked = original.isForked;
       this.latestAnswered = original.latestAnswered;

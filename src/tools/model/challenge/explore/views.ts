@@ -7,11 +7,11 @@
  * for a commit index if it never exceeds the log's length, and for a term if it does. The guesses
  * only steer the search, and never decide a verdict.
  */
-import { entryOf } from '../../../../engine/protocol/custom/declaration.ts';
-import type { DeclaredEntry } from '../../../../engine/protocol/custom/declaration.ts';
+import { toDeclaredEntry } from '../../../../engine/protocol/custom/declaration.ts';
+import type { DeclaredLogEntry } from '../../../../engine/protocol/custom/declaration.ts';
 import type { CustomState } from '../../../../engine/protocol/custom/types.ts';
 import type { RaftView } from '../../../../engine/measure/raft-safety.ts';
-import { memoized } from './memoized.ts';
+import { memoizeByString } from './memoized.ts';
 import { isLabel } from './message-kind.ts';
 
 export interface ReplicaSummary extends RaftView {
@@ -31,7 +31,7 @@ interface Fields {
   readonly labels: string;
   readonly detail: string;
   readonly numbers: readonly (readonly [string, number])[];
-  readonly log: readonly DeclaredEntry[];
+  readonly log: readonly DeclaredLogEntry[];
   readonly stamps: readonly ReplicaSummary['stamp'][];
 }
 
@@ -68,12 +68,15 @@ function fieldsOf(json: string): Fields {
   return { labels, detail, numbers, log: log.map(guessedEntry), stamps };
 }
 
-const guessedEntry = (entry: unknown): DeclaredEntry =>
-  entryOf(entry, Object.values(entry ?? {}).find((value) => typeof value === 'number') ?? 0);
+const guessedEntry = (entry: unknown): DeclaredLogEntry =>
+  toDeclaredEntry(
+    entry,
+    Object.values(entry ?? {}).find((value) => typeof value === 'number') ?? 0,
+  );
 
-export class Summaries {
-  private readonly fields = memoized(fieldsOf);
-  private readonly entry = memoized((json) => guessedEntry(JSON.parse(json)));
+export class ReplicaSummarizer {
+  private readonly fields = memoizeByString(fieldsOf);
+  private readonly entry = memoizeByString((json) => guessedEntry(JSON.parse(json)));
   /**
    * The numeric fields that cannot be a term or an index, because they have decreased or left the
    * plausible range.

@@ -3,8 +3,8 @@
  * can prove one. They assume Raft's rules, so another protocol can trigger them and still be
  * correct. They therefore only steer the search for bugs, and never decide a verdict.
  */
-import { commonLength } from '../../../../engine/measure/raft-safety.ts';
-import type { Versions } from './versions.ts';
+import { sharedPrefixLength } from '../../../../engine/measure/raft-safety.ts';
+import type { VersionTracker } from './versions.ts';
 import type { ReplicaSummary } from './views.ts';
 import { isMajority } from '../../../../engine/quorum.ts';
 
@@ -15,13 +15,13 @@ type Confirmed = ReadonlySet<number>;
  * The term and vote that a replica had just before it changed that vote or went back to an earlier
  * term.
  */
-export interface Retraction {
+export interface VoteRetraction {
   readonly replica: number;
   readonly term: number;
   readonly votedFor: number | null;
 }
 
-export const hasRetracted = (before: ReplicaSummary, after: ReplicaSummary): boolean =>
+export const hasRetractedVote = (before: ReplicaSummary, after: ReplicaSummary): boolean =>
   after.term < before.term ||
   (after.term === before.term && before.votedFor !== null && after.votedFor !== before.votedFor);
 
@@ -34,7 +34,7 @@ const holdsForMost = (all: Replicas, has: (replica: ReplicaSummary) => boolean):
 const anyPair = (all: Replicas, holds: (a: ReplicaSummary, b: ReplicaSummary) => boolean) =>
   all.some((a, i) => all.some((b, j) => i !== j && holds(a, b)));
 const lacksCommitted = (replica: ReplicaSummary, committer: ReplicaSummary): boolean =>
-  commonLength(committer.log, replica.log) < committer.commitIndex;
+  sharedPrefixLength(committer.log, replica.log) < committer.commitIndex;
 
 /**
  * Returns true if `replica` lacks an entry that `committer` has committed, and the test could
@@ -43,14 +43,14 @@ const lacksCommitted = (replica: ReplicaSummary, committer: ReplicaSummary): boo
  */
 const mattersIfLost = (replica: ReplicaSummary, committer: ReplicaSummary, confirmed: Confirmed) =>
   committer.log
-    .slice(commonLength(committer.log, replica.log), committer.commitIndex)
+    .slice(sharedPrefixLength(committer.log, replica.log), committer.commitIndex)
     .some(({ request }) => replica.isDeclared || confirmed.has(request));
 
 /**
  * Returns true if another candidate could still win the vote that was retracted, so that the
  * replica would vote twice in one term.
  */
-function canVoteAgain(all: Replicas, { replica, term, votedFor }: Retraction): boolean {
+function canVoteAgain(all: Replicas, { replica, term, votedFor }: VoteRetraction): boolean {
   const voter = all[replica]!;
   const canStand = (candidate: ReplicaSummary, id: number): boolean =>
     id !== votedFor &&
@@ -89,7 +89,7 @@ const canLoseCommitted = (all: Replicas, confirmed: Confirmed): boolean =>
  */
 const isUnsafe = (all: Replicas, confirmed: Confirmed): boolean =>
   anyPair(all, (a, b) => {
-    const firstDifferent = commonLength(a.log, b.log);
+    const firstDifferent = sharedPrefixLength(a.log, b.log);
     if (Math.min(a.commitIndex, b.commitIndex) > firstDifferent && mattersIfLost(a, b, confirmed))
       return true;
     if (leads(a) && leads(b) && a.term === b.term) return true;
@@ -109,10 +109,10 @@ const canMissAnswered = (all: Replicas, [latestAnswered]: ReplicaSummary['stamp'
  * Rates how close the replicas seem to a safety failure: 0 if nothing looks wrong, 1 if a violation
  * has become possible, and 2 if the state already looks unsafe.
  */
-export function suspicionOf(
+export function suspicionLevelOf(
   all: Replicas,
-  retraction: Retraction | null,
-  { confirmed, latestAnswered }: Pick<Versions, 'confirmed' | 'latestAnswered'>,
+  retraction: VoteRetraction | null,
+  { confirmed, latestAnswered }: Pick<VersionTracker, 'confirmed' | 'latestAnswered'>,
 ): 0 | 1 | 2 {
   const looksLikeRaft = all.some(
     ({ log, role }) => log.length > 0 || /lead|candid|follow/.test(role),

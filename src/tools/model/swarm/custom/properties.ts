@@ -4,10 +4,10 @@
  * answering again after recovery.
  */
 import { DEFAULT_PROFILE } from '../../../../engine/bugs/profile.ts';
-import type { Profile } from '../../../../engine/bugs/profile.ts';
-import { answeredAfterRecovery, propertiesFor } from '../property.ts';
+import type { RandomRunProfile } from '../../../../engine/bugs/profile.ts';
+import { answeredAfterRecovery, propertyBuildersFor } from '../property.ts';
 
-const { safety, liveness } = propertiesFor('custom');
+const { safety, liveness } = propertyBuildersFor('custom');
 const given = (): boolean => true;
 
 export const CUSTOM_PROPERTIES = [
@@ -22,7 +22,7 @@ export const CUSTOM_PROPERTIES = [
  * Returns the profile of random runs for a user's protocol. Clients do not retry, so the protocol
  * does not need to deduplicate requests.
  */
-export const customProfile = (source: string): Profile => ({
+export const customProfile = (source: string): RandomRunProfile => ({
   ...DEFAULT_PROFILE,
   modes: ['custom'],
   custom: { source },

@@ -3,27 +3,30 @@
  * depend on its settings, so each property's `given` states when it applies, and `holds` checks it.
  */
 
-import { FIRST_STAMP, compareStamps } from '../../../../engine/causality/stamp.ts';
+import { INITIAL_STAMP, compareStamps } from '../../../../engine/causality/stamp.ts';
 import type { Stamp } from '../../../../engine/causality/stamp.ts';
 import { judgeLinearizable } from '../../../../engine/checker/search/judge.ts';
-import { asOf } from '../../../../engine/history/as-of.ts';
+import { dataFreshAt } from '../../../../engine/history/as-of.ts';
 import { recordedEventsOf } from '../../../../engine/history/recorded-events.ts';
 import type { RecordedEvent } from '../../../../engine/history/recorded.ts';
-import { INITIAL } from '../../../../engine/model.ts';
+import { INITIAL_VERSION_ID } from '../../../../engine/model.ts';
 import type { Key, VersionId } from '../../../../engine/model.ts';
-import { requirement } from '../../../../engine/protocol/dynamo/levels.ts';
-import type { Requirement } from '../../../../engine/protocol/dynamo/levels.ts';
-import { regionOf } from '../../../../engine/protocol/dynamo/placement.ts';
-import { fewestShared, walkUnder } from '../../../../engine/protocol/dynamo/quorum-math.ts';
-import type { DynamoRecord } from '../../../../engine/protocol/dynamo/types.ts';
+import { quorumRequirementFor } from '../../../../engine/protocol/dynamo/levels.ts';
+import type { QuorumRequirement } from '../../../../engine/protocol/dynamo/levels.ts';
+import { regionLookupFor } from '../../../../engine/protocol/dynamo/placement.ts';
+import {
+  minQuorumOverlap,
+  preferenceListForConfig,
+} from '../../../../engine/protocol/dynamo/quorum-math.ts';
+import type { DynamoJournalRecord } from '../../../../engine/protocol/dynamo/types.ts';
 import { resolveDynamoConfig } from '../../../../engine/protocol/dynamo/resolve-config.ts';
 import type { DynamoScenarioSettings } from '../../../../engine/protocol/dynamo/settings-schema.ts';
 import { protocolSetup } from '../../../../engine/scenario/protocol-setup.ts';
-import { mergesAny } from '../../../../engine/scenario/kinds.ts';
+import { hasCrdtKeys } from '../../../../engine/scenario/kinds.ts';
 import type { Simulation } from '../../../../engine/simulation/simulation.ts';
 import type { ConsistencyLevelName } from '../../../../engine/scenario/types.ts';
-import { missingIn } from '../../../../engine/money/missing.ts';
-import { answeredAfterRecovery, propertiesFor } from '../property.ts';
+import { countMissingCrdtUpdates } from '../../../../engine/money/missing.ts';
+import { answeredAfterRecovery, propertyBuildersFor } from '../property.ts';
 import type { SwarmConditions, SwarmObservation, SwarmProperty } from '../property.ts';
 
 const dynamoSettings = ({ service }: SwarmConditions): DynamoScenarioSettings =>
@@ -87,7 +90,7 @@ function replacedWhatTheySaw({ simulation }: SwarmObservation): boolean {
 function stampsByVersion({ replicas }: Simulation): ReadonlyMap<VersionId, readonly Stamp[]> {
   const dates = new Map<VersionId, readonly Stamp[]>();
   for (const { journal } of replicas) {
-    for (const record of journal as readonly DynamoRecord[]) {
+    for (const record of journal as readonly DynamoJournalRecord[]) {
       if (record.kind !== 'applied') continue;
       const { value, stamp } = record.version;
       const known = dates.get(value.id) ?? [];
@@ -115,12 +118,12 @@ function neverWentBack({ simulation }: SwarmObservation): boolean {
   return reads.every(({ op: { key }, seen, invokedIndex }) => {
     for (; over[next]!.finishedIndex < invokedIndex; next++) {
       const { op, seen: returned } = over[next]!;
-      const [date = FIRST_STAMP] = dates.get(returned!.id) ?? [];
-      if (compareStamps(date, newest.get(op.key) ?? FIRST_STAMP) > 0) newest.set(op.key, date);
+      const [date = INITIAL_STAMP] = dates.get(returned!.id) ?? [];
+      if (compareStamps(date, newest.get(op.key) ?? INITIAL_STAMP) > 0) newest.set(op.key, date);
     }
     // A retried write can have several timestamps. Take the newest, to avoid reporting a false violation.
-    const date = dates.get(seen!.id)?.at(-1) ?? FIRST_STAMP;
-    return compareStamps(date, newest.get(key) ?? FIRST_STAMP) >= 0;
+    const date = dates.get(seen!.id)?.at(-1) ?? INITIAL_STAMP;
+    return compareStamps(date, newest.get(key) ?? INITIAL_STAMP) >= 0;
   });
 }
 
@@ -130,7 +133,7 @@ function withinReportedStaleness({ simulation }: SwarmObservation): boolean {
   const answers = simulation.history.filter(({ outcome }) => outcome === 'ok');
   const over = answers.toSorted((a, b) => a.finishedAt - b.finishedAt);
   const dated = answers.flatMap((record) => {
-    const at = asOf(record);
+    const at = dataFreshAt(record);
     return at === undefined ? [] : [{ at, record }];
   });
   const newest = new Map<Key, Stamp>();
@@ -140,24 +143,24 @@ function withinReportedStaleness({ simulation }: SwarmObservation): boolean {
     .every(({ at, record: { op, seen } }) => {
       for (; next < over.length && over[next]!.finishedAt < at; next++) {
         const { id, op: before, seen: returned } = over[next]!;
-        const [date = FIRST_STAMP] = dates.get(before.f === 'read' ? returned!.id : id) ?? [];
-        if (compareStamps(date, newest.get(before.key) ?? FIRST_STAMP) > 0)
+        const [date = INITIAL_STAMP] = dates.get(before.f === 'read' ? returned!.id : id) ?? [];
+        if (compareStamps(date, newest.get(before.key) ?? INITIAL_STAMP) > 0)
           newest.set(before.key, date);
       }
       // A retried write can have several timestamps. Use the newest, to avoid a false violation.
-      const date = dates.get(seen!.id)?.at(-1) ?? FIRST_STAMP;
-      return compareStamps(date, newest.get(op.key) ?? FIRST_STAMP) >= 0;
+      const date = dates.get(seen!.id)?.at(-1) ?? INITIAL_STAMP;
+      return compareStamps(date, newest.get(op.key) ?? INITIAL_STAMP) >= 0;
     });
 }
 
 /** Returns a sample key's replicas, and the read and write quorums required in each region. */
 function quorumsOf({ service, scenario }: SwarmConditions) {
   const config = resolveDynamoConfig(protocolSetup(service, scenario));
-  const { owners } = walkUnder(config, '');
-  const region = regionOf(config);
+  const { owners } = preferenceListForConfig(config, '');
+  const region = regionLookupFor(config);
   const regions = [...new Set(config.members.map(region))];
-  const asked = (level: ConsistencyLevelName | number): Requirement[] =>
-    regions.map((local) => requirement(level, owners, region, local));
+  const asked = (level: ConsistencyLevelName | number): QuorumRequirement[] =>
+    regions.map((local) => quorumRequirementFor(level, owners, region, local));
   return { owners, writes: asked(config.write), reads: asked(config.read) };
 }
 
@@ -171,8 +174,8 @@ function quorumsIntersect(
   second: 'reads' | 'writes',
 ): boolean {
   const { owners, ...asked } = quorumsOf(conditions);
-  const meet = (quorum: Requirement, other: Requirement): boolean =>
-    fewestShared(quorum, other, owners.length) > 0;
+  const meet = (quorum: QuorumRequirement, other: QuorumRequirement): boolean =>
+    minQuorumOverlap(quorum, other, owners.length) > 0;
   return (
     conditions.service.quorum === 'strict' &&
     asked[first].every((quorum) => asked[second].every((other) => meet(quorum, other)))
@@ -223,11 +226,16 @@ function isLinearizable({ simulation }: SwarmObservation): boolean {
     events[record.invokedIndex] = invocation;
     if (completion) events[record.finishedIndex] = completion;
   }
-  const history = { id: 'swarm', model: 'update-register', init: INITIAL, events } as const;
+  const history = {
+    id: 'swarm',
+    model: 'update-register',
+    init: INITIAL_VERSION_ID,
+    events,
+  } as const;
   return judgeLinearizable(history, { explained: false }).verdict === 'ok';
 }
 
-const { safety, liveness } = propertiesFor('dynamo');
+const { safety, liveness } = propertyBuildersFor('dynamo');
 
 export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
   safety('serial-is-linearizable', { given: hasOnePaxos, holds: isLinearizable }),
@@ -290,8 +298,8 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
     holds: ({ simulation }) => !simulation.measures().unlike,
   }),
   liveness('nothing-lost', {
-    given: (conditions) => mergesAny(conditions.service.settings) && repairs(conditions),
-    holds: ({ simulation }) => missingIn(simulation) === 0,
+    given: (conditions) => hasCrdtKeys(conditions.service.settings) && repairs(conditions),
+    holds: ({ simulation }) => countMissingCrdtUpdates(simulation) === 0,
   }),
   liveness('copies-agree', {
     given: repairs,

@@ -2,7 +2,7 @@
  * The properties that random runs check for the longest-chain protocol. Finality is not checked,
  * because the protocol can revert a confirmed payment.
  */
-import type { Observer, ReplicaView } from '../../../../engine/kernel/ports.ts';
+import type { CloneableObserver, ReplicaView } from '../../../../engine/kernel/ports.ts';
 import type { Key } from '../../../../engine/model.ts';
 import type { LedgerBlock } from '../../../../engine/protocol/blocks.ts';
 import type { NakamotoState } from '../../../../engine/protocol/nakamoto/nakamoto.ts';
@@ -15,7 +15,7 @@ export function observeNakamoto(
   broken: Set<string>,
   replicas: () => readonly ReplicaView[],
   initial: Readonly<Record<Key, number>>,
-): Observer {
+): CloneableObserver {
   const tips = new Map<number, LedgerBlock>();
   return {
     clone: () => {

@@ -25,7 +25,7 @@ export type RaftEvidence =
  * Finds evidence in the replicas' state that `property` was violated. Returns null if the violation shows only in the
  * replies to clients.
  */
-export function evidenceOf(seen: SwarmObservation, property: string): RaftEvidence | null {
+export function findRaftEvidence(seen: SwarmObservation, property: string): RaftEvidence | null {
   const { simulation, invariants } = seen;
   const { hosts } = simulation.scenario;
   const hostOf = (replica: ReplicaId): string => {

@@ -7,7 +7,7 @@
  * have shown so far: each term's leader, and the first entry that was seen, committed and applied
  * at each index.
  */
-import type { Observer, ReplicaView } from '../../../../engine/kernel/ports.ts';
+import type { CloneableObserver, ReplicaView } from '../../../../engine/kernel/ports.ts';
 import type { Micros, ReplicaId } from '../../../../engine/model.ts';
 import {
   cloneLog,
@@ -16,7 +16,7 @@ import {
   lastIndex,
   termAt,
 } from '../../../../engine/protocol/raft/log.ts';
-import type { RaftEntry, Log } from '../../../../engine/protocol/raft/log.ts';
+import type { RaftEntry, RaftLog } from '../../../../engine/protocol/raft/log.ts';
 import type { RaftState } from '../../../../engine/protocol/raft/state.ts';
 
 export type RaftInvariantName =
@@ -35,7 +35,7 @@ export interface RaftInvariantViolation {
 
 interface ReplicaSnapshot {
   /** The replica's log when it was last observed, for finding the entries that have changed since. */
-  log: Log;
+  log: RaftLog;
   /** The term in which the replica was leader when last observed; 0 if it was not leader. */
   leaderTerm: number;
   commitIndex: number;
@@ -51,7 +51,7 @@ function same(a: RaftEntry | undefined, b: RaftEntry | undefined): boolean {
 }
 
 /** Returns true if the log has this entry at `index`, or a snapshot that covers it. */
-const holds = (log: Log, index: number, entry: RaftEntry): boolean =>
+const holds = (log: RaftLog, index: number, entry: RaftEntry): boolean =>
   index < log.first || same(entry, entryAt(log, index));
 
 const keyOf = (index: number, term: number): number => index * 2 ** 24 + term;
@@ -132,7 +132,7 @@ export class RaftInvariants {
     this.broken.push({ invariant, replica, index, term });
   }
 
-  private hasLogChanged(state: RaftState, log: Log): boolean {
+  private hasLogChanged(state: RaftState, log: RaftLog): boolean {
     const last = lastIndex(state.log);
     return log.length !== state.log.length || entryAt(log, last) !== entryAt(state.log, last);
   }
@@ -141,7 +141,7 @@ export class RaftInvariants {
    * Returns the first index at which `log` differs from `before`. Compacted entries are committed,
    * so they are skipped.
    */
-  private firstChangedIndex({ log }: RaftState, before: Log): number {
+  private firstChangedIndex({ log }: RaftState, before: RaftLog): number {
     const first = Math.max(log.first, before.first);
     let index = Math.max(first, Math.min(before.length, log.length));
     while (index > first && entryAt(before, index - 1) !== entryAt(log, index - 1)) index--;
@@ -217,7 +217,7 @@ export class RaftInvariants {
 export function observeRaft(
   invariants: RaftInvariants,
   replicas: () => readonly ReplicaView[],
-): Observer {
+): CloneableObserver {
   return {
     clone: () => observeRaft(invariants.clone(), replicas),
     stepped(_now: Micros, slot: number): void {

@@ -1,10 +1,14 @@
 import type { OperationRecord } from '../../../../engine/history/history.ts';
-import { moneyIn, openIn, paymentsIn } from '../../../../engine/money/money.ts';
+import {
+  moneyTotalsOf,
+  openPaymentsIn,
+  coordinatedPaymentsIn,
+} from '../../../../engine/money/money.ts';
 import type { Simulation } from '../../../../engine/simulation/simulation.ts';
 import type { Scenario } from '../../../../engine/scenario/types.ts';
 import type { SwarmProperty } from '../property.ts';
 
-export const isPaying = ({ services }: Pick<Scenario, 'services'>): boolean =>
+export const hasBankAccounts = ({ services }: Pick<Scenario, 'services'>): boolean =>
   Object.values(services).some(({ keys = {} }) =>
     Object.values(keys).some(({ kind }) => kind === 'account'),
   );
@@ -23,10 +27,10 @@ function reportedPaid({ flows }: Simulation, { id, outcome }: OperationRecord): 
  * exactly those payments.
  */
 function paidOnce(simulation: Simulation): boolean {
-  const money = moneyIn(simulation);
+  const money = moneyTotalsOf(simulation);
   if (!money) return false;
   const paid = new Set(
-    paymentsIn(simulation).flatMap(({ id, stage }) => (stage === 'paid' ? [id] : [])),
+    coordinatedPaymentsIn(simulation).flatMap(({ id, stage }) => (stage === 'paid' ? [id] : [])),
   );
   const changes = new Map<string, number>();
   const add = (key: string, amount: number) => changes.set(key, (changes.get(key) ?? 0) + amount);
@@ -56,9 +60,9 @@ const atTheEnd = (name: string, holds: (simulation: Simulation) => boolean): Swa
 });
 
 export const PAYMENT_PROPERTIES: readonly SwarmProperty[] = [
-  atTheEnd('no-payment-left-open', (simulation) => openIn(simulation).length === 0),
+  atTheEnd('no-payment-left-open', (simulation) => openPaymentsIn(simulation).length === 0),
   atTheEnd('no-rupee-made-or-gone', (simulation) => {
-    const money = moneyIn(simulation);
+    const money = moneyTotalsOf(simulation);
     return money !== null && money.onAccounts === money.atFirst;
   }),
   atTheEnd('paid-once-or-not-at-all', paidOnce),

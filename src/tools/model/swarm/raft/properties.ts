@@ -1,9 +1,9 @@
-import { wallet } from '../../../../engine/datatypes/wallet/record.ts';
+import { walletKind } from '../../../../engine/datatypes/wallet/record.ts';
 import type { ClientId, Key, OperationId } from '../../../../engine/model.ts';
 import type { RaftEntry } from '../../../../engine/protocol/raft/log.ts';
-import { DRIFT_BOUND } from '../../../../engine/protocol/raft/settings.ts';
+import { DEFAULT_CLOCK_DRIFT_PPM } from '../../../../engine/protocol/raft/settings.ts';
 import type { RaftState } from '../../../../engine/protocol/raft/state.ts';
-import { answeredAfterRecovery, propertiesFor } from '../property.ts';
+import { answeredAfterRecovery, propertyBuildersFor } from '../property.ts';
 import type { SwarmConditions, SwarmObservation, SwarmProperty } from '../property.ts';
 import type { RaftInvariantName } from './invariants.ts';
 
@@ -36,7 +36,7 @@ export function expectedBalances(
     newest.set(client, id);
     const seen = { data: held.get(op.key) ?? null };
     const data =
-      op.f === 'update' ? (wallet.change(seen, op.change, { replica: 0 })?.data ?? null) : null;
+      op.f === 'update' ? (walletKind.change(seen, op.change, { replica: 0 })?.data ?? null) : null;
     if (data !== null) held.set(op.key, data);
   }
   return held;
@@ -111,11 +111,11 @@ const disksKeepUp = ({ scenario }: SwarmConditions): boolean => {
  * Returns false if lease reads are enabled and some host's clock drifts by more than `driftBound`.
  */
 const leasesHold = ({ scenario, service }: SwarmConditions): boolean => {
-  const { reads, driftBound = DRIFT_BOUND } = service.settings.raft ?? {};
+  const { reads, driftBound = DEFAULT_CLOCK_DRIFT_PPM } = service.settings.raft ?? {};
   const within = scenario.hosts.every(({ clockDrift = 0 }) => Math.abs(clockDrift) <= driftBound);
   return reads !== 'lease' || within;
 };
-const { safety, liveness } = propertiesFor('raft');
+const { safety, liveness } = propertyBuildersFor('raft');
 
 export const RAFT_PROPERTIES: readonly SwarmProperty[] = [
   invariant('election-safety', 'Election Safety'),

@@ -1,10 +1,13 @@
 import type { TendermintSettings } from '../../../../engine/protocol/tendermint/record.ts';
-import { toleratedOf } from '../../../../engine/protocol/tendermint/state.ts';
+import { maxByzantineReplicas } from '../../../../engine/protocol/tendermint/state.ts';
 import type { SeededRandom } from '../../../../engine/dice.ts';
 
 /** Draws Tendermint settings. Most runs get as many Byzantine replicas as the protocol tolerates. */
-export function drawTendermint(dice: SeededRandom, hosts: readonly string[]): TendermintSettings {
-  const f = toleratedOf(hosts.length);
+export function drawTendermintSettings(
+  dice: SeededRandom,
+  hosts: readonly string[],
+): TendermintSettings {
+  const f = maxByzantineReplicas(hosts.length);
   const left = [...hosts];
   const byzantine = Array.from(
     { length: dice.chance(80) ? f : dice.between(0, f) },

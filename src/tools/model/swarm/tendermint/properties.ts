@@ -1,9 +1,9 @@
 /** Tendermint's safety and liveness properties, which hold if under a third of the replicas are Byzantine. */
-import type { Observer, ReplicaView } from '../../../../engine/kernel/ports.ts';
+import type { CloneableObserver, ReplicaView } from '../../../../engine/kernel/ports.ts';
 import type { BlockId } from '../../../../engine/protocol/blocks.ts';
 import { requestIdsIn } from '../../../../engine/protocol/state-machine/blocks.ts';
 import type { TendermintMessage } from '../../../../engine/protocol/tendermint/messages.ts';
-import { isByzantine, toleratedOf } from '../../../../engine/protocol/tendermint/state.ts';
+import { isByzantine, maxByzantineReplicas } from '../../../../engine/protocol/tendermint/state.ts';
 import type { TendermintState } from '../../../../engine/protocol/tendermint/state.ts';
 import { replayChain } from '../blocks.ts';
 import { answeredAfterRecovery } from '../property.ts';
@@ -13,7 +13,7 @@ import type { SwarmConditions, SwarmProperty } from '../property.ts';
 export function observeTendermint(
   broken: Set<string>,
   replicas: () => readonly ReplicaView[],
-): Observer {
+): CloneableObserver {
   /**
    * For each height, the first block that any correct replica decided. The block's requests are stored too, because a
    * Byzantine replica could reuse a block id with different requests.
@@ -59,7 +59,7 @@ export function observeTendermint(
 }
 
 const fewAreByzantine = ({ service: { hosts, settings } }: SwarmConditions): boolean =>
-  (settings.tendermint?.byzantine?.length ?? 0) <= toleratedOf(hosts.length);
+  (settings.tendermint?.byzantine?.length ?? 0) <= maxByzantineReplicas(hosts.length);
 
 const property = (
   name: string,

@@ -92,14 +92,14 @@ function withoutRemark(text: string): { readonly time: string; readonly remark?:
   // those.
   if (!found || !REMARK.test(bare(text))) return { time: text };
   const remark = found[0].replace(/^[ ,]+/, '');
-  const { unit, direction } = scaleOf([remark]);
+  const { unit, direction } = notationFromCaptions([remark]);
   const isMeaningful = unit ?? (direction && direction !== 'round-trip');
   return isMeaningful || NOT_A_TIME.test(text)
     ? { time: text }
     : { time: text.slice(0, found.index).trim(), remark };
 }
 
-export function isTime(cell: string): boolean {
+export function isTimeCell(cell: string): boolean {
   if (cell === '' || cell.length > LONGEST_CELL) return false;
   if (SINGLE.test(cell)) return true;
   const text = bare(withoutRemark(plain(cell)).time);
@@ -119,12 +119,12 @@ export const isPlainTime = (cell: string): boolean => SINGLE.test(plain(cell));
  * Returns true for the word "self". In place of a time it marks the diagonal, but anywhere else it
  * is a name.
  */
-export const isSelf = (cell: string): boolean => /^self$/i.test(cell);
+export const isSelfMarker = (cell: string): boolean => /^self$/i.test(cell);
 
-export const isName = (cell: string): boolean => !isTime(cell) && !NOT_MEASURED.test(cell);
+export const isNameCell = (cell: string): boolean => !isTimeCell(cell) && !NOT_MEASURED.test(cell);
 
 /** Splits a heading into lower-case words, so that `avgRtt_ms` becomes `avg rtt ms`. */
-export const wordsOf = (heading: string): string =>
+export const normalizeHeading = (heading: string): string =>
   plain(heading)
     .replace(/(?<=[a-z])(?=[A-Z])|[_\u2010-\u2015-]/g, ' ')
     .toLowerCase();
@@ -139,15 +139,16 @@ const EXTREME = /\b(?:min|max|minimum|maximum|best|worst|p ?(?!50)\d+)\b/;
 const OTHER_MEASURE =
   /\b(?:jitter|loss|mdev|std ?dev|km|miles|distance|hops|[mg]bps|bandwidth|cost|count|samples)\b/;
 
-export const isOtherMeasure = (heading: string): boolean => OTHER_MEASURE.test(wordsOf(heading));
+export const isNonLatencyHeading = (heading: string): boolean =>
+  OTHER_MEASURE.test(normalizeHeading(heading));
 
 /**
  * Returns the index of the heading that best describes a typical round trip, such as a median or an
  * average. Returns -1 if there is no single best heading.
  */
-export function typicalOf(headings: readonly string[]): number {
+export function findTypicalLatencyHeading(headings: readonly string[]): number {
   let left = headings
-    .map((heading, at) => ({ words: wordsOf(heading), at }))
+    .map((heading, at) => ({ words: normalizeHeading(heading), at }))
     .filter(({ words }) => !EXTREME.test(words) && !OTHER_MEASURE.test(words));
   for (const pattern of TYPICAL) {
     const matching = left.filter(({ words }) => pattern.test(words));
@@ -191,11 +192,11 @@ const STATISTICS = new RegExp(String.raw`\b${STATISTIC}(?: ?/ ?${STATISTIC})+`);
  * Reads the unit, the direction and the order of statistics from a table's title, headings and
  * footnotes.
  */
-export function scaleOf(captions: readonly string[]): LatencyNotation {
+export function notationFromCaptions(captions: readonly string[]): LatencyNotation {
   const unit = captions
     .map((caption) => UNIT.exec(plain(caption).replace(COUNTRY, '')))
     .findLast(Boolean);
-  const words = wordsOf(captions.join('\n').replaceAll(', ', ' '))
+  const words = normalizeHeading(captions.join('\n').replaceAll(', ', ' '))
     .replace(HALF_TRIP, 'one way')
     .replace(CONTRAST, '');
   const [isOneWay, isRoundTrip] = DIRECTIONS.map((direction) => direction.test(words));
@@ -222,9 +223,9 @@ const GENERAL =
  * Returns the sentences of a footnote that are about the table's times. A sentence such as
  * "Timeouts are in seconds" is left out.
  */
-export const aboutTimes = (footnote: string): string[] =>
+export const sentencesAboutLatency = (footnote: string): string[] =>
   footnote.split(/[.;] /).filter((sentence) => {
-    const [opening = '', rest] = wordsOf(sentence).split(AFTER_SUBJECT, 2);
+    const [opening = '', rest] = normalizeHeading(sentence).split(AFTER_SUBJECT, 2);
     const subject =
       opening
         .split(/[:,](?= ?[a-z])/)
@@ -252,7 +253,7 @@ function numberIn(text: string, scale: LatencyNotation): Omit<CellTime, 'isOneWa
   const times = parts.map((part) => msOf(part?.[1], part?.[2] ?? parts.at(-1)?.[2]));
   const { statistics } = scale;
   if (statistics && times.length >= statistics.length)
-    return { ms: times[typicalOf(statistics)] ?? NaN, form: 'summary' };
+    return { ms: times[findTypicalLatencyHeading(statistics)] ?? NaN, form: 'summary' };
   const [min = NaN, avg = NaN, max = NaN] = times;
   return { ms: times.length <= 4 && min <= avg && avg <= max ? avg : NaN, form: 'summary' };
 }
@@ -263,9 +264,12 @@ type Unreadable = 'bad-cell' | 'ambiguous-cell' | 'several-times';
  * Parses a cell as a round-trip time. Returns null if nothing was measured, or the kind of error if
  * the cell is unreadable. For example, `1,200` is ambiguous, because it could mean 1.2 or 1200.
  */
-export function timeIn(written: string, scale: LatencyNotation): CellTime | null | Unreadable {
+export function parseTimeCell(
+  written: string,
+  scale: LatencyNotation,
+): CellTime | null | Unreadable {
   const cell = plain(written);
-  if (NOT_MEASURED.test(cell) || isSelf(cell)) return null;
+  if (NOT_MEASURED.test(cell) || isSelfMarker(cell)) return null;
   if (cell.length > LONGEST_CELL) return 'bad-cell';
   if (SEVERAL.test(cell)) return 'several-times';
   const { time: text, remark } = withoutRemark(cell);
@@ -279,10 +283,10 @@ export function timeIn(written: string, scale: LatencyNotation): CellTime | null
     : 'bad-cell';
 }
 
-export function roundTripIn(
+export function parseRoundTripMs(
   written: string,
   scale: LatencyNotation = {},
 ): number | null | Unreadable {
-  const time = timeIn(written, scale);
+  const time = parseTimeCell(written, scale);
   return time === null || typeof time === 'string' ? time : time.ms;
 }

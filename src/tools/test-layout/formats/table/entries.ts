@@ -2,7 +2,7 @@
  * The types and helpers that are shared by the parsers for the different forms of a table of
  * round-trip times.
  */
-import { foldedName } from '../../../../engine/internal.ts';
+import { normalizeName } from '../../../../engine/internal.ts';
 import type { DecisionNote } from '../decision-notes.ts';
 import type { LatencyNotation } from './cell.ts';
 
@@ -14,7 +14,7 @@ interface SourcePosition {
   readonly line: number;
 }
 
-export interface Row extends SourcePosition {
+export interface LatencyTableRow extends SourcePosition {
   readonly cells: readonly string[];
   /** Each cell's position, if the row is spread over several lines. */
   readonly positions?: readonly SourcePosition[];
@@ -46,7 +46,7 @@ export interface LatencyEntries {
   readonly notes: readonly DecisionNote[];
 }
 
-export const MAX_PLACES = 1000;
+export const MAX_TABLE_SITES = 1000;
 
 const SUMMARY = /^(?:(?:grand|sub)?total|sum|average|avg|mean|median|min|max|notes?|comments?)$/;
 
@@ -64,13 +64,14 @@ const INDIA = /^IN[- ]?(?:[Rr]egion|[Zz]one|REGION|ZONE|AZ|az)/;
  * An invisible character that is appended to a cell to force it to be read as a site name, even if
  * it looks like a label or like "not measured".
  */
-export const AS_NAME = '\u2063';
+export const SITE_NAME_MARKER = '\u2063';
 
 /**
  * Returns true for a label such as "within one region" or "intra-AZ", which describes where a time
  * applies instead of naming a site.
  */
-export const isScope = (name: string): boolean =>
-  WITHIN.test(name) && !INDIA.test(name) && !name.endsWith(AS_NAME);
+export const isScopeLabel = (name: string): boolean =>
+  WITHIN.test(name) && !INDIA.test(name) && !name.endsWith(SITE_NAME_MARKER);
 
-export const isSummary = (name: string): boolean => SUMMARY.test(foldedName(name)) || isScope(name);
+export const isSummaryLabel = (name: string): boolean =>
+  SUMMARY.test(normalizeName(name)) || isScopeLabel(name);

@@ -7,20 +7,28 @@
  * a header. The other lines are captions, which may give the unit and direction. Rows and columns
  * of totals or remarks are skipped and reported.
  */
-import { cityNamed, foldedName } from '../../../../engine/internal.ts';
-import { WITHIN_SITE_MS } from '../../../model.ts';
-import { failed } from '../decision-notes.ts';
+import { findCityByName, normalizeName } from '../../../../engine/internal.ts';
+import { MAX_LOCAL_ROUND_TRIP_MS } from '../../../model.ts';
+import { decisionFailure } from '../decision-notes.ts';
 import type { ResultWithNotes } from '../decision-notes.ts';
-import { aboutTimes, isName, isPlainTime, isSelf, isTime, roundTripIn, scaleOf } from './cell.ts';
+import {
+  sentencesAboutLatency,
+  isNameCell,
+  isPlainTime,
+  isSelfMarker,
+  isTimeCell,
+  parseRoundTripMs,
+  notationFromCaptions,
+} from './cell.ts';
 import type { LatencyNotation } from './cell.ts';
-import { MAX_PLACES, isSummary } from './entries.ts';
-import type { LatencyEntries, LatencyEntry, Row } from './entries.ts';
-import { agree, tagsOf } from './places.ts';
+import { MAX_TABLE_SITES, isSummaryLabel } from './entries.ts';
+import type { LatencyEntries, LatencyEntry, LatencyTableRow } from './entries.ts';
+import { areTagsCompatible, parsePlaceTags } from './places.ts';
 
 interface TableBlock {
   readonly header: readonly string[];
   readonly captions: readonly string[];
-  readonly rows: Row[];
+  readonly rows: LatencyTableRow[];
   /**
    * True if the header was chosen only for its position, because it shares no name with the rows.
    */
@@ -34,14 +42,16 @@ const columnName = (cell: string): string =>
   cell.replace(/(?<=.) [([](?:(?:one[- ]way|rtt)(?:,? ms)?|[µμ]?s)[)\]]$/i, '');
 
 /** Groups the rows under their headers, since the text may hold several tables. */
-function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
-  const known = new Set([...labels].flatMap((name) => [foldedName(name), ...tagsOf(name).all]));
+function blocksOf(rows: readonly LatencyTableRow[], labels: ReadonlySet<string>) {
+  const known = new Set(
+    [...labels].flatMap((name) => [normalizeName(name), ...parsePlaceTags(name).all]),
+  );
   const isLabel = (name: string): boolean =>
-    known.has(foldedName(name)) || tagsOf(name).all.some((tag) => known.has(tag));
+    known.has(normalizeName(name)) || parsePlaceTags(name).all.some((tag) => known.has(tag));
   // Keep a heading unchanged if it equals a row's name. In a name such as `Mumbai (S)`, the
   // brackets are not a remark or a unit.
-  const rowNames = new Set([...labels].map(foldedName));
-  const isRowName = (cell: string): boolean => rowNames.has(foldedName(cell));
+  const rowNames = new Set([...labels].map(normalizeName));
+  const isRowName = (cell: string): boolean => rowNames.has(normalizeName(cell));
   const nameOf = (cell: string): string => {
     if (isRowName(cell)) return cell;
     const name = columnName(cell);
@@ -53,18 +63,18 @@ function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
   for (const [i, row] of rows.entries()) {
     const { cells } = row;
     const block = blocks.at(-1);
-    const [first, ...others] = cells.filter(isName);
-    const hasTime = cells.some(isTime);
+    const [first, ...others] = cells.filter(isNameCell);
+    const hasTime = cells.some(isTimeCell);
     // If the current header was only guessed, this row may be the real one. Check its first name
     // too, because in a small triangular matrix that may be the only heading that matches a row.
     const mayBeHeader =
       block?.isHeaderGuessed &&
       cells[0] === '' &&
       others.length > 0 &&
-      !columns.has(foldedName(first!));
+      !columns.has(normalizeName(first!));
     const headings = mayBeHeader ? [first!, ...others] : others;
-    const namesRows = !hasTime && headings.slice(0, MAX_PLACES).map(nameOf).some(isLabel);
-    if (block && (hasTime || (first && columns.has(foldedName(first)) && !namesRows))) {
+    const namesRows = !hasTime && headings.slice(0, MAX_TABLE_SITES).map(nameOf).some(isLabel);
+    if (block && (hasTime || (first && columns.has(normalizeName(first)) && !namesRows))) {
       block.rows.push(row);
       continue;
     }
@@ -73,24 +83,24 @@ function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
     const below = rows.slice(i + 1, i + 50);
     // If a header shares no name with the rows, it can be recognised only by being directly above
     // them.
-    const next = below.find((later) => later.cells.some(isName))?.cells ?? [];
+    const next = below.find((later) => later.cells.some(isNameCell))?.cells ?? [];
     const isOnTop =
-      !block && others.length > 0 && next.filter(isTime).length > (cells[0] === '' ? 0 : 1);
+      !block && others.length > 0 && next.filter(isTimeCell).length > (cells[0] === '' ? 0 : 1);
     const isOfOneRow = labels.size === 1 && (others.length > 0 || cells[0] === '');
     if (hasTime || !(namesRows || isOnTop || isOfOneRow)) continue;
     // If the header row is shorter than the rows below it, it was probably pasted without its empty top-left cell.
     const isShort = below.some((later) => later.cells.length > cells.length);
     const header = (isShort && isLabel(cells[0]!) ? ['', ...cells] : cells).map(nameOf);
-    columns = new Set(header.slice(1).map(foldedName));
+    columns = new Set(header.slice(1).map(normalizeName));
     blocks.push({ header, captions, rows: [], isHeaderGuessed: !namesRows && !isOfOneRow });
     captions = [];
   }
-  const footnotes = captions.flatMap(aboutTimes);
+  const footnotes = captions.flatMap(sentencesAboutLatency);
   const [top, next, ...others] = blocks;
   if (
     !top?.isHeaderGuessed ||
     !next?.rows.length ||
-    top.header.slice(1).some((name) => tagsOf(name).hasOnlyKnownParts)
+    top.header.slice(1).some((name) => parsePlaceTags(name).hasOnlyKnownParts)
   )
     return { blocks, footnotes, preamble: [] };
   // The first header was only guessed and another follows, so the first block is a preamble. Drop
@@ -99,7 +109,7 @@ function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
     ...next,
     captions: [...top.captions.slice(0, -1), top.header[0]!, ...next.captions],
   };
-  const preamble = top.rows.flatMap(({ cells }) => cells.find(isName) ?? []);
+  const preamble = top.rows.flatMap(({ cells }) => cells.find(isNameCell) ?? []);
   return { blocks: [titled, ...others], footnotes, preamble };
 }
 
@@ -107,17 +117,19 @@ function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
  * Replaces `self` with `-` if it appears in different columns, where it marks the diagonal. If it
  * always appears in the same column, it is a site's name.
  */
-function withoutSelfMarks(rows: readonly Row[]): Row[] {
+function withoutSelfMarks(rows: readonly LatencyTableRow[]): LatencyTableRow[] {
   const marked = new Set(
     rows.filter(
       ({ cells }) =>
-        cells.some(isSelf) && cells.some(isTime) && !cells.filter(isName).every(isSelf),
+        cells.some(isSelfMarker) &&
+        cells.some(isTimeCell) &&
+        !cells.filter(isNameCell).every(isSelfMarker),
     ),
   );
-  const columns = new Set([...marked].map(({ cells }) => cells.findIndex(isSelf)));
+  const columns = new Set([...marked].map(({ cells }) => cells.findIndex(isSelfMarker)));
   return rows.map((row) =>
     columns.size > 1 && marked.has(row)
-      ? { ...row, cells: row.cells.map((cell) => (isSelf(cell) ? '-' : cell)) }
+      ? { ...row, cells: row.cells.map((cell) => (isSelfMarker(cell) ? '-' : cell)) }
       : row,
   );
 }
@@ -127,21 +139,21 @@ function withoutSelfMarks(rows: readonly Row[]): Row[] {
  * numbers, these have only cells such as `1-3`, and their name matches no site.
  */
 function remarksAmong(entries: readonly LatencyEntry[], headings: ReadonlySet<string>): string[] {
-  const times = entries.filter(({ text }) => isTime(text));
+  const times = entries.filter(({ text }) => isTimeCell(text));
   const numbers = times.filter(
-    ({ from, to, text }) => isPlainTime(text) && foldedName(from) !== foldedName(to),
+    ({ from, to, text }) => isPlainTime(text) && normalizeName(from) !== normalizeName(to),
   );
-  if (numbers.length === 0 || headings.size > 2 * MAX_PLACES) return [];
+  if (numbers.length === 0 || headings.size > 2 * MAX_TABLE_SITES) return [];
   const measured = new Set(numbers.flatMap(({ from, to }) => [from, to]));
   const namesAt = (end: 'from' | 'to') => [...new Set(times.map((entry) => entry[end]))];
   const unmatched = (names: readonly string[], across: readonly string[]): string[] => {
-    const others = across.map(tagsOf);
+    const others = across.map(parsePlaceTags);
     return names.filter((name) => {
-      const tags = tagsOf(name);
+      const tags = parsePlaceTags(name);
       return (
         !measured.has(name) &&
         !tags.hasOnlyKnownParts &&
-        !others.some((other) => agree(tags, other))
+        !others.some((other) => areTagsCompatible(tags, other))
       );
     });
   };
@@ -151,16 +163,16 @@ function remarksAmong(entries: readonly LatencyEntry[], headings: ReadonlySet<st
   ];
 }
 
-const filled = ({ cells }: Row): readonly string[] =>
+const filled = ({ cells }: LatencyTableRow): readonly string[] =>
   cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1);
 
 /**
  * Repairs the header of a triangular round-trip table whose empty top-left cell was lost in pasting. Returns any
  * captions found in top-left cells, so that the caller does not read them as site names.
  */
-function restoreCorners(rows: Row[]): ResultWithNotes<string[]> {
+function restoreCorners(rows: LatencyTableRow[]): ResultWithNotes<string[]> {
   const corners: string[] = [];
-  const timed = rows.filter(({ cells }) => cells.some(isTime));
+  const timed = rows.filter(({ cells }) => cells.some(isTimeCell));
   let next = 0;
   for (const [i, row] of rows.entries()) {
     if (row === timed[next]) {
@@ -171,57 +183,61 @@ function restoreCorners(rows: Row[]): ResultWithNotes<string[]> {
     const below = timed.slice(next, next + columns.length + 1).map(filled);
     const diagonal = columns.map((name, k) => {
       const cells = below[k] ?? [];
-      const isInShape = cells.length === k + 2 && foldedName(cells[0]!) === foldedName(name);
-      return isInShape ? Number(roundTripIn(cells.at(-1)!)) : 0;
+      const isInShape = cells.length === k + 2 && normalizeName(cells[0]!) === normalizeName(name);
+      return isInShape ? Number(parseRoundTripMs(cells.at(-1)!)) : 0;
     });
-    if (!isName(corner) || columns.length === 0 || !diagonal.every((ms) => ms > 0)) continue;
+    if (!isNameCell(corner) || columns.length === 0 || !diagonal.every((ms) => ms > 0)) continue;
     const [further = '', ...times] = below[columns.length] ?? [];
-    const goesOn = times.length > columns.length && !isSummary(further);
-    if (goesOn || cityNamed(corner)) rows[i] = { ...row, cells: ['', ...row.cells] };
-    else if (scaleOf([corner]).unit) continue;
-    else if (diagonal.every((ms) => ms <= WITHIN_SITE_MS)) corners.push(corner);
-    else return failed('corner-or-site', { line: row.line, name: corner });
+    const goesOn = times.length > columns.length && !isSummaryLabel(further);
+    if (goesOn || findCityByName(corner)) rows[i] = { ...row, cells: ['', ...row.cells] };
+    else if (notationFromCaptions([corner]).unit) continue;
+    else if (diagonal.every((ms) => ms <= MAX_LOCAL_ROUND_TRIP_MS)) corners.push(corner);
+    else return decisionFailure('corner-or-site', { line: row.line, name: corner });
   }
   return { ok: true, value: corners };
 }
 
-export function readGrid(written: readonly Row[]): ResultWithNotes<LatencyEntries> {
+export function readLatencyMatrix(
+  written: readonly LatencyTableRow[],
+): ResultWithNotes<LatencyEntries> {
   const rows = withoutSelfMarks(written);
   const labels = new Set(
-    rows.flatMap(({ cells }) => (cells.some(isTime) ? (cells.find(isName) ?? '') : [])),
+    rows.flatMap(({ cells }) => (cells.some(isTimeCell) ? (cells.find(isNameCell) ?? '') : [])),
   );
-  if (labels.size > MAX_PLACES) return failed('too-many-places', { limit: MAX_PLACES });
+  if (labels.size > MAX_TABLE_SITES)
+    return decisionFailure('too-many-places', { limit: MAX_TABLE_SITES });
   const corners = restoreCorners(rows);
   if (!corners.ok) return corners;
-  const folded = new Set([...labels].map(foldedName));
+  const folded = new Set([...labels].map(normalizeName));
   const isPlace = (name: string): boolean =>
-    folded.has(foldedName(name)) || tagsOf(name).hasOnlyKnownParts;
+    folded.has(normalizeName(name)) || parsePlaceTags(name).hasOnlyKnownParts;
   const entries: LatencyEntry[] = [];
   const timed = new Set<string>();
   const ofRows = new Set<string>();
   const skipped = new Set(corners.value);
   const isSite = (name: string): boolean => {
-    if (isSummary(name)) skipped.add(name);
-    return !isSummary(name);
+    if (isSummaryLabel(name)) skipped.add(name);
+    return !isSummaryLabel(name);
   };
   const { blocks, footnotes, preamble } = blocksOf(rows, labels);
   for (const name of preamble) skipped.add(name);
-  let scale: LatencyNotation = scaleOf(footnotes);
+  let scale: LatencyNotation = notationFromCaptions(footnotes);
   const { unit = 'ms' } = scale;
   for (const block of blocks) {
     const { header, captions } = block;
     scale = {
       ...scale,
       unit,
-      ...scaleOf(block === blocks.at(-1) ? [...footnotes, ...captions] : captions),
+      ...notationFromCaptions(block === blocks.at(-1) ? [...footnotes, ...captions] : captions),
     };
     const isPlain = block.rows.every(({ cells }) =>
-      cells.every((cell, at) => !header[at] || !isTime(cell) || isPlainTime(cell)),
+      cells.every((cell, at) => !header[at] || !isTimeCell(cell) || isPlainTime(cell)),
     );
     for (const row of block.rows) {
       const { cells } = row;
-      const at = cells.findIndex(isName);
-      if (at < 0) return failed('nameless-row', { line: row.line, text: cells.find(isTime)! });
+      const at = cells.findIndex(isNameCell);
+      if (at < 0)
+        return decisionFailure('nameless-row', { line: row.line, text: cells.find(isTimeCell)! });
       const from = cells[at]!;
       if (!isSite(from)) continue;
       ofRows.add(from);
@@ -231,18 +247,18 @@ export function readGrid(written: readonly Row[]): ResultWithNotes<LatencyEntrie
         // Skip the row's name, empty cells, and extra cells to the left of the name, such as a row number.
         const isExtra = column < at && (!isNameLast || ROW_NUMBER.test(to)) && !isPlace(to);
         if (column === at || text === '' || isExtra) continue;
-        if (to === '' && isTime(text)) {
+        if (to === '' && isTimeCell(text)) {
           if (!isPlain || isPlainTime(text))
-            return failed('long-row', { line: row.line, from, text });
+            return decisionFailure('long-row', { line: row.line, from, text });
           skipped.add(text);
         }
         if (to === '' || !isSite(to)) continue;
-        if (isTime(text)) timed.add(to);
+        if (isTimeCell(text)) timed.add(to);
         entries.push({ from, to, text, position: row.positions?.[column] ?? row, scale });
       }
     }
   }
-  if (timed.size === 0) return failed('no-table');
+  if (timed.size === 0) return decisionFailure('no-table');
   const headings = new Set(blocks.flatMap(({ header }) => header).filter(Boolean));
   for (const name of remarksAmong(entries, headings)) {
     timed.delete(name);
@@ -251,12 +267,12 @@ export function readGrid(written: readonly Row[]): ResultWithNotes<LatencyEntrie
   }
   // Treat a column without any times as remarks, unless it has the name of a row or of a known
   // place.
-  const used = new Set(entries.flatMap(({ to, text }) => (isName(text) ? [to] : [])));
+  const used = new Set(entries.flatMap(({ to, text }) => (isNameCell(text) ? [to] : [])));
   const columnNames = [...headings].filter(
     (name) =>
       timed.has(name) ||
-      (folded.has(foldedName(name)) && !isSummary(name)) ||
-      (used.has(name) && tagsOf(name).hasOnlyKnownParts),
+      (folded.has(normalizeName(name)) && !isSummaryLabel(name)) ||
+      (used.has(name) && parsePlaceTags(name).hasOnlyKnownParts),
   );
   const taken = new Set(columnNames);
   for (const name of used) if (!taken.has(name)) skipped.add(name);

@@ -4,14 +4,14 @@
  * matrix with a list of names, or a map from sites to times.
  */
 import { LIMITS } from '../../../../engine/internal.ts';
-import { failed } from '../decision-notes.ts';
+import { decisionFailure } from '../decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from '../decision-notes.ts';
 import { readJson } from '../../../../formats/scenario/json.ts';
-import { isTime, typicalOf } from './cell.ts';
-import type { Row } from './entries.ts';
-import { pairIn } from './pairs.ts';
-import { tagsOf } from './places.ts';
-import { tidied } from './rows.ts';
+import { isTimeCell, findTypicalLatencyHeading } from './cell.ts';
+import type { LatencyTableRow } from './entries.ts';
+import { splitSitePair } from './pairs.ts';
+import { parsePlaceTags } from './places.ts';
+import { cleanTableCell } from './rows.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -27,12 +27,13 @@ const isList = (value: unknown): value is readonly unknown[] => Array.isArray(va
 const isScalar = (value: unknown): boolean => typeof value !== 'object' || value === null;
 const isFields = (value: unknown): value is Fields => !isScalar(value) && !isList(value);
 const textOf = (value: unknown): string =>
-  typeof value === 'string' ? tidied(value) : (JSON.stringify(value ?? undefined) ?? '');
-const isTimeValue = (value: unknown): boolean => isScalar(value) && isTime(textOf(value));
+  typeof value === 'string' ? cleanTableCell(value) : (JSON.stringify(value ?? undefined) ?? '');
+const isTimeValue = (value: unknown): boolean => isScalar(value) && isTimeCell(textOf(value));
 const isStatistics = (value: unknown): value is Fields =>
-  isFields(value) && isTimeValue(Object.values(value)[typicalOf(Object.keys(value))]);
+  isFields(value) &&
+  isTimeValue(Object.values(value)[findTypicalLatencyHeading(Object.keys(value))]);
 
-export const isJson = (text: string): boolean =>
+export const looksLikeJson = (text: string): boolean =>
   /^\s*(?:(?:```|~~~|\/\/).*[\r\n]\s*)*(?:\{|\[\s*[[{])/.test(text.slice(0, 1000));
 
 function recordRows(records: readonly (readonly [path: string, fields: Fields])[]): JsonRow[] {
@@ -68,15 +69,16 @@ function tableRows(value: unknown): JsonRow[] {
         time,
         path: `${key}.${to}`,
       }));
-    const [from, to] = (isTimeValue(inner) || isStatistics(inner) ? pairIn(key) : null) ?? [];
+    const [from, to] =
+      (isTimeValue(inner) || isStatistics(inner) ? splitSitePair(key) : null) ?? [];
     return from && to ? [{ from, to, time: inner, path: key }] : [];
   });
   // Detect an object that only wraps a map of pairs in a field such as `data`. It is not a table
   // itself, and the caller finds the map one level down.
   const isPair = (name: string) =>
-    pairIn(name)?.every((end) => pairs.length > 1 || tagsOf(end).hasOnlyKnownParts);
+    splitSitePair(name)?.every((end) => pairs.length > 1 || parsePlaceTags(end).hasOnlyKnownParts);
   const isWrapper = pairs.every(
-    ({ from, to }) => from === pairs[0]!.from && isPair(to) && !pairIn(from),
+    ({ from, to }) => from === pairs[0]!.from && isPair(to) && !splitSitePair(from),
   );
   if (isWrapper || !pairs.every(({ time }) => isScalar(time) || isStatistics(time))) return [];
   return recordRows(
@@ -107,20 +109,22 @@ const captionsOf = (value: unknown): string[] =>
   Object.entries(isFields(value) ? value : {}).flatMap(([key, inner]) => {
     if (inner === true) return [key];
     if (typeof inner !== 'string') return captionsOf(inner);
-    return isTime(inner) ? [] : [`${key}: ${inner}`];
+    return isTimeCell(inner) ? [] : [`${key}: ${inner}`];
   });
 
-export function jsonRows(text: string): ResultWithNotes<{ rows: Row[]; notes: DecisionNote[] }> {
+export function jsonToTableRows(
+  text: string,
+): ResultWithNotes<{ rows: LatencyTableRow[]; notes: DecisionNote[] }> {
   const json = readJson(text);
   if (!json.ok) return json;
   const { value, lineOf, duplicatePaths } = json.value;
   const tables = [...tablesIn(value, [])];
-  if (tables.length === 0) return failed('no-table');
+  if (tables.length === 0) return decisionFailure('no-table');
   const [name] = duplicatePaths;
-  if (name !== undefined) return failed('field-twice', { line: lineOf(name), name });
+  if (name !== undefined) return decisionFailure('field-twice', { line: lineOf(name), name });
   const paths = tables.map(({ path }) => path);
-  const table = tables[tables.length === 1 ? 0 : typicalOf(paths)];
-  if (!table) return failed('which-table', { names: paths.slice(0, 10).join(', ') });
+  const table = tables[tables.length === 1 ? 0 : findTypicalLatencyHeading(paths)];
+  if (!table) return decisionFailure('which-table', { names: paths.slice(0, 10).join(', ') });
   const caption: JsonRow = { cells: [[...captionsOf(value), table.path].join(', ')] };
   const rows = [caption, ...table.rows].map(({ cells, path }) => ({
     cells: cells.map(textOf),

@@ -6,20 +6,35 @@
  * with a time. A matrix can look like a list of pairs, so several checks rule that out first. If
  * several columns hold times, the parser picks the most typical statistic, such as the median.
  */
-import { foldedName } from '../../../../engine/internal.ts';
-import { failed } from '../decision-notes.ts';
+import { normalizeName } from '../../../../engine/internal.ts';
+import { decisionFailure } from '../decision-notes.ts';
 import type { ResultWithNotes } from '../decision-notes.ts';
-import { aboutTimes, isName, isOtherMeasure, isTime, scaleOf, typicalOf, wordsOf } from './cell.ts';
-import { isSummary } from './entries.ts';
-import type { LatencyEntries, LatencyEntry, Row } from './entries.ts';
-import { tagsOf } from './places.ts';
+import {
+  sentencesAboutLatency,
+  isNameCell,
+  isNonLatencyHeading,
+  isTimeCell,
+  notationFromCaptions,
+  findTypicalLatencyHeading,
+  normalizeHeading,
+} from './cell.ts';
+import { isSummaryLabel } from './entries.ts';
+import type { LatencyEntries, LatencyEntry, LatencyTableRow } from './entries.ts';
+import { parsePlaceTags } from './places.ts';
 
-export const ARROW = /[↔⇄⇆⇔⟷→⇒⟶➔➜]\uFE0F?|<?[-=]{1,2}>|<>/;
+export const ARROW_PATTERN = /[↔⇄⇆⇔⟷→⇒⟶➔➜]\uFE0F?|<?[-=]{1,2}>|<>/;
 /**
  * The separators between two site names, from the most reliable to the least. Dashes come late,
  * because names can contain them.
  */
-const JOINERS = [ARROW, / (?:to|se|से) /i, /[–—]| -{1,2} /, / (?:and|&|vs\.?) /i, /[/>|]/, /-/];
+const JOINERS = [
+  ARROW_PATTERN,
+  / (?:to|se|से) /i,
+  /[–—]| -{1,2} /,
+  / (?:and|&|vs\.?) /i,
+  /[/>|]/,
+  /-/,
+];
 const FROM = /^(?:from|source|src|origin|client|से)(?: |$)|^(?:site|region|city|dc) ?[a1]$/;
 const TO =
   /^(?:to|destination|dest|dst|target|peer|server|तक)(?: |$)|^(?:site|region|city|dc) ?[b2]$/;
@@ -28,25 +43,25 @@ const TO =
  * Splits a cell such as `Mumbai → Delhi` into its two site names. Returns null if the cell is not a
  * pair.
  */
-export function pairIn(cell: string): readonly string[] | null {
+export function splitSitePair(cell: string): readonly string[] | null {
   for (const joiner of JOINERS) {
     const ends = cell.split(joiner).map((end) => end.trim());
-    if (ends.length === 2 && ends.every(isName)) return ends;
+    if (ends.length === 2 && ends.every(isNameCell)) return ends;
   }
   return null;
 }
 
-const hasTime = ({ cells }: Row): boolean => cells.some(isTime);
-const columnsWhere = ({ cells }: Row, test: (cell: string) => boolean): number[] =>
+const hasTime = ({ cells }: LatencyTableRow): boolean => cells.some(isTimeCell);
+const columnsWhere = ({ cells }: LatencyTableRow, test: (cell: string) => boolean): number[] =>
   cells.flatMap((cell, at) => (test(cell) ? [at] : []));
 
 /**
  * Returns the indexes of the columns that a header row labels as source and destination, or null if
  * it lacks either.
  */
-function headedEnds({ cells }: Row): number[] | null {
+function headedEnds({ cells }: LatencyTableRow): number[] | null {
   const ends = [FROM, TO].map((end) => {
-    const all = cells.flatMap((cell, at) => (end.test(wordsOf(cell)) ? [at] : []));
+    const all = cells.flatMap((cell, at) => (end.test(normalizeHeading(cell)) ? [at] : []));
     return all.find((at) => /region|city|site|name/i.test(cells[at]!)) ?? all[0] ?? -1;
   });
   return ends.includes(-1) ? null : ends;
@@ -56,27 +71,27 @@ function headedEnds({ cells }: Row): number[] | null {
  * Guesses which columns of a row name the sites: two separate columns, or one column with both
  * names. Returns null if there are none.
  */
-function guessedEnds(row: Row): number[] | null {
-  const isSite = (cell: string) => isName(cell) && /\p{L}|\.\d+\./u.test(cell) && cell !== 'to';
+function guessedEnds(row: LatencyTableRow): number[] | null {
+  const isSite = (cell: string) => isNameCell(cell) && /\p{L}|\.\d+\./u.test(cell) && cell !== 'to';
   const names = columnsWhere(row, isSite);
-  const isAdjacent = names.length > 1 && !row.cells.slice(names[0], names[1]).some(isTime);
+  const isAdjacent = names.length > 1 && !row.cells.slice(names[0], names[1]).some(isTimeCell);
   const joined = names.find((at) => {
     const cell = row.cells[at]!;
-    return pairIn(cell) && (!isAdjacent || ARROW.test(cell));
+    return splitSitePair(cell) && (!isAdjacent || ARROW_PATTERN.test(cell));
   });
   return joined === undefined ? (isAdjacent ? names.slice(0, 2) : null) : [joined];
 }
 
-function endsIn({ cells }: Row, columns: readonly number[]): readonly string[] | null {
+function endsIn({ cells }: LatencyTableRow, columns: readonly number[]): readonly string[] | null {
   const names = columns.map((at) => cells[at] ?? '');
-  return names.length === 1 ? pairIn(names[0]!) : names.every(isName) ? names : null;
+  return names.length === 1 ? splitSitePair(names[0]!) : names.every(isNameCell) ? names : null;
 }
 
 /**
  * Finds the header, if there is one, and the columns that hold the sites and the times. Returns
  * null if the rows are not a list of pairs.
  */
-function layoutOf(rows: readonly Row[]) {
+function layoutOf(rows: readonly LatencyTableRow[]) {
   const headed = rows.findIndex((row) => !hasTime(row) && headedEnds(row));
   const first = rows.findIndex((row, at) => at > headed && hasTime(row) && guessedEnds(row));
   const columns = headed >= 0 ? headedEnds(rows[headed]!) : rows[first] && guessedEnds(rows[first]);
@@ -85,11 +100,11 @@ function layoutOf(rows: readonly Row[]) {
   const pairs = timed.filter((row) => endsIn(row, columns));
   if (pairs.length === 0 || 2 * pairs.length < timed.length) return null;
   const sites = new Set(
-    pairs.flatMap((row) => [...endsIn(row, columns)!, row.cells[columns[0]!]!]).map(foldedName),
+    pairs.flatMap((row) => [...endsIn(row, columns)!, row.cells[columns[0]!]!]).map(normalizeName),
   );
-  const isSite = (cell: string): boolean => sites.has(foldedName(cell));
-  const times = new Set(pairs.flatMap((row) => columnsWhere(row, isTime)));
-  const anyTimes = new Set(timed.flatMap((row) => columnsWhere(row, isTime)));
+  const isSite = (cell: string): boolean => sites.has(normalizeName(cell));
+  const times = new Set(pairs.flatMap((row) => columnsWhere(row, isTimeCell)));
+  const anyTimes = new Set(timed.flatMap((row) => columnsWhere(row, isTimeCell)));
   const above = rows.slice(0, rows.indexOf(pairs[0]!));
   // Rule out a matrix with two columns of labels. Unlike a list of pairs, it has site names above
   // its times.
@@ -97,7 +112,7 @@ function layoutOf(rows: readonly Row[]) {
     .slice(-10)
     .some(({ cells }) =>
       cells.some(
-        (cell, at) => anyTimes.has(at) && (isSite(cell) || tagsOf(cell).hasOnlyKnownParts),
+        (cell, at) => anyTimes.has(at) && (isSite(cell) || parsePlaceTags(cell).hasOnlyKnownParts),
       ),
     );
   // Also rule out a matrix whose header comes after a preamble row that looks like a pair.
@@ -115,55 +130,66 @@ function layoutOf(rows: readonly Row[]) {
     pairs.length === 1 &&
     columns.length === 1 &&
     isHyphenated(pairs[0]!.cells[columns[0]!]) &&
-    !endsIn(pairs[0]!, columns)!.every((end) => tagsOf(end).hasOnlyKnownParts) &&
+    !endsIn(pairs[0]!, columns)!.every((end) => parsePlaceTags(end).hasOnlyKnownParts) &&
     above.some(({ cells }) =>
-      cells.some((cell, at) => times.has(at) && isName(cell) && typicalOf([cell]) < 0),
+      cells.some(
+        (cell, at) => times.has(at) && isNameCell(cell) && findTypicalLatencyHeading([cell]) < 0,
+      ),
     );
   if (isGrid || isGridBelow || isOneCell) return null;
-  const isHeader = (row: Row): boolean =>
+  const isHeader = (row: LatencyTableRow): boolean =>
     !endsIn(row, columns)?.some(isSite) &&
-    row.cells.some((cell, at) => times.has(at) && at > 0 && isName(cell));
+    row.cells.some((cell, at) => times.has(at) && at > 0 && isNameCell(cell));
   const header = headed >= 0 ? headed : above.findLastIndex(isHeader);
   return { header, columns, times: [...times], isSite, start: above.length };
 }
 
 /** Reads the rows as a list of pairs. Returns null if they are not such a list. */
-export function readPairs(rows: readonly Row[]): ResultWithNotes<LatencyEntries> | null {
+export function readLatencyPairs(
+  rows: readonly LatencyTableRow[],
+): ResultWithNotes<LatencyEntries> | null {
   const layout = layoutOf(rows);
   if (!layout) return null;
   const { header, columns, isSite, start } = layout;
   const head = rows[header]?.cells ?? [];
-  const times = layout.times.filter((at) => header < 0 || (head[at] && !isOtherMeasure(head[at])));
+  const times = layout.times.filter(
+    (at) => header < 0 || (head[at] && !isNonLatencyHeading(head[at])),
+  );
   const column =
-    times.length === 1 ? times[0] : times[typicalOf(times.map((at) => head[at] ?? ''))];
+    times.length === 1
+      ? times[0]
+      : times[findTypicalLatencyHeading(times.map((at) => head[at] ?? ''))];
   if (column === undefined)
-    return failed('which-column', { line: (rows[header] ?? rows[start]!).line });
+    return decisionFailure('which-column', { line: (rows[header] ?? rows[start]!).line });
   const captions: string[] = [];
   const skippedNames: string[] = [];
-  const found: (Omit<LatencyEntry, 'scale'> & { readonly position: Row })[] = [];
+  const found: (Omit<LatencyEntry, 'scale'> & { readonly position: LatencyTableRow })[] = [];
   for (const [i, position] of rows.entries()) {
     if (i === header) continue;
     const { cells } = position;
     const ends = i > header ? endsIn(position, columns) : null;
-    const summary = hasTime(position) && columns.map((end) => cells[end] ?? '').find(isSummary);
+    const summary =
+      hasTime(position) && columns.map((end) => cells[end] ?? '').find(isSummaryLabel);
     if (summary) skippedNames.push(summary);
     else if (ends?.some(isSite)) {
       const [from = '', to = ''] = ends;
-      const beyond = header >= 0 && cells.find((cell, k) => k > column && !head[k] && isTime(cell));
-      if (beyond) return failed('long-row', { line: position.line, from, text: beyond });
+      const beyond =
+        header >= 0 && cells.find((cell, k) => k > column && !head[k] && isTimeCell(cell));
+      if (beyond) return decisionFailure('long-row', { line: position.line, from, text: beyond });
       found.push({ from, to, text: cells[column] ?? '', position });
     } else if (hasTime(position) && i > (header < 0 ? start : header)) {
-      return failed('no-pair', { line: position.line, text: cells.find(isTime)! });
+      return decisionFailure('no-pair', { line: position.line, text: cells.find(isTimeCell)! });
     } else {
       const caption = cells.filter(Boolean).join(', ');
-      for (const text of i > start ? aboutTimes(caption) : [caption]) captions.push(text);
+      for (const text of i > start ? sentencesAboutLatency(caption) : [caption])
+        captions.push(text);
     }
   }
   const heading = head[column] ?? '';
   // A row may have its own cell that says whether its time is one-way or a round trip.
   const isStated = (cell: string): boolean => /^(?:one[- _]?way|rtt|round[- _]?trip)$/i.test(cell);
   const unitColumn = head.findIndex((cell) => /^units?$/i.test(cell));
-  const scale = scaleOf([
+  const scale = notationFromCaptions([
     ...captions,
     head.filter((_, at) => at === column || !layout.times.includes(at)).join(', '),
   ]);
@@ -172,7 +198,11 @@ export function readPairs(rows: readonly Row[]): ResultWithNotes<LatencyEntries>
     const unit = cells[unitColumn];
     const text = unit && /\d$/.test(entry.text) ? `${entry.text} ${unit}` : entry.text;
     const stated = cells.find(isStated);
-    return { ...entry, text, scale: stated ? { ...scale, ...scaleOf([stated]) } : scale };
+    return {
+      ...entry,
+      text,
+      scale: stated ? { ...scale, ...notationFromCaptions([stated]) } : scale,
+    };
   });
   const namesAt = (end: 'from' | 'to') => [...new Set(entries.map((entry) => entry[end]))];
   const notes = times.length > 1 ? [{ kind: 'column-used', parameters: { heading } } as const] : [];

@@ -2,11 +2,11 @@
  * Recognises that different names refer to the same place, such as a city's former name, its
  * airport code or its cloud region.
  */
-import { cityNamed, foldedName } from '../../../../engine/internal.ts';
+import { findCityByName, normalizeName } from '../../../../engine/internal.ts';
 
 /**
  * Each place's names, and its regions at AWS, Google Cloud and Azure. India's regions are not
- * listed, because `cityNamed` already resolves them.
+ * listed, because `findCityByName` already resolves them.
  */
 const PLACES: readonly (readonly [names: string, regions?: string])[] = [
   ['Mumbai,BOM'],
@@ -58,12 +58,12 @@ const PLACES: readonly (readonly [names: string, regions?: string])[] = [
  * Normalises a region's name, but preserves whether there is a hyphen before its number. AWS's
  * us-east-1 and Google's us-east1 are different places.
  */
-const regionKey = (name: string): string => foldedName(name.replace(/(?<!us)[-_ ](?=\d)/i, '#'));
+const regionKey = (name: string): string => normalizeName(name.replace(/(?<!us)[-_ ](?=\d)/i, '#'));
 
 const BY_NAME = new Map<string, string>();
 const BY_REGION = new Map<string, string>();
 for (const [names, regions] of PLACES) {
-  const all = names.split(',').map(foldedName);
+  const all = names.split(',').map(normalizeName);
   for (const name of all) BY_NAME.set(name, all[0]!);
   for (const region of regions?.split(',') ?? []) BY_REGION.set(regionKey(region), all[0]!);
 }
@@ -77,8 +77,8 @@ export const isRegionCode = (text: string): boolean => REGION_CODE.exec(text)?.[
 
 const placeOf = (part: string): string | undefined =>
   BY_REGION.get(regionKey(part)) ??
-  BY_NAME.get(foldedName(part)) ??
-  cityNamed(foldedName(part))?.name.toLowerCase();
+  BY_NAME.get(normalizeName(part)) ??
+  findCityByName(normalizeName(part))?.name.toLowerCase();
 
 /**
  * A site's name, split into normalised parts called tags. Two names can refer to the same site if
@@ -94,24 +94,29 @@ export interface PlaceTags {
   readonly hasOnlyKnownParts: boolean;
 }
 
-export function tagsOf(name: string): PlaceTags {
+export function parsePlaceTags(name: string): PlaceTags {
   const parts = name
     .slice(0, 200)
     .split(/[()[\],/:|·]| [-–—] /)
     .flatMap((part) => part.split(PROVIDER))
     .flatMap((part) => part.split(REGION_CODE))
-    .filter((part) => foldedName(part) !== '');
-  const specific = parts.filter((part) => !AREA.test(foldedName(part)));
+    .filter((part) => normalizeName(part) !== '');
+  const specific = parts.filter((part) => !AREA.test(normalizeName(part)));
   const used = specific.some(placeOf) ? specific : parts;
   const all = used.flatMap((part) => {
     const place = placeOf(part);
     const isRegion = BY_REGION.has(regionKey(part)) || /\d|india/i.test(part);
-    return place === undefined ? [foldedName(part)] : isRegion ? [place, regionKey(part)] : [place];
+    return place === undefined
+      ? [normalizeName(part)]
+      : isRegion
+        ? [place, regionKey(part)]
+        : [place];
   });
   return { all, hasOnlyKnownParts: used.length > 0 && used.every(placeOf) };
 }
 
-export const isWithin = (a: PlaceTags, b: PlaceTags): boolean =>
+export const isTagSubset = (a: PlaceTags, b: PlaceTags): boolean =>
   a.all.length > 0 && a.all.every((tag) => b.all.includes(tag));
 
-export const agree = (a: PlaceTags, b: PlaceTags): boolean => isWithin(a, b) || isWithin(b, a);
+export const areTagsCompatible = (a: PlaceTags, b: PlaceTags): boolean =>
+  isTagSubset(a, b) || isTagSubset(b, a);

@@ -7,16 +7,16 @@
  */
 import { csvRows } from '../../../../formats/scenario/csv-rows.ts';
 import type { ResultWithNotes } from '../decision-notes.ts';
-import { isName, isTime } from './cell.ts';
-import type { Row } from './entries.ts';
-import { ARROW, pairIn } from './pairs.ts';
-import { isLoneTime, unstacked, withWholeNames } from './stacked.ts';
+import { isNameCell, isTimeCell } from './cell.ts';
+import type { LatencyTableRow } from './entries.ts';
+import { ARROW_PATTERN, splitSitePair } from './pairs.ts';
+import { isSingleTimeRow, rebuildStackedTable, rejoinSplitNames } from './stacked.ts';
 
 const SIDES = ['start', 'end'] as const;
 const LONGEST_SENTENCE = 200;
 
 /** Cleans a table cell: normalises spaces, and removes Markdown emphasis and a trailing "(ms)". */
-export const tidied = (cell: string): string =>
+export const cleanTableCell = (cell: string): string =>
   cell
     .normalize('NFC')
     .replace(/[\s\p{Cc}\u200b]+/gu, ' ')
@@ -24,16 +24,16 @@ export const tidied = (cell: string): string =>
     .replace(/^(\*\*|__|`)(.+)\1$/, '$2')
     .replace(/(?<=.) ?[([]ms[)\]]$/i, '');
 
-const delimited = (text: string, delimiter: string): Row[] =>
-  csvRows(text, delimiter, ({ cells, line }) => ({ cells: cells.map(tidied), line }));
+const delimited = (text: string, delimiter: string): LatencyTableRow[] =>
+  csvRows(text, delimiter, ({ cells, line }) => ({ cells: cells.map(cleanTableCell), line }));
 
-const split = (text: string, between: RegExp): Row[] =>
+const split = (text: string, between: RegExp): LatencyTableRow[] =>
   text.split('\n').map((line, i) => ({
     cells: line
       .trim()
       .replace(/^\|/, '')
       .split(between)
-      .map((cell) => tidied(cell.replaceAll('\\|', '|'))),
+      .map((cell) => cleanTableCell(cell.replaceAll('\\|', '|'))),
     line: i + 1,
   }));
 
@@ -41,10 +41,10 @@ const split = (text: string, between: RegExp): Row[] =>
  * Parses a table whose columns are separated by two or more spaces. Empty cells are detected by alignment with the
  * header.
  */
-function linedUp(text: string): Row[] {
+function linedUp(text: string): LatencyTableRow[] {
   const rows = text.split('\n').map((line, i) => {
     const spans = [...line.matchAll(/\S+(?: \S+)*/g)].map(({ 0: cell, index: start }) => ({
-      cell: tidied(cell),
+      cell: cleanTableCell(cell),
       start,
       end: start + cell.length,
     }));
@@ -55,9 +55,9 @@ function linedUp(text: string): Row[] {
   let edges: Map<number, number>[] = [];
   for (const row of rows) {
     const [name, ...values] = row.spans;
-    if (!name || !isName(name.cell)) continue;
-    if (!row.cells.some(isTime)) {
-      if (!values.some(({ cell }) => isName(cell))) continue;
+    if (!name || !isNameCell(name.cell)) continue;
+    if (!row.cells.some(isTimeCell)) {
+      if (!values.some(({ cell }) => isNameCell(cell))) continue;
       head = row;
       edges = SIDES.map((side) => new Map(row.spans.map((span, at) => [span[side], at])));
     } else if (head) {
@@ -77,22 +77,22 @@ function linedUp(text: string): Row[] {
 
 /** Splits a line such as `- Mumbai to Delhi: 28 ms` into its pair and its time. */
 function sentenceCells(line: string): string[] {
-  const text = tidied(line.replaceAll('**', '')).replace(/^(?:[-*•]|\d+[.)]) /, '');
+  const text = cleanTableCell(line.replaceAll('**', '')).replace(/^(?:[-*•]|\d+[.)]) /, '');
   if (text.length > LONGEST_SENTENCE || /[\t|;"]/.test(line.trim())) return [text];
   const isMarked = /[:=](?!>)/.test(text);
   for (const { 0: gap, index } of text.matchAll(isMarked ? /[:=](?!>)/g : / (?:[-–—] |is )?/g)) {
     const pair = text.slice(0, index).trim();
     const time = text.slice(index + gap.length).trim();
-    const listed = isMarked && isTime(time) && !pairIn(pair) ? pair.split(', ') : [];
+    const listed = isMarked && isTimeCell(time) && !splitSitePair(pair) ? pair.split(', ') : [];
     if (listed.length === 2) return [...listed, time];
-    if (!isTime(time) || !pairIn(pair) || /,(?! ?\p{L})/u.test(pair)) continue;
+    if (!isTimeCell(time) || !splitSitePair(pair) || /,(?! ?\p{L})/u.test(pair)) continue;
     // Without a colon, this could also be a row of a grid or of several statistics.
     const isSentence =
-      (ARROW.test(pair) || / (?:to|[-–—]) /.test(pair)) && !/ [\d.]+(?: ?ms)?$/.test(pair);
+      (ARROW_PATTERN.test(pair) || / (?:to|[-–—]) /.test(pair)) && !/ [\d.]+(?: ?ms)?$/.test(pair);
     if (isMarked || isSentence) return [pair, time];
   }
   // Split a pair even if its time is unreadable, so that the error message can name the pair.
-  return pairIn(text) ? text.split(': ') : [text];
+  return splitSitePair(text) ? text.split(': ') : [text];
 }
 
 /**
@@ -114,9 +114,9 @@ const LEAD_IN =
  */
 function listedPairs(line: string): string[][] | null {
   if (/[\t"]/.test(line)) return null;
-  const text = tidied(line).replace(/[.;,]$/, '');
+  const text = cleanTableCell(line).replace(/[.;,]$/, '');
   const [lead = ''] = LEAD_IN.exec(text) ?? [];
-  if (/\d ?ms/.test(lead) || ARROW.test(lead)) return null;
+  if (/\d ?ms/.test(lead) || ARROW_PATTERN.test(lead)) return null;
   const parts = text.slice(lead.length).split(NEXT_PAIR);
   if (parts.length === 1 && !/(?:between|from) $/i.test(lead)) return null;
   const rows = parts.map((part) =>
@@ -126,24 +126,25 @@ function listedPairs(line: string): string[][] | null {
         .replace(/^([^:=]*\p{L}) (?=[\d.]+(?: ?m?s)?$)/u, markPair),
     ),
   );
-  return rows.every((cells) => cells.length > 1 && isTime(cells.at(-1)!))
+  return rows.every((cells) => cells.length > 1 && isTimeCell(cells.at(-1)!))
     ? [[lead.trim()], ...rows]
     : null;
 }
 
 const markPair = (_: string, pair: string): string => `${pair.replace(/ is$/, '')}: `;
 
-function bestBy(ways: readonly Row[][], test: (row: Row) => boolean) {
+function bestBy(ways: readonly LatencyTableRow[][], test: (row: LatencyTableRow) => boolean) {
   const scored = ways.map((rows) => ({ rows, score: rows.filter(test).length }));
   return scored.sort((a, b) => b.score - a.score)[0]!;
 }
 
-const isTimed = ({ cells }: Row): boolean => cells.some(isName) && cells.some(isTime);
+const isTimed = ({ cells }: LatencyTableRow): boolean =>
+  cells.some(isNameCell) && cells.some(isTimeCell);
 
 /**
  * Splits the text into rows, using the separator that gives the most rows with a name and a time.
  */
-export function rowsOf(text: string): ResultWithNotes<Row[]> {
+export function splitIntoTableRows(text: string): ResultWithNotes<LatencyTableRow[]> {
   const sentences = text
     .split('\n')
     .flatMap((line, i) =>
@@ -154,10 +155,10 @@ export function rowsOf(text: string): ResultWithNotes<Row[]> {
     ...(/[|│]/.test(text) ? [split(text, /(?<!\\)[|│]/)] : []),
   ];
   const best = bestBy([sentences, ...ways], isTimed);
-  const stacked = bestBy([...ways, split(text, / {2,}/), delimited(text, '\t')], isLoneTime);
-  if (stacked.score > best.score + 1) return unstacked(stacked.rows);
+  const stacked = bestBy([...ways, split(text, / {2,}/), delimited(text, '\t')], isSingleTimeRow);
+  if (stacked.score > best.score + 1) return rebuildStackedTable(stacked.rows);
   if (best.score > 0 && best.rows !== sentences)
-    return { ok: true, value: withWholeNames(best.rows) };
+    return { ok: true, value: rejoinSplitNames(best.rows) };
   const spaced = [sentences, linedUp(text), split(text, / +(?!m?s\b)/)];
   // Prefer the sentence form if it found several rows. Splitting at every space could otherwise win
   // by one row, by taking the year in a title for a time.

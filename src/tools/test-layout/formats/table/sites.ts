@@ -6,14 +6,14 @@
  * Misspellings are never corrected. They are reported as errors, because a wrong merge would
  * silently change the times.
  */
-import { foldedName } from '../../../../engine/internal.ts';
-import { WITHIN_SITE_MS } from '../../../model.ts';
-import { failed } from '../decision-notes.ts';
+import { normalizeName } from '../../../../engine/internal.ts';
+import { MAX_LOCAL_ROUND_TRIP_MS } from '../../../model.ts';
+import { decisionFailure } from '../decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from '../decision-notes.ts';
-import { roundTripIn, wordsOf } from './cell.ts';
-import { MAX_PLACES } from './entries.ts';
+import { parseRoundTripMs, normalizeHeading } from './cell.ts';
+import { MAX_TABLE_SITES } from './entries.ts';
 import type { LatencyEntries, LatencyEntry } from './entries.ts';
-import { agree, isWithin, tagsOf } from './places.ts';
+import { areTagsCompatible, isTagSubset, parsePlaceTags } from './places.ts';
 import type { PlaceTags } from './places.ts';
 
 export interface TableSite {
@@ -42,7 +42,7 @@ function addEntry(from: TableSite, to: TableSite, entry: LatencyEntry): void {
  */
 const msBetween = (a: TableSite, b: TableSite): number =>
   [...(a.entries.get(b) ?? []), ...(b.entries.get(a) ?? [])]
-    .map(({ text, scale }) => Number(roundTripIn(text, scale)))
+    .map(({ text, scale }) => Number(parseRoundTripMs(text, scale)))
     .find((ms) => ms > 0) ?? 0;
 
 const hasDiagonal = (sites: readonly TableSite[]): boolean =>
@@ -51,7 +51,7 @@ const hasDiagonal = (sites: readonly TableSite[]): boolean =>
 const areRowAndColumn = (a: TableSite, b: TableSite): boolean => a.column < 0 && b.row < 0;
 
 /** Builds the list of sites from a table's entries, merging the names that mean the same site. */
-export function sitesOf({
+export function buildTableSites({
   rowNames,
   columnNames,
   entries,
@@ -64,16 +64,16 @@ export function sitesOf({
   ] as const) {
     for (const [at, name] of names.entries()) {
       const blank = { name, aliases: [], row: -1, column: -1, entries: new Map() };
-      const site = byName.get(foldedName(name)) ?? { ...blank, tags: tagsOf(name) };
+      const site = byName.get(normalizeName(name)) ?? { ...blank, tags: parsePlaceTags(name) };
       site[axis] = at;
-      if (byName.set(foldedName(name), site).size > MAX_PLACES)
-        return failed('too-many-places', { limit: MAX_PLACES });
+      if (byName.set(normalizeName(name), site).size > MAX_TABLE_SITES)
+        return decisionFailure('too-many-places', { limit: MAX_TABLE_SITES });
     }
   }
   const fileEntries = (): void => {
     for (const site of byName.values()) site.entries.clear();
     for (const entry of entries) {
-      const [from, to] = [entry.from, entry.to].map((name) => byName.get(foldedName(name)));
+      const [from, to] = [entry.from, entry.to].map((name) => byName.get(normalizeName(name)));
       if (from && to) addEntry(from, to, entry);
     }
   };
@@ -83,8 +83,8 @@ export function sitesOf({
     site.aliases.push(alias.name);
     site.row = Math.max(site.row, alias.row);
     site.column = Math.max(site.column, alias.column);
-    if (isWithin(site.tags, alias.tags)) site.tags = alias.tags;
-    byName.set(foldedName(alias.name), site);
+    if (isTagSubset(site.tags, alias.tags)) site.tags = alias.tags;
+    byName.set(normalizeName(alias.name), site);
   }
   if (aliases.size > 0) fileEntries();
   return { ok: true, value: [...new Set(byName.values())] };
@@ -99,7 +99,7 @@ function aliasesAmong(sites: readonly TableSite[], isGrid: boolean): Map<TableSi
   // another only a column. Such sites are distinct if there is a time between them.
   const isTriangle = !hasDiagonal(sites) && sites.filter(({ row }) => row < 0).length === 1;
   const areSame = (a: TableSite, b: TableSite): boolean => {
-    if (!agree(a.tags, b.tags)) return false;
+    if (!areTagsCompatible(a.tags, b.tags)) return false;
     if (areRowAndColumn(a, b) || areRowAndColumn(b, a)) return !isTriangle || msBetween(a, b) === 0;
     return !isGrid && a.tags.hasOnlyKnownParts && b.tags.hasOnlyKnownParts && msBetween(a, b) === 0;
   };
@@ -120,8 +120,8 @@ function aliasesAmong(sites: readonly TableSite[], isGrid: boolean): Map<TableSi
  * swapped.
  */
 function areSpelledAlike(site: TableSite, other: TableSite): boolean {
-  let a = foldedName(site.name);
-  let b = foldedName(other.name);
+  let a = normalizeName(site.name);
+  let b = normalizeName(other.name);
   const isNumbered = /\d|\b[a-z]$/i.test(site.name) && a.slice(0, -1) === b.slice(0, -1);
   if (a.length < 4 || isNumbered || (site.tags.hasOnlyKnownParts && other.tags.hasOnlyKnownParts))
     return false;
@@ -134,7 +134,7 @@ function areSpelledAlike(site: TableSite, other: TableSite): boolean {
  * Looks for two `chosen` sites that are probably the same site under names that could not be
  * merged. Returns an error about them, or null.
  */
-export function mismatchAmong(
+export function findSiteNameMismatch(
   chosen: readonly TableSite[],
   all: readonly TableSite[],
   isGrid: boolean,
@@ -149,7 +149,7 @@ export function mismatchAmong(
       if (!areRowAndColumn(a, b)) return !isGrid && ms === 0 && areSpelledAlike(a, b);
       if (isInOrder && a.row === b.column) return true;
       if (ms === 0) return isGrid || areSpelledAlike(a, b);
-      return ms <= WITHIN_SITE_MS && withDiagonal;
+      return ms <= MAX_LOCAL_ROUND_TRIP_MS && withDiagonal;
     });
   const found = suspects.find(({ a, b }) => areSpelledAlike(a, b)) ?? suspects[0];
   if (!found) return null;
@@ -163,14 +163,17 @@ export function mismatchAmong(
  * Returns the sites that `name` may refer to. It tries an exact spelling first, then a matching
  * city or region code, and then whole words of the name.
  */
-export function sitesNamed(sites: readonly TableSite[], name: string): readonly TableSite[] {
-  const tags = tagsOf(name);
-  const spaced = (text: string): string => ` ${wordsOf(text).replace(/[\p{P} ]+/gu, ' ')} `;
+export function findSitesByName(sites: readonly TableSite[], name: string): readonly TableSite[] {
+  const tags = parsePlaceTags(name);
+  const spaced = (text: string): string =>
+    ` ${normalizeHeading(text).replace(/[\p{P} ]+/gu, ' ')} `;
   const tests: readonly ((site: TableSite) => boolean)[] = [
     (site) =>
-      [site.name, ...site.aliases].some((spelling) => foldedName(spelling) === foldedName(name)),
-    (site) => isWithin(tags, site.tags),
-    (site) => tags.hasOnlyKnownParts && isWithin(site.tags, tags),
+      [site.name, ...site.aliases].some(
+        (spelling) => normalizeName(spelling) === normalizeName(name),
+      ),
+    (site) => isTagSubset(tags, site.tags),
+    (site) => tags.hasOnlyKnownParts && isTagSubset(site.tags, tags),
     (site) => spaced(site.name).includes(spaced(name)),
   ];
   return tests.map((test) => sites.filter(test)).find(({ length }) => length > 0) ?? [];
@@ -181,10 +184,10 @@ export function sitesNamed(sites: readonly TableSite[], name: string): readonly 
  * incomplete.
  */
 export function searchSites(sites: readonly TableSite[], query: string): string[] {
-  const named = new Set(sitesNamed(sites, query));
+  const named = new Set(findSitesByName(sites, query));
   const matches = ({ name, aliases, tags }: TableSite): boolean =>
     [name, ...aliases, ...tags.all].some((spelling) =>
-      foldedName(spelling).includes(foldedName(query)),
+      normalizeName(spelling).includes(normalizeName(query)),
     );
   return sites
     .filter((site) => named.has(site) || matches(site))

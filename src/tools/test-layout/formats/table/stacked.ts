@@ -6,12 +6,12 @@
  * names before the first row become the column headings. Empty cells are lost in copying, so all
  * rows must have the same length.
  */
-import { failed } from '../decision-notes.ts';
+import { decisionFailure } from '../decision-notes.ts';
 import type { ResultWithNotes } from '../decision-notes.ts';
-import { isName, isSelf, isTime } from './cell.ts';
-import { MAX_PLACES } from './entries.ts';
-import type { Row } from './entries.ts';
-import { agree, isRegionCode, tagsOf } from './places.ts';
+import { isNameCell, isSelfMarker, isTimeCell } from './cell.ts';
+import { MAX_TABLE_SITES } from './entries.ts';
+import type { LatencyTableRow } from './entries.ts';
+import { areTagsCompatible, isRegionCode, parsePlaceTags } from './places.ts';
 
 interface Cell {
   text: string;
@@ -24,12 +24,12 @@ interface Cell {
  */
 const NAME_LINES = 2;
 
-export function isLoneTime({ cells }: Row): boolean {
+export function isSingleTimeRow({ cells }: LatencyTableRow): boolean {
   const [first = '', second] = cells.filter(Boolean);
-  return second === undefined && isTime(first);
+  return second === undefined && isTimeCell(first);
 }
 
-const rowOf = (cells: readonly Cell[]): Row => ({
+const rowOf = (cells: readonly Cell[]): LatencyTableRow => ({
   cells: cells.map(({ text }) => text),
   line: cells[0]!.line,
   positions: cells,
@@ -42,7 +42,7 @@ const joined = ([first, second]: readonly Cell[]): Cell =>
  * Rejoins rows that were split by a line break inside a site's name, between a city and its region
  * code.
  */
-export function withWholeNames(rows: Row[]): Row[] {
+export function rejoinSplitNames(rows: LatencyTableRow[]): LatencyTableRow[] {
   const whole: { cells: string[]; line: number }[] = [];
   for (const [i, { cells, line }] of rows.entries()) {
     const above = whole.at(-1)?.cells ?? [];
@@ -50,9 +50,9 @@ export function withWholeNames(rows: Row[]): Row[] {
     const code = cells[0] ?? '';
     if (
       isRegionCode(code) &&
-      isName(city) &&
+      isNameCell(city) &&
       !/\d/.test(city) &&
-      !rows[i - 1]!.cells.some(isTime)
+      !rows[i - 1]!.cells.some(isTimeCell)
     ) {
       above[above.length - 1] = `${city} ${code}`;
       for (const cell of cells.slice(1)) above.push(cell);
@@ -61,23 +61,24 @@ export function withWholeNames(rows: Row[]): Row[] {
   // Use the joined rows only if there were enough joins. If names span two lines, each is split
   // twice, in its row and in its column. Fewer joins mean that these were ordinary line ends.
   const breaks = rows.length - whole.length;
-  return breaks > rows.filter(({ cells }) => cells.some(isTime)).length + 1 ? whole : rows;
+  return breaks > rows.filter(({ cells }) => cells.some(isTimeCell)).length + 1 ? whole : rows;
 }
 
 /**
  * Groups the cells into runs. Each run has some consecutive names, and the values that follow them.
  */
-function runsOf(rows: readonly Row[]) {
+function runsOf(rows: readonly LatencyTableRow[]) {
   const runs: { names: Cell[]; values: Cell[] }[] = [{ names: [], values: [] }];
   // If `self` appears more than twice, it marks the diagonal. As a site's name it would appear only
   // twice, in its row and its column.
-  const marksDiagonal = rows.flatMap(({ cells }) => cells.filter(isSelf)).length > 2;
+  const marksDiagonal = rows.flatMap(({ cells }) => cells.filter(isSelfMarker)).length > 2;
   for (const { cells, line } of rows) {
     for (const text of cells.filter(Boolean)) {
       const { names, values } = runs.at(-1)!;
       const last = values.at(-1);
       if (last && /^[mµμ]?s$/.test(text)) last.text += text;
-      else if (!isName(text) || (marksDiagonal && isSelf(text))) values.push({ text, line });
+      else if (!isNameCell(text) || (marksDiagonal && isSelfMarker(text)))
+        values.push({ text, line });
       else if (last) runs.push({ names: [{ text, line }], values: [] });
       else names.push({ text, line });
     }
@@ -85,24 +86,27 @@ function runsOf(rows: readonly Row[]) {
   return runs;
 }
 
-export function unstacked(rows: readonly Row[]): ResultWithNotes<Row[]> {
+export function rebuildStackedTable(
+  rows: readonly LatencyTableRow[],
+): ResultWithNotes<LatencyTableRow[]> {
   const runs = runsOf(rows);
   const below = runs.at(-1)!.values.length === 0 ? runs.pop()!.names : [];
   const [first, second] = runs;
-  if (!first || first.names.length === 0) return failed('no-table');
+  if (!first || first.names.length === 0) return decisionFailure('no-table');
   const above = first.names.splice(0, first.names.length - (second?.names.length ?? 1));
-  const captions = (cells: readonly Cell[]): Row[] => cells.map((cell) => rowOf([cell]));
+  const captions = (cells: readonly Cell[]): LatencyTableRow[] =>
+    cells.map((cell) => rowOf([cell]));
   if (runs.length > 2 && runs.every(({ values }) => values.length === 1)) {
     const pairs = runs.map(({ names, values }) => rowOf([...names, ...values]));
     return { ok: true, value: [...captions(above), ...pairs, ...captions(below)] };
   }
-  if (Math.max(runs.length, above.length / NAME_LINES) > MAX_PLACES)
-    return failed('too-many-places', { limit: MAX_PLACES });
+  if (Math.max(runs.length, above.length / NAME_LINES) > MAX_TABLE_SITES)
+    return decisionFailure('too-many-places', { limit: MAX_TABLE_SITES });
   const labels = runs.map(({ names }) => joined(names.slice(-NAME_LINES)));
-  const tags = labels.map(({ text }) => tagsOf(text));
+  const tags = labels.map(({ text }) => parsePlaceTags(text));
   const rowNamed = ({ text }: Cell): number => {
-    const own = tagsOf(text);
-    return tags.findIndex((label) => agree(label, own));
+    const own = parsePlaceTags(text);
+    return tags.findIndex((label) => areTagsCompatible(label, own));
   };
   const width = Math.max(...runs.map(({ values }) => values.length));
   const named = above.findIndex((cell) => rowNamed(cell) >= 0);
@@ -111,7 +115,7 @@ export function unstacked(rows: readonly Row[]): ResultWithNotes<Row[]> {
   const size =
     first.names.length === NAME_LINES && heads.length >= NAME_LINES * width ? NAME_LINES : 1;
   const columns = heads.flatMap((_, at) => (at % size ? [] : [joined(heads.slice(at, at + size))]));
-  if (columns.length === 0) return failed('no-table');
+  if (columns.length === 0) return decisionFailure('no-table');
   // Empty cells are lost in copying. They can be restored only for an empty diagonal, which makes
   // every row one cell short.
   const diagonal = columns.length === width + 1 ? columns.map(rowNamed) : [];
@@ -121,7 +125,7 @@ export function unstacked(rows: readonly Row[]): ResultWithNotes<Row[]> {
     const n = values.length;
     if (diagonal.includes(i)) values.splice(diagonal.indexOf(i), 0, { text: '', line });
     if (values.length !== columns.length)
-      return failed('row-length', { line, from, n, of: columns.length });
+      return decisionFailure('row-length', { line, from, n, of: columns.length });
     grid.push(rowOf([labels[i]!, ...values]));
   }
   return { ok: true, value: [...captions(above), ...grid, ...captions(below)] };

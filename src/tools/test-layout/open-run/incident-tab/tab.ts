@@ -1,6 +1,6 @@
 import type { InspectTab } from '../../../../ui/kit/feature.ts';
 
-export const incident: InspectTab = {
+export const incidentTab: InspectTab = {
   name: { en: 'Incident', 'hi-Latn': 'Incident', hi: 'घटना' },
   views: [
     {

@@ -2,12 +2,12 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { loadOperate } from '../../text/operate/load.ts';
 import type { OperateMessages } from '../../text/operate/en.ts';
-import { operateOf } from '../state.ts';
+import { getOperateController } from '../state.ts';
 import { useShell } from '../../../../ui/kit/context.ts';
 import { usePanelChunk } from '../../../../ui/kit/lazy.ts';
 import { IncidentView } from '../incident-view.tsx';
 import { MonitorView } from '../monitor-view.tsx';
-import { useWording } from '../use-wording.ts';
+import { useOperateWording } from '../use-wording.ts';
 import '../operate.css';
 
 const VIEWS = { monitor: MonitorView, incident: IncidentView };
@@ -33,9 +33,9 @@ function Measured({
   readonly text: OperateMessages;
   readonly view: keyof typeof VIEWS;
 }) {
-  const operate = operateOf(useShell().app);
+  const operate = getOperateController(useShell().app);
   const stored = useStore(operate.store);
-  const wording = useWording(text);
+  const wording = useOperateWording(text);
   useEffect(() => operate.follow(), [operate]);
   const View = VIEWS[view];
   return (

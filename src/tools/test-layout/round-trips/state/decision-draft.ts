@@ -3,20 +3,28 @@
  * can be compared for them.
  */
 import { createStore } from 'zustand/vanilla';
-import { LIMITS, cityNamed } from '../../../../engine/internal.ts';
-import { isAlike } from '../../../../formats/lesson/exercise-rules.ts';
+import { LIMITS, findCityByName } from '../../../../engine/internal.ts';
+import { isEqualIgnoringKeyOrder } from '../../../../formats/lesson/exercise-rules.ts';
 import { DEFAULT_DECISION, DEFAULT_SITE, isInIndia, parseDecisionFile } from '../../../model.ts';
 import type { Problem } from '../../../../engine/internal.ts';
 import type { DecisionFile, DecisionInput } from '../../../model.ts';
-import { isDecisionText, readDecisionFile, withTable } from '../../formats/decision-file.ts';
-import { failed } from '../../formats/decision-notes.ts';
+import {
+  isDecisionText,
+  readDecisionFile,
+  withSitesFromTable,
+} from '../../formats/decision-file.ts';
+import { decisionFailure } from '../../formats/decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from '../../formats/decision-notes.ts';
 import { readRoundTripTable } from '../../formats/round-trip-table.ts';
 import type { RoundTripTable } from '../../formats/round-trip-table.ts';
 import { decodeDecision } from '../../formats/decision-link.ts';
 
-export { decisionText, estimatedRoundTrip, resolveDecision } from '../../formats/decision-file.ts';
-export { tableNotes } from '../../formats/round-trip-table.ts';
+export {
+  serializeDecisionFile,
+  estimatedRoundTrip,
+  resolveDecision,
+} from '../../formats/decision-file.ts';
+export { roundTripTableNotes } from '../../formats/round-trip-table.ts';
 export { searchSites } from '../../formats/table/sites.ts';
 export { encodeDecision } from '../../formats/decision-link.ts';
 
@@ -24,9 +32,9 @@ export { encodeDecision } from '../../formats/decision-link.ts';
  * The maximum number of sites for which a pasted table is imported whole. From a larger table, the
  * user picks the sites.
  */
-export const TAKEN_WHOLE = 6;
+export const MAX_AUTO_SELECTED_SITES = 6;
 
-export interface Draft {
+export interface DecisionDraft {
   readonly file: DecisionFile;
   /**
    * The table of round-trip times that was pasted last. `selectedSites` lists the sites that the
@@ -68,8 +76,8 @@ const withReplicasOf = (measured: DecisionInput, { sites, keepInIndia }: Decisio
       : site;
   });
 
-export function createDraft() {
-  const store = createStore<Draft>(() => ({
+export function createDecisionDraft() {
+  const store = createStore<DecisionDraft>(() => ({
     file: DEFAULT_DECISION,
     table: null,
     selectedSites: [],
@@ -81,7 +89,7 @@ export function createDraft() {
    */
   const take = (
     read: ResultWithNotes<DecisionFile>,
-    more: Partial<Draft> = { table: null },
+    more: Partial<DecisionDraft> = { table: null },
   ): void => {
     if (!read.ok) return store.setState({ problem: read.problem, ...more });
     const checked = parseDecisionFile(read.value);
@@ -90,21 +98,23 @@ export function createDraft() {
     // other fields must keep their object identity, which `decision-storage.ts` uses to distinguish
     // an edit from an import.
     const { sites } = checked.value;
-    const file = isAlike(sites, read.value.sites) ? read.value : { ...read.value, sites };
+    const file = isEqualIgnoringKeyOrder(sites, read.value.sites)
+      ? read.value
+      : { ...read.value, sites };
     store.setState({ file, problem: null, ...more });
   };
   const edit = (change: Partial<DecisionFile>): void =>
     take({ ok: true, value: { ...store.getState().file, ...change } }, {});
   const tick = (selectedSites: readonly string[], table = store.getState().table!): void =>
-    take(withTable(store.getState().file, table, selectedSites), { table, selectedSites });
+    take(withSitesFromTable(store.getState().file, table, selectedSites), { table, selectedSites });
   const read = (text: string): void => {
     if (text.length > LIMITS.text || isDecisionText(text)) return take(readDecisionFile(text));
     const table = readRoundTripTable(text);
     if (!table.ok) return take(table);
     const { names } = table.value;
-    const known = names.filter((name) => cityNamed(name));
+    const known = names.filter((name) => findCityByName(name));
     tick(
-      [names, known, []].find(({ length }) => length <= TAKEN_WHOLE)!,
+      [names, known, []].find(({ length }) => length <= MAX_AUTO_SELECTED_SITES)!,
       table.value,
     );
   };
@@ -116,7 +126,7 @@ export function createDraft() {
     read,
     readLink(value: string): void {
       const text = decodeDecision(value);
-      take(text === null ? failed('bad-link') : readDecisionFile(text));
+      take(text === null ? decisionFailure('bad-link') : readDecisionFile(text));
     },
     /** Sets the round trip between two sites. Null (an emptied field) falls back to the estimate. */
     setRoundTrip(i: number, j: number, ms: number | null): void {

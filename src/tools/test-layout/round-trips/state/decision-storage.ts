@@ -5,11 +5,11 @@
 import { createStore } from 'zustand/vanilla';
 import { DEFAULT_DECISION } from '../../../model.ts';
 import type { DecisionFile } from '../../../model.ts';
-import { decisionText, readDecisionFile } from '../../formats/decision-file.ts';
+import { serializeDecisionFile, readDecisionFile } from '../../formats/decision-file.ts';
 import { perApp } from '../../../../app/state/per-app.ts';
 import type { WorkContent, WorkItem } from '../../../../app/state/work.ts';
-import { resumedItem, setResumed } from '../../../../app/my-work/resume.ts';
-import type { Draft, createDraft } from './decision-draft.ts';
+import { lastOpenedItem, setLastOpenedItem } from '../../../../app/my-work/resume.ts';
+import type { DecisionDraft, createDecisionDraft } from './decision-draft.ts';
 
 export interface RemovedSite {
   readonly id: string;
@@ -21,9 +21,9 @@ export interface RemovedSite {
  * order of its fields, so that equal decisions have equal texts.
  */
 function decisionContent(file: DecisionFile): WorkContent {
-  const read = readDecisionFile(decisionText(file));
+  const read = readDecisionFile(serializeDecisionFile(file));
   const title = file.sites.map(({ id }) => id).join(', ');
-  return { kind: 'decision', title, text: decisionText(read.ok ? read.value : file) };
+  return { kind: 'decision', title, text: serializeDecisionFile(read.ok ? read.value : file) };
 }
 
 export function readDecisionContent(text: string): WorkContent | null {
@@ -62,12 +62,12 @@ function withSite(
 const isReplaced = (now: DecisionFile, before: DecisionFile): boolean =>
   now.prices !== before.prices && now.sites !== before.sites;
 
-export const decisionStorageOf = perApp((app, draft: ReturnType<typeof createDraft>) => {
+export const getDecisionStorage = perApp((app, draft: ReturnType<typeof createDecisionDraft>) => {
   /** The removed sites, most recent first. */
   const removals = createStore(() => ({ all: [] as readonly RemovedSite[] }));
   let document = app.work.open();
   let isOpening = false;
-  let lastTable: Draft['table'] = null;
+  let lastTable: DecisionDraft['table'] = null;
   /**
    * True while the current item holds only an imported table. The table is parsed again on every
    * keystroke in its field, and this flag prevents a new item from being created each time.
@@ -77,7 +77,7 @@ export const decisionStorageOf = perApp((app, draft: ReturnType<typeof createDra
     document = app.work.open(item);
     holdsOnlyTable = false;
     removals.setState({ all: [] });
-    if (item) setResumed(app.storage, 'decision', item.id);
+    if (item) setLastOpenedItem(app.storage, 'decision', item.id);
   };
   /**
    * Loads a saved decision into the form, or the default decision if there is no item. Returns
@@ -95,7 +95,7 @@ export const decisionStorageOf = perApp((app, draft: ReturnType<typeof createDra
     switchTo(item);
     return true;
   };
-  const last = resumedItem(app, 'decision');
+  const last = lastOpenedItem(app, 'decision');
   if (last) open(last);
   draft.store.subscribe(
     ({ file, table, selectedSites }, { file: before, selectedSites: tickedBefore }) => {
@@ -120,7 +120,7 @@ export const decisionStorageOf = perApp((app, draft: ReturnType<typeof createDra
         all: [...gone.map(({ id }) => ({ id, fileBefore: before })), ...all],
       }));
       document.save(content);
-      setResumed(app.storage, 'decision', document.id());
+      setLastOpenedItem(app.storage, 'decision', document.id());
     },
   );
   const bringBack = (site: RemovedSite): void => {

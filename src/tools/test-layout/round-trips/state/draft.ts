@@ -1,7 +1,7 @@
-import { createDraft } from './decision-draft.ts';
+import { createDecisionDraft } from './decision-draft.ts';
 
 /**
  * The state of the decision form. It is a module-level singleton, so that the inputs survive
  * closing the page.
  */
-export const draft = createDraft();
+export const decisionDraft = createDecisionDraft();

@@ -1,4 +1,4 @@
-import type { DecisionLevel, TroubleKind } from '../../../model.ts';
+import type { DecisionLevel, ActualFailureKind } from '../../../model.ts';
 import { count, plural } from '../../../../ui/text/format.ts';
 import { en as survival } from '../survival/en.ts';
 
@@ -57,7 +57,7 @@ export const en = {
     slow: 'A slow replica',
     storm: 'A storm',
     siteLost: 'A site lost for good',
-  } satisfies Record<TroubleKind, string>,
+  } satisfies Record<ActualFailureKind, string>,
   failures: {
     none: () => 'No failure',
     siteIsolated: (p: P<'a'>) => `${p.a} cut off`,

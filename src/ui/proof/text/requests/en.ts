@@ -1,7 +1,7 @@
 /** The client that made a write, and the write's place and time. */
 type Write = { clientName: string; place: string; time: string };
 
-export const requests = {
+export const requestExplanations = {
   names: {
     correct: 'No anomaly found',
     agreed: 'Agreed, but lacks a lost write',

@@ -1,6 +1,6 @@
-import type { requests as en } from './en.ts';
+import type { requestExplanations as en } from './en.ts';
 
-export const requests: typeof en = {
+export const requestExplanations: typeof en = {
   names: {
     correct: 'Koi anomaly nahi mili',
     agreed: 'Replicas sehmat, par ek write kho gaya',

@@ -3,7 +3,7 @@ import type { Messages } from '../../en.ts';
 const FITS = 14;
 
 /** Shortens a long text to its last words, and a long list to its last item and a count of the rest. */
-export const briefly =
+export const createValueShortener =
   (differ: string): Messages['map']['brief'] =>
   ({ as, items }) => {
     const text = items.join(as === 'lines' ? ' ' : ', ').trim();

@@ -1,13 +1,13 @@
 /** Alternative wording of the UI text, for keys that hold something other than money. */
 import type { Messages } from '../../en.ts';
-import { inWords } from '../../grammar/en.ts';
+import { spellOutNumber } from '../../grammar/en.ts';
 import { count, duration, plural } from '../../format.ts';
-import { nounsOf } from '../en.ts';
+import { valueNounsFor } from '../en.ts';
 import { scoreText } from '../record.ts';
-import type { Subject, ValueKind } from '../record.ts';
-import { readSubject } from '../terms.ts';
-import { briefly } from './brief.ts';
-import type { Partly } from './partly.ts';
+import type { ValueSubject, ValueKind } from '../record.ts';
+import { kindAndTermsOf } from '../terms.ts';
+import { createValueShortener } from './brief.ts';
+import type { DeepPartialMessages } from './partly.ts';
 
 interface ValueKindLabels {
   readonly mapLabel: (n: number) => string;
@@ -56,22 +56,22 @@ const BRIEF: Readonly<Record<ValueKind, ValueKindLabels>> = {
     hintClause: 'add one',
   },
   list: {
-    mapLabel: (n) => (n === 0 ? 'empty' : nounsOf('list').formatAmount(n)),
+    mapLabel: (n) => (n === 0 ? 'empty' : valueNounsFor('list').formatAmount(n)),
     buttonLabel: () => 'Change',
     amountPrompt: 'What',
     hintClause: 'change the list',
   },
   text: {
-    mapLabel: (n) => (n === 0 ? 'empty' : nounsOf('text').formatAmount(n)),
+    mapLabel: (n) => (n === 0 ? 'empty' : valueNounsFor('text').formatAmount(n)),
     buttonLabel: () => 'Write',
     amountPrompt: 'What',
     hintClause: 'write',
   },
 };
 
-export function forValueKind(subject: Subject): Partly<Messages> {
-  const [name, terms] = readSubject(subject);
-  const valueNouns = nounsOf(subject);
+export function forValueKind(subject: ValueSubject): DeepPartialMessages<Messages> {
+  const [name, terms] = kindAndTermsOf(subject);
+  const valueNouns = valueNounsFor(subject);
   const { formatAmount, changeSingular, changePlural } = valueNouns;
   const adds = name === 'likes' || name === 'count';
   const {
@@ -86,7 +86,7 @@ export function forValueKind(subject: Subject): Partly<Messages> {
   const asShown = name === 'minutes' || name === 'platform' ? mapLabel : formatAmount;
   return {
     map: {
-      brief: briefly('differ'),
+      brief: createValueShortener('differ'),
       request: (p) => buttonLabel(p.amount).toLowerCase(),
       check: 'what is it now?',
       answer: (p) => mapLabel(p.amount),
@@ -127,7 +127,7 @@ export function forValueKind(subject: Subject): Partly<Messages> {
       paidFromWhy: (p) =>
         `${p.paymentCount === 2 ? 'Both' : `All ${p.paymentCount}`} ${changePlural} started from the same ${formatAmount(p.startBalance)}, and ${p.paymentCount === 2 ? 'both' : 'all'} were told yes. No single order explains that.`,
       several: (p) =>
-        `${inWords(p.paymentCount)} ${changePlural} started from the same ${formatAmount(p.startBalance)}; all were told yes.`,
+        `${spellOutNumber(p.paymentCount)} ${changePlural} started from the same ${formatAmount(p.startBalance)}; all were told yes.`,
       double: (p) =>
         `${p.firstClient} and ${p.secondClient} both started from the same ${formatAmount(p.startBalance)}; both were told yes.`,
       doubleSame: (p) =>
@@ -173,7 +173,7 @@ export function forValueKind(subject: Subject): Partly<Messages> {
 }
 
 /** Text overrides for AP mode with bounded staleness. It may refuse reads, so it cannot be named "Always answer". */
-export const boundedStalenessOverrides: Partly<Messages> = {
+export const boundedStalenessOverrides: DeepPartialMessages<Messages> = {
   rules: { ap: { plainName: 'Bounded staleness' } },
   free: {
     apBrief: 'Network partition. Every side answers until its replicas are too stale.',

@@ -1,11 +1,11 @@
 import type { Messages } from '../../en.ts';
 import { count, duration, plural } from '../../format.ts';
-import { nounsOf } from '../hi-latn.ts';
+import { valueNounsFor } from '../hi-latn.ts';
 import { scoreText } from '../record.ts';
-import type { Subject, ValueKind } from '../record.ts';
-import { readSubject } from '../terms.ts';
-import { briefly } from './brief.ts';
-import type { Partly } from './partly.ts';
+import type { ValueSubject, ValueKind } from '../record.ts';
+import { kindAndTermsOf } from '../terms.ts';
+import { createValueShortener } from './brief.ts';
+import type { DeepPartialMessages } from './partly.ts';
 
 interface ValueKindLabels {
   readonly mapLabel: (n: number) => string;
@@ -53,22 +53,22 @@ const BRIEF: Readonly<Record<ValueKind, ValueKindLabels>> = {
     hintClause: 'kisi se ek judwaiye',
   },
   list: {
-    mapLabel: (n) => (n === 0 ? 'khaali' : nounsOf('list').formatAmount(n)),
+    mapLabel: (n) => (n === 0 ? 'khaali' : valueNounsFor('list').formatAmount(n)),
     buttonLabel: () => 'Badaliye',
     amountPrompt: 'Kya',
     hintClause: 'list mein badlaav kijiye',
   },
   text: {
-    mapLabel: (n) => (n === 0 ? 'khaali' : nounsOf('text').formatAmount(n)),
+    mapLabel: (n) => (n === 0 ? 'khaali' : valueNounsFor('text').formatAmount(n)),
     buttonLabel: () => 'Likhiye',
     amountPrompt: 'Kya',
     hintClause: 'page par likhiye',
   },
 };
 
-export function forValueKind(subject: Subject): Partly<Messages> {
-  const [name, terms] = readSubject(subject);
-  const valueNouns = nounsOf(subject);
+export function forValueKind(subject: ValueSubject): DeepPartialMessages<Messages> {
+  const [name, terms] = kindAndTermsOf(subject);
+  const valueNouns = valueNounsFor(subject);
   const adds = name === 'likes' || name === 'count';
   const { formatAmount, changeSingular, changePlural } = valueNouns;
   const {
@@ -82,7 +82,7 @@ export function forValueKind(subject: Subject): Partly<Messages> {
   const asShown = name === 'minutes' || name === 'platform' ? mapLabel : formatAmount;
   return {
     map: {
-      brief: briefly('alag'),
+      brief: createValueShortener('alag'),
       request: (p) => buttonLabel(p.amount).toLowerCase(),
       check: 'abhi kya hai?',
       answer: (p) => mapLabel(p.amount),
@@ -168,7 +168,7 @@ export function forValueKind(subject: Subject): Partly<Messages> {
 }
 
 /** Text overrides for AP with bounded staleness, where the usual name "Always answer" would be false. */
-export const boundedStalenessOverrides: Partly<Messages> = {
+export const boundedStalenessOverrides: DeepPartialMessages<Messages> = {
   rules: { ap: { plainName: 'Bounded staleness' } },
   free: {
     apBrief: 'Network partition. Agar replica zyada stale na ho, toh jawab deta hai.',

@@ -1,11 +1,11 @@
 import type { Messages } from '../../en.ts';
 import { count, duration, plural } from '../../format.ts';
-import { nounsOf } from '../hi.ts';
+import { valueNounsFor } from '../hi.ts';
 import { scoreText } from '../record.ts';
-import type { Subject, ValueKind } from '../record.ts';
-import { readSubject } from '../terms.ts';
-import { briefly } from './brief.ts';
-import type { Partly } from './partly.ts';
+import type { ValueSubject, ValueKind } from '../record.ts';
+import { kindAndTermsOf } from '../terms.ts';
+import { createValueShortener } from './brief.ts';
+import type { DeepPartialMessages } from './partly.ts';
 
 interface ValueKindLabels {
   readonly mapLabel: (n: number) => string;
@@ -53,22 +53,22 @@ const BRIEF: Readonly<Record<ValueKind, ValueKindLabels>> = {
     hintClause: 'किसी से एक जुड़वाइए',
   },
   list: {
-    mapLabel: (n) => (n === 0 ? 'ख़ाली' : nounsOf('list').formatAmount(n)),
+    mapLabel: (n) => (n === 0 ? 'ख़ाली' : valueNounsFor('list').formatAmount(n)),
     buttonLabel: () => 'बदलिए',
     amountPrompt: 'क्या',
     hintClause: 'लिस्ट में बदलाव कीजिए',
   },
   text: {
-    mapLabel: (n) => (n === 0 ? 'ख़ाली' : nounsOf('text').formatAmount(n)),
+    mapLabel: (n) => (n === 0 ? 'ख़ाली' : valueNounsFor('text').formatAmount(n)),
     buttonLabel: () => 'लिखिए',
     amountPrompt: 'क्या',
     hintClause: 'पेज पर लिखिए',
   },
 };
 
-export function forValueKind(subject: Subject): Partly<Messages> {
-  const [name, terms] = readSubject(subject);
-  const valueNouns = nounsOf(subject);
+export function forValueKind(subject: ValueSubject): DeepPartialMessages<Messages> {
+  const [name, terms] = kindAndTermsOf(subject);
+  const valueNouns = valueNounsFor(subject);
   const adds = name === 'likes' || name === 'count';
   const { formatAmount, changeSingular } = valueNouns;
   const {
@@ -82,7 +82,7 @@ export function forValueKind(subject: Subject): Partly<Messages> {
   const asShown = name === 'minutes' || name === 'platform' ? mapLabel : formatAmount;
   return {
     map: {
-      brief: briefly('अलग'),
+      brief: createValueShortener('अलग'),
       request: (p) => buttonLabel(p.amount),
       check: 'अभी क्या है?',
       answer: (p) => mapLabel(p.amount),
@@ -168,7 +168,7 @@ export function forValueKind(subject: Subject): Partly<Messages> {
 }
 
 /** Text overrides for AP with bounded staleness, which may refuse and so cannot be named "Always answer". */
-export const boundedStalenessOverrides: Partly<Messages> = {
+export const boundedStalenessOverrides: DeepPartialMessages<Messages> = {
   rules: { ap: { plainName: 'Bounded staleness' } },
   free: {
     apBrief: 'Network partition. अगर replica ज़्यादा stale न हो, तो जवाब देता है।',

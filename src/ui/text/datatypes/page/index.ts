@@ -1,6 +1,6 @@
 import type { Messages } from '../../en.ts';
 import type { Language } from '../../../../engine/internal.ts';
-import type { Subject } from '../record.ts';
+import type { ValueSubject } from '../record.ts';
 import { withOverrides } from './partly.ts';
 
 const FILES = {
@@ -15,7 +15,7 @@ const FILES = {
  */
 export async function loadRewording(language: Language) {
   const { forValueKind, boundedStalenessOverrides } = await FILES[language]();
-  return (words: Messages, subject: Subject, boundsStaleness = false): Messages => {
+  return (words: Messages, subject: ValueSubject, boundsStaleness = false): Messages => {
     if (subject === 'rupees') return { ...words, subject };
     const all = withOverrides({ ...words, subject }, forValueKind(subject));
     return boundsStaleness ? withOverrides(all, boundedStalenessOverrides) : all;

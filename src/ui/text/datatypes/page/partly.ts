@@ -1,6 +1,6 @@
-export type Partly<T> = T extends string | ((...p: never[]) => unknown)
+export type DeepPartialMessages<T> = T extends string | ((...p: never[]) => unknown)
   ? T
-  : { readonly [K in keyof T]?: Partly<T[K]> };
+  : { readonly [K in keyof T]?: DeepPartialMessages<T[K]> };
 
 type Tree = Readonly<Record<string, unknown>>;
 const isTree = (value: unknown): value is Tree => typeof value === 'object' && value !== null;

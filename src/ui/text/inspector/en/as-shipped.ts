@@ -1,6 +1,6 @@
-import { count, duration, span } from '../../format.ts';
+import { count, duration, durationRange } from '../../format.ts';
 
-export const asShipped = {
+export const realDefaultsText = {
   title: 'Compared with the original systems',
   lead: 'Some of our defaults differ from those that etcd, Cassandra or Amazon’s Dynamo ship with. That can make a mode look better than it is.',
   /** Labels for the "As shipped" option, which applies the real systems' default settings. */
@@ -51,7 +51,7 @@ export const asShipped = {
   },
   values: {
     election: (p: { minTimeout: number; maxTimeout: number; heartbeat: number }) =>
-      `${span(p.minTimeout, p.maxTimeout)}; ${duration(p.heartbeat)}`,
+      `${durationRange(p.minTimeout, p.maxTimeout)}; ${duration(p.heartbeat)}`,
     reads: {
       'read-index': 'the leader',
       lease: 'the leader, under a lease',
@@ -89,4 +89,4 @@ export const asShipped = {
   },
 };
 
-export type AsShippedWords = typeof asShipped;
+export type RealDefaultsMessages = typeof realDefaultsText;

@@ -23,7 +23,7 @@ interface BlockVoteParams extends MessageEndpoints {
   readonly hash: string;
 }
 
-export const blocks = {
+export const blockchainText = {
   log: {
     'block-mined': (p: BlockEventParams) =>
       `${p.place} mines block ${p.height}, with ${plural(p.requests, 'request')}.`,
@@ -120,4 +120,4 @@ export const blocks = {
   },
 };
 
-export type BlockWords = typeof blocks;
+export type BlockchainMessages = typeof blockchainText;

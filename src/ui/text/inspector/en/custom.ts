@@ -1,4 +1,4 @@
-export const custom = {
+export const customProtocolText = {
   state: 'State of the replica',
   timers: 'Pending timers',
   printed: 'Log output, newest first',

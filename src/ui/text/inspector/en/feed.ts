@@ -1,7 +1,7 @@
-import { count, fineMoment } from '../../format.ts';
+import { count, simTimeToMillis } from '../../format.ts';
 import { lostCause } from '../lost-cause/en.ts';
-import { nounsOf, money } from '../../datatypes/en.ts';
-import type { Subject } from '../../datatypes/record.ts';
+import { valueNounsFor, MONEY_NOUNS } from '../../datatypes/en.ts';
+import type { ValueSubject } from '../../datatypes/record.ts';
 import type { ValueNounsEn } from '../../datatypes/en.ts';
 
 interface ReplicaParams {
@@ -29,14 +29,14 @@ const eventLogMessages = (nouns: ValueNounsEn) => ({
   means:
     'Newest first, up to the moment on screen. Press a line to go there. Looking changes nothing.',
   onScreen: 'On screen',
-  backTo: (p: { time: number }) => `Back to ${fineMoment(p.time)}`,
+  backTo: (p: { time: number }) => `Back to ${simTimeToMillis(p.time)}`,
   newer: (p: { eventCount: number }) => `${count(p.eventCount)} newer: show`,
   none: 'Nothing yet.',
   noneOf: 'Nothing of this kind so far.',
   letGo: (p: { retainedCount: number }) =>
     `Older events were dropped; the newest ${count(p.retainedCount)} are kept.`,
   times: (p: { repeatCount: number }) => `${count(p.repeatCount)} times`,
-  until: (p: { endTime: number }) => `until ${fineMoment(p.endTime)}`,
+  until: (p: { endTime: number }) => `until ${simTimeToMillis(p.endTime)}`,
   place: 'Place',
   everywhere: 'Everywhere',
   show: 'Show',
@@ -59,7 +59,7 @@ const eventLogMessages = (nouns: ValueNounsEn) => ({
     crowd: 'background clients’ requests',
     noOp: 'the no-op of its term',
     brought: 'a replica’s value from the previous mode',
-    initial: nouns === money ? 'the opening balance' : 'the initial value',
+    initial: nouns === MONEY_NOUNS ? 'the opening balance' : 'the initial value',
     unnamed: 'a request',
   },
   events: {
@@ -279,7 +279,7 @@ const eventLogMessages = (nouns: ValueNounsEn) => ({
         `${p.clientName} asks ${p.place} to ${p.request}.`,
       crowdPays: (p: ReplicaParams) => `Clients ask ${p.place} to ${nouns.writeVerb}.`,
       crowdChecks: (p: ReplicaParams) =>
-        `Clients ask ${p.place} for ${nouns === money ? 'balances' : nouns.valueNoun}.`,
+        `Clients ask ${p.place} for ${nouns === MONEY_NOUNS ? 'balances' : nouns.valueNoun}.`,
     },
     answered: {
       namedClient: (p: { clientName: string; reply: string }) =>
@@ -296,5 +296,6 @@ const eventLogMessages = (nouns: ValueNounsEn) => ({
   },
 });
 
-export type FeedWords = ReturnType<typeof eventLogMessages>;
-export const forValueKind = (subject: Subject): FeedWords => eventLogMessages(nounsOf(subject));
+export type EventLogMessages = ReturnType<typeof eventLogMessages>;
+export const forValueKind = (subject: ValueSubject): EventLogMessages =>
+  eventLogMessages(valueNounsFor(subject));

@@ -1,14 +1,14 @@
-import { asShipped } from './as-shipped.ts';
-import type { Subject } from '../../datatypes/record.ts';
+import { realDefaultsText } from './as-shipped.ts';
+import type { ValueSubject } from '../../datatypes/record.ts';
 import { forValueKind as feedForValueKind } from './feed.ts';
-import { blocks } from './blocks.ts';
-import { custom } from './custom.ts';
+import { blockchainText } from './blocks.ts';
+import { customProtocolText } from './custom.ts';
 import { inspector } from './inspector.ts';
 import { modelCard } from './model-card.ts';
 import { paxos } from './paxos.ts';
 
-export const forValueKind = (subject: Subject) => ({
-  asShipped,
+export const forValueKind = (subject: ValueSubject) => ({
+  asShipped: realDefaultsText,
   feed: feedForValueKind(subject),
   /**
    * Returns the event log's messages for another kind of value. It is used for requests to keys
@@ -18,9 +18,9 @@ export const forValueKind = (subject: Subject) => ({
   inspector,
   modelCard,
   paxos,
-  blocks,
-  custom,
+  blocks: blockchainText,
+  custom: customProtocolText,
 });
 export const en = forValueKind('rupees');
 
-export type InsideMessages = typeof en;
+export type InspectorMessages = typeof en;

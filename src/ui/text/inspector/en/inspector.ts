@@ -1,9 +1,9 @@
-import { count, fineMoment, plural } from '../../format.ts';
+import { count, simTimeToMillis, plural } from '../../format.ts';
 
 export const inspector = {
   title: (p: { place: string }) => `Replica inspector: ${p.place}`,
   means: (p: { snapshotTime: number }) =>
-    `This replica’s local state at ${fineMoment(p.snapshotTime)}. No other replica can see it.`,
+    `This replica’s local state at ${simTimeToMillis(p.snapshotTime)}. No other replica can see it.`,
   service: 'Service',
   which: 'Replica',
   down: (p: { place: string; diskRecordCount: number }) =>

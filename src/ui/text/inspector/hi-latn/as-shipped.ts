@@ -1,7 +1,7 @@
-import { count, duration, span } from '../../format.ts';
-import type { AsShippedWords } from '../en/as-shipped.ts';
+import { count, duration, durationRange } from '../../format.ts';
+import type { RealDefaultsMessages } from '../en/as-shipped.ts';
 
-export const asShipped: AsShippedWords = {
+export const realDefaultsText: RealDefaultsMessages = {
   title: 'Asli systems se tulna',
   lead: 'Hamare kuch defaults etcd, Cassandra aur Amazon ke Dynamo se alag hain. Isse koi mode asliyat se behtar dikh sakta hai.',
   set: 'Asli numbers lagaiye',
@@ -44,7 +44,7 @@ export const asShipped: AsShippedWords = {
     retries: 'Retry kiya gaya write',
   },
   values: {
-    election: (p) => `${span(p.minTimeout, p.maxTimeout)}; ${duration(p.heartbeat)}`,
+    election: (p) => `${durationRange(p.minTimeout, p.maxTimeout)}; ${duration(p.heartbeat)}`,
     reads: {
       'read-index': 'leader',
       lease: 'leader, lease se',

@@ -1,6 +1,6 @@
-import type { InsideMessages } from '../en/index.ts';
+import type { InspectorMessages } from '../en/index.ts';
 
-export const custom: InsideMessages['custom'] = {
+export const customProtocolText: InspectorMessages['custom'] = {
   state: 'Replica ki state',
   timers: 'Chal rahe timers',
   printed: 'Code ka output, sabse naya pehle',

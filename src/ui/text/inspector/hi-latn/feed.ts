@@ -1,22 +1,22 @@
-import { count, fineMoment, plural } from '../../format.ts';
-import type { FeedWords } from '../en/feed.ts';
+import { count, simTimeToMillis, plural } from '../../format.ts';
+import type { EventLogMessages } from '../en/feed.ts';
 import { lostCause } from '../lost-cause/hi-latn.ts';
-import { nounsOf, money } from '../../datatypes/hi-latn.ts';
-import type { Subject } from '../../datatypes/record.ts';
+import { valueNounsFor, MONEY_NOUNS } from '../../datatypes/hi-latn.ts';
+import type { ValueSubject } from '../../datatypes/record.ts';
 import type { ValueNounsHi } from '../../datatypes/hi.ts';
 
-const eventLogMessages = (nouns: ValueNounsHi): FeedWords => ({
+const eventLogMessages = (nouns: ValueNounsHi): EventLogMessages => ({
   lostCause,
   means:
     'Sabse naya upar, screen wale pal tak. Us pal par jaane ke liye line dabaiye. Dekhne se kuch nahi badalta.',
   onScreen: 'Screen par',
-  backTo: (p) => `${fineMoment(p.time)} par wapas`,
+  backTo: (p) => `${simTimeToMillis(p.time)} par wapas`,
   newer: (p) => `${count(p.eventCount)} naye events dikhaiye`,
   none: 'Abhi kuch nahi hua.',
   noneOf: 'Is tarah ka ab tak kuch nahi.',
   letGo: (p) => `Purane events hata diye gaye; sabse naye ${count(p.retainedCount)} rakhe hain.`,
   times: (p) => `${count(p.repeatCount)} baar`,
-  until: (p) => `${fineMoment(p.endTime)} tak`,
+  until: (p) => `${simTimeToMillis(p.endTime)} tak`,
   place: 'Jagah',
   everywhere: 'Sab jagah',
   show: 'Kya dikhana hai',
@@ -30,12 +30,12 @@ const eventLogMessages = (nouns: ValueNounsHi): FeedWords => ({
   },
   whose: {
     pay: (p) =>
-      `${p.clientName} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}`,
+      `${p.clientName} ka ${nouns === MONEY_NOUNS ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}`,
     check: (p) => `${p.clientName} ka read`,
     add: (p) =>
-      `${p.clientName} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka deposit` : nouns.changeName('add', p.amount)}`,
+      `${p.clientName} ka ${nouns === MONEY_NOUNS ? `${nouns.formatAmount(p.amount)} ka deposit` : nouns.changeName('add', p.amount)}`,
     write: (p) =>
-      nouns === money
+      nouns === MONEY_NOUNS
         ? `${p.clientName} ki ${nouns.formatAmount(p.amount)} ki entry`
         : `${p.clientName} ka ${nouns.changeName('write', p.amount)}`,
     crowd: 'background clients ki requests',
@@ -232,11 +232,11 @@ const eventLogMessages = (nouns: ValueNounsHi): FeedWords => ({
     restarted: (p) => `${p.place} restart hua; data disk se recover hua.`,
     invoked: {
       check: (p) =>
-        `${p.clientName} ka read, ${p.place} par: ${nouns === money ? 'balance kitna' : 'abhi kya'} hai?`,
+        `${p.clientName} ka read, ${p.place} par: ${nouns === MONEY_NOUNS ? 'balance kitna' : 'abhi kya'} hai?`,
       write: (p) => `${p.clientName} ki request, ${p.place} par: ${p.request}.`,
       crowdPays: (p) => `Clients ki requests, ${p.place} par: ${nouns.changeSingular}.`,
       crowdChecks: (p) =>
-        `Clients ka read, ${p.place} par: ${nouns === money ? 'balance kitna' : 'abhi kya'} hai?`,
+        `Clients ka read, ${p.place} par: ${nouns === MONEY_NOUNS ? 'balance kitna' : 'abhi kya'} hai?`,
     },
     answered: {
       namedClient: (p) => `${p.clientName} ko bataya gaya: ${p.reply}.`,
@@ -245,9 +245,10 @@ const eventLogMessages = (nouns: ValueNounsHi): FeedWords => ({
       crowdNothing: (p) => `${p.place} ke clients ki requests timeout hui.`,
     },
     'write-lost': (p) =>
-      `Lost write: ${p.clientName} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)} confirm hua tha, par ab kisi replica ke paas nahi hai. ${p.cause}`,
+      `Lost write: ${p.clientName} ka ${nouns === MONEY_NOUNS ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)} confirm hua tha, par ab kisi replica ke paas nahi hai. ${p.cause}`,
     reunited: 'Saare replicas converge ho gaye.',
   },
 });
 
-export const forValueKind = (subject: Subject): FeedWords => eventLogMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): EventLogMessages =>
+  eventLogMessages(valueNounsFor(subject));

@@ -1,10 +1,10 @@
-import { count, fineMoment, plural } from '../../format.ts';
+import { count, simTimeToMillis, plural } from '../../format.ts';
 import type { InspectorWords } from '../en/inspector.ts';
 
 export const inspector: InspectorWords = {
   title: (p) => `Replica inspector: ${p.place}`,
   means: (p) =>
-    `${fineMoment(p.snapshotTime)} par is replica ka local state. Koi aur replica isko nahi dekh sakta.`,
+    `${simTimeToMillis(p.snapshotTime)} par is replica ka local state. Koi aur replica isko nahi dekh sakta.`,
   service: 'Service',
   which: 'Replica',
   down: (p) =>

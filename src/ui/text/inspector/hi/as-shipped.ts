@@ -1,7 +1,7 @@
-import { count, duration, span } from '../../format.ts';
-import type { AsShippedWords } from '../en/as-shipped.ts';
+import { count, duration, durationRange } from '../../format.ts';
+import type { RealDefaultsMessages } from '../en/as-shipped.ts';
 
-export const asShipped: AsShippedWords = {
+export const realDefaultsText: RealDefaultsMessages = {
   title: 'असली सिस्टम से तुलना',
   lead: 'हमारे कुछ डिफ़ॉल्ट etcd, Cassandra और Amazon के Dynamo से अलग हैं। इससे कोई mode असलियत से बेहतर दिख सकता है।',
   set: 'असली नंबर लगाइए',
@@ -44,7 +44,7 @@ export const asShipped: AsShippedWords = {
     retries: 'Retry किया गया write',
   },
   values: {
-    election: (p) => `${span(p.minTimeout, p.maxTimeout)}; ${duration(p.heartbeat)}`,
+    election: (p) => `${durationRange(p.minTimeout, p.maxTimeout)}; ${duration(p.heartbeat)}`,
     reads: {
       'read-index': 'leader',
       lease: 'leader, lease से',

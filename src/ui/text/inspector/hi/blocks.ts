@@ -1,6 +1,6 @@
-import type { BlockWords } from '../en/blocks.ts';
+import type { BlockchainMessages } from '../en/blocks.ts';
 
-export const blocks: BlockWords = {
+export const blockchainText: BlockchainMessages = {
   log: {
     'block-mined': (p) => `${p.place} block ${p.height} माइन करता है। उसमें रिक्वेस्ट: ${p.requests}।`,
     'block-reorg': (p) =>

@@ -1,6 +1,6 @@
-import type { InsideMessages } from '../en/index.ts';
+import type { InspectorMessages } from '../en/index.ts';
 
-export const custom: InsideMessages['custom'] = {
+export const customProtocolText: InspectorMessages['custom'] = {
   state: 'Replica की स्थिति',
   timers: 'चल रहे टाइमर',
   printed: 'लॉग आउटपुट, सबसे नया पहले',

@@ -1,21 +1,21 @@
-import { count, fineMoment } from '../../format.ts';
-import type { FeedWords } from '../en/feed.ts';
+import { count, simTimeToMillis } from '../../format.ts';
+import type { EventLogMessages } from '../en/feed.ts';
 import { lostCause } from '../lost-cause/hi.ts';
-import { nounsOf, money } from '../../datatypes/hi.ts';
-import type { Subject } from '../../datatypes/record.ts';
+import { valueNounsFor, MONEY_NOUNS } from '../../datatypes/hi.ts';
+import type { ValueSubject } from '../../datatypes/record.ts';
 import type { ValueNounsHi } from '../../datatypes/hi.ts';
 
-const eventLogMessages = (nouns: ValueNounsHi): FeedWords => ({
+const eventLogMessages = (nouns: ValueNounsHi): EventLogMessages => ({
   lostCause,
   means: 'सबसे नया ऊपर, स्क्रीन वाले पल तक। उस पल पर जाने के लिए लाइन दबाइए। देखने से कुछ नहीं बदलता।',
   onScreen: 'स्क्रीन पर',
-  backTo: (p) => `${fineMoment(p.time)} पर वापस`,
+  backTo: (p) => `${simTimeToMillis(p.time)} पर वापस`,
   newer: (p) => `${count(p.eventCount)} नए इवेंट दिखाइए`,
   none: 'अभी कुछ नहीं हुआ।',
   noneOf: 'इस तरह का अब तक कुछ नहीं।',
   letGo: (p) => `पुराने इवेंट हटा दिए गए; सबसे नए ${count(p.retainedCount)} रखे हैं।`,
   times: (p) => `${count(p.repeatCount)} बार`,
-  until: (p) => `${fineMoment(p.endTime)} तक`,
+  until: (p) => `${simTimeToMillis(p.endTime)} तक`,
   place: 'जगह',
   everywhere: 'सब जगह',
   show: 'क्या दिखाना है',
@@ -32,7 +32,7 @@ const eventLogMessages = (nouns: ValueNounsHi): FeedWords => ({
     check: (p) => `${p.clientName} का read`,
     add: (p) => `${p.clientName} का ${nouns.changeName('add', p.amount)}`,
     write: (p) =>
-      nouns === money
+      nouns === MONEY_NOUNS
         ? `${p.clientName} की ${nouns.formatAmount(p.amount)} की entry`
         : `${p.clientName} का ${nouns.changeName('write', p.amount)}`,
     crowd: 'बैकग्राउंड क्लाइंट की रिक्वेस्ट',
@@ -219,11 +219,11 @@ const eventLogMessages = (nouns: ValueNounsHi): FeedWords => ({
     restarted: (p) => `${p.place} फिर चालू हुआ; डेटा डिस्क से रिकवर हुआ।`,
     invoked: {
       check: (p) =>
-        `${p.clientName} का read, ${p.place} पर: ${nouns === money ? 'बैलेंस कितना' : 'अभी क्या'} है?`,
+        `${p.clientName} का read, ${p.place} पर: ${nouns === MONEY_NOUNS ? 'बैलेंस कितना' : 'अभी क्या'} है?`,
       write: (p) => `${p.clientName} की रिक्वेस्ट, ${p.place} पर: ${p.request}।`,
       crowdPays: (p) => `क्लाइंट की रिक्वेस्ट, ${p.place} पर: ${nouns.changeSingular}।`,
       crowdChecks: (p) =>
-        `क्लाइंट का read, ${p.place} पर: ${nouns === money ? 'बैलेंस कितना' : 'अभी क्या'} है?`,
+        `क्लाइंट का read, ${p.place} पर: ${nouns === MONEY_NOUNS ? 'बैलेंस कितना' : 'अभी क्या'} है?`,
     },
     answered: {
       namedClient: (p) => `${p.clientName} को बताया गया: ${p.reply}।`,
@@ -237,4 +237,5 @@ const eventLogMessages = (nouns: ValueNounsHi): FeedWords => ({
   },
 });
 
-export const forValueKind = (subject: Subject): FeedWords => eventLogMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): EventLogMessages =>
+  eventLogMessages(valueNounsFor(subject));

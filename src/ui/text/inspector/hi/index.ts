@@ -1,21 +1,21 @@
-import type { InsideMessages } from '../en/index.ts';
-import type { Subject } from '../../datatypes/record.ts';
-import { asShipped } from './as-shipped.ts';
+import type { InspectorMessages } from '../en/index.ts';
+import type { ValueSubject } from '../../datatypes/record.ts';
+import { realDefaultsText } from './as-shipped.ts';
 import { forValueKind as feedForValueKind } from './feed.ts';
-import { blocks } from './blocks.ts';
-import { custom } from './custom.ts';
+import { blockchainText } from './blocks.ts';
+import { customProtocolText } from './custom.ts';
 import { inspector } from './inspector.ts';
 import { modelCard } from './model-card.ts';
 import { paxos } from './paxos.ts';
 
-export const forValueKind = (subject: Subject): InsideMessages => ({
-  asShipped,
+export const forValueKind = (subject: ValueSubject): InspectorMessages => ({
+  asShipped: realDefaultsText,
   feed: feedForValueKind(subject),
   feedAbout: feedForValueKind,
   inspector,
   modelCard,
   paxos,
-  blocks,
-  custom,
+  blocks: blockchainText,
+  custom: customProtocolText,
 });
 export const hi = forValueKind('rupees');

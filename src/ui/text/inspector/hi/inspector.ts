@@ -1,10 +1,10 @@
-import { count, fineMoment } from '../../format.ts';
+import { count, simTimeToMillis } from '../../format.ts';
 import type { InspectorWords } from '../en/inspector.ts';
 
 export const inspector: InspectorWords = {
   title: (p) => `Replica inspector: ${p.place}`,
   means: (p) =>
-    `${fineMoment(p.snapshotTime)} पर इस replica का local state। कोई और replica इसे नहीं देख सकता।`,
+    `${simTimeToMillis(p.snapshotTime)} पर इस replica का local state। कोई और replica इसे नहीं देख सकता।`,
   service: 'सर्विस',
   which: 'Replica',
   down: (p) => `${p.place} बंद है। मेमोरी मिट गई; डिस्क पर बचे रिकॉर्ड: ${count(p.diskRecordCount)}।`,

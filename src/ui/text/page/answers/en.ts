@@ -1,13 +1,13 @@
 import {
   count,
   duration,
-  exactMoment,
-  moment,
+  simTimeToHundredths,
+  formatSimTime,
   rupees,
   wholeSeconds,
   plural,
 } from '../../format.ts';
-import { inWords } from '../../grammar/en.ts';
+import { spellOutNumber } from '../../grammar/en.ts';
 
 export const en = {
   phone: {
@@ -92,7 +92,7 @@ export const en = {
     paidFromWhy: (p: { startBalance: number; paymentCount: number }) =>
       `${p.paymentCount === 2 ? 'Both' : `All ${p.paymentCount}`} payments started from the same ${rupees(p.startBalance)}, and ${p.paymentCount === 2 ? 'both' : 'all'} were told yes. No single order of payments explains that.`,
     several: (p: { paymentCount: number; startBalance: number }) =>
-      `${inWords(p.paymentCount)} payments started from the same ${rupees(p.startBalance)}; all were told yes.`,
+      `${spellOutNumber(p.paymentCount)} payments started from the same ${rupees(p.startBalance)}; all were told yes.`,
     double: (p: { firstClient: string; secondClient: string; startBalance: number }) =>
       `${p.firstClient} and ${p.secondClient} both paid from the same ${rupees(p.startBalance)}; both were told yes.`,
     doubleSame: (p: { writerName: string; startBalance: number }) =>
@@ -138,11 +138,11 @@ export const en = {
     order: (p: { readerName: string }) =>
       `No order of the answers explains what ${p.readerName} was told.`,
     nowAgree: (p: { convergedAt: number }) =>
-      `Now: the replicas agree again since ${moment(p.convergedAt)}.`,
+      `Now: the replicas agree again since ${formatSimTime(p.convergedAt)}.`,
     nowAgreeShort: 'Now: the replicas agree.',
     nowDiffer: 'Now: the replicas differ.',
     thisRun: (p: { violationCount: number; firstViolationAt: number }) =>
-      `This run: ${plural(p.violationCount, 'violation', 'violations')}, first at ${moment(p.firstViolationAt)}.`,
+      `This run: ${plural(p.violationCount, 'violation', 'violations')}, first at ${formatSimTime(p.firstViolationAt)}.`,
     seeWhy: 'See why',
     steps: {
       paid: (p: { clientName: string; amount: number }) =>
@@ -167,8 +167,8 @@ export const en = {
     write: (p: { amount: number }) => `write ${rupees(p.amount)}`,
     check: 'check',
     at: (p: { startTime: number; endTime: number }) =>
-      `at ${exactMoment(p.startTime)}, took ${duration(p.endTime - p.startTime)}`,
-    open: (p: { startTime: number }) => `at ${exactMoment(p.startTime)}, still open`,
+      `at ${simTimeToHundredths(p.startTime)}, took ${duration(p.endTime - p.startTime)}`,
+    open: (p: { startTime: number }) => `at ${simTimeToHundredths(p.startTime)}, still open`,
     saw: (p: { valueSeen: number }) => `started from ${rupees(p.valueSeen)}`,
     customer: (p: { clientNumber: number }) => `Customer ${p.clientNumber}`,
   },

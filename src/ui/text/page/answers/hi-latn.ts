@@ -1,4 +1,11 @@
-import { count, duration, exactMoment, rupees, plural, wholeSeconds } from '../../format.ts';
+import {
+  count,
+  duration,
+  simTimeToHundredths,
+  rupees,
+  plural,
+  wholeSeconds,
+} from '../../format.ts';
 import { seconds } from '../../grammar/hi-latn.ts';
 import type { AnswerMessages } from './en.ts';
 
@@ -124,8 +131,8 @@ export const hiLatn: AnswerMessages = {
     add: (p) => `${rupees(p.amount)} deposit`,
     write: (p) => `${rupees(p.amount)} write`,
     check: 'check',
-    at: (p) => `${exactMoment(p.startTime)} par, ${duration(p.endTime - p.startTime)} lage`,
-    open: (p) => `${exactMoment(p.startTime)} par, jawab baaki`,
+    at: (p) => `${simTimeToHundredths(p.startTime)} par, ${duration(p.endTime - p.startTime)} lage`,
+    open: (p) => `${simTimeToHundredths(p.startTime)} par, jawab baaki`,
     saw: (p) => `${rupees(p.valueSeen)} se shuru`,
     customer: (p) => `Customer ${p.clientNumber}`,
   },

@@ -1,4 +1,11 @@
-import { count, duration, exactMoment, moment, rupees, wholeSeconds } from '../../format.ts';
+import {
+  count,
+  duration,
+  simTimeToHundredths,
+  formatSimTime,
+  rupees,
+  wholeSeconds,
+} from '../../format.ts';
 import { seconds } from '../../grammar/hi.ts';
 import type { AnswerMessages } from './en.ts';
 
@@ -96,11 +103,11 @@ export const hi: AnswerMessages = {
     thinAir: (p) => `${p.readerName} को ${rupees(p.valueShown)} दिखे, जबकि इतना बैलेंस कभी था ही नहीं।`,
     order: (p) => `${p.readerName} को जो बताया गया, वह किसी क्रम में नहीं बैठता।`,
     noOrder: 'इन्हें किसी भी क्रम में रखिए, हिसाब नहीं बैठता।',
-    nowAgree: (p) => `अभी: ${moment(p.convergedAt)} से सब replica फिर एक जैसे हैं।`,
+    nowAgree: (p) => `अभी: ${formatSimTime(p.convergedAt)} से सब replica फिर एक जैसे हैं।`,
     nowAgreeShort: 'अभी सब replica एक जैसे हैं।',
     nowDiffer: 'अभी replica अलग-अलग हैं।',
     thisRun: (p) =>
-      `इस रन के violations: ${count(p.violationCount)}, पहला ${moment(p.firstViolationAt)} पर।`,
+      `इस रन के violations: ${count(p.violationCount)}, पहला ${formatSimTime(p.firstViolationAt)} पर।`,
     seeWhy: 'क्यों?',
     steps: {
       paid: (p) => `${p.clientName} ने ${rupees(p.amount)} दिए`,
@@ -119,8 +126,8 @@ export const hi: AnswerMessages = {
     add: (p) => `${rupees(p.amount)} का डिपॉज़िट`,
     write: (p) => `${rupees(p.amount)} का write`,
     check: 'बैलेंस',
-    at: (p) => `${exactMoment(p.startTime)} पर, ${duration(p.endTime - p.startTime)} लगे`,
-    open: (p) => `${exactMoment(p.startTime)} पर, जवाब बाक़ी`,
+    at: (p) => `${simTimeToHundredths(p.startTime)} पर, ${duration(p.endTime - p.startTime)} लगे`,
+    open: (p) => `${simTimeToHundredths(p.startTime)} पर, जवाब बाक़ी`,
     saw: (p) => `${rupees(p.valueSeen)} से शुरू`,
     customer: (p) => `ग्राहक ${p.clientNumber}`,
   },

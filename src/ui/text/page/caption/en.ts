@@ -1,7 +1,7 @@
 import { list, duration, plural, rupees } from '../../format.ts';
-import { r, w } from './quorums.ts';
-import type { Quorums, ShortSides } from './quorums.ts';
-import { inWords } from '../../grammar/en.ts';
+import { readQuorumText, writeQuorumText } from './quorums.ts';
+import type { CaptionQuorumSizes, SidesWithoutQuorum } from './quorums.ts';
+import { spellOutNumber } from '../../grammar/en.ts';
 
 interface Candidate {
   name: string;
@@ -20,9 +20,9 @@ type Quorum = { kind: 'majority' | 'read' | 'write'; need: number; total: number
 const has = (p: Subject): string => `${p.names} ${p.isPlural ? 'have' : 'has'}`;
 const is = (p: Subject): string => `${p.names} ${p.isPlural ? 'are' : 'is'}`;
 const cables = ({ cableCount }: Cables, singular: string, many: string): string =>
-  cableCount === 1 ? `A cable ${singular}` : `${inWords(cableCount)} cables ${many}`;
+  cableCount === 1 ? `A cable ${singular}` : `${spellOutNumber(cableCount)} cables ${many}`;
 
-const holds = ({ sideName, sizes }: ShortSides): string =>
+const holds = ({ sideName, sizes }: SidesWithoutQuorum): string =>
   `Network partition: ${sideName ?? 'a side'} has ${list(sizes.map(String), 'or')} ${sizes.at(-1) === 1 ? 'replica' : 'replicas'}`;
 
 export const en = {
@@ -53,13 +53,14 @@ export const en = {
    * write quorum W.
    */
   quorumSides: {
-    enough: (p: Quorums) =>
-      `Network partition: every side has enough replicas to read (${r(p)}) and to write (${w(p)}).`,
-    lacksWrite: (p: ShortSides) =>
-      `${holds(p)}, enough to read (${r(p)}) but too few to write (${w(p)}).`,
-    lacksRead: (p: ShortSides) =>
-      `${holds(p)}, too few to read (${r(p)}), and a payment reads first.`,
-    lacksBoth: (p: ShortSides) => `${holds(p)}, too few to read (${r(p)}) or to write (${w(p)}).`,
+    enough: (p: CaptionQuorumSizes) =>
+      `Network partition: every side has enough replicas to read (${readQuorumText(p)}) and to write (${writeQuorumText(p)}).`,
+    lacksWrite: (p: SidesWithoutQuorum) =>
+      `${holds(p)}, enough to read (${readQuorumText(p)}) but too few to write (${writeQuorumText(p)}).`,
+    lacksRead: (p: SidesWithoutQuorum) =>
+      `${holds(p)}, too few to read (${readQuorumText(p)}), and a payment reads first.`,
+    lacksBoth: (p: SidesWithoutQuorum) =>
+      `${holds(p)}, too few to read (${readQuorumText(p)}) or to write (${writeQuorumText(p)}).`,
   },
   shortage: {
     missedHeartbeats: (p: Subject) => `${p.names} missed heartbeats, and gave up on the leader.`,
@@ -93,7 +94,7 @@ export const en = {
     rareHeartbeats: 'Heartbeats come too rarely.',
     partition: 'The network is partitioned.',
     balances: (p: { balanceCount: number }) =>
-      `One wallet, ${inWords(p.balanceCount).toLowerCase()} balances.`,
+      `One wallet, ${spellOutNumber(p.balanceCount).toLowerCase()} balances.`,
     majority: 'Only the majority answers.',
     primary: 'Only the primary takes writes.',
     quorum: 'No quorum, no answer.',
@@ -108,9 +109,9 @@ export const en = {
     votedTwice: (p: DoubleVote) => `${p.name} voted twice in term ${p.term}.`,
     splitBrain: 'More than one leader.',
     down: (p: { downCount: number }) =>
-      `${inWords(p.downCount)} ${p.downCount === 1 ? 'replica is' : 'replicas are'} out of action.`,
+      `${spellOutNumber(p.downCount)} ${p.downCount === 1 ? 'replica is' : 'replicas are'} out of action.`,
     restGoOn: (p: { downCount: number }) =>
-      `${inWords(p.downCount)} ${p.downCount === 1 ? 'replica' : 'replicas'} failed; the rest go on.`,
+      `${spellOutNumber(p.downCount)} ${p.downCount === 1 ? 'replica' : 'replicas'} failed; the rest go on.`,
     tooFew: 'Too few replicas to answer.',
     stranded: 'Clients are cut off.',
     oneWay: 'Messages get through one way.',

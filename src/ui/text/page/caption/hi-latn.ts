@@ -1,11 +1,11 @@
 import { list, duration, plural, rupees } from '../../format.ts';
-import { r, w } from './quorums.ts';
-import type { ShortSides } from './quorums.ts';
+import { readQuorumText, writeQuorumText } from './quorums.ts';
+import type { SidesWithoutQuorum } from './quorums.ts';
 import { upperFirst } from '../../datatypes/record.ts';
-import { inWords } from '../../grammar/hi-latn.ts';
+import { spellOutNumber } from '../../grammar/hi-latn.ts';
 import type { CaptionMessages } from './en.ts';
 
-const holds = ({ sideName, sizes }: ShortSides): string =>
+const holds = ({ sideName, sizes }: SidesWithoutQuorum): string =>
   `Network partition. ${upperFirst(sideName ?? 'ek hisse')} mein ${list(sizes.map(String), 'ya')} ${sizes.at(-1) === 1 ? 'replica hai' : 'replicas hain'}`;
 
 export const hiLatn: CaptionMessages = {
@@ -28,11 +28,13 @@ export const hiLatn: CaptionMessages = {
   },
   quorumSides: {
     enough: (p) =>
-      `Network partition: har taraf read (${r(p)}) aur write (${w(p)}), dono ke liye kaafi replicas hain.`,
+      `Network partition: har taraf read (${readQuorumText(p)}) aur write (${writeQuorumText(p)}), dono ke liye kaafi replicas hain.`,
     lacksWrite: (p) =>
-      `${holds(p)}: read (${r(p)}) ke liye kaafi, par write (${w(p)}) ke liye kam.`,
-    lacksRead: (p) => `${holds(p)}: read (${r(p)}) ke liye kam, aur payment pehle read karta hai.`,
-    lacksBoth: (p) => `${holds(p)}: read (${r(p)}) aur write (${w(p)}), dono ke liye kam.`,
+      `${holds(p)}: read (${readQuorumText(p)}) ke liye kaafi, par write (${writeQuorumText(p)}) ke liye kam.`,
+    lacksRead: (p) =>
+      `${holds(p)}: read (${readQuorumText(p)}) ke liye kam, aur payment pehle read karta hai.`,
+    lacksBoth: (p) =>
+      `${holds(p)}: read (${readQuorumText(p)}) aur write (${writeQuorumText(p)}), dono ke liye kam.`,
   },
   shortage: {
     missedHeartbeats: (p) => `${p.names} ko heartbeat nahi mile, toh leader ko band maan liya.`,
@@ -62,7 +64,7 @@ export const hiLatn: CaptionMessages = {
     overloaded: 'Overload: requests mana ho rahi hain.',
     rareHeartbeats: 'Heartbeats mein gap bahut lamba hai.',
     partition: 'Network kat gaya hai.',
-    balances: (p) => `Ek wallet, ${inWords(p.balanceCount).toLowerCase()} balance.`,
+    balances: (p) => `Ek wallet, ${spellOutNumber(p.balanceCount).toLowerCase()} balance.`,
     majority: 'Jawab sirf majority deti hai.',
     primary: 'Write sirf primary leta hai.',
     quorum: 'Quorum nahi, toh jawab nahi.',

@@ -1,10 +1,10 @@
 import { list, count, duration, rupees } from '../../format.ts';
-import { r, w } from './quorums.ts';
-import type { ShortSides } from './quorums.ts';
-import { inWords } from '../../grammar/hi.ts';
+import { readQuorumText, writeQuorumText } from './quorums.ts';
+import type { SidesWithoutQuorum } from './quorums.ts';
+import { spellOutNumber } from '../../grammar/hi.ts';
 import type { CaptionMessages } from './en.ts';
 
-const holds = ({ sideName, sizes }: ShortSides): string =>
+const holds = ({ sideName, sizes }: SidesWithoutQuorum): string =>
   `नेटवर्क कटा है। ${sideName ?? 'एक हिस्से'} में ${list(sizes.map(String), 'या')} replica ${sizes.at(-1) === 1 ? 'है' : 'हैं'}`;
 
 export const hi: CaptionMessages = {
@@ -18,19 +18,21 @@ export const hi: CaptionMessages = {
     blockedAmong: (p) => `${p.names} के बीच कुछ मैसेज रुके हैं।`,
     stranded: (p) => `${p.names} का किसी replica से संपर्क नहीं।`,
     cutFromClients: (p) => `${p.names} तक क्लाइंट नहीं पहुँचते।`,
-    cut: (p) => `${inWords(p.cableCount)} केबल कटी ${p.cableCount === 1 ? 'है' : 'हैं'}।`,
-    storm: (p) => `${inWords(p.cableCount)} केबल पर तूफ़ान है।`,
-    lossy: (p) => `${inWords(p.cableCount)} केबल पर मैसेज खो रहे हैं।`,
-    slow: (p) => `${inWords(p.cableCount)} केबल धीमी ${p.cableCount === 1 ? 'है' : 'हैं'}।`,
+    cut: (p) => `${spellOutNumber(p.cableCount)} केबल कटी ${p.cableCount === 1 ? 'है' : 'हैं'}।`,
+    storm: (p) => `${spellOutNumber(p.cableCount)} केबल पर तूफ़ान है।`,
+    lossy: (p) => `${spellOutNumber(p.cableCount)} केबल पर मैसेज खो रहे हैं।`,
+    slow: (p) => `${spellOutNumber(p.cableCount)} केबल धीमी ${p.cableCount === 1 ? 'है' : 'हैं'}।`,
     slowDisk: (p) => `${p.names} की डिस्क धीमी है।`,
     wrongClock: (p) => `${p.names} की घड़ी ग़लत है।`,
   },
   quorumSides: {
     enough: (p) =>
-      `Network partition: हर तरफ़ read (${r(p)}) और write (${w(p)}), दोनों के लिए काफ़ी replica हैं।`,
-    lacksWrite: (p) => `${holds(p)}: read (${r(p)}) के लिए काफ़ी, पर write (${w(p)}) के लिए कम।`,
-    lacksRead: (p) => `${holds(p)}: read (${r(p)}) के लिए कम, और पेमेंट पहले read करता है।`,
-    lacksBoth: (p) => `${holds(p)}: read (${r(p)}) और write (${w(p)}), दोनों के लिए कम।`,
+      `Network partition: हर तरफ़ read (${readQuorumText(p)}) और write (${writeQuorumText(p)}), दोनों के लिए काफ़ी replica हैं।`,
+    lacksWrite: (p) =>
+      `${holds(p)}: read (${readQuorumText(p)}) के लिए काफ़ी, पर write (${writeQuorumText(p)}) के लिए कम।`,
+    lacksRead: (p) => `${holds(p)}: read (${readQuorumText(p)}) के लिए कम, और पेमेंट पहले read करता है।`,
+    lacksBoth: (p) =>
+      `${holds(p)}: read (${readQuorumText(p)}) और write (${writeQuorumText(p)}), दोनों के लिए कम।`,
   },
   shortage: {
     missedHeartbeats: (p) => `${p.names} को heartbeat नहीं मिले, तो leader को बंद मान लिया।`,
@@ -58,7 +60,7 @@ export const hi: CaptionMessages = {
     overloaded: 'ओवरलोड: रिक्वेस्ट मना हो रही हैं।',
     rareHeartbeats: 'Heartbeat का अंतराल बहुत लंबा है।',
     partition: 'नेटवर्क कट गया है।',
-    balances: (p) => `एक वॉलेट, ${inWords(p.balanceCount)} बैलेंस।`,
+    balances: (p) => `एक वॉलेट, ${spellOutNumber(p.balanceCount)} बैलेंस।`,
     majority: 'जवाब सिर्फ़ majority देती है।',
     primary: 'Write सिर्फ़ primary लेता है।',
     quorum: 'Quorum नहीं, तो जवाब नहीं।',
@@ -72,8 +74,8 @@ export const hi: CaptionMessages = {
     someOnlyRead: 'कुछ replica पर सिर्फ़ read चलेंगे।',
     votedTwice: (p) => `Term ${p.term}: ${p.name} ने दो वोट दिए।`,
     splitBrain: 'एक से ज़्यादा leader हैं।',
-    down: (p) => `${inWords(p.downCount)} replica बंद ${p.downCount === 1 ? 'है' : 'हैं'}।`,
-    restGoOn: (p) => `${inWords(p.downCount)} replica बंद, बाक़ी चल रहे हैं।`,
+    down: (p) => `${spellOutNumber(p.downCount)} replica बंद ${p.downCount === 1 ? 'है' : 'हैं'}।`,
+    restGoOn: (p) => `${spellOutNumber(p.downCount)} replica बंद, बाक़ी चल रहे हैं।`,
     tooFew: 'जवाब देने के लिए replica कम हैं।',
     stranded: 'क्लाइंट का संपर्क कट गया।',
     oneWay: 'मैसेज एक ही तरफ़ पहुँचते हैं।',
@@ -137,7 +139,7 @@ export const hi: CaptionMessages = {
     someOnlyRead:
       'Network partition: जहाँ सिर्फ़ read quorum है, वहाँ write मना हैं और read stale हो सकते हैं।',
     otherWallets: 'हर हिस्सा अकेले जवाब देता है। इस रन का ट्रैफ़िक दूसरे वॉलेट पर है, जो मैप पर नहीं हैं।',
-    replicas: (p) => `${inWords(p.replicaCount)} replica`,
+    replicas: (p) => `${spellOutNumber(p.replicaCount)} replica`,
     unheard: (p) => `${p.sender} के मैसेज ${p.receiver} तक नहीं पहुँचते।`,
     suspected: 'जिसके मैसेज नहीं आते, replica उसे write नहीं भेजता।',
     unanswered: 'कुछ रिक्वेस्ट मना हुईं या timeout हुईं।',

@@ -1,7 +1,13 @@
 import { wholeSeconds, plural } from '../../format.ts';
 import { modeLabelsIn } from '../../protocols/index.ts';
-import { cablesCut, inWords, isCutOff, noMajority, shareOf } from '../../grammar/en.ts';
-import type { QuorumShare } from '../../grammar/en.ts';
+import {
+  cablesCutClause,
+  spellOutNumber,
+  cutOffSentence,
+  noMajorityClause,
+  quorumSizeText,
+} from '../../grammar/en.ts';
+import type { QuorumSizeParams } from '../../grammar/en.ts';
 
 type QuorumSizes = { write: number; read: number; total: number };
 
@@ -30,8 +36,8 @@ export const en = {
       `${p.placeNames} ${p.isPlural ? 'are' : 'is'} out of action: ${p.workingCount} of ${plural(p.totalReplicas, 'replica')}${p.countsVotersOnly ? ' with a vote' : ''} ${p.workingCount === 1 || p.totalReplicas === 1 ? 'works' : 'work'}${p.lacksQuorum ? ', too few to decide' : ''}.`,
     rough: 'No cable is cut, but some are slow or lose messages.',
     rerouted: (p: { cutCableCount: number }) =>
-      `${cablesCut(p.cutCableCount)}: messages go the long way round.`,
-    cutOff: (p: { cutName: string }) => `Network partition: ${isCutOff(p.cutName)}`,
+      `${cablesCutClause(p.cutCableCount)}: messages go the long way round.`,
+    cutOff: (p: { cutName: string }) => `Network partition: ${cutOffSentence(p.cutName)}`,
     primaryAlone: (p: { name: string }) => `${p.name}, the primary, confirms writes alone.`,
     othersStale: 'Reads elsewhere may be stale.',
     othersRefuse: 'Other sides must refuse.',
@@ -39,10 +45,10 @@ export const en = {
     cpNobody: (p: { need: number; total: number }) =>
       `Network partition. No side has a majority, ${p.need} of ${p.total}, so every side must refuse.`,
     cpBrief: (p: { minoritySide: string }) =>
-      `Network partition: ${noMajority(p.minoritySide)} and must refuse.`,
+      `Network partition: ${noMajorityClause(p.minoritySide)} and must refuse.`,
     apBrief: 'Network partition: every side answers alone.',
     apParts: (p: { sideCount: number }) =>
-      `The network is partitioned into ${inWords(p.sideCount).toLowerCase()} sides. Each answers alone.`,
+      `The network is partitioned into ${spellOutNumber(p.sideCount).toLowerCase()} sides. Each answers alone.`,
     splitBrain: (p: { primaryNames: string }) =>
       `Split brain: ${p.primaryNames} each act as primary. Only one’s writes will survive.`,
     localReads: 'Writes need a majority; local reads may be stale.',
@@ -68,8 +74,8 @@ export const en = {
     restore: 'Restore standard CP',
     without: (p: { mode: string; names: string }) => `${p.mode} without ${p.names}`,
     ask: 'Mode: in a network partition, the database should …',
-    levels: (p: { writes: QuorumShare; reads: QuorumShare }) =>
-      `write ${shareOf(p.writes)}, read ${shareOf(p.reads)}`,
+    levels: (p: { writes: QuorumSizeParams; reads: QuorumSizeParams }) =>
+      `write ${quorumSizeText(p.writes)}, read ${quorumSizeText(p.reads)}`,
     settings: 'What if?',
     replicas: (p: { layout: string }) => `${p.layout} ${p.layout === '1' ? 'replica' : 'replicas'}`,
     otherLayouts: 'Change the replicas',

@@ -1,6 +1,6 @@
 import { plural } from '../../format.ts';
 import { modeLabelsIn } from '../../protocols/index.ts';
-import { cablesCut, isApart, seconds, shareOf } from '../../grammar/hi-latn.ts';
+import { cablesCutClause, cutOffSentence, seconds, quorumSizeText } from '../../grammar/hi-latn.ts';
 import type { ModeMessages } from './en.ts';
 
 export const hiLatn: ModeMessages = {
@@ -17,8 +17,8 @@ export const hiLatn: ModeMessages = {
       `${p.placeNames} band. ${p.countsVotersOnly ? 'Vote wale chalu' : 'Chalu'} replicas: ${p.totalReplicas} mein se ${p.workingCount}${p.lacksQuorum ? ', tay karne ke liye kam' : ''}.`,
     rough: 'Koi cable kati nahi, par kuch dheemi hain ya messages kho deti hain.',
     rerouted: (p) =>
-      `${cablesCut(p.cutCableCount)}, messages lambe raaste se ja rahe hain. Sab ab bhi jude hain.`,
-    cutOff: (p) => `Network partition: ${isApart(p.cutName)}`,
+      `${cablesCutClause(p.cutCableCount)}, messages lambe raaste se ja rahe hain. Sab ab bhi jude hain.`,
+    cutOff: (p) => `Network partition: ${cutOffSentence(p.cutName)}`,
     primaryAlone: (p) => `Primary ${p.name} akele hi write confirm karta hai.`,
     othersStale: 'Baaki jagah read stale ho sakta hai.',
     othersRefuse: 'Baaki taraf mana karna padta hai.',
@@ -56,7 +56,7 @@ export const hiLatn: ModeMessages = {
     restore: 'Standard CP wapas laiye',
     without: (p) => `${p.names} ke bina ${p.mode}`,
     ask: 'Mode: network partition ho, toh database kya kare?',
-    levels: (p) => `write: ${shareOf(p.writes)}, read: ${shareOf(p.reads)}`,
+    levels: (p) => `write: ${quorumSizeText(p.writes)}, read: ${quorumSizeText(p.reads)}`,
     settings: 'Agar aisa\u00a0ho?',
     replicas: (p) => `${p.layout} ${p.layout === '1' ? 'replica' : 'replicas'}`,
     otherLayouts: 'Replicas badaliye',

@@ -1,5 +1,5 @@
 import { modeLabelsIn } from '../../protocols/index.ts';
-import { cablesCut, isApart, seconds, shareOf } from '../../grammar/hi.ts';
+import { cablesCutClause, cutOffSentence, seconds, quorumSizeText } from '../../grammar/hi.ts';
 import type { ModeMessages } from './en.ts';
 
 export const hi: ModeMessages = {
@@ -14,8 +14,8 @@ export const hi: ModeMessages = {
     outOfAction: (p) =>
       `${p.placeNames} बंद। ${p.countsVotersOnly ? 'वोट वाले ' : ''}चालू replica: ${p.totalReplicas} में से ${p.workingCount}${p.lacksQuorum ? ', तय करने के लिए कम' : ''}।`,
     rough: 'कोई केबल कटी नहीं, पर कुछ धीमी हैं या मैसेज खो देती हैं।',
-    rerouted: (p) => `${cablesCut(p.cutCableCount)}, मैसेज लंबे रास्ते से जा रहे हैं। सब अब भी जुड़े हैं।`,
-    cutOff: (p) => `Network partition: ${isApart(p.cutName)}`,
+    rerouted: (p) => `${cablesCutClause(p.cutCableCount)}, मैसेज लंबे रास्ते से जा रहे हैं। सब अब भी जुड़े हैं।`,
+    cutOff: (p) => `Network partition: ${cutOffSentence(p.cutName)}`,
     primaryAlone: (p) => `Primary ${p.name} अकेले ही write confirm करता है।`,
     othersStale: 'बाक़ी जगह read stale हो सकता है।',
     othersRefuse: 'बाक़ी तरफ़ मना करना पड़ता है।',
@@ -49,7 +49,7 @@ export const hi: ModeMessages = {
     restore: 'स्टैंडर्ड CP वापस लाइए',
     without: (p) => `${p.names} के बिना ${p.mode}`,
     ask: 'Mode: नेटवर्क कट जाए, तो डेटाबेस क्या करे?',
-    levels: (p) => `write: ${shareOf(p.writes)}, read: ${shareOf(p.reads)}`,
+    levels: (p) => `write: ${quorumSizeText(p.writes)}, read: ${quorumSizeText(p.reads)}`,
     settings: 'अगर ऐसा\u00a0हो?',
     replicas: (p) => `${p.layout} replica`,
     otherLayouts: 'Replica बदलिए',

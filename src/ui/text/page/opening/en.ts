@@ -1,5 +1,5 @@
 import { rupees } from '../../format.ts';
-import { inWords } from '../../grammar/en.ts';
+import { spellOutNumber } from '../../grammar/en.ts';
 
 export const en = {
   opening: {
@@ -16,9 +16,9 @@ export const en = {
     cut: 'Now cut South Mumbai off. Drag across the three glowing cables.',
     severed: 'Nothing crosses: a network partition.',
     parted: (p: { majoritySize: number; minoritySize: number; totalReplicas: number }) =>
-      `Nothing crosses: a network partition. ${inWords(p.majoritySize)} of ${inWords(p.totalReplicas).toLowerCase()}, a majority, can still decide. ${inWords(p.minoritySize)} cannot.`,
+      `Nothing crosses: a network partition. ${spellOutNumber(p.majoritySize)} of ${spellOutNumber(p.totalReplicas).toLowerCase()}, a majority, can still decide. ${spellOutNumber(p.minoritySize)} cannot.`,
     partedNobody: (p: { totalReplicas: number }) =>
-      `Nothing crosses: a network partition. No side has a majority of the ${inWords(p.totalReplicas).toLowerCase()}, so none can decide.`,
+      `Nothing crosses: a network partition. No side has a majority of the ${spellOutNumber(p.totalReplicas).toLowerCase()}, so none can decide.`,
     partedLeaderLost: 'The leader is in the minority. The majority elects a new one.',
     ask: 'Asha is in the south. Let her pay.',
     refused: (p: { place: string }) =>
@@ -34,7 +34,7 @@ export const en = {
       replicaCount: number;
       totalReplicas: number;
     }) =>
-      `${p.payer}’s ${rupees(p.amount)} is paid in ${p.side}: ${inWords(p.replicaCount).toLowerCase()} of ${inWords(p.totalReplicas).toLowerCase()} replicas, a majority.`,
+      `${p.payer}’s ${rupees(p.amount)} is paid in ${p.side}: ${spellOutNumber(p.replicaCount).toLowerCase()} of ${spellOutNumber(p.totalReplicas).toLowerCase()} replicas, a majority.`,
     engineersAp: '(This mode is AP: always answer.)',
     rule: 'Same partition, same taps. What if it always answered?',
     replay: 'Same network. Only the mode changed.',

@@ -1,5 +1,5 @@
 import { rupees } from '../../format.ts';
-import { inWords } from '../../grammar/hi-latn.ts';
+import { spellOutNumber } from '../../grammar/hi-latn.ts';
 import type { OpeningMessages } from './en.ts';
 
 export const hiLatn: OpeningMessages = {
@@ -14,9 +14,9 @@ export const hiLatn: OpeningMessages = {
     cut: 'Ab South Mumbai ko alag kijiye. Teenon chamakti cables ke aar-paar line kheenchiye.',
     severed: 'Network kat gaya: yeh partition hai.',
     parted: (p) =>
-      `Network kat gaya: yeh partition hai. ${inWords(p.totalReplicas)} mein se ${inWords(p.majoritySize).toLowerCase()} (majority) faisla le sakte hain, baaki ${inWords(p.minoritySize).toLowerCase()} nahi.`,
+      `Network kat gaya: yeh partition hai. ${spellOutNumber(p.totalReplicas)} mein se ${spellOutNumber(p.majoritySize).toLowerCase()} (majority) faisla le sakte hain, baaki ${spellOutNumber(p.minoritySize).toLowerCase()} nahi.`,
     partedNobody: (p) =>
-      `Network kat gaya: yeh partition hai. ${inWords(p.totalReplicas)} ki majority kisi taraf nahi, isliye koi faisla nahi le sakta.`,
+      `Network kat gaya: yeh partition hai. ${spellOutNumber(p.totalReplicas)} ki majority kisi taraf nahi, isliye koi faisla nahi le sakta.`,
     partedLeaderLost: 'Leader minority mein reh gaya. Majority naya leader chunegi.',
     ask: 'Ab South mein Asha ke phone se payment kijiye.',
     refused: (p) => `${p.place} ko majority nahi mili, isliye usne payment se mana kar diya.`,

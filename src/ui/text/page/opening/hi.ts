@@ -1,5 +1,5 @@
 import { rupees } from '../../format.ts';
-import { inWords } from '../../grammar/hi.ts';
+import { spellOutNumber } from '../../grammar/hi.ts';
 import type { OpeningMessages } from './en.ts';
 
 export const hi: OpeningMessages = {
@@ -14,9 +14,9 @@ export const hi: OpeningMessages = {
     cut: 'अब साउथ मुंबई को अलग कीजिए। तीनों चमकती केबलों के आर-पार लाइन खींचिए।',
     severed: 'नेटवर्क कट गया: यह partition है।',
     parted: (p) =>
-      `नेटवर्क कट गया: यह partition है। ${inWords(p.totalReplicas)} में से ${inWords(p.majoritySize)} (majority) फ़ैसला ले सकते हैं, बाक़ी ${inWords(p.minoritySize)} नहीं।`,
+      `नेटवर्क कट गया: यह partition है। ${spellOutNumber(p.totalReplicas)} में से ${spellOutNumber(p.majoritySize)} (majority) फ़ैसला ले सकते हैं, बाक़ी ${spellOutNumber(p.minoritySize)} नहीं।`,
     partedNobody: (p) =>
-      `नेटवर्क कट गया: यह partition है। ${inWords(p.totalReplicas)} की majority किसी तरफ़ नहीं, इसलिए कोई फ़ैसला नहीं ले सकता।`,
+      `नेटवर्क कट गया: यह partition है। ${spellOutNumber(p.totalReplicas)} की majority किसी तरफ़ नहीं, इसलिए कोई फ़ैसला नहीं ले सकता।`,
     partedLeaderLost: 'Leader छोटे हिस्से में रह गया। Majority नया leader चुनेगी।',
     ask: 'अब साउथ में आशा के फ़ोन से पेमेंट कीजिए।',
     refused: (p) => `${p.place} को majority नहीं मिली, इसलिए उसने पेमेंट से मना कर दिया।`,

@@ -1,6 +1,13 @@
-import { count, duration, exactMoment, list, moment, plural } from '../../../text/format.ts';
-import { nounsOf } from '../../../text/datatypes/en.ts';
-import type { Subject } from '../../../text/datatypes/record.ts';
+import {
+  count,
+  duration,
+  simTimeToHundredths,
+  list,
+  formatSimTime,
+  plural,
+} from '../../../text/format.ts';
+import { valueNounsFor } from '../../../text/datatypes/en.ts';
+import type { ValueSubject } from '../../../text/datatypes/record.ts';
 import type { ValueNounsEn } from '../../../text/datatypes/en.ts';
 
 export type OutcomeWord = 'ok' | 'declined' | 'failed' | 'unknown' | 'lost' | 'open' | 'absent';
@@ -9,8 +16,8 @@ const timelineMessages = (nouns: ValueNounsEn) => ({
   title: 'Timeline',
   slider: 'Moment on screen',
   value: (p: { time: number; runDuration: number }) =>
-    `${exactMoment(p.time)} of ${moment(p.runDuration)}`,
-  returnTo: (p: { time: number }) => `Return to ${exactMoment(p.time)}`,
+    `${simTimeToHundredths(p.time)} of ${formatSimTime(p.runDuration)}`,
+  returnTo: (p: { time: number }) => `Return to ${simTimeToHundredths(p.time)}`,
   toNow: 'Return to now',
   /** Says that the timeline belongs to the first of several side-by-side runs. */
   ofFirst: (p: { mode: string }) => `First system: ${p.mode}`,
@@ -55,9 +62,9 @@ const timelineMessages = (nouns: ValueNounsEn) => ({
     'A branch is one way this run could go. There is one so far: go back, do something else, and see both here.',
   /** Announces a new branch of the run. `omittedActions` lists the later interventions that the branch leaves out. */
   forked: (p: { forkTime: number; omittedActions: readonly string[] }) =>
-    `A new branch begins at ${exactMoment(p.forkTime)}${p.omittedActions.length > 0 ? `, without ${list(p.omittedActions, 'and')}` : ''}. The one before is kept.`,
+    `A new branch begins at ${simTimeToHundredths(p.forkTime)}${p.omittedActions.length > 0 ? `, without ${list(p.omittedActions, 'and')}` : ''}. The one before is kept.`,
   onScreen: 'On screen',
-  leftAt: (p: { forkTime: number }) => `branches off at ${exactMoment(p.forkTime)}`,
+  leftAt: (p: { forkTime: number }) => `branches off at ${simTimeToHundredths(p.forkTime)}`,
   otherFromStart: 'from the start',
   show: 'Open',
   showNamed: (p: { branchName: string }) => `Open: ${p.branchName}`,
@@ -88,7 +95,7 @@ const timelineMessages = (nouns: ValueNounsEn) => ({
   comparison: {
     both: 'Both side by side',
     title: (p: { branchNumber: number }) => `How branch ${p.branchNumber} differs`,
-    at: (p: { time: number }) => `Both at ${exactMoment(p.time)}.`,
+    at: (p: { time: number }) => `Both at ${simTimeToHundredths(p.time)}.`,
     working: 'Replaying the other branch to this moment …',
     same: 'Every answer is the same so far.',
     /** Headings for operations whose outcome differs in the other branch, by category. */
@@ -142,17 +149,18 @@ const timelineMessages = (nouns: ValueNounsEn) => ({
     'Everything you did to this run. Move one, and the rest is replayed in a new branch. “Here” is the moment on screen.',
   here: 'Here',
   toHere: (p: { intervention: string; time: number }) =>
-    `${p.intervention}: here, at ${exactMoment(p.time)}`,
+    `${p.intervention}: here, at ${simTimeToHundredths(p.time)}`,
   notHere: 'In another branch, not in this one',
   again: 'Do it here too',
   againNamed: (p: { intervention: string; time: number }) =>
-    `${p.intervention}: do it here too, at ${exactMoment(p.time)}`,
+    `${p.intervention}: do it here too, at ${simTimeToHundredths(p.time)}`,
   earlier: (p: { intervention: string; timeShift: number }) =>
     `${p.intervention}: ${duration(p.timeShift)} earlier`,
   later: (p: { intervention: string; timeShift: number }) =>
     `${p.intervention}: ${duration(p.timeShift)} later`,
 });
 
-export type TimeMessages = ReturnType<typeof timelineMessages>;
-export const forValueKind = (subject: Subject): TimeMessages => timelineMessages(nounsOf(subject));
+export type TimelinePanelMessages = ReturnType<typeof timelineMessages>;
+export const forValueKind = (subject: ValueSubject): TimelinePanelMessages =>
+  timelineMessages(valueNounsFor(subject));
 export const en = forValueKind('rupees');

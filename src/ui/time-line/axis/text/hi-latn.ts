@@ -1,14 +1,21 @@
-import { count, duration, exactMoment, list, moment, plural } from '../../../text/format.ts';
-import type { TimeMessages } from './en.ts';
-import { nounsOf, money } from '../../../text/datatypes/hi-latn.ts';
-import type { Subject } from '../../../text/datatypes/record.ts';
+import {
+  count,
+  duration,
+  simTimeToHundredths,
+  list,
+  formatSimTime,
+  plural,
+} from '../../../text/format.ts';
+import type { TimelinePanelMessages } from './en.ts';
+import { valueNounsFor, MONEY_NOUNS } from '../../../text/datatypes/hi-latn.ts';
+import type { ValueSubject } from '../../../text/datatypes/record.ts';
 import type { ValueNounsHi } from '../../../text/datatypes/hi.ts';
 
-const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
+const timelineMessages = (nouns: ValueNounsHi): TimelinePanelMessages => ({
   title: 'Timeline',
   slider: 'Screen par kaun sa pal',
-  value: (p) => `${moment(p.runDuration)} mein se ${exactMoment(p.time)}`,
-  returnTo: (p) => `${exactMoment(p.time)} par lautiye`,
+  value: (p) => `${formatSimTime(p.runDuration)} mein se ${simTimeToHundredths(p.time)}`,
+  returnTo: (p) => `${simTimeToHundredths(p.time)} par lautiye`,
   toNow: 'Live par lautiye',
   ofFirst: (p) => `Pehla system: ${p.mode}`,
   fold: 'Khaali time sametiye',
@@ -51,9 +58,9 @@ const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
   onlyOne:
     'Branch yaani is run ka ek raasta. Abhi ek hi hai: peeche jaiye, kuch aur kijiye, phir dono yahan dikhengi.',
   forked: (p) =>
-    `${exactMoment(p.forkTime)} se nayi branch shuru hui. ${p.omittedActions.length > 0 ? `Ismein nahi hai: ${list(p.omittedActions, 'aur')}. ` : ''}Pichhli bachi hui hai.`,
+    `${simTimeToHundredths(p.forkTime)} se nayi branch shuru hui. ${p.omittedActions.length > 0 ? `Ismein nahi hai: ${list(p.omittedActions, 'aur')}. ` : ''}Pichhli bachi hui hai.`,
   onScreen: 'Screen par',
-  leftAt: (p) => `${exactMoment(p.forkTime)} par alag`,
+  leftAt: (p) => `${simTimeToHundredths(p.forkTime)} par alag`,
   otherFromStart: 'shuru se alag',
   show: 'Kholiye',
   showNamed: (p) => `Kholiye: ${p.branchName}`,
@@ -81,7 +88,7 @@ const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
   comparison: {
     both: 'Dono saath-saath',
     title: (p) => `Branch ${p.branchNumber} mein kya alag hai`,
-    at: (p) => `Dono ${exactMoment(p.time)} par.`,
+    at: (p) => `Dono ${simTimeToHundredths(p.time)} par.`,
     working: 'Doosri branch is pal tak chal rahi hai …',
     same: 'Ab tak har jawab wahi hai.',
     sorts: {
@@ -105,7 +112,7 @@ const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
         `Dono branches mein replicas abhi converge nahi hue: ${nouns.changePlural} ab bhi kho sakte hain.`,
     },
     pay: (p) =>
-      `${p.clientName} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}`,
+      `${p.clientName} ka ${nouns === MONEY_NOUNS ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}`,
     check: (p) => `${p.clientName} ka ${nouns.nouns.check}`,
     here: 'yahan',
     there: 'wahan',
@@ -132,13 +139,14 @@ const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
   interventionsHint:
     'Is run mein aapne jo-jo kiya. Ek ko khiskane par baaki sab nayi branch mein phir chalta hai. “Yahan” matlab jo pal screen par hai.',
   here: 'Yahan',
-  toHere: (p) => `${p.intervention}: yahan, ${exactMoment(p.time)} par`,
+  toHere: (p) => `${p.intervention}: yahan, ${simTimeToHundredths(p.time)} par`,
   notHere: 'Doosri branch mein hai, ismein nahi',
   again: 'Yahan bhi',
-  againNamed: (p) => `${p.intervention}: yahan bhi, ${exactMoment(p.time)} par`,
+  againNamed: (p) => `${p.intervention}: yahan bhi, ${simTimeToHundredths(p.time)} par`,
   earlier: (p) => `${p.intervention}: ${duration(p.timeShift)} pehle`,
   later: (p) => `${p.intervention}: ${duration(p.timeShift)} baad mein`,
 });
 
-export const forValueKind = (subject: Subject): TimeMessages => timelineMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): TimelinePanelMessages =>
+  timelineMessages(valueNounsFor(subject));
 export const hiLatn = forValueKind('rupees');

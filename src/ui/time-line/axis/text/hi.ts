@@ -1,14 +1,14 @@
-import { count, duration, exactMoment, list, moment } from '../../../text/format.ts';
-import type { TimeMessages } from './en.ts';
-import { nounsOf } from '../../../text/datatypes/hi.ts';
-import type { Subject } from '../../../text/datatypes/record.ts';
+import { count, duration, simTimeToHundredths, list, formatSimTime } from '../../../text/format.ts';
+import type { TimelinePanelMessages } from './en.ts';
+import { valueNounsFor } from '../../../text/datatypes/hi.ts';
+import type { ValueSubject } from '../../../text/datatypes/record.ts';
 import type { ValueNounsHi } from '../../../text/datatypes/hi.ts';
 
-const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
+const timelineMessages = (nouns: ValueNounsHi): TimelinePanelMessages => ({
   title: 'टाइमलाइन',
   slider: 'स्क्रीन पर कौन-सा पल',
-  value: (p) => `${moment(p.runDuration)} में से ${exactMoment(p.time)}`,
-  returnTo: (p) => `${exactMoment(p.time)} पर लौटिए`,
+  value: (p) => `${formatSimTime(p.runDuration)} में से ${simTimeToHundredths(p.time)}`,
+  returnTo: (p) => `${simTimeToHundredths(p.time)} पर लौटिए`,
   toNow: 'लाइव पर लौटिए',
   ofFirst: (p) => `पहला सिस्टम: ${p.mode}`,
   fold: 'ख़ाली समय समेटिए',
@@ -50,9 +50,9 @@ const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
   branches: 'Branches',
   onlyOne: 'Branch यानी इस रन का एक रास्ता। अभी एक ही है: पीछे जाइए, कुछ और कीजिए, फिर दोनों यहाँ दिखेंगी।',
   forked: (p) =>
-    `${exactMoment(p.forkTime)} से नई branch शुरू हुई। ${p.omittedActions.length > 0 ? `इसमें नहीं है: ${list(p.omittedActions, 'और')}। ` : ''}पिछली बची हुई है।`,
+    `${simTimeToHundredths(p.forkTime)} से नई branch शुरू हुई। ${p.omittedActions.length > 0 ? `इसमें नहीं है: ${list(p.omittedActions, 'और')}। ` : ''}पिछली बची हुई है।`,
   onScreen: 'स्क्रीन पर',
-  leftAt: (p) => `${exactMoment(p.forkTime)} पर अलग`,
+  leftAt: (p) => `${simTimeToHundredths(p.forkTime)} पर अलग`,
   otherFromStart: 'शुरू से अलग',
   show: 'खोलिए',
   showNamed: (p) => `खोलिए: ${p.branchName}`,
@@ -80,7 +80,7 @@ const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
   comparison: {
     both: 'दोनों साथ-साथ',
     title: (p) => `Branch ${p.branchNumber} में क्या अलग है`,
-    at: (p) => `दोनों ${exactMoment(p.time)} पर।`,
+    at: (p) => `दोनों ${simTimeToHundredths(p.time)} पर।`,
     working: 'दूसरी branch इस पल तक चल रही है …',
     same: 'अब तक हर जवाब वही है।',
     sorts: {
@@ -129,13 +129,14 @@ const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
   interventionsHint:
     'इस रन में आपने जो-जो किया। एक को खिसकाने पर बाक़ी सब नई branch में फिर चलता है। “यहाँ” मतलब जो पल स्क्रीन पर है।',
   here: 'यहाँ',
-  toHere: (p) => `${p.intervention}: यहाँ, ${exactMoment(p.time)} पर`,
+  toHere: (p) => `${p.intervention}: यहाँ, ${simTimeToHundredths(p.time)} पर`,
   notHere: 'दूसरी branch में है, इसमें नहीं',
   again: 'यहाँ भी',
-  againNamed: (p) => `${p.intervention}: यहाँ भी, ${exactMoment(p.time)} पर`,
+  againNamed: (p) => `${p.intervention}: यहाँ भी, ${simTimeToHundredths(p.time)} पर`,
   earlier: (p) => `${p.intervention}: ${duration(p.timeShift)} पहले`,
   later: (p) => `${p.intervention}: ${duration(p.timeShift)} बाद में`,
 });
 
-export const forValueKind = (subject: Subject): TimeMessages => timelineMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): TimelinePanelMessages =>
+  timelineMessages(valueNounsFor(subject));
 export const hi = forValueKind('rupees');

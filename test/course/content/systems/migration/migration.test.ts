@@ -1,20 +1,21 @@
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../../../../src/library.ts';
-import { casesOf } from '../../../../../src/engine/reading/cases.ts';
-import { evaluate } from '../../../../../src/engine/reading/evaluate.ts';
-import { MIGRATION } from '../../../../../src/course/content/systems/migration/index.ts';
-import { withMeaning } from '../../../../../src/engine/simulation/record-meaning.ts';
-import { runOf } from '../../../../../src/engine/systems/runs.ts';
+import { metricCasesOf } from '../../../../../src/engine/reading/cases.ts';
+import { evaluateReading } from '../../../../../src/engine/reading/evaluate.ts';
+import { MIGRATION_SYSTEM } from '../../../../../src/course/content/systems/migration/index.ts';
+import { withRecordedIntent } from '../../../../../src/engine/simulation/record-meaning.ts';
+import { runOfSystem } from '../../../../../src/engine/systems/runs.ts';
 import { SECOND, simulated } from '../../../../engine/runs.ts';
 
 test('in a dual-write migration, the total of the lost payments equals the difference between the two databases', () => {
-  const run = runOf(MIGRATION, { variant: 'cut-before', strategy: 'dual-writes' }, 1);
+  const run = runOfSystem(MIGRATION_SYSTEM, { variant: 'cut-before', strategy: 'dual-writes' }, 1);
   const stop = { path: 'clients.customer-*.workload.end', value: 15_000_000 };
   const simulation = createSimulation({ ...run, settings: [...run.settings, stop] });
   simulation.runUntil(18_000_000);
-  const stored = (service: string) => evaluate({ measure: 'stored', service }, simulation).value!;
+  const stored = (service: string) =>
+    evaluateReading({ measure: 'stored', service }, simulation).value!;
 
-  const [lost] = casesOf(MIGRATION.readings['lost']!, simulation);
+  const [lost] = metricCasesOf(MIGRATION_SYSTEM.readings['lost']!, simulation);
   expect(lost!.count).toBeGreaterThan(250);
   expect(lost!.amount).toBe(stored('new') - stored('old'));
   for (const { key, operations, amount } of lost!.listedCases) {
@@ -30,9 +31,9 @@ test.each([
   ['log-shipping', 'wallets', 17 * SECOND],
 ])('a cut that is made under %s is the same cut under stop and copy', (strategy, service, at) => {
   const cut = { kind: 'cut', at, fibres: ['bengaluru-chennai'] } as const;
-  const seen = simulated(runOf(MIGRATION, { strategy }, 1), at - 1);
-  const made = withMeaning(seen, cut, { service, isStepping: false });
-  const other = runOf(MIGRATION, { strategy: 'stop-and-copy' }, 1);
+  const seen = simulated(runOfSystem(MIGRATION_SYSTEM, { strategy }, 1), at - 1);
+  const made = withRecordedIntent(seen, cut, { service, isStepping: false });
+  const other = runOfSystem(MIGRATION_SYSTEM, { strategy: 'stop-and-copy' }, 1);
   const [replayed, plain] = [made, cut].map((one) =>
     simulated({ ...other, interventions: [one] }, at + SECOND),
   );

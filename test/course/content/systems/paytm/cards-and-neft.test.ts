@@ -1,13 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { clearing } from '../../../../../src/engine/datatypes/clearing/record.ts';
-import { orders, terminal } from '../../../../../src/engine/datatypes/flow/record.ts';
-import type { Call, Kind } from '../../../../../src/engine/datatypes/record.ts';
+import { clearingKind } from '../../../../../src/engine/datatypes/clearing/record.ts';
+import {
+  orderOutboxKind,
+  cardTerminalKind,
+} from '../../../../../src/engine/datatypes/flow/record.ts';
+import type { ServiceCall, DataKind } from '../../../../../src/engine/datatypes/record.ts';
 import { ENGINE_REVISION } from '../../../../../src/library.ts';
 import type { Scenario } from '../../../../../src/library.ts';
 import {
   retryDueCalls,
   retryCallSoon,
-  syncCalls,
+  reconcileOutboundCalls,
 } from '../../../../../src/engine/protocol/raft/outbound-calls.ts';
 import type { OutboundCalls } from '../../../../../src/engine/protocol/raft/outbound-calls.ts';
 import { resolveScenario } from '../../../../../src/engine/run/resolve.ts';
@@ -24,7 +27,7 @@ import {
 } from './random-runs.ts';
 import type { Kinds } from './random-runs.ts';
 
-const without = (kind: Kind, leftOut: (call: Call) => boolean): Kind => ({
+const without = (kind: DataKind, leftOut: (call: ServiceCall) => boolean): DataKind => ({
   ...kind,
   calls: (content, key) => kind.calls!(content, key).filter((call) => !leftOut(call)),
 });
@@ -47,17 +50,24 @@ describe('a partitioned card terminal', () => {
     expect(sales()).toEqual(RIGHT);
   });
 
-  const isTaking = ({ change }: Call): boolean => change.kind === 'act' && change.name === 'take';
-  test.each<[string, Kind]>([
-    ['offline limit too high', { ...terminal, under: () => terminal.under!({ limit: 10_000 }) }],
-    ['it forgets offline sales', without(terminal, (call) => isTaking(call) && !call.patience)],
-    ['it never reverses refused sales', without(terminal, (call) => !isTaking(call))],
+  const isTaking = ({ change }: ServiceCall): boolean =>
+    change.kind === 'act' && change.name === 'take';
+  test.each<[string, DataKind]>([
+    [
+      'offline limit too high',
+      { ...cardTerminalKind, under: () => cardTerminalKind.under!({ limit: 10_000 }) },
+    ],
+    [
+      'it forgets offline sales',
+      without(cardTerminalKind, (call) => isTaking(call) && !call.patience),
+    ],
+    ['it never reverses refused sales', without(cardTerminalKind, (call) => !isTaking(call))],
     [
       'it resends an offline sale under a new id',
       {
-        ...terminal,
+        ...cardTerminalKind,
         calls: (content, key) =>
-          terminal.calls!(content, key).map((call) =>
+          cardTerminalKind.calls!(content, key).map((call) =>
             isTaking(call) && !call.patience ? { ...call, id: call.id + 2 } : call,
           ),
       },
@@ -120,9 +130,12 @@ describe('payment orders by NEFT, India’s batched bank transfer', () => {
       'the sender does not retry submitting an order',
       {
         orders: {
-          ...orders,
+          ...orderOutboxKind,
           calls: (content, key) =>
-            orders.calls!(content, key).map((call) => ({ ...call, pauses: [3_600_000_000] })),
+            orderOutboxKind.calls!(content, key).map((call) => ({
+              ...call,
+              pauses: [3_600_000_000],
+            })),
         },
       },
     ],
@@ -130,9 +143,9 @@ describe('payment orders by NEFT, India’s batched bank transfer', () => {
       'the clearing centre treats a retried order as a new one',
       {
         clearing: {
-          ...clearing,
+          ...clearingKind,
           change: (seen, asked, at) =>
-            clearing.change(clearing.change(seen, asked, at)!, asked, {
+            clearingKind.change(clearingKind.change(seen, asked, at)!, asked, {
               ...at,
               id: at.id! + (JSON.stringify(seen).includes(String(at.id)) ? 1 : 0),
             }),
@@ -141,7 +154,7 @@ describe('payment orders by NEFT, India’s batched bank transfer', () => {
     ],
     [
       'the clearing centre settles at once instead of in batches',
-      { clearing: { ...clearing, under: () => clearing.under!({ every: 50_000 }) } },
+      { clearing: { ...clearingKind, under: () => clearingKind.under!({ every: 50_000 }) } },
     ],
   ])(
     'an injected bug changes the replies, balances or reconciliation conflicts: %s',
@@ -158,9 +171,13 @@ test('a call to another service keeps being retried, even if two retries are req
   const kernel = { ...out, note: () => undefined } as unknown as Parameters<
     typeof retryDueCalls
   >[2];
-  const held = orders.change(orders.initial(0), { kind: 'pay', amount: 5 }, { replica: 0, id: 1 })!;
-  const [call] = orders.calls!(held, 'neft:one');
-  syncCalls(errands, 'neft:one', [call!], 1, 0, kernel);
+  const held = orderOutboxKind.change(
+    orderOutboxKind.initial(0),
+    { kind: 'pay', amount: 5 },
+    { replica: 0, id: 1 },
+  )!;
+  const [call] = orderOutboxKind.calls!(held, 'neft:one');
+  reconcileOutboundCalls(errands, 'neft:one', [call!], 1, 0, kernel);
   retryCallSoon(errands, errands.get(call!.id)!, 0);
   retryCallSoon(errands, errands.get(call!.id)!, 0);
   for (const seconds of [1, 4, 7]) retryDueCalls(errands, seconds * 1_000_000, kernel);

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
-import { KINDS } from '../../../../../src/engine/datatypes/index.ts';
-import type { Kind } from '../../../../../src/engine/datatypes/record.ts';
+import { DATA_KINDS } from '../../../../../src/engine/datatypes/index.ts';
+import type { DataKind } from '../../../../../src/engine/datatypes/record.ts';
 import type { Intervention, Scenario, Simulation } from '../../../../../src/library.ts';
 import { composeSimulation } from '../../../../../src/engine/simulation/compose.ts';
-import { kindsAmong } from '../../../../../src/engine/scenario/kinds.ts';
+import { createKindLookupFactory } from '../../../../../src/engine/scenario/kinds.ts';
 import { fullEngineParts } from '../../../../../src/engine/simulation/parts.ts';
 import type { KeySettings, ServiceSettings } from '../../../../../src/engine/scenario/types.ts';
 import '../../../../seeded.ts';
@@ -19,7 +19,7 @@ const BATCH = ms(2000);
 
 type Timeless<Each> = Each extends Intervention ? Omit<Each, 'at'> : never;
 export type UntimedAction = Timeless<Intervention>;
-export type Kinds = Readonly<Record<string, Kind>>;
+export type Kinds = Readonly<Record<string, DataKind>>;
 
 const city = fc.constantFrom(...CITIES);
 const trouble: fc.Arbitrary<readonly [UntimedAction, UntimedAction]> = fc.oneof(
@@ -132,7 +132,10 @@ export function threeCityScenario(services: Services): Scenario {
 
 export function started(scenario: Scenario, seed = 1, kinds: Kinds = {}): Simulation {
   const run = runOf({ scenario, seed });
-  const parts = { ...fullEngineParts, kindsOf: kindsAmong({ ...KINDS, ...kinds }) };
+  const parts = {
+    ...fullEngineParts,
+    kindsOf: createKindLookupFactory({ ...DATA_KINDS, ...kinds }),
+  };
   return composeSimulation(run, resolved(run), parts, { measured: false });
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Simulation } from '../../../../../src/library.ts';
-import { reconcile, rupeesOf } from '../../../../../src/engine/money/reconciliation.ts';
-import { paytm } from '../../../../../src/course/content/systems/paytm/scenario.ts';
+import { reconcile, totalRupeesOf } from '../../../../../src/engine/money/reconciliation.ts';
+import { paytmScenario } from '../../../../../src/course/content/systems/paytm/scenario.ts';
 import { ms } from '../../../../engine/runs.ts';
 import { A_OFF, BALANCE, CALM, balancesOf, findFailingPlan, cards, neft } from './random-runs.ts';
 import {
@@ -40,7 +40,7 @@ function difference(run: Simulation): number {
 const addsUp = (run: Simulation): boolean => {
   const bill = reconcile(run);
   return (
-    rupeesOf(bill.conflicts) === bill.confirmed - bill.covered &&
+    totalRupeesOf(bill.conflicts) === bill.confirmed - bill.covered &&
     bill.confirmed === acknowledgedRupees(run)
   );
 };
@@ -63,7 +63,7 @@ test.each(Object.entries(SERVICE_SETUPS))(
         const { conflicts } = reconcile(run);
         for (const { kind } of conflicts) kindsIn.add(kind);
         const isOver = conflicts.every(({ kind }) => kind !== 'waiting');
-        return isOver && addsUp(run) && rupeesOf(conflicts) === difference(run);
+        return isOver && addsUp(run) && totalRupeesOf(conflicts) === difference(run);
       },
       sized(10, 1000),
     );
@@ -142,8 +142,8 @@ test('reconciliation reports no conflict for a wallet that starts with a negativ
 });
 
 test('reconciling the Paytm system lists each conflict with the client, site and time of the payments involved', () => {
-  const clients = paytm.clients.filter(({ workload }) => !workload);
-  const run = started({ ...paytm, clients });
+  const clients = paytmScenario.clients.filter(({ workload }) => !workload);
+  const run = started({ ...paytmScenario, clients });
   run.runUntil(ms(55_000));
   const idAt = (at: number) => run.history.find(({ invokedAt }) => invokedAt === ms(at))!.id;
   expect(reconcile(run).conflicts).toEqual([

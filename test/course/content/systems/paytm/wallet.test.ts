@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { rights } from '../../../../../src/engine/datatypes/counter/shares.ts';
-import { KINDS } from '../../../../../src/engine/datatypes/index.ts';
+import { transferableSharesKind } from '../../../../../src/engine/datatypes/counter/shares.ts';
+import { DATA_KINDS } from '../../../../../src/engine/datatypes/index.ts';
 import { ledgerOf } from '../../../../../src/engine/datatypes/ledger/record.ts';
 import type { Ledger } from '../../../../../src/engine/datatypes/ledger/record.ts';
-import type { Kind } from '../../../../../src/engine/datatypes/record.ts';
+import type { DataKind } from '../../../../../src/engine/datatypes/record.ts';
 import type { Content, Json } from '../../../../../src/engine/model.ts';
 import { ms } from '../../../../engine/runs.ts';
 import { A_OFF, BALANCE, CALM, CITIES } from './random-runs.ts';
@@ -20,12 +20,12 @@ import {
 import type { FaultPlan } from './random-runs.ts';
 import { sized } from '../../../../tiers.ts';
 
-const { ledger } = KINDS;
+const { ledger } = DATA_KINDS;
 const LIMIT = 100;
 const AGREED = CALM + ms(7000);
 const LONG = 3_600_000;
 
-const buggyLedger = (wrong: (right: Kind) => Partial<Kind>): Kind => ({
+const buggyLedger = (wrong: (right: DataKind) => Partial<DataKind>): DataKind => ({
   ...ledger,
   under: (options) => {
     const right = { ...ledger, ...ledger.under!(options) };
@@ -34,7 +34,7 @@ const buggyLedger = (wrong: (right: Kind) => Partial<Kind>): Kind => ({
 });
 
 /** The lowest balance reached in a run, either on a replica or as implied by the acknowledged payments. */
-function lowest(plan: FaultPlan, limit: number | 'share', kind: Kind): number {
+function lowest(plan: FaultPlan, limit: number | 'share', kind: DataKind): number {
   const run = startWithFaults(plan, wallet({ join: 'merge', limit }), { ledger: kind });
   let least = BALANCE;
   for (let time = 0; time <= CALM + ms(3000); time += ms(250)) {
@@ -45,7 +45,7 @@ function lowest(plan: FaultPlan, limit: number | 'share', kind: Kind): number {
 }
 
 describe('a ledger in which each replica may spend only its own share of the balance (escrow)', () => {
-  const belowZero = (kind: Kind, runs: number) =>
+  const belowZero = (kind: DataKind, runs: number) =>
     findFailingPlan(
       (plan) => lowest({ ...plan, switches: plan.switches.slice(0, 1) }, 'share', kind) >= 0,
       runs,
@@ -85,12 +85,12 @@ describe('a ledger in which each replica may spend only its own share of the bal
     const state: Ledger = { from, entries, ...(held && { rights: held }) };
     return { ...content, is: state as unknown as Json };
   };
-  test.each<[string, (right: Kind) => Partial<Kind>]>([
+  test.each<[string, (right: DataKind) => Partial<DataKind>]>([
     [
       'a replica recomputes its share from whatever balance it sees',
       ({ change }) => ({
         change: (seen, asked, at) =>
-          change(withRights(seen, rights.initial(seen.data!)), asked, at),
+          change(withRights(seen, transferableSharesKind.initial(seen.data!)), asked, at),
       }),
     ],
     [
@@ -127,7 +127,7 @@ describe('a ledger in which each replica may spend only its own share of the bal
 });
 
 describe('a ledger with a spending limit for partitions', () => {
-  const beyond = (kind: Kind, runs: number) =>
+  const beyond = (kind: DataKind, runs: number) =>
     findFailingPlan(
       // Disable mode switches, because CP mode does not enforce the spending limit.
       (plan) => lowest({ ...plan, switches: [] }, LIMIT, kind) >= -LIMIT * (CITIES.length - 1),
@@ -142,7 +142,7 @@ describe('a ledger with a spending limit for partitions', () => {
     },
   );
 
-  test.each<[string, (right: Kind) => Partial<Kind>]>([
+  test.each<[string, (right: DataKind) => Partial<DataKind>]>([
     ['the limit is not enforced', () => ({ change: ledger.change })],
     [
       'a replica assumes that its peers already hold all of its payments',
@@ -182,7 +182,7 @@ describe('a ledger with a spending limit for partitions', () => {
 });
 
 describe('a payment ledger whose replicas merge by taking the union of their entries', () => {
-  const forgetting = (kind: Kind, runs: number) =>
+  const forgetting = (kind: DataKind, runs: number) =>
     findFailingPlan((plan) => {
       const run = startWithFaults(plan, wallet({ join: 'merge' }), { ledger: kind });
       run.runUntil(AGREED);

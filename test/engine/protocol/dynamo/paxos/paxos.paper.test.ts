@@ -1,7 +1,7 @@
 // @everyday
 /** Tests "Paxos Made Simple" (Lamport 2001) and Cassandra's additions for lightweight transactions. */
 import { describe, expect, test } from 'vitest';
-import { INITIAL } from '../../../../../src/engine/model.ts';
+import { INITIAL_VERSION_ID } from '../../../../../src/engine/model.ts';
 import { dynamoProtocol } from '../../../../../src/engine/protocol/dynamo/dynamo.ts';
 import { acceptorOf } from '../../../../../src/engine/protocol/dynamo/paxos/acceptor.ts';
 import { backOffRange } from '../../../../../src/engine/protocol/dynamo/paxos/back-off.ts';
@@ -256,7 +256,7 @@ describe('a Paxos operation that writes nothing (regression tests for Cassandraâ
   test.each([
     ['a read', read(), 'ok'],
     ['a declined payment', pay(700), 'declined'],
-    ['a failed compare-and-set', cas(INITIAL + 1, 5), 'failed'],
+    ['a failed compare-and-set', cas(INITIAL_VERSION_ID + 1, 5), 'failed'],
   ])(
     'prevents an earlier proposal that it did not see from committing later (operation: %s)',
     (_, op, outcome) => {

@@ -2,37 +2,37 @@
 import { expect, test } from 'vitest';
 import { OPENING_SEED } from '../../../../../src/app/run/first-run.ts';
 import { BUILT_IN_SYSTEMS } from '../../../../../src/course/content/systems/index.ts';
-import { loadText } from '../../../../../src/course/content/systems/load-text.ts';
+import { loadSystemText } from '../../../../../src/course/content/systems/load-text.ts';
 import { messageDetailsOf } from '../../../../../src/engine/diagram/details.ts';
-import { diagramOfTrace, recordTrace } from '../../../../../src/engine/diagram/diagram.ts';
+import { diagramOfTrace, recordDiagramTrace } from '../../../../../src/engine/diagram/diagram.ts';
 import {
   createSimulation,
-  freeRunOf,
+  freePlayRunOf,
   planDemo,
-  replayOf,
+  replayFromStart,
 } from '../../../../../src/engine/internal.ts';
 import type {
   Intervention,
   Run,
   Scenario,
   SystemRecord,
-  Trail,
+  PaymentSnapshot,
 } from '../../../../../src/engine/internal.ts';
 import { MAX_TIMED_ATTEMPTS } from '../../../../../src/engine/measure/call-paths.ts';
-import { kindsOf } from '../../../../../src/engine/scenario/built-in-kinds.ts';
+import { dataKindLookupFor } from '../../../../../src/engine/scenario/built-in-kinds.ts';
 import { payeesOf } from '../../../../../src/engine/scenario/key-operations.ts';
 import { contentsText } from '../../../../../src/playground/inspect/why/diagram/message-text.ts';
 import { en as text } from '../../../../../src/playground/inspect/why/diagram/text/en.ts';
-import { markChips } from '../../../../../src/ui/diagram/labels.ts';
+import { chipsForMark } from '../../../../../src/ui/diagram/labels.ts';
 import { en as diagramText } from '../../../../../src/ui/diagram/text/en.ts';
 import { loadSystemWords } from '../../../../../src/ui/systems/system-words.ts';
 import { en } from '../../../../../src/ui/text/en.ts';
 import { en as flowText } from '../../../../../src/ui/text/flows/en.ts';
 import { en as inspectorText } from '../../../../../src/ui/text/inspector/en/index.ts';
 import { placeName } from '../../../../../src/ui/text/names.ts';
-import { callName, ticketOf } from '../../../../../src/ui/wording/flow-text.ts';
-import { placesOf } from '../../../../../src/ui/wording/places.ts';
-import { sentenceOf } from '../../../../../src/ui/wording/sentence.ts';
+import { callName, paymentStatusText } from '../../../../../src/ui/wording/flow-text.ts';
+import { createHostLookup } from '../../../../../src/ui/wording/places.ts';
+import { logEventSentence } from '../../../../../src/ui/wording/sentence.ts';
 import { SECOND, resolved, runOf } from '../../../../engine/runs.ts';
 
 const reword = await loadSystemWords('en');
@@ -42,19 +42,25 @@ async function checkArrows(system: SystemRecord, run: Run, until: number): Promi
   const simulation = createSimulation(run);
   simulation.runUntil(until);
   const { scenario, flows } = simulation;
-  const systemText = await loadText(system.scenario.name, 'en');
+  const systemText = await loadSystemText(system.scenario.name, 'en');
   const words = reword(en, { record: system, text: systemText }, scenario);
-  const context = { words, text, inspectorText, scenario, places: placesOf(words, scenario) };
+  const context = {
+    words,
+    text,
+    inspectorText,
+    scenario,
+    places: createHostLookup(words, scenario),
+  };
   const flowWords = { words, text: flowText, systemText, scenario };
   const trails = Object.assign(
     {},
     ...Object.keys(scenario.services).map((id) => flows!.seen(id).trails),
   );
   let callCount = 0;
-  for (const trail of Object.values<Trail>(trails)) {
+  for (const trail of Object.values<PaymentSnapshot>(trails)) {
     const { id, service, op } = trail.operation;
-    const trace = recordTrace(
-      { simulation, replay: replayOf(run) },
+    const trace = recordDiagramTrace(
+      { simulation, replay: replayFromStart(run) },
       { service, key: op.key, about: [id] },
     );
     const diagram = diagramOfTrace(trace);
@@ -69,7 +75,7 @@ async function checkArrows(system: SystemRecord, run: Run, until: number): Promi
       // The log keeps only its latest lines, so each of the caller's notes is worded as a line of its own.
       const logged = trace.notes.flatMap(({ slot, note }) =>
         'call' in note && note.call === call.call
-          ? sentenceOf(context, {
+          ? logEventSentence(context, {
               slot,
               event: note,
               count: 1,
@@ -88,7 +94,7 @@ async function checkArrows(system: SystemRecord, run: Run, until: number): Promi
       const isRepeat = attempts.map(({ sentence }) => sentence.includes('again'));
       expect(isRepeat).toEqual(attempts.map((_, attempt) => attempt > 0));
       const mark = diagram.marks.find((one) => one.is === 'call' && one.call === call.call)!;
-      const verb = markChips({ words, text: diagramText }, diagram, mark)[0]!.text;
+      const verb = chipsForMark({ words, text: diagramText }, diagram, mark)[0]!.text;
       expect(callName(flowWords, call, trail)).toContain(verb);
       expect(attempts[0]!.sentence).toContain(`“${verb}”`);
       callCount++;
@@ -98,7 +104,7 @@ async function checkArrows(system: SystemRecord, run: Run, until: number): Promi
     );
     for (const { message, sentence } of answers) {
       if (message.endedAt === trail.heard?.at)
-        expect(sentence).toContain(ticketOf(flowWords, trail).headline);
+        expect(sentence).toContain(paymentStatusText(flowWords, trail).headline);
       if (trail.table.stages[trail.stage!]?.reply === 'ok')
         expect(sentence).not.toContain(flowText.phone.notPaid);
     }
@@ -121,7 +127,7 @@ function paymentsIn(scenario: Scenario, at: number): Intervention[] {
   return phones.map(({ id, key = '', service }, index) => {
     const to = phones.at(index - 1)!.key!;
     const change =
-      kindsOf(scenario.services[service]!)(key).flow?.request === 'pay-to'
+      dataKindLookupFor(scenario.services[service]!)(key).flow?.request === 'pay-to'
         ? ({ kind: 'act', name: 'pay-to', fields: { to, amount: 1 } } as const)
         : ({ kind: 'pay', amount: 1 } as const);
     return { kind: 'invoke', at, client: id, request: { kind: 'change', key, change } };
@@ -132,12 +138,12 @@ test.each(SYSTEMS.map((system) => [system.scenario.name, system] as const))(
   'in %s, each arrow’s sentence agrees with the log and the phone',
   { timeout: 60_000 },
   async (name, system) => {
-    const systemText = await loadText(name, 'en');
+    const systemText = await loadSystemText(name, 'en');
     const base = runOf({ scenario: name, seed: OPENING_SEED });
     const interventions = paymentsIn(system.scenario, 3 * SECOND);
     let callCount = await checkArrows(system, { ...base, interventions }, 5 * SECOND);
     for (const demo of system.demos ?? []) {
-      const scenario = resolved(freeRunOf(system, base, demo).run);
+      const scenario = resolved(freePlayRunOf(system, base, demo).run);
       const payers = paymentsIn(scenario, 0).map(({ client }) => client);
       if (
         !demo.steps.some(

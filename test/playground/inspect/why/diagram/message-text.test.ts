@@ -3,13 +3,13 @@ import { builtIn, createSimulation } from '../../../../../src/library.ts';
 import type { Intervention, Run } from '../../../../../src/library.ts';
 import { RunLog } from '../../../../../src/engine/diagram/run-log.ts';
 import { messageDetailsOf } from '../../../../../src/engine/diagram/details.ts';
-import { placesOf } from '../../../../../src/ui/wording/places.ts';
+import { createHostLookup } from '../../../../../src/ui/wording/places.ts';
 import {
   contentsText,
   deliveryText,
 } from '../../../../../src/playground/inspect/why/diagram/message-text.ts';
 import type { DiagramTextContext } from '../../../../../src/playground/inspect/why/diagram/text-context.ts';
-import { loadInside } from '../../../../../src/ui/text/inspector/load.ts';
+import { loadInspectorMessages } from '../../../../../src/ui/text/inspector/load.ts';
 import { loadSpaceTime } from '../../../../../src/playground/inspect/why/diagram/text/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../../../src/ui/text/load.ts';
 import { MESSAGE_NAMES } from '../../../../../src/ui/text/message-names.ts';
@@ -114,8 +114,11 @@ describe('message descriptions in the space-time diagram', async () => {
   const contexts = await Promise.all(
     LANGUAGE_CHOICES.map(async ({ id }): Promise<DiagramTextContext> => {
       const words = await loadWords(id);
-      const [inspectorText, text] = await Promise.all([loadInside(id), loadSpaceTime(id)]);
-      return { words, inspectorText, text, scenario, places: placesOf(words, scenario) };
+      const [inspectorText, text] = await Promise.all([
+        loadInspectorMessages(id),
+        loadSpaceTime(id),
+      ]);
+      return { words, inspectorText, text, scenario, places: createHostLookup(words, scenario) };
     }),
   );
 

@@ -8,7 +8,7 @@ import {
   readRoundTripTable,
   roundTripsAmong,
 } from '../../../../../src/tools/test-layout/formats/round-trip-table.ts';
-import { roundTripIn } from '../../../../../src/tools/test-layout/formats/table/cell.ts';
+import { parseRoundTripMs } from '../../../../../src/tools/test-layout/formats/table/cell.ts';
 import { searchSites } from '../../../../../src/tools/test-layout/formats/table/sites.ts';
 
 function valueOf<T>(result: ResultWithNotes<T>): T {
@@ -143,7 +143,7 @@ test.each([
   ['12/14', 'bad-cell'],
   ['~1,200', 'ambiguous-cell'],
 ])('the cell %s is read as %s', (cell, ms) => {
-  expect(roundTripIn(cell)).toBe(ms);
+  expect(parseRoundTripMs(cell)).toBe(ms);
 });
 
 test.each([

@@ -2,14 +2,14 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DECISION_LIMITS, DEFAULT_PRICES } from '../../../../../src/tools/model.ts';
 import {
-  createDraft,
-  decisionText,
+  createDecisionDraft,
+  serializeDecisionFile,
   encodeDecision,
 } from '../../../../../src/tools/test-layout/round-trips/state/decision-draft.ts';
 import { forAll } from '../../../../for-all.ts';
 import { sized } from '../../../../tiers.ts';
 
-type Draft = ReturnType<typeof createDraft>;
+type Draft = ReturnType<typeof createDecisionDraft>;
 type Action = (draft: Draft) => void;
 
 const fileOf = (draft: Draft) => draft.store.getState().file;
@@ -44,12 +44,12 @@ const action = fc.oneof<fc.Arbitrary<Action>[]>(
 
 test('whatever is done in the form, its file and its link read back equal', async () => {
   await forAll(sized(100, 2000), fc.array(action, { minLength: 1, maxLength: 6 }), (actions) => {
-    const draft = createDraft();
+    const draft = createDecisionDraft();
     for (const act of actions) act(draft);
     const file = fileOf(draft);
-    const fromFile = createDraft();
-    const fromLink = createDraft();
-    fromFile.read(decisionText(file));
+    const fromFile = createDecisionDraft();
+    const fromLink = createDecisionDraft();
+    fromFile.read(serializeDecisionFile(file));
     fromLink.readLink(encodeDecision(file));
     for (const { store } of [fromFile, fromLink])
       expect(store.getState()).toEqual(expect.objectContaining({ file, problem: null }));
@@ -57,7 +57,7 @@ test('whatever is done in the form, its file and its link read back equal', asyn
 });
 
 test('a site past the limit is refused, with the limit', () => {
-  const draft = createDraft();
+  const draft = createDecisionDraft();
   for (let i = 0; i < DECISION_LIMITS.sites; i++) draft.addSite(`site ${i}`);
   expect(fileOf(draft).sites).toHaveLength(DECISION_LIMITS.sites);
   expect(draft.store.getState().problem).toMatchObject({ parameters: { limit: 16 } });

@@ -1,10 +1,10 @@
 // @everyday
 import { describe, expect, it } from 'vitest';
-import { loadTime } from '../../../../../src/ui/time-line/axis/text/load.ts';
+import { loadTimelinePanelMessages } from '../../../../../src/ui/time-line/axis/text/load.ts';
 import { LANGUAGE_CHOICES } from '../../../../../src/ui/text/load.ts';
 
 const all = await Promise.all(
-  LANGUAGE_CHOICES.map(async ({ id }) => [id, await loadTime(id)] as const),
+  LANGUAGE_CHOICES.map(async ({ id }) => [id, await loadTimelinePanelMessages(id)] as const),
 );
 
 describe.each(all)('timeline messages in the language %s', (_, catalogue) => {

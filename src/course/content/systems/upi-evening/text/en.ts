@@ -1,4 +1,4 @@
-import { shared } from '../../upi/text/en.ts';
+import { sharedUpiText } from '../../upi/text/en.ts';
 
 export const text = {
   name: 'UPI on a festival evening',
@@ -100,5 +100,5 @@ export const text = {
   'claim.lost-two-phase-money': 'Only its replies are lost, in 2PC: rupees created or lost',
   'claim.slow-given-back': 'A bank does five postings a second: payments debited and then reversed',
   'claim.limit-given-back': 'The same with a rate limit of four a second at the switch',
-  ...shared,
+  ...sharedUpiText,
 };

@@ -1,4 +1,4 @@
-import { shared } from '../../upi/text/hi-latn.ts';
+import { sharedUpiText } from '../../upi/text/hi-latn.ts';
 
 export const text = {
   name: 'UPI, tyohaar ki shaam',
@@ -104,5 +104,5 @@ export const text = {
   'claim.slow-given-back':
     'Ek bank har second paanch entries karta hai: payments jo kat kar laut aaye',
   'claim.limit-given-back': 'Wahi ginti, agar switch par har second chaar ki rate limit ho',
-  ...shared,
+  ...sharedUpiText,
 };

@@ -1,4 +1,4 @@
-import { shared } from '../../upi/text/hi.ts';
+import { sharedUpiText } from '../../upi/text/hi.ts';
 
 export const text = {
   name: 'UPI, त्योहार की शाम',
@@ -94,5 +94,5 @@ export const text = {
   'claim.lost-two-phase-money': '2PC, अगर सिर्फ़ जवाब खोएँ: रुपये जो बन गए या ग़ायब हुए',
   'claim.slow-given-back': 'एक बैंक हर सेकंड पाँच entry करता है: पेमेंट जो कटकर लौट आए',
   'claim.limit-given-back': 'वही गिनती, अगर स्विच पर हर सेकंड चार की rate limit हो',
-  ...shared,
+  ...sharedUpiText,
 };

@@ -1,5 +1,5 @@
 /** Texts shared with the `upi-evening` system. */
-export const shared = {
+export const sharedUpiText = {
   choices: 'If a bank times out',
   'choice.default': 'Retry',
   'choice.default.gloss': 'as UPI does',
@@ -150,5 +150,5 @@ export const text = {
     '2PC, the coordinator’s leader crashes once both banks are prepared: the money is held for',
   'claim.alone-holds': 'The same with an unreplicated coordinator, back after 20 s',
   'claim.alone-pending': 'An unreplicated switch that never returns: payments Pending for ever',
-  ...shared,
+  ...sharedUpiText,
 };

@@ -1,5 +1,5 @@
 /** Texts that the `upi-evening` system uses too. */
-export const shared = {
+export const sharedUpiText = {
   choices: 'Agar bank timeout ho',
   'choice.default': 'Retry',
   'choice.default.gloss': 'UPI ki tarah',
@@ -151,5 +151,5 @@ export const text = {
   'claim.alone-holds': 'Wahi crash, agar coordinator ek hi machine par ho aur 20 s baad laute',
   'claim.alone-pending':
     'Agar switch ek hi machine par ho aur kabhi na laute: hamesha Pending rahe payments',
-  ...shared,
+  ...sharedUpiText,
 };

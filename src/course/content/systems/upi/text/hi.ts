@@ -1,5 +1,5 @@
 /** Text shared with the `upi-evening` system. */
-export const shared = {
+export const sharedUpiText = {
   choices: 'अगर बैंक timeout हो',
   'choice.default': 'Retry',
   'choice.default.gloss': 'UPI की तरह',
@@ -149,5 +149,5 @@ export const text = {
     '2PC, दोनों बैंकों के prepare करते ही coordinator का leader क्रैश: पैसे कितनी देर रुके रहे',
   'claim.alone-holds': 'वही क्रैश, अगर coordinator एक ही मशीन पर हो और 20 सेकंड बाद लौटे',
   'claim.alone-pending': 'अगर स्विच एक ही मशीन पर हो और कभी न लौटे: हमेशा पेंडिंग रहे पेमेंट',
-  ...shared,
+  ...sharedUpiText,
 };

@@ -16,7 +16,7 @@ function after(first: string, micros: number): string {
   return first.endsWith(`\u00a0${unit}`) ? number : `${number}\u00a0${unit}`;
 }
 
-export const dailyPriceOf =
+export const latencyCostFormatter =
   ({ changeSingular }: Pick<ValueNouns, 'changeSingular'>) =>
   ({ cpLatency, apLatency, wasPartitioned }: LatencyComparison): string => {
     const slow = duration(cpLatency);

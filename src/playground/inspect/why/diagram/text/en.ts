@@ -1,6 +1,6 @@
-import { count, duration, fineMoment } from '../../../../../ui/text/format.ts';
-import { nounsOf } from '../../../../../ui/text/datatypes/en.ts';
-import type { Subject } from '../../../../../ui/text/datatypes/record.ts';
+import { count, duration, simTimeToMillis } from '../../../../../ui/text/format.ts';
+import { valueNounsFor } from '../../../../../ui/text/datatypes/en.ts';
+import type { ValueSubject } from '../../../../../ui/text/datatypes/record.ts';
 import type { ValueNounsEn } from '../../../../../ui/text/datatypes/en.ts';
 
 interface MessageEndpoints {
@@ -53,9 +53,9 @@ const spaceTimeMessages = (nouns: ValueNounsEn) => ({
   },
   began: {
     hand: (p: { clientName: string; operationName: string; startedAt: number }) =>
-      `${fineMoment(p.startedAt)}: somebody pressed a button on ${p.clientName}’s phone. That is ${p.operationName}.`,
+      `${simTimeToMillis(p.startedAt)}: somebody pressed a button on ${p.clientName}’s phone. That is ${p.operationName}.`,
     workload: (p: { clientName: string; operationName: string; startedAt: number }) =>
-      `${fineMoment(p.startedAt)}: ${p.clientName} sent a request. That is ${p.operationName}.`,
+      `${simTimeToMillis(p.startedAt)}: ${p.clientName} sent a request. That is ${p.operationName}.`,
     again: (p: { attemptNumber: number }) =>
       `This is attempt ${p.attemptNumber}: the one before was refused.`,
     boot: (p: ReplicaParams) => `${p.place} started.`,
@@ -98,22 +98,23 @@ const spaceTimeMessages = (nouns: ValueNounsEn) => ({
         : `Then ${count(p.messageCount)} messages that are no longer kept.`,
   },
   delivery: {
-    flying: (p: { dueAt: number }) => `In flight, due at ${fineMoment(p.dueAt)}.`,
+    flying: (p: { dueAt: number }) => `In flight, due at ${simTimeToMillis(p.dueAt)}.`,
     waiting: (p: { receiver: string }) => `It has reached ${p.receiver}, and waits there.`,
     delivered: (p: { deliveredAt: number; latency: number }) =>
-      `Delivered at ${fineMoment(p.deliveredAt)}, after ${duration(p.latency)}.`,
+      `Delivered at ${simTimeToMillis(p.deliveredAt)}, after ${duration(p.latency)}.`,
     cut: (p: { lostAt: number; cable: string }) =>
-      `Lost at ${fineMoment(p.lostAt)} on ${p.cable}, which was cut.`,
-    loss: (p: { lostAt: number }) => `Lost on the way at ${fineMoment(p.lostAt)}.`,
+      `Lost at ${simTimeToMillis(p.lostAt)} on ${p.cable}, which was cut.`,
+    loss: (p: { lostAt: number }) => `Lost on the way at ${simTimeToMillis(p.lostAt)}.`,
     resent: (p: { lostAt: number }) =>
-      `Lost on the way at ${fineMoment(p.lostAt)}. Its sender notices, and retransmits it.`,
+      `Lost on the way at ${simTimeToMillis(p.lostAt)}. Its sender notices, and retransmits it.`,
     down: (p: { lostAt: number; receiver: string }) =>
-      `Reached ${p.receiver} at ${fineMoment(p.lostAt)}, while it was down.`,
+      `Reached ${p.receiver} at ${simTimeToMillis(p.lostAt)}, while it was down.`,
     overload: (p: { lostAt: number; receiver: string }) =>
-      `Rejected by ${p.receiver} at ${fineMoment(p.lostAt)}: its queue was full.`,
-    block: (p: { lostAt: number }) => `Lost in a one-way partition at ${fineMoment(p.lostAt)}.`,
+      `Rejected by ${p.receiver} at ${simTimeToMillis(p.lostAt)}: its queue was full.`,
+    block: (p: { lostAt: number }) =>
+      `Lost in a one-way partition at ${simTimeToMillis(p.lostAt)}.`,
     switch: (p: { lostAt: number }) =>
-      `Came too late, at ${fineMoment(p.lostAt)}: the mode had changed, and nobody could read it.`,
+      `Came too late, at ${simTimeToMillis(p.lostAt)}: the mode had changed, and nobody could read it.`,
   },
   payloads: {
     request: (p: OperationParams) => `${p.sender} asks ${p.receiver} for ${p.operationName}.`,
@@ -200,6 +201,6 @@ const spaceTimeMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type SpaceTimeMessages = ReturnType<typeof spaceTimeMessages>;
-export const forValueKind = (subject: Subject): SpaceTimeMessages =>
-  spaceTimeMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): SpaceTimeMessages =>
+  spaceTimeMessages(valueNounsFor(subject));
 export const en = forValueKind('rupees');

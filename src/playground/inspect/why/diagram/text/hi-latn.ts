@@ -1,7 +1,7 @@
-import { duration, fineMoment, plural } from '../../../../../ui/text/format.ts';
+import { duration, simTimeToMillis, plural } from '../../../../../ui/text/format.ts';
 import type { SpaceTimeMessages } from './en.ts';
-import { nounsOf } from '../../../../../ui/text/datatypes/hi-latn.ts';
-import type { Subject } from '../../../../../ui/text/datatypes/record.ts';
+import { valueNounsFor } from '../../../../../ui/text/datatypes/hi-latn.ts';
+import type { ValueSubject } from '../../../../../ui/text/datatypes/record.ts';
 import type { ValueNounsHi } from '../../../../../ui/text/datatypes/hi.ts';
 
 const spaceTimeMessages = (nouns: ValueNounsHi): SpaceTimeMessages => ({
@@ -34,9 +34,9 @@ const spaceTimeMessages = (nouns: ValueNounsHi): SpaceTimeMessages => ({
   },
   began: {
     hand: (p) =>
-      `${fineMoment(p.startedAt)}: kisi ne ${p.clientName} ke phone par button dabaya. Yahi hai ${p.operationName}.`,
+      `${simTimeToMillis(p.startedAt)}: kisi ne ${p.clientName} ke phone par button dabaya. Yahi hai ${p.operationName}.`,
     workload: (p) =>
-      `${fineMoment(p.startedAt)}: ${p.clientName} ne request bheji. Yahi hai ${p.operationName}.`,
+      `${simTimeToMillis(p.startedAt)}: ${p.clientName} ne request bheji. Yahi hai ${p.operationName}.`,
     again: (p) => `Yeh koshish ${p.attemptNumber} hai, pichhli ko mana kiya gaya tha.`,
     boot: (p) => `${p.place} chalu hua.`,
     unknown: 'Ek timer poora hua.',
@@ -69,18 +69,20 @@ const spaceTimeMessages = (nouns: ValueNounsHi): SpaceTimeMessages => ({
     earlier: (p) => `Phir ${plural(p.messageCount, 'message')}, ab rakhe nahi hain.`,
   },
   delivery: {
-    flying: (p) => `Raaste mein hai, ${fineMoment(p.dueAt)} par pahunchega.`,
+    flying: (p) => `Raaste mein hai, ${simTimeToMillis(p.dueAt)} par pahunchega.`,
     waiting: (p) => `${p.receiver} pahunch gaya, wahan intezaar kar raha hai.`,
-    delivered: (p) => `${fineMoment(p.deliveredAt)} par pahuncha, ${duration(p.latency)} mein.`,
-    cut: (p) => `${fineMoment(p.lostAt)} par kho gaya: ${p.cable} kati hui thi.`,
-    loss: (p) => `${fineMoment(p.lostAt)} par raaste mein kho gaya.`,
+    delivered: (p) =>
+      `${simTimeToMillis(p.deliveredAt)} par pahuncha, ${duration(p.latency)} mein.`,
+    cut: (p) => `${simTimeToMillis(p.lostAt)} par kho gaya: ${p.cable} kati hui thi.`,
+    loss: (p) => `${simTimeToMillis(p.lostAt)} par raaste mein kho gaya.`,
     resent: (p) =>
-      `${fineMoment(p.lostAt)} par raaste mein kho gaya. Jawab na aane par dobara bheja jayega.`,
-    down: (p) => `${fineMoment(p.lostAt)} par ${p.receiver} pahuncha, jab woh band tha.`,
-    overload: (p) => `${p.receiver} ne ${fineMoment(p.lostAt)} par mana kiya: queue bhari thi.`,
-    block: (p) => `${fineMoment(p.lostAt)} par ek-tarfa partition mein kho gaya.`,
+      `${simTimeToMillis(p.lostAt)} par raaste mein kho gaya. Jawab na aane par dobara bheja jayega.`,
+    down: (p) => `${simTimeToMillis(p.lostAt)} par ${p.receiver} pahuncha, jab woh band tha.`,
+    overload: (p) =>
+      `${p.receiver} ne ${simTimeToMillis(p.lostAt)} par mana kiya: queue bhari thi.`,
+    block: (p) => `${simTimeToMillis(p.lostAt)} par ek-tarfa partition mein kho gaya.`,
     switch: (p) =>
-      `Der se, ${fineMoment(p.lostAt)} par pahuncha: mode badal chuka tha, isliye kisi ne nahi padha.`,
+      `Der se, ${simTimeToMillis(p.lostAt)} par pahuncha: mode badal chuka tha, isliye kisi ne nahi padha.`,
   },
   payloads: {
     request: (p) => `${p.receiver} ko request: ${p.operationName}.`,
@@ -154,6 +156,6 @@ const spaceTimeMessages = (nouns: ValueNounsHi): SpaceTimeMessages => ({
   },
 });
 
-export const forValueKind = (subject: Subject): SpaceTimeMessages =>
-  spaceTimeMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): SpaceTimeMessages =>
+  spaceTimeMessages(valueNounsFor(subject));
 export const hiLatn = forValueKind('rupees');

@@ -1,7 +1,7 @@
-import { count, duration, fineMoment } from '../../../../../ui/text/format.ts';
+import { count, duration, simTimeToMillis } from '../../../../../ui/text/format.ts';
 import type { SpaceTimeMessages } from './en.ts';
-import { nounsOf } from '../../../../../ui/text/datatypes/hi.ts';
-import type { Subject } from '../../../../../ui/text/datatypes/record.ts';
+import { valueNounsFor } from '../../../../../ui/text/datatypes/hi.ts';
+import type { ValueSubject } from '../../../../../ui/text/datatypes/record.ts';
 import type { ValueNounsHi } from '../../../../../ui/text/datatypes/hi.ts';
 
 const spaceTimeMessages = (nouns: ValueNounsHi): SpaceTimeMessages => ({
@@ -34,9 +34,9 @@ const spaceTimeMessages = (nouns: ValueNounsHi): SpaceTimeMessages => ({
   },
   began: {
     hand: (p) =>
-      `${fineMoment(p.startedAt)}: किसी ने ${p.clientName} के फ़ोन पर बटन दबाया। यही है ${p.operationName}।`,
+      `${simTimeToMillis(p.startedAt)}: किसी ने ${p.clientName} के फ़ोन पर बटन दबाया। यही है ${p.operationName}।`,
     workload: (p) =>
-      `${fineMoment(p.startedAt)}: ${p.clientName} ने रिक्वेस्ट भेजी। यही है ${p.operationName}।`,
+      `${simTimeToMillis(p.startedAt)}: ${p.clientName} ने रिक्वेस्ट भेजी। यही है ${p.operationName}।`,
     again: (p) => `यह कोशिश ${p.attemptNumber} है, पिछली को मना किया गया था।`,
     boot: (p) => `${p.place} चालू हुआ।`,
     unknown: 'एक टाइमर पूरा हुआ।',
@@ -66,16 +66,17 @@ const spaceTimeMessages = (nouns: ValueNounsHi): SpaceTimeMessages => ({
     earlier: (p) => `फिर जो मैसेज अब रखे नहीं हैं: ${count(p.messageCount)}।`,
   },
   delivery: {
-    flying: (p) => `रास्ते में है, ${fineMoment(p.dueAt)} पर पहुँचेगा।`,
+    flying: (p) => `रास्ते में है, ${simTimeToMillis(p.dueAt)} पर पहुँचेगा।`,
     waiting: (p) => `${p.receiver} पहुँच गया, वहाँ इंतज़ार कर रहा है।`,
-    delivered: (p) => `${fineMoment(p.deliveredAt)} पर पहुँचा, ${duration(p.latency)} में।`,
-    cut: (p) => `${fineMoment(p.lostAt)} पर खो गया: ${p.cable} कटी हुई थी।`,
-    loss: (p) => `${fineMoment(p.lostAt)} पर रास्ते में खो गया।`,
-    resent: (p) => `${fineMoment(p.lostAt)} पर रास्ते में खो गया। जवाब न आने पर दोबारा भेजा जाएगा।`,
-    down: (p) => `${fineMoment(p.lostAt)} पर ${p.receiver} पहुँचा, जब वह बंद था।`,
-    overload: (p) => `${p.receiver} ने ${fineMoment(p.lostAt)} पर मना किया: queue भरी थी।`,
-    block: (p) => `${fineMoment(p.lostAt)} पर एकतरफ़ा partition में खो गया।`,
-    switch: (p) => `देर से, ${fineMoment(p.lostAt)} पर पहुँचा: mode बदल चुका था, इसलिए किसी ने नहीं पढ़ा।`,
+    delivered: (p) => `${simTimeToMillis(p.deliveredAt)} पर पहुँचा, ${duration(p.latency)} में।`,
+    cut: (p) => `${simTimeToMillis(p.lostAt)} पर खो गया: ${p.cable} कटी हुई थी।`,
+    loss: (p) => `${simTimeToMillis(p.lostAt)} पर रास्ते में खो गया।`,
+    resent: (p) => `${simTimeToMillis(p.lostAt)} पर रास्ते में खो गया। जवाब न आने पर दोबारा भेजा जाएगा।`,
+    down: (p) => `${simTimeToMillis(p.lostAt)} पर ${p.receiver} पहुँचा, जब वह बंद था।`,
+    overload: (p) => `${p.receiver} ने ${simTimeToMillis(p.lostAt)} पर मना किया: queue भरी थी।`,
+    block: (p) => `${simTimeToMillis(p.lostAt)} पर एकतरफ़ा partition में खो गया।`,
+    switch: (p) =>
+      `देर से, ${simTimeToMillis(p.lostAt)} पर पहुँचा: mode बदल चुका था, इसलिए किसी ने नहीं पढ़ा।`,
   },
   payloads: {
     request: (p) => `${p.receiver} को रिक्वेस्ट: ${p.operationName}।`,
@@ -143,6 +144,6 @@ const spaceTimeMessages = (nouns: ValueNounsHi): SpaceTimeMessages => ({
   },
 });
 
-export const forValueKind = (subject: Subject): SpaceTimeMessages =>
-  spaceTimeMessages(nounsOf(subject));
+export const forValueKind = (subject: ValueSubject): SpaceTimeMessages =>
+  spaceTimeMessages(valueNounsFor(subject));
 export const hi = forValueKind('rupees');
