@@ -76,10 +76,22 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
   const pending = new Map<string, { item: WorkItem; replaces: string | undefined }>();
   const stored = (id: string) => tryOrNull(() => parseItem(id, storage.getItem(PREFIX + id)));
   const find = (id: string) => pending.get(id)?.item ?? stored(id);
-  const publish = () =>
-    status.setState({ unsavedItems: [...pending.values()].map(({ item }) => item) });
+
+  /** Notifies the subscribers of a change. `written` holds the items that were just written. */
+  function publish(written: readonly WorkItem[] = []): void {
+    status.setState(({ hasSavedDocument }) => ({
+      unsavedItems: [...pending.values()].map(({ item }) => item),
+      hasSavedDocument: hasSavedDocument || written.some(({ kind }) => kind !== 'run'),
+    }));
+  }
 
   function write(item: WorkItem): WorkItem {
+    const written = writeToStorage(item);
+    publish([written]);
+    return written;
+  }
+
+  function writeToStorage(item: WorkItem): WorkItem {
     const replaces = stored(item.id)?.text;
     const earlier = pending.get(item.id);
     pending.delete(item.id);
@@ -91,8 +103,6 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
       return storage.getItem(PREFIX + item.id) !== null;
     });
     if (!isStored) pending.set(item.id, { item, replaces });
-    if (item.kind !== 'run') status.setState({ hasSavedDocument: true });
-    publish();
     return item;
   }
 
@@ -143,10 +153,9 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
     remove(id) {
       pending.delete(id);
       tryOrNull(() => storage.removeItem(PREFIX + id));
-      publish();
       // Retry the rejected writes, since storage may have space for them now.
-      for (const item of status.getState().unsavedItems) write(item);
+      publish([...pending.values()].map(({ item }) => writeToStorage(item)));
     },
-    restore: write,
+    restore: (items) => publish(items.map(writeToStorage)),
   };
 }

@@ -43,7 +43,7 @@ export function saveRunItem(work: WorkLibrary, run: StoredRun, earlierText?: str
   // Make the timestamp later than that of every other run, even if two saves fall in the same
   // millisecond or the clock was set back.
   const savedAt = Math.max(item.savedAt, (items[0]?.savedAt ?? 0) + 1);
-  work.restore({ ...item, ...(earlier && { id: earlier.id, name: earlier.name }), savedAt });
+  work.restore([{ ...item, ...(earlier && { id: earlier.id, name: earlier.name }), savedAt }]);
   return !earlier;
 }
 

@@ -172,7 +172,7 @@ class SavedRuns {
     for (const item of savedRunItems(work)) if (item.text === text) work.remove(item.id);
     const isKnown = work.list().some((item) => item.text === text);
     const item = newWorkItem({ kind: 'damaged', title: '', text });
-    if (!isKnown) work.restore(item);
+    if (!isKnown) work.restore([item]);
     addWorkAlerts(work, 'damaged', isKnown ? [] : [item]);
   }
 
@@ -313,7 +313,7 @@ class SavedRuns {
       return saveRunItem(work, run, earlierText);
     if (item && isChanged) work.remove(item.id);
     else if (item && !isEqualIgnoringKeyOrder(storedRunOfItem(item), run))
-      work.restore({ ...item, place: workItemOfRun(run).place! });
+      work.restore([{ ...item, place: workItemOfRun(run).place! }]);
     return false;
   }
 

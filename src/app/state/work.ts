@@ -95,6 +95,9 @@ export interface WorkLibrary {
   readonly add: (content: WorkContent) => WorkItem;
   readonly rename: (id: string, name: string) => void;
   readonly remove: (id: string) => void;
-  /** Writes `item` under its own id, replacing any item with that id. */
-  readonly restore: (item: WorkItem) => void;
+  /**
+   * Writes each item under its own id, replacing any item with that id. Subscribers are notified
+   * once, because each of them reads the whole list again.
+   */
+  readonly restore: (items: readonly WorkItem[]) => void;
 }

@@ -87,6 +87,6 @@ function AlertBanner(props: {
   }
   const limit = kind === 'oldestRun' ? EARLIER_RUNS_MAX : LISTED_BRANCHES_MAX;
   // Restore the run with a name, because named runs are never deleted at the limit.
-  const keep = forEach(text.keep, (item) => work.restore({ ...item, name: nameOf(item) }));
+  const keep = forEach(text.keep, (item) => work.restore([{ ...item, name: nameOf(item) }]));
   return <Banner message={text[kind]({ ...named, limit })} action={keep} onClose={close} />;
 }

@@ -53,10 +53,12 @@ function merge(work: Stores['work'], items: readonly WorkItem[]): number {
   const known = new Set(listed.map(keyOf));
   const ids = new Set(listed.map(({ id }) => id));
   const added = items.filter((item) => !known.has(keyOf(item)));
-  for (const item of added) {
-    work.restore(ids.has(item.id) ? { ...item, id: newWorkItemId(), isCopy: true } : item);
+  const withUniqueIds = added.map((item) => {
+    if (ids.has(item.id)) return { ...item, id: newWorkItemId(), isCopy: true };
     ids.add(item.id);
-  }
+    return item;
+  });
+  work.restore(withUniqueIds);
   return added.length;
 }
 

@@ -55,7 +55,7 @@ export function MyWork() {
     status.current?.focus();
   };
   const restore = (item: WorkItem): void => {
-    app.work.restore(item);
+    app.work.restore([item]);
     setDeleted(deleted.slice(0, -1));
     status.current?.focus();
   };

@@ -123,7 +123,7 @@ test('a run within the limits comes back equal from storage and from its exporte
   const property = fc.property(valid, async (content) => {
     const storage = fakeStorage();
     const text = encodeForStorage(content);
-    createWorkLibrary(storage).restore(workItemOfRun({ id: 1, fragment: '', playhead: 5, text }));
+    createWorkLibrary(storage).restore([workItemOfRun({ id: 1, fragment: '', playhead: 5, text })]);
     const [item] = createWorkLibrary(storage).list();
     expect({ savedTunableSettings: [], ...decodeStoredRun(storedRunOfItem(item!)) }).toMatchObject({
       ...content,

@@ -40,6 +40,14 @@ test('a backup never replaces an item that was edited since, and comes back as a
   });
 });
 
+test('an import notifies the list once, however many items it has', async () => {
+  const work = emptyLibrary();
+  const listedCounts = [];
+  work.status.subscribe(() => listedCounts.push(work.list().length));
+  await restoreBackup(appOf(work), new Blob([backupText(appOf(filledLibrary()))]));
+  expect(listedCounts).toEqual([2]);
+});
+
 test('damaged items are named by their position, and the others are restored', async () => {
   const items = [null, ...filledLibrary().list(), { kind: 'protocol', text: 7 }];
   const file = new Blob([JSON.stringify({ kind: 'my-work', version: 1, items })]);
