@@ -122,11 +122,17 @@ export function reindexProof(proof: ModelProof, names: readonly number[]): Model
   };
 }
 
+/**
+ * Returns the transactions of a cycle and of its supporting edges, from which shrinking starts.
+ * Session order is transitive, so a transaction that lies only on session edges is left out. In a
+ * long history, that is most of them.
+ */
 function membersOf(all: readonly WeakModelTransaction[], contradiction: EdgeCycle): number[] {
   if (contradiction.cycle.length === 0) return all.map((_, i) => i);
   const { cycle, support } = withSupportingEdges(all, contradiction);
   const members = new Set<number>();
-  for (const { from, to, reader = to, replaced = to } of [...cycle, ...support]) {
+  for (const { why, from, to, reader = to, replaced = to } of [...cycle, ...support]) {
+    if (why === 'session') continue;
     for (const member of [from, to, reader, replaced]) members.add(member);
   }
   members.delete(INITIAL_WRITER);

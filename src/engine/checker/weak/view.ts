@@ -41,8 +41,18 @@ export class SessionView {
   }
 
   clockOf(by: number): Int32Array {
-    const clock = this.causalOrder.clockOf(by).slice();
-    for (const edge of this.addedEdges) if (this.reaches(edge, by)) join(clock, edge.clock);
+    const { sessionOf, positionInSession } = this.chains;
+    const sharedClock = this.causalOrder.clockOf(by);
+    const clock = new Int32Array(sharedClock.length);
+    // An edge's clock includes the clocks of all edges that come before it. So start with the newest
+    // edges, and skip any edge that ends at a transaction which their clocks already cover.
+    for (let i = this.addedEdges.length - 1; i >= 0; i--) {
+      const added = this.addedEdges[i]!;
+      const { to } = added.edge;
+      const isCovered = clock[sessionOf[to]!]! > positionInSession[to]!;
+      if (!isCovered && this.reaches(added, by)) join(clock, added.clock);
+    }
+    join(clock, sharedClock);
     return clock;
   }
 
