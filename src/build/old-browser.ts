@@ -33,7 +33,7 @@ const STYLES = [
 ].join('');
 
 interface NoticeModule {
-  readonly OLD_BROWSER: Readonly<
+  readonly OLD_BROWSER_MESSAGES: Readonly<
     Record<
       string,
       {
@@ -55,7 +55,7 @@ export function oldBrowserNoticePlugin(): Plugin {
           configFile: false,
           logLevel: 'error',
         });
-        const notices = Object.entries(module.OLD_BROWSER).map(
+        const notices = Object.entries(module.OLD_BROWSER_MESSAGES).map(
           ([language, { title, requirementText, continueAnyway }]) =>
             `<div lang="${language}"><h2>${title}</h2><p>${requirementText({ browsers: OLDEST })}</p>` +
             `<button type="button">${continueAnyway}</button></div>`,

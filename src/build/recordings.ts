@@ -14,9 +14,9 @@ const RESOLVED = `\0${ID}`;
 const pathOf = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
 interface Checker {
-  readonly figuresOfRecording: (text: string) => object;
-  readonly waitsOfRecording: (text: string) => object;
-  readonly offenceOfRecording: (text: string) => object | null;
+  readonly measureRecording: (text: string) => object;
+  readonly measureRecordingWaits: (text: string) => object;
+  readonly findAnomalyExample: (text: string) => object | null;
 }
 
 async function analyseRecordings(folder: string): Promise<object[]> {
@@ -37,9 +37,9 @@ async function analyseRecordings(folder: string): Promise<object[]> {
         return {
           id,
           ...(JSON.parse(read('json')) as object),
-          ...module.figuresOfRecording(read('jsonl')),
-          ...module.waitsOfRecording(read('jsonl')),
-          offence: module.offenceOfRecording(read('jsonl')),
+          ...module.measureRecording(read('jsonl')),
+          ...module.measureRecordingWaits(read('jsonl')),
+          offence: module.findAnomalyExample(read('jsonl')),
         };
       } catch (error) {
         throw new Error(`${name}: ${String(error)}`, { cause: error });

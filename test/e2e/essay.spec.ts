@@ -82,7 +82,7 @@ test.describe('without JavaScript', () => {
   }
 });
 
-test('the essay’s first screen needs at most 120 KB in each language, under any path, and it has a preview', async ({
+test('the essay’s first screen needs at most 120 KB in each language, under any path, and it has a preview and working links', async ({
   browser,
   request,
 }) => {
@@ -103,6 +103,11 @@ test('the essay’s first screen needs at most 120 KB in each language, under an
     expect(total, files.join('\n')).toBeLessThanOrEqual(DOWNLOAD.essayPageKB * 1000);
     console.log(`cap/${address}: ${total} bytes`);
     await wake(page, figuresOf(page).first());
+    const paths = await page
+      .locator('a[href]:not([href^="http"])')
+      .evaluateAll((links) => links.map((link) => link.href.replace(/[?#].*/, '')));
+    expect(paths).toContain(host.url);
+    for (const path of new Set(paths)) await expect(await request.get(path)).toBeOK();
     const image = await page.locator('meta[property="og:image"]').getAttribute('content');
     const preview = await request.get(new URL(image!, page.url()).href);
     expect(await sharp(await preview.body()).metadata()).toMatchObject({

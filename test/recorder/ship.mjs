@@ -11,7 +11,7 @@ let measure;
 export async function figuresIn(folder) {
   measure ??= (await runnerImport(beside('../../src/tools/histories/formats/recording.ts'))).module;
   const read = (file) => readFileSync(join(folder, file), 'utf8');
-  const { lanes, ...figures } = measure.figuresOfRecording(read('history.jsonl'));
+  const { lanes, ...figures } = measure.measureRecording(read('history.jsonl'));
   const counts = lanes.pairs.flatMap(({ reads, writes }) => [reads, writes]);
   const unanswered = counts.reduce((sum, { asked, answered }) => sum + asked - answered, 0);
   return { ...figures, unanswered, ...JSON.parse(read('run.json')) };

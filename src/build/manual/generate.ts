@@ -24,10 +24,12 @@ export async function generateReference(root: string): Promise<ManualSources['ge
         rolldownOptions: { output: { entryFileNames: 'index.mjs', codeSplitting: false } },
       },
     });
-    const { reference } = (await import(pathToFileURL(join(folder, 'index.mjs')).href)) as {
-      reference: () => ManualSources['generated'];
+    const { generateManualSections } = (await import(
+      pathToFileURL(join(folder, 'index.mjs')).href
+    )) as {
+      generateManualSections: () => ManualSources['generated'];
     };
-    return reference();
+    return generateManualSections();
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
