@@ -38,7 +38,7 @@ describe('source and test files', () => {
 });
 
 test('the announcer is the only polite live region of the app', () => {
-  const pattern = /aria-live=|role="(status|log)"|<output(?!\s+\{\.\.\.|[^>]*SILENT)/;
+  const pattern = /aria-live=|role="(status|log)"|<output(?!\s+\{\.\.\.|[^>]*NOT_ANNOUNCED)/;
   const components = sources.filter(
     (file) => file.endsWith('.tsx') && named(file).startsWith('src'),
   );

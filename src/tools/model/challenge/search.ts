@@ -90,7 +90,7 @@ export interface FailingRun extends FailureExplanation {
 export interface Counterexample extends GoalFailure, FailingRun {
   /**
    * Only for the challenge Beat CAP: the second execution of the CAP proof, and its read. The
-   * replica that serves the read cannot distinguish that execution from `run`.
+   * replica that serves the read sees the same in that execution and in `run`.
    */
   readonly twin?: { readonly run: Run; readonly read: OperationRecord };
 }
