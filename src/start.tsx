@@ -124,20 +124,21 @@ function fetchTheRestLater({ store, preloadQueries }: App, gate: Gate): void {
     if (!isMeteredConnection()) preloadQueries();
   };
   const acted = new Promise<void>((resolve) => {
-    // Ignore the press while an update is on offer, since it may be on the Reload button. Giving
-    // the old service worker work at that point would delay the new service worker by 30 s.
+    // Ignore a press while the app is offering an update, because the user may be pressing the
+    // Reload button. Filling the cache now would keep the old service worker busy, which delays the
+    // new one by 30 s.
     const onPress = (): void => {
       if (!newerBuildStore.getState().reload) resolve();
     };
     for (const type of ['pointerdown', 'keydown']) addEventListener(type, onPress);
   });
   void acted.then(preload).then(async () => {
-    // Skip the offline cache in development, and for a page opened from the file system, which
-    // needs none. Over plain HTTP there is no service worker, so the registration below returns
-    // nothing.
+    // Skip the offline cache in development. Also skip it for a page opened from the file system,
+    // which works offline anyway. Plain HTTP needs no check here: it has no service workers, so the
+    // registration below returns nothing.
     if (!import.meta.env.PROD || !location.protocol.startsWith('http')) return;
-    // Skip the offline cache in an embed, where a finger that only scrolls the host page also
-    // counts as a press.
+    // Skip the offline cache in an embed. A press there does not show interest in the app, because
+    // a finger that scrolls the host page also counts as a press.
     if (store.getState().embedded) return;
     if (!(await registerServiceWorker().catch(() => undefined))) return;
     saveForOffline(store.getState().language);
@@ -145,8 +146,8 @@ function fetchTheRestLater({ store, preloadQueries }: App, gate: Gate): void {
       if (language !== before.language) saveForOffline(language);
     });
   });
-  // Preload the panels even before the first press, as soon as a run has loaded and the
-  // introduction is not playing by itself.
+  // Do not always wait for a press. Also preload the panels as soon as a run has loaded, unless the
+  // introduction is still playing by itself.
   const stopWatching = store.subscribe((state) => {
     const { summary, embedded } = state;
     const isPlaying = inOpening(state) && state.guided?.phase !== 'waiting';

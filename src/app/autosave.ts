@@ -46,10 +46,7 @@ export class Autosave {
     this.isFirstVisit = this.saved === DEFAULT_PREFERENCES && !this.hasRun;
   }
 
-  /**
-   * True if storage holds a run that belongs to the user, as opposed to a lesson or a received
-   * link.
-   */
+  /** True if storage holds the user's own run. A stored lesson or received link does not count. */
   get hasRun(): boolean {
     return [this.ports.tabStorage, this.ports.storage].some(hasStoredRun);
   }

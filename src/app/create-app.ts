@@ -155,7 +155,8 @@ class Application implements App {
       if (now.panel !== before.panel || isHopByHop(now) !== isHopByHop(before))
         this.session.setSubscriptions(now);
       if (now.isOutOfView !== before.isOutOfView) this.followView();
-      // A reload restores the state from the URL, so request an immediate save when a field kept in the URL changes.
+      // A reload restores the state from the URL, and saving is what updates the URL. So request a
+      // save as soon as one of the fields in the URL changes.
       if (FIELDS_IN_URL.some((field) => now[field] !== before[field]))
         this.hasUnsavedChanges = true;
       if (currentLessonPlace(now) !== currentLessonPlace(before)) this.hasUnsavedChanges = true;
@@ -243,7 +244,8 @@ class Application implements App {
 
   readonly save = (): void => {
     this.sinceSaveMs = 0;
-    // If paused, save again once the worker catches up, because only then is the URL's trace hash known.
+    // The URL needs the run's trace hash, which is known only once the worker has caught up. If
+    // playback is paused and the worker is still behind, save again later.
     this.hasUnsavedChanges = !this.state.playing && !this.session.isUpToDate;
     this.autosave.savePreferences(this.state, this.opener.openingSeen);
     this.ownRun.save();

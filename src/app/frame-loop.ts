@@ -2,8 +2,8 @@
 import type { AppPorts } from './ports.ts';
 
 /**
- * How long the loop keeps running after the last call to `wake`. This is longer than the throttle
- * intervals that can delay the effects of a change.
+ * How long the loop keeps running after the last call to `wake`. Throttling can delay the effects
+ * of a change, so this time is longer than the app's throttle intervals.
  */
 export const FRAME_LOOP_IDLE_MS = 600;
 
@@ -66,8 +66,8 @@ export class FrameLoop {
   }
 
   private readonly frame = (elapsedMs: number): void => {
-    // Cap the time that one frame adds. After a stall, the frames that were skipped may have left
-    // work to do, so the loop must not stop at once.
+    // Limit how much a single frame adds to `quietMs`. Otherwise one long stall would stop the loop
+    // at once, although the skipped frames may have left work to do.
     this.quietMs += Math.min(elapsedMs, FRAME_LOOP_IDLE_MS / 10);
     this.tick(elapsedMs);
     if (this.quietMs < FRAME_LOOP_IDLE_MS) return;

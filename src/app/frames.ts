@@ -4,9 +4,9 @@ import type { AppPorts } from './ports.ts';
 import type { State } from './state/state.ts';
 
 /**
- * Calls `tick` once per animation frame, and returns a function that stops the calls. `tick` runs
- * just after the frame is painted, so that React's work and the browser's layout are two short
- * tasks instead of one long task.
+ * Calls `tick` once per animation frame, and returns a function that stops the calls. Each call
+ * comes just after the frame is painted. React's work and the browser's layout then run as two
+ * short tasks instead of one long task.
  */
 export const onEveryFrame: AppPorts['everyFrame'] = (tick) => {
   let last: number | undefined;

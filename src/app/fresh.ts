@@ -15,8 +15,9 @@ export function createInitialAppState({ saved, isFirstVisit }: Autosave, ports: 
 }
 
 /**
- * Returns a new run of a built-in scenario, and its start time (`at`). `blank` is true if the prerendered map must be
- * hidden while the run loads, because it shows a different scenario.
+ * Returns a new run of a built-in scenario, and its start time (`at`). The page's HTML contains a
+ * prerendered map of `OPENING_SCENARIO`. For any other scenario, `blank` is true, which hides that
+ * map while the run loads.
  */
 export function newRunWithStartTime(scenario: string, tab: AppPorts['tabStorage']) {
   const blank = scenario !== OPENING_SCENARIO;

@@ -25,8 +25,8 @@ export class Gate {
  */
 export interface DownloadGates {
   /**
-   * Delays the start of the run's worker. This gate is closed only while the run is hidden behind a
-   * page that is still loading.
+   * Delays the start of the run's worker. This gate is closed only if the URL opens a page that
+   * covers the run, and only until that page has loaded.
    */
   readonly run: Gate;
   /** Delays code that is prefetched, such as the code that saves the run. */

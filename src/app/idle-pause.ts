@@ -25,7 +25,7 @@ const RESUMING: ReadonlySet<string> = new Set([
 export class IdlePause {
   private readonly store: StoreApi<State>;
   private idleMs = 0;
-  /** True if playback was paused because the user was idle, and not by the user. */
+  /** True if this class paused playback because the user was idle. False after a manual pause. */
   private paused = false;
 
   constructor(store: StoreApi<State>) {

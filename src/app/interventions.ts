@@ -38,8 +38,8 @@ export class InterventionController {
   /** The last intervention sent to the worker and not yet answered. */
   private pending: SubmittedIntervention | null = null;
   /**
-   * The request of the payment that the user last asked to step through. It is remembered here
-   * because the request may be queued until the worker is free.
+   * The request sent by the last payment that the user asked to watch step by step. The request may
+   * wait in the queue until the worker is free, so it is remembered here.
    */
   private steppedAct: Request['request'] | null = null;
 
@@ -107,8 +107,8 @@ export class InterventionController {
         stormParameters,
         this.state.summary.downHosts,
       );
-      // Do not replace the notice that says the user's previous run was put aside, since that
-      // notice is more important.
+      // Keep the `adopted` notice if it is showing. It tells the user that their previous run was
+      // put aside, which is more important than this notice.
       if (notice && this.state.notice?.key !== 'adopted') this.app.session.showNotice(notice);
     });
   }
@@ -235,11 +235,12 @@ export class InterventionController {
     const { player, session, replays } = this.app;
     const editHistory = this.state.guided?.script.editHistory;
     if (isInputPrompted(this.state)) {
-      // Undo goes back one step of the script. Once the script has ended, only a presenter may go
-      // back.
+      // While a script prompts for input, Undo goes back one step of the script. After the script
+      // has ended, this works only in presenter view.
       if (this.state.isPresenterPaced || !isScriptOver(this.state)) player.back();
     }
-    // If the worker is busy, queue the undo. But if it is loading a new run, undo at once, which cancels the load.
+    // If the worker is busy, queue the undo. The exception is a worker that is loading a new run:
+    // the undo then happens at once, and cancels the load.
     else if (replays.mustQueue && !session.outgoingRun) replays.enqueue(() => this.undo());
     else if (editHistory) editHistory.undo();
     else if (this.state.canUndo) replays.undo(() => this.undoIntervention());

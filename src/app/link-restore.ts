@@ -68,8 +68,8 @@ export class LinkRestore implements LinkNotices {
   }
 
   /**
-   * Once a share link's run has been replayed, warns if the result differs from the sender's, and starts playback if
-   * the share link asks for it.
+   * Does the work that must wait until a share link's run has been replayed. Warns if the result
+   * differs from the sender's result, and starts playback if the link asks for playback.
    */
   applyWhenLoaded(): void {
     const { store, session, pending } = this;

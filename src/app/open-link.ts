@@ -1,10 +1,14 @@
 /**
  * Opens a run from a share link, a file, storage or the browser's history. This file is
- * lazy-loaded, together with the code that decodes them.
+ * lazy-loaded, together with the code that decodes those sources.
  *
- * A run opens either as the user's own run, which has an `ownRunId`, or as a visit: a temporary
- * run, such as a lesson or a received link, that never replaces the user's own. A run that contains
- * a user's protocol code opens only after the user agrees to run that code.
+ * A run opens in one of two ways:
+ * - As the user's own run, which has an `ownRunId`.
+ * - As a visit, which is a temporary run such as a lesson or a received link. A visit never
+ *   replaces the user's own run.
+ *
+ * If a run contains user-written protocol code, it opens only after the user agrees to run that
+ * code.
  */
 import { ENGINE_REVISION, isSameRun, SECOND, protocolSourcesIn } from '../engine/internal.ts';
 import { isEqualIgnoringKeyOrder } from '../formats/lesson/exercise-rules.ts';
@@ -37,7 +41,7 @@ export interface LinkOpenerDeps extends SavedRunsDeps, Pick<App, 'actions' | 'sa
   readonly linkRestore: LinkNotices;
 }
 
-/** The storage key of the received run whose share-link banner has not been dismissed yet. */
+/** The storage key that records a received run until the user dismisses its share-link banner. */
 const UNREAD_KEY = 'cap-local-unread-link';
 
 interface OpenOptions {
@@ -92,8 +96,8 @@ export function openHistoryEntry(
 }
 
 /**
- * Opens a link that the user followed, as a visit with a banner. If the link is exactly the URL of
- * the user's own run, opens that run instead.
+ * Opens a link that the user followed. The link normally opens as a visit with a banner. If the
+ * link is exactly the URL of the user's own run, that run opens instead.
  */
 function followLink(app: LinkOpenerDeps, fragment: string, addsEntry: boolean): boolean {
   const runs = savedRuns(app);
@@ -110,8 +114,9 @@ function followLink(app: LinkOpenerDeps, fragment: string, addsEntry: boolean): 
 }
 
 /**
- * Shows the share-link banner. The banner is recorded in the tab's storage, so that a reload or
- * Back shows it again, until the user closes the banner or leaves the link's story.
+ * Shows the share-link banner, and records this in the tab's storage so that the banner returns
+ * after a reload or Back. The record is removed when the user closes the banner or leaves the
+ * link's story (its narrated replay).
  */
 function showBanner({ linkRestore, store, ports }: LinkOpenerDeps): void {
   linkRestore.markShared();
@@ -146,8 +151,9 @@ export function openLink(
 }
 
 /**
- * The playback time from which an unchanged run counts as watched. A run that played for less may
- * only have been a placeholder while the URL opened something else.
+ * A run that the user did not change counts as watched once its playhead has reached this time. A
+ * run that played for less may just have been a placeholder, shown while the URL opened something
+ * else.
  */
 const MIN_WATCHED_TIME = 10 * SECOND;
 
@@ -190,8 +196,8 @@ export function reopenReplacedRun(app: LinkOpenerDeps): void {
 }
 
 /**
- * Opens a run that is saved in My work. A run that was saved as a changed visit opens as a visit
- * again.
+ * Opens a run that is saved in My work. If the item is a visit that the user had changed, it opens
+ * as a visit again.
  */
 export function openRunItem(app: LinkOpenerDeps, item: WorkItem): void {
   showStored(app, storedRunOfItem(item), true);
@@ -202,16 +208,17 @@ function showStored(app: LinkOpenerDeps, stored: StoredRun, addsEntry = false): 
   const runs = savedRuns(app);
   const { own } = runs;
   const link = decodeStoredRun(stored);
-  // Earlier releases saved whatever was on screen, even a lesson. Open such a run this once as a
-  // visit, and forget it. Also forget a run that cannot be read.
+  // Remove two kinds of run from storage. One is a run that cannot be read. The other is a run that
+  // cannot be the user's own, such as a lesson, which earlier releases did save. The second kind
+  // still opens this one time, as a visit.
   if (!link || link.lesson || !canBeOwnRun(link)) runs.forget(stored);
   if (!link) runs.setAside(stored.text);
   if (!link) return false;
   const isFirstRun = !opener.hasRun;
   if (!isFirstRun) store.setState({ notice: null });
   const isOwn = own?.text === stored.text;
-  // Give the run a new id if it opens only in part, if it was saved as a visit, or if it is another
-  // tab's version of this tab's run.
+  // The run needs a new id in three cases: it was cut short to fit the limits, it was saved as a
+  // visit, or it is another tab's version of this tab's own run.
   const isNew = link.isCutShort || (!isOwn && [0, own?.id].includes(stored.id));
   const ownRunId = isNew ? ownRun.newId() : isOwn ? own.id : stored.id;
   const left = ownRun.lastShown?.ownRunId === ownRunId ? ownRun.lastShown : undefined;
@@ -257,8 +264,9 @@ export function openAndPlay(app: LinkOpenerDeps, opened: OpenResult): void {
   const run = opened.ok ? opened.link.run : null;
   if (run && tryOpenOnWhiteboard(app, run)) return;
   const name = run && topologyName(run);
-  // Pressing Run in the topology editor opens the topology again each time. Keep the same run id
-  // then, so that the earlier versions become branches instead of separate saved runs.
+  // Each press of Run in the topology editor opens the topology anew. Keep the run id in that case,
+  // so that earlier versions of the topology become branches of one run instead of separate saved
+  // runs.
   const isEdited =
     name !== null &&
     name === topologyName(shown.run) &&

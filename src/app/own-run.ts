@@ -1,10 +1,12 @@
 /**
  * Decides whether the run on screen is the user's own run or a visit.
  *
- * The user's own run is the one that they experiment with, and that a reload or a new tab returns
- * to. A visit is anything shown temporarily instead, such as a lesson, a system or a received link.
- * `State.ownRunId` is null during a visit. A visit never replaces the user's own run unless it is
- * adopted, which happens when the user changes it. The code in `saved-runs/` stores both kinds.
+ * The user's own run is the one that they experiment with. A reload or a new tab returns to it. A
+ * visit is a run that is shown temporarily, such as a lesson, a system or a received link.
+ * `State.ownRunId` is null during a visit.
+ *
+ * Opening a visit leaves the user's own run intact. If the user changes the visit, the visit may be
+ * adopted, which makes it their own run. The code in `saved-runs/` stores both kinds of run.
  */
 import type { Autosave } from './autosave.ts';
 import type { LazyCodeLoader } from './lazy-code-loader.ts';
@@ -66,8 +68,8 @@ export class OwnRun implements RunOwnership {
 
   /**
    * Saves the current run, and then calls `load`, which must put another run on screen. The new run
-   * becomes the user's own under `id`. It is a visit instead if `id` is null or the run cannot be
-   * the user's.
+   * becomes the user's own, with the id `id`. If `id` is null, or if `canBeOwn` rejects the new
+   * run, it becomes a visit instead.
    */
   switchTo(id: number | null, load: () => void): void {
     const { store, lazyCode } = this.app;
@@ -84,9 +86,7 @@ export class OwnRun implements RunOwnership {
     store.setState({ ownRunId: canBeOwn(this.state) ? id : null });
   }
 
-  /**
-   * Makes the visit on screen the user's own run, unless it is of a kind that is always a visit.
-   */
+  /** Makes the visit on screen the user's own run, provided that `canBeOwn` allows this. */
   adopt(): void {
     if (!this.isSwitching) this.app.receivedAddress.release();
     if (this.isSwitching || this.state.ownRunId !== null) return;

@@ -23,8 +23,8 @@ const carriedFrom = (state: State): Partial<Run> => ({
 });
 
 /**
- * Opens the playground, on the map `wanted` if one is given. This function is lazy-loaded with the
- * link encoder, since it saves the current run in the browser's history.
+ * Opens the playground, using the map `wanted` if one is given. This function saves the current run
+ * in the browser's history, which needs the link encoder, so the two are lazy-loaded together.
  */
 export function openPlayground(
   { store, actions, opener }: Parts,
@@ -44,8 +44,8 @@ export function openPlayground(
     store.setState({ notice: null });
     opener.showOwn();
   }
-  // If the user's run is on a custom topology, start a new run on the default map. Skip that if a
-  // page is open, because the user then only wants to return from the page to their run.
+  // If the user's run is on a custom topology, start a new run on the default map. But if a page is
+  // covering the run, the user only wants to leave that page, so keep their run.
   else if (!isPlayground(state.run) && state.page === null) opener.openScenario('mumbai');
   // Close the open panel, unless the user opened it while the playground was loading.
   actions.openPanel(state.panel === panelAtPress ? null : state.panel);

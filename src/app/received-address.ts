@@ -1,10 +1,10 @@
 /**
  * Keeps the URL of a received link in the address bar until the link's content is on screen.
  *
- * Saving normally replaces the URL with that of the run on the map. But while a link is loading, is
- * waiting for permission to run its code, or has failed to load, the run on the map is only a
- * placeholder. The URL is then the only copy of the link, and must stay so that a reload can open
- * it.
+ * Saving normally overwrites the URL with a link to the run on the map. That run is only a
+ * placeholder while a received link is loading, is waiting for permission to run its code, or has
+ * failed to load. The address bar then holds the only copy of the link, so the URL must stay for a
+ * reload to work.
  */
 import type { App } from './state/app.ts';
 import type { PersistencePorts } from './persistence/ports.ts';
@@ -32,8 +32,8 @@ export class ReceivedUrlGuard {
       const isReceived = !app.opener.hasRun || address.readOwnRunId?.() === undefined;
       if (isReceived && address.read() !== '') this.failedFragment = address.read();
     });
-    // Forget a failed download once the whiteboard has shown the link's run, since the link did
-    // open.
+    // If the whiteboard has shown the link's run, the link did open. Stop protecting its URL, even
+    // if a download failed earlier.
     boardLinkStoreOf(app.store).subscribe(({ received }, before) => {
       if (received === null && before.received !== null) this.release();
     });

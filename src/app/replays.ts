@@ -127,9 +127,9 @@ export class ReplayController implements RunReplacer {
   }
 
   /**
-   * Shows a notice, once per page load, that the user's own requests were replayed and may now have
-   * other outcomes. Without background traffic no notice is needed, because the rewind animation
-   * shows the replay.
+   * Shows a notice that the user's own requests were replayed and may now have different outcomes.
+   * The notice appears at most once per page load, and only in runs with background traffic. In
+   * other runs, the rewind animation already shows the replay.
    */
   private explainReplay(): void {
     const { run, guided, notice, scenario } = this.state;
@@ -200,8 +200,8 @@ export class ReplayController implements RunReplacer {
     const { run, savedTunableSettings, ownRunId, branches } = this.state;
     const playedUntil = Math.max(playhead, checkpoint?.playedUntil ?? 0);
     const undone = checkpoint?.undone ?? [];
-    // Take the title from the last state of the user's run. If a link is being opened, the store
-    // already holds the link's title.
+    // Read the title from `ownRun.lastShown`, not from the store. While a link is being opened, the
+    // store already holds the link's title.
     const title = ownRunId === null ? null : this.app.ownRun.lastShown!.title;
     return { run, savedTunableSettings, ownRunId, title, branches, playhead, playedUntil, undone };
   }
@@ -233,8 +233,8 @@ export class ReplayController implements RunReplacer {
   }
 
   /**
-   * Undoes the last change of mode, settings, seed or run. Calls `otherwise` instead if there is no such change, or if
-   * the user has intervened since.
+   * Undoes the last change of mode, settings, seed or run. Calls `otherwise` instead if there is no
+   * such change, or if the user added an intervention after that change.
    */
   undo(otherwise: () => void): void {
     if (this.state.undoHistory.done.length === 0) otherwise();

@@ -1,10 +1,11 @@
 /**
  * Interfaces through which lower-level files call the controllers without importing them.
  *
- * The controllers call the code of `src/app/lazy-code.ts`, and that code calls the controllers
+ * The controllers call the code in `src/app/lazy-code.ts`, and that code calls the controllers
  * back. To avoid an import cycle, the lazy-loaded code depends only on the interfaces in this file.
- * The methods are documented in the classes that implement them. A file that a controller does not
- * import can simply import that controller's class.
+ * Code that cannot cause such a cycle imports the controller's class directly.
+ *
+ * The methods are documented in the classes that implement them.
  */
 import type { Micros, Mode, Run } from '../engine/internal.ts';
 import type { LinkContent } from '../formats/link/link.ts';
@@ -32,8 +33,8 @@ export interface RunOwnership {
 }
 
 /**
- * The methods of `Replays` that replace the run on screen, and queue changes while the worker is
- * busy.
+ * The methods of `ReplayController` that replace the run on screen, and queue changes while the
+ * worker is busy.
  */
 export interface RunReplacer {
   readonly enqueue: (change: () => void) => void;

@@ -81,8 +81,8 @@ export class RunOpener implements RunStarter {
       // Starting the opening clears all notices, so restore any notice about an invalid share link.
       store.setState({ notice });
     } else if (playground || !code?.reopenLastSavedRun(this.app)) {
-      // If the user has a saved run with changes, open the playground as a visit, so that following
-      // a URL does not replace that run.
+      // Following a URL must not replace a saved run that the user has changed. If there is such a
+      // run, open the playground as a visit.
       const stored = code?.savedRuns(this.app).own;
       const isVisit = code ? stored && code.isWorthKeeping(stored) : autosave.hasRun;
       this.freePlay(playground ?? undefined, {}, isVisit ? null : undefined);
@@ -103,8 +103,9 @@ export class RunOpener implements RunStarter {
   }
 
   /**
-   * Returns the branches with which the run `id` should load. If that run is the user's own run on
-   * screen, returns undefined, which keeps the current branches. Any other run starts with none.
+   * Returns the branches to load with the run `id`. If `id` is the user's own run and is already on
+   * screen, returns undefined, which keeps the current branches. For any other run, returns an
+   * empty list.
    */
   branchesFor(id: number | null): State['branches'] | undefined {
     return id !== null && id === this.state.ownRunId ? undefined : [];
@@ -123,8 +124,8 @@ export class RunOpener implements RunStarter {
   }
 
   /**
-   * Starts a new run of `scenario`. The run becomes the user's own under `id`. It is a visit
-   * instead if `id` is null, or if the scenario is always a visit.
+   * Starts a new run of `scenario`. The run becomes the user's own, with the id `id`. It becomes a
+   * visit instead if `id` is null, or if runs of this scenario can never be the user's own.
    */
   freePlay(
     scenario = OPENING_SCENARIO,

@@ -6,8 +6,8 @@ import { inLesson } from './player/guided.ts';
 export class SkippedRequestNotices {
   private readonly store: StoreApi<State>;
   /**
-   * The number of skipped requests that have been reported to the user. Null disables these
-   * notices. They are enabled only for a run opened from a file or share link.
+   * The number of skipped requests that have been reported to the user, or null while reporting is
+   * off. Reporting is on only for a run that was opened from a file or share link.
    */
   private reportedCount: number | null = null;
 

@@ -103,7 +103,8 @@ export class TimelineController {
       if (moved && now.timelineResults?.lastStep?.at === null)
         this.updateResults({ lastStep: null });
       if (now.timelineResults?.comparedBranchId == null) return;
-      // Keep comparing branches while the timeline or Share panel is open. Switching to any other panel ends it.
+      // Keep comparing branches while the timeline or the Share panel is open. Switching to any
+      // other panel ends the comparison.
       if (now.panel === before.panel || now.panel === 'time' || now.panel === 'share')
         this.compare(now);
       else this.handleRequest({ kind: 'compare', branch: null });
@@ -270,8 +271,9 @@ export class TimelineController {
 
   private requestReadings(state: State): void {
     if (this.heldSeek?.seek !== this.ports.session.view.seek) this.heldSeek = null;
-    // Clear the metrics during a seek, or they would appear to belong to the new time. A script
-    // keeps the old metrics, because its caption also stays until the seek ends.
+    // Clear the metrics during a seek, or the old values would appear to belong to the new time.
+    // During a narrated script, keep them: the old caption also stays on screen until the seek
+    // ends, so the two still match.
     if (state.seekStatus !== null && !isNarrated(state)) {
       this.wantedReadings.invalidate();
       if (this.state.timelineResults?.readings) this.updateResults({ readings: null });

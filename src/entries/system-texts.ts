@@ -6,8 +6,8 @@ import { loadSystemText } from '../course/content/systems/load-text.ts';
 import type { Language, SystemText } from '../engine/internal.ts';
 
 const LOADERS: readonly ((name: string, language: Language) => Promise<SystemText>)[] = [
-  // Each loader must reject if it does not know the system's name, because the first loader to
-  // succeed is used.
+  // The first loader that succeeds supplies the text. So each loader must reject if it does not
+  // know the system's name.
   loadSystemText,
 ];
 

@@ -167,8 +167,8 @@ export function BoardToolbar() {
 }
 
 /**
- * Lists the waiting messages on a small screen whose diagram is horizontal. A vertical diagram draws them as envelopes
- * instead.
+ * Lists the waiting messages on a small screen, if the diagram's time axis is horizontal. With a
+ * vertical time axis, the messages are drawn as envelopes instead.
  */
 function MessageList() {
   const { view } = useBoard();
@@ -189,9 +189,9 @@ function MessageList() {
 }
 
 /**
- * Lists messages below a diagram that draws them as envelopes. Tapping an envelope can only deliver
- * its message, so every message is also listed here with a Drop button. A puzzle lists only the
- * messages that have no envelope.
+ * Lists the waiting messages below a diagram that also draws them as envelopes. Tapping an envelope
+ * delivers its message but cannot drop it, so this list gives every message a Drop button. In a
+ * puzzle, only the messages that have no envelope are listed.
  */
 function MessagesBelowEnvelopes() {
   const { view, text } = useBoard();
@@ -202,8 +202,9 @@ function MessagesBelowEnvelopes() {
 }
 
 /**
- * The panel below the diagram on a small screen. It shows the hint, followed by the targets of an
- * unfinished action, the step slider or the waiting messages, depending on what the user is doing.
+ * The panel below the diagram on a small screen. It shows the hint, and then one of three things,
+ * depending on what the user is doing: the targets for an unfinished action, the step slider, or
+ * the waiting messages.
  */
 export function CompactBoardPanel() {
   const { board, view, text, isDown } = useBoard();

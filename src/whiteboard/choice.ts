@@ -1,7 +1,7 @@
 /**
  * Models an action that the user has started on the whiteboard and must complete with another
- * click, for example by choosing the client and replica of a request, or the position of a
- * partition.
+ * click. For example, the user may still have to choose a request's client and replica, or where to
+ * partition the network.
  */
 import { isEqualIgnoringKeyOrder } from '../formats/lesson/exercise-rules.ts';
 import type { ClientRequest } from '../engine/internal.ts';
@@ -42,9 +42,9 @@ export const cutsBetweenReplicas = ({ offers, diagram }: BoardView): ActionOf<'c
     .filter(({ side }) => side[0] === diagram.lanes[0]!.id);
 
 /**
- * Returns the write and the read that have their own buttons. Both use the key `x`, except that the
- * read uses another key if the board's requests have used only other keys. A puzzle gets one
- * request of each kind that it offers.
+ * Returns the requests that get their own buttons: one write and one read. Both normally use the
+ * key `x`. If the requests on the board have used only other keys, the read uses one of those keys
+ * instead. In a puzzle, returns one request of each kind that the puzzle offers.
  */
 export function mainRequests({ offers, verdicts, puzzle }: BoardView): ClientRequest[] {
   const keys = verdicts.requests.map(({ op }) => op.key);

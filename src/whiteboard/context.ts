@@ -32,8 +32,9 @@ export const useBoardState = <T>(select: (state: BoardState) => T): T =>
   useStore(useBoard().board.store, select);
 
 /**
- * Starts a choice. If there is no replica to pick, because the client contacts all replicas itself
- * or a puzzle fixes the replica, the action is performed immediately.
+ * Starts an action that the user must complete with another click. Sometimes there is no replica to
+ * pick, because the client contacts all replicas itself or a puzzle fixes the replica. The action
+ * is then performed immediately.
  */
 export function beginChoice({ board, view }: BoardContext, choice: PendingChoice): void {
   const [first] = 'client' in choice ? actionsCompletingChoice(view, choice) : [];

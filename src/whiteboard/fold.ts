@@ -50,8 +50,8 @@ function withoutIdleClients(diagram: Diagram): Diagram {
     [...diagram.requests, ...diagram.marks].some((part) => part.lane === lane) ||
     diagram.messages.some(({ from, to }) => from === lane || to === lane);
   const retained = [...diagram.lanes.keys()].filter(isUsed);
-  // Map an old lane index to its new index. A partition is stored as the lane that it follows; if
-  // that lane is removed, the partition follows the nearest earlier lane.
+  // Map an old lane index to its new index. A partition's position is stored as the index of the
+  // lane just before it. If that lane is removed, the nearest earlier lane takes its place.
   const moved = (lane: number): number => retained.findLastIndex((other) => other <= lane);
   const faults = diagram.faults
     .map((fault) => ({ ...fault, lane: fault.lane === null ? null : moved(fault.lane) }))

@@ -79,8 +79,8 @@ function contentOf(context: BoardContext, message: WaitingMessage): string {
 }
 
 /**
- * Returns the description of a message and the name of its receiver. The description also names the
- * sender if another sender has a message with the same description waiting for that receiver.
+ * Returns the description of a message and the name of its receiver. If two senders have messages
+ * with the same description waiting for that receiver, the description also names the sender.
  */
 export function messageLabelParts(context: BoardContext, message: WaitingMessage) {
   const { view, text, nameOf } = context;
@@ -96,8 +96,8 @@ export function messageLabelParts(context: BoardContext, message: WaitingMessage
 }
 
 /**
- * Returns the label of an action for the menu of its client or replica. The label does not repeat
- * that client's or replica's name.
+ * Returns the label of an action in the menu of a client or replica. The menu already shows whose
+ * action it is, so the label leaves out that name.
  */
 export function actionLabel(context: BoardContext, action: BoardAction): string {
   const { text, nameOf, view } = context;

@@ -51,8 +51,8 @@ export function MessageRow(props: {
 }
 
 /**
- * A dropdown for the messages that do not get their own row: those whose request has already ended,
- * and those for which there is no room.
+ * A dropdown for the messages that do not get their own row. A message goes here if its request has
+ * already ended, or if there is no room for its row.
  */
 export function MessageOverflowMenu(props: {
   readonly messages: readonly WaitingMessage[];

@@ -44,7 +44,8 @@ export function createOpenActions(app: Parts) {
       ports.address.pushEntry?.();
       app.receivedAddress.release();
       if (kind === 'step') return;
-      // Record what is on screen now, so that closing whatever opens next returns here.
+      // Record what is on screen now. When the user closes whatever opens next, the app returns to
+      // this screen.
       const { page, panel, origin, ownRunId } = state;
       const fragment = ownRunId === null && !inOpening(state) ? ports.address.read() : '';
       const outer = origin && { ...origin, outer: null };

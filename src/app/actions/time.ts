@@ -16,7 +16,8 @@ interface Parts extends TimeMachineDeps, Pick<App, 'player'> {
 
 /**
  * The kinds of request that start or end a subscription. A component sends such a request only
- * once, so it must be handled even if the run is replaced while the lazy-loaded code downloads.
+ * once. The request must therefore never be dropped, even if the run is replaced while the code
+ * that handles requests is still downloading.
  */
 const SUBSCRIPTIONS: ReadonlySet<TimelineRequest['kind']> = new Set([
   'readings',
@@ -29,8 +30,8 @@ export function createTimeActions(app: Parts) {
   let timeMachine: TimelineController | undefined;
   return {
     play: (playing) => {
-      // If the opening (the introductory script) has rewound to show a violation, Play first
-      // returns to the time before the rewind.
+      // The opening (the introductory script) can rewind the run to show a violation. In that
+      // state, pressing Play first undoes the rewind.
       const resumesOpening = playing && inOpening(store.getState());
       if (!resumesOpening || !leaveViolationView(store, session)) store.setState({ playing });
     },

@@ -21,8 +21,8 @@ export interface AlternativesInput extends RunWithSavedSettings {
 }
 
 /**
- * The modes to compare for a service that has longest-chain (Nakamoto) settings. Such a service is
- * compared with that mode instead of AP.
+ * The modes to compare if the service has longest-chain (Nakamoto) settings. For such a service, CP
+ * is compared with the longest-chain mode rather than with AP.
  */
 const CHAIN_MODES: readonly Mode[] = ['cp', 'longest-chain'];
 
@@ -59,8 +59,8 @@ export class OtherModeRuns {
     this.origin = origin;
     const service = comparableServiceOf(origin.run, origin.focus);
     const currentMode = origin.switchedMode ?? service?.settings.mode;
-    // True if the Raft leader replicates its log only at intervals. Such a run is not compared with other modes,
-    // because they replicate immediately and the comparison would be unfair.
+    // True if the Raft leader replicates its log only at intervals. The other modes replicate
+    // immediately, so a comparison with them would be unfair and is not offered.
     const isBatched = service?.settings.raft?.shipEvery !== undefined;
     const modes = service?.settings.nakamoto ? CHAIN_MODES : MODES;
     this.modes =

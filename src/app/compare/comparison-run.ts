@@ -150,16 +150,18 @@ export class ComparisonRun implements App {
     this.view.client.setFocus(mainState.scenario.shown ?? null);
     this.view.startSeek(null, true);
     this.view.client.load(checkpointOf(run, this.ports.playhead()));
-    // All runs measure the same time window. So if an anomaly in one of the user's own requests
-    // calls for measuring the whole run, switch all runs.
+    // The metrics of all side-by-side runs must cover the same time window. An anomaly in one of
+    // the user's requests can widen this run's window to the whole run. When that happens, widen
+    // the window of the other runs too.
     this.store.subscribe((now, before) => {
       if (!now.showWholeRun && shouldMeasureWholeRun(now, before))
         mainApp.store.setState({ showWholeRun: true });
     });
     this.store.subscribe(({ panel }, before) => {
       if (panel === before.panel) return;
-      // The event log and inspector get their data with each frame. Tell the worker which of them is open, and request
-      // the current frame again.
+      // The event log and the inspector get their data with each frame. Tell the worker which of
+      // the two panels is open, and then request the current frame again so that it includes that
+      // data.
       this.view.client.setSubscriptions({
         eventLog: panel === 'feed',
         inspector: panel === 'inspector',
@@ -248,7 +250,8 @@ export class ComparisonRun implements App {
   private onWorkerReplaced(): void {
     this.lastFrameTime = -1;
     this.onInterventionResult = null;
-    // A restarted worker resumes from the last checkpoint, so reload the run if it has changed since then.
+    // If the worker crashed and was restarted, it resumed from its last checkpoint. Reload the run
+    // if the run has changed since that checkpoint.
     const { checkpoint } = this.view.client;
     if (checkpoint && !isSameRun(checkpoint.run, this.run))
       this.view.client.load(checkpointOf(this.run, this.ports.playhead()));
@@ -278,7 +281,10 @@ export class ComparisonRun implements App {
     if (query) this.view.client.query(query);
   }
 
-  /** Shows this run's latest results. A newly loaded run has none until its first frame arrives. */
+  /**
+   * Puts this run's latest results on screen. A newly loaded run has no results until its first
+   * frame arrives.
+   */
   showResults(deferredState: Partial<State> = {}): void {
     this.measured = this.latestMeasured;
     this.publish({ ...deferredState, ...this.view.takeUpdates() });

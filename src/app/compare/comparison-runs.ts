@@ -30,9 +30,9 @@ export interface ComparisonRunsPorts {
 }
 
 /**
- * The state fields that change continually during playback. A change to only these fields is not
- * copied to the compared runs at once. Each run copies them when it next shows its results, so that
- * it renders once per update instead of twice.
+ * The state fields that change continually during playback. If nothing else changed, these fields
+ * are not copied to the compared runs at once. Each compared run copies them later, together with
+ * its own results, and so renders once per update instead of twice.
  */
 const PLAYBACK_FIELDS = new Set<keyof State>([
   'playhead',
@@ -146,12 +146,12 @@ export class ComparisonRuns {
   }
 
   /**
-   * Tries an intervention that had no effect on the main run on each side-by-side run in turn. If
-   * the intervention affects one of them, it is added to all runs. If it affects none, `otherwise`
-   * is called.
+   * Call when an intervention had no effect on the main run. Tries the intervention on each
+   * side-by-side run in turn. If it affects one of them, it is added to all runs. If it affects
+   * none, `otherwise` is called.
    *
-   * Returns false, and tries nothing, if the intervention is a client request or no runs are being
-   * compared.
+   * Returns false, and tries nothing, if the intervention is a client request or if there are no
+   * side-by-side runs.
    */
   tryIntervention(intervention: UntimedIntervention | null, otherwise: () => void): boolean {
     if (this.compared.length === 0 || intervention?.kind === 'invoke') return false;

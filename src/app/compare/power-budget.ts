@@ -36,8 +36,10 @@ const STUTTER_DECAY_MS = 3000;
  */
 const MAX_STUTTERS = 4;
 /**
- * Requirements for one background simulation (first row) or two (second row). `light` and `heavy` are the CPU cores
- * needed at each traffic level. `operations` is the longest history allowed, at about 1 KB per operation.
+ * What a device needs in order to run background simulations. The first row is for one simulation,
+ * and the second row is for two. `light` and `heavy` are the numbers of CPU cores needed under
+ * light and heavy traffic. `operations` is the longest history allowed, and each operation takes
+ * about 1 KB of memory.
  */
 const REQUIREMENTS = [
   { light: 1, heavy: 2, operations: 70_000 },

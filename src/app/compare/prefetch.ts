@@ -2,13 +2,13 @@
  * Simulates the current run in the other consistency modes in background workers, so that switching
  * mode is instant.
  *
- * Up to two background runs follow the playhead, as many as `PowerBudget` allows. The first is the
- * mode that the dashboard compares with the current mode. The second is a further mode. While the
- * pointer or the focus is on a control that would replay the run, the second worker simulates that
- * replay (`State.expectedRun`) instead.
+ * Up to two background runs follow the playhead, if `PowerBudget` allows them. The first uses the
+ * mode that the dashboard charts for comparison. The second normally uses another of the remaining
+ * modes. But when the user hovers over or focuses a control that would replay the run, the second
+ * worker simulates that replay (`State.expectedRun`) instead.
  *
- * When the session loads a run that a background worker already has, the two workers swap roles:
- * the background worker's run is displayed, and the displayed run's worker moves to the background.
+ * If the user then switches to a prefetched run, two workers swap roles. The background worker now
+ * supplies the display, and the worker that supplied the display moves to the background.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameExceptInterventions, SECOND } from '../../engine/internal.ts';
@@ -33,8 +33,8 @@ const MIN_REPLAY_MS = 200;
  */
 const BATCH_OPERATIONS = 2500;
 /**
- * The factor by which a background run sends summaries less often if the dashboard does not show
- * it. Such a run only needs to stay near the playhead.
+ * If the dashboard does not chart a background run, the interval between the run's summaries is
+ * multiplied by this factor. Such a run only needs to stay near the playhead.
  */
 const UNDRAWN_SLOWDOWN = 3;
 /**
@@ -65,8 +65,9 @@ const isOtherModeShown = (state: State): boolean =>
   state.showOtherMode && !inLesson(state) && isOneRun(state);
 
 /**
- * True if the user is likely to switch consistency mode, which makes it worth simulating the other modes in advance. If
- * the app is embedded in another page, true only after the user has changed the run.
+ * True if the user is likely to switch consistency mode, so that the other modes are worth
+ * simulating in advance. In an embedded app, a switch counts as likely only after the user has
+ * changed the run.
  */
 const mayChangeMode = (state: State): boolean =>
   state.lock === 'none' &&
@@ -146,8 +147,8 @@ export class ModePrefetcher {
       budget.affordableRuns(simulationCost.operationCount, rate),
       mayChangeMode(state) ? 2 : drawn,
     );
-    // Ignore stutters while paused. Their count decays only on animation frames, and a paused page
-    // requests none.
+    // Ignore stutters while playback is paused. The stutter count decays only on animation frames,
+    // and a paused app requests no frames, so the count would stay high.
     const isOverloaded = budget.isOverloaded || (state.playing && budget.isJerky);
     const expected = this.expectedRun(state, isOverloaded, elapsedMs);
     const wanted = Array.from({ length: ranks }, (_, rank) => rank).flatMap((rank) => {
@@ -189,9 +190,10 @@ export class ModePrefetcher {
   }
 
   /**
-   * Returns `expectedRun` if that run should take the second background worker. That is the case if
-   * the run is already loaded, or if the pointer has stayed long enough and the device is not
-   * overloaded.
+   * Returns `expectedRun` if the second background worker should simulate it. This happens in two
+   * cases:
+   * - The run is already loaded.
+   * - The pointer has stayed on the control for `DWELL_MS`, and the device is not overloaded.
    */
   private expectedRun({ expectedRun }: State, isOverloaded: boolean, elapsedMs: number) {
     this.expectedMs = expectedRun ? this.expectedMs + elapsedMs : 0;
@@ -254,8 +256,9 @@ export class ModePrefetcher {
     if (!prefetched) return false;
     const { client } = prefetched;
     const { subscriptions, focus } = shown;
-    // Show the prefetched frame at once only if it is for the displayed key. The event log and
-    // inspector must also be closed, since the frame lacks their data.
+    // Show the prefetched frame at once only if it is complete. The frame must be for the displayed
+    // key. The event log and the inspector must be closed, because a prefetched frame has no data
+    // for them.
     const isComplete =
       !subscriptions.eventLog && !subscriptions.inspector && focus === client.focus;
     const snapshot = isComplete ? prefetched.snapshotOf(checkpoint.run, checkpoint.playhead) : null;

@@ -29,8 +29,8 @@ type Shown = Scenario['shown'] | null;
 export class PrefetchedRun {
   client: EngineClient;
   /**
-   * What went wrong, or null if nothing did. The value is `died` if the worker died and was
-   * restarted, and the reason if the run itself failed.
+   * What went wrong: `died` if the worker died and was restarted, a `RunFailure` if the simulation
+   * failed, or null if nothing went wrong.
    */
   failure: 'died' | RunFailure | null = null;
   /**
@@ -57,7 +57,7 @@ export class PrefetchedRun {
       if (!this.targetRun) return;
       this.snapshot = { ...this.snapshot, summary };
       this.latestSummary = { run: this.targetRun, focus: this.client.focus, summary };
-      // Count the outcomes now to fill the cache, so that showing this run later is fast.
+      // The result is unused. The call fills a cache, so that showing this run later is fast.
       countReplies(summary.operations);
     },
     onFrame: (frame, lookahead, settled) => {

@@ -23,8 +23,8 @@ const valueOf = (settings: Settings, path: string): unknown =>
 export const hasSameScenario = (a: Run, b: Run): boolean => isSameRunPart(a.scenario, b.scenario);
 
 function syncSettings(own: Settings, before: Settings, now: Settings): Settings {
-  // If the runs already differ in strategy or replica layout, do not copy that setting, because the
-  // user is comparing its values.
+  // If the runs already have different strategies or replica layouts, the user is comparing those
+  // values. Do not copy a change to such a setting, since that would make the runs equal.
   const isCompared = (path: string): boolean =>
     path === FIRST_LEADER_SETTING_PATH
       ? isCompared(REPLICAS_SETTING_PATH)

@@ -55,8 +55,8 @@ export const draftProblems = (draft: Scenario): readonly Problem[] => scenarioPr
  * too large to load again.
  */
 export function draftText(draft: Scenario): string {
-  // Use the system file format only for a draft without errors, because that format omits every
-  // demo that an error prevents from running.
+  // Use the system file format only if the draft has no errors. An error can stop a demo from
+  // running, and the system format would leave such a demo out of the file.
   const system =
     typeof draft.system === 'object' && draftProblems(draft).length === 0 && systemOf(draft);
   if (system) return serializeSystemFile(system.record);
@@ -69,7 +69,8 @@ export function parseDraft(text: string): Scenario | null {
   if (text.length > LIMITS.text) return null;
   const read = parseMigratedJson(text, migrateScenario, (value) => ({ ok: true, value }));
   if (!read.ok) return null;
-  // An emptied number field (NaN) is saved as null, which a scenario never contains otherwise.
+  // An empty number field holds NaN, which JSON stores as null. A scenario contains no other nulls,
+  // so turn every null back into NaN.
   const filled = (_: string, value: unknown): unknown => value ?? Number.NaN;
   return parseDraftScenario(JSON.parse(JSON.stringify(read.value), filled));
 }

@@ -11,8 +11,8 @@ import { setLastOpenedItem } from './resume.ts';
 import { scenarioToWorkContent } from './scenario-content.ts';
 
 /**
- * Converts an old lesson draft to an item of My work. The old draft did not include its run, so
- * this adds the last saved run, which is usually the run that the lesson was written for.
+ * Converts an old lesson draft to an item of My work. An item needs a run, but old drafts had none.
+ * The last saved run is used, since the lesson was usually written for that run.
  */
 function lessonContent(text: string, storage: Storage): WorkContent {
   const lesson = JSON.parse(text) as { draft: { title: string } };
@@ -31,8 +31,8 @@ function lessonContent(text: string, storage: Storage): WorkContent {
 }
 
 /**
- * Moves the old drafts into the My work library. Call this before the current run is saved, which
- * overwrites the last saved run.
+ * Moves the old drafts into the My work library. An old lesson draft needs the last saved run, so
+ * call this before saving the current run overwrites it.
  */
 export function importLegacyDrafts(work: WorkLibrary, storage: Storage): void {
   const move = (key: string, form: 'editor' | 'demo', contentOf: (text: string) => WorkContent) =>

@@ -1,7 +1,7 @@
 /**
- * Remembers which item of My work each editor (`Form`) last had open, so that the editor can reopen
- * it. With `App.storage`, this tab's own choice is preferred, and the latest choice of any tab is
- * the fallback.
+ * Remembers which item of My work (the user's library) each editor last had open, so that the
+ * editor can reopen the item. A `Form` names an editor. With `App.storage`, a tab reopens its own
+ * last item. If it has none, it reopens the last item of any tab.
  */
 import type { App } from '../state/app.ts';
 import type { Storage } from '../state/storage.ts';

@@ -70,8 +70,8 @@ const ownProperty = (data: unknown, key: string): unknown =>
     : undefined;
 
 /**
- * Returns the id of the scenario item that a path such as `fibres.3.loss` points into, or null if
- * there is no such item.
+ * Returns the id of the scenario item that `path` points into, or null if there is no such item.
+ * For example, `fibres.3.loss` gives the id of `fibres[3]`.
  */
 function nameAt(data: unknown, path: string): string | null {
   const [list = '', index = ''] = path.replace(/^scenario\./, '').split('.');
@@ -92,8 +92,8 @@ export function decodeFragment(fragment: string, limits?: LinkLimits): OpenResul
 }
 
 /**
- * Truncates a link's run to what the app can play. The run ends at the maximum playback time or, if
- * it had too many interventions, at the last intervention within the limit.
+ * Truncates a link's run to what the app can play. The run ends no later than the maximum playback
+ * time. If the link had too many interventions, the run ends at the last one that fits the limit.
  */
 export function truncateToLimits(link: LinkContent): LinkContent {
   const { run, isCutShort } = link;
@@ -178,7 +178,10 @@ const olderEngineNotice = (fileWarning: Notice['parameters'] = {}): Notice => ({
   action: 'changelog',
 });
 
-/** Returns a notice if a share link's run may differ from this replay. Otherwise returns null. */
+/**
+ * Returns a warning notice if the replay in `state` may differ from what the link's sender saw.
+ * Otherwise returns null.
+ */
 export function replayMismatchNotice(link: LinkContent, state: State): Notice | null {
   if (link.isCutShort) return { key: 'cutShort', parameters: {} };
   const { engineRevision } = link.run;

@@ -2,8 +2,8 @@ import type { VisitOrigin, State } from '../state/state.ts';
 import type { ListableStorage } from '../state/storage.ts';
 
 /**
- * The browser services in which the app saves a run, and the facts about the page load that decide
- * which run is restored.
+ * The browser services that the app uses to save a run. Also holds facts about how the page was
+ * loaded, which decide what run is restored.
  */
 export interface PersistencePorts {
   /** Storage shared by all tabs. */

@@ -16,8 +16,9 @@ export const NO_STORAGE: ListableStorage = {
 };
 
 /**
- * Combines this tab's storage (`own`) with the storage shared by all tabs. Reads try `own` first, and writes go to
- * both. Writing '' (to clear a key) does not erase a shared value that another tab wrote.
+ * Combines this tab's storage (`own`) with the storage shared by all tabs. Reads try `own` first,
+ * and writes go to both. Writing '' clears a key, but leaves the shared value in place if another
+ * tab wrote that value.
  */
 export function layeredStorage(own: Storage, shared: Storage): Storage {
   return {

@@ -90,8 +90,9 @@ export function buildShareLink(
   const link = {
     run,
     playhead,
-    // Omit how far the run was played in two cases. A script decides for itself how much of its run
-    // is shown. A link that starts earlier must not reveal the ending on the timeline.
+    // `playedUntil` records how far the run was played. Leave it at 0 in two cases:
+    // - A script is playing. The script decides how much of its run is shown.
+    // - The link starts before the sender's playhead. The timeline must not reveal the ending.
     playedUntil: state.guided || start !== 'here' ? 0 : state.playedUntil,
     // The trace hash covers the run up to now, so omit it if the share link opens at another time.
     prefixHash: playhead === shown ? hash : null,
@@ -109,8 +110,8 @@ export function buildShareLink(
   const { playedUntil } = state;
   const all =
     choice.includesBranches === false ? [] : branchesToShare(run, playedUntil, state.branches);
-  // Omit branches that contain protocol code other than the current run's, so that the link does
-  // not leak code that the sender has since replaced.
+  // Leave out any branch whose protocol code differs from the current run's code. The link must not
+  // leak code that the sender has since replaced.
   const sources = protocolSourcesIn(run);
   const branches = all.filter((branch) =>
     protocolSourcesIn(branch.run).every((source) => sources.includes(source)),

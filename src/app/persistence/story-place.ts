@@ -1,6 +1,7 @@
 /**
- * Saves the reader's position in a run's story, the step-by-step narration of a run. The URL holds
- * only the story's end, so the position is kept in the tab's storage to survive a reload.
+ * Saves the reader's position in a story, which is the step-by-step narration of a run. At every
+ * step, the URL points to the end of the story. The position is therefore kept in the tab's
+ * storage, so that it survives a reload.
  */
 import type { Storage } from '../state/storage.ts';
 import { readStoredText, writeStoredText } from './saved.ts';
@@ -12,7 +13,7 @@ export interface StoryPosition {
   readonly prefixHash: number;
   /** The index of the current step. */
   readonly index: number;
-  /** True if the step belongs to the replay in another mode. */
+  /** True if the step is in the part of the story that replays the run in another mode. */
   readonly isReplay: boolean;
   /** The run's `ownRunId` if the story is about the user's own run, and otherwise null. */
   readonly ownRunId: number | null;

@@ -21,8 +21,8 @@ export function moveDialStop(app: Pick<StoreAndActions, 'store'>, direction: 1 |
 }
 
 /**
- * Returns the stop at which the dial starts when a step is entered. That is the last stop when a
- * presenter goes backwards, and otherwise the first.
+ * Returns the dial's stop on entering a step. The dial starts at its last stop if a presenter is
+ * going backwards through the script, and otherwise at its first stop.
  */
 export const initialDialStop = (
   { isPresenterPaced }: State,

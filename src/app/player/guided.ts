@@ -30,8 +30,8 @@ export const currentLessonPlace = ({ guided }: PlayerState): LessonPosition | nu
   guided?.step.lessonPlace ?? null;
 
 /**
- * Returns true while the app plays a scripted answer: to a question, or about a safeguard, a bug or
- * a database.
+ * Returns true while the app plays a scripted answer. This is a lesson that answers a question, or
+ * that explains a safeguard, a bug or a database.
  */
 export function isPlayingAnswer(state: PlayerState): boolean {
   const source = currentLessonPlace(state)?.source;
@@ -59,8 +59,8 @@ export const isActionAwaited = ({ guided }: PlayerState): boolean =>
   (guided.prompt !== 'answer' || guided.chosenOption !== null);
 
 /**
- * Returns true while captions describe fixed times in the run. That is the case in a demo, and in a
- * lesson outside its exercises.
+ * Returns true while the captions narrate events at fixed times in the run. They do so in a demo,
+ * and in a lesson except during its exercises.
  */
 export const isNarrated = ({ guided }: PlayerState): boolean =>
   guided !== null && guided.script.inputMode !== 'prompted' && guided.stopAt !== null;
@@ -86,7 +86,10 @@ export function promptedAmount({ guided }: PlayerState, client: string): number 
 
 const FREE_PLAY_CONTROLS: readonly RevealableControl[] = ['mode', 'verdict', 'refusals'];
 
-/** Returns true if `control` is visible at the current step, or in free play. */
+/**
+ * Returns true if `control` is visible. During a script this depends on the current step. Free play
+ * shows the controls in `FREE_PLAY_CONTROLS`.
+ */
 export function isControlRevealed({ guided }: PlayerState, control: RevealableControl): boolean {
   // While the user is asked for a prediction, do not mark the replicas that refuse requests. The
   // marks would reveal the answer.

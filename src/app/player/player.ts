@@ -32,8 +32,9 @@ import type { GuidedState, Prompt, Script, ScriptStep, StepAction, StepStart } f
 const DEFAULT_CHECK_INTERVAL: Micros = 100_000;
 const DEFAULT_TIMEOUT: Micros = 3_000_000;
 /**
- * How long the main button is ignored after an important result (a verdict) appears. This is long
- * enough to notice the change and stop tapping, but too short to delay a reader.
+ * How long presses of the main button are ignored after a verdict (an important result) appears. A
+ * user who is tapping quickly has time to notice the verdict and stop. A user who reads the verdict
+ * is not delayed.
  */
 const VERDICT_MS = 1200;
 /**
@@ -51,8 +52,8 @@ export interface PlayerCheckpoint {
 
 export class Player {
   /**
-   * True while code goes through the steps instead of the user, for example to make slides. Steps
-   * then do not advance automatically.
+   * True while a program drives the script, for example to make slides. The player then does not
+   * advance to the next step automatically.
    */
   isStepping = false;
   checkpoints: PlayerCheckpoint[] = [];
@@ -62,7 +63,7 @@ export class Player {
   private readonly isBusy: () => boolean;
   private cleanups: (() => void)[] = [];
   private stepGeneration = 0;
-  /** The real time that has been played since the step's conditions first held. */
+  /** How long the run has played since the step's conditions first held, in real time. */
   private resultShownMs = 0;
   /**
    * The real time for which the step's verdict has been on screen, whether or not the run is
@@ -141,8 +142,8 @@ export class Player {
   }
 
   /**
-   * Makes the main button ignore presses briefly once more. Call when the step shows another result
-   * that the user must not miss.
+   * Restarts the short period in which the main button ignores presses. Call when the step shows
+   * another result that the user must not miss.
    */
   renewVerdict(): void {
     this.verdictShownMs = 0;
@@ -150,8 +151,8 @@ export class Player {
   }
 
   /**
-   * Handles a lesson's main button. Calls `next`, unless that would skip a step that is not on
-   * screen yet, or a verdict that has only just appeared.
+   * Handles a press of a lesson's main button by calling `next`. The press is ignored if the step
+   * is not on screen yet, or if a verdict has only just appeared.
    */
   press(): void {
     const { guided, isSeeking } = this.state;
@@ -174,8 +175,8 @@ export class Player {
   }
 
   /**
-   * Goes back one step. Returns false if no script is playing or the script allows free input. The
-   * user then goes back with the timeline instead.
+   * Goes back one step. Returns false if no script is playing, or if the script's `inputMode` is
+   * `free`. In both cases the user rewinds with the timeline instead.
    */
   back(): boolean {
     const { guided } = this.state;
@@ -276,8 +277,8 @@ export class Player {
     const { start } = step;
     this.leaveStep();
     const stepGeneration = this.stepGeneration;
-    // Discard a remembered press if this step waits for a press. Otherwise the step would be
-    // skipped before the user saw it.
+    // If this step waits for the user, discard any press that was remembered earlier. That press
+    // would skip the step before the user had seen it.
     if (step.prompt || (step.pauseMs === Infinity && !step.until)) this.hasPendingPress = false;
     const caption = step.caption ?? (start ? null : entered.caption);
     const stopAt = keptRun ? this.session.playhead : (start?.at ?? entered.stopAt);
@@ -335,8 +336,8 @@ export class Player {
       const rewindMs = reducedMotion ? 0 : REWIND_MS;
       this.session.load({ ...run, mode: action.mode }, at, { savesBranch: true, rewindMs });
     } else if (!isInputPrompted(this.state)) performAsUser(this.app, action);
-    // Send the intervention directly to the session. The app's actions would pass it back to the
-    // prompt through `intercept`.
+    // Send the intervention directly to the session. If it went through the app's actions,
+    // `intercept` would treat it as the user's answer to the prompt.
     else if (action.kind === 'repair')
       this.session.intervene([{ kind: 'heal', fibres: Object.keys(summary.cutPositions) }]);
     else if (action.kind === 'cut' || action.kind === 'invoke') this.session.intervene([action]);
@@ -434,8 +435,8 @@ export class Player {
   }
 
   /**
-   * Returns true if the player can handle input now. If the map is showing an earlier time to
-   * explain a violation, this returns to the present instead, and the input is ignored.
+   * Returns true if the player can handle input now. While the map shows an earlier time to explain
+   * a violation, this method moves the playhead back to the present and returns false.
    */
   private takesInput(): boolean {
     return !this.isBusy() && !leaveViolationView(this.app.store, this.session);

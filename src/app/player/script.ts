@@ -21,8 +21,8 @@ import type { Messages } from '../../ui/text/en.ts';
 export type StepAction =
   | DemoAction
   /**
-   * Rewinds to an earlier step that had a prompt, and replays the same interventions in another
-   * mode.
+   * Rewinds to `fromStep`, which is an earlier step with a prompt. Then replays the same
+   * interventions in `mode`.
    */
   | { readonly kind: 'replay'; readonly mode: Mode; readonly fromStep: string };
 
@@ -85,7 +85,10 @@ export interface ScriptStep {
   readonly keepsRun?: () => boolean;
   /** What the user must do before the step performs its actions. */
   readonly prompt?: Prompt;
-  /** The run and time to show during the prompt, if showing `start` would reveal the answer. */
+  /**
+   * The run and time to show while the prompt is open. Set this if showing `start` would reveal the
+   * answer.
+   */
   readonly promptOver?: StepStart;
   /**
    * Decides how to handle the user's action at the prompt. Returning true performs the step's
@@ -122,8 +125,8 @@ export interface ScriptStep {
    */
   readonly question?: string;
   /**
-   * The controls that are visible during the step, each optionally under conditions. By default the
-   * step shows the same controls as free play.
+   * The controls that are visible during the step. An entry can add conditions that must hold for
+   * its control to show. By default the step shows the same controls as free play.
    */
   readonly reveals?: readonly (
     | RevealableControl
@@ -132,8 +135,8 @@ export interface ScriptStep {
   /** True if the user may change the run and keep playing it once the step is done. */
   readonly isExercise?: boolean;
   /**
-   * Returns the next time at which playback must stop exactly during an exercise, before it
-   * continues.
+   * During an exercise, returns the next simulated time that playback must not skip over. Playback
+   * stops at exactly that time, and then continues.
    */
   readonly nextPause?: (state: ScriptState) => Micros;
   /** Called before any action of the user is handled during this step. */
@@ -181,16 +184,19 @@ export interface Script {
    *   skipped.
    */
   readonly inputMode: 'free' | 'locked' | 'prompted';
-  /** Loads the components that this script shows in place of a lesson's components. */
+  /**
+   * Loads the UI components that display this script. They take the place of the components that
+   * display a lesson.
+   */
   readonly loadStage?: () => Promise<object>;
   /**
-   * The run and time that the URL and the Share dialog use at every step, instead of the run and
-   * time on screen.
+   * If set, the URL and the Share dialog link to this run and time at every step. Otherwise they
+   * link to what is on screen.
    */
   readonly linkedMoment?: Pick<RunState, 'run' | 'summary'>;
   /**
-   * Returns the readings (named measurements) that the steps' conditions refer to, at the playhead.
-   * Returns null while they are still being measured.
+   * Returns the readings (named measurements) at the playhead. The steps' conditions are tested
+   * against these readings. Returns null while they are still being measured.
    */
   readonly read?: (
     state: ScriptState,

@@ -1,7 +1,7 @@
 /**
  * Reads and writes the state that the app stores in each entry of the browser's history. After Back
- * or Forward, comparing the new entry with the previous entry shows whether the run must be
- * reloaded, or only another page opened.
+ * or Forward, the app compares the new entry with the previous one. The difference shows whether to
+ * reload the run or just to open another page.
  */
 
 import type { VisitOrigin, PageViewState } from '../state/page.ts';
@@ -20,7 +20,10 @@ interface HistoryEntryState {
    * of its own.
    */
   readonly opening?: boolean;
-  /** The number of open overlays that survive page navigation, such as presenter view. */
+  /**
+   * The number of open overlays that stay open when the user goes to another page. Presenter view
+   * is one such overlay.
+   */
   readonly lasting?: number;
   /** The screen to return to when the user closes the lesson, system or link of this entry. */
   readonly origin?: VisitOrigin | null | undefined;
@@ -50,9 +53,9 @@ function nextNumber(): number {
 }
 
 /**
- * Records the current history entry, and returns how it differs from the previous entry. Call after
- * the browser has navigated. 'link' means a new entry, such as a pasted share link, and 'opening'
- * means a return to the opening.
+ * Call after the browser has navigated. Remembers the current history entry, and returns how it
+ * differs from the previous one. The result is 'link' for a new entry, such as a pasted share link.
+ * It is 'opening' for a return to the introductory script.
  */
 export function syncHistoryEntry(): 'link' | 'run' | 'opening' | 'page' | 'nothing' {
   const before = shown;
@@ -83,7 +86,7 @@ export function pushPageEntry(address: string): void {
   push(address, run === undefined ? {} : { run });
 }
 
-/** Sets the current history entry's URL to a share link, and marks the entry as outside the opening. */
+/** Sets the current history entry's URL to a share link, and clears the entry's `opening` flag. */
 export function replaceEntryUrl(address: string, ownRunId = entry().ownRunId): void {
   updateHistoryEntry({ ownRunId, opening: false }, address);
 }

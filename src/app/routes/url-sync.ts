@@ -42,8 +42,8 @@ function urlOf(page: PanelId | null, fragment = fragmentNow()): string {
 }
 
 /**
- * Removes from the URL any characters that a chat or mail program has added to it. Returns the
- * first query parameter that has no value and that the app does not recognize, if there is one.
+ * Removes from the URL any characters that a chat or mail program has added. Returns the first
+ * unrecognized query parameter that has no value, or undefined if there is none.
  */
 export function cleanUpUrl(): string | undefined {
   const { page, query, fragment } = readAddress(location.href);
@@ -75,8 +75,8 @@ export function createUrlPort(app: () => App, embedded: boolean): AppPorts['addr
       app().save();
       const state = app().store.getState();
       const opening = inOpening(state);
-      // Add no entry before the user has interacted with the page. Until then only the URL opens
-      // things, so there is nothing to go back to.
+      // Add no history entry until the user has interacted with the page. Whatever opens before
+      // then was opened by the URL, so there is no earlier screen to go back to.
       if (embedded || !(navigator.userActivation?.hasBeenActive ?? true)) return;
       // Add no entry for a temporary run (not the user's own) that is too large for the URL,
       // because Back could not restore that run.

@@ -32,7 +32,10 @@ export interface DefaultsComparison {
   readonly shipped: ServiceDefaults;
   /** The real database's options that apply to the service's mode. */
   readonly originals: readonly NamedUpstreamDefault[];
-  /** Options that the scenario sets explicitly, so that neither our default nor the real system's applies. */
+  /**
+   * The options that the scenario sets explicitly. For these, neither this app's default nor the
+   * real database's default applies.
+   */
   readonly setByScenario: readonly UpstreamDefaultId[];
 }
 

@@ -1,11 +1,13 @@
 /**
  * Turns a run's saved branches into the list that the user sees, and compares branches.
  *
- * A branch is an earlier version of the run, saved when the user rewound and acted differently, or
- * changed the mode, settings or seed. Many saved branches are redundant, so identical branches are
- * merged, and a branch that is a prefix of another is merged into the longer branch. Branches with
- * different names are never merged. Each remaining branch is then attached to the branch with which
- * it shares the longest history.
+ * A branch is an earlier version of the run. One is saved when the user rewinds and acts
+ * differently, or changes the mode, settings or seed.
+ *
+ * Many saved branches are redundant, so the list merges them. Identical branches become one, and a
+ * branch that is a prefix of another is merged into the longer one. Branches with different names
+ * are never merged. The remaining branches form a tree, in which a branch's parent is the branch
+ * that shares the longest history with it.
  */
 import { builtIn, isSameRunPart, interventionsAgreeUntil } from '../../engine/internal.ts';
 import type { Intervention, Micros, Mode, Run } from '../../engine/internal.ts';
@@ -53,14 +55,14 @@ export function divergenceTime(a: Run, b: Run): Micros {
 }
 
 /**
- * A node whose position in the tree is not known yet. Its `number` is Infinity until it gets a
- * number from a merged branch or from its age.
+ * A node that has not been placed in the tree yet. Its `number` starts as Infinity. The node later
+ * takes the number of a branch that is merged into it, or else is numbered by age.
  */
 type UnplacedBranch = Omit<BranchNode, 'forkPoint'>;
 
 /**
- * True for a branch that is not worth listing: it has no name, fixed number or interventions, and the user left it by changing
- * the scenario, mode, settings or seed.
+ * True if a branch is not worth listing. Such a branch has no name, no fixed number and no
+ * interventions. In addition, the user left it by changing the scenario, mode, settings or seed.
  */
 const isNotWorthListing = ({ name, number, run }: Branch, next: Run): boolean =>
   name === null &&
@@ -180,9 +182,9 @@ const isUnderOtherMode = (run: Run, other: Run): boolean =>
     (run.interventions.at(-1)?.at ?? -1);
 
 /**
- * Returns the branches to include in a share link, oldest first. Omits the branch on screen. Also
- * omits unnamed branches that differ from a newer branch only in mode or settings, since the
- * recipient can make that change too.
+ * Returns the branches to include in a share link, oldest first. The branch on screen is left out.
+ * An unnamed branch is also left out if only its mode or settings differ from a newer branch, since
+ * the recipient can easily recreate it.
  */
 export function branchesToShare(
   run: Run,

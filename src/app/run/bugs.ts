@@ -192,9 +192,9 @@ export function disableBugsChanges(run: Run): SettingChange[] {
 }
 
 /**
- * Returns the changes that deselect the run's strategy (a named group of settings), if the strategy
- * enables a bug that is being removed. The bug would otherwise stay on. The strategy's other
- * settings are then applied individually.
+ * Call when disabling bugs. A run can have a strategy, which is a named group of settings. If the
+ * strategy enables one of those bugs, the bug would stay on. In that case, returns changes that
+ * deselect the strategy and apply its other settings one by one.
  */
 function replacementOfStrategy(
   run: Run,

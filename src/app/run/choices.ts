@@ -2,10 +2,12 @@
  * Maps a system's option buttons and sliders to run settings, and infers the selected option from
  * those settings. A system is a scenario that models a real service.
  *
- * The selection is not stored anywhere: a run holds only settings, so that share links and undo
- * need nothing extra. An option may name a strategy, which is a group of settings that the scenario
- * defines. A run has at most one strategy, so picking an option must keep those settings of the
- * previous strategy that belong to other controls.
+ * The selection is not stored anywhere. A run holds only settings, so share links and undo need
+ * nothing extra.
+ *
+ * An option may name a strategy, which is a group of settings that the scenario defines. A run has
+ * at most one strategy, so picking an option can replace the previous strategy. That strategy may
+ * include settings that belong to other controls, and those settings must be kept.
  */
 import {
   MODES,
@@ -34,7 +36,7 @@ export interface ChoiceControl {
   readonly sliderId: string | null;
   readonly ordered?: boolean;
   readonly options: readonly ControlOption[];
-  /** The scenario whose values apply to any setting that the chosen option leaves unset. */
+  /** The scenario that supplies the value of any setting that the chosen option leaves unset. */
   readonly baseScenario: Scenario;
   readonly original?: Scenario | undefined;
 }
@@ -85,8 +87,9 @@ export const choiceControlForView = (record: SystemRecord, scenario: Scenario): 
   );
 
 /**
- * Returns a control with the options to compare side by side. These are the options listed for the
- * displayed key, or else the system's options, or else every consistency mode.
+ * Returns a control whose options are the ones to compare side by side. It uses the options listed
+ * for the displayed key, if there are any. Otherwise it uses the system's options, and as a last
+ * resort every consistency mode.
  */
 export function comparisonChoiceControl(
   record: SystemRecord | undefined,
@@ -127,8 +130,9 @@ const pathsOf = ({ options }: ChoiceControl): string[] => [
 ];
 
 /**
- * True if the base scenario already has the value that one of the control's options sets at `path`. The user may have
- * saved the scenario with that option selected, so the value may not be the true default.
+ * True if one of the control's options sets `path` to the value that the base scenario already has.
+ * The base scenario's value may then not be the true default, because the user may have saved the
+ * scenario with that option selected.
  */
 const isWrittenIn = ({ baseScenario, options }: ChoiceControl, path: string): boolean =>
   options.some(({ settings }) =>
@@ -170,7 +174,8 @@ export function selectedOption(
   const paths = pathsOf(control);
   const exact = options.find((option) => paths.every((path) => holds(option, path)));
   if (exact) return exact;
-  // No exact match. Fall back to an option that the run matches on a distinctive setting, such as an injected bug.
+  // No option matches exactly. Accept an option if the run has one of its distinctive settings,
+  // such as an injected bug.
   const marked = options.filter((option) =>
     option.settings.some(({ path }) =>
       options.every((other) => holds(other, path) === (other === option)),
@@ -188,8 +193,8 @@ export function changesForOption(
 ): [changes: SettingChange[], mode: Mode | undefined] {
   const paths = pathsOf(control);
   const ofMode = modePath(scenario);
-  // True if the option sets the mode, or if the run's explicit `mode` must be replaced because it would override the
-  // option.
+  // True if the option sets the mode. Also true if the run has an explicit `mode`, which would
+  // override the option's settings unless it is replaced.
   const setsMode = paths.includes(ofMode) && (option.mode ?? run.mode) !== undefined;
   const before = strategyOf({ run, scenario });
   // The settings of the strategy that this option selects, or undefined if the scenario has no such

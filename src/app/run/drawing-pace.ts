@@ -31,8 +31,9 @@ const drawingSlowdown = (runCount: number, isHeavy: boolean, isJerky: boolean): 
 const JERKY_TICK_MS = 45;
 
 /**
- * Decides how much to throttle rendering. Returns `slowdown`, the factor by which the metrics
- * update less often, and `leastTickMs`, the minimum time between two ticks of the run.
+ * Decides how much to throttle rendering. The result has two fields:
+ * - `slowdown` multiplies the interval between updates of the metrics.
+ * - `leastTickMs` is the minimum time between two ticks of the run.
  */
 export function renderThrottle(
   { guided, run, playing, speed, comparedRuns }: State,

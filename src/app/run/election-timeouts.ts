@@ -16,9 +16,9 @@ const leaderAtFirstFault = ({ interventions }: Run): string | undefined =>
  * Returns the changes that set the election timeout to a range from `min` to twice `min`, as in the
  * Raft paper and etcd.
  *
- * The changes also make the host that led at the first fault the initial leader. With a long
- * timeout, the first election could otherwise end too late to transfer leadership to that host
- * before the fault.
+ * The host that was leader at the first fault must lead at that fault in the replay too, so the
+ * changes make it the initial leader. Transferring leadership to it would not be reliable: with a
+ * long timeout, the first election can end too late for a transfer before the fault.
  */
 export function electionTimeoutChanges(run: Run, service: string, min: Micros): SettingChange[] {
   const leader = leaderAtFirstFault(run);
@@ -30,8 +30,8 @@ export function electionTimeoutChanges(run: Run, service: string, min: Micros): 
 }
 
 /**
- * Returns the host that must be the initial leader because the run sets its own election timeouts.
- * Returns undefined if there is no such host.
+ * If the run sets its own election timeouts, returns the host that must be the initial leader (see
+ * `electionTimeoutChanges`). Otherwise, or if no such host is known, returns undefined.
  */
 export const initialLeaderForTimeouts = (run: Run): string | undefined =>
   run.settings.some(({ path }) => isElectionTimeout(path)) ? leaderAtFirstFault(run) : undefined;

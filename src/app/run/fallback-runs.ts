@@ -27,9 +27,9 @@ export class FallbackRuns {
   }
 
   /**
-   * Removes and returns the next run to try, or null if none is left. A failure in a user's own
-   * code (`isUserCode`) does not use up the fresh run, because such code may fail any number of
-   * times.
+   * Removes and returns the next run to try, or null if none is left. The fresh run is normally
+   * offered only once. If user-written code failed (`isUserCode`), the fresh run stays available,
+   * because such code may fail any number of times.
    */
   next(
     isUserCode = false,

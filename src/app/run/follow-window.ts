@@ -1,8 +1,8 @@
 import type { State } from '../state/state.ts';
 
 /**
- * Returns the time of the latest anomaly in one of the user's own requests, if that anomaly comes
- * after the end of the measured time window. Otherwise returns null.
+ * Finds the latest anomaly among the user's own requests. Returns its time if it lies after the end
+ * of the time window that the metrics cover. Otherwise returns null.
  */
 function hiddenAnomalyAt({ summary: { outcomes, wholeRun } }: State): number | null {
   const { until } = outcomes.window;
@@ -13,8 +13,9 @@ function hiddenAnomalyAt({ summary: { outcomes, wholeRun } }: State): number | n
 
 /**
  * Returns the new value of `showWholeRun` after a state change, so that the metrics follow the
- * user's latest experiment. A new fault limits the metrics to that fault's time window. An anomaly
- * in one of the user's own requests after the repair extends them to the whole run.
+ * user's latest experiment. After a new fault, the metrics cover only that fault's time window. If
+ * one of the user's own requests shows an anomaly after the repair, the metrics cover the whole
+ * run.
  */
 export function shouldMeasureWholeRun(now: State, before: State): boolean {
   if (now.summary === before.summary) return now.showWholeRun;

@@ -16,8 +16,8 @@ import type { SettingChange } from '../state/state.ts';
 
 /**
  * The layouts for a map with three data centres. Each digit is the number of replicas in one data
- * centre. In order: one data centre, two, three with one replica each, two with a tie-breaker, and
- * three with three replicas each.
+ * centre. For example, '300' puts three replicas in the first data centre. '221' splits four
+ * replicas between two data centres, and puts a tie-breaker in the third.
  */
 const ACROSS_CITIES = ['300', '330', '111', '221', '333'];
 
@@ -33,9 +33,9 @@ export function offeredLayouts({ map, counts }: ReplicaLayout): ReplicaLayout[] 
 }
 
 /**
- * Returns the setting changes that apply `layout`. They also fix the initial leader, because
- * another layout draws different random election timeouts. Otherwise the layouts' latencies would
- * differ by chance.
+ * Returns the setting changes that apply `layout`. The changes also pin the initial leader. Each
+ * layout draws different random election timeouts, so it could otherwise elect a different leader,
+ * and the layouts' latencies would differ by chance.
  */
 export const layoutChanges = (run: Run, layout: ReplicaLayout): SettingChange[] => [
   ...run.settings.flatMap(({ path }) => (isReplicationFactor(path) ? { path, value: null } : [])),

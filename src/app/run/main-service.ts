@@ -35,9 +35,8 @@ export function isWeakenedCp(state: State): boolean {
   const { scenario, run, summary, isSeeking } = state;
   if (!isConsensusMode(currentMode(state))) return false;
   const { raft } = mainServiceOf(scenario).settings;
-  // Trust the summary only when no seek is in progress, since during a seek it may belong to
-  // another run. Look for a takeover in the run itself, because the summary reflects a takeover
-  // only after it has happened.
+  // During a seek the summary may belong to another run, so trust it only between seeks. For a
+  // takeover, check the run itself: the summary shows a takeover only after it has happened.
   const isMeasured = !isSeeking && summary.traceHash !== '';
   return (
     raft?.reads === 'local' ||
@@ -69,8 +68,8 @@ export function overriddenQuorumFields(
 }
 
 /**
- * Returns true if the read and write levels should be shown. They are shown only if they are
- * tunable or the scenario overrides them.
+ * Returns true if the read and write levels should be shown. They are shown if the user can choose
+ * them in this mode, or if the scenario overrides the mode's preset levels.
  */
 export const showsQuorumLevels = (scenario: Scenario, mode: Mode): boolean =>
   isTunableMode(mode) ||

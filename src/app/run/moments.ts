@@ -28,8 +28,8 @@ export function leaveViolationView(store: StoreApi<State>, session: Seekable): b
 const CLEARED_REWIND = { violationMoment: null, playheadBeforeRewind: null } as const;
 
 /**
- * Subscribes to the store and, whenever the run changes, clears the time from which the user
- * rewound (`playheadBeforeRewind`).
+ * Subscribes to the store, and clears `playheadBeforeRewind` whenever the run changes. That field
+ * holds the playhead's position before the user rewound.
  */
 export function clearRewindOnRunChange(store: StoreApi<State>): void {
   store.subscribe((now, before) => {
@@ -37,7 +37,10 @@ export function clearRewindOnRunChange(store: StoreApi<State>): void {
   });
 }
 
-/** Returns a state update that clears the saved return time (`playheadBeforeRewind`) once playback has caught up with it. */
+/**
+ * Returns a state update that clears `playheadBeforeRewind` once playback has reached that time
+ * again.
+ */
 export const clearRewindIfCaughtUp = (
   { violationMoment, playheadBeforeRewind }: State,
   playhead: Micros,

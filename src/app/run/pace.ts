@@ -20,7 +20,8 @@ const AFTER_CHANGE_DURATION: Micros = 1_000_000;
 /** An idle period is fast-forwarded so that it takes at most this many real seconds. */
 const LONGEST_WAIT_SECONDS = 2.5;
 /**
- * The playback speed while a slow request of the user's is waiting and has no message in flight.
+ * The playback speed while one of the user's slow requests (see `hasSlowRequests`) is waiting with
+ * no message in flight.
  */
 const SLOW_REQUEST_SPEED = 2;
 /** The real time in which the playback speed can rise by a factor of 25. */
@@ -169,8 +170,9 @@ function targetSpeed(input: PaceInput): Pick<PlaybackSpeed, 'multiplier' | 'reas
 }
 
 /**
- * Chooses a speed for fast-forwarding through a long idle period, and keeps it until the period ends. Recomputing it
- * from the remaining time would keep slowing playback, so the period would never end.
+ * Chooses a speed for fast-forwarding through a long idle period. The speed is chosen once per
+ * period. If it were recomputed from the remaining time, playback would keep slowing down and never
+ * reach the end of the period.
  */
 function fastForwardFor(
   pace: PlaybackPace,

@@ -67,7 +67,10 @@ export class PlaybackClock {
   private tempo: (ScenarioPacing & { readonly scenario: Scenario }) | null = null;
   private unplayedMs = 0;
   private modeChangedAt: Micros | null = null;
-  /** The real time spent on elections since the intervention at `change`, up to `playhead`. */
+  /**
+   * How much real time (`ms`) playback has spent on elections. The count runs from the intervention
+   * at the simulated time `change` to the simulated time `playhead`.
+   */
   private electionSlowdown = { change: null as Micros | null, playhead: 0, ms: 0 };
 
   get speed(): PlaybackSpeed {
@@ -126,15 +129,16 @@ export class PlaybackClock {
     const latest = modeChangedAt === null ? change : Math.max(change ?? 0, modeChangedAt);
     // Cache the scenario's pacing, because this runs every frame and the scenario rarely changes.
     if (this.tempo?.scenario !== scenario) this.tempo = { scenario, ...scenarioPacingOf(scenario) };
-    // Skip the usual slow motion after a cut, repair or mode change if there is background traffic: too few requests
-    // would finish to show the effect. Lessons always keep the slow motion.
+    // Playback normally slows down after a cut, repair or mode change. With background traffic it
+    // does not, because too few requests would finish in slow motion to show the effect. Lessons
+    // always slow down.
     const hasTraffic = this.tempo.hasBackgroundTraffic && scenario.crowd !== undefined;
     const changedAt = hasTraffic && !inLesson ? null : latest;
     const input = {
       playhead,
-      // While the user steps through a payment, do not slow down merely because the request is
-      // open. The request may wait for its timeout or for several elections, which would take a
-      // minute in slow motion.
+      // Playback normally slows down while a request from the user is open. Skip that while the
+      // user steps through a payment. The payment may wait for its timeout or for several
+      // elections, which would take a minute in slow motion.
       lookahead: position.isStepping ? { ...lookahead, userOperationOpen: false } : lookahead,
       changedAt,
       ...this.tempo,

@@ -36,8 +36,8 @@ export class InterventionRetry {
   }
 
   /**
-   * Resends the intervention that was lost when the worker died, if the playhead is back at that intervention's time.
-   * Otherwise drops it.
+   * Resends the intervention that was lost when the worker died. This requires the playhead to be
+   * back at the intervention's time. If it is elsewhere, the intervention is dropped.
    */
   retryIfDue(now: Micros): void {
     const { lostAction } = this;

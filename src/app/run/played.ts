@@ -5,8 +5,9 @@ import type { State } from '../state/state.ts';
 const cache = new WeakMap<Run, { readonly resolution: string; readonly played: Run }>();
 
 /**
- * Returns the displayed run, with each fault's host and time replaced by the host and time at which
- * the fault actually took effect. The same object is returned until those change.
+ * Returns the displayed run as it actually played out. Each fault gets the host that it actually
+ * hit and the time at which it took effect. The result is cached until the run or those values
+ * change.
  */
 export function runAsPlayed({ run, summary }: Pick<State, 'run' | 'summary'>): Run {
   const resolution = JSON.stringify(summary.resolution ?? null);

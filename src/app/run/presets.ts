@@ -19,8 +19,9 @@ const PRESETS: readonly QuorumPreset[] = [
   { id: 'profiles', read: 3, write: 3, deadline: 2_000_000 },
   { id: 'feeds', read: 1, write: 2, deadline: 500_000 },
   { id: 'logs', read: 1, write: 1, deadline: 100_000 },
-  // SERIAL uses Paxos, whose proposer retries for 2 s, so the client waits equally long. Reads are plain, because
-  // SERIAL reads of one key would compete with each other and with the payments.
+  // SERIAL writes use Paxos, whose proposer retries for 2 s, so the client's deadline is also 2 s.
+  // Reads use QUORUM, because SERIAL reads of one key would compete with each other and with the
+  // payments.
   { id: 'payments', read: 'QUORUM', write: 'SERIAL', deadline: 2_000_000 },
 ];
 

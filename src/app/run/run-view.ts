@@ -61,8 +61,8 @@ export class RunView {
   /** The worker's preview of upcoming events, or null while unknown. */
   lookahead: Lookahead | null = null;
   /**
-   * The time of the last frame for which the run summary and all open panels were up to date, or -1
-   * if there is no such frame.
+   * The time of the last complete frame, or -1 if there is none. A frame is complete if the run
+   * summary and the data of all open panels are up to date with it.
    */
   lastCompleteFrameAt: Micros = -1;
   /** True if the frame predates the last intervention, undo or redo, so its trace hash is stale. */
@@ -90,8 +90,8 @@ export class RunView {
       onInspection: (inspection) => this.queueUpdates({ inspection }),
       onSeekProgress: (time, metrics) => {
         this.simulatedUntil = time;
-        // Report metrics during a seek only if the run is new or edited. Otherwise the charts already on screen are
-        // still valid.
+        // During a seek, report the metrics so far only if the run is new or was edited. If the run
+        // is unchanged, the charts on screen are still valid.
         if (!metrics || !this.seek || !(this.seek.loadsNewRun || this.isFrameOutdated)) return;
         this.seek.replayedMetrics = metrics;
         ports.onProgress?.();
@@ -109,8 +109,8 @@ export class RunView {
   }
 
   /**
-   * Switches to a worker (`client`) that has already simulated the new run, and shows `snapshot` at once if given.
-   * Pauses the old worker, whose listener the caller must replace.
+   * Switches to `client`, whose worker has already simulated the new run. If `snapshot` is given,
+   * it is shown at once. The old worker is paused, and the caller must give it a new listener.
    */
   switchTo(
     client: EngineClient,
@@ -160,9 +160,9 @@ export class RunView {
   }
 
   /**
-   * Starts a seek within the same run, replacing any seek in progress. Keeps the updates that the
-   * old seek was holding back, because the worker does not send them again if both seeks end at the
-   * same time.
+   * Starts a seek within the same run, replacing any seek in progress. The new seek takes over the
+   * updates that the old one was holding back. If both seeks have the same target time, the worker
+   * will not send those updates again.
    */
   startSeekInRun(to: Micros): void {
     const { loadsNewRun = false, deferredState = {} } = this.seek ?? {};

@@ -62,8 +62,8 @@ export class RunSession {
   private readonly pacing = new PlaybackClock();
   private rewindMs = 0;
   /**
-   * The time that a pending `jumpToNextEvent` must not pass, while that jump waits for the worker.
-   * The value is null at other times.
+   * Set while a `jumpToNextEvent` call is waiting for the worker, and null otherwise. The value is
+   * the time that the jump must not pass.
    */
   private eventJumpLimit: Micros | null = null;
   private sinceCommitMs = 0;
@@ -80,8 +80,8 @@ export class RunSession {
   /** Switches to a worker that has already prefetched this run. Returns false if there is none. */
   switchToPrefetched: ((checkpoint: RunCheckpoint) => boolean) | null = null;
   /**
-   * Returns extra state to include in each store update, so that both render together. The
-   * prefetcher sets this callback.
+   * Returns extra state to add to each of the session's store updates, so that React renders once
+   * instead of twice. The prefetcher sets this callback.
    */
   alsoCommitted?: () => Partial<State> | undefined;
 
@@ -193,7 +193,10 @@ export class RunSession {
     });
   }
 
-  /** After a run fails, falls back to the latest checkpoint, then to a new run, and finally reports a crash. */
+  /**
+   * Recovers from a failed run. Tries the latest checkpoint first, and then a new run. If nothing
+   * is left to try, reports a crash.
+   */
   private fallBack(detail: string, why: RunFailure, problem?: ProtocolProblem): void {
     const next = this.fallbacks.next(problem !== undefined);
     if (!next) {
@@ -283,8 +286,8 @@ export class RunSession {
   }
 
   /**
-   * The run that is being replaced while a new run loads. `run` is null on the first load. The
-   * whole value is null if no run is loading.
+   * While a new run loads, holds the run that it is replacing. `run` is null on the first load,
+   * when there is nothing to replace. If no run is loading, the getter itself returns null.
    */
   get outgoingRun(): { readonly run: Run | null } | null {
     return this.view.seek?.loadsNewRun === true
@@ -405,13 +408,14 @@ export class RunSession {
       inPlayground: currentPlayground(this.store.getState()) !== null,
     });
     const stop = nextPaymentStop(this.store, this.view.lookahead);
-    // If the next pause of a stepped payment is not known yet, do not pass the time that the worker
-    // has simulated. The pause could be anywhere after that time.
+    // While the user steps through a payment, playback must pause at each stage. If the next
+    // stage's time is not known yet, it could be anywhere beyond the time that the worker has
+    // simulated, so go no further.
     const safeUntil = stop ?? Math.max(this.time, this.view.lookahead.until);
     this.time = Math.min(stopAt, safeUntil, MAX_RUN_TIME, this.time + moved);
     if (this.time === stop) this.commit({ playing: false });
-    // On reaching the time that a script's caption describes, seek to that time, so that the map,
-    // the metrics and the caption update together.
+    // Playback has reached the time that a script's caption describes. Seek to that same time,
+    // because a seek updates the map, the metrics and the caption together.
     if (this.time === stopAt && isNarrated(this.store.getState())) this.seek(stopAt);
     if (this.time < MAX_RUN_TIME) return;
     this.store.setState({ playing: false });

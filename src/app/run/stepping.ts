@@ -17,9 +17,11 @@ export function playKindOf(state: State): PlayKind | undefined {
 }
 
 /**
- * Returns the simulated time at which playback must next pause for the stepped payment. Returns
- * null if that time is not known yet, and Infinity if playback should not pause. After the last
- * pause, this also ends the stepping once the payment's outcome is known.
+ * Returns the simulated time of the next pause in the payment that the user is stepping through.
+ * Returns null if that time is not known yet, and Infinity if playback should not pause.
+ *
+ * As a side effect, turns stepping off once the last pause has passed and the payment's outcome is
+ * known.
  */
 export function nextPaymentStop(store: StoreApi<State>, { payment }: Lookahead): Micros | null {
   const { steppedPaymentAt, summary, run } = store.getState();

@@ -15,8 +15,9 @@ export const TRAFFIC_LEVELS: readonly TrafficLevel[] = ['off', 'light', 'heavy']
 const CLIENTS: Readonly<Record<TrafficLevel, number>> = { off: 0, light: 12, heavy: 200 };
 
 /**
- * The value of the `traffic` setting for each level in a new run. Older links use the value
- * `light`, whose clients pay odd amounts instead of round ones.
+ * The value that a new run's `traffic` setting gets at each level. Light traffic is stored as
+ * `round`, since its clients pay round amounts. Older links store `light` instead, which makes the
+ * clients pay odd amounts.
  */
 const NAMES = { light: 'round', heavy: 'heavy' } as const;
 
@@ -36,8 +37,8 @@ export function withLightTraffic(run: Run): Run {
 
 /**
  * Returns the setting changes for a level of background traffic. In the playground, the background
- * clients pay from the same wallet as the user's phones. Elsewhere they have their own wallets,
- * whose starting balance is raised for heavy traffic in built-in scenarios.
+ * clients pay from the same wallet as the user's phones. Elsewhere they have their own wallets. In
+ * a built-in scenario, heavy traffic also raises the starting balance of those wallets.
  */
 export function trafficChanges(run: Run, level: TrafficLevel): SettingChange[] {
   const isShared = isPlayground(run) && level !== 'off';

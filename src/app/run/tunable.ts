@@ -32,8 +32,11 @@ export interface QuorumSettings {
 }
 
 /**
- * Where a setting's value comes from: the selected mode (`rule`), the default of the real database being modelled
- * (`shipped`), the scenario (`service`) or the user (`hand`).
+ * Where a setting's value comes from:
+ * - `rule`: the selected mode.
+ * - `shipped`: the default of the real database being modelled.
+ * - `service`: the scenario.
+ * - `hand`: the user.
  */
 type SettingOrigin = 'rule' | 'shipped' | 'service' | 'hand';
 
@@ -42,8 +45,8 @@ export interface TunableService {
   /** The key whose replicas are shown, since placement can differ by key. */
   readonly shownKey: string;
   /**
-   * The run's current consistency mode. It can differ from `editedMode`, the mode whose settings
-   * the quorum panel shows. Editing a setting switches the run to `editedMode`.
+   * The run's current consistency mode. The quorum panel shows the settings of `editedMode`, which
+   * can be a different mode. Editing one of those settings switches the run to `editedMode`.
    */
   readonly mode: Mode;
   readonly editedMode: Mode;

@@ -73,8 +73,8 @@ function withoutBugs(
 const GUARD = /^services\.([^.]+)\.raft\.(breaker|capacity|limits)(?:\.(.+))?$/;
 
 /**
- * Turns off circuit breakers, capacity limits and rate limits in a custom scenario, as `changes` asks. They have no
- * "off" value, so they are deleted.
+ * Applies those `changes` that turn off a circuit breaker, a capacity limit or a rate limit in a
+ * custom scenario. These fields have no "off" value, so they are deleted from the scenario.
  */
 function withoutGuards(
   scenario: Run['scenario'],

@@ -15,9 +15,11 @@ interface Parts extends Pick<App, 'store' | 'work'> {
 export const LISTED_BRANCHES_MAX = 64;
 
 /**
- * Drops branches until the run is within the limit. Unnamed branches that have no interventions, or
- * the same interventions as another branch, are dropped first and silently. Then the oldest unnamed
- * branches are dropped, and named branches last. The user is alerted about those.
+ * Drops branches until the run is within the limit. Branches are dropped in this order:
+ * - Unnamed branches that have no interventions, or the same interventions as another branch. The
+ *   user is not told.
+ * - The other unnamed branches, oldest first. The user is alerted.
+ * - Named branches. The user is alerted.
  */
 export function limitBranches({ store, session, work }: Parts): void {
   const { run, playedUntil, branches } = store.getState();

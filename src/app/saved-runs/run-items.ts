@@ -51,8 +51,8 @@ const hasNamedBranch = (item: WorkItem): boolean =>
   decodeStoredRun(storedRunOfItem(item))?.branches.some(({ name }) => name !== null) === true;
 
 /**
- * Removes duplicate runs, and the oldest unnamed runs beyond the limit. The user is alerted about
- * the oldest runs. Runs whose text is in `inUse` are neither counted nor removed.
+ * Removes duplicate runs. If there are still too many unnamed runs, removes the oldest ones and
+ * alerts the user. Runs whose text is in `inUse` are neither counted nor removed.
  */
 export function dropOldestRuns(work: WorkLibrary, inUse: readonly (string | undefined)[]): void {
   const earlier = savedRunItems(work).filter(

@@ -1,17 +1,17 @@
 /**
  * Saves the run on screen to browser storage and to the URL.
  *
- * A run is either the user's own, identified by `ownRunId`, or a visit: a temporary run such as a
- * lesson or a received link, which is stored with id 0.
+ * A run is either the user's own or a visit. The user's own run is identified by `ownRunId`. A
+ * visit is a temporary run, such as a lesson or a received link, and is stored with id 0.
  *
- * Every run that the user has worked on is saved as an item of My work (the user's library) from
- * its first change. So replacing a run can never lose it. `OWN_RUN_KEY` only selects which run to
- * reopen: its value in the tab's storage is for a reload, and its value in the shared storage is
- * for a new tab.
+ * As soon as the user changes a run, it is saved as an item of My work (the user's library).
+ * Replacing the run on screen therefore never loses work. `OWN_RUN_KEY` only selects which run to
+ * reopen. A reload reads that key from the tab's storage, and a new tab reads it from the shared
+ * storage.
  *
- * Several tabs may hold the same run. An item is therefore matched by the text that this tab last
- * saved, and not by id. If another tab has changed the item, nothing matches, and both versions are
- * kept.
+ * Several tabs may hold the same run. To find the item to update, a tab therefore looks for the
+ * text that it last saved, and not for the run's id. If another tab has changed the item, nothing
+ * matches, and both versions are kept.
  */
 import { isEqualIgnoringKeyOrder } from '../../formats/lesson/exercise-rules.ts';
 import { boardLinkStoreOf } from '../state/board.ts';
@@ -80,8 +80,8 @@ class SavedRuns {
   /** This tab's own run. A copy is kept in memory, since storage may be blocked or full. */
   private tabRun: StoredRun | null;
   /**
-   * The text that this tab last opened or saved for each run id. The run's next change replaces the
-   * item with that text.
+   * For each run id, the run's text when this tab last opened or saved it. When the run changes,
+   * this text identifies the item of My work to replace.
    */
   private readonly texts = new Map<number, string>();
   /**
@@ -106,8 +106,8 @@ class SavedRuns {
   }
 
   /**
-   * The user's own run, including its latest playhead. This is the tab's run or, if this tab has
-   * not shown one yet, the run that any tab changed last.
+   * The user's own run, including its latest playhead. Normally this is the run of this tab. If
+   * this tab has not shown one yet, it is the run most recently changed in any tab.
    */
   get own(): StoredRun | null {
     this.saveLeft(this.app.ownRun.lastShown);
@@ -118,7 +118,7 @@ class SavedRuns {
     return this.tabRun ?? this.readOwn(this.app.ports.storage);
   }
 
-  /** The most recently saved run of the user's, other than their current run. */
+  /** The user's most recently saved run, not counting their current one. */
   get earlier(): StoredRun | undefined {
     const ownText = this.lastOwn?.text;
     const runs = savedRunItems(this.app.work).map(storedRunOfItem);
@@ -126,8 +126,9 @@ class SavedRuns {
   }
 
   /**
-   * Returns the stored run that a browser history entry refers to. The entry's `fragment` may be
-   * out of date, so a run of the user's is matched by id, and includes its later changes.
+   * Returns the stored run that a browser history entry refers to. The user may have changed their
+   * run since the entry's `fragment` was written. Their runs are therefore looked up by id, which
+   * gives the latest version.
    */
   atEntry(fragment: string, ownRunId: number | null): StoredRun | undefined {
     const { own } = this;
@@ -144,9 +145,9 @@ class SavedRuns {
   /**
    * Returns true if `fragment` is the URL fragment of the user's own run.
    *
-   * After a reload, the run's last few fragments also count. A reload uses the URL from the moment
-   * it began. If the run is saved again before the page unloads, Chromium loses the history state
-   * that identifies that URL as the user's.
+   * After a reload, the run's last few fragments also count. This works around a race in Chromium.
+   * A reload uses the URL as it was when the reload began. If the app saves the run again before
+   * the page unloads, Chromium loses the history state that marks the older URL as the user's.
    */
   isOwnAddress(fragment: string): boolean {
     const isReload = this.app.ports.reloaded === true && !this.app.opener.hasRun;
@@ -245,15 +246,16 @@ class SavedRuns {
     const before = this.lastOwn;
     const isChanged = this.texts.get(run.id) !== run.text;
     const isReplacing = before?.id !== run.id;
-    // If Undo has returned to an old version of another run, save that version as a separate item.
-    // It must not overwrite the run's newer version.
+    // Undo can bring back an old version of a run that the user had left. Save that version as a
+    // separate item, so that it does not overwrite the newer version.
     if (isReplacing && this.openedId !== run.id && this.texts.has(run.id))
       this.texts.set(run.id, run.text);
     this.openedId = null;
     if (isReplacing && before && isWorthKeeping(before)) saveRunItem(work, before, before.text);
     const isAdded = this.saveItem(run, hasUserWork(state), state.playing);
-    // Write to the shared storage only if the run is new or changed, or is already stored there.
-    // Mere playback must not displace a run that another tab has changed.
+    // The shared storage decides which run a new tab opens. Write to it only if this run is new or
+    // changed, or is the run already stored there. Merely playing a run must not displace a run
+    // that another tab has changed.
     const isShared = isReplacing || isChanged || this.readOwn(ports.storage)?.text === run.text;
     const json = JSON.stringify(run);
     for (const place of isShared ? [ports.storage, ports.tabStorage] : [ports.tabStorage])
@@ -307,8 +309,10 @@ class SavedRuns {
     const isChanged = earlierText !== run.text;
     if (!isChanged && isPlaying) return false;
     const item = savedRunItems(work).find(({ text }) => text === earlierText);
-    // Save a changed run if it is worth keeping or has a name. Also save an unchanged run that has
-    // no item, which happens if storage was full or another tab has changed the item.
+    // Save the run in two cases:
+    // - It has changed, and is worth keeping or has a name.
+    // - It is unchanged and worth keeping, but has no item. This happens if storage was full, or if
+    //   another tab has changed the item.
     if (isChanged ? isWanted || item?.name : isWanted && !item)
       return saveRunItem(work, run, earlierText);
     if (item && isChanged) work.remove(item.id);

@@ -37,8 +37,8 @@ export interface StoredRun {
    */
   readonly playedUntil?: Micros;
   /**
-   * Everything that the user can change in the run, encoded as a link without a size limit or as a
-   * run file. Playback does not alter this text.
+   * Everything that the user can change in the run. It is encoded like a share link, but with no
+   * size limit, or else as a run file. Playback does not alter this text.
    */
   readonly text: string;
 }
@@ -120,8 +120,8 @@ export const hasUserActions = ({ run, branches }: EditableContent): boolean =>
   branches.some((branch) => branch.name !== null || branch.run.interventions.length > 0);
 
 /**
- * Returns true if the run is worth saving. Returns false only for a playground run in which the
- * user has chosen nothing but a mode and a traffic level.
+ * Returns true if the run is worth saving. The only run that is not worth saving is a playground
+ * run in which the user has chosen at most a mode and a traffic level.
  */
 export function hasUserWork(content: EditableContent): boolean {
   const { run, comparedRuns, savedTunableSettings = [] } = content;

@@ -14,8 +14,8 @@ interface BoardLink {
    */
   readonly received: Run | null;
   /**
-   * The URL fragment of the whiteboard's run. While the whiteboard is open, the address bar shows
-   * this fragment instead of that of the run on the map.
+   * The URL fragment that encodes the whiteboard's run. While the whiteboard is open, the address
+   * bar shows this fragment rather than the main run's fragment.
    */
   readonly fragment: string | null;
 }

@@ -1,6 +1,6 @@
 /**
- * Undo and redo for changes to the whole run, such as a new mode or seed. They share one undo sequence with
- * interventions.
+ * Undo and redo for changes to the whole run, such as a new mode or seed. To the user, these
+ * changes and the interventions form a single undo history.
  */
 import type { Intervention, Micros, Run } from '../../engine/internal.ts';
 import type { Branch } from '../../worker/shared/summary-types.ts';

@@ -34,8 +34,8 @@ const pageAddresses = (): Record<PanelId, string> =>
   );
 
 /**
- * Returns the page that is on screen after `panel` opens, given that `page` was on screen before.
- * Null means that the run is shown instead of a page.
+ * Returns the page that is on screen after `panel` opens. The parameter `page` is the page that was
+ * on screen before. In both places, null means that the run is shown instead of a page.
  */
 export function pageAfterOpening(panel: PanelId | null, page: PanelId | null): PanelId | null {
   if (panel === null || isPage(panel)) return panel;
@@ -56,8 +56,9 @@ export const isPlayground = ({ scenario }: State['run']): boolean =>
   typeof scenario === 'string' && Object.hasOwn(PLAYGROUNDS, scenario);
 
 /**
- * Returns true if the run can become the user's own run. A system, a run with a user's protocol and
- * a read-only link cannot, and are only ever shown temporarily.
+ * Returns true if the run can become the user's own run. Three kinds of run cannot, and are only
+ * ever shown temporarily: a system, a run with user-written protocol code, and a run from a
+ * read-only link.
  */
 export const canBeOwnRun = ({ run, lock }: Pick<LinkContent, 'run' | 'lock'>): boolean =>
   lock === 'none' &&

@@ -69,8 +69,8 @@ export interface DocumentActions {
    */
   readonly openEntry: (fragment: string, ownRunId: number | null | undefined) => void;
   /**
-   * Saves the user's own run, and starts a temporary run on `map`. A lesson or a tool can then
-   * replace that run without affecting the user's.
+   * Saves the user's own run, and starts a temporary run (a visit) on `map`. A lesson or a tool can
+   * then replace the temporary run without affecting the user's own run.
    */
   readonly beginVisit: (map?: string) => void;
   /** Stops the player, and makes the run on screen the user's own. */

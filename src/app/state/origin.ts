@@ -17,8 +17,9 @@ export const originForPage = (page: PanelId | null): VisitOrigin => ({
 });
 
 /**
- * Records whether the current puzzle was opened from another page of the app. A puzzle is a page
- * and not a run, so it has no origin, and closing it goes to the previous history entry.
+ * Records whether the current puzzle was opened from another page of the app. Only a visit has an
+ * origin, and a puzzle is a page rather than a visit. Closing a puzzle therefore uses this flag to
+ * decide whether to go back one history entry.
  */
 export const setOpenedFromPage = (isOpened: boolean): void =>
   updateHistoryEntry({ isOpenedFromPage: isOpened });
@@ -32,7 +33,7 @@ export const returnToPageBefore = (otherwise: () => void): void =>
 
 /**
  * Closes the current visit and returns to its origin. A visit that was opened directly by its URL
- * has no origin, and goes to the page `fallback` instead, or to the user's own run if `fallback` is
+ * has no origin. The app then opens the page `fallback`, or the user's own run if `fallback` is
  * null.
  */
 export function returnToOrigin({ store, actions }: App, fallback: PanelId | null): void {

@@ -29,8 +29,8 @@ export interface Notice {
     | 'changelog';
   readonly fibre?: string;
   /**
-   * A custom offer from a feature outside the core: the text to show, and the callback for the
-   * button that accepts the offer.
+   * An offer that an optional feature makes through the notice. `text` is shown to the user, and
+   * `accept` is called when they press the notice's button.
    */
   readonly offer?: { readonly text: string; readonly accept: () => void };
   /** The intervention that the notice describes, if any. */
@@ -38,8 +38,8 @@ export interface Notice {
   /** The error with which the user's protocol code stopped the run. */
   readonly problem?: ProtocolProblem;
   /**
-   * Protocol code from a link or file that is waiting for the user's permission. `run` opens the
-   * link or file.
+   * Protocol code from a link or file, held until the user permits it to run. Calling `run` goes
+   * ahead and opens the link or file.
    */
   readonly heldCode?: {
     readonly sources: readonly string[];
@@ -92,7 +92,7 @@ export interface VisitOrigin {
    * empty for the user's own run.
    */
   readonly fragment: string;
-  /** The origin of the visit in `fragment`. */
+  /** If `fragment` holds a visit, the screen from which that earlier visit was opened. */
   readonly outer?: VisitOrigin | null;
 }
 

@@ -92,9 +92,9 @@ export interface RunActions {
   /** Calls `then` once the actions that are waiting for the worker have been carried out. */
   readonly afterActions: (then: () => void) => void;
   /**
-   * Adds a browser history entry, so that Back returns to the current screen. Also records the
-   * current screen as the one to return to when the next lesson, system or link is closed. Pass
-   * 'step' to skip that when only moving to the next step of a script.
+   * Adds a browser history entry, so that Back returns to the current screen. Also records this
+   * screen as the origin: closing the lesson, system or link that opens next will return here. Pass
+   * 'step' when only moving to a script's next step, which leaves the origin unchanged.
    */
   readonly pushHistoryEntry: (kind?: 'step') => void;
   /** Sets the scenario's field at `path` to `value`, and replays the run from the start to the playhead. */

@@ -76,8 +76,9 @@ export interface PlaybackSpeed {
   /** Simulated seconds per real second. While the speed is changing gradually, this is the target. */
   readonly multiplier: number;
   /**
-   * Why this speed was chosen, which selects the label of the speed button. `hand` means a request
-   * of the user's, `aftermath` a recent cut, repair or mode change, and `calm` normal speed.
+   * Why this speed was chosen. The reason selects the label of the speed button. `hand` means that
+   * one of the user's requests is in progress. `aftermath` means that there was a recent cut,
+   * repair or mode change. `calm` means normal speed.
    */
   readonly reason: 'hand' | 'election' | 'aftermath' | 'wait' | 'calm' | 'chosen';
 }
@@ -111,8 +112,8 @@ export interface TimeState {
   /** Where the playhead was before the user moved it back, or null if they have not. */
   readonly playheadBeforeRewind: Micros | null;
   /**
-   * The time at which the payment that the user is stepping through was sent, or null if there is
-   * no such payment. Playback pauses at each stage of that payment.
+   * If the user is stepping through a payment, the time at which that payment was sent. Otherwise
+   * null. Playback pauses at each stage of the payment.
    */
   readonly steppedPaymentAt: Micros | null;
 }

@@ -51,8 +51,10 @@ export interface WorkDocument {
 }
 
 /**
- * An event that must be reported to the user: a conflict between two tabs created a copy, an item
- * is damaged, or the oldest run or branch was dropped at a limit.
+ * An event that must be reported to the user. It is one of these:
+ * - Two tabs changed the same item, so a copy was created.
+ * - An item is damaged.
+ * - A limit was reached, so the oldest run or branch was dropped.
  */
 export interface WorkAlert {
   readonly kind: 'conflict' | 'damaged' | 'oldestRun' | 'oldestBranch';
@@ -69,7 +71,7 @@ export interface WorkStatus {
    * saved automatically.
    */
   readonly hasSavedDocument: boolean;
-  /** The text of the item that is the user's own run in this tab. */
+  /** The text of this tab's own run, which identifies that run's item in the library. */
   readonly ownRunText?: string | undefined;
 }
 

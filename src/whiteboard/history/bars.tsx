@@ -1,7 +1,7 @@
 /**
- * Draws a history as draggable bars, with one row per process and one bar per operation. For the
- * selected consistency model, it numbers the bars in a valid order, or marks the operations that
- * violate the model.
+ * Draws a history as draggable bars, with one row per process and one bar per operation. If the
+ * history satisfies the selected consistency model, the bars are numbered in a valid order.
+ * Otherwise the operations that violate the model are marked.
  */
 import { useRef } from 'react';
 import type { CSSProperties } from 'react';
@@ -23,8 +23,8 @@ import { useBarMoves } from './use-bar-moves.ts';
 /** The number of empty columns after the last bar, which leave room to drag it to the right. */
 const SPARE_COLUMNS = 4;
 /**
- * The minimum and maximum width of a column, in em. In a narrower column a label would not fit its
- * bar, so the picture scrolls instead.
+ * The minimum and maximum width of a column, in em. Below the minimum, labels would not fit in
+ * their bars, so the picture scrolls rather than shrink further.
  */
 const COLUMN_WIDTH = { least: 0.58, most: 1.5 } as const;
 

@@ -1,6 +1,7 @@
 /**
  * Lists the consistency models (the "ladder") with a verdict for each. The selected model expands
- * to show a valid order of the operations, or the operations that make such an order impossible.
+ * to show its evidence. That is either a valid order of the operations, or the operations that rule
+ * out any valid order.
  */
 import { Fragment } from 'react';
 import { LADDER_MODELS } from '../../tools/model.ts';

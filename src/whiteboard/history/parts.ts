@@ -1,6 +1,7 @@
 /**
- * Collects everything that `feature.ts` loads lazily from this folder. Each `import()` in that file
- * adds to the initial download, so these exports share a single import.
+ * Collects everything that `feature.ts` loads lazily from this folder. `feature.ts` is part of the
+ * initial download, and each `import()` call in it makes that download larger. With this object,
+ * one call is enough.
  */
 import { BoardConsistencyModelsSheet } from './board-ladder.tsx';
 import { HistoryPage } from './page.tsx';

@@ -7,8 +7,9 @@ import { loadHistoryMessages } from './text/load.ts';
 const HISTORY_PAGE = 'typed-history';
 
 /**
- * Returns the whiteboard's entries for the app's search. The search page loads this file, so the
- * whiteboard's code is imported lazily, when a result is opened.
+ * Returns the whiteboard's entries for the app's search. The search page loads this file, and
+ * should not have to load the whiteboard too. The whiteboard's code is therefore imported only when
+ * a result is opened.
  */
 export async function searchEntries(language: Language): Promise<SearchEntry[]> {
   const { search } = await loadHistoryMessages(language);

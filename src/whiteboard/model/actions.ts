@@ -52,8 +52,8 @@ export type BoardAction =
     }
   | { readonly kind: 'resend'; readonly client: string; readonly replica?: string }
   /**
-   * `give-up` abandons the client's open request. `lose-answer` drops the reply to its open
-   * request, or to its next request if none is open.
+   * `give-up` abandons the client's open request. `lose-answer` drops the reply to the client's
+   * open request. If the client has no open request, the reply to its next request is dropped.
    */
   | { readonly kind: 'give-up' | 'lose-answer'; readonly client: string }
   | { readonly kind: 'deliver'; readonly message: MessageSelector; readonly holdsReply?: boolean }

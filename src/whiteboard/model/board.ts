@@ -77,8 +77,8 @@ export const applyAction = (board: Board, action: BoardAction): BoardResult =>
   resultOf(board, withStep(board, action));
 
 /**
- * Repeatedly delivers the oldest deliverable message and its reply, as one step each. It stops when
- * no message can be delivered, a limit is reached, or `isDone` returns true.
+ * Repeatedly delivers the oldest deliverable message. Each delivery, together with its reply, is
+ * one step. Stops when no message can be delivered, a limit is reached, or `isDone` returns true.
  */
 export function withDeliveries(start: Board, isDone?: (board: Board) => boolean): Board {
   const releases = ({ run }: Board) => run.interventions.length - start.run.interventions.length;
