@@ -253,7 +253,8 @@ function ValueFields({ boardKey, data }: { readonly boardKey: string; readonly d
 
 /**
  * Returns the value that the user can rename by clicking this label of the diagram, or null if
- * there is none. It is the value of a write, or the initial value on the first replica's lane.
+ * there is none. Two kinds of label have such a value: the label of a write, and the label of the
+ * initial value on the first replica's lane.
  */
 function valueOn({ view }: BoardContext, { of, at, lane, request }: DiagramLabel) {
   const op = request?.record.op;

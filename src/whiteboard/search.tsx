@@ -21,8 +21,8 @@ import { actionLabel } from './labels.ts';
 
 /**
  * Returns whether to offer the search. Normally it is offered only while the board has no
- * violation. While results are hidden it is offered regardless, because a missing button would
- * reveal the verdict.
+ * violation. If the user has hidden the results, it is always offered, because a missing button
+ * would reveal that there is a violation.
  */
 export function useIsSearchOffered(): boolean {
   const { settings, requests, verdicts, puzzle } = useBoard().view;
@@ -48,8 +48,8 @@ function Requests() {
 }
 
 /**
- * Lists the searched requests next to a run that the search has found, because that run may use
- * only some of them.
+ * After the search has found a run, lists all the requests that the search tried. The run itself
+ * may use only some of them.
  */
 export function SearchedRequests() {
   const kind = useBoardState(({ notice }) => notice?.kind);

@@ -204,7 +204,8 @@ export function BoardSettingsPanel() {
   const quorums = useQuorumText();
   const { mode } = view.settings;
   if (isSlide) {
-    // The list of changed settings already names a primary or a user's own protocol.
+    // Leave out the mode's name for primary-backup and for a user-written protocol, because
+    // `differences` already names those.
     const modeName = mode !== 'primary' && mode !== 'custom' && rules[mode].technicalName;
     const parts = [modeName, quorums, differences].filter(Boolean);
     return <p className="board-differences">{parts.join(' · ')}</p>;

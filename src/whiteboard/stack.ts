@@ -1,7 +1,7 @@
 /**
- * Positions rows of the given `height` so that they do not overlap, moving them as little as
- * possible from their `wanted` positions and keeping them within `[least, most]`. `wanted` must be
- * in ascending order.
+ * Positions rows of the given `height` so that they do not overlap. Each row stays within `[least,
+ * most]`, and as close as possible to its position in `wanted`. `wanted` must be in ascending
+ * order.
  */
 export function spreadRows(
   wanted: readonly number[],

@@ -102,9 +102,9 @@ const scriptOf = ({ settings, actions, labels, memory, puzzle }: BoardScript): B
 });
 
 /**
- * Returns the state that Undo would restore, or undefined if there is nothing to undo. An attempt
- * at a puzzle survives a reload but its undo stack does not, so in a puzzle with an empty stack,
- * Undo removes the last step.
+ * Returns the state that Undo would restore, or undefined if there is nothing to undo. A reload
+ * keeps an attempt at a puzzle but loses the undo stack. So if the stack is empty in a puzzle, Undo
+ * removes the last step.
  */
 export function undoTargetOf({ view, undoStack }: BoardState): UndoEntry | undefined {
   if (undoStack.length > 0 || !view?.puzzle || view.actions.length === 0) return undoStack.at(-1);
@@ -175,8 +175,8 @@ export class Whiteboard {
     };
     const puzzle = addressedPuzzle();
     const { received: waiting } = link.getState();
-    // If the link is only waiting for the user to allow its code, do not handle it again. It would
-    // otherwise stop a puzzle from opening.
+    // Skip a link that was already handled and is only waiting for the user to allow its code.
+    // Handling it again would stop a puzzle from opening.
     const isHeld = waiting === this.receiving && this.state.notice?.kind === 'heldCode';
     if (waiting && !isHeld) takeLink();
     else if (!this.queue || puzzle !== this.state.view?.puzzle) {
@@ -220,7 +220,8 @@ export class Whiteboard {
     this.ask(
       () => ({ source }),
       (view) => {
-        // Clear the undo stack when entering or leaving a puzzle, so that Undo never does either.
+        // Clear the undo stack when entering or leaving a puzzle, so that Undo never leads into or
+        // out of a puzzle.
         const undoStack = view.puzzle || this.state.view?.puzzle ? [] : this.pushed();
         this.document = item || isOwn ? this.app.work.open(item) : null;
         const { skipped, overflow } = view;
@@ -269,9 +270,11 @@ export class Whiteboard {
   readonly set = (changes: Partial<BoardSettings>): void => this.change({ kind: 'set', changes });
 
   /**
-   * Replaces all steps with `actions` under the same settings, as one undoable change. The previous
-   * board remains saved in "My work". `found` is the notice to show if the actions come from the
-   * search; the board then remembers the requests that were searched.
+   * Replaces all steps with `actions`, as one undoable change. The settings stay the same, and the
+   * previous board remains saved in "My work".
+   *
+   * If the actions come from the search, pass the notice to show as `found`. The board then also
+   * remembers the requests that were searched.
    */
   readonly startOver = (actions: readonly BoardAction[], found: BoardNotice | null = null): void =>
     this.ask(
@@ -428,8 +431,8 @@ export class Whiteboard {
   }
 
   /**
-   * Marks a shared link as handled, because it was shown, was rejected, or the user has continued
-   * without it. From then on, the URL follows the board again.
+   * Marks a shared link as handled. Call once the link has been shown or rejected, or the user has
+   * continued without it. From then on, the URL follows the board again.
    */
   private finishReceiving(run: Run | null): void {
     const link = boardLinkStoreOf(this.app.store);
@@ -451,8 +454,9 @@ export class Whiteboard {
 function withOptions(action: BoardAction, state: BoardState): BoardAction {
   if (action.kind === 'deliver' && state.holdsReplies) return { ...action, holdsReply: true };
   if (action.kind !== 'cut' || !state.sparesClients || state.view?.puzzle) return action;
-  // Apply `sparesClients` only if the partition separates some replicas. With all replicas on one
-  // side, its only purpose can be to isolate a client.
+  // `sparesClients` keeps the clients connected to both sides. Apply it only if the partition
+  // separates some replicas. If all replicas are on one side, the user must want to isolate a
+  // client.
   const replicas = state.view?.diagram.lanes.filter(({ kind }) => kind === 'replica') ?? [];
   const sides = new Set(replicas.map(({ id }) => action.side.includes(id)));
   return sides.size === 2 ? { ...action, sparesClients: true } : action;

@@ -66,7 +66,10 @@ export class BoardStorage {
     return this.opened() ?? this.own();
   }
 
-  /** Finds the stored board that has exactly this run, as happens when the page is reloaded. */
+  /**
+   * Finds the stored board that has exactly this run. There is such a board after a page reload,
+   * for example.
+   */
   find(run: Run): StoredBoard | undefined {
     return [this.own(), this.opened()]
       .filter((stored) => stored !== null)

@@ -22,8 +22,8 @@ export interface Stroke {
 
 const MIN_CUT_PX = 48;
 /**
- * The maximum distance from a lane, in lanes, at which a point counts as on that lane instead of in
- * the gap next to it.
+ * A point counts as on a lane if it is at most this far from the lane. Otherwise it is in the gap
+ * between two lanes. The unit is the distance between neighbouring lanes.
  */
 const REACH = 0.25;
 

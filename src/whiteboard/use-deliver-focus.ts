@@ -1,7 +1,8 @@
 /**
- * Moves the focus to another Deliver button after the user has activated a Deliver button with the
- * keyboard and it has disappeared. By default the page would focus the nearest control. That is
- * often a Drop button, so pressing Enter again would drop a message.
+ * Keeps the keyboard focus on the Deliver buttons. A Deliver button disappears once it is pressed,
+ * and by default the page would then focus the nearest control. That is often a Drop button, so
+ * pressing Enter again would drop a message. This hook moves the focus to another Deliver button
+ * instead.
  */
 import { useLayoutEffect, useRef } from 'react';
 import type { MouseEvent } from 'react';
@@ -11,8 +12,9 @@ const buttonsIn = (list: Element): HTMLElement[] => [
 ];
 
 /**
- * Focuses the Deliver button of a new message if there is any, otherwise the next button in the
- * list, otherwise the last. If only blocked messages are left, it focuses the page itself.
+ * Focuses another Deliver button. The first choice is the button of a new message, then the next
+ * button in the list, then the last one. If only blocked messages are left, the page itself gets
+ * the focus.
  */
 function focusAnother(list: Element, before: readonly HTMLElement[], position: number): void {
   const buttons = buttonsIn(list);

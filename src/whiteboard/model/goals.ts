@@ -20,8 +20,8 @@ const breaks =
     );
 
 /**
- * Returns the lost writes that are real anomalies. A write that a concurrent write has overwritten
- * is excluded, because a valid order of the operations explains its loss.
+ * Returns the lost writes that are real anomalies. A write does not count if a concurrent write
+ * overwrote it, because a valid order of the operations then explains the loss.
  */
 export function anomalousLostWrites(
   { lostWrites }: Measures,

@@ -59,9 +59,9 @@ export function withLabels(run: Run, labels: BoardLabels): Run {
 }
 
 /**
- * Returns a placeholder write for each value label that is itself a number. It covers the labels of
- * the initial values and of the values that `requests` write. Callers reserve these numbers,
- * because a later write of such a number would look the same as the labelled value.
+ * Returns placeholder writes that reserve the numbers used as value labels. For example, if the
+ * value 1 is labelled "5", a later write of 5 would look the same, so 5 must be reserved. Only the
+ * labels of initial values, and of values that `requests` write, are considered.
  */
 export function writesReservedByLabels(
   { values }: BoardLabels,
@@ -81,8 +81,9 @@ export function writesReservedByLabels(
 }
 
 /**
- * The key in `labels.values` under which the commands of user-typed Raft log entries are stored.
- * The commands are labels because the board only displays them and never executes them.
+ * The user can type Raft log entries with commands. Those commands are stored under this key in
+ * `labels.values`. They count as labels because the board only displays them and never executes
+ * them.
  */
 export const LOG_COMMANDS_LABEL_KEY = 'log';
 

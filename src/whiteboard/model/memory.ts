@@ -1,14 +1,14 @@
 /**
- * Extra state that a whiteboard keeps alongside its steps, so that searching or changing its
- * settings loses none of the user's work. Two things are remembered.
+ * Extra state that a whiteboard keeps alongside its steps, so that a search or a change of settings
+ * loses none of the user's work. Two things are remembered.
  *
- * The first is the user's requests. A replay under other settings may skip some requests, and a run
- * found by the search omits those that it does not need. The next search must still try all of
+ * The first is the user's requests. A replay under other settings may skip some requests, and a
+ * search drops the requests that its result does not need. The next search must still try all of
  * them, or it could wrongly report that a broken configuration is safe.
  *
  * The second is the message order of each mode. Changing the mode replaces the order of deliveries,
  * which the user may have arranged by hand. The old order is saved, and restored when the user
- * returns to that mode.
+ * returns to the old mode.
  *
  * Both are forgotten when the user changes the requests.
  */
@@ -64,8 +64,9 @@ const isFault = (action: BoardAction): boolean =>
   !('message' in action || 'client' in action) && action.kind !== 'timeout';
 
 /**
- * Returns the updated memory after the user has changed the board from `before` to `after` by
- * adding `action`, either at the end or at an earlier step.
+ * Returns the memory after the user has added `action` to the board. `before` and `after` are the
+ * board without and with the action. The action may have been added at the end or at an earlier
+ * step.
  */
 export function updateBoardMemory(
   memory: BoardMemory,
@@ -75,8 +76,8 @@ export function updateBoardMemory(
   if (!isEqualIgnoringKeyOrder(boardRequests(before), boardRequests(after)))
     return EMPTY_BOARD_MEMORY;
   if (!action || !isFault(action)) return memory;
-  // Append the fault to the end of each other mode's saved run. Even if the fault was added at an
-  // earlier step, those runs have no corresponding position.
+  // Add the fault to the runs saved for the other modes. It always goes at the end, even if the
+  // user inserted it at an earlier step, because those runs have different steps.
   return {
     ...memory,
     orders: memory.orders.map((order) => ({ ...order, faults: [...order.faults, action] })),
@@ -87,8 +88,8 @@ const inUse = (settings: BoardSettings): Partial<BoardSettings> =>
   Object.fromEntries(boardSettingsInUse(settings).map((name) => [name, settings[name]]));
 
 /**
- * Replays the run that was saved for a mode. Settings that also apply to the previous mode (`left`)
- * keep their current values.
+ * Replays the run that was saved for a mode. `left` holds the settings of the mode that the user is
+ * leaving. A setting that applies to both modes keeps its value from `left`.
  */
 function resumeMode(order: ModeOrder, left: BoardSettings, changes: Partial<BoardSettings>) {
   const { board } = boardFromRun(order.run)!;

@@ -110,8 +110,9 @@ export const deliverableFlights = (simulation: Simulation): readonly Flight[] =>
   waitingFlights(simulation).filter((flight) => !deliveryBlocker(simulation, flight));
 
 /**
- * Returns the name of `flight`, numbering it among the similar messages in `flights`. The result
- * equals that of `identifyMessage`, which is too slow when hundreds of messages are waiting.
+ * Returns the name by which actions refer to `flight`. The name includes the message's position
+ * among the similar messages in `flights`. `identifyMessage` gives the same result, but is too slow
+ * when hundreds of messages are waiting.
  */
 export function nameOfWaitingFlight(
   simulation: Simulation,

@@ -27,8 +27,8 @@ import { runningTimers } from './timers.ts';
  */
 const PAYMENT = 400;
 /**
- * The clock offsets that the user can choose: behind, correct or ahead. A minute is longer than all
- * the timers of a typical board add up to.
+ * The clock offsets that the user can choose: behind, correct or ahead. The offset is a minute,
+ * because that exceeds the sum of all timers on a typical board.
  */
 const CLOCK_OFFSETS: readonly Micros[] = [-60 * SECOND, 0, 60 * SECOND];
 
@@ -112,8 +112,8 @@ function cutsOf(settings: BoardSettings): ActionOf<'cut'>[] {
 
 /**
  * Returns the actions that are possible on the board, and its undelivered messages. Each offered
- * write has a fresh value, which neither the board nor any request in `reserved` has used.
- * `reserved` holds, for example, the requests of later steps.
+ * write gets a value that has not been used on the board or in `reserved`. For example, `reserved`
+ * holds the requests of later steps.
  */
 export function availableBoardActions(
   board: Board,

@@ -1,7 +1,7 @@
 /**
- * Defines a whiteboard puzzle: an anomaly to produce on a board whose settings and requests are
- * fixed. The player may make only the moves that the search tries, so no solution can be shorter
- * than the search's.
+ * Defines a whiteboard puzzle. The player must produce an anomaly on a board whose settings and
+ * requests are fixed. The player may make only moves that the automatic search also tries, so no
+ * solution can be shorter than the one that the search finds.
  */
 import { isEqualIgnoringKeyOrder } from '../../formats/lesson/exercise-rules.ts';
 import type { ActionOf, BoardAction } from './actions.ts';

@@ -45,8 +45,8 @@ export interface ReplayedBoard {
 
 /**
  * Applies the actions to `start` in order, skipping any that are not possible. `origin` is the
- * board on which the actions were originally made; `start` is that board, or that board with
- * further steps.
+ * board on which the actions were originally made. `start` is either `origin` itself, or `origin`
+ * with more steps added.
  */
 export function replayActions(
   start: Board,
@@ -55,9 +55,9 @@ export function replayActions(
 ): ReplayedBoard {
   let board = start;
   let overflow = 0;
-  // Messages and timers refer to a request by its number within its client, and skipping or
-  // inserting a request shifts the later numbers. For each client, this maps the old numbers to the
-  // new numbers, with -1 for a skipped request.
+  // Messages and timers refer to a request by number, as in "this client's second request".
+  // Skipping or inserting a request shifts the later numbers. For each client, this maps the old
+  // numbers to the new ones, with -1 for a skipped request.
   const numbers = new Map<string, number[]>();
   const renumbered = <Named extends { readonly serves?: RequestName }>(named: Named): Named => {
     const { serves } = named;
@@ -84,7 +84,9 @@ export function replayActions(
   return { board, skipped: actions.length - (board.steps.length - start.steps.length), overflow };
 }
 
-/** Returns the first replica that received the request that `client` made in step `index`. */
+/**
+ * Step `index` is a request from `client`. Returns the first replica that received that request.
+ */
 function firstReplicaToReceive(
   { steps }: Board,
   index: number,

@@ -30,16 +30,16 @@ export const BOARD_SERVICE_ID = 'main';
 export const STEP_MICROS: Micros = 4000;
 /**
  * The time between the replies within one step, in microseconds. Each reply gets its own
- * millisecond, because that is the resolution of Paxos's ballots and of the clock that a
+ * millisecond, because Paxos ballots have millisecond resolution. So does the clock that a
  * user-written protocol sees.
  */
 export const SUBSTEP_MICROS: Micros = 1000;
 const LATENCY = { kind: 'constant', micros: 10 } as const;
 
 /**
- * The shortest timeout on a board, in microseconds. It is longer than the maximum number of steps
- * takes in total. A protocol's time-based decisions therefore depend only on which timers the user
- * fires, and never on the number of steps in between.
+ * The shortest timeout on a board, in microseconds. Even a board with the maximum number of steps
+ * takes less time than this. A protocol's time-based decisions therefore depend only on which
+ * timers the user fires, and never on the number of steps in between.
  */
 export const MIN_TIMEOUT_MICROS: Micros = SECOND;
 const TIMEOUT: Micros = 2 * SECOND;

@@ -27,9 +27,9 @@ export const cutFibres = ({ scenario, cuts }: Simulation) =>
   scenario.fibres.filter((_, at) => cuts[at]! >= 0);
 
 /**
- * Returns the pairs of replicas that are separated by a partition that affects only replicas. Such
- * a partition blocks these pairs instead of cutting network links, because messages would otherwise
- * be routed around the cut through a client's site.
+ * Returns the pairs of replicas that a replica-only partition separates. Such a partition leaves
+ * the clients connected to both sides. It blocks pairs of replicas instead of cutting network
+ * links, because messages could bypass a cut link through a client's site.
  */
 export function blockedPairs({ run }: Simulation): readonly [string, string][] {
   const latest = run.interventions.findLast(({ kind }) => kind === 'block' || kind === 'unblock');

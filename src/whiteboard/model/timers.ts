@@ -8,8 +8,8 @@ import { replicaOnHost, requestNameOf } from './situation.ts';
 import type { RequestName } from './situation.ts';
 
 /**
- * Identifies a timer in a way that survives a change of settings. Unlike the simulator's own name
- * for the timer, it contains no operation id or time.
+ * A name for a timer that stays valid when the board's settings change. The simulator's own name
+ * for a timer does not, because it can contain an operation id or a time.
  */
 export interface TimerName {
   readonly timer: string;
@@ -53,8 +53,8 @@ export function runningTimers(simulation: Simulation, host: string): readonly Ru
     const deadline = simulation.timer(slot, kernelName)?.deadline ?? Infinity;
     if (deadline >= simulation.scenario.duration || isIdle(kernelName)) return [];
     const name = timerNameOf(simulation, kernelName);
-    // Skip a timer that would suspect a client's own host. That host stores nothing, so suspecting
-    // it has no effect.
+    // Skip a failure-detection timer that watches a client's own host. That host stores nothing, so
+    // suspecting it has no effect.
     const watchesClient = simulation.scenario.clients.some(({ id }) => id === name.peer);
     return watchesClient ? [] : { name, kernelName, deadline };
   });

@@ -56,14 +56,15 @@ export interface BoardRequest {
 export interface BoardViolation
   extends ViolationExplanation, Pick<Violation, 'kind' | 'key' | 'blame' | 'wrongValue'> {
   /**
-   * The request that conflicts with the blamed request. For two updates of the same version, it is
-   * the other update. Otherwise it is a request that ended before the blamed request began,
-   * preferably from the same client.
+   * The request that conflicts with the blamed request (the one with the wrong result). If two
+   * updates were based on the same version, this is the other update. Otherwise it is a request
+   * that ended before the blamed one began, preferably from the same client.
    */
   readonly other: OperationId | null;
   /**
-   * Equal to `other` if the proof of the violation is that the blamed request began after `other`
-   * ended, and otherwise null. Both the verdict and the diagram cite this request.
+   * Some violations are proved by timing: the blamed request began after `other` had ended. In that
+   * case this field equals `other`, and both the verdict and the diagram cite it. Otherwise it is
+   * null.
    */
   readonly beganAfter: OperationId | null;
   /** True if the blamed update read its own result, because it was resent and applied twice. */
@@ -156,8 +157,8 @@ function obstacleOf({ settings, simulation }: Board, op: Operation, client: stri
 }
 
 /**
- * Returns the id of the same client's earlier request that wrote or read the version which the
- * blamed request missed.
+ * In a session violation, the blamed request missed a version that its own client had already
+ * written or read. Returns the id of the earlier request that wrote or read that version.
  */
 const ownEvidence = ({ history }: Simulation, { client, blame, expected }: SessionViolation) =>
   history.findLast(

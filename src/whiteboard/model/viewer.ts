@@ -57,8 +57,8 @@ export interface BoardScript {
   readonly labels?: BoardLabels | undefined;
   readonly memory?: BoardMemory | undefined;
   /**
-   * The run that was saved for these actions. It is opened instead of replaying them if they depend
-   * on the behaviour of an earlier release.
+   * The run that was saved for these actions. If the actions depend on the behaviour of an earlier
+   * release, this run is opened instead of replaying them.
    */
   readonly savedRun?: Run | undefined;
   /**
@@ -120,7 +120,8 @@ export interface BoardView extends BoardScript {
   /** The number of skipped actions that were left out because the board reached its step limit. */
   readonly overflow: number;
   /**
-   * True if a change of mode has restored the message order that the user had earlier in that mode.
+   * True if the user has just returned to a mode, and the message order that they had left in that
+   * mode was restored.
    */
   readonly isResumed: boolean;
   /** The number of steps that solved the puzzle, or null if the steps shown do not solve it. */
@@ -146,8 +147,8 @@ function applyChange(start: Shown, change: BoardChange, isPuzzle: boolean): Show
   const later = isPuzzle ? [] : boardActions(whole).slice(step);
   const result = change.kind === 'act' ? applyAction(shown, change.action) : deliverAll(shown);
   if (!result.ok) return null;
-  // Remove later steps whose message has just been delivered or dropped. Those steps have only
-  // moved, so they must not be counted as skipped.
+  // A later step may handle the same message that the user has just delivered or dropped. Remove
+  // that step. It has in effect moved earlier, so it must not be counted as skipped.
   const made = boardActions(result.board).slice(step);
   const rest = later.filter(
     (laterAction) =>
@@ -273,8 +274,8 @@ export function createBoardViewer() {
   let last: Board | undefined;
   let lastDrawn: Simulation | undefined;
   /**
-   * The recordings from which the diagram is built. They are kept when the new board is one step
-   * after the last drawn board, so that only that step has to be added.
+   * The recordings from which the diagram is built. If the new board extends the last drawn board
+   * by one step, the recordings are reused and only that step is added.
    */
   const recordings = new Map<string, unknown>();
   function boardFrom(source: BoardSource): ReplayedBoard | null {

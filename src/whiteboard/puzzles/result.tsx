@@ -141,8 +141,8 @@ export function PuzzleResult(props: { readonly id: PuzzleId; readonly children: 
         <ContinueButton text={text} />
       </Outcome>
     );
-  // The attempt is over when no requests are left to send and all have been answered. If the puzzle
-  // has reads, open writes are ignored, because they cannot make an answered read stale.
+  // The attempt is over when all requests have been sent and answered. If the puzzle has reads,
+  // unanswered writes are ignored: answering them later cannot make an earlier read stale.
   const hasReads = view.verdicts.requests.some(({ op }) => op.f === 'read');
   const isOver =
     view.verdicts.requests.every(({ op, outcome }) => outcome || (hasReads && op.f !== 'read')) &&

@@ -20,8 +20,9 @@ const isAboutElection = ({ servers, settings, actions }: BoardView): boolean =>
     actions.some((action) => action.kind === 'timeout' && action.timer === 'election'));
 
 /**
- * Returns whether an election is in progress. A vote or a vote request can still be in flight after
- * its election has ended, so it counts only while its candidate still has that role.
+ * Returns whether an election is in progress. Votes and vote requests can remain in flight after
+ * their election has ended. Such a message therefore counts only if the server that asked for the
+ * vote is still a candidate.
  */
 const isElectionRunning = ({ servers, offers }: BoardView): boolean =>
   offers.messages.some(({ purpose, from, to, blockedBy }) => {
@@ -41,9 +42,9 @@ const namesOf = ({ nameOf, text }: BoardContext, servers: readonly RaftServer[])
 type Reason = keyof BoardMessages['raft']['reasons'];
 
 /**
- * Returns the explanation to show for a vote. The protocol has already decided the vote; this only
- * determines whether the last term or the log length was decisive under Raft's election
- * restriction.
+ * Returns the explanation to show for a vote. The protocol has already decided the vote. Raft
+ * compares two logs by their last terms and then by their lengths, and this function only works out
+ * which of the two was decisive.
  */
 function reasonFor(vote: Vote, voter: RaftServer, candidate: RaftServer): Reason {
   const hasSameTerm = lastTermOf(voter) === lastTermOf(candidate);

@@ -71,8 +71,9 @@ function Rows({ target, history, labels, text }: Shared & { readonly target: Tar
     slowClock,
     openWrite,
   });
-  // Find the systems whose "no" a relaxation might change. That excludes a "no" due to a read of a
-  // value that is never written.
+  // Find the systems whose "no" might become "yes" under looser assumptions, such as a slow clock.
+  // Skip a "no" caused by reading a value that is never written, since no assumption can change
+  // that.
   const refusing = HISTORY_SYSTEMS.filter((system) => {
     const answer = answers[system];
     return answer?.kind === 'no' && answer.basis !== 'unwritten';

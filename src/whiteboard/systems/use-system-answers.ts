@@ -1,10 +1,11 @@
 /**
  * A hook that asks a worker, for one system after another, whether that system could produce the
- * target history.
+ * target history. The target holds the typed history's operations and their order, but not the
+ * positions of their bars.
  *
- * Dragging a bar changes the history's text on every frame, but the target changes only when two
- * operations change their order. So searches are keyed by the target. A search starts after a short
- * debounce, and the answers for recent targets are cached and shown immediately.
+ * Dragging a bar changes the history's text on every frame, but changes the target only when two
+ * operations change order. Searches are therefore keyed by the target. A search starts after a
+ * short debounce, and the answers for recent targets are cached and shown immediately.
  */
 import { useEffect, useEffectEvent, useState } from 'react';
 import { createTaskRunner } from '../../worker/tasks/client.ts';

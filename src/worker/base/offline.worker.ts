@@ -118,9 +118,9 @@ async function save(wish: OfflineCacheRequest, report?: (progress: OfflineProgre
 }
 
 /**
- * Fills this build's cache according to the previous build's latest request. On a first visit,
- * downloads nothing until the page asks. An older cache without a stored request dates from a
- * release that cached everything, so everything is cached again.
+ * Fills this build's cache by repeating the latest request that the previous build received. On a
+ * first visit, downloads nothing until the page asks. If an older cache has no stored request, it
+ * comes from a release that cached everything, so this build caches everything too.
  */
 async function install(): Promise<void> {
   const older = await olderCaches();
@@ -130,8 +130,9 @@ async function install(): Promise<void> {
 }
 
 /**
- * Activates this build. The browser may delay the activation, so this first copies the new page
- * into the older caches. The older service worker then serves the new build in the meantime.
+ * Activates this build. The browser may delay the activation, and until then the old service worker
+ * keeps serving from its own cache. So first copy the new HTML page into the older caches, which
+ * makes the old worker serve the new build.
  */
 async function takeOver(): Promise<void> {
   try {
@@ -152,7 +153,10 @@ async function deleteOldCaches(): Promise<void> {
   await self.clients.claim();
 }
 
-/** An `index.html` is cached under its folder's URL, to which many hosts redirect it. */
+/**
+ * Returns the URL to cache a file under. For `index.html` this is the folder's URL, because many
+ * web hosts redirect there.
+ */
 const folderOfIndex = (url: string): string =>
   url.replace(/[?#].*$/s, '').replace(/\/index\.html$/, '/');
 

@@ -155,8 +155,8 @@ export class EngineClient {
       this.makeCurrent(previousRun, { type: 'resume', runId: previousRun.runId });
       return;
     }
-    // Keep the old run in the worker, so that returning to it is fast. Drop it instead if it was never shown, or if an
-    // intervention on it is still pending.
+    // Keep the old run in the worker, so that returning to it is fast. Drop the run instead if it
+    // was never shown, or if it has a pending intervention.
     const retain = this.isShown && !this.intervening;
     if (currentRun) this.post({ type: retain ? 'rest' : 'drop', runId: currentRun.runId });
     if (retain) this.previousRun = currentRun;
@@ -432,8 +432,9 @@ export class EngineClient {
     this.isFramePending = false;
     const frame = decodeFrame(message.packedFrame);
     this.simulationCost = message.cost;
-    // Count a new worker as recovered once it has simulated `LOOKAHEAD_TIME` past the time at which the
-    // previous worker died. After a rewind, measure from the playhead instead.
+    // After a crash, the new worker counts as recovered once it has simulated `LOOKAHEAD_TIME`
+    // beyond the point of the crash. If the user has rewound to before that point, measure from the
+    // playhead instead.
     const hasCaughtUp =
       message.lookahead.until >= Math.min(this.frameTimeAtCrash, frame.time) + LOOKAHEAD_TIME;
     if (hasCaughtUp || this.watchdog.hasRunLong) this.watchdog.recovered();

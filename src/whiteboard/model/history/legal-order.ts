@@ -1,9 +1,10 @@
 /**
- * Finds a sequential order of a typed history's operations in which each read returns the latest
- * write, and plays that order on a whiteboard.
+ * Takes a history that the user typed, and finds a sequential order of its operations in which each
+ * read returns the latest write. Can also play that order on a whiteboard.
  *
  * The order is found by a depth-first search that remembers its dead ends. If such an order exists,
- * a system can reproduce the history without any concurrency, so the full search is not needed.
+ * any system can reproduce the history by running one operation at a time, so there is no need to
+ * search the system's state space.
  */
 import type { BoardAction } from '../actions.ts';
 import { boardActions, withDeliveries, withStep } from '../board.ts';
@@ -13,9 +14,12 @@ import { mayBegin, toRequestAction } from './target.ts';
 import type { TargetHistory } from './target.ts';
 
 /**
- * Returns a valid order as a list of client indexes, each standing for that client's next
- * operation, or null if there is no valid order. A write that never completed is always included,
- * since nothing has to wait for it and it can come last.
+ * Returns a valid order of the operations, or null if there is none. The order is a list of client
+ * indexes: `[0, 1, 0]` means client 0's first operation, then client 1's first, then client 0's
+ * second.
+ *
+ * A write that never completed is always included. Nothing has to wait for such a write, so it can
+ * come last.
  */
 export function findLegalOrder(target: TargetHistory): number[] | null {
   const deadEnds = new Set<string>();

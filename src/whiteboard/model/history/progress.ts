@@ -1,9 +1,11 @@
 /**
- * Tracks a run's progress during the search for a run that reproduces a target history.
+ * Tracks how much of a target history a run has reproduced so far. The target is the history that
+ * the user typed.
  *
- * Instead of the run's full history, it stores only how many operations each client has begun and
- * ended. That is enough, because a run is rejected as soon as a result differs from the target's,
- * and no operation is started before the target's real-time order allows it.
+ * The tracker does not store the run's full history. It only counts the operations that each client
+ * has begun and ended. The counts are enough for two reasons. A run is rejected as soon as one of
+ * its results differs from the target. And an operation starts only when the target's real-time
+ * order allows it.
  */
 import type { ClientEvent, HistoryTracker, SearchHistory } from '../search/histories.ts';
 import type { TargetHistory } from './target.ts';

@@ -1,6 +1,6 @@
 /**
- * Replays a run that the search has found, to verify that it reproduces the target (the history
- * that the user typed) and to remove unnecessary steps.
+ * Replays a run that the search has found. The replay verifies that the run reproduces the target
+ * (the history that the user typed), and is also used to remove unnecessary steps.
  */
 import { performStep } from '../actions.ts';
 import type { BoardAction, BoardSimulation } from '../actions.ts';
@@ -37,8 +37,8 @@ export function reproducesTarget(
 }
 
 /**
- * Adds an action that drops the reply to each write that has no reply in the target. The write then
- * stays unanswered however many replicas receive it.
+ * Some writes in the target never get a reply. For each of them, adds an action that drops the
+ * reply. The write then stays unanswered, no matter how many replicas receive it.
  */
 export function withOpenWriteRepliesDropped(
   actions: readonly BoardAction[],

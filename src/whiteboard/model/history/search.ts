@@ -1,7 +1,7 @@
 /**
- * Answers the question "Which system could answer like this?" for one system. It looks for a run of
- * that system that reproduces the target, a history that the user typed: the same results, in the
- * same real-time order.
+ * Answers the question "Which system could answer like this?" for one system. The target is a
+ * history that the user typed. The search looks for a run of the system that gives the same results
+ * in the same real-time order.
  *
  * If a single register could give those results in some order, the operations are played in that
  * order, and the answer is yes for every system. Otherwise the answer for Raft is no, because Raft
@@ -9,8 +9,8 @@
  * comes first, because it finds a shortest run. A best-first search follows, and either finds a
  * longer run or visits every state.
  *
- * Every "yes" is verified by replaying the run. A "no" holds for three replicas with any delay or
- * loss of messages, but without crashes, timeouts or retries.
+ * Every "yes" is verified by replaying the run. A "no" assumes three replicas, and covers any delay
+ * or loss of messages. It does not cover crashes, timeouts or retries.
  */
 import { SECOND } from '../../../engine/model.ts';
 import type { BoardAction } from '../actions.ts';
@@ -64,15 +64,17 @@ interface Yes {
   readonly settings: BoardSettings;
   readonly actions: readonly BoardAction[];
   /**
-   * Whether a client switches between replicas during the run. The value is `needed` if an
-   * exhaustive search found no run without switching, and `used` if that search was not finished.
+   * Whether a client switches between replicas during the run.
+   * - `none`: no client does.
+   * - `needed`: a client does, and an exhaustive search found no run that avoids it.
+   * - `used`: a client does, but the search for a run that avoids it did not finish.
    */
   readonly hopping: 'none' | 'needed' | 'used';
   /** The host whose clock is slow, or null if all clocks are correct. */
   readonly slowClock: string | null;
   /**
-   * The index in the typed history of the write that had to be left without a reply, or null if
-   * there is none.
+   * If the run had to leave a write unanswered, the index of that write in the typed history.
+   * Otherwise null.
    */
   readonly openWrite: number | null;
 }

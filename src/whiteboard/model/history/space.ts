@@ -1,20 +1,19 @@
 /**
- * Defines the state space of a system's runs that stay consistent with a target, the history that
- * the user typed. A step is either a request that the target allows now, sent to any replica, or
- * the delivery of a message. Every replica is tried, even if the replicas look symmetric, because a
- * slow clock or a leader makes them differ.
+ * Defines the state space in which the search tries to reproduce a target, which is a history that
+ * the user typed. The space holds only runs that agree with the target so far. A step either
+ * delivers a message, or sends a request that the target allows now. A request is tried at every
+ * replica, because a slow clock or a leader can make seemingly symmetric replicas differ.
  *
  * Two reductions keep the space small without losing any result.
  *
  * First, a reply is always delivered in the same step as the message that caused it. Delaying the
- * reply would only make an operation end later. Ending earlier never rules anything out, because
- * the target only requires certain operations to have ended before others begin. A run in which a
- * reply must not count is still covered, by delaying the original message until its operation has
- * ended.
+ * reply would only make an operation end later. That never helps, because the target only requires
+ * certain operations to end before others begin. Some runs need a reply to arrive too late to
+ * count. The search finds those by delaying the original message until its operation has ended.
  *
- * Second, the messages of a finished read are discarded. At most they would repair a replica. The
- * write's own replication message has the same effect, and it has either reached that replica
- * already or is still waiting.
+ * Second, the messages of a finished read are discarded. At most they would repair a replica by
+ * giving it a write. The write's own replication message does the same, and that message has either
+ * arrived already or can still be delivered.
  */
 import { mixHash } from '../../../engine/kernel/random.ts';
 import type { Board } from '../board.ts';
@@ -45,9 +44,9 @@ interface Step {
 }
 
 /**
- * Builds the two state spaces in which the search looks for `target`: in `hopping` a client may
- * switch replicas, and in `sticky` it may not. `start` must be a board without requests. Its only
- * action, if it has any, makes a clock slow.
+ * Builds two state spaces in which to search for `target`. In `hopping` a client may switch
+ * replicas, and in `sticky` it may not. `start` must be an empty board, except that it may have one
+ * action that makes a clock slow.
  */
 export function targetSpaces(start: Board, target: TargetHistory) {
   const { settings } = start;

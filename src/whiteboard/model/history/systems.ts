@@ -1,6 +1,6 @@
 /**
- * The replication systems for which the app checks whether they could produce a history that the
- * user typed.
+ * The replication systems that a typed history is checked against. For each one, the app finds out
+ * whether it could produce the history.
  */
 import type { BoardSettings } from '../settings.ts';
 

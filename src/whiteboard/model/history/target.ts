@@ -52,9 +52,9 @@ export function toRequestAction(
 }
 
 /**
- * Returns the clients whose last operation is a completed write that another operation must follow.
- * Only these writes are worth leaving unanswered: for any other write, doing so would change
- * nothing or would block its client's later operations.
+ * Returns the clients whose last write is worth leaving unanswered. The write must be the client's
+ * last operation, must have completed, and must precede some other operation. Leaving any other
+ * write unanswered would either change nothing or block the client's later operations.
  */
 export const clientsWithAwaitedWrite = (target: TargetHistory): number[] =>
   [...target.keys()].filter((client) => {

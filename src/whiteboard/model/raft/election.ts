@@ -1,6 +1,7 @@
 /**
- * Finds out who would vote for a server. The real protocol decides: on a copy of the simulation, the server times out,
- * and every vote request and every reply that can arrive is delivered, oldest first.
+ * Finds out who would vote for a server, by running the real protocol on a copy of the simulation.
+ * The server is made to time out. Then all deliverable vote requests and replies are delivered,
+ * oldest first.
  */
 import type { Flight } from '../../../engine/kernel/ports.ts';
 import type { RaftNote } from '../../../engine/protocol/raft/messages.ts';

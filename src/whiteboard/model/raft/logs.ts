@@ -12,8 +12,8 @@ import type { Election } from './election.ts';
 export interface BoardEntry {
   readonly term: number;
   /**
-   * The client request in this entry. It is null for an entry of the initial logs that the user
-   * typed, and for a no-op.
+   * The client request in this entry. Null for a no-op, and for an entry in the initial logs that
+   * the user typed.
    */
   readonly request: OperationId | null;
   /** True for the no-op entry with which a leader begins its term. */

@@ -38,8 +38,8 @@ const VOTED_FOR = /\bvoted[ _]?for\s*[:=]?\s*(\(\w\)|(?:server |node )?[^\s,;:|)
 const VOLATILE = /\b(?:commit(?:[ _]?index)?|last[ _]?applied)\s*[:=]?\s*(\d+)/gi;
 const NOTHING = /^(?:[-–—_∅]+|empty|none|null|nil|nobody)$/i;
 /**
- * Matches the mark that books put next to a leader. The parser rejects this mark, because a board
- * cannot start with a leader and the mark would otherwise be read as a command.
+ * Matches the mark that books put next to a leader. A board cannot start with a leader, so the
+ * parser rejects the mark. Without this check, the mark would be read as a command.
  */
 const LEADER_MARK = /^(?:L|[Ll]eader|LEADER)$/;
 const NUMBER = /^t?(\d+)$/i;
@@ -124,8 +124,8 @@ function entriesIn(text: string, entryBracket: string | undefined): ParsedLogEnt
 
 /**
  * Returns the opening bracket that the text puts around each entry, or undefined if entries are not
- * bracketed. Without this, a log with a single bracketed entry would be mistaken for a bracketed
- * list.
+ * bracketed. The parser needs this because one line alone is ambiguous: `(2, 5)` could be a single
+ * entry or a list of two entries.
  */
 export const detectEntryBracket = (text: string): string | undefined =>
   /\)[ ,|]*\(|\][ ,|]*\[|\}[ ,|]*\{|⟩[ ,|]*⟨/.exec(text)?.[0].at(-1);

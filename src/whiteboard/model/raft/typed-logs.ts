@@ -2,11 +2,12 @@
  * Converts Raft logs that the user has typed into the settings and labels of a whiteboard, or
  * reports why Raft could not have produced those logs.
  *
- * An exercise rarely gives a server's full state, so two things are filled in. A server without a
- * current term gets the highest term in the text, so that elections are decided by the logs alone.
- * If a server's current term already has entries and no vote is given, the server is assumed to
- * have voted for the server with the most of those entries. Otherwise that term could elect a
- * second leader.
+ * An exercise rarely gives a server's full state, so two things are filled in:
+ * - The current term defaults to the highest term in the text, so that the logs alone decide
+ *   elections.
+ * - If a server's current term already has log entries, that term had a leader. The server's vote
+ *   then defaults to the server that holds the most of those entries. With no vote recorded, the
+ *   term could elect a second leader.
  */
 import { LOG_COMMANDS_LABEL_KEY, LABEL_LENGTHS, logEntryId } from '../labels.ts';
 import type { BoardLabels } from '../labels.ts';
@@ -68,8 +69,8 @@ const indexPosition = (lines: readonly ParsedServerLine[]): number | undefined =
   );
 
 /**
- * Returns whether the line is an unnamed row of consecutive numbers. Above named servers, such a
- * line is more likely a row of indexes than a log.
+ * Returns whether the line has no server name and holds only consecutive numbers. If the lines
+ * below it do have names, it is more likely a table header of indexes than a log.
  */
 const isRowOfIndexes = ({ name, entries }: ParsedServerLine): boolean =>
   name === undefined &&

@@ -1,6 +1,6 @@
 /**
  * A best-first search of a state space. It always expands the state that has made the most
- * progress, and among equals the most recently found. Each state is visited once.
+ * progress. On a tie, it takes the state that was found most recently. Each state is visited once.
  *
  * It reaches a deep goal much sooner than breadth-first search, but its path may not be the
  * shortest. If there is no goal, it visits every state, as breadth-first search does.

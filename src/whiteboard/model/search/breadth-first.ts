@@ -43,8 +43,8 @@ export type SearchOutcome = NotFoundResult | { readonly kind: 'found'; readonly 
 export interface SearchOptions<State = SearchState> {
   readonly isGoal: (state: State) => boolean;
   /**
-   * Returns true if the state need not be expanded, because its successors cannot be goals unless
-   * the state itself is.
+   * Returns true if the state need not be expanded. This is safe when further steps cannot turn a
+   * state that misses the goal into one that meets it.
    */
   readonly isFinal: (state: State) => boolean;
   readonly maxStates: number;

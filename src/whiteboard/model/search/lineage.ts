@@ -1,8 +1,8 @@
 /**
- * Returns a function that computes a value for a tree node from the value of its parent. It caches
- * only the values along the path from the root to the most recent node. That is effective because
- * consecutive nodes in a search share most of their ancestors. A larger cache would only fill the
- * heap's old generation with garbage.
+ * Returns a function that computes a value for a tree node from the value of its parent. Values are
+ * cached only along the path from the root to the most recent node. This small cache is enough,
+ * because consecutive nodes in a search share most of their ancestors. A larger cache would only
+ * leave more long-lived objects for the garbage collector.
  */
 export function memoizeAlongPath<Node, Value>(
   root: readonly [Node, Value],

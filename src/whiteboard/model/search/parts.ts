@@ -71,18 +71,18 @@ export interface MessagePart extends Part {
   /** The index of that request among the requests of its client. */
   readonly ordinal: number;
   /**
-   * The id of the reply that this message carries or asks for. The message has an effect only while
-   * replica `awaitedBy` is waiting for that reply. Both fields are -1 if the message can always
-   * have an effect.
+   * The id of the reply that this message carries or asks for. `awaitedBy` is the replica that
+   * needs the reply. Once that replica stops waiting for it, the message has no effect. Both fields
+   * are -1 for a message whose effect does not depend on such a wait.
    */
   readonly reply: number;
   readonly awaitedBy: number;
 }
 
 /**
- * The times, in milliseconds and in order, that a state contains as timestamps. A state refers to a
- * time by its index in this list, so paths that do the same things at different times lead to the
- * same state. A time is appended when it is first referred to.
+ * The timestamps that occur in a state, in milliseconds and in order. A state stores a timestamp's
+ * index in this list, and not the time itself. Two paths that do the same things at different times
+ * therefore lead to the same state. A time is appended to the list when it is first used.
  */
 export type RankedTimes = number[];
 
@@ -149,8 +149,8 @@ export class StatePartTable {
   message(simulation: Simulation, flight: Flight, ticks: RankedTimes): MessagePart {
     const { from, to, serves, payload, cause, index } = flight as TransitMessage;
     const { timeout, loss } = this.allows;
-    // When exact times matter, include the message's cause, because it seeds the random deadline of
-    // any timer that the message sets.
+    // When exact times matter, include the event that caused the message. If the message sets a
+    // timer, the timer's random deadline is seeded from that cause.
     const draws = this.isExact && timeout && [cause, index];
     const id = this.numberOf(this.context(simulation, ticks).text([from, to, payload, draws]));
     const known = this.messages.get(id);

@@ -1,6 +1,6 @@
 /**
- * Works out the scope of a search from a whiteboard: which of its requests can be made, which
- * faults are allowed, and which of its faults the search cannot try.
+ * Works out the scope of a search from a whiteboard. The scope says which requests the search can
+ * make, which faults it may inject, and which of the board's faults it cannot try.
  */
 import type { ActionOf, BoardAction } from '../actions.ts';
 import { MODE_TRAITS, clientIdsOf, replicaIdsOf } from '../settings.ts';
@@ -10,8 +10,9 @@ import type { AllowedFaults } from './parts.ts';
 type Kind = BoardAction['kind'];
 
 /**
- * For each kind of fault that can be allowed, the actions that count as such a fault (`uses`), and
- * the actions that can come only after such a fault (`follows`).
+ * Maps each kind of fault to whiteboard actions. `uses` lists the actions that are such a fault,
+ * such as `drop` for a loss. `follows` lists the actions that can only come after the fault, such
+ * as `resend`.
  */
 const ALLOWED_ACTIONS: Record<keyof AllowedFaults, { uses: Kind[]; follows: Kind[] }> = {
   loss: { uses: ['drop', 'lose-answer'], follows: ['resend'] },

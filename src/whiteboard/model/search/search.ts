@@ -63,7 +63,7 @@ interface Scope extends SearchCoverage {
 export type BoardSearchResult = Scope &
   /**
    * In a `found` result, `actions` meet the goal and `run` plays them. If `isShortest` is false,
-   * they are the board's own actions, for which no shorter run was found.
+   * the search found nothing shorter than the board's own actions, and returns those.
    */
   (
     | {
@@ -106,9 +106,9 @@ const stageOf = ({ settings, simulation }: Board): BoardSimulation => ({
 });
 
 /**
- * Returns a function that tests whether a state meets the goal, by replaying its path and running
- * the real checkers. Each distinct client history is tested only once. If the goal also depends on
- * the replicas' data, each combination of history and data is tested once.
+ * Returns a function that tests whether a state meets the goal. The test replays the state's path
+ * and runs the real checkers. To save time, each distinct client history is tested only once. If
+ * the goal also depends on the replicas' data, each combination of history and data is tested once.
  */
 function goalTest(start: Board, goal: BoardGoal): SearchOptions['isGoal'] {
   const tried = new Set<number | string>();
@@ -139,12 +139,11 @@ function startOf(board: Board): Board {
 }
 
 /**
- * Returns false if no order of events can lose a write. The search then looks only for violations,
- * which is cheaper, because checking for lost writes needs a replay for every state of the
- * replicas' data.
+ * Returns false if no order of events can lose a write. The search can then skip the check for lost
+ * writes, which is costly: it needs a replay for every state of the replicas' data.
  *
  * Raft keeps every confirmed entry unless a follower is promoted. Dynamo syncs to disk before it
- * acknowledges, so it loses a write only to another write of the same key.
+ * acknowledges, so it loses a write only when another write overwrites the same key.
  */
 function mayLoseWrite({ settings, simulation }: Board, { requests, allows }: Scope): boolean {
   const keys = requests.flatMap(({ request }) => (request.kind === 'change' ? request.key : []));

@@ -33,8 +33,8 @@ import type { Transition } from './transitions.ts';
  */
 const USED = { loss: 1, crash: 2, promote: 4, timeout: 8, clientFault: 16 } as const;
 /**
- * The multiplier for the bits of `SearchState.faults` above the flags. Those bits hold the index,
- * plus one, of the client that may resend its request, or 0 if no client may.
+ * Above its flag bits, `SearchState.faults` records which client may resend its request. It stores
+ * `(client index + 1) * RESENDER` there, or 0 if no client may resend.
  */
 const RESENDER = 32;
 
@@ -74,9 +74,9 @@ interface SpaceOptions {
    */
   readonly histories?: HistoryTracker;
   /**
-   * True if every clock that `start` skews stays below zero for the whole run. Such a clock's
-   * timestamps simply count up from 1, so only the order of the steps matters, and not their exact
-   * times.
+   * True if every skewed clock in `start` is so far behind that it stays below zero for the whole
+   * run. Timestamps from such a clock simply count up from 1. Only the order of the steps then
+   * matters, and not their exact times.
    */
   readonly hasOnlyStoppedClocks?: boolean;
 }
@@ -140,8 +140,8 @@ export class StateSpace {
     this.transitions = new TransitionSimulator(start, this.parts);
     this.hosts = simulation.scenario.hosts.map(({ id }) => id);
     this.clients = clientIdsOf(settings).map((client) => {
-      // Adapt the requests to the board's settings. A move's replica determines which part of the
-      // state is updated, so it must be the replica that really receives the request.
+      // Adapt the requests to the board's settings, so that each names the replica that will really
+      // receive it. The search updates only the replica that a move names.
       const own = adaptRequestsToSettings(settings, requests).filter(
         (request) => request.client === client,
       );
@@ -196,9 +196,9 @@ export class StateSpace {
   }
 
   /**
-   * Returns the states that can be reached in one step. Each event has two entries: the state with
-   * its replies delivered, and then the state with its replies held back. An entry is null if there
-   * is no such step. Because of this order, among equally short runs the search prefers those that
+   * Returns the states that can be reached in one step. Each event gives two entries. In the first,
+   * the event's replies are delivered, and in the second they are held back. An entry is null if
+   * there is no such step. This order makes the search prefer, among equally short runs, those that
    * hold back no reply.
    */
   successors(state: SearchState): (SearchState | null)[] {
@@ -290,8 +290,8 @@ export class StateSpace {
     slot: number,
     id: number,
   ): Transition | null {
-    // After a client fault, include the history in the cache key. How the client handles a reply
-    // then no longer depends only on the replica that sends it.
+    // Normally, the way a client handles a reply depends only on the replica that sends it. After a
+    // client fault, it also depends on the history, so include the history in the cache key.
     const history = state.faults & USED.clientFault ? state.history.id + 1 : 0;
     const context = history * 2 ** 20 + this.clockOf(state, event.kind === 'reply');
     const byContext = (this.known[state.replicas[slot]!.id] ??= new Map());
