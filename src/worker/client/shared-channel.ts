@@ -27,8 +27,8 @@ export function sharedChannel(open: OpenWorkerChannel): OpenWorkerChannel {
 
   const route = (message: FromWorkerMessage): void => {
     const runId = message.runId % IDS_PER_CLIENT;
-    // Send `fetching` to every client. A download delays the replies to all of them, and the other
-    // clients would mistake the delay for a hang.
+    // Send `fetching` to every client. A download delays the replies to all clients, and a client
+    // that was not told would mistake the delay for a hang.
     if (message.type === 'fetching')
       for (const { onMessage } of clients.values()) onMessage({ ...message, runId });
     else clients.get(message.runId - runId)?.onMessage({ ...message, runId });

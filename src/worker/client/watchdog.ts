@@ -3,9 +3,10 @@ const SILENCE_MS = 2000;
 /** Extra timeout per operation in the history, because sending a long history takes seconds on a slow device. */
 const PER_OPERATION_MS = 0.1;
 /**
- * The timeout while the worker is loading code: before its first message, or during a fetch. This
- * timeout also applies to a run with a user's protocol, since a slow device needs seconds to detect
- * an endless loop in that code.
+ * A longer timeout, used in two cases:
+ * - The worker is loading code, either before its first message or during a fetch.
+ * - The run has a user-written protocol. A slow device needs seconds to detect an endless loop in
+ *   such code.
  */
 const LONG_SILENCE_MS = 15_000;
 const MAX_RESTARTS = 3;

@@ -35,8 +35,9 @@ function electorateOf(simulation: Simulation) {
 }
 
 /**
- * Returns true if `follower` still receives a leader's heartbeats. A leader that cannot receive
- * messages can still send heartbeats, so no election timeout fires until that leader steps down.
+ * Returns true if `follower` still receives a leader's heartbeats. This matters in a one-way
+ * partition, where a leader receives nothing but can still send. Its heartbeats then keep election
+ * timeouts from firing until it steps down.
  */
 function receivesHeartbeats(
   simulation: Simulation,
@@ -129,9 +130,9 @@ export function candidateVoteCounts(simulation: Simulation, election: Election):
 }
 
 /**
- * Returns each candidate's vote count in a user's protocol that exports `raftState`. Returns null
- * for any other protocol. A vote counts as soon as it is cast, even if the candidate has not
- * received it.
+ * For a user-written protocol that exports `raftState`, returns each candidate's vote count.
+ * Returns null for any other protocol. A vote counts as soon as it is cast, even if the candidate
+ * has not received it.
  */
 export function customProtocolVoteCounts(simulation: Simulation): CandidateVotes[] | null {
   const declares = simulation.replicas.some(
@@ -162,8 +163,8 @@ export function findDoubleVote(simulation: Simulation): Pick<FaultEffects, 'doub
   const { hosts, raft } = displayedDataOf(scenario).settings;
   const { slot, first, second } = moments.doubleVote;
   const { term } = second;
-  // Report a double vote only if a bug is injected. Terms restart after a mode switch, so in a
-  // correct run the two votes belong to different elections.
+  // Report a double vote only if a bug is injected. A correct run can also show two votes in one
+  // term, because terms restart after a mode switch. Those votes belong to different elections.
   if (!raft?.bug || simulation.facts(slot)?.term !== term) return {};
   const host = hosts[replicas[slot]!.id]!;
   return { doubleVote: { host, term, first: hosts[first.to]!, second: hosts[second.to]! } };

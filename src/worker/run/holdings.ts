@@ -69,8 +69,8 @@ function contributionsOf({ services }: Scenario, key: Key, asked: readonly Opera
 }
 
 /**
- * Returns the amount that each replica is missing. A replica is listed only if it lacks writes that
- * finished at least a second ago.
+ * Returns, for each replica of a counter, the total amount of the writes that it lacks. A replica
+ * is listed only if it lacks writes that finished at least a second ago.
  */
 function missingAmountsOf(
   simulation: Simulation,

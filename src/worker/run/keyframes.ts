@@ -21,8 +21,8 @@ interface Keyframe {
 const MAX_KEYFRAMES = 56;
 const MIN_KEYFRAMES = 6;
 /**
- * Once the history has more operations than this, fewer keyframes are kept, to save memory: one fewer for every
- * `OPERATIONS_PER_CLONE` extra operations.
+ * Above this number of operations in the history, fewer keyframes are kept, to save memory. The
+ * limit drops by one keyframe for every `OPERATIONS_PER_CLONE` further operations.
  */
 const LARGE_HISTORY = 50_000;
 const OPERATIONS_PER_CLONE = 5000;
@@ -52,8 +52,9 @@ export class Keyframes {
    */
   private nearSeeks: Keyframe[] = [];
   /**
-   * The extra keyframes just behind the playhead, oldest first. A space-time diagram usually replays
-   * the last second or two, and starts from one of these.
+   * The extra keyframes just behind the playhead, oldest first. Drawing a space-time diagram
+   * usually means replaying the last second or two, and that replay starts from one of these
+   * keyframes.
    */
   private trailing: Keyframe[] = [];
   private msPerEvent = 0;

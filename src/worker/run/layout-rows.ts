@@ -43,13 +43,13 @@ export interface LayoutRow extends Pick<
   /** The leader when the fault began. If there was no fault, this is the current leader. */
   readonly leader: string | null;
   /**
-   * Set if the fault could not be applied as the user meant it in this layout, for example to the
-   * leader.
+   * Set if, in this layout, the fault could not hit what the user aimed it at, such as the leader.
    */
   readonly miss: MissedIntervention | null;
   /**
-   * Set if a fault does not fit this layout: the layout lacks the targeted host, or adds a host
-   * that the fault does not cover. The row is then not comparable, and must not be scored.
+   * Set if a fault does not fit this layout. Either the layout lacks the targeted host, or it has
+   * an extra host that the fault does not cover. The row is then not comparable with the others,
+   * and must not be scored.
    */
   readonly escaped: EscapedFault | null;
   readonly hasFewRequests: boolean;

@@ -1,10 +1,11 @@
 /**
- * Measures for how long the value that a client last saw has been stale. Only the simulator can
- * know this, not the client.
+ * Measures how long the value that a client last saw has been stale. Only the simulator can know
+ * this, not the client.
  *
- * A value is stale from the time when the first acknowledged write that it lacks completed, but not
- * from before the client saw the value. For a CRDT, the data type decides whether a value lacks an
- * update. For a register, the code follows each version's chain of ancestors.
+ * A value is stale if it lacks an acknowledged write. Staleness is counted from the completion of
+ * the first such write, or from when the client saw the value if that is later. For a CRDT, the
+ * data type decides whether a value lacks an update. For a register, the code follows each
+ * version's chain of ancestors.
  */
 import { binarySearchFirst, INITIAL_VERSION_ID } from '../../engine/internal.ts';
 import type {
@@ -55,9 +56,9 @@ function notMergedSince(
   const isMissed = ({ reply }: OperationRecord): boolean =>
     simulation.lacks(service, key, known, { ...reply, data: reply?.data ?? null });
   const first = [...byReplica.values()]
-    // Skip a replica if the client's value includes that replica's last update, which covers all
-    // its earlier updates. Testing each update separately would report an item that was added and
-    // then removed as missing.
+    // Skip a replica if the client's value includes that replica's last update, since the last
+    // update covers all earlier ones. Testing each update separately would be wrong: an item that
+    // was added and later removed would count as missing.
     .filter((updates) => isMissed(updates.at(-1)!))
     .map((updates) => firstOf(updates, isMissed));
   return first.length === 0 ? null : Math.min(...first.map(({ finishedAt }) => finishedAt));
@@ -72,10 +73,12 @@ function firstOf<T>(all: readonly T[], isMissed: (update: T) => boolean): T {
 }
 
 /**
- * Caches the results of walking through ancestors. For each version that a client knows, this maps
- * a later version to the completion time of the first write among that version's ancestors that the
- * client lacks. A busy key's versions have thousands of ancestors, so each walk stops at the first
- * cached version.
+ * Caches the results of walking through a version's ancestors. There is one inner map for each
+ * version that a client knows. Its keys are later versions. Each value is the completion time of
+ * the first write that the client lacks among that later version's ancestors.
+ *
+ * On a busy key a version has thousands of ancestors, so each walk stops at the first cached
+ * version.
  */
 const firstMissed = new WeakMap<Simulation, Map<string, Map<VersionId, Micros>>>();
 

@@ -3,9 +3,9 @@ import type { DisplayedData } from '../shared/focus.ts';
 import type { PartitionSide, RunSummary } from '../shared/summary-types.ts';
 
 /**
- * Returns the balance that each side of the current partition started from. It finds the side's
- * latest write, and follows the payments made on that side back to the balance that the first
- * payment read.
+ * Returns the balance that each side of the current partition started from. For each side, this
+ * starts at the latest write and follows the side's payments backwards. The result is the balance
+ * that the side's first payment read.
  */
 export function startBalancesOf(
   simulation: Simulation,

@@ -161,8 +161,9 @@ function isLacking(value: Value, other: Value, lacks: (value: Value, other: Valu
 }
 
 /**
- * Returns a function that tests whether a CRDT replica is stale, meaning that it lacks an update held across a
- * partition. Updates missing within its own side are ignored, since some are always in flight.
+ * Returns a function that tests whether a CRDT replica is stale. A replica is stale if it lacks an
+ * update that exists on another side of a partition. Updates from its own side are ignored, since
+ * some of them are always in flight.
  */
 function missingMerged(simulation: Simulation, scenario: Scenario): IsStale {
   const cut = scenario.fibres.filter((_, fibre) => simulation.cuts[fibre]! >= 0);
@@ -236,9 +237,9 @@ function replicaFrames(simulation: Simulation, scenario: Scenario): ReplicaFrame
       up,
       paused,
       role,
-      // Report only a leader's term. A candidate's term rises with every election, which would keep
-      // re-rendering the map's labels. The exception is a Raft written by the user, which the
-      // engine classifies as `versions` and whose replicas all show their terms.
+      // Report the term only for a leader. A candidate's term rises with every election, which
+      // would keep re-rendering the map's labels. The exception is a user-written Raft, where every
+      // replica shows its term. Such a protocol has `agreesBy` set to `versions`.
       term: facts && (role === 'leader' || protocol.agreesBy === 'versions') ? facts.term : 0,
       value: value?.data ?? null,
       stale: value !== undefined && misses(value, host),

@@ -61,9 +61,9 @@ type Wanted = Reading | { casesOf: Reading } | { requestsOf: RequestQuery } | Me
 type Of<Kind extends RunQuery['kind']> = Extract<RunQuery, { readonly kind: Kind }>;
 
 /**
- * Returns true for a request that can be answered from the displayed simulation: a list of
- * requests, or the grid of writes. These are requested often, so they must not need a replay each
- * time.
+ * Returns true if `request` can be answered directly from the displayed simulation. This holds for
+ * a list of client requests and for the grid of writes. The page asks for both often, so they must
+ * not need a replay each time.
  */
 const isOfFrame = (request: Wanted): boolean =>
   'requestsOf' in request || ('mechanism' in request && request.columns !== undefined);
@@ -76,8 +76,8 @@ function versionsIn(simulation: Simulation): string {
 
 export class QueryRunner {
   /**
-   * Exposes `ReplayRunner` through this lazy-loaded module. The playground has already loaded the
-   * module by the time the user asks for a replay.
+   * Makes `ReplayRunner` available through this lazy-loaded module. The playground loads this
+   * module early, so a replay needs no further download.
    */
   static readonly Replays = ReplayRunner;
   private readonly host: RunHost;
@@ -258,8 +258,9 @@ export class QueryRunner {
   }
 
   /**
-   * Returns the time at which the replicas reached the versions that they hold in `ahead`, the look-ahead simulation.
-   * Finds it by replaying the run from time `from`.
+   * Returns the time at which the replicas reached their final versions, meaning the versions that
+   * they hold in the look-ahead simulation `ahead`. The time is found by replaying the run from
+   * `from`.
    */
   private *convergenceTime(
     from: Micros,

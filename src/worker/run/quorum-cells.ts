@@ -24,8 +24,8 @@ export interface QuorumCellsInput {
 }
 
 /**
- * The running hosts that can reach the quorum for a read, and the running hosts that can reach the
- * quorums for a payment.
+ * The running hosts that can serve each kind of request. A read needs a read quorum, and a payment
+ * needs both a read and a write quorum.
  */
 interface Served {
   readonly readers: readonly string[];

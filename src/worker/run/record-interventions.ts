@@ -26,8 +26,8 @@ export interface RunOnScreen {
 }
 
 /**
- * Returns extra interventions to record although they have no effect in this run. It is called only
- * if a requested intervention did have an effect.
+ * Returns extra interventions that must be recorded even though they have no effect in this run.
+ * The callback is called only if one of the requested interventions did have an effect.
  */
 export type FollowUpInterventions = (changed: Simulation) => readonly UntimedIntervention[];
 
@@ -66,9 +66,9 @@ export function recordInterventions(
 }
 
 /**
- * Returns the interventions that have already taken effect, to which a new intervention can be
- * appended. The list must stay sorted by time. So an intervention that took effect earlier than its
- * recorded time is given the time at which it did take effect.
+ * Returns the interventions that have already taken effect, as a list to which a new one can be
+ * appended. An intervention can take effect earlier than its recorded time. It is then given that
+ * earlier time, so that the list stays sorted after the append.
  */
 function interventionsSoFar({ run, played, resolution, now }: Simulation): Intervention[] {
   const resolved = played.interventions.length - resolution.transfers.length;

@@ -21,9 +21,9 @@ const parts = new WeakMap<
 >();
 
 /**
- * The scenarios whose measured time window restarts when the sides of a partition change. In other
- * scenarios, several faults in a row count as one incident, because the narration quotes the
- * incident's totals.
+ * The free-play scenarios. In these, the metrics' time window restarts whenever the sides of a
+ * partition change. In other scenarios, several faults in a row share one window, because the
+ * narration quotes totals for the whole incident.
  */
 const FREE_PLAY = new Set(['mumbai', 'india', 'india-five-cities']);
 

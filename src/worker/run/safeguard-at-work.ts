@@ -39,8 +39,8 @@ export function findActiveSafeguard(
       : {};
   }
 
-  // Report no safeguard if the partition leaves several replicas on more than one side. The
-  // important fact then is which side has the majority.
+  // Report no safeguard if two or more sides of the partition have several replicas each. In that
+  // case, what matters is which side has the majority.
   if (agreesBy !== 'log' || sides.filter(({ hosts }) => hosts.length > 1).length > 1) return {};
   const { lostMajority, preVotedAt, led } = moments;
   if (lostMajority && lostMajority.at >= since)

@@ -54,8 +54,8 @@ function distinctCountOf(sides: readonly number[][]): number {
 const RECENT: Micros = 4_000_000;
 
 /**
- * Returns true if Paxos proposers have recently competed, and more recent requests timed out than
- * were answered.
+ * Returns true if Paxos is suffering from contention. That means proposers have recently competed,
+ * and among the recent requests, timeouts outnumber answers.
  */
 function isContended(
   { moments, now, operations }: Simulation,
@@ -143,8 +143,8 @@ function cutOffClientsIn(
   if (new Set(sideOfSite).size < 2) return {};
   const hosted = new Set(settings.hosts.map(sideOf));
   const anyHosted = new Set(scenario.hosts.map(({ id }) => sideOf(id)));
-  // A client of the displayed service needs one of that service's hosts on its side. For other
-  // clients, any host counts.
+  // A client is stranded if its side of the partition has no host that it can use. A client of the
+  // displayed service needs one of that service's hosts. For other clients, any host counts.
   const strandedSites = scenario.sites.flatMap(({ id }, index) => {
     const isStranded = (client: ClientSettings): boolean =>
       client.site === id &&

@@ -8,7 +8,7 @@ export type EventTimesByKind = Readonly<Record<StepTarget, readonly Micros[]>>;
 
 /**
  * Returns the times at which an intervention starts or ends a fault. A storm (timed message loss)
- * does both.
+ * has both a start and an end.
  */
 function faultTimes(intervention: Intervention): readonly Micros[] {
   if ('client' in intervention || intervention.kind === 'members') return [];

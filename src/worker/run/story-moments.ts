@@ -1,6 +1,6 @@
 /**
- * Computes the summaries for a run's story, its step-by-step narration: one for each narrated time,
- * and one for the end of the run in each other mode.
+ * Computes the run summaries that a story needs. A story is the step-by-step narration of a run. It
+ * needs a summary at each narrated time, and one at the end of the run in each of the other modes.
  */
 import { Replayer, runWithProgress } from '../../engine/internal.ts';
 import type { Micros, Run, Scenario, ReplayUpdate, ReplayWatch } from '../../engine/internal.ts';

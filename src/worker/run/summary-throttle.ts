@@ -1,4 +1,7 @@
-/** Limits run summaries sent to the UI to five a second, or one a second if only details like the trace hash change. */
+/**
+ * Limits how often run summaries are sent to the UI. The limit is five a second. If only details
+ * such as the trace hash have changed, it is one a second.
+ */
 import type { Micros, Scenario, Simulation } from '../../engine/internal.ts';
 import { measuredKeyFilter } from '../shared/focus.ts';
 import type { RunSummary } from '../shared/summary-types.ts';

@@ -186,8 +186,9 @@ function interventionWarningsOf({
   interventionWarnings,
   run,
 }: Simulation): Pick<RunSummary, 'interventionWarnings'> {
-  // Ignore most warnings about a built-in scenario's timeline. That timeline is shared by all of
-  // the scenario's options, and the user may repair a fault before the timeline does.
+  // Ignore most warnings about a built-in scenario's timeline, because its entries often have no
+  // effect for harmless reasons. The same timeline serves all of the scenario's options, and the
+  // user may repair a fault before the timeline does.
   const isOwn = typeof run.scenario !== 'string';
   const all = interventionWarnings.filter(
     ({ cause, entry }) =>
@@ -232,7 +233,8 @@ const VOLATILE_FIELDS = [
 export function summaryKey(summary: RunSummary): string {
   const { operations, violations, lostWrites, series: _, lastRequests: _last, ...rest } = summary;
   const late = summary.phones.map(({ staleFor }) => staleFor !== null);
-  // Comparing lengths is enough: an operation may finish without changing a length, but it changes `rest.meters`.
+  // For these lists, comparing lengths is enough. An operation that finishes changes no length, but
+  // it does change `rest.meters`, which is compared too.
   const lengths = [operations.length, violations.length, lostWrites.length];
   return JSON.stringify([lengths, late, rest], (name, value: unknown) =>
     VOLATILE_FIELDS.includes(name) ? undefined : value,

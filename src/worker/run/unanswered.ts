@@ -15,9 +15,9 @@ const RECENT: Micros = 10_000_000;
 const IN_A_ROW = 3;
 
 /**
- * Finds the replicas whose recent requests all went unanswered. This is checked while messages are
- * blocked, held or delayed, or while a forced takeover is pending, because then even a replica that
- * has a quorum may fail to answer.
+ * Finds the replicas whose recent requests all went unanswered. Some faults can make a replica fail
+ * to answer even though it has a quorum, and the check runs only during those. They are blocked,
+ * held or delayed messages, and a pending forced takeover.
  */
 export function findUnresponsiveHosts(
   simulation: Simulation,
@@ -58,8 +58,8 @@ export function findUnresponsiveHosts(
 }
 
 /**
- * Finds the followers that recently failed requests for lack of a leader although the leader did
- * not change. The cause is a slow or lossy link, which makes them miss heartbeats.
+ * Finds the followers that are missing heartbeats because of a slow or lossy link. Such a follower
+ * has recently failed requests because it knew no leader, even though the leader did not change.
  */
 export function findHostsMissingHeartbeats(
   simulation: Simulation,

@@ -41,8 +41,9 @@ function newestAcknowledged(simulation: Simulation, key: Key): OperationRecord |
 }
 
 /**
- * Returns the newest acknowledged write of `key` in the run and, for each replica, the newest acknowledged write that
- * it has applied. A value is up to date only if it reflects all of them.
+ * Returns the writes of `key` that a value must reflect in order to count as up to date. One is the
+ * newest acknowledged write in the whole run. The others are, for each replica, the newest
+ * acknowledged write that the replica has applied.
  */
 export function latestAcknowledgedVersions(simulation: Simulation, key: Key): readonly VersionId[] {
   const living = new Set<VersionId>();

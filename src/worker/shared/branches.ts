@@ -40,7 +40,8 @@ export function branchRestoredByUndo(
   const { run, branches } = checkpoint;
   const interventions = run.interventions.slice(0, -newest.length);
   const leftAt = newest[0]!.at - 1;
-  // Ignore branches that were saved by an undo. They can be recognised by containing an undone intervention.
+  // An undo also saves a branch, and such branches must be ignored here. They can be recognised
+  // because they contain an intervention that was undone.
   const undone = [...checkpoint.undone.flat(), ...newest];
   return branches.findLast(
     (branch) =>

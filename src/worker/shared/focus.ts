@@ -1,6 +1,7 @@
 /**
- * Describes the focus, which is the data on display: one service, and those of its keys that hold
- * one kind of value, such as wallets. The map and the metrics cover only the focus.
+ * Describes the focus, which is the data on display. The focus consists of one service and one kind
+ * of value in that service, such as its wallets. The map and the metrics cover only the keys in the
+ * focus.
  */
 import { keySettingsOf, valueKindOfKey } from '../../engine/internal.ts';
 import type {
@@ -152,7 +153,10 @@ const allFocusOptions = ({ services }: Scenario): readonly DisplayedData[] =>
 const isAsked = ({ service, hasFrontServices }: DisplayedData, asked: string, key: Key): boolean =>
   asked === service || (hasFrontServices && key.startsWith(`${service}:`));
 
-/** When the displayed value is split over several services, returns those other than the displayed service. */
+/**
+ * The displayed value may be split over several services (shards). Returns those services, except
+ * for the displayed one.
+ */
 export function shardsOf(scenario: Scenario): ServiceSettings[] {
   const focus = displayedDataOf(scenario);
   return Object.entries(scenario.services).flatMap(([id, settings]) => {
@@ -167,8 +171,8 @@ export function shardsOf(scenario: Scenario): ServiceSettings[] {
 }
 
 /**
- * Returns true for a service that could hold a part of the displayed value, but has no such part
- * and no client under the current settings.
+ * Returns true if the service `id` is an unused shard. It could hold a part of the displayed value,
+ * but under the current settings it holds none and has no clients.
  */
 export function isIdleShard(scenario: Scenario, id: string): boolean {
   const { service, key, isSumOfWrites } = displayedDataOf(scenario);
@@ -181,8 +185,9 @@ export function isIdleShard(scenario: Scenario, id: string): boolean {
 }
 
 /**
- * Returns the key that a user-controlled client acts on: its own key, unless the user is viewing another kind of value
- * (e.g. a count instead of rupees). In that case, returns the key being viewed.
+ * Returns the key that a user-controlled client (a phone) acts on. This is normally the client's
+ * own key. If the user is viewing another kind of value, such as a count instead of rupees, it is
+ * the key being viewed.
  */
 export function phoneKeyOf(
   scenario: Scenario,

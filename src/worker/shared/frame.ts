@@ -11,8 +11,8 @@ import type {
 } from '../../engine/internal.ts';
 
 /**
- * How prominently the map draws a message. `hero` is a request of the user's or its reply.
- * `related` is a vote, or another message that serves such a request.
+ * How prominently the map draws a message. `hero` is one of the user's requests, or the reply to
+ * it. `related` is any other message that serves such a request, or an election vote.
  */
 export type MessageProminence = 'hero' | 'related' | 'background';
 

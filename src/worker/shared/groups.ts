@@ -1,7 +1,7 @@
 /**
- * Works out the sides of a partition (groups) and what each side can do, and the quorum sizes that
- * consistency levels require. The page uses this file too, to predict the effect of a cut without a
- * simulation.
+ * Works out the sides of a partition (also called groups), and what each side can do. Also computes
+ * the quorum size that each consistency level requires. Besides the worker, the page uses this file
+ * to predict the effect of a cut without a simulation.
  */
 
 import {
@@ -118,8 +118,9 @@ export function quorumSizesOf(scenario: Scenario, mode: Mode) {
 }
 
 /**
- * Returns how many of `hosts` are Raft voters (`have`), and the total number of voters. During joint consensus,
- * uses whichever of the two voter sets gives `hosts` the smaller margin of votes.
+ * Returns how many of `hosts` are Raft voters (`have`), and the total number of voters. During
+ * joint consensus there are two voter sets. The result is then for the set in which `hosts` has the
+ * smaller margin over a majority.
  */
 export function countVoters(
   deciders: PartitionSide['voterSets'],
@@ -171,8 +172,8 @@ interface PartitionFacts {
 }
 
 /**
- * Returns whether each running replica on `hosts` can read and write. Returns null unless Raft
- * serves reads locally.
+ * If Raft serves reads locally, returns whether each running replica on `hosts` can read and write.
+ * Otherwise returns null.
  */
 function withLocalReads(
   simulation: Simulation,

@@ -51,10 +51,12 @@ export type UntimedIntervention = Intervention extends infer I
   : never;
 
 /**
- * How the user is playing, which decides what is recorded with an intervention. In `free` play, the
- * intervention records which host is the leader. While `stepping` through a payment, it also
- * records the payment's stage. A script passes no kind, so its interventions are recorded unchanged
- * and it can compare them with its own.
+ * How the user is playing, which decides what is recorded with an intervention.
+ * - `free`: the intervention records which host is the leader.
+ * - `stepping` (through a payment): it also records the payment's stage.
+ *
+ * A script passes no kind. Its interventions are then recorded unchanged, so the script can compare
+ * the run's interventions with its own.
  */
 export type PlayKind = 'free' | 'stepping';
 
@@ -94,9 +96,9 @@ type RunRequest =
       readonly play?: PlayKind;
     }
   /**
-   * Replaces this run's interventions with another run's, without validating them. Validation would
-   * reject any intervention that has no effect, and an intervention can have an effect in one
-   * consistency mode but not in another.
+   * Replaces this run's interventions with another run's, without validating them. The other run
+   * may use another consistency mode, so some of its interventions may have no effect in this run.
+   * Validation would reject those.
    */
   | {
       readonly type: 'adopt';
@@ -165,8 +167,9 @@ export interface StepQueryResult {
   readonly at: Micros | null;
   readonly lines: readonly EventLogLine[];
   /**
-   * The time that presenter view jumps to if no event was found (`at` is null). When stepping back, this is the run's
-   * start. When stepping forward, it is the last change to a replica's value.
+   * The time that presenter view jumps to if no event was found (`at` is null). When stepping back,
+   * this is the run's start. When stepping forward, it is the time of the last change to any
+   * replica's value.
    */
   readonly fallbackTime: Micros | null;
 }
@@ -205,9 +208,9 @@ export interface Lookahead {
   /** The next time at which playback should slow down for a user's operation, or null if none is known. */
   readonly nextUserMoment: Micros | null;
   /**
-   * The user's latest payment, and the next time at which stepping through it should pause.
-   * `nextStop` is Infinity if the payment has no further stage, and null if no stage comes before
-   * `until`.
+   * The user's latest payment. If the user is stepping through it, `nextStop` is the time of the
+   * next pause. `nextStop` is Infinity if the payment has no further stage. It is null if no stage
+   * has been found yet, up to `until`.
    */
   readonly payment?: { readonly sentAt: Micros; readonly nextStop: Micros | null };
 }

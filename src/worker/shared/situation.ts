@@ -8,7 +8,10 @@ export interface CandidateVotes {
   readonly isPreVote: boolean;
 }
 
-/** The stage of a Raft election in which a majority of the voters can take part. */
+/**
+ * The stage of a Raft election. This describes only elections in which a majority of the voters can
+ * take part.
+ */
 export type Election =
   /** No election timeout has fired yet. `host` is the leader that the followers last knew. */
   | { readonly phase: 'waiting'; readonly host: string | null }
@@ -34,7 +37,8 @@ export interface FaultEffects {
   /** The hosts that have crashed or are paused. */
   readonly downHosts: readonly string[];
   /**
-   * The requests that each running host cannot answer because its replica cannot reach a quorum.
+   * The running hosts that cannot reach a quorum. Each value says which requests the host refuses:
+   * all of them, or only writes.
    */
   readonly refusedByHost?: Readonly<Record<string, 'all' | 'writes'>>;
   /**
@@ -55,8 +59,8 @@ export interface FaultEffects {
   /** The sites whose clients have no replica on their side of a cut. */
   readonly strandedSites?: readonly string[];
   /**
-   * The hosts to which clients keep sending requests across a partition, although those clients
-   * have a replica on their own side.
+   * The hosts that are cut off from their clients. The clients keep sending requests to these hosts
+   * across a partition, even though another replica is on the clients' own side.
    */
   readonly hostsCutFromClients?: readonly string[];
   readonly election?: Election;

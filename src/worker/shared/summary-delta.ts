@@ -68,8 +68,8 @@ export class SummarySender {
   private run: Run | undefined;
 
   /**
-   * Encodes a run summary as a delta from the last one sent. Passing the same `run` object as last time signals that no
-   * intervention has changed, which allows a faster comparison.
+   * Encodes a run summary as a delta from the last one sent. If the interventions have not changed,
+   * pass the same `run` object as last time. The operations can then be compared more cheaply.
    */
   pack(summary: RunSummary, run?: Run): SummaryDelta {
     const isAlike = run && run === this.run ? isSameState : undefined;

@@ -36,8 +36,8 @@ export interface Branch {
   /** The branch's id. Ids start at 1 and increase in order of creation. */
   readonly id: number;
   /**
-   * A fixed number for the branch in the list, so that the number stays the same when earlier
-   * branches are removed. If it is absent, branches are numbered by age.
+   * The number that the branch shows in the list. Storing it keeps the number stable when earlier
+   * branches are removed. If the field is absent, branches are numbered by age.
    */
   readonly number?: number;
   /**
@@ -70,8 +70,8 @@ export interface PartitionSide {
 
 export interface RepairedSide extends PartitionSide {
   /**
-   * The number of writes that this side acknowledged and that were lost in the measured time
-   * window.
+   * How many of the writes that this side acknowledged were later lost. Only the time window of the
+   * metrics is counted.
    */
   readonly lostWriteCount: number;
   /** A few of this side's lost writes, with the user's own writes first. */
@@ -176,8 +176,9 @@ export interface RunSummary extends FaultEffects, HostDetails, DashboardFigures 
    */
   readonly displayValues: readonly (DisplayValue | null)[] | null;
   /**
-   * For each replica, the age of the data that a read would return (in µs, rounded down to whole seconds), or null if
-   * it would refuse the read. Present only if the map shows read results.
+   * What a read would return at each replica. An entry holds the age of the data in µs, rounded
+   * down to whole seconds. It is null if the replica would refuse the read. The field is present
+   * only if the map shows read results.
    */
   readonly readStatuses?: readonly (ReplicaReadStatus | null)[];
   /**
@@ -207,8 +208,8 @@ export interface RunSummary extends FaultEffects, HostDetails, DashboardFigures 
    */
   readonly policyChanges?: readonly PolicyChange[];
   /**
-   * The number of interventions that had no effect or went wrong, and one warning to show. That
-   * warning is about a lost quorum if there is one, and is otherwise the latest.
+   * The number of interventions that had no effect or went wrong, and one warning to show. A
+   * warning about a lost quorum takes priority. Otherwise the latest warning is used.
    */
   readonly interventionWarnings?: { readonly count: number; readonly warning: InterventionWarning };
   /**
@@ -251,21 +252,21 @@ export interface RunSummary extends FaultEffects, HostDetails, DashboardFigures 
    */
   readonly resolution?: InterventionResolution;
   /**
-   * A host that a fault in the measured time window targets, but that does not exist in the current
-   * replica layout.
+   * Set if a fault targets a host that does not exist in the current replica layout. The value is
+   * that host. Only faults in the metrics' time window are considered.
    */
   readonly absentTarget?: string;
   /** The user's latest request, if it is a payment from the wallet on display. */
   readonly payment?: PaymentProgress;
   /**
-   * The actual effect of the user's latest payment that got no reply. The field is absent once the
-   * user has made another request.
+   * What really happened to the user's latest payment, if that payment got no reply. The field is
+   * absent once the user has made another request.
    */
   readonly unansweredPayment?: UnansweredPayment;
   readonly meters: Meters;
   /**
-   * The number of replies that the replica `host` has and needs, while a request of the user's
-   * waits for a quorum. At other times the value is null.
+   * While one of the user's requests waits for a quorum, the number of replies that its coordinator
+   * (`host`) has and needs. Otherwise null.
    */
   readonly quorumProgress: {
     readonly host: string;

@@ -5,14 +5,14 @@
 import type { TaskTable } from '../../engine/internal.ts';
 
 /**
- * Loads the function that creates a table of tasks. Each worker calls that function only once,
- * because some tasks keep state.
+ * Loads a factory that creates a table of tasks. Some tasks keep state, so each worker calls the
+ * factory only once.
  */
 export type TaskLoader = () => Promise<() => TaskTable>;
 
 /**
- * Maps a record of loaders to the types of their tasks. Each task's loader must load a table that
- * has a task of the same name.
+ * Given a record of loaders, gives the type of each task by name. For example, the loader under
+ * `sample` must load a table that contains a task named `sample`.
  */
 export type TasksOf<Loaders extends Record<string, TaskLoader>> = {
   readonly [Name in keyof Loaders]: Loaders[Name] extends () => Promise<

@@ -18,8 +18,9 @@ export function createMessageHandler(): (request: TaskRequest) => void {
 
   async function serve(request: TaskRequest): Promise<void> {
     const tasks = await tableOf(request.name);
-    // Wait until this worker holds the Web Lock that lets the page detect its death (lifeline.ts), because a task
-    // blocks the event loop. To wait, request a second lock, which is granted after the first.
+    // The page detects this worker's death through a Web Lock (see lifeline.ts). A task blocks the
+    // event loop, so wait until that lock is held before starting one. To wait, request a second
+    // lock, which is granted after the first.
     await navigator.locks?.request(`${self.name} begins`, () => undefined).catch(() => undefined);
     await serveTask(tasks, request, (reply) => self.postMessage(reply, []));
   }
