@@ -31,7 +31,6 @@ import {
   EMPTY_RETIREMENT_PROOF,
   proofOfOverwriteBy,
 } from './retired-versions.ts';
-import type { RetirementProof } from './retired-versions.ts';
 import type { PreSwitchVersions } from './pre-switch-versions.ts';
 import type { Violation } from './verdict.ts';
 import {
@@ -45,15 +44,18 @@ import {
   widenZone,
 } from './zones.ts';
 import type { ChainBlock, VersionCluster } from './zones.ts';
+import { horizonOf, retireCluster, retireOverwrittenVersions } from './retirement.ts';
+import type { RegisterVersions } from './retirement.ts';
 
-export class RegisterChecker {
-  private clusters = new VersionChains();
-  private blocks = new Map<number, ChainBlock>();
+export class RegisterChecker implements RegisterVersions {
+  clusters = new VersionChains();
+  blocks = new Map<number, ChainBlock>();
   private blockCount = 0;
   /** The event index at which each pending read was invoked, oldest first. */
   private pendingReadIndexes = new Map<OperationId, number>();
-  private retired = new RetiredVersions();
-  private epoch = 0;
+  retired = new RetiredVersions();
+  /** The number of times that the checker has reset. */
+  epoch = 0;
   private resetIndex = -1;
   /**
    * The register's version at the checker's last reset, or null if that version is not known yet.
@@ -180,7 +182,7 @@ export class RegisterChecker {
     if (own.chainId !== 0)
       return thinAirViolation(event, own.version, this.effectEdges(own.version));
     this.clusters.delete(own.version);
-    this.retireCluster(own, true, null, EMPTY_RETIREMENT_PROOF);
+    retireCluster(this, own, true, null, EMPTY_RETIREMENT_PROOF);
     return null;
   }
 
@@ -270,8 +272,9 @@ export class RegisterChecker {
   }
 
   /**
-   * Starts a `ChainBlock` (a chain of consecutive versions) for a version that is observed for the first time. If a CAS
-   * wrote that version, chains it after the version that the CAS expected.
+   * Starts a `ChainBlock` (a chain of consecutive versions) for a version that is observed for the
+   * first time. If a compare-and-set wrote the version, links it after the version that the
+   * compare-and-set expected.
    */
   private ensureBlock(
     event: HistoryEvent,
@@ -305,8 +308,9 @@ export class RegisterChecker {
   }
 
   /**
-   * Looks up the version that an operation saw. Returns a violation if that version cannot have been current. The
-   * checker resets after each violation, and returns null here if both the version and the operation predate the reset.
+   * Looks up the version that an operation saw. Returns a violation if that version cannot have
+   * been current. Returns null if both the version and the operation predate the checker's last
+   * reset, because the information to judge them is gone.
    */
   private findObservedVersion(
     event: HistoryEvent,
@@ -383,7 +387,7 @@ export class RegisterChecker {
     const pendingWrites = new VersionChains();
     for (const cluster of this.clusters.values()) {
       if (cluster.writeOutcome === 'ok') {
-        this.retireCluster(cluster, false, null, EMPTY_RETIREMENT_PROOF);
+        retireCluster(this, cluster, false, null, EMPTY_RETIREMENT_PROOF);
       } else {
         const { version, invokeIndex, writeOutcome, expectedVersion } = cluster;
         pendingWrites.set(
@@ -400,81 +404,8 @@ export class RegisterChecker {
   }
 
   private retireOldVersions(index: number): void {
-    // Every operation that completes from now on was invoked at or after `horizon`.
-    let horizon = index + 1;
-    for (const call of this.pendingReadIndexes.values()) {
-      horizon = call;
-      break;
-    }
-    for (const { writeOutcome, invokeIndex } of this.clusters.values()) {
-      if (writeOutcome !== 'open') continue;
-      horizon = Math.min(horizon, invokeIndex);
-      break;
-    }
-    let first: ChainBlock | null = null;
-    let second: ChainBlock | null = null;
-    for (const block of this.blocks.values()) {
-      if (block.firstCompletionIndex >= horizon) continue;
-      if (!first || block.lastInvokeIndex > first.lastInvokeIndex) {
-        second = first;
-        first = block;
-      } else if (!second || block.lastInvokeIndex > second.lastInvokeIndex) second = block;
-    }
-    for (const block of this.blocks.values()) {
-      const newerBlock = block === first ? second : first;
-      if (newerBlock && block.firstCompletionIndex < newerBlock.lastInvokeIndex)
-        this.dropBlock(block, newerBlock);
-      else this.dropOverwrittenPrefix(block, horizon);
-    }
+    const horizon = horizonOf(this.pendingReadIndexes, this.clusters, index);
+    retireOverwrittenVersions(this, horizon);
     this.sweepThreshold = 2 * this.clusters.size + 4;
-  }
-
-  private dropBlock(block: ChainBlock, newerBlock: ChainBlock): void {
-    const proof = {
-      newerVersion: newerBlock.firstCompletedVersion,
-      newerOp: newerBlock.firstCompletedOp,
-      newerByRead: newerBlock.isFirstCompletedRead,
-      newerStart: newerBlock.lastInvokedOp,
-      olderOp: block.firstCompletedOp,
-    };
-    for (let c = this.clusters.get(block.tail); c; c = this.clusters.predecessorOf(c))
-      this.dropCluster(c, proof);
-    this.blocks.delete(block.id);
-  }
-
-  /**
-   * Discards the versions in a chain (`block`) that are known to have been overwritten before event index `horizon`.
-   */
-  private dropOverwrittenPrefix(block: ChainBlock, horizon: number): void {
-    const earliest = this.clusters.lastCompletedBefore(block, horizon);
-    if (!earliest) return;
-    const { version, firstCompletedOp, isFirstCompletedRead } = earliest;
-    const proof = {
-      newerVersion: version,
-      newerOp: firstCompletedOp,
-      newerByRead: isFirstCompletedRead,
-      newerStart: 0,
-      olderOp: 0,
-    };
-    for (let c = this.clusters.predecessorOf(earliest); c; c = this.clusters.predecessorOf(c))
-      this.dropCluster(c, proof);
-  }
-
-  private dropCluster(cluster: VersionCluster, proof: RetirementProof): void {
-    this.clusters.delete(cluster.version);
-    this.retireCluster(cluster, false, cluster.nextInChain, proof);
-  }
-
-  private retireCluster(
-    cluster: VersionCluster,
-    writeFailed: boolean,
-    nextInChain: VersionId | null,
-    proof: RetirementProof,
-  ): void {
-    const { version, firstCompletedOp, invokeIndex } = cluster;
-    this.retired.retire(
-      { version, epoch: this.epoch, writeFailed, nextInChain, firstCompletedOp, proof },
-      invokeIndex === BEFORE_FIRST_EVENT,
-    );
   }
 }

@@ -16,11 +16,11 @@ import { Clocks } from './clocks.ts';
 import { EVENT_KINDS } from './core.ts';
 import type { KernelCore } from './core.ts';
 import { Disk } from './disk.ts';
-import { hashText, mixHash, randomPurpose, timerCauseId } from './random.ts';
+import { hashText, mixHash, timerCauseId } from './random.ts';
 import { EffectCollector } from './effects.ts';
 import type { HostPort, Note } from './effects.ts';
 import type { DueTimer, DeliveryFilter } from './delivery-filter.ts';
-import { HostQueue } from './host-queue.ts';
+import type { HostQueue } from './host-queue.ts';
 import { isRequestOrReply } from './envelopes.ts';
 import type { ReplyMessage } from './envelopes.ts';
 import type { Transport } from './transport.ts';
@@ -30,17 +30,17 @@ import { Outbox } from './outbox.ts';
 import { createReplicas } from './replica.ts';
 import type { Replica } from './replica.ts';
 import { serviceTimeOf, workKindOf } from './service-time.ts';
-import type { HostSpec, KernelSpec, ResolvedIntervention } from './spec.ts';
+import type { KernelSpec, ResolvedIntervention } from './spec.ts';
 import { Timers, sampleTimerDelay } from './timers.ts';
 import type { FiredTimer } from './timers.ts';
 import { TRACE_EVENT_CODES } from './trace.ts';
 import { TransitMessage } from './transit.ts';
 import type { CausalContext } from './transit.ts';
+import { createHostQueue, serviceTimesBySlot } from './queue-setup.ts';
+import { drawForTimer } from './timer-draw.ts';
 
-const TIMEOUT = randomPurpose('timeout');
 const BOOT = hashText('boot');
 const SWITCH = hashText('switch');
-const DEFAULT_QUEUE_CAPACITY = 32;
 
 type SwitchIntervention = Extract<ResolvedIntervention, { kind: 'switch' }>;
 
@@ -81,12 +81,12 @@ export class ReplicaRunner implements HostPort {
     this.disks =
       original?.disks.map((disk) => disk.clone()) ??
       spec.hosts.map(({ disk }, host) => new Disk(host, disk));
-    this.serviceTimes = spec.services.flatMap(({ replicas }) =>
-      replicas.map(({ serviceMicros }) => serviceMicros ?? 0),
-    );
+    this.serviceTimes = serviceTimesBySlot(spec);
     this.hostQueues =
       original?.hostQueues.map((hostQueue) => hostQueue?.clone() ?? null) ??
-      this.byHost.map((replicas, host) => this.hostQueueOf(replicas, spec.hosts[host]!));
+      this.byHost.map((replicas, host) =>
+        createHostQueue(replicas, spec.hosts[host]!, this.serviceTimes),
+      );
     this.timers = original?.timers.clone() ?? new Timers();
     this.protocolNames =
       original?.protocolNames.slice() ?? spec.services.map((service) => service.protocol.name);
@@ -163,13 +163,6 @@ export class ReplicaRunner implements HostPort {
       const { id: sender } = this.all[from]!;
       this.step(replica, { kind: 'deliver', now, steady, from: sender, message }, reason);
     }
-  }
-
-  private hostQueueOf(replicas: readonly Replica[], host: HostSpec): HostQueue | null {
-    const takesTime = replicas.some(({ slot }) => this.serviceTimes[slot]! > 0);
-    return takesTime
-      ? new HostQueue(host.queue ?? DEFAULT_QUEUE_CAPACITY, host.queueCounts === 'requests')
-      : null;
   }
 
   onTimerEvent(timerIndex: number): void {
@@ -362,17 +355,8 @@ export class ReplicaRunner implements HostPort {
     const timer = timers.indexOf(replica, name);
     let wait = min;
     if (max > min) {
-      const { cause, index } = reason;
-      const u = core.draws.uniform(
-        TIMEOUT,
-        replica.slot,
-        timers.nameHash(timer),
-        0,
-        0,
-        cause,
-        index,
-      );
-      wait = sampleTimerDelay(min, max, mean, u);
+      const draw = drawForTimer(core.draws, replica.slot, timers.nameHash(timer), reason);
+      wait = sampleTimerDelay(min, max, mean, draw);
     }
     const deadline = core.now + this.clocks.toSimulatedDuration(replica, wait);
     timers.set(timer, core.now, deadline, this.queueTimer);

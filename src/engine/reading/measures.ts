@@ -19,7 +19,6 @@ import { paymentAmountOf, reconcile, totalRupeesOf } from '../money/reconciliati
 import { convergedContent, accountBooksOf } from '../money/balances.ts';
 import { evaluateInvariants } from '../run/invariants.ts';
 import { createKindLookupFactory } from '../scenario/kinds.ts';
-import { flowStateOf } from '../money/flow-state.ts';
 import { moneyTotalsOf } from '../money/money.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { countBlocks } from './blocks.ts';
@@ -41,40 +40,14 @@ import {
   latencyOf,
   matchesNamePattern,
   selectOperations,
-  timeOfMoment,
 } from './select.ts';
-import type {
-  DiscrepancyFilter,
-  OperationFilter,
-  KeyFilter,
-  MeasureName,
-  Moment,
-} from './types.ts';
+import type { DiscrepancyFilter, OperationFilter, KeyFilter, MeasureName } from './types.ts';
 import type { MeasureParameters, ReplicaFilter, ReadingResult } from './types.ts';
-
-type Operations = readonly OperationRecord[];
+import { FLOW_MEASURES } from './flow-measures.ts';
+import { among, counted, finished, longest, msSince, result } from './measure-helpers.ts';
+import type { MeasureFunctions, Operations } from './measure-helpers.ts';
 
 const kindsOf = createKindLookupFactory(DATA_KINDS);
-
-const result = (value: number | null, operations: Operations = []): ReadingResult => ({
-  value,
-  operations: operations.map(({ id }) => id),
-});
-const counted = (operations: Operations): ReadingResult => result(operations.length, operations);
-
-function longest(all: Operations, timeOfOne: (record: OperationRecord) => Micros): ReadingResult {
-  if (all.length === 0) return result(null);
-  const worst = all.reduce((a, b) => (timeOfOne(b) > timeOfOne(a) ? b : a));
-  return result(timeOfOne(worst) / 1000, [worst]);
-}
-
-function msSince(run: Simulation, since: Moment, time: Micros | null): number | null {
-  const start = timeOfMoment(since, run);
-  return time === null || start > run.now ? null : (time - start) / 1000;
-}
-
-const finished = (run: Simulation, filter: OperationFilter): Operations =>
-  selectOperations(run, filter).filter(({ outcome }) => outcome !== null);
 
 /** Returns the stale register reads, and a function `by` that gives how out of date each one was. */
 function stale(run: Simulation, filter: OperationFilter) {
@@ -99,11 +72,6 @@ const ifChecked =
   };
 
 const ageOf = (read: OperationRecord): Micros => read.invokedAt - (dataFreshAt(read) ?? NaN);
-
-const among = (run: Simulation, filter: OperationFilter, ids: readonly number[]): Operations => {
-  const wanted = new Set(ids);
-  return selectOperations(run, filter).filter(({ id }) => wanted.has(id));
-};
 
 function lostWrites(run: Simulation, filter: MeasureParameters['lostWrites']): Operations {
   const lost = run.requests.lostWrites.filter(({ cause }) =>
@@ -205,17 +173,8 @@ export const MEASURES_NEEDING_OBSERVERS: readonly MeasureName[] = [
   'waiting',
 ];
 
-/**
- * Maps each measure to the function that computes it on `run`. `own` is the user's run, which differs from `run` only
- * if the metric asks about another mode or configuration.
- */
-export const MEASURES: {
-  readonly [M in MeasureName]: (
-    run: Simulation,
-    given: MeasureParameters[M],
-    own: Simulation,
-  ) => ReadingResult;
-} = {
+/** The function that computes each measure. */
+export const MEASURES: MeasureFunctions = {
   ...FAILOVER_MEASURES,
   requests: (run, filter) => counted(finished(run, filter)),
   ok: (run, filter) => counted(finished(run, filter).filter(({ outcome }) => outcome === 'ok')),
@@ -256,8 +215,8 @@ export const MEASURES: {
     return reads.length === 0 ? result(0) : longest(reads, by);
   }),
   ageViolations(run, filter) {
-    // A reply's stated age bounds only how long ago a newer write was confirmed, so reads that merely lack a
-    // concurrent payment do not count.
+    // A reply's stated age promises only that no newer write had been confirmed for longer than
+    // that. So a read that merely lacks a concurrent payment is not a violation.
     const behind = stalenessByRead(run.history);
     const isOlder = (read: OperationRecord): boolean => {
       const { k = 0, t = 0 } = behind.get(read.id) ?? {};
@@ -332,48 +291,7 @@ export const MEASURES: {
     return result(Math.max(...sides.map(({ length }) => length)));
   },
 
-  inProgress: (run, filter) =>
-    counted(selectOperations(run, filter).filter(flowStateOf(run).isOpen)),
-  pending(run, filter) {
-    const { flows } = run;
-    return counted(finished(run, filter).filter(({ id }) => flows?.inquiry(id)?.outcome === null));
-  },
-  resolutionTime(run, filter) {
-    const last = finished(run, filter).at(-1);
-    const inquiry = last && run.flows?.inquiry(last.id);
-    const knownAt = inquiry?.outcome ? inquiry.seen!.at : (last?.finishedAt ?? NaN);
-    return longest(last ? [last] : [], ({ invokedAt }) => knownAt - invokedAt);
-  },
-  notificationDelay(run, filter) {
-    const { flows } = run;
-    const resolved = selectOperations(run, filter).filter(({ id }) => flows?.inquiry(id)?.outcome);
-    return longest(resolved, ({ id, finishedAt }) => {
-      const endedAt = Math.max(finishedAt, ...flows!.way(id).map(({ answer }) => answer?.at ?? 0));
-      return Math.max(0, flows!.inquiry(id)!.seen!.at - endedAt);
-    });
-  },
-  prepared(run, filter) {
-    const money = moneyTotalsOf(run);
-    if (!money) return result(null);
-    const votes = ({ id }: OperationRecord): number =>
-      money.posted(id).ready.filter((bank) => matchesNamePattern(filter.participant, bank)).length;
-    const inDoubt = selectOperations(run, filter).filter(votes);
-    return result(sum(inDoubt.map(votes)), inDoubt);
-  },
-  completionTime(run, filter) {
-    const { flows } = run;
-    const { isOpen } = flowStateOf(run);
-    const endOf = (record: OperationRecord): Micros => {
-      if (!flows) return isServed(record) ? record.finishedAt : 0;
-      return Math.max(0, ...flows.way(record.id).map(({ answer }) => answer?.at ?? 0));
-    };
-    const ended = selectOperations(run, filter).filter(
-      (record) => !isOpen(record) && endOf(record) > 0,
-    );
-    const [last] = ended.sort((a, b) => endOf(b) - endOf(a));
-    if (!last) return result(null);
-    return result(msSince(run, filter.since ?? last.invokedAt, endOf(last)), [last]);
-  },
+  ...FLOW_MEASURES,
 
   stored(run, filter) {
     const keys = convergedValuesOf(run, filter);

@@ -19,7 +19,6 @@ import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import type { Flight, RunObserver, ReplicaView } from '../kernel/ports.ts';
-import { votersAmong } from '../measure/voters.ts';
 import { Measurer } from '../measure/measurer.ts';
 import type { Measures } from '../measure/measures.ts';
 import type { KeySubset } from '../measure/subset.ts';
@@ -33,24 +32,17 @@ import type {
   Value,
 } from '../model.ts';
 import { hostIdsOf, replicaIdsOnHosts } from '../protocol/record.ts';
-import type {
-  ProtocolSetup,
-  ReplicaInspection,
-  ReadWriteAbility,
-  BasicProtocolRecord,
-} from '../protocol/record.ts';
+import type { ReplicaInspection, ReadWriteAbility } from '../protocol/record.ts';
 import { SimulatedClients } from '../workload/clients.ts';
 import { blocksByHost } from './blocks-by-host.ts';
 import { activeFaultsOf } from './faults.ts';
 import type { ServiceCallQueries } from './flows.ts';
-import { protocolSetup } from '../scenario/protocol-setup.ts';
-import { wouldHaveEffect } from './changes-something.ts';
 import type { ReplicaReadStatus } from './read-availability.ts';
 import { NoteRecorder } from './notes.ts';
 import { hasFullEngine, getProtocolRecord } from './plain-parts.ts';
 import type { EngineParts } from './plain-parts.ts';
-import { modeAt, resolveServiceInMode } from '../scenario/presets.ts';
-import { resolveIntervention, resolveInterventionOrThrow } from './resolve-intervention.ts';
+import { modeAt } from '../scenario/presets.ts';
+import { resolveInterventionOrThrow } from './resolve-intervention.ts';
 import type { ModeSwitchResolver } from './resolve-intervention.ts';
 import type { Faults, NoteRecord, InterventionRefusal, Simulation } from './simulation.ts';
 import { createModeSwitchResolver } from './switching.ts';
@@ -61,6 +53,8 @@ import type { InterventionResolution } from '../scenario/meaning.ts';
 import { MeaningResolver } from './meaning-resolver.ts';
 import type { ResolverPort } from './meaning-resolver.ts';
 import { PaymentTracker } from './payment-watch.ts';
+import { activeProtocolOf, decidersOf } from './active-protocol.ts';
+import { refusalOf } from './intervention-refusal.ts';
 
 export class ComposedSimulation implements Simulation {
   readonly scenario: Scenario;
@@ -255,7 +249,7 @@ export class ComposedSimulation implements Simulation {
     const { scenario, kernel, replicas } = this;
     const service = Object.keys(scenario.services).indexOf(id);
     const measurer = this.requireMeasurer();
-    const readStatusOf = this.parts.partly?.looksAt(this.activeProtocol(id), key, {
+    const readStatusOf = this.parts.partly?.looksAt(activeProtocolOf(this, this.parts, id), key, {
       reachedFrom: (slot) => measurer.reachedFrom(slot),
       steady: (slot) => kernel.steady(slot),
     });
@@ -271,26 +265,17 @@ export class ComposedSimulation implements Simulation {
   }
 
   replicaHosts(id: string, key: Key): readonly string[] {
-    const { record, ground: setup } = this.activeProtocol(id);
+    const { record, ground: setup } = activeProtocolOf(this, this.parts, id);
     return hostIdsOf(setup, record.owners(setup, key));
   }
 
   abilities(id: string, key: Key, joined: readonly string[]): readonly ReadWriteAbility[] | null {
-    const { record, ground: setup } = this.activeProtocol(id);
+    const { record, ground: setup } = activeProtocolOf(this, this.parts, id);
     return record.abilities?.(setup, key, replicaIdsOnHosts(setup.hosts, joined)) ?? null;
   }
 
   deciders(id: string, key: Key, among: readonly string[]): readonly (readonly string[])[] {
-    const { services, hosts: machines } = this.scenario;
-    const service = Object.keys(services).indexOf(id);
-    const asked = this.replicas.filter(
-      (replica) => replica.service === service && among.includes(machines[replica.host]!.id),
-    );
-    const { record, ground: setup } = this.activeProtocol(id);
-    const voters = votersAmong(asked, key);
-    return voters
-      ? voters.groups.map((group) => hostIdsOf(setup, group))
-      : [hostIdsOf(setup, record.deciders(setup, key))];
+    return decidersOf(this, this.parts, id, key, among);
   }
 
   initialContent(id: string, key: Key): Content {
@@ -323,35 +308,13 @@ export class ComposedSimulation implements Simulation {
     return blocksByHost(this, this.parts, id);
   }
 
-  private activeProtocol(id: string): {
-    readonly record: BasicProtocolRecord;
-    readonly ground: ProtocolSetup;
-  } {
-    const { scenario, parts } = this;
-    const service = resolveServiceInMode(id, scenario.services[id]!, this.mode(id), parts.rules);
-    const record = getProtocolRecord(parts, service.protocol);
-    const own = this.replicas.filter(
-      (replica) => Object.keys(scenario.services)[replica.service] === id,
-    );
-    const inForce = parts.policies?.inForce(record, own) ?? record;
-    return { record: inForce, ground: protocolSetup(service, scenario) };
-  }
-
   intervene(intervention: Intervention): InterventionRefusal | null {
     if (intervention.at <= this.now) return { kind: 'in-the-past' };
-    const { scenario, kernel, clients } = this;
     const host =
       intervention.meant && this.meaningResolver.hostFor(intervention, this.resolverPort);
     const aimed = { ...intervention, ...(host && { host }) };
-    const played = withoutAbsentTargets(aimed, idsAbsentFromLayout(scenario, this.run));
-    if (!played) return { kind: 'changes-nothing' };
-    const resolved = resolveIntervention(scenario, played, this.modeSwitching);
-    if ('unknownId' in resolved) return { kind: 'unknown-entity', what: resolved.unknownId };
-    // Apply the same validation to a live intervention as to one in a loaded run.
-    const refusedBy = this.parts.refusedBy?.(scenario, played) ?? null;
-    if (refusedBy !== null) return { kind: 'unknown-entity', what: refusedBy };
-    const modeOf = (service: number): Mode => this.mode(Object.keys(scenario.services)[service]!);
-    if (!wouldHaveEffect(resolved, kernel, clients, modeOf)) return { kind: 'changes-nothing' };
+    const refusal = refusalOf(this, this.kernel, this.parts, aimed);
+    if (refusal) return refusal;
     this.replay(intervention);
     return null;
   }

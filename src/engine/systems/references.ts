@@ -5,21 +5,15 @@ import { validationFailure } from '../validation/problem.ts';
 import type { Parsed, Problem } from '../validation/problem.ts';
 import { mechanismProblems } from '../mechanism/schema.ts';
 import { MODES } from '../protocol/modes.ts';
-import { OUTCOMES } from '../reading/conditions.ts';
-import type { ReadingCondition } from '../reading/conditions.ts';
-import { needsRerun, measurementsIn } from '../reading/definitions.ts';
-import {
-  MAX_MEASUREMENTS_PER_READING,
-  checkFilterNames,
-  validIdsByFilterField,
-} from '../reading/schema.ts';
+import { measurementsIn } from '../reading/definitions.ts';
+import { checkFilterNames, validIdsByFilterField } from '../reading/schema.ts';
 import { assignAtPath } from '../scenario/assign.ts';
 import { checkRunReferences } from '../scenario/references/check.ts';
 import { parseScenarioIgnoringStrategies, scenarioProblems } from '../scenario/schema.ts';
 import { STRATEGY_SETTING_PATH } from '../scenario/strategy-path.ts';
 import type { ScenarioFocus, Run, Scenario, Setting } from '../scenario/types.ts';
 import { DEFAULT_CHOICE } from './controls.ts';
-import type { SystemControls, ScoreboardRow } from './controls.ts';
+import type { SystemControls } from './controls.ts';
 import { exerciseProblems } from './exercise-references.ts';
 import { builtInSystems } from '../run/built-in.ts';
 import { knownIdsByKind } from './known-ids.ts';
@@ -36,9 +30,16 @@ import { runOfSystem } from './runs.ts';
 import { MAX_SETUPS, TooManySetupsError } from './setup-resolver.ts';
 import type { SetupResolver } from './setup-resolver.ts';
 import type { DemoAction, Ending, Demo } from './story.ts';
-import type { PolledCondition, SystemSetup, SystemRecord, SystemVariant } from './system.ts';
+import type { SystemSetup, SystemRecord, SystemVariant } from './system.ts';
 import { readingsInTemplate } from './text.ts';
 import { trackProblems } from './track-references.ts';
+import {
+  checkColumns,
+  checkCondition,
+  checkPoll,
+  checkReading,
+  checkReadings,
+} from './reading-references.ts';
 
 const builtInNames = (): string[] => builtInSystems().map(({ scenario }) => scenario.name);
 
@@ -47,6 +48,7 @@ class ReferenceChecker {
   private readonly resolver: SetupResolver;
   /** The system's base scenario, followed by one scenario for each valid strategy and variant. */
   readonly scenarios: Scenario[] = [];
+  /** The names of the variants that failed validation. */
   private readonly unsound = new Set<string | undefined>();
 
   constructor(system: SystemRecord, resolver: SetupResolver) {
@@ -82,11 +84,11 @@ class ReferenceChecker {
     yield* this.checkEndings(endings, 'endings');
     yield* this.checkPrediction();
     yield* this.checkFurther();
-    yield exercise && this.checkCondition(exercise.goal, 'exercise.goal');
+    yield exercise && checkCondition(this.system, exercise.goal, 'exercise.goal');
     if (this.unsound.size === 0)
       yield* exerciseProblems(this.system, this.resolver, this.playableVariants);
     yield checkIdAmong('system', this.system.nextSystem, builtInNames(), 'nextSystem');
-    yield* this.checkReadings();
+    yield* checkReadings(this.system, this.scenarios);
     yield* this.checkGrid();
     yield* this.checkMap(this.system, '');
     yield* mechanismProblems(this.system, validIdsByFilterField(this.scenarios), exercise);
@@ -96,7 +98,7 @@ class ReferenceChecker {
     for (const [language, sentences] of Object.entries(text)) {
       for (const [key, template] of Object.entries(sentences)) {
         for (const name of readingsInTemplate(template))
-          yield this.checkReading(name, `text.${language}.${key}`);
+          yield checkReading(this.system, name, `text.${language}.${key}`);
       }
     }
   }
@@ -106,17 +108,13 @@ class ReferenceChecker {
     return this.resolver.resolve(this.system, { settings }, variant);
   }
 
-  private checkReading(name: string, path: string) {
-    return checkIdAmong('reading', name, Object.keys(this.system.readings), path);
-  }
-
   private get strategies(): string[] {
     return Object.keys(this.system.scenario.strategies ?? {});
   }
 
   /**
-   * Checks that the variant and strategy in `setup` exist and give a valid scenario. Errors already reported for the
-   * variant are not repeated.
+   * Checks that the variant and strategy in `setup` exist and give a valid scenario. If the variant
+   * is already known to be invalid, its error is not reported again.
    */
   private checkSetup(setup: SystemSetup, path: string) {
     const { variant, strategy } = setup;
@@ -134,18 +132,6 @@ class ReferenceChecker {
       checkIdAmong('service', service, Object.keys(services), `${path}.service`) ||
       checkIdAmong('key', key, Object.keys(services[service]!.initial), `${path}.key`)
     );
-  }
-
-  private checkCondition([name, , to]: ReadingCondition, path: string) {
-    const problem = this.checkReading(name, `${path}.0`);
-    if (problem || typeof to !== 'string') return problem;
-    // A string operand must name a metric. Reject outcome names such as `ok`, which would be ambiguous here.
-    if (OUTCOMES.includes(to))
-      return validationFailure('out-of-range', `${path}.2`, {
-        expected: 'operand',
-        received: `"${to}"`,
-      });
-    return this.checkReading(to, `${path}.2`);
   }
 
   private checkTextKey(key: string | undefined, path: string) {
@@ -166,7 +152,7 @@ class ReferenceChecker {
     yield* checkUniqueIds(choices, (i) => `${path}choices.${i}`);
     for (const [i, choice] of choices.entries())
       yield checkIdAmong('strategy', choice, offered, `${path}choices.${i}`);
-    yield* this.checkColumns(scoreboard, `${path}scoreboard`);
+    yield* checkColumns(this.system, scoreboard, `${path}scoreboard`);
     for (const [i, view] of views.entries()) {
       yield this.checkView(view, `views.${i}`);
       yield* this.checkControls(view, `views.${i}.`);
@@ -184,7 +170,7 @@ class ReferenceChecker {
   private *checkEndings(endings: readonly Ending[] | undefined, path: string): CheckResults {
     for (const [i, ending] of (endings ?? []).entries()) {
       for (const [j, condition] of (ending.if ?? []).entries())
-        yield this.checkCondition(condition, `${path}.${i}.if.${j}`);
+        yield checkCondition(this.system, condition, `${path}.${i}.if.${j}`);
       yield this.checkTextKey(ending.caption, `${path}.${i}`);
     }
   }
@@ -214,23 +200,11 @@ class ReferenceChecker {
     yield* this.checkEndings(prediction.options, 'prediction.options');
   }
 
-  private *checkColumns(columns: readonly ScoreboardRow[], path: string): CheckResults {
-    for (const [i, { reading, must, goal, related = [] }] of columns.entries()) {
-      const column = `${path}.${i}`;
-      yield (
-        this.checkReading(reading, `${column}.reading`) ||
-        (must && this.checkCondition(must, `${column}.must`)) ||
-        (goal && this.checkCondition(goal, `${column}.goal`))
-      );
-      yield* related.map((id, j) => this.checkReading(id, `${column}.related.${j}`));
-    }
-  }
-
   private *checkDemos(): CheckResults {
     const { demos = [], chapters = [] } = this.system;
     yield* checkUniqueIds(idsOf(chapters), (i) => `chapters.${i}.id`);
     for (const [i, { columns }] of chapters.entries())
-      yield* this.checkColumns(columns, `chapters.${i}.columns`);
+      yield* checkColumns(this.system, columns, `chapters.${i}.columns`);
     yield* checkUniqueIds(idsOf(demos), (i) => `demos.${i}.id`);
     for (const [i, demo] of demos.entries()) {
       const { view, host, chapter, variant, endings } = demo;
@@ -257,15 +231,16 @@ class ReferenceChecker {
       if (after < (steps[i - 1]?.after ?? 0))
         yield fieldConflict(`${step}.after`, 'below', `${path}.${i - 1}.after`);
       for (const [j, condition] of when.entries())
-        yield this.checkCondition(condition, `${step}.when.${j}`);
+        yield checkCondition(this.system, condition, `${step}.when.${j}`);
       yield action && this.checkAction(action, state, `${step}.action`);
       yield this.checkTextKey(caption, step);
     }
   }
 
   /**
-   * The variants that the page can play. A variant with `crashLeader` is excluded, because only the
-   * checker of claims (expected results) can crash the leader at a polled time.
+   * The variants that the page can play. This excludes variants with `crashLeader`, which crash the
+   * leader once a metric meets a condition. Only the checker of claims (expected results) can do
+   * that.
    */
   private get playableVariants(): string[] {
     return Object.entries(this.system.variants).flatMap(([id, { crashLeader }]) =>
@@ -298,18 +273,6 @@ class ReferenceChecker {
     return found && failureAtPath(found.problem.path.replace('interventions.0', path), found);
   }
 
-  /**
-   * Validates a step that waits by polling a metric. The metric may not come from another mode or strategy, because
-   * each poll would then simulate a second run.
-   */
-  private checkPoll({ reading }: PolledCondition, path: string) {
-    const problem = this.checkReading(reading, `${path}.reading`);
-    if (problem) return problem;
-    const other = measurementsIn(this.system.readings[reading]!).find(needsRerun);
-    const field = other?.strategy === undefined ? 'mode' : 'strategy';
-    return other && fieldConflict(path, 'either', `readings.${reading}.${field}`);
-  }
-
   private checkVariant(name: string, { only = {}, settings = [], crashLeader }: SystemVariant) {
     const path = `variants.${name}`;
     const draft = JSON.parse(JSON.stringify(this.system.scenario)) as Scenario;
@@ -321,7 +284,7 @@ class ReferenceChecker {
     if (!changed.ok) return withPathPrefix(`${path}.settings`, changed);
     const problem =
       checkFilterNames(only, validIdsByFilterField([this.system.scenario]), `${path}.only`) ||
-      (crashLeader && this.checkPoll(crashLeader.when, `${path}.crashLeader.when`));
+      (crashLeader && checkPoll(this.system, crashLeader.when, `${path}.crashLeader.when`));
     if (problem) return problem;
     const run = this.resolve({ variant: name });
     if (!run.ok) return withPathPrefix(path, run);
@@ -329,20 +292,6 @@ class ReferenceChecker {
       return unknownReference('service', crashLeader.service, `${path}.crashLeader.service`);
     this.scenarios.push(run.value);
     return null;
-  }
-
-  private *checkReadings(): CheckResults {
-    const all = Object.entries(this.system.readings);
-    const priced = all.flatMap(([name, { price }]) => (price === undefined ? [] : name));
-    const ids = new Map([...knownIdsByKind(this.scenarios), ['priceOf', priced]]);
-    for (const [name, reading] of all) {
-      yield measurementsIn(reading).length > MAX_MEASUREMENTS_PER_READING
-        ? validationFailure('too-large', `readings.${name}`, {
-            limit: MAX_MEASUREMENTS_PER_READING,
-            of: 'items',
-          })
-        : checkFilterNames(reading, ids, `readings.${name}`);
-    }
   }
 
   private *checkMap({ boards = [], omit = [] }: Pick<Demo, 'boards' | 'omit'>, prefix: string) {
@@ -365,7 +314,7 @@ class ReferenceChecker {
     const wrong = [
       ...grid.rows.map((id, i) => checkIdAmong('strategy', id, this.strategies, `grid.rows.${i}`)),
       ...grid.columns.map((id, i) => checkIdAmong('variant', id, columns, `grid.columns.${i}`)),
-      ...grid.cell.map((id, i) => this.checkReading(id, `grid.cell.${i}`)),
+      ...grid.cell.map((id, i) => checkReading(this.system, id, `grid.cell.${i}`)),
     ];
     yield* wrong;
     if (wrong.some(Boolean)) return;
@@ -388,9 +337,9 @@ class ReferenceChecker {
         (f) => claim[f] && claim[f][0] > claim[f][1],
       );
       const problem =
-        this.checkReading(claim.reading, `${path}.reading`) ||
+        checkReading(this.system, claim.reading, `${path}.reading`) ||
         this.checkSetup(claim, path) ||
-        (typeof claim.at === 'object' && this.checkPoll(claim.at, `${path}.at`)) ||
+        (typeof claim.at === 'object' && checkPoll(this.system, claim.at, `${path}.at`)) ||
         (reversed && fieldConflict(`${path}.${reversed}.0`, 'above', `${path}.${reversed}.1`));
       yield problem;
       if (problem || this.unsound.has(claim.variant)) continue;

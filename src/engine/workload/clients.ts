@@ -1,43 +1,35 @@
 /**
- * Simulated clients, which send requests and record the history. They retry definite failures up to a retry limit or
- * deadline, by default under the same operation id.
+ * Simulated clients, which send requests and record them in the history. A client retries a request
+ * that definitely failed, until it reaches its retry limit or deadline. By default, a retry keeps
+ * the same operation id.
+ *
+ * This file decides when a client sends, retries or gives up. The base class carries out those
+ * steps.
  */
 import type { ClientActions, ClientPort, RoutingChange, Slot } from '../kernel/ports.ts';
-import { clientOf, operationId, ordinalOf, asSmallInteger } from '../model.ts';
+import { clientOf, operationId, ordinalOf } from '../model.ts';
 import type { ClientId, Micros, Operation, OperationId, Reply } from '../model.ts';
 import { OperationMap } from '../history/by-operation.ts';
 import { History } from '../history/recorder.ts';
-import { RequestLog } from '../history/request-log.ts';
-import type { UnsentRequest } from '../history/request-log.ts';
 import type { ClientConfig } from './client-config.ts';
 import {
   ADMISSION_ALARM_TOKEN,
   CLIENT_ALARM_KINDS,
   advanceSession,
-  prepareReadRequest,
-  initialClientState,
   alarmTokenOf,
-  unsentOperation,
 } from './client-state.ts';
-import type { ClientState, OpenOperation, QueuedRequest } from './client-state.ts';
-import { structuredContentInReply, manualOperation, toSentOperation } from './operations.ts';
+import type { OpenOperation, QueuedRequest } from './client-state.ts';
+import { manualOperation } from './operations.ts';
 import type { ManualRequest } from './operations.ts';
 import { resendDelay, withJitter } from './retry.ts';
 import { drawOperation, firstArrival, nextArrival } from './schedule.ts';
 import type { OpenLoopWorkload } from './schedule.ts';
 import { WaitingRoom } from './waiting-room.ts';
+import { ClientOperations } from './client-operations.ts';
 
 const TIMED_OUT: Reply = { outcome: 'unknown', why: 'timed-out', answeredBy: [] };
-/**
- * An upper bound on the attempts in one round of retries. It keeps `retryCount * ATTEMPTS +
- * attempt` unique, so that each attempt gets its own random numbers.
- */
-const ATTEMPTS = 128;
 
-export class SimulatedClients implements ClientPort {
-  readonly configs: readonly ClientConfig[];
-  readonly history: History;
-  readonly log: RequestLog;
+export class SimulatedClients extends ClientOperations implements ClientPort {
   readonly waitingRoom: WaitingRoom<QueuedRequest>;
   /** Maps the operation id of each attempt at a retried request to the id of the first attempt. */
   readonly firstTries: OperationMap<OperationId>;
@@ -46,7 +38,6 @@ export class SimulatedClients implements ClientPort {
    * earlier request.
    */
   skipped: number;
-  private readonly states: ClientState[];
   private readonly followers: readonly ClientId[];
 
   /** Creates the clients. Only `clone` passes `original`, the instance to copy. */
@@ -55,19 +46,12 @@ export class SimulatedClients implements ClientPort {
     history = new History(),
     original?: SimulatedClients,
   ) {
-    this.configs = configs;
-    this.history = history;
-    this.log = new RequestLog(original?.log);
+    super(configs, history, original);
     this.waitingRoom = original?.waitingRoom.clone() ?? new WaitingRoom();
     this.skipped = original?.skipped ?? 0;
     this.firstTries = original?.firstTries.clone() ?? new OperationMap();
     this.followers =
       original?.followers ?? configs.flatMap(({ follows }, client) => (follows ? [client] : []));
-    this.states =
-      original?.states.map((state) => ({
-        ...state,
-        pendingOperation: state.pendingOperation && { ...state.pendingOperation },
-      })) ?? configs.map(initialClientState);
   }
 
   clone(): SimulatedClients {
@@ -151,8 +135,8 @@ export class SimulatedClients implements ClientPort {
   }
 
   /**
-   * Handles the result of one attempt. After a failure or timeout, schedules another under the same id if the client's
-   * `retry` policy allows it. Otherwise finishes the operation.
+   * Handles the result of one attempt. After a failure or timeout, schedules another attempt if the
+   * client's `retry` policy allows it. Otherwise finishes the operation.
    */
   private endAttempt(
     now: Micros,
@@ -262,8 +246,8 @@ export class SimulatedClients implements ClientPort {
 
   /**
    * Sends a workload request, or adds it to the waiting room if that is in use. Without a waiting
-   * room, a busy client abandons its pending request to send the new request, unless it has a
-   * `retry` policy, in which case it skips the new request.
+   * room, the client may still be busy with an earlier request. It then skips the new request if it
+   * has a `retry` policy, and otherwise abandons the earlier one.
    */
   private request(now: Micros, client: ClientId, op: Operation, out: ClientActions): void {
     if (this.waitingRoom.isInUse) {
@@ -278,12 +262,6 @@ export class SimulatedClients implements ClientPort {
     const { pendingOperation } = this.state(client);
     if (pendingOperation) this.complete(now, client, pendingOperation, TIMED_OUT);
     this.startAttempt(now, client, this.recordInvocation(now, client, op, false), out);
-  }
-
-  private unsent(dueAt: Micros, client: ClientId, op: Operation): UnsentRequest {
-    const { site, replica } = this.state(client);
-    const { service, deadline } = this.config(client);
-    return { client, service, op, place: site, replica, dueAt, deadline: dueAt + deadline };
   }
 
   private admit(now: Micros, out: ClientActions): void {
@@ -373,81 +351,5 @@ export class SimulatedClients implements ClientPort {
     if (workload.end === undefined || nextArrivalAt <= workload.end) {
       out.setAlarm(client, nextArrivalAt, alarmTokenOf('arrival', 0));
     }
-  }
-
-  /** Opens an operation in the history, without sending it. */
-  private recordInvocation(
-    now: Micros,
-    client: ClientId,
-    asked: Operation,
-    isManual: boolean,
-  ): OpenOperation {
-    const state = this.state(client);
-    const config = this.config(client);
-    const op = toSentOperation(asked, config.mergedWrites);
-    const id = operationId(client, state.nextOrdinal++);
-    const deadline = asSmallInteger(now + config.deadline);
-    this.history.invoke({
-      id,
-      client,
-      process: state.process,
-      service: config.service,
-      op,
-      invokedAt: now,
-      deadline,
-      place: state.site,
-      byHand: isManual,
-      replica: state.replica,
-    });
-    return (state.pendingOperation = unsentOperation(state, id, op, now));
-  }
-
-  private startAttempt(
-    now: Micros,
-    client: ClientId,
-    open: OpenOperation,
-    out: ClientActions,
-  ): void {
-    open.deadline = now + this.config(client).deadline;
-    out.setAlarm(client, open.deadline, alarmTokenOf('deadline', open.ordinal));
-    this.send(now, client, open, out);
-  }
-
-  private send(now: Micros, client: ClientId, open: OpenOperation, out: ClientActions): void {
-    const state = this.state(client);
-    const { retries, retryAfter, linearizableReads } = this.config(client);
-    const attempt = open.attempts++;
-    if (attempt + open.retryCount > 0) this.log.retried.set(open.id, true);
-    const againAt = retryAfter === undefined || attempt >= retries ? Infinity : now + retryAfter;
-    open.nextAttemptAt = againAt;
-    const { id, op, lastSeenContent } = open;
-    const request = lastSeenContent
-      ? { id, client, op, shown: lastSeenContent }
-      : { id, client, op };
-    const sent = op.f === 'read' ? prepareReadRequest(request, state, linearizableReads) : request;
-    out.request(client, state.coordinator, sent, open.retryCount * ATTEMPTS + attempt);
-    if (againAt < open.deadline) out.setAlarm(client, againAt, alarmTokenOf('retry', open.ordinal));
-  }
-
-  private complete(now: Micros, client: ClientId, open: OpenOperation, reply: Reply): void {
-    const state = this.state(client);
-    state.pendingOperation = null;
-    const shown = structuredContentInReply(reply);
-    if (shown) state.lastSeenContent = { ...state.lastSeenContent, [open.op.key]: shown };
-    advanceSession(state, reply);
-    if (reply.outcome === 'unknown') state.process += this.configs.length;
-    this.history.complete(open.id, now, reply);
-  }
-
-  private state(client: ClientId): ClientState {
-    const state = this.states[client];
-    if (!state) throw new Error(`no client ${client}`);
-    return state;
-  }
-
-  private config(client: ClientId): ClientConfig {
-    const config = this.configs[client];
-    if (!config) throw new Error(`no client ${client}`);
-    return config;
   }
 }

@@ -1,3 +1,4 @@
+/** The fault panel's section for network links, where the user cuts, repairs or degrades a link. */
 import { LIMITS } from '../../engine/internal.ts';
 import {
   currentLatency,
@@ -25,7 +26,7 @@ const PERCENT = 100;
 export function LinkFaultsSection({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
   const { textContext, summary, intervene } = faultPanel;
   const { text, words, scenario } = textContext;
-  const { app, screen } = useShell();
+  const { screen } = useShell();
   const actions = useActions();
   const faultSelection = useScreen((state) => state.faultSelection);
   const fibre = scenario.fibres.find(({ id }) => id === faultSelection.fibre) ?? scenario.fibres[0];
@@ -56,24 +57,7 @@ export function LinkFaultsSection({ faultPanel }: { readonly faultPanel: FaultPa
         />
       </div>
       <p className="second">{text.cable.cutMeans}</p>
-      {scenario.cuts.length > 0 && (
-        <fieldset className="break-deeds">
-          <legend>{text.cable.named}</legend>
-          <div className="break-row">
-            {scenario.cuts.map((cut) => (
-              <FaultButton
-                key={cut.id}
-                label={capitalize(cutName(words, cut.id))}
-                isDisabled={
-                  !cut.oneWay &&
-                  cut.fibres.every((fibreId) => summary.cutPositions[fibreId] !== undefined)
-                }
-                onPress={() => applyPredefinedCut(app, cut)}
-              />
-            ))}
-          </div>
-        </fieldset>
-      )}
+      {scenario.cuts.length > 0 && <PredefinedCuts faultPanel={faultPanel} />}
       <PresetNumberPicker
         key={`loss ${fibre.id}`}
         legend={text.cable.loss}
@@ -111,6 +95,31 @@ export function LinkFaultsSection({ faultPanel }: { readonly faultPanel: FaultPa
       />
       <LinkTable faultPanel={faultPanel} />
     </>
+  );
+}
+
+/** Shows a button for each of the cuts that the scenario defines. */
+function PredefinedCuts({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
+  const { textContext, summary } = faultPanel;
+  const { text, words, scenario } = textContext;
+  const { app } = useShell();
+  return (
+    <fieldset className="break-deeds">
+      <legend>{text.cable.named}</legend>
+      <div className="break-row">
+        {scenario.cuts.map((cut) => (
+          <FaultButton
+            key={cut.id}
+            label={capitalize(cutName(words, cut.id))}
+            isDisabled={
+              !cut.oneWay &&
+              cut.fibres.every((fibreId) => summary.cutPositions[fibreId] !== undefined)
+            }
+            onPress={() => applyPredefinedCut(app, cut)}
+          />
+        ))}
+      </div>
+    </fieldset>
   );
 }
 

@@ -97,20 +97,21 @@ function PlaceCount({
   );
 }
 
-export function QueueView({ labels, snapshot, least }: Props & { readonly least: number }) {
-  const { counts, load, stock, isFull, admissionRate, retried, repeatedDebits } = snapshot;
+const symbolGroups = (counts: QueueSnapshot['counts'], places: readonly QueueRequestState[]) =>
+  places.map((place) => ({ ...STYLES[place], count: counts[place] }));
+
+/**
+ * The left column. It shows the clients that have yet to ask or are in the waiting room, or a chart
+ * of the load.
+ */
+function Arrivals({
+  labels,
+  snapshot,
+  total,
+  scale,
+}: Props & { readonly total: number; readonly scale: number | null }) {
+  const { counts, load, admissionRate, retried } = snapshot;
   const { queue } = labels.text;
-  const total = Object.values(counts).reduce((sum, n) => sum + n);
-  const scale = queueScale(least, snapshot);
-  const hasStock = stock.length > 0;
-  const occupied = (places: readonly QueueRequestState[]) =>
-    places.filter((place) => counts[place] > 0);
-  const named = (places: readonly QueueRequestState[]) =>
-    places.map((place) => (
-      <PlaceCount key={place} labels={labels} snapshot={snapshot} place={place} />
-    ));
-  const groups = (places: readonly QueueRequestState[]) =>
-    places.map((place) => ({ ...STYLES[place], count: counts[place] }));
   const hasWaitingRoom = admissionRate + counts.waitingRoom > 0;
   const departed = {
     shape: 'trace',
@@ -121,6 +122,60 @@ export function QueueView({ labels, snapshot, least }: Props & { readonly least:
   // Once every client has sent its request, the left column shows only the total and how many had
   // to retry.
   const isOver = !load && total > 0 && counts.notAsked + counts.waitingRoom === 0;
+  return (
+    <div>
+      {load ? (
+        <Load
+          labels={labels}
+          load={load}
+          hasChecks={load.statusChecks + counts.pending > 0}
+          hasRoom={hasWaitingRoom}
+        />
+      ) : (
+        <p>
+          {isOver ? (
+            <Count n={total}>{queue.asked}</Count>
+          ) : (
+            <PlaceCount labels={labels} snapshot={snapshot} place="notAsked" />
+          )}
+          {retried > 0 && <small data-tone="wait">{queue.retried(retried, total)} </small>}
+        </p>
+      )}
+      {hasWaitingRoom && !isOver && (
+        <p>
+          <PlaceCount labels={labels} snapshot={snapshot} place="waitingRoom" />
+        </p>
+      )}
+      {!load && (
+        <SymbolsOrBars
+          scale={scale}
+          groups={[
+            ...symbolGroups(counts, ['waitingRoom', 'notAsked']),
+            { ...STYLES.retrying, count: retries },
+            { ...departed, count: departed.count - retries },
+          ]}
+        />
+      )}
+
+      {hasWaitingRoom && load && (
+        <SymbolsOrBars scale={scale} groups={symbolGroups(counts, ['waitingRoom'])} />
+      )}
+    </div>
+  );
+}
+
+export function QueueView({ labels, snapshot, least }: Props & { readonly least: number }) {
+  const { counts, load, stock, isFull, admissionRate, repeatedDebits } = snapshot;
+  const { queue } = labels.text;
+  const total = Object.values(counts).reduce((sum, n) => sum + n);
+  const scale = queueScale(least, snapshot);
+  const hasStock = stock.length > 0;
+  const occupied = (places: readonly QueueRequestState[]) =>
+    places.filter((place) => counts[place] > 0);
+  const named = (places: readonly QueueRequestState[]) =>
+    places.map((place) => (
+      <PlaceCount key={place} labels={labels} snapshot={snapshot} place={place} />
+    ));
   const away = occupied(hasStock ? [...TURNED_AWAY, 'declined'] : TURNED_AWAY);
   const answered: QueueRequestState[] = ['ok', ...occupied(['declined', 'stale', 'late'])];
   return (
@@ -132,36 +187,7 @@ export function QueueView({ labels, snapshot, least }: Props & { readonly least:
       summary={admissionRate > 0 && queue.admits(admissionRate)}
     >
       <div className="queue-view">
-        <div>
-          {load ? (
-            <Load
-              labels={labels}
-              load={load}
-              hasChecks={load.statusChecks + counts.pending > 0}
-              hasRoom={hasWaitingRoom}
-            />
-          ) : (
-            <p>
-              {isOver ? <Count n={total}>{queue.asked}</Count> : named(['notAsked'])}
-              {retried > 0 && <small data-tone="wait">{queue.retried(retried, total)} </small>}
-            </p>
-          )}
-          {hasWaitingRoom && !isOver && <p>{named(['waitingRoom'])}</p>}
-          {!load && (
-            <SymbolsOrBars
-              scale={scale}
-              groups={[
-                ...groups(['waitingRoom', 'notAsked']),
-                { ...STYLES.retrying, count: retries },
-                { ...departed, count: departed.count - retries },
-              ]}
-            />
-          )}
-
-          {hasWaitingRoom && load && (
-            <SymbolsOrBars scale={scale} groups={groups(['waitingRoom'])} />
-          )}
-        </div>
+        <Arrivals labels={labels} snapshot={snapshot} total={total} scale={scale} />
         <div>
           <p>
             {named(['waiting'])}
@@ -174,7 +200,7 @@ export function QueueView({ labels, snapshot, least }: Props & { readonly least:
             />
           </div>
           <p className="queue-away">{named(away.length > 0 ? away : ['refused'])}</p>
-          <SymbolsOrBars scale={scale} groups={groups(away)} />
+          <SymbolsOrBars scale={scale} groups={symbolGroups(counts, away)} />
         </div>
         {hasStock ? (
           <Stock labels={labels} snapshot={snapshot} scale={scale} />
@@ -182,7 +208,7 @@ export function QueueView({ labels, snapshot, least }: Props & { readonly least:
           <div>
             <p>{named(answered)}</p>
             <div className="queue-box">
-              <SymbolsOrBars scale={scale} groups={groups(answered)} />
+              <SymbolsOrBars scale={scale} groups={symbolGroups(counts, answered)} />
             </div>
             {repeatedDebits !== null && (
               <Excess n={repeatedDebits} scale={scale} label={queue.chargedTwice} />

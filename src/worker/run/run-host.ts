@@ -27,7 +27,6 @@ import { branchRestoredByUndo, saveBranch } from '../shared/branches.ts';
 import { encodeFrame } from '../shared/frame.ts';
 import { FrameAttachments } from './frame-attachments.ts';
 import { UpcomingEvents } from './horizon.ts';
-import { Keyframes } from './keyframes.ts';
 import { displayedDataOf, withFocus } from '../shared/focus.ts';
 import { paymentLookahead } from './payment.ts';
 import { recordInterventions } from './record-interventions.ts';
@@ -45,6 +44,7 @@ import { captureFrame } from './picture.ts';
 import { SummaryThrottle } from './summary-throttle.ts';
 import type { Branch } from '../shared/summary-types.ts';
 import { lastUndoGroup } from '../shared/undo-group.ts';
+import { RunSimulations } from './run-simulations.ts';
 
 export interface RunHostPorts {
   readonly createSimulation: (run: Run) => Simulation;
@@ -63,19 +63,10 @@ export const SIMULATION_STEP: Micros = 5_000;
 /** The worker simulates this far past the playhead at full priority, in case playback speeds up. */
 const URGENT_LOOKAHEAD: Micros = 1_000_000;
 /**
- * The fraction of its time that the worker spends simulating once it is far enough ahead of playback (`URGENT_LOOKAHEAD`). The rest
- * is left for rendering and side-by-side runs.
+ * The fraction of its time that the worker spends simulating once it is `URGENT_LOOKAHEAD` ahead of
+ * playback. The rest is left for rendering and side-by-side runs.
  */
 const BACKGROUND_SHARE = 0.25;
-/** For a seek shorter than this, simulating forward is faster than cloning a keyframe. */
-const MIN_SEEK_FOR_CLONE: Micros = 500_000;
-/** A long seek saves extra keyframes during this much simulated time before its target. */
-const TRAILING_SPAN: Micros = 3_000_000;
-/**
- * After this many new operations, the displayed simulation is replaced by a clone of a newer keyframe. That saves
- * memory, because a clone shares its keyframe's history.
- */
-const MAX_UNSHARED_OPERATIONS = 5000;
 
 export class RunHost {
   private readonly ports: RunHostPorts;
@@ -86,14 +77,7 @@ export class RunHost {
   /** The playhead time at which the current branch was first shown. */
   private branchShownAt: Micros;
   private playhead: Micros;
-  private displayedSimulation: Simulation;
-  /**
-   * The number of operation records that the displayed simulation shares with the keyframe from
-   * which it was cloned.
-   */
-  private sharedOperationCount = 0;
-  private aheadSimulation: Simulation;
-  private keyframes: Keyframes;
+  private readonly simulations: RunSimulations;
   /**
    * The last simulated time before the user's protocol code throws, or Infinity if the look-ahead
    * simulation has found no such error.
@@ -116,14 +100,15 @@ export class RunHost {
     this.playedUntil = checkpoint.playedUntil;
     this.branchShownAt = checkpoint.playhead;
     this.playhead = checkpoint.playhead;
-    this.displayedSimulation = ports.createSimulation({ ...checkpoint.run, interventions: [] });
-    this.keyframes = new Keyframes(this.displayedSimulation);
-    this.aheadSimulation = this.displayedSimulation.clone();
+    this.simulations = new RunSimulations(
+      ports.createSimulation({ ...checkpoint.run, interventions: [] }),
+      (simulation, target) => this.advance(simulation, target),
+    );
     this.restartHorizon();
   }
 
   get scenario(): Scenario {
-    return this.displayedSimulation.scenario;
+    return this.simulations.displayed.scenario;
   }
 
   get checkpoint(): RunCheckpoint {
@@ -133,18 +118,18 @@ export class RunHost {
 
   /** The look-ahead simulation. Read or clone it, but never run it. */
   get lookaheadSimulation(): Simulation {
-    return this.aheadSimulation;
+    return this.simulations.ahead;
   }
 
   /** The simulation of the latest frame. Read or clone it, but never run it. */
   get displayed(): Simulation {
-    return this.displayedSimulation;
+    return this.simulations.displayed;
   }
 
   get simulationCost(): SimulationCost {
-    const { events, operations, now } = this.aheadSimulation;
+    const { events, operations, now } = this.simulations.ahead;
     return {
-      replayMs: this.keyframes.costOf(events),
+      replayMs: this.simulations.keyframes.costOf(events),
       operationCount: operations.length,
       simulatedUntil: now,
     };
@@ -156,11 +141,7 @@ export class RunHost {
 
   /** Returns a separate simulation at `time`, without affecting the displayed simulation. */
   simulationAt(time: Micros): Simulation {
-    const keyframe = this.keyframes.latestAtOrBefore(time);
-    const shown = this.displayedSimulation;
-    const simulation = (keyframe.now < shown.now && shown.now <= time ? shown : keyframe).clone();
-    this.advance(simulation, time);
-    return simulation;
+    return this.simulations.cloneAt(time);
   }
 
   advance(simulation: Simulation, target: Micros): void {
@@ -168,20 +149,21 @@ export class RunHost {
   }
 
   get keyframeTimes(): readonly Micros[] {
-    return this.keyframes.times;
+    return this.simulations.keyframes.times;
   }
 
   /** Simulates ahead of playback for up to about `budgetMs`. Returns true if urgent work remains. */
   simulateAhead(budgetMs: number): boolean {
     const { wallMs } = this.ports;
-    // The urgent work is to simulate `URGENT_LOOKAHEAD` past the playhead, and at least to the furthest time played (`playedUntil`).
+    // It is urgent to get `URGENT_LOOKAHEAD` past the playhead, and to reach the furthest time that
+    // has been played.
     const soon = Math.max(this.playhead + URGENT_LOOKAHEAD, this.playedUntil);
     const limit = this.playhead < this.lastSafeTime ? this.lastSafeTime : Infinity;
     const target = Math.min(limit, Math.max(this.playhead + LOOKAHEAD_TIME, soon));
     const begun = wallMs();
     let ms = begun;
-    while (this.aheadSimulation.now < target) {
-      const hurried = this.aheadSimulation.now < soon;
+    while (this.simulations.ahead.now < target) {
+      const hurried = this.simulations.ahead.now < soon;
       if (ms - begun >= (hurried ? budgetMs : budgetMs * BACKGROUND_SHARE)) return hurried;
       try {
         ms = this.advanceOneStride(target, ms);
@@ -196,8 +178,8 @@ export class RunHost {
   /** Moves the playhead to `time` and simulates towards it. Returns the time reached. */
   simulateTowards(time: Micros, budgetMs: number): Micros {
     this.playhead = Math.max(0, Math.floor(time));
-    if (this.aheadSimulation.now < this.playhead) this.simulateAhead(budgetMs);
-    return this.aheadSimulation.now;
+    if (this.simulations.ahead.now < this.playhead) this.simulateAhead(budgetMs);
+    return this.simulations.ahead.now;
   }
 
   /** Returns the frame at `time`, or at the latest simulated time if that is earlier. `spare` is a buffer to reuse. */
@@ -206,13 +188,13 @@ export class RunHost {
     this.playhead = Math.min(this.playhead, until);
     this.displayAt(this.playhead);
     this.playedUntil = Math.max(this.playedUntil, this.playhead);
-    const { attachments, displayedSimulation, focusedScenario } = this;
+    const { attachments, displayed, focusedScenario } = this;
     return {
-      packedFrame: encodeFrame(captureFrame(displayedSimulation, focusedScenario), spare),
-      ...attachments.take(displayedSimulation, focusedScenario, this.ports.wallMs, slowdown),
+      packedFrame: encodeFrame(captureFrame(displayed, focusedScenario), spare),
+      ...attachments.take(displayed, focusedScenario, this.ports.wallMs, slowdown),
       lookahead: {
-        ...this.horizon.lookahead(displayedSimulation, this.aheadSimulation.now),
-        ...paymentLookahead(displayedSimulation, this.aheadSimulation),
+        ...this.horizon.lookahead(displayed, this.simulations.ahead.now),
+        ...paymentLookahead(displayed, this.simulations.ahead),
       },
     };
   }
@@ -248,7 +230,7 @@ export class RunHost {
     this.displayAt(Math.floor(time));
     return this.record(
       time,
-      repairsForActiveFaults(this.displayedSimulation),
+      repairsForActiveFaults(this.simulations.displayed),
       play,
       remainingRepairs,
     );
@@ -268,10 +250,10 @@ export class RunHost {
     this.useEngineFor(requested);
     this.displayAt(now);
     const onScreen: RunOnScreen = {
-      displayed: this.displayedSimulation,
+      displayed: this.simulations.displayed,
       listed: this.run.interventions,
       service: displayedDataOf(this.focusedScenario).service,
-      latestSimulationAt: (until) => this.latestSimulationAt(until),
+      latestSimulationAt: (until) => this.simulations.latestAt(until),
     };
     const recorded = recordInterventions(onScreen, now, requested, play, followUp);
     if ('refusal' in recorded) return this.refused(recorded.refusal);
@@ -280,7 +262,7 @@ export class RunHost {
     this.run = { ...this.run, interventions: changed.run.interventions };
     this.undone = [];
     changed.runUntil(now + 1);
-    this.keyframes.dropAfter(alikeUntil);
+    this.simulations.keyframes.dropAfter(alikeUntil);
     this.continueFrom(changed, now + 1);
     return { refusal: null, checkpoint: this.checkpoint };
   }
@@ -324,14 +306,14 @@ export class RunHost {
     this.fork(now, Math.min(now, interventionsAgreeUntil(this.run.interventions, interventions)));
     this.run = { ...this.run, interventions: [...interventions] };
     this.undone = [];
-    this.keyframes.dropAfter(alikeUntil);
-    this.continueFrom(this.latestSimulationAt(alikeUntil).clone(), now);
+    this.simulations.keyframes.dropAfter(alikeUntil);
+    this.continueFrom(this.simulations.latestAt(alikeUntil).clone(), now);
     return { refusal: null, checkpoint: this.checkpoint };
   }
 
   /** True if `run` differs from the current run only in its interventions, and the loaded engine supports them. */
   canReuseFor(run: Run): boolean {
-    if (!this.displayedSimulation.whole && run.interventions.some(interventionNeedsFullEngine))
+    if (!this.simulations.displayed.whole && run.interventions.some(interventionNeedsFullEngine))
       return false;
     return isSameExceptInterventions(this.run, run);
   }
@@ -343,9 +325,9 @@ export class RunHost {
       checkpoint.run.interventions,
     );
     this.run = checkpoint.run;
-    this.keyframes.dropAfter(alikeUntil);
-    if (this.aheadSimulation.now > alikeUntil)
-      this.continueFrom(this.latestSimulationAt(alikeUntil).clone(), checkpoint.playhead);
+    this.simulations.keyframes.dropAfter(alikeUntil);
+    if (this.simulations.ahead.now > alikeUntil)
+      this.continueFrom(this.simulations.latestAt(alikeUntil).clone(), checkpoint.playhead);
     else this.restartHorizon();
     this.playhead = this.branchShownAt = checkpoint.playhead;
     this.branches = checkpoint.branches;
@@ -358,26 +340,14 @@ export class RunHost {
     this.subscribeInspector(false);
   }
 
-  /** Returns the latest available simulation at or before `time`. Clone it before running it. */
-  private latestSimulationAt(time: Micros): Simulation {
-    return [this.displayedSimulation, this.aheadSimulation].reduce(
-      (latest, candidate) =>
-        candidate.now <= time && candidate.now > latest.now ? candidate : latest,
-      this.keyframes.latestAtOrBefore(time),
-    );
-  }
-
   /**
    * Switches from the Raft-only engine to the full engine if `interventions` need it. The run is replayed, with
    * identical results.
    */
   private useEngineFor(interventions: readonly UntimedIntervention[]): void {
-    if (this.displayedSimulation.whole || !interventions.some(interventionNeedsFullEngine)) return;
-    const { now } = this.displayedSimulation;
-    this.displayedSimulation = this.ports.createSimulation({ ...this.run, interventions: [] });
-    this.keyframes = new Keyframes(this.displayedSimulation);
-    this.advance(this.displayedSimulation, now);
-    this.aheadSimulation = this.displayedSimulation.clone();
+    if (this.simulations.displayed.whole || !interventions.some(interventionNeedsFullEngine))
+      return;
+    this.simulations.replayOn(this.ports.createSimulation({ ...this.run, interventions: [] }));
     this.restartHorizon();
   }
 
@@ -391,65 +361,57 @@ export class RunHost {
     this.useEngineFor(interventions);
     const alikeUntil = simulationsIdenticalUntil(this.run.interventions, interventions);
     this.run = { ...this.run, interventions };
-    this.keyframes.dropAfter(alikeUntil);
-    this.continueFrom(this.keyframes.latestAtOrBefore(Math.min(alikeUntil, now)).clone(), now);
+    this.simulations.keyframes.dropAfter(alikeUntil);
+    this.continueFrom(
+      this.simulations.keyframes.latestAtOrBefore(Math.min(alikeUntil, now)).clone(),
+      now,
+    );
     this.playedUntil = this.branchShownAt = Math.max(now, shownUntil);
     return { refusal: null, checkpoint: this.checkpoint };
   }
 
   /** Advances the look-ahead simulation by one `SIMULATION_STEP` towards `target`. Returns the wall time afterwards. */
   private advanceOneStride(target: Micros, beforeMs: number): number {
-    const { keyframes, aheadSimulation } = this;
+    const { keyframes, ahead } = this.simulations;
     const { wallMs } = this.ports;
-    const { events, now } = aheadSimulation;
-    const { playhead } = this;
-    const isAwaited =
-      aheadSimulation.now < playhead &&
-      playhead - this.displayedSimulation.now > MIN_SEEK_FOR_CLONE;
-    this.advance(
-      aheadSimulation,
-      Math.min(now + SIMULATION_STEP, target, isAwaited ? playhead : Infinity),
-    );
-    // The look-ahead simulation has caught up with the playhead. Display a clone rather than simulate twice.
-    if (isAwaited && aheadSimulation.now === playhead)
-      this.displayedSimulation = aheadSimulation.clone();
-    if (isAwaited && playhead - aheadSimulation.now < TRAILING_SPAN)
-      keyframes.saveTrailing(aheadSimulation);
-    this.horizon.observe(aheadSimulation);
+    const { events, now } = ahead;
+    this.simulations.advanceAhead(Math.min(now + SIMULATION_STEP, target), this.playhead);
+    this.horizon.observe(ahead);
     const afterMs = wallMs();
-    keyframes.recordCost(aheadSimulation.events - events, afterMs - beforeMs);
-    return keyframes.saveIfDue(aheadSimulation, target, afterMs, wallMs);
+    keyframes.recordCost(ahead.events - events, afterMs - beforeMs);
+    return keyframes.saveIfDue(ahead, target, afterMs, wallMs);
   }
 
   /**
-   * Keeps the run playable up to an error in the user's code that lies ahead of the playhead. The error is thrown again
-   * when the playhead gets there. Any other error is thrown at once.
+   * Handles an error from the look-ahead simulation. If the user's protocol code threw it ahead of
+   * the playhead, the run stays playable until the playhead gets there, and the error is thrown
+   * again then. Any other error is thrown at once.
    */
   private postpone(error: unknown): void {
-    const lastSafeTime = this.aheadSimulation.now - 1;
+    const lastSafeTime = this.simulations.ahead.now - 1;
     if (!(error instanceof ProtocolError) || this.playhead >= lastSafeTime) throw error;
     // The look-ahead simulation threw, and cannot be used any more. Replace it first, so that
-    // `latestSimulationAt` cannot return it.
-    this.aheadSimulation = this.displayedSimulation;
-    this.aheadSimulation = this.latestSimulationAt(lastSafeTime).clone();
+    // `latestAt` cannot return it.
+    this.simulations.ahead = this.simulations.displayed;
+    this.simulations.ahead = this.simulations.latestAt(lastSafeTime).clone();
     this.restartHorizon();
     this.lastSafeTime = lastSafeTime;
     this.horizon.addMoment(lastSafeTime);
   }
 
   private continueFrom(simulation: Simulation, now: Micros): void {
-    this.displayedSimulation = simulation;
+    this.simulations.displayed = simulation;
     this.playhead = now;
     this.playedUntil = now;
     this.branchShownAt = now;
-    this.aheadSimulation = simulation.clone();
+    this.simulations.ahead = simulation.clone();
     this.restartHorizon();
     this.resendAll();
   }
 
   private restartHorizon(): void {
     this.lastSafeTime = Infinity;
-    this.horizon.restart(this.aheadSimulation, [
+    this.horizon.restart(this.simulations.ahead, [
       ...this.scenario.timeline,
       ...this.run.interventions,
     ]);
@@ -472,25 +434,7 @@ export class RunHost {
     this.branches = saveBranch(this.checkpoint, leftAt);
   }
 
-  /** Brings the displayed simulation to `time`, from its current time or from a keyframe, whichever is nearer. */
   private displayAt(time: Micros): void {
-    const keyframe = this.keyframes.latestAtOrBefore(time);
-    const isRewound = time < this.playedUntil;
-    const ahead = keyframe.now - this.displayedSimulation.now;
-    // Clones share the keyframe's history. Once the keyframe is far ahead, clone it again: replaying would store a
-    // second copy of the same operations.
-    const hasTooManyUnshared =
-      ahead > 0 && keyframe.operations.length > this.sharedOperationCount + MAX_UNSHARED_OPERATIONS;
-    if (this.displayedSimulation.now > time || ahead > MIN_SEEK_FOR_CLONE || hasTooManyUnshared) {
-      this.displayedSimulation = keyframe.clone();
-      this.sharedOperationCount = keyframe.operations.length;
-    }
-    const shown = this.displayedSimulation;
-    while (time - shown.now > MIN_SEEK_FOR_CLONE) {
-      this.advance(shown, shown.now + MIN_SEEK_FOR_CLONE);
-      if (isRewound) this.keyframes.saveNearSeek(shown);
-    }
-    this.advance(shown, time);
-    if (!isRewound) this.keyframes.saveTrailing(shown);
+    this.simulations.displayAt(time, time < this.playedUntil);
   }
 }

@@ -134,8 +134,8 @@ function changeReplays(
 ): void {
   const postReply = (reply: TaskReply): void =>
     ports.post({ type: 'replayed', runId, replayId, reply }, []);
-  // Wait for the code even if the request only ends the replays. Otherwise that request could
-  // overtake the request that started them.
+  // Wait for the query code to load even if the request only ends the replays. Otherwise it could
+  // overtake the earlier request that started them, which may still be waiting.
   ports.loadQueryRunner((Runner) => {
     if (!request) return void runners.delete(replayId);
     if (!Runner) return postReply({ kind: 'failed', message: 'not fetched' });
@@ -149,6 +149,53 @@ function failureMessage(runId: RunId, error: unknown): FromWorkerMessage {
   const detail = error instanceof Error ? error.message : String(error);
   const ofUserCode = error instanceof ProtocolError && { problem: error.problem };
   return { type: 'trouble', runId, why: 'broke', detail, ...ofUserCode };
+}
+
+/** Handles a message for a run that is already loaded. */
+function answer(
+  ports: RunHandlerPorts,
+  hosted: HostedRun,
+  message: ToWorkerMessage,
+  keepWorking: () => void,
+  register: (runId: RunId, host: RunHost) => void,
+): void {
+  const { host } = hosted;
+  const { runId } = message;
+  switch (message.type) {
+    case 'frame':
+      return answerFrame(ports, hosted, message);
+    case 'watch':
+      hosted.eventLog.reset();
+      return host.subscribeEventLog(message.open);
+    case 'set-focus':
+      return host.setFocus(message.focus);
+    case 'inspect':
+      return host.subscribeInspector(message.open);
+    case 'intervene':
+    case 'adopt':
+    case 'undo':
+    case 'redo':
+    case 'repair-all': {
+      const result = applyChange(host, message);
+      return ports.post({ type: 'intervened', runId, requestId: message.requestId, result }, []);
+    }
+    case 'branches':
+      host.branches = message.branches;
+      return;
+    case 'query':
+      return startQuery(ports, hosted, message, keepWorking);
+    case 'preload-queries':
+      return ports.loadQueryRunner(() => undefined);
+    case 'rest':
+      hosted.isLookaheadStopped = true;
+      return;
+    case 'resume':
+      host.resendAll();
+      return register(runId, host);
+    case 'replay':
+    case 'load':
+    case 'drop':
+  }
 }
 
 export function createRunHandler(ports: RunHandlerPorts): (message: ToWorkerMessage) => void {
@@ -203,46 +250,6 @@ export function createRunHandler(ports: RunHandlerPorts): (message: ToWorkerMess
     register(runId, reused ?? new RunHost(checkpoint, ports), previous?.summarySender);
   };
 
-  const answer = (hosted: HostedRun, message: ToWorkerMessage): void => {
-    const { host } = hosted;
-    const { runId } = message;
-    switch (message.type) {
-      case 'frame':
-        return answerFrame(ports, hosted, message);
-      case 'watch':
-        hosted.eventLog.reset();
-        return host.subscribeEventLog(message.open);
-      case 'set-focus':
-        return host.setFocus(message.focus);
-      case 'inspect':
-        return host.subscribeInspector(message.open);
-      case 'intervene':
-      case 'adopt':
-      case 'undo':
-      case 'redo':
-      case 'repair-all': {
-        const result = applyChange(host, message);
-        return ports.post({ type: 'intervened', runId, requestId: message.requestId, result }, []);
-      }
-      case 'branches':
-        host.branches = message.branches;
-        return;
-      case 'query':
-        return startQuery(ports, hosted, message, keepWorking);
-      case 'preload-queries':
-        return ports.loadQueryRunner(() => undefined);
-      case 'rest':
-        hosted.isLookaheadStopped = true;
-        return;
-      case 'resume':
-        host.resendAll();
-        return register(runId, host);
-      case 'replay':
-      case 'load':
-      case 'drop':
-    }
-  };
-
   return (message) => {
     const { runId } = message;
     attempt(runId, () => {
@@ -250,7 +257,7 @@ export function createRunHandler(ports: RunHandlerPorts): (message: ToWorkerMess
       else if (message.type === 'load') load(message);
       else if (message.type === 'replay') changeReplays(ports, replays, message, keepWorking);
       const hosted = runs.get(runId);
-      if (hosted) answer(hosted, message);
+      if (hosted) answer(ports, hosted, message, keepWorking, register);
     });
     if (runs.size > 0) keepWorking();
   };

@@ -30,7 +30,7 @@ import { builtInSystem, mainDemos } from '../../../src/engine/internal.ts';
 import { LessonEvaluator, evaluateLessonSteps } from '../../../src/course/model.ts';
 import { scenesOf, withSeed } from '../../../src/formats/lesson/scenes.ts';
 import type { Lesson } from '../../../src/formats/lesson/types.ts';
-import { textKeysOfStep } from '../../../src/course/model/lesson/schema.ts';
+import { textKeysOfStep } from '../../../src/course/model/lesson/step-checks.ts';
 import {
   startChapterQuiz,
   restoreChapterQuiz,

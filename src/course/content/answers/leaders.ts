@@ -4,7 +4,6 @@
 import {
   NARIMAN_POINT,
   SOUTH_HOSTS,
-  blockMessagesBetween,
   cablesAround,
   readBalanceAt,
   crash,
@@ -14,7 +13,6 @@ import {
   payAt,
   promoteAt,
   restart,
-  slowDisk,
 } from './acts.ts';
 import {
   LINEARIZABLE,
@@ -31,24 +29,13 @@ import {
 } from './claims.ts';
 import { replayStep, mapOnlyStep, scriptStep } from './script.ts';
 import type { SceneScript } from './script.ts';
+import { ELECTION_SCENES } from './elections.ts';
 
 /**
  * Raft settings that model asynchronous replication. The only voter commits alone, and the other
  * replicas copy its log.
  */
 const SINGLE_VOTER = { 'raft.members': [NARIMAN_POINT] };
-const SLOW_LEADER = {
-  ...fixedElectionTimeouts({ bkc: 0.2, andheri: 0.3 }, 0.6),
-  'raft.diskStallsLeader': true,
-};
-/**
- * Returns election timeouts with which BKC is the first leader, and Andheri is the first to time
- * out if BKC fails. `least` is Andheri's timeout, in seconds.
- */
-const timeouts = (least: number) => ({
-  ...fixedElectionTimeouts({ andheri: least }, 2 * least),
-  'raft.start.bkc.elapsed': secondsToMicros(2 * least),
-});
 const forwarding = {
   view: 'sequence',
   from: secondsToMicros(1.99),
@@ -353,45 +340,6 @@ export const LEADER_SCENES = {
       ),
     ],
   },
-  'during-election': {
-    leader: 'bkc',
-    shows: ['elections', 'times'],
-    deeper: 'election',
-    steps: [
-      mapOnlyStep(
-        2.15,
-        [crash(2, 'bkc'), payAt(2.02, 'asha')],
-        metricIs('leaders', 0),
-        metricIs('paid', 0),
-      ),
-      scriptStep(
-        3.3,
-        [payAt(3.1, 'ravi')],
-        lastWriteUnanswered('asha'),
-        lastWriteSucceeded('ravi'),
-        metricAtLeast('electedAfterMs', 150),
-        metricAtMost('electedAfterMs', 1000),
-      ),
-    ],
-  },
-  'election-timeout': {
-    service: timeouts(0.2),
-    shows: ['elections', 'defeats', 'times'],
-    deeper: 'election',
-    steps: [
-      scriptStep(3, [crash(2, 'bkc')], metricIs('leaders', 1), metricAtMost('electedAfterMs', 600)),
-      replayStep(
-        { service: timeouts(2), until: 4.5 },
-        metricIs('leaders', 1),
-        metricAtLeast('electedAfterMs', 1900),
-      ),
-      replayStep(
-        { service: timeouts(0.01), interventions: [] },
-        metricIs('leaders', 0),
-        metricAtLeast('andheri.term', 10),
-      ),
-    ],
-  },
   'follower-write': {
     leader: 'bkc',
     shows: [],
@@ -413,70 +361,5 @@ export const LEADER_SCENES = {
       },
     ],
   },
-  'leader-transfer': {
-    leader: 'vashi',
-    shows: ['elections', 'times'],
-    deeper: 'election',
-    steps: [
-      scriptStep(
-        3.2,
-        [crash(2, 'vashi'), payAt(2.1, 'asha')],
-        lastWriteUnanswered('asha'),
-        metricAtLeast('electedAfterMs', 150),
-      ),
-      replayStep(
-        { interventions: [promoteAt('transfer', 2, 'bkc'), payAt(2.1, 'asha')] },
-        hostIsLeader('bkc'),
-        lastWriteSucceeded('asha'),
-        metricAtMost('electedAfterMs', 140),
-      ),
-    ],
-  },
-  'slow-disk': {
-    service: SLOW_LEADER,
-    shows: ['elections'],
-    deeper: 'down',
-    steps: [
-      mapOnlyStep(
-        1.3,
-        [slowDisk(1, 'bkc', 2), payAt(1.1, 'asha')],
-        hostIsLeader('bkc'),
-        metricIs('largestSide', 5),
-      ),
-      scriptStep(1.8, [], hostIsLeader('andheri'), metricIs('largestSide', 5)),
-    ],
-  },
-  'crashed-or-slow': {
-    service: fixedElectionTimeouts({ bkc: 0.2, andheri: 0.3 }, 0.6),
-    shows: ['elections', 'times'],
-    deeper: 'down',
-    steps: [
-      scriptStep(1.6, [crash(1, 'bkc')], hostIsLeader('andheri'), metricIs('bkc.value', null)),
-      replayStep(
-        { interventions: [cablesAround('cut', 1, 'bkc')] },
-        hostIsLeader('andheri'),
-        metricIs('bkc.value', 600),
-      ),
-    ],
-  },
-  'partial-partition': {
-    leader: 'bkc',
-    shows: ['elections', 'defeats'],
-    deeper: 'two-leaders',
-    steps: [
-      scriptStep(
-        2.7,
-        [blockMessagesBetween(2, 'bkc', ...SOUTH_HOSTS)],
-        hostIsLeader('bkc'),
-        metricAtLeast('worli.refusedVotes', 2),
-      ),
-      scriptStep(
-        2.9,
-        [payAt(2.75, 'ravi')],
-        hostIsLeader('bkc'),
-        lastWriteSucceeded('ravi'),
-        writeHasCopies('ravi', 3),
-      ),
-    ],
-  },
+  ...ELECTION_SCENES,
 } as const satisfies Readonly<Record<string, SceneScript>>;

@@ -12,7 +12,6 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { App } from '../../../app/state/app.ts';
-import { readProgressMark, writeProgressMark } from '../../../app/persistence/marks.ts';
 import { perApp } from '../../../app/state/per-app.ts';
 import {
   isSameRun,
@@ -38,21 +37,21 @@ import {
   seekDemoTime,
 } from './demo-script.ts';
 import type { PlannedDemo } from './demo-script.ts';
-import { demoClientIds, demoAfter, isFirstDemoOfChapter, predictionBefore } from './story-order.ts';
+import { demoAfter, isFirstDemoOfChapter, predictionBefore } from './story-order.ts';
 import { NO_STORY_OPEN } from './story-state.ts';
 import type { StoryState } from './story-state.ts';
 import { freePlayStartTime, isAtSystemStart, questionTime } from './story-times.ts';
 import { ExerciseTrials } from '../trials.ts';
 import { systemItem } from '../../content/chapters.ts';
-import type { CourseItem } from '../../content/chapters.ts';
-import {
-  isLastOpenedItem,
-  markEnded,
-  advanceResumeIndex,
-  readResumeIndex,
-  predictedStorageKey,
-} from '../../path/marks.ts';
+import { readResumeIndex } from '../../path/marks.ts';
 import { requestedCourseItemStore } from '../../path/open-item.ts';
+import { focusOnDemo, focusOnQuestion } from './story-focus.ts';
+import {
+  demosWatchedBefore,
+  isOnCourse,
+  recordPrediction,
+  recordProgress,
+} from './story-progress.ts';
 
 type OpenSystem = NonNullable<ShellContext['system']>;
 
@@ -65,7 +64,7 @@ class Story {
     if (this.store.getState().pending) this.app.actions.reportPanelLoadFailure();
     this.store.setState({ pending: null });
   });
-  /** True if resuming a demo was postponed because a page covers the run. */
+  /** True if resuming a demo was postponed because another page is open on top of the run. */
   private resumesAfterPage = false;
   /**
    * True while free play is paused and waiting for the user's first action, which starts playback.
@@ -137,7 +136,7 @@ class Story {
       source.scenario === run.scenario;
     if (isUntouched && (isAtSystemStart(system, playhead) || (playing && !sharedRun)))
       this.showQuestion(first);
-    else if (!playing || this.isOnCourse) this.resume(source);
+    else if (!playing || isOnCourse(this.app, source)) this.resume(source);
     if (requestedCourseItemStore(this.app).getState()?.id === run.scenario)
       this.returnToPlace(system);
     const { requested } = this;
@@ -202,8 +201,7 @@ class Story {
     const { source, latest, predicted } = this.store.getState();
     const { ask } = predictionBefore(source!.system, latest ?? demoAfter(source!.system, null)!)!;
     this.store.setState({ isPredicting: true, predicted: { ...predicted, [ask]: option } });
-    if (this.item && option !== null)
-      writeProgressMark(this.app.storage, predictedStorageKey(this.item));
+    if (option !== null) recordPrediction(this.app, source!);
   }
 
   /**
@@ -217,7 +215,7 @@ class Story {
     const demo = (isAtQuestion && latest) || demoAfter(system, latest);
     // Record the progress here too, because quick taps can skip to the ending before the player has
     // finished the last step.
-    if (current) this.recordProgress(current.demo);
+    if (current) recordProgress(this.app, source!, current.demo);
     if (demo && !isAtQuestion) this.introduce(demo);
     else if (demo && !isPredicting && predictionBefore(system, demo)) this.predict(null);
     else if (demo) this.play(demo);
@@ -253,33 +251,6 @@ class Story {
       this.markWatched({ demo, plan });
       this.fillRows(demos, then);
     });
-  }
-
-  /**
-   * The course item under which progress is saved, or null for a user's own system, whose progress
-   * is not saved.
-   */
-  private get item(): CourseItem | null {
-    const { scenario } = this.store.getState().source!;
-    return typeof scenario === 'string' ? systemItem(scenario) : null;
-  }
-
-  private get isOnCourse(): boolean {
-    return this.item !== null && isLastOpenedItem(this.app.storage, this.item);
-  }
-
-  private recordProgress(demo: Demo): void {
-    const { item, app } = this;
-    const { system } = this.store.getState().source!;
-    const main = mainDemos(system);
-    const place = main.findIndex(({ id }) => id === demo.id) + 1;
-    if (!item || app.player.isStepping) return;
-    // The system counts as finished only if the learner has answered at least one prediction, or
-    // none is asked.
-    const asks = main.some((mainDemo) => predictionBefore(system, mainDemo));
-    const isEarned = !asks || readProgressMark(app.storage, predictedStorageKey(item)) !== null;
-    if (place === main.length) markEnded(app.storage, item, isEarned);
-    else advanceResumeIndex(app.storage, item, place);
   }
 
   private markWatched({ demo, plan }: PlannedDemo): void {
@@ -385,11 +356,7 @@ class Story {
   private showQuestion(first: Demo): void {
     const { actions } = this.app;
     actions.seekAndPause(questionTime(first));
-    // Do not focus a service that only the demo's strategy uses. The question shows the default
-    // run, in which that service is idle.
-    const { strategies } = this.store.getState().source!.system.scenario;
-    const isIdle = strategies?.[first.strategy ?? '']?.some(({ path }) => path === 'shown.service');
-    if (first.view && !isIdle) actions.setFocus(first.view);
+    focusOnQuestion(this.app, this.store.getState().source!.system, first);
     // Hide the banner of a shared link, which would cover the main button and lead to free play.
     this.app.store.setState({ sharedRun: null });
     this.store.setState({ isAtQuestion: true, isPredicting: false });
@@ -407,14 +374,15 @@ class Story {
       if (!demo) return;
       this.withPlan(demo, (plan) => {
         const { run, playhead: now, playing, guided, comparedRuns, page } = store.getState();
-        // If a page covers the run, wait until it closes, because opening the demo's run would
-        // close it.
+        // If another page is open on top of the run, wait until the user closes it. Opening the
+        // demo's run now would close that page.
         this.resumesAfterPage = page !== null;
         if (this.resumesAfterPage) return;
         // Clamp the playhead, because the run may have played past the demo's end while the plan
         // was being computed.
         const playhead = playing ? Math.min(now, plan.end.at) : now;
-        if ((playing && !this.isOnCourse) || guided || comparedRuns.length > 0) return;
+        const isInCourse = isOnCourse(this.app, this.store.getState().source!);
+        if ((playing && !isInCourse) || guided || comparedRuns.length > 0) return;
         // Compare with `isEqualIgnoringKeyOrder`, because a link does not preserve the order of an intervention's
         // fields.
         if (
@@ -423,7 +391,7 @@ class Story {
           playhead > plan.end.at
         )
           return search(rest);
-        if (this.isOnCourse) store.setState({ sharedRun: null });
+        if (isInCourse) store.setState({ sharedRun: null });
         const asksFirst = playhead === demo.from && this.hasQuestion(demo);
         this.start({ demo, plan }, asksFirst);
         if (!asksFirst) seekDemoTime(this.app, plan, playhead);
@@ -449,7 +417,7 @@ class Story {
       onPlay: () => this.play(demo),
       onWatched: () => {
         this.markWatched(planned);
-        this.recordProgress(demo);
+        recordProgress(app, store.getState().source!, demo);
       },
       onExit() {
         store.setState({ current: null, isAtQuestion: false, isAtSummary: false });
@@ -469,24 +437,16 @@ class Story {
     store.setState({ isAtQuestion: asksFirst, isPredicting: false });
     if (asksFirst && !isFirstDemoOfChapter(system, demo)) this.predict(null);
     const next = demoAfter(system, demo);
-    // Start the exercise's background runs, but not during the first demo of a chapter that has
-    // more, with which they would compete for CPU.
+    // Start the exercise's background runs. Wait if this is a chapter's first demo and more demos
+    // follow, so that the runs do not compete with it for CPU.
     if (!next || !isFirstDemoOfChapter(system, demo)) this.trials.measure(store.getState().source!);
     // Refill the table's rows for the demos that the learner watched before a reload.
-    const seen = mainDemos(system).slice(
-      0,
-      this.item ? readResumeIndex(app.storage, this.item) : 0,
-    );
+    const seen = demosWatchedBefore(app, store.getState().source!);
     this.fillRows(seen, () => next && this.withPlan(next));
   }
 
   private focusOn(demo: Demo): void {
-    const { app, screen } = this;
-    const { system } = this.store.getState().source!;
-    const view = demo.view ?? system.scenario.shown ?? system.views?.[0];
-    if (view) app.actions.setFocus({ service: view.service, key: view.key });
-    const [first = '', second = ''] = demoClientIds(demo);
-    screen.setState({ highlightedHost: demo.host ?? null, shownClients: [first, second] });
+    focusOnDemo(this.app, this.screen, this.store.getState().source!.system, demo);
   }
 
   private withPlan(demo: Demo, onPlan?: (plan: DemoPlan) => void): void {

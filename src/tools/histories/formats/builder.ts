@@ -14,24 +14,21 @@
  * reordered together.
  */
 import { isTransactional } from '../../../engine/internal.ts';
-import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../../engine/internal.ts';
+import type { RecordedEvent, RecordedModel } from '../../../engine/internal.ts';
 import { checkCompletionValues, expandEventValue, expandShortReads } from './answers.ts';
-import { toBalanceMap, withBalanceMaps } from './balances.ts';
+import { withBalanceMaps } from './balances.ts';
 import {
   findOrderConflict,
   splitConcatenatedLogs,
   eventOrdersByStamp,
   separateClients,
 } from './event-order.ts';
-import type { SeparateClients } from './event-order.ts';
 import {
   synthesizeOutsideWrites,
   impliesEarlierWrites,
   withEarliestInvocations,
 } from './excerpt.ts';
 import { hasIndependentKeys, withSplitKeys } from './independent-keys.ts';
-import { inferInitialCandidates, likeliestInitialState } from './initial.ts';
-import type { InitialValueCandidates } from './initial.ts';
 import { RECORD_LIMITS } from './limits.ts';
 import { eventsInExactForm, disambiguateEdnValues } from './lookalikes.ts';
 import {
@@ -41,21 +38,14 @@ import {
   inferModel,
   isUncheckedModel,
   findModelMismatch,
-  findInitialStateMismatch,
   DATA_MODELS,
-  OPERATIONS_BY_MODEL,
 } from './models.ts';
 import { isTransaction } from '../../../formats/history/transaction-steps.ts';
 import type { HistoryFormat } from './models.ts';
 import { keysReportedNotFound } from './not-found.ts';
 import { findGapLine, renameProcessesAfterGaps } from './omissions.ts';
 import { HistoryFileError, inputExcerpt } from './problem.ts';
-import {
-  validateRawEvent,
-  unmatchedCompletionError,
-  withSortedKeys,
-  describeEventOperation,
-} from './raw-event.ts';
+import { validateRawEvent, unmatchedCompletionError, describeEventOperation } from './raw-event.ts';
 import type { RawEvent } from './raw-event.ts';
 import {
   sortIntoRecordedOrder,
@@ -66,69 +56,10 @@ import {
 import type { FileEvent, RecordedOrder } from './recorded-order.ts';
 import { isIndefiniteError, isNotFoundError } from './status.ts';
 import { NemesisFaultTracker, extractEventStamp } from './timing.ts';
-import type { FileEventStamp, FileTiming } from './timing.ts';
+import type { FileEventStamp } from './timing.ts';
 import { HistoryWarningCollector, createHistoryWarning } from './warnings.ts';
-import type { HistoryWarning } from './warnings.ts';
-
-export interface HistoryMetadata {
-  readonly id: string;
-  readonly model: RecordedModel | undefined;
-  readonly init: unknown;
-  /** Whether each value is a [key, value] pair (Jepsen's independent keys). */
-  readonly independent: boolean | undefined;
-  /** True if the file names its data model. Such a history is accepted even if it is empty or has no replies. */
-  readonly declaresModel: boolean;
-}
-
-export interface BuiltHistory {
-  readonly history: RecordedHistory;
-  /** Candidates for the initial state, overall or per key. Empty if the file declares the initial state. */
-  readonly initialCandidates: readonly InitialValueCandidates[];
-  /** The data models (register, set, …) that the history's operations fit. Empty if a model was specified. */
-  readonly compatibleModels: readonly RecordedModel[];
-  readonly declaresModel: boolean;
-  /**
-   * The positions of the `fail` events of writes whose error, such as a timeout, means that they
-   * may have taken effect.
-   */
-  readonly timeoutIndexes: readonly number[];
-  /**
-   * Present if the history is only a part of a longer one. `outsideWrites` is the number of writes
-   * that were added to complete it. `hasGap` is set if the file says that lines between its events
-   * were left out.
-   */
-  readonly excerpt?: { readonly outsideWrites: number; readonly hasGap?: true };
-  /**
-   * The events' timestamps and the time spans of the faults. Present only if the file has times.
-   */
-  readonly timing?: FileTiming;
-  /**
-   * For each event, its position among the client events in the file. It is null for an event that
-   * was added to complete the history.
-   */
-  readonly eventNumbers: readonly (number | null)[];
-  /**
-   * The field by which the events were sorted. Present only if that order differs from the order of
-   * the lines.
-   */
-  readonly sortedBy?: RecordedOrder['sortedBy'];
-  readonly duplicates?: RecordedOrder['duplicates'];
-  /**
-   * Present if the file's times or indexes leave the order of events in doubt. `orders` has the
-   * other possible orders, each as a list of event positions.
-   */
-  readonly disorder?: {
-    readonly orders: readonly (readonly number[])[];
-    readonly clients: SeparateClients | undefined;
-    /**
-     * The event positions of each log, if the file concatenates several logs and does not show how
-     * they interleave.
-     */
-    readonly logs?: readonly (readonly number[])[] | undefined;
-    readonly warning: HistoryWarning;
-  };
-  readonly warnings: readonly HistoryWarning[];
-}
+import type { BuiltHistory, HistoryMetadata } from './built-history.ts';
+import { checkEventFitsModel, resolveInitialState } from './model-fit.ts';
 
 interface PendingInvocation {
   readonly event: RecordedEvent;
@@ -444,55 +375,36 @@ export class HistoryBuilder {
     const isUntimed = this.lateInvokeError !== null;
     if (this.lateInvokeError && !isTransactional(model)) throw this.lateInvokeError;
     if (isUntimed) this.warnings.add('no-invocations', null);
-    // A first index above 1 suggests an excerpt (1 does not, because some tools count from 1). But
-    // if the initial state is given, the history is taken to start here.
+    // A first index above 1 suggests an excerpt. An index of 1 does not, because some tools count
+    // from 1. If the file gives the initial state, the history is taken to start here, whatever its
+    // first index.
     const firstIndex = (order.events[0] && eventIndexField(order.events[0].raw)) ?? 0;
     const startsLate = firstIndex > 1 && init === undefined;
     let excerpt = this.completeExcerpt(startsLate, model);
     const disorder = this.otherOrders(order);
     if (model === 'bank') this.events = withBalanceMaps(this.events, this.lineNumbers);
     const events = this.events.map((event) => expandEventValue(model, event));
-    events.forEach((event, at) => this.check(model, event, at));
+    events.forEach((event, at) => checkEventFitsModel(model, event, this.lineNumbers[at]!));
     checkCompletionValues(events, this.lineNumbers, this.warnings);
     if (!excerpt && startsLate && impliesEarlierWrites(model, events)) {
       excerpt = { outsideWrites: 0 };
       this.warnings.add('late-index', null, { n: String(firstIndex) });
     }
-    // For a register, `init: null` is a real initial value. For other models, it means "no initial value given".
-    const hasInit =
-      init !== undefined && (init !== null || findInitialStateMismatch(model, null) === null);
     const absent = keysReportedNotFound(
       events,
       this.notFoundIndexes,
       this.lineNumbers,
       this.warnings,
     );
-    const possible = hasInit
-      ? []
-      : inferInitialCandidates(model, events, absent, named !== undefined);
-    if (possible.some(({ values }) => values.length === 0)) {
-      throw new HistoryFileError('no-beginning', line, { model });
-    }
-    const first = hasInit
-      ? withSortedKeys(model === 'bank' ? toBalanceMap(init) : init)
-      : likeliestInitialState(possible);
-    const expected = findInitialStateMismatch(model, first);
-    if (model === 'bank' && first === null) this.warnings.add('unknown-balances', null);
-    else if (expected) {
-      throw new HistoryFileError('unsuited', line, {
-        f: 'init',
-        expected,
-        found: inputExcerpt(first),
-      });
-    }
+    const initial = resolveInitialState(metadata, model, events, absent, line, this.warnings);
     const stamps = this.origins.map((origin) => origin?.stamp ?? null);
     const isFit = (candidate: RecordedModel): boolean =>
       !isUncheckedModel(candidate) &&
       (!isUntimed || isTransactional(candidate)) &&
       events.every((event) => findModelMismatch(candidate, event) === null);
     return {
-      history: { id, model, init: first, events, ...(isUntimed && { isUntimed }) },
-      initialCandidates: possible,
+      history: { id, model, init: initial.state, events, ...(isUntimed && { isUntimed }) },
+      initialCandidates: initial.candidates,
       compatibleModels: named ? [] : DATA_MODELS.filter(isFit),
       declaresModel,
       timeoutIndexes: this.timeoutIndexes,
@@ -508,21 +420,5 @@ export class HistoryBuilder {
       // confirms what the numbers mean.
       warnings: this.warnings.all.filter(({ kind }) => !named || kind !== 'numbered-operations'),
     };
-  }
-
-  private check(model: RecordedModel, event: RecordedEvent, at: number): void {
-    const found = findModelMismatch(model, event);
-    if (found === null) return;
-    const { f, value } = event;
-    if (found.expected === null) {
-      const known = Object.keys(OPERATIONS_BY_MODEL[model]).join(', ');
-      throw new HistoryFileError('unknown-operation', this.lineNumbers[at]!, {
-        f: inputExcerpt(f),
-        model,
-        known,
-      });
-    }
-    const parameters = { f, expected: found.expected, found: inputExcerpt(value) };
-    throw new HistoryFileError('unsuited', this.lineNumbers[at]!, parameters);
   }
 }

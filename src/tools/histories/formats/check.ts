@@ -9,68 +9,33 @@
  * longer history can show a violation, but can never pass.
  */
 
-import {
-  binarySearchFirst,
-  isTransactional,
-  judgeLinearizable,
-  judgeRecordedWeakModel,
-  judgeRecordedDomain,
-  judgeTransactions,
-  operationsOf,
-  transactionsOf,
-  markAnomalies,
-  needsRealTime,
-} from '../../../engine/internal.ts';
-import type {
-  IsolationJudgement,
-  ModelVerdict,
-  JudgeOptions,
-  RecordedHistory,
-  RecordedModel,
-  Verdict,
-} from '../../../engine/internal.ts';
-import {
-  divergenceKindOf,
-  explainCausal,
-  explainTransactions,
-} from '../../../formats/history/explain.ts';
+import { isTransactional, markAnomalies } from '../../../engine/internal.ts';
+import type { Verdict } from '../../../engine/internal.ts';
 import { assumedZeroKeys } from '../../model/textbook/history.ts';
 import { printTextbookHistory } from '../../model/textbook/print.ts';
 import { withFilePositions } from './file-places.ts';
-import { explainHistoryViolation } from './proof.ts';
 import { explainsAllReadValues, withExplainedKeysOnly } from './excerpt.ts';
-import { traceToFailedWrite } from './failed-writes.ts';
 import { hasGuessedOperations, dependsOnGuessedInitialState } from './guesses.ts';
-import { runCheckerForModel, withBestInitialState } from './judge.ts';
-import type { AnyJudgement, HistoryCheckOptions } from './judge.ts';
-import { TRANSACTION_LEVELS } from './judged.ts';
-import type {
-  FirstInvariantViolation,
-  JudgedRecord,
-  TransactionLevel,
-  WeakerModel,
-} from './judged.ts';
+import type { HistoryCheckOptions } from './judge.ts';
+import type { JudgedRecord } from './judged.ts';
 import { isUncheckedModel } from './models.ts';
 import { withLiteralNil } from './nil-reads.ts';
 import { HistoryFileError } from './problem.ts';
 import { toBrokenRecord, historiesPerLog, alternativeOrderings } from './record.ts';
 import type { ParsedHistoryRecord } from './record.ts';
-import {
-  missingReadWarnings,
-  satisfiedEventualModelOf,
-  initialValueWarnings,
-  hasResults,
-  mayHideViolation,
-  timeoutWarnings,
-} from './caveats.ts';
+import { hasResults, mayHideViolation } from './caveats.ts';
 import { judgeTextbookHistory } from './textbook.ts';
 import {
   unreadFieldOfWarning,
   createHistoryWarning,
   withoutIgnoredFieldWarnings,
 } from './warnings.ts';
+import { judgeHistory, judgeSessions, judgeWeaker, uncheckedRecord } from './record-checkers.ts';
+import type { HistoryRecord } from './record-checkers.ts';
 
 export type { JudgedRecord };
+
+type JudgedHistory = JudgedRecord & { readonly kind: 'history' };
 
 /** Checks one history from a file, and returns its verdict with the explanation and warnings. */
 export function judgeRecord(
@@ -207,8 +172,9 @@ function withCounts(record: HistoryRecord, judged: JudgedHistory): JudgedRecord 
 }
 
 /**
- * Checks an excerpt again with only the keys whose writes it contains, and returns the result if it
- * is a violation. This way, a key with missing writes cannot hide a violation on another key.
+ * Checks an excerpt again, using only the keys whose writes are in the excerpt. Returns the result
+ * if it is a violation, and null otherwise. This way, a key with missing writes cannot hide a
+ * violation on another key.
  */
 function violationOnShownKey(
   record: HistoryRecord,
@@ -258,187 +224,6 @@ function doubtAbout(
   if (isUntimed && !options.requestedModels && !options.weakerModel) return 'no-real-time';
   return record.otherReadings?.some((other) => verdictOf(other) !== 'ok') ? 'ambiguous' : null;
 }
-
-/**
- * The kinds of invariant violation that by themselves prove a history non-linearizable. After one of these, the
- * linearizability search is needed only to locate the first violating event.
- */
-const DECISIVE: ReadonlySet<string> = new Set(['total', 'missing', 'counter']);
-const STEPS_TO_LOCATE = 200_000;
-
-function judgeHistory(record: HistoryRecord, options: HistoryCheckOptions): JudgedRecord {
-  const { id, line, eventLines, initialCandidates } = record;
-  const breachesOf = (history: RecordedHistory): readonly FirstInvariantViolation[] =>
-    Object.values(judgeRecordedDomain(history)).flatMap(({ first }) => first ?? []);
-  const likely = breachesOf(record.history);
-  const isBreached = likely.some(({ kind }) => DECISIVE.has(kind));
-  const budget = isBreached ? { maxSteps: STEPS_TO_LOCATE, ...options } : options;
-  const history = withBestInitialState(record, budget);
-  const found = runCheckerForModel(history, budget);
-  const judgement: AnyJudgement = isBreached ? { ...found, verdict: 'violated' } : found;
-  const { verdict, firstBad } = judgement;
-  const { model, init } = history;
-  const lacksTimes = history.isUntimed && options.requestedModels?.some(needsRealTime);
-  const undecided = lacksTimes ? 'untimed' : 'why' in judgement ? judgement.why : undefined;
-  const proof =
-    verdict === 'violated' ? explainHistoryViolation(history, judgement, options) : null;
-  // Do not look for a failed write in a counter's explanation, because a total does not show which
-  // additions it includes.
-  const explanation =
-    proof && !model.endsWith('counter')
-      ? traceToFailedWrite(proof, operationsOf(history.events), init)
-      : proof;
-  const isEmpty = EMPTY_AT_FIRST.has(model) || (model === 'bank' && init === null);
-  return {
-    kind: 'history',
-    id,
-    line,
-    unknownBecause: verdict === 'unknown' ? (undecided ?? 'budget') : null,
-    init,
-    inferredInitial: initialCandidates.length > 0 && !isEmpty ? { value: init } : null,
-    judgement,
-    isolation: 'anomalies' in judgement ? isolationOf(judgement) : null,
-    breaches: history === record.history ? likely : breachesOf(history),
-    ...('requestedModels' in judgement && { requestedModels: judgement.requestedModels }),
-    explanation,
-    ...('divergence' in judgement &&
-      judgement.divergence && {
-        divergenceKind: divergenceKindOf(
-          judgement.divergence,
-          judgement.isDiffering,
-          operationsOf(history.events),
-        ),
-      }),
-    violationLine: lineOf(eventLines, firstBad),
-    satisfiedEventualModel: verdict === 'ok' ? null : satisfiedEventualModelOf(history),
-    warnings: [
-      ...record.warnings,
-      ...initialValueWarnings(initialCandidates, verdict),
-      ...(verdict === 'violated'
-        ? timeoutWarnings(record.timeoutIndexes, eventLines, explanation)
-        : []),
-      ...missingReadWarnings(history, judgement),
-    ],
-  };
-}
-
-/**
- * Builds the result for a history that is not checked for linearizability, such as a history of
- * CRDTs or payments. The verdict is `unknown`, since nothing was tested.
- */
-function uncheckedRecord({ id, line, history, warnings }: HistoryRecord): JudgedRecord {
-  const { model, init, events } = history;
-  const isMerging = model === 'merging';
-  const operations = operationsOf(events).length;
-  const judgement = unsearched(model, 'unknown', operations, null);
-  return {
-    ...NOT_SEARCHED,
-    id,
-    line,
-    unknownBecause: isMerging ? 'merges' : null,
-    init,
-    judgement,
-    explanation: null,
-    violationLine: null,
-    warnings: isMerging
-      ? warnings
-      : [...warnings, createHistoryWarning('not-registers', { n: operations })],
-  };
-}
-
-/** Default result fields for when no linearizability search was run. */
-const NOT_SEARCHED = {
-  kind: 'history',
-  inferredInitial: null,
-  isolation: null,
-  breaches: [],
-  satisfiedEventualModel: null,
-} as const;
-
-const unsearched = (
-  model: RecordedModel | WeakerModel,
-  verdict: Verdict,
-  operations: number,
-  firstBad: number | null,
-) => ({ model, verdict, operations, firstBad, witness: null, steps: 0 });
-
-const isolationOf = ({ verdict, anomalies, holds, isUnproven }: IsolationJudgement) => ({
-  verdict,
-  anomalies,
-  ...(holds !== undefined && { holds }),
-  ...(isUnproven && { isUnproven }),
-});
-
-type JudgedHistory = JudgedRecord & { readonly kind: 'history' };
-type HistoryRecord = ParsedHistoryRecord & { readonly kind: 'history' };
-
-const EMPTY_AT_FIRST: ReadonlySet<RecordedModel> = new Set(['rw-register', 'list-append', 'mutex']);
-
-function judgeSessions({
-  id,
-  line,
-  sessions,
-}: ParsedHistoryRecord & { kind: 'transactions' }): JudgedRecord {
-  const transactions = transactionsOf(sessions);
-  const judged: Readonly<Record<TransactionLevel, ModelVerdict>> = judgeTransactions(transactions);
-  const first = TRANSACTION_LEVELS.find((level) => judged[level].proof !== null);
-  return {
-    kind: 'transactions',
-    id,
-    line,
-    verdicts: { rc: judged.rc.verdict, ra: judged.ra.verdict, cc: judged.cc.verdict },
-    explanation: first ? explainTransactions(judged[first].proof!, transactions) : null,
-  };
-}
-
-const IMPLIED: ModelVerdict = { verdict: 'ok', why: null, proof: null };
-
-/** Checks a register history for a weaker model, using each session's order and ignoring real time. */
-function judgeWeaker(
-  record: HistoryRecord,
-  model: WeakerModel,
-  options: JudgeOptions,
-): JudgedRecord {
-  const { id, line, eventLines, warnings } = record;
-  const history = withBestInitialState(record, options);
-  const { events } = history;
-  const judge = (until: number): ModelVerdict | null =>
-    judgeRecordedWeakModel(
-      { ...history, events: events.slice(0, until) },
-      model === 'causal' ? 'causal-convergence' : model,
-    );
-  const found = judge(events.length);
-  if (found === null) {
-    return toBrokenRecord(new HistoryFileError('not-causal', line, { model: history.model }), id);
-  }
-  // If the check ran out of its search budget, try linearizability instead. It can be checked one
-  // key at a time, and a linearizable history satisfies every weaker model.
-  const isLinearizable =
-    found.why === 'budget' && judgeLinearizable(history, { explained: false }).verdict === 'ok';
-  const { verdict, why: unknownBecause, proof } = isLinearizable ? IMPLIED : found;
-  const operations = operationsOf(events);
-  const holds = (until: number): boolean => judge(until)?.verdict !== 'violated';
-  const bad = verdict === 'violated' ? firstBad(events.length, holds) : null;
-  return {
-    ...NOT_SEARCHED,
-    id,
-    line,
-    unknownBecause,
-    init: history.init,
-    judgement: unsearched(model, verdict, operations.length, bad),
-    explanation:
-      proof && traceToFailedWrite(explainCausal(proof, operations), operations, history.init),
-    violationLine: lineOf(eventLines, bad),
-    warnings: [...warnings, ...initialValueWarnings(record.initialCandidates, verdict)],
-  };
-}
-
-const lineOf = (lines: readonly number[] | null, event: number | null): number | null =>
-  lines === null || event === null ? null : lines[event]!;
-
-/** Binary-searches the history's prefixes for the first event after which `holds` is false. */
-const firstBad = (events: number, holds: (until: number) => boolean): number =>
-  binarySearchFirst(1, events, (until) => !holds(until)) - 1;
 
 export function recordVerdict(judged: JudgedRecord): Verdict | 'broken' {
   if (judged.kind === 'broken') return 'broken';

@@ -7,7 +7,7 @@
  * :model :update-register, :init 0, :events 9}`.
  */
 import { HistoryBuilder } from './builder.ts';
-import type { HistoryMetadata } from './builder.ts';
+import type { HistoryMetadata } from './built-history.ts';
 import type { RawEvent } from './raw-event.ts';
 import {
   EdnSymbol,

@@ -2,7 +2,7 @@
  * Adds to each operation in an explanation its event numbers and times in the file. The checker's
  * own positions can differ from these, because events may have been reordered or added.
  */
-import type { BuiltHistory } from './builder.ts';
+import type { BuiltHistory } from './built-history.ts';
 import type { Explanation } from '../../../formats/history/explain.ts';
 
 export function withFilePositions(

@@ -3,7 +3,7 @@
  * meaning of its operations.
  */
 import type { RecordedEvent } from '../../../engine/internal.ts';
-import type { BuiltHistory } from './builder.ts';
+import type { BuiltHistory } from './built-history.ts';
 import { isMap } from './models.ts';
 
 /** The values, as JSON, with which tests commonly initialise every key. */

@@ -19,7 +19,7 @@ import type {
   IsolationModel,
   PromisedJudgement,
 } from '../../../engine/internal.ts';
-import type { BuiltHistory } from './builder.ts';
+import type { BuiltHistory } from './built-history.ts';
 import type { WeakerModel } from './judged.ts';
 
 export interface HistoryCheckOptions extends JudgeOptions {

@@ -4,7 +4,7 @@
  * history must also pass with nil as an ordinary value.
  */
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../../engine/internal.ts';
-import type { BuiltHistory } from './builder.ts';
+import type { BuiltHistory } from './built-history.ts';
 import { isTransaction } from '../../../formats/history/transaction-steps.ts';
 
 const LITERAL_MODELS: Partial<Record<RecordedModel, RecordedModel>> = {

@@ -5,7 +5,7 @@
  * concurrent.
  */
 import { HistoryBuilder } from './builder.ts';
-import type { HistoryMetadata } from './builder.ts';
+import type { HistoryMetadata } from './built-history.ts';
 import type { RawEvent } from './raw-event.ts';
 import {
   parsePorcupineResponse,

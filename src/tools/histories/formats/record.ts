@@ -1,6 +1,7 @@
 import type { RecordedModel } from '../../../engine/internal.ts';
 import type { TextbookHistory } from '../../model/textbook/history.ts';
-import type { BuiltHistory, HistoryBuilder, HistoryMetadata } from './builder.ts';
+import type { HistoryBuilder } from './builder.ts';
+import type { BuiltHistory, HistoryMetadata } from './built-history.ts';
 import { withOtherLogsPending } from './event-order.ts';
 import type { HistoryFormat } from './models.ts';
 import { HistoryFileError } from './problem.ts';

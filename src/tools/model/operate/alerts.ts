@@ -33,9 +33,9 @@ interface Signal {
 }
 
 /**
- * Returns the periods in which a stream of similar requests (see `requestStreamKey`) was failing. A period
- * starts at a failure, and ends at the next answer in that stream or to the same client at another
- * replica.
+ * Returns the periods in which a stream of similar requests (see `requestStreamKey`) was failing. A
+ * period starts at a failure. It ends when a request in that stream is answered, or when the same
+ * client gets an answer from another replica.
  */
 function failingSpans(
   requests: readonly DueRequest[],
@@ -72,6 +72,43 @@ function failingSpans(
     }
   }
   return [...spans, ...Array.from(failing.values(), ({ since }): Span => [since, null])];
+}
+
+/**
+ * Returns one alert for each period in which `signal` was at or above `threshold`.
+ * `correctSuspicionsAt` counts the suspected replicas that really had a fault, which identifies
+ * false alarms.
+ */
+function alertsOfSignal(
+  name: AlertName,
+  signal: Signal,
+  threshold: number,
+  tickCount: number,
+  correctSuspicionsAt: Signal['valueAt'],
+): Alert[] {
+  const alerts: Alert[] = [];
+  let open: Alert | null = null;
+  for (let tick = 1; tick < tickCount; tick++) {
+    const value = signal.valueAt(tick);
+    if (value > 0 && value >= threshold) {
+      if (!open) {
+        open = {
+          name,
+          raisedAt: tick * ALERT_TICK_MICROS,
+          clearedAt: null,
+          peak: 0,
+          isTruePositive: false,
+        };
+        alerts.push(open);
+      }
+      open.peak = Math.max(open.peak, value);
+      open.isTruePositive ||= name !== 'suspicion' || correctSuspicionsAt(tick) > 0;
+    } else if (open && !signal.isHeldAt?.(tick)) {
+      open.clearedAt = tick * ALERT_TICK_MICROS;
+      open = null;
+    }
+  }
+  return alerts;
 }
 
 export function alertsOf(
@@ -146,29 +183,8 @@ export function alertsOf(
     outage: { valueAt: (tick) => stalledFor[tick]! },
     splitBrain: { valueAt: ongoing(primaries.splitBrains) },
   };
-  const alerts: Alert[] = [];
-  for (const name of ALERT_NAMES) {
-    let open: Alert | null = null;
-    for (let tick = 1; tick < ticks.length; tick++) {
-      const value = signals[name].valueAt(tick);
-      if (value > 0 && value >= thresholds[name]) {
-        if (!open) {
-          open = {
-            name,
-            raisedAt: tick * ALERT_TICK_MICROS,
-            clearedAt: null,
-            peak: 0,
-            isTruePositive: false,
-          };
-          alerts.push(open);
-        }
-        open.peak = Math.max(open.peak, value);
-        open.isTruePositive ||= name !== 'suspicion' || right(tick) > 0;
-      } else if (open && !signals[name].isHeldAt?.(tick)) {
-        open.clearedAt = tick * ALERT_TICK_MICROS;
-        open = null;
-      }
-    }
-  }
+  const alerts = ALERT_NAMES.flatMap((name) =>
+    alertsOfSignal(name, signals[name], thresholds[name], ticks.length, right),
+  );
   return alerts.sort((a, b) => a.raisedAt - b.raisedAt);
 }

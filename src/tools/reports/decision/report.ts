@@ -1,3 +1,4 @@
+/** Builds the printable report that recommends a consistency level for the user's sites. */
 import { serviceMicrosOf } from '../../model.ts';
 import type { Language } from '../../../engine/internal.ts';
 import type { GridPlan } from '../../model.ts';
@@ -103,27 +104,21 @@ function caveatsOf(text: DecideMessages, plan: GridPlan) {
   );
 }
 
-export function decisionReport(
+/** Returns the texts of the warnings about data residency, or of all the other warnings. */
+const noteTexts = (text: DecideMessages, warnings: readonly DecisionNote[], isResidency: boolean) =>
+  warnings
+    .filter((warning) => isResidencyNote(warning) === isResidency)
+    .map((warning) => decisionNoteText(text, warning));
+
+/** Builds the recommendation, the steps that led to it, and the table of results. */
+function findingsOf(
   text: DecideMessages,
   outcome: MeasuredGrid,
-  extras: ReportExtras,
-): Report {
+  warnings: readonly DecisionNote[],
+) {
   const { plan, runs } = outcome;
-  const { decision } = plan;
-  const { report: messages, answers } = text;
-  const names = decision.sites.map(({ id }) => siteName(text, id));
-  const { layout, reasoning, requirements, details } = recommendationText(
-    text,
-    outcome,
-    extras.warnings,
-  );
-  const year = yearlyCostTable(text, outcome);
-  const load = extras.load && loadTestTable(text, decision, extras.load);
-  const notes = (isResidency: boolean) =>
-    extras.warnings
-      .filter((warning) => isResidencyNote(warning) === isResidency)
-      .map((warning) => decisionNoteText(text, warning));
-  const first = [
+  const { layout, reasoning, requirements, details } = recommendationText(text, outcome, warnings);
+  return [
     el(
       'div.lead',
       el('div', runCountText(text, runs)),
@@ -131,7 +126,7 @@ export function decisionReport(
       el('p', `${safetyRequirementText(text, outcome)} ${reasoning}`),
       requirements.map((line) => el('div', line)),
       details.map(([label, detail]) => el('p', el('b', `${label}: `), detail)),
-      notes(true).map((note) => el('p', note)),
+      noteTexts(text, warnings, true).map((note) => el('p', note)),
     ),
     section(
       text.steps.title,
@@ -148,6 +143,20 @@ export function decisionReport(
       ),
     ),
   ];
+}
+
+export function decisionReport(
+  text: DecideMessages,
+  outcome: MeasuredGrid,
+  extras: ReportExtras,
+): Report {
+  const { plan, runs } = outcome;
+  const { decision } = plan;
+  const { report: messages, answers } = text;
+  const names = decision.sites.map(({ id }) => siteName(text, id));
+  const year = yearlyCostTable(text, outcome);
+  const load = extras.load && loadTestTable(text, decision, extras.load);
+  const first = findingsOf(text, outcome, extras.warnings);
   const extra = extras.hasCosts && layoutChangeText(text, outcome);
   const second = [
     extra && section(text.extra.title, el('p', extra.result), el('p.note', extra.note)),
@@ -159,7 +168,7 @@ export function decisionReport(
           [names[i], [replicas, rate, ...decision.roundTripsMs[i]!].map(String)].flat(),
         ),
       ),
-      el('p.note', [messages.roundTrips, ...notes(false)].join(' ')),
+      el('p.note', [messages.roundTrips, ...noteTexts(text, extras.warnings, false)].join(' ')),
     ),
     extras.hasCosts &&
       section(

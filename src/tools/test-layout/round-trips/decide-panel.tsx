@@ -4,59 +4,32 @@
  */
 import { type ReactNode, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { LIMITS } from '../../../engine/internal.ts';
-import {
-  DEFAULT_SURVIVAL_GOAL,
-  DEFAULT_PRICES,
-  hasUserCostInputs,
-  realKeyCountOf,
-} from '../../model.ts';
-import type { DecisionFile, FailureFamily, Prices } from '../../model.ts';
+import { DEFAULT_SURVIVAL_GOAL, hasUserCostInputs, realKeyCountOf } from '../../model.ts';
+import type { DecisionFile, FailureFamily } from '../../model.ts';
 import { loadDecide } from '../text/decide/load.ts';
 import { loadGrid } from '../grid/text/load.ts';
 import { loadProblemMessages } from '../../../ui/text/problems/load.ts';
 import type { DecideMessages } from '../text/decide/en.ts';
 import type { GridMessages } from '../grid/text/en.ts';
 import type { ProblemMessages } from '../../../ui/text/problems/en.ts';
-import { decisionCsv, decisionData } from '../../reports/decision/data.ts';
-import {
-  priceSource,
-  yearlyCostTable,
-  recommendationStepsTable,
-} from '../../reports/decision/parts.ts';
 import { decisionReport } from '../../reports/decision/report.ts';
-import { settingsElements } from '../../reports/decision/settings.ts';
 import { decisionProblemText, decisionNoteText } from '../../reports/decision/text.ts';
-import { runCountText, decisionLevelName, decisionSubtitle } from '../../reports/decision/text.ts';
-import {
-  safetyRequirementText,
-  recommendationText,
-  stepNotes,
-} from '../../reports/decision/verdict.ts';
+import { decisionLevelName, decisionSubtitle } from '../../reports/decision/text.ts';
 import type { DecisionNote, MeasuredGrid } from '../../reports/decision/text.ts';
-import { bullets, el, table } from '../../reports/report.ts';
-import {
-  serializeDecisionFile,
-  encodeDecision,
-  roundTripTableNotes,
-} from './state/decision-draft.ts';
+import { bullets } from '../../reports/report.ts';
+import { encodeDecision, roundTripTableNotes } from './state/decision-draft.ts';
 import { useShell } from '../../../ui/kit/context.ts';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
 import { PrintedReport, renderReportNode } from '../../reports/report-view.tsx';
-import { saveFile } from '../../../ui/kit/save-file.ts';
-import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
-import { useBreakpoint } from '../../../ui/kit/use-breakpoint.ts';
-import { QuietButton } from '../../../ui/kit/buttons.tsx';
 import { LayoutPage } from '../layout-page.tsx';
-import { CollapsibleSection, SurvivalResults } from '../survival.tsx';
+import { SurvivalResults } from '../survival.tsx';
 import { decisionSummary, survivalWordingOf } from '../../reports/decision/summary.ts';
 import { DecisionForm } from './answers.tsx';
-import { LayoutChangeSection } from './layout-change.tsx';
 import { decisionDraft } from './state/draft.ts';
-import { LoadSection, useCompletedLoadResults } from './load.tsx';
-import { DecisionNumberField } from './number-field.tsx';
-import { DecisionGrid, ScrollableRegion } from './results.tsx';
+import { useCompletedLoadResults } from './load.tsx';
+import { ScrollableRegion } from './results.tsx';
 import { loadDecisionFromUrl, useDecisionGrid } from './use-decision-grid.ts';
+import { DetailSections } from './detail-sections.tsx';
 import './decide.css';
 
 export function DecidePanel() {
@@ -83,7 +56,6 @@ interface DecideProps {
 function Decide({ text, gridText, problems }: DecideProps) {
   const { app } = useShell();
   useState(() => loadDecisionFromUrl(app));
-  const isWide = !useBreakpoint('narrow');
   const {
     file: typed,
     table: pasted,
@@ -94,9 +66,9 @@ function Decide({ text, gridText, problems }: DecideProps) {
   const [hasExports, askForExports] = useState(false);
   const grid = useDecisionGrid(typed, unread, hasCosts || hasExports);
   const { file, resolved, problem, plan } = grid;
-  const { results = null, priced = null, advice } = grid.value ?? {};
-  // Offer downloads only when the results with costs are the same as the results on screen, so that
-  // an export never differs from what is shown.
+  const { results = null, priced = null } = grid.value ?? {};
+  // Exports include costs, which are computed separately. Offer them only once the results with
+  // costs are the ones on screen, so that an export never differs from what is shown.
   const exported = priced === results ? results : null;
   const printed = hasCosts ? exported : results;
   const imported = useMemo(
@@ -131,33 +103,16 @@ function Decide({ text, gridText, problems }: DecideProps) {
               goal={typed.survive ?? DEFAULT_SURVIVAL_GOAL}
             />
             <Warnings text={text} warnings={warnings} />
-            <div className="survival-folds">
-              <CollapsibleSection title={text.steps.title}>
-                {advice && <Steps text={text} results={advice} warnings={warnings} />}
-              </CollapsibleSection>
-              <CollapsibleSection title={text.settings.title}>
-                {advice && <Settings text={text} results={advice} />}
-              </CollapsibleSection>
-              <CollapsibleSection title={text.grid.title}>
-                <DecisionGrid
-                  text={text}
-                  gridText={gridText}
-                  plan={plan}
-                  isWide={isWide}
-                  cells={results?.cells ?? []}
-                />
-                <CollapsibleSection title={text.load.title}>
-                  <LoadSection text={text} decision={plan.decision} />
-                </CollapsibleSection>
-              </CollapsibleSection>
-              <CollapsibleSection title={text.rupees.title} onOpen={askForCosts}>
-                {priced && <LayoutChangeSection text={text} results={priced} />}
-                <Rupees text={text} results={priced} prices={typed.prices} />
-              </CollapsibleSection>
-              <CollapsibleSection title={text.take.title} onOpen={askForExports}>
-                <ReportDownloads text={text} results={exported} file={file} warnings={warnings} />
-              </CollapsibleSection>
-            </div>
+            <DetailSections
+              text={text}
+              gridText={gridText}
+              grid={grid}
+              warnings={warnings}
+              prices={typed.prices}
+              exported={exported}
+              onOpenCosts={askForCosts}
+              onOpenExports={askForExports}
+            />
             {results && (
               <Paper
                 text={text}
@@ -246,105 +201,6 @@ function Verdict(props: {
       onGoal={(survive) => decisionDraft.edit({ survive })}
       onApply={change?.isCure ? () => decisionDraft.applyChange(change.plan.decision) : null}
     />
-  );
-}
-
-interface Part {
-  readonly text: DecideMessages;
-  readonly results: MeasuredGrid | null;
-}
-
-function Steps({
-  text,
-  results,
-  warnings,
-}: Part & { readonly results: MeasuredGrid; readonly warnings: readonly DecisionNote[] }) {
-  const { layout, reasoning, requirements, details } = recommendationText(text, results, warnings);
-  return (
-    <>
-      <p className="second">{`${runCountText(text, results.runs)}. ${layout}`}</p>
-      {linkGlossaryTerms(<p>{`${safetyRequirementText(text, results)} ${reasoning}`}</p>)}
-      <ul className="decide-requirements">
-        {requirements.map((line) => (
-          <li key={line}>{line}</li>
-        ))}
-      </ul>
-      {details.map(([label, detail]) => (
-        <p key={label}>
-          <b>{label}:</b> {detail}
-        </p>
-      ))}
-      <ScrollableRegion label={text.steps.title}>
-        {renderReportNode(recommendationStepsTable(text, results))}
-      </ScrollableRegion>
-      <p className="second">{stepNotes(text, results)}</p>
-    </>
-  );
-}
-
-function Settings({ text, results }: Part & { readonly results: MeasuredGrid }) {
-  return (
-    <section className="decide-settings" aria-label={text.settings.title}>
-      {renderReportNode(el('div', settingsElements(text, results)))}
-      <p>{text.survival.method}</p>
-      <h3>{text.report.leftOut}</h3>
-      {renderReportNode(bullets(text.report.limits))}
-    </section>
-  );
-}
-
-const unitOfPrice = (name: keyof Prices) =>
-  name.endsWith('Percent') ? 'percent' : name === 'handlingMinutes' ? 'min' : 'rupees';
-
-function Rupees({ text, results, prices }: Part & { readonly prices: Prices }) {
-  const year = results && yearlyCostTable(text, results);
-  return (
-    <>
-      {year && (
-        <ScrollableRegion label={text.rupees.title}>
-          {renderReportNode(table(year.head, year.rows))}
-        </ScrollableRegion>
-      )}
-      {year && renderReportNode(bullets(year.notes))}
-      <div className="decide-columns">
-        {(Object.keys(DEFAULT_PRICES) as (keyof Prices)[]).map((name) => (
-          <DecisionNumberField
-            key={name}
-            label={text.rupees.prices[name]}
-            hint={priceSource(text, name, prices[name] === DEFAULT_PRICES[name])}
-            unit={unitOfPrice(name)}
-            value={prices[name]}
-            range={[0, name.endsWith('Percent') ? 100 : LIMITS.money]}
-            onChange={(value) => decisionDraft.edit({ prices: { ...prices, [name]: value } })}
-          />
-        ))}
-      </div>
-    </>
-  );
-}
-
-function ReportDownloads({
-  text,
-  results,
-  file,
-  warnings,
-}: Part & { readonly file: DecisionFile; readonly warnings: readonly DecisionNote[] }) {
-  const { take: strings } = text;
-  const save = (label: string, name: string, content: (() => string) | null) => (
-    <QuietButton disabled={!content} onClick={() => saveFile(name, new Blob([content!()]))}>
-      {label}
-    </QuietButton>
-  );
-  return (
-    <div className="panel-buttons">
-      {save(strings.file, 'decision.json', () => serializeDecisionFile(file))}
-      {save(strings.csv, 'decision-results.csv', results && (() => decisionCsv(results)))}
-      {save(
-        strings.json,
-        'decision-results.json',
-        results && (() => `${JSON.stringify(decisionData(results, warnings))}\n`),
-      )}
-    </div>
   );
 }
 

@@ -266,10 +266,34 @@ function usePicked(props: MapStageProps, model: MapModel, showDetails: (isShown:
   return { picked, setPicked, pick };
 }
 
-export function MapStage(props: MapStageProps) {
-  const { reducedMotion = false, showsCutHint = false } = props;
+/** Paints the map's canvas. Returns the refs that the stage must attach for the painter. */
+function useStagePainter(
+  props: MapStageProps,
+  layout: MapLayout,
+  model: MapModel,
+  labels: ReturnType<typeof useLabels>['labels'],
+  stroke: CutGesture,
+) {
   const targets = usePainterTargets();
   const probe = useRef<HTMLSpanElement>(null);
+  const occupied = [...layout.overlays, ...[...labels.values()].map(({ rect }) => rect)];
+  useCanvasPainter(targets, probe, {
+    layout,
+    frameSource: props.frameSource,
+    followFrames: props.followFrames,
+    occupiedAreas: occupied,
+    cables: model.cables,
+    stroke,
+    cutPoints: cutMarkPoints(layout, stroke.marks),
+    reducedMotion: props.reducedMotion ?? false,
+    theme: props.theme,
+    isOutOfView: props.isOutOfView ?? false,
+  });
+  return { targets, probe };
+}
+
+export function MapStage(props: MapStageProps) {
+  const { reducedMotion = false, showsCutHint = false } = props;
   const stage = useRef<HTMLDivElement>(null);
   const { onView, resetZoomLabel, onSign, layers, highlights, Traffic, PersonFigure } = props;
   const { viewport, layout, showDetails } = useStageLayout(props, stage);
@@ -284,19 +308,7 @@ export function MapStage(props: MapStageProps) {
   const { strokeCrossings, sides } = partitionOf(model, layout, stroke, shown);
   const placed = useLabels(viewport, layout, model, resetZoomLabel);
   const { labels } = placed;
-  const occupied = [...layout.overlays, ...[...labels.values()].map(({ rect }) => rect)];
-  useCanvasPainter(targets, probe, {
-    layout,
-    frameSource: props.frameSource,
-    followFrames: props.followFrames,
-    occupiedAreas: occupied,
-    cables: model.cables,
-    stroke,
-    cutPoints: cutMarkPoints(layout, stroke.marks),
-    reducedMotion,
-    theme: props.theme,
-    isOutOfView: props.isOutOfView ?? false,
-  });
+  const { targets, probe } = useStagePainter(props, layout, model, labels, stroke);
   const trafficProps = { layout, tagLayer, signs: model.signs, needsNames: !!PersonFigure };
   return (
     <section

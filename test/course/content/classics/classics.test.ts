@@ -6,7 +6,7 @@ import { parseLesson, evaluateLessonSteps } from '../../../../src/course/model.t
 import { scenesOf, withSeed } from '../../../../src/formats/lesson/scenes.ts';
 import type { Micros, RaftInspection, Run, Simulation } from '../../../../src/engine/internal.ts';
 import type { Lesson } from '../../../../src/formats/lesson/types.ts';
-import { textKeysOfStep } from '../../../../src/course/model/lesson/schema.ts';
+import { textKeysOfStep } from '../../../../src/course/model/lesson/step-checks.ts';
 import { LINK_LANGUAGES } from '../../../../src/formats/link/link.ts';
 import { readShortFragment } from '../../../../src/formats/link/short-address.ts';
 import { loadLessonText } from '../../../../src/course/lesson/views/text/load.ts';

@@ -16,7 +16,7 @@ import {
 import { checkExerciseRules } from '../../../../src/formats/lesson/exercise-rules.ts';
 import { scenesOf, withSeed, solutionScene } from '../../../../src/formats/lesson/scenes.ts';
 import type { Lesson } from '../../../../src/formats/lesson/types.ts';
-import { textKeysOfStep } from '../../../../src/course/model/lesson/schema.ts';
+import { textKeysOfStep } from '../../../../src/course/model/lesson/step-checks.ts';
 import { LINK_LANGUAGES, decodeLink } from '../../../../src/formats/link/link.ts';
 import {
   SELF_STUDY_LESSONS,

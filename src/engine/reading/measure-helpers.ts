@@ -1,0 +1,59 @@
+/** The types and helpers that measures share, to select operations and to build their results. */
+import type { OperationRecord } from '../history/history.ts';
+import type { Micros } from '../model.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import { selectOperations, timeOfMoment } from './select.ts';
+import type { OperationFilter, MeasureName, Moment } from './types.ts';
+import type { MeasureParameters, ReadingResult } from './types.ts';
+
+export type Operations = readonly OperationRecord[];
+
+/**
+ * The signature of each measure's function, which measures `run` with the `given` parameters. `own`
+ * is the user's run. It differs from `run` only if the metric asks about another mode or
+ * configuration.
+ */
+export type MeasureFunctions = {
+  readonly [M in MeasureName]: (
+    run: Simulation,
+    given: MeasureParameters[M],
+    own: Simulation,
+  ) => ReadingResult;
+};
+
+export const result = (value: number | null, operations: Operations = []): ReadingResult => ({
+  value,
+  operations: operations.map(({ id }) => id),
+});
+export const counted = (operations: Operations): ReadingResult =>
+  result(operations.length, operations);
+
+/**
+ * Returns the longest time among the operations, in milliseconds, and the operation that took it.
+ */
+export function longest(
+  all: Operations,
+  timeOfOne: (record: OperationRecord) => Micros,
+): ReadingResult {
+  if (all.length === 0) return result(null);
+  const worst = all.reduce((a, b) => (timeOfOne(b) > timeOfOne(a) ? b : a));
+  return result(timeOfOne(worst) / 1000, [worst]);
+}
+
+export function msSince(run: Simulation, since: Moment, time: Micros | null): number | null {
+  const start = timeOfMoment(since, run);
+  return time === null || start > run.now ? null : (time - start) / 1000;
+}
+
+export const finished = (run: Simulation, filter: OperationFilter): Operations =>
+  selectOperations(run, filter).filter(({ outcome }) => outcome !== null);
+
+/** Returns the operations that match `filter` and have one of the `ids`. */
+export const among = (
+  run: Simulation,
+  filter: OperationFilter,
+  ids: readonly number[],
+): Operations => {
+  const wanted = new Set(ids);
+  return selectOperations(run, filter).filter(({ id }) => wanted.has(id));
+};

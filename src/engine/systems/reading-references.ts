@@ -1,0 +1,74 @@
+/**
+ * Checks a system's metrics (`readings`), and the conditions and scoreboard columns that refer to
+ * them.
+ */
+import { fieldConflict } from '../validation/checks.ts';
+import { validationFailure } from '../validation/problem.ts';
+import { OUTCOMES } from '../reading/conditions.ts';
+import type { ReadingCondition } from '../reading/conditions.ts';
+import { needsRerun, measurementsIn } from '../reading/definitions.ts';
+import { MAX_MEASUREMENTS_PER_READING, checkFilterNames } from '../reading/schema.ts';
+import type { Scenario } from '../scenario/types.ts';
+import type { ScoreboardRow } from './controls.ts';
+import { knownIdsByKind } from './known-ids.ts';
+import { checkIdAmong } from './reference-checks.ts';
+import type { CheckResults } from './reference-checks.ts';
+import type { PolledCondition, SystemRecord } from './system.ts';
+
+export function checkReading(system: SystemRecord, name: string, path: string) {
+  return checkIdAmong('reading', name, Object.keys(system.readings), path);
+}
+
+export function checkCondition(system: SystemRecord, [name, , to]: ReadingCondition, path: string) {
+  const problem = checkReading(system, name, `${path}.0`);
+  if (problem || typeof to !== 'string') return problem;
+  // A string operand must name a metric. Reject outcome names such as `ok`, which would be ambiguous here.
+  if (OUTCOMES.includes(to))
+    return validationFailure('out-of-range', `${path}.2`, {
+      expected: 'operand',
+      received: `"${to}"`,
+    });
+  return checkReading(system, to, `${path}.2`);
+}
+
+export function* checkColumns(
+  system: SystemRecord,
+  columns: readonly ScoreboardRow[],
+  path: string,
+): CheckResults {
+  for (const [i, { reading, must, goal, related = [] }] of columns.entries()) {
+    const column = `${path}.${i}`;
+    yield (
+      checkReading(system, reading, `${column}.reading`) ||
+      (must && checkCondition(system, must, `${column}.must`)) ||
+      (goal && checkCondition(system, goal, `${column}.goal`))
+    );
+    yield* related.map((id, j) => checkReading(system, id, `${column}.related.${j}`));
+  }
+}
+
+/**
+ * Checks a condition that is polled until it holds. Its metric may not come from another mode or
+ * strategy, because each poll would then have to simulate a second run.
+ */
+export function checkPoll(system: SystemRecord, { reading }: PolledCondition, path: string) {
+  const problem = checkReading(system, reading, `${path}.reading`);
+  if (problem) return problem;
+  const other = measurementsIn(system.readings[reading]!).find(needsRerun);
+  const field = other?.strategy === undefined ? 'mode' : 'strategy';
+  return other && fieldConflict(path, 'either', `readings.${reading}.${field}`);
+}
+
+export function* checkReadings(system: SystemRecord, scenarios: Scenario[]): CheckResults {
+  const all = Object.entries(system.readings);
+  const priced = all.flatMap(([name, { price }]) => (price === undefined ? [] : name));
+  const ids = new Map([...knownIdsByKind(scenarios), ['priceOf', priced]]);
+  for (const [name, reading] of all) {
+    yield measurementsIn(reading).length > MAX_MEASUREMENTS_PER_READING
+      ? validationFailure('too-large', `readings.${name}`, {
+          limit: MAX_MEASUREMENTS_PER_READING,
+          of: 'items',
+        })
+      : checkFilterNames(reading, ids, `readings.${name}`);
+  }
+}
