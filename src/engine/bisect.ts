@@ -1,7 +1,7 @@
 /**
- * Finds by binary search the first index from `from` up to, but not including, `end` for which
- * `test` returns true. Returns `end` if there is no such index. Once `test` is true for an index,
- * it must be true for all later indices.
+ * Returns the first index for which `test` returns true, or `end` if there is none. The binary
+ * search covers the indices `from` to `end - 1`. Once `test` is true for an index, it must be true
+ * for all later indices.
  */
 export function binarySearchFirst(
   from: number,

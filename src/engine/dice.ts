@@ -7,8 +7,8 @@ export class SeededRandom {
   private state: number;
 
   constructor(seed: number, stream = 0) {
-    // Hash the seed, so that adjacent seeds give unrelated sequences from the first number on. A
-    // seed may have up to 53 bits.
+    // Hash the seed, so that adjacent seeds give unrelated sequences right from the start. A seed
+    // may have up to 53 bits, so hash its high bits too.
     this.state = mix32((seed >>> 0) ^ mix32(Math.floor(seed / 2 ** 32) + GOLDEN_RATIO + stream));
   }
 

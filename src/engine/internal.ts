@@ -3,7 +3,6 @@
  * library (src/library.ts), this list may change at any time.
  */
 
-/** The engine as the page and the command line import it. Unlike the library (index.ts), it may change at any time. */
 export * from './analysis/index.ts';
 export * from './checker/index.ts';
 export { CLEARING_INTERVAL } from './datatypes/clearing/record.ts';

@@ -1,9 +1,10 @@
 /**
- * The engine's core types: ids, values, operations, replies and the protocol interface. Imports nothing, so every
- * engine folder may import it.
+ * The engine's core types: ids, values, operations, replies and the protocol interface. This file
+ * imports nothing, so every engine folder may import it.
  *
- * A protocol is a pure state machine: `step` mutates its own state and records effects, which the kernel applies.
- * A step never sees randomness, the network, other replicas or the true time.
+ * A protocol is a deterministic state machine. Its `step` method mutates the replica's state and
+ * records effects, which the kernel applies. A step never sees randomness, the network, other
+ * replicas or the true time.
  */
 
 /** A simulated time or duration, in whole microseconds. */
@@ -64,8 +65,9 @@ export function contentInReply({ outcome, seen, data, is }: Reply): Content | nu
 }
 
 /**
- * Returns `time` unchanged, but represented as a 32-bit integer if it fits. V8 stores a float field
- * as a separate heap object, which makes a record a third larger.
+ * Returns `time` unchanged, but represented as a 32-bit integer if it fits. This saves memory. V8
+ * stores a floating-point field as a separate heap object, which makes the object that holds the
+ * field about a third larger.
  */
 export const asSmallInteger = (time: Micros): Micros => ((time | 0) === time ? time | 0 : time);
 
@@ -115,13 +117,13 @@ export interface Value extends Content {
    */
   readonly mark?: number;
   /**
-   * The amount that the clients' requests should have produced. It is set only if a protocol
-   * written by the user stored a different amount in `data`.
+   * The amount that the clients' requests should have produced. It is set only if a user-written
+   * protocol stored a different amount in `data`.
    */
   readonly derived?: number | null;
   /**
-   * The amount that would have resulted from applying an update only once. It is set only if a
-   * protocol written by the user applied the update again to its own result.
+   * The amount after the first application of an update. It is set only if a user-written protocol
+   * wrongly applied the same update a second time, to its own result.
    */
   readonly appliedOnce?: number | null;
 }
@@ -224,8 +226,8 @@ export interface Reply {
   /** The replicas whose state this reply is based on. Used to explain violations; hidden from the checkers. */
   readonly answeredBy: readonly ReplicaId[];
   /**
-   * Set if the request failed for lack of a quorum. It gives the number of replicas reached
-   * (`have`), the total (`of`) and the number required (`need`).
+   * Set if the request failed for lack of a quorum. The request reached `have` replicas out of
+   * `of`, but needed `need`.
    */
   readonly gathered?: { readonly have: number; readonly of: number; readonly need: number };
   /**
@@ -234,7 +236,10 @@ export interface Reply {
   readonly limit?: number;
 }
 
-/** A message's purpose. It determines the message's shape on the map and helps seed its delay and loss. */
+/**
+ * A message's purpose. It determines the shape with which the UI draws the message. It is also an
+ * input to the message's random delay and loss.
+ */
 export type MessageClass = 'request' | 'copy' | 'vote' | 'answer' | 'beat' | 'repair';
 
 /**
@@ -253,8 +258,10 @@ export interface ProtocolTypes {
 }
 
 /**
- * An input to a replica, the only way its state may change. `now` is its wall clock, which stamps versions and may
- * be skewed or jump. `steady` is its monotonic clock, for durations; it defaults to `now`.
+ * An input to a replica. A replica's state may change only in response to an input.
+ *
+ * `now` is the replica's wall clock, which is used to stamp versions, and may be skewed or jump.
+ * `steady` is the replica's monotonic clock, which is used for durations. It defaults to `now`.
  */
 export type Input<T extends ProtocolTypes> =
   | { readonly kind: 'started'; readonly now: Micros; readonly steady?: Micros }
@@ -303,8 +310,8 @@ export type Input<T extends ProtocolTypes> =
       /** The highest epoch on any replica. The takeover starts a higher epoch than this. */
       readonly after?: number;
       /**
-       * Set if the current leader is using this forced takeover only to change the voters. A concurrent takeover by
-       * another replica then has priority.
+       * Set if the current leader requests this takeover only to change the voters. If another
+       * replica takes over at the same time, the other takeover has priority.
        */
       readonly yields?: true;
     }
@@ -339,17 +346,19 @@ export type Input<T extends ProtocolTypes> =
 export interface StepEffects<T extends ProtocolTypes> {
   send(to: ReplicaId, message: T['Message']): void;
   /**
-   * Starts or restarts a timer, without waiting for the disk. The delay is random within [min, max]: uniform by
-   * default, or `min` plus an exponential draw if `mean` is given.
+   * Starts or restarts a timer, without waiting for the disk. The delay is random within [min,
+   * max], and uniformly distributed by default. If `mean` is given, the delay is `min` plus an
+   * exponentially distributed time with that mean.
    */
   setTimer(timer: T['Timer'], min: Micros, max: Micros, mean?: Micros): void;
   cancelTimer(timer: T['Timer']): void;
   /** Replies to a request that this replica received by `invoke`. A second reply is ignored. */
   respond(id: OperationId, reply: Reply): void;
   /**
-   * Appends to the replica's journal. If `wait` is true, later effects are delayed until the disk has synced the
-   * record. If false (a periodic commit log), a crash may lose it. A record of kind 'snapshot' lets the kernel
-   * drop all earlier records.
+   * Appends a record to the replica's journal. If `wait` is true, later effects are delayed until
+   * the disk has synced the record. If `wait` is false, as with a periodically synced commit log, a
+   * crash may lose the record. A record of kind 'snapshot' lets the kernel drop all earlier
+   * records.
    */
   persist(record: T['Record'], wait?: boolean): void;
   /**
@@ -394,8 +403,8 @@ export interface HeldVersion {
 }
 
 /**
- * The groups of voters that must each give a majority. There is normally one group, and there are
- * two during Raft's joint consensus.
+ * The groups of voters. A decision needs a majority in every group. There is normally one group,
+ * and there are two during Raft's joint consensus.
  */
 export interface VoterGroups {
   readonly groups: readonly (readonly ReplicaId[])[];
@@ -429,16 +438,19 @@ interface ReplicaStorage<T extends ProtocolTypes> {
  * blockchain.
  */
 export interface LogBranchInspector<T extends ProtocolTypes> {
-  /** Ranks this replica's branch of the log: the highest rank wins. Returns 0 if the log cannot fork yet. */
+  /**
+   * Returns the rank of this replica's branch of the log. When branches compete, the highest rank
+   * wins. Returns 0 if the log cannot fork yet.
+   */
   rank(replica: ReplicaStorage<T>): number;
   /**
-   * Returns the ids of the client operations in this replica's log from index `from` on, in order,
-   * including operations that a snapshot covers.
+   * Returns the ids of the client operations in this replica's log, in order, starting at index
+   * `from`. This includes operations whose entries were replaced by a snapshot.
    */
   operations(replica: ReplicaStorage<T>, from: number): readonly OperationId[];
   /**
-   * Returns the ids of the operations in this replica's log that the replica knows had no effect on
-   * its branch.
+   * Returns the ids of the operations that are in this replica's log but had no effect on its
+   * branch, as far as the replica knows.
    */
   rejected?(replica: ReplicaStorage<T>): readonly OperationId[];
 }
@@ -454,8 +466,8 @@ export interface LogEntry {
 
 /**
  * A replica's log, in which `entries[0]` has the log index `first`. The `entries` array is only
- * ever appended to, so a shallow copy of this object still describes the log as it was when it was
- * copied.
+ * ever appended to. A shallow copy of this object is therefore a snapshot, and its `length` marks
+ * where the log ended.
  */
 export interface ReplicaLog {
   readonly entries: readonly LogEntry[];
@@ -488,8 +500,8 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   /** Returns the reply to send when a full queue rejects this message, or null to send no reply. */
   refusal?(message: T['Message']): T['Message'] | null;
   /**
-   * Returns true if the network must never duplicate this message. A duplicated request could be
-   * both refused and applied.
+   * Returns true if the network must never duplicate this message. For example, one copy of a
+   * duplicated request could be refused while the other is applied.
    */
   once?(message: T['Message']): boolean;
   /**
@@ -503,8 +515,9 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
    */
   serves(message: T['Message']): OperationId;
   /**
-   * Speeds up trace hashing by listing a message's top-level numeric fields in order, with `true` as 1. If it returns
-   * null, the hasher scans the message itself.
+   * Lists a message's top-level numeric fields in order, with `true` as 1. This speeds up the trace
+   * hash, the run's fingerprint (kernel/trace.ts). If the method returns null, the hasher scans the
+   * message itself.
    */
   numbers?(message: T['Message']): readonly number[] | null;
   facts(state: T['State']): ReplicaStatusFacts;
@@ -514,12 +527,12 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
    */
   log?(state: T['State']): ReplicaLog | undefined;
   /**
-   * Returns the result of a client's latest request, if this replica has stored that result in
-   * order to answer a retry.
+   * Returns the reply that this replica has stored for the request `id`, if any. A replica stores
+   * the reply to a client's latest request, in order to answer a retry.
    */
   replyTo?(state: T['State'], id: OperationId): Reply | undefined;
   /**
-   * Returns the name under which the kernel knows the running election timer. It is needed only if
+   * Returns the kernel's name for the running election timer. A protocol needs this method only if
    * that name is not `election`.
    */
   electionTimer?(state: T['State']): string | undefined;
@@ -541,13 +554,13 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
    */
   changed?(state: T['State']): readonly Key[];
   /**
-   * Returns the versions that the last `step` call created, oldest first. It is needed only if a
-   * step can create versions that the replica does not store.
+   * Returns the versions that the last `step` call created, oldest first. A protocol needs this
+   * method only if a step can create versions that the replica does not store.
    */
   created?(state: T['State']): readonly HeldVersion[];
   /**
-   * Returns the version that `key` had when the service switched to Raft, which is the version that
-   * the log starts from.
+   * Returns the version that `key` had when the service switched to Raft. The operations in the
+   * Raft log are applied on top of this version.
    */
   inherited?(state: T['State'], key: Key): VersionId | undefined;
   /**

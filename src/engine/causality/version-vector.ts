@@ -1,6 +1,7 @@
 /**
- * Version vectors (Dynamo §4.4 calls them vector clocks). Entry i is the latest event of replica i that a version
- * descends from; a missing entry counts as 0.
+ * Version vectors (Dynamo §4.4 calls them vector clocks). A vector has one counter per replica. For
+ * example, [2, 1] describes a version that descends from the first two events of replica 0 and the
+ * first event of replica 1. A missing entry counts as 0.
  */
 
 export type VersionVector = readonly number[];

@@ -1,12 +1,15 @@
 /**
- * Finds the name of an isolation anomaly that the dependency graph misses. The graph needs the
- * order of the writes to each key, and a history does not reveal that order for blind writes
- * (writes that do not read the key first). A search can still prove that every possible order has a
- * dependency cycle.
+ * Names the isolation anomalies that the dependency graph misses. The graph needs the order of the
+ * writes to each key. A history does not reveal this order for blind writes (writes that do not
+ * read the key first). A search can still prove that every possible order has a dependency cycle,
+ * and so violates an isolation level.
  *
- * This module shrinks such a history to a few transactions that still violate the isolation level.
- * It then picks the order of writes that satisfies the strongest weaker level in `ISOLATION_LEVELS`,
- * builds the dependency graph for that order, and names the anomaly after a cycle in that graph.
+ * To name such a violation, this module takes three steps:
+ * - It shrinks the history to a few transactions that still violate the level.
+ * - It picks an order of the writes that satisfies a weaker level, the strongest one possible in
+ *   `ISOLATION_LEVELS`.
+ * - It builds the dependency graph for that order, and names the anomaly after a cycle in the
+ *   graph.
  */
 import { initialValueFor } from '../history/recorded.ts';
 import { splitIntoSnapshotsAndCommits, serialUnitsOf } from './search/reads-from.ts';
@@ -120,9 +123,9 @@ function addDependencies(graph: DependencyGraph, units: readonly SerialUnit[]): 
 }
 
 /**
- * Shrinks a failing list of transactions by removing ever smaller chunks, as long as `fails` is
- * still true of the rest. The work is limited by a budget that is linear in the number of
- * transactions.
+ * Shrinks a list of transactions for which `fails` returns true. It tries to remove ever smaller
+ * chunks, and keeps a removal if `fails` still returns true. The work is limited by a budget that
+ * is linear in the number of transactions.
  */
 function shrinkFailing(all: Transactions, fails: (part: Transactions) => boolean): Transactions {
   let part = all;
@@ -140,9 +143,9 @@ function shrinkFailing(all: Transactions, fails: (part: Transactions) => boolean
 }
 
 /**
- * Returns the anomaly that violates `level`, with the transactions that prove it. The anomaly has
- * no edges, because the edges depend on the order of the writes. Returns null if no proof is found,
- * as when the proof depends on a value that was written twice.
+ * Returns the anomaly that violates `level`, with the transactions that prove it. The anomaly lists
+ * no dependency edges, because they would depend on the unknown order of the writes. Returns null
+ * if no proof is found, for example if the proof needs a value that was written twice.
  */
 export function blindWriteAnomaly(
   all: Transactions,
@@ -164,8 +167,8 @@ export function blindWriteAnomaly(
       .map((lower) => searchAt(lower, units))
       .find((search) => search.run(stepBudgetFor(2 * units.length)))?.orderedInvokeIndexes ??
     readOrder(units).map(({ invokeIndex }) => invokeIndex);
-  // Under snapshot isolation, a transaction appears twice in the order: for its reads and for its
-  // commit. The map keeps the later position, which is the commit.
+  // Under snapshot isolation, a transaction appears twice in `order`: once for its reads and once
+  // for its commit. `places` keeps the later position, which is the commit.
   const places = new Map(order.map((call, at) => [call, at]));
   const inOrder = <T extends { readonly invokeIndex: number }>(list: readonly T[]): T[] =>
     list

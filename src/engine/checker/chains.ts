@@ -11,7 +11,10 @@ import { BEFORE_FIRST_EVENT } from './zones.ts';
 import type { ChainBlock, VersionCluster } from './zones.ts';
 
 export class VersionChains extends Map<VersionId, VersionCluster> {
-  /** Returns edges that prove `version` took effect: a chain of updates from it to a version that was read. */
+  /**
+   * Returns edges that prove that `version` took effect. The edges lead through later updates to a
+   * version that some operation returned.
+   */
   proofOfEffect(version: VersionId | null, retired: RetiredVersions): EvidenceEdge[] {
     const edges: EvidenceEdge[] = [];
     let at = version;
@@ -58,8 +61,8 @@ export class VersionChains extends Map<VersionId, VersionCluster> {
   }
 
   /**
-   * Returns the last version in the chain of `block` that some operation had returned before event
-   * index `horizon`.
+   * Finds the last version in the chain `block` that was returned early enough. An operation must
+   * have returned the version before event index `horizon`.
    */
   lastCompletedBefore(block: ChainBlock, horizon: number): VersionCluster | undefined {
     let earliest = this.get(block.tail);

@@ -39,7 +39,8 @@ export function explainViolation(
   let members = operations.flatMap((id) => operationOf(id) ?? []);
   let found = kind === 'thin-air' ? null : findContradictionAmong(members, blame);
   while (!found) {
-    // No contradiction yet. Retry after adding the writes whose values these operations saw.
+    // The violation's own operations form no cycle. Try again after adding the writes that they
+    // read from.
     const writers = members.flatMap(({ seen }) => (seen ? (operationOf(seen.id) ?? []) : []));
     const more = [...new Set([...members, ...writers])];
     const isAll = more.length === members.length || more.length > MAX_OPERATIONS;
@@ -80,7 +81,10 @@ export function findContradictionAmong(
   };
 }
 
-/** Rewrites a cycle's operation indices for a new list, in which `order[i]` is item i's old index. */
+/**
+ * Updates the operation indices in a cycle after the list of operations has been reordered.
+ * `order[i]` is the old index of the operation that is now at index i.
+ */
 export function reindexCycle(order: readonly number[], { after, before }: OrderCycle): OrderCycle {
   const placed = ({ from, to, why, reader, replaced }: OrderingEdge): OrderingEdge => ({
     from: order.indexOf(from),
@@ -93,8 +97,9 @@ export function reindexCycle(order: readonly number[], { after, before }: OrderC
 }
 
 /**
- * Converts a simulated operation to the format of imported histories. An update becomes a plain write if the operation
- * whose value it read is not in `ids`.
+ * Converts a simulated operation to the format of imported histories. `ids` holds the operations
+ * under consideration. If an update read a value from an operation outside `ids`, the update
+ * becomes a plain write.
  */
 function asRecorded(
   { id, process, op, outcome, seen, invokedIndex, finishedIndex }: OperationRecord,
@@ -120,8 +125,9 @@ function asRecorded(
 }
 
 /**
- * Finds a cycle in the ordering constraints `edges`, or returns null. Prefers a cycle through the operation `wanted`.
- * Any other cycle is rotated to start at a stale read, if it has one.
+ * Finds a cycle in the ordering constraints `edges`, or returns null. Prefers a cycle through the
+ * operation `wanted`. If there is no such cycle, it takes another one, and rotates it to start at a
+ * stale read if possible.
  */
 export function contradictionOf(edges: readonly OrderingEdge[], wanted: number): OrderCycle | null {
   const own = cycleFrom(edges, wanted);

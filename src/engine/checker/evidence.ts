@@ -18,7 +18,8 @@ function violation(
   versions: readonly VersionId[],
   edges: readonly EvidenceEdge[],
 ): Violation {
-  // Drop self-edges and edges into id 0, which stands for the initial value or a discarded version.
+  // Drop edges from an operation to itself, and edges to id 0. That id stands for the initial value
+  // or a discarded version, not for a real operation.
   const real = edges.filter(([from, to]) => from !== to && to !== 0);
   const operations = new Set([...real.flatMap(([from, to]) => [from, to]), event.operation]);
   operations.delete(INITIAL_VERSION_ID);
@@ -73,8 +74,8 @@ export function forkViolation(
 }
 
 /**
- * Builds the violation for a stale read of `version`. `chain` lists the updates that had already superseded it, oldest
- * first.
+ * Builds the violation for a stale read of `version`. `chain` lists the updates that had superseded
+ * `version` before the read, oldest first.
  */
 export function staleInChainViolation(
   event: HistoryEvent,
@@ -97,8 +98,9 @@ export function staleInChainViolation(
 }
 
 /**
- * Builds the violation for two chains of updates, `u` and `v`, that must each come before the other. The offending
- * operation began at event index `call` and read `version` from `u`. `links` are the edges within the chains.
+ * Builds the violation for two chains of updates, `u` and `v`, where each chain must come before
+ * the other. The offending operation began at event index `call`, and read `version`, which belongs
+ * to `u`. `links` are the edges within the chains.
  */
 export function chainConflictViolation(
   event: HistoryEvent,
@@ -124,7 +126,10 @@ export function chainConflictViolation(
   );
 }
 
-/** Returns reads-from edges for the first operation in `block` to complete and the last one to begin. */
+/**
+ * Returns the reads-from edges of two operations in `block`: the operation that completed first,
+ * and the operation that began last.
+ */
 function endsOf(block: ChainBlock): EvidenceEdge[] {
   return [
     [block.firstCompletedVersion, block.firstCompletedOp, 'reads-from'],

@@ -88,7 +88,8 @@ function operationOf({ f, key: name }: RecordedOperation, saw: VersionId | undef
   const key = name ?? '';
   if (f === 'read') return { f, key };
   if (f === 'update') return { f, key, change: { kind: 'add', amount: 0 } };
-  // A CAS whose replaced version is unknown is treated as a plain write.
+  // If the version that a compare-and-set replaced is unknown, treat the operation as a plain
+  // write.
   return saw === undefined
     ? { f: 'write', key, data: 0 }
     : { f: 'cas', key, expected: saw, data: 0 };
@@ -102,7 +103,7 @@ class Versions {
     { readonly id: VersionId; readonly invokeIndex: number }[]
   >();
 
-  /** `unwritten` is the id returned for values that were never written. */
+  /** `unwritten` is the id that `versionRead` returns for a value that was never written. */
   constructor(initialState: unknown, unwritten: OperationId) {
     this.initialState = initialState;
     this.unwrittenVersionId = unwritten;

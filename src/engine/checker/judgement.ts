@@ -10,11 +10,14 @@ export interface OrderingEdge {
   readonly to: number;
   readonly why: EdgeReason;
   /**
-   * For an edge between two writes: the read that proves their order. It ran after `from` but returned the value that
-   * `to` wrote.
+   * Set on an edge between two writes. It is the read that proves their order: the read ran after
+   * `from`, but returned the value that `to` wrote.
    */
   readonly reader?: number;
-  /** On an anti-dependency edge: the operation that wrote the value that `from` read and `to` overwrote. */
+  /**
+   * Set on an anti-dependency edge, where `from` read a value that `to` overwrote. It is the
+   * operation that wrote this value.
+   */
   readonly replaced?: number;
 }
 

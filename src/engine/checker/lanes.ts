@@ -30,8 +30,8 @@ export interface FaultSpan {
 
 export interface HistoryTiming {
   /**
-   * The details of each event, by event index. An entry is null if the event is not in the file,
-   * such as an invocation from before the start of an excerpt.
+   * The details of each event, by event index. An entry is null if the event is not in the file.
+   * For example, an excerpt of a history may lack an operation's invocation.
    */
   readonly stamps: readonly (EventMetadata | null)[];
   readonly faults: readonly FaultSpan[];
@@ -42,8 +42,8 @@ export const LANE_CELL_COUNT = 300;
 
 /**
  * The states of a cell, from the lowest precedence to the highest. `silent` means unanswered,
- * `wrong` means a stale or dirty read, and `violation` means a violation that is not a stale read,
- * a dirty read or a lost write.
+ * `wrong` means a stale or dirty read, and `lost` means a lost write. `violation` means any other
+ * violation.
  */
 const LANE_STATES = ['idle', 'silent', 'answered', 'wrong', 'lost', 'violation'] as const;
 export type LaneState = (typeof LANE_STATES)[number];
@@ -74,9 +74,10 @@ export interface LanePair {
   readonly reads: Lane;
   readonly writes: Lane;
   /**
-   * The time from the start of the first fault until the first confirmation of a write that began
-   * after that start. It is 0 if the very first of those writes was confirmed. It is absent if none
-   * of them was confirmed, or if the unit of the file's times is unknown.
+   * How long writes were unavailable after the first fault started. Only writes that began after
+   * the fault's start count, and the outage ends when one of them is confirmed. The outage is 0 if
+   * the very first such write was confirmed. The field is absent if no such write was confirmed, or
+   * if the file's time unit is unknown.
    */
   readonly outageMs?: number;
 }
@@ -117,7 +118,7 @@ const NANOS_PER_MS = 1e6;
  * Lays out a history as lanes. Returns null if a request has no timestamp, or if the history spans
  * no time. `firstBad` is the index of the event at which the history stops being valid.
  *
- * Final reads, which a test makes at its end, come after a long pause. They are left out unless
+ * A test may end with a long pause followed by final reads. The chart leaves these reads out unless
  * they show an anomaly.
  */
 export function laneChartOf(
@@ -175,8 +176,8 @@ export function laneChartOf(
 }
 
 /**
- * Returns the index of the completion event of each operation, or -1 if there is none. The
- * operations' own `end` cannot be used, because it is Infinity if the outcome is unknown.
+ * Returns the index of each operation's completion event, or -1 if there is none. `operation.end`
+ * cannot serve as this index, because it is Infinity whenever the outcome is unknown.
  */
 function completionsOf(
   events: readonly { readonly process: number | string }[],
@@ -193,9 +194,9 @@ function completionsOf(
 }
 
 /**
- * Returns the index of the operation at which the history first becomes invalid. Returns null if
- * there is no violation, or if an anomaly that was marked on the same key by then already explains
- * it.
+ * Returns the index of the operation at which the history first becomes invalid, or null if there
+ * is no violation. It also returns null if a marked anomaly already explains the violation. Such an
+ * anomaly must be on the same key, and must have ended by event `firstBad`.
  */
 function unexplainedViolation(
   { operations, marked }: MarkedHistory,
@@ -264,8 +265,9 @@ function sortKey(name: string | null): string {
 }
 
 /**
- * Returns the time from `cut` until the first confirmation of a write that began after `cut`.
- * Returns 0 if the first of those writes was confirmed, and Infinity if none was.
+ * Returns how long writes were unavailable after the time `cut`. Only writes that began after `cut`
+ * count, and the outage ends when one of them is confirmed. Returns 0 if the very first such write
+ * was confirmed, and Infinity if none was.
  */
 function outageAfter(cut: number, writes: readonly Request[]): number {
   const later = writes.filter(({ from }) => from >= cut);
@@ -323,9 +325,11 @@ function laneOf(
 
 /**
  * Returns the state of each cell of a lane. A cell shows the worst anomaly among the requests that
- * began in it. Without an anomaly, it shows whether most of those requests were answered. The state
- * also fills the empty cells that follow, for as long as a request is open, or for three times the
- * lane's median gap between requests.
+ * began in the cell. If there is no anomaly, the cell shows whether most of those requests were
+ * answered.
+ *
+ * A cell in which no request began repeats the state before it. This continues while a request is
+ * still open, or for three times the lane's median gap between requests.
  */
 function cellsOf(requests: readonly Request[], cellAt: (time: number) => number): LaneState[] {
   const gaps = requests.slice(1).map(({ from }, at) => cellAt(from) - cellAt(requests[at]!.from));
@@ -334,7 +338,7 @@ function cellsOf(requests: readonly Request[], cellAt: (time: number) => number)
   for (const request of requests)
     begunIn[Math.min(LANE_CELL_COUNT - 1, Math.floor(cellAt(request.from)))]!.push(request);
   // Clients take turns, so a lane's first request may come a little after the history's first
-  // request. In that case, fill the cells before it too.
+  // request. If the delay is short, fill the lane from its start instead of leaving a gap.
   const isPrompt = requests.length > 0 && cellAt(requests[0]!.from) <= reach;
   let state: LaneState = isPrompt && requests[0]!.state === 'answered' ? 'answered' : 'idle';
   let until = reach;

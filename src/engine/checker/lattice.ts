@@ -4,7 +4,9 @@
  */
 import type { SessionGuarantee } from './verdict.ts';
 
-/** The consistency models, topologically sorted by implication, strongest first. */
+/**
+ * The consistency models, strongest first. Each model comes before all the models that it implies.
+ */
 export const CONSISTENCY_MODELS = [
   'linearizable',
   'sequential',
@@ -42,7 +44,8 @@ export const IMPLIED_MODELS: Readonly<Record<ConsistencyModel, readonly Consiste
   'causal-convergence': ['weak-causal', 'read-atomic'],
   pram: SESSIONS,
   'weak-causal': [...SESSIONS, 'writes-follow-reads'],
-  // Read atomic implies read-your-writes here because it includes session order (Biswas & Enea).
+  // Read atomic implies read-your-writes, because the definition used here includes session order
+  // (Biswas & Enea).
   'read-atomic': ['read-committed', 'read-your-writes'],
   'read-committed': [],
   'read-your-writes': [],
@@ -71,7 +74,8 @@ export const AVAILABILITY_UNDER_PARTITION: Readonly<
   'causal-convergence': 'sticky',
   'weak-causal': 'sticky',
   pram: 'sticky',
-  // A client must see its own last transaction, so during a partition it must stay with a replica that has it.
+  // A client must see its own last transaction. During a partition, it must therefore keep using a
+  // replica that has the transaction.
   'read-atomic': 'sticky',
   'read-your-writes': 'sticky',
   'read-committed': 'total',

@@ -1,7 +1,8 @@
 /**
- * Tracks which version descends from which. The parent of a version is the version that its update
- * or CAS read, which becomes known when that operation is acknowledged. Until then, a version that
- * already has children is the root of a separate tree.
+ * Tracks which version descends from which. An update or a compare-and-set reads one version (the
+ * parent) and writes another (the child). The link becomes known only when the operation is
+ * acknowledged. A version may get children before its own parent is known, and is then the root of
+ * a separate tree.
  *
  * Ancestor queries take logarithmic time, by using jump pointers (Myers 1983, "An applicative
  * random-access stack").
@@ -23,9 +24,9 @@ class VersionTreeNode {
   readonly skipAncestor: VersionTreeNode;
   readonly root: VersionTreeNode;
   /**
-   * The highest node that can be reached by climbing from this node for as long as the current node
-   * is its parent's first child. Nodes with the same `line` lie on one path, which speeds up
-   * `isAncestorOf`.
+   * The top node of this node's line, which is a path down the tree. A first child continues its
+   * parent's line, and every other child starts a new line. `isAncestorOf` uses this to skip a
+   * whole line in one step.
    */
   readonly line: VersionTreeNode;
   // oxlint-disable-next-line no-unused-private-class-members -- Each child reads its parent's.
@@ -56,7 +57,10 @@ class VersionTreeNode {
   }
 }
 
-/** Returns the skew-binary jump pointer for a new child of `parent`. A jump pointer is a shortcut to an ancestor. */
+/**
+ * Returns the jump pointer for a new child of `parent`. A jump pointer is a shortcut to an
+ * ancestor. The jump lengths follow the skew-binary number system, as in Myers 1983.
+ */
 function jumpFrom(parent: VersionTreeNode): VersionTreeNode {
   const { skipAncestor, depth } = parent;
   return depth - skipAncestor.depth === skipAncestor.depth - skipAncestor.skipAncestor.depth
@@ -66,7 +70,10 @@ function jumpFrom(parent: VersionTreeNode): VersionTreeNode {
 
 export class VersionLineage {
   private nodes = new OperationMap<VersionTreeNode>();
-  /** For each version whose parent is still unknown, its descendants. Parents are listed before their children. */
+  /**
+   * Maps each version with an unknown parent to its descendants. In each list, parents come before
+   * their children.
+   */
   private descendantsOfOrphans = new Map<VersionId, VersionId[]>();
 
   /** Records that `version` was derived from `parent`. Later calls for the same version are ignored. */
@@ -117,7 +124,10 @@ export class VersionLineage {
     return node;
   }
 
-  /** Adds `version` under `parent`. An unknown parent becomes the root of a detached tree. */
+  /**
+   * Adds `version` as a child of `parent`. If `parent` is not in any tree yet, it becomes the root
+   * of a new tree.
+   */
   private addChild(version: VersionId, parent: VersionId): void {
     let under = this.nodes.get(parent);
     if (!under) {

@@ -15,17 +15,17 @@ export class LinearizabilityChecker {
   private readonly startsMidRun: boolean;
 
   /**
-   * Set `startsMidRun` if the checker starts at a mode switch, and so has not seen the earlier
-   * operations.
+   * Set `startsMidRun` if the checker starts when a service switches to another replication mode.
+   * Such a checker has not seen the earlier operations.
    */
   constructor(startsMidRun = false) {
     this.startsMidRun = startsMidRun;
   }
 
   /**
-   * Processes the next event, and returns the violation that the event makes certain, or null.
-   * `wrongValue` is the violation, if any, that the value checker (values.ts) found in the same
-   * event. It takes precedence over a violation of the order.
+   * Processes the next event. Returns a violation if this event proves one, and null otherwise. If
+   * the value checker (values.ts) found a violation in the same event, pass it as `wrongValue`. It
+   * is then reported in preference to an ordering violation.
    */
   push(event: HistoryEvent, wrongValue: Violation | null = null): Violation | null {
     const { service, key } = event;

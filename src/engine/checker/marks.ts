@@ -4,8 +4,8 @@
  * many anomalies there were, and when.
  *
  * Each key is handled on its own, by a function for its data type. Only sets and registers are
- * supported. An operation is marked only if the anomaly is certain, and a count is reported only if
- * every anomaly of that kind could be found.
+ * supported. An operation is marked only if the anomaly is certain. The total for a kind of anomaly
+ * is reported only if the history reveals all of its occurrences.
  */
 import { bisectLeft } from 'd3-array';
 import { groupByKey, initialValueFor, operationsOf } from '../history/recorded.ts';
@@ -17,12 +17,13 @@ import type { RecordedHistory, RecordedOperation } from '../history/recorded.ts'
  */
 export interface AnomalyCounts {
   /**
-   * The number of reads that miss a write that was confirmed before the read began and was not
-   * lost.
+   * The number of reads that miss a write. The write must have been confirmed before the read
+   * began, and must not be a lost write.
    */
   readonly stale?: number;
   /**
-   * The number of reads that show a write, confirmed or not, that is missing from the final read.
+   * The number of reads that show a write which did not survive, meaning that the final read lacks
+   * it. The write need not have been confirmed.
    */
   readonly dirty?: number;
   /** The number of confirmed writes that are missing from the final read. */
@@ -47,7 +48,7 @@ export interface MarkedHistory {
 type Marked = Record<AnomalyMark, Set<number>>;
 /**
  * A function that marks the anomalies among the operations of one key. It returns the kinds of
- * anomaly for which it has found every occurrence.
+ * anomaly for which its marks are complete, so that they can be counted.
  */
 type Marker = (
   operations: readonly RecordedOperation[],
@@ -81,9 +82,9 @@ const membersOf = ({ answered }: RecordedOperation): Name[] =>
   (answered as readonly unknown[]).map(nameOf);
 
 /**
- * Returns the final reads among the answered `reads`, which are those that the history flags as
- * final. If it flags none, then as in Jepsen the last read and the reads that overlap it are final,
- * provided that they began after every write had ended.
+ * Picks the final reads from the answered `reads`. If the history flags some reads as final, it
+ * returns those. Otherwise it follows Jepsen, and returns the last read and the reads that overlap
+ * it. These count only if they began after every write had ended.
  */
 function finalReads(
   reads: readonly RecordedOperation[],
@@ -98,8 +99,8 @@ function finalReads(
   // invocation, because it has no end and no read is required to show it.
   const lastWriteIndex = operations
 
-    // Ignore reads, because they change nothing. The exception is an unanswered read that is
-    // flagged as final, which shows that the reads before it are not final.
+    // Ignore reads, because they change nothing. The exception is a read that is flagged as final
+    // but got no answer. The reads before such a read must not count as final.
     .filter((operation) => operation.f !== 'read' || isMarked(operation))
     .reduce((latest, { call, end }) => Math.max(latest, end < Infinity ? end : call), -1);
   return reads.filter(({ call, end }) => call > lastWriteIndex && end > reads.at(-1)!.call);
@@ -144,10 +145,11 @@ const markSet: Marker = (operations, history, marked, finalIndices) => {
 };
 
 /**
- * Returns the reads that miss a required member: a member that was confirmed before the read began,
- * and is known to have survived until then. For each read, it compares the number of required
- * members with the number of them that the read shows, so the cost is proportional to the total
- * size of the reads.
+ * Returns the reads that miss a required member of the set. A member is required if it was
+ * confirmed before the read began, and is known to have survived until then.
+ *
+ * To find these reads, the function compares two counts: how many members a read requires, and how
+ * many of them it shows. The cost is therefore proportional to the total size of the reads.
  */
 function readsLacking(
   reads: readonly RecordedOperation[],
@@ -174,9 +176,10 @@ function readsLacking(
 }
 
 /**
- * Marks the stale reads of a register. A read is stale if its value had been written before another
- * write began, and that other write was confirmed before the read began. Nothing is marked as lost
- * or dirty, because a lost write cannot be told apart from an overwritten write.
+ * Marks the stale reads of a register. A read is stale if it missed a newer write that was
+ * confirmed before the read began. A write is newer if it began after the returned value had been
+ * written. Nothing is marked as lost or dirty, because a lost write looks the same as an
+ * overwritten write.
  */
 const markRegister: Marker = (operations, { model, init }, marked) => {
   if (operations.some(({ f }) => f === 'append')) return [];

@@ -47,8 +47,8 @@ export interface ModelResult {
   readonly why: ModelVerdict['why'] | 'unsettled' | 'other';
   readonly basis: 'values' | 'state';
   /**
-   * The number of reads that were checked against the model (for convergence, the number of
-   * writes). If it is 0, the verdict `ok` only means that there was nothing to check.
+   * The number of reads that were checked against the model. For convergence, writes are counted
+   * instead. If the number is 0, the verdict `ok` only means that there was nothing to check.
    */
   readonly checked: number;
   /** The operations involved in a violation, as indices into the history. */
@@ -67,8 +67,8 @@ export interface ModelReport {
      */
     readonly reads: number;
     /**
-     * The number of pairs of overlapping operations on the same key in which at least one operation
-     * is a write.
+     * The number of pairs of concurrent operations. A pair counts if both operations use the same
+     * key and at least one of them is a write.
      */
     readonly concurrent: number;
     readonly pending: number;
@@ -90,8 +90,8 @@ export interface ModelReportOptions {
   /** The most steps that the search for a sequential order may take. A step appends one operation to the order. */
   readonly budget?: number;
   /**
-   * The rules for checking the amounts that each key returns. If they are omitted, only version ids
-   * are compared.
+   * The rules for checking the amounts, such as balances, that operations on each key return.
+   * Without these rules, only version ids are compared.
    */
   readonly valueRules?: ServiceKeyMap<ValueRules>;
 }
@@ -107,7 +107,8 @@ export function modelReportOf(
 
 /**
  * Checks an imported register history against every consistency model. Returns null for any other
- * kind of history. Pass `judgement` to avoid repeating a linearizability search.
+ * kind of history. If the history was already checked for linearizability, pass the result as
+ * `judgement` to avoid a second search.
  */
 export function modelReportOfRecorded(
   history: RecordedHistory,
@@ -291,7 +292,8 @@ class HistoryReplay {
   constructor(records: readonly OperationRecord[]) {
     this.records = records;
     this.positionsById = new Map(records.map(({ id }, place) => [id, place]));
-    // `eventsOf` returns a sparse array (it skips uninformative events), and `filter` removes the holes.
+    // `eventsOf` skips the events that carry no information, which leaves holes in its array.
+    // `filter` removes the holes.
     this.events = eventsOf(records).filter(() => true);
   }
 
@@ -336,7 +338,8 @@ class HistoryReplay {
   }
 
   /**
-   * Checks the session guarantees. Set `hold` if they are already known to hold and only the read counts are needed.
+   * Checks the session guarantees. Set `hold` if the guarantees are already known to hold, and the
+   * caller needs only the number of reads checked.
    */
   checkSessions(
     models: WeakModelChecker,

@@ -1,6 +1,7 @@
 /**
- * Recognises versions written before a mode switch. A checker started at the switch never saw those writes, but a
- * partitioned replica may still return them.
+ * Recognises versions that were written before a service switched to another replication mode. A
+ * checker that starts at the switch has never seen those writes, but a partitioned replica may
+ * still return them.
  */
 import { clientOf } from '../model.ts';
 import type { ClientId, VersionId } from '../model.ts';
@@ -17,8 +18,8 @@ export class PreSwitchVersions {
   }
 
   /**
-   * Returns true if `version` predates the mode switch and has not been observed before, and
-   * remembers that it has now been observed.
+   * Returns true if `version` was written before the mode switch and is observed here for the first
+   * time. Later calls for the same version return false.
    */
   isFirstSighting(version: VersionId): boolean {
     const first = this.firstVersionAfterSwitch.get(clientOf(version)) ?? Infinity;

@@ -18,8 +18,8 @@ import type { IsolationJudgement } from './transactional.ts';
 import type { Verdict } from './verdict.ts';
 
 /**
- * Splits a model into an isolation level and the additional order (real time, session order or
- * none) that its snapshots must respect.
+ * Splits a model into an isolation level and an order: real time, session order or none. The
+ * transactions' snapshots must respect that order.
  */
 function definitionOf(model: IsolationModel): readonly [level: IsolationLevel, order: OrderSuffix] {
   if (model === 'strong-snapshot-isolation') return ['snapshot-isolation', '-realtime'];
@@ -40,8 +40,8 @@ function forbids(model: IsolationModel, name: AnomalyName): boolean {
 }
 
 /**
- * Checks snapshot isolation with the added rule that each snapshot must include all transactions
- * that precede its transaction in `order`.
+ * Checks snapshot isolation with one added rule. If a transaction precedes another in `order`, the
+ * snapshot of the second must include the first.
  */
 function orderedSnapshots({ model, init, events }: RecordedHistory, order: OrderSuffix): Verdict {
   const transactions = operationsOf(events).map(transactionOf);
@@ -77,8 +77,9 @@ function verdictUnder(
   }
   const { verdict, holds = null, isUnproven, anomalies } = found;
   if (verdict !== 'violated') return verdict;
-  // Ignore the anomalies without edges. Such an anomaly is named after just one possible order of
-  // the blind writes, and another order may satisfy `model`.
+  // Ignore the anomalies that list no dependency edges. They involve blind writes (writes that do
+  // not read the key first), whose order is unknown. Such an anomaly was named by assuming one
+  // order, and another order may satisfy `model`.
   const cycles = anomalies.filter(({ edges }) => edges.length > 0);
   if (weakerLevel(holds, level) !== level || cycles.some(({ name }) => forbids(model, name)))
     return 'violated';
@@ -87,7 +88,10 @@ function verdictUnder(
 }
 
 export interface PromisedJudgement extends IsolationJudgement {
-  /** The promised models whose own verdict equals the overall verdict. */
+  /**
+   * The requested models that have the same verdict as the overall result. For example, after a
+   * violation these are the violated models.
+   */
   readonly requestedModels: readonly IsolationModel[];
 }
 

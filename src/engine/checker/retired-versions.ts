@@ -1,7 +1,8 @@
 /**
- * Remembers the versions that the live linearizability checker has retired, because they are too
- * old for a linearizable read to return. To bound memory, only the recently retired versions are
- * stored. Older versions are recognised by their ids, which increase with each write of a client.
+ * Remembers the versions that the live linearizability checker has retired. A version is retired
+ * once it is too old for a linearizable read to return. To bound memory, only the recently retired
+ * versions are stored. Older versions are recognised by their ids, which increase with each write
+ * of a client.
  */
 import { clientOf } from '../model.ts';
 import type { ClientId, OperationId, VersionId } from '../model.ts';

@@ -1,7 +1,7 @@
 /**
  * The state that the session checker (sessions.ts) keeps for each session. For each key and each of
- * the four session guarantees, it holds a "floor": the oldest version that a later read may return.
- * A key has several floors if those versions are concurrent.
+ * the four session guarantees, the state holds a "floor": the oldest version that a later read may
+ * return. If the session depends on several concurrent versions of a key, each of them is a floor.
  */
 import type { VersionId } from '../model.ts';
 import type { SessionGuarantee, SessionStatus, SessionViolation } from './verdict.ts';
@@ -10,8 +10,8 @@ import type { SessionGuarantee, SessionStatus, SessionViolation } from './verdic
 export interface VersionFloor {
   readonly version: VersionId;
   /**
-   * The write of another session through which this session came to depend on `version`. It is null
-   * if the dependency is direct.
+   * Set if this session depends on `version` only indirectly: it read `viaWrite`, another session's
+   * write that depends on `version`. It is null if the dependency is direct.
    */
   readonly viaWrite: VersionId | null;
   /**
@@ -22,9 +22,9 @@ export interface VersionFloor {
 }
 
 /**
- * How the age of one version compares with the age of another. There are two results for "older":
- * `values` if the values that clients saw prove it, and `versions` if only the servers' version
- * order shows it.
+ * How one version compares with another. `values` and `versions` both mean that the first version
+ * is older, and differ in the evidence. With `values`, the values that clients saw prove it. With
+ * `versions`, only the servers' version order shows it.
  */
 type RelativeAge = 'same' | 'values' | 'versions' | 'newer' | 'undecided';
 export type CompareVersions = (a: VersionId, b: VersionId) => RelativeAge;
@@ -132,8 +132,8 @@ class AccessLog {
 export class SessionState {
   accesses = new AccessLog();
   /**
-   * A version vector that gives, for each client, the number of its reads and writes that are in
-   * this session's causal past.
+   * This session's causal past, as a version vector. The entry for each client counts how many of
+   * that client's reads and writes the session depends on.
    */
   causalPast: number[] = [];
   readonly guarantees: Readonly<Record<SessionGuarantee, GuaranteeState>>;

@@ -1,21 +1,21 @@
 /**
- * Checks the session guarantees (Terry et al. 1994) online, with one session per client. Any reply
- * that names the version it saw counts as a read, including the reply to an update. A read that
- * returns version v of key k violates:
- * - read your writes, if v is older than this session's acknowledged write of k;
- * - monotonic reads, if v is older than a version of k that this session has read;
- * - monotonic writes, if this session has read a write w, and the author of w had earlier written a
- *   version of k that is newer than v;
- * - writes follow reads, if the author of such a w had earlier read a version of k that is newer
- *   than v.
+ * Checks the session guarantees (Terry et al. 1994) as a run proceeds, with one session per client.
+ * Any reply that names the version it saw counts as a read, including the reply to an update.
+ * Suppose that a session reads key k and gets version v. Each guarantee is violated if v is older
+ * than a certain version of k:
+ * - read your writes: a version that this session wrote, once the write is acknowledged
+ * - monotonic reads: a version that this session has read
+ * - monotonic writes: a version that another session wrote before a write w, where this session has
+ *   read w
+ * - writes follow reads: a version that another session read before such a write w
  *
  * The last two checks need a version vector per session and cost O(readers x accesses). They are
  * therefore made only for the first 32 clients, which include the clients that the user controls.
  * For all other clients, the verdict is unknown.
  *
- * A version is "older" than another if the other was derived from it by updates. Failing that, the
- * servers' version order decides (the basis is then "versions"). If neither applies, the read is
- * undecided. A concurrent version is not older.
+ * Version a is "older" than version b if b was derived from a by updates. If no updates link the
+ * two, the servers' version order decides, and a violation has the `basis` "versions". If that
+ * order is unknown too, the read is undecided. A concurrent version is not older.
  */
 import { ServiceKeyMap } from '../history/by-key.ts';
 import { OperationMap } from '../history/by-operation.ts';
@@ -52,7 +52,10 @@ export class SessionChecker {
   private ownsSession: boolean[] = [];
   private keyIndexes = new ServiceKeyMap<number>();
   private keyCount = 0;
-  /** For each write, the number of earlier reads and writes in its session. These are its causal dependencies. */
+  /**
+   * For each write, the number of reads and writes that came before it in its session. The write
+   * causally depends on those operations.
+   */
   private sessionPositionOfWrite = new OperationMap<number>();
   private foundViolations = new ChunkedList<SessionViolation>();
 
@@ -106,8 +109,8 @@ export class SessionChecker {
   }
 
   /**
-   * Returns a copy of the checker. When cloning a whole simulation, pass the version `order` of the
-   * cloned simulation. By default, the copy uses this checker's order.
+   * Returns a copy of the checker. When cloning a whole simulation, pass the new simulation's
+   * version order as `order`. By default, the copy shares this checker's version order.
    */
   clone(order: VersionOrder = this.order): SessionChecker {
     const copy = new SessionChecker(order, this.readers);
@@ -156,8 +159,8 @@ export class SessionChecker {
   }
 
   /**
-   * Called when `client` reads `write`. The client's later reads must then reflect everything that the writer had read
-   * or written before that write.
+   * Called when `client` reads the version `write`. The client's later reads must then reflect
+   * everything that the author of `write` had read or written before it.
    */
   private inheritCausalPast(session: SessionState, client: ClientId, write: VersionId): void {
     const author = clientOf(write);

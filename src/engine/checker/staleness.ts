@@ -1,7 +1,7 @@
 /**
  * Measures how stale each read is. It uses only the values that reads return, so the results are
- * comparable between protocols. A read is stale if another write began after the returned value was
- * written, and ended before the read began.
+ * comparable between protocols. A read is stale if it missed a write. The missed write must have
+ * begun after the returned value was written, and ended before the read began.
  */
 import { binarySearchFirst } from '../bisect.ts';
 import { ServiceKeyMap } from '../history/by-key.ts';
@@ -87,8 +87,8 @@ function staleness(
 ): Staleness {
   let k = 0;
   let earliest = Infinity;
-  // Count the missed writes: those that ran entirely between `finish` (when the returned value's write ended) and the
-  // start of the read.
+  // Count the missed writes. Such a write began after `finish`, when the write of the returned
+  // value ended, and was acknowledged before the read began.
   for (let i = (writes?.length ?? 0) - 1; i >= 0; i--) {
     const write = writes!.at(i)!;
     if (write.finishedIndex <= finish) break;

@@ -58,8 +58,8 @@ export const valueKeyOf = (value: unknown): unknown =>
   typeof value === 'object' && value !== null ? JSON.stringify(value) : value;
 
 /**
- * Returns the versions that a transaction read and then overwrote or appended to, each as the JSON
- * of [key, value].
+ * Returns the versions that a transaction read and then replaced, by a write or an append. Each
+ * version is given as the JSON of [key, value].
  */
 export function versionsUpdatedBy({
   type,

@@ -1,11 +1,11 @@
 /**
  * Checks an imported history of transactions on lists or registers, and finds the strongest
- * isolation level that it satisfies.
+ * isolation level that the history satisfies.
  *
- * It first looks for anomalies in the graph of dependencies between transactions (serial/). That is
- * enough if the history reveals the order of all writes, as a history of list appends does.
- * Otherwise the graph can miss violations, so it also searches for a valid order of the
- * transactions (search/).
+ * The checker first looks for anomalies in the graph of dependencies between transactions
+ * (serial/). The graph is enough if the history reveals the order of all writes, as a history of
+ * list appends does. Otherwise the graph can miss violations, so the checker also searches for a
+ * valid order of the transactions (search/).
  */
 
 import { binarySearchFirst } from '../bisect.ts';
@@ -34,8 +34,8 @@ import type { RecordedTransaction } from './steps.ts';
 
 export interface IsolationJudgement extends Judgement {
   /**
-   * Set if the verdict is unknown because a read could have come from several writes. Absent if it is unknown because
-   * the search ran out of budget.
+   * Explains an `unknown` verdict. `undecided` means that a read could have come from several
+   * writes. If the search ran out of budget instead, the field is absent.
    */
   readonly why?: 'undecided';
   readonly anomalies: readonly IsolationAnomaly[];
@@ -44,7 +44,10 @@ export interface IsolationJudgement extends Judgement {
    * the verdict is unknown.
    */
   readonly holds?: IsolationLevel | null;
-  /** Set if the isolation level in `holds` was neither ruled out nor confirmed by finding a valid order. */
+  /**
+   * Set if the isolation level in `holds` is only presumed. No anomaly rules the level out, but no
+   * valid order was found to confirm it.
+   */
   readonly isUnproven?: true;
 }
 
@@ -52,8 +55,8 @@ export interface IsolationJudgement extends Judgement {
 const MAX_OPERATIONS_TO_LOCATE = 20_000;
 const MAX_STEPS_TO_LOCATE = 100_000;
 /**
- * A proof that has no cycle for the user to follow is shown only if it has at most this many
- * transactions.
+ * A proof without a dependency cycle is hard for the user to follow. It is shown only if it has at
+ * most this many transactions.
  */
 const MAX_TRANSACTIONS_TO_SHOW = 50;
 
@@ -146,7 +149,10 @@ function judgeByGraphAndSearch(
   };
 }
 
-/** Finds the strongest isolation level, up to `most`, that the history satisfies under some order of its writes. */
+/**
+ * Finds the strongest isolation level that the history satisfies under some order of its writes.
+ * Levels stronger than `most` are not tried.
+ */
 function strongestSatisfied(
   transactions: readonly RecordedTransaction[],
   init: unknown,

@@ -1,7 +1,7 @@
 /**
- * Checks that the amounts in replies, and the decisions to decline, agree with the data type. The
- * linearizability checker compares only version ids. On its own, it would accept a payment that
- * increases the balance, or a service that declines everything.
+ * Checks that replies obey the rules of the data type: each amount must be right, and so must each
+ * decision to decline a payment. The linearizability checker compares only version ids. On its own,
+ * it would accept a payment that increases the balance, or a service that declines everything.
  */
 import type { ServiceKeyMap } from '../history/by-key.ts';
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
@@ -53,9 +53,10 @@ function checkSeen(
   // Skip a version that nobody wrote, because the linearizability checker reports it.
   if (!op || op.f === 'read') return null;
   if (op.f !== 'update') return compare('invented', op.data, seen.data);
-  // An update has no single expected amount, because a retry or a replay keeps the update's id but
-  // may start from another balance. Check it only if the run of a user's protocol has attached an
-  // expected amount to the value (`derived` or `appliedOnce`).
+  // The amount that an update writes cannot be predicted here. A retry or a replay keeps the
+  // update's id, but may start from another balance. When a user-written protocol runs, the engine
+  // may attach the expected amount to the value (`derived` or `appliedOnce`). Check the amount only
+  // in that case.
   if (seen.derived !== undefined) return compare('invented', seen.derived, seen.data);
   return seen.appliedOnce === undefined ? null : compare('result', seen.appliedOnce, seen.data);
 }

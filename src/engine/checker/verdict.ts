@@ -24,8 +24,9 @@ export interface Violation {
   /** A small set of operations that proves the violation. */
   readonly operations: readonly OperationId[];
   /**
-   * The ids of the two conflicting versions. For a `fork` (two updates of one version), the versions that they wrote.
-   * For a `stale` read, the version that it returned and the newer one that it missed.
+   * The ids of the two conflicting versions. For a `fork`, they are the versions that the two
+   * updates wrote. For a `stale` read, they are the version that the read returned and the newer
+   * version that it missed.
    */
   readonly versions: readonly VersionId[];
   readonly edges: readonly {
@@ -35,8 +36,8 @@ export interface Violation {
   }[];
   readonly basis: 'values' | 'versions' | 'state';
   /**
-   * The details of the wrong amount. It is set on a `thin-air` violation in which the amount is
-   * impossible, rather than the version.
+   * The details of a wrong amount. They are set on a `thin-air` violation if the operation returned
+   * an impossible amount, as opposed to an impossible version.
    */
   readonly wrongValue?: WrongValue;
 }
@@ -70,8 +71,9 @@ export interface SessionViolation {
   readonly blame: OperationId;
   readonly returned: VersionId;
   /**
-   * The newer version that the client should have seen. For monotonic writes and writes-follow-reads, that is because
-   * the client saw `via`, a write that depends on this version.
+   * The newer version that the client should have seen. For monotonic writes and
+   * writes-follow-reads, the client should have seen it because of `via`. That is a write which the
+   * client has read, and which depends on `expected`.
    */
   readonly expected: VersionId;
   readonly via: VersionId | null;
@@ -92,8 +94,8 @@ export type SessionStatus = Readonly<
     {
       readonly verdict: Verdict;
       /**
-       * The number of reads that were checked against the guarantee. The next two fields count the
-       * reads among them that were inconclusive, and that violated the guarantee.
+       * The number of reads that were checked against the guarantee. The next two fields count how
+       * many of these reads were inconclusive, and how many violated the guarantee.
        */
       readonly checked: number;
       readonly undecided: number;

@@ -17,8 +17,9 @@
 import type { OperationId, VersionId } from '../model.ts';
 
 /**
- * `BEFORE_FIRST_EVENT` and `AFTER_LAST_EVENT` are event indices that lie before and after every real event. They are
- * small integers instead of infinities, so that JavaScript engines store them unboxed.
+ * `BEFORE_FIRST_EVENT` and `AFTER_LAST_EVENT` are event indices that lie before and after every
+ * real event. They are small integers instead of infinities, because JavaScript engines store small
+ * integers without allocating memory.
  */
 export const BEFORE_FIRST_EVENT = -1;
 export const AFTER_LAST_EVENT = 2 ** 30 - 1;
@@ -38,8 +39,8 @@ export interface VersionCluster {
   /** If a compare-and-set wrote this version, the version that it expected to replace. */
   readonly expectedVersion: VersionId | null;
   /**
-   * The id of this version's `ChainBlock` (a chain of successive updates). It is 0 if no operation has
-   * observed the version, in which case its write may not have taken effect.
+   * The id of the `ChainBlock` (a chain of successive updates) that contains this version. It is 0
+   * if no operation has observed the version. The version's write may then never have taken effect.
    */
   chainId: number;
   firstCompletionIndex: number;
@@ -50,8 +51,8 @@ export interface VersionCluster {
 }
 
 /**
- * A chain of versions that are linked by updates, with the earliest completion and the latest
- * invocation among their operations.
+ * A chain of versions in which each version was written by an update of the previous one. The block
+ * records which of the operations on these versions completed first, and which was invoked last.
  */
 export interface ChainBlock {
   readonly id: number;
@@ -111,7 +112,10 @@ export function doBlocksConflict(u: ChainBlock, v: ChainBlock): boolean {
   return u.firstCompletionIndex < v.lastInvokeIndex && v.firstCompletionIndex < u.lastInvokeIndex;
 }
 
-/** Extends `zone` to cover an operation invoked at event index `call`. Returns true if the zone changed. */
+/**
+ * Extends the time span of a cluster or block (`zone`) to cover an operation that was invoked at
+ * event index `call`. Returns true if the span changed.
+ */
 export function widenZone(
   zone: VersionCluster | ChainBlock,
   call: number,

@@ -1,6 +1,6 @@
 /**
- * A map whose keys are pairs of a service and a key. It uses nested maps, which is cheaper than
- * joining the two names on every event.
+ * A map that is indexed by a service and one of that service's keys. It uses nested maps, which is
+ * cheaper than joining the two names on every event.
  */
 import type { Key } from '../model.ts';
 

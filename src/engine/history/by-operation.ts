@@ -24,8 +24,8 @@ const placeOf = (client: number, ordinal: number): number =>
 
 export class OperationMap<T> {
   /**
-   * The entries, in a 2D grid of tiles indexed by client id + 1 and operation number. The + 1 makes room for the
-   * initial version, whose client id is -1.
+   * The entries, in a 2D grid of tiles. One axis is the client id plus 1, and the other is the
+   * operation number. Adding 1 makes room for the initial version, whose client id is -1.
    */
   private tiles: (Tile<T> | undefined)[][] = [];
   private ownerToken = {};

@@ -61,8 +61,9 @@ export interface HistoryEvent {
   readonly service: string;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
   /**
-   * The operation's type. A declined update completes as a successful `read`; a declined compare-and-set completes as a
-   * `fail` with the reason `mismatch`.
+   * The operation's type. A declined update completes as a successful `read`, because it saw a
+   * version and changed nothing. A declined compare-and-set (CAS) completes as a `fail` with the
+   * reason `mismatch`.
    */
   readonly f: 'read' | 'write' | 'update' | 'cas';
   readonly key: Key;
@@ -72,7 +73,10 @@ export interface HistoryEvent {
    * returned.
    */
   readonly version?: VersionId | undefined;
-  /** The version that a successful update read, or that a CAS expects (on its `invoke` and `ok` events). */
+  /**
+   * For a successful update, the version that it read. For a CAS, the version that it expects,
+   * which is set on its `invoke` and `ok` events.
+   */
   readonly seen?: VersionId | undefined;
   readonly why?: OutcomeReason | undefined;
 }

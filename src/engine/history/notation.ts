@@ -5,14 +5,17 @@
  */
 
 /**
- * Wraps the EDN text of a value that JSON cannot distinguish from another value, such as the
- * keyword `:a` and the string `"a"`.
+ * Wraps a value's EDN text, so that the value is printed as EDN. Use it for values that JSON cannot
+ * tell apart, such as the keyword `:a` and the string `"a"`.
  */
 export const wrapEdnText = (text: string): unknown => ({ '#edn': text });
 
 const AS_EDN = /\{"#edn":("(?:[^"\\]|\\.)*")\}/g;
 
-/** Replaces each value that `wrapEdnText` wrapped with its EDN text, within a JSON string. */
+/**
+ * Finds the wrappers that `wrapEdnText` created in a JSON string, and replaces each with the EDN
+ * text inside it.
+ */
 export const unwrapEdnInJson = (json: string): string =>
   json.replace(AS_EDN, (_, text: string) => JSON.parse(text) as string);
 

@@ -1,6 +1,6 @@
 /**
- * Converts the operations of a run to the events of a `RecordedHistory` with the model
- * `update-register`, for export to files and for the offline checker.
+ * Converts the operations of a run to the events of a `RecordedHistory`, whose model is
+ * `update-register`. These events are exported to files, and are the input of the offline checker.
  */
 import type { OperationRecord } from './history.ts';
 import type { RecordedEvent } from './recorded.ts';

@@ -4,7 +4,10 @@
  * index serves as its time, so no two events are simultaneous.
  */
 
-/** The data model that a recorded system is checked against; the specifications are in `checker/`. */
+/**
+ * The data type against which a recorded history is checked. The specification of each data type is
+ * in `checker/`.
+ */
 export type RecordedModel =
   | 'register'
   | 'update-register'
@@ -25,8 +28,8 @@ export type RecordedModel =
   | 'eventual-set'
   | 'eventual-counter'
   /**
-   * The model of an exported run of CRDTs or multi-step payments. These are not registers, so
-   * linearizability is not checked.
+   * The model of an exported run that used CRDTs or multi-step payments. Such data does not behave
+   * like a register, so linearizability is not checked.
    */
   | 'unchecked'
   /** The model name that earlier releases used when exporting CRDT histories. */
@@ -44,7 +47,8 @@ export interface RecordedEvent {
   readonly f: string;
   readonly value: unknown;
   /**
-   * The key of the independent object (such as a register) that the event concerns; null if the history has only one.
+   * The key of the object, such as a register, that the event concerns. It is null if the history
+   * has only one object.
    */
   readonly key: string | null;
   /**

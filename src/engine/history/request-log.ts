@@ -19,13 +19,13 @@ export interface UnsentRequest {
  */
 export class RequestLog {
   /**
-   * The requests that were never sent, because their client was still waiting for an earlier
-   * request when they were due.
+   * The requests that were never sent. When each of them was due, its client was still waiting for
+   * the reply to an earlier request.
    */
   readonly skipped: ChunkedList<UnsentRequest>;
   /**
-   * For each operation that was queued in the waiting room before being sent, the time at which it
-   * entered that queue.
+   * The time at which each operation entered the waiting room, a queue for requests that have not
+   * been sent yet. Operations that did not wait have no entry.
    */
   readonly queuedAt: OperationMap<Micros>;
   /**

@@ -1,6 +1,7 @@
 /**
- * Checks of the kernel's own invariants. They are switched on by run/assertions.ts, only in tests
- * and random testing, so the page's bundle contains the calls to the checks but not their code.
+ * Checks of the kernel's own invariants. run/assertions.ts switches them on, but only in tests and
+ * random testing. The app's bundle therefore contains the calls to the checks, but not the checks
+ * themselves.
  */
 import type { FailAssertion, Micros } from '../model.ts';
 import type { Flight, ReplicaView, Slot } from './ports.ts';
@@ -24,15 +25,16 @@ export interface KernelAssertions {
 export const kernelAssertions: { active: KernelAssertions | null } = { active: null };
 
 /**
- * Creates the kernel's invariant checks. They call `fail` when an invariant is broken. So that a
- * failure can name the replica, they call `setCurrentReplica` with the index of the replica that
- * the current event concerns, or with a negative number if it concerns no replica.
+ * Creates the kernel's invariant checks, which call `fail` when an invariant is broken. They also
+ * call `setCurrentReplica` for each event, so that a failure can name the replica involved. Its
+ * argument is the replica's index, or a negative number if the event concerns no replica.
  */
 export const createKernelAssertions = (
   fail: FailAssertion,
   setCurrentReplica: (slot: Slot) => void,
 ): Omit<KernelAssertions, 'enter'> => ({
-  // The comparisons of times are negated, so that NaN fails them too.
+  // The next three checks are written as negations, such as `!(to >= now)`. These comparisons are
+  // false for NaN, so a NaN time fails the check too.
   advancing(now, to) {
     setCurrentReplica(-1);
     if (!(to >= now)) fail('time-never-goes-back', { to });

@@ -1,6 +1,7 @@
 /**
- * Builds the messages for calls between services. A call's destination, delay and loss do not depend on other traffic,
- * so they are the same in every consistency mode.
+ * Builds the messages for calls between services. A call's destination, delay and loss do not
+ * depend on other traffic. They are therefore the same whichever consistency mode a service runs
+ * in.
  */
 import { CALL_IDS_PER_OPERATION, ordinalOf, parentOperation } from '../model.ts';
 import type { Request } from '../model.ts';
@@ -27,8 +28,8 @@ export type CallBuilderFactory = (all: readonly Replica[]) => CallBuilder;
 const CALL = hashText('call');
 
 /**
- * Returns a factory for the function that builds requests from one service to another.
- * `replicasFrom` lists the called service's replicas, in the order in which the caller tries them.
+ * Returns a `CallBuilderFactory`. The argument `replicasFrom` must list the replicas of the called
+ * service, in the order in which the calling replica tries them.
  */
 export const createCallBuilderFactory =
   (replicasFrom: (from: Slot, service: string) => readonly Slot[]): CallBuilderFactory =>

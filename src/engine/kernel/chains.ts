@@ -39,8 +39,9 @@ export type ChainOrigin =
 const BOOT = 'boot';
 
 /**
- * Decodes a message's `cause` id into the origin of its causal chain: a client request, a timer or a replica's boot.
- * The id stores only a hash of a timer's name, so `timers` lists the possible names.
+ * Decodes a message's `cause` id into the origin of its causal chain: a client request, a timer or
+ * a replica's boot. The id stores only a hash of a timer's name. To recover the name, the caller
+ * passes the possible names in `timers`.
  */
 export function decodeChainOrigin(
   cause: number,

@@ -7,8 +7,8 @@ import type { HostSpec } from './spec.ts';
 type ClockOwner = Pick<Replica, 'host' | 'clockOffset'>;
 
 /**
- * Computes each replica's wall clock and monotonic clock from the simulated time and its host's
- * skew and drift.
+ * Computes each replica's wall clock and monotonic clock. Both are derived from the simulated time,
+ * using the clock skew and drift of the replica's host.
  */
 export class Clocks {
   private readonly core: KernelCore;

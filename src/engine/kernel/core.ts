@@ -10,8 +10,8 @@ import type { TransitMessage } from './transit.ts';
 
 /**
  * The numeric code of each kind of event. The event queue stores an event as one integer, with this
- * code in the low bits and the index of the event's subject (such as a message, a timer or a host)
- * in the other bits.
+ * code in the low bits. The other bits hold the index of the event's subject, such as a message, a
+ * timer or a host.
  */
 export const EVENT_KINDS = {
   transit: 0,
@@ -29,7 +29,8 @@ export const eventIndexOf = (value: number): number => value >> KIND_BITS;
 
 /**
  * The state that all parts of the kernel share: the simulated time, the event queue, the random
- * source, the trace hash and the observers.
+ * source, the observers and the trace hash. The trace hash is a running hash of all the events
+ * processed.
  */
 export class KernelCore {
   readonly draws: KeyedRandom;

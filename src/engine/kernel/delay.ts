@@ -19,7 +19,10 @@ export type DelayDistribution =
 const DELAY_MAX: Micros = 3_600_000_000;
 const roundAndCap = (micros: number): Micros => Math.min(Math.round(micros), DELAY_MAX);
 
-/** Maps a uniform draw in [0, 1) to a delay. Monotonic in `draw` (within each part of a mixture). */
+/**
+ * Maps a uniform random draw in [0, 1) to a delay. A larger draw never gives a shorter delay. For a
+ * mixture, this holds only within each part.
+ */
 export function sampleDelay(delay: DelayDistribution, draw: number): Micros {
   return delay.kind === 'uniform'
     ? uniformInteger(delay.min, delay.max, draw)
@@ -27,8 +30,8 @@ export function sampleDelay(delay: DelayDistribution, draw: number): Micros {
 }
 
 /**
- * Samples any distribution except the uniform one. It is separate so that `sampleDelay`, which
- * handles the common uniform case, stays small enough to inline.
+ * Samples any distribution except the uniform one. The uniform case is the common one. Moving the
+ * other cases here keeps `sampleDelay` small enough to be inlined.
  */
 function sampleOther(delay: Exclude<DelayDistribution, { kind: 'uniform' }>, draw: number): Micros {
   switch (delay.kind) {
@@ -43,7 +46,10 @@ function sampleOther(delay: Exclude<DelayDistribution, { kind: 'uniform' }>, dra
   return sampleMixture(delay.parts, draw);
 }
 
-/** Samples a weighted mixture. `draw` is used twice: to pick a part and then, rescaled, to sample it. */
+/**
+ * Samples a weighted mixture of distributions. `draw` first picks one part of the mixture. It is
+ * then rescaled to [0, 1) and reused to sample that part.
+ */
 function sampleMixture(
   parts: readonly { readonly weight: number; readonly of: DelayDistribution }[],
   draw: number,

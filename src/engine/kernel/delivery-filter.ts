@@ -1,6 +1,7 @@
 /**
- * Drops or queues messages as they reach a replica, to simulate blocked traffic, held traffic and paused hosts.
- * Simplification: a paused host has a single bounded buffer, not one per connection.
+ * Drops or queues messages as they reach a replica, to simulate blocked traffic, held traffic and
+ * paused hosts. As a simplification, a paused host queues all its inputs in one bounded buffer,
+ * instead of one buffer per connection.
  */
 import type { Micros } from '../model.ts';
 import type { KernelCore } from './core.ts';
@@ -11,8 +12,8 @@ import type { Replica } from './replica.ts';
 import { TransitMessage } from './transit.ts';
 
 /**
- * The maximum number of inputs that can be queued for a paused host. For scale, a minute of
- * heartbeats among five replicas queues 2,400.
+ * The maximum number of inputs that can be queued for a paused host. For comparison, a one-minute
+ * pause in a group of five replicas queues 2,400 heartbeat messages.
  */
 const BACKLOG_MAX = 4096;
 

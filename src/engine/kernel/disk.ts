@@ -1,6 +1,7 @@
 /**
- * A host's disk with group commit. One sync runs at a time. For simplicity, a sync flushes all earlier appends,
- * including those that could have waited for the next periodic sync.
+ * A host's disk with group commit: one sync runs at a time, and makes many appended records durable
+ * together. For simplicity, a sync flushes all earlier appends, including those that could have
+ * waited for the next periodic sync.
  */
 import type { Micros } from '../model.ts';
 import { sampleDelay } from './delay.ts';

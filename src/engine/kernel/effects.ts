@@ -1,6 +1,8 @@
 /**
- * Collects the effects of one replica step. Timers and log appends apply at once; messages, replies and protocol
- * events (notes) are released after the step returns, so observers never see a replica mid-step.
+ * Collects the effects of one step, which is a replica's handling of one input. Timers and log
+ * appends apply at once. Messages, replies and notes (the protocol's reports of what it did) are
+ * released only after the step returns. Observers therefore never see a replica in the middle of a
+ * step.
  */
 import type {
   MessageClass,
@@ -145,8 +147,9 @@ export class EffectCollector implements StepEffects<ProtocolTypes> {
   }
 
   /**
-   * Records a send to replica `slot`. Returns true if this step may already have sent to it. False positives are
-   * possible, because slots share a 16-bit mask.
+   * Records that the current step sends a message to the replica `slot`. Returns true if the step
+   * may already have sent one to the same replica. False positives are possible, because several
+   * replicas can share a bit of `recipientMask`.
    */
   private markRecipient(slot: number): boolean {
     const before = this.recipientMask;

@@ -103,8 +103,8 @@ export const isRequestOrReply = ({ kind }: Pick<Flight, 'kind'>): boolean =>
   kind === 'request' || kind === 'reply';
 
 /**
- * Returns true if the message is a client's request, or the reply to it, that one replica is
- * forwarding to another.
+ * Returns true if one replica is forwarding the message to another, and the message is a client's
+ * request or the reply to one.
  */
 export function isRelayed(
   { from, to, payload }: Pick<Flight, 'from' | 'to' | 'payload'>,

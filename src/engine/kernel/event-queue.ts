@@ -1,12 +1,12 @@
 /**
- * The simulation's event queue: a 4-ary min-heap, ordered by time and then by insertion order. Runs
- * are reproducible only if events with the same time always leave in the order in which they were
- * added.
+ * The simulation's event queue: a 4-ary min-heap, ordered by time and then by insertion order.
+ * Events with the same time must leave in the order in which they were added, or runs would not be
+ * reproducible.
  *
- * To make comparisons cheap, each key packs both values into one double: 33 bits for the
- * microseconds since `baseTime`, and 20 bits for a sequence number. The heap can therefore span
- * only 2.4 hours of simulated time. Later events wait in a separate list until the heap is empty.
- * When the sequence numbers run out, the queued events are renumbered.
+ * To make comparisons cheap, each heap key is a single double. It has 33 bits for the microseconds
+ * since `baseTime`, and 20 bits for a sequence number that records the insertion order. The heap
+ * can therefore span only 2.4 hours of simulated time. Later events wait in a separate list until
+ * the heap is empty. When the sequence numbers run out, the queued events are renumbered.
  */
 import type { Micros } from '../model.ts';
 
@@ -146,7 +146,10 @@ export class EventQueue {
     for (const { time, value } of waiting) this.push(time, value);
   }
 
-  /** Reassigns sequence numbers 0, 1, ... within each microsecond, preserving the order. */
+  /**
+   * Renumbers the queued events, to free up sequence numbers. Events with the same time get the
+   * numbers 0, 1, ... in their existing order.
+   */
   private renumber(): void {
     if (this.isRootVacant) this.fillRoot();
     const count = this.heapEnd - ROOT;

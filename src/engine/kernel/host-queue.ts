@@ -26,7 +26,10 @@ export interface QueueRejections {
 
 export const NO_REJECTIONS: QueueRejections = { count: 0, lastAt: 0 };
 
-/** The limit on all queued inputs when the configured limit (`capacity`) applies only to client requests. */
+/**
+ * The limit on the total number of queued inputs. It applies if the configured limit (`capacity`)
+ * counts only client requests.
+ */
 const INPUTS_MAX = 10_000;
 
 export class HostQueue {
@@ -52,8 +55,8 @@ export class HostQueue {
   }
 
   /**
-   * Enqueues an input. Returns its finish time if processing starts now, Infinity if it must wait, or null if the queue
-   * is full.
+   * Adds an input to the queue. If the host is idle, returns the time at which it will finish
+   * processing the input. Returns Infinity if the input must wait, and null if the queue is full.
    */
   offer(now: Micros, transit: TransitMessage, serviceTime: Micros, kind: WorkKind): Micros | null {
     this.offered = offeredWorkAt(now, this.offered);
@@ -74,8 +77,8 @@ export class HostQueue {
   }
 
   /**
-   * Dequeues the input whose processing finishes at `now`, and returns it with `nextAt`, the time
-   * at which the next input will finish. Returns null if no input finishes at `now`.
+   * Removes the input that the host finishes processing at `now`. Returns that input as `done`, and
+   * the finish time of the next input as `nextAt`. Returns null if no input finishes at `now`.
    */
   finishCurrent(now: Micros): { readonly done: TransitMessage; readonly nextAt: Micros } | null {
     const [first] = this.waiting;

@@ -3,8 +3,8 @@ import type { Flight } from './ports.ts';
 import type { TransitMessage } from './transit.ts';
 
 /**
- * How long a lost message is remembered. It can be short, because the map shows a lost message only
- * briefly.
+ * How long a lost message is remembered. The time can be short, because the UI's world map shows a
+ * lost message only briefly.
  */
 const LOSS_RETENTION_MICROS: Micros = 2_000_000;
 const LOSSES_PER_BATCH = 256;
@@ -12,8 +12,9 @@ const LOSSES_PER_BATCH = 256;
 /** The messages that are on the network, and those that were lost recently. */
 export class InFlightMessages {
   /**
-   * The messages in flight, as a sparse array. Queued events refer to a message by its index here,
-   * so a lost or delivered message stays in the array until no queued event refers to it.
+   * The messages in flight, as a sparse array. Events in the event queue refer to a message by its
+   * index here. A lost or delivered message therefore stays in the array until no queued event
+   * refers to it.
    */
   places: (TransitMessage | undefined)[] = [];
   private freeIndexes: number[] = [];

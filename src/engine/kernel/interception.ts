@@ -2,18 +2,18 @@
  * Applies the user's interventions on single messages and timers. This module costs nothing until
  * it is used, and is left out of the Raft-only bundle that the page loads first. The interventions
  * are:
- * - drop: the message is lost at its current position and, unlike after a random loss, is not
- *   retransmitted.
- * - hold: the message waits at its receiver while later messages on the connection overtake it.
- * - double: the message is sent again, with its own random delay and loss, and so arrives twice.
- * - answer: the user replies to a request in place of the replica (manual-reply.ts).
- * - timeout, give-up, resend: the user triggers what a timer would otherwise do (manual-timers.ts).
+ * - drop: The message is lost at its current position. It is not retransmitted, whereas a randomly
+ *   lost message is.
+ * - hold: The message waits at its receiver while later messages on the connection overtake it.
+ * - double: The message is sent again, with its own random delay and loss, and so arrives twice.
+ * - answer: The user replies to a request in place of the replica (manual-reply.ts).
+ * - timeout, give-up, resend: The user triggers what a timer would otherwise do (manual-timers.ts).
  *
- * From the time given by a scenario's `manualFrom`, the user steps the run by hand: every message
- * between hosts is held until the user releases it, and no timer fires by itself.
+ * If a scenario sets `manualFrom`, the user steps the run by hand from that time on. Every message
+ * between hosts is then held until the user releases it, and no timer fires by itself.
  *
- * Replies and forwarded client requests must not take effect twice, so if they are duplicated, only
- * the first copy to arrive is delivered.
+ * Replies and forwarded client requests must not take effect twice. If such a message is
+ * duplicated, only the first copy to arrive is delivered.
  */
 import type { Micros } from '../model.ts';
 import type { KernelCore } from './core.ts';
@@ -75,7 +75,10 @@ export class MessageInterceptor {
   private readonly port: InterceptionPort;
   private readonly manualFrom: Micros;
   private readonly manualReply: ManualReplier;
-  /** Maps the id of each message that is held, or will be held on arrival, to the time of its release. */
+  /**
+   * The release time of each held message, by message id. This includes messages that are still on
+   * their way and will be held on arrival.
+   */
   private releaseTimes: ReadonlyMap<number, Micros>;
   private held: readonly TransitMessage[];
   /** The interventions whose target message has not been sent yet. */
@@ -159,8 +162,9 @@ export class MessageInterceptor {
     core.traced(TRACE_EVENT_CODES.message, transit?.id ?? -1);
     core.trace.integer(MESSAGE_ACTIONS.indexOf(act.action));
     if (transit) return this.handle(act, transit);
-    // `isOwn` marks the automatic release at the end of a timed hold. Its message no longer exists,
-    // so stop here, or the code below could cancel a newer hold.
+    // `isOwn` marks the automatic release at the end of a timed hold. The message that was held no
+    // longer exists, so there is nothing to release. Return now, because the code below could
+    // cancel a newer hold.
     if (act.isOwn) return;
     if (act.action === 'release') {
       // A release cancels any hold that is still waiting for the message to be sent.
@@ -220,14 +224,15 @@ export class MessageInterceptor {
     const end = { at: now, why: 'loss', fibre: -1, where: -1 } as const;
     mail.die(transit, leg ? lossOnLeg(leg, now, 'loss') : end);
     const place = mail.inFlight.places.indexOf(transit);
-    // A message that is blocked behind an earlier, lost message has no queued delivery event that
-    // would remove it from `inFlight`, so remove it here.
+    // A message can be blocked behind an earlier message that was lost. It then has no delivery
+    // event queued, so nothing else would remove it from `inFlight`.
     if (place >= 0 && transit.queued === 0) mail.inFlight.remove(place);
   }
 
   private duplicate(transit: TransitMessage): void {
     const { mail, clients, replicas } = this.port;
-    // A message from before a mode switch is unreadable to the new protocol, so do not duplicate it.
+    // If the service has switched to another protocol since the message was sent, the receiver
+    // cannot read the message. Do not duplicate it.
     if (transit.id < (replicas[transit.to]?.since ?? 0)) return;
     const twin = transit.twin(mixHash(transit.index, DUPLICATE_SALT + this.duplicateCount++));
     mail.post(twin);
@@ -269,8 +274,8 @@ export class MessageInterceptor {
   }
 
   /**
-   * If another copy of this message has already been delivered, records this copy as delivered
-   * without passing it to the receiver, and returns true.
+   * Discards this copy of a message if another copy has already been delivered, and returns true if
+   * it did so. A discarded copy is recorded as delivered, but is not passed to the receiver.
    */
   private discardIfDuplicate(transit: TransitMessage): boolean {
     const first = this.originalIdOf.get(transit.id);

@@ -2,16 +2,18 @@
  * The discrete-event kernel, which runs replicas, clients and the network in simulated time.
  *
  * `runUntil` repeatedly takes the earliest pending item, moves the clock to its time and processes
- * it. An item is either an intervention (a fault, repair or request that the user or a script
- * added) or a queued event (such as a message arriving, a timer firing or a disk sync finishing).
- * `Transport` moves the messages, `ReplicaRunner` runs the protocols, and the clients sit behind
- * `ClientPort`.
+ * it. There are two kinds of item. An intervention is a fault, repair or request that the user or a
+ * script added. An event is something that the kernel itself queued, such as a message arriving, a
+ * timer firing or a disk sync finishing.
+ *
+ * `Transport` moves the messages, `ReplicaRunner` runs the protocols, and `ClientPort` is the
+ * interface to the clients.
  *
  * A run must be exactly reproducible, which depends on these rules:
- * - At the same microsecond, interventions run first, in list order, and then events, in the order
- *   in which they were queued.
- * - Everything that affects the run is added to the trace hash, by which tests detect any change in
- *   behaviour.
+ * - Within one microsecond, interventions run first, in list order. Events follow, in the order in
+ *   which they were queued.
+ * - Everything that affects the run is added to the trace hash. Tests compare this hash to detect
+ *   any change in behaviour.
  * - `clone` copies all mutable state, so a clone continues exactly as the original would.
  */
 import { asSmallInteger } from '../model.ts';
@@ -133,8 +135,8 @@ export class Kernel implements ClientActions {
   }
 
   /**
-   * For each network link, the position of its cut in thousandths of its length from end `a`, or -1
-   * if the link is intact.
+   * The position at which each network link is cut, or -1 if the link is intact. A position is
+   * measured from the link's end `a`, in thousandths of the link's length.
    */
   get cuts(): readonly number[] {
     return this.transport.network.cuts;
@@ -168,16 +170,16 @@ export class Kernel implements ClientActions {
   }
 
   /**
-   * Returns a network link's current loss rate, extra delay and storm (a period of added delay and
-   * loss), even if the link is cut.
+   * Returns the current condition of a network link: its loss rate, its extra delay, and whether it
+   * is in a storm (a period of added delay and loss). A cut link has a condition too.
    */
   fibre(index: number): FibreCondition {
     return this.transport.network.condition(this.core.now, index);
   }
 
   /**
-   * Returns the extra delay (µs) added to a host's disk syncs, and the number of messages that are
-   * queued for the host because it is paused.
+   * Returns the current condition of a host. `diskExtra` is the delay (µs) added to its disk syncs.
+   * `waiting` is the number of messages that are queued because the host is paused.
    */
   host(index: number): { readonly diskExtra: Micros; readonly waiting: number } {
     return {
@@ -228,8 +230,8 @@ export class Kernel implements ClientActions {
   }
 
   /**
-   * Returns the time of the next event or intervention, or Infinity if there is none. Nothing may
-   * happen at that time, because a postponed timer keeps its earlier event in the queue.
+   * Returns the time of the next event or intervention, or Infinity if there is none. The event may
+   * turn out to do nothing, because a postponed timer leaves its old event in the queue.
    */
   nextAt(): Micros {
     return Math.min(this.core.queue.nextTime(), this.pendingInterventions[0]?.at ?? Infinity);
@@ -267,9 +269,9 @@ export class Kernel implements ClientActions {
   }
 
   /**
-   * Schedules an intervention. Interventions that `isAppliedAfter` does not order are applied in the
-   * order in which they were added. Throws a RangeError unless the intervention's time is in the
-   * future.
+   * Schedules an intervention. Interventions are applied in the order that `isAppliedAfter`
+   * defines, and ties are applied in the order in which they were added. Throws a RangeError unless
+   * the intervention's time is in the future.
    */
   intervene(intervention: ResolvedIntervention): void {
     if (!(intervention.at > this.core.now)) throw new RangeError('an intervention in the past');

@@ -1,6 +1,6 @@
 /**
- * Lets the user reply to a request in place of the replica that receives it. The protocol never sees the request;
- * to the client, the history and the checkers the reply looks like any other.
+ * Lets the user reply to a request in place of the replica that receives it. The protocol never
+ * sees the request. The client, the history and the checkers treat the reply like any other.
  */
 import type { ClientId, Key, OperationId, Reply, Request, Value } from '../model.ts';
 import type { InterceptionPort } from './interception.ts';
@@ -55,8 +55,9 @@ export class ManualReplier {
   }
 
   /**
-   * Builds the reply that the user chose: the value `replyValue`, or a refusal if `replyValue` is null. Reuses the id of an
-   * existing version with that value, if any, because the checkers compare version ids and not values.
+   * Builds the reply that the user chose: the value `replyValue`, or a refusal if `replyValue` is
+   * null. If an existing version has that value, the reply reuses its id, because the checkers
+   * compare version ids and not values.
    */
   private replyTo({ id, op }: Request, receiver: Replica, replyValue: number | null): Reply {
     if (replyValue === null) return { outcome: 'failed', answeredBy: [] };
@@ -70,8 +71,8 @@ export class ManualReplier {
   }
 
   /**
-   * Searches past operations for the latest version of `key` whose value is `replyValue`. Only
-   * operations on the same service as `requestId` are searched.
+   * Searches past operations for the latest version of `key` whose value is `replyValue`. The
+   * search is limited to the service that received the request `requestId`.
    */
   private latestVersionWithValue(
     requestId: OperationId,

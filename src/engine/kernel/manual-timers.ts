@@ -1,6 +1,6 @@
 /**
- * Applies the interventions with which the user triggers by hand what a timer would otherwise do:
- * firing a replica's timer, or making a client give up or resend its request.
+ * Applies the interventions that let the user act in place of a timer. The user can fire a
+ * replica's timer, make a client give up on its request, or make a client resend its request.
  */
 import type { InterceptionPort } from './interception.ts';
 import type { ResolvedTimerIntervention } from './spec.ts';

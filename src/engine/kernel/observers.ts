@@ -1,4 +1,7 @@
-/** Groups observers by hook once, so that an event calls only the observers that handle it. */
+/**
+ * Groups a run's observers by the callbacks ("hooks") that they implement. The grouping is done
+ * once, so that each event calls only the observers that handle it.
+ */
 import type { RunObserver } from './ports.ts';
 
 type Hook = Exclude<keyof RunObserver, 'clone' | 'isShared'>;

@@ -1,6 +1,6 @@
 /**
- * Records a host's offered load: for each second, the processing time that its incoming messages
- * required, whether its queue accepted or rejected them.
+ * Records a host's offered load, which is the processing time that the messages arriving in each
+ * second require. A message counts even if the host's queue rejects it.
  */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
@@ -11,12 +11,15 @@ import type { Micros } from '../model.ts';
  */
 export type WorkKind = 'reads' | 'writes' | 'replies' | 'replication';
 
-/** The processing time, by kind of input, that arrived at a host during one second of the run. */
+/**
+ * The processing time required by the inputs that arrived at a host during one second of the run,
+ * by kind of input.
+ */
 export interface OfferedWork extends Record<WorkKind, Micros> {
   readonly second: number;
   /**
-   * The entry for the last earlier second in which work arrived. Past entries never change, so the
-   * clones of a run share them.
+   * The previous entry, which may be several seconds older if no work arrived in between. Past
+   * entries never change, so the clones of a run share them.
    */
   readonly before: Readonly<OfferedWork> | null;
 }

@@ -9,8 +9,9 @@ export type OperatorRequest = Extract<
 >;
 
 /**
- * Returns the highest epoch on any of the service's replicas. Each forced failover must start a
- * higher epoch than this.
+ * Returns the highest epoch on any of the service's replicas. An epoch numbers a period of
+ * leadership, like a Raft term. Each forced failover must start a higher epoch than the one
+ * returned.
  */
 export const highestEpoch = (replicas: readonly ReplicaView[], service: number): number =>
   Math.max(

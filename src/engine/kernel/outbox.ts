@@ -37,9 +37,9 @@ export class Outbox {
   }
 
   /**
-   * Rejects a message because the replica is down or overloaded. The sender of a request always
-   * gets a failure reply. Another replica gets a reply only on overload, and only if the protocol
-   * defines one with `refusal`.
+   * Rejects a message because the receiving replica is down or overloaded. A request always gets a
+   * failure reply. A protocol message from another replica gets a reply only on overload, and only
+   * if the protocol's `refusal` method provides one.
    */
   refuse(replica: Replica, transit: TransitMessage, why: 'down' | 'overload'): void {
     const { core } = this;

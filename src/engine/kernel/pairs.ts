@@ -4,7 +4,10 @@
  */
 
 export type HostPair = readonly [from: number, to: number];
-/** What happens to one host's messages to another: `block` drops them, `hold` queues them until released. */
+/**
+ * A fault that affects the messages from one host to another. `block` drops them, and `hold` queues
+ * them until the fault ends.
+ */
 export type PairFault = 'block' | 'hold';
 
 const BIT: Readonly<Record<PairFault, number>> = { block: 1, hold: 2 };

@@ -1,6 +1,7 @@
 /**
- * The kernel's interfaces to clients (the workload) and observers (metrics, invariants), and the types they see.
- * The kernel imports no protocol; protocols, clients and observers import this file.
+ * The kernel's interfaces to clients (the workload) and to observers (metrics, invariants), and the
+ * types that these interfaces use. Protocols, clients and observers import this file, and the
+ * kernel imports no protocol.
  */
 import type {
   ProtocolInfo,
@@ -25,7 +26,10 @@ import type { HostPair, PairFault } from './pairs.ts';
  */
 export type Slot = number;
 
-/** A message's sender or receiver: a replica's run-wide index (>= 0), or client c as -(c + 1). */
+/**
+ * A message's sender or receiver. A replica is given by its `Slot`, which is at least 0. Client c
+ * is encoded as the negative number -(c + 1).
+ */
 export type Endpoint = number;
 export const clientEndpoint = (client: ClientId): Endpoint => -(client + 1);
 
@@ -41,7 +45,10 @@ export interface RouteLeg {
   readonly exit: Micros;
 }
 
-/** Why a message was lost. `overload`: the host's queue was full. `resent`: lost, but retransmitted. */
+/**
+ * Why a message was lost. `overload` means that the receiving host's queue was full. `resent` means
+ * that only one transmission was lost, and the message is sent again.
+ */
 export type LossReason = 'cut' | 'loss' | 'resent' | 'down' | 'overload' | 'block' | 'switch';
 
 export type InterceptAction = 'drop' | 'double' | 'hold' | 'release';
@@ -142,8 +149,8 @@ export interface ClientPort {
   ): void;
   reroute?(change: RoutingChange): void;
   /**
-   * Called when a service switches protocol. `isSwitched` returns true for that service's replicas,
-   * whose pending requests will get no reply.
+   * Called when a service switches protocol. `isSwitched` returns true for the replicas of that
+   * service. Requests that are pending at those replicas will get no reply.
    */
   switched(now: Micros, isSwitched: (slot: Slot) => boolean): void;
 }
@@ -163,8 +170,10 @@ export interface CloneableObserver extends RunObserver {
 
 /**
  * A set of optional callbacks that the kernel calls as events happen. When the simulation is
- * cloned, an observer with `clone` is copied, an observer with `isShared` is shared with the clone,
- * and any other observer stays with the original only.
+ * cloned, an observer is treated in one of three ways:
+ * - If it has a `clone` method, the new simulation gets a copy.
+ * - If it sets `isShared`, both simulations use the same observer.
+ * - Otherwise it stays with the original simulation only.
  */
 export interface RunObserver {
   clone?(): CloneableObserver;

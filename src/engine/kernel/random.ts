@@ -1,6 +1,7 @@
 /**
- * Deterministic randomness: every draw is a stateless hash of (seed, purpose, entity, key), so a message's delay
- * or loss never depends on which other messages were sent.
+ * Deterministic randomness. Each random number (a "draw") is a hash of the seed, a purpose, an
+ * entity and a key. No state carries over between draws, so a message's delay or loss never depends
+ * on which other messages were sent.
  */
 import type { OperationId } from '../model.ts';
 
@@ -53,8 +54,9 @@ export function attemptCauseId(id: OperationId, attempt: number): number {
 }
 
 /**
- * Returns the id that all messages caused by a timer's `ordinal`-th firing carry as their `cause`.
- * The id is negative, so that it cannot collide with the id of a client's attempt.
+ * Returns an id for one firing of a timer. `ordinal` says which firing it is. Every message that
+ * results from the firing carries this id as its `cause`. The id is negative, so that it cannot
+ * collide with an id from `attemptCauseId`.
  */
 export function timerCauseId(slot: number, timerHash: number, ordinal: number): number {
   return -1 - ((mixHash(timerHash, slot) >>> 0) * 2 ** 20 + (ordinal % 2 ** 20));

@@ -22,7 +22,10 @@ import type { CausalContext, TransitMessage } from './transit.ts';
 /** A journal record awaiting a disk sync. Once it is on disk, the protocol is notified with a `synced` input. */
 interface SyncToReport {
   readonly record: JournalRecord;
-  /** The record's position among all records ever appended, so truncating the journal does not change it. */
+  /**
+   * The record's position among all records ever appended. Unlike an index into the journal, it
+   * does not change when the journal is truncated.
+   */
   readonly number: number;
   /** The client attempt or timer that caused the record to be appended. */
   readonly reason: CausalContext;
@@ -112,8 +115,8 @@ export class Replica implements ReplicaView {
   }
 
   /**
-   * If this replica is up, applies the mode switches that it missed. Returns true if its protocol changed and must be
-   * started.
+   * If this replica is up, applies the mode switches that it missed. Returns true if its protocol
+   * changed, in which case the caller must start the new protocol.
    */
   catchUp(): boolean {
     let protocolChanged = false;
@@ -176,7 +179,10 @@ export class Replica implements ReplicaView {
     return this.base + this.synced;
   }
 
-  /** True if the journal should be synced now: a message is waiting for the sync, or the interval has elapsed. */
+  /**
+   * True if the journal should be synced now, because a message is waiting for the sync or a
+   * periodic sync is due.
+   */
   get wantsSync(): boolean {
     if (!this.unsynced) return false;
     return this.syncInterval === 0 || this.gate > this.onDisk || this.lazySyncDue;
@@ -191,7 +197,10 @@ export class Replica implements ReplicaView {
     return this.lazySyncAt;
   }
 
-  /** Called when the periodic disk sync is due. Returns false if there is nothing to sync or a crash cancelled it. */
+  /**
+   * Called when the periodic disk sync is due. Returns false if there is nothing to sync, or if a
+   * crash cancelled the sync.
+   */
   lazySync(now: Micros): boolean {
     if (this.lazySyncAt !== now) return false;
     this.lazySyncAt = Infinity;
@@ -214,7 +223,8 @@ export class Replica implements ReplicaView {
   sync(count: number): void {
     kernelAssertions.active?.syncing(this, count);
     const before = this.synced;
-    // Never decrease `synced`: `count` may refer to an old journal that a mode switch replaced during the sync.
+    // Never decrease `synced`. If a mode switch replaced the journal during the sync, `count`
+    // refers to the old journal and may be too low.
     this.synced = Math.max(before, count - this.base);
     // A pending periodic sync is no longer needed once all records are synced.
     this.lazySyncDue &&= this.unsynced;

@@ -24,8 +24,8 @@ export interface ReplicaSpec {
   readonly host: number;
   readonly config: object;
   /**
-   * The delay from the first unsynced journal record to the next disk sync, for a commit log that
-   * is synced periodically. If it is 0, the journal is synced at once.
+   * The sync interval of a commit log that is synced periodically. A sync starts this long after
+   * the first unsynced record is appended. If the interval is 0, the journal is synced at once.
    */
   readonly syncInterval?: Micros;
   /**
@@ -71,7 +71,10 @@ export interface ReplicaAfterSwitch {
   readonly journal: readonly { readonly kind: string }[] | null;
 }
 
-/** Returns the protocol and configuration that a running replica uses after a mode switch, or null if unchanged. */
+/**
+ * A function that applies a mode switch to one running replica. It returns the replica's new
+ * protocol and configuration, or null if they do not change.
+ */
 export type ModeTransition = (replica: ReplicaView) => ReplicaAfterSwitch | null;
 
 /** A scripted or user intervention, with the names of hosts and links resolved to indices. */
@@ -182,7 +185,10 @@ export interface ResolvedMessageIntervention {
   readonly relayed: boolean;
   /** The client operation that the message belongs to; 0 for none. */
   readonly serves: OperationId;
-  /** Which of the matching in-flight messages to target, as an index in send order. */
+  /**
+   * Selects the target if several messages in flight match. It is an index into the matching
+   * messages, in send order.
+   */
   readonly nth: number;
   /**
    * Set if this is the automatic release at the end of a timed hold. In that case `nth` is the id
@@ -206,8 +212,9 @@ export interface FibreCondition {
 }
 
 /**
- * The network model. Methods that take `flying` (a sparse array of messages in flight) update each affected
- * message's route, arrival time (`dueAt`) and predicted drop (`doom`); the kernel then acts on those changes.
+ * The network model. Several methods take `flying`, a sparse array of the messages in flight. These
+ * methods update each affected message's route, arrival time (`dueAt`) and predicted loss (`doom`).
+ * The kernel then acts on those changes.
  */
 export interface Network {
   readonly detectionDelay: Micros;

@@ -10,10 +10,12 @@
  * Messages that are lost to a cut link, a `block` fault or the sender's crash are not resent. This
  * module does almost no work while no message is lost.
  *
- * The model has these simplifications. Gap reports are never lost, and there is no window. A client
- * that has moved resends from its old site. If a cut makes a gap permanent, the buffered messages
- * are delivered. There is no tail loss probe, which for a single packet would come no sooner than
- * the timeout (RFC 8985, 7.2).
+ * The model is simpler than real TCP:
+ * - Gap reports are never lost, and there is no limit on the data in flight (no window).
+ * - A client that has moved resends from its old site.
+ * - If a cut link makes a gap permanent, the messages that wait behind the gap are delivered.
+ * - There is no tail loss probe. For a single packet, the probe would come no sooner than the
+ *   timeout (RFC 8985, 7.2).
  */
 import type { Micros } from '../model.ts';
 import type { KernelCore } from './core.ts';
@@ -71,7 +73,10 @@ export class TcpStreams {
     return new TcpStreams(core, port, this.gapsByConnection);
   }
 
-  /** Returns true if delivery must wait: the message was lost and will be resent, or is out of order. */
+  /**
+   * Returns true if the message cannot be delivered yet. Either it was lost and will be resent, or
+   * it has arrived before an earlier message.
+   */
   defers(transit: TransitMessage, place: number): boolean {
     if (transit.doom !== null) {
       return transit.doom.why === 'loss' && this.retransmit(transit, place);
@@ -162,8 +167,9 @@ export class TcpStreams {
   }
 
   /**
-   * Fast retransmit: resends `lost` once the sender learns that `later` has arrived. To allow for reordering, it waits
-   * at least 1.25 round trips after the last send (RFC 8985, 6.2).
+   * Resends the message `lost` as soon as the sender learns that the message `later` has arrived
+   * (fast retransmit). To allow for reordering, the sender waits until at least 1.25 round trips
+   * after it last sent `lost` (RFC 8985, 6.2).
    */
   private fastRetransmit(lost: TransitMessage, place: number, later: TransitMessage): void {
     if (!lost.resent || later.sentAt < lost.resent.lastLeft) return;

@@ -1,10 +1,11 @@
 /**
  * The named timers of replicas. Protocols postpone timers very often, for example on every
- * heartbeat, so postponing does not touch the event queue. The timer's event fires at the old time,
- * finds the new deadline, and is queued again.
+ * heartbeat. To keep this cheap, postponing a timer does not touch the event queue. The timer's
+ * event still fires at the old time, finds the new deadline, and is queued again.
  *
- * A timer whose name contains a slash (`kind/identity`) belongs to one operation, and is deleted
- * once it is idle. Other timers exist for the whole run, and keep their count of firings.
+ * A timer whose name contains a slash (`kind/identity`) is temporary. It belongs to one operation,
+ * and is deleted once it is idle. Other timers exist for the whole run, and keep counting their
+ * firings.
  */
 import type { Micros } from '../model.ts';
 import { ln } from './exact-math.ts';
@@ -40,8 +41,9 @@ export type RunningTimer = Readonly<Pick<Timer, 'setAt' | 'deadline'>>;
 export type ScheduleTimerEvent = (at: Micros, timer: number) => void;
 
 /**
- * Maps a random number in [0, 1) to a delay between `min` and `max`: uniform if `mean` is 0, otherwise `min` plus an
- * exponential delay with that mean.
+ * Maps a random number in [0, 1) to a delay between `min` and `max`. If `mean` is 0, the delay is
+ * uniformly distributed. Otherwise it is `min` plus an exponentially distributed delay with that
+ * mean.
  */
 export const sampleTimerDelay = (min: Micros, max: Micros, mean: Micros, draw: number): Micros =>
   mean === 0

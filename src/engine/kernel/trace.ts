@@ -161,8 +161,9 @@ export class TraceHasher {
   }
 
   /**
-   * Returns the hash of a message's kind. Consecutive messages of one class usually have the same
-   * kind, so each class caches its latest kind, which saves a map lookup per message.
+   * Returns the hash of a message's `kind`. Consecutive messages of the same message class usually
+   * have the same kind. The latest hash is therefore cached for each class, which saves a map
+   * lookup per message.
    */
   private hashOfKind({ classIndex, kind }: TransitMessage): number {
     const latest = (this.kindHashCache[classIndex] ??= { kind, hash: this.hashOf(kind) });
@@ -206,7 +207,8 @@ export class TraceHasher {
     end = this.hashNumericFields(end, fields);
     for (const name in fields) {
       const field = fields[name];
-      // Skip a CRDT's state (field `is`): the `mark` field beside it already holds a hash of the CRDT's changes.
+      // Skip the field `is` if it holds a CRDT's state. The neighbouring field `mark` already holds
+      // a hash of the CRDT's changes.
       if (name === 'is' && 'mark' in fields) continue;
       if (typeof field === 'string' || typeof field === 'object') end = this.putDeeply(end, field);
     }

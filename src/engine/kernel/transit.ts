@@ -13,8 +13,8 @@ export interface MessageLoss {
 }
 
 /**
- * The position of a step or message in its causal chain. Random draws are keyed by it, so they do
- * not depend on unrelated traffic.
+ * The position of a message in its causal chain, or of a step (a replica's handling of one input).
+ * Random numbers are derived from this position, so they do not depend on unrelated traffic.
  */
 export interface CausalContext {
   /** The client attempt (`attemptCauseId`) or timer (`timerCauseId`) that started this chain of messages. */
@@ -30,8 +30,8 @@ export interface CausalContext {
 /** The retransmission state of a message that has been lost at least once. */
 export interface RetransmissionState {
   /**
-   * The number of transmissions that were lost. `since` is the send time of the first lost
-   * transmission, and `lastLeft` is that of the latest.
+   * The number of transmissions that were lost. `since` is when the first lost transmission was
+   * sent, and `lastLeft` is when the latest one was sent.
    */
   readonly losses: number;
   readonly since: Micros;
@@ -107,8 +107,8 @@ export class TransitMessage implements Flight {
   readonly index: number;
   readonly payload: object;
   /**
-   * The number of records that the sender's journal must have on disk, counted from the start of
-   * the run, before this message is sent.
+   * This message is not sent until the sender has this many journal records on disk. The records
+   * are counted from the start of the run.
    */
   readonly after: number;
   /** The message's id, which is assigned in send order. It is -1 until the message is sent. */
@@ -118,8 +118,9 @@ export class TransitMessage implements Flight {
   fromSite = -1;
   toSite = -1;
   /**
-   * The time spent on the link between a client and its site, at the start of the route
-   * (`accessBefore`) and at its end (`accessAfter`). Each is 0 if that end is not a client.
+   * The time that the message spends on the link between a client and its site. `accessBefore`
+   * applies if the sender is a client, and `accessAfter` if the receiver is a client. Otherwise
+   * they are 0.
    */
   accessBefore: Micros = 0;
   accessAfter: Micros = 0;
@@ -139,9 +140,9 @@ export class TransitMessage implements Flight {
   /** Number of queued events that refer to this message. */
   queued = 0;
   /**
-   * The number of this message's delivery events that have fired at its due time. A message that
-   * was rescheduled and then moved back to its original time has two such events, and only the
-   * first may deliver it.
+   * The number of delivery events that have fired for this message at its due time. There can be
+   * two, if the message was rescheduled and then moved back to its original time. Only the first
+   * event may deliver the message.
    */
   arrivalEvents = 0;
   /** Retransmission state; null unless the message was lost and is still undelivered. */

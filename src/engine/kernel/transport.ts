@@ -1,10 +1,10 @@
 /**
  * Carries messages from sender to receiver, and delivers or drops them.
  *
- * When a message is sent, the network model computes its whole route, and either its arrival time
- * or the time and place at which it will be lost. So each message needs only one queued event,
- * however long its route is. When a link changes, the affected messages get new events, and their
- * old events are ignored when they fire.
+ * When a message is sent, the network model computes its whole route in advance. The model also
+ * decides when the message will arrive, or when and where it will be lost. Each message therefore
+ * needs only one queued event, however long its route is. When a link changes, the affected
+ * messages get new events, and their old events are ignored when they fire.
  */
 import { asSmallInteger } from '../model.ts';
 import type { Micros } from '../model.ts';
@@ -139,9 +139,9 @@ export class Transport implements TcpStreamsPort {
   }
 
   /**
-   * Handles the crash of a replica by dropping its pending retransmissions and the out-of-order
-   * messages that were buffered for it. If `losesMessages` is true, the messages that the replica
-   * has sent and that are still in flight are dropped too.
+   * Handles the crash of a replica. Drops the replica's pending retransmissions, and the
+   * out-of-order messages that were buffered for it. If `losesMessages` is true, also drops the
+   * replica's outgoing messages that are still in flight.
    */
   forget(slot: Slot, losesMessages: boolean): void {
     const { now } = this.core;
@@ -211,8 +211,8 @@ export class Transport implements TcpStreamsPort {
   }
 
   /**
-   * Updates in-flight messages after a cut or heal. Drops those that are lost immediately, and reschedules those that
-   * will now arrive, or be lost, at a different time.
+   * Updates the messages in flight after a link is cut or healed. Drops the messages that are lost
+   * immediately. Reschedules the messages whose arrival or loss now happens at a different time.
    */
   private updateInFlight(): void {
     this.inFlight.places.forEach((transit, place) => {

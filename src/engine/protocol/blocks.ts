@@ -1,4 +1,7 @@
-/** Types shared by the blockchain protocols: blocks, and the view of a replica's chain that they expose. */
+/**
+ * Types shared by the blockchain protocols. They describe blocks, and the view of a replica's chain
+ * that each protocol exposes.
+ */
 import type { ReplicaId, Request } from '../model.ts';
 
 /** A block's id, used in place of its hash. */

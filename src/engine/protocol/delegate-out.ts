@@ -1,7 +1,7 @@
 /**
- * Returns an `StepEffects` (the object through which a protocol sends messages and sets timers) that
- * forwards every call to `out`. Callers spread the result into a new object and override a few
- * methods.
+ * Returns a `StepEffects` that forwards every call to `out`. A `StepEffects` is the object through
+ * which a protocol sends messages and sets timers. Callers spread the result into a new object and
+ * override a few methods.
  */
 import type { StepEffects, ProtocolTypes } from '../model.ts';
 

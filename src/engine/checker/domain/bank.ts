@@ -1,7 +1,7 @@
 /**
  * Checks the bank invariant: a read of all accounts must show every account, the right total and no
- * negative balance. To explain a wrong total, the checker searches for half-applied transfers, of
- * which only the debit or only the credit took effect.
+ * negative balance. To explain a wrong total, the checker searches for half-applied transfers. A
+ * transfer is half-applied if only its debit or only its credit took effect.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import { successfulOperations, summariseBreaches } from './invariant.ts';
@@ -29,8 +29,8 @@ interface Transfer {
  */
 const MAX_SEARCH_STEPS = 100_000;
 /**
- * When a total is wrong, blame no transfer if there are more than this many candidates. With so many, some subset would
- * match the discrepancy by chance.
+ * The maximum number of transfers to consider when explaining a wrong total. If there are more, no
+ * transfer is blamed, because some of them would add up to the error by chance.
  */
 const MAX_CANDIDATES = 500;
 

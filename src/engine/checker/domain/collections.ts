@@ -1,7 +1,8 @@
 /**
- * Checks grow-only sets and unique ids. Once an element is acknowledged or read, every later read must contain it. As
- * in Jepsen's set-full, a missing element is stale if it reappears, and lost if not. An element that nobody tried to
- * add is unexpected.
+ * Checks grow-only sets and unique ids. Once an element of a set is acknowledged or read, every
+ * later read must contain it. The violations are named as in Jepsen's set-full checker. A missing
+ * element is "stale" if it reappears, and "lost" if it does not. An element that nobody tried to
+ * add is "unexpected".
  */
 import { initialValueFor } from '../../history/recorded.ts';
 import type { RecordedOperation } from '../../history/recorded.ts';
@@ -28,7 +29,7 @@ interface CollectionElement {
   readonly key: string | null;
   /** The index of the first event that showed the element to be in the set. */
   readonly firstSeenIndex: number;
-  /** The index of the operation to which that first event belongs. */
+  /** The index of the operation that produced the event at `firstSeenIndex`. */
   readonly firstSeenBy: number;
 }
 

@@ -1,11 +1,13 @@
 /**
- * Checks eventually consistent sets and counters, as Maelstrom does. No read may show a value that
- * was never added, and the final reads must show every add.
+ * Checks eventually consistent sets and counters, as the Maelstrom test tool does. No read may show
+ * a value that was never added, and the final reads must show every add.
  *
- * If the history marks no read as final, a read counts as final if no other read starts after it
- * ends (as in Jepsen's set-full). If the last read of a process is stale but not final, the verdict
- * is unknown, because its replica may still catch up. The replicas count as converged only if the
- * final reads come after every acknowledged add, are all answered, and agree.
+ * A history can flag its final reads. If it flags none, a read counts as final if no other read
+ * starts after it ends (as in Jepsen's set-full checker).
+ *
+ * The last read of a process may be stale without being a final read. The verdict is then unknown,
+ * because the replica that answered may still catch up. The replicas count as converged only if all
+ * final reads come after every acknowledged add, get an answer, and agree.
  */
 import { groupByKey, initialValueFor, operationsOf } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../../history/recorded.ts';
@@ -19,14 +21,15 @@ export interface ConvergenceBreach {
   /** The index of the faulty read. */
   readonly read: number;
   /**
-   * The index of the first completed operation that proves that `value` was added, or null if there
-   * is none.
+   * The index of the first operation that proves `value` was added, in order of completion. It is
+   * null if no operation proves this.
    */
   readonly source: number | null;
   /**
-   * For a set, this is the unexpected or missing element. For a counter, it is the possible total
-   * that is nearest to the value read, or null if the value read is impossible although it lies
-   * between the lowest and the highest possible total.
+   * For a set, this is the unexpected or missing element.
+   *
+   * For a counter, it is the possible total that is nearest to the value read. It is null if the
+   * value read falls in a gap between possible totals, such as 3 when only 0 and 5 are possible.
    */
   readonly value: unknown;
 }
@@ -56,7 +59,10 @@ type Operations = readonly RecordedOperation[];
 
 interface ConvergenceFindings {
   readonly unexpected: readonly ConvergenceBreach[];
-  /** Returns a violation for each read that lacks an element which was acknowledged or seen before it began. */
+  /**
+   * Returns a violation for each stale read in `reads`. A read is stale if it lacks an element that
+   * was acknowledged or seen before the read began.
+   */
   staleReadBreaches(reads: Operations): readonly ConvergenceBreach[];
 }
 
@@ -159,8 +165,9 @@ interface ObservedSetElement {
    */
   readonly firstAddIndex: number;
   /**
-   * The earliest-completing operation that proves the element is in the set: its acknowledged add, or a read that
-   * returned it. Null if there is none, or if the element was there from the start.
+   * The first operation to prove that the element is in the set, in order of completion. The proof
+   * is either an acknowledged add or a read that returned the element. This is null if there is no
+   * proof, or if the element was there from the start.
    */
   earliestWitness: RecordedOperation | null;
 }

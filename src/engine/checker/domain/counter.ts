@@ -1,6 +1,6 @@
 /**
- * Checks that each read of a counter includes every add acknowledged before that read. Concurrent adds and adds with an
- * unknown outcome are optional.
+ * Checks that each read of a counter includes every add that was acknowledged before the read. The
+ * read may or may not include concurrent adds, and adds with an unknown outcome.
  */
 import { groupByKey } from '../../history/recorded.ts';
 import type { RecordedOperation } from '../../history/recorded.ts';

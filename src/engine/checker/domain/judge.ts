@@ -78,7 +78,10 @@ export function judgeRecordedDomain(
   return { ...idResults, doubleBooking: judgeRecordedBookings(history, operations) };
 }
 
-/** Checks a history for double bookings. Handles one key at a time, to reduce garbage collection. */
+/**
+ * Checks a history for double bookings. It handles one key at a time, to reduce the time spent on
+ * garbage collection.
+ */
 function judgeRecordedBookings(
   history: RecordedHistory,
   operations: readonly RecordedOperation[],

@@ -1,8 +1,9 @@
 /**
- * Queue checks that ignore order, named as in Jepsen's total-queue:
- * - unexpected: dequeued but never enqueued
- * - duplicated: dequeued more often than enqueued
- * - lost: acknowledged but never dequeued, although the queue was later found empty
+ * Checks a queue for three kinds of violation, ignoring the order of its items. The names come from
+ * Jepsen's total-queue checker:
+ * - unexpected: an item was dequeued but never enqueued.
+ * - duplicated: an item was dequeued more often than it was enqueued.
+ * - lost: an acknowledged item was never dequeued, although the queue was later found empty.
  */
 import { groupByKey } from '../../history/recorded.ts';
 import type { RecordedOperation } from '../../history/recorded.ts';
@@ -44,7 +45,8 @@ function breachesOf(init: readonly unknown[], operations: readonly RecordedOpera
   };
   for (const value of init)
     itemOf(value).enqueues.push({ at: -1, isAcknowledged: true, endIndex: -1 });
-  // A dequeue with unknown outcome may have removed any one item, and a drain any number.
+  // A dequeue with an unknown outcome may have removed any one item. A drain with an unknown
+  // outcome may have removed any number of items.
   const open = operations
     .filter(({ f, type }) => f !== 'enqueue' && type === 'info')
     .reduce((sum, { f }) => sum + (f === 'drain' ? Infinity : 1), 0);

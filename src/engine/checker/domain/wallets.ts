@@ -52,7 +52,8 @@ export function judgeOverselling(
   initial: (service: string, key: Key) => number,
 ): InvariantJudgement<'overselling'> {
   const stocks = new Map<string, Stock>();
-  // Skip keys that a write or CAS overwrites, because their totals can no longer be tracked.
+  // Skip keys that a write or a compare-and-set overwrites. After an overwrite, the amount
+  // available no longer follows from the adds and payments.
   const written = new Set(
     records
       .filter(({ op }) => op.f === 'write' || op.f === 'cas')

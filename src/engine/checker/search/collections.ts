@@ -1,7 +1,8 @@
 /**
  * Sequential specifications of collections, for the linearizability search. A specification defines
- * how a data type behaves when its operations run one at a time. To keep the search small, two
- * states count as equal if they differ only in values that no operation observed.
+ * how a data type behaves when its operations run one at a time. To keep the search small, the
+ * specifications ignore values that no operation observed, so states that differ only in such
+ * values are equal.
  */
 import { bisectLeft } from 'd3-array';
 import { initialValueFor } from '../../history/recorded.ts';
@@ -39,8 +40,9 @@ const same = (a: unknown, b: unknown): boolean =>
 const isRead = ({ f }: RecordedOperation): boolean => f === 'read';
 
 /**
- * Returns the sequential specification of a string with get, put and append. A string that is not a
- * prefix of any read's result can never be observed, so all such strings share one state, null.
+ * Returns the sequential specification of a string with get, put and append. A string can be
+ * observed only if some read's result starts with it. All other strings are therefore represented
+ * by a single state, null.
  */
 export function appendableStringSpec(
   init: unknown,
@@ -104,8 +106,9 @@ export function unorderedQueueSpec(init: unknown): SequentialSpec<readonly strin
       return at < 0 ? undefined : left!.toSpliced(at, 1);
     }, state);
   /**
-   * Applies a dequeue that found the queue empty. Returns undefined, meaning impossible, unless
-   * earlier dequeues with an unknown outcome (the `TAKEN` markers) could have emptied the queue.
+   * Applies a dequeue that found the queue empty. Each `TAKEN` marker stands for an earlier dequeue
+   * that may have removed one item. If the markers cannot account for all the items, the result is
+   * undefined, meaning impossible.
    */
   const emptied = (state: readonly string[]): readonly string[] | undefined => {
     const left = state.filter((item) => item !== TAKEN).length;
@@ -196,8 +199,8 @@ interface Step {
 }
 
 /**
- * Returns the sequential specification of transactions on several registers. A read of null is
- * ignored unless `isNilSeen` is set, in which case null means that the register was never written.
+ * Returns the sequential specification of transactions on several registers. By default, a read of
+ * null is ignored. If `isNilSeen` is set, such a read means that the register was never written.
  */
 export function multiRegisterSpec(
   init: unknown,
@@ -231,8 +234,9 @@ export function multiRegisterSpec(
         if (!isReadStep) after[key] = returned.has(name(step)) ? value : null;
         else if (valueIn(after, key) !== value) return undefined;
       }
-      // To keep the state small, drop keys that are never read again. Skip this for a read-only transaction, because
-      // the search assumes that it leaves the state unchanged.
+      // To keep the state small, drop the keys that are never read again. A read-only transaction
+      // must not drop any, because the search assumes that read-only operations leave the state
+      // unchanged.
       if (this.isReadOnly(operation)) return state;
       const live = Object.entries(after).filter(([key]) => readUntil(key) > operation.call);
       return sorted(Object.fromEntries(live));

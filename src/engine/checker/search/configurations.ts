@@ -19,24 +19,29 @@ export class VisitedConfigurations {
    */
   private buckets = new Int32Array(64);
   /**
-   * The entries of the hash table, packed one after another. An entry consists of the offset of the
-   * next entry in its bucket, the hash, the length of the key, the key itself, and the
-   * `usedPerGroup` counts (see `add`).
+   * The entries of the hash table, packed one after another. Each entry has these parts:
+   * - the offset of the next entry in the same bucket
+   * - the hash
+   * - the length of the key
+   * - the key
+   * - the `usedPerGroup` counts (see `add`)
    */
   private packedEntries = new Int32Array(1024);
   /**
-   * The number of comparisons with stored configurations so far. They are the main cost of the
-   * search when many operations have unknown outcomes.
+   * The number of comparisons with stored configurations so far. These comparisons are the main
+   * cost of the search when many operations have unknown outcomes.
    */
   comparisonCount = 0;
   private usedLength = 1;
   private count = 0;
 
   /**
-   * Records a visit to the configuration `key`. `usedPerGroup` says how many operations the search
-   * has used so far from each group of identical operations with an unknown outcome. Returns false
-   * if `key` was already reached without using more from any group, in which case the search can
-   * prune this branch.
+   * Records a visit to the configuration `key`. Returns false if an earlier visit makes this one
+   * redundant, so the search can prune the branch.
+   *
+   * The search groups identical operations that have an unknown outcome. `usedPerGroup` counts how
+   * many operations it has linearized from each group. A visit is redundant if an earlier visit had
+   * the same `key`, and the same or a lower count for every group.
    */
   add(key: readonly number[], usedPerGroup: readonly number[]): boolean {
     const hash = hashOf(key);

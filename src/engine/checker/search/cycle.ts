@@ -3,8 +3,9 @@
  * order of its operations.
  *
  * The first constraints come from real time, and from the rule that a write precedes the reads that
- * saw its value. More constraints are then inferred from the rule that no other write may come
- * between a write and its read. This repeats until a cycle appears or nothing new can be inferred.
+ * saw its value. A second rule says that no other write may come between a write and a read of its
+ * value. This rule is applied repeatedly to infer more constraints, until a cycle appears or
+ * nothing new can be inferred.
  */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import type { OrderingEdge } from '../judgement.ts';
@@ -13,8 +14,8 @@ import { accessesOf, initialValueOfKey, isSameRecordedValue } from './sources.ts
 type Operations = readonly RecordedOperation[];
 
 /**
- * Records that the operation `reader` read the value of `key` that the operation `writer` wrote.
- * `writer` is null for the initial value.
+ * Records that the operation `reader` read `key` and saw the value written by the operation
+ * `writer`. `writer` is null for the initial value.
  */
 interface ReadFromEdge {
   readonly reader: number;
@@ -31,8 +32,8 @@ interface Write {
 }
 
 /**
- * The maximum number of operations among which a cycle is searched, because a longer cycle would be
- * unreadable.
+ * No cycle is searched for in a history with more operations than this, because a longer cycle
+ * would be unreadable.
  */
 const MAX_OPERATIONS = 40;
 
@@ -90,8 +91,8 @@ function cycleOfAppends(operations: Operations, blame: number): readonly Orderin
         order.add({ from: reader, to: index, why: 'overwrite' });
       }
     }
-    // Give up if the lengths of the matched appends do not add up to the length of the string read,
-    // because it is then unclear which appends the read saw.
+    // The appends that were matched to this read must account for the whole length of its result.
+    // If they do not, it is unclear which appends the read saw, so give up.
     if (unexplained !== 0) return [];
   }
   return order.shortestCycle(blame) ?? [];
@@ -158,8 +159,8 @@ function observationsIn(
           write.key === key &&
           isSameRecordedValue(write.value, readValue),
       );
-      // Find the writes of this value that the read may have seen. Exclude any that was followed by another write of
-      // the same value before the read began.
+      // Find the writes that could have supplied the value read. Exclude a write if the same value
+      // was written again between that write and the start of the read.
       const again = Math.max(
         -1,
         ...same.map(({ invokeIndex, completeIndex }) =>

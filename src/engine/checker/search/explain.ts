@@ -1,11 +1,11 @@
 /**
- * Builds the counterexample (`Witness`) for a history that is not linearizable: a minimal set of
- * operations, the operation to blame, and the results that would have been valid for that
- * operation.
+ * Builds the counterexample (`Witness`) for a history that is not linearizable. A counterexample
+ * names a minimal set of operations and blames one of them. It also lists the results that would
+ * have been valid for the blamed operation.
  *
- * This takes many linearizability checks of modified histories. The code is a generator that yields
- * each of those histories to its caller, so that the caller can run the checks in slices and within
- * its budget.
+ * Building it takes many linearizability checks of modified histories. The code is a generator that
+ * yields each of those histories to its caller. The caller can thus run the checks a little at a
+ * time, and within its own budget.
  */
 
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
@@ -22,7 +22,10 @@ import { HistorySubset, shrinkToMinimal } from './witness.ts';
 
 type Operations = readonly RecordedOperation[];
 
-/** A generator that yields sets of operations and is resumed with whether they are linearizable. */
+/**
+ * A generator that asks its caller questions. It yields a set of operations, and the caller resumes
+ * it with true if the set is linearizable.
+ */
 export type LinearizabilityQueries<Result> = Generator<Operations, Result, boolean>;
 
 /**

@@ -1,7 +1,7 @@
 /**
- * Checks the linearizability of a grow-only set in which each element is added only once. No search
- * is needed, so this is about as fast as a sort: sorting the reads by the size of the set that they
- * saw puts all operations in order, and that order must agree with real time.
+ * Checks the linearizability of a grow-only set in which each element is added only once. The check
+ * sorts the reads by the number of elements that they saw, which also puts the adds in order. That
+ * order must agree with real time. No search is needed, so the check is about as fast as the sort.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import { SearchFreeCheck } from './incremental-search.ts';
@@ -46,7 +46,7 @@ function hasOrder(
     if (names.size < members.length) return false;
     for (const name of [...first, ...seen]) if (!names.has(name)) return false;
     // `begun` is the earliest point at which this read can be linearized. The read must follow all
-    // reads of smaller sets, but reads of the same set may come in any order.
+    // reads that saw fewer elements. Reads that saw the same elements may come in any order.
     if (names.size !== same) begun = Math.max(begun, sameBegun);
     same = names.size;
     let latestAdd = begun;

@@ -14,7 +14,10 @@ export interface IncrementalSearch {
   run(steps: number): boolean | null;
 }
 
-/** A check that needs no search uses up one step of the search budget for this many operations. */
+/**
+ * A check that needs no search still uses up some of the search budget. This many operations count
+ * as one step.
+ */
 const OPERATIONS_PER_STEP = 100;
 
 /** Wraps a fast check that needs no search as an `IncrementalSearch` that finishes in one call. */

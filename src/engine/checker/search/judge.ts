@@ -2,9 +2,11 @@
  * The offline linearizability checker, which takes a complete history. It runs incrementally, so
  * that callers can report progress or stop it.
  *
- * The history is split into independent objects, such as keys. The objects are searched in turns of
- * growing length, so that one hard object cannot use up the whole step budget. When an object turns
- * out not to be linearizable, a binary search finds its first violating event, and the remaining
+ * The history is split into independent objects, such as keys. The search works on each object in
+ * turn, and the turns get longer in each round. One hard object therefore cannot use up the whole
+ * step budget.
+ *
+ * If an object is not linearizable, a binary search finds its first violating event. The remaining
  * objects are then checked only up to that event. Finally, the earliest violation is shrunk to a
  * minimal counterexample.
  */
@@ -142,8 +144,9 @@ export class LinearizabilityJudge {
   }
 
   /**
-   * Finds the first event that makes the history of `object` non-linearizable, by binary search.
-   * The lower bound and the first guess come from `failed`, the search that found no linearization.
+   * Finds by binary search the first event that makes the history of `object` non-linearizable.
+   * `failed` is the search that found no linearization for `object`. It supplies the lower bound
+   * and the first guess for the binary search.
    */
   private *findFirstViolation(
     object: ObjectHistory,

@@ -31,8 +31,8 @@ import { hasUniqueValues, uniqueValuesCheck } from './unique.ts';
 export type ObjectHistory = readonly RecordedOperation[];
 
 /**
- * The models whose initial state (`init`) is used as a whole. For all other models, `init` has one
- * value per key.
+ * The models in which `init` is the initial state of a single object. For all other models, `init`
+ * holds one initial value per key.
  */
 const WHOLE_STATE_MODELS: ReadonlySet<RecordedModel> = new Set([
   'bank',
@@ -40,7 +40,10 @@ const WHOLE_STATE_MODELS: ReadonlySet<RecordedModel> = new Set([
   'rw-register',
 ]);
 
-/** Splits a history by object, which is sound because linearizability is local (Herlihy & Wing 1990). */
+/**
+ * Splits a history by object. The objects can be checked separately, because a history is
+ * linearizable if the history of each object is (Herlihy & Wing 1990).
+ */
 export function splitByObject({ model, events }: RecordedHistory): readonly ObjectHistory[] {
   const operations = operationsOf(events);
   const isOne = model === 'bank' && operations.length > 0;

@@ -1,6 +1,6 @@
 /**
- * Prepares transactions for the search for a serial order (serial-order.ts), by matching each read
- * to the transaction that wrote its value.
+ * Matches each read to the transaction that wrote its value. The result is the input of
+ * serial-order.ts, which searches for a serial order of the transactions.
  */
 
 import { initialValueFor } from '../../history/recorded.ts';

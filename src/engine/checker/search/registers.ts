@@ -8,8 +8,8 @@ import type { SearchMachine, SearchTask } from './machine.ts';
 
 /**
  * What an operation reveals about a register: the value that it read (`readValue`), a value that it
- * ruled out (`excludedValue`), or the value that it wrote (`writtenValue`). An absent field reveals
- * nothing, whereas null is an ordinary register value.
+ * ruled out (`excludedValue`), or the value that it wrote (`writtenValue`). A field is absent if
+ * the operation reveals no such value. Null does not mean absent: it is an ordinary register value.
  */
 export interface RegisterEffect {
   readonly readValue?: unknown;
@@ -59,8 +59,8 @@ function effectOfPair(value: unknown): RegisterEffect {
 }
 
 /**
- * An operation's `RegisterEffect` with each value replaced by an integer id, and the event indices
- * of the operation's invocation and completion.
+ * One access to a register. It holds the operation's `RegisterEffect`, with each value replaced by
+ * an integer id. It also holds the event indices of the operation's invocation and completion.
  */
 export interface RegisterAccess {
   readonly readValue: number;
@@ -102,8 +102,8 @@ export function registerHistoryOf(
 }
 
 /**
- * The id that all values share if they are written but never observed, because such values are
- * interchangeable.
+ * The id for every value that is written but never observed. Such values are interchangeable, so
+ * they can share one id.
  */
 const UNOBSERVED_VALUE = -2;
 

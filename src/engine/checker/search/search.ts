@@ -1,22 +1,23 @@
 /**
  * The general linearizability search of Wing & Gong (1993), with Lowe's memoization (2017).
  *
- * The search is depth-first. It keeps the invocations and completions of the unplaced operations in
- * a linked list, in real-time order. Any operation that is invoked before the first completion in
- * that list may be placed next in the linearization, if its result is possible in the current
- * state. The history is linearizable if the list becomes empty. If no operation can be placed, the
- * search backtracks.
+ * The search is depth-first, and places one operation at a time at the end of the linearization. A
+ * linked list holds the invocations and completions of the unplaced operations, in real-time order.
+ * An operation may be placed next if it was invoked before the first completion in the list, and
+ * its result is possible in the current state. The history is linearizable if the list becomes
+ * empty. If no operation can be placed, the search backtracks.
  *
- * These optimisations keep it small:
+ * These optimisations keep the search small:
  * - Operations with an unknown outcome are optional. They are tried last, and only if they change
  *   the state.
  * - Read-only operations are placed as soon as their result matches the state.
  * - Among identical operations, the operation that completed first is placed first.
  * - A branch is pruned if an operation needs a state that no unplaced operation can produce in
  *   time.
- * - Visited configurations (search positions) are remembered. A configuration is identified by just
- *   the earliest unplaced completion, the operations that are open at that point, and the state. It
- *   is pruned if it differs from a known configuration only by using more optional operations.
+ * - Visited configurations (search positions) are remembered. Three things identify a
+ *   configuration: the earliest unplaced completion, the operations that are open at that
+ *   completion, and the state. A configuration is pruned if the search has already reached it with
+ *   fewer optional operations.
  */
 import { VisitedConfigurations } from './configurations.ts';
 import { IMPOSSIBLE_STATE } from './machine.ts';
@@ -70,20 +71,22 @@ export class LinearizationSearch implements IncrementalSearch {
   private readonly completeEntryOf: Int32Array;
   private readonly visited = new VisitedConfigurations();
   /**
-   * The operations linearized so far, in order. Identical operations of unknown outcome are grouped, and the entry ~i
-   * (negative) stands for any member of group i.
+   * The operations linearized so far, in order. A negative entry ~i stands for an operation with an
+   * unknown outcome, which can be any member of `optionalGroups[i]`.
    */
   private readonly linearized: number[] = [];
   private readonly frames: SearchFrame[] = [];
   private state: number;
   /**
-   * The memoization key of the current search position: [task, state, ...open]. `task` is the earliest-completing
-   * operation not yet linearized, and `open` lists the unlinearized operations invoked before it completes.
+   * The memoization key of the current search position: [task, state, ...open]. Among the
+   * operations that are not yet linearized, `task` is the first to complete. `open` lists the
+   * others that were invoked before `task` completed.
    */
   private readonly configurationKey: number[] = [];
   /**
-   * If the last linearized operation has an unknown outcome, this is the state before it; otherwise `IMPOSSIBLE_STATE`. It
-   * lets the search prune orders in which that operation makes no difference.
+   * The state before the last linearized operation, if that operation has an unknown outcome.
+   * Otherwise this is `IMPOSSIBLE_STATE`. The search uses it to prune the orders in which the
+   * operation makes no difference.
    */
   private stateBeforeOptional = IMPOSSIBLE_STATE;
   private isNewConfiguration = true;
@@ -151,7 +154,10 @@ export class LinearizationSearch implements IncrementalSearch {
     }
   }
 
-  /** Linearizes every read that the current state satisfies, then records the search position in `configurationKey`. */
+  /**
+   * Linearizes every read whose result matches the current state. Then records the search position
+   * in `configurationKey`.
+   */
   private linearizeReadyReads(): void {
     const { configurationKey, next, taskAt, requiredOperations, machine, state } = this;
     configurationKey.length = 2;

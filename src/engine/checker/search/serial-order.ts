@@ -2,11 +2,13 @@
  * Searches for a serial order of register transactions, given the writer of each value that was
  * read (Biswas & Enea, OOPSLA 2019).
  *
- * The order is built from the front. A transaction can be placed only after the writers that it
- * read from, and after all other readers of the values that it overwrites. At a dead end, the
- * search works out which of its choices about the order of writes caused the conflict. It then
- * learns a constraint that rules this combination out, and jumps back to the latest of those
- * choices, as a SAT solver does.
+ * The order is built from the front. A transaction must be placed after the transactions whose
+ * writes it read. If it overwrites a value, it must also be placed after all other readers of that
+ * value.
+ *
+ * Placing a transaction implies choices about the order of writes. At a dead end, the search works
+ * out which choices caused the conflict, and learns a constraint that rules out their combination.
+ * It then jumps back to the latest of those choices, as a SAT solver does.
  */
 import type { SerialUnit } from './reads-from.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
@@ -38,7 +40,10 @@ class UnplacedTransactions {
 }
 
 interface Register {
-  /** This register's versions whose writers are already in the serial order, starting with the initial version. */
+  /**
+   * The versions of this register that the serial order has produced so far, starting with the
+   * initial version.
+   */
   readonly versions: Version[];
   readonly writers: UnplacedTransactions;
 }
@@ -123,8 +128,8 @@ export class SerialOrderSearch implements IncrementalSearch {
 
   /**
    * Finds a transaction that can come next in the serial order. Tries `start`, and then the
-   * transactions that must precede it. If all of them are blocked, returns the constraint that
-   * blocks each.
+   * transactions that must precede `start`. If all of them are blocked, returns a map from each
+   * transaction to the constraint that blocks it.
    */
   private findNextTransaction(
     start: number,
@@ -152,8 +157,8 @@ export class SerialOrderSearch implements IncrementalSearch {
     if (isTimed && nodes[this.firstUnplaced]!.completeIndex < invokeIndex)
       return mustFollow(this.firstUnplaced);
     for (const { register, lastReadInvokeIndex } of isTimed ? writes : []) {
-      // If another write to this register completed before a read of this transaction's value
-      // began, that write must precede this transaction.
+      // Suppose that another write to this register completed, and a later read still saw this
+      // transaction's value. The other write must then precede this transaction.
       const writer = register.writers.firstUnplaced(isPlaced, at);
       if (writer !== NOBODY && nodes[writer]!.completeIndex < lastReadInvokeIndex)
         return mustFollow(writer);
@@ -173,11 +178,14 @@ export class SerialOrderSearch implements IncrementalSearch {
   }
 
   /**
-   * Handles a dead end: learns a constraint from the ordering choices that caused it, and backtracks to the latest of
-   * those choices. Returns false if no choice caused it.
+   * Handles a dead end. It finds the choices about the order of writes that caused the dead end,
+   * and learns a constraint that rules out their combination. Then it backtracks to the latest of
+   * those choices. Returns false if the dead end depends on no choice, which means that no serial
+   * order exists.
    */
   private learnFromDeadEnd(waits: ReadonlyMap<number, OrderConstraint>): boolean {
-    // Find the deadlock: the last transaction in `waits`, and all that it waits for, directly or indirectly.
+    // Collect the deadlocked transactions. Start from the last transaction in `waits`, and add
+    // every transaction that it waits for, directly or indirectly.
     const stuck = new Set([...waits.keys()].slice(-1));
     const choices = new Map<number, Choice>();
     for (const at of stuck) {

@@ -1,6 +1,7 @@
 /**
- * Finds the writes on which the result of each operation may depend. This is needed to shrink a
- * counterexample, because removing a write but keeping its readers would create false violations.
+ * Finds the writes on which the result of each operation may depend. The code that shrinks a
+ * counterexample needs them. If it removed a write but kept the reads of that write, it would
+ * create a false violation.
  */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import { initialValueFor } from '../../history/recorded.ts';
@@ -30,8 +31,8 @@ const MAX_COLLECTION_OPERATIONS = 3000;
 export function findSourceWrites(model: RecordedModel, known: Operations): SourceIndices | null {
   if (known.length > MAX_OPERATIONS) return null;
   const last = Math.max(...known.map(({ end }) => end).filter((end) => end < Infinity));
-  // If the last operation to complete failed, treat its outcome as unknown. A read may have seen its value before it
-  // failed.
+  // If the last operation to complete is a failure, treat its outcome as unknown. A read may have
+  // seen the operation's value before the failure.
   const adjusted = known.map((operation): RecordedOperation => {
     const refused = operation.type === 'fail' && operation.end === last;
     return refused ? { ...operation, type: 'info' } : operation;
@@ -128,8 +129,8 @@ export function valueWritesOf(
 }
 
 /**
- * Returns the writes that an operation may have seen: each began before the operation ended, and
- * was not overwritten before the operation began.
+ * Returns the writes that an operation may have seen. Such a write began before the operation
+ * ended, and had not been overwritten when the operation began.
  */
 export function visibleWrites(
   writes: readonly ValueWrite[],
@@ -161,7 +162,8 @@ function sourcesOfValues(
       const ofKey = writes.get(access.key) ?? [];
       const sources = visibleWrites(ofKey, known[reader]!).filter(fits);
       if (sources.length > 0 || !sees) return sources.map(({ at }) => at);
-      // The read is stale. Take as its source the last write of that value that began before the read ended.
+      // The read is stale. Among the writes of the value read, take the last one that began before
+      // the read ended.
       const old = ofKey.findLast((made) => made.invokeIndex < known[reader]!.end && fits(made));
       return old ? [old.at] : [];
     }),
@@ -174,7 +176,8 @@ function mayDependOn(reader: RecordedOperation, other: RecordedOperation): boole
   switch (f) {
     case 'get':
       return other.f !== 'get' && type === 'ok' && String(answered).includes(String(other.asked));
-    // A dequeue depends on its item's enqueue, and an enqueue on any dequeue that may have taken its item.
+    // A dequeue depends on the enqueue of its item. An enqueue depends on every dequeue that may
+    // have taken its item.
     case 'dequeue':
       return other.f === 'enqueue' && type === 'ok' && isSameRecordedValue(answered, other.asked);
     case 'enqueue':

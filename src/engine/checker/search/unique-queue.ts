@@ -1,14 +1,14 @@
 /**
- * Checks the linearizability of a queue with unique values in about the time of a sort, whereas the
- * general search would try every order of concurrent enqueues. By Henzinger, Sezgin & Vafeiadis
- * (CONCUR 2013), the history is linearizable unless:
+ * Checks the linearizability of a queue with unique values. The check is about as fast as a sort,
+ * whereas the general search would try every order of concurrent enqueues. According to Henzinger,
+ * Sezgin & Vafeiadis (CONCUR 2013), the history is linearizable unless:
  * - an item was dequeued twice or never enqueued,
  * - two items were certainly dequeued in the opposite order of their enqueues, or
  * - a dequeue found the queue empty while it certainly held an item.
  *
- * A dequeue with an unknown outcome may have removed any item that no other dequeue returned. Such
- * dequeues are assigned to items in the order of the items' deadlines, the times by which FIFO
- * order requires them to be gone.
+ * A dequeue with an unknown outcome may have removed any item that no other dequeue returned. Each
+ * such item has a deadline, which is the time by which FIFO order requires it to be gone. The check
+ * assigns these dequeues to the items with the earliest deadlines first.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import { SearchFreeCheck } from './incremental-search.ts';
@@ -93,9 +93,10 @@ function hasOrder({ elements, emptyDequeues, pendingDequeues }: QueueHistory): b
     dequeue ? [] : [{ since: enqueue.end, due: due[at]! }],
   );
   /**
-   * Returns true if the dequeues with an unknown outcome can account for the elements that must
-   * have left the queue although no dequeue returned them. Each such element must leave by its own
-   * deadline, and also by `emptyAt` if it was enqueued before then.
+   * Some elements must have left the queue although no dequeue returned them. Returns true if the
+   * dequeues with an unknown outcome could have removed them all in time. Each element must be gone
+   * by its own deadline. An element that was enqueued before `emptyAt` must also be gone by
+   * `emptyAt`.
    */
   const canRemoveLeftovers = (emptyAt: number): boolean => {
     const gone = left
@@ -106,9 +107,9 @@ function hasOrder({ elements, emptyDequeues, pendingDequeues }: QueueHistory): b
   if (!canRemoveLeftovers(-Infinity)) return false;
   const full = fullTimes(elements);
   return emptyDequeues.every(({ call, end }) =>
-    // For each dequeue that found the queue empty, look for a moment during the call when the queue
-    // could have been empty. Search from the start of the call, and again from the start of each
-    // dequeue with an unknown outcome within the call.
+    // For each dequeue that found the queue empty, look for a moment during that dequeue when the
+    // queue could have been empty. Search forwards from the dequeue's start. Also search from the
+    // start of each dequeue with an unknown outcome that began meanwhile.
     [call, ...pendingDequeues.filter((other) => other > call && other < end)].some((at) => {
       const over = full.find((time) => time.call <= at && at < time.end)?.end ?? at;
       return over < end && canRemoveLeftovers(over + 0.5);
@@ -117,8 +118,8 @@ function hasOrder({ elements, emptyDequeues, pendingDequeues }: QueueHistory): b
 }
 
 /**
- * Returns, for each element, the time by which FIFO order requires it to be gone: the first
- * completed dequeue of an element that was enqueued later.
+ * Returns each element's deadline, the time by which FIFO order requires it to be gone. An element
+ * must be gone as soon as any element that was enqueued after it has been dequeued.
  */
 function deadlines(elements: readonly QueueElement[]): readonly number[] {
   const due = elements.map(() => Infinity);

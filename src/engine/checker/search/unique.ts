@@ -2,10 +2,12 @@
  * Checks the linearizability of a register with unique written values in O(n log n) time (Gibbons &
  * Korach 1997). It shares no code with the online checker, so that tests can compare the two.
  *
- * For each value, let f be the earliest completion and s the latest invocation among its writer and
- * its readers. The value must have become current by f, and cannot have been replaced before s. An
- * update links the value that it read to the value that it wrote, and linked values are ordered
- * together as one chain. The history is linearizable if the chains can be put in order without
+ * Consider the operations that wrote or read one value. The value must have become current by the
+ * time the first of them completed. It must still have been current when the last of them was
+ * invoked.
+ *
+ * An update links the value that it read to the value that it wrote. Linked values form a chain,
+ * which is ordered as a unit. The history is linearizable if the chains can be put in order without
  * overlapping in time.
  */
 import { SearchFreeCheck } from './incremental-search.ts';
@@ -24,8 +26,9 @@ interface WrittenValue extends Span {
 }
 
 /**
- * Returns true if the register can be checked without a search. That requires that no value is
- * written twice, and that there is no failed compare-and-set to account for (`excludedValue`).
+ * Returns true if the register can be checked without a search. This requires that no value is
+ * written twice. It also requires that no failed compare-and-set rules out a value
+ * (`excludedValue`).
  */
 export function hasUniqueValues({ initialValueId, claims }: RegisterHistory): boolean {
   const made = new Set([initialValueId]);
@@ -63,8 +66,9 @@ function hasOrder(register: RegisterHistory): boolean {
 
 /**
  * Returns each value that the register must have held, with bounds on when it held the value.
- * Returns null if a value was read although it was never written or not yet written, or if two
- * updates replaced the same value.
+ * Returns null if the history is clearly not linearizable:
+ * - A read returned a value that was never written, or not yet written.
+ * - Two updates replaced the same value.
  */
 function currentValues({
   initialValueId,

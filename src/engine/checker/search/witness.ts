@@ -1,8 +1,8 @@
 /**
  * Shrinks a non-linearizable history to a minimal counterexample by delta debugging (Zeller &
- * Hildebrandt 2002): it removes ever smaller chunks of operations, as long as the rest is still not
- * linearizable. Removing a write also removes the operations that depend on it, so that shrinking
- * does not create a new violation.
+ * Hildebrandt 2002). It tries to remove ever smaller chunks of operations, and keeps a removal if
+ * the rest is still not linearizable. Removing a write also removes the operations that depend on
+ * it, so that shrinking does not create a new violation.
  */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import { registerHistoryOf, registerEffectOf } from './registers.ts';
@@ -75,7 +75,8 @@ export class HistorySubset {
   }
 
   private isLink({ f, type }: RecordedOperation): boolean {
-    // Keep a read-modify-write even if the write that it read is removed. It then counts as a blind write.
+    // Keep a read-modify-write operation even if the write that it read from is removed. The
+    // operation then counts as a blind write.
     return this.chained && f !== 'read' && (f !== 'cas' || type !== 'fail');
   }
 }

@@ -1,18 +1,20 @@
 /**
- * Finds a short cycle of a given shape in one strongly connected component of a transaction
- * dependency graph, to show as an example of an anomaly.
+ * Finds a short cycle of a given shape in a graph of dependencies between transactions. The cycle
+ * is shown to the user as an example of an anomaly.
  *
- * It runs a breadth-first search from each transaction of the component, until its work budget is
- * used up. A search state is 2 * node, plus 1 if the node was reached by an anti-dependency (`rw`)
- * edge. Auxiliary nodes, which are not transactions, do not count towards the length of a cycle.
+ * The finder works on one strongly connected component. It runs a breadth-first search from each
+ * transaction in the component, until its work budget is used up. A search state is encoded as 2 *
+ * node, plus 1 if the node was reached by an anti-dependency (`rw`) edge. Auxiliary nodes, which
+ * are not transactions, do not count towards the length of a cycle.
  */
 
 import { EDGE_KIND } from './graph.ts';
 import type { BuiltDependencyGraph, DependencyEdge } from './graph.ts';
 
 /**
- * The pattern of cycle to search for: `firstEdgeMask` and `otherEdgesMask` are bit masks of the edge kinds allowed for
- * the first edge and for the others. `forbidsAdjacentRw` forbids two rw edges in a row.
+ * The pattern of cycle to search for. `firstEdgeMask` is a bit mask of the kinds allowed for the
+ * cycle's first edge, and `otherEdgesMask` is the mask for the remaining edges. `forbidsAdjacentRw`
+ * forbids two anti-dependency (`rw`) edges in a row.
  */
 export interface CycleShape {
   readonly firstEdgeMask: number;
@@ -20,10 +22,7 @@ export interface CycleShape {
   readonly forbidsAdjacentRw: boolean;
 }
 
-/**
- * The budget of a search, in edges visited, is `BASE_WORK` plus this much for each node of the
- * component.
- */
+/** A search may visit `BASE_WORK` edges, plus this many edges for each node of the component. */
 const WORK_PER_NODE = 50;
 const BASE_WORK = 100_000;
 /** Until the first cycle has been found, the search may do this many times its normal budget of work. */
@@ -32,8 +31,9 @@ const FIRST_CYCLE_BUDGET_FACTOR = 8;
 export class CycleFinder {
   private readonly graph: BuiltDependencyGraph;
   /**
-   * `componentOf` marks the nodes in the current component, and `visitedBySearch` marks what the current search has
-   * visited. Each use writes a new id, so neither array needs clearing.
+   * `componentOf` marks the nodes in the current component, and `visitedBySearch` marks the states
+   * that the current search has visited. Each component and each search marks with a new id, so
+   * neither array needs clearing.
    */
   private readonly componentOf: Int32Array;
   private readonly visitedBySearch: Int32Array;
@@ -85,8 +85,8 @@ export class CycleFinder {
   }
 
   /**
-   * Searches breadth-first for a cycle through `start` whose length is less than `below`. Returns
-   * null if there is none.
+   * Searches breadth-first for a cycle that passes through `start` and is shorter than `below`.
+   * Returns null if there is none.
    */
   private cycleThrough(
     start: number,
@@ -176,7 +176,10 @@ export class CycleFinder {
   }
 }
 
-/** Reduces a closed path to a simple cycle: if it visits a transaction twice, returns the part in between. */
+/**
+ * Reduces a closed path to a simple cycle. If the path visits a transaction twice, returns the part
+ * between the two visits.
+ */
 function toSimpleCycle(walk: readonly DependencyEdge[]): readonly DependencyEdge[] {
   const left = new Map<number, number>();
   for (const [at, { from }] of walk.entries()) {

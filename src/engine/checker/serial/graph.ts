@@ -1,7 +1,8 @@
 /**
  * A graph of typed dependencies between transactions (Adya 1999). Large histories have millions of
- * edges, so the edges are stored in typed arrays. For the same reason, many-to-many dependencies
- * pass through auxiliary nodes, which are not transactions.
+ * edges, so the edges are stored in typed arrays. To save edges, many-to-many dependencies pass
+ * through auxiliary nodes, which are not transactions. For example, linking m transactions to n
+ * others then takes m + n edges instead of m * n.
  */
 
 /**
@@ -9,16 +10,13 @@
  * transaction `to`.
  */
 export const EDGE_KIND = {
-  /**
-   * Write-write dependency: transaction `to` wrote the version that directly follows the one written by transaction
-   * `from`.
-   */
+  /** Write-write dependency: `from` wrote a version, and `to` wrote the next version. */
   ww: 1,
   /** Write-read dependency: `to` read what `from` had written. */
   wr: 2,
   /**
-   * Read-write dependency, or anti-dependency: `to` wrote the version that follows the version that
-   * `from` read.
+   * Read-write dependency, or anti-dependency: `from` read a version, and `to` wrote the next
+   * version.
    */
   rw: 4,
   /** The same process ran `from` before `to`. */
@@ -99,8 +97,8 @@ export class DependencyGraph {
 }
 
 /**
- * Adds edges from one transaction to a range of other transactions, but never to itself. A segment
- * tree of auxiliary nodes keeps the number of new edges to O(log n).
+ * Adds edges from one transaction to a range of other transactions, without creating a self-loop. A
+ * segment tree of auxiliary nodes keeps the number of new edges to O(log n).
  */
 export class RangeEdges {
   private readonly graph: DependencyGraph;
@@ -233,8 +231,8 @@ export class BuiltDependencyGraph {
       stack.push(state);
       path.push(state);
     };
-    // Start from the latest transaction, so that the topological order follows time. That helps later cycle searches to
-    // prune.
+    // Start from the latest transaction, so that the topological order follows time. Later searches
+    // for cycles use this order to skip nodes.
     for (let at = 0, found = 0; at < this.nodeCount; at++) {
       const root = 2 * (at < this.transactionCount ? this.transactionCount - 1 - at : at);
       if (index[root] !== 0) continue;

@@ -28,8 +28,9 @@ import type { RecordedTransaction } from '../steps.ts';
 export interface IsolationAnomaly {
   readonly name: AnomalyName;
   /**
-   * How often the anomaly occurs. For an anomaly of a single read, the number of such reads. For a dependency cycle,
-   * the number of strongly connected components that contain such a cycle.
+   * How often the anomaly occurs. If a single read shows the anomaly, this counts such reads. If
+   * the anomaly is a dependency cycle, this counts the strongly connected components that contain
+   * such a cycle.
    */
   readonly count: number;
   /**
@@ -37,16 +38,17 @@ export interface IsolationAnomaly {
    */
   readonly operations: readonly number[];
   /**
-   * The dependency cycle of that example. It is empty if a single read shows the anomaly, or if the
-   * cycle depends on the unknown order of blind writes.
+   * The dependency cycle among `operations`. It is empty if a single read shows the anomaly. It is
+   * also empty if the cycle depends on the unknown order of blind writes (writes that do not read
+   * the key first).
    */
   readonly edges: readonly OrderingEdge[];
 }
 
 export interface IsolationResult {
   /**
-   * The anomalies found. Those without a cycle come first, followed by the cycles in order of
-   * length and then of severity.
+   * The anomalies found. Anomalies without a cycle come first. The cycles follow, sorted by length
+   * and then by severity.
    */
   readonly anomalies: readonly IsolationAnomaly[];
   /**
@@ -89,8 +91,8 @@ export const hasAnomaly = (
   records.anomalies.length > 0 || hasCycle(buildDependencyGraph(transactions, records, true));
 
 /**
- * Finds and classifies isolation anomalies. If `isTimed` is false, it checks each process's own order but not real-time
- * order.
+ * Finds and classifies isolation anomalies. If `isTimed` is false, real time is ignored, and only
+ * the order of the transactions within each process counts.
  */
 export function classifyIsolation(
   transactions: readonly RecordedTransaction[],
@@ -159,8 +161,8 @@ function cyclesOf(dependencies: BuiltDependencyGraph) {
       let cycle = finder.shortestCycle(component, shape, (found) =>
         isSpecialCaseOf(cycleKindOf(found), wanted),
       );
-      // The step limit may stop the search before it finds the wanted kind of cycle. Accept any cycle then, so that
-      // this component is still reported.
+      // The step limit may have stopped the search before it found the wanted kind of cycle. In
+      // that case accept any cycle, so that this component is still reported.
       if (!cycle && known.length === 0 && shape.otherEdgesMask === edgeFilter.edgeKindMask) {
         cycle = finder.shortestCycle(
           component,
@@ -199,7 +201,10 @@ function lostUpdates(
   return [...lost.values()];
 }
 
-/** A pseudo-process that stands for all processes, used for the real-time order. No real process can have this name. */
+/**
+ * The name of a pseudo-process that runs every transaction, so that its process order is the
+ * real-time order. No real process can have this name.
+ */
 const ALL_PROCESSES = '\u0000all';
 
 /** Adds process-order and real-time edges: a transaction precedes those that begin after it ends. */

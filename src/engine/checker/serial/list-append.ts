@@ -2,9 +2,9 @@
  * Analyses list-append transactions, which append unique elements to lists and read whole lists
  * (Elle §4, VLDB 2020).
  *
- * A read reveals the order of all earlier appends to its list, so the longest read of each list
- * gives the order of that list's writes. Every dependency is therefore known, and an acyclic graph
- * implies a valid order. Elements that were never read are ordered after all elements that were.
+ * A read reveals the order of all earlier appends to its list, so the longest read of a list gives
+ * the order of its writes. Elements that were never read are ordered after all the others. Every
+ * dependency is therefore known, and an acyclic dependency graph proves that a valid order exists.
  */
 import { initialValueFor } from '../../history/recorded.ts';
 import type { ReadAnomaly } from './anomalies.ts';
@@ -15,7 +15,10 @@ import type { RecordedTransaction } from '../steps.ts';
 
 export interface FoundAnomaly {
   readonly flaw: ReadAnomaly;
-  /** Indices of the transactions involved; the last one's result reveals the anomaly. */
+  /**
+   * The indices of the transactions involved. The last transaction is the one whose result reveals
+   * the anomaly.
+   */
   readonly involvedTransactions: readonly number[];
 }
 
@@ -129,8 +132,8 @@ export class ListAppendAnalysis {
   }
 
   /**
-   * Returns true if `returned` agrees with the longest list read so far, which means that one is a
-   * prefix of the other. In that case, the longer of the two is kept as the longest read.
+   * Returns true if `returned` agrees with the longest read of this list so far. Two reads agree if
+   * one is a prefix of the other. If they agree, the longer one is kept as the longest read.
    */
   private agreesWithLongest(by: number, list: List, returned: readonly unknown[]): boolean {
     const { elements, longestRead } = list;
@@ -159,8 +162,8 @@ export class ListAppendAnalysis {
   }
 
   /**
-   * Records that transaction `by` read the list `returned`. `count` is the list's length, excluding the transaction's
-   * own appends at the end.
+   * Records that transaction `by` read the list `returned`. `count` is the length of `returned`,
+   * not counting the elements that `by` itself appended at the end.
    */
   private noteRead(by: number, key: string, returned: readonly unknown[], count: number): void {
     const list = this.listOf(key);

@@ -1,12 +1,13 @@
 /**
- * Analyses transactions on read-write registers (Elle §6, VLDB 2020), to find their dependencies
+ * Analyses transactions on read-write registers (Elle §6, VLDB 2020). It finds their dependencies,
  * and the anomalies that single reads reveal.
  *
  * A read of a register does not reveal the earlier values, so the order of the versions is only
- * partly known. The initial value comes first. Two versions are also ordered if one transaction
- * read the first and wrote the second, or by real time, or by process order. Every cycle that is
- * found is a real anomaly, but an acyclic graph implies a valid order only if the version order is
- * total (`hasTotalOrder`).
+ * partly known. The initial value comes first. One version also precedes another if a transaction
+ * read the first and wrote the second. Real time and process order can order further versions.
+ *
+ * Every cycle that is found is a real anomaly. But an acyclic graph proves that a valid order
+ * exists only if the order of all versions is known (`hasTotalOrder`).
  */
 import { initialValueFor } from '../../history/recorded.ts';
 import type { FoundAnomaly } from './list-append.ts';
@@ -139,7 +140,8 @@ export class RwRegisterAnalysis {
     register.writers = [...writers].toSorted(
       (a, b) => this.transactions[a]!.invokeIndex - this.transactions[b]!.invokeIndex,
     );
-    // The version order is total only if there is no blind write, apart from the register's very first write.
+    // The order of all versions is known only if every write first read the version that it
+    // replaced. The register's very first write is exempt.
     const [first, ...others] = [...register.versions.values()];
     const updates =
       others.flatMap(({ readersThatWrote }) => readersThatWrote).length +
@@ -186,8 +188,8 @@ export class RwRegisterAnalysis {
   }
 
   /**
-   * Finds transactions that must have overwritten this version: for each process that wrote or read it, that process's
-   * next write to the register.
+   * Finds transactions that must have overwritten this version. It looks at each process that wrote
+   * or read the version, and takes that process's next write to the register.
    */
   private overwritersOf(
     { writer, readers }: Version,

@@ -1,7 +1,7 @@
 /**
- * Checks eventual and strong eventual consistency. It uses the state of the replicas if that is
- * available, and otherwise the final reads of each key. Final reads that differ only give the
- * verdict `unknown`, because the replicas may still converge later.
+ * Checks eventual and strong eventual consistency. The check uses the state of the replicas if it
+ * is available, and otherwise the final reads of each key. If the final reads differ, the verdict
+ * is `unknown` rather than `violated`, because the replicas may still converge later.
  */
 import type { OperationRecord } from '../../history/history.ts';
 import type { OperationId } from '../../model.ts';
@@ -9,8 +9,9 @@ import type { Verdict } from '../verdict.ts';
 
 export interface ReplicaConvergence {
   /**
-   * True if the replicas ought to have converged: the run is over, no link is cut, no message is held back, no
-   * node is paused or down, and there has been time to catch up.
+   * True if the replicas ought to have converged by now. This requires that the run is over and the
+   * replicas have had time to catch up. It also requires that no link is cut, no message is held
+   * back, and no node is paused or down.
    */
   readonly due: boolean;
   /** True if, for every key, every live replica holds the newest version or a descendant of it. */
@@ -55,8 +56,8 @@ export function judgeConvergenceFromReplicas(
 }
 
 /**
- * Checks convergence from reads alone: once all writes to a key have ended, every session's last read of it must agree.
- * Reports the first two reads that differ.
+ * Checks convergence from reads alone. Once all writes to a key have ended, the sessions must agree
+ * on the key's value in their last reads. Reports the first two reads that differ.
  */
 export function judgeConvergenceFromReads(records: readonly OperationRecord[]): ConvergenceResult {
   const written = new Map<string, number>();

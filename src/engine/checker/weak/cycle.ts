@@ -11,15 +11,19 @@ export interface OrderEdge {
   readonly to: number;
   readonly why: EdgeReason;
   /**
-   * For a write-write edge, the read that forces this order. That read comes after `from`, but
-   * returned the value that `to` wrote.
+   * Set on an edge between two writes. It is the read that forces their order: the read comes after
+   * `from`, but returned the value that `to` wrote.
    */
   readonly reader?: number;
-  /** On an anti-dependency edge (`from` read a value that `to` overwrote), the operation that wrote that value. */
+  /**
+   * Set on an anti-dependency edge, where `from` read a value that `to` overwrote. It is the
+   * operation that wrote this value.
+   */
   readonly replaced?: number;
   /**
-   * For an inferred edge, identifies the path that it was inferred from, so that a proof can rebuild it. The path runs
-   * from `rests.from` to `rests.to`, and uses only the first `rests.edges` edges of the graph.
+   * Set on an edge that was inferred from a path in the graph. A proof uses it to find that path
+   * again. The path runs from `rests.from` to `rests.to`, and uses only the first `rests.edges`
+   * edges of the graph.
    */
   readonly rests?: { readonly from: number; readonly to: number; readonly edges: number };
 }
@@ -75,7 +79,10 @@ export class OrderGraph {
   }
 }
 
-/** Finds a short cycle, or returns null. Node -1 is the initial state, so any edge into it counts as a cycle. */
+/**
+ * Finds a short cycle, or returns null. Node -1 is the initial state, which precedes every other
+ * node, so any edge into it counts as a cycle.
+ */
 export function findOrderCycle(size: number, edges: readonly OrderEdge[]): EdgeCycle | null {
   const first = edges.find(({ to }) => to < 0);
   const cycle = first ? [first] : cycleIn(size, edges);
@@ -102,12 +109,16 @@ function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[
     if (shortest?.length === 2) break;
   }
   if (shortest) return shortest;
-  // No node tried so far is on a cycle. But every node in `core` leads to a cycle, so follow its edges.
+  // No node tried so far is on a cycle. But every node in `core` leads to a cycle, so follow the
+  // edges from any of them.
   const start = nodeOnCycle(graph, core[0]!.from);
   return shortestPath(graph, start, start);
 }
 
-/** Finds a node on a cycle by following edges until one repeats. Every node must have a successor. */
+/**
+ * Finds a node on a cycle by following edges until a node repeats. Every node must have a
+ * successor.
+ */
 function nodeOnCycle(graph: OrderGraph, start: number): number {
   const passed = new Set<number>();
   let at = start;

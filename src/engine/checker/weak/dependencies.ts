@@ -52,16 +52,17 @@ export class SessionDependencies implements SessionChains {
    */
   readonly sessions: number[][] = [];
   /**
-   * This array and the next two are indexed by transaction. They give the transaction's list in
-   * `sessions` (-1 if it had no effect), its position in that list, and the previous transaction of
-   * its session.
+   * This array and the next two are indexed by transaction. `sessionOf` gives the index of the
+   * transaction's list in `sessions`, or -1 if the transaction had no effect. `positionInSession`
+   * gives its position in that list. The third array gives the previous transaction of the same
+   * session.
    */
   readonly sessionOf: Int32Array;
   readonly positionInSession: Int32Array;
   readonly sessionPredecessor: Int32Array;
   /**
-   * For each transaction with an unknown outcome, another transaction that read its write and
-   * thereby proves that it committed.
+   * For each transaction with an unknown outcome, another transaction that read one of its writes.
+   * Such a read proves that the writer committed.
    */
   readonly observedBy: Int32Array;
   readonly reads: (readonly ExternalRead[])[] = [];
@@ -110,7 +111,10 @@ export class SessionDependencies implements SessionChains {
     this.edges = this.visibilityEdges();
   }
 
-  /** Returns the last of `writers` among their session's first `count` transactions, or `INITIAL_WRITER` if there is none. */
+  /**
+   * Returns the last transaction in `writers` that is among the first `count` transactions of its
+   * session. Returns `INITIAL_WRITER` if there is none.
+   */
   lastWriter({ writers }: SessionWrites, count: number): number {
     let low = 0;
     let high = writers.length;
@@ -123,8 +127,8 @@ export class SessionDependencies implements SessionChains {
   }
 
   /**
-   * Returns the transactions that transaction `by` read from. If the outcome of `by` is unknown, also includes a
-   * transaction that read from `by`, as proof that it committed.
+   * Returns the transactions that transaction `by` read from. If the outcome of `by` is unknown,
+   * the result also includes a transaction that read from `by`, as proof that `by` committed.
    */
   supportingTransactions(by: number): readonly number[] {
     const writers = this.reads[by]!.map(({ writer }) => writer);

@@ -1,12 +1,13 @@
 /**
- * Searches for a sequentially consistent order (Lamport 1979), which respects the order of each
- * session and in which every read returns the latest write. The problem is NP-complete (Gibbons &
- * Korach 1997), so the search has a step budget. Sequential consistency is not a local property, so
- * keys cannot be checked separately.
+ * Searches for a sequentially consistent order of the operations (Lamport 1979). Such an order
+ * keeps each session's operations in sequence, and has every read return the latest write. The
+ * problem is NP-complete (Gibbons & Korach 1997), so the search has a step budget. Sequential
+ * consistency is not a local property, so keys cannot be checked separately.
  *
- * Written values are unique, so a write may only replace a value after all readers of that value
- * have been placed. The state of the search is therefore just the progress of each session, and
- * only that is memoized. A read is placed as soon as it can be, because it cannot block anything.
+ * The search places one operation at a time. Written values are unique, so a write may replace a
+ * value only after all readers of that value have been placed. A search state is therefore fully
+ * described by how far each session has got, and nothing else is memoized. A read is placed as soon
+ * as possible, because it cannot block anything.
  */
 import { OrderGraph } from './cycle.ts';
 import type { OrderEdge } from './cycle.ts';
@@ -29,8 +30,8 @@ export class InterleavingSearch {
   /** The transactions ordered so far. After a successful search, this is the order that it found. */
   readonly order: number[] = [];
   /**
-   * For each write, how many of its readers are still to be ordered. A write is named "<writer> <key>", where writer -1
-   * stands for the initial value.
+   * For each write, the number of its readers that are not yet in `order`. The map's keys have the
+   * form "<writer> <key>", where writer -1 stands for the initial value.
    */
   private readonly unplacedReaders = new Map<string, number>();
   /**

@@ -2,18 +2,18 @@
  * Checks read committed, read atomic and causal consistency, as defined by Biswas & Enea (OOPSLA
  * 2019) and checked by the AWDIT tool (PLDI 2025).
  *
- * All these levels require a commit order that extends session order and reads-from, and that obeys
- * one rule: if t3 reads x from t1, and t2 also wrote x and is visible to t3, then t2 must precede
- * t1. The levels differ in which transactions are visible to t3:
- * - read committed: those that t3 has read from earlier in the same transaction
- * - read atomic: all that t3 reads from, and the earlier transactions of its session
+ * All these levels require a commit order that extends session order and reads-from. The commit
+ * order must also obey one rule. Suppose that transaction t3 reads x from t1, and that t2 also
+ * wrote x. If t2 is visible to t3, then t2 must precede t1. The levels differ in which transactions
+ * are visible to t3:
+ * - read committed: those from which t3 has already read
+ * - read atomic: all from which t3 reads, and the earlier transactions of t3's session
  * - causal convergence: all that happened before t3
- * - weak causality: the same, but the rule applies to each read separately, with no common commit
- *   order
+ * - weak causality: as for causal convergence, but each read may assume a different commit order
  *
- * A level holds if the edges that this rule forces, together with session order and reads-from,
- * have no cycle. Causal convergence is what AWDIT calls CC. For single operations, the last two
- * levels are CCv and CC in Bouajjani et al. (POPL 2017).
+ * The checker builds a graph from session order, reads-from and the edges that the rule forces. A
+ * level holds if this graph has no cycle. Causal convergence is what AWDIT calls CC. For single
+ * operations, the last two levels are CCv and CC in Bouajjani et al. (POPL 2017).
  */
 import { findOrderCycle } from './cycle.ts';
 import type { EdgeCycle, OrderEdge } from './cycle.ts';
@@ -28,8 +28,8 @@ export type WeakIsolationLevel =
   | 'weak-causal';
 
 /**
- * Records that transaction `seen` must come before the writer of the value that `read` returned. This is required if
- * `seen` also wrote that key and is visible to the reader.
+ * A callback that orders transaction `seen` before the transaction from which `read` got its value.
+ * This order is required if `seen` wrote the same key and is visible to the reader.
  */
 type Force = (seen: number, read: ExternalRead) => void;
 
@@ -78,8 +78,8 @@ export function overwriteEdge(
 }
 
 /**
- * Adds the ordering constraints of read committed: once a transaction has read from a writer, its later reads must not
- * miss that writer's other writes.
+ * Adds the ordering constraints of read committed. Once transaction A has read a value from
+ * transaction B, A's later reads must not miss B's other writes.
  */
 function forceReadCommitted(
   { writtenKeys }: SessionDependencies,
@@ -126,8 +126,8 @@ function forceReadAtomic(
 }
 
 /**
- * Calls `force` for each write that a read must see under causal consistency: each session's last write to that key
- * that happened before the read.
+ * Calls `force` for each write that a read must see under causal consistency. It looks at the
+ * writes to the same key that happened before the read, and takes the last one from each session.
  */
 function forceCausal(
   dependencies: SessionDependencies,

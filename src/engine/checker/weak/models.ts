@@ -21,8 +21,8 @@ import type { WeakModelTransaction } from './transactions.ts';
 import { findCycleInSessionViews, saturateEdges } from './views.ts';
 
 /**
- * The weak consistency models. They are listed strongest first, so that a caller can skip the
- * models that are implied by a model that holds.
+ * The weak consistency models, strongest first. Once a model is found to hold, a caller can skip
+ * the later models that it implies.
  */
 export const WEAK_MODELS = [
   'sequential',
@@ -37,15 +37,15 @@ export type WeakModel = (typeof WEAK_MODELS)[number];
 
 const SEARCH_BUDGET = 1_000_000;
 /**
- * The step limit for the first, quick search for a valid order. The number of transactions is added
- * to this limit.
+ * The step limit for the first, quick search for a valid order is this number plus the number of
+ * transactions.
  */
 const QUICK_BUDGET = 1000;
 const PROOF_BUDGET = 10_000;
 
 /**
- * The maximum total size of the vector clocks, which limits their memory. They take one 4-byte
- * entry per transaction per session.
+ * The maximum total number of entries in the vector clocks, which limits their memory use. Each
+ * transaction has a clock, with one 4-byte entry per session.
  */
 const MAX_CLOCK_ENTRIES = 2 ** 25;
 
@@ -110,8 +110,8 @@ export class WeakModelChecker {
   }
 
   /**
-   * Builds the proof that operation `read` was stale: it returned the value of write `returned` (-1 for the initial
-   * value), although it came after the newer write `expected`.
+   * Builds the proof that the operation `read` was stale. The read came after the write `expected`,
+   * but returned the value of the older write `returned`. `returned` is -1 for the initial value.
    */
   proofOfOld(read: number, returned: number, expected: number): ModelProof | null {
     const { positions, transactions, dependencies } = this.partOf(read);
@@ -130,8 +130,8 @@ export class WeakModelChecker {
   }
 
   /**
-   * Checks the history against `model`. For speed, it first checks only `few`, the operations that violated a stronger
-   * model.
+   * Checks the history against `model`. `few` lists the operations that violated a stronger model.
+   * For speed, they are checked on their own first, because they may violate `model` too.
    */
   judge(model: WeakModel, few: readonly number[] = []): ModelVerdict {
     const judge = (fewer: SessionDependencies): EdgeCycle | null => {

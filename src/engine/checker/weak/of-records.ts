@@ -30,8 +30,8 @@ function accessesOf({
     case 'failed':
       return [];
     case 'declined':
-      // A declined update has still read a version. A declined CAS only shows that `expected` was
-      // not current, so it counts as no read.
+      // A declined update has still read a version. A declined compare-and-set shows only that
+      // `expected` was not current, so it does not count as a read.
       return seen && op.f !== 'cas' ? [read(seen.id)] : [];
     case 'ok':
       if (op.f === 'cas') return [read(op.expected), write];
@@ -39,7 +39,8 @@ function accessesOf({
     case 'unknown':
     case null:
       if (op.f === 'read') return [];
-      // The outcome is unknown, so record a read only for a CAS: to succeed, it must have read `expected`.
+      // The outcome is unknown, so no reply says what the operation read. Only a compare-and-set
+      // gets a read here, because it must have read `expected` if it succeeded.
       return op.f === 'cas' ? [read(op.expected), write] : [write];
   }
 }

@@ -8,8 +8,8 @@ import type { Staleness } from '../staleness.ts';
 import type { ModelProof } from './proof.ts';
 
 /**
- * The staleness limits for a read: it may miss at most `k` writes, and at most the time `t` may
- * have passed since the first missed write was acknowledged.
+ * The staleness limits for a read. The read may miss at most `k` writes. It must also begin at most
+ * `t` after the first missed write was acknowledged.
  */
 export interface StalenessBounds {
   readonly k: number;

@@ -16,9 +16,9 @@ export interface WeakModelTransaction {
   readonly accesses: readonly TransactionAccess[];
   readonly session: number;
   /**
-   * True if the transaction is known to have committed, and false if its outcome is unknown. In the
-   * latter case it counts as committed if any of its writes was read. It then follows the earlier
-   * transactions of its session, but need not precede the later ones.
+   * True if the transaction is known to have committed, and false if its outcome is unknown. A
+   * transaction with an unknown outcome counts as committed if any of its writes was read. It must
+   * then follow the earlier transactions of its session, but need not precede the later ones.
    */
   readonly certain: boolean;
   /** Event indices of invocation and completion, for real-time checks. `end` is Infinity if unknown. */

@@ -8,7 +8,10 @@ import type { SessionChains, PartialOrder } from './partial-order.ts';
 
 interface AddedEdge {
   readonly edge: OrderEdge;
-  /** A vector clock: for each session, how many of its transactions must precede `edge.to` because of this edge. */
+  /**
+   * A vector clock of the transactions that this edge places before `edge.to`. The entry for each
+   * session counts that session's transactions among them.
+   */
   readonly clock: Int32Array;
 }
 

@@ -1,18 +1,21 @@
 /**
- * Checks the consistency models that require an order in which each read returns the latest write:
- * - sequential: one order for all reads, which respects session order (Lamport 1979)
- * - causal: one order per session for its own reads, which respects happens-before (causal memory,
- *   Ahamad et al. 1995; called CM by Bouajjani et al., POPL 2017)
- * - PRAM: one order per session for its own reads, which respects session order and places each
- *   update after the version that it read (Lipton & Sandberg 1988)
+ * Checks three consistency models that require the operations to have an order in which each read
+ * returns the latest write:
+ * - sequential: A single order must explain all reads, and must respect session order (Lamport
+ *   1979).
+ * - causal: Each session has its own order, which must explain that session's reads and respect
+ *   happens-before (causal memory, Ahamad et al. 1995; called CM by Bouajjani et al., POPL 2017).
+ * - PRAM: Each session has its own order, which must explain that session's reads and respect
+ *   session order. It must also place each update after the version that the update read (Lipton &
+ *   Sandberg 1988).
  *
- * Each read forces ordering edges. If a write of x precedes a read of x, it must also precede the
- * write that the read saw. A read must also precede any write that replaced the value it saw. These
- * edges are added until a cycle appears or no new edge follows.
+ * Each read forces ordering edges. Suppose that a read of x saw the write w. Any other write of x
+ * that precedes the read must also precede w. Any write of x that follows w must also follow the
+ * read. The checker adds such edges until a cycle appears or no new edge follows.
  *
- * For the reads of one session, this decides the model (Bouajjani et al., POPL 2017; Wei et al.,
- * TPDS 2016). For all reads together it can only prove a violation (Zennou et al., CAV 2019), so if
- * it finds no cycle, interleaving.ts searches further.
+ * For causal and PRAM, the result is decisive (Bouajjani et al., POPL 2017; Wei et al., TPDS 2016).
+ * For sequential consistency, a cycle proves a violation, but the absence of a cycle proves nothing
+ * (Zennou et al., CAV 2019). In that case, interleaving.ts searches further.
  */
 import { findOrderCycle } from './cycle.ts';
 import type { EdgeCycle, OrderEdge } from './cycle.ts';
@@ -154,8 +157,9 @@ export function saturateEdges(
 }
 
 /**
- * Picks an earliest element of `candidates`, and returns the candidates without the elements that
- * follow it. By transitivity, the dropped elements need no edges of their own.
+ * Picks a candidate that no other candidate precedes, and drops the candidates that follow it.
+ * Returns the rest, including the picked one. By transitivity, the dropped candidates need no edges
+ * of their own.
  */
 function foremost(
   candidates: readonly number[],
@@ -186,8 +190,8 @@ function nextWriter(
 }
 
 /**
- * Builds the anti-dependency edge from a read to `next`, the write that overwrote the value that
- * was read.
+ * Builds an anti-dependency edge, which runs from a read to the write `next` that overwrote the
+ * value read.
  */
 function antiDependencyEdge(
   { reader, writer }: ExternalRead,

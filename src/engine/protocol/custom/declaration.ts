@@ -1,7 +1,7 @@
 /**
  * Reads and validates the result of `raftState(node)`. A user's protocol may export that function
- * to declare its role, term and log, so that it can be displayed and checked as a Raft
- * implementation.
+ * to declare a replica's role, term and log. The protocol can then be displayed and checked as a
+ * Raft implementation.
  */
 import type { OperationId, ReplicaId, ReplicaLog } from '../../model.ts';
 import { getLoadedSandbox } from './load.ts';

@@ -1,13 +1,15 @@
 /**
- * Caches the results of running a user's protocol handlers, so that a search for bugs, which meets
- * the same events many times, can skip the slow interpreter.
+ * Caches the results of the handlers in a user's protocol. The search for bugs meets the same
+ * events many times, and the cache lets it skip the slow interpreter.
  *
- * A handler is a pure function of its input and of the results of its calls to the `node` API. For
- * each input, the cache therefore stores a tree. Each node of the tree is a call, each edge is a
- * result that the call has returned, and each leaf is the handler's outcome. A replay performs the
- * calls for real and follows their results down the tree. If it meets a new result, the interpreter
- * runs the handler instead. The calls that were already performed must not take effect a second
- * time, which `HandlerCallLog` ensures.
+ * A handler's behaviour depends only on its input and on the results of its calls to the `node`
+ * API. For each input, the cache therefore stores a tree. Each branch point is a call, each edge is
+ * a result that the call has returned, and each leaf is the handler's outcome.
+ *
+ * To replay a handler, the cache performs the calls for real and follows their results down the
+ * tree. If a call returns a result that is not in the tree, the interpreter runs the handler
+ * instead. `HandlerCallLog` ensures that the calls already performed do not take effect a second
+ * time.
  */
 import type { HandlerOutcome, SandboxEvent } from './types.ts';
 
@@ -52,15 +54,16 @@ export class HandlerCallLog {
 }
 
 /**
- * A node of the cache's tree: the handler's next call, and what the handler does after each result
- * that the call has returned.
+ * A branch point in the cache's tree. It holds the handler's next call. For each result that the
+ * call has returned so far, it also holds what the handler did next.
  */
 interface Branch {
   readonly method: string;
   readonly json: string;
   /**
-   * The first result that the call returned. It is stored apart from `others`, because most calls
-   * only ever have one result, and a Map for each call would take most of the cache's memory.
+   * The first result that the call returned. It is not stored in the Map `others`, because most
+   * calls only ever have one result. Creating a Map for every call would use most of the cache's
+   * memory.
    */
   readonly result: string | undefined;
   readonly next: Continuation;

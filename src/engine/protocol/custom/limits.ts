@@ -5,13 +5,13 @@
 export const PROTOCOL_LIMITS = {
   source: 30_000,
   /**
-   * The maximum number of loop iterations and function calls. It applies to each event, and also to
-   * the total of one replica's events within `stepWindow`.
+   * The maximum number of loop iterations and function calls. No single event may exceed it, and
+   * neither may all the events of one replica within a `stepWindow`.
    */
   steps: 2_000_000,
   /**
-   * The length of the window over which `steps` is counted, in simulated µs. It is short because
-   * every replica may use up its steps before the first replica is stopped.
+   * The length of the window over which `steps` is counted, in simulated µs. The window is short,
+   * because all the replicas may use up their steps before any of them is stopped.
    */
   stepWindow: 100_000,
   memoryMegabytes: 32,
@@ -21,7 +21,7 @@ export const PROTOCOL_LIMITS = {
   message: 128_000,
   list: 8_000_000,
   /**
-   * The maximum number of messages sent and timers set by one replica in one simulated second.
+   * The maximum number of messages and timers that one replica may create in one simulated second.
    * `sentPerSecond` limits the total size of those messages.
    */
   effectsPerSecond: 5000,

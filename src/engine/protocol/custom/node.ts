@@ -1,11 +1,11 @@
 /**
- * Implements the `node` API, through which a user's protocol handler sends messages, sets timers,
- * stores data and replies to clients. A `UserNodeApi` object lasts for one event.
+ * Implements the `node` API, through which a handler in a user's protocol sends messages, sets
+ * timers, stores data and replies to clients. A `UserNodeApi` object lasts for one event.
  *
  * Every argument comes from the user's code, so each is validated and counted against the limits.
- * Messages and replies are queued until `commit`, which first writes all of the event's durable
- * changes as one journal record. A crash therefore keeps either all or none of an event's changes,
- * and nothing is sent before they are on disk.
+ * Messages and replies are queued until `commit` is called. Before it sends them, `commit` writes
+ * all of the event's durable changes as one journal record. A crash therefore keeps either all or
+ * none of an event's changes, and nothing is sent before they are on disk.
  */
 import { hashIntegers, hashText32 } from '../../causality/hash.ts';
 import { SECOND } from '../../model.ts';
@@ -251,8 +251,8 @@ export class UserNodeApi {
     const shortest = delayFrom('ms', min, 0);
     const longest = delayFrom('maxMs', max, shortest);
     this.countUsage(1, 0);
-    // Put a slash in the name, so that the kernel deletes the timer once it has fired. Adding the
-    // time gives each use of the timer its own random draws.
+    // The kernel treats a timer with a slash in its name as temporary, and deletes it once it has
+    // fired. Including the time in the name gives each use of the timer its own random numbers.
     if (!timers.has(name)) timers.set(name, `${name}/${this.steady}`);
     const limit = PROTOCOL_LIMITS.pendingTimers;
     if (timers.size > limit)

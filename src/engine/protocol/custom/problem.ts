@@ -63,8 +63,8 @@ export interface ProtocolProblem {
   readonly line?: number;
   readonly limit?: number;
   /**
-   * For a bad argument, the method of the `node` API that was called. `expected` is the kind of
-   * value that the method requires, and `limit` is its maximum.
+   * For a bad argument, the method of the `node` API that was called. `expected` then gives the
+   * kind of value that the method requires, and `limit` gives the maximum allowed.
    */
   readonly method?: string;
   readonly expected?: ExpectedArgumentKind;

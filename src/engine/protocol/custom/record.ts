@@ -92,8 +92,8 @@ export const customProtocolRecord = {
   owners: allReplicas,
   deciders: allReplicas,
   // The engine cannot know when the user's code will refuse a request, so report every replica as
-  // able to answer. The mode's `isUserCode` flag stops the page from presenting this as a
-  // guarantee.
+  // able to answer. This is only an assumption. The mode's `isUserCode` flag stops the UI from
+  // presenting it as a guarantee.
   abilities: (_setup, _key, joined) => joined.map(() => ({ read: true, write: true })),
   heartbeat: () => SECOND,
   settles: () => SETTLING_TIME,

@@ -2,9 +2,9 @@ import { ignoreFields } from '../search-view.ts';
 import type { SearchView } from '../search-view.ts';
 
 /**
- * Defines which parts of a replica's state the search for bugs compares, to recognize a state that
- * it has already explored. The user's own state and messages are JSON text, and are compared in
- * full. The engine's bookkeeping fields are ignored.
+ * Defines how the search for bugs compares replica states, in order to skip states that it has
+ * already explored. The user's own state and messages are JSON text, and are compared in full. The
+ * engine's bookkeeping fields are ignored.
  */
 export const customSearchView: SearchView = {
   fields: {

@@ -24,8 +24,8 @@ export interface CustomMessage {
   readonly kind: 'custom';
   readonly json: string;
   /**
-   * A hash of `json`. It is needed because the trace hash covers only the numeric fields of a
-   * message.
+   * A hash of `json`. The run's fingerprint (the trace hash) covers only the numeric fields of a
+   * message, so it would otherwise miss the content.
    */
   readonly hash: number;
   readonly messageClass: MessageClass;
@@ -41,7 +41,10 @@ export interface CustomJournalRecord {
   readonly kind: 'event' | 'snapshot';
   readonly versions: readonly HeldVersion[];
   readonly disk: string;
-  /** The index in `node.list` from which `entries` replace the list's contents. */
+  /**
+   * The index at which `entries` go into `node.list`. They replace the list's contents from that
+   * index on.
+   */
   readonly listFrom: number;
   readonly entries: readonly string[];
 }
@@ -81,8 +84,8 @@ export interface CustomState {
   recordsSinceSnapshot: number;
   randomDraws: number;
   /**
-   * The number of messages and timers (`effects`) and the size of the messages (`sent`) in the
-   * current simulated second, for enforcing `PROTOCOL_LIMITS`.
+   * What the replica has used in the current simulated second, for enforcing `PROTOCOL_LIMITS`.
+   * `effects` counts its messages and timers, and `sent` is the total size of its messages.
    */
   usage: { readonly second: number; effects: number; sent: number };
   /**

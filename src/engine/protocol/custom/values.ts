@@ -2,11 +2,11 @@
  * Converts requests and versions between the engine's form and the plain objects that a user's
  * protocol code sees.
  *
- * The user's code may copy these objects, put them in messages and pass them back. So that the
- * checkers can still identify them, each object has a `tag` string with the necessary ids. The tag
- * ends in a checksum, so an object that the code made up is rejected at the line that uses it. The
- * code can also alter amounts, so the tag holds the correct amounts too, for the checker to
- * compare.
+ * The user's code may copy these objects, put them in messages and pass them back. Each object has
+ * a `tag` string, which holds the ids that the checkers need to identify it. The tag ends in a
+ * checksum, so an object that the code made up is rejected at the line that uses it. The code can
+ * also alter an object's amounts. The tag therefore holds the correct amounts too, and the checker
+ * compares the two.
  */
 import { hashText32 } from '../../causality/hash.ts';
 import type { DataKindLookup } from '../../datatypes/record.ts';
@@ -113,9 +113,12 @@ function parseValue(field: string, data: number | null): Value {
 }
 
 /**
- * Returns the JSON of a version as the user's code sees it. Its tag has the form
- * `vOWN_BASE_VALUE_KEY_CHECKSUM`. OWN identifies this version, BASE identifies the version that it
- * replaced, VALUE is the replaced version's value, and KEY is a hash of the key.
+ * Returns the JSON of a version as the user's code sees it. The version's tag has the form
+ * `vOWN_BASE_VALUE_KEY_CHECKSUM`:
+ * - OWN identifies this version.
+ * - BASE identifies the version that it replaced.
+ * - VALUE is the value of the replaced version.
+ * - KEY is a hash of the key.
  */
 export function versionJson({ key, value, stamp, seen }: HeldVersion): string {
   const fields = [valueField(value), seen && valueField(seen), seen?.data, checksum(key)];
@@ -155,8 +158,8 @@ export function versionIdsInJson(json: string): VersionId[] {
 
 /**
  * Returns true if version `a` is newer than `b`. Versions are ordered by timestamp, then by id, and
- * finally by value. The value is needed because a retried request may have been applied to two
- * different versions.
+ * finally by value. Two versions can have the same id but different values, if a retried request
+ * was applied to two different base versions.
  */
 export const isNewerVersion = (a: HeldVersion, b: HeldVersion): boolean =>
   (a.stamp[0] - b.stamp[0] || a.stamp[1] - b.stamp[1] || a.value.data! - b.value.data!) > 0;
@@ -187,9 +190,9 @@ export function applyRequest(
     id,
     data: content.data,
     ...(derived !== content.data && { derived }),
-    // If this request was applied to its own result, record the amount after the first application.
-    // The version's id stays the same, so the linearizability checker would otherwise miss the
-    // double charge.
+    // If `base` is already the result of this request, the request is being applied twice. Record
+    // the amount after the first application. Both applications give the same version id, so the
+    // linearizability checker would otherwise miss the double charge.
     ...(base.value.id === id && { appliedOnce: base.value.appliedOnce ?? before }),
   };
   const stamp = [Math.max(time, base.stamp[0] + 1), id] as const;

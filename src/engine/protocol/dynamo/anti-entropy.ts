@@ -1,7 +1,7 @@
 /**
- * Implements anti-entropy (Dynamo §4.7). A replica periodically compares Merkle trees with each
- * peer in turn, over the keys that both own, and the two exchange the versions that differ. No
- * state is kept between messages, so a lost message only wastes that round.
+ * Implements anti-entropy (Dynamo §4.7). A replica periodically picks the next of its peers, and
+ * the two compare Merkle trees of the keys that both own. They then exchange the versions that
+ * differ. No state is kept between messages, so a lost message only wastes that round.
  */
 import {
   MERKLE_FANOUT,
@@ -44,8 +44,8 @@ export function onAntiEntropyTimer(step: DynamoStep): void {
 }
 
 /**
- * Compares a peer's Merkle nodes with ours. For each mismatch, replies with the node's children or, at a leaf, its
- * versions.
+ * Compares a peer's Merkle tree nodes with this replica's. For each node that differs, replies with
+ * the node's children, or with its versions if the node is a leaf.
  */
 export function onMerkleNodes(
   step: DynamoStep,

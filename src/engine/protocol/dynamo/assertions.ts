@@ -35,8 +35,8 @@ export function createDynamoAssertions(fail: FailAssertion) {
     },
 
     stamped(step: DynamoStep, read: DynamoVersion | null, stamp: Stamp): void {
-      // Skip the check under the settings that use the clock's time unadjusted. They are meant to
-      // let clock skew lose a write.
+      // Skip the check if the settings take timestamps straight from a clock. With those settings,
+      // clock skew is supposed to be able to lose a write.
       if (!read || step.config.rawTimestamps || step.config.timestampSource === 'client') return;
       if (compareStamps(stamp, read.stamp) > 0) return;
       broken(step, 'a-write-is-newer-than-its-read', { key: read.key, read: read.stamp, stamp });

@@ -1,7 +1,7 @@
 /**
- * Tracks which versions each peer has confirmed to be on its disk, so that a data type can limit
- * how many of its changes are unreplicated. This knowledge is not persisted, because after a crash
- * it is safe to assume that the peers have nothing.
+ * Tracks which versions each peer has confirmed to be on its disk. A data type can use this to
+ * limit how many of its changes are unreplicated. The confirmations are kept only in memory,
+ * because after a crash it is safe to assume that the peers have nothing.
  */
 import type { Content, Key, ReplicaId } from '../../model.ts';
 import { joinVersions, isCrdtVersion } from './crdt-versions.ts';

@@ -1,7 +1,7 @@
 /**
- * The read phase of a Dynamo coordinator. The coordinator asks the key's replicas (by default only
- * as many as the read level needs), takes the newest version among the answers, and repairs the
- * replicas that returned an older version.
+ * The read phase of a Dynamo coordinator. The coordinator asks the key's replicas for their
+ * versions. By default it asks only as many replicas as the read consistency level needs. It takes
+ * the newest version among the answers, and repairs the replicas that returned an older version.
  *
  * With blocking read repair, the client's reply waits until a read quorum holds the newest version.
  * Otherwise the reply is sent first, and late answers can still trigger repairs. An update or
@@ -219,8 +219,8 @@ function repairStale(
 }
 
 /**
- * Handles an acknowledgement of a blocking read repair. The read continues once enough replicas for
- * the read level have the newest version.
+ * Handles an acknowledgement of a blocking read repair. The read continues once the newest version
+ * is on as many replicas as the read level requires.
  */
 export function onReadRepairAck(step: DynamoStep, from: ReplicaId, operation: OperationId): void {
   const { state, config, out } = step;
@@ -261,8 +261,8 @@ function conclude(
   if (age > step.config.maxAge) {
     return step.out.respond(id, { outcome: 'failed', why: 'too-old', answeredBy: readFrom });
   }
-  // This injected bug gives the update the time at which the request arrived, which may be earlier
-  // than the version that it read.
+  // If the bug `stamp-of-send-time` is switched on, stamp the update with the time at which the
+  // request arrived. That stamp may be earlier than the stamp of the version that the update read.
   const late = step.config.bug === 'stamp-of-send-time' ? startedAtWallClock : null;
   const seen = newest.value;
   switch (op.f) {

@@ -1,8 +1,8 @@
 /**
  * The write phase of a Dynamo coordinator. The coordinator sends the new version to the key's
- * replicas, and replies to the client once enough of them have acknowledged it for the write level.
- * It keeps waiting for the others, and stores a hint for each replica that is down or does not
- * acknowledge before the timeout.
+ * replicas. It replies to the client once it has as many acknowledgements as the write consistency
+ * level requires, and keeps waiting for the rest. For each replica that is down or does not
+ * acknowledge in time, it stores a hint: a copy of the write to deliver later.
  */
 import { withItemAppended } from '../../model.ts';
 import type { OperationId, ReplicaId, Reply } from '../../model.ts';

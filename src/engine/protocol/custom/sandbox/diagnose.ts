@@ -51,8 +51,8 @@ function assignsConstant(message: string, source: string): boolean {
 }
 
 export function diagnoseException(thrown: unknown, source: string): ProtocolProblem {
-  // Report a lack of memory. With no memory left for an error object, QuickJS throws null, or
-  // cannot describe what it threw.
+  // Both values mean that the interpreter is out of memory. With no memory left for an error
+  // object, QuickJS either throws null, or cannot describe what it threw (the empty string).
   if (thrown === null || thrown === '') return OUT_OF_MEMORY_PROBLEM;
   const { name, message } = (thrown ?? {}) as Thrown;
   if (typeof message !== 'string' || typeof name !== 'string')
@@ -71,9 +71,10 @@ export function diagnoseException(thrown: unknown, source: string): ProtocolProb
 }
 
 /**
- * Guesses the source line that set `field`, a part of the state that cannot be stored as JSON.
- * There is no stack trace, because the state is converted after the handler has returned. So the
- * code is searched for an assignment to the field's name, preferably at or after `handlerLine`.
+ * Guesses the source line that set `field`, a part of the state that cannot be stored as JSON. No
+ * stack trace is available, because the state is converted after the handler has returned. This
+ * function instead searches the source for an assignment to the field's name, preferably at or
+ * after `handlerLine`.
  */
 export function findLineThatSetsField(
   field: string,

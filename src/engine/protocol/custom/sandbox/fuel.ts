@@ -7,11 +7,6 @@
  * goes below zero. For the binary encodings, see the WebAssembly Core Specification 2.0, chapter 5.
  */
 
-/**
- * The watchdog. QuickJS cannot interrupt its built-in functions, and a timer cannot interrupt a thread, so the
- * interpreter's WebAssembly is rewritten to burn fuel in every loop and bulk copy, and to trap when none is left.
- * Encodings: WebAssembly Core Specification 2.0, chapter 5.
- */
 const SECTION = { global: 6, export: 7, code: 10 };
 const OP = {
   unreachable: 0x00,
@@ -46,8 +41,9 @@ const FUEL = 1;
 const BYTE_COUNT = 2;
 const PREAMBLE_BYTES = 8;
 /**
- * The initial fuel, which the module's start function uses. This value has the same signed and
- * unsigned LEB128 encoding, so `leb128` can encode it.
+ * The initial fuel, which the module's start function consumes. WebAssembly expects this constant
+ * in signed LEB128, but `leb128` writes the unsigned form. The value is chosen so that both forms
+ * are the same.
  */
 const START_FUEL = 2 ** 24;
 
@@ -186,8 +182,8 @@ export interface MeteredExports {
 }
 
 /**
- * Returns a copy of a WebAssembly module that consumes fuel as it runs, and that also exports the
- * globals in `MeteredExports`.
+ * Returns a copy of a WebAssembly module that consumes fuel as it runs. The copy also exports the
+ * globals listed in `MeteredExports`.
  */
 export function addFuelMetering(wasm: Uint8Array): Uint8Array {
   const reader = new Reader(wasm.subarray(PREAMBLE_BYTES));

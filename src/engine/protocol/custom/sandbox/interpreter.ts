@@ -1,7 +1,7 @@
 /**
  * Starts the QuickJS interpreter with limits on its work and memory. Work is limited by a counter,
- * the fuel (see fuel.ts). Memory is limited by giving WebAssembly a fixed size, because QuickJS's
- * own memory limit is not reliable there.
+ * the fuel (see fuel.ts). Memory is limited by fixing the size of the WebAssembly memory, because
+ * QuickJS's own memory limit is not reliable under WebAssembly.
  */
 // Use a triple-slash reference, because every TypeScript project that compiles this file needs the
 // ambient declarations in assets.d.ts, and a module cannot import them.
@@ -32,8 +32,8 @@ const PAGES_PER_MEGABYTE = 16;
  */
 const STACK_BYTES = 96 * 1024;
 /**
- * How many iterations the interpreter's own loops may run in one event. This is well above what
- * `PROTOCOL_LIMITS.steps` steps of the user's code need.
+ * The number of iterations that the loops inside the interpreter itself may run in one event. This
+ * is far more than the interpreter needs to run `PROTOCOL_LIMITS.steps` steps of the user's code.
  */
 const FUEL = 50_000_000;
 

@@ -51,8 +51,9 @@ function missingSender(handler?: AnyNode): ProtocolWarning[] {
 }
 
 /**
- * Returns true if the objects created by a class or factory function change a private field or a
- * captured variable. Freezing cannot prevent such changes, and they are lost after each event.
+ * Returns true if a class or factory function creates objects with hidden state, meaning that they
+ * change a private field or a captured variable. Freezing the objects cannot prevent such changes,
+ * and the changes are lost after each event.
  */
 function hidesState(maker: AnyNode): boolean {
   const nodes = listSyntaxNodes(maker);
@@ -85,8 +86,8 @@ function hidesState(maker: AnyNode): boolean {
 }
 
 /**
- * Warns about code that builds a version by hand: an object such as `{ ...version, value, time }`,
- * or `{ ...version, value }` passed directly to `put` or `reply`.
+ * Warns about code that builds a version by hand. It looks for two patterns: `{ ...version, value,
+ * time }` anywhere, and `{ ...version, value }` as a direct argument of `put` or `reply`.
  */
 function ownVersions(program: Program): ProtocolWarning[] {
   const nodes = listSyntaxNodes(program);

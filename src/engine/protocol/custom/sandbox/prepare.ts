@@ -40,8 +40,8 @@ function parseSource(source: string): Program {
 let stripTypes: ((source: string) => string) | undefined;
 
 /**
- * Returns true if the source can be parsed without loading anything, because it is plain JavaScript
- * or because the TypeScript parser is already loaded.
+ * Returns true if the source can be parsed without loading another parser. That is the case if the
+ * source is plain JavaScript, or if the TypeScript parser is already loaded.
  */
 export function hasParserFor(source: string): boolean {
   try {
@@ -67,9 +67,9 @@ function asJavaScript(source: string): { readonly text: string; readonly parsed:
 }
 
 /**
- * Removes the TypeScript types from a source that is not valid JavaScript. If it is not valid
- * TypeScript either, throws the error of the parser that got further, which is more likely to be
- * the real mistake.
+ * Removes the TypeScript types from a source that is not valid JavaScript. If the source is not
+ * valid TypeScript either, there are two syntax errors to choose from. The error that is later in
+ * the source is thrown, because it is more likely to be the real mistake.
  */
 function withoutTypes(source: string, javaScriptError: ProtocolError): string {
   try {
@@ -110,8 +110,11 @@ function namesIn(pattern: Pattern | null): string[] {
 
 /**
  * Replaces each `export` keyword with spaces, so that lines and columns do not change, and returns
- * the exported names. Earlier releases rejected `export`, so an exported `raftState` cannot be
- * confused with a helper of that name in older code.
+ * the exported names.
+ *
+ * `raftState` has a special meaning only if it is exported. Protocols written for earlier releases
+ * could not use `export`, so a helper named `raftState` in such a protocol stays an ordinary
+ * function.
  */
 function withoutExports(program: Program, text: string) {
   const exported = new Set<string>();

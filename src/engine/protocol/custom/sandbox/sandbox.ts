@@ -1,11 +1,12 @@
 /**
- * Runs the handlers of users' protocols in a single QuickJS context.
+ * Runs the handlers of users' protocols in a single QuickJS context, which all replicas, runs and
+ * clones of runs share.
  *
- * Nothing in the context may carry over from one event to the next: the built-ins are frozen, and
- * the source's top level is evaluated again for each event. That is why all replicas, runs and
- * clones of runs can share the context. The replica's state is passed in and out as JSON text by
- * guest.js, which runs inside the interpreter. After any failure, the interpreter's memory is
- * restored from a copy, because a trap can leave it inconsistent.
+ * Sharing is safe only if nothing in the context carries over from one event to the next. The
+ * built-ins are therefore frozen, and the source's top level is evaluated again for each event. The
+ * replica's state is passed in and out as JSON text by guest.js, which runs inside the interpreter.
+ * After any failure, the interpreter's memory is restored from a copy, because a WebAssembly trap
+ * can leave it inconsistent.
  */
 import type { QuickJSHandle } from 'quickjs-emscripten-core';
 import { HandlerCallLog } from '../event-cache.ts';
@@ -32,8 +33,8 @@ import type { PreparedSource } from './prepare.ts';
 /** QuickJS calls the interrupt handler once per this many loop iterations and function calls. */
 const STEPS_PER_POLL = 10_000;
 /**
- * The number of steps charged for one call to the `node` API, which takes about as long as that
- * many steps.
+ * The number of steps charged for one call to the `node` API. A call takes about as long as this
+ * many steps of the user's code.
  */
 const STEPS_PER_CALL = 100;
 const PROGRAMS_MAX = 8;
@@ -196,8 +197,8 @@ class QuickJsSandbox implements Sandbox {
     if (error instanceof ProtocolError) return error.problem;
     if (this.interpreter.isOutOfFuel()) return this.problem ?? ENDLESS_LOOP_PROBLEM;
     const detail = String(error);
-    // Report a stack overflow of the outer JavaScript engine as recursion. It happens inside
-    // built-in functions whose depth QuickJS does not check.
+    // A stack overflow in the outer JavaScript engine also means too much recursion. Such an
+    // overflow happens inside built-in functions, where QuickJS does not check the stack depth.
     return /call stack|recursion/.test(detail) ? RECURSION_PROBLEM : { cause: 'exception', detail };
   }
 
@@ -231,8 +232,9 @@ class QuickJsSandbox implements Sandbox {
   }
 
   /**
-   * Performs the calls that `guest.js` sends out of the interpreter. On an error it returns null,
-   * which makes `guest.js` throw, so that the problem gets a line number from the stack trace.
+   * Performs the `node` API calls that `guest.js` passes out of the interpreter. On an error, this
+   * method returns null to `guest.js`, which then throws. The stack trace of that exception gives
+   * the problem a line number.
    */
   private answerCalls(text: QuickJSHandle): QuickJSHandle | undefined {
     const { context } = this.interpreter;
