@@ -49,8 +49,8 @@ export function* runTaskToReplies(
 }
 
 /**
- * Handles a task request on a worker: loads the sandbox for users' protocols if the task needs it,
- * runs the task, and posts its replies.
+ * Handles a task request on a worker: runs the task and posts its replies. If the task runs a
+ * user-written protocol, the sandbox for such protocols is loaded first.
  */
 export async function serveTask(
   tasks: TaskTable,
@@ -83,8 +83,8 @@ export interface TaskRunnerOptions {
   readonly openWorker: TaskWorkerFactory;
   readonly maxWorkers: number;
   /**
-   * If true, idle workers are kept until `stop` is called, so that a task can resume the simulation
-   * of the previous task.
+   * If true, idle workers are kept until `stop` is called. A task can then resume the simulation
+   * that the previous task left on its worker.
    */
   readonly keepAlive?: boolean;
 }
@@ -105,8 +105,8 @@ interface TaskListener<Result> {
 }
 
 /**
- * The inputs of a job: an array, or an array-like object that creates each input on demand because
- * there are too many to store.
+ * The inputs of a job. This is an array, or an array-like object that creates each input on demand.
+ * The second form suits jobs with too many inputs to store.
  */
 type Inputs<Input> = Pick<readonly Input[], 'length' | 'at'>;
 
@@ -118,8 +118,8 @@ interface Job {
 }
 
 /**
- * Runs one job at a time on a pool of workers. A job runs one task for each input in a list, and
- * each input is assigned, in order, to the first free worker.
+ * Runs one job at a time on a pool of workers. A job runs one task for each input in a list. The
+ * inputs are handed out in order, each to the first free worker.
  */
 export class TaskRunner<Tasks extends TaskTable> {
   private readonly options: TaskRunnerOptions;

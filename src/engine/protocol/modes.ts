@@ -1,4 +1,7 @@
-/** Each mode's protocol and consistency levels. A separate module, so that it can load before the protocol code. */
+/**
+ * Lists the modes in which a service can run. A mode names a protocol and its consistency levels.
+ * This is a separate module so that it can load before the protocols' code.
+ */
 import { CUSTOM_MODES } from './custom/modes.ts';
 import { DYNAMO_MODES } from './dynamo/modes.ts';
 import { NAKAMOTO_MODES } from './nakamoto/modes.ts';
@@ -6,8 +9,9 @@ import { RAFT_MODES } from './raft/modes.ts';
 import type { ModePreset } from './record.ts';
 import { TENDERMINT_MODES } from './tendermint/modes.ts';
 
-// Put the other Raft modes after the Dynamo modes. A run is compared by default with the first mode
-// in this order that differs from its own, and for `cp` that should be `ap`.
+// Put `cp` first, then the Dynamo modes, then the other Raft modes. The order decides the default
+// comparison: a run is compared with the first mode in the list that is not its own. For a `cp`
+// run, that should be `ap`.
 const { cp, ...FURTHER_RAFT_MODES } = RAFT_MODES;
 const SWITCHABLE = { cp, ...DYNAMO_MODES, ...FURTHER_RAFT_MODES };
 

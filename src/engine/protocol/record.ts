@@ -1,7 +1,8 @@
 /**
  * Defines `ProtocolRecord`, the object through which the engine configures, builds and inspects a
- * protocol's replicas. Code outside a protocol's folders never branches on the protocol's name, and
- * a protocol sees only the settings of its own service.
+ * protocol's replicas. It keeps the protocols separate from the rest of the engine. Code outside a
+ * protocol's folders never branches on the protocol's name, and a protocol sees only the settings
+ * of its own service.
  */
 import type * as v from 'valibot';
 import type { DataKindLookup } from '../datatypes/record.ts';
@@ -33,11 +34,15 @@ export interface ConsistencySettings {
 export interface ModePreset extends ConsistencySettings, Pick<ProtocolInfo, 'agreesBy'> {
   readonly protocol: string;
   /**
-   * Where the mode's quorum sizes come from: it has none (`none`), they are preset (`fixed`), or the user sets them
-   * (`chosen`). Sizes that the user sets do not carry over to other modes.
+   * Where the mode's quorum sizes come from. With `none`, the mode has no quorum sizes. With
+   * `fixed`, they are preset. With `chosen`, the user sets them, and they are not carried over to
+   * other modes.
    */
   readonly numbers: 'none' | 'fixed' | 'chosen';
-  /** Set if the user wrote the protocol, so that nothing is known about its quorums or what it will answer. */
+  /**
+   * Set if the user wrote the protocol. The engine then knows nothing about the protocol's quorums,
+   * or about which requests it will answer.
+   */
   readonly isUserCode?: true;
   /** Defaults for the protocol's own settings, such as `{ reads: 'local' }` for Raft. */
   readonly settings?: object;
@@ -99,8 +104,8 @@ export interface UpstreamDefault {
   /** The real system whose default setting this is, such as etcd or Cassandra. */
   readonly whose: string;
   /**
-   * Which modes look better because of this difference from the real system: the modes listed in
-   * `modes` (`this`), all other modes (`others`), or none (`nobody`).
+   * Which modes perform better in the simulator because of this difference. `this` means the modes
+   * listed in `modes`, `others` means all other modes, and `nobody` means none.
    */
   readonly flatters: 'this' | 'others' | 'nobody';
   /**
@@ -140,8 +145,9 @@ export interface BasicProtocolRecord {
    */
   readonly deciders: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
   /**
-   * Returns, for each replica in `joined`, whether it can read and write `key` if only those
-   * replicas are reachable. If this function is absent, reads and writes need a majority.
+   * Predicts what a group of replicas can do when it is cut off from the rest. Returns, for each
+   * replica in the group `joined`, whether it can read and write `key`. If this function is absent,
+   * reads and writes need a majority.
    */
   readonly abilities?: (
     setup: ProtocolSetup,
@@ -154,8 +160,8 @@ export interface BasicProtocolRecord {
    */
   readonly age?: (setup: ProtocolSetup, state: object, steady: Micros) => Micros | null | undefined;
   /**
-   * Returns true if replicas serve reads from their local state, which can be stale. It applies to
-   * log-based protocols.
+   * Returns true if replicas serve reads from their local state, which can be stale. Only log-based
+   * protocols need this function.
    */
   readonly readsAlone?: (setup: ProtocolSetup) => boolean;
   /**
@@ -173,8 +179,8 @@ export interface BasicProtocolRecord {
 /** Builds the replicas of a service that switches to this protocol during a run. */
 interface Entering {
   /**
-   * The new setup for a replica that already runs this protocol, and so keeps its state. It is null
-   * if nothing changes.
+   * The new setup for a replica that already runs this protocol. Such a replica keeps its state.
+   * This is null if its setup does not change either.
    */
   readonly again: ReplicaAfterSwitch | null;
   /** Builds the setup for a replica that switches from another protocol. `versions` is the replica's data. */
@@ -196,9 +202,9 @@ export interface ProtocolRecord<Settings extends object = object>
   readonly originals: readonly UpstreamDefault[];
   readonly heartbeat: (setup: ProtocolSetup) => Micros;
   /**
-   * Returns upper bounds on the number of messages per heartbeat and per request, which are used to
-   * reject overly busy scenarios. The defaults are one message per peer for a heartbeat, and one
-   * round trip per replica for a request.
+   * Returns upper bounds on the number of messages per heartbeat and per request. Validation uses
+   * them to reject scenarios with too much traffic. By default, a heartbeat costs one message per
+   * peer, and a request costs one round trip per replica.
    */
   readonly traffic?: (setup: ProtocolSetup) => ProtocolTraffic;
   /**

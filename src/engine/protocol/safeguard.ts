@@ -19,13 +19,13 @@ export interface Safeguard<Settings = never> {
   /** The bug that `off` injects, for a safeguard that no ordinary setting can switch off. */
   readonly bug?: string;
   /**
-   * The ids of other safeguards that can compensate when this safeguard is off, and so hide the
-   * harm.
+   * The ids of other safeguards that can compensate for this one. While they are on, switching this
+   * safeguard off may do no visible harm.
    */
   readonly hiddenBy?: readonly string[];
   /**
-   * The real system to compare with. If that system has the safeguard off by default, `lacks` is
-   * the id of the matching entry in upstream-defaults.ts.
+   * `whose` names the real system to compare with, such as etcd. If that system has the safeguard
+   * off by default, `lacks` is the id of the matching entry in upstream-defaults.ts.
    */
   readonly upstream: { readonly whose: string; readonly lacks?: string };
 }

@@ -2,9 +2,9 @@
  * Lets a protocol say which details of its states, messages and journal do not affect future
  * behaviour.
  *
- * The whiteboard's search tries many orders of events, and skips states that it has already
- * explored. By ignoring these details, it can treat two states with the same future as one. A field
- * that a protocol does not list is compared in full, which is always safe.
+ * The app's search for bugs tries many orders of events, and skips states that it has already
+ * explored. By ignoring the irrelevant details, it can treat two states with the same future as
+ * one. A field that a protocol does not list is compared in full, which is always safe.
  */
 import type { Micros } from '../model.ts';
 
@@ -16,8 +16,8 @@ export interface SearchViewContext {
    */
   readonly order: (time: Micros) => number;
   /**
-   * Reduces a time to whether a timer had already fired by then. Use it for a time from which a
-   * timeout is measured.
+   * Simplifies a time at which a timeout starts. The result tells only whether a timer had already
+   * fired by that time.
    */
   readonly era: (time: Micros) => number | string;
   readonly text: (value: unknown) => string;
@@ -38,10 +38,12 @@ export interface SearchView {
    */
   readonly fields: Readonly<Record<string, FieldView>>;
   /**
-   * Functions that match messages with the replies that replicas are waiting for. `awaitedIn` lists
-   * the replies that a replica can still use. `of` returns the reply that a message carries or asks
-   * for, and which end of the message waits for it. Without timeouts and retries, a message whose
-   * reply is not awaited can never have an effect.
+   * Functions that tell the search whether any replica is waiting for a reply. This matters when
+   * there are no timeouts and retries, because a message can then have an effect only if its reply
+   * is awaited.
+   * - `awaitedIn` lists the replies that a replica can still use.
+   * - `of` returns the reply that a message carries or asks for. It also says whether the message's
+   *   sender or receiver is the one that waits.
    */
   readonly replies?: {
     readonly awaitedIn: (state: never) => readonly string[];

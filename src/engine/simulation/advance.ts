@@ -4,9 +4,11 @@ import type { Intervention } from '../scenario/types.ts';
 import type { Simulation } from './simulation.ts';
 
 /**
- * Advances a simulation to the time `target`. The simulation's own interventions must be a prefix
- * of `interventions`. Each remaining intervention is added only just before it can have an effect,
- * so a clone taken earlier can be reused for a run that continues differently.
+ * Advances a simulation to the time `target`, and adds the `interventions` that it does not have
+ * yet. The interventions that it already has must be a prefix of that list.
+ *
+ * Each intervention is added as late as possible, just before it can have an effect. A clone taken
+ * before then lacks the intervention, so it can be reused for a run that continues differently.
  */
 export function advanceSimulation(
   simulation: Simulation,

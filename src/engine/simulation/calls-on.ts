@@ -1,6 +1,6 @@
 /**
- * Routes calls between services. A call goes first to the called service's replica on the caller's
- * own host, and then to the other replicas in order of distance.
+ * Routes calls between services. If the called service has a replica on the caller's host, a call
+ * tries that replica first. It then tries the other replicas, nearest first.
  */
 import { createCallBuilderFactory } from '../kernel/calls.ts';
 import type { CallBuilderFactory } from '../kernel/calls.ts';

@@ -28,8 +28,8 @@ export interface ServiceCallQueries {
    */
   readonly inquiry: (operation: OperationId) => PendingWriteStatus | undefined;
   /**
-   * Returns the calls that service `caller` has pending with `callee`, as its newest leader sees
-   * them. Returns null if `caller` has no leader.
+   * Returns the unanswered calls from the service `caller` to the service `callee`. They are taken
+   * from the newest leader of `caller`. Returns null if `caller` has no leader.
    */
   readonly awaited: (caller: string, callee: string) => PendingServiceCalls | null;
   /**

@@ -61,8 +61,8 @@ function whyIneffective(intervention: ResolvedIntervention, kernel: Kernel): Dia
 }
 
 /**
- * Returns the intervention's target hosts that run no replica, if that leaves the intervention with
- * nothing to act on. Otherwise returns an empty list.
+ * An intervention may have nothing to act on, because it targets hosts that run no replica. Returns
+ * those hosts in that case, and an empty list otherwise.
  */
 function emptyHosts(intervention: ResolvedIntervention, { replicas }: Kernel): readonly number[] {
   const isEmpty = (index: number): boolean => !replicas.some(({ host }) => host === index);
@@ -146,8 +146,9 @@ export class InterventionMonitor implements CloneableObserver {
       this.trackVoterChange(intervention);
     else if (intervention.kind === 'message' && intervention.action !== 'release')
       this.interventionsAwaitingMessage.push(intervention);
-    // Warn that the intervention had no effect. The exception is a release while other message
-    // interventions are active, because it may cancel a hold that is still waiting for its message.
+    // Warn that the intervention had no effect. Do not warn about the release of a message while
+    // other interventions on messages are active. The release may cancel a hold that is still
+    // waiting for its message.
     else if (intervention.kind !== 'message' || !kernel.touched?.any)
       this.finalizedWarnings.push(this.warning(intervention, whyIneffective(intervention, kernel)));
   }
@@ -184,9 +185,9 @@ export class InterventionMonitor implements CloneableObserver {
   }
 
   /**
-   * Checks the pending changes of voters, and records a warning for any that has cost its service
-   * the quorum. This runs before each intervention, because the intervention might restore the
-   * quorum.
+   * Checks the pending changes of voters, and records a warning if a change has left its service
+   * without a quorum. This runs before each intervention, because the intervention might restore
+   * the quorum and hide the problem.
    */
   private reviewVoterChanges(): void {
     for (const [service, change] of this.pendingVoterChanges) {

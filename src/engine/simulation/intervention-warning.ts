@@ -2,8 +2,8 @@ import type { Micros } from '../model.ts';
 import type { Intervention } from '../scenario/types.ts';
 
 /**
- * The reason why an intervention had no effect or went wrong. `hosts` below refers to that field of
- * `InterventionWarning`.
+ * The reason why an intervention had no effect or went wrong. In the comments below, `hosts` means
+ * `InterventionWarning.hosts`.
  */
 export type InterventionWarningCause =
   /** The requested state already holds, as when cutting a link that is already cut. */

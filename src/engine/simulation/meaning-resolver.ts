@@ -1,15 +1,17 @@
 /**
- * Chooses the host and the time for each intervention that has a meaning, when the run reaches it.
+ * Chooses the host and the time for each intervention that has a "meaning". The choice is made when
+ * the run reaches the intervention.
  *
- * A meaning describes an intervention by its intent, such as "crash whichever host leads" or
- * "strike when this payment reaches its second replica". Such a point in a payment's progress is
- * called a stop. A replay in another mode may elect another leader or take another time, so the
- * recorded host and time are used only if the meaning cannot be resolved.
+ * A meaning describes an intervention by its intent. Examples are "crash whichever host leads" and
+ * "act when this payment reaches its second replica". A point in a payment's progress, as in the
+ * second example, is called a stop. A replay in another consistency mode may elect another leader,
+ * or reach a stop at another time. The recorded host and time are therefore used only if the
+ * meaning cannot be resolved.
  *
- * Interventions keep their order, so all that come after an unresolved intervention wait for it.
- * The first waiting intervention goes through each `Phase` in turn. The caller runs the simulation
- * up to `decidesAt`, calls `decide`, and repeats. Looking ahead is done on a clone of the kernel,
- * so it never affects the run.
+ * Interventions keep their order, so an unresolved intervention makes all later ones wait. The
+ * first waiting intervention goes through each `Phase` in turn. The caller runs the simulation up
+ * to `decidesAt`, calls `decide`, and repeats. To look ahead, the resolver simulates a clone of the
+ * kernel, so the real run is never affected.
  */
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Micros } from '../model.ts';
@@ -37,8 +39,8 @@ export interface ResolverPort {
 }
 
 /**
- * The time at which an intervention is applied, and whether that time is at the payment stop that
- * the intervention asked for.
+ * The time at which an intervention is applied. `isAtStop` is true if the intervention asked to be
+ * applied at a payment's stop, and that stop was found.
  */
 interface Timing {
   readonly at: Micros;
@@ -46,29 +48,29 @@ interface Timing {
 }
 
 /**
- * The steps in resolving an intervention, in order.
- * - `leader`: if the fault records which host was the leader when it was made, transfer the
- *   leadership back to that host shortly before the fault. Other interventions skip this step.
- * - `time`: choose when the intervention is applied, which may require looking ahead for a
- *   payment's stop.
- * - `machine`: just before that time, choose the target host and schedule the intervention.
+ * The phases in resolving an intervention, in order.
+ * - `leader`: A fault may record which host was the leader when the user made it. If so, transfer
+ *   the leadership back to that host shortly before the fault. Other interventions skip this phase.
+ * - `time`: Choose when the intervention is applied. This may require looking ahead for a payment's
+ *   stop.
+ * - `machine`: Just before that time, choose the target host and schedule the intervention.
  */
 type Phase = 'leader' | 'time' | 'machine';
 
 /**
- * The step by which the look-ahead advances while it searches for a payment's stop, and so the most
- * by which it can overshoot.
+ * While looking ahead for a payment's stop, the cloned simulation advances by this much at a time.
+ * It can therefore run past the stop by at most this much.
  */
 const LOOK_AHEAD_STEP: Micros = 10_000;
 /**
- * The longest time to look ahead for a payment's stop. The limit is needed because a request in a
- * waiting room (an admission queue) has no deadline.
+ * The longest time to look ahead for a payment's stop. The look-ahead normally ends at the
+ * payment's deadline, but a request in a waiting room (an admission queue) has no deadline.
  */
 const LONGEST_WAIT: Micros = 60_000_000;
 
 export class MeaningResolver {
   resolution: InterventionResolution = EMPTY_RESOLUTION;
-  /** For each fault so far that was aimed at the leader, the host that it was applied to. */
+  /** The host that each fault aimed at the leader actually hit, in the order of the faults. */
   private leadersHit: readonly string[] = [];
   private listed: readonly Intervention[] = [];
   /**
@@ -84,8 +86,8 @@ export class MeaningResolver {
   private timing: Timing | undefined;
 
   /**
-   * Creates a resolver for a run that already has the interventions `earlier`, which are scheduled
-   * and have no meaning.
+   * Creates a resolver for a run that already has the interventions `earlier`. Those must be
+   * scheduled already, and must not have a meaning to resolve.
    */
   constructor(earlier: readonly Intervention[]) {
     this.listed = earlier;
@@ -157,8 +159,9 @@ export class MeaningResolver {
   }
 
   /**
-   * The timing of the previous intervention, if the next intervention was recorded at the same
-   * instant. Such interventions form one action, and must be applied together.
+   * The timing of the previous intervention, if it was recorded at the same instant as the next
+   * one. Interventions that were recorded at the same instant form one action, and must be applied
+   * together.
    */
   private get sharedTiming(): Timing | undefined {
     const { length } = this.timings;
@@ -181,8 +184,8 @@ export class MeaningResolver {
     const reached = meant?.stop && this.timeOfStop(meant.stop, port);
     if (reached !== undefined && reached >= Math.max(lastAt, soonest - 1))
       return { at: reached + 1, isAtStop: true };
-    // Schedule the intervention after the previous one, unless it was recorded with an earlier
-    // time, which happens only in a list that is out of order.
+    // Keep this intervention after the previous one. The exception is an intervention that was
+    // recorded with an earlier time than the previous one, which happens only in an unsorted list.
     const after = at >= (before?.at ?? 0) ? lastAt + 1 : 0;
     return { at: Math.max(at, after, soonest), isAtStop: false };
   }
@@ -216,8 +219,8 @@ export class MeaningResolver {
   }
 
   /**
-   * Schedules a leadership transfer to the host that was the leader when the fault was made, if
-   * another host leads now.
+   * Restores the leader that the user saw when making the fault. If another host leads now, this
+   * schedules a leadership transfer back to the recorded host.
    */
   private arrangeLeader(
     { at }: Intervention,
@@ -255,8 +258,9 @@ export class MeaningResolver {
     const found = this.hostFor(next, port);
     const host = found !== listedHost && listedHost !== undefined ? found : undefined;
     const { leaderOf: service, ledBy } = meant;
-    // If this scenario does not have the recorded leader's host, a fault on the leader can only
-    // mean the current leader, so a different leader is not reported as a mismatch.
+    // The fault may be aimed at the leader, while the recorded leader's host does not exist in this
+    // scenario. The fault can then only mean whichever host leads now, so do not report a different
+    // leader as a mismatch.
     const isByRole =
       service !== undefined && port.scenario.hosts.every(({ id }) => id !== ledBy?.host);
     const isMeant = ledBy && !isByRole && !isUnused(ledBy, port.scenario);
@@ -279,15 +283,18 @@ export class MeaningResolver {
   }
 }
 
-/** Returns true if the host exists in this scenario but does not run the service. */
+/**
+ * Returns true if the recorded leader's host exists in this scenario, but does not run the service.
+ */
 const isUnused = (
   { service, host }: NonNullable<InterventionIntent['ledBy']>,
   { services, hosts }: Scenario,
 ) => hosts.some(({ id }) => id === host) && !services[service]!.hosts.includes(host);
 
 /**
- * Describes who leads instead of `host`. The result has no `leader` if the service has no leader
- * now. Returns undefined if `host` leads, or if the service's mode has no leaders.
+ * Describes which host leads instead of `host`. If the service has no leader now, the result has no
+ * `leader` field. Returns undefined if `host` itself leads, or if the service's protocol has no
+ * leaders.
  */
 function otherLeader(
   { service, host }: NonNullable<InterventionIntent['ledBy']>,

@@ -43,8 +43,8 @@ export function describeMessageTarget(
 }
 
 /**
- * Builds an identifier by which an intervention can target a message. An index (`nth`) is added if
- * earlier messages in `all` have the same description.
+ * Builds an identifier by which an intervention can target a message. If earlier messages in `all`
+ * have the same description, the identifier includes an index (`nth`) to tell them apart.
  */
 export function identifyMessage(
   scenario: Pick<Scenario, 'services' | 'clients'>,
@@ -61,6 +61,10 @@ export function identifyMessage(
   return nth > 0 ? { ...name, nth } : name;
 }
 
+/**
+ * Returns the `messages` field of `Faults`: the messages that interventions are holding, and the
+ * interventions that found no message. Returns an empty object if there are neither.
+ */
 export function messageFaults(scenario: Scenario, kernel: Kernel): Pick<Faults, 'messages'> {
   const { touched } = kernel;
   if (!touched?.any) return {};

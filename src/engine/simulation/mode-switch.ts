@@ -31,7 +31,7 @@ function migrateVersions(
 
 /**
  * Builds the function that moves a replica to a new consistency mode at time `at`. `service` must
- * already be resolved for the new mode.
+ * already have the settings of the new mode.
  */
 export type ModeTransitionFactory = (
   parts: FullEngineParts,

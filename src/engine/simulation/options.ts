@@ -8,8 +8,8 @@ import type { Scenario } from '../scenario/types.ts';
 /** Instrumentation for reports and tests. The web app uses none of it. */
 export interface SimulationOptions {
   /**
-   * A callback for every random draw, with which tests compare delays and losses across modes.
-   * Clones of the simulation do not call it.
+   * A callback that receives every random draw. Tests use it to compare delays and losses across
+   * modes. Clones of the simulation do not call it.
    */
   readonly recorder?: (drawn: RecordedDraw) => void;
   /** Creates extra observers, such as invariant checkers, with access to the replicas. */
@@ -18,8 +18,8 @@ export interface SimulationOptions {
     topology: { readonly scenario: Scenario; readonly world: World },
   ) => readonly RunObserver[];
   /**
-   * An end time that overrides the scenario's duration. If no fault is repaired, the time to
-   * converge is measured from 10 s before `end`.
+   * An end time that overrides the scenario's duration. It also affects the time to converge: in a
+   * run that repairs no fault, that time is measured from 10 s before `end`.
    */
   readonly end?: Micros;
   /**

@@ -1,10 +1,15 @@
 /**
- * Tracks the progress of the latest payments that the user made by hand, so that the page can step
- * through them and faults can be timed by them.
+ * Tracks the progress of the latest payments that the user made by hand. The UI uses this to step
+ * through a payment, and a fault can be timed to hit at a given point in a payment.
  *
- * A payment passes up to four points, called stops: one replica has it (`first`), a second replica
- * has it (`second`), it is committed (`committed`), and the client gets its answer (`told`). After
- * each step of a replica, the observer looks for the payment in that replica's log or store.
+ * A payment passes up to four points, called stops:
+ * - `first`: One replica has the payment.
+ * - `second`: A second replica has it.
+ * - `committed`: The payment is committed.
+ * - `told`: The client gets its answer.
+ *
+ * Each time a replica has handled an input, the tracker looks for the payment in that replica's log
+ * or store.
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
@@ -42,8 +47,8 @@ export interface WatchedPayment {
   /** The index and term of the payment's log entry, when it was last seen. */
   entry?: { readonly index: number; readonly term: number };
   /**
-   * Set once an entry of a later term has been committed without the payment. After that, no leader
-   * can have the payment.
+   * Set once a log entry of a later term has been committed in a log that lacks the payment. No
+   * future leader can then have the payment.
    */
   dropped?: Sighting;
   /**
@@ -59,8 +64,8 @@ export interface WatchedPayment {
 }
 
 /**
- * The maximum number of payments to watch, counting only the latest payment of each client. Each
- * watched payment costs time at every step of a replica.
+ * The maximum number of payments to watch. Only each client's latest payment is watched. The limit
+ * is low because each watched payment slows down every step of a replica.
  */
 const MOST_WATCHED = 4;
 
@@ -168,8 +173,8 @@ function follow(payment: WatchedPayment, replica: ReplicaView, at: Micros, isKno
 }
 
 /**
- * Returns true if the payment is in the replica's log, or undefined if the protocol has no log. It
- * also marks the payment as committed or dropped if the replica's commit index shows that.
+ * Returns true if the payment is in the replica's log, or undefined if the protocol has no log. As
+ * a side effect, it uses the replica's commit index to mark the payment as committed or dropped.
  */
 function isInLog(payment: WatchedPayment, replica: ReplicaView, at: Micros): boolean | undefined {
   const { protocol, slot } = replica;

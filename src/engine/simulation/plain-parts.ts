@@ -66,8 +66,8 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
 
 export interface RaftOnlyEngineParts extends PartsOf<BasicProtocolRecord> {
   /**
-   * This is null because the Raft-only engine has just one data type (wallets), and so need not
-   * check requests against types.
+   * The Raft-only engine has just one data type (wallets). It need not check whether a request
+   * suits a key's type, so this is null.
    */
   readonly refusedBy: null;
   readonly missed: null;

@@ -1,6 +1,6 @@
 /**
- * Resolves the scenario that the page shows first, without validating it, so that it can run before
- * the validator has loaded.
+ * Resolves the default scenario, which the app shows at startup. The scenario is not validated, so
+ * that it can run before the validator has loaded.
  */
 import { mumbai } from '../scenario/library/mumbai.ts';
 import { raftOnlyEngineParts } from './plain-parts.ts';
@@ -30,8 +30,8 @@ const FULL_ENGINE_INTERVENTIONS: ReadonlySet<Intervention['kind']> = new Set([
 ]);
 
 /**
- * Returns true if the intervention needs code that the small, Raft-only engine lacks, as a mode
- * switch does.
+ * Returns true if the intervention needs code that the small, Raft-only engine lacks. A mode switch
+ * is one example.
  */
 export const interventionNeedsFullEngine = ({
   kind,

@@ -28,7 +28,10 @@ export const policySupport = {
 
   Log: PolicyLog,
 
-  /** Wraps the protocol's `abilities` function (which replicas can read and write) to apply the active policy rules. */
+  /**
+   * Returns `record` with an `abilities` function that takes the active policy rules into account.
+   * That function predicts which replicas can read and write.
+   */
   inForce(record: BasicProtocolRecord, replicas: readonly ReplicaView[]): BasicProtocolRecord {
     const { abilities } = record;
     const rules = replicas.map(({ state }) => activePolicyRuleOf(state));

@@ -23,15 +23,16 @@ interface LiveQueries {
 }
 
 /**
- * Returns a function that predicts a replica's reply to a read of `key` now. The prediction is null if the replica
- * would refuse.
+ * Returns a function that predicts how a replica would answer a read of `key` at the current time.
+ * The prediction is null if the replica would refuse.
  */
 export function createReadStatusPredictor(
   { record, ground: setup }: ActiveProtocol,
   key: Key,
   { reachedFrom, steady }: LiveQueries,
 ): (replica: ReplicaView) => ReplicaReadStatus | null {
-  // Cache the result by the set of reachable replicas, which is the same for all replicas on one side of a partition.
+  // Cache the result for each set of reachable replicas. All replicas on one side of a partition
+  // reach the same set, so they share the result.
   const known = new Map<string, readonly boolean[]>();
   const canReadAmong = (reached: readonly ReplicaView[]): readonly boolean[] => {
     const ids = reached.map(({ id }) => id);

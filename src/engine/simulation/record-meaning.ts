@@ -1,7 +1,8 @@
 /**
- * Records the intent (the meaning) of an intervention that the user has just made, such as which
- * host was the leader at that time. A replay in another mode can then apply the intervention in the
- * equivalent situation. meaning-resolver.ts does that.
+ * Records the intent of an intervention that the user has just made, such as which host was the
+ * leader at that time. The code also calls this intent the intervention's "meaning". When the run
+ * is replayed in another consistency mode, meaning-resolver.ts uses the intent to apply the
+ * intervention in the equivalent situation.
  */
 import { interventionAsPlayed } from '../scenario/meaning.ts';
 import type { Intervention, InterventionIntent } from '../scenario/types.ts';
@@ -33,8 +34,9 @@ const FAULTS: ReadonlySet<Intervention['kind']> = new Set([
 ]);
 
 /**
- * Returns the intervention with its intent recorded in `meant`. Without a `scope`, as in a lesson,
- * only a restart or a resume gets a new intent, which links it to the fault that it repairs.
+ * Returns the intervention with its intent recorded in `meant`. `scope` says what the user is
+ * looking at, and is omitted in a lesson. Without it, the only intent recorded is the link from a
+ * restart or a resume to the fault that it repairs.
  */
 export function withRecordedIntent(
   simulation: Simulation,
@@ -63,7 +65,7 @@ const played = ({ run, resolution }: Simulation): Intervention[] =>
 
 /**
  * If the intervention repairs a fault that was aimed at the leader, returns a reference to that
- * fault, so that a replay repairs the same host.
+ * fault. A replay can then repair whichever host the fault hit.
  */
 function faultFollowed(simulation: Simulation, repair: Intervention): InterventionIntent {
   if (repair.kind !== 'restart' && repair.kind !== 'resume') return {};
@@ -87,8 +89,9 @@ function leaderMet(
   fault: Intervention,
   service: string,
 ): InterventionIntent {
-  // Record no leader if the scenario chooses the voters. The leader is then part of the design
-  // under test, and transferring the leadership back in a replay would promote a standby.
+  // Record no leader if the scenario chooses the voters. The choice of leader is then part of the
+  // design under test. A replay must not transfer the leadership back, because that would promote a
+  // standby.
   if (simulation.scenario.services[service]?.raft?.members) return {};
   const host = FAULTS.has(fault.kind) ? leaderOf(simulation, service) : null;
   if (host === null || simulation.run.interventions.at(-1)?.at === fault.at) return {};
@@ -100,9 +103,9 @@ function leaderMet(
 }
 
 /**
- * If the run is paused exactly at a stop (a point in a payment's progress, such as its commit),
- * returns that stop as the intervention's meaning. An intervention that directly follows another
- * inherits that intervention's stop.
+ * If the run is paused exactly at a stop, returns an intent that ties the intervention to that
+ * stop. A stop is a point in a payment's progress, such as its commit. If the intervention directly
+ * follows another one, it gets the same stop as the other.
  */
 function stopReached(simulation: Simulation): InterventionIntent {
   const { now, run, scenario } = simulation;

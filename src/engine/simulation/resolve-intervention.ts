@@ -199,8 +199,8 @@ function resolveMove(
       if (replica < 0) throw new UnknownName(host);
       const there = scenario.hosts[position(scenario.hosts, host)]!;
       const { host: homeHost, site: home, stationary } = scenario.clients[client]!;
-      // Move the client to its new host's site. A stationary client, or a client that returns to
-      // its original host, uses its own original site instead.
+      // Normally the client moves to the site of its new host. It uses its original site instead if
+      // it is stationary, or if it is returning to its original host.
       const place = position(scenario.sites, stationary || host === homeHost ? home : there.site);
       return { kind: 'move', at, client, slot: first + replica, replica, place };
     }

@@ -59,8 +59,8 @@ export interface Faults {
   /** Maps each moved client to its current host. */
   readonly moved: Readonly<Record<string, string>>;
   /**
-   * Maps each client that has routed around a cut to the host that it now sends its requests to. It
-   * is absent if no client has done so.
+   * The clients that have switched hosts to avoid a cut link, each mapped to the host that it now
+   * uses. The field is absent if no client has switched.
    */
   readonly rerouted?: Readonly<Record<string, string>>;
   /**
@@ -104,8 +104,9 @@ interface Congestion {
   /** For each host, the requests that its full queue has refused. */
   readonly rejections: readonly QueueRejections[];
   /**
-   * For each host, the work that arrived in the latest second in which it had any, with a link to
-   * earlier seconds. The data is valid only until the simulation advances.
+   * For each host, the work that arrived at it, second by second. Each entry describes the latest
+   * second in which work arrived, and links to the earlier seconds. The data is valid only until
+   * the simulation advances.
    */
   readonly offered: readonly (Readonly<OfferedWork> | null)[];
   /**
@@ -126,14 +127,14 @@ interface Congestion {
 export interface Simulation {
   readonly run: Run;
   /**
-   * The interventions so far that were applied to another host or at another time than recorded, or
-   * whose target was not found. This happens when an intervention names its target by role, such as
-   * "the leader".
+   * The interventions so far that did not play out as recorded. Each was applied to another host,
+   * was applied at another time, or found no target. This can happen when an intervention names its
+   * target by role, such as "the leader".
    */
   readonly resolution: InterventionResolution;
   /**
-   * The run with each intervention's host and time replaced by those that were actually used.
-   * Interventions whose target has not been chosen yet are left out.
+   * The run as it was actually played, in which each intervention has the host and time that were
+   * really used. Interventions whose target has not been chosen yet are left out.
    */
   readonly played: Run;
   readonly scenario: Scenario;
@@ -173,8 +174,8 @@ export interface Simulation {
   /** Protocol events reported by replicas. Empty unless the simulation was created with the `notes` option. */
   readonly notes: readonly NoteRecord[];
   /**
-   * Returns the latest period in which the service had no leader. Returns undefined if the event
-   * log is off, or in the Raft-only engine that the page loads first.
+   * Returns the latest period in which the service had no leader. The result is undefined if the
+   * event log is off. It is also undefined in the Raft-only engine, which the app loads first.
    */
   leaderlessGap(service: string): LeaderlessGap | undefined;
   /** The times of protocol events and of leader changes. It is empty if the event log is off. */
@@ -226,7 +227,8 @@ export interface Simulation {
   lacks(service: string, key: Key, content: Content, other: Content): boolean;
   /**
    * Predicts how each replica would answer a read of `key` now. The result is indexed like
-   * `replicas`. An entry holds any staleness bound, or is null if the replica would refuse.
+   * `replicas`. An entry is null if the replica would refuse. Otherwise it holds the staleness
+   * bound that the reply would report, if any.
    */
   readStatuses(service: string, key: Key): readonly (ReplicaReadStatus | null)[];
   /** Returns the newest value of `key` that this replica stores as a hint for another replica. */
@@ -245,8 +247,8 @@ export interface Simulation {
    */
   deciders(service: string, key: Key, among: readonly string[]): readonly (readonly string[])[];
   /**
-   * Returns whether each host in `joined` could read and write if that group were cut off from the
-   * rest. Returns null for Raft.
+   * Predicts what the hosts in `joined` could do if they were cut off from the rest. Returns
+   * whether each of them could read and write, or null for Raft.
    */
   abilities(
     service: string,
@@ -277,7 +279,7 @@ export interface Simulation {
   readonly queues: readonly number[];
   readonly congestion: Congestion;
   /**
-   * The data on requests from which `countOutcomes` computes its counts. It is valid only until the
+   * The data about requests that `countOutcomes` takes as its input. It is valid only until the
    * simulation advances.
    */
   readonly requests: RequestSource;

@@ -6,8 +6,9 @@ import type { ModeSwitchResolver } from './resolve-intervention.ts';
 import { createServiceRandomSource } from './topology.ts';
 
 /**
- * Returns a function that prepares a switch of mode during a run. That function finds the new
- * protocol, and builds the transition that converts each replica to it.
+ * Returns a `ModeSwitchResolver`, which prepares a service's switch to another mode during a run.
+ * The resolver finds the new protocol, and builds the function that converts each replica to that
+ * protocol.
  */
 export function createModeSwitchResolver(
   scenario: Scenario,

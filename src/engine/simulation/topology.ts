@@ -141,8 +141,8 @@ function networkOf(
 
 /**
  * Returns a function that chooses which replica a client sends its requests to. The client keeps
- * its `usual` replica if no other is nearer, or if none is reachable. `turn` spreads clients over
- * replicas that are equally near.
+ * its `usual` replica if no other replica is nearer, or if no replica is reachable. If several
+ * replicas are equally near, `turn` picks one, so that clients spread over them.
  */
 function routerOf(
   { sites, fibres }: NetworkSpec,

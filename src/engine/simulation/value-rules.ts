@@ -4,8 +4,9 @@ import type { ResolvedService } from '../scenario/presets.ts';
 import type { EngineParts } from './plain-parts.ts';
 
 /**
- * Returns the initial value and the update function of each key that holds a single number, which
- * the checker uses to verify amounts. Other kinds of data are checked by their own invariants.
+ * Returns the rules with which the checker verifies amounts: each key's initial value and update
+ * function. Only keys that hold a single number have rules. Other kinds of data are checked by
+ * their own invariants.
  */
 export function valueRulesOf(
   services: readonly ResolvedService[],

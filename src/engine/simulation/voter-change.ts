@@ -51,9 +51,9 @@ const hasQuorum = (side: readonly ReplicaView[], groups: Groups): boolean =>
   );
 
 /**
- * If the service has lost its quorum because of the change, returns the new voters that are
- * unreachable. Returns an empty list if it still has a quorum, or if the previous voters would have
- * had none either.
+ * Returns the new voters that are unreachable, if the change of voters has left the service without
+ * a quorum. Returns an empty list if the service still has a quorum. The list is also empty if the
+ * previous voters would have had no quorum either.
  */
 export function unreachableVotersAfterChange(
   { request, previousVoters }: VoterChange,

@@ -9,9 +9,9 @@ import type { ReplicaId } from '../../model.ts';
 import type { DynamoConfig } from './types.ts';
 
 /**
- * The delay before a hedged request, which is a duplicate that is sent when a reply is slow. The
- * delay is longer than a round trip on the built-in city and country networks, so a request is
- * seldom hedged unless there is a fault.
+ * The delay before a coordinator hedges, which means sending a slow request to every live replica
+ * that has not answered. The delay is longer than a round trip on the built-in city and country
+ * networks, so a request is seldom hedged unless there is a fault.
  */
 export const HEDGE_DELAY_MICROS = SECOND / 10;
 

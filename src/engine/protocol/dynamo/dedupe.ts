@@ -1,6 +1,7 @@
 /**
- * Remembers each client's latest writes, so that a retry is not applied twice. Clients never retry older writes. Real
- * Dynamo-style stores do not deduplicate: they apply a retry again, with a new timestamp.
+ * Remembers each client's latest writes, so that a retry is not applied twice. Older writes can be
+ * forgotten, because clients never retry them. Real Dynamo-style stores do not deduplicate: they
+ * apply a retry again, with a new timestamp.
  */
 import { clientOf } from '../../model.ts';
 import type { ClientId, OperationId } from '../../model.ts';
@@ -13,7 +14,10 @@ const WRITES_PER_CLIENT = 16;
  * lookups.
  */
 export class RecentWrites {
-  /** For each client, its row in `rowHeaders` and `versions`. Rows are numbered in order of first appearance. */
+  /**
+   * Maps each client to its row number in `rowHeaders` and `versions`. Clients get their rows in
+   * the order in which they first appear.
+   */
   private rowOfClient = new Map<ClientId, number>();
   /** Two numbers per client: its highest write id at `2 * row`, and its write count at `2 * row + 1`. */
   private rowHeaders: number[] = [];

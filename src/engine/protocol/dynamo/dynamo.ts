@@ -118,8 +118,8 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
       measureRoundTrip(state, config, monotonicNow, input.from, input.message);
       if (input.message.upTo !== undefined)
         recordReceivedUpTo(state, input.from, input.message.upTo);
-      // Return early for a heartbeat from a live peer. Such heartbeats are half of all inputs, and
-      // need no reply.
+      // Return early for a heartbeat from a peer that is already considered alive. Such heartbeats
+      // are half of all inputs, and need no reply.
       if (isAlive(state, input.from) && !config.suspectByTimer) {
         state.heardAt[input.from] = monotonicNow;
         return;
@@ -196,7 +196,8 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
   numbers: numericFieldsOf,
 
   responsible: (state, key) => isOwner(state, key, state.self),
-  // Only the key's owners count towards a majority. Membership never changes, so its version (`since`) is 0.
+  // Only the key's owners count towards a majority. The owners never change, so `since` (the log
+  // index at which they took effect) is 0.
   deciders: (state, key) => ({ groups: [preferenceListOf(state.ring, key).owners], since: 0 }),
 
   facts(state) {

@@ -1,7 +1,7 @@
 /**
- * A local failure detector (Dynamo §4.8.3). It uses all-to-all heartbeats instead of gossip, and
- * suspects a peer that has sent nothing for too long. A false suspicion may fail a request or
- * create a needless hint, but is safe.
+ * A local failure detector (Dynamo §4.8.3). Every replica sends heartbeats to every other, instead
+ * of using gossip. A replica suspects a peer that has sent nothing for too long. A false suspicion
+ * may fail a request or create a needless hint, but never corrupts data.
  */
 import type { ReplicaId } from '../../model.ts';
 import { heartbeatFor, rerankPeersByDistance } from './round-trips.ts';

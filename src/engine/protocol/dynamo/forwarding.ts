@@ -1,6 +1,7 @@
 /**
- * Request forwarding (Dynamo §4.5): a replica that is not in a key's preference list forwards the request to the
- * nearest live replica that is.
+ * Implements request forwarding (Dynamo §4.5). A key's preference list names the replicas that
+ * should store the key. A replica that is not on the list forwards the request to the nearest live
+ * replica on it.
  */
 import { delegateEffects } from '../delegate-out.ts';
 import type { StepEffects, ReplicaId, Request } from '../../model.ts';
@@ -8,7 +9,7 @@ import { placementOf, regionLookupFor } from './placement.ts';
 import type { DynamoState, DynamoTypes, DynamoStep } from './types.ts';
 
 /**
- * Forwards a request to the nearest live replica on the key's preference list, if
+ * Forwards a request to the nearest live replica on the key's preference list. This happens only if
  * `membersCoordinate` is set and this replica is not on that list. Returns true if the request was
  * forwarded.
  */

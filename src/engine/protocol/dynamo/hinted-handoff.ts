@@ -1,6 +1,7 @@
 /**
- * Implements hinted handoff (Dynamo §4.6). A hint is a write that is kept for a replica that missed
- * it. The hint is sent when that replica seems alive, and deleted once it is acknowledged.
+ * Implements hinted handoff (Dynamo §4.6). When a replica misses a write, another replica keeps a
+ * copy for it, called a hint. The hint is sent when its target seems alive, and deleted once the
+ * target acknowledges it.
  */
 import { INITIAL_VERSION_ID } from '../../model.ts';
 import type { ReplicaId } from '../../model.ts';
@@ -57,9 +58,11 @@ export function onHandoffAck(step: DynamoStep, owner: ReplicaId, ids: readonly n
 
 /**
  * Stores a hint for a replica (`owner`) that missed a write. As in Cassandra, no hint is stored if
- * that replica has been down for longer than the hint window. The fallback replicas of a sloppy
- * quorum store hints without this check, because their hints count towards the write quorum. As a
- * simplification, the measured downtime resets when this replica restarts.
+ * `owner` has been down for longer than the hint window. As a simplification, the measured downtime
+ * starts again when this replica restarts.
+ *
+ * The fallback replicas of a sloppy quorum do not use this function. They must always store their
+ * hints, because those hints count towards the write quorum.
  */
 export function storeHintIfWithinWindow(
   step: DynamoStep,
@@ -73,8 +76,9 @@ export function storeHintIfWithinWindow(
 }
 
 /**
- * After a restart, resends every stored version to all peers, if staleness is tracked. The staleness bounds need to
- * know which writes each peer has, and this replica forgot that in the crash.
+ * After a restart, resends every stored version to all peers. This is done only if staleness is
+ * tracked. To bound staleness, a replica must know which writes each peer has, and the crash erased
+ * that knowledge.
  */
 export function resendAllAfterRestart(step: DynamoStep): void {
   const { state, config, now } = step;

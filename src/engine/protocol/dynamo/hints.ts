@@ -1,6 +1,6 @@
 /**
- * Stores a replica's hints for hinted handoff (Dynamo §4.6). A partition can create thousands, so inserts avoid a
- * linear scan.
+ * Stores a replica's hints, the writes that it keeps for unreachable replicas (hinted handoff,
+ * Dynamo §4.6). A partition can create thousands of hints, so adding a hint avoids a linear scan.
  */
 import { clientOf } from '../../model.ts';
 import type { ClientId, ReplicaId, VersionId } from '../../model.ts';
@@ -21,8 +21,8 @@ export const cloneHints = ({ list, highestHintedIds }: HintStore): HintStore => 
 export const hintIdOf = ({ value }: DynamoVersion): number => value.mark ?? value.id;
 
 /**
- * Finds the stored hint for `owner` that `version` would replace. That is a hint for the same write
- * or, for a CRDT, a hint for the same key.
+ * Finds the stored hint for `owner` that `version` would replace. Normally this is a hint for the
+ * same write. For a CRDT, it is any hint for the same key.
  */
 export function findMatchingHint(
   hints: HintStore,

@@ -30,9 +30,11 @@ function versionOf(
 }
 
 /**
- * Builds a replica's initial journal after a switch to Dynamo. The replica stores the keys that it
- * owns, and keeps the other keys as hints for their owners. If hinted handoff is on, the CRDT
- * values that the switch converted also become hints, so that they reach the peers sooner.
+ * Builds a replica's initial journal after its service switches to Dynamo. The replica stores the
+ * keys that it owns, and keeps the other keys as hints for their owners.
+ *
+ * Some CRDTs convert their value at a switch (see their `move` function). If hinted handoff is on,
+ * the converted values become hints too, so that they reach the peers sooner.
  */
 export function journalAfterSwitchToDynamo(
   self: ReplicaId,

@@ -40,8 +40,8 @@ export interface DynamoInspection extends ReplicaInspection {
   readonly versions: readonly InspectedVersion[];
   readonly keys: number;
   /**
-   * The latest timestamp that this replica had to set ahead of its clock, to make a write newer
-   * than a known version. It is 0 if that never happened.
+   * A replica sometimes has to stamp a write ahead of its clock, to make the write newer than a
+   * known version. This is the latest such timestamp, or 0 if there was none.
    */
   readonly raisedStamp: Micros;
   readonly hints: readonly (InspectedVersion & {
@@ -50,8 +50,8 @@ export interface DynamoInspection extends ReplicaInspection {
   })[];
   readonly hintCount: number;
   /**
-   * The Paxos acceptors with the highest ballots. This list is truncated for display, and so is
-   * `proposers`, which keeps the oldest entries.
+   * The Paxos acceptor states with the highest ballots. The list is truncated for display.
+   * `proposers` is truncated too, and keeps its oldest entries.
    */
   readonly acceptors: readonly InspectedAcceptor[];
   readonly acceptorCount: number;

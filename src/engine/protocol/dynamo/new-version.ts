@@ -62,7 +62,8 @@ function changeContext(
 
 /**
  * Applies an update to `read`, the version that the coordinator read, and returns the new version.
- * Returns a `ExceededLimit` object if the update would exceed a limit, or null if the update is declined.
+ * Returns an `ExceededLimit` object if the update would exceed a limit, or null if the update is
+ * declined.
  */
 export function applyUpdateToVersion(
   step: DynamoStep,
@@ -100,8 +101,9 @@ export function applyUpdateToCrdt(
 }
 
 /**
- * Returns a write's timestamp, which is later than any that this replica has issued. To withstand
- * clock skew, it is also later than the key's known versions, unless `rawTimestamps` is set or
+ * Returns the timestamp for a new write. It is later than every timestamp that this replica has
+ * issued. It is normally also later than the key's known versions, so that clock skew cannot make
+ * the write lose to them. This second rule is dropped if `rawTimestamps` is set or
  * `timestampSource` is `client`.
  */
 function nextStamp(

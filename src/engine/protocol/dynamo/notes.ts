@@ -12,7 +12,10 @@ export type PaxosNote =
   /** A proposer started a Paxos prepare round. `again` is true for every attempt but the first. */
   | (Attempt & { readonly kind: 'paxos-prepared'; readonly again: boolean })
   | (Attempt & { readonly kind: 'paxos-promised'; readonly by: readonly ReplicaId[] })
-  /** The proposer learned of an earlier proposal that was accepted but perhaps not committed, and proposes it again. */
+  /**
+   * The proposer learned of an earlier proposal that was accepted but perhaps not committed. It now
+   * proposes the earlier value again.
+   */
   | (Attempt & { readonly kind: 'paxos-finishing'; readonly version: VersionId })
   /** The proposer found that an earlier Paxos attempt had already decided this operation. */
   | (Attempt & { readonly kind: 'paxos-recognised' })
@@ -32,7 +35,10 @@ export type PaxosNote =
       readonly kind: 'paxos-lost';
       readonly round: 'prepare' | 'propose';
       readonly higher: Ballot;
-      /** Set if the proposer gives up, because a minority has accepted its proposal. */
+      /**
+       * Set if the proposer gives up because only a minority of the acceptors accepted its
+       * proposal.
+       */
       readonly isPartial?: true;
     });
 
@@ -94,7 +100,10 @@ export type DynamoNote =
       readonly version: VersionId;
       readonly replicas: readonly ReplicaId[];
     }
-  /** Last-write-wins discarded a version that the winning write had not seen. */
+  /**
+   * Last-write-wins discarded a version. The winning write was made without knowledge of that
+   * version.
+   */
   | {
       readonly kind: 'superseded';
       readonly key: Key;

@@ -1,7 +1,7 @@
 /**
  * Chooses the replicas that an operation is sent to. With a strict quorum, they are the key's
- * owners. With a sloppy quorum (Dynamo §4.6), they are the first n live replicas on the hash ring,
- * so a fallback replica takes the place of each owner that is down.
+ * owners. With a sloppy quorum (Dynamo §4.6), they are the first n live replicas on the hash ring.
+ * Each owner that is down is then replaced by another replica, called a fallback.
  */
 import { hashIntegers } from '../../causality/hash.ts';
 import type { Key, OperationId, ReplicaId } from '../../model.ts';
@@ -83,7 +83,8 @@ export function placeReplicas(
  * be alive. The result is cached.
  */
 export function placementOf({ state, config }: DynamoStep, key: Key): KeyPlacement {
-  // A mode switch may keep the replica's state but change its read and write levels, so clear the placement cache.
+  // Clear the placement cache if the configuration has changed. A mode switch may keep the
+  // replica's state but change its read and write consistency levels.
   if (state.placementConfig !== config) {
     state.placementConfig = config;
     state.placements = new Map();
@@ -158,7 +159,10 @@ export function replicasToContact(
   return pickMinimalQuorum(required[phase], shuffled(liveReplicas, by), regionLookupFor(config));
 }
 
-/** Shuffles deterministically by hashing `by`, since protocol code has no random number source. */
+/**
+ * Shuffles `replicas` in an order that is determined by a hash of `by`. Protocol code has no source
+ * of random numbers.
+ */
 function shuffled(replicas: readonly ReplicaId[], by: readonly number[]): readonly ReplicaId[] {
   const draws = new Map(replicas.map((replica) => [replica, hashIntegers([...by, replica])]));
   return replicas.toSorted((a, b) => draws.get(a)! - draws.get(b)!);

@@ -18,8 +18,9 @@ export function findStaleReplicas(
 }
 
 /**
- * Writes `newest` to the `stale` replicas, and returns the stale replicas other than this one. Pass
- * 0 as `operation` if no acknowledgement is needed.
+ * Writes `newest` to the `stale` replicas. Returns the replicas that were sent a message, which
+ * excludes this replica. `operation` is the read that waits for their acknowledgements, or 0 if
+ * none are needed.
  */
 export function sendReadRepair(
   step: DynamoStep,

@@ -1,6 +1,7 @@
 /**
- * Once a second, a replica of an escrow CRDT (bounded counter) transfers spending rights to live peers. Transfers
- * are persisted before they are sent, and anti-entropy repairs lost messages.
+ * Rebalances an escrow CRDT (a bounded counter), in which each replica may spend only its own
+ * share. Once a second, a replica transfers spending rights to live peers. A transfer is persisted
+ * before it is sent. If its message is lost, anti-entropy delivers the transfer later.
  */
 import type { Micros } from '../../model.ts';
 import { isAlive } from './failure-detector.ts';

@@ -1,7 +1,8 @@
 /**
- * Consistent hashing (Dynamo §4.2, §4.3). A key's owners are the first n distinct replicas clockwise from its
- * hash, or the first few in each region (§4.6; Cassandra's NetworkTopologyStrategy). The replicas after them are
- * its fallbacks.
+ * Consistent hashing (Dynamo §4.2, §4.3). A key's owners are the first n distinct replicas on the
+ * ring, going clockwise from the key's hash. With per-region replication, they are the first few in
+ * each region (§4.6; Cassandra's NetworkTopologyStrategy). The remaining replicas are the key's
+ * fallbacks, which can stand in for an owner that is down.
  */
 import { hashText32 } from '../../causality/hash.ts';
 import type { Key, ReplicaId } from '../../model.ts';

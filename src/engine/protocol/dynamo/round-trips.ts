@@ -1,8 +1,10 @@
 /**
- * Measures the round-trip time to each peer, so that a coordinator can ask the nearest replicas, as
- * Cassandra's dynamic snitch does. Heartbeats echo timestamps (RFC 7323), and the times are
- * smoothed as in TCP (RFC 6298, section 2). Unlike this model, the real snitch times reads, so it
- * also detects slow hosts.
+ * Measures the round-trip time to each peer, so that a coordinator can ask the nearest replicas.
+ * Heartbeats echo timestamps (RFC 7323), and the measured times are smoothed as in TCP (RFC 6298,
+ * section 2).
+ *
+ * Cassandra's "dynamic snitch" has the same purpose. It measures the latency of reads instead of
+ * heartbeats, so unlike this model it also detects slow hosts.
  */
 import type { Micros, ReplicaId } from '../../model.ts';
 import { tracksStaleness, deliveredUpToTime } from './staleness-bounds.ts';
@@ -69,8 +71,9 @@ export function proximityRankOf(
 }
 
 /**
- * Re-ranks the peers if their order by round-trip time has changed. Differences within jitter are ignored, because
- * re-ranking clears the placement cache.
+ * Re-ranks the peers if their order by round-trip time has changed. Differences that jitter could
+ * explain are ignored, because each re-ranking discards the cached choice of replicas for every
+ * key.
  */
 export function rerankPeersByDistance(state: DynamoState): void {
   if (isInOrder(state)) return;

@@ -57,8 +57,8 @@ export const DYNAMO_SAFEGUARDS = [
   },
   {
     id: 'hedgedRequests',
-    // Hedging is off by default. If the scenario does not set it, return null (not applicable)
-    // instead of reporting that it was switched off.
+    // Hedging is off by default. If the scenario does not set `hedgeAfter`, nobody switched hedging
+    // off, so return null (not applicable) instead of false.
     isOn: ({ hedgeAfter }, { read, write }) =>
       hedgeAfter === undefined || [read, write].every((level) => isOne(level) || isSerial(level))
         ? null

@@ -25,8 +25,8 @@ const mayTimeOutOrResend = ({ mayTimeOut, mayResend }: SearchViewContext): boole
   mayTimeOut || mayResend;
 
 /**
- * Returns true for a write whose client already has its reply. Further acknowledgements then decide
- * only which replicas get a hint at the timeout.
+ * Returns true for a write whose client already has its reply. Further acknowledgements of such a
+ * write matter little: they only decide which replicas get a hint when the write times out.
  */
 const isSettled = (coordination: CoordinatedOperation): boolean =>
   coordination.kind === 'writing' && coordination.hasReplied;
@@ -58,19 +58,19 @@ function awaitedIn({ coordinations, paxos, placementConfig }: DynamoState): stri
 }
 
 /**
- * Defines which parts of a Dynamo replica's state the search for bugs compares, to recognize a
- * state that it has already explored.
+ * Defines how the search for bugs compares the states of Dynamo replicas, in order to skip states
+ * that it has already explored.
  */
 export const dynamoSearchView: SearchView = {
   fields: {
     // Ignore constants, caches, and fields that are only used for display.
     ...ignoreFields('ring', 'peers', 'placements', 'placementConfig', 'changedKeys', 'raisedStamp'),
     ...ignoreFields('answeredBy', 'readFrom', 'gathered', 'storedAt'),
-    // Ignore latencies and ages. They affect nothing in a searched run, in which every replica is
-    // asked and staleness is not bounded.
+    // Ignore latencies and ages. They have no effect during the search, because its runs always ask
+    // every replica and do not bound staleness.
     ...ignoreFields('readTimes', 'peerRoutes', 'peersByDistance', 'sentAt', 'echo', 'held'),
     ...ignoreFields('startedAt', 'startedAtWallClock', 'receivedUpTo', 'stalenessBound'),
-    // Ignore when a peer was last heard from. Searched runs suspect a peer through a timer
+    // Ignore when a peer was last heard from. The search's runs use a timer to suspect a peer
     // (`suspectByTimer`), so nothing reads this time.
     ...ignoreFields('heardAt'),
     stamp: ([time, replica]: Stamp, { order }) => [order(time), replica],

@@ -41,21 +41,22 @@ export interface DynamoScenarioSettings {
   /** A replica that is silent for this long is suspected to be down. */
   suspectAfter?: Micros;
   /**
-   * If true, each peer has its own timer, which restarts on every message from that peer. The peer
-   * is suspected when the timer fires. If false, a replica checks for unresponsive peers whenever
-   * it sends its heartbeats.
+   * How a replica detects unresponsive peers. If true, it keeps one timer per peer, and restarts
+   * the timer on every message from that peer. The peer is suspected when its timer fires. If
+   * false, the replica checks all peers whenever it sends its heartbeats.
    */
   suspectByTimer?: boolean;
   heartbeat?: Micros;
   timestampSource?: 'coordinator' | 'client';
   /**
-   * If true, a coordinator timestamps a write from its clock alone. The new write can then lose to a version with a
-   * later timestamp that the coordinator already stores.
+   * If true, a coordinator timestamps a write from its clock alone. If the coordinator already
+   * stores a version with a later timestamp, the new write then loses to that version.
    */
   rawTimestamps?: boolean;
   /**
-   * If true, a restart forgets the last timestamp that the replica issued, as in Cassandra, which keeps it only in
-   * memory (`ClientState.lastTimestampMicros`). A clock that was set back then gives new writes older timestamps.
+   * If true, a replica forgets its last issued timestamp when it restarts. If its clock was set
+   * back, new writes then get older timestamps than earlier writes. Cassandra behaves this way,
+   * because it keeps that timestamp only in memory (`ClientState.lastTimestampMicros`).
    */
   volatileTimestamps?: boolean;
   /**
@@ -70,8 +71,9 @@ export interface DynamoScenarioSettings {
    */
   coordinator?: 'member' | 'any-replica' | 'outside';
   /**
-   * How long a read or a blocking read repair waits before trying more replicas. Absent or 0 means never. A value from
-   * "50p" to "99.9p" means that percentile of the coordinator's recent read latencies.
+   * How long a read or a blocking read repair waits before trying more replicas. If this is absent
+   * or 0, no more replicas are tried. A string from "50p" to "99.9p" sets the delay to that
+   * percentile of the coordinator's recent read latencies.
    */
   speculativeRetry?: Micros | Percentile;
   /** How long a read or a write waits before asking every replica that has not answered. Absent or 0 means never. */
@@ -103,8 +105,8 @@ export interface DynamoScenarioSettings {
    */
   contentionBackoff?: Micros;
   /**
-   * The time after a request's arrival beyond which Paxos tries no new ballot. If this is absent,
-   * Paxos keeps trying until `writeTimeout`.
+   * How long Paxos keeps trying new ballots for a request, counted from the request's arrival. If
+   * this is absent, Paxos keeps trying until `writeTimeout`.
    */
   contentionTimeout?: Micros;
   /**
@@ -159,8 +161,8 @@ true satisfies AreTypesIdentical<
 >;
 
 /**
- * Rejects the staleness settings (`reportsStaleness`, `maxAge`) unless every host stores every key,
- * which they require.
+ * Rejects the staleness settings (`reportsStaleness`, `maxAge`) if some host does not store every
+ * key. Staleness can be tracked only with a full copy on every host.
  */
 function checkStalenessSettings(
   { settings, hosts }: ProtocolSetup,

@@ -2,8 +2,8 @@
  * Computes an upper bound on how stale a replica's data can be.
  *
  * Each replica tracks which of its writes each peer has not yet acknowledged. In every heartbeat,
- * it sends the peer a time up to which that peer has all of its writes. A replica's staleness is
- * the age of the oldest such time that it has from its peers.
+ * it tells the peer: "you have all my writes up to time T". The peer takes the oldest T that it has
+ * from any replica. The time since that T is the bound on the peer's staleness.
  *
  * The bound tolerates clock skew but not clock drift. It assumes that every replica stores all
  * keys, and that no replica loses an acknowledged write.

@@ -1,6 +1,7 @@
 /**
- * A Dynamo replica's local storage: the versions of the keys that it owns, the hints that it keeps
- * for other replicas, and the journal records from which both are rebuilt after a crash.
+ * A Dynamo replica's local storage. It holds the versions of the keys that the replica owns, and
+ * the hints (missed writes) that it keeps for other replicas. After a crash, both are rebuilt from
+ * the journal.
  */
 
 import { INITIAL_STAMP, compareVersions } from '../../causality/stamp.ts';
@@ -114,8 +115,9 @@ export function applyVersion(
 }
 
 /**
- * Stores a merged CRDT version. Always syncs to disk before replying: a replica that lost its own change in a crash
- * could reuse that change's sequence number.
+ * Stores a merged CRDT version. The version is always synced to disk before any reply is sent.
+ * Otherwise the replica could lose its own change in a crash, and then reuse that change's sequence
+ * number.
  */
 function storeJoined(step: DynamoStep, version: DynamoVersion): void {
   const { state, config, out } = step;
@@ -194,8 +196,8 @@ export function replayJournalRecord(state: DynamoState, record: DynamoJournalRec
 }
 
 /**
- * While a skewed clock reads less than zero, timestamps count up from 1 µs instead. A timestamp
- * below this limit is assumed to come from that counter.
+ * A skewed clock can read less than zero. While it does, the replica takes its timestamps from a
+ * counter that starts at 1 µs. Any timestamp below this limit is assumed to come from that counter.
  */
 const MAX_COUNTED_STAMP = 1000;
 
@@ -205,10 +207,10 @@ function recordSeen(state: DynamoState, version: DynamoVersion): boolean {
   const context = state.contexts.get(key) ?? EMPTY_VERSION_VECTOR;
   const all = joinVectors(context, vector);
   if (all !== context) state.contexts.set(key, all);
-  // Keep `lastStamp` at or above every timestamp that this replica has issued, so that none is
-  // reused after a crash. With `volatileTimestamps`, a crash is meant to forget them. Even then,
-  // restore the small counter values that were used while the clock read less than zero, because a
-  // real clock would still have ordered those writes.
+  // Keep `lastStamp` at or above every timestamp that this replica has issued, so that no timestamp
+  // is reused after a crash. With `volatileTimestamps`, a crash is meant to forget the issued
+  // timestamps. Those below `MAX_COUNTED_STAMP` are restored even then. They come from a counter
+  // that stands in for a negative clock, and a real clock would have kept those writes in order.
   const issued = vector[state.self] ?? 0;
   if (!state.placementConfig.volatileTimestamps || issued < MAX_COUNTED_STAMP)
     state.lastStamp = Math.max(state.lastStamp, issued);

@@ -68,9 +68,9 @@ export interface DynamoConfig {
   /** A replica that is silent for longer than this is suspected to be down. */
   readonly suspectAfter: Micros;
   /**
-   * How writes are timestamped. With `coordinator`, the timestamp is later than any that the
-   * coordinator stores for the key. With `client`, it comes from the coordinator's clock alone, and
-   * ties are broken by client id.
+   * How writes are timestamped. With `coordinator`, a write's timestamp is later than that of any
+   * version that the coordinator stores for the key. With `client`, the timestamp comes from the
+   * coordinator's clock alone, and ties are broken by client id.
    */
   readonly timestampSource: 'coordinator' | 'client';
   /** If true, writes get the coordinator's clock time even when a stored timestamp is later, as in Cassandra. */
@@ -98,11 +98,14 @@ export interface DynamoConfig {
   /** If true, only replicas on a key's preference list coordinate; others forward the request. */
   readonly membersCoordinate: boolean;
   /**
-   * When a slow read asks one more replica: after a fixed delay, or at a percentile of recent read latency. 0 means
-   * never.
+   * How long a read waits before it asks one more replica. This is a fixed delay, or a percentile
+   * of recent read latencies. 0 means that it never asks another.
    */
   readonly speculativeRetry: Micros | Percentile;
-  /** When a slow read or write asks every replica that has not answered. 0 means never. */
+  /**
+   * How long a read or write waits before it asks every replica that has not answered. 0 means that
+   * it never does so.
+   */
   readonly hedgeAfter: Micros;
   /**
    * When the commit log is synced to disk: before a write is acknowledged (`batch`), or later
@@ -167,8 +170,8 @@ export interface HintStore {
   /** All hints, oldest first. */
   list: Hint[];
   /**
-   * The highest write id stored as a hint so far, for each target replica and client. A hint with a
-   * higher id cannot be a duplicate, so adding it needs no search.
+   * For each target replica and client, the highest write id that has been stored as a hint. A new
+   * hint with a higher id cannot be a duplicate, so it can be added without searching `list`.
    */
   readonly highestHintedIds: Map<ClientId, VersionId>[];
 }
@@ -186,8 +189,9 @@ export interface Heartbeat {
   readonly kind: 'heartbeat';
   readonly sentAt: Micros;
   /**
-   * Measures the round trip: `echo` is the `sentAt` of the last heartbeat received from the peer (null if none), and
-   * `held` is the time since that heartbeat arrived.
+   * `echo` and `held` let the receiver measure the round trip. `echo` is the `sentAt` of the
+   * receiver's own last heartbeat to reach the sender, or null if none has. `held` is the time from
+   * that heartbeat's arrival until this one was sent.
    */
   readonly echo: Micros | null;
   readonly held: Micros;
@@ -379,7 +383,10 @@ export interface DynamoState {
   readonly peers: readonly ReplicaId[];
   readonly ring: Ring;
   readonly store: Map<Key, DynamoVersion>;
-  /** For each key, the merged version vector of all versions of that key that this replica has ever held. */
+  /**
+   * For each key, a version vector that covers every version of the key that this replica has ever
+   * held.
+   */
   readonly contexts: Map<Key, VersionVector>;
   /** Hints for other replicas, stored apart from `store` (Dynamo §4.6). */
   readonly hints: HintStore;
@@ -405,8 +412,8 @@ export interface DynamoState {
   readonly passedOnBy: Map<OperationId, ReplicaId>;
   lastStamp: Micros;
   /**
-   * The latest timestamp that was set ahead of the clock, to make a write newer than a known
-   * version. It is used only for the explanation that the page shows.
+   * A replica sometimes has to stamp a write ahead of its clock, to make the write newer than a
+   * known version. This is the latest such timestamp. It is used only for an explanation in the UI.
    */
   raisedStamp: Micros;
   readonly heardAt: Micros[];

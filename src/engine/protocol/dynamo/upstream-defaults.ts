@@ -1,6 +1,6 @@
 /**
- * Lists where the simulator's defaults differ from the Dynamo paper's. Settings outside the paper are compared with
- * Cassandra's defaults.
+ * Lists the simulator's default settings that differ from the Dynamo paper. Settings that the paper
+ * does not cover are compared with Cassandra's defaults.
  */
 import { isSerial } from '../../validation/level.ts';
 import type { ProtocolSetup, UpstreamDefault, UpstreamSettings } from '../record.ts';
@@ -110,8 +110,9 @@ export const DYNAMO_UPSTREAM_DEFAULTS = [
     sets: { own: { hintInterval: 10_000_000, handOffAt: 'interval' } },
   },
   {
-    // In Cassandra, a Paxos proposer that loses sleeps for `nextInt(100)` ms, however often it has
-    // lost (StorageProxy.doPaxos).
+    // In Cassandra, a Paxos proposer that loses to a higher ballot sleeps for a random time below
+    // 100 ms. The range does not grow after repeated losses (`nextInt(100)` in
+    // StorageProxy.doPaxos).
     id: 'backoff',
     modes: ['ap', 'tunable'],
     whose: 'cassandra',
@@ -150,8 +151,8 @@ const USUAL_REPLICATION = 3;
 
 /**
  * Returns settings that store each key on three replicas, in total or in each region. Returns null
- * if that would be too few, because staleness tracking needs a copy on every host or because a
- * configured quorum is larger.
+ * if three replicas would be too few. That is the case if a configured quorum is larger, or if
+ * staleness tracking needs a copy on every host.
  */
 function threeReplicas(
   setup: ProtocolSetup,

@@ -66,8 +66,9 @@ export function serviceMicros(message: DynamoMessage, unit: Micros): Micros {
 }
 
 /**
- * Returns the reply to a forwarded request that was rejected by a full queue, or null for any other
- * message. The request never ran, so it definitely failed.
+ * Returns the reply to send when a full queue rejects `message`. Only a forwarded request gets a
+ * reply, and the result is null for other messages. The request never ran, so the reply reports a
+ * definite failure.
  */
 export function overloadReplyTo(message: DynamoMessage): DynamoMessage | null {
   if (message.kind !== 'pass-on') return null;

@@ -5,9 +5,15 @@ export type NakamotoMessage =
   | Transaction
   /** Carries a newly mined block, or the blocks requested by `get-blocks`, oldest first. */
   | { readonly kind: 'blocks'; readonly blocks: readonly LedgerBlock[] }
-  /** The sender's height and mempool. Sent at every heartbeat, so it both relays and rebroadcasts transactions. */
+  /**
+   * The sender's chain height and mempool (its pending requests). This message is sent at every
+   * heartbeat, so it also serves to relay and rebroadcast transactions.
+   */
   | { readonly kind: 'tip'; readonly height: number; readonly requests: readonly Request[] }
-  /** Requests missing blocks. `locator` samples the sender's chain, newest first, to find a common ancestor. */
+  /**
+   * Asks for missing blocks. `locator` lists some of the blocks in the sender's chain, newest
+   * first, so that the receiver can find a common ancestor.
+   */
   | { readonly kind: 'get-blocks'; readonly locator: readonly BlockId[] };
 
 export type NakamotoNote =

@@ -1,12 +1,13 @@
 /**
  * Implements longest-chain consensus, following section 5 of Nakamoto, "Bitcoin: A Peer-to-Peer
- * Electronic Cash System" (2008). The comments that mention a step quote that section.
+ * Electronic Cash System" (2008). Where a comment below mentions a numbered step, it quotes that
+ * section.
  *
- * Every replica collects requests in its mempool and mines blocks on top of the longest chain that
+ * Every replica collects requests in its mempool, and mines blocks on top of the longest chain that
  * it knows. Proof of work is modelled as a timer with an exponential delay, and every miner is
- * honest. A write is answered once its block has enough confirmations. This is never final: after a
- * partition, a longer chain can replace confirmed blocks, whose requests then return to the
- * mempool.
+ * honest. A write is answered once its block has enough confirmations. Even then the write is not
+ * final. After a partition, a longer chain can replace confirmed blocks, and their requests return
+ * to the mempool.
  */
 import type {
   LogBranchInspector,
@@ -346,7 +347,8 @@ function chainOnDisk(journal: readonly NakamotoTypes['Record'][]): LedgerBlock[]
 }
 
 const branches: LogBranchInspector<NakamotoTypes> = {
-  // All forks rank equally, since any could still become the longest. A payment counts as lost only if no fork has it.
+  // All forks rank equally, because any of them could still become the longest chain. As a result,
+  // a payment counts as lost only if no fork has it.
   rank: () => 1,
   operations: ({ state, journal }, from) =>
     requestIdsIn((state?.chain.map(({ block }) => block) ?? chainOnDisk(journal)).slice(from)),

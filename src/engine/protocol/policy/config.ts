@@ -46,7 +46,7 @@ export const activeRules = (policy: PolicySettings | undefined): readonly Policy
 
 /**
  * Returns the interval between health checks. It is a third of the shortest failure-detection
- * timeout (`silentAfter`), so that reachable peers never time out.
+ * timeout (`silentAfter`), so that a reachable peer is never mistaken for a silent one.
  */
 export const healthCheckInterval = (policy: PolicySettings | undefined): Micros =>
   Math.min(

@@ -5,8 +5,8 @@ import type { PolicyConfig, ResolvedPolicyRule } from './config.ts';
 import type { PolicyMeasurements } from './notes.ts';
 
 /**
- * Counters for one interval between rule evaluations. `timelyReplies` and `lateReplies` count peers' replies; an
- * overdue reply counts as late.
+ * Counters for one interval between evaluations of the rules. `timelyReplies` and `lateReplies`
+ * count the replies from peers. A reply that is overdue counts as late, even if it has not arrived.
  */
 interface MonitorInterval {
   readonly since: Micros;
@@ -20,8 +20,8 @@ export interface PolicyMonitor {
   /** The intervals in the averaging window, oldest first. Only the last is still being updated. */
   readonly intervals: MonitorInterval[];
   /**
-   * For each peer, the time at which its last message arrived. `pendingRequestTimes` holds, for
-   * each peer, the send times of the requests that it has not answered.
+   * For each peer, the time at which its last message arrived. `pendingRequestTimes` records when
+   * each unanswered request to that peer was sent.
    */
   readonly heardAt: Micros[];
   readonly pendingRequestTimes: Map<OperationId, Micros>[];
@@ -80,7 +80,10 @@ export function recordPeerReply(
   intervals.at(-1)![now - sentAt > lateAfter ? 'lateReplies' : 'timelyReplies']++;
 }
 
-/** Ends the monitoring interval. Returns recent averages of requests per second and of the fraction of late replies. */
+/**
+ * Ends the current monitoring interval. Returns two averages over the recent intervals: the
+ * requests per second, and the fraction of replies that were late.
+ */
 function closeInterval(
   { pendingRequestTimes, intervals }: PolicyMonitor,
   config: PolicyConfig,

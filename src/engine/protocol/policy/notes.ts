@@ -37,8 +37,8 @@ export interface PolicyNote {
 }
 
 /**
- * A keep-alive message. It is sent to a peer that has had no other message recently, so that a peer
- * that receives nothing can assume a fault.
+ * A keep-alive message. A replica sends it to each peer to which it has sent nothing else recently.
+ * A peer that receives nothing at all can then assume a fault.
  */
 export interface HealthCheck {
   readonly kind: 'health-check';

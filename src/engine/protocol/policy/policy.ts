@@ -79,8 +79,8 @@ function evaluate(policy: PolicyState, config: PolicyConfig, now: Micros, out: E
 }
 
 /**
- * Returns the input for the membership change or forced takeover that a newly active rule asks for,
- * if any.
+ * A newly active rule may ask for a membership change or a forced takeover. Returns the input that
+ * makes the protocol carry it out, if there is one.
  */
 function commandFor(
   protocol: Protocol<ProtocolTypes>,
@@ -95,8 +95,8 @@ function commandFor(
   if (protocol.facts(state).role !== 'leader')
     return { kind: 'takeover', now, steady, members, delay: rule.delay ?? 0 };
   if (protocol.deciders(state, '').groups.join(' ') === members.join()) return undefined;
-  // This replica is already the leader, so the forced takeover only changes the voters. `yields` gives priority to a
-  // concurrent takeover by another replica.
+  // This replica is already the leader, so the forced takeover only changes the voters. If another
+  // replica takes over at the same time, `yields` lets the other replica win.
   return { kind: 'takeover', now, steady, members, delay: 0, yields: true };
 }
 

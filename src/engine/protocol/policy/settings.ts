@@ -19,7 +19,10 @@ interface RuleCondition {
   load?: number;
   /** The fraction of this replica's requests to its peers that were not answered within `lateAfter`. */
   late?: number;
-  /** Matches if at least this many peers, or all the listed hosts, have not been heard from for `silentAfter`. */
+  /**
+   * A number of peers, or a list of hosts. The condition is met if at least that many peers, or all
+   * the listed hosts, have sent nothing for the duration `silentAfter`.
+   */
   silent?: number | string[];
   silentAfter?: Micros;
 }

@@ -1,6 +1,6 @@
 /**
- * Implements admission control. A request is refused if a service that it needs has an open circuit
- * breaker or has reached its rate limit.
+ * Implements admission control for a service that calls other services. A request is refused if it
+ * needs a service whose circuit breaker is open, or whose rate limit has been reached.
  */
 import type { ServiceCall, CallResult } from '../../datatypes/record.ts';
 import { parentOperation } from '../../model.ts';
@@ -23,7 +23,7 @@ export interface AdmissionState {
 
 interface AdmissionGuards {
   readonly breaker: BreakerSettings | undefined;
-  /** Rate limits in requests per second, keyed by the downstream service that the requests need. */
+  /** The rate limit for each called service, in requests per second. */
   readonly rateLimits: Readonly<Record<string, number>> | undefined;
   /** Returns true if an admitted operation may still get a reply or time out. */
   readonly isUnderWay: (operation: OperationId) => boolean;

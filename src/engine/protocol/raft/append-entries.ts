@@ -165,8 +165,8 @@ export function onAppendEntriesReply(
 }
 
 /**
- * Called once the leader has synced its log to disk up to `record`. Its own copy of those entries then counts towards
- * the commit quorum.
+ * Called once the leader has synced its log to disk up to `record`. From then on, the leader counts
+ * towards the quorum that commits those entries.
  */
 export function onLogSynced(
   state: RaftState,
@@ -176,7 +176,8 @@ export function onLogSynced(
   const { role: lead, self, term } = state;
   if (lead.kind !== 'leader' || record.kind !== 'entries') return;
   const { from, entries } = record;
-  // Ignore a record from an earlier term: another leader may have truncated it since.
+  // Ignore a record from an earlier term. Since then, another leader may have removed its entries
+  // from this replica's log.
   if (entries[0]!.term !== term) return;
   const match = from + entries.length - 1;
   lead.progress[self]!.match = match;
@@ -199,7 +200,8 @@ function commitUpTo(
   if (match <= state.commitIndex) return false;
   advanceCommit(state, lead, context);
   if (state.commitIndex < lastIndex(state.log)) return false;
-  // Followers normally learn the commit index from the next append. No entries are pending, so send it now.
+  // Followers normally learn the new commit index from the next AppendEntries message. No entries
+  // are waiting to be sent, so send the commit index on its own now.
   replicate(state, lead, context, serves);
   return true;
 }

@@ -1,8 +1,10 @@
 /**
  * Checks of the invariants that every step of a Raft replica must preserve (Figures 2 and 3 of the
- * Raft paper). They are switched on by run/assertions.ts, so the page's bundle contains the call to
- * the checks but not their code. A restart is not a step, so it may lower the commit index and lose
- * what was not synced.
+ * Raft paper). A step is the handling of one input. A restart is not a step, so it may lower the
+ * commit index and lose unsynced data.
+ *
+ * Only run/assertions.ts switches the checks on. The app's bundle therefore contains the call to
+ * the checks, but not the checks themselves.
  */
 import type { FailAssertion } from '../../model.ts';
 import { lastIndex, termAt } from './log.ts';
@@ -35,8 +37,8 @@ function brokenBy(before: Facts, after: Facts, { log }: RaftState): string | nul
   if (after.lastApplied > after.commitIndex) return 'only-committed-entries-are-applied';
   if (after.commitIndex > after.lastIndex) return 'commit-index-is-within-the-log';
   if (after.epoch < before.epoch) return 'epoch-never-goes-back';
-  // Skip the remaining checks if the epoch has advanced. A replica that learns of a forced takeover
-  // adopts the new leader's term and log, whatever it had before.
+  // A higher epoch means that the replica has learned of a forced takeover. It then adopts the new
+  // leader's term and log, whatever it had before, so skip the remaining checks.
   if (after.epoch > before.epoch) return null;
   if (after.term < before.term) return 'term-never-goes-back';
   if (after.commitIndex < before.commitIndex) return 'commit-index-never-goes-back';

@@ -1,8 +1,9 @@
 /**
- * Implements circuit breakers (Nygard, "Release It!", 2007). After several consecutive timeouts of
- * a service, its breaker opens. New requests that need the service are then refused, while requests
- * in progress still call it. After a pause, the breaker is half-open and admits one trial request.
- * A reply to that request closes the breaker, and a timeout opens it again.
+ * Implements circuit breakers (Nygard, "Release It!", 2007). After several calls to a service time
+ * out in a row, the service's breaker opens. New requests that need the service are then refused,
+ * but requests already in progress still call it. After a pause, the breaker becomes half-open and
+ * admits one trial request. If the trial gets a reply, the breaker closes. If the trial times out,
+ * the breaker opens again.
  */
 import type { Micros, OperationId } from '../../model.ts';
 import type { PendingServiceCalls } from '../record.ts';
@@ -76,8 +77,8 @@ export function admitThroughBreakers(
     (breaker.trialRequest !== undefined && isUnderWay(breaker.trialRequest));
   if (known.some(([, breaker]) => blocksRequests(breaker))) return null;
   if (known.length === 0) return breakers;
-  // The breakers are half-open, so let this request through as a trial. Block others for another `pause`, or until the
-  // trial gets a reply.
+  // The breakers are half-open, so let this request through as a trial. Block other requests until
+  // the trial gets a reply, or another `pause` has passed.
   const tried = known.map(
     ([service, breaker]) =>
       [service, { ...breaker, nextTrialAt: now + pause, trialRequest: id }] as const,

@@ -1,7 +1,7 @@
 /**
- * Wraps Raft for a service that calls other services. The replicated state determines which calls are pending, so a new
- * leader can repeat them with the same ids. Replies and timeouts go through the log too, so that all leaders agree on
- * each call's outcome.
+ * Wraps Raft for a service that calls other services. The replicated state determines which calls
+ * are pending, so a new leader can repeat those calls with the same ids. The calls' replies and
+ * timeouts are written to the Raft log, so that successive leaders agree on each call's outcome.
  */
 import type { DataKindLookup, CallResult } from '../../datatypes/record.ts';
 import { parentOperation } from '../../model.ts';
@@ -49,15 +49,15 @@ interface CallingState extends RaftState, AdmissionState {
 }
 
 /**
- * Returns true if the replica is a leader that has committed an entry in its term, and so knows all
- * earlier commits.
+ * Returns true if the replica is the leader and has committed an entry in its own term. Such a
+ * leader knows every entry that earlier leaders committed.
  */
 const isEstablishedLeader = ({ role, log, commitIndex, term }: RaftState): boolean =>
   role.kind === 'leader' && termAt(log, commitIndex) === term;
 
 /**
- * Returns true if the operation is in progress and is sure to end, because this leader is
- * committing it or because it waits for a service call that has a timeout.
+ * Returns true if the operation is in progress and is sure to end. That is the case if this leader
+ * is committing the operation, or if the operation waits for a service call with a timeout.
  */
 function isUnderWay({ role, outboundCalls }: CallingState, operation: OperationId): boolean {
   if (role.kind === 'leader' && role.writes.has(operation)) return true;

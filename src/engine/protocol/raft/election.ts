@@ -38,9 +38,9 @@ export function onElectionTimeout(state: RaftState, context: RaftContext): void 
 }
 
 /**
- * Returns true if this replica may start an election. Any voter may. So may a removed voter until
- * its removal commits, because it may be needed to commit that change (dissertation 4.2.2, Figure
- * 4.6).
+ * Returns true if this replica may start an election. Every voter may do so. A removed voter may
+ * also do so until its removal commits, because the removal may be unable to commit without it
+ * (dissertation 4.2.2, Figure 4.6).
  */
 const mayCampaign = ({ self, configuration, commitIndex }: RaftState): boolean =>
   configuration.index > commitIndex || configuration.groups.some((group) => group.includes(self));
@@ -142,7 +142,8 @@ export function onRequestVote(
   message: Message<'request-vote'>,
 ): void {
   const { config, out } = context;
-  // A replica that recently heard from a leader refuses to vote. Leader leases are safe only because of this.
+  // A replica that recently heard from a leader refuses to vote. Leader leases depend on this rule,
+  // because it stops a new leader from being elected while a lease is valid.
   const isSticky = config.stickyLeader && config.checkQuorum && message.term > state.term;
   const isLoyalToLeader =
     !message.transfer && (config.lease > 0 || isSticky) && hearsLeader(state, context);
@@ -188,8 +189,8 @@ export function onRequestVoteReply(
 
 /**
  * Returns true if this replica is the leader or has recently heard from a leader (dissertation
- * 4.2.3). With leases, a recent contact counts even if the replica no longer knows which replica
- * leads.
+ * 4.2.3). If leases are on, a recent message from a leader counts even if this replica no longer
+ * knows who the leader is.
  */
 function hearsLeader({ role, leader, heardAt }: RaftState, { config, now }: RaftContext): boolean {
   const since = now - heardAt;

@@ -1,7 +1,8 @@
 /**
- * Connects the Raft features that the page's first bundle leaves out: snapshots, membership
- * changes, follower reads, leadership transfer, forced takeover and periodic log shipping. The core
- * in raft.ts calls these hooks on every step.
+ * Adds the optional features to Raft: snapshots, membership changes, follower reads, leadership
+ * transfer, forced takeover and periodic log shipping. They are separate so that the first bundle
+ * that the app loads can leave them out. The core in raft.ts calls the hooks in this file on every
+ * step.
  */
 
 import type { Input } from '../../model.ts';
@@ -38,7 +39,8 @@ function interceptInput(state: RaftState, input: Input<RaftTypes>, context: Raft
     if (sent !== 'forward' || !isDrainingForTransfer(state)) return false;
     context.out.send(from, { kind: 'not-leader', id: message.request.id });
   } else if (kind === 'timeout') {
-    // The `ship` timer needs no action here, because entries that are due are sent to learners after every input.
+    // The `ship` timer needs no action here. After every input, including this timer, the leader
+    // sends the learners any entries that are due.
     if (input.timer !== 'election' || !state.opening) return input.timer === 'ship';
     completeTakeover(state, context);
   } else if (kind === 'invoke') {

@@ -9,15 +9,16 @@ import type { MergingMachineState } from './merging.ts';
 import type { RaftState } from './state.ts';
 
 /**
- * A factor that scales down the timestamps of data that never reached the Raft log. Logged data has
- * timestamps of 1 or more, so it then wins after a switch away from Raft. The factor is a power of
- * two, so no precision is lost.
+ * A factor that scales down the timestamps of data that never reached the Raft log. When the
+ * service switches from Raft to another protocol, logged data must win over such data. It does,
+ * because its timestamps are 1 or more. The factor is a power of two, so no precision is lost.
  */
 const UNMERGED_STAMP_SCALE = 2 ** -50;
 
 /**
- * Exports a replica's data, including uncommitted entries, for a switch to another protocol. Each version's timestamp
- * is its (term, index). These numbers are far smaller than clock times, so writes made after the switch win.
+ * Exports a replica's data, including uncommitted entries, for a switch to another protocol. Each
+ * version's timestamp is the (term, index) of its log entry. These numbers are far smaller than
+ * clock times, so writes made after the switch win over the exported data.
  */
 export function exportVersions(
   state: RaftState,

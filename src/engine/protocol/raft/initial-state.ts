@@ -9,8 +9,9 @@ export function resolveReplicaConfigs(setup: ProtocolSetup): readonly RaftConfig
   const config = resolveRaftConfig(setup);
   const { elapsed, start } = setup.settings as RaftScenarioSettings;
   if (elapsed === undefined && start === undefined) return hosts.map(() => config);
-  // Sample how long before the start of the run the replicas last heard from a leader. Each replica
-  // may add its own offset to this time.
+  // A run can start with some time already elapsed since the replicas last heard from a leader.
+  // Sample the part of that time that all replicas share. Each replica may add its own offset to
+  // it.
   const common = elapsed ? sampleDelay(elapsed, setup.draw('elapsed')) : 0;
   return hosts.map((host) => {
     const { term, votedFor, log = [], elapsed: own = 0, timeout } = start?.[host] ?? {};

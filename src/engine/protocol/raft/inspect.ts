@@ -32,8 +32,9 @@ export interface RaftInspection extends ReplicaInspection {
    */
   readonly votes: readonly ReplicaId[];
   /**
-   * The requests that are waiting at this replica for a leader, and how many voters have answered
-   * its probe for reachable peers. It is absent if no request is waiting.
+   * The requests that are waiting at this replica for a leader. While they wait, the replica probes
+   * which voters it can reach, and the counts show how many have answered. The field is absent if
+   * no request is waiting.
    */
   readonly gathering?: NonNullable<Reply['gathered']> & {
     readonly requests: readonly OperationId[];

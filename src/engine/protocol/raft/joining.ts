@@ -1,8 +1,8 @@
 /**
- * Starts Raft after a service has switched to it from another protocol. All logs begin empty, and
- * each replica sends the data that it held before the switch to the leader, which appends it to the
- * log. The leader waits briefly for all replicas, but needs only a majority's data before it serves
- * clients. merging.ts has the state machine that combines the data.
+ * Starts Raft after a service has switched to it from another protocol. All logs begin empty. Each
+ * replica sends its data from before the switch to the leader, and the leader appends that data to
+ * the log. Before it serves clients, the leader waits briefly for all replicas' data. After that
+ * wait, data from a majority is enough. merging.ts has the state machine that combines the data.
  */
 import type { DataKindLookup } from '../../datatypes/record.ts';
 import { walletKindForEveryKey } from '../../datatypes/wallet/record.ts';
@@ -38,8 +38,8 @@ export interface SwitchedRaftState extends RaftState {
 }
 
 /**
- * A fake client id for the log command that opens the service to clients after a switch to Raft. Having a client id
- * lets Raft deduplicate retries of that command.
+ * After a switch to Raft, a log command opens the service to clients. This is the made-up client id
+ * of that command, which lets Raft deduplicate its retries.
  */
 const OPEN_COMMAND_CLIENT_ID = -2;
 const mergeClientIdOf = (replica: ReplicaId): number => OPEN_COMMAND_CLIENT_ID - 1 - replica;
@@ -143,8 +143,8 @@ export function createRaftAfterSwitch<S extends object>(
       isPreSwitchDataApplied(state)
         ? raft.versions(state)
         : (state as SwitchedRaftState).preSwitchVersions,
-    // Data from before the switch to Raft may not be committed yet. Report it as hinted-handoff data until it is, so
-    // that the metrics count it as pending.
+    // This replica's data from before the switch to Raft may not be committed yet. Until it is,
+    // report the data as hints (as in hinted handoff), so that the metrics count it as pending.
     hintsFor: (state) =>
       isPreSwitchDataApplied(state)
         ? []

@@ -2,13 +2,13 @@
  * Wraps Raft so that a replica answers a read from its local state only if that state is recent
  * enough.
  *
- * No synchronized clocks are needed. A follower sends its clock time to the leader. After a
- * majority has acknowledged the next heartbeat round, the leader sends that time back together with
- * its commit index, as a `FreshnessMark`. Once the follower has applied that index, it has every
- * write that was acknowledged before that time.
+ * No synchronized clocks are needed. A follower sends the time T on its own clock to the leader.
+ * The leader waits until a majority has acknowledged its next heartbeat round. It then sends T back
+ * together with its commit index, as a `FreshnessMark`. Once the follower has applied that index,
+ * it has every write that was acknowledged before T.
  *
- * For session guarantees, each reply carries its log position, and the client sends the highest
- * position that it has seen with its next read.
+ * For session guarantees, each reply carries a log position. With its next read, the client sends
+ * the highest position that it has seen.
  */
 import { isLogPositionBefore } from '../../model.ts';
 import type {
@@ -36,8 +36,8 @@ type ReadSettings = Pick<
 interface FollowerClock {
   /**
    * A clock reading from the follower, and when the leader received it. The reading stays
-   * unconfirmed until a majority acknowledges a later heartbeat, which proves that the leader had
-   * not been deposed.
+   * unconfirmed until a majority acknowledges a later heartbeat. That acknowledgement proves that
+   * no other leader had taken over when the reading arrived.
    */
   readonly unconfirmedReading: { readonly time: Micros; readonly receivedAt: Micros } | null;
   readonly confirmedReading: Micros;
@@ -69,8 +69,8 @@ export const stalenessBoundOf = (state: object, now: Micros): Micros =>
 const positionOf = ({ epoch, lastApplied }: RaftState): LogPosition => [epoch, lastApplied];
 
 /**
- * Returns the replica's leader state if it leads and has committed an entry in its term, and so
- * knows all earlier commits. Otherwise returns null.
+ * Returns the replica's leader state if it is the leader and has committed an entry in its own
+ * term. Such a leader knows every entry that earlier leaders committed. Otherwise returns null.
  */
 const leading = ({ role, log, commitIndex, term }: RaftState): LeaderState | null =>
   role.kind === 'leader' && termAt(log, commitIndex) === term ? role : null;
@@ -90,8 +90,9 @@ function markFor(state: AgedState, to: ReplicaId): FreshnessMark | null {
     confirmedReading = unconfirmedReading.time;
     unconfirmedReading = null;
   }
-  // Update `mark`, which tells the follower that the log up to `index` was current at `time`. Skip the update if the
-  // follower gets entries in batches and its current batch ends before the commit index.
+  // Update `mark`, which tells the follower that the log up to `index` was current at `time`. Some
+  // followers get their entries in periodic batches. If the follower's current batch ends before
+  // the commit index, the follower could not reach the new mark, so skip the update.
   const isReachable = state.commitIndex <= (lead.progress[to]!.pace?.upTo ?? Infinity);
   if (isReachable && confirmedReading > -Infinity)
     mark = { time: confirmedReading, index: state.commitIndex };
@@ -179,8 +180,9 @@ export function createLocalReadsRaft(
             config,
             effects(state, now, stalenessBoundOf(state, now), out),
           );
-        // This replica is too stale for the read, so refuse it or forward it to the leader. Never forward if the client
-        // has seen a later forced failover than this replica has: the request would go to a deposed leader.
+        // This replica is too stale for the read, so refuse the read or forward it to the leader.
+        // If the client has seen a forced failover that this replica has not, always refuse.
+        // Forwarding would send the request to a deposed leader.
         if (whenStale === 'refuse' || (request.after?.[0] ?? 0) > epoch) {
           out.note({ kind: 'refused', id: request.id, why: 'too-old' });
           return out.respond(request.id, { outcome: 'failed', why: 'too-old', answeredBy: [] });

@@ -1,8 +1,10 @@
 /**
  * Raft's replicated log (§5.3). Index 0 holds the initial configuration, so that the other indices
- * match the paper's. Compaction (§7) drops a prefix of the log but keeps the prefix's last entry,
- * which the AppendEntries consistency check needs. Clones share the append-only array, and each
- * reads only up to its own length, so cloning is O(1).
+ * match the paper's. Compaction (§7) drops a prefix of the log. It keeps the last entry of that
+ * prefix, because the AppendEntries consistency check needs it.
+ *
+ * Cloning takes constant time. Clones share one append-only array, and each clone reads only up to
+ * its own length.
  */
 import type { ReplicaId, Request } from '../../model.ts';
 

@@ -64,8 +64,9 @@ export function isSoleVoter({ configuration, self }: RaftState): boolean {
 }
 
 /**
- * If the leader is the only voter, confirms its heartbeat rounds without waiting for replies from learners. Does
- * nothing in a single-replica service, so that saved runs still replay identically.
+ * If the leader is the only voter, confirms its heartbeat rounds without waiting for replies from
+ * learners. A service with a single replica is exempt, because confirming its rounds here would
+ * change how saved runs replay.
  */
 export function confirmAsSoleVoter(state: RaftState, context: RaftContext): void {
   const { members, role: lead } = state;
@@ -105,8 +106,8 @@ export function advanceMembershipChange(state: RaftState, context: RaftContext):
     stepDown(state, lead, context, 'removed');
     return;
   }
-  // Do nothing if the requested membership (`wanted`) is outdated or already in effect. Do not clear `wanted`, because
-  // this leader's view of the membership may be stale.
+  // Do nothing if the requested membership (`wanted`) is outdated or already in effect. Keep
+  // `wanted` all the same, because this leader's view of the membership may be stale.
   if (!wanted || wanted.order < order || isSameSet(members, wanted.members)) return;
   // A leader must commit an entry in its own term before changing voters. The algorithm in dissertation 4.1 is unsafe
   // without this.

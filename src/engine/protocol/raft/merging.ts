@@ -1,8 +1,8 @@
 /**
  * A state machine wrapper that carries data over when a service switches to Raft. Requests are
- * refused until a majority of replicas have put their old data in the log. Old data that arrives
- * after that never overwrites a new write (a CRDT is merged instead), so replies that were already
- * sent stay valid.
+ * refused until a majority of replicas have put their old data in the log. The other replicas' old
+ * data may arrive later. It never overwrites a write made since the switch, so replies that were
+ * already sent stay valid. For a CRDT, late data is merged in.
  */
 import { compareVersions } from '../../causality/stamp.ts';
 import { EMPTY_VERSION_VECTOR, joinVectors } from '../../causality/version-vector.ts';
@@ -100,8 +100,8 @@ export function createMergingStateMachine<S extends object>(
   };
 
   /**
-   * Builds the refusal for a request that arrives after a switch to Raft but before the voters' old data is merged. It
-   * reports how many voters have sent their data.
+   * Builds the refusal for a request that arrives too early: after a switch to Raft, but before the
+   * voters' old data is merged. The refusal reports how many voters have sent their data.
    */
   const refusal = ({ submittedBy }: MergingMachineState): Reply => {
     const have = voters.filter((id) => submittedBy.includes(id)).length;

@@ -46,19 +46,23 @@ export interface RaftSnapshot {
   readonly sessions: readonly (readonly [ClientId, RaftSession])[];
   readonly epoch: number;
   /**
-   * The operation id of each log entry that the snapshot replaces (0 if it has none), used only for metrics. The ids
-   * are stored in chunks, which successive snapshots share.
+   * The operation id of each log entry that the snapshot replaces, or 0 for an entry without an
+   * operation. These ids are used only for metrics. They are stored in chunks, which successive
+   * snapshots share.
    */
   readonly operations: readonly (readonly OperationId[])[];
   /**
-   * The operation id of each entry that was declined, refused or skipped as outdated, stored in
-   * chunks like `operations`. It is recorded because after a forced takeover, another branch of the
-   * log may accept the same operation.
+   * The operation ids of the entries that had no effect, because they were declined, refused or
+   * skipped as outdated. They are stored in chunks, like `operations`. They matter after a forced
+   * takeover, when another branch of the log may accept the same operation.
    */
   readonly rejected: RaftSnapshot['operations'] | undefined;
 }
 
-/** Certifies that the log up to `index` has every write acknowledged before `time` (on the receiver's clock). */
+/**
+ * A guarantee from the leader that the log up to `index` contains every write acknowledged before
+ * `time`. The time is on the receiver's clock.
+ */
 export interface FreshnessMark {
   readonly time: Micros;
   readonly index: number;
@@ -98,8 +102,8 @@ type RaftPayload =
   | {
       readonly kind: 'pre-vote-reply';
       /**
-       * The term that the candidate proposed if the pre-vote is granted, and otherwise the voter's
-       * own term.
+       * If the pre-vote is granted, this is the term that the candidate proposed. Otherwise it is
+       * the voter's own term.
        */
       readonly term: number;
       readonly granted: boolean;
@@ -194,7 +198,7 @@ export type RaftNote =
       readonly kind: 'became-leader';
       readonly term: number;
       readonly votes: number;
-      /** The number of voters that `votes` is out of. Omitted if every replica is a voter. */
+      /** The total number of voters. It is omitted if every replica is a voter. */
       readonly of?: number;
       /** Set if the replica became leader through a forced takeover, without an election. */
       readonly promoted?: true;

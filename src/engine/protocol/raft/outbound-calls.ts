@@ -16,13 +16,16 @@ import type { RaftTypes } from './state.ts';
 
 export interface OutboundCall {
   readonly call: ServiceCall;
-  /** The key that stores the pending request for which this call is made. */
+  /**
+   * This call is made on behalf of a pending client request. `requestKey` is the key under which
+   * that request is stored.
+   */
   readonly requestKey: Key;
   readonly startedAt: Micros;
   readonly attempts: number;
   /**
-   * True once the call has been sent. `attempts` cannot be used for this, because it starts at 1
-   * for a call that skips the nearest replica.
+   * True once the call has been sent. `attempts > 0` would not show this, because `attempts` starts
+   * at 1 for a call that skips the nearest replica.
    */
   readonly wasSent: boolean;
   /** The leader's term when the call was started. */
@@ -36,8 +39,8 @@ export interface OutboundCall {
 export type OutboundCalls = Map<OperationId, OutboundCall>;
 
 /**
- * The delay before trying another replica after a replica has refused a call. It prevents a tight
- * retry loop when all replicas refuse.
+ * When a replica refuses a call, the caller waits this long before trying another replica. The wait
+ * prevents a tight retry loop when all replicas refuse.
  */
 const RETRY_AFTER_REFUSAL: Micros = 100_000;
 const ANSWERS: readonly CallResult[] = ['yes', 'no', 'silent'];
@@ -81,8 +84,9 @@ function sendCall(
 }
 
 /**
- * Makes the tracked calls for `requestKey` match `calls`, the calls that the key's replicated state
- * now waits for. New calls are started, and calls that are no longer needed are dropped.
+ * Brings the tracked calls for `requestKey` up to date. `calls` lists the calls that the key's
+ * replicated state now waits for. New calls are started, and calls that are no longer needed are
+ * dropped.
  */
 export function reconcileOutboundCalls(
   outboundCalls: OutboundCalls,
@@ -117,7 +121,8 @@ export function reconcileOutboundCalls(
     } else if (known.call.stage === call.stage) {
       outboundCalls.set(call.id, { ...known, call });
     } else {
-      // The payment moved to a new stage that waits for the same call, so restart the call's backoff and timeout.
+      // The payment has moved to a new stage, but still waits for the same call. Restart the call's
+      // backoff and timeout.
       const nextAttemptAt = now + pauseOf(call, 0);
       outboundCalls.set(call.id, {
         ...known,

@@ -35,8 +35,9 @@ export function clientRequestIn(
 }
 
 /**
- * Wraps `out` so that the reply to a request that still waits for another service is not sent. The
- * request is added to `waiting` instead.
+ * Wraps `out` so that it sends no placeholder replies. A request gets a placeholder reply while it
+ * is still waiting for another service. The wrapper adds such a request to `waiting`, to be
+ * answered later.
  */
 export function withholdPendingReplies(
   waiting: Map<OperationId, PendingReply>,
@@ -62,8 +63,8 @@ export function withholdPendingReplies(
 }
 
 /**
- * Sends the replies to the requests in `waiting` whose outcome is now recorded in the value of
- * `key`.
+ * Answers the requests in `waiting` that have finished. A request has finished once its outcome is
+ * recorded in the key's value. Only the requests for `key` are checked.
  */
 export function replyToFinishedRequests(
   waiting: Map<OperationId, PendingReply>,

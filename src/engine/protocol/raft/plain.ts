@@ -1,4 +1,7 @@
-/** The minimum code needed to run Raft. Raft is the only protocol in the page's initial bundle. */
+/**
+ * The minimum code needed to run Raft. It is kept small because it is in the first bundle that the
+ * app loads, which has no other protocol.
+ */
 import { replicaIdsOnHosts } from '../record.ts';
 import type { ProtocolSetup, BasicProtocolRecord } from '../record.ts';
 import { createRegisterMachine, crdtAuthorIdBase } from '../state-machine/register.ts';

@@ -1,6 +1,6 @@
 /**
- * Wraps Raft so that, as in etcd, a request waits for a leader until its client gives up. A write that may already be
- * in the log is not resent; its client just times out.
+ * Wraps Raft so that a request waits for a leader until its client gives up, as in etcd. A write
+ * that may already be in the log is not retried. Its client just times out.
  */
 import type {
   ClientId,
@@ -19,8 +19,8 @@ interface PendingRequest {
   readonly request: Request;
   readonly deadline: Micros;
   /**
-   * The latest refusal, with the term and leader at that time. It is set while a refused request
-   * waits to be retried.
+   * Raft's latest refusal of this request, with the term and leader at the time of the refusal. It
+   * is set while the request waits to be retried.
    */
   readonly lastRefusal?: {
     readonly reply: Reply;
@@ -45,7 +45,10 @@ function armTimer(
   if (next < Infinity) out.setTimer('request', wait, wait);
 }
 
-/** Wraps `out` so that a request that Raft would refuse for lack of a leader is queued until its deadline instead. */
+/**
+ * Wraps `out` to catch the refusals that Raft sends for lack of a leader. The refused request is
+ * queued until its deadline instead.
+ */
 function queueing(
   state: QueueingState,
   now: Micros,
@@ -86,8 +89,9 @@ function expire(state: QueueingState, now: Micros, out: StepEffects<RaftTypes>):
 }
 
 /**
- * Removes from the queue, and returns, the requests that can be retried. These are the requests
- * that definitely failed, if the leader or the term has changed since.
+ * Takes the requests that can be retried out of the queue, and returns them. A request can be
+ * retried if its last attempt definitely failed, and the leader or the term has changed since that
+ * attempt.
  */
 function dequeue({ pendingRequests, term, leader }: QueueingState, now: Micros): Request[] {
   const requests: Request[] = [];

@@ -1,13 +1,14 @@
 /**
- * Implements Raft as a pure state machine. It follows "In Search of an Understandable Consensus
- * Algorithm" (Ongaro and Ousterhout, 2014), whose sections the comments in this folder cite with §.
- * PreVote, CheckQuorum, ReadIndex and client sessions come from Ongaro's dissertation (2014).
+ * Implements Raft as a pure state machine. It follows the paper "In Search of an Understandable
+ * Consensus Algorithm" (Ongaro and Ousterhout, 2014). In this folder, § refers to a section of that
+ * paper. PreVote, CheckQuorum, ReadIndex and client sessions come from Ongaro's dissertation
+ * (2014).
  *
  * This file restores a replica from its journal, and passes each input to election.ts,
  * append-entries.ts or requests.ts. Only the term, the vote, the log and the snapshot survive a
- * crash, and they are on disk before a replica grants a vote or acknowledges entries. Log
- * compaction (§7), membership changes (§6) and follower reads are added by extension.ts, so that
- * the page can load them later.
+ * crash. They are on disk before a replica grants a vote or acknowledges entries. Log compaction
+ * (§7), membership changes (§6) and follower reads are in extension.ts, so that the app can load
+ * them later.
  */
 import type { Input, Protocol, ReplicaStatusFacts, ReplicaId } from '../../model.ts';
 import type { StateMachine } from '../state-machine/types.ts';
@@ -83,7 +84,8 @@ function onStarted(state: RaftState, context: RaftContext): void {
     context.out.persist({ kind: 'entries', from: 0, entries: state.log.entries.slice() });
     if (context.config.past) return resumeElectionTimer(context, context.config.past.elapsed);
   } else {
-    // After a restart, assume recent contact with a leader. That delays voting until any leader's lease has expired.
+    // After a restart, act as if a leader had just been heard from. The replica then does not vote
+    // until any lease that a leader may hold has expired.
     state.heardAt = context.now;
   }
   resetElectionTimer(context);

@@ -22,7 +22,8 @@ function answerRead(
   origin: ReplicaId,
   { id, op }: Request,
 ): void {
-  // A learner that gets the log in periodic batches (`pace`) lags behind, so the leader serves its reads for it.
+  // A learner that gets the log in periodic batches (`pace`) lags behind. The leader therefore
+  // serves the reads that such a learner forwards.
   const isPaced = state.role.kind === 'leader' && state.role.progress[origin]!.pace;
   if (context.config.reads === 'follower' && origin !== state.self && !isPaced) {
     // The follower serves the read itself once it has applied this index (follower-reads.ts).

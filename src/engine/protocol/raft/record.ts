@@ -25,8 +25,8 @@ import { validateRaftSettings, raftSettingsSchema } from './settings-schema.ts';
 import type { RaftScenarioSettings } from './settings-schema.ts';
 
 /**
- * The estimate of Raft's convergence time assumes up to this many elections. The chance that all of them fail is one in
- * a million.
+ * The number of elections to allow for when estimating how long Raft needs to converge. The chance
+ * that this many elections all fail is one in a million.
  */
 const ELECTIONS = 8;
 

@@ -43,8 +43,8 @@ export function sendAppend(
     context.extension?.sendSnapshot(state, lead, context, to);
     return;
   }
-  // If the follower's next entry was compacted but no snapshot is due yet, this is just a heartbeat. Use index 0, where
-  // all logs match.
+  // The follower's next entry may have been compacted away while no snapshot is due yet. The
+  // message is then just a heartbeat, so use index 0, where all logs match.
   const prevLogIndex = isCompacted ? 0 : progress.next - 1;
   const keepsUp = due > 0 && lead.newest.length > 0 && progress.next === lastIndex(state.log);
   const entries = keepsUp
@@ -119,9 +119,9 @@ const matchOf = (progress: ReplicationProgress): number => progress.match;
 const ackedOf = (progress: ReplicationProgress): number => progress.acked;
 
 /**
- * Returns the highest `valueOf` (a match index or a heartbeat round) that a majority of voters has
- * reached, or `known` if that is higher. During joint consensus, both groups of voters need a
- * majority.
+ * Returns the highest value that a majority of voters has reached. `valueOf` gives each voter's
+ * value, which is a match index or a heartbeat round. The result is never lower than `known`.
+ * During joint consensus, both groups of voters need a majority.
  */
 function reachedByMajority(
   state: RaftState,
@@ -210,8 +210,8 @@ export function advanceCommit(state: RaftState, lead: LeaderState, context: Raft
 }
 
 /**
- * Returns the reply for a duplicate request, or null if the request is new. Only each client's latest reply is stored,
- * so a duplicate of an older request gets the outcome `unknown`.
+ * Returns the reply for a duplicate request, or null if the request is new. Only each client's
+ * latest reply is stored. A duplicate of an older request therefore gets the outcome `unknown`.
  */
 export function replyForDuplicate(
   state: RaftState,

@@ -1,7 +1,8 @@
 /**
- * Handles client requests in Raft (§8). The leader serves them. A follower forwards them to its
- * leader, and relays the reply. A replica that knows no leader holds them for a short time, while
- * it probes which peers it can reach, and then refuses them.
+ * Handles client requests in Raft (§8). The leader serves a request itself. A follower forwards the
+ * request to its leader, and relays the reply. A replica that knows no leader holds the request for
+ * a short time, while it probes which peers it can reach. If no leader appears, it refuses the
+ * request.
  */
 import type { OperationId, ReplicaId, Reply, Request } from '../../model.ts';
 import { lastIndex, termAt } from './log.ts';
@@ -75,8 +76,8 @@ function hold(state: RaftState, context: RaftContext, request: Request): void {
 }
 
 /**
- * Finds which members are reachable by sending them pre-vote requests. It never starts an election, because without a
- * randomized delay that could split the vote (§5.2).
+ * Finds out which members are reachable, by sending them pre-vote requests. The probe never starts
+ * an election, because an election without a randomized delay could split the vote (§5.2).
  */
 function probePeers(state: RaftState, context: RaftContext, serves: OperationId): void {
   const round = state.asking.round + 1;

@@ -20,8 +20,8 @@ export function sendReplyToOrigin(
 }
 
 /**
- * Returns a copy of the reply that names this replica as the server. It uses `Object.assign`
- * because that keeps V8's object shapes stable, which a spread would not.
+ * Returns a copy of the reply that names this replica as the one that answered. It uses
+ * `Object.assign` because that keeps V8's object shapes stable, which a spread would not.
  */
 export const markAnsweredBySelf = ({ self }: RaftState, reply: Reply): Reply =>
   Object.assign({}, reply, { answeredBy: [self] });

@@ -25,9 +25,9 @@ export const RAFT_SAFEGUARDS = [
     id: 'readIndex',
     isOn: ({ reads, bug }) => {
       if (reads === 'local' || bug === NO_READ_INDEX) return false;
-      // Switching ReadIndex off works by injecting a bug, and a service can have only one. If it
-      // already has another bug, return null (not applicable), so that the other bug is not
-      // replaced.
+      // ReadIndex is switched off by injecting a bug, and a service can have only one injected bug.
+      // If the service already has another, return null (not applicable), so that the other bug is
+      // not replaced.
       return reads === 'lease' || bug !== undefined ? null : true;
     },
     on: ({ reads, bug }) => ({
@@ -43,8 +43,9 @@ export const RAFT_SAFEGUARDS = [
     id: 'randomTimeouts',
     isOn: (own) => raftTiming(own).electionTimeoutMin < raftTiming(own).electionTimeoutMax,
     on: (own) => ({ 'raft.electionTimeoutMax': 2 * raftTiming(own).electionTimeoutMin }),
-    // etcd's defaults for the three timers apply only if none of them is changed. So also write out
-    // the two timers that keep their value.
+    // A run can use etcd's defaults for the three timers, but they apply only while none of the
+    // three is changed. Changing `electionTimeoutMax` would reset the other two timers, so set
+    // those explicitly to their current values.
     off: (own) => ({
       ...(own.heartbeat !== undefined && { 'raft.heartbeat': own.heartbeat }),
       ...(own.electionTimeoutMin !== undefined && {

@@ -8,14 +8,14 @@ const order = (time: Micros, context: SearchViewContext) => context.order(time);
 const era = (time: Micros, context: SearchViewContext) => context.era(time);
 
 /**
- * Defines which parts of a Raft replica's state the search for bugs compares, to recognize a state
+ * Defines how the search for bugs compares the states of Raft replicas, in order to skip states
  * that it has already explored.
  */
 export const raftSearchView: SearchView = {
   fields: {
     ...ignoreFields('answeredBy', 'gathered', 'newest'),
-    // Heartbeat rounds and operators' requests use their time as an id, so only the order of these
-    // times matters.
+    // These fields are ids of heartbeat rounds and of operators' requests. Each id is a time, but
+    // only the order of the ids matters.
     round: order,
     acked: order,
     confirmed: order,

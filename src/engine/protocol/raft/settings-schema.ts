@@ -39,7 +39,10 @@ export interface RaftScenarioSettings {
    * (dissertation 6.2).
    */
   checkQuorum?: boolean;
-  /** How long a replica that knows of no leader probes its peers before telling the client `no-leader`. */
+  /**
+   * How long a replica that knows no leader keeps probing its peers. After this time, it refuses
+   * the client's request with `no-leader`.
+   */
   leaderSearchTimeout?: Micros; // Default: 100 ms.
   /**
    * If true, and `checkQuorum` is on, a replica that has recently heard from its leader ignores
@@ -54,7 +57,10 @@ export interface RaftScenarioSettings {
   elapsed?: LatencySpec;
   /** Each replica's persistent state at time 0, by host. Default: empty. */
   start?: Record<string, RaftStart>;
-  /** Number of applied entries after which a replica snapshots and drops the older half of its log. */
+  /**
+   * The number of applied entries after which a replica takes a snapshot and drops the older half
+   * of its log.
+   */
   snapshotAfter?: number; // Default: 100,000.
   /** The most entries in one AppendEntries message. */
   maxEntries?: number; // Default: 64.
@@ -72,13 +78,16 @@ export interface RaftScenarioSettings {
    */
   reportsStaleness?: boolean;
   /**
-   * The maximum staleness of the data with which a replica may answer a local read. Setting it
-   * implies `reportsStaleness: true`.
+   * A replica may answer a local read only if its data is at most this stale. Setting this implies
+   * `reportsStaleness: true`.
    */
   maxAge?: Micros;
   /** If true, local reads guarantee read-your-writes and monotonic reads. */
   session?: boolean;
-  /** How a replica handles a read if it is too stale for `maxAge` or `session`. Default: forward to the leader. */
+  /**
+   * What a replica does with a read if its own data is too stale for `maxAge` or `session`. By
+   * default, it forwards the read to the leader.
+   */
   whenStale?: 'forward' | 'refuse';
   /** How often the leader sends log entries to each learner, keyed by host. Default: 0 (immediately). */
   shipEvery?: Record<string, Micros>;
@@ -94,15 +103,15 @@ export interface RaftScenarioSettings {
   /** How voters are changed: all at once by joint consensus (§6), or one at a time (dissertation 4.1). */
   membership?: 'joint' | 'single-server';
   /**
-   * The circuit breaker's settings. Once a called service has timed out `after` times in a row,
-   * requests that need it are refused for the duration `pause`.
+   * The circuit breaker's settings. The breaker opens after `after` calls to a service have timed
+   * out in a row. Requests that need the service are then refused for the duration `pause`.
    */
   breaker?: { after: number; pause: Micros };
   /** Rate limits, by downstream service: how many client requests per second may use that service. */
   limits?: Record<string, number>;
   /**
-   * The number of debits and credits per second that a bank service accepts before it declines
-   * them. If it is absent, there is no limit.
+   * The number of debits and credits per second that a bank service accepts. It declines any beyond
+   * this number. If this is absent, there is no limit.
    */
   capacity?: number;
   bug?: RaftBug | LedgerBug;

@@ -53,12 +53,15 @@ export interface RaftConfig {
   readonly snapshotAfter: number;
   readonly maxEntries: number;
   readonly reads: Reads;
-  /** The leader's lease, counted from a heartbeat round that a majority acknowledged. 0 disables leases. */
+  /**
+   * The duration of the leader's lease. It is counted from the start of a heartbeat round that a
+   * majority acknowledged. 0 disables leases.
+   */
   readonly lease: Micros;
   readonly past?: RaftInitialState;
   /**
-   * For each replica, how often the leader sends it log entries while it is a learner. An interval
-   * of 0 means without delay.
+   * How often the leader sends log entries to each replica, indexed by replica id. The interval
+   * applies only while that replica is a learner. An interval of 0 means without delay.
    */
   readonly shipEvery?: readonly Micros[];
   readonly breaker?: BreakerSettings;

@@ -1,6 +1,7 @@
 /**
- * Periodic log shipping: a learner gets committed entries in batches, at multiples of `shipEvery` on the leader's
- * clock. Voters, and learners about to be promoted, get each entry immediately.
+ * Implements periodic log shipping. A learner gets committed entries in batches, whenever the
+ * leader's clock reaches a multiple of `shipEvery`. Voters still get each entry immediately, and so
+ * do learners that are about to become voters.
  */
 import type { ReplicaId } from '../../model.ts';
 import { sendAppend } from './replicate.ts';

@@ -1,7 +1,7 @@
 /**
- * Log compaction (§7, dissertation 5): a replica replaces a log prefix with a snapshot, and a leader sends a
- * snapshot to followers that need compacted entries. Simplification: a snapshot is taken instantly and sent in one
- * message.
+ * Implements log compaction (§7, dissertation 5). A replica replaces a prefix of its log with a
+ * snapshot. If a follower needs entries that the leader has compacted, the leader sends it the
+ * snapshot. As a simplification, a snapshot is taken instantly and sent in one message.
  */
 import type { OperationId, ReplicaId } from '../../model.ts';
 import { followLeader } from './append-entries.ts';
@@ -17,9 +17,9 @@ export const operationIdOfEntry = (entry: RaftEntry | undefined): OperationId =>
   entry?.kind === 'command' ? entry.request.id : 0;
 
 /**
- * Returns a list of chunks with `ids` appended as a new chunk. Trailing chunks that are no larger
- * than the new one are merged into it. This keeps the number of chunks small, while most of them
- * remain shared with the old list.
+ * Returns the chunks in `earlier` with `ids` appended as a new chunk. Trailing chunks that are no
+ * larger than the new chunk are merged into it. The number of chunks thus stays small, and most of
+ * them remain shared with `earlier`.
  */
 export function appendIdChunk(
   earlier: RaftSnapshot['operations'],
@@ -160,9 +160,9 @@ export function onInstallSnapshot(
     term: state.term,
     round,
     index,
-    // Mark the reply as a refusal if the snapshot was sent in an old term. The higher term in the
-    // reply is not enough, because the sender may since have become the leader of that term, and
-    // would then read the reply as a success.
+    // If the snapshot was sent in an old term, mark the reply as a refusal. Replying with the
+    // higher term is not enough. The sender may since have become the leader of that higher term,
+    // and would then read the reply as a success.
     refused: old ? { conflictTerm: -1, conflictIndex: state.log.length } : null,
     copied: true,
     serves,

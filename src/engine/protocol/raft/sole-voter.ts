@@ -1,7 +1,8 @@
 /**
- * Wraps Raft so that, if the leader is the only voter, it marks entries as committed in the same
- * message that replicates them. This models a primary database with asynchronous followers. Without
- * the wrapper, a follower stores an entry but applies it only after the next message.
+ * Wraps Raft for the case in which the leader is the only voter. The leader then marks entries as
+ * committed in the same message that replicates them. This models a primary database with
+ * asynchronous followers. Without the wrapper, a follower would store an entry but apply it only
+ * after the next message.
  */
 import type { Protocol } from '../../model.ts';
 import { delegateEffects } from '../delegate-out.ts';

@@ -49,9 +49,10 @@ export interface LeadershipTransfer extends MembershipRequest {
   /** The target of the leadership transfer must acknowledge this heartbeat round before the transfer goes ahead. */
   readonly round: HeartbeatRound;
   /**
-   * What the leadership transfer is waiting for: the future leader and any new voters to catch up
-   * (`checking`), the set of voters to change (`voters`), or the pending requests to finish
-   * (`draining`).
+   * What the leadership transfer is waiting for:
+   * - `checking`: the future leader and any new voters must catch up.
+   * - `voters`: the set of voters must change.
+   * - `draining`: the pending requests must finish.
    */
   readonly phase: 'checking' | 'voters' | 'draining';
   /** Deadline of the current phase, after which the transfer is aborted. */
@@ -73,7 +74,10 @@ export interface PendingRead {
 /** The leader's volatile state (Figure 2), plus its pending client requests. */
 export interface LeaderState {
   readonly kind: 'leader';
-  /** Replication progress by replica. For the leader itself, it tracks how much of the log is synced to disk. */
+  /**
+   * Each replica's replication progress, indexed by replica id. The leader's own entry tracks how
+   * much of its log is synced to disk.
+   */
   readonly progress: ReplicationProgress[];
   round: HeartbeatRound;
   /** The newest heartbeat round acknowledged by a majority. */
@@ -125,8 +129,8 @@ export interface RaftState {
   /** Identifies the latest forced takeover in this log's history; 0 if there was none (takeover.ts). */
   epoch: number;
   /**
-   * True while this replica has forced a takeover but is still waiting for the takeover's delay to
-   * pass before it becomes leader.
+   * True while this replica waits to become leader after forcing a takeover. The wait lasts for the
+   * takeover's `delay`.
    */
   opening: boolean;
   /** When a snapshot was last sent to each replica that missed the latest forced takeover. */
@@ -204,9 +208,9 @@ export const FOLLOWER: RaftRole = { kind: 'follower' };
 export const majoritySizeOf = ({ length }: readonly unknown[]): number => majorityOf(length);
 
 /**
- * Counts the voters for which `reached` returns true, and returns that count with the number of
- * voters and the size of a majority (§5.2). During joint consensus, the result is for the group
- * that is further from its majority.
+ * Counts the voters for which `reached` returns true. The result also has the total number of
+ * voters and the size of a majority (§5.2). During joint consensus there are two groups of voters,
+ * and the result describes the group that is further from its majority.
  */
 export function tallyVoters(
   { configuration }: RaftState,
@@ -241,8 +245,8 @@ export function isCandidateLogUpToDate(
 }
 
 /**
- * Returns the sequence number for a new membership change request, which is higher than any that
- * this replica knows of.
+ * Returns the sequence number for a new membership change request. The number is higher than that
+ * of any request this replica knows of.
  */
 export const nextMembershipRequestNumber = ({ configuration, wanted }: RaftState): number =>
   Math.max(configuration.order, wanted?.order ?? 0) + 1;

@@ -2,11 +2,11 @@
  * Implements a forced takeover, like etcd's `--force-new-cluster`. This is not part of Raft, and
  * deliberately gives up Raft's safety.
  *
- * One replica commits its whole log, names new voters, and becomes leader without an election. This
- * starts a new epoch, whose number every message then carries. A replica that meets a higher epoch
- * replaces its log with a snapshot from that epoch, and so rolls back any writes that the new
- * leader lacks, even acknowledged writes. Messages from a lower epoch are never passed to ordinary
- * Raft.
+ * One replica commits its whole log, names new voters, and becomes leader without an election. The
+ * takeover starts a new epoch, and from then on every message carries its sender's epoch number. A
+ * replica that learns of a higher epoch replaces its log with a snapshot from that epoch. This
+ * rolls back any writes that the new leader lacks, even acknowledged writes. Messages from a lower
+ * epoch are never passed to ordinary Raft.
  */
 import type {
   LogBranchInspector,
@@ -167,8 +167,8 @@ export function interceptOtherEpochMessage(
   }
   if (message.kind === 'install-snapshot') {
     if (epoch > state.epoch) join(state, context, from, message);
-    // Consume an `invitation` snapshot, which only announces a forced takeover. Ordinary Raft would mistake its sender
-    // for the leader.
+    // An `invitation` snapshot only announces a forced takeover. Do not pass it on to ordinary
+    // Raft, which would mistake its sender for the leader.
     return message.invitation === true;
   }
   if (epoch === state.epoch) return false;
@@ -199,7 +199,8 @@ export const raftBranches: LogBranchInspector<RaftTypes> = {
     if (from >= state.log.first) return entriesFrom(state.log, from).map(operationIdOfEntry);
     return operationIdsUpTo(state, lastIndex(state.log)).flat().slice(from);
   },
-  // A retried request may have several entries. It counts as rejected only if all that were applied were rejected.
+  // A retried request may have several log entries. The request counts as rejected only if every
+  // applied entry for it was rejected.
   rejected({ state, journal }) {
     const applied = state
       ? { operations: operationIdsUpTo(state, state.lastApplied), rejected: state.rejected }
@@ -214,9 +215,9 @@ export const raftBranches: LogBranchInspector<RaftTypes> = {
 };
 
 /**
- * Records that a request had no effect when it was applied. This matters after a takeover, because
- * a retried request can reach two branches of the log, and be confirmed by one branch although it
- * has no effect on the other.
+ * Records that a request had no effect when it was applied. This matters after a takeover, which
+ * splits the log into branches. A retried request can reach two branches, and may succeed on one
+ * although it has no effect on the other.
  */
 export function recordRejection(
   state: RaftState,

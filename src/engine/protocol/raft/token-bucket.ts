@@ -3,8 +3,8 @@ import { SECOND } from '../../model.ts';
 import type { Micros } from '../../model.ts';
 
 /**
- * Takes one token from a bucket, whose state is `fullAt`: the time at which it will have refilled. Returns the new
- * `fullAt`, or null if no token is available.
+ * Takes one token from a bucket. The bucket's whole state is `fullAt`, the time at which it will be
+ * full again. Returns the new `fullAt`, or null if no token is available.
  */
 export function takeToken(fullAt: Micros, perSecond: number, now: Micros): Micros | null {
   const next = Math.max(fullAt, now) + Math.floor(SECOND / perSecond);

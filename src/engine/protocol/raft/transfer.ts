@@ -1,7 +1,8 @@
 /**
  * Implements leadership transfer (dissertation 3.10). The leader stops taking requests, brings its
- * successor up to date, and sends it TimeoutNow. The leader then steps down at once, because the
- * successor can be elected before the old leader's lease expires.
+ * successor up to date, and sends the successor TimeoutNow. The leader then steps down at once. It
+ * cannot rely on its lease any longer, because the successor can be elected before the lease
+ * expires.
  */
 import type { Input, ReplicaId, Request } from '../../model.ts';
 import { becomeCandidate } from './election.ts';
@@ -89,7 +90,10 @@ export function advanceTransfer(state: RaftState, context: RaftContext): void {
 export const isDrainingForTransfer = ({ role }: RaftState): boolean =>
   role.kind === 'leader' && role.transfer?.phase === 'draining';
 
-/** Holds a client's request for the next leader, long enough to cover the leadership transfer and one election. */
+/**
+ * Holds a client's request for the next leader. The request may wait as long as a leadership
+ * transfer and one election take.
+ */
 export function holdForSuccessor(
   { held }: RaftState,
   { config, now, out }: RaftContext,
@@ -101,8 +105,8 @@ export function holdForSuccessor(
 }
 
 /**
- * Keeps this replica's forwarded requests pending during a leadership transfer, because the old
- * leader will still answer each request or send it back.
+ * Keeps this replica's forwarded requests pending during a leadership transfer, although the leader
+ * changes. The old leader will still answer each request or send it back.
  */
 export function keepForwardedRequestsPending({ forwarded }: RaftState): void {
   for (const [id, pending] of forwarded) forwarded.set(id, { ...pending, outlastsLeader: true });

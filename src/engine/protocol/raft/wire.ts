@@ -55,8 +55,9 @@ export function serviceMicros(message: RaftMessage, unit: Micros): Micros {
 }
 
 /**
- * Returns the reply to a forwarded request that was rejected by a full queue, or null for any other
- * message. The request was never logged, so it definitely failed.
+ * Returns the reply to send when a full queue rejects `message`. Only a forwarded request gets a
+ * reply, and the result is null for other messages. The request was never logged, so the reply
+ * reports a definite failure.
  */
 export function overloadReplyTo(message: RaftMessage): RaftMessage | null {
   if (message.kind !== 'forward') return null;

@@ -1,6 +1,6 @@
 /**
- * Code shared by the blockchain protocols, for their mempools and for the wallet balances that
- * result from a chain of blocks.
+ * Code shared by the blockchain protocols. It manages the mempool, which holds the requests that
+ * are not yet in a block. It also computes the wallet balances that result from a chain of blocks.
  */
 import { INITIAL_VERSION_ID } from '../../model.ts';
 import type {

@@ -1,4 +1,7 @@
-/** A state machine without client sessions, for data types that detect retries by storing each operation's result. */
+/**
+ * A state machine for data types that detect retries themselves, by storing each operation's
+ * result. It therefore needs no Raft client sessions.
+ */
 import type { DataKindLookup } from '../../datatypes/record.ts';
 import type { Change, Key, Reply, Request } from '../../model.ts';
 import type { StateMachine } from './types.ts';
@@ -16,8 +19,8 @@ export interface PlaceholderReply extends Reply {
 export const isPlaceholderReply = (reply: Reply): reply is PlaceholderReply => 'pending' in reply;
 
 /**
- * Builds the reply to operation `id` from the outcome that is recorded in the key's value. Returns
- * null if no outcome is recorded yet.
+ * Builds the reply to operation `id`. The data type records each operation's outcome inside the
+ * key's value, and this function looks it up there. Returns null if no outcome is recorded yet.
  */
 export function recordedReply(
   kindOf: DataKindLookup,

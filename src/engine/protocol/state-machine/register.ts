@@ -64,8 +64,9 @@ function outcomeOf(
 const TERMS = 2 ** 16;
 
 /**
- * Returns the base of the CRDT author ids for a Raft log that began at time `since`. Each leader adds its term to get
- * its own id. The ids never clash with replica ids or with another log's ids.
+ * Under Raft, each leader changes CRDTs under its own author id, which is a base number plus its
+ * term. This returns the base number for a Raft log that began at time `since`. The resulting ids
+ * never clash with replica ids or with another log's ids.
  */
 export const crdtAuthorIdBase = (replicaCount: number, since: Micros): ReplicaId =>
   replicaCount + since * TERMS;
@@ -115,7 +116,10 @@ const APPLY_CACHE_SIZE = 128;
 const isSame = (a: Value, b: Value): boolean =>
   a === b || (a.id === b.id && a.data === b.data && a.is === b.is && a.mark === b.mark);
 
-/** Returns an `apply` function that caches recent results, because every replica soon repeats the same computation. */
+/**
+ * Returns an `apply` function that caches recent results. Every replica applies the same commands,
+ * so each computation is soon repeated.
+ */
 function cachedApply(
   kindOf: DataKindLookup,
   writer: ReplicaId,
@@ -154,8 +158,8 @@ export function createRegisterMachine(
   });
   return {
     initial: first,
-    // Calls from other services are deduplicated by the data type. Raft's client sessions cannot do so, because such
-    // calls arrive out of order.
+    // The data type itself deduplicates calls from other services. Raft's client sessions cannot,
+    // because such calls arrive out of order.
     deduplicates: ({ op }) =>
       op.f === 'update' && op.change.kind === 'act' && kindOf(op.key).serves !== undefined,
     apply: cachedApply(kindOf, writer),

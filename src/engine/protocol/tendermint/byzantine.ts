@@ -1,6 +1,7 @@
 /**
- * A Byzantine replica that equivocates: it sends conflicting proposals and votes, ignores its lock and relays nothing.
- * The `equivocation` setting selects its strategy.
+ * Implements a Byzantine replica that equivocates, which means that it sends conflicting proposals
+ * and votes. It also ignores its lock on a block, and relays no messages. The `equivocation`
+ * setting selects its strategy.
  */
 import { hashIntegers } from '../../causality/hash.ts';
 import type { ReplicaId } from '../../model.ts';
@@ -12,8 +13,8 @@ interface Equivocation {
   /** Returns the proposals to send to replica `to` instead of the real proposal. */
   proposals(state: TendermintState, real: BlockProposal, to: ReplicaId): BlockProposal[];
   /**
-   * Returns the votes that a Byzantine replica sends back to a correct replica, after receiving
-   * that replica's vote `heard`.
+   * Returns the votes that a Byzantine replica sends in response to the vote `heard`. They go to
+   * the correct replica that sent `heard`.
    */
   votes(state: TendermintState, heard: Vote): Vote[];
 }
@@ -38,8 +39,8 @@ const drawn = <T>({ config }: TendermintState, keys: readonly number[], options:
   options[hashIntegers([config.seed, ...keys]) % options.length]!;
 
 /**
- * Returns the proposals from which a Byzantine proposer picks: valid blocks, invalid blocks, and a
- * proposal with a false `validRound`.
+ * Returns the proposals from which a Byzantine proposer can choose. They include valid blocks,
+ * invalid blocks, and a proposal with a false `validRound`.
  */
 function forgeries(state: TendermintState, real: BlockProposal): BlockProposal[] {
   const waiting = [...state.mempool.values()];

@@ -2,13 +2,14 @@
  * Implements Tendermint, following Algorithm 1 of Buchman, Kwon and Milosevic, "The latest gossip
  * on BFT consensus" (arXiv:1807.04938). With 3f + 1 replicas, it tolerates f Byzantine replicas.
  *
- * Each height decides one block, in one or more rounds of three steps: propose, prevote and
- * precommit. A replica that sees 2f + 1 prevotes for a block locks on it and precommits it, and 2f
- * + 1 precommits decide the block. The locks prevent a later round from deciding a different block.
- * Each `upon` rule of the paper is a function here, and `applyConsensusRules` runs them until none fires.
+ * Each height (position in the chain) decides one block, in one or more rounds. A round has three
+ * steps: propose, prevote and precommit. A replica that sees 2f + 1 prevotes for a block locks on
+ * the block and precommits it. The block is decided once it has 2f + 1 precommits. The locks
+ * prevent a later round from deciding a different block.
  *
- * Unlike in the paper, a new height starts only when a request is pending or a peer has started
- * that height.
+ * Each `upon` rule of the paper is a function here, and `applyConsensusRules` runs them until none
+ * fires. Unlike in the paper, a new height starts only when a request is pending or a peer has
+ * started that height.
  */
 import type { BlockId } from '../state-machine/blocks.ts';
 import { broadcastAsByzantine } from './byzantine.ts';
@@ -112,8 +113,9 @@ const uponWork: Rule = (state, out) =>
   state.round < 0 && state.mempool.size + state.log.length > 0 && startRound(state, 0, out);
 
 /**
- * Prevotes on a proposal (Algorithm 1, lines 22-33). A locked replica prevotes for another block only if that block got
- * 2f + 1 prevotes in the lock's round or later.
+ * Prevotes on a proposal (Algorithm 1, lines 22-33). A replica that is locked on one block normally
+ * refuses any other. The exception is a block that got 2f + 1 prevotes in the round of the lock, or
+ * in a later round.
  */
 const uponProposal: Rule = (state, out) => {
   if (state.step !== 'propose') return false;
@@ -161,8 +163,9 @@ const uponPrevotesForBlock: Rule = (state, out) => {
 };
 
 /**
- * Updates the block to re-propose (the paper's `validValue`) when 2f + 1 prevotes for a past round arrive late
- * (Algorithm 1, lines 42-43). Otherwise this replica would propose blocks that locked replicas refuse.
+ * Handles 2f + 1 prevotes for a past round that arrive late (Algorithm 1, lines 42-43). Their block
+ * becomes the one that this replica will propose (the paper's `validValue`). Otherwise this replica
+ * would propose blocks that locked replicas refuse.
  */
 const uponEarlierPrevotes: Rule = (state) => {
   const proposal = proposalsIn(state).find(
@@ -224,7 +227,10 @@ const uponPrecommitsForBlock: Rule = (state, out) => {
   return true;
 };
 
-/** Skips to a later round once f + 1 replicas are in it, as at least one is correct (Algorithm 1, lines 55-56). */
+/**
+ * Skips to a later round once f + 1 replicas have reached it, because at least one of them must be
+ * correct (Algorithm 1, lines 55-56).
+ */
 const uponLaterRound: Rule = (state, out) => {
   const f = maxByzantineReplicas(state.config.replicas.length);
   const later = state.log.findLast(
@@ -250,8 +256,8 @@ const RULES: readonly Rule[] = [
 ];
 
 /**
- * Drops messages of old rounds. This is safe even if they decided a block, as enough replicas stay locked on that
- * block.
+ * Drops the messages of old rounds. This is safe even if one of those rounds decided a block,
+ * because enough replicas stay locked on that block.
  */
 function pruneLog(state: TendermintState): void {
   const isNeeded = ({ round }: SignedMessage): boolean =>
@@ -307,8 +313,8 @@ export function catchUpFromCommits(
 ): void {
   for (const message of log) {
     storeSignedMessage(state, message);
-    // Check for a decision even after a duplicate message. The first copy may have been stored unprocessed, because it
-    // arrived before the replica reached this height.
+    // Check for a decision even if the message is a duplicate. The first copy may have arrived
+    // before the replica reached this height, in which case it was stored but not processed.
     if (message.height === heightOf(state)) uponPrecommitsForBlock(state, out);
   }
 }

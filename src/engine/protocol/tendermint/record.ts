@@ -31,8 +31,8 @@ import type { ConsensusState, TendermintConfig, TendermintState } from './state.
 import { tendermintProtocol as protocol } from './tendermint.ts';
 
 /**
- * The maximum number of replicas. Votes are gossiped from all replicas to all, so the work per
- * block is cubic in their number.
+ * The maximum number of replicas. It is low because every replica gossips every vote to all others,
+ * so the work per block grows with the cube of the replica count.
  */
 const REPLICAS_MAX = 16;
 
@@ -70,8 +70,8 @@ function configOf(setup: ProtocolSetup): TendermintConfig {
 }
 
 /**
- * Returns the highest vote count for any one value (including nil) in the current prevote or
- * precommit phase, and the count that is needed.
+ * Returns the vote count of the leading value in the current prevote or precommit phase, together
+ * with the count that is needed. Nil counts as a value.
  */
 function tallyOf(state: TendermintState): VoteTally {
   const step = state.step === 'precommit' ? 'precommit' : 'prevote';

@@ -31,8 +31,8 @@ export interface TendermintConfig {
   readonly timeoutDelta: Micros;
   readonly heartbeat: Micros;
   /**
-   * The Byzantine replicas. Correct replicas never use this list to detect which replicas are
-   * Byzantine.
+   * The Byzantine replicas. The list only tells a replica whether to misbehave. Correct replicas
+   * never use it to identify the Byzantine ones.
    */
   readonly byzantine: readonly ReplicaId[];
   readonly equivocation: (typeof EQUIVOCATION_STRATEGIES)[number];
@@ -83,8 +83,8 @@ export interface TendermintState extends ConsensusState, BlockWithBalances {
   /** The timeouts already scheduled in this round. The paper schedules each only once per round. */
   scheduledTimeouts: readonly TendermintTimer[];
   /**
-   * The replicas heard from in the current and in the previous heartbeat interval. Used only by the injected bug
-   * `votes-of-reachable`, which computes the quorum from them.
+   * The replicas heard from in the current heartbeat interval, and in the previous one. Only the
+   * injected bug `votes-of-reachable` uses these lists, to compute the quorum size.
    */
   recentlyHeardFrom: readonly [now: readonly ReplicaId[], before: readonly ReplicaId[]];
 }

@@ -74,8 +74,8 @@ function onCommit(
 }
 
 /**
- * Stores a version that Paxos has chosen. Saving the acceptor's state forces a disk sync, so the version is durable
- * even if the commit log syncs only periodically.
+ * Stores a version that Paxos has chosen. It also saves the acceptor's state, which forces a disk
+ * sync. The version is therefore durable even if the commit log syncs only periodically.
  */
 function learn(step: DynamoStep, key: Key, chosen: ProposalWithVersion): void {
   applyVersion(step, chosen.version);

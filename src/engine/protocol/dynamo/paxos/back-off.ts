@@ -32,7 +32,7 @@ function roundTime({ state }: DynamoStep, { acceptors, quorum }: Proposer): Micr
 /**
  * Returns the minimum and maximum backoff after losing to a higher ballot. The first backoff lasts
  * one to four round trips. The maximum doubles with each further loss, up to a quarter of the write
- * timeout. The `contentionBackoff` setting replaces this with a fixed range.
+ * timeout. If `contentionBackoff` is set, a fixed range is used instead.
  */
 export function backOffRange(step: DynamoStep, proposer: Proposer): readonly [Micros, Micros] {
   const { contentionBackoff } = step.config;

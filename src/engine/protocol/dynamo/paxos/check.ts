@@ -13,8 +13,9 @@ export function validatePaxosSettings(
   if (!isSerial(read) && !isSerial(write)) return null;
   const [level, other] = isSerial(write) ? ['write', 'read'] : ['read', 'write'];
   const field = `${path}.${level}`;
-  // Serial reads require writes at the same serial level, because a plain write would bypass Paxos.
-  // The reverse is allowed, because a plain read sees only committed versions.
+  // If reads use a serial level, writes must use the same level, because a plain write would bypass
+  // Paxos. Serial writes with plain reads are allowed, because a plain read sees only committed
+  // versions.
   if (isSerial(read) && read !== write)
     return fieldConflict(field, 'serial-mixed', `${path}.${other}`);
   if (quorum === 'sloppy') return fieldConflict(field, 'serial-sloppy', `${path}.quorum`);

@@ -1,4 +1,7 @@
-/** Hinted handoff for Paxos commits: a hint is stored for any replica that is down or does not acknowledge in time. */
+/**
+ * Implements hinted handoff for Paxos commits. If a replica is down or does not acknowledge a
+ * commit in time, the committed version is stored as a hint and delivered later.
+ */
 import type { ReplicaId, VersionId } from '../../../model.ts';
 import { isAlive } from '../failure-detector.ts';
 import { storeHintIfWithinWindow } from '../hinted-handoff.ts';

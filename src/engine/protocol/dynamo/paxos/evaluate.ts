@@ -18,8 +18,8 @@ export function decidedReply(
 }
 
 /**
- * Returns true if the client no longer waits for operation `id`, which is the case if `results`
- * holds a later operation of the same client.
+ * Returns true if the client has given up on operation `id`. The evidence is that `results` holds a
+ * later operation of the same client.
  */
 export const isAbandoned = (results: readonly ClientResult[], id: OperationId): boolean =>
   results.some((result) => clientOf(result.id) === clientOf(id) && result.id > id);

@@ -89,9 +89,9 @@ export function startPaxosOperation(step: DynamoStep, request: Request): void {
 }
 
 /**
- * Returns a copy of the proposer with the given round and acknowledgements. The fields are listed
- * one by one because this runs for every reply, and V8 is slow to spread an object that was itself
- * made by spreading.
+ * Returns a copy of the proposer with the given round and acknowledgements. This runs for every
+ * reply, so it lists the fields instead of using a spread. V8 is slow to spread an object that was
+ * itself made by a spread.
  */
 function withRound(
   { request, acceptors, quorum, ballot, ballotsLost, startedAt }: Proposer,
@@ -141,7 +141,10 @@ function prepare(step: DynamoStep, before: Proposer): void {
   ask(step, proposer, { name: 'prepare', promises: [] }, { kind: 'paxos-prepare', ...header });
 }
 
-/** Handles a majority of promises. The highest accepted proposal may have been chosen, so it is completed first. */
+/**
+ * Called once a majority of acceptors has promised. The highest proposal that they report may
+ * already have been chosen, so the proposer completes it before its own request.
+ */
 function onPromised(
   step: DynamoStep,
   proposer: Proposer,
@@ -171,7 +174,8 @@ function onPromised(
     step.out.note({ kind: 'paxos-recognised', ...header });
     return commit(step, proposer, latest);
   }
-  // Resend the latest commit to acceptors that missed it. A majority must store it before a new proposal replaces it.
+  // Resend the latest commit to the acceptors that missed it. A majority must store the committed
+  // version before a new proposal replaces it.
   read(step, proposer, latest, commits.length < promises.length ? latest : null);
 }
 
@@ -186,8 +190,9 @@ function read(
 }
 
 /**
- * Called once a majority has answered the read round. An operation that writes nothing still makes a no-op proposal
- * (CASSANDRA-12126); otherwise a write accepted by only a minority could take effect later and contradict this reply.
+ * Called once a majority has answered the read round. An operation that writes nothing still makes
+ * a no-op proposal (CASSANDRA-12126). Otherwise, an earlier write that only a minority accepted
+ * could take effect later, and contradict this operation's reply.
  */
 function onRead(
   step: DynamoStep,
@@ -216,8 +221,8 @@ function propose(
   reply: ClientResult['reply'] | null,
 ): void {
   const possibleAcceptors = liveOf(step, proposer.acceptors);
-  // A proposal that directly follows the prepare round completes an earlier ballot, because the
-  // client's own request is proposed only after a read round.
+  // The client's own request is proposed only after a read round. So if the previous round was the
+  // prepare round, this proposal must be completing an earlier ballot.
   const finishesEarlierBallot = proposer.round.name === 'prepare';
   const round = {
     name: 'propose',
@@ -254,8 +259,8 @@ function commit(step: DynamoStep, proposer: Proposer, proposal: ProposalWithVers
 }
 
 /**
- * Called once a majority has stored a commit. Replies if the commit included this request, and otherwise retries with a
- * new ballot.
+ * Called once a majority has stored a commit. If the commit decided this proposer's request,
+ * replies to the client. Otherwise tries the request again with a new ballot.
  */
 function onCommitted(step: DynamoStep, proposer: Proposer, { results }: Proposal): void {
   const reply = decidedReply(results, proposer.request.id);
@@ -273,8 +278,9 @@ function respond(step: DynamoStep, proposer: Proposer, reply: ClientResult['repl
 }
 
 /**
- * Handles a rejection. A prepare round aborts at once; a propose round aborts only when it can no longer reach a
- * majority. With `partialAccept: 'unknown'`, the request is proposed again only if every acceptor has rejected it.
+ * Handles an acceptor's rejection. A prepare round aborts at once. A propose round aborts only when
+ * it can no longer reach a majority. With `partialAccept: 'unknown'`, the request is proposed again
+ * only if every acceptor has rejected it.
  */
 function onReject(
   step: DynamoStep,
@@ -310,8 +316,8 @@ const mayRetry = (
 ): boolean => finishesEarlierBallot || config.partialAccept !== 'unknown';
 
 /**
- * Gives up if every acceptor has answered the proposal, and some but not a majority have accepted
- * it. This applies only with `partialAccept: 'unknown'`.
+ * Gives up if the proposal was only partly accepted: every acceptor has answered, and at least one
+ * but fewer than a majority accepted. This applies only with `partialAccept: 'unknown'`.
  */
 function endIfPartlyAccepted(step: DynamoStep, proposer: Proposer): void {
   const { round, acceptedBy } = proposer;
@@ -359,7 +365,10 @@ export function onBackOffEnd(step: DynamoStep, operation: OperationId): void {
   if (proposer?.round.name === 'back-off') prepare(step, proposer);
 }
 
-/** Gives up with an unknown outcome, since an acceptor may hold the proposal and a later proposer may complete it. */
+/**
+ * Gives up on an operation, and reports its outcome as unknown. The operation may still take
+ * effect, because an acceptor may hold its proposal and a later proposer may complete it.
+ */
 export function abandonPaxosOperation({ state, out }: DynamoStep, operation: OperationId): void {
   const proposer = state.paxos.proposers.get(operation);
   if (proposer === undefined) return;

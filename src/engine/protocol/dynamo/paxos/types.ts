@@ -61,8 +61,9 @@ export type PaxosMessage = Header &
     | { readonly kind: 'paxos-propose'; readonly proposal: Proposal }
     | { readonly kind: 'paxos-accepted' }
     /**
-     * Commits a chosen proposal. `acceptor` is false if the receiver is not one of the acceptors
-     * (under LOCAL_SERIAL, a replica in another region), in which case it only stores the version.
+     * Commits a chosen proposal. `acceptor` is false if the receiver is not one of the acceptors,
+     * such as a replica in another region under LOCAL_SERIAL. Such a receiver only stores the
+     * version.
      */
     | {
         readonly kind: 'paxos-commit';
@@ -78,8 +79,8 @@ export type PaxosMessageOfKind<Kind extends PaxosMessage['kind']> = Extract<
 >;
 
 /**
- * Returns true if this is a Paxos message, which is the only kind with a ballot. The `in` test is
- * slow because messages have many shapes, so hot paths switch on `kind` instead.
+ * Returns true if `message` is a Paxos message. Only Paxos messages have a ballot. The `in` test is
+ * slow because messages have many shapes, so hot paths should switch on `kind` instead.
  */
 export const isPaxosMessage = (message: object): message is PaxosMessage => 'ballot' in message;
 
