@@ -8,8 +8,8 @@ import type { OutcomeCounter, OutcomeScope } from './outcomes.ts';
 export interface FaultBand {
   readonly window: OutcomeWindow;
   /**
-   * The request counts for this time span. Only the latest faults have totals, because the totals
-   * are counted again at every update.
+   * The request counts for this time span. The counts are recomputed at every update, so to save
+   * work only the latest `MAX_BANDS_WITH_TOTALS` faults have them.
    */
   readonly totals?: Pick<Outcomes<HostSide>, 'availability' | 'sides' | 'anomalies' | 'down'>;
 }

@@ -75,8 +75,9 @@ const affectsReachability = (span: FaultSpan): boolean =>
 
 /**
  * Returns true if a fault window can start with this period. A window normally starts with a new
- * fault. If windows are split whenever the partition's sides change (`OutcomeScope.followsSides`),
- * a window can also start with a partial repair that leaves some replicas cut off.
+ * fault. It can also start with a partial repair that leaves some replicas cut off. That case
+ * applies when every change of the partition's sides starts a new window
+ * (`OutcomeScope.followsSides`).
  */
 const canBeginWindow = ({ begun, sidesKey }: FaultPeriod): boolean =>
   begun.length > 0 || sidesKey !== '';
@@ -224,17 +225,19 @@ export class FaultTimeline {
     this.downtimesByHost[host]!.some(({ since, until }) => since <= to && from < until);
 
   /**
-   * Returns the latest fault window, which runs from a fault that hit a healthy system until all
-   * faults were repaired. Returns null before the first fault.
+   * Returns the latest fault window. The window starts when a fault hits a healthy system, and ends
+   * when all faults have been repaired. Returns null before the first fault.
    */
   latestFaultWindow(now: Micros): OutcomeWindow | null {
     return windowOf(this.latestFaultPeriods(now), now);
   }
 
   /**
-   * Returns the part of the latest fault window that began when reachability between the hosts last
-   * changed, through a cut, a crash or a blocked pair of hosts. After all hosts are connected
-   * again, the same window is returned until another fault begins, even if some cable is still cut.
+   * Returns the latest part of the fault window in which the same hosts could reach each other. A
+   * cut, a crash or a blocked pair of hosts can start a new part.
+   *
+   * Once all hosts are connected again, the result stays the same until another fault begins. This
+   * holds even if some cable is still cut.
    */
   latestSidesWindow(now: Micros): OutcomeWindow | null {
     const periods = this.latestFaultPeriods(now);
@@ -269,9 +272,9 @@ export class FaultTimeline {
   }
 
   /**
-   * Returns the latest partition with the sides that it had last, and the time span in which the
-   * network was split. `until` is null if the network is still split. Returns null if there has
-   * been no partition.
+   * Returns the latest partition, or null if there has been none. If its sides changed over time,
+   * the last sides are returned. `since` and `until` cover the whole time in which the network was
+   * split, and `until` is null if it is still split.
    */
   latestSplit(now: Micros): (Partition & { since: Micros; until: Micros | null }) | null {
     const past = withoutBriefPeriods(
@@ -298,8 +301,8 @@ export class FaultTimeline {
   }
 
   /**
-   * Returns the window around the time `at` in which no fault began or ended. The window's kind is
-   * `run` if no fault was active.
+   * Returns the period that contains the time `at`, as a window. No fault begins or ends within a
+   * period. The window's kind is `run` if no fault was active.
    */
   periodAt(at: Micros, now: Micros): OutcomeWindow {
     const period = this.faultPeriods.findLast(({ since }) => since <= at);

@@ -29,8 +29,9 @@ import type { OutcomeCounter, OutcomeScope } from './outcomes.ts';
 /** The counts of the most recent requests, which the availability and consistency meters show. */
 export interface RecentOutcomes extends RecentCounts {
   /**
-   * The window that these counts cover, or null if they describe the present. It is either the
-   * window that a lesson step or system has named, or the latest window that had any requests.
+   * The time window that these counts cover, or null if they describe the present. If a lesson step
+   * or a system specifies a window, that window is used. Otherwise it is the latest window that had
+   * any requests.
    */
   readonly window: OutcomeWindow | null;
   readonly answers: AnswerCounts;
@@ -49,8 +50,8 @@ export interface RecentOutcomes extends RecentCounts {
 interface ErasedWrites {
   readonly count: number;
   /**
-   * The amount by which the balance is too high because these writes were lost. It is null unless
-   * they are all payments from, or deposits into, the same account.
+   * The amount by which the account's balance is too high because of the lost writes. It is null
+   * unless all the lost writes are payments or deposits on one account.
    */
   readonly excess: number | null;
 }
@@ -58,8 +59,9 @@ interface ErasedWrites {
 export interface LiveOutcomes {
   readonly now: RecentOutcomes;
   /**
-   * The outcomes on which the consistency verdict is based. They cover the window that a lesson
-   * step or system has named or, if there is none, the run since its last switch of mode.
+   * The outcomes on which the consistency verdict is based. If a lesson step or a system specifies
+   * a time window, they cover that window. Otherwise they cover the time since the last switch of
+   * consistency mode.
    */
   readonly judged: Outcomes<HostSide>;
   readonly erased: ErasedWrites;

@@ -6,8 +6,8 @@ import { outcomeCounterFor } from './outcomes.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
 /**
- * Returns the requests that count as `lostWrite` in a window. It starts from the list of lost
- * writes, to avoid reading the whole history.
+ * Returns the requests in a time window whose outcome is `lostWrite`. The search goes through the
+ * list of lost writes, to avoid reading the whole history.
  */
 export function lostWritesIn(
   simulation: Simulation,

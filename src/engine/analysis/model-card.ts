@@ -31,7 +31,9 @@ export interface DelayRange {
 
 export interface ModelCard {
   readonly services: readonly ServiceModelCard[];
-  /** The range of one-way delays over all pairs of sites that have hosts, using the shortest routes. */
+  /**
+   * The range of one-way delays between any two sites that have hosts, along the shortest route.
+   */
   readonly pairs: DelayRange | null;
   readonly cables: DelayRange | null;
   /** The range of one-way delays between a client and the site of its host. */

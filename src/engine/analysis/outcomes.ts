@@ -50,8 +50,8 @@ export interface OutcomeScope {
 
 export interface RunOutcomes<S = HostSide> {
   /**
-   * The outcomes in the named window if there is one, otherwise during the latest fault, otherwise
-   * in the run so far.
+   * The outcomes in `OutcomeScope.namedWindow`. If there is no such window, they cover the latest
+   * fault. If there has been no fault either, they cover the run so far.
    */
   readonly outcomes: Outcomes<S>;
   readonly wholeRun: Outcomes<S>;
@@ -66,8 +66,8 @@ export interface RunOutcomes<S = HostSide> {
   /** The time of the latest fault or repair, or 0 if there has been none. */
   readonly faultsChangedAt: Micros;
   /**
-   * The availability of reads alone: in the window of `outcomes`, on each side of that window's
-   * partition (by side id), and in the whole run.
+   * The availability of reads alone. It is given for the time window of `outcomes`, for each side
+   * of the partition in that window (by side id), and for the whole run.
    */
   readonly reads: {
     readonly outcomes: Availability;
@@ -136,9 +136,9 @@ export class OutcomeCounter {
       events < this.eventsCounted
     )
       return false;
-    // The counts are invalid if a write that was counted as lost is no longer lost. That happens if
-    // its branch of the log wins after all, or if an update that had read the write is stored
-    // later.
+    // The counts are invalid if a write that was counted as lost turns out to have survived. For
+    // example, the log branch that holds the write may win after all. Or an update that had read
+    // the write may be stored later.
     const isGone = (loss: LostWrite, index: number): boolean => {
       const retained = requests.lostWrites[index];
       return loss.version !== retained?.version || loss.at !== retained.at;
@@ -202,9 +202,9 @@ export class OutcomeCounter {
   }
 
   /**
-   * Returns the cached tally for a window, or creates a tally. The tally of an open window is
-   * reused if that window has ended since the tally was last read. Otherwise, windows with the same
-   * start and different ends get separate tallies.
+   * Returns the cached tally for a window, or creates a tally. Windows with the same start but
+   * different ends normally get separate tallies. The exception is a window that was still open
+   * when its tally was last read, and has ended since: it keeps its tally.
    */
   private tallyOf(window: OutcomeWindow): WindowTally {
     if (window.kind === 'run') return this.wholeRun;
@@ -222,8 +222,8 @@ export class OutcomeCounter {
 }
 
 /**
- * The cached counter of each run. A simulation and its clones share one `World` object, and
- * therefore one counter, so restoring a later keyframe (a saved clone) does not count the earlier
+ * The cached counter of each run. A simulation and its clones share one `World` object, so they
+ * also share one counter. Jumping forward to a saved clone therefore does not count the earlier
  * requests again.
  */
 const counters = new WeakMap<World, OutcomeCounter>();

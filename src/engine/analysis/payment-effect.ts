@@ -38,8 +38,8 @@ export type PaymentEffect =
       readonly hosts: readonly string[];
     }
   /**
-   * In a protocol without a log, `hosts` held the payment until a newer write that had not seen it
-   * overwrote it.
+   * `hosts` held the payment, but a newer write overwrote it without having seen it. This happens
+   * only in a protocol without a log.
    */
   | { readonly result: 'dropped'; readonly why: 'overwritten'; readonly hosts: readonly string[] }
   /** `hosts` hold the payment, and it is not yet decided whether it will take effect. */

@@ -1,6 +1,7 @@
 /**
- * Analyses a Dynamo service from its settings alone, without running it: the sizes of its quorums,
- * their overlap, and which hosts can read and write in each of the scenario's preset partitions.
+ * Analyses a Dynamo service from its settings alone, without running it. The analysis gives the
+ * sizes of the quorums and their overlap. For each of the scenario's preset partitions, it also
+ * says which hosts can read and write.
  */
 import type { Key } from '../model.ts';
 import { dynamoProtocol } from '../protocol/dynamo/dynamo.ts';
@@ -88,8 +89,9 @@ export interface QuorumAnalysis {
    */
   readonly shared: number;
   /**
-   * The fewest replicas that a write quorum and a read quorum share when both requests start in the same region. At
-   * levels such as LOCAL_QUORUM, this can exceed the minimum over all regions (`shared`).
+   * The minimum overlap of a write quorum and a read quorum when both requests start in the same
+   * region. At levels such as LOCAL_QUORUM it can exceed `shared`, which also covers requests from
+   * different regions.
    */
   readonly sharedAtHome: number;
   /** True if a sloppy quorum may count hosts that do not own the key. */

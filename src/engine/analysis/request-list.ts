@@ -18,15 +18,18 @@ export interface RequestQuery extends RequestFilter {
   readonly from?: number;
   readonly limit?: number;
   /**
-   * If true, the list also includes the requests that are still waiting for an answer. Normally
-   * only the `waiting` count includes them.
+   * If true, the requests that are still waiting for an answer are listed too. By default they are
+   * only counted, in `waiting`.
    */
   readonly withWaiting?: boolean;
 }
 
 export interface ListedRequest extends JudgedRequest {
   readonly service: string;
-  /** The id of the client's side in the window's latest partition. */
+  /**
+   * The id of the partition side that the client was on. If the time window had several partitions,
+   * the latest is used.
+   */
   readonly sideId: number | undefined;
   /**
    * For a stale read, the number of writes that it missed (`k`) and how long its value had been out
@@ -61,8 +64,8 @@ const selections = new WeakMap<
 >();
 
 /**
- * Returns one page of the requests that make up one of the counts of `countOutcomes`, such as the
- * stale reads.
+ * Lists the requests behind a number that `countOutcomes` reports, such as the number of stale
+ * reads. Returns one page of the list.
  */
 export function listRequests(
   simulation: Simulation,

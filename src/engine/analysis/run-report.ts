@@ -1,6 +1,7 @@
 /**
- * Runs the consistency checkers on a simulation, and supplies the facts that its history does not
- * contain, such as the data types of the keys and whether the replicas have converged.
+ * Runs the consistency checkers on a simulation. The checkers also need facts that the operation
+ * history does not contain, and this file supplies them. Examples are the data types of the keys,
+ * and whether the replicas have converged.
  */
 
 import { judgeDomain } from '../checker/domain/judge.ts';

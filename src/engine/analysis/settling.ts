@@ -12,8 +12,8 @@ import { resolveServiceInMode } from '../scenario/presets.ts';
 import type { Mode, Scenario } from '../scenario/types.ts';
 
 /**
- * An election or a repair is assumed to take this many disk syncs, each as slow as the
- * `SLOW_SYNC_QUANTILE` of the disk's latency.
+ * The number of disk syncs that an election or a repair is assumed to take. Each sync is assumed to
+ * be slow: its latency is the disk's `SLOW_SYNC_QUANTILE` quantile.
  */
 const SYNCS_TO_SETTLE = 4;
 const SLOW_SYNC_QUANTILE = 0.999;

@@ -6,8 +6,8 @@ import { playedInterventions } from '../scenario/layout/absent.ts';
 export type SkippedRequest = Extract<Intervention, { kind: 'invoke' }>;
 
 /**
- * Returns, in time order, the requests of the script or the user that were skipped because their
- * client was still waiting for a reply.
+ * Returns the scripted and manual requests that were skipped, in time order. A request is skipped
+ * if its client is still waiting for an earlier reply.
  */
 export function skippedRequestsIn({
   scenario,

@@ -23,8 +23,8 @@ export interface Bug {
 }
 
 /**
- * The fields of a `RandomRunProfile` (the constraints on random runs) that a bug may override to make itself
- * easier to find. `modes` is excluded, because the bug's protocol determines it.
+ * The constraints on random runs that a bug may override, so that the runs are more likely to
+ * expose the bug. `modes` cannot be overridden, because the bug's protocol determines the modes.
  */
 export type BugProfileOverrides = Omit<Partial<RandomRunProfile>, 'modes'>;
 

@@ -10,8 +10,8 @@ import type { TendermintSettings } from '../protocol/tendermint/record.ts';
 import type { Mode, ServiceSettings } from '../scenario/types.ts';
 
 /**
- * The relative frequency of each kind of fault in a random run. About half of the draws repair a fault instead of
- * injecting one.
+ * The relative frequency of each kind of fault in a random run. When a kind is drawn, the run
+ * repairs a fault about half of the time, and injects one otherwise.
  */
 export type FaultWeights = Readonly<Record<FaultKind, number>>;
 export type FaultKind =
@@ -70,8 +70,8 @@ export interface RandomRunProfile {
   /** If true, membership changes leave out at most one host at a time, as in a rolling replacement. */
   readonly rolling: boolean;
   /**
-   * If not 0, the network is partitioned anew after every election, and also whenever this many
-   * microseconds pass without an election.
+   * The longest time between two random partitions of the network, in microseconds. Every election
+   * also triggers a new partition. If 0, these partitions are turned off.
    */
   readonly nemesis: Micros;
   /** The number of mode switches in a random run. If null, the number is drawn at random. */

@@ -48,8 +48,9 @@ export interface ActionField {
 /** Describes where, when and for whom a change is applied. */
 export interface ChangeContext {
   /**
-   * The CRDT actor id for this change: a replica id or, under Raft, an id derived from the term. An actor must have
-   * seen all earlier changes made under its id.
+   * The CRDT actor id that this change is made under. It is a replica id or, under Raft, an id
+   * derived from the term. Whoever uses an actor id must have seen all earlier changes that were
+   * made under that id.
    */
   readonly replica: ReplicaId;
   /** The number of replicas. Absent if the change is applied from a replicated log, such as Raft's. */
@@ -107,7 +108,10 @@ export interface RequestedChange {
   readonly to: Micros;
 }
 
-/** A request to another service. The result is delivered to the calling key as an action named `returned`. */
+/**
+ * A request that a key makes to another service. The result comes back to the key as an action
+ * named `returned`.
+ */
 export interface ServiceCall {
   /**
    * The call's idempotency key. It stays the same across retries, even if another replica sends the
@@ -155,8 +159,8 @@ export type ChangeResult =
   | 'timed-out';
 
 /**
- * The limit that blocked a change. An operation that hits a limit ends as `failed`, whereas an
- * operation that lacks funds ends as `declined`.
+ * The limit that blocked a change. The operation then ends as `failed`. Insufficient funds do not
+ * count as a limit, and end an operation as `declined`.
  */
 export type ExceededLimit =
   | { readonly why: 'partition-limit' | 'share-limit' }
@@ -246,8 +250,9 @@ export interface DataKind {
     first: Content,
   ) => number;
   /**
-   * Returns the stored result of operation `id`, or null if there is none yet. Only data types that
-   * deduplicate operations themselves define this, and they require a replicated log.
+   * Returns the stored result of operation `id`, or null if there is none yet. This function is
+   * defined only by data types that deduplicate operations themselves. Such data types require a
+   * replicated log.
    */
   readonly storedResult?: (
     content: Content,
@@ -260,8 +265,8 @@ export interface DataKind {
    */
   readonly callOff?: (content: Content, id: OperationId) => Change | null;
   /**
-   * Returns the change to apply in place of `change` when the rate limit is exceeded, or null if
-   * `change` is exempt from the limit.
+   * Called when the rate limit is exceeded. Returns a change to apply instead of `change`, or null
+   * if `change` is exempt from the limit.
    */
   readonly decline?: (change: Change) => Change | null;
   /**
@@ -333,8 +338,9 @@ export const actionFieldsOf = (change: Change, name: string): ChangeFields | nul
   change.kind === 'act' && change.name === name ? change.fields : null;
 
 /**
- * An alternative way for a data type to resolve concurrent writes: a merge function (`join`) and any other overrides. A
- * scenario selects one with its `join` option.
+ * An alternative way for a data type to resolve concurrent writes. It consists of a merge function
+ * (`join`) and any other properties to override. A scenario selects a variant with the `join`
+ * option.
  */
 export type MergeVariant = Partial<DataKind> & Required<Pick<DataKind, 'join'>>;
 

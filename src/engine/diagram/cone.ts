@@ -20,8 +20,9 @@ export interface CausalHop {
 }
 
 /**
- * An event's causal past or future, stored as one boundary event per process: the last one in the past, or the first
- * one in the future.
+ * An event's causal past or future, stored as one boundary event per process. For a causal past,
+ * the boundary is the process's last event in that past. For a causal future, it is the process's
+ * first event in that future.
  */
 export type CausalCone = ReadonlyMap<Endpoint, EventPosition>;
 

@@ -60,10 +60,7 @@ export interface MessageDetails {
   readonly kind: 'message';
   readonly message: TracedMessage;
   readonly payload: Payload;
-  /**
-   * The request, timer or boot that began the chain of messages leading to this message. It is null
-   * if unknown.
-   */
+  /** The request, timer or boot that started the chain of `causes`, or null if it is unknown. */
   readonly origin: ChainOrigin | null;
   /** The chain of messages that caused this message, oldest first. */
   readonly causes: readonly TracedMessage[];
@@ -89,9 +86,9 @@ export type DiagramPartDetails = (
   | { readonly kind: 'request'; readonly record: OperationRecord }
 ) & {
   /**
-   * How each drawn message, by id, relates to the selected message or request: it is part of the
-   * selection (`own`), or lies in the selection's causal past or future. Unrelated messages have no
-   * entry.
+   * How each drawn message relates to the user's selection, by message id. `own` means that the
+   * message is part of the selection. `past` and `future` mean that it lies in the selection's
+   * causal past or future. Unrelated messages have no entry.
    */
   readonly related: Readonly<Record<number, 'own' | 'past' | 'future'>>;
 };
@@ -138,9 +135,9 @@ function chainTo({ messages }: DiagramTrace, { causedBy }: LoggedMessage): Logge
 }
 
 /**
- * Returns true if a call to another service is a retry. The answer comes from the caller's `called`
- * annotation, as in the event log. That annotation may be earlier than the message, because the
- * call is sent only once the caller's disk has synced.
+ * Returns true if a call to another service is a retry. Like the event log, this function takes the
+ * answer from the caller's `called` annotation. The annotation may be older than the message,
+ * because the caller syncs its disk before it sends the call.
  */
 function isRepeatedCall(
   { notes }: DiagramTrace,
@@ -174,8 +171,8 @@ function statusIn(
 }
 
 /**
- * Returns the extra details of a message that belongs to one step of a payment: a call to another
- * service, or the reply to a status check.
+ * Returns extra details for two kinds of message in a multi-step payment: a call to another
+ * service, and the reply to a status check.
  */
 function stepDetailsOf(trace: DiagramTrace, flight: Flight, payload: Payload) {
   if ('client' in payload && flight.from >= 0)

@@ -173,9 +173,9 @@ class DiagramBuilder {
   }
 
   /**
-   * Adds the marks that go with a message. A replica's value is shown when the replica receives a
-   * client's request and when it answers with that value. Its log is shown when it asks for votes
-   * or casts a vote.
+   * Adds the marks that go with a message. A replica's value is marked when the replica receives a
+   * client's request, and when it answers with that value. A replica's log is marked when the
+   * replica asks for votes or casts a vote.
    */
   private markAnswer({ flight, endedAt }: LoggedMessage): void {
     const { requests, shows, simulation } = this.trace;

@@ -15,8 +15,8 @@ import type { DiagramTrace } from './trace.ts';
 import type { MarkContent } from './types.ts';
 
 /**
- * Matches the built-in protocols' message kinds that need a text label, because an arrow's colour
- * and direction do not explain them.
+ * Matches the message kinds that need a text label, because an arrow's colour and direction do not
+ * explain them. It covers only the built-in protocols.
  */
 const LABELLED_KINDS = /^(paxos-(prepare|propose|commit)|read-repair|handoff|merkle-versions)$/;
 
@@ -69,8 +69,8 @@ export function messageMarks(partyOf: ParticipantLookup, drawn: readonly LoggedM
 }
 
 /**
- * Returns a mark for each replicated write that arrived but was ignored, because it lost to the
- * replica's current version under last-write-wins.
+ * Returns a mark for each write that a replica received but ignored. A replica ignores a write that
+ * loses to its current version under last-write-wins.
  */
 export function ignoredWriteMarks(
   trace: DiagramTrace,
@@ -117,8 +117,8 @@ export function annotationMarks(
 }
 
 /**
- * Returns the marks for elections: each drawn candidacy, the votes that it was refused, and a count
- * of each replica's failed candidacies that are not drawn.
+ * Returns the marks for elections. Each drawn candidacy gets a mark, and so do the refusals to vote
+ * for it. The failed candidacies that are not drawn are summed up in one count per replica.
  */
 export function electionMarks(
   trace: DiagramTrace,

@@ -1,6 +1,7 @@
 /**
- * Finds the faults that were active during a space-time diagram, and assigns each to a lane (the
- * timeline of a client, replica or service) or to the gap between two lanes.
+ * Finds the faults that were active in the time that a space-time diagram covers. Each fault is
+ * assigned to a lane (the timeline of a client, replica or service), or to the gap between two
+ * lanes.
  */
 import { faultSpansOf } from '../analysis/fault-timeline.ts';
 import type { Micros } from '../model.ts';

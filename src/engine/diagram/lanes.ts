@@ -71,8 +71,8 @@ export function createParticipantLookup({
 
 /**
  * Returns the participants in lane order. Unless the query sets the order, replicas are sorted from
- * north to south, with each side of a partition kept together. Each client goes before or after all
- * the replicas, whichever end is nearer to the replica that it contacted.
+ * north to south, with each side of a partition kept together. Clients go above or below all the
+ * replicas. Each client takes the end that is nearer to the replica that it contacted.
  */
 export function orderLanes(
   trace: DiagramTrace,
@@ -109,8 +109,8 @@ export function orderLanes(
       requests.find((request) => partyOf(-1 - request.client) === client) ?? {};
     const host = service && scenario.services[service]!.hosts[replica!];
     const place = ordered.findIndex(({ id }) => id === host);
-    // If the client did not contact one of the drawn replicas, as when it coordinates its own
-    // requests, the first client goes above the replicas and the others go below.
+    // The client contacted none of the drawn replicas, for example because it coordinates its own
+    // requests. In that case, put the first client above the replicas and the other clients below.
     return place >= 0 ? place : clients.indexOf(client) * ordered.length;
   };
   const placed = clients.toSorted((a, b) => placeOf(a) - placeOf(b));

@@ -36,14 +36,18 @@ export const isReply = ({ messageClass, kind }: Flight): boolean =>
 const endOf = ({ flight: { death, status } }: LoggedMessage): DiagramMessage['end'] =>
   death?.why ?? (status === 'delivered' ? 'arrived' : status === 'waiting' ? status : 'flying');
 
-/** Maps each message id to the drawn request that the message serves, carries or answers. */
+/**
+ * Finds the drawn request that each message belongs to. A message belongs to a request if it
+ * serves, carries or answers the request. The result maps message ids to request ids.
+ */
 export function requestsOfMessages({ messages, requests }: DiagramTrace): Map<number, OperationId> {
   const ids = new Set(requests.map(({ id }) => id));
   const served = new Map<number, OperationId>();
   for (const [id, { flight, causedBy }] of messages) {
     const parent = messages.get(causedBy ?? -1)?.flight;
-    // A reply belongs to the same request as the message that it answers. Its own `serves` field
-    // may differ, because Raft can send a write in a batch that is attributed to another request.
+    // Assign a reply to the same request as the message that it answers. The reply's own `serves`
+    // field can be misleading, because Raft may send a write in a batch that is attributed to
+    // another request.
     const answered = isReply(flight) && parent?.from === flight.to ? served.get(parent.id) : 0;
     const isOthers = flight.serves !== 0 && flight.kind !== 'append-entries';
     const carried = isReply(flight) || isOthers ? [] : flight.carries;
@@ -136,9 +140,9 @@ export function unsentWriteArrows(
 }
 
 /**
- * Returns the ids of the messages to draw for the requests: the messages that led to a request's
- * answer or were lost on the way, and the messages that replicate a write. Repeats of a message are
- * capped.
+ * Returns the ids of the messages to draw for the requests. A message is drawn if it led to a
+ * request's answer, was lost on the way to that answer, or replicates a write. Only a limited
+ * number of similar messages is drawn.
  */
 export function selectRequestMessages(
   trace: DiagramTrace,
@@ -165,8 +169,8 @@ export function selectRequestMessages(
   for (const message of own.toReversed()) {
     const { flight, endedAt, causedBy } = message;
     const request = served.get(flight.id)!;
-    // For a forwarded request, the leader has decided as soon as it answers the forwarding replica,
-    // so later replies to the leader do not count.
+    // If the request was forwarded, the leader's work ends when it answers the forwarding replica.
+    // Ignore the replies that reach the leader after that.
     const relayed = relays.findLast(
       ({ flight: relay }) => relay.from === flight.to && served.get(relay.id) === request,
     );

@@ -1,6 +1,7 @@
 /**
- * Follows the replicas of one lane (a timeline in a space-time diagram) through a trace, and
- * creates the marks, or labels, on that lane: values, log entries and changes of leader.
+ * Creates the marks (labels) on one lane of a space-time diagram. A lane is the timeline of a
+ * replica or a service. The marks show values, log entries and changes of leader, as found in the
+ * recorded trace.
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { Slot } from '../kernel/ports.ts';
@@ -97,8 +98,9 @@ export class ReplicaMarks {
     if (this.party.kind !== 'replica') return;
     if (shows.has('end') || shows.has('values')) this.repeat(until, true);
     if (!shows.has('logs')) return;
-    // Show the log at the diagram's start and end only if there is no election. In an election, the
-    // log is shown where the replica asks for votes or votes, and later entries are irrelevant.
+    // If the diagram has no election, show the log at the diagram's start and end. An election
+    // needs neither, because the log is shown wherever the replica asks for votes or casts a vote.
+    // Later entries do not affect the election.
     if (showsFirstLog) for (const at of [from, until]) this.markLog(at);
   }
 
@@ -137,8 +139,8 @@ export class ReplicaMarks {
         if (!this.lastShown(value.key, at) || (isOwn && !isShown)) this.mark(value, at);
         return;
       }
-      // Skip other clients' writes, unless they make the replica's value gain or lose a drawn
-      // write.
+      // Skip the writes of other clients. Make an exception if such a write changes which of the
+      // drawn writes the replica's value is built on.
       const isOfOthers = value.version !== 0 && !requests.some(({ id }) => id === value.version);
       if (last && (isSame(last) || (isOfOthers && last.write === value.write))) return;
       if (!last && isSame(this.lastShown(value.key, at))) return;
@@ -147,8 +149,9 @@ export class ReplicaMarks {
   }
 
   /**
-   * Returns true if the message that let a follower apply a log entry is not worth drawing. That
-   * message matters only if a read reached the follower before the entry was applied.
+   * A follower applies a log entry when a message tells it to. Returns true if that message is not
+   * worth drawing. It is worth drawing only if a read reached the follower before the entry was
+   * applied.
    */
   private isRoutine({ version, slot }: ValueMark, at: Micros): boolean {
     const { requests, simulation, judge } = this.trace;

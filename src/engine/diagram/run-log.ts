@@ -6,7 +6,7 @@ import type { NoteRecord, Simulation } from '../simulation/simulation.ts';
 
 export interface LoggedMessage {
   readonly flight: Flight;
-  /** The sequence number of the message's sending among all logged events. */
+  /** The position of the send event in the sequence of all logged events. */
   readonly sendOrder: number;
   /**
    * The sequence number of the message's delivery, rejection or loss. It is Infinity while the
@@ -53,8 +53,7 @@ export class RunLog implements RunObserver {
   private loggedNotes: LoggedNote[] = [];
   private nextOrder = 0;
   /**
-   * The latest message that was delivered to a replica. It is reset to null once the replica has
-   * processed the message.
+   * The message that was last delivered to a replica, or null once the replica has processed it.
    */
   private unprocessedDelivery: Mutable<LoggedMessage> | null = null;
   /** The time when logging began. Messages delivered or lost before then are not in the log. */

@@ -33,14 +33,14 @@ export interface DiagramSubject {
  */
 const MAX_EXPLAINED = 6;
 /**
- * By default, the diagram shows up to this many of the user's latest requests, if they were made
- * within `RECENT_WINDOW` of the last request.
+ * The maximum number of the user's latest requests that the diagram shows by default. Only the
+ * requests within `RECENT_WINDOW` of the last request are shown.
  */
 const MAX_RECENT = 3;
 const RECENT_WINDOW: Micros = 10 * SECOND;
 /**
- * The time that is replayed before and after an answer or the loss of a write, in order to find the
- * related messages.
+ * How much time to replay on either side of an answer or a lost write, so that the related messages
+ * are recorded.
  */
 const MARGIN: Micros = SECOND / 2;
 /**
@@ -51,9 +51,9 @@ const MAX_FOLLOWED: Micros = 2 * SECOND;
 const MAX_ELECTION: Micros = 3 * SECOND;
 
 /**
- * Finds the user's latest confirmed update that `read` should have seen. A log-based service does
- * not track which versions build on which, so the checker would otherwise name the newest write by
- * any client.
+ * Finds the user's latest confirmed update that `read` should have seen. The checker alone would
+ * name the newest write by any client, because a log-based service does not track which version
+ * builds on which.
  */
 function ownWriteMissedBy(simulation: Simulation, read: OperationRecord) {
   return simulation.manualOperations.findLast(
@@ -73,8 +73,9 @@ function evidenceFor(simulation: Simulation, judge: RequestJudge, record: Operat
   const isByOrderAlone = outcome === 'staleRead' && !judge.source.measurer.lackedBy(record.id);
   const own = isByOrderAlone && record.seen && ownWriteMissedBy(simulation, record);
   if (own) return [own];
-  // A single other write usually explains the anomaly. But a read that went back in time also needs
-  // the earlier read, so it uses all the operations of the violation.
+  // One other write is usually enough to explain the anomaly. But a read that went back in time
+  // must be shown together with the earlier read, so use all the operations of the violation in
+  // that case.
   const single =
     replacedBy ??
     (violation?.kind === 'backwards' && outcome !== 'staleRead' ? undefined : missedWrite);

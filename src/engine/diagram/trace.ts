@@ -20,8 +20,8 @@ export interface DiagramSource {
   readonly simulation: Simulation;
   readonly replay: Replay;
   /**
-   * A cache for replayed parts of the run. An entry is kept for as long as each new diagram asks
-   * for it.
+   * A cache for replayed parts of the run. An entry is dropped as soon as a new diagram does not
+   * use it.
    */
   readonly cached?: <T>(name: string, compute: () => T) => T;
 }
@@ -35,7 +35,8 @@ export interface DiagramTrace extends DiagramSubject {
   readonly last: Simulation;
   readonly keys: WatchedKeys;
   /**
-   * Returns the latest drawn write that a version is built on, counted from 1. See `createAncestorWriteLookup`.
+   * Returns the number of the latest drawn write that a version is built on. The drawn writes are
+   * numbered from 1. See `createAncestorWriteLookup`.
    */
   readonly writeOf: ReturnType<typeof createAncestorWriteLookup>;
   /** The recorded messages by id, in the order in which they were sent. */
@@ -85,8 +86,9 @@ export function recordTraceOfSubject(
       const endOrder = logged.endOrder + at * MAX_EVENTS_PER_RECORDING;
       const message = { ...logged, sendOrder, endOrder };
       const { causedBy } = messages.get(message.flight.id) ?? message;
-      // Drop a message that is still in flight at the end of an earlier time span, because its fate
-      // between the spans is unknown.
+      // Drop a message that is still in flight at the end of a time span, unless that span is the
+      // last. The time between spans is not recorded, so it is unknown what happened to the
+      // message.
       if (message.endedAt === Infinity && recording.simulation !== last)
         messages.delete(message.flight.id);
       else messages.set(message.flight.id, { ...message, causedBy });

@@ -16,15 +16,15 @@ export interface DiagramQuery {
   /** The key that the page is showing. */
   readonly key: Key;
   /**
-   * If set, the diagram shows the user's own requests from this time to `until`, or to the current
-   * time.
+   * If set, the diagram shows the requests that the user made from this time on. The range ends at
+   * `until`, or at the current time if `until` is absent.
    */
   readonly from?: Micros;
   readonly until?: Micros;
   /**
-   * What to explain if `from` is not set: a list of requests, or the latest election. The requests
-   * that are needed to explain their verdicts are drawn too. The default is the user's latest
-   * requests or the latest election, whichever came last.
+   * What the diagram explains if `from` is not set: a list of requests, or the latest election. If
+   * the verdict on a listed request depends on other requests, those are drawn too. The default is
+   * the user's latest requests or the latest election, whichever came last.
    */
   readonly about?: readonly OperationId[] | 'election';
   /** The ids of messages that must always be drawn. */
@@ -35,12 +35,12 @@ export interface DiagramQuery {
    */
   readonly lanes?: readonly string[];
   /**
-   * Optional details to draw, besides the requests, their messages, the values and the faults. Any
-   * detail of the lesson figure `events` is allowed, as are these:
+   * Optional details to draw, besides the requests, their messages, the values and the faults. The
+   * list may name any detail that a lesson's `events` figure supports, and also these:
    * - `heartbeats` adds heartbeats, election timers and vote counts.
    * - `all` draws every message.
-   * - `sides` draws a partition line next to clients too, which suits clients that are placed by
-   *   `lanes`.
+   * - `sides` draws a partition line next to clients too. This is useful when `lanes` sets the
+   *   clients' positions.
    * - `appends` labels the Raft entries that hold no write, and shows why a follower refuses
    *   entries.
    */
@@ -58,8 +58,8 @@ export interface LaneRole {
 }
 
 /**
- * Identifies the latest of the diagram's writes that a value is built on, counted from 1. It is 0
- * if the value is built on none of them.
+ * The number of the latest drawn write that a value is built on. The drawn writes are numbered from
+ * 1, and 0 means that the value is built on none of them.
  */
 type WriteNumber = number;
 
@@ -90,7 +90,7 @@ export interface DiagramRequest {
   readonly anomaly: 'staleRead' | 'lostWrite' | 'otherAnomaly' | null;
   /** True for a write that was rolled back, but that a live replica still holds. */
   readonly isAtRisk?: true;
-  /** False if the anomaly is due to a write that is not drawn, or that is itself marked as lost. */
+  /** False if the write that caused the anomaly is not drawn, or is itself marked as lost. */
   readonly isExplained: boolean;
   /**
    * True if the answer lacks only writes that were already lost. Such an answer counts neither as
@@ -107,8 +107,8 @@ export interface DiagramRequest {
   readonly write: WriteNumber;
   readonly stamp: Micros | null;
   /**
-   * If this read went back in time, the id of an earlier read that returned a newer value and ended
-   * before this read began.
+   * Set if this read went back in time. It is the id of an earlier read, which ended before this
+   * read began and yet returned a newer value.
    */
   readonly after: OperationId | null;
 }
@@ -175,8 +175,8 @@ export type MarkContent =
       readonly term: number;
       readonly isPromoted: boolean;
       /**
-       * The time between the latest fault or leadership transfer and the replica becoming leader,
-       * if it is shown.
+       * How long after the latest fault or leadership transfer the replica became leader. It is
+       * null if the diagram does not show this time.
        */
       readonly after: Micros | null;
     }

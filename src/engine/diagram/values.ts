@@ -21,12 +21,12 @@ export const toShownValue = (
 
 /**
  * Creates a function that finds the latest of `writes` that a version is built on. An update is
- * built on the version that it read, so the chain of versions continues through other clients'
- * payments.
+ * built on the version that it read, which is built on another version, and so on. The function
+ * follows this chain, even through other clients' payments.
  *
  * The function returns the write's position in `writes`, counted from 1, or 0 if there is no such
- * write. It returns null if the chain contains an update whose reply did not report the version
- * that it read.
+ * write. It returns null if the chain cannot be followed, because the reply to an update did not
+ * say which version the update had read.
  */
 export function createAncestorWriteLookup(
   simulation: Simulation,

@@ -8,8 +8,9 @@ import type { Micros } from '../model.ts';
 import { ProtocolEventTimes } from './moments.ts';
 
 /**
- * How many entries at the start of a log are checked. A violation among them is also a violation of
- * the whole log, and checking no further keeps a long run cheap.
+ * How many entries at the start of a log are checked for safety violations. The limit keeps a long
+ * run cheap. It causes no false alarms, because a violation in these entries is also a violation in
+ * the whole log.
  */
 const ENTRIES_CHECKED = 200;
 
@@ -18,8 +19,8 @@ export class CustomProtocolEventTimes extends ProtocolEventTimes {
   /** The checker of Raft's safety properties for each service, indexed by service. */
   private safeties: RaftSafetyChecker[] = [];
   /**
-   * The log that each replica last declared, indexed by replica slot. A log is a new object
-   * whenever its replica's state has changed.
+   * The log that each replica last declared, indexed by replica slot. Whenever a replica's state
+   * changes, its log is a new object, so changes can be detected by identity.
    */
   private logs: unknown[] = [];
 

@@ -97,8 +97,8 @@ export class EventLog implements CloneableObserver {
   private loggedLostWrites = 0;
   private reunitedAt: Micros | null = null;
   /**
-   * The replica logs whose entries must be committed or removed before the "converged" line is
-   * logged. It is null if no such line is pending.
+   * The "converged" line is held back until the entries of these replica logs have been committed
+   * or removed. This field is null if no line is being held back.
    */
   private undecidedLogs: readonly LogEnd[] | null = null;
   /**
@@ -138,9 +138,9 @@ export class EventLog implements CloneableObserver {
   }
 
   noted(now: Micros, slot: Slot, note: { readonly kind: string }): void {
-    // Keep a "converged" line after the protocol events that caused it. The kernel reports a step
-    // before that step's events, so the line may already have been added. If so, remove it and add
-    // it again afterwards.
+    // A "converged" line must come after the protocol events that caused it. But the kernel reports
+    // a replica's step before the events of that step, so the line may have been added too early.
+    // If so, remove the line now and add it again after this event.
     const last = this.entries.at(-1);
     const isAfterConvergence = last?.lastAt === now && last.event.kind === 'reunited';
     if (isAfterConvergence) {

@@ -84,9 +84,9 @@ type OwnRecord = OperationRecord | undefined;
 /** The rules for how one kind of event is merged and described in the event log. */
 export interface EventLogRules<H = RunEvent> {
   /**
-   * Decides whether to merge a repeat of this event at the same replica into the earlier log line.
-   * If absent, repeats are merged. Events caused by the user's operations are never merged with
-   * background events.
+   * Decides whether a repeat of this event at the same replica is merged into the earlier log line.
+   * If this function is absent, repeats are merged. In either case, an event caused by the user's
+   * operation is never merged with a background event.
    */
   readonly joins?: (before: H, now: H, was: OwnRecord, is: OwnRecord) => boolean;
   /**
@@ -144,8 +144,8 @@ const LOG_POLICIES: {
   'lost-leader': { joins: (a, b) => a.leader === b.leader && term(a, b), chorus: true },
   'granted-vote': { joins: (a, b) => term(a, b) && to(a, b), chorus: true },
   'refused-vote': { joins: (a, b) => term(a, b) && why(a, b) && to(a, b), chorus: true },
-  // Log client entries separately from the entries that Raft itself appends after a mode switch, which have negative
-  // ids.
+  // Do not merge the clients' entries with Raft's own entries in one log line. Raft appends its own
+  // entries after a mode switch, and they have negative ids.
   appended: { joins: (a, b) => a.id < 0 === b.id < 0, names: id },
   'changed-members': { joins: (a, b) => a.index === b.index },
   transfer: { joins: () => false },

@@ -23,8 +23,8 @@ export class ProtocolEventTimes implements CloneableObserver {
   /** When a Paxos proposer last lost a round to a rival. */
   contendedAt: Micros | null = null;
   /**
-   * The times at which a user-written Raft first broke each of the five safety properties, in
-   * ascending order.
+   * For a user-written Raft, the time at which each of Raft's five safety properties was first
+   * violated. The times are in ascending order.
    */
   unsafe: readonly Micros[] = [];
   /** When each replica last asked for pre-votes, indexed by replica slot. */

@@ -1,6 +1,6 @@
 /**
- * Tracks the entries that replicated logs hold at a given time, until each entry is committed or
- * removed.
+ * Notes which entries the replicated logs hold at a given time, and tracks those entries until each
+ * is committed or removed.
  */
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
 
@@ -17,8 +17,8 @@ export const logEndsOf = (replicas: readonly ReplicaView[]): readonly LogEnd[] =
   replicas.map((view) => ({ slot: view.slot, index: logFactsOf(view)?.lastLogIndex ?? 0 }));
 
 /**
- * Returns the logs among `ends` that still have an uncommitted entry at or before the recorded
- * index.
+ * Returns the logs in `ends` that are still undecided. A log is undecided while it has an
+ * uncommitted entry at or before its recorded end.
  */
 export const logsWithUncommittedEntries = (
   ends: readonly LogEnd[],

@@ -106,15 +106,16 @@ export class VersionTable {
     if (position === undefined || acknowledged.at(position) !== 0) return;
     const all = by.reduce((set, replica) => set | (1 << replica), 0);
     acknowledged.set(position, all);
-    // Mark late arrivals here too. A replica that holds a newer version acknowledges a write
-    // without storing it, so the acknowledgement is the only evidence that the write arrived.
+    // Mark late arrivals on acknowledgement, and not only in `store`. A replica that holds a newer
+    // version acknowledges a write without storing it. The acknowledgement is then the only
+    // evidence that the write arrived.
     if (position < this.marked) late.set(position, late.at(position)! | (all & ~had.at(position)!));
   }
 
   /**
-   * Records that `replica` replaced the version `before` with the version at `position`, which is
-   * built on `base`. The running time is proportional to the number of versions that the replica
-   * gained or dropped.
+   * Records that `replica` has stored the version at `position` in place of the version `before`.
+   * `base` is the version that the new version is built on. The running time is proportional to the
+   * number of versions that the replica gained or dropped.
    */
   store(replica: ReplicaId, position: number, base: VersionId, before: VersionId): void {
     const { parent, has, had, late } = this.columns;

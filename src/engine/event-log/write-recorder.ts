@@ -33,7 +33,10 @@ export interface FaultMark {
    * position of the next version.
    */
   readonly position: number;
-  /** Each replica's log at that time. It is emptied for all but the latest `MAX_MARKS` marks. */
+  /**
+   * Each replica's log at the time of the mark. Only the latest `MAX_MARKS` marks keep their logs.
+   * For older marks the list is empty.
+   */
   readonly logs: readonly ReplicaLog[];
 }
 
@@ -214,8 +217,8 @@ export class WriteRecorder implements CloneableObserver {
     const { entries, first, length } = log;
     replica.log = { entries, first, length };
     if (old.entries === entries && old.length < length) return;
-    // If the log has moved to another branch, compare by operation id. A forced failover replaces
-    // the log with a snapshot, which lists only its operations.
+    // If the log has moved to another branch, compare the old and the new log by operation id. A
+    // forced failover replaces the log with a snapshot, and a snapshot lists only operation ids.
     const branch = branchRankOf(view);
     const retained =
       branch !== replica.branch && new Set(view.protocol.branches!.operations(view, 0));
@@ -245,11 +248,11 @@ export class WriteRecorder implements CloneableObserver {
     const id = held?.value.id ?? INITIAL_VERSION_ID;
     if (id === before || !isOfClient(id)) return;
     latest.set(key, id);
-    // A write that read no version counts as built on whatever the first replica to store it held
-    // before.
+    // If a write read no version, its base is the version that it replaced on the first replica
+    // that stored it.
     const base = held?.seen?.id ?? before;
-    // Make sure that the base version is in the table. After a change of protocol, a replica may
-    // start from a version whose base no replica has reported yet.
+    // Make sure that the base version is in the table. It can be missing after a change of
+    // protocol, because a replica may then start from a version whose base has never been reported.
     if (isOfClient(base)) versions.add(base, now);
     versions.store(view.id, versions.add(id, now), base, before);
   }

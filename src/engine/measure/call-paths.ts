@@ -8,8 +8,8 @@ import type { CloneableObserver, Slot } from '../kernel/ports.ts';
 import type { Micros, OperationId } from '../model.ts';
 
 /**
- * The maximum number of attempts of a call whose times are kept for the diagram. A long outage
- * causes many more attempts, and those are only counted.
+ * The maximum number of attempt times to keep for one call. A long outage causes many more attempts
+ * than a diagram can show, so the later attempts are only counted.
  */
 export const MAX_TIMED_ATTEMPTS = 6;
 

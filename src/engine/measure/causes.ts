@@ -2,12 +2,16 @@
  * Finds the cause of a consistency violation: why a reply did not reflect a write, for example
  * because of a cut link, a crash or replication lag.
  *
- * The tracker records faults and the progress of each write as the run goes. For a violation, it
- * takes each replica that answered the read, and looks at the messages that carried the missed
- * write towards that replica ("carriers"). If a carrier was dropped, still in flight, or
- * overwritten on arrival, that gives the cause. If no carrier was sent, the tracker looks for a
- * fault that separated the replica from the write's coordinator. If two updates both read the same
- * version, the later update is treated as having missed the earlier one.
+ * The tracker records faults and the progress of each write as the run goes. A message that takes a
+ * write to a replica is called a "carrier". For each replica that answered the read, the tracker
+ * examines the carriers of the missed write:
+ * - If a carrier was dropped, was still in flight, or lost to another version on arrival, that is
+ *   the cause.
+ * - If no carrier was sent, the tracker looks for a fault between the replica and the write's
+ *   coordinator.
+ *
+ * If two updates both read the same version, the later update is treated as having missed the
+ * earlier one.
  *
  * Replicas are identified by their "slot", an index over the replicas of all services.
  */
@@ -44,12 +48,14 @@ interface Outage {
   to: Micros;
 }
 
-/** How long after a fault ends a failure detector may still consider a replica unreachable. */
+/**
+ * How long a failure detector may still consider a replica unreachable after the fault has ended.
+ */
 const SUSPICION_TIME: Micros = 1_000_000;
 
 /**
- * Each kind of cause, followed by the statuses of a dropped message that imply it. Earlier rows
- * take precedence.
+ * Maps the status of a dropped message to a cause. Each row has a cause, followed by the statuses
+ * that imply this cause. Earlier rows take precedence.
  */
 const CAUSES_BY_STATUS: readonly (readonly [ViolationCause['kind'], ...Status[]])[] = [
   ['crash', 'down'],
@@ -87,8 +93,8 @@ export class ViolationCauseTracker {
   private firstStoredTimes = new OperationMap<Micros>();
   private outages: Outage[][];
   /**
-   * For each write, the replicas for which hinted handoff stored no hint, because they had been
-   * down too long.
+   * For each write, the replicas that will not get the write through hinted handoff. No hint was
+   * stored for them, because they had been down too long.
    */
   private notHintedFor = new OperationMap<readonly Slot[]>();
   readonly cutIntervals: CutIntervals;
@@ -291,8 +297,8 @@ export class ViolationCauseTracker {
     if (arrival < reader.invokedAt) {
       return { cause: this.causeOfOverwrite(miss, slot, reader.seen?.id ?? null, earliest), dueAt };
     }
-    // `lag` is how late the write arrived. It counts from the read's reply if the write arrived after that reply, and
-    // otherwise from the read's start.
+    // `lag` is how late the write arrived. If the write arrived after the read was answered, the
+    // lag is measured from the answer. Otherwise it is measured from the start of the read.
     const lag = arrival - (arrival > answeredAt ? answeredAt : reader.invokedAt);
     // `at` is the moment to show the user: a time during the read when the write had not yet arrived.
     const asked = Math.max(reader.invokedAt, earliest.sentAt);
@@ -321,8 +327,9 @@ export class ViolationCauseTracker {
   }
 
   /**
-   * Finds why a read missed a write when its replica kept the version `by` instead. If `by` was
-   * acknowledged before the missed write began, the cause is clock skew.
+   * Finds why a read missed a write, in the case that the replica kept another version (`by`)
+   * instead of that write. If `by` was acknowledged before the missed write began, the cause is
+   * clock skew.
    */
   private causeOfOverwrite(
     miss: MissedWrite,
@@ -334,8 +341,9 @@ export class ViolationCauseTracker {
     const winner = by === null ? undefined : history.operation(by);
     const flight = carrier ? this.messageDetails(carrier) : {};
     if (winner?.id === reader.id) {
-      // The missed write lost to the version that this same read-modify-write created. So the write arrived after the
-      // operation's read phase: blame replication lag.
+      // The reader is a read-modify-write, and the missed write lost to the version that the reader
+      // itself wrote. The missed write must have arrived after the reader's read phase, so blame
+      // replication lag.
       const lag = Math.max(0, (carrier?.at ?? reader.invokedAt) - reader.invokedAt);
       return { kind: 'lag', lag, ...flight };
     }
@@ -378,8 +386,8 @@ export class ViolationCauseTracker {
   }
 
   /**
-   * Finds why a write never reached a replica, by looking for a fault between that replica and the
-   * replicas that had the write.
+   * Finds why a write never reached the replica `slot`. It looks for a fault that separated `slot`
+   * from the replicas that had the write.
    */
   private outOfReach({ reader, write, propagation }: MissedWrite, slot: Slot): ViolationCause {
     const origin = this.writeOrigin(write);
@@ -438,7 +446,10 @@ export class ViolationCauseTracker {
     return this.faultIntervals.findBetweenHosts('block', this.hostOf(a), this.hostOf(b), from, to);
   }
 
-  /** Finds a fault in the given period that paused `slot` or one of `others`, or held messages to `slot`. */
+  /**
+   * Finds a fault in the given period that delayed messages. It is either a pause of `slot` or of
+   * one of `others`, or a hold on messages to `slot`.
+   */
   private holdOrPause(
     slot: Slot,
     others: readonly Slot[],

@@ -2,10 +2,10 @@
  * Measures how long the live replicas take to converge after the last repair (a link heals, or a
  * host restarts or resumes).
  *
- * At the repair, the meter takes a snapshot of the newest data that any replica or hint holds, and
- * uses it as the target. The replicas have converged once each live replica holds that data or
- * something newer, so later writes do not delay convergence. If there is no repair, timing starts
- * 10 s before the run ends. Timing never starts while a link is cut or blocked.
+ * At the repair, the meter finds the newest data in any replica or hint, and fixes that data as the
+ * target. The replicas have converged once each live replica holds the target or something newer.
+ * Later writes therefore do not delay convergence. If there is no repair, timing starts 10 s before
+ * the run ends. Timing never starts while a link is cut or blocked.
  */
 import { EMPTY_VERSION_VECTOR, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { VersionVector } from '../causality/version-vector.ts';
@@ -217,7 +217,8 @@ export class ConvergenceMeter {
     if (protocol.agreesBy === 'log') {
       const own = branchRankOf(replica);
       if (own !== logFork) return own > logFork ? 0 : Infinity;
-      // Count the unapplied log entries. After a switch to Raft, also count old data that is not in the log yet.
+      // Count the unapplied log entries. After a switch to Raft, also count the data from before
+      // the switch that has not entered the log yet.
       const { lastApplied } = protocol.facts(state);
       return Math.max(0, logIndex - lastApplied) + protocol.hintsFor(state).length;
     }
@@ -225,8 +226,9 @@ export class ConvergenceMeter {
     let lacks = 0;
     for (const [key, { stamp, value }] of newestVersions) {
       const own = held(key);
-      // One value can have different timestamps on different replicas: after a retry on another replica, or after a
-      // switch away from Raft if only some replicas had compacted the value's log entry.
+      // A replica that holds the same value under an older timestamp is not behind. Timestamps can
+      // differ like this after a retry on another replica. They can also differ after a switch away
+      // from Raft, if only some replicas had compacted the value's log entry.
       const isBehind =
         !own ||
         (older(own.stamp, stamp) &&

@@ -21,8 +21,8 @@ export interface CrdtMeasures {
   /** The number of times that two replicas with the same updates were checked for equal values. */
   readonly compared: number;
   /**
-   * The total amount that was oversold. It is the sum, over all stock counters, of how far each
-   * counter fell below zero at its lowest.
+   * The total amount that was oversold. Each stock counter contributes the furthest that it ever
+   * fell below zero.
    */
   readonly belowZero: number;
 }

@@ -41,8 +41,8 @@ export function measureDivergence(
 }
 
 /**
- * Returns a number that identifies a version. For a CRDT, that is the hash of all its changes
- * (`mark`), because its `id` names only the last change.
+ * Returns a number that identifies a version. A CRDT is identified by `mark`, the hash of all its
+ * changes, because its `id` names only the last change.
  */
 const nameOf = ({ id, mark }: Value): number => mark ?? id;
 

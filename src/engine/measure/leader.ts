@@ -4,9 +4,10 @@ import { branchRankOf } from './branches.ts';
 const termOf = ({ protocol, state }: ReplicaView): number => protocol.facts(state!).term;
 
 /**
- * Returns the replicas that consider themselves leader, in the given service or in all services. A
- * deposed leader may not know that it was deposed, so there can be several. The most recent leader
- * comes first: they are sorted by forced failover, and then by term.
+ * Returns the replicas that consider themselves leader, in the given service or in all services.
+ * There can be several, because a deposed leader may not know that it was deposed. The most recent
+ * leader comes first. Leaders are compared first by the forced failover that they belong to, and
+ * then by term.
  */
 export const leadersAmong = (replicas: readonly ReplicaView[], service?: number): ReplicaView[] =>
   replicas

@@ -1,6 +1,7 @@
 /**
- * Measures a Raft service's leader changes and leaderless time. A leader counts only while it is running and can reach
- * a majority of replicas that have not moved to a later term.
+ * Measures a Raft service's leader changes and leaderless time. A leader counts only while it is
+ * running and can reach a majority. Replicas that have moved to a later term do not count towards
+ * that majority.
  */
 import type { HostPair, PairFault } from '../kernel/pairs.ts';
 import type { Flight, RunObserver, ReplicaView, Slot } from '../kernel/ports.ts';
@@ -18,7 +19,10 @@ export interface LeadershipSummary {
    * unless no leader was ever elected.
    */
   readonly leaderless: Micros;
-  /** The longest single period without a leader, with the same exclusion. */
+  /**
+   * The longest single period without a leader. The time before the first election is treated as in
+   * `leaderless`.
+   */
   readonly longest: Micros;
 }
 
@@ -44,9 +48,9 @@ interface LeadershipTally {
   leaderlessSince: Micros | null;
   readonly leaderlessDurations: Micros[];
   /**
-   * The time at which the latest period without a leader ended. It is null if there was no such
-   * period before the latest leader, because that leader was promoted while the previous leader was
-   * still leading.
+   * The time at which the latest period without a leader ended. It is null if the latest leader
+   * took over without such a period, which happens when a replica is promoted while the old leader
+   * is still leading.
    */
   gapEndedAt: Micros | null;
 }
@@ -141,8 +145,9 @@ export class LeadershipMeter implements RunObserver {
     const { service } = this.world.slots[slot]!;
     const tally = this.tallies[service]!;
     const isElected = kind === 'became-leader';
-    // Check whether the service still has a working leader. After a forced takeover, the old
-    // primary may keep leading, and a leader may also be its own successor.
+    // Check whether the service already had a working leader when this event happened. That is
+    // possible even at an election: after a forced takeover the old primary may keep leading, and a
+    // leader may be re-elected.
     const isStillLed =
       tally.leaderlessSince === null &&
       this.world.services[service]!.slots.some(

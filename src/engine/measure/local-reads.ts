@@ -38,8 +38,8 @@ export class LocalReads {
   }
 
   /**
-   * For a stale read that a replica served from its own state, finds why that replica had not yet applied `write`.
-   * Returns null if the read was not served locally.
+   * Explains a stale read that a replica served from its local state, by finding why the replica
+   * had not applied `write` yet. Returns null if the read was not served locally.
    */
   staleReadCause(
     reader: OperationRecord,

@@ -55,8 +55,7 @@ import type { LiveRunState, World } from './world.ts';
 const LATEST_SESSIONS = 20;
 const NONE_LOST = new ChunkedList<LostWrite>();
 /**
- * The cause that is assigned to every violation in a run that uses only Raft, because only a bug
- * can make Raft inconsistent.
+ * The cause of every violation in a run that uses only Raft. Only a bug can make Raft inconsistent.
  */
 const BUG: ViolationCause = { kind: 'bug' };
 
@@ -71,8 +70,8 @@ export class Measurer implements CloneableObserver {
   /** The tracker of stale reads and lost writes. It is null if no service can have any. */
   private readonly missedWrites: MissedWriteTracker | null;
   /**
-   * Equals `missedWrites` once stale reads or lost writes become possible (e.g. after a switch away from Raft). It is
-   * null until then, to avoid the cost of tracking.
+   * The same object as `missedWrites`, but null until stale reads or lost writes become possible,
+   * for example through a switch away from Raft. This avoids the cost of tracking before then.
    */
   private activeMissedWrites: MissedWriteTracker | null;
   private readonly crdtMeter: CrdtConsistencyMeter | null;
@@ -147,9 +146,9 @@ export class Measurer implements CloneableObserver {
   }
 
   /**
-   * Returns true if a read returned a value that is older than a confirmed write. This is the kind
-   * of stale read that overlapping quorums prevent. They do not prevent the other kind, a read that
-   * lacks one of two concurrent payments.
+   * Returns true if a read returned a value that is older than a confirmed write. Overlapping
+   * quorums prevent this kind of stale read. A read can also be stale because it lacks one of two
+   * concurrent payments, which overlapping quorums do not prevent.
    */
   missedNewerWrite(read: OperationId): boolean {
     return this.staleReads.missedNewer.get(read) === true;

@@ -37,16 +37,19 @@ export interface ViolationCause {
   readonly holder?: ReplicaId;
   /** For the cause `lag`: how late the missed version arrived. */
   readonly lag?: Micros;
-  /** If the cause is `cut` and it was a `block` fault: the indices of the sending and receiving hosts. */
+  /**
+   * The indices of the sending and receiving hosts of a `block` fault. It is set if the cause is
+   * `cut` and such a fault stopped the message.
+   */
   readonly pair?: HostPair;
   /**
-   * For the cause `lag`, the reason why a message that had arrived was not delivered: a fault held
-   * it back, or its host was paused.
+   * Set for the cause `lag` if the message had arrived but was not delivered yet. Either a fault
+   * held the message back, or the receiving host was paused.
    */
   readonly waited?: 'held' | 'paused';
   /**
-   * Set for the cause `skew` under Raft, if a deposed leader served the read because its lease
-   * still seemed valid.
+   * Set if a deposed Raft leader served the read because its lease still seemed valid. The cause is
+   * then `skew`.
    */
   readonly lease?: true;
   /**
@@ -182,8 +185,8 @@ export interface TrafficCounts {
 }
 
 /**
- * A successful read that missed `k` acknowledged writes. The oldest of them was acknowledged `t` µs
- * before the read began.
+ * A successful read that missed `k` acknowledged writes. The oldest missed write was acknowledged
+ * `t` µs before the read began.
  */
 export interface StaleRead {
   readonly read: OperationId;

@@ -182,8 +182,9 @@ export class MissedWriteTracker {
     // the write is in the log.
     if (protocol.agreesBy === 'log') return;
     const { key, f } = request.op;
-    // This write replaces the version on its coordinator. If the coordinator does not store the key, a blind write
-    // replaces the versions on all reachable replicas instead.
+    // Find the versions that this write is meant to replace. Normally that is the version on the
+    // write's coordinator. If the coordinator does not store the key, a blind write (a write that
+    // reads nothing) replaces the versions on all reachable replicas.
     const others = f === 'write' ? reached.filter((view) => isResponsibleFor(view, key)) : [];
     const there = storesKey ? [replicas[slot]!] : others;
     this.lostWrites.onCoordinating(request, there);

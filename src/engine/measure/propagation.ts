@@ -59,8 +59,8 @@ interface VersionCarriers {
 type Packed = readonly number[];
 /**
  * A flag bit in a packed message record, set if the record includes the message's id and send time.
- * Otherwise the id is the previous message's id plus 1, and the send time is the same as for that
- * message.
+ * Without the flag, both follow from the previous message: the id is one higher, and the send time
+ * is the same.
  */
 const HAS_ID_AND_TIME = 1;
 /**

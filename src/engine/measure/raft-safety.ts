@@ -66,8 +66,10 @@ export class RaftSafetyChecker {
   /** The first violation of each property, in the order in which they were found. */
   violations: readonly RaftViolation[] = [];
   /**
-   * True once replication has failed: an entry was committed although no majority ever held it, or
-   * a replica dropped an entry at a restart or without a conflict with the leader's log.
+   * True once replication has failed in one of these ways:
+   * - An entry was committed although no majority ever held it.
+   * - A replica lost an entry at a restart.
+   * - A replica dropped an entry that did not conflict with the leader's log.
    */
   hasLostReplication = false;
   /**
@@ -80,8 +82,8 @@ export class RaftSafetyChecker {
   /** For each log position and term, the first observed state whose log held such an entry. */
   private firstHolder = new Map<string, RaftStateSnapshot>();
   /**
-   * For each log position, the state of the replica that committed that position in the lowest
-   * term.
+   * For each log position, the state of the replica that committed it. If several replicas did, the
+   * state with the lowest term is kept.
    */
   private committedBy: RaftStateSnapshot[] = [];
 
@@ -185,9 +187,9 @@ export class RaftSafetyChecker {
   }
 
   /**
-   * Checks the log positions that a replica has newly committed, starting at `from`. A replica's
-   * commit index may decrease, as it does in the paper after a restart, but an entry that was once
-   * committed must never change.
+   * Checks the log positions that a replica has newly committed, starting at `from`. An entry that
+   * was once committed must never change. The commit index itself may decrease, because the Raft
+   * paper resets it at a restart.
    */
   private checkCommitted(now: RaftStateSnapshot, from: number): void {
     for (let position = from; position < now.commitIndex; position++) {

@@ -19,7 +19,10 @@ export function stalenessByRead(
   return behind;
 }
 
-/** Counts the stale reads whose data was older than the age that their reply stated. */
+/**
+ * Counts the reads that broke their stated staleness bound: the data was older than the reply
+ * claimed.
+ */
 export function countOlderThanStated(records: readonly OperationRecord[]): number {
   const behind = stalenessByRead(records);
   return records.filter((record) => {
@@ -30,9 +33,9 @@ export function countOlderThanStated(records: readonly OperationRecord[]): numbe
 }
 
 /**
- * Measures read staleness for clients that write, wait and then read. Returns a map from each
- * waiting time to the number of acknowledged writes that each read missed. `afterOf` gives a
- * client's waiting time.
+ * Measures read staleness for clients that write, wait and then read. `afterOf` gives a client's
+ * waiting time. The result groups the reads by waiting time, and says for each read how many
+ * acknowledged writes it missed.
  */
 export function missedWritesByReadDelay(
   records: readonly OperationRecord[],

@@ -21,8 +21,9 @@ const leads = ({ state, protocol }: ReplicaView): boolean =>
   state !== undefined && protocol.facts(state).role === 'leader';
 
 /**
- * Detects a split brain: returns a service's leaders if forced failovers have left them on different forks of the log,
- * and otherwise an empty list. Two leaders on the same fork do not count, as only one can commit.
+ * Detects a split brain. If forced failovers have left a service with leaders on different forks of
+ * the log, returns those leaders. Otherwise returns an empty list. Two leaders on the same fork do
+ * not count, because only one of them can commit.
  */
 export function rivalPrimaries(replicas: readonly ReplicaView[]): readonly ReplicaView[] {
   const leaders = replicas.filter((replica) => leads(replica) && !replica.paused);

@@ -1,6 +1,6 @@
 /**
- * Splits a run into periods in which the same sites can reach each other, and counts the
- * availability of each site and each side of a partition in every period.
+ * Splits a run into periods in which the same sites can reach each other. For every period, it
+ * counts the availability of each site and of each side of the partition.
  */
 
 import { ChunkedList } from '../history/chunked-list.ts';
@@ -39,8 +39,8 @@ function closedPeriod(
 ): ReachabilityPeriod {
   const sides = [...new Set(sideOf)].map((id) => {
     const own = byPlace.filter((_, site) => sideOf[site] === id);
-    // Sum by hand, because importing d3-array here would pull everything that any worker uses from
-    // it into the page's first script.
+    // Sum by hand, because importing d3-array here would slow down the page's start. The bundler
+    // would then put all the d3-array code that the workers use into the page's first script.
     const sum = (field: 'answered' | 'closed'): number =>
       own.reduce((all, count) => all + count[field], 0);
     return { id, answered: sum('answered'), closed: sum('closed') };

@@ -4,8 +4,9 @@ import { rivalPrimaries } from './replication.ts';
 import type { LiveRunState, World } from './world.ts';
 
 /**
- * For each service name, the total length of its past split-brain periods (`past`), and the start
- * of the current period (`since`), which is null if there is none.
+ * The time that each service has spent in split brain, by service name. `past` is the total length
+ * of the periods that have ended. `since` is the start of the current period, or null if there is
+ * no split brain now.
  */
 export type SplitBrainDurations = Readonly<
   Record<string, { readonly past: Micros; readonly since: Micros | null }>

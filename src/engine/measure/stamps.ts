@@ -41,7 +41,8 @@ export class VersionTimestamps {
   }
 
   /**
-   * Makes `beforeChange` fire even when `version` gets its first timestamp. By default it fires only on an overwrite.
+   * Requests a call of `beforeChange` when `version` gets its first timestamp. Normally
+   * `beforeChange` is called only when an existing timestamp is overwritten.
    */
   relyOn(version: VersionId): void {
     if (this.stamps.get(version) === undefined) this.stamps.set(version, null);

@@ -22,8 +22,8 @@ export interface BlockTree {
 }
 
 /**
- * How many blocks below the shortest chain's tip are still sent to the UI. Older blocks are left
- * out.
+ * How far back the blocks that are sent to the UI go, counted in blocks from the tip of the
+ * shortest chain.
  */
 const MAX_DEPTH = 60;
 

@@ -39,8 +39,8 @@ export interface RequestLane {
   /** True if `request` went to the minority side of a partition that is still active. */
   readonly isCutOff: boolean;
   /**
-   * The lane's latest stale read, and the value of the confirmed write that it missed. It is null
-   * if there is no such read, or if the missed write was not a plain overwrite.
+   * The lane's latest stale read, and the value of the confirmed write that this read missed. It is
+   * null if no read was stale, or if the missed write was not a plain overwrite.
    */
   readonly missed: { readonly read: ShownRequest; readonly newest: ShownValue } | null;
   readonly intervals: readonly LaneInterval[];

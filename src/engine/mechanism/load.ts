@@ -21,8 +21,8 @@ import { MAX_VIEW_ROWS } from './types.ts';
 import type { LoadMechanism } from './types.ts';
 
 /**
- * A machine's load by kind of work, each as processing time divided by elapsed time. A sum above 1
- * means that the machine is overloaded.
+ * A machine's load for each kind of work. A load is processing time divided by elapsed time. If the
+ * loads add up to more than 1, the machine is overloaded.
  */
 export type MachineLoad = Record<'requests' | 'replication' | 'checks', number>;
 
@@ -48,8 +48,9 @@ export interface LoadSnapshot {
    */
   readonly adaptedIn: string | null;
   /**
-   * For each region, how many replicas took part in answering its latest successful request. The
-   * list is empty unless the service has a policy that can change this number.
+   * For each region, how many replicas took part in answering the region's latest successful
+   * request. The list is empty unless the service has a policy that can change how many replicas
+   * are asked.
    */
   readonly levels: readonly {
     readonly place: string;

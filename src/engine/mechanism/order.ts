@@ -17,9 +17,9 @@ export interface OrderSnapshot {
     readonly paid: number;
   })[];
   /**
-   * How the writes are ordered: not at all (`nobody`), by a shared set of replicas (`together`), or
-   * each by its own disjoint set of replicas (`apart`). It is null until a replica has been
-   * contacted.
+   * Which replicas put the two writes in order. With `nobody`, none do. With `together`, the same
+   * set of replicas orders both writes. With `apart`, each write has its own set, and the sets do
+   * not overlap. It is null until a replica has been contacted.
    */
   readonly orderedBy: 'nobody' | 'together' | 'apart' | null;
   /**

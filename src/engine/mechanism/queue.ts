@@ -40,13 +40,13 @@ export interface QueueSnapshot {
   readonly admissionRate: number;
   readonly retried: number;
   /**
-   * The number of retries that were debited although an earlier attempt had already been debited.
-   * It is null unless the view's configuration asks for it.
+   * The number of retries that debited the account a second time. It is null unless the view's
+   * configuration sets `repeatedDebits`.
    */
   readonly repeatedDebits: number | null;
   /**
-   * The current request rate and its history. It is null if each client sends only one request, in
-   * which case each request represents one person.
+   * The current request rate and its history. It is null if each client sends only one request,
+   * because the view then counts people instead.
    */
   readonly load: {
     readonly requests: number;

@@ -11,8 +11,8 @@ import type { MechanismSource } from './source.ts';
 import type { LanesMechanism, SequenceMechanism } from './types.ts';
 
 /**
- * The configuration of a space-time diagram that the page itself requests. Unlike the other views,
- * it never appears in a file.
+ * The configuration of a space-time diagram that the page creates at run time. Unlike the
+ * configurations of other views, it is never stored in a file.
  */
 export interface DiagramView extends Pick<DiagramQuery, 'about' | 'shows'> {
   readonly view: 'diagram';
@@ -25,13 +25,13 @@ export interface DiagramSnapshot {
   /** The length of the time axis. It is set only if the axis is drawn to scale. */
   readonly span?: Micros;
   /**
-   * The client whose requests are left out of the second diagram, which otherwise shows the same
-   * run.
+   * Set if a second diagram shows the same run without one client's requests. It is the id of that
+   * client.
    */
   readonly without?: string;
   /**
-   * The replicas that have received messages, and have received exactly the same messages in both
-   * diagrams.
+   * The replicas that received exactly the same messages in both diagrams. Replicas that received
+   * no messages are left out.
    */
   readonly alike?: readonly string[];
   readonly details?: DiagramPartDetails | null;
@@ -48,9 +48,9 @@ export function diagramSnapshotOf(source: MechanismSource, view: DiagramView): D
 const MAX_FOLLOWED = 5;
 
 /**
- * Returns a space-time diagram to show in place of the `lanes` view, if that view follows the
- * user's own requests or follows single requests to their replicas. Returns null if the view should
- * be drawn as summary rows.
+ * Returns a space-time diagram to show in place of the `lanes` view. A diagram is used if the view
+ * is about the user's own requests, or traces single requests to their replicas. Otherwise the
+ * result is null, and the view is drawn as summary rows.
  */
 export function diagramForLanesView(
   source: MechanismSource,

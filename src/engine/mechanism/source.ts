@@ -24,8 +24,8 @@ export interface MechanismSource {
   readonly key: Key;
   readonly replay: Replay;
   /**
-   * A cache for data that is read from the run's past. An entry is kept for as long as each new
-   * snapshot asks for it.
+   * A cache for data that is read from the run's past. An entry is dropped as soon as a new
+   * snapshot does not use it.
    */
   readonly cached: <T>(name: string, compute: () => T) => T;
 }
@@ -130,8 +130,8 @@ export function regionOfHost({ scenario: { hosts, sites } }: Simulation, host: s
 }
 
 /**
- * Chooses the hosts that get a row. Returns the members of `wanted` that are among `hosts`, if
- * there are any. Otherwise returns as many hosts as fit. If they do not all fit and span several
+ * Chooses which of `hosts` get a row. If any of them are listed in `wanted`, those are chosen.
+ * Otherwise as many hosts are chosen as fit. If there are too many hosts and they span several
  * regions, only the first host of each region is used.
  */
 export function hostsToShow(
@@ -157,8 +157,8 @@ export function latestPartitionOf(simulation: Simulation, at = simulation.now) {
 }
 
 /**
- * Creates a function that tests whether, at a given time, a host was on a side of a partition that
- * lacked a majority of the hosts in use.
+ * Creates a function that tests whether a host was on a minority side of a partition at a given
+ * time. A minority side lacks a majority of the hosts in use.
  */
 export function createMinoritySideTest(
   simulation: Simulation,

@@ -45,7 +45,10 @@ export interface SpreadSnapshot {
   }[];
 }
 
-/** How long the view keeps showing the user's write in preference to background writes. */
+/**
+ * How long the view keeps showing the user's write before it goes back to showing background
+ * writes.
+ */
 const MANUAL_STAYS: Micros = 10 * SECOND;
 
 function cableBetween({ simulation, cached }: MechanismSource, hosts: readonly string[]) {

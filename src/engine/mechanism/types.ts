@@ -1,7 +1,7 @@
 /**
- * Defines the `Mechanism`: the plain JSON that configures a view, which is a picture that explains
- * how a system works. It chooses the kind of view, and the requests and hosts to draw. Each field
- * is described in docs/system-fields.md.
+ * Defines `Mechanism`, the plain JSON that configures a view. A view is a picture that explains how
+ * a system works. The configuration chooses the kind of view, and the requests and hosts to draw.
+ * Each field is described in docs/system-fields.md.
  */
 import type { Micros } from '../model.ts';
 import type { OperationFilter } from '../reading/types.ts';
@@ -120,8 +120,8 @@ export interface LoadMechanism extends Named, MechanismFilter {
 }
 
 /**
- * Configures the view of waiting times. `operation` selects the requests whose latency is measured,
- * but all operations are counted.
+ * Configures the view of waiting times. The `operation` filter applies only to the measured
+ * latency. The request counts include every kind of operation.
  */
 export interface WaitsMechanism extends Named, MechanismFilter {
   readonly view: 'waits';
@@ -129,8 +129,8 @@ export interface WaitsMechanism extends Named, MechanismFilter {
 }
 
 /**
- * Configures the view of how a write spreads to the replicas. It shows a write from `site`, unless
- * the user has written recently or a read missed a write.
+ * Configures the view of how a write spreads to the replicas. The view prefers to show the user's
+ * recent write, or a write that a read missed. Otherwise it shows a write from `site`.
  */
 export interface SpreadMechanism extends Named, Pick<MechanismFilter, 'site'> {
   readonly view: 'spread';

@@ -206,8 +206,9 @@ function partitionOf(
 }
 
 /**
- * Returns the requests that use the key. A request that reaches the key through a multi-step
- * payment, such as a checkout, is rewritten as the update that its call makes.
+ * Returns the requests that use the key. A multi-step payment, such as a checkout, uses the key
+ * indirectly, through a call. Such a request is returned as if it were the update that the call
+ * makes.
  */
 function requestsOn({ simulation, service, key }: MechanismSource): OperationRecord[] {
   const { tableOf } = flowStateOf(simulation);

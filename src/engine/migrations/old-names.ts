@@ -24,8 +24,9 @@ const timeline = eachItem(intervention);
 /** Renames the text keys of a demo from `try.ID` to `demo.ID`. */
 const demoKey = (key: string): string => key.replace(/^try\./, 'demo.');
 /**
- * Renames a demo's text key in a file that still has the old field `tries`. Such a file may have
- * its own keys that start with `demo.`, so those get the prefix `own.` to avoid a collision.
+ * Renames a demo's text key from `try.ID` to `demo.ID`, in a file that still has the old field
+ * `tries`. The file's author may already have used keys that start with `demo.`. Those keys get the
+ * prefix `own.` to avoid a collision.
  */
 const demoKeyBesideOwn = (key: string): string => demoKey(key.replace(/^(own\.)*demo\./, 'own.$&'));
 
@@ -102,9 +103,9 @@ const READINGS = new Map([
 ]);
 
 /**
- * Matches the part of a measurement's name that may need renaming, as in `before.asha.sees` or
- * `contradictions`. A measurement of a client or a host matches only after a dot, because on its
- * own it is just a word.
+ * Matches the part of a measurement's name that may need renaming, such as `sees` in
+ * `before.asha.sees`, or all of `contradictions`. The measurements of a client or host, like
+ * `sees`, match only after a dot. Without the dot they could be ordinary text.
  */
 const READING = /(?<=\.)\w+$|^(deciding|contradictions|dearerMs|faultless)$/;
 export const migrateReadingName = (name: string): string =>

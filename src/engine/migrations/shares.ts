@@ -94,8 +94,9 @@ const isUnmerged = (group: Fields): boolean =>
   group['kind'] === 'shares' && joinOf(group) === 'last-writer';
 
 /**
- * Appends settings so that each key still resolves conflicts (`join`) as it did before the migration. `was` and `is`
- * describe the scenario's keys before and after the migration.
+ * Appends settings to a run, so that the migration does not change how any key resolves conflicts
+ * (its `join`). `was` describes the scenario's keys before the migration, and `is` describes them
+ * afterwards.
  */
 function withJoins(settings: unknown, was: Groups, is: Groups): unknown {
   if (!Array.isArray(settings)) return settings;

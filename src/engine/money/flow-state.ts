@@ -102,8 +102,8 @@ export function flowStateOf({ scenario, replicas }: Pick<Simulation, 'scenario' 
     return stage !== null && !isFinalStage(tableOf(payment.service, payment.op.key)!, stage);
   };
   /**
-   * Returns what the called service did with the payment's call named `name`, or null if the
-   * payment has no such call.
+   * Returns the effect that the payment's call `name` had on the called service. Returns null if
+   * the payment has no call with that name.
    */
   const effectOf = (payment: OperationRecord, name: string): CallEffect | null => {
     const { calls = {} } =

@@ -1,7 +1,7 @@
 /**
- * The data type of a bank account. The account stores each debit and credit by id. This makes them
- * idempotent, and lets the account reject a debit or credit that arrives after its own undo
- * (Helland 2007, "Life beyond Distributed Transactions").
+ * The data type of a bank account. The account stores each debit and credit by id, which makes them
+ * idempotent. It also lets the account reject a debit or credit whose undo arrived first (Helland
+ * 2007, "Life beyond Distributed Transactions").
  */
 import type { Change, Content, Json, OperationId } from '../../model.ts';
 import { actionFieldsOf } from '../record.ts';
@@ -144,8 +144,8 @@ export const accountKind: DataKind = {
 };
 
 /**
- * Returns how much money the account holder spent out of incoming payments that were later
- * cancelled, measured as the largest resulting overdraft in rupees.
+ * Returns how much the account holder overspent because of incoming payments that were later
+ * cancelled. The result is the largest overdraft that the cancellations caused, in rupees.
  */
 export function overdraftFromCancelledCredits({ postings }: Account, opening: number): number {
   let balance = opening;

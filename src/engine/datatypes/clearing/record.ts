@@ -1,8 +1,8 @@
 /**
  * The data type of an account at a clearing centre, as in NEFT (India's batched bank transfers).
- * Orders queue up and are paid in the next batch. They are deduplicated by id, and answered when
- * their batch settles. The balance is checked only at that point, whereas real NEFT debits the
- * payer at once.
+ * Payment orders are deduplicated by id, and wait in a queue for the next batch. Each order is
+ * answered when its batch settles. The payer's balance is not checked until then, whereas real NEFT
+ * debits the payer at once.
  */
 import type { Content, Json, Micros, OperationId } from '../../model.ts';
 import { actionFieldsOf } from '../record.ts';

@@ -3,15 +3,12 @@
  * each replica sells only its own share. Nothing is oversold, but one replica may refuse a sale
  * while another still has stock.
  *
- * After a switch of consistency mode, no replica knows how much stock is left, so each replica
- * records a snapshot of its counter:
- * - If the replicas now sell independently, they split the remaining stock only once they have all
- *   the snapshots.
- * - If they now share a replicated log, they sell the remaining stock minus the shares of the
- *   replicas whose snapshots are missing.
- *
- * As a result, no replica can sell for as long as one replica stays partitioned after a switch to
- * independent selling.
+ * After a switch of consistency mode, no replica knows how much stock is left. So each replica
+ * records a snapshot of its counter for the others. What happens next depends on the new mode:
+ * - If the replicas sell independently, they wait for all the snapshots and then split the
+ *   remaining stock. While one replica is cut off, its snapshot is missing and no replica can sell.
+ * - If the replicas share a replicated log, they can sell at once. They hold back the share of each
+ *   replica whose snapshot is missing.
  */
 import type { Content, ReplicaId } from '../../model.ts';
 import { amountSubtractedBy } from '../record.ts';
@@ -32,7 +29,9 @@ interface SwitchSnapshots extends PnCounter {
 }
 
 interface BoundedCounterState extends CounterState {
-  /** The replicas' counter snapshots from the last switch to a mode in which they sell without coordinating. */
+  /**
+   * The counter snapshots from the last switch to a mode in which each replica sells independently.
+   */
   readonly versions?: SwitchSnapshots;
   /** The counter snapshots that replicas exchanged at the last switch to a log-based mode such as Raft, if any. */
   readonly log?: SwitchSnapshots;

@@ -18,8 +18,8 @@ import {
 } from './tables.ts';
 
 /**
- * A multi-step payment and its progress. Do not reorder these fields, because that would change the
- * trace hash of any run whose replies contain a payment.
+ * A multi-step payment and its progress. Do not reorder these fields. Replies can contain a
+ * payment, so a different order would change the trace hashes of existing runs.
  */
 export interface Payment<Stage extends string = string> {
   readonly id: OperationId;
@@ -29,12 +29,12 @@ export interface Payment<Stage extends string = string> {
   /** The indices of the current stage's calls that have succeeded. */
   readonly done?: readonly number[];
   /**
-   * True once a call has timed out, if `failover` is on. The payment's later calls then try another
-   * replica first.
+   * True if one of the payment's calls has timed out and the `failover` option is on. Later calls
+   * then try another replica first.
    */
   readonly late?: true;
   /**
-   * True if a debit was declined, so that the client gets the reply "insufficient funds" instead of
+   * True if a debit was declined. The client then gets the reply "insufficient funds" instead of
    * "money returned".
    */
   readonly short?: true;
@@ -145,8 +145,8 @@ function applyCallResult(table: FlowTable, seen: Content, result: ChangeFields):
   const call = Number(result['of']);
   const payment = paymentIn(seen, parentOperation(call));
   const step = ordinalOf(call) % CALL_IDS_PER_OPERATION;
-  // Ignore a result that no payment is waiting for. For `pay-to`, return a rebuilt copy of the content, not `seen`
-  // itself: the trace hashes of existing runs depend on that.
+  // Ignore a result that no payment is waiting for. A `pay-to` flow must still return a rebuilt
+  // copy of the content, because returning `seen` would change the trace hashes of existing runs.
   if (!payment || !openSteps(table, payment).includes(step))
     return table.request === 'pay-to' ? contentOf(table, payments) : seen;
   const at = payments.indexOf(payment);

@@ -113,9 +113,9 @@ function unconfirmedSpending(seen: Content, { replica, others = [] }: ChangeCont
 }
 
 /**
- * Returns a variant of the ledger that limits overdrafts. A replica refuses a payment if it would
- * then have paid out more than `limit` that other replicas have not confirmed. The limit does not
- * apply with a replicated log.
+ * Returns a variant of the ledger that limits overdrafts. Each replica adds up its payments that
+ * other replicas have not confirmed yet. It refuses a payment that would take this sum above
+ * `limit`. The limit does not apply with a replicated log.
  */
 const withSpendingLimit = (limit: number): Partial<DataKind> => ({
   needsOthers: true,

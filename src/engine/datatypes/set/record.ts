@@ -34,7 +34,8 @@ const changeWithTags =
     }
     const removed = actionFieldsOf(change, 'remove');
     if (!removed) return null;
-    // A remove deletes only the adds that the client has seen (`at.shown`), or all adds if it never read the set.
+    // A remove deletes only the adds that the client has seen (`at.shown`). If the client has never
+    // read the set, the remove deletes all adds of the item.
     const shown = at.shown ? stateOf(at.shown) : state;
     return contentOf(removeFromOrSet(state, String(removed['item']), shown));
   };

@@ -3,8 +3,8 @@ import { actionFieldsOf } from '../record.ts';
 import type { RequestedChange } from '../record.ts';
 
 /**
- * Returns the items that the set must contain, because their add was acknowledged and no remove
- * could have followed it.
+ * Returns the items that the set must contain. An item is required if its add was acknowledged, and
+ * no remove of the item can have taken effect after that add.
  */
 function requiredItems(requests: readonly RequestedChange[]): ReadonlySet<string> {
   const removedAt = new Map<string, Micros>();

@@ -1,7 +1,7 @@
 /**
- * An observed-remove set without tombstones (ORSWOT, Bieniusa et al. 2012). An add tags the item, and a remove
- * deletes only the tags that its client saw, so a concurrent add wins. A version vector distinguishes removed tags
- * from unseen ones.
+ * An observed-remove set without tombstones (ORSWOT, Bieniusa et al. 2012). Each add gives the item
+ * a unique tag. A remove deletes only the tags that its client saw, so a concurrent add wins. A
+ * version vector tells whether a missing tag was removed or has not arrived yet.
  */
 import type { ReplicaId } from '../../model.ts';
 import { compareTags, countForReplica, maxCounts, isSameTag } from '../record.ts';

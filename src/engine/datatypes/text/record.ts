@@ -105,8 +105,9 @@ export const textKind: DataKind = {
   initial: () => contentOf([]),
   change: (content, change, at) => {
     const state = lettersIn(content);
-    // Returns the character ids of the text that the client saw, since its edit positions refer to that text. Omits
-    // characters that a last-writer-wins merge has since discarded.
+    // Returns the character ids of the text that the client saw, because the client's edit
+    // positions refer to that text. Characters that a last-write-wins merge has since discarded are
+    // left out.
     const visibleTags = () =>
       at.shown
         ? tagsPresentInText(state, visibleCharacterTags(lettersIn(at.shown)))

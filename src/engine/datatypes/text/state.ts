@@ -1,8 +1,8 @@
 /**
  * A text CRDT based on Fugue (Weidner and Kleppmann 2023, section 4.1), in which concurrently typed
- * passages never interleave. The characters form a tree. A new character becomes its predecessor's
- * right child or, if that place is taken, its successor's left child. Removed characters stay in
- * the tree as tombstones.
+ * passages never interleave. The characters form a tree. A new character becomes the right child of
+ * the character before it. If that character already has a right child, the new one becomes the
+ * left child of the character after it. Removed characters stay in the tree as tombstones.
  */
 import { binarySearchFirst } from '../../bisect.ts';
 import type { ClientId, ReplicaId } from '../../model.ts';

@@ -1,11 +1,14 @@
 /**
- * Records which versions each version was built on. The count of lost writes uses this graph; the
- * protocols never see it.
+ * Records which versions each version was built on. This graph is used to count lost writes, and
+ * the protocols never see it.
  *
  * An update, such as a payment, descends only from the version that it read. A blind write (a write
- * that reads nothing) descends from the versions that its coordinator held when the write arrived,
- * and from all versions that its client had read or written. Tracking what each client has seen is
- * costly, so that is done only in a scenario with a workload of blind writes.
+ * that reads nothing) descends from:
+ * - the versions that its coordinator held when the write arrived, and
+ * - all versions that its client had read or written.
+ *
+ * Tracking what each client has seen is costly, so it is done only if the scenario's workload
+ * includes blind writes.
  */
 import { OperationMap } from '../../history/by-operation.ts';
 import type { OperationRecord } from '../../history/history.ts';
@@ -25,16 +28,16 @@ interface VersionNode {
    */
   readonly baseIndex: number;
   /**
-   * The version's position in the order in which versions first reached a replica, or -1 if it has
-   * not reached any yet. A parent always comes before its children.
+   * Versions are numbered in the order in which they first reach any replica, so a parent always
+   * has a lower number than its children. The number is -1 until the version has reached a replica.
    */
   readonly appearanceOrder: number;
   lastSearchId: number;
 }
 
 /**
- * When a client's list of the versions that it has seen of a key reaches this length, the ancestors
- * of each newly seen version are removed from the list.
+ * For each key, a client has a list of the versions that it has seen. Once a list has this length,
+ * adding a version also removes that version's ancestors from the list.
  */
 const CONTEXT_PRUNE_SIZE = 8;
 const NONE: readonly VersionId[] = [];
@@ -139,7 +142,7 @@ export class Ancestry {
   }
 
   /**
-   * Returns the versions, among `others` and their ancestors, from which `version` does not
+   * Collects `others` and all their ancestors, and returns those from which `version` does not
    * descend.
    */
   missingFrom(version: VersionId, others: readonly VersionId[]): VersionId[] {

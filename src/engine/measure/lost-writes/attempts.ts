@@ -4,8 +4,8 @@
  * value under the same operation id.
  *
  * The ancestry graph (ancestry.ts) needs a separate version id for each attempt. The first attempt
- * keeps the operation's id, and each later attempt gets an id from a client number that no real
- * client uses.
+ * keeps the operation's id. Each later attempt gets a new id, which is made unique by using a
+ * client number that no real client has.
  */
 import { OperationMap } from '../../history/by-operation.ts';
 import { operationId } from '../../model.ts';
@@ -40,8 +40,8 @@ export class UpdateAttempts {
 
   /**
    * Returns the version id of the attempt that wrote `value`. Two attempts can write the same
-   * amount, so it first compares by object identity, which works because replicas pass on the same
-   * object.
+   * amount, so the values are first compared by object identity. That works because replicas pass a
+   * value on without copying it.
    */
   find(value: Value): VersionId {
     const all = this.byOperation.get(value.id);

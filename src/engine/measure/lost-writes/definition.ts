@@ -2,12 +2,15 @@
  * Defines what counts as a lost write: a write is lost if it was confirmed to its client, and no
  * replica's value includes it any more.
  *
- * A value includes the write that made it and, transitively, every write that this write was built
- * on (ancestry.ts). So once the replicas agree, the lost payments are exactly the confirmed
- * payments that are missing from the balance. An update that had read a lost write brings that
- * write back when it is stored, but a blind write (a write that reads nothing) cannot. Each attempt
- * of a retried update is built on the version that this attempt read (attempts.ts), and a value
- * that includes any of the attempts includes the write.
+ * A value "includes" the write that produced it, and all the ancestors of that write (ancestry.ts).
+ * For example, once the replicas agree on a balance, the lost payments are exactly the confirmed
+ * payments that are missing from it.
+ *
+ * A lost write can come back. If an update had read the write, storing that update restores it. A
+ * blind write (a write that reads nothing) never restores a lost write.
+ *
+ * A retried update can have several attempts, and each attempt is built on the version that it read
+ * (attempts.ts). A value includes the update if it includes any of the attempts.
  *
  * This file decides whether a write is lost, and meter.ts decides when to check. If a replicated
  * log has forked, rollbacks.ts decides instead, and only the winning branch counts.
@@ -20,8 +23,9 @@ import type { ReplicaHoldings } from './holdings.ts';
 import type { ModeSwitches } from './mode-switches.ts';
 
 /**
- * Returns true for a confirmed write that another write could replace. That excludes writes to a
- * CRDT, which merges them, and writes that went through a log, which orders them.
+ * Returns true for a confirmed write that another write could replace. A write to a CRDT cannot be
+ * replaced, because the CRDT merges all writes. Nor can a write that went through a log, because
+ * the log orders all writes.
  */
 export const canBeLost = (write: OperationRecord, world: World, switches: ModeSwitches): boolean =>
   write.outcome === 'ok' &&
@@ -67,8 +71,8 @@ function mayStillArrive(write: OperationRecord, evidence: LossEvidence): boolean
   if (propagation.carriersOf(write.id).some(({ status }) => status === 'flying')) return true;
   const replicas = holdings.slotsOf(write).map((slot) => watched.replicas[slot]!);
   if (replicas.some(({ state }) => !state)) return true;
-  // The hint is usually among the newest on one replica. Search all lists together from their ends,
-  // so that the long lists of the other replicas are not read in full.
+  // If a hint for the write exists, it is usually near the end of one replica's list. So search all
+  // the lists in step, from their ends, to avoid reading long lists in full.
   const hintLists = replicas.map(({ state, protocol }) => protocol.hintsFor(state!));
   const longest = Math.max(...hintLists.map(({ length }) => length));
   for (let age = 1; age <= longest; age++) {

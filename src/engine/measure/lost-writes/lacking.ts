@@ -1,18 +1,20 @@
 /**
  * Finds the confirmed updates that are missing from the answer to a request. An update is missing
- * if it was confirmed before the request began, and the version that the request read was not built
- * on it.
+ * if it was confirmed before the request began, and yet is not an ancestor of the version that the
+ * request read.
  *
  * Walking a version's ancestry for every answer would take quadratic time. So each version that was
- * read keeps a linked list of the updates that it lacks, with the latest confirmation first. A
- * version shares the tail of that list with the version that it was built on, and examines only the
- * updates that were confirmed since. Each list node also caches a summary of its tail. The summary
- * is computed again only after a write in that tail was reported as lost, or such a report was
- * retracted.
+ * read gets a cache entry, which holds a linked list of the updates that the version lacks. The
+ * most recently confirmed update comes first. A new version reuses the tail of its parent's list,
+ * so only the updates that were confirmed later have to be examined.
  *
- * Everything here is a cache of facts from the history, the ancestry and the list of lost writes. A
- * clone of the simulation starts with only the latest entries, so no result may depend on earlier
- * queries. Those few entries spare the clone a walk through the whole ancestry at its first answer.
+ * Each list node also caches a summary of its tail. The summary is recomputed only if a write in
+ * the tail becomes lost, or stops being lost.
+ *
+ * All the data here can be rebuilt from the history, the ancestry and the list of lost writes. A
+ * clone of the simulation inherits only the latest entries, which save it from walking the whole
+ * ancestry for its first answer. The other entries are dropped, so no result may depend on what is
+ * cached.
  */
 import { binarySearchFirst } from '../../bisect.ts';
 import { ServiceKeyMap } from '../../history/by-key.ts';
@@ -48,9 +50,10 @@ interface VersionEntry {
   examined: number;
   list: ListNode | null;
   /**
-   * An event index. An update can count as missing only if it was invoked after this event, because
-   * a version that descends from a blind write may rightly lack any update that began before the
-   * blind write ended. The value is Infinity if the version's ancestry is not known.
+   * Only the updates that were invoked after this event index can count as missing. The limit
+   * exists because a blind write may rightly overwrite any update that began before the blind write
+   * ended. The descendants of the blind write then lack those updates too. The limit is Infinity if
+   * the version's ancestry is not known.
    */
   readonly countsAfter: number;
 }
@@ -64,14 +67,16 @@ interface KeyState {
   /** The entries that were created last, oldest first. */
   readonly recent: VersionWithEntry[];
   /**
-   * For each confirmed write, the length that `losses.changes` had when that write or an earlier
-   * write last became lost or stopped being lost. A summary that was computed before then is
-   * invalid.
+   * Says which cached summaries are out of date, indexed by a write's position among the confirmed
+   * writes. Each item is the last "time" at which that write, or an earlier write, became lost or
+   * stopped being lost. Time is measured as the length of `losses.changes`. A summary with a
+   * smaller `summarizedAt` is invalid.
    */
   readonly changedAt: number[];
   /**
-   * The event index of the earliest confirmation among the writes whose lost status has changed
-   * since `changedAt` was last updated. It is Infinity if there is no such write.
+   * Where the next update of `changedAt` must start. Some writes may have become lost, or stopped
+   * being lost, since the last update. This is the event index at which the earliest of them was
+   * confirmed, or Infinity if there are none.
    */
   earliestChange: number;
 }
@@ -92,7 +97,10 @@ export class LackedWritesFinder {
   private readonly keys: ServiceKeyMap<KeyState>;
   private changesRead: number;
 
-  /** `inherited` is the `snapshot` of the cache in the simulation that this one was cloned from. */
+  /**
+   * `inherited` is the result of `snapshot` on the finder of the original simulation, if this
+   * simulation is a clone.
+   */
   constructor(
     holdings: ReplicaHoldings,
     losses: LossList,
@@ -107,7 +115,10 @@ export class LackedWritesFinder {
     this.keys = inherited?.clone(createKeyState) ?? new ServiceKeyMap();
   }
 
-  /** Returns the latest entries as they are now. Their lists are copied only if a clone uses them. */
+  /**
+   * Returns the latest cache entries, for a clone to start from. The entries' linked lists are not
+   * copied until the clone uses them.
+   */
   snapshot(): CacheSnapshot {
     return this.keys.clone(({ recent }) =>
       recent.map(([version, entry]) => [version, { ...entry }]),
@@ -140,10 +151,13 @@ export class LackedWritesFinder {
   }
 
   /**
-   * Returns the version whose ancestry to examine for an answer. That is normally the version that
-   * the answer read. But a replicated log can apply several writes in one step, and the ancestry
-   * then knows only the last of them. All versions in a log lack the same writes from before the
-   * mode switch, so in that case any log version that a replica holds is used instead.
+   * Returns the version whose ancestry shows what an answer lacks. That is normally the version
+   * that the answer read.
+   *
+   * But the ancestry may not know that version. When a replicated log applies several writes in one
+   * step, only the last is recorded. In that case, this method returns any version that came from
+   * the log and that a replica holds. The result is the same, because all versions in a log lack
+   * the same writes from before the mode switch.
    */
   private versionReadBy(answer: OperationRecord, history: History): VersionId {
     const { holdings } = this;
@@ -158,8 +172,8 @@ export class LackedWritesFinder {
   }
 
   /**
-   * Creates the entry of `version`, starting from the entry of its nearest ancestor that has an
-   * entry.
+   * Creates the cache entry of `version`. The entry is derived from that of the nearest ancestor
+   * that already has one.
    */
   private inherit(
     { entries, recent }: KeyState,
@@ -168,9 +182,9 @@ export class LackedWritesFinder {
     history: History,
   ): VersionEntry {
     const { ancestry, attempts } = this.holdings;
-    // The ancestor's list may contain writes that lie between the ancestor and `version`, and that
-    // `version` therefore does not lack. So reuse only the part of the list that was confirmed
-    // before the first of those writes.
+    // The ancestor's list may name writes that `version` does include, because they lie on the path
+    // from the ancestor to `version`. So reuse only the writes that were confirmed before any write
+    // on that path.
     let keptUntil = Infinity;
     let ancestor: VersionEntry | undefined;
     // Walk up the chain of versions. Limit the number of steps, because a retry across a mode
@@ -319,8 +333,9 @@ function withWrite(
 }
 
 /**
- * Copies a list without its summaries, which depend on the losses of one simulation. `copiedNodes`
- * maps each node to its copy, so that lists which share a tail still share it afterwards.
+ * Copies a list for a clone of the simulation. The summaries are left out, because the clone may go
+ * on to lose different writes. `copiedNodes` maps each node to its copy, so that lists with a
+ * common tail still share it afterwards.
  */
 function copyList(list: ListNode | null, copiedNodes: Map<ListNode, ListNode>): ListNode | null {
   const uncopied: ListNode[] = [];

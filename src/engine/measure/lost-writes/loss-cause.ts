@@ -16,8 +16,8 @@ interface Circumstances {
   /** True if `winner` has a later timestamp than the lost write. */
   readonly byStamp: boolean;
   /**
-   * True if the lost write got a timestamp. It has none if its coordinator never stored it, because
-   * the coordinator held a newer version.
+   * True if the lost write got a timestamp. It gets none if its coordinator already held a newer
+   * version, and so never stored the write.
    */
   readonly hasStamp: boolean;
   /** The time at which the write's service last switched its mode, or 0 if it never has. */

@@ -2,9 +2,9 @@
  * The list of writes that were found to be lost.
  *
  * A loss may turn out to be temporary. An update can read a write just before every replica
- * replaces that write, and then bring its effect back. So a loss is reported only after the updates
- * that were in progress on its key have written their value or ended. Even after that, a loss can
- * be retracted.
+ * replaces that write, and then bring its effect back. So a loss is not reported at once. It waits
+ * until each update that was in progress on the same key has written its value or ended. A reported
+ * loss can still be retracted later.
  */
 import { OperationMap } from '../../history/by-operation.ts';
 import { ChunkedList } from '../../history/chunked-list.ts';
@@ -87,8 +87,9 @@ export class LossList {
   }
 
   /**
-   * Reports the losses that no longer wait for an update. Losses are reported in the order in which
-   * they happened, so a waiting loss also holds back all later losses.
+   * Reports each loss that is no longer waiting for an update on its key to finish. Losses are
+   * reported in the order in which they happened, so a waiting loss also holds back all later
+   * losses.
    */
   report(): void {
     if (this.unreported.length === 0) return;

@@ -44,8 +44,8 @@ export class LostWriteMeter {
   stamps = new VersionTimestamps();
   private switches = new ModeSwitches();
   /**
-   * The lost writes that a late hint has put back on a replica. Such a write may be the only stored
-   * version that still includes its ancestors.
+   * The lost writes that a late hint has put back on a replica. No other stored version may include
+   * the ancestors of such a write, so they must be checked again when it is replaced.
    */
   private restored = new OperationMap<true>();
   /** For each write that has reached a coordinator, true if it has done so more than once. */
@@ -166,9 +166,9 @@ export class LostWriteMeter {
   }
 
   /**
-   * Handles the end of an operation. It records what the client has now seen, and adds a confirmed
-   * write to the suspects if no replica includes it, since a write may already be lost when it is
-   * confirmed.
+   * Handles the end of an operation, and records what its client has now seen. A write may already
+   * be lost by the time it is confirmed. So a confirmed write that no replica includes is added to
+   * the suspects here.
    */
   onOperationEnd(record: OperationRecord): void {
     const { holdings } = this;
@@ -201,8 +201,8 @@ export class LostWriteMeter {
           holdings.ancestry.recordAnswer(record, holdings.attempts);
       for (const slot of service.slots) this.afterReplicaStep(slot, watched, null);
     }
-    // From now on, only a key's owners hold that key. Their logs may have lacked the key's last
-    // writes, so check whether those writes are lost.
+    // Under a log every replica held every key, but from now on only a key's owners hold it. The
+    // owners' logs may have lacked the key's last writes, so check whether those writes are lost.
     for (const version of lastWrites) this.suspectWithAncestors(version, watched.history);
   }
 
@@ -219,8 +219,9 @@ export class LostWriteMeter {
    */
   onRestart(slot: Slot, watched: LiveRunState): void {
     const { holdings } = this;
-    // Skip a service that is not tracked yet. The versions in its log are read in order at the
-    // first mode switch, and a version that was recorded here would lack its ancestors.
+    // Skip a service that is not tracked yet. Tracking starts at the first mode switch, which reads
+    // all versions from the log in order. A version that was recorded before then would lack its
+    // ancestors.
     const { name } = this.world.services[watched.replicas[slot]!.service]!;
     if (holdings.slotsOf({ service: name }).length === 0) return;
     this.afterReplicaStep(slot, watched, null);
@@ -403,8 +404,8 @@ export class LostWriteMeter {
       const write = history.operation(id);
       const isLost = this.losses.has(id);
       if (this.restored.get(id)) wasRestored = true;
-      // Stop at a lost write, because its ancestors were checked when it was lost. The exception is
-      // a lost write that has been restored since.
+      // Stop at a lost write, because its ancestors were checked when it was lost. But do not stop
+      // if a late hint has since put that write back on a replica (`restored`).
       if (seen.has(v) || !write || (isLost && !wasRestored) || holdings.includeAttempt(write, v))
         continue;
       seen.add(v);
@@ -414,15 +415,15 @@ export class LostWriteMeter {
   }
 
   /**
-   * Retracts the losses of the writes that `version` was built on. It walks back through these
-   * writes until it reaches a write that some replica already includes.
+   * Retracts the loss of each write that `version` was built on. The search goes back along the
+   * chain of versions, and stops at a write that some replica already includes.
    */
   private retractLossesBehind(version: VersionId, history: History): void {
     const { holdings, losses } = this;
     const { ancestry, attempts } = holdings;
-    // If a late hint has brought back the lost write itself, keep it as lost, because it will lose
-    // to the same later timestamp again. That does not apply to another attempt of a retried write,
-    // which has its own timestamp and may win.
+    // If `version` is itself a lost write, a late hint has brought it back. Keep it listed as lost,
+    // because the same later timestamp will overwrite it again. The exception is a retried write:
+    // this may be another attempt, which has its own timestamp and may win.
     if (
       losses.has(version) &&
       !(this.retried.get(version) && ancestry.baseOf(version) !== undefined)

@@ -2,10 +2,10 @@
  * Keeps the count of lost writes correct when a service switches between a replicated log (Raft)
  * and versioned values (Dynamo).
  *
- * The count needs to know which version each write was built on. A log orders its writes, but does
- * not record which version each write replaced, so this module derives that ancestry from the order
- * of the log. It reads the whole logs at a switch away from a log, and proceeds step by step after
- * a switch to a log.
+ * To count lost writes, we need to know which version each write was built on. A log does not
+ * record this, so this module derives it from the order of the log's entries. When a service stops
+ * using a log, the replicas' logs are read in full. When a service starts using a log, each write
+ * is processed as it is applied.
  */
 import type { OperationRecord } from '../../history/history.ts';
 import type { History } from '../../history/recorder.ts';
@@ -44,8 +44,8 @@ export class ModeSwitches {
   private latest: ReadonlyMap<string, { readonly at: Micros; readonly agreesBy: AgreementMethod }> =
     new Map();
   /**
-   * The replicas' logs. `before` saves them for `after`, which runs when the replicas have already
-   * discarded their logs.
+   * The replicas' logs, as saved by the method `before`. The method `after` needs them, but by then
+   * the replicas have discarded their logs.
    */
   private logs: Logs = [];
   /** For each replica, true if it used a log at its last step. */
@@ -89,9 +89,10 @@ export class ModeSwitches {
 
   /**
    * Adds the writes in the saved logs to the ancestry, and starts tracking the service if it was
-   * not tracked yet. Call it after the replicas have converted their state. In the result,
-   * `lastWrites` has the last write of each key in each log, and `wasFollowed` is true if the
-   * service was already tracked.
+   * not tracked yet. Call it after the replicas have converted their state.
+   *
+   * In the result, `lastWrites` lists each log's last write to each key. `wasFollowed` is true if
+   * the service was already tracked.
    */
   after(
     at: Micros,
@@ -125,8 +126,8 @@ export class ModeSwitches {
   }
 
   /**
-   * Adds to the ancestry those parents of a newly stored version that can only be found in its
-   * replica's state.
+   * Adds the parents of a newly stored version to the ancestry. This covers only the parents that
+   * must be looked up in the state of the replica.
    */
   learnParents(
     change: Change,
@@ -140,19 +141,20 @@ export class ModeSwitches {
     if (change.isNew && replica.protocol.agreesBy === 'log' && before !== undefined) {
       const held = attempts.operationOf(before);
       const base = baseInLog(replica, key, held, this.timeOf(service), history);
-      // If the base is the winner of the merge at the switch, only its operation is known, and not
-      // which attempt won. Assume the latest attempt, which usually has the latest timestamp.
+      // If `base` is not `held`, it is the write that won when the replicas' data was merged at the
+      // switch. We know that write's operation id, but not which of its attempts won. Assume the
+      // latest attempt, which usually has the latest timestamp.
       ancestry.addParent(version, base === held ? before : attempts.of(base).at(-1)!);
     }
-    // Take the version that the write read from the replica, because the history does not have it
-    // if the write got no answer.
+    // Ask the replica which version the write had read. The history cannot be used, because it
+    // lacks this information if the write got no answer.
     const read = versionLookupFor(replica)(key)?.seen;
     if (!read) return;
     const seen = attempts.find(read);
     ancestry.addParent(version, seen);
-    // A replica applies all its remaining log entries at once when it switches away from its log,
-    // so `seen` may never have been recorded. In that case, link it to the version that the replica
-    // held before.
+    // When a replica stops using a log, it applies all its remaining entries in one step. The
+    // version `seen` may have existed only during that step, and so was never recorded. In that
+    // case, make `seen` descend from the version that the replica held before.
     if (change.leftLog && before !== undefined && !ancestry.hasAppeared(seen))
       ancestry.addParent(seen, before);
   }
@@ -167,10 +169,12 @@ const operationsOf = (replica: ReplicaView): OperationId[] => [
 ];
 
 /**
- * Returns the replicas' logs in order of precedence: a retry can put one operation at different
- * positions in two logs, and then the earlier log in this list decides. Longer logs come first. The
- * logs of crashed replicas come last, because their disks may still have entries that a later
- * leader overwrote.
+ * Returns the replicas' logs in order of precedence. The order matters because a retry can put one
+ * operation at different positions in two logs. The log that comes first in this list then decides
+ * the position.
+ *
+ * Longer logs come first. The logs of crashed replicas come last, because their disks may still
+ * have entries that a later leader overwrote.
  */
 const logsOf = (replicas: readonly ReplicaView[]): Logs =>
   [replicas.filter(({ up }) => up), replicas.filter(({ up }) => !up)].flatMap((group) =>
@@ -178,8 +182,9 @@ const logsOf = (replicas: readonly ReplicaView[]): Logs =>
   );
 
 /**
- * Makes each write in the logs descend from the version that it read, or else from the previous
- * write of its key in the log. In the returned `writes`, parents come before their children.
+ * Adds the writes in the logs to the ancestry. Each write descends from the version that it read.
+ * If it read none, it descends from the log's previous write to the same key. In the returned
+ * `writes`, parents come before their children.
  */
 function learnLogs({ ancestry, attempts }: ReplicaHoldings, history: History, logs: Logs) {
   const writes = new Set<VersionId>();
@@ -204,9 +209,9 @@ function learnLogs({ ancestry, attempts }: ReplicaHoldings, history: History, lo
 }
 
 /**
- * Records the timestamps of the versions that the replicas hold. It skips a replica that was paused
- * during the switch, because that replica has not converted its timestamps yet, so they are not
- * comparable with the others.
+ * Records the timestamps of the versions that the replicas hold. A replica that was paused during
+ * the switch is skipped. It has not converted its timestamps yet, so they cannot be compared with
+ * those of the other replicas.
  */
 function learnStamps(stamps: VersionTimestamps, replicas: readonly ReplicaView[]): void {
   for (const { state, protocol, outdated } of replicas) {
@@ -217,8 +222,8 @@ function learnStamps(stamps: VersionTimestamps, replicas: readonly ReplicaView[]
 
 /**
  * Returns the version on which a Raft replica's next version of `key` is built. That is normally
- * `held`, the version that the replica held. If `held` dates from before the switch to Raft, it is
- * instead the version that won when the replicas' data was merged at the switch.
+ * `held`, the version that the replica held. But `held` may date from before the switch to Raft,
+ * when the replicas' data was merged. In that case, the result is the version that won the merge.
  */
 function baseInLog(
   { protocol, state }: ReplicaView,

@@ -1,7 +1,7 @@
 /**
- * Finds the acknowledged writes that are lost because a replicated log has forked, and they are not
- * on the winning branch. The list is computed anew each time, because the winning branch can
- * change.
+ * Finds the acknowledged writes that a fork of a replicated log has rolled back. These are the
+ * writes that are missing from the winning branch. The list is computed anew each time, because the
+ * winning branch can change.
  */
 import type { OperationRecord } from '../../history/history.ts';
 import type { ReplicaView } from '../../kernel/ports.ts';
@@ -59,11 +59,13 @@ export function operationsOnLosingBranches(service: Service, watched: LiveRunSta
 }
 
 /**
- * Returns the writes to `service` since the time `since` that were rolled back after its log
- * forked. `selectReplicas` chooses the replicas whose logs count, by default those on the winning
- * branch. A write is rolled back unless one of these replicas has it in its log and its branch did
- * not reject it. If a call from another service was rolled back, the client operation that caused
- * the call is reported.
+ * Returns the writes to `service` that were rolled back because its log forked. Only writes from
+ * the time `since` onwards are considered.
+ *
+ * A write survives if it is in the log of a selected replica, and that replica's branch did not
+ * reject it. `selectReplicas` selects the replicas, by default those on the winning branch. If the
+ * rolled-back write was a call from another service, the result lists the client operation that
+ * caused the call.
  */
 export function findRolledBackWrites(
   service: Service,

@@ -4,8 +4,10 @@
  * outcomes.
  *
  * A request gets its outcome when it "settles", that is, when it completes or is skipped. After
- * that, the outcome changes only if a confirmed write is lost. A request is "due" at the time when
- * its client wanted to send it, which is before its invocation if it had to wait in a queue.
+ * that, the outcome changes only if a confirmed write is lost.
+ *
+ * A request is "due" when its client wants to send it. A request that has to wait in a queue is
+ * invoked later than it was due.
  */
 import { binarySearchFirst } from '../../bisect.ts';
 import type { OperationMap } from '../../history/by-operation.ts';
@@ -53,8 +55,8 @@ export interface RequestJudgeInput extends RequestSource {
   /** Returns true if the host was crashed or paused at any time between `from` and `to`. */
   readonly wasDown: (host: number, from: Micros, to: Micros) => boolean;
   /**
-   * Returns the partition that was active at the given time, with the whole time span in which it
-   * had the same sides.
+   * Returns the partition that was active at the given time. The result's time span lasts for as
+   * long as the sides stayed the same.
    */
   readonly partitionAt: (at: Micros) => PartitionSpan | undefined;
   /**
@@ -84,13 +86,14 @@ export class RequestJudge {
   readonly violations = new Map<OperationId, FoundViolation>();
   readonly losses = new Map<OperationId, LostWrite>();
   /**
-   * For each version, the first violation in which an operation missed that version for a reason
-   * other than replication lag.
+   * For each version, the first violation that was caused by missing this version. Violations that
+   * are due to replication lag are left out.
    */
   readonly firstViolationByVersion = new Map<VersionId, FoundViolation>();
   /**
-   * A cache for `waitedForRepair`. It says whether a side answered any request of a given kind
-   * during a partition, and is keyed by partition, service, side and kind (read or write).
+   * A cache for `waitedForRepair`. It records whether one side of a partition answered any reads,
+   * or any writes, while the partition lasted. The key combines the partition, the service, the
+   * side and the kind of request.
    */
   private readonly wasServed = new Map<string, boolean>();
   private readonly replicaLocations: ReadonlyMap<string, readonly { host: number; site: number }[]>;
@@ -111,8 +114,9 @@ export class RequestJudge {
   advance(source: RequestJudgeInput): void {
     this.source = source;
     const { foundViolations } = source.measurer;
-    // Read only the new violations. The size of the map is the number already read, because a
-    // violation blames the operation whose completion revealed it, so no operation is blamed twice.
+    // Read only the new violations. The size of the map is the number of violations already read.
+    // This holds because each violation blames a different operation, namely the operation whose
+    // completion revealed it.
     for (let at = this.violations.size; at < foundViolations.length; at++) {
       const violation = foundViolations.at(at)!;
       const { kind, missed } = violation.cause;
@@ -139,17 +143,18 @@ export class RequestJudge {
   }
 
   /**
-   * Returns true if a request was held up by a partition. That is the case if it was due during the
-   * partition and ended only after the repair, and its side answered no request of the same kind
-   * (read or write) during the partition. If its side did answer such requests, this request was
-   * merely in flight at the time of the repair.
+   * Returns true if a request was held up by a partition. Two conditions must hold:
+   * - The request was due during the partition, but ended only after the repair.
+   * - The client's side answered no request of the same kind (read or write) during the partition.
+   *   Otherwise the side was available, and this request merely happened to be in flight at the
+   *   repair.
    */
   waitedForRepair(request: AnyRequest): boolean {
     const { history, partitionAt } = this.source;
     const split = partitionAt(this.dueAt(request));
     if (!split || this.endOf(request) <= split.until) return false;
-    // The request was due only an instant before the repair, as happens when the user acts on a
-    // paused run. In that case it counts as held up only if a replica on another side of the
+    // A request may be due only an instant before the repair, for example when the user acts on a
+    // paused run. Such a request counts as held up only if a replica on another side of the
     // partition answered it.
     const isAcross = (replica: number): boolean => {
       const { site } = this.replicaOf({ ...request, replica });
@@ -190,8 +195,8 @@ export class RequestJudge {
     if (this.violations.has(id)) return 'otherAnomaly';
     if (outcome === 'failed') return 'refused';
     const lacked = measurer.lackedBy(id);
-    // Stale reads were handled above, so an answer that lacks a write that is not lost belongs to
-    // an update that was made from a stale value.
+    // If the answer lacks a write that is not lost, the request is an update that was made from a
+    // stale value. It cannot be a read, because stale reads were handled above.
     if (lacked) return lacked.surviving > 0 ? 'otherAnomaly' : 'agreed';
     return measurer.world.merges?.(service, op.key) ? 'unchecked' : 'correct';
   }
@@ -204,8 +209,8 @@ export class RequestJudge {
 
   /**
    * Returns true for a blind write (a write that reads nothing) that was overwritten by a
-   * concurrent blind write. That is no anomaly, because a linearization may place the winning write
-   * after it.
+   * concurrent blind write. This is not an anomaly, because the two writes can be linearized with
+   * the winner last.
    */
   isLegallyOverwritten(write: OperationRecord): boolean {
     const lost = this.losses.get(write.id);

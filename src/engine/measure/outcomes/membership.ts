@@ -51,9 +51,9 @@ const explains = ({ faults }: OutcomeWindow, cause: keyof typeof FAULTS_BY_CAUSE
   FAULTS_BY_CAUSE[cause]?.some((kind) => faults.includes(kind)) ?? false;
 
 /**
- * Returns true if two versions diverged before the repair, that is, if a write from before the
- * repair is an ancestor of one version but not of the other. Only the answers that were given
- * before `knownAt` are used to trace the ancestry.
+ * Returns true if two versions diverged before the repair. That is the case if a write from before
+ * the repair is an ancestor of exactly one of them. The ancestry is traced only through answers
+ * that were given before `knownAt`.
  */
 function divergedBefore(
   judge: RequestJudge,
@@ -74,9 +74,9 @@ function divergedBefore(
 }
 
 /**
- * Returns true if `dueAt` lies after the end of a fault window, and before the next fault. A
- * request that was due during a later fault belongs to that fault, so that no anomaly is counted
- * for two faults.
+ * Returns true if `dueAt` lies after the end of a fault window, and before the next fault. Requests
+ * that were due during the next fault are left to that fault's window, so that no anomaly is
+ * counted twice.
  */
 const isAfterRepair = (
   judge: RequestJudge,

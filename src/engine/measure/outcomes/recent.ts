@@ -1,6 +1,6 @@
 /**
- * Computes the current availability and latency for the live metrics. They are based on the
- * requests that ended recently, among those that were due since the last fault or repair.
+ * Computes the current availability and latency for the live metrics, from the requests that ended
+ * recently. Requests that were due before the last fault or repair are left out.
  */
 import { SECOND } from '../../model.ts';
 import type { Micros } from '../../model.ts';
@@ -26,9 +26,11 @@ interface Span {
 }
 
 /**
- * Returns the requests that ended in the five seconds before `until`, or the latest ten requests if
- * that is more, plus all overdue requests. Requests are selected by when they ended, and not by
- * when they were due. Answers arrive sooner than timeouts, and would otherwise be overrepresented.
+ * Returns the requests that ended in the five seconds before `until`. If there are fewer than ten,
+ * it returns the latest ten instead. All overdue requests are added.
+ *
+ * Requests are selected by when they ended, and not by when they were due. Selecting by due time
+ * would favour answered requests, because an answer arrives sooner than a timeout.
  */
 function latestRequests(
   judge: RequestJudge,
@@ -50,8 +52,8 @@ function latestRequests(
 }
 
 /**
- * Counts the most recent requests among those that `belongs` accepts and that were due within
- * `span`.
+ * Counts the most recent requests. Only requests that were due within `span` and pass the filter
+ * `belongs` are considered.
  */
 export function countRecentRequests(
   judge: RequestJudge,

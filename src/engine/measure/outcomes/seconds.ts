@@ -148,8 +148,9 @@ export class SecondsTally {
 }
 
 /**
- * Groups items by a numeric key. This does not use d3-array's `group`, because that import would
- * pull everything that any worker uses from d3-array into the page's first script.
+ * Groups items by a numeric key. Importing `group` from d3-array would slow down the page's start.
+ * The bundler would then put all the d3-array code that the workers use into the page's first
+ * script.
  */
 function groupBy<T>(items: readonly T[], keyOf: (item: T) => number): Map<number, T[]> {
   const groups = new Map<number, T[]>();

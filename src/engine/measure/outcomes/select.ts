@@ -42,9 +42,9 @@ function isCounted(
 }
 
 /**
- * Lists the requests that make up one count (`figure`) of a window, such as the stale reads during
- * the latest fault. It is incremental: each call reads only the requests and lost writes that are
- * new.
+ * Lists the requests behind one number (`figure`) in a time window's statistics, such as the stale
+ * reads during the latest fault. It is incremental: each call reads only the requests and lost
+ * writes that are new.
  */
 export class RequestSelection {
   private readonly judge: RequestJudge;

@@ -136,9 +136,9 @@ export class WindowTally {
     const dueAt = judge.dueAt(request);
     const isDue = isDueInWindow(window, dueAt);
     if (isAnomaly(outcome) && isSent(request)) {
-      // A window that a lesson or system has named does not count the anomalies after its end. Such
-      // an anomaly still makes its verdict "not linearizable", because it may have revealed a write
-      // that was lost in the window.
+      // A `named` window, which a lesson or system has chosen, does not count the anomalies after
+      // its end. A later anomaly still makes the window's verdict "not linearizable", because it
+      // may have revealed a write that was lost inside the window.
       if (window.kind === 'named' && dueAt >= window.since) this.isNonLinearizable = true;
       if (!isDue && !isAnomalyAfterRepair(judge, window, request)) return;
       this.isNonLinearizable = true;
@@ -187,10 +187,10 @@ export class WindowTally {
   }
 
   /**
-   * Keeps `record` as the example anomaly that captions quote, if it ranks higher than the current
-   * example. An anomaly that a checker has proved is preferred. Ties go to the user's latest
-   * request, or else to the earliest background request, so that the example does not change on
-   * every update.
+   * Makes `record` the example anomaly that captions quote, if it ranks higher than the current
+   * example. An anomaly that a checker has proved is preferred. Among equal ranks, the user's
+   * latest request wins. Among background requests the earliest wins, so that the example does not
+   * keep changing.
    */
   private considerExampleAnomaly(record: OperationRecord, isLost: boolean): void {
     const cause = this.judge.violations.get(record.id)?.cause;

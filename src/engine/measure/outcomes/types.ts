@@ -58,9 +58,9 @@ export interface OutcomeWindow {
   /** The kinds of fault in a `fault` window, in order of first appearance. */
   readonly faults: readonly WindowFaultKind[];
   /**
-   * Set if a fault of a kind in `faults` was already active before the window began. The UI must
-   * then not label the window as if it covered that whole fault. If the window began with the crash
-   * of a single host, `crashed` is that host.
+   * Set if the window covers only part of a fault, because a fault of the same kind was already
+   * active when the window began. The UI must then not label the window as the whole fault. If the
+   * window began with the crash of a single host, `crashed` is that host.
    */
   readonly partial?: { readonly crashed?: string };
 }
@@ -93,8 +93,8 @@ export interface JudgedRequest {
   readonly wasReplicaDown: boolean;
   readonly missedWrite?: OperationRecord;
   /**
-   * The balance that the answer would show if it included the confirmed writes that it lacks. It is
-   * set only for such an answer about a balance.
+   * Set if the answer is a balance that lacks some confirmed writes. It is the balance that the
+   * answer would show with those writes.
    */
   readonly shouldBe?: number;
   /**
@@ -107,8 +107,8 @@ export interface JudgedRequest {
   readonly isAtRisk?: true;
   readonly violation?: FoundViolation;
   /**
-   * For a read that returned an older value than an earlier read did, the operations that prove
-   * this. They include the read that saw the newer value.
+   * Set for a read that returned an older value than an earlier read. It lists the operations that
+   * prove the anomaly, including the earlier read.
    */
   readonly witnesses?: readonly OperationRecord[];
 }
@@ -119,18 +119,18 @@ export interface OutcomeCounts extends Readonly<Record<RequestOutcome, number>> 
   /** The number of anomalies, which is `staleRead + lostWrite + otherAnomaly`. */
   readonly anomalies: number;
   /**
-   * The number of anomalies that the window's faults caused in requests that were due after its
-   * end. They are included in the counts above.
+   * The number of anomalies in requests that were due after the window had ended, but were still
+   * caused by the window's faults. They are included in the counts above.
    */
   readonly later: number;
   /**
-   * The number of blind writes (writes that read nothing) that a concurrent write overwrote, which
-   * is no anomaly. They are included in `correct`.
+   * The number of blind writes (writes that read nothing) that were overwritten by a concurrent
+   * write. These are not anomalies, so they are included in `correct`.
    */
   readonly overwritten: number;
   /**
-   * The number of unanswered requests whose client's replica was down. They are included in the
-   * counts of the outcomes, but not in availability.
+   * The number of requests that went unanswered while the client's replica was down. They are
+   * included in the counts of the outcomes, but not in availability.
    */
   readonly down: number;
   /** The number of requests that are queued or still open. They are not included in `requests`. */
@@ -164,8 +164,8 @@ export interface Outcomes<Side = unknown> extends OutcomeCounts {
    */
   readonly sides: readonly (Side & Availability & { readonly id: number })[];
   /**
-   * Set if a side is omitted from `sides` because none of its requests has finished, but some are
-   * still waiting.
+   * Set if a side of the partition is missing from `sides` only because all its requests are still
+   * waiting.
    */
   readonly hasWaitingSide?: true;
   /**
@@ -208,9 +208,9 @@ export interface Outcomes<Side = unknown> extends OutcomeCounts {
 export type MedianLatencies = Readonly<Record<'read' | 'write', Micros | null>>;
 
 /**
- * A set of faults that lasts less than this long counts as momentary, and is ignored when a window
- * is labelled. Such states arise between the user's actions on a paused run, which are recorded 1
- * µs apart.
+ * The shortest time that a combination of faults must last to be mentioned in a window's label.
+ * Shorter combinations arise when the user makes several changes to a paused run, because those
+ * changes are recorded 1 µs apart.
  */
 export const MOMENTARY_DURATION: Micros = 1000;
 /** With fewer requests than this, a result is shown as a count instead of a percentage. */
@@ -284,8 +284,8 @@ export interface LaneOutcomes extends RequestSummary {
 export interface OutcomesInSecond extends RequestSummary {
   readonly at: Micros;
   /**
-   * The counts for each lane, by lane id. The lanes are always those of the latest partition, even
-   * for seconds before or after that partition.
+   * The counts for each lane of the time line, by lane id. Clients are always assigned to lanes by
+   * their side in the latest partition, even for seconds before or after that partition.
    */
   readonly lanes: Readonly<Record<number, LaneOutcomes>>;
 }

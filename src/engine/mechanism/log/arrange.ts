@@ -24,8 +24,8 @@ function cellsIn(simulation: Simulation): (holding: HeldWrite) => LogCell {
     const side = sides.findIndex(({ hosts }) =>
       hosts.includes(contactedHostOf(simulation, record)),
     );
-    // Assign the write to a partition side only if it was sent during the partition, and that side
-    // had the same hosts then as it has now.
+    // Assign the write to a side of the partition only if it was sent during the partition. The
+    // side must also have had the same hosts at that time as it has now.
     const isApart =
       since <= invokedAt &&
       invokedAt < (until ?? Infinity) &&
@@ -42,9 +42,9 @@ function cellsIn(simulation: Simulation): (holding: HeldWrite) => LogCell {
 }
 
 /**
- * Builds the columns of the log grid, by merging the chosen writes, the inserted columns (reads and
- * removed entries) and the marks (faults and repairs) into one order. Also returns the marks that
- * come after the last column.
+ * Builds the columns of the log grid. It merges three lists into one order: the chosen writes, the
+ * inserted columns (reads and removed entries), and the marks (faults and repairs). Marks that come
+ * after the last column are returned separately.
  *
  * `positions` lists the chosen writes, the most important first. `replicas` lists the replicas that
  * get a row.
@@ -80,8 +80,8 @@ export function arrangeLogColumns(
     return [...new Set(marks.slice(from, passed).map(({ kind }) => kind))];
   };
   const columns = ordered.map(({ id, position, index, at, cells, rank }, place): WriteColumn => {
-    // Place a mark after every entry that some replica already had when the mark happened,
-    // committed or not.
+    // Place a mark (a fault or repair) after all the entries that had reached some replica by then,
+    // even the uncommitted entries.
     const most = Math.min(...firstArrivals.slice(place));
     // Skip the marks that come before the first column, since they are out of view.
     if (place === 0) takeMarks((mark) => mark.position < position, most);

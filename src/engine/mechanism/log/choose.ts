@@ -28,7 +28,8 @@ export function chooseWritePositions(
     // The user's own lost writes, which the page's headline refers to.
     ...phones.slice(0, 2).filter((position) => lost.includes(position)),
     ...(fault === undefined ? [] : [fault, fault - 1]),
-    // The write that a read should have seen, and the entry that replaced a removed entry.
+    // For each inserted column, the write that it refers to: the write that a read should have
+    // seen, or the entry that replaced a removed entry.
     ...inserted.map(({ position, index }) => index ?? position - 1),
     ...phones.slice(0, 2),
     ...lost.toSorted((a, b) => Math.abs(a - near) - Math.abs(b - near)).slice(0, share(1 / 2)),

@@ -1,6 +1,7 @@
 /**
- * Computes the data of the `log` view that counts all the confirmed writes of a run. Each row is a
- * replica. Writes that are held by the same replicas are grouped into one column, with their count.
+ * Computes the data of the `log` view in its counting form, which covers all the confirmed writes
+ * of a run. Each row is a replica. Each column shows a count of writes that are all held by the
+ * same replicas.
  */
 import type { OperationRecord } from '../../history/history.ts';
 import { requestResultsOf } from '../../reading/results.ts';
@@ -81,9 +82,9 @@ export function writeCountSnapshotOf(
   const runs = new Map<string, { states: (LogCellState | null)[]; writes: OperationRecord[] }>();
   const totals = { everywhere: 0, atRisk: 0, lost: 0 };
   const discarded: OperationRecord[] = [];
-  // The groups of writes that were lost or arrived late. Writes that every row holds are not
-  // grouped across such a group, which preserves their order. They are grouped across writes that
-  // are still being replicated.
+  // The groups of writes that were lost or arrived late. Such a group splits the writes that every
+  // row holds into an earlier and a later column, so that the order stays visible. Writes that are
+  // still being replicated cause no such split.
   const landmarks = new Set<string>();
   for (const write of confirmed) {
     const loss = lossOf(write.id);

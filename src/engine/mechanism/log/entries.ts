@@ -25,8 +25,8 @@ const isSame = (a: LogEntry, b: LogEntry | undefined): boolean =>
   a.term === b?.term && a.request?.id === b.request?.id;
 
 /**
- * Returns how many of `marks` (faults and repairs) had happened when a replica received the entry
- * that it has held ever since.
+ * Returns how many of `marks` (faults and repairs) had happened when `entry` reached the replica.
+ * If the replica received the entry more than once, the last arrival counts.
  */
 const arrivalOf = (marks: readonly FaultMark[], replica: number, index: number, entry: LogEntry) =>
   1 +
@@ -106,8 +106,9 @@ export function logEntrySequenceOf(
     end,
     inserted: [...gone.values()].toSorted((a, b) => a.index! - b.index!).slice(0, removed.most),
     at(index) {
-      // Find the entry to show for replicas that have compacted this index. It must be a committed
-      // entry, because a snapshot never covers an isolated leader's uncommitted entries.
+      // Some replicas may have compacted this index into a snapshot, so find the entry to show for
+      // them. It must be a committed entry, because a snapshot never covers the uncommitted entries
+      // of an isolated leader.
       const compacted = longest
         .map(({ log }) => entryAt(log, index))
         .find((entry) => entry && isCommitted(entry, index));

@@ -36,8 +36,8 @@ export function createLossLookup({ simulation, cached }: MechanismSource): LossL
   let atRisk: ReadonlySet<OperationId> | undefined;
   return (id) => {
     const loss = lostWrites[ordinals.get(id) ?? Infinity];
-    // A lost write can be merely at risk only if a forked log rolled it back, because only then may
-    // a live replica still hold it.
+    // Only a write that a forked log rolled back can be `at-risk`, because a live replica may still
+    // hold it. Any other loss is `lost`.
     if (loss?.cause !== 'rollback') return loss && 'lost';
     return (atRisk ??= measurer.writesAtRisk(lostWrites)).has(id) ? 'at-risk' : 'lost';
   };
@@ -69,16 +69,16 @@ function recordedAt(simulation: Simulation, replica: ReplicaView) {
     const position = versions.positionOf(id);
     if (position === undefined || !writes.covers(replica.service)) return undefined;
     if (requests.measurer.world.merges?.(service, op.key)) return undefined;
-    // If no replica has the write, it may have been overwritten on purpose, so the record gives no
-    // answer.
+    // If no replica has the write, a later write may have overwritten it on purpose. The record
+    // then cannot tell whether this replica had it, so return undefined.
     return versions.isHeld(position) ? versions.is('has', position, replica.id) : undefined;
   };
 }
 
 /**
- * Creates a function that estimates whether `replica` has a write for which there is no record. The
- * replica is assumed to have the write if it could receive it, and holds that version or a later
- * version.
+ * Creates a function that estimates whether `replica` has a write when the recorded history cannot
+ * tell. The estimate is yes if the write could reach the replica, and the replica holds that
+ * write's version or a later version.
  */
 function presumedAt(simulation: Simulation, host: string, replica: ReplicaView): Holder['has'] {
   const { scenario, played: run, now } = simulation;

@@ -18,8 +18,8 @@ interface InTerm {
   /** How many times the replica has started. */
   readonly boots: number;
   /**
-   * True if the replica crashed and restarted since the previous panel, so that no panel shows it
-   * down.
+   * True if the replica both crashed and restarted since the previous panel. No panel then shows
+   * the replica as down.
    */
   readonly hasRestarted?: boolean;
   /** True if a partition separates the replica from the replica in the row above. */
@@ -27,8 +27,8 @@ interface InTerm {
 }
 
 /**
- * The replicas' logs at one point in time. An entry from the previous panel that now lies past the
- * end of its log is shown as `discarded`.
+ * The replicas' logs at one point in time. If a log has become shorter since the previous panel,
+ * the entries beyond its new end are shown as `discarded`.
  */
 type Panel = LogGridData<InTerm> & { readonly at: Micros };
 

@@ -28,9 +28,10 @@ export type LogCellState =
   | 'no-op'
   | 'read'
   | 'stale'
-  // These four states are for the grid that counts confirmed writes. The writes are in every row
-  // (`shared`), in this row only since the repair (`caught-up`), in this row but not in all
-  // (`new`), or not in this row (`missing`).
+  // The next four states are used by the grid that counts confirmed writes. `shared` means that
+  // every row has the writes. `caught-up` means that this row got them only after the repair. `new`
+  // means that this row has them, but some other row does not. `missing` means that this row lacks
+  // them.
   | 'shared'
   | 'caught-up'
   | 'new'
@@ -50,8 +51,8 @@ export interface HeldWrite {
   /** True if some leader has committed the entry, whether or not this replica knows that. */
   readonly isCommitted?: boolean;
   /**
-   * True if the write reached this replica only after a fault or repair that is drawn to the right
-   * of the write.
+   * True if the write reached this replica late: the grid draws a fault or repair after the write,
+   * and the write arrived only after that event.
    */
   readonly isLate?: boolean;
   /**
@@ -64,11 +65,14 @@ export interface HeldWrite {
 export interface LogCell extends Omit<HeldWrite, 'arrival'> {
   /** The user-controlled clients that sent the cell's writes. */
   readonly clients: readonly string[];
-  /** The amount of the payment. It is absent if the cell shows the read that a payment made. */
+  /**
+   * The amount of the payment. It is absent if the cell shows the payment's read phase instead of
+   * its write.
+   */
   readonly amount?: number | undefined;
   /**
-   * The side of the latest partition to which the write was sent, as an index into that partition's
-   * sides.
+   * The side of the partition that the write was sent to, as an index into the sides of the latest
+   * partition.
    */
   readonly side?: number | undefined;
   /** The term of a different entry that this replica previously had at this index. */
