@@ -39,7 +39,10 @@ export interface PaymentSnapshot {
   readonly amount: number;
   /** The reply to the client's last status check. `stage` is null if the payment was unknown to the service. */
   readonly heard: { readonly stage: string | null; readonly at: Micros } | null;
-  /** The payment's outcome as the client learned it from a status check, after the original request had timed out. */
+  /**
+   * The payment's outcome, if the original request timed out and the client later learned the
+   * outcome from a status check.
+   */
   readonly lateReply: string | null;
   readonly nextCheckAt: Micros | null;
   /** The number of the same client's earlier operations that are still pending. */
@@ -78,8 +81,9 @@ export interface FlowsSnapshot {
    */
   readonly unfinished: readonly (number | null)[];
   /**
-   * Three lists of client ids. `requests` has one entry per request in the last second, `checks` one per status poll in
-   * the last second, and `pending` one per operation that is still pending.
+   * This field and the next two are lists of client ids. `requests` has an entry for each request
+   * in the last second. `checks` has an entry for each status poll in the last second. `pending`
+   * has an entry for each operation that is still pending.
    */
   readonly requests: readonly ClientId[];
   readonly checks: readonly ClientId[];

@@ -2,10 +2,11 @@
  * Accounts for all the money in a scenario with several banks, to check that none is created or
  * lost.
  *
- * It reads the balances and postings (debits and credits) from one replica of each bank, and the
- * stage of each payment from the service that coordinates it. Money that was debited but not
- * credited is in transit while its payment is unfinished. After that, it has either been paid to an
- * outside party or been lost.
+ * The balances and postings (debits and credits) are read from one replica of each bank. The stage
+ * of each payment is read from the service that coordinates the payment.
+ *
+ * Money that was debited but not credited counts as in transit while its payment is unfinished.
+ * Once the payment has finished, such money has either been paid to an outside party or been lost.
  */
 import { greatest } from 'd3-array';
 import { DATA_KINDS } from '../datatypes/index.ts';
@@ -66,8 +67,8 @@ export interface MoneyTotals {
   /** The amount, in rupees, that unfinished payments have debited but not yet credited. */
   readonly onTheWay: number;
   /**
-   * The amount, in rupees, that was debited by payments that credit no account in the scenario,
-   * such as card sales to shops.
+   * The amount, in rupees, that was paid to parties outside the scenario. For example, a card sale
+   * debits the customer, but the shop has no simulated account.
    */
   readonly paidOut: number;
   /**
@@ -102,8 +103,9 @@ function furthestReplica(
 }
 
 /**
- * Returns the service's leader, or undefined if there is none or a running replica has applied more of the log. It
- * never falls back to a follower, which may lack entries that a crashed replica applied.
+ * Returns the service's leader. Returns undefined if there is no leader, or if another running
+ * replica has applied more of the log. A follower is never returned instead, because it may lack
+ * entries that a crashed replica had applied.
  */
 function upToDateLeader(
   replicas: readonly ReplicaView[],
@@ -161,8 +163,8 @@ export const moneyTotalsOf = ({ scenario, replicas }: Running): MoneyTotals | nu
   );
 
 /**
- * Totals the money in all banks. `bankerOf` picks the replica to read for each bank, and `callerOf` does so for each
- * payment service.
+ * Totals the money in all banks. `bankerOf` picks the replica to read for each bank. `callerOf`
+ * picks the replica to read for each payment service.
  */
 export function moneyTotalsFromReplicas(
   scenario: Scenario,

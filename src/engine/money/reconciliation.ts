@@ -1,7 +1,7 @@
 /**
- * Reconciles the replies that clients received with the accounts. It finds each payment for which
- * the two disagree, such as an acknowledged payment that was never debited, and the amount of the
- * difference.
+ * Reconciles the replies that clients received with the accounts. It finds each payment whose reply
+ * disagrees with the account, and says by how much. An example is an acknowledged payment that was
+ * never debited.
  */
 import { sum } from 'd3-array';
 import { paymentsOf } from '../datatypes/flow/record.ts';
@@ -36,7 +36,10 @@ export interface PaymentConflict {
   readonly key: Key;
   /** The payment involved or, for an overdraft, the concurrent payments that caused it. */
   readonly payments: readonly ConflictingPayment[];
-  /** The rupees that this conflict adds to the difference between total acknowledged payments and total debits. */
+  /**
+   * This conflict's share, in rupees, of the difference between the total of acknowledged payments
+   * and the total of debits.
+   */
   readonly rupees: number;
   /** For an overdraft (kind `below-zero`), the balance before the payments that caused it. */
   readonly from?: number;
@@ -84,8 +87,8 @@ function discrepancyOf(
 }
 
 /**
- * Returns the balance below which an account is overdrawn. That is 0, or the initial balance if
- * that was negative.
+ * Returns the balance below which an account counts as overdrawn. The floor is normally 0. If the
+ * account started with a negative balance, the floor is that balance.
  */
 const floorOf = (first: number): number => Math.min(0, first);
 

@@ -1,12 +1,14 @@
 /**
- * Tracks link conditions other than cuts: loss, extra delay and storms. They are all looked up by
- * the time at which a message enters the link, so replanning a route gives the same result, and a
- * storm needs no end event.
+ * Tracks link conditions other than cuts: loss, extra delay and storms. A condition is always
+ * looked up by the time at which a message enters the link. Replanning a route therefore gives the
+ * same result, and a storm needs no end event.
  *
- * A storm is a temporary fault that multiplies delay by `STORM_DELAY_FACTOR` and capacity by
- * `STORM_BANDWIDTH`, and adds `STORM_EXTRA_LOSS_RATE` to the loss rate. The link also flaps: time is divided
- * into slots of length `FLAP_WINDOW`, and the link drops everything in a random fraction
- * `FLAP_SHARE` of them. Flaps are too short for routing tables to notice.
+ * A storm is a temporary fault with these effects on a link:
+ * - The delay is multiplied by `STORM_DELAY_FACTOR`, and the capacity by `STORM_BANDWIDTH`.
+ * - The loss rate rises by `STORM_EXTRA_LOSS_RATE`.
+ * - The link flaps. Time is divided into slots of length `FLAP_WINDOW`, and in a random
+ *   `FLAP_SHARE` of the slots the link drops everything. Flaps are too short for routing tables to
+ *   notice.
  */
 import { randomPurpose } from '../kernel/random.ts';
 import type { KeyedRandom } from '../kernel/random.ts';

@@ -1,7 +1,7 @@
 /**
- * A fast path for messages that take their usual route without faults. Only the arrival time is
- * computed. If a message is later rendered or hit by a cut, its times on each link are rebuilt from
- * the same random draws.
+ * A fast path for messages that take their usual route without faults. It computes only the arrival
+ * time. The times on each link are needed only if the message is later shown on the map or hit by a
+ * cut. They are then rebuilt from the same random numbers.
  */
 import { sampleDelay } from '../kernel/delay.ts';
 import type { DelayDistribution } from '../kernel/delay.ts';

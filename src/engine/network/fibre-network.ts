@@ -338,8 +338,8 @@ export class FibreNetwork implements Network {
     let lostAt = Infinity;
     if (loss > 0) {
       const drawn = lossDraw(draws, fibre, transit);
-      // If the message is lost, also pick where on the link. `drawn / loss` is uniform in [0, 1), so no new draw is
-      // needed.
+      // If the message is lost, also pick the point on the link where that happens. No new random
+      // number is needed, because `drawn / loss` is then uniform in [0, 1).
       if (drawn < loss) lostAt = enter + Math.floor((drawn / loss) * length);
     }
     const where = this.cutPositions[fibre]!;

@@ -3,8 +3,9 @@ import type { Simulation } from '../simulation/simulation.ts';
 import type { Intervention } from '../scenario/types.ts';
 
 /**
- * Yields one simulation per list of interventions in `branches`, each run up to `until`. `start` must be at time 0. The
- * time before the earliest intervention is simulated only once, on `start` itself, which is then cloned.
+ * Yields one simulation for each list of interventions in `branches`, run up to `until`. `start`
+ * must be at time 0. All branches are identical before the earliest intervention, so that part is
+ * simulated only once: `start` is advanced, and then cloned for each branch.
  */
 export function* simulateBranches(
   start: Simulation,

@@ -17,8 +17,8 @@ import { selectOperations } from './select.ts';
 import type { DiscrepancyFilter, Reading } from './types.ts';
 
 /**
- * The maximum number of cases of each kind (such as overdrafts) that a metric's breakdown lists. It
- * also limits the operations that are listed per case.
+ * The maximum number of cases to list for each kind of case, such as overdrafts. It is also the
+ * maximum number of operations to list for one case.
  */
 export const MAX_LISTED_CASES = 50;
 
@@ -58,7 +58,10 @@ export interface MetricCaseGroup {
   readonly count: number;
   /** The total amount of all the cases in the group, including those that are not listed. */
   readonly amount: number;
-  /** The cases to display, in time order, except that those with a manual or scripted request come first. */
+  /**
+   * The cases to display. Cases with a manual or scripted request come first. Apart from that, the
+   * list is in time order.
+   */
   readonly listedCases: readonly MetricCase[];
 }
 

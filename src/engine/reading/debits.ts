@@ -25,8 +25,8 @@ const changeBy = (record: OperationRecord): number =>
     : -walletPaymentAmount(record);
 
 /**
- * Returns the rupees that `client` had debited from a wallet, or null if the history is ambiguous.
- * `first` is the wallet's initial balance, and `newest` is its latest version.
+ * Returns how many rupees the payments of `client` took from a wallet, or null if the history is
+ * ambiguous. `first` is the wallet's initial balance, and `newest` is its latest version.
  */
 function takenFrom(
   client: number,

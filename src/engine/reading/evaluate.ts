@@ -97,8 +97,8 @@ export function evaluateReading(
 
 /**
  * Returns a function that reruns the simulation with the settings that a metric asks for. Reruns
- * are cached, so metrics that ask for the same settings share a rerun. Use the function for a
- * single run, and call it at non-decreasing times.
+ * are cached, so metrics that ask for the same settings share a rerun. Because of the cache, every
+ * call must be for the same run, and the simulated time must never go back between calls.
  */
 export function createCachedRerunProvider(readings: readonly Reading[]): RerunProvider {
   const runs = new Map<string, Simulation>();

@@ -24,8 +24,8 @@ export const FAILOVER_MEASURES = {
         : record,
     );
     const { duration, unanswered } = longestOutageOf(requests);
-    // Report no value until a request that was sent since the fault has been answered, because an
-    // outage may have begun without being visible yet.
+    // After a fault, an outage may have begun without being visible yet. So report no value until
+    // some request has been both sent and answered since the fault.
     const faultAt = Math.min(timeOfMoment('partition', run), timeOfMoment('crash', run));
     const isUntested =
       duration === 0 &&

@@ -10,8 +10,8 @@ export type Operations = readonly OperationRecord[];
 
 /**
  * The signature of each measure's function, which measures `run` with the `given` parameters. `own`
- * is the user's run. It differs from `run` only if the metric asks about another mode or
- * configuration.
+ * is the user's run, and is normally the same as `run`. If the metric asks about another mode or
+ * configuration, `run` is a rerun with that change.
  */
 export type MeasureFunctions = {
   readonly [M in MeasureName]: (
@@ -21,10 +21,12 @@ export type MeasureFunctions = {
   ) => ReadingResult;
 };
 
+/** Creates a measure's result from its value and the operations behind that value. */
 export const result = (value: number | null, operations: Operations = []): ReadingResult => ({
   value,
   operations: operations.map(({ id }) => id),
 });
+/** Creates a measure's result whose value is the number of `operations`. */
 export const counted = (operations: Operations): ReadingResult =>
   result(operations.length, operations);
 
@@ -40,6 +42,10 @@ export function longest(
   return result(timeOfOne(worst) / 1000, [worst]);
 }
 
+/**
+ * Returns the milliseconds from the moment `since` to `time`. Returns null if `time` is null, or if
+ * the run has not reached that moment yet.
+ */
 export function msSince(run: Simulation, since: Moment, time: Micros | null): number | null {
   const start = timeOfMoment(since, run);
   return time === null || start > run.now ? null : (time - start) / 1000;

@@ -49,7 +49,10 @@ import type { MeasureFunctions, Operations } from './measure-helpers.ts';
 
 const kindsOf = createKindLookupFactory(DATA_KINDS);
 
-/** Returns the stale register reads, and a function `by` that gives how out of date each one was. */
+/**
+ * Returns the stale reads of registers. The result's function `by` says how long a read's value had
+ * been out of date.
+ */
 function stale(run: Simulation, filter: OperationFilter) {
   const { measurer } = run.requests;
   const reads = selectOperations(run, filter).filter(({ id }) => measurer.staleness(id));
@@ -57,9 +60,9 @@ function stale(run: Simulation, filter: OperationFilter) {
 }
 
 /**
- * Wraps a measure so that it returns null if all the selected requests are to keys that no
- * consistency checker covers, such as CRDTs. A count of 0 would wrongly suggest that they were
- * checked.
+ * Wraps a measure of consistency violations. The wrapped measure returns null if no checker covers
+ * any of the selected requests, for example because they all use CRDTs. A count of 0 would wrongly
+ * suggest that the requests were checked.
  */
 const ifChecked =
   (measure: (run: Simulation, filter: OperationFilter) => ReadingResult) =>
@@ -215,8 +218,8 @@ export const MEASURES: MeasureFunctions = {
     return reads.length === 0 ? result(0) : longest(reads, by);
   }),
   ageViolations(run, filter) {
-    // A reply's stated age promises only that no newer write had been confirmed for longer than
-    // that. So a read that merely lacks a concurrent payment is not a violation.
+    // A reply that states an age promises only this: any newer write was confirmed at most that
+    // long ago. So a read that merely lacks a concurrent payment is not a violation.
     const behind = stalenessByRead(run.history);
     const isOlder = (read: OperationRecord): boolean => {
       const { k = 0, t = 0 } = behind.get(read.id) ?? {};

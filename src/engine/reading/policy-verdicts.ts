@@ -11,8 +11,8 @@ import { matchesNamePattern } from './select.ts';
 import type { MeasureParameters, PolicyFilter } from './types.ts';
 
 /**
- * A policy rule counts as needless if, in the run without the policy, no request fails within this
- * time after the rule fired.
+ * Decides whether a policy rule fired needlessly. The same run is simulated without the policy. If
+ * no request there fails within this time after the firing, the rule was not needed.
  */
 const NEEDED_WITHIN = 5 * SECOND;
 /** Unanswered requests at most this far apart belong to one outage. */

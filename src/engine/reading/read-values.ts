@@ -14,8 +14,9 @@ const readsOf = (run: Simulation, filter: OperationFilter): OperationRecord[] =>
   );
 
 /**
- * Builds a metric that is the maximum of `size(read, since)` over all reads. `since` is the read in
- * which the same client first saw the value that it was holding just before `read`.
+ * Builds a metric that is the maximum of `size(read, since)` over all reads. `since` is the
+ * client's first read of the value that it saw last. For example, if a client reads 5, 5 and then
+ * 7, `since` for the third read is the first read.
  */
 const largest =
   (size: (read: OperationRecord, since: OperationRecord) => number) =>

@@ -88,8 +88,8 @@ export function resultsCountedBy(reading: Reading): readonly Counted[] {
     const isUnanswered = outcome === 'failed' || outcome === 'unknown';
     return isUnanswered && !stage && !reason ? [OF_OUTCOME[outcome]] : [];
   }
-  // A cause other than `rollback` is known only once no replica holds the write, so such a write is
-  // never merely at risk.
+  // A write that is lost for any cause other than `rollback` is never merely at risk, because such
+  // a loss is reported only once no replica holds the write.
   if (reading.measure === 'lostWrites' && (reading.cause ?? 'rollback') !== 'rollback')
     return ['lost'];
   return OF_MEASURE[reading.measure] ?? [];
@@ -115,8 +115,8 @@ function partOf(reading: ReadingOperand, result: Counted): ReadingOperand {
 }
 
 /**
- * Returns the metrics with extra entries for each metric that counts several results. Each extra
- * entry counts one result, and is named like `NAME:refused` or `NAME:atRisk`.
+ * Returns `readings` plus a breakdown of each metric that counts several kinds of result. Each kind
+ * of result gets its own metric, with a name such as `NAME:refused` or `NAME:atRisk`.
  */
 export const withResultParts = (readings: Readings): Readings =>
   Object.fromEntries(

@@ -59,9 +59,9 @@ function flowTest(
 }
 
 /**
- * Returns true if `filter` selects payments by their stage while every replica of a coordinating
- * service is down. Only those replicas store the stage, so it cannot be read until a replica
- * restarts.
+ * Returns true if `filter` selects payments by their stage, but the stage cannot be read. Only the
+ * service that coordinates a payment stores its stage, so the stage is unknown while all the
+ * replicas of that service are down.
  */
 export function isStageUnknown(
   { scenario, replicas }: Simulation,

@@ -59,7 +59,7 @@ export interface OperationFilter extends ReplicaFilter {
   readonly retried?: boolean;
 }
 
-/** The metrics whose only parameter is a `OperationFilter` that selects operations. */
+/** The metrics whose only parameter is an `OperationFilter`. */
 export const OPERATION_MEASURES = [
   'requests',
   'ok',
@@ -135,8 +135,9 @@ export interface MeasureParameters extends Record<
   policyChanges: PolicyFilter;
   policyOscillations: PolicyFilter;
   /**
-   * Counts how often an adaptive policy acted needlessly, acted late or missed an outage (`blind`). It compares with a
-   * rerun without the policy, whose settings are named by `strategy`.
+   * Counts how often an adaptive policy acted needlessly, acted late or missed an outage (`blind`).
+   * The run is compared with a rerun without the policy. `strategy` names the settings for that
+   * rerun.
    */
   policyVerdicts: PolicyFilter & {
     readonly verdict: (typeof POLICY_VERDICTS)[number];
@@ -173,8 +174,8 @@ export type Reading =
       readonly op: 'plus' | 'minus' | 'times' | 'min' | 'max';
       readonly of: readonly ReadingOperand[];
       /**
-       * The name of the metric that defines the price, for a `times` operation whose last operand
-       * is a price. If the user edits that metric's price, the operand changes too.
+       * For a `times` operation whose last operand is a price, the name of the metric that this
+       * price is taken from. If the user edits that metric's `price`, the operand changes too.
        */
       readonly priceOf?: string;
     }

@@ -59,8 +59,9 @@ const fail: FailAssertion = (invariant, values) => {
 const PRESETS = Object.entries<ModePreset>(MODE_PRESETS);
 
 /**
- * Returns true if a service runs a user-written protocol, or has an injected bug in any mode that
- * it is in or could switch to.
+ * Returns true if the scenario is expected to break the assertions. That is the case if a service
+ * runs a user-written protocol, or has an injected bug. A bug counts even if it is in a mode that
+ * the service could only switch to later.
  */
 const isMeantToGoWrong = ({ services }: Scenario): boolean =>
   Object.values(services).some((service) =>

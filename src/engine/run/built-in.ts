@@ -16,7 +16,7 @@ const PLAYGROUND = [...FIRST_SCENARIOS, indiaFiveCities];
 
 /**
  * The position of the five-cities scenario in the list of built-in scenarios. Share links refer to
- * a scenario by position, so it must stay after the systems that were released before it.
+ * scenarios by position, so this scenario must stay after the systems that were released before it.
  */
 const FIVE_CITIES_POSITION = 24;
 
@@ -33,8 +33,9 @@ export function registerSystems(systems: readonly SystemRecord[]): readonly Scen
 }
 
 /**
- * Returns all built-in scenarios, and registers an empty list of systems if none has been
- * registered. Call this only after the systems, if there are any, have been registered.
+ * Returns all built-in scenarios. If no systems have been registered yet, it first registers an
+ * empty list of systems. A program that has systems must therefore register them before it calls
+ * this function.
  */
 export const completeRegistration = (): readonly Scenario[] =>
   registered?.scenarios ?? registerSystems([]);

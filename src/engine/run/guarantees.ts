@@ -139,8 +139,9 @@ export const hasForcedFailover = ({ replicas = [] }: Pick<RunSoFar, 'replicas'>)
   replicas.some((replica) => replica.protocol.wanted && branchRankOf(replica) > 0);
 
 /**
- * Returns true if the run so far still guarantees the invariant. That requires a mode or strategy
- * that the invariant lists in `guaranteedIn`, and no change of settings that undermines it.
+ * Returns true if the run so far still guarantees the invariant. The run must use a mode or
+ * strategy that is listed in the invariant's `guaranteedIn`. It also must not have changed any
+ * setting that the guarantee depends on.
  */
 export function isInvariantGuaranteed(
   { name, guaranteedIn }: ScenarioInvariant,

@@ -1,6 +1,7 @@
 /**
- * Wrappers of engine functions for the public library. Inside the app, these functions receive only
- * data that has already been migrated and normalised, but the library's callers may pass raw data.
+ * Wraps engine functions for the public library. Inside the app, the engine receives only data that
+ * has already been migrated and normalised. The library's callers may pass raw data, so these
+ * wrappers take care of that.
  */
 import { migrateRun } from '../migrations/index.ts';
 import * as strict from '../scenario/schema.ts';

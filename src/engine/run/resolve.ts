@@ -60,8 +60,9 @@ export function resolveScenario(run: Run): Parsed<Scenario> {
 }
 
 /**
- * Merges the preset settings of the service's mode into the service's own settings, because
- * captions and guarantees look for them there. A saved file omits the preset settings.
+ * Copies the preset settings of the service's mode into the service's own settings. Captions and
+ * the checks of guarantees look only at the service's own settings. The copied settings are not
+ * written to a saved file.
  */
 function withModeSettings(service: ServiceSettings): ServiceSettings {
   const { protocol, settings } = modePreset(service.mode);

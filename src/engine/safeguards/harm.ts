@@ -24,8 +24,8 @@ export interface SafeguardOutcomePair {
 }
 
 /**
- * Returns how much more of a harm occurs without the safeguard. This is a count, except for
- * `behind`, where it is the extra time for which the worst replica lagged.
+ * Returns how much more of a harm occurs without the safeguard. For most harms the result is a
+ * count. For `behind` it is a time: the largest increase in how long any replica lagged.
  */
 export function excessHarmOf(harm: SafeguardHarm, { on, off }: SafeguardOutcomePair): number {
   if (harm === 'behind') return Math.max(...off.behind.map((time, at) => time - on.behind[at]!));
@@ -54,8 +54,9 @@ type Judged = SafeguardOutcomePair & {
 };
 
 /**
- * Compares two safeguards for sorting, so that the one that prevented the worst harm comes first. A
- * safeguard that mattered on its own comes before a safeguard whose effect was hidden by another.
+ * Compares two safeguards for sorting, so that the one that prevented the worst harm comes first.
+ * Some safeguards matter only when another safeguard is switched off too. They come after those
+ * that matter on their own.
  */
 export function compareByHarmPrevented(a: Judged, b: Judged): number {
   const [ofA] = a.harms;

@@ -1,8 +1,10 @@
 /**
  * Measures what each safeguard (a protective feature, such as Raft's pre-vote) prevents, by
  * replaying a run with the safeguard on and off. A difference is attributed to the safeguard only
- * if it also appears with several other random seeds. If a safeguard makes no difference on its
- * own, it is measured again with the safeguards that could hide its effect switched off.
+ * if it also appears with several other random seeds.
+ *
+ * A safeguard may seem to make no difference because other safeguards prevent the same harm. It is
+ * then measured again with those other safeguards switched off.
  */
 import type { Micros } from '../model.ts';
 import { resolveScenario } from '../run/resolve.ts';
@@ -35,8 +37,8 @@ export interface SafeguardRow extends SafeguardOutcomePair {
    */
   readonly alsoOff: readonly SafeguardId[];
   /**
-   * True if the run is worse without the safeguard, but some of the other seeds do not confirm
-   * that.
+   * True if the run is worse without the safeguard, but this may be chance, because some of the
+   * other seeds do not show the harm.
    */
   readonly isChance: boolean;
 }
@@ -62,10 +64,12 @@ function interventionsOf(run: Run): Intervention[] {
 }
 
 /**
- * Returns leadership transfers that make each fault hit the same leader as in this run. Without
- * them, another seed could elect another leader, and turn "isolate the leader" into "isolate a
- * follower". A fault that targets the leader symbolically (`meant`) needs no transfer, but the
- * faults in a scenario's timeline are never symbolic.
+ * Returns leadership transfers that make each fault meet the same leader as in this run. They are
+ * needed for replays with other seeds. Another seed could elect another leader, and so turn
+ * "isolate the leader" into "isolate a follower".
+ *
+ * A fault needs no transfer if its target is "whichever host is the leader" (see `meant`). The
+ * faults in a scenario's timeline always name a fixed target.
  */
 export function transfersToKeepLeaders(
   run: Run,
@@ -117,8 +121,8 @@ export function createSafeguardMeasurer(replayer = new Replayer()) {
     outcomes = new Map();
     return measureRows(input, function* (run, until) {
       const name = `${service} ${until} ${keyOf(run)}`;
-      // Keep only the simulations of the run's own seed for reuse, because those of the other seeds
-      // are too many.
+      // Cache only the simulations that use the run's own seed. There are too many simulations with
+      // other seeds to keep them all.
       const isRetained = until === input.until && run.seed === input.run.seed;
       const outcome =
         outcomes.get(name) ??

@@ -1,7 +1,7 @@
 /**
  * Applies the default settings of the real systems, such as etcd and Cassandra (the `--as-shipped`
- * option). Each protocol lists them in its upstream-defaults.ts. Changing an entry changes the
- * results of runs, so it needs a new engine revision.
+ * option). Each protocol lists these defaults in its upstream-defaults.ts. Changing a default
+ * changes the results of runs, so it requires a new engine revision.
  */
 import { PROTOCOLS } from '../protocol/index.ts';
 import type { UpstreamDefault, UpstreamSettings, ProtocolRecord } from '../protocol/record.ts';

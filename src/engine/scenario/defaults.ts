@@ -22,8 +22,8 @@ export const DEFAULTED_FIELDS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Returns a list's items, up to the size limit. A longer list is rejected later, so its tail does
- * not matter.
+ * Returns a list's items, up to the size limit. The remaining items can be ignored, because
+ * validation will reject a list that is too long.
  */
 const itemsOf = (list: unknown): unknown[] =>
   Array.isArray(list) ? list.slice(0, LIMITS.hosts) : [];
@@ -43,8 +43,8 @@ function scheduleDefaults(
   { gapMin, gapMax, payMin, payMax, writesTime }: UnknownFields,
   service: UnknownFields,
 ): UnknownFields {
-  // Use a long gap for blockchains, because a client abandons its open request when the next is
-  // due, whatever its deadline.
+  // Use a long gap between requests for blockchains, which answer slowly. When the next request is
+  // due, a client abandons its open request, even if the deadline has not passed.
   const gap = hasBlocks(service) ? 30 * SECOND : SECOND;
   const amount = writesTime === true ? 0 : 1;
   return {

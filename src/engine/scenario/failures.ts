@@ -17,8 +17,8 @@ export interface FailureSpan {
 /** Groups sites into data centres: one per region if the hosts span several regions, else one per site. */
 export function failureDomainsOf({ sites, hosts }: Scenario): FailureDomain[] {
   const used = sites.filter(({ id }) => hosts.some(({ site }) => site === id));
-  // If all the hosts' sites are racks at the same coordinates as the hub site that their region is
-  // named after, treat them as one data centre.
+  // A single region may consist of a hub site, which has the region's name, and racks at the hub's
+  // coordinates. If all hosts are in such racks, treat the region as one data centre.
   const hasHub = sites.some(
     (hub) =>
       !used.includes(hub) &&

@@ -4,10 +4,10 @@ import { HEDGED_REQUESTS_SETTING_PATH, usesUpstreamDefaults } from './presets.ts
 import type { Run, Scenario } from './types.ts';
 
 /**
- * The failure detector's timeout when requests are hedged. Rerouting around a cut can delay a live
- * replica's messages by over 400 ms, and suspecting that replica would reject a request that could
- * reach its quorum. The long timeout costs nothing, because a hedged request does not wait for a
- * dead replica.
+ * The failure detector's timeout when requests are hedged. It is long because rerouting around a
+ * cut can delay a live replica's messages by over 400 ms. If that replica were suspected, a request
+ * could be rejected although its quorum is reachable. The long timeout costs nothing, because a
+ * hedged request does not wait for a dead replica.
  */
 const SUSPECT_AFTER = 500_000;
 

@@ -28,8 +28,8 @@ const refusesWrites = (service: ServiceSettings, key: Key): boolean =>
   isCrdtKey(service, key) && !dataKindLookupFor(service)(key).mergesWrites;
 
 /**
- * Returns true if the key is checked for linearizability as a register. That is so if it is not a
- * CRDT, and its data type does not deduplicate operations itself.
+ * Returns true if the key is checked for linearizability as a register. All keys are, except CRDTs
+ * and keys whose data type deduplicates operations itself.
  */
 export const isRegisterKey = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
   !isCrdtKey(service, key) && dataKindLookupFor(service)(key).storedResult === undefined;

@@ -1,10 +1,10 @@
 /**
- * Helpers for symbolic interventions that need no simulation.
+ * Helpers for symbolic interventions. None of these helpers needs a simulation.
  *
- * An intervention may have a meaning (its `meant` field), such as "crash whoever is the leader" or
- * "strike when this payment reaches its second replica". Its actual host and time are then chosen
- * during the run, by `simulation/meaning-resolver.ts`, and may differ from the host and time that
- * the run lists. Those choices are recorded in a `InterventionResolution`.
+ * An intervention is symbolic if it has a `meant` field, which says something like "crash whoever
+ * is the leader" or "strike when this payment reaches its second replica". During the run,
+ * `simulation/meaning-resolver.ts` chooses the actual host and time, which may differ from those
+ * that the run lists. The choices are recorded in an `InterventionResolution`.
  */
 import type { Micros } from '../model.ts';
 import { isSameRunPart } from './same.ts';
@@ -28,8 +28,8 @@ export const LEADERSHIP_TRANSFER_MICROS: Micros = 400_000;
 export type MissedTargetReason = 'no-leader' | 'other-leader' | 'no-stop';
 
 /**
- * An intervention that ran on another host or at another time than the run lists, or whose intended
- * target was not found.
+ * An intervention that did not run exactly as listed. Either it ran on another host or at another
+ * time, or its intended target was not found.
  */
 interface RetargetedIntervention {
   /** The intervention's index in the run's list of interventions. */
@@ -63,8 +63,8 @@ export function toPlainIntervention(intervention: Intervention): PlainInterventi
 }
 
 /**
- * Returns the intervention without its tie to a point in a payment's progress. Use this when the
- * intervention is given an explicit time instead.
+ * Returns the intervention without `meant.stop`, which makes it strike at a point in a payment's
+ * progress. Use this function when the intervention is given an explicit time instead.
  */
 export function withoutPaymentTrigger(intervention: Intervention): Intervention {
   const { stop: _, ...meant } = intervention.meant ?? {};
@@ -119,8 +119,8 @@ export function earliestEffectTimeOf({ at, meant }: Intervention): Micros {
 
 /**
  * Returns the earliest time at which the interventions from index `from` onwards can affect a run.
- * Interventions with the same time are applied together, so earlier list entries with the same time
- * are included.
+ * Interventions with the same time are applied together. So an intervention before `from` counts
+ * too, if it has the same time as the one at `from`.
  */
 export function earliestEffectTimeFrom(
   interventions: readonly Intervention[],

@@ -1,6 +1,6 @@
 /**
- * Resolves each service's mode to a protocol and consistency levels. It is separate from the scenario schema so that it
- * can load before the schema.
+ * Resolves each service's mode to a protocol and consistency levels. This file is separate from the
+ * scenario schema, so that the page can use it before the schema has loaded.
  */
 import type { Micros } from '../model.ts';
 import { MODE_PRESETS, ALL_MODES } from '../protocol/modes.ts';

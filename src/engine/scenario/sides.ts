@@ -32,8 +32,9 @@ export function connectedComponentsOf(
 }
 
 /**
- * Returns the name of the scenario's cut group that lists exactly the sites of the component
- * `root`, if there is such a group.
+ * Returns the name that the scenario gives to the connected component whose representative is
+ * `root`. The name comes from a group in the scenario's `cuts` that lists exactly the component's
+ * sites. Returns undefined if there is no such group.
  */
 const nameBySites = (
   { cuts }: Scenario,
@@ -66,7 +67,10 @@ const COMPASS: Readonly<Record<string, (site: Site) => number>> = {
   west: ({ lon }) => -lon,
 };
 
-/** Returns a direction such as "north" if all of `hosts` are north of all other hosts. Tries `claimed` first. */
+/**
+ * Returns the compass direction in which `hosts` lie, such as "north" if they are all north of all
+ * other hosts. The direction `claimed` is tried first.
+ */
 function directionOf(
   { sites, hosts: all }: Scenario,
   hosts: readonly string[],

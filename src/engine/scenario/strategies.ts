@@ -82,8 +82,8 @@ export function checkStrategies(
     };
     const wrong = wrongWith(settings.length);
     if (!wrong) continue;
-    // Find which setting to report. Start after the last point at which the scenario was still
-    // valid, and take the first setting that produces this problem.
+    // Find the setting to blame. Skip the longest prefix of the settings that still gives a valid
+    // scenario. Among the remaining settings, take the first that produces this problem.
     const valid = settings.findLastIndex((_, before) => !wrongWith(before));
     const at = settings.findIndex((_, i) => i >= valid && isSameRunPart(wrongWith(i + 1), wrong));
     return validationFailure(wrong.kind, `strategies.${name}.${at}.${wrong.in}`, wrong.parameters);

@@ -33,8 +33,8 @@ export type LatencyClass =
 export type ClassLatencies = Partial<Record<LatencyClass, LatencySpec>>;
 
 /**
- * The end-to-end latency between two sites, used instead of the sum of their links' latencies. It scales up in
- * proportion when a cut forces a longer route.
+ * The end-to-end latency between two sites, which is used instead of the sum of the links'
+ * latencies. If a cut forces a longer route, this latency grows in proportion.
  */
 interface PathLatency {
   from: string;
@@ -303,8 +303,8 @@ export interface Scenario {
   /** How link loss is handled: `tcp` (default) resends the message, delaying later ones; `datagram` drops it. */
   transport?: 'tcp' | 'datagram';
   /**
-   * The time at which manual stepping begins. From then on, every message between hosts waits for a
-   * `release` intervention, and no timer fires by itself.
+   * The time at which manual stepping begins. From then on, a message between hosts is delivered
+   * only by a `release` intervention, and timers no longer fire by themselves.
    */
   manualFrom?: Micros;
   sites: Site[];
@@ -337,9 +337,9 @@ export interface Scenario {
    */
   shown?: ShownData;
   /**
-   * The system (demos, metrics and text) that is attached to this scenario, as either a built-in
-   * system's name or an inline definition. A scenario that is derived from another has `{
-   * variantOf: original }` instead.
+   * The system (demos, metrics and text) that is attached to this scenario. It is either the name
+   * of a built-in system or an inline definition. A scenario that is derived from another scenario
+   * has `{ variantOf: original }` instead.
    */
   system?: string | Record<string, unknown>;
   /**
@@ -367,7 +367,10 @@ export interface Setting {
   value: string | number | boolean | (string | number)[];
 }
 
-/** An invariant to check in every run. It must hold only in the modes and strategies named in `guaranteedIn`. */
+/**
+ * An invariant to check in every run. It is required to hold in the modes and strategies that
+ * `guaranteedIn` names, and may be violated in the others.
+ */
 export interface ScenarioInvariant {
   name: InvariantName;
   guaranteedIn: string[];
@@ -375,32 +378,33 @@ export interface ScenarioInvariant {
 }
 
 /**
- * A fault, repair or request applied to a run at time `at` > 0. Interventions precede other events at the same time,
- * and run in list order, scripted ones first.
+ * A fault, repair or request that is applied to a run at time `at`, which must be greater than 0.
+ * An intervention runs before any other event at the same time. Simultaneous interventions run in
+ * list order, with the scenario's scripted interventions first.
  */
 export type Intervention = PlainIntervention & { meant?: InterventionIntent };
 
 /**
- * The symbolic target of an intervention: what the user intended, beyond its concrete host and
- * time. A replay under other settings follows this intent. If that is impossible, the concrete host
- * and time are used.
+ * What the user intended with an intervention, such as "crash the leader", as opposed to its
+ * concrete host and time. A replay under other settings follows this intent where possible, and
+ * otherwise uses the concrete host and time.
  */
 export interface InterventionIntent {
   /** The service whose current leader a crash or a pause should hit. */
   leaderOf?: string;
   /**
-   * Directs a restart or a resume to the host that an earlier fault hit. The value is that fault's
-   * 0-based index among the interventions that have `leaderOf`.
+   * Makes a restart or a resume apply to whichever host an earlier fault hit. The value identifies
+   * that fault: it is a 0-based index that counts only the interventions with `leaderOf`.
    */
   follows?: number;
   /**
-   * The leader at the time when the user created the fault. If another host is the leader in a
-   * replay, leadership is transferred to this host just before the fault.
+   * The host that was the leader when the user created the fault. If a replay has a different
+   * leader, leadership is transferred back to this host just before the fault.
    */
   ledBy?: { service: string; host: string };
   /**
-   * Makes the intervention strike when the payment that `client` made at `paidAt` reaches the point
-   * called `name`.
+   * Times the intervention by a payment's progress. The payment is the one that `client` made at
+   * `paidAt`. The intervention strikes when this payment reaches the point `name`.
    */
   stop?: { client: string; paidAt: Micros; name: PaymentStop };
 }
@@ -482,8 +486,9 @@ export type PlainIntervention =
    */
   | { kind: 'give-up' | 'resend'; at: Micros; client: string }
   /**
-   * Drops, duplicates, holds or releases one message. A dropped message is not retransmitted. If the message has not
-   * been sent yet, the fault applies when it is sent, provided that the client still awaits a reply.
+   * Drops, duplicates, holds or releases one message. A dropped message is not retransmitted. If
+   * the message has not been sent yet, the fault waits for it, for as long as the client still
+   * awaits a reply.
    */
   | {
       kind: 'message';
@@ -544,8 +549,8 @@ export interface Run {
 }
 
 /**
- * A time window for statistics. A request belongs to the window if it was due to be sent within it.
- * If `until` is absent, the window lasts to the end of the run.
+ * A time window for statistics. A request belongs to the window if the time at which it was due to
+ * be sent lies in the window. If `until` is absent, the window lasts to the end of the run.
  */
 export interface StatisticsWindow {
   since: Micros;

@@ -120,8 +120,9 @@ export const allScoreboardColumns = ({
 ];
 
 /**
- * Returns the columns that have an invariant (`must`), from all of the system's tables. An
- * invariant applies to the whole run, whichever table states it.
+ * Returns the columns that state an invariant (`must`), from all of the system's results tables.
+ * All tables are searched, because an invariant applies to the whole run even if only one table
+ * states it.
  */
 export const invariantRowsOf = (system: SystemRecord): ScoreboardRow[] => [
   ...new Map(

@@ -54,8 +54,9 @@ export interface SystemView extends ViewControls {
 export interface SystemControls extends ViewControls {
   readonly views?: readonly SystemView[];
   /**
-   * A grid of strategies (`rows`) and variants (`columns`). The variants are offered when the user
-   * explores the system freely. `cell` lists the metrics to show if there is no scoreboard.
+   * A grid with a strategy in each of its `rows` and a variant in each of its `columns`. The user
+   * can choose among these variants when exploring the system outside a demo. `cell` lists the
+   * metrics to show if there is no scoreboard.
    */
   readonly grid?: {
     readonly rows: readonly string[];

@@ -1,7 +1,7 @@
 /**
  * Plans a demo (a scripted run of a system) by simulating it once, to find the times at which its
- * steps fire. The result is an ordinary run, with a marked moment for each caption. The page can
- * therefore seek in the demo, and what it shows does not depend on the frame rate.
+ * steps fire. The result is an ordinary run, plus the time of each caption. Because the times are
+ * known in advance, the page can seek in the demo, and playback does not depend on the frame rate.
  */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
@@ -36,8 +36,8 @@ export interface DemoInput extends Pick<Run, 'scenario' | 'seed'> {
 export interface DemoMoment {
   readonly at: Micros;
   /**
-   * The run to show, with all of the demo's interventions, including later ones. Moments share the
-   * same object unless a step changes the settings.
+   * The run to show, with all of the demo's interventions, including those after this moment.
+   * Consecutive moments share one `Run` object, unless a step between them changes the settings.
    */
   readonly run: Run;
   /** The text keys of the step's caption or, at the end of the demo, of the closing sentences. */
@@ -61,8 +61,8 @@ export interface DemoPlan {
 /** How long a demo continues after its last step, if all its steps have fixed times. */
 const TIMED_DEMO_TAIL = 5 * SECOND;
 /**
- * The interval at which a step's conditions are polled. It is the fraction `share` of the time
- * waited so far, but between `least` and `most` microseconds.
+ * The interval at which a step's conditions are polled. The interval grows with the wait: it is the
+ * fraction `share` of the time waited so far, clamped between `least` and `most` microseconds.
  */
 const POLL = { share: 0.02, least: 1000, most: 100_000 };
 
@@ -143,8 +143,9 @@ class DemoPlanner {
 
   private get endingReadings(): string[] {
     const { system, demo, text } = this.input;
-    // Skip the metrics of the system's closing sentences if one of the demo's own always applies.
-    // Those metrics may need extra runs, which are costly.
+    // The system's closing sentences are only a fallback for the demo's own. If the demo has a
+    // sentence without conditions, the fallback is never used. Skip its metrics then, because they
+    // may need costly extra runs.
     const fallback = demo.endings?.some((ending) => !ending.if) ? {} : system;
     const { options = [] } = predictionAnsweredBy(system, demo) ?? {};
     return [

@@ -6,8 +6,8 @@ import type { DemoAction, Demo } from './story.ts';
 import type { SystemSetup, SystemRecord } from './system.ts';
 
 /**
- * Builds the run of a strategy and a variant for the page. Where possible it keeps `base`'s scenario and only adds
- * settings, which keeps the link short.
+ * Builds the run that the page plays for a strategy and a variant. Where possible, the run keeps
+ * the scenario of `base` and only adds settings, so that its share link stays short.
  */
 export function playableRun(
   record: SystemRecord,
@@ -20,7 +20,8 @@ export function playableRun(
   if (variant === undefined) return { ...whole, scenario: base.scenario };
   const { settings = [], only, timeline } = record.variants[variant]!;
   if (only || timeline || record.freePlay) {
-    // Record which scenario this variant came from, so that the next variant chosen is built from that scenario.
+    // Record the scenario that this variant was built from. If the user then chooses another
+    // variant, it is built from the same original.
     const system = { variantOf: base.scenario };
     return { ...whole, scenario: { ...(whole.scenario as Scenario), system } };
   }

@@ -238,9 +238,9 @@ class ReferenceChecker {
   }
 
   /**
-   * The variants that the page can play. This excludes variants with `crashLeader`, which crash the
-   * leader once a metric meets a condition. Only the checker of claims (expected results) can do
-   * that.
+   * The variants that the page can play. Variants with `crashLeader` are excluded. They crash the
+   * leader once a metric meets a condition, and only the tool that checks a system's claims
+   * (expected results) supports this.
    */
   private get playableVariants(): string[] {
     return Object.entries(this.system.variants).flatMap(([id, { crashLeader }]) =>

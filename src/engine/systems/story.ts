@@ -48,8 +48,8 @@ export interface DemoStep {
   /** The text key of the caption that is shown once this step has taken effect. */
   readonly caption?: string;
   /**
-   * If true, the demo stops at this step as it would at a captioned step, but keeps the previous
-   * caption. In the presenter view, it waits for a key press or click.
+   * If true, the demo stops at this step even though the step has no caption. The previous caption
+   * stays on screen. In the presenter view, the demo waits for a key press or click.
    */
   readonly pause?: true;
 }
@@ -136,8 +136,8 @@ export interface Exercise {
    */
   readonly timeline?: readonly Intervention[];
   /**
-   * The time at which each run is judged and drawn. If a user-controlled client is still waiting
-   * for a reply, the run continues until it no longer is.
+   * The time at which each option's run is judged and drawn. If a user-controlled client is still
+   * waiting for a reply at that time, the run continues until the wait is over.
    */
   readonly at: Micros;
   readonly goal: ReadingCondition;
@@ -150,8 +150,8 @@ export interface SystemStory {
   readonly exercise?: Exercise;
   readonly prediction?: Prediction;
   /**
-   * Questions that are each asked just before their own demo. The wording has the text key
-   * `demo.DEMO.prediction`.
+   * Further questions, each of which is asked just before the demo that answers it. The wording has
+   * the text key `demo.DEMO.prediction`.
    */
   readonly predictions?: readonly Required<Prediction>[];
   /**
@@ -221,8 +221,9 @@ export const withLastStepAt = (duration: Micros, steps: readonly DemoStep[]): De
 ];
 
 /**
- * Chooses the sentences that sum up a system's run from its metric `values`, and returns their translation keys. The
- * sentences of the demo just played (`demo`) take priority.
+ * Chooses the closing sentences that sum up a run, given the `values` of its metrics, and returns
+ * their translation keys. The sentences of `demo`, the demo that was just played, take priority
+ * over those of the system.
  */
 export function endingTextKeysOf(
   story: SystemStory,

@@ -60,8 +60,9 @@ export interface Claim extends SystemSetup {
   /** When the metric is measured. If absent, it is measured at the end of the run. */
   readonly at?: Micros | PolledCondition;
   /**
-   * The expected range of the metric. The mean over all runs must lie in it, and so must at least 97% of the individual
-   * runs. If the range is a single value, every run must have that value.
+   * The expected range of the metric. The mean over all runs must lie in this range, and so must
+   * the values of at least 97% of the runs. If the range is a single value, every run must have
+   * that value.
    */
   readonly range: InclusiveRange;
   /** A range for the mean over all runs, checked only if there are at least 100 runs. Useful for rare events. */

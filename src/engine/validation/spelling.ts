@@ -119,8 +119,8 @@ export function normalizeSpelling(given: v.GenericSchema, data: unknown): unknow
 }
 
 /**
- * Maps an object's field names and values. A field whose new name is already taken keeps its old
- * name, and so fails validation.
+ * Maps an object's field names and values. If a field's new name is already taken, the field keeps
+ * its old name, so that validation rejects it.
  */
 export function mapFields(
   data: UnknownFields,

@@ -1,6 +1,7 @@
 /**
- * Finds the faults that miss a layout (an arrangement of replicas) merely because it has different
- * machines. In a comparison, such a layout would look better only by luck.
+ * Finds the faults that have no effect in a layout (an arrangement of replicas), only because the
+ * layout has different machines. For example, a crash of a machine does nothing in a layout without
+ * that machine. In a comparison, such a layout would look better only by luck.
  */
 import { faultSpansOf } from '../analysis/fault-timeline.ts';
 import type { Micros } from '../model.ts';
@@ -9,8 +10,9 @@ import { rackLinkOf } from '../scenario/layout/maps.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
 /**
- * Why a fault missed a layout. Either the layout `lacks` the machine that the fault hit, or it
- * `adds` a machine that a fault between pairs of machines does not cover.
+ * Why a fault missed a layout. `lacks` means that the layout does not have the machine that the
+ * fault hit. `adds` means that the fault lists pairs of machines, and the layout has an extra
+ * machine that those pairs do not cover.
  */
 export interface EscapedFault {
   readonly why: 'lacks' | 'adds';
@@ -18,9 +20,9 @@ export interface EscapedFault {
 }
 
 /**
- * Returns the first fault that missed the simulated layout, among the faults that were active at
- * some time after `since`. Returns null if there is none. `seenHosts` lists the hosts of the layout
- * that is on screen.
+ * Returns the first fault that missed the simulated layout, or null if there is none. Only faults
+ * that were active at some time after `since` are considered. `seenHosts` lists the hosts of the
+ * layout that is on screen.
  */
 export function findEscapedFault(
   { scenario, played: run, now }: Pick<Simulation, 'scenario' | 'played' | 'now'>,

@@ -9,9 +9,10 @@ import type { Simulation } from '../simulation/simulation.ts';
 const isOfLeader = ({ meant }: Intervention): boolean => meant?.leaderOf !== undefined;
 
 /**
- * Returns the repairs for the listed faults that "repair everything" has left open. Those faults
- * have no effect in this run, because the layout lacks their machine or another fault hit the same
- * machine. Without these repairs, they would still be active in a replay with other settings.
+ * Returns the extra repairs that are needed after "repair everything". That action repairs only the
+ * faults that are in effect. But a run can also list faults that have no effect, because the layout
+ * lacks their machine or another fault hit the same machine. In a replay with other settings they
+ * may take effect, so they need repairs too.
  */
 export function remainingRepairs({
   scenario,

@@ -59,15 +59,15 @@ const MAX_CACHED_OPERATIONS = 600_000;
  */
 export const REPLAY_STEP_MICROS: Micros = 100_000;
 /**
- * The number of new operations after which the outcomes are counted again. Counting is incremental,
- * because counting a long run only at its end would delay the frames.
+ * How many new operations a replay simulates before it updates the counts of outcomes. The counts
+ * are updated in steps, because counting a long run all at once would delay the worker's frames.
  */
 const OPERATIONS_BETWEEN_COUNTS = 2500;
 
 /**
  * Returns the interventions that must be added to `simulation` to turn it into a simulation of
- * `run`. Returns null if the runs differ in another way, or if the simulation is already past the
- * start of a new intervention.
+ * `run`. Returns null if adding interventions is not enough, or if the simulation has already
+ * passed the time at which a new intervention starts.
  */
 export function interventionsToAdd(simulation: Simulation, run: Run): Intervention[] | null {
   const { length } = simulation.run.interventions;

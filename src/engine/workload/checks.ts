@@ -27,7 +27,10 @@ import type {
 import { SimulatedClients } from './clients.ts';
 import type { ClientConfig } from './client-config.ts';
 
-/** When a client polls for a pending payment's outcome. The scenario type `Checks` documents the fields. */
+/**
+ * The schedule on which a client polls for a pending payment's outcome. The scenario type
+ * `StatusPollSchedule` documents the fields.
+ */
 export interface CheckSchedule {
   readonly first: Micros;
   readonly pause: Micros;
@@ -85,8 +88,8 @@ export interface PendingWriteStatus {
 const CHECKERS = 7 * FIRST_SERVICE_CLIENT_ID;
 const CALL_OFF = CALL_IDS_PER_OPERATION - 1;
 /**
- * The maximum number of pending writes that a client polls at once. The newest writes have
- * priority, and a reply can also resolve older writes to the same key.
+ * The maximum number of pending writes that a client polls for at once. The newest writes have
+ * priority. Older writes to the same key can still be resolved by the replies to those polls.
  */
 const MAX_POLLED_WRITES = 4;
 
@@ -99,8 +102,8 @@ const recent = (times: readonly Micros[], now: Micros): Micros[] =>
 export class PollingClients extends SimulatedClients {
   private readonly pollingPolicies: readonly PollingPolicy[];
   /**
-   * For each client, its writes that ended with an unknown outcome, oldest first, including those resolved since. The
-   * lists are immutable.
+   * For each client, the writes that ended with an unknown outcome, oldest first. A write stays in
+   * the list after its outcome has become known. The lists are immutable.
    */
   private readonly unknownWritesByClient: (readonly PendingWriteStatus[])[];
 

@@ -75,8 +75,9 @@ export const CLIENT_ALARM_KINDS: readonly Alarm[] = ['arrival', 'deadline', 'ret
 export const alarmTokenOf = (alarm: Alarm, ordinal: number): number =>
   ordinal * 3 + CLIENT_ALARM_KINDS.indexOf(alarm);
 /**
- * The id of the timer that admits queued clients from the waiting room. It is scheduled as a timer
- * of client 0, so the id is large to avoid clashing with that client's own timers.
+ * The id of the timer that admits queued clients from the waiting room. Every timer must belong to
+ * a client, so this timer is scheduled for client 0. Its id is large so that it cannot clash with
+ * that client's own timers.
  */
 export const ADMISSION_ALARM_TOKEN = alarmTokenOf('arrival', 2 ** 24);
 

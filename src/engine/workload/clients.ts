@@ -245,9 +245,9 @@ export class SimulatedClients extends ClientOperations implements ClientPort {
   }
 
   /**
-   * Sends a workload request, or adds it to the waiting room if that is in use. Without a waiting
-   * room, the client may still be busy with an earlier request. It then skips the new request if it
-   * has a `retry` policy, and otherwise abandons the earlier one.
+   * Sends a workload request, or adds it to the waiting room if the waiting room is in use. Without
+   * a waiting room, the client may still be busy with an earlier request. A busy client with a
+   * `retry` policy skips the new request. Any other busy client abandons the earlier request.
    */
   private request(now: Micros, client: ClientId, op: Operation, out: ClientActions): void {
     if (this.waitingRoom.isInUse) {

@@ -68,8 +68,9 @@ export class WaitingRoom<T> {
   }
 
   /**
-   * Lets queued requests in, oldest first, within the rate limit, skipping clients for which `isReady` is false.
-   * Returns the time at which to call this again, or null if the caller need not set a new timer.
+   * Admits queued requests, oldest first, as far as the rate limit allows. Clients for which
+   * `isReady` is false are skipped. Returns the time at which to call this method again, or null if
+   * no new timer is needed.
    */
   admit(
     now: Micros,

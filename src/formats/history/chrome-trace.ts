@@ -216,7 +216,8 @@ function arrows(
         ? { pid: PROCESS.clients, tid: -1 - end, ts }
         : { pid: PROCESS.replicas, tid: end, ts };
     const key = Object.values(at).join();
-    // A Chrome trace arrow must attach to a span, so add one. At 1 µs long, it cannot partly overlap another.
+    // A Chrome trace arrow must attach to a span, so add a span here. Spans must not partly
+    // overlap, which a length of 1 µs rules out.
     if (!steps.has(key)) steps.set(key, { ...at, name: 'step', ph: 'X', dur: 1 });
     return at;
   };

@@ -1,8 +1,8 @@
 /**
  * Turns a checker's proof of a consistency violation into an `Explanation`, the data from which the
  * explanatory sentences are written. As in Elle (VLDB 2020), the usual argument is that one
- * operation would have to come both after and before another. A read that is invalid in any order
- * is explained by a `flaw` instead.
+ * operation would have to come both after and before another. If no order of the operations could
+ * make a read valid, the explanation names a `flaw` instead.
  */
 import { contradictionOf, reindexCycle } from '../../engine/internal.ts';
 import type {
@@ -45,12 +45,14 @@ export interface Explanation {
   readonly operations: readonly ExplainedRecordOperation[];
   readonly contradiction: OrderCycle | null;
   /**
-   * Why no order can explain a read. Besides the kinds of invalid read in `ModelProof`:
-   * - refused: it returned the value of the second operation, which failed
-   * - several: a transaction's own reads and writes are inconsistent
-   * - duplicate, disorder: a list has repeated or misordered elements
-   * - unproven: only the offending operation is known; the proof is too long
-   * - any other kind: a set or counter does not converge
+   * Why no order of the operations can explain a read. The value is one of the kinds of invalid
+   * read in `ModelProof`, or one of these:
+   * - `refused`: the read returned the value of the second operation, although that operation
+   *   failed.
+   * - `several`: a transaction's own reads and writes are inconsistent.
+   * - `duplicate`, `disorder`: a list has repeated or misordered elements.
+   * - `unproven`: the proof is too long, so only the offending operation is known.
+   * - Any other value means that a set or counter does not converge.
    */
   readonly flaw:
     | Exclude<ModelProof['kind'], 'cycle' | 'search'>

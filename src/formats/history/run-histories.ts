@@ -25,8 +25,8 @@ interface TimedEvent {
 }
 
 /**
- * Serializes the run's histories. In EDN, operations are written as Jepsen transactions unless
- * `updates` is set.
+ * Serializes the run's histories. In the EDN format, operations are converted to Jepsen
+ * transactions, unless the option `updates` is set.
  */
 export function serializeRunHistories(
   seen: ObservedRun,

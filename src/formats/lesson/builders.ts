@@ -69,8 +69,9 @@ export const lastWriteUnanswered = (client: string): ReadingCondition => [
 ];
 
 /**
- * The view that shows the replicas' values. It has its own id so that a lesson that runs on a
- * real-world system's scenario does not show that system's titles.
+ * The view that shows the replicas' values. A view's titles are looked up by its id. This view has
+ * its own id, so that a lesson which borrows a system's scenario does not show that system's
+ * titles.
  */
 export const VALUES_VIEW = { view: 'values', id: 'lesson' } as const;
 export const LANES_VIEW = { view: 'lanes', manual: true } as const;

@@ -31,8 +31,8 @@ export interface BetOption {
   /** Translation key of the feedback shown if the learner picks this option and it is wrong. */
   readonly feedback?: string;
   /**
-   * Translation key of the explanation shown if this option is correct. A learner who picked a wrong option sees the
-   * wrong option's `feedback` instead, if it has one.
+   * Translation key of the explanation that is shown if this option is the correct one. If the
+   * learner picked a wrong option that has `feedback`, the feedback is shown instead.
    */
   readonly explanation?: string;
 }
@@ -81,7 +81,8 @@ interface Miss {
 
 /**
  * A point at which playback pauses and shows a caption. The pause comes `after` microseconds after
- * the client's write, and only if that write is the learner's only change.
+ * `client` makes a write. It is skipped if the learner has changed anything besides making that
+ * write.
  */
 interface Pause {
   readonly client: string;
@@ -109,8 +110,8 @@ export interface Exercise {
     readonly caption: string;
   }[];
   /**
-   * Feedback on failed attempts. It is chosen like `notes`, but only after the learner has tried
-   * something and no request is pending.
+   * Feedback on failed attempts. As with `notes`, the first item whose conditions hold is shown.
+   * Nothing is shown until the learner has tried something and no request is pending.
    */
   readonly misses?: readonly Miss[];
   readonly pauses?: readonly Pause[];

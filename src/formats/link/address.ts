@@ -14,8 +14,8 @@ const TRAILING = /(?:[\s.,;:!)\]>'"*।”’…]|%(?:0[AD]|2[0279CE]|3E|5D|E0%A
  */
 const FRAGMENT = /^\d+\.[\w-]*|^[\w-]+/;
 /**
- * Matches a `#` that a mail filter has percent-encoded, in front of an encoded run or the short
- * name of a lesson step.
+ * Matches a `#` that a mail filter has percent-encoded. It matches only if an encoded run or the
+ * short name of a lesson step follows.
  */
 const ESCAPED_HASH = /%(?:25)?23(?=\d+\.[\w-]{4}|[a-z-]+-\d)/i;
 

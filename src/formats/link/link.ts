@@ -67,8 +67,8 @@ export interface LinkContent {
   /** The id of the coding challenge that the run's custom protocol was written for. */
   readonly challenge?: string;
   /**
-   * The settings that the user chose in Tunable (quorum) mode, saved while the run uses another
-   * mode.
+   * The settings that the user chose in Tunable (quorum) mode. They are kept here while the run
+   * uses another mode.
    */
   readonly savedTunableSettings?: Run['settings'];
   /**
@@ -111,7 +111,7 @@ const URL_LINK_LIMITS: LinkLimits = {
   branches: BRANCHES_MAX,
 };
 /**
- * The limits for a run that is saved in browser storage. It uses the same format as a link, but
+ * The limits for a run that is saved in browser storage. Such a run is encoded like a link, but
  * keeps all its branches and may be as large as the storage allows.
  */
 export const STORAGE_LINK_LIMITS: LinkLimits = {

@@ -23,11 +23,13 @@ export interface PackedRun {
   /** An index into the built-in scenarios, or an inline scenario. */
   readonly scenario: unknown;
   /**
-   * The run's mode, as its index in `LINK_MODES` plus one. 0 means the scenario's own mode.
+   * The run's mode, as a number. The number is the mode's index in `LINK_MODES` plus one, or 0 for
+   * the scenario's own mode.
    *
-   * Every new playground run has `hedgedRequests=true` as its first setting. To save space, that
-   * setting is left out of `settings`, and the mode is stored as -2 minus its usual number instead.
-   * The offset is 2 so that the number stays negative when others.ts adds 1 to it.
+   * A negative number means that the run's first setting is `hedgedRequests=true`. Every new
+   * playground run has that setting, so it is left out of `settings` to save space. A mode number n
+   * is then stored as -2 - n. The offset is 2 so that the result stays negative when others.ts adds
+   * 1 to it.
    */
   readonly mode: unknown;
   /** The run's settings as [path, value] pairs, or the number 0 if it has none. */
@@ -74,9 +76,9 @@ function scenarioOf(run: Run): LinkResult<Scenario> {
 }
 
 /**
- * Returns the scenario with the host and fibre lists that a link's indexes refer to. These lists do
- * not depend on the run's replica layout: they hold the default layout's hosts and fibres, followed
- * by the hosts that only other layouts use.
+ * Returns the scenario with the lists of hosts and fibres that a link's indexes refer to. These
+ * lists are the same for every replica layout. They start with the default layout's hosts and
+ * fibres, and continue with the hosts that only other layouts use.
  */
 function withAllMachines(scenario: Scenario, run: Run): Scenario {
   const usual =

@@ -2,9 +2,11 @@
 import { TextDecoder, getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-browser.js';
 
 /**
- * The encodings to choose between, which are those that the manual lists. The Encoding Standard
- * treats "ASCII" as Windows-1252. Without this restriction, chardet misdetects most Windows-1252
- * lists of students' links as Shift JIS, because links do not resemble any language.
+ * The encodings that detection may choose from, as listed in the user manual. The Encoding Standard
+ * treats "ASCII" as Windows-1252.
+ *
+ * The choice is restricted because of files that list students' share links. Links do not resemble
+ * any language, so chardet would misdetect most such Windows-1252 files as Shift JIS.
  */
 const ENCODINGS = ['UTF-8', 'UTF-16LE', 'UTF-16BE', 'ASCII'];
 

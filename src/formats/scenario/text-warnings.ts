@@ -99,8 +99,8 @@ function keysOfRecord(record: SystemRecord): string[] {
 }
 
 /**
- * Returns the keys of the texts that would describe a value that is a sum of money. Such texts are
- * ignored, because the app has fixed wording for money.
+ * Returns the text keys that would describe a stored value, for the values that are sums of money.
+ * Texts under these keys are ignored, because the app has fixed wording for money.
  */
 function moneyKeys(record: SystemRecord): string[] {
   const adjustable = adjustableFields(record);

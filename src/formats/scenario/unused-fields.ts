@@ -19,9 +19,9 @@ import type { ScenarioWarning } from './warnings.ts';
 type Service = Scenario['services'][string];
 
 /**
- * A rule for detecting unused fields. If `applies` is true, the `fields` have no effect because
- * `setting` is missing (`needs-setting`) or overrides them (`overridden`). `setting` is written as
- * `name` or `name: value`.
+ * A rule for detecting unused fields. If `applies` is true, the `fields` have no effect. The reason
+ * is either that `setting` is missing (`needs-setting`), or that `setting` overrides the fields
+ * (`overridden`). `setting` is written as `name` or `name: value`.
  */
 type Rule = readonly [
   applies: boolean,
@@ -42,8 +42,8 @@ const check = (
   );
 
 /**
- * Returns rules that flag the settings of each protocol that the service can never run, not even
- * after a change of mode.
+ * Returns rules that flag a service's settings for protocols that it never runs. A protocol that
+ * the service can switch to is not flagged.
  */
 function protocolRules(id: string, service: Service, interventions: Run['interventions']): Rule[] {
   const switches = interventions.flatMap((intervention) =>
@@ -128,7 +128,8 @@ function inService(
 
 /**
  * Warns if a service uses a per-region option, such as `LOCAL_QUORUM`, while some of its sites have
- * no region. All such sites count as one region, so the option would span them.
+ * no region. All sites without a region count as one region, so a "local" quorum could span distant
+ * sites.
  */
 function withoutRegions({ sites, hosts, services }: Scenario): ScenarioWarning[] {
   return Object.entries(services).flatMap(([id, service]) => {
@@ -221,8 +222,9 @@ export function adjustableFields(data: unknown, found = new Set<string>()): Read
 }
 
 /**
- * Returns warnings about the fields that have no effect in this run. A field is not reported if a
- * strategy, slider, variant or demo can change the setting that it depends on.
+ * Returns warnings about the fields that have no effect in this run. A field is not reported if it
+ * could still come into effect, because a strategy, slider, variant or demo can change the setting
+ * that disables it.
  */
 export function unusedFieldWarnings(run: Run): readonly ScenarioWarning[] {
   // Ignore `asShipped` and `hedgedRequests`, because they fill in settings that the user never

@@ -70,8 +70,9 @@ export const duplicateFieldWarnings = ({
   }));
 
 /**
- * Returns whether the value at `path` was written as a number without a unit. If the file uses a
- * shorthand such as "2 ms" for an enclosing object, the shorthand is tested instead.
+ * Returns whether the value at `path` was written as a number without a unit. The path may not
+ * exist in the file, because an enclosing object was written in shorthand, such as "2 ms". In that
+ * case the shorthand is tested.
  */
 export function isBareNumber(written: unknown, path: string): boolean {
   const [step, ...rest] = path.split('.');
@@ -102,7 +103,10 @@ export function scenarioWarnings(scenario: Scenario): readonly ScenarioWarning[]
   ];
 }
 
-/** Suggests a fix for a time written in ms instead of µs: `given * 1000`, provided that this is at least `least`. */
+/**
+ * Suggests the intended time, assuming that the user wrote milliseconds where microseconds were
+ * expected. The suggestion is `given * 1000`, and is made only if it is at least `least`.
+ */
 const perhaps = (given: Micros, least: Micros): ScenarioWarning['parameters'] =>
   given * 1000 >= least ? { perhaps: given * 1000 } : {};
 

@@ -1,15 +1,15 @@
 /**
- * Handles interventions on machines that the run's layout (its number of replicas in each place)
- * does not have. The run keeps such interventions, so that they apply again if the machine is added
- * back, but they are not simulated.
+ * Handles interventions that target a machine which the run does not have. This happens when the
+ * user changes the run's layout (the number of replicas in each place). Such interventions are not
+ * simulated. They stay in the run, so that they apply again if the machine is added back.
  */
 import { parseSetPath } from '../set-path.ts';
 import type { Intervention, Run, Scenario } from '../types.ts';
 import { LAYOUT_MAPS, possibleMachinesIn, rackLinkOf } from './maps.ts';
 
 /**
- * Returns the ids of the machines that the run's map can have but its layout lacks, together with
- * the ids of their rack links.
+ * Returns the ids of the machines that exist only in other layouts of the run's map. The ids of
+ * those machines' rack links are included.
  */
 export function idsAbsentFromLayout(scenario: Scenario, run: Pick<Run, 'scenario'>): string[] {
   const map = LAYOUT_MAPS.get(run.scenario);
@@ -52,8 +52,8 @@ export function withoutAbsentTargets(
 }
 
 /**
- * Returns the interventions that a run simulates: the scenario's timeline, followed by the run's
- * own interventions on the machines that its layout has.
+ * Returns the interventions that a run simulates: first the scenario's timeline, then the run's own
+ * interventions. Targets that do not exist in the run's layout are left out.
  */
 export function playedInterventions(
   scenario: Scenario,

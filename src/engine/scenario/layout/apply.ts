@@ -61,8 +61,8 @@ function nearestHosts({ sites, fibres, hosts }: Scenario, from: string): string[
 }
 
 /**
- * Redefines each side of a named cut by its sites, so that the side keeps its name whichever
- * machines it has, even if it has none.
+ * Redefines each side of a named cut by its sites instead of its hosts. The side then keeps its
+ * name in every layout, even in a layout that gives it no machines.
  */
 function withSidesBySite(
   scenario: Scenario,

@@ -54,9 +54,9 @@ export function replicaLayoutOf(run: Pick<Run, 'scenario' | 'settings'>): Parsed
 }
 
 /**
- * Returns the layout as a value for the `replicas` setting. That is a total, such as 4, if the map
- * has no racks and the total implies this layout. Otherwise it lists the count in each place, as in
- * "2+2+1".
+ * Returns the layout as a value for the `replicas` setting. The value normally lists the count in
+ * each place, as in "2+2+1". It is shortened to a total, such as 4, if the map has no racks and
+ * this is the map's standard layout for that total.
  */
 export function layoutSettingValue({ map, counts }: ReplicaLayout): number | string {
   const isByTotal = !map.hasRacks && map.byTotal.includes(counts.join(''));
@@ -64,8 +64,8 @@ export function layoutSettingValue({ map, counts }: ReplicaLayout): number | str
 }
 
 /**
- * Returns a series of layouts with one replica per place, in which each layout uses one more place
- * than the layout before it.
+ * Returns the layouts that use the first place in `map.growth`, then the first two places, and so
+ * on. Each place that is used has one replica.
  */
 export const growingLayouts = (map: LayoutMap): ReplicaLayout[] =>
   (map.growth ?? []).map((_, last, order) => ({
@@ -74,8 +74,8 @@ export const growingLayouts = (map: LayoutMap): ReplicaLayout[] =>
   }));
 
 /**
- * Returns the layout's name on the page. This is its setting value, except that a layout from
- * `growingLayouts` is always named by its total.
+ * Returns the name that the page shows for a layout. A layout from `growingLayouts` is named by its
+ * total number of replicas. Any other layout is named by its `layoutSettingValue`.
  */
 export function layoutName(layout: ReplicaLayout): string {
   const { map, counts } = layout;

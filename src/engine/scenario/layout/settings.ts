@@ -17,10 +17,11 @@ const NAMED_COUNTS = new Map<unknown, number>([
 ]);
 
 /**
- * Returns, for each of the run's settings, the value that applies to the machines of `scenario`. A
- * read or write quorum that exceeds the number of machines is lowered to that number. The value is
- * null for a setting of an absent machine, and for a replication factor that was set before the
- * layout was chosen.
+ * Returns the value that each of the run's settings takes on the machines of `scenario`. A read or
+ * write quorum that exceeds the number of machines is lowered to that number.
+ *
+ * Null means that the setting is ignored. This happens to a setting for a machine that the layout
+ * lacks, and to a replication factor that was set before the layout was chosen.
  */
 export function settingValuesForLayout(scenario: Scenario, run: Run): (Setting['value'] | null)[] {
   const chosenAt = run.settings.findLastIndex(({ path }) => path === REPLICAS_SETTING_PATH);

@@ -5,7 +5,7 @@ import type { Intervention, Scenario } from '../types.ts';
 
 /**
  * Validates the symbolic targets (`meant`) of a run's interventions. `absent` lists the machines
- * that exist only in other layouts of the run's map, which are still valid to name.
+ * that exist only in other layouts of the run's map. A target may name such a machine too.
  */
 export function checkSymbolicTargets(
   interventions: readonly Intervention[],
