@@ -2,14 +2,16 @@
  * Divides the code into chunks, so that each screen downloads little more code than it uses.
  *
  * Each group below becomes one chunk. A group contains the modules that it names and everything
- * that they import, except modules that already belong to an earlier group. A chunk therefore
- * imports only earlier chunks, and always downloads them whole. So code that several screens share
- * must be named in a group that comes before all of those screens. Otherwise the shared code ends
- * up in the first screen's chunk, and the other screens have to download that whole chunk. `bench
- * --only slow-network` shows when that has happened.
+ * that those modules import. A module that fits several groups goes to the first one. A chunk
+ * therefore imports only earlier chunks, and importing any module from a chunk downloads the whole
+ * chunk.
+ *
+ * For this reason, code that several screens share must be named in a group that comes before all
+ * of those screens. Otherwise the shared code ends up in the first screen's chunk, and the other
+ * screens have to download that whole chunk. `bench --only slow-network` reveals this mistake.
  *
  * The number of chunks is kept low, because each request costs a round trip and the offline cache
- * needs all of them.
+ * has to fetch every chunk.
  */
 import type { Rolldown } from 'vite';
 
@@ -95,7 +97,7 @@ const WORKERS: Group[] = [
   ),
   // The simulation worker. The app's opening sequence needs no other worker code.
   code('simulator', 'worker/run/run.worker'),
-  // Engine code that the caption, which describes the run on screen, needs.
+  // The engine code that is needed for the caption, the text that describes the run on screen.
   code(
     'kinds',
     'engine/(scenario/(kinds|serial)|reading/(definitions|results)|run/built-in|systems/text)',
@@ -138,8 +140,8 @@ const WORKERS: Group[] = [
   code('experiments', 'tools/model/laboratory/(custom-system|experiments?)'),
   code('events', 'engine/diagram/diagram'),
 
-  // The entry point of each kind of worker, and each product's background tasks. They come after
-  // the code that they share.
+  // The entry point of each kind of worker, and the background tasks of each product, such as the
+  // whiteboard. These groups come after the groups with their shared code.
   code('tasks.worker', 'worker/tasks/tasks.worker'),
   code('whiteboard-tasks', 'whiteboard/tasks'),
   code('core-tasks', 'worker/tasks/core-tasks', 'engine/(mechanism/source|reading/evaluate)'),
@@ -152,8 +154,9 @@ const WORKERS: Group[] = [
 ];
 
 /**
- * Matches the library-like modules. The page imports them at startup, but only the modules that it
- * really uses belong in the initial load.
+ * Matches the modules that the page uses like a library, such as the engine and d3. The page
+ * imports them at startup but needs only a part of them, so they are excluded from the `first`
+ * group below.
  */
 const isLibrary = matcher([
   'engine',
@@ -172,8 +175,8 @@ const FIRST_LOAD: Group[] = [
 ];
 
 /**
- * Matches the playground's panels that open from its first screen. The excluded features have their
- * own chunks and load on demand.
+ * Matches the panels that the user can open from the playground's first screen. The folders that
+ * the pattern excludes have their own chunks, which load on demand.
  */
 const PANELS = 'playground/(?!editor|inspect|my-work|opening|payment-steps|share/story/).*';
 /**
@@ -201,15 +204,16 @@ const CORE: Group[] = [
     'ui/(diagram|systems|text/(challenges|flows|safeguard-purposes))',
     'course/path',
   ),
-  // A user who skips the opening sequence immediately has to wait only for this chunk.
+  // When a user skips the app's opening sequence right away, this is the only chunk that the user
+  // has to wait for.
   code(
     'caption',
     'ui/(wording/(run-caption|sentence)|phones/live-phones|toast/notices|map/render/crowd)',
   ),
   code('signs', 'ui/map/(render|components/plates)'),
   code('opening', 'playground/opening', 'ui/(verdict|toast|kit/popup)'),
-  // The styles of the playground's first screen, together with the page and panel styles that they
-  // override. The `kit` chunk imports this chunk.
+  // The styles of the playground's first screen. They override some general page and panel styles,
+  // so those are included too. The `kit` chunk imports this chunk.
   code(
     'meters',
     styles('ui/(kit/(page|panel/panel)|meters/(dashboard|latency-line|meters)|time-line/.*)'),
@@ -222,8 +226,8 @@ const CORE: Group[] = [
     'ui/(meters/dashboard|bar/time-controls|map/(run/traffic|components/pin-drag))',
   ),
   ...text('playground', 'ui/(meters|time-line|map/run)'),
-  // The shared components that pages and panels are built from. This chunk includes the styles that
-  // pages override, so that those styles come first in the cascade.
+  // The shared components that pages and panels are built from. The chunk includes the base styles,
+  // because they must come earlier in the CSS cascade than the page styles that override them.
   code(
     'kit',
     'ui/kit/(?!chart|commands).*',
@@ -306,8 +310,9 @@ const PRODUCTS: Group[] = [
   ...text('ask', 'course/ask'),
   ...text('course', 'course/(content/(?!answers/text/scenes).*|lesson|learn/text)'),
   ...text('learn', 'course'),
-  // The translations in `text/operate` import some labels from its English file. A separate chunk
-  // keeps that import from pulling in all the other English text.
+  // The Hindi files in `text/operate` import some labels from the English file in the same folder.
+  // Giving that folder its own chunks keeps Hindi users from downloading all the other English
+  // text.
   ...text('operate', 'tools/test-layout/text/operate'),
   ...text('layout', 'tools/test-layout'),
   ...text('tools', '.*'),

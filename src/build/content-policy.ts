@@ -7,9 +7,12 @@ import { createHash } from 'node:crypto';
 import type { Plugin } from 'vite';
 
 /**
- * The Content Security Policy for workers. Workers need their own header, because they do not
- * inherit the page's policy. `blob:` workers do inherit it, but Firefox cannot load their imports
- * offline. WebAssembly is allowed for the sandbox that runs users' protocols; `eval` is not.
+ * The Content Security Policy for workers. A worker does not inherit the page's policy, so this one
+ * is sent as an HTTP header with the worker's script. (A worker created from a `blob:` URL would
+ * inherit the page's policy, but Firefox cannot load such a worker's imports offline.)
+ *
+ * WebAssembly is allowed, because the sandbox that runs users' protocols needs it. `eval` is
+ * forbidden.
  */
 export const WORKER_POLICY = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'";
 
@@ -88,8 +91,9 @@ export function contentPolicyPlugin({ isSingleFile }: { readonly isSingleFile: b
 
 /**
  * The HTTP headers for the files in assets/. Each file gets the worker policy, because any of them
- * may be a worker's script. File names contain a content hash, so the browser may cache a file
- * forever and need not refetch a chunk that the page or another worker has loaded.
+ * may be a worker's script. The browser may cache a file forever, because its name contains a
+ * content hash. A worker therefore need not download a chunk that the page or another worker has
+ * already loaded.
  */
 export const ASSET_HEADERS = {
   'Content-Security-Policy': WORKER_POLICY,

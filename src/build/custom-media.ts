@@ -8,7 +8,8 @@ export function customMedia(queries: Readonly<Record<string, string>>) {
     rule.params = rule.params.replaceAll(/\(--([\w-]+)\)/g, (use, name: string) => {
       const query = queries[name];
       if (query === undefined) throw new Error(`Unknown breakpoint ${use}`);
-      // Reject a comma-separated query combined with other conditions: `and` would bind only to its last part.
+      // A named query that contains a comma cannot be combined with other conditions. In `a, b and
+      // c`, the condition `c` would apply only to `b`.
       if (query.includes(',') && rule.params !== use) throw new Error(`${use} must stand alone`);
       return query;
     });

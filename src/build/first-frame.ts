@@ -52,12 +52,14 @@ export function firstFramePlugin(): Plugin {
         let styles = '';
         let page = html;
         for (const file of Object.values(bundle ?? {})) {
-          // Inline only stylesheets that index.html links; the Hindi font's stays a separate file.
+          // Inline only the stylesheets that index.html links to. The stylesheet of the Hindi font
+          // is not linked there, and stays a separate file.
           const link = new RegExp(`<link([^>]*href="[./]*${file.fileName}"[^>]*)>`);
           if (file.type !== 'asset' || !file.fileName.endsWith('.css') || !link.test(page))
             continue;
-          // Inline the stylesheet but keep its `<link>`, or lazy-loaded chunks would request it again. Disable the link
-          // so that the browser does not fetch it.
+          // Inline the stylesheet, but keep its `<link>` element. If the element were missing,
+          // lazy-loaded chunks would request the stylesheet again. Disable the element, so that the
+          // browser does not fetch the file either.
           page = page.replace(link, '<link disabled$1>');
           // Rewrite the stylesheet's URLs, which were relative to its own folder, to be relative to
           // the page.

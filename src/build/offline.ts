@@ -9,9 +9,10 @@ import { WORKER_POLICY } from './content-policy.ts';
 
 const WORKER = 'sw.js';
 /**
- * Returns whether a file is never cached for offline use. This covers the two files that reveal a
- * newer build, source maps, link preview images, and the recordings' settings, which are already in
- * the page's code.
+ * Returns true if a file must be left out of the offline cache. These files are left out:
+ * - The service worker and `importmap.json`, which are fetched to detect a newer build.
+ * - Source maps and link preview images.
+ * - The JSON settings of the recorded histories, which are already bundled into the page's code.
  */
 const isLeftOut = (name: string): boolean =>
   [WORKER, 'importmap.json'].includes(name) ||
@@ -26,18 +27,19 @@ const isLeftOut = (name: string): boolean =>
 const CACHED_ON_USE =
   /^(cap|recordings)\/|^manual\/.*\.(webp|woff2)$|\.schema\.json$|^icon-512|^assets\/(strip-types|essay)-/;
 /**
- * Matches the manual's two pages about the command line, which are also cached only once they are
- * opened. Precaching them would push the offline cache over its budget of 2.5 MB.
+ * Matches the manual's two pages about the command line. Like the files in `CACHED_ON_USE`, they
+ * are cached only once the user has opened them. Precaching them would push the offline cache over
+ * its budget of 2.5 MB.
  */
 const REFERENCE = /^manual\/(commands|json)\.html$/;
 /**
- * The chunks that the playground does not load: those of the other pages, of the task and checker
- * workers, and of the sandbox.
+ * Patterns for the names of the chunks that the playground (the app's main screen) does not load.
+ * These chunks belong to the other pages, the task and checker workers, and the sandbox.
  */
 const REST_CHUNKS = [
   'inspect|my-work|editor|whiteboard|ladder|textbook',
-  // The lookahead matches only the translations of `course`. The playground's real-world systems
-  // need the `course` code chunk itself.
+  // `course(?=[.])` matches only translation chunks such as `course.en`. It must not match the code
+  // chunk `course`, which the playground needs in order to show real-world systems.
   'course(?=[.])|course-tasks|learn|lesson|figures|traffic-figures|practice|cap|databases|ask',
   'teach|homework|grading|workbook|make-slides|sections',
   'tools|tool-tasks|layout|operate|plans|histories|judge|laboratory|experiments|challenges|protocols|code',
@@ -50,8 +52,8 @@ const REST_CHUNKS = [
 const REST = new RegExp(`^(?!assets/).*/|^assets/(${REST_CHUNKS.join('|')})[.-]`);
 
 /**
- * For each language, a pattern for the files that only that language needs. The English `operate`
- * chunk is excluded, because its translations import it and so every language needs it.
+ * For each language, a pattern for the files that no other language needs. The `en` pattern
+ * excludes the chunk `operate.en`, because the Hindi translations import that chunk too.
  */
 const LANGUAGES = Object.entries({
   en: /^assets\/(?!operate)\w+\.en-/,
@@ -82,8 +84,8 @@ const offlineFile = (name: string, body: Buffer): OfflineFile => ({
 });
 
 /**
- * Marks every file that the playground's chunks import, directly or indirectly, as part of the
- * playground, even if `REST` matches the file.
+ * Marks the direct and indirect imports of the playground's chunks as files that the playground
+ * needs. This overrides `REST`.
  */
 function withImports(files: readonly OfflineFile[], folder: string): OfflineFile[] {
   const urls = new Set(files.map(({ url }) => url));

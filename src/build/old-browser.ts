@@ -5,8 +5,9 @@ import type { Plugin } from 'vite';
 const OLDEST = 'Chrome 111, Edge 111, Firefox 121, Safari 16.4';
 
 /**
- * Removes the "old browser" notice if the browser is new enough. It tests for ES2023 and for each browser's newest
- * required CSS feature: `color-mix()` in Chrome, `:has()` in Firefox, `lh` in Safari.
+ * The inline script that removes the "old browser" notice if the browser is new enough. It tests
+ * for ES2023 and for three CSS features that the app needs. Each of the three was the last to
+ * arrive in one browser: `color-mix()` in Chrome, `:has()` in Firefox and `lh` in Safari.
  */
 const SCRIPT = `(function () {
   var notice = document.getElementById('old-browser');

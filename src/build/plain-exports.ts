@@ -1,7 +1,7 @@
 /**
- * Vitest compiles each use of an import to a getter call, which a simulation makes millions of times. This snippet
- * turns a module's exports into plain fields after the module has run. That is safe because the linter forbids
- * mutable exports.
+ * Speeds up tests by turning a module's exports into plain fields after the module has run. Vitest
+ * compiles each use of an import to a getter call, and a simulation makes millions of such calls.
+ * Plain fields are safe because the linter forbids mutable exports.
  */
 import type { Plugin } from 'vite';
 

@@ -9,8 +9,9 @@
 import type { Plugin, Rolldown } from 'vite';
 
 /**
- * The chunks (named in `chunks.ts`) that each page's first screen requests late. The key is the
- * page's query parameter, as in `?whiteboard`.
+ * For each page, the chunks that its first screen needs but would request only after a delay. The
+ * chunk names are defined in `chunks.ts`. The key is the page's query parameter, as in
+ * `?whiteboard`.
  */
 const LATE_CHUNKS: Readonly<Record<string, readonly string[]>> = {
   playground: ['signs', 'full-engine'],
@@ -36,16 +37,19 @@ const LATE_CHUNKS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * The chunk to preload immediately. Every page except the opening sequence needs it, and its
- * download uses the time while the page's script starts.
+ * The chunk to preload immediately, so that it downloads while the page's script is starting. Every
+ * screen except the app's opening sequence needs this chunk.
  */
 const EARLY_CHUNK = 'engine';
 
 /**
- * Returns the source of the preload script. The early chunk is skipped when the opening sequence
- * plays; in all other cases index.html sets the class `returning`. The late chunks are requested
- * only after the page's script has run, because they would delay it. They contain English text, so
- * they are not preloaded for other languages.
+ * Returns the source of the preload script.
+ *
+ * The script preloads the `early` files at once, but only if the document has the class
+ * `returning`. index.html sets that class whenever the opening sequence will not play.
+ *
+ * The `late` files are requested only after the page's script has run, so that they do not delay
+ * it. They contain English text, so they are not preloaded for other languages.
  */
 const script = (early: readonly number[], late: object, files: readonly string[]): string => `{
 const files = ${JSON.stringify(files)};

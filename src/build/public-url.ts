@@ -4,8 +4,9 @@ import type { Plugin } from 'vite';
 export const PUBLIC_URL_VARIABLE = 'CAP_LOCAL_URL';
 
 /**
- * Matches the meta tag that holds the public URL. We avoid `og:url`, because some apps open that
- * URL instead of the shared link, which would lose the run encoded in the link.
+ * Matches the meta tag that holds the public URL. We avoid the standard `og:url` tag, because some
+ * apps open its URL instead of the link that the user shared. The recipient would then lose the
+ * simulation run that is encoded in the link.
  */
 const ADDRESS_TAG = /(<meta name="public-url" content=")[^"]*/;
 const IMAGE_TAG = /(<meta property="og:image" content=")[^"]*/;

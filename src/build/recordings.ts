@@ -1,7 +1,8 @@
 /**
- * Provides the module `virtual:recordings`. For each history recorded from a real database, the
- * module holds the statistics and timeline data that the checker computes at build time. The page
- * can then draw all recordings without loading any history.
+ * Provides the module `virtual:recordings`. A recording is an operation history captured from a
+ * real database. This plugin checks each recording at build time, and puts its statistics and
+ * timeline data into the module. The page can then draw all recordings without downloading their
+ * histories.
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

@@ -1,7 +1,8 @@
 /**
  * Builds the workers' script as a chunk of the page's build. By default Vite would bundle the
- * worker separately, and users would download the engine twice. A worker has no import map and no
- * document, so this plugin also rewrites the workers' chunks to need neither.
+ * worker separately, and users would download the engine twice. Vite's chunks normally rely on the
+ * page's import map and on `document`. A worker has neither, so this plugin also removes those
+ * dependencies from the chunks that workers load.
  */
 import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
@@ -17,8 +18,8 @@ const ENTRY_URL = "new URL('../entry/engine.worker.ts', import.meta.url)";
 const CODE_END = /\n(?=\/\/# sourceMappingURL=)|$/;
 
 /**
- * Matches the chunks that the page's entry script already imports. They are left out of the preload
- * lists, where they would only make the entry script larger.
+ * Matches the chunks that the page's entry script already imports. Preloading them is pointless, so
+ * they are removed from Vite's preload lists to keep the entry script small.
  */
 const LOADED = /^(?:rolldown-runtime|common|react|words)-/;
 

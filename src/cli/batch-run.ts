@@ -50,7 +50,8 @@ export function* measureBatchRun({
   yield {
     scenario: simulation.scenario.name,
     mode: modeOf(simulation.scenario),
-    // Leave out the failure counts (`reasons`). Reports omit zero counts, so a mean over runs would be too high.
+    // Leave out the counts of failed requests (`reasons` and `abandoned`). A report omits a count
+    // that is zero, so a mean over the reports would ignore those runs and be too high.
     numbersByPath: [...numericLeaves({ ...report, reasons: {}, abandoned: {} })],
     droppedRequests: {
       ...(abandoned && { abandoned }),

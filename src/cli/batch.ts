@@ -21,8 +21,9 @@ export interface BatchReport {
 }
 
 /**
- * A warning that some runs skipped requests, hit a key's size limit or had an intervention fail.
- * `runs` is the number of such runs; the other fields describe the first of them.
+ * A warning that something went wrong in some runs: requests were skipped, a key reached its size
+ * limit, or a scheduled action such as a fault failed. `runs` is the number of affected runs. The
+ * other fields describe the first affected run.
  */
 export interface BatchWarning extends DroppedRequests {
   readonly seed: number;

@@ -1,6 +1,6 @@
 /**
- * The `battery` command. It runs a fixed set of failure tests against a scenario, and reports which
- * failures the system survives and how it answers a checklist.
+ * The `battery` command. It runs a fixed set of failure tests against a scenario. It reports which
+ * failures the simulated system survives, and answers a checklist of questions about that system.
  */
 
 import { modeOf, modePreset } from '../engine/internal.ts';
@@ -65,9 +65,10 @@ const runJson = (run: BatteryRun, targets: KpiTargets) => ({
 });
 
 /**
- * Returns whether any test lost a confirmed write. Losses in the table of survived failures count
- * only for log-based protocols. Leaderless consistency levels deliberately confirm a write before a
- * second site has it, so their table is judged only against the `--survive` goal.
+ * Returns true if any test lost a confirmed write. Losses in `table`, which lists the outcome of
+ * each failure, count only for log-based protocols. A leaderless protocol may deliberately confirm
+ * a write before a second site has it. For such a protocol, `table` is judged only against the
+ * `--survive` goal.
  */
 const hasLoss = ({ runs, table }: BatteryResult, scenario: Scenario): boolean =>
   runs.some(({ incident }) => incident.kpis.lostWrites) ||

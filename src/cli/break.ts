@@ -76,8 +76,8 @@ export async function breakScenario(
     ...lines,
     '',
   ].join('\n');
-  // An outage counts as a failure (exit code 1) only if the search looked for nothing else. In
-  // general an outage is expected, because cutting enough links stops any strongly consistent
+  // Finding an outage gives exit code 1 only if an outage was the sole goal of the search.
+  // Otherwise an outage is expected, because cutting enough links stops any strongly consistent
   // system.
   const isFailure = results.some(
     ({ goal, counterexample }) => counterexample && (goal !== 'outage' || goals.length === 1),

@@ -7,9 +7,10 @@ import { bundle } from './bundle.mjs';
 const ENTRIES = { installed: 'src/cli/installed.ts', 'engine/index': 'src/library.ts' };
 
 /**
- * The output options that split the package into chunks. The command and the library share one copy
- * of the engine. The rest of the command's code is also kept out of its entry module: the entry
- * awaits the end of the command, so a lazily loaded module that imported the entry would deadlock.
+ * The output options that split the package into chunks. The `engine` chunk lets the CLI and the
+ * library share one copy of the engine. The `command` chunk keeps the CLI's other code out of the
+ * entry module. This avoids a deadlock: the entry module awaits the CLI command at its top level,
+ * so a lazily loaded module must not import the entry module.
  */
 const CHUNKS = {
   chunkFileNames: 'chunks/[name].mjs',

@@ -1,7 +1,7 @@
 /**
- * Builds the CLI into node_modules/.cache if its sources have changed. The bundle is named after a
- * hash of the sources, so concurrent launches build the same file and the last rename wins. The
- * build prints nothing.
+ * Builds the CLI into node_modules/.cache if its sources have changed. The build prints nothing.
+ * The bundle is named after a hash of the sources. Concurrent launches are therefore safe: each
+ * builds an identical file and renames it to the same name.
  */
 import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync } from 'node:fs';

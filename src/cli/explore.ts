@@ -32,8 +32,9 @@ import { UsageError, showProgress } from './usage.ts';
 const EXIT_CODES = { none: 0, found: 1, error: 2, unfinished: 3 };
 
 /**
- * Loads the whiteboard to search, and switches it to the user's protocol if `protocol` is given. If
- * the argument `what` names a file, `text` is the file's content; otherwise `text` is null.
+ * Loads the whiteboard to search. If `protocol` is given, the whiteboard uses that user-written
+ * protocol instead of its own. `what` is the command's argument. `text` is the content of the file
+ * that `what` names, or null if `what` is not a file.
  */
 async function chosenBoard(
   what: string,

@@ -7,8 +7,8 @@ import { readSite } from './site.ts';
 import { UsageError } from './usage.ts';
 
 /**
- * Returns whether the site can be written to the folder. That is the case if the folder does not
- * exist, holds an earlier export, or has no file that would be overwritten.
+ * Returns true if the site can safely be written to `folder`. That is the case if the folder does
+ * not exist, if it holds an earlier export, or if no file in it would be overwritten.
  */
 function isSafeToWrite(folder: string, names: readonly string[]): boolean {
   if (!existsSync(folder)) return true;

@@ -27,7 +27,11 @@ export interface Findings {
   readonly invariants: readonly InvariantResult[];
   /** Number of unsuccessful operations, by reason. */
   readonly reasons: Readonly<Record<string, number>>;
-  /** Money audit in rupees, if the scenario has accounts. `made` is negative if money was lost. */
+  /**
+   * The audit of the money in the scenario's accounts, in rupees. It is absent if there are no
+   * accounts. `made` is the amount that the system wrongly created, and is negative if money was
+   * lost.
+   */
   readonly money?: {
     readonly atFirst: number;
     readonly onAccounts: number;
@@ -44,8 +48,8 @@ export interface Findings {
   /** Requests that were never sent because their client was still waiting for a reply. */
   readonly skipped?: readonly SkippedRequest[];
   /**
-   * The number of timed-out requests that the client gave up on early, in order to send its next
-   * request.
+   * The number of requests that a client stopped waiting for because its next request was due.
+   * These requests count as timed out.
    */
   readonly abandoned?: number;
   /** Keys that reached their size limit, with the number of writes that failed as a result. */

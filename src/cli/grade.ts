@@ -63,8 +63,9 @@ export const gradeCommand = defineCommand(
     const exemption = sameLinkNote(text, task, rows);
     if (values.csv) {
       if (exemption) process.stderr.write(`${exemption}\n`);
-      // Print the notes on how the table was read to stderr, since the CSV has no place for them.
-      // They include the choice of name columns, on which the "Identical to" column depends.
+      // Print the notes about how the table of submissions was parsed. They go to stderr, because
+      // the CSV output has no place for them. One note says which columns were taken as the
+      // students' names; the output's "Identical to" column depends on that choice.
       if (submissions.nameColumns.length + submissions.skippedLines.length > 0)
         process.stderr.write(`${listParsingNotes(text, submissions).join(' ')}\n`);
       const csv = resultsCsv(text, submissions, rows, describe);

@@ -4,6 +4,10 @@ import type { OptionDefinition } from './definitions/types.ts';
 export const formatOptionFlags = (name: string, { short, value }: OptionDefinition): string =>
   [short && `-${short},`, `--${name}`, value && `<${value}>`].filter(Boolean).join(' ');
 
+/**
+ * Returns an option's description, followed by notes in brackets, such as its choices and its
+ * default.
+ */
 export function optionText(option: OptionDefinition): string {
   const notes = [
     option.choices && `choices: ${option.choices.map((name) => `\`${name}\``).join(', ')}`,

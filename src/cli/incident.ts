@@ -26,8 +26,8 @@ import { runTasks } from './tasks.ts';
 import { forTerminal } from './usage.ts';
 
 /**
- * Returns the translated wording for CLI reports. Things are named by their ids instead of their
- * display names, so that users can paste the names into options.
+ * Returns the translated wording for CLI reports. The wording refers to sites and other parts of a
+ * scenario by id instead of by display name, so that users can paste the ids into options.
  */
 export const cliWordingFor = (language: Language): OperateWording => ({
   messages: { en, 'hi-Latn': hiLatn, hi }[language],
@@ -38,8 +38,8 @@ export const cliWordingFor = (language: Language): OperateWording => ({
 });
 
 /**
- * Returns the name of the run's strategy, or the name of its consistency mode if it has no
- * strategy.
+ * Returns the name of the run's strategy (a preset of settings that the scenario defines). If the
+ * run uses no strategy, returns the name of its consistency mode.
  */
 export const strategyOrModeName = (
   { name }: OperateWording,
@@ -126,6 +126,10 @@ function detailsJson(incident: IncidentReport) {
   };
 }
 
+/**
+ * Returns the output of `simulate --incident`: an object for `--json`, and otherwise the report as
+ * HTML or plain text.
+ */
 export async function incidentOutput(
   chosen: ChosenRun,
   options: SimulateOptions,

@@ -53,8 +53,9 @@ function acceptsGzip(header = ''): boolean {
 }
 
 /**
- * Creates the server without starting it. It serves the files (a few MB) from memory, which rules out path traversal.
- * `network` returns the URLs at which other devices can open the page.
+ * Creates the server without starting it. The server keeps all files (a few MB) in memory and never
+ * reads a requested path from disk, so path traversal is impossible. `network` returns the URLs at
+ * which other devices can open the page.
  */
 export function createPageServer(site: Site['files'], network: () => readonly string[]): Server {
   const files = new Map(
@@ -72,8 +73,8 @@ export function createPageServer(site: Site['files'], network: () => readonly st
     } else if (files.has(`${path}/index.html`)) {
       response.writeHead(301, { Location: `${path}/` }).end();
     } else if (file === undefined && isShareLink(readAddress(url))) {
-      // Redirect a share link whose `#` was escaped by a mail filter, which turned its fragment
-      // into a path.
+      // Repair a share link with a redirect. Some mail filters escape the link's `#`, and the
+      // fragment then arrives here as a path.
       response.writeHead(302, { Location: `/#${readAddress(url).fragment}` }).end();
     } else if (file === undefined) {
       response.writeHead(404, { 'Content-Type': 'text/plain' }).end('Not found\n');

@@ -32,8 +32,9 @@ function installDependencies() {
 }
 
 /**
- * Replaces npm's symlink with an empty folder, to work around npm/cli#3692: `npm install -g git+URL` unpacks through a
- * symlink to its clone and then deletes the clone, leaving nothing installed.
+ * Replaces npm's symlink with an empty folder, to work around npm/cli#3692. `npm install -g
+ * git+URL` makes the install folder a symlink to its temporary clone, and unpacks the package
+ * there. It then deletes the clone, which would leave nothing installed.
  */
 function unlinkClone() {
   const lib = process.platform === 'win32' ? '' : 'lib';

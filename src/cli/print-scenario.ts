@@ -10,6 +10,7 @@ import {
 import type { Run, Scenario } from '../engine/internal.ts';
 import { simulateRun } from './report.ts';
 
+/** Returns the text of a scenario file that contains the run's settings and the user's actions. */
 export function scenarioText(run: Run): string {
   const written = scenarioAsSaved(run);
   if (!written.ok) throw new Error(`the run does not resolve: ${written.problem.path}`);
@@ -17,7 +18,8 @@ export function scenarioText(run: Run): string {
     (a, b) => a.at - b.at,
   );
   const scenario = withUpdatedGuarantees(run, { ...written.value, timeline });
-  // Omit the scenario's strategies if one is in use or they are now invalid.
+  // A strategy is a named preset of settings. Omit the scenario's strategies if the run already
+  // uses one, or if the run's settings have made them invalid.
   const keepsStrategies = strategyOf(run) === null && parseScenario(scenario).ok;
   const file = keepsStrategies ? scenario : withoutStrategies(scenario);
   const indented = `${JSON.stringify(file, null, 2)}\n`;
@@ -26,8 +28,9 @@ export function scenarioText(run: Run): string {
 }
 
 /**
- * Updates each invariant's `guaranteedIn`, the list of consistency modes that guarantee it. Adds or removes the run's
- * mode, depending on whether the invariant is still guaranteed with the run's settings.
+ * Updates each invariant's `guaranteedIn`, the list of consistency modes that guarantee the
+ * invariant. The run's mode is added to the list if the invariant is guaranteed with the run's
+ * settings, and is removed otherwise.
  */
 function withUpdatedGuarantees(run: Run, scenario: Scenario): Scenario {
   if (!scenario.invariants) return scenario;

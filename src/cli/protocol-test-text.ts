@@ -21,12 +21,13 @@ import { CLI_WORDS } from './text/index.ts';
 import { loadFaultMessages } from '../ui/faults/text/load.ts';
 import { loadWords } from '../ui/text/load.ts';
 
+/** The translations of the protocol editor's text, by language. */
 export const CODE_TEXT = { en, 'hi-Latn': hiLatn, hi };
 
 /**
- * The maximum number of requests to list. For a longer run, only the requests that show the failure
- * are listed. If the failure is a lack of progress during a fault-free period, the first requests
- * of that period are listed.
+ * The maximum number of requests to list. If a run has more, only the requests that show the
+ * failure are listed. If the protocol failed by making no progress during a fault-free period, the
+ * list has the first requests of that period.
  */
 const REQUESTS_MAX = 20;
 const INDENT = ' '.repeat(14);

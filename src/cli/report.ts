@@ -49,8 +49,9 @@ export interface RunReport extends Findings {
   readonly traceHash: string;
   readonly operations: Measures['operations'];
   /**
-   * The number of requests that are still waiting, for a whiteboard run only. They count as
-   * unanswered, as they do on the whiteboard.
+   * The number of requests that still have no reply when the run ends. It is set only for a
+   * whiteboard run, which the user steps through by hand. These requests count as unanswered, as
+   * they do on the whiteboard page.
    */
   readonly waiting?: number;
   /**
@@ -92,7 +93,11 @@ export interface RunReport extends Findings {
     readonly eventual: Verdict;
     readonly converged: 0 | 1;
     readonly convergedAtMs: number | null;
-    /** Time from the last heal or restart to convergence; null without a heal or restart, or if not converged. */
+    /**
+     * The time that the replicas took to converge after the last partition healed or the last
+     * replica restarted. It is null if nothing healed or restarted, or if the replicas did not
+     * converge.
+     */
     readonly caughtUpMs: number | null;
   };
   /** Latency of successful operations. */
@@ -103,7 +108,10 @@ export interface RunReport extends Findings {
   readonly readings: Readonly<Record<string, number | null>>;
   /** The share link's URL fragment; null if the scenario is too large for a link. */
   readonly link: string | null;
-  /** Set if the run uses the real systems' default settings. `asShippedExcept` lists any that were overridden. */
+  /**
+   * Set if the run uses the default settings of the real systems that it models (`--as-shipped`).
+   * `asShippedExcept` lists the defaults that the run overrides.
+   */
   readonly asShipped?: true;
   readonly asShippedExcept?: readonly string[];
 }
@@ -316,9 +324,10 @@ function latencyOf(simulation: Simulation): RunReport['latencyMs'] {
 const WITHIN = [1, 2, 3, 5, 10];
 
 /**
- * Returns the freshness metrics of reads that start T ms after a write is acknowledged. `fresh.T`
- * is the fraction that returned the newest write, and `fresh.T.within.K` is the fraction that
- * returned one of the K newest.
+ * Returns metrics on how fresh the reads are. The reads are grouped by their delay T, the time in
+ * ms from a write's acknowledgement to the start of the read. `fresh.T` is the fraction of those
+ * reads that returned the newest write. `fresh.T.within.K` is the fraction that returned one of the
+ * K newest writes.
  */
 function freshness({ history, scenario }: Simulation): [string, number][] {
   const reads = missedWritesByReadDelay(

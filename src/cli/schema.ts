@@ -12,7 +12,10 @@ import {
 import { describeEnumValues } from './schema-values.ts';
 
 type Node = Record<string, unknown>;
-/** The generated JSON Schema names the recursive latency definition `0`. It is renamed to `latency`. */
+/**
+ * The schema generator gives the recursive definition of a latency the name `0`. This file renames
+ * that definition to `latency`.
+ */
 const LATENCY = { numbered: '0', named: 'latency' } as const;
 
 /**
@@ -22,7 +25,8 @@ export function scenarioJsonSchema(): string {
   // The JSON Schema omits cross-field and custom checks; only the engine enforces them.
   const { $schema, $defs, ...root } = toJsonSchema(scenarioSchema, {
     target: 'draft-2020-12',
-    // Describe scenarios as written, where a time may have a unit, not as parsed into microseconds.
+    // Describe the input form of a scenario, in which a time may have a unit ("5 s"). The parsed
+    // form has only microseconds.
     typeMode: 'input',
     ignoreActions: ['check', 'finite'],
   }) as Node;
@@ -33,7 +37,8 @@ export function scenarioJsonSchema(): string {
     title: schemaTitle,
     description: scenarioSchemaDescription,
     ...whole,
-    // Allow `$schema`, by which code editors find this schema. The engine never sees it.
+    // Allow a `$schema` field, which code editors use to find this schema. The field is never
+    // passed to the engine.
     properties: { $schema: schemaKeywordField, ...(whole['properties'] as Node) },
     $defs: {
       [LATENCY.named]: {

@@ -20,7 +20,8 @@ export function serveCommand(
   return defineCommand(SERVE_DEFINITION, async ({ values, words }) => {
     const port = values.port ?? SERVE_DEFINITION.options.port.default;
     const host = values.host ?? SERVE_DEFINITION.options.host.default;
-    // Node treats an empty host as all interfaces; an unset shell variable must not expose the server.
+    // Reject an empty host, which Node would take to mean all interfaces. Otherwise `--host
+    // "$UNSET"` would expose the server to the network.
     if (host === '') throw new UsageError(words.usage.wantsValue({ option: '--host' }));
     const { files, publicUrl } = readSite(folder, values['public-url'], words);
     // Recomputed for each request, because the machine may join a network after the server starts.

@@ -42,8 +42,9 @@ export function summarise(values: readonly number[]): SummaryStatistics | null {
 }
 
 /**
- * Flattens a report to its numbers, keyed by dotted path. List items are keyed by their `name`, entries of
- * `metrics` get no prefix, and nulls are skipped.
+ * Flattens a report into a map from dotted paths, such as `messages.sent`, to numbers. A list item
+ * appears in the path under its `name`. The entries of `metrics` appear without the `metrics.`
+ * prefix. Null values are skipped.
  */
 export function numericLeaves(report: object): Map<string, number> {
   const leaves = new Map<string, number>();

@@ -13,12 +13,18 @@ export interface SwarmResult {
   readonly safetyViolations: number;
   readonly livenessFailures: number;
   readonly wallMs: number;
-  /** The failing run with the lowest seed. `link` is a share link to it, shrunk to the faults that matter. */
+  /**
+   * The failing run with the lowest seed. Its `link` is a share link to a minimised copy of the
+   * run, which has only the faults needed for the failure.
+   */
   readonly firstFailure: {
     readonly seed: number;
     readonly property: string;
     readonly link: string | null;
-    /** Set if the engine broke one of its own invariants, which `property` then names. */
+    /**
+     * Set if the engine broke one of its own invariants. In that case, `property` is the name of
+     * the invariant.
+     */
     readonly assertion?: BrokenInvariant;
   } | null;
 }
@@ -36,7 +42,10 @@ export interface SwarmRequest {
   readonly linksFirstFailure: boolean;
 }
 
-/** Resolves to each seed's failure or null, in order. With `untilFound`, the list ends at the first failure. */
+/**
+ * Simulates each seed, and resolves to the results in seed order. A result is the run's failure, or
+ * null if the run passed. If `untilFound` is true, the list ends at the first failure.
+ */
 function trySeeds({ profile, firstSeed, runs, onlyProperty }: SwarmRequest, untilFound: boolean) {
   const inputs = {
     length: runs,
@@ -63,9 +72,9 @@ function trySeeds({ profile, firstSeed, runs, onlyProperty }: SwarmRequest, unti
 }
 
 /**
- * Simulates the requested seeds in parallel, and counts the failures. With `untilFound`, it stops
- * as soon as the lowest failing seed is known. The result's `shrunk` is the minimised failing run,
- * which the link opens.
+ * Simulates the requested seeds in parallel, and counts the failures. If `untilFound` is true, it
+ * stops as soon as the lowest failing seed is known. The result's `shrunk` is the first failing run
+ * after minimisation, and is the run that `firstFailure.link` opens.
  */
 export async function runSwarmSeeds(
   request: SwarmRequest,
@@ -97,8 +106,9 @@ export async function runSwarmSeeds(
 }
 
 /**
- * Minimises a failing run. Also returns the time at which the minimised run breaks an engine
- * invariant or first violates linearizability, or its end time if it does neither.
+ * Minimises a failing run, and returns it with the time `at` which it fails. That is the time of
+ * the broken engine invariant or of the first linearizability violation. If the run has neither,
+ * `at` is its end time.
  */
 function shrink(failure: AssertedFailure): { readonly run: Run; readonly at: Micros } {
   if (failure.assertion) return shrinkBrokenInvariant(failure.run, failure.assertion);

@@ -78,7 +78,8 @@ async function runSwarm({
     );
     return bugTable(bugs, firstSeed, runs, json, words);
   }
-  // Use the faults that best expose the chosen bug. `--sound` runs the same faults without the bug.
+  // Use the faults that best expose the chosen bug. `--sound` is the control experiment: it injects
+  // the same faults, but not the bug.
   const injectBug = bug !== undefined && !values.sound;
   const usual = values.serial ? SERIAL_PROFILE : DEFAULT_PROFILE;
   const aimed = injectBug ? bug.profile : withoutBug(bug?.profile ?? usual);
@@ -114,13 +115,13 @@ function checkSearchOptions(
 
 /**
  * Returns lines that explain the linearizability violation in a minimised run. The list is empty if
- * the run is linearizable and only failed to recover.
+ * there is no such violation, because the run's only failure was that the system did not recover.
  */
 async function shrunkLines(run: Run, language: Language): Promise<string[]> {
   const failure = findCounterexample(run);
   if (!failure) return [];
-  // Copy the faults from the scenario's timeline, where a random run keeps them, to
-  // `interventions`, where `failureLines` looks for them.
+  // A random run keeps its faults in the scenario's timeline, but `failureLines` looks for them in
+  // `interventions`. Copy them there.
   const interventions = (run.scenario as Scenario).timeline;
   const failing = { ...failure, run: { ...run, interventions } };
   return ['', ...(await failureLines(language, failing, failure)), ''].map(forTerminal);

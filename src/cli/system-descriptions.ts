@@ -4,8 +4,9 @@ import type { SchemaNode } from './schema-node.ts';
 import { describeEnumValues } from './schema-values.ts';
 
 /**
- * Matches the path of a demo's action or of a variant's timeline entry. Both have the same fields
- * as a scenario's timeline entry, so they reuse its descriptions.
+ * Matches two kinds of path in a system file: an `action` in a demo, and a `timeline` entry in a
+ * variant. Both have the same fields as a timeline entry in a scenario, so they reuse the
+ * descriptions of those fields.
  */
 const INTERVENTION = /^.*\.(action|timeline\[\])(?=\.)/;
 

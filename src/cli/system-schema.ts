@@ -9,7 +9,10 @@ import { withDescriptions } from './system-descriptions.ts';
 type Schema = Parameters<typeof toJsonSchema>[0];
 type Node = Record<string, unknown>;
 
-/** Sample inputs that reach every branch of the `lazy` schemas, so that the JSON Schema includes them all. */
+/**
+ * Sample inputs for valibot's `lazy` schemas, which choose a schema by looking at the input.
+ * Together the samples reach every choice, so that the JSON Schema includes them all.
+ */
 const INPUTS = [undefined, 0, [], {}, { op: '' }, ['', 'in']];
 
 const unique = (nodes: readonly Node[]): Node[] => [
@@ -45,9 +48,9 @@ function mapped(part: unknown, replace: (part: Node) => unknown): unknown {
 }
 
 /**
- * Returns the schema of the scenario inside a system file. It refers to the scenario schema field
- * by field, because an inner scenario inherits the file's `version` and so must not require that
- * field.
+ * Returns the schema of the scenario inside a system file. Such a scenario inherits the file's
+ * `version`, so that field must be optional here. A single reference to the scenario schema would
+ * require `version`, so the result refers to each field separately.
  */
 function innerScenario(): Node {
   const { properties, required } = JSON.parse(scenarioJsonSchema()) as {
@@ -68,9 +71,9 @@ function innerScenario(): Node {
 }
 
 /**
- * Returns the name of the field that has a default value in a demo (`from`) or in a metric
- * (`unit`), or null for any other object. A product or ratio metric does need a `unit`, but only
- * the engine checks that.
+ * Returns the name of the field that an object may omit because it has a default: `from` for a
+ * demo, and `unit` for a metric. Returns null for any other object. A metric that is a product or a
+ * ratio must still give its `unit`, but only the engine checks that rule.
  */
 function defaultedIn(fields: object): string | null {
   if ('steps' in fields) return 'from';

@@ -1,7 +1,7 @@
 /**
- * The `systems` command. A system is a scenario modelled on a real service, and its claims give the
- * ranges in which its metrics should lie. The command measures those claims, plays the system's
- * demos, or prints the system as a file.
+ * The `systems` command. A system is a scenario modelled on a real service. It comes with claims,
+ * each of which gives the range in which one metric should lie. The command checks those claims by
+ * simulation, plays the system's demos (prepared runs), or prints the system as a file.
  */
 
 import { existsSync } from 'node:fs';

@@ -82,8 +82,8 @@ export type RunTasks = <Name extends keyof Tasks>(
 ) => Promise<TaskResult<Tasks[Name]>[][]>;
 
 /**
- * Calls `work` with a function that runs tasks on a shared pool of workers. Reusing the workers
- * across several batches keeps their code JIT-compiled.
+ * Calls `work` with a function that runs tasks on a shared pool of workers. `work` may run several
+ * batches of tasks, and reusing the workers saves JIT-compiling their code for each batch.
  */
 async function withWorkers<T>(work: (run: RunTasks) => Promise<T>): Promise<T> {
   const runner = createTaskRunner(true);
@@ -110,9 +110,9 @@ if (!isMainThread && workerData === ROLE) {
 }
 
 /**
- * Computes a value that depends on the results of background tasks. It calls `measure`, runs the
- * tasks that `measure` requested through `need`, and repeats until no result is missing. Returns
- * the value of the last call.
+ * Computes a value that depends on the results of background tasks. `measure` asks for those
+ * results by calling `need`. This function runs the tasks whose results are missing and calls
+ * `measure` again, until no result is missing. It returns the value of the last call.
  */
 export const computeWithTasks = <Value>(
   measure: (need: RequestTaskResults) => Value,

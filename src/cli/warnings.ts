@@ -103,7 +103,8 @@ function modeIgnored(
   { mode, set = [] }: SimulateOptions,
   { warnings }: CliWords,
 ): string[] {
-  // Warn only about consistency levels that the scenario sets. `--as-shipped` also sets some, so turn it off.
+  // Warn only about the consistency levels that the scenario itself sets. `--as-shipped` sets
+  // further levels, so resolve the scenario with that option turned off.
   const ours = [...run.settings, { path: AS_SHIPPED_SETTING_PATH, value: false }];
   const written = scenarioAsSaved({ ...run, settings: ours });
   if (mode === undefined || !written.ok) return [];
@@ -166,9 +167,9 @@ function sharesIgnored({ services }: Scenario, { findings }: CliWords): string[]
 }
 
 /**
- * Returns advice about requests that a client gave up on in order to send its next request.
- * Built-in scenarios get no advice, because users can change the gaps between requests only in
- * their own scenarios.
+ * Returns advice for a run in which a client stopped waiting for a reply in order to send its next
+ * request. The advice is to change the gaps between requests. Users can do that only in their own
+ * scenarios, so built-in scenarios get no advice.
  */
 export const abandonedWarnings = (
   { abandoned }: Pick<Findings, 'abandoned'>,

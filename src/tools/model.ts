@@ -1,6 +1,6 @@
 /**
- * The public exports of the tools, for their own views, for the command line and for the other
- * products. None of them depends on React.
+ * The public exports of the tools/ folder. They are used by the tools' own views, the command line
+ * and the rest of the app. None of these exports depends on React.
  */
 export { savedDrafts } from './code/protocol-draft.ts';
 export type { CauseMessage, CauseStep } from './model/challenge/cause/types.ts';

@@ -12,8 +12,8 @@ export interface AppFiles {
   readonly script: string;
   readonly importMap: string;
   /**
-   * The URL of the stylesheet with every style that an interactive figure can need. The page itself
-   * inlines only the styles of the static pictures.
+   * The URL of the full stylesheet for the interactive figures. The essay's HTML inlines only the
+   * styles that the static pictures need.
    */
   readonly figureStyles: string;
   /**

@@ -1,4 +1,7 @@
-/** Adds the essay to the site at cap/. The development server shows it inside the app instead. */
+/**
+ * Builds the essay as a static page in the site's cap/ folder. The development server has no such
+ * page, and shows the essay inside the app instead.
+ */
 import type { Plugin, ResolvedConfig, Rolldown } from 'vite';
 import { PUBLIC_URL_VARIABLE, parsePublicUrl, withPublicUrl } from '../public-url.ts';
 import { essayHtml } from './layout.ts';

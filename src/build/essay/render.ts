@@ -1,6 +1,6 @@
 /**
- * Bundles the essay's prerenderer for Node and runs it. It runs in a separate thread, because it
- * has to define DOM globals such as `document`.
+ * Prerenders the essay to HTML, by bundling the rendering code for Node and running it. That code
+ * runs in a separate thread, because it has to define DOM globals such as `document`.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { once } from 'node:events';

@@ -42,9 +42,9 @@ export function shortenSvgPath(d: string): string {
 const LONG_PATH = /<path([^>]*?) d="([^"]{200,})"([^>]*)><\/path>/g;
 
 /**
- * Shrinks the markup by defining each long SVG path only once and by rounding coordinates. The maps
- * all have the same coast and cables, but the repetitions are too far apart for gzip to compress
- * them.
+ * Shrinks the markup by defining each long SVG path only once and by rounding coordinates. Every
+ * map in the essay repeats the same paths for the coastline and the network cables. Gzip cannot
+ * remove these repetitions, because they are too far apart.
  */
 export function shrinkMarkup(body: string): string {
   const paths: string[] = [];

@@ -1,6 +1,7 @@
 /**
- * Generates the manual's reference sections by bundling and running the command line's reference
- * code. A direct import would load the whole engine every time Vite reads its config.
+ * Generates the manual's reference sections. The generator is part of the CLI's sources, and this
+ * file bundles it and runs the bundle. Importing the generator directly would load the whole engine
+ * every time Vite reads its config.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

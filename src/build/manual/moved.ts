@@ -1,6 +1,7 @@
 /**
- * Redirects URLs from earlier releases of the manual to their new locations. This is done in the
- * browser, because a static host cannot redirect and never receives the URL's anchor.
+ * Redirects URLs from earlier releases of the manual to their new locations. The redirect happens
+ * in the browser, because a static host cannot send redirects and never sees the `#anchor` part of
+ * a URL.
  */
 
 /**

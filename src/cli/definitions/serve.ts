@@ -5,8 +5,8 @@ export const SERVE_DEFINITION = {
   name: 'serve',
   details:
     '`cap-local` without a command does the same. Browsers keep saved work by address, so another port starts afresh.',
-  // The default host and port are the same as for `npm start`, so that the page sees the same
-  // browser storage.
+  // The default host and port are the same as for `npm start`. Browser storage is kept per origin,
+  // so the user then sees the same saved work with both servers.
   options: {
     port: {
       value: 'N',

@@ -9,7 +9,10 @@ export const DEFAULT_BUG_TABLE_RUNS = 2000;
 
 export const SWARM_PROTOCOLS = [...new Set(SWARM_PROPERTIES.map(({ protocol }) => protocol))];
 
-/** The options that apply only to randomly generated systems. */
+/**
+ * The options that are valid only when `swarm` generates random systems. They cannot be used to
+ * test a given scenario or a user's protocol.
+ */
 export const RANDOM_SYSTEM_OPTIONS = [
   'serial',
   'bug',

@@ -1,7 +1,10 @@
 import { FIRST_SEED_OPTION, JSON_OPTION, RUNS_MAX } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
 
-/** The default number of seeds over which a system's claims about its metrics are measured. */
+/**
+ * The default number of runs used to check a claim. A claim is the range in which one metric of a
+ * modelled system should lie.
+ */
 export const DEFAULT_CLAIM_RUNS = 20;
 
 export const SYSTEMS_DEFINITION = {

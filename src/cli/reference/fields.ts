@@ -12,13 +12,13 @@ import type { SchemaDefinitions } from './values.ts';
 
 export interface FieldTableOutline {
   /**
-   * Maps the path of each field that gets its own table to that table's heading. All other fields
-   * are listed in the table of their nearest such ancestor.
+   * The fields that get their own table. Each key is a field's path, and its value is the table's
+   * heading. Every other field is listed in the table of its nearest ancestor that has a table.
    */
   readonly sections: Readonly<Record<string, string>>;
   /**
-   * Maps the path of each field whose subfields are documented elsewhere to a Markdown link to that
-   * place.
+   * The fields whose subfields are documented elsewhere. Each key is a field's path, and its value
+   * is a Markdown link to that documentation.
    */
   readonly repeats?: Readonly<Record<string, string>>;
 }
@@ -50,8 +50,8 @@ const requires = (object: SchemaNode, name: string): boolean =>
   );
 
 /**
- * Returns the names of a union variant, which are the allowed values of its first field, such as
- * `kind`.
+ * Returns the names that identify a union variant. They are the allowed values of the variant's
+ * first field, which is a discriminator such as `kind`.
  */
 function namesOf({ properties = {} }: SchemaNode): unknown[] {
   const first = Object.values(properties)[0]!;
@@ -106,8 +106,8 @@ function fieldsIn(
 }
 
 /**
- * Returns the lines of a field's description after the first. Each of them explains one allowed
- * value.
+ * Returns a field's description as lines, without the first line. Each of the returned lines
+ * explains one allowed value of the field.
  */
 const explainedValues = ({ nodes }: Field): string[] =>
   unique(nodes.flatMap((node) => linesOf(node).slice(1)));
@@ -115,8 +115,9 @@ const explainedValues = ({ nodes }: Field): string[] =>
 const MAX_NAMED_FIELDS = 6;
 
 /**
- * Returns a sentence that lists the fields specific to one value of `kind` or `measure`. It is
- * empty if there are too many to list.
+ * Returns a sentence that lists the fields specific to one union variant. `value` identifies the
+ * variant, and is a value of a discriminator such as `kind` or `measure`. Returns an empty string
+ * if there are too many fields to list.
  */
 function fieldsWith(value: string, { owners }: Field): string {
   const variant = owners.find((owner) => namesOf(owner).includes(value));

@@ -15,8 +15,8 @@ export function schemaAlternatives(node: SchemaNode, definitions: SchemaDefiniti
 }
 
 /**
- * A string's maximum length is mentioned only if it is above this value. The lower limits belong to
- * ids and paths, which never come close to them in practice.
+ * The manual mentions a string's maximum length only if it exceeds this value. Only ids and paths
+ * have lower limits, and real ids and paths never come close to them.
  */
 const SHORT_TEXT = 200;
 

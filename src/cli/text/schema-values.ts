@@ -1,6 +1,6 @@
 /**
- * The meaning of each allowed value of an enum field, for the JSON Schemas. The outer key is a
- * suffix of the field's path.
+ * Explanations of the allowed values of enum fields, for the JSON Schemas. Each key is a suffix of
+ * a field's path, and maps to the explanation of each value.
  */
 export const valueDescriptions: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'services.*.keys.*.kind': {

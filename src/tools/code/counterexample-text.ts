@@ -58,8 +58,8 @@ export const describeRequests = (
     const { host } = (run.scenario as Scenario).clients[request.client]!;
     const via = text.events.via({ place: placeName(words, host) });
     const asked = `${clientName(words, run, request)} (${via}), ${requestOperationText(text, request)}`;
-    // Omit the outcome of a request that is still open. The run ended early, so the request did not
-    // time out.
+    // Omit the outcome of a request that has none yet. The run was stopped before the request's
+    // deadline, so it would be wrong to call it a timeout.
     const sentence =
       request.outcome === null ? asked : `${asked}: ${requestOutcomeText(text, request)}`;
     return { at: request.invokedAt, sentence, request };

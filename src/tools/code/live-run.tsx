@@ -46,9 +46,9 @@ export function LiveRunStatus({ text }: TextProps) {
   const isCurrent = isCustom && running.includes(source);
   const failure = test?.kind === 'failed' ? test.counterexample : undefined;
   const twin = failure?.twin;
-  // If the failure involves no client request, show its explanation instead of the meters. A Raft
-  // property can be violated before any client notices, so the meters would suggest that the code
-  // passed.
+  // If the failure involves no client request, show the failure's explanation instead of the
+  // meters. The meters measure only what clients see. A Raft property can be violated before any
+  // client notices, and the meters would then suggest that the code passed.
   const [violation] =
     failure && !failure.operation && isSameRun(failure.run, run)
       ? failureSentences({ text, words, failing: failure }, failure)

@@ -22,8 +22,8 @@ const TITLE_MAX = 60;
 export const findChallenge = (id: unknown) => CHALLENGES.find((challenge) => challenge.id === id);
 
 /**
- * Converts all line endings to `\n`. The editor does the same, and its text must equal the draft's
- * source.
+ * Converts all line endings to `\n`. CodeMirror makes the same conversion, and the draft's source
+ * must stay equal to the text in the editor.
  */
 export const normalizeNewlines = (source: string): string => source.replace(/\r\n?/g, '\n');
 

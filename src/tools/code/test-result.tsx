@@ -14,15 +14,16 @@ import { failingRunOf } from './workbench.ts';
 import { ANNOUNCED, NOT_ANNOUNCED } from '../../ui/kit/announced.ts';
 
 /**
- * `onShow` is called before the map or the debugger is shown, so that the caller can close the help
- * panel that may cover them.
+ * `onShow` is called just before the map or the debugger is shown. It lets the caller close the
+ * help panel, which would cover both.
  */
 type Props = TextProps & { readonly onShow: () => void };
 
 /**
  * Returns true if the code passed all of a basic challenge's fixed runs, and failed only in the
- * search that follows them. That is enough for homework whose link does not ask for the search. The
- * Raft stages are always graded with the search.
+ * search for failures that follows them. Passing the fixed runs is enough for homework, unless the
+ * homework's link also requires the search. This does not apply to the Raft stages, which are
+ * always graded with the search.
  */
 const hasPassedFixedRuns = (challenge: ChallengeId, failedRun: number): boolean =>
   BASIC_CHALLENGES.some(
@@ -115,8 +116,9 @@ function Next({ text, challenge }: TextProps & { readonly challenge: ChallengeId
     <>
       <LinkButton onClick={() => workbench.openStarter(next)}>{text.course.withStarter}</LinkButton>
       {/*
-       * After the first stage, do not offer to keep the user's code. That code lacks the log and
-       * the client handling that the second stage's starter code adds.
+       * Offer to carry the user's code over to the next stage, except after the first stage. Code
+       * from the first stage has no log and does not handle clients, so the second stage needs its
+       * own starter code.
        */}
       {hasClients(challenge) && (
         <LinkButton onClick={() => workbench.carryOver(next)}>{text.course.withOwnCode}</LinkButton>
@@ -169,7 +171,9 @@ function Proof(props: Props & { readonly counterexample: Counterexample }) {
     workbench.playFailure(counterexample, which);
     scrollMapIntoView();
   };
-  // The failure may lie in the execution without the payment, and then the other one has it.
+  // The CAP proof compares two runs, one with a payment and one without. Either of them can be the
+  // failing run, so work out which one the twin is. The run with the payment has more
+  // interventions.
   const other =
     twin.run.interventions.length > run.interventions.length ? 'withPayment' : 'withoutPayment';
   const events = [

@@ -48,8 +48,8 @@ import type { ProtocolDraft } from './protocol-draft.ts';
 import { isStarterCode, localizedStarterCode } from './starter.ts';
 
 /**
- * Code from a link or a file that the app has not run yet, together with the link and a callback
- * that runs it.
+ * Code that came from a link or a file, and that the app is holding back until the user agrees to
+ * run it. The value includes the link and a callback that runs the code.
  */
 type HeldCode = NonNullable<Notice['heldCode']>;
 
@@ -62,8 +62,8 @@ interface WorkbenchState extends ProtocolDraft {
   /** True from when a draft is opened until it is first run. */
   readonly isWaiting: boolean;
   /**
-   * The received link whose code is in the editor and has not run yet. The Run button opens this
-   * link.
+   * Set while the editor shows code from a link and that code has not run yet. The Run button then
+   * opens the link.
    */
   readonly held: HeldCode | null;
   /**
@@ -94,16 +94,18 @@ const NEW_DRAFT_STATE = {
 } as const;
 
 /**
- * The storage key for the code that ran last. Comparing with that code distinguishes a page reload
- * from a link with somebody else's code.
+ * The storage key for the code that ran last. When the page loads with code in its URL, that code
+ * is compared with the stored code. A match means that the user reloaded the page, and did not open
+ * somebody else's link.
  */
 const LAST_RUN_KEY = 'cap-local-last-protocol';
 /** How long before a run's first action the playback starts. */
 const LEAD_IN: Micros = 500_000;
 
 /**
- * How long before an error in the user's code the playback pauses. The app discards a run that
- * reaches the last microsecond before the error, so the playback must stop earlier than that.
+ * When a run ends in an error in the user's code, the playback pauses this long before the error.
+ * One microsecond would not be enough, because the app already discards a run that gets that close
+ * to the error.
  */
 const BEFORE_ERROR: Micros = 2;
 
@@ -126,8 +128,8 @@ class Workbench {
    */
   private startedSource = '';
   /**
-   * True if the most recent run used this draft. Only then may reloading that run's link reopen the
-   * draft.
+   * True if the most recent run used this draft. Reloading the page reopens the draft only if this
+   * is true.
    */
   private ownsLastRun = false;
   private isFromLink = false;
@@ -181,7 +183,7 @@ class Workbench {
   }
 
   /**
-   * Opens code that has not run yet in the editor. The code comes from a link, from a file, or from
+   * Shows code in the editor without running it. The code comes from a link, from a file, or from
    * the run that was restored after a reload.
    */
   openHeld(held: HeldCode): void {
@@ -192,8 +194,8 @@ class Workbench {
     const isOwn = isLast || this.sourcesRun.has(source);
     const { page, guided } = store.getState();
     actions.dismissNotice();
-    // If the code is the user's own and a page is open, do not open the editor. The user navigated
-    // to that page, and the run is only in the background.
+    // Do not open the editor if the code is the user's own and another page of the app is open. The
+    // user chose to go to that page, and the run with the code is only in the background.
     if (isOwn && page !== null) return;
     if (guided) actions.beginVisit();
     const item = isLast ? lastOpenedItem(this.app, 'protocol') : undefined;
@@ -238,8 +240,8 @@ class Workbench {
   }
 
   /**
-   * Replays the current run's actions with the code in the editor, or starts a new run if `isFresh`
-   * is set. Resolves to false if the code has an error.
+   * Replays the current run's actions on the map, using the editor's code as the protocol. If
+   * `isFresh` is set, starts a new run instead. Resolves to false if the code has an error.
    */
   async run({ isFresh = false } = {}): Promise<boolean> {
     if (!(await this.check())) return false;
@@ -311,12 +313,13 @@ class Workbench {
   }
 
   /**
-   * Plays a failing run on the map, and pauses at the failure. For the CAP proof, `run` can be the
-   * twin run instead, which differs only in whether the payment was made.
+   * Plays a failing run on the map, and pauses at the failure. A failure that demonstrates the CAP
+   * proof has two runs, one with a payment and one without. Pass the twin run as `run` to play that
+   * one instead.
    */
   playFailure(failure: FailingRun & Pick<Counterexample, 'twin'>, run = failure.run): void {
-    // For the CAP proof, play until its read has finished, even if the failure is in the earlier
-    // payment.
+    // A run of the CAP proof has a read after the payment. Play until the read has finished, even
+    // if it was the payment that failed.
     const answers = failure.twin ? [...failure.requests, failure.twin.read] : [];
     const end = this.state.test?.kind === 'error' ? failure.at - BEFORE_ERROR : failure.at;
     const until = Math.max(end, ...answers.map(({ finishedAt }) => finishedAt));
@@ -380,7 +383,8 @@ class Workbench {
     else return;
     if (safetyOnly) return;
     // Do not save unedited code that came from a link, as when a teacher tests a student's
-    // solution. It would become the draft that this challenge opens, instead of the user's own.
+    // solution. Once saved, that code would open with this challenge in place of the user's own
+    // draft.
     if (this.isFromLink && this.hasUnsavedCode()) return;
     this.store.setState({ isFinished: true });
     this.save();
@@ -416,7 +420,8 @@ class Workbench {
       { ...withoutModeSwitches(base), engineRevision: ENGINE_REVISION },
       source,
     );
-    // Some settings and actions exist only under a built-in protocol.
+    // Fall back to a fresh run if the current run is invalid with the user's protocol. Some
+    // settings and actions work only with a built-in protocol.
     const run = resolveScenario(wanted).ok ? wanted : withProtocol(this.freshRun(), source);
     this.markStarted();
     player.stop();
@@ -444,8 +449,8 @@ class Workbench {
   }
 
   /**
-   * Returns true if the code is neither saved in My work nor a challenge's starter code, such as
-   * unedited code from a link or a file.
+   * Returns true if the code in the editor is not saved in My work, and is not a challenge's
+   * starter code either. An example is unedited code from a link or a file.
    */
   private hasUnsavedCode(): boolean {
     const { source, challenge } = this.state;
@@ -477,8 +482,8 @@ const testProblemOf = ({ test, source, testedSource }: WorkbenchState) =>
 export const currentCodeProblem = (state: WorkbenchState) => state.problem ?? testProblemOf(state);
 
 /**
- * Returns true if the displayed error is the same as the test's error, so that the test's failing
- * run explains it.
+ * Returns true if the error shown in the editor is the one that the last test found. The test's
+ * failing run can then be used to explain the error.
  */
 export function isTestProblem(state: WorkbenchState): boolean {
   const shown = currentCodeProblem(state);

@@ -17,7 +17,10 @@ import type { App } from '../../app/state/app.ts';
 import { CheckerWorkerSlot } from '../../app/jobs/checker-slot.ts';
 import { perApp } from '../../app/state/per-app.ts';
 
-/** The progress of reading the file and of explaining a result, each from 0 to 1. */
+/**
+ * The progress of a check, as two fractions from 0 to 1: how much of the file has been read, and
+ * for how much of the current history a valid order has been found.
+ */
 interface HistoryCheckProgress {
   readonly fractionRead: number;
   readonly fractionExplained: number;

@@ -22,8 +22,8 @@ export interface JudgedHistoryLike {
 export const isEventualModelName = (model: string): boolean => model.startsWith('eventual-');
 
 /**
- * Returns the name of the consistency property that is checked for a model. The name is never
- * translated.
+ * Returns the name of the consistency property that `model` is checked for, such as "causally
+ * consistent". The name is never translated.
  */
 function propertyOf(model: string): string {
   if (model === 'causal') return 'causally consistent';

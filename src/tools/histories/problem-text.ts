@@ -93,8 +93,8 @@ export function checkResultNotes(
 }
 
 /**
- * Describes the anomaly counts. A count of zero stale reads is reported only together with the
- * other two counts, because alone it adds nothing to the verdict.
+ * Describes the counts of stale reads, dirty reads and lost writes. "No stale reads" alone would
+ * add nothing to the verdict, so it is stated only if the other two counts are stated too.
  */
 function countSentences(words: HistoryIoMessages, { stale, dirty, lost }: AnomalyCounts): string[] {
   if (stale === undefined) return [];

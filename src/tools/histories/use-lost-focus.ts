@@ -3,8 +3,8 @@ import type { RefObject } from 'react';
 import { isFocusLost } from '../../ui/kit/focus.ts';
 
 /**
- * Returns a ref whose element takes the focus, if `wanted` is true and the focus has been lost,
- * such as when the focused control was removed.
+ * Returns a ref for an element that takes the keyboard focus when nothing else has it, as after the
+ * focused control was removed. This happens only if `wanted` is true.
  */
 export function useFocusIfLost<Place extends HTMLElement>(wanted = true): RefObject<Place | null> {
   const place = useRef<Place>(null);

@@ -1,4 +1,7 @@
-/** Chart of the share of reads that see a write, by time since the write. The table below has the same data. */
+/**
+ * Charts the fraction of reads that see a write against the time since that write. The table below
+ * the chart has the same data.
+ */
 import { useRef } from 'react';
 import type { MeasuredResult, ExperimentRow } from '../model.ts';
 import type { LaboratoryMessages } from './text/en.ts';

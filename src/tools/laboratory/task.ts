@@ -2,7 +2,10 @@ import { EXPERIMENTS, estimateRows, customExperiment, runExperiment } from '../m
 import type { CustomQuorumSystem, ExperimentSample, MeasuredResult } from '../model.ts';
 
 const REPORT_EVERY_MS = 250;
-/** Progress reports are costly. After each, wait at least this many times as long as it took to compute. */
+/**
+ * Computing a progress report is costly. After each report, the task waits at least this multiple
+ * of the time that the report took.
+ */
 const BACKOFF_FACTOR = 10;
 
 /** Yields the estimates so far from time to time, and always after the last run. */

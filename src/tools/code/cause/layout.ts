@@ -1,14 +1,14 @@
 /**
- * Helpers for the debugger of a failing run of the user's protocol. They list the run's steps in
- * time order, and find the messages that were delayed or lost. A step is one call of a handler on a
- * replica.
+ * Helpers for the debugger, which steps through a run in which the user's protocol failed. They
+ * list the run's steps in time order, and find the messages that were delayed or lost. A step is
+ * one call of a handler on a replica.
  */
 import type { Micros, Scenario } from '../../../engine/internal.ts';
 import type { CauseMessage, CauseStep, FailingRun } from '../../model.ts';
 
 /**
- * The time in flight from which a message counts as delayed. A message takes this long only if a
- * fault held it back, or if its receiver was paused.
+ * A message counts as delayed if it is in flight for at least this long. That happens only if a
+ * fault held the message back, or if its receiver was paused.
  */
 const DELAY_THRESHOLD: Micros = 100_000;
 const STOPS = ['crash', 'restart', 'pause', 'resume'] as const;
@@ -35,8 +35,8 @@ export const triggerMessageDelay = ({ at, trigger }: CauseStep): Micros | null =
     : null;
 
 /**
- * Returns the messages of a step that were never received. A message that was sent just before the
- * run's `end` is not included, because it may still be in flight.
+ * Returns the messages that a step sent and that were never received. A message that was sent just
+ * before the run's `end` is not included, because it may still be in flight.
  */
 export const lostMessagesOfStep = ({ sent }: CauseStep, end: Micros): CauseMessage[] =>
   sent.filter(({ receivedBy, sentAt }) => receivedBy === null && end - sentAt >= DELAY_THRESHOLD);

@@ -8,7 +8,10 @@ import { lostMessagesOfStep } from './layout.ts';
 
 /** How much time the diagram shows before the step. */
 const BEFORE: Micros = 320_000;
-/** How much time the diagram shows after the step, which is enough for its messages to arrive. */
+/**
+ * How much time the diagram shows after the step. This is long enough for the messages that the
+ * step sends to arrive.
+ */
 const AFTER: Micros = 80_000;
 export const STEP_DIAGRAM_SPAN = BEFORE + AFTER;
 
@@ -16,8 +19,8 @@ const hostsOf = ({ run }: FailingRun): string[] =>
   (run.scenario as Scenario).hosts.map(({ id }) => id);
 
 /**
- * Returns, for each replica, its steps and crash times up to `step`, and whether the replica is
- * down at that point.
+ * Returns each replica's situation at the time of `step`: the steps that it has run so far, the
+ * times at which it crashed, and whether it is down.
  */
 export const replicaStatesAtStep = (failing: FailingRun, step: CauseStep) =>
   hostsOf(failing).map((host, replica) => {
@@ -32,8 +35,9 @@ export const replicaStatesAtStep = (failing: FailingRun, step: CauseStep) =>
   });
 
 /**
- * Builds the space-time diagram around `step`, with one lane for each replica. The messages that
- * the step receives and sends get the kind `write`, so that the diagram highlights them.
+ * Builds the space-time diagram around `step`, with one lane for each replica. The diagram
+ * highlights messages of the kind `write`, so that kind is given to every message that the step
+ * receives or sends.
  */
 export function diagramAroundStep(failing: FailingRun, step: CauseStep): Diagram {
   const { trace } = failing;

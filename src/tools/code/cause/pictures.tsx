@@ -24,9 +24,9 @@ interface Props {
 const COLUMNS_MAX = 6;
 
 /**
- * Shows each replica's role, term, vote and Raft log after a step. Of a long log, it shows the
- * entries around `faultIndex`, the index at which a property was violated. Without that index, it
- * shows the entries around the commit index of the step's replica.
+ * Shows each replica's role, term, vote and Raft log after a step. A long log is cut down to the
+ * entries around `faultIndex`, the log index at which a Raft property was violated. If there is no
+ * `faultIndex`, the commit index of the replica that ran the step is used instead.
  */
 export function ReplicaLogsAtStep({
   text,

@@ -136,8 +136,9 @@ export function stepDetails(telling: FailureTextContext, step: CauseStep): StepS
 }
 
 /**
- * Describes a liveness failure in the run's final period without faults: which replicas were
- * connected, and what each of them was still waiting for at the end.
+ * Describes a liveness failure: the protocol made no progress during the fault-free ("calm") period
+ * at the end of the run. The sentences say which replicas were connected, and what each replica was
+ * still waiting for.
  */
 function calmSentences(
   telling: FailureTextContext,

@@ -83,8 +83,9 @@ export function ProtocolEditor({ ref, text, source, remarks, onChange, onRun }: 
     return true;
   });
   useEffect(() => {
-    // Mount the editor in a shadow root, where CodeMirror uses an adopted style sheet. Elsewhere it
-    // would add a <style> element, which the Content Security Policy blocks.
+    // Mount the editor in a shadow root, because there CodeMirror adds its styles as an adopted
+    // style sheet. Outside a shadow root it would add a <style> element, which the Content Security
+    // Policy blocks.
     const root = host.current!.shadowRoot ?? host.current!.attachShadow({ mode: 'open' });
     const created = new EditorView({
       root,

@@ -2,8 +2,8 @@ import { Prec } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 
 /**
- * For this long after Escape, Tab moves the focus out of the editor instead of indenting. Pressing
- * any other key ends this period early.
+ * After the user presses Escape, Tab moves the focus out of the editor instead of indenting. This
+ * lasts for the given time, or until another key is pressed.
  */
 const ESCAPE_MS = 60_000;
 

@@ -13,7 +13,10 @@ const isRead = (f: unknown): boolean => f === 'r' || f === 'read';
 const isShortRead = (step: unknown): step is readonly unknown[] =>
   Array.isArray(step) && step.length === 2 && isRead(step[0]);
 
-/** Expands each short read in a transaction, such as Elle's `[:r :x]`, to `[:r :x nil]`. */
+/**
+ * Adds the missing `nil` to each read in a transaction that omits its value. For example, Elle's
+ * `[:r :x]` becomes `[:r :x nil]`.
+ */
 export function expandShortReads(value: unknown): unknown {
   if (!Array.isArray(value) || !value.some(isShortRead)) return value;
   return value.map((step: unknown) => (isShortRead(step) ? [...step, null] : step));
@@ -31,8 +34,8 @@ const EMPTY: Partial<Record<RecordedModel, readonly [f: string, value: unknown]>
 };
 
 /**
- * Returns the event with its abbreviations expanded. A `nil` result becomes the data model's empty
- * value, and a transaction's short reads get their `nil`.
+ * Returns the event with its value written out in full. A `nil` result becomes the data model's
+ * empty value, and a read such as `[:r :x]` in a transaction becomes `[:r :x nil]`.
  */
 export function expandEventValue(model: RecordedModel, event: RecordedEvent): RecordedEvent {
   const { type, f, value } = event;

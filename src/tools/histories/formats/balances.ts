@@ -27,8 +27,9 @@ export function toBalanceMap(value: unknown): unknown {
 const isAnswer = ({ type, f }: RecordedEvent): boolean => type === 'ok' && f === 'read';
 
 /**
- * Returns the events with the balances of each read converted to a map. If balances are listed by
- * position, it throws for a transfer whose account is outside the list.
+ * Returns the events with each read's balances converted to a map. In a plain list of balances, an
+ * account's number is its position. For such lists, this throws if a transfer names an account that
+ * the list does not have.
  */
 export function withBalanceMaps(
   events: readonly RecordedEvent[],

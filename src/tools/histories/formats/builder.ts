@@ -104,10 +104,16 @@ export class HistoryBuilder {
   private hasKeys = false;
   private notFoundIndexes = new Set<number>();
   private timeoutIndexes: number[] = [];
-  /** The error to throw if an `invoke` event appears in a history that began with a completed transaction. */
+  /**
+   * Set if the history begins with a completed transaction, which suggests that the file records
+   * only completions. An `invoke` event would contradict that, and this is the error to throw then.
+   */
   private lateInvokeError: HistoryFileError | null = null;
   private readonly invokers = new Set<number | string>();
-  /** The error to throw if a process completes several operations, and no invocation ever follows. */
+  /**
+   * Set if a process has completed several operations without invoking any. This error is thrown if
+   * the whole history turns out to have no invocations.
+   */
   private noInvocationError: HistoryFileError | null = null;
   extent: HistoryExtent;
   private readonly processes = new Set<number | string>();
@@ -194,8 +200,9 @@ export class HistoryBuilder {
   }
 
   /**
-   * Switches to treating the input as an excerpt, in which the completions so far belong to
-   * invocations that were cut off. Throws `error` if the input must be a complete history.
+   * Switches to treating the input as an excerpt. The completions read so far are then assumed to
+   * belong to invocations from before the excerpt. Throws `error` if the input must be a complete
+   * history.
    */
   private turnIntoExcerpt(error: HistoryFileError): void {
     if (this.extent === 'whole') throw error;
@@ -217,8 +224,9 @@ export class HistoryBuilder {
   }
 
   /**
-   * Returns true if the input has only completed transactions, and their indexes are too high for
-   * the number of events, which shows that other transactions were left out.
+   * Returns true if the events' indexes show that some transactions were left out. This applies
+   * only to input that consists of completed transactions. An index that is higher than the number
+   * of events then reveals a gap.
    */
   private hasIndexGaps(): boolean {
     const indexes = this.origins.flatMap((origin) => origin?.index ?? []);
@@ -256,8 +264,9 @@ export class HistoryBuilder {
   }
 
   /**
-   * Handles times or indexes that leave the order of events in doubt. Puts the events into the most
-   * likely order, and returns the other possible orders. Returns undefined if there is no doubt.
+   * Handles a file whose times or indexes do not determine the order of its events. Puts the events
+   * into the most likely order, and returns the other possible orders. Returns undefined if the
+   * order is certain.
    */
   private otherOrders({ hasTies }: RecordedOrder): BuiltHistory['disorder'] {
     if (hasTies && !this.lateInvokeError) {
@@ -375,9 +384,9 @@ export class HistoryBuilder {
     const isUntimed = this.lateInvokeError !== null;
     if (this.lateInvokeError && !isTransactional(model)) throw this.lateInvokeError;
     if (isUntimed) this.warnings.add('no-invocations', null);
-    // A first index above 1 suggests an excerpt. An index of 1 does not, because some tools count
-    // from 1. If the file gives the initial state, the history is taken to start here, whatever its
-    // first index.
+    // A first index above 1 suggests that the history is an excerpt. An index of 1 does not,
+    // because some tools count from 1. A history whose file gives the initial state is taken to be
+    // complete at the start, whatever its first index.
     const firstIndex = (order.events[0] && eventIndexField(order.events[0].raw)) ?? 0;
     const startsLate = firstIndex > 1 && init === undefined;
     let excerpt = this.completeExcerpt(startsLate, model);
@@ -416,8 +425,9 @@ export class HistoryBuilder {
       ...(stamps.some((stamp) => stamp && stamp.time !== null) && {
         timing: { stamps, faults: this.nemesis.spans },
       }),
-      // Drop the warning about numbered operations if the model is named, because the model
-      // confirms what the numbers mean.
+      // Some files identify operations by number, which normally causes a warning. Drop that
+      // warning if the data model was named explicitly, because the model confirms what the numbers
+      // mean.
       warnings: this.warnings.all.filter(({ kind }) => !named || kind !== 'numbered-operations'),
     };
   }

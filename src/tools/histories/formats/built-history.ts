@@ -27,8 +27,8 @@ export interface BuiltHistory {
   readonly compatibleModels: readonly RecordedModel[];
   readonly declaresModel: boolean;
   /**
-   * The positions of the `fail` events of writes whose error, such as a timeout, means that they
-   * may have taken effect.
+   * The positions of the `fail` events that are doubtful. Each belongs to a write that failed with
+   * an error such as a timeout, and so may have taken effect after all.
    */
   readonly timeoutIndexes: readonly number[];
   /**

@@ -42,8 +42,9 @@ const isAddition = ({ f, value }: RecordedEvent): boolean =>
   ADDITIONS.includes(f) || (isTransaction(value) && value.some(([step]) => step === 'append'));
 
 /**
- * If the history has a violation, returns a warning for each value that was rejected as an initial
- * value, since that rejection may be the cause.
+ * Returns a warning for each value that was considered as a key's initial value and rejected. A
+ * wrong rejection could cause a false violation, so the warnings are given only if the verdict is
+ * `violated`.
  */
 export function initialValueWarnings(
   candidates: readonly InitialValueCandidates[],
@@ -59,9 +60,9 @@ export function initialValueWarnings(
 }
 
 /**
- * Returns a warning about a write that timed out but is recorded as failed. If the violation is a
- * read of a failed write, the warning is about that write. Otherwise it is about the first such
- * write.
+ * Returns a warning about a write that is recorded as failed, although it only timed out and may
+ * have taken effect. If the violation is that a read saw a failed write, only that write can get
+ * the warning. Otherwise the first timed-out write gets it.
  */
 export function timeoutWarnings(
   timeouts: readonly number[],
@@ -131,9 +132,9 @@ const MAY_HIDE_VIOLATION: Readonly<Record<HistoryWarningKind, boolean | 'unless-
   unchecked: true,
   behind: true,
   'not-registers': true,
-  // A history without results or reads is trivially linearizable, but it may have been parsed
-  // wrongly. That risk does not exist if the file names its model, because such a file is in this
-  // app's own format.
+  // A history that has no results, or no reads, is trivially linearizable. It may look that way
+  // only because it was parsed wrongly, so it must not pass. The exception is a file that declares
+  // its data model, because such a file is in this app's own format.
   'no-answers': 'unless-declared',
   'no-reads': 'unless-declared',
   // These cannot hide a violation, because the history is checked under every possible
@@ -141,8 +142,8 @@ const MAY_HIDE_VIOLATION: Readonly<Record<HistoryWarningKind, boolean | 'unless-
   'unread-status': false,
   'out-of-order': false,
   'tied-times': false,
-  // This cannot hide a violation, because without invocations only a model that ignores real time
-  // can pass.
+  // Missing invocations cannot hide a violation. A history that lacks them can pass only under a
+  // consistency model that ignores real time, and such a model does not need them.
   'no-invocations': false,
   // These warnings are issued only when a violation has already been found.
   'initial-rejected': false,

@@ -172,9 +172,9 @@ function withCounts(record: HistoryRecord, judged: JudgedHistory): JudgedRecord 
 }
 
 /**
- * Checks an excerpt again, using only the keys whose writes are in the excerpt. Returns the result
- * if it is a violation, and null otherwise. This way, a key with missing writes cannot hide a
- * violation on another key.
+ * Checks an excerpt again, but only on the keys whose writes the excerpt contains. Otherwise one
+ * key with missing writes would make the whole verdict unknown, and hide a real violation on
+ * another key. Returns the result if it is a violation, and null otherwise.
  */
 function violationOnShownKey(
   record: HistoryRecord,
@@ -194,8 +194,9 @@ const bareVerdict = (record: ParsedHistoryRecord, options: HistoryCheckOptions) 
   recordVerdict(judgeAsRead(record, { ...options, explained: false }));
 
 /**
- * Returns the reason why a verdict may reflect how the file was interpreted instead of how the
- * system behaved, or null if the verdict can be trusted.
+ * Returns a reason to doubt a verdict, or null if the verdict can be trusted. A verdict is doubtful
+ * if it may come from a wrong interpretation of the file, and not from the tested system's
+ * behaviour.
  */
 function doubtAbout(
   record: HistoryRecord,

@@ -131,9 +131,9 @@ export class EdnHistoryParser implements HistoryParser {
   }
 
   /**
-   * Processes the comments before `line`. A comment may mark omitted lines. It may also be the
-   * metadata header of a file's only history, which can appear anywhere if the file's lines were
-   * sorted or reversed.
+   * Processes the comments before `line`. A comment may mark omitted lines, or it may hold the
+   * history's metadata. If a file has only one history, the metadata is accepted on any line,
+   * because the file's lines may have been sorted or reversed.
    */
   private readComments(current: OpenHistory, line: number): void {
     if (this.text.comments.length === 0) return;

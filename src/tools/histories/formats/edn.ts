@@ -73,13 +73,14 @@ export class EdnParser {
   private line: number;
   private linesCountedTo = 0;
   /**
-   * After an incomplete value, parsing waits until the buffer is this long. Doubles on each retry, to avoid quadratic
-   * work.
+   * When the buffer ends inside a value, parsing is retried only once the buffer has reached this
+   * length. The length doubles on each retry, to avoid quadratic work.
    */
   private retryAtLength = 0;
   /**
-   * A stack of the items of all open lists, valid up to `itemCount`. Sharing one buffer avoids
-   * growing a new array for each list, of which there can be a million.
+   * The items of all lists that are still being parsed, as one stack. Only the first `itemCount`
+   * entries are valid. A file can have a million lists, and sharing one buffer avoids growing a new
+   * array for each of them.
    */
   private readonly items: Edn[] = [];
   private itemCount = 0;
@@ -260,9 +261,9 @@ export class EdnParser {
   }
 
   /**
-   * Parses consecutive plain integers. This is a fast path, because they make up most of a history
-   * of lists. It stops before any other token, before an integer of over 15 digits, and before an
-   * integer that may continue in the next chunk of input.
+   * Parses consecutive plain integers. This is a fast path for histories whose values are lists,
+   * which consist mostly of integers. It stops at any other token, at an integer of over 15 digits,
+   * and at an integer that may continue in the next chunk of input.
    */
   private readIntegers(): void {
     const { text, items } = this;
@@ -446,13 +447,15 @@ export class ExactFormParser {
   private isSet = false;
 
   /**
-   * Returns the exact form of the event in `source`, or undefined if it is not needed or would be
-   * no different. `source` must be valid EDN, and `value` must be that event's value.
+   * Returns the exact form of an event, or undefined if that form is not needed or would add
+   * nothing. `source` is the event's text, which must be valid EDN. `f` and `value` are the event's
+   * already parsed operation name and value.
    */
   of(f: unknown, value: unknown, source: string): Edn | undefined {
     this.isSet ||= f === 'add' || f === 'broadcast';
-    // For a set's read, look at the elements instead of the whole value. Only the elements are
-    // compared, and these reads are most of the history, so this avoids parsing them twice.
+    // When a set is read, the checker compares only its elements, so only they can need an exact
+    // form. Looking at the elements alone avoids a second parse of most such reads, which make up
+    // most of the history.
     const parts: readonly unknown[] =
       this.isSet && f === 'read' && Array.isArray(value) ? value : [value];
     const areNumbers = parts.every((part) => typeof part === 'number');

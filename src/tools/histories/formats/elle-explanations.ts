@@ -20,9 +20,9 @@ interface Quoted {
 }
 
 /**
- * Groups the quoted transactions by anomaly. Each anomaly restarts the numbering, so a repeated
- * name starts a new group. Each group is a separate history, because two anomalies may come from
- * different test runs.
+ * Groups the quoted transactions by anomaly. Elle numbers the transactions of each anomaly afresh,
+ * so a repeated name such as `T1` starts a new group. Each group is a separate history, because two
+ * anomalies may come from different test runs.
  */
 function anomaliesIn(text: string): Quoted[][] {
   const matches = [...text.matchAll(QUOTED_TRANSACTION)];
@@ -49,8 +49,9 @@ function recordOf(anomaly: readonly Quoted[], options: HistoryReadOptions): Pars
     const events = anomaly.map(({ text, line }) =>
       ednToRawEvent(parseEdnValue(text, line).value, line),
     );
-    // Elle lists transactions in the order of the cycle, not of time. Without indexes, the order
-    // within a process is unknown, so each transaction gets its own process.
+    // Elle lists transactions in the order of their dependency cycle, which need not be the order
+    // in time. If they have no indexes, the order within a process is unknown, so give each
+    // transaction its own process.
     const isOrdered = events.every(({ otherFields }) => typeof otherFields?.['index'] === 'number');
     for (const [at, { name, line }] of anomaly.entries()) {
       const event = events[at]!;

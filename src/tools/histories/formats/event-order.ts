@@ -1,10 +1,11 @@
 /**
- * Finds the possible orders of a history's events when the file's times or indexes have ties, or
- * contradict the order of the lines or each other. The caller checks every possible order, and
- * trusts a verdict only if they agree.
+ * Finds the possible orders of a history's events when the file leaves the order in doubt. That
+ * happens if times or indexes are tied, or if the times, the indexes and the order of the lines
+ * disagree. The caller checks the history in each order, and trusts the verdict only if it is
+ * always the same.
  *
- * A "stamp" here is an event's time or index. Every order that this module returns keeps each
- * client's own events in their order in the file.
+ * A "stamp" here is an event's time or index. This module never reorders two events of the same
+ * client.
  */
 import type { RecordedEvent } from '../../../engine/internal.ts';
 import { findBackwardStamp } from './recorded-order.ts';
@@ -17,7 +18,10 @@ export interface EventOrderConflict {
   readonly field: 'time' | 'index';
   /** The position of the first event whose stamp is lower than that of an earlier event. */
   readonly at: number;
-  /** True if no time is out of place by more than a thousandth of the history's length. */
+  /**
+   * True if the conflict is only jitter: no event's time is too early by more than a thousandth of
+   * the history's duration.
+   */
   readonly isSlight: boolean;
   /**
    * The events' positions, sorted by stamp in two ways. Among equal stamps, `concurrent` puts
@@ -60,9 +64,9 @@ export interface SeparateClients {
 }
 
 /**
- * Splits a process number into several clients wherever an invocation's time is earlier than that
- * process's previous invocation. This happens when concatenated logs each number their processes
- * from 0. Returns undefined if no process needs splitting.
+ * Detects different clients that share a process number, as happens when concatenated logs each
+ * number their processes from 0. A new client starts wherever an invocation has an earlier time
+ * than the previous invocation of the same process. Returns undefined if no number is shared.
  */
 export function separateClients(
   events: readonly RecordedEvent[],
@@ -87,9 +91,9 @@ export function separateClients(
 }
 
 /**
- * Returns the conflict between the order of the lines and the events' times or indexes. Returns
- * null if there is none, or if the indexes are in order and the times only jitter slightly, as
- * Jepsen's do.
+ * Returns the conflict between the order of the lines and the events' times or indexes, or null if
+ * there is none. Slight jitter in the times, which Jepsen's histories have, is not a conflict as
+ * long as the indexes are in order.
  */
 export function findOrderConflict(
   events: readonly RecordedEvent[],
@@ -101,8 +105,9 @@ export function findOrderConflict(
   const isIndexed = !byIndex && indexes.some((index) => index !== null);
   if (byTime?.isSlight && isIndexed) return null;
   if (byTime) return { field: 'time', ...byTime, orders: eventOrdersByStamp(events, times) };
-  // Ignore backward indexes if the events have times, which are in order here, and the indexes
-  // repeat. Such indexes just restart for each client.
+  // At this point the times, if there are any, are in order. If the events have times and some
+  // indexes repeat, then each client counts its own indexes, and a decreasing index is not a
+  // conflict.
   const given = indexes.filter((index) => index !== null);
   const isTimed = times.some((time) => time !== null);
   if (!byIndex || (isTimed && new Set(given).size < given.length)) return null;
@@ -120,10 +125,11 @@ export function findOrderConflict(
 const MAX_LOGS = 8;
 
 /**
- * Splits the events into concatenated logs, starting a new log wherever the index decreases, and
- * returns the event positions of the longest logs. Returns undefined if the indexes do determine
- * how the logs interleave. They do not if two processes share an index, or if a process's own
- * indexes decrease.
+ * Splits a file that consists of several concatenated logs. A new log starts wherever the index
+ * decreases. Returns the event positions of each log, for at most `MAX_LOGS` of the longest logs.
+ *
+ * Splitting is needed only if the indexes do not show how the logs interleave: either two processes
+ * use the same index, or one process's indexes decrease. Otherwise this returns undefined.
  */
 export function splitConcatenatedLogs(events: readonly RecordedEvent[], indexes: Stamps) {
   const logs: number[][] = [];
@@ -147,9 +153,9 @@ export function splitConcatenatedLogs(events: readonly RecordedEvent[], indexes:
 }
 
 /**
- * Returns a history with one log's operations in their order, and all other operations as pending.
- * A pending operation may take effect at any time or never, so a violation in this history is real
- * however the logs interleave.
+ * Returns a history in which one log's operations keep their order, and the operations of all other
+ * logs are pending. A pending operation may take effect at any time or never. So a violation in
+ * this history is real, no matter how the logs interleave.
  */
 export function withOtherLogsPending(
   events: readonly RecordedEvent[],

@@ -11,11 +11,12 @@ import { expandShortReads } from './answers.ts';
 import { isTransaction } from '../../../formats/history/transaction-steps.ts';
 
 /**
- * Returns a synthetic write transaction, with an unknown outcome, for each value that the excerpt
- * reads but never writes. Each comes with the position of the event that read the value.
+ * Makes up a write transaction for each value that the excerpt reads but never writes. Each made-up
+ * write has an unknown outcome, and is returned with the position of the event that read its value.
  *
- * `startsLate` means that a high first index is the only evidence of an excerpt. In that case, a
- * key that is read as empty has its whole history here, and gets no synthetic writes.
+ * `startsLate` is true if the only sign of an excerpt is that its first index is high. In that
+ * case, a key that is read as empty is assumed to have no earlier writes, and none are made up for
+ * it.
  */
 export function synthesizeOutsideWrites(events: readonly RecordedEvent[], startsLate: boolean) {
   const stepsOf = ({ value }: RecordedEvent) => {
@@ -51,9 +52,9 @@ export function synthesizeOutsideWrites(events: readonly RecordedEvent[], starts
 }
 
 /**
- * Reorders `positions` so that each synthetic invocation in `added` comes as early as possible: at
- * the start, or right after its process's previous completion. In the input, each such invocation
- * is directly before its completion.
+ * Moves the synthetic invocations in `added` as early as possible within `positions`. Each goes
+ * right after its process's previous completion, or to the start if there is none. In the input,
+ * each synthetic invocation is directly before its own completion.
  */
 export function withEarliestInvocations(
   events: readonly RecordedEvent[],
@@ -73,9 +74,10 @@ export function withEarliestInvocations(
 const REGISTERS = ['register', 'cas-register', 'cas-jepsen', 'cas-strict'];
 
 /**
- * Returns true if an excerpt of registers accounts for every value that it reads: either the
- * excerpt writes the value, or the value is the key's only unwritten value, and so can be its
- * initial value. Returns false for other data models, whose state an excerpt does not reveal.
+ * Returns true if an excerpt of a register history explains every value that it reads. A value is
+ * explained if the excerpt writes it. Each key may also have one value that is never written, since
+ * that can be its initial value. Returns false for other data models, because an excerpt does not
+ * reveal their state.
  */
 export function explainsAllReadValues(model: string, events: readonly RecordedEvent[]): boolean {
   const nameOf = ({ key }: RecordedEvent, value: unknown): string => JSON.stringify([key, value]);
@@ -98,8 +100,9 @@ export function explainsAllReadValues(model: string, events: readonly RecordedEv
 }
 
 /**
- * Keeps only the keys whose read values the excerpt accounts for, by turning all operations on
- * other keys into failures. Registers are independent, so the remaining keys can be checked alone.
+ * Restricts an excerpt to the keys for which `explainsAllReadValues` holds. Operations on other
+ * keys are turned into failures, which the checker ignores. Registers are independent, so the
+ * remaining keys can be checked alone.
  */
 export function withExplainedKeysOnly(
   model: string,
@@ -117,8 +120,8 @@ const isEmpty = (value: unknown): boolean =>
   value === null || value === '' || (Array.isArray(value) && value.length === 0);
 
 /**
- * Returns true if the reads of one key return values that none of its events writes. A register may
- * have one such value, because that can be its initial value.
+ * Given the events of one key, returns true if its reads return values that no event writes. A
+ * register is allowed one such value, because that can be its initial value.
  */
 function hasUnwritten(model: string, events: readonly RecordedEvent[]): boolean {
   const answers = events.filter(

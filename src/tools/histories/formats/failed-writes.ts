@@ -1,6 +1,6 @@
 /**
- * Improves the explanation of a violation when an operation read an unexplained value, by tracing
- * that value to a write that is recorded as failed.
+ * Improves the explanation of a violation in which an operation read a value that no successful
+ * write stored. It looks for a failed write of that value.
  */
 import { initialValueFor } from '../../../engine/internal.ts';
 import type { RecordedOperation } from '../../../engine/internal.ts';

@@ -1,6 +1,7 @@
 /**
- * Adds to each operation in an explanation its event numbers and times in the file. The checker's
- * own positions can differ from these, because events may have been reordered or added.
+ * Annotates the operations in a violation's explanation with their event numbers and times, as the
+ * file gives them. The positions that the checker reports can differ from the file's, because
+ * events may have been reordered or added.
  */
 import type { BuiltHistory } from './built-history.ts';
 import type { Explanation } from '../../../formats/history/explain.ts';

@@ -21,9 +21,10 @@ function readsBeforeTransfers(events: readonly RecordedEvent[]): boolean {
 /**
  * Returns true if the history passes only because its initial state `init` was guessed.
  *
- * An initial state that was chosen to fit the reads explains any first read, even a corrupt one. So
- * a pass counts only if the history also holds when all keys start as nil, or all start with the
- * same 0 or empty value. `holdsFrom` checks the history from a given initial state.
+ * The guess is chosen to fit the reads, so it explains any first read, even a corrupt one. A pass
+ * therefore counts only if the history also passes from a usual initial state, in which all keys
+ * are nil, all are 0, or all have the same empty value. `holdsFrom` checks the history from a given
+ * initial state.
  */
 export function dependsOnGuessedInitialState(
   { history: { model, events }, initialCandidates }: BuiltHistory,
@@ -39,8 +40,8 @@ export function dependsOnGuessedInitialState(
   const values = isTable && isMap(init) ? Object.values(init) : [init];
   const guessed = new Set(values.map((value) => JSON.stringify(value)));
   const usual = [...guessed].filter((value) => USUAL_STARTS.has(value));
-  // The initial state of a `multi-register` omits the keys that start as nil. So even if it has
-  // only one value, not all keys need share that value.
+  // The initial state of a `multi-register` omits the keys that start as nil. So a single value in
+  // that state does not mean that all keys start with the same value.
   const isShared = guessed.size === 1 && usual.length === 1 && model !== 'multi-register';
   if (guessed.size === 0 || isShared) return false;
   const startWith = (value: unknown): unknown =>
@@ -51,8 +52,9 @@ export function dependsOnGuessedInitialState(
 }
 
 /**
- * Returns true if the file identifies operations by number, and they have fields that the assumed
- * operations lack. The numbers then probably mean something else.
+ * Returns true if the parser has probably guessed the operations wrongly. Some files identify
+ * operations by number, and the parser assumes a meaning for each number. That assumption is
+ * doubtful if an operation has fields that do not fit its assumed meaning.
  */
 export const hasGuessedOperations = ({ compatibleModels, warnings }: BuiltHistory): boolean =>
   // `compatibleModels` is empty if the user named the model, which confirms the meaning of the

@@ -1,11 +1,13 @@
 /**
  * Infers the initial state of a history whose file does not give one.
  *
- * Most data models start empty. For a register, the candidates are nil and the values that were
- * read before any write completed. A value is rejected if there is evidence of a bug behind it,
- * because treating it as the initial value would hide that bug: if it seems to have leaked from
- * another key, or if only failed writes tried to store it. A bank's balances are found by undoing
- * the transfers before its first read.
+ * Most data models start empty. A bank's balances are found by undoing the transfers before its
+ * first read. For a register, the candidates are nil and the values that were read before any write
+ * completed.
+ *
+ * A candidate is rejected if it seems to have leaked from another key, or if only failed writes
+ * tried to store it. Both are signs of a bug, and accepting the value as the initial one would hide
+ * that bug.
  */
 
 import { groupByKey, operationsOf } from '../../../engine/internal.ts';
@@ -59,8 +61,9 @@ export function inferInitialCandidates(
     if (!origins.wasWritten(key, null)) {
       const isJepsen = model === 'cas-jepsen';
       if (absent.has(key) || (!isJepsen && answers.some(isNil))) return { key, values: [null] };
-      // If the first read returned nil, assume that the register started empty. Skip this if Jepsen's register model
-      // was explicitly specified, because there a nil read means "result unknown".
+      // In Jepsen's register model, a read of nil can also mean "result unknown". If that model was
+      // only inferred, take a first read of nil literally, and assume that the register started
+      // empty. If the model was named explicitly, assume nothing.
       if (isJepsen && !isNamed && answers.slice(0, 1).some(isNil)) {
         const unwritten = candidates.filter((value) => origins.wasReadBeforeWritten(key, value));
         return { key, values: [null], rejectedValues: unwritten.map((value) => ({ key, value })) };
@@ -225,8 +228,8 @@ function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
 type Steps = readonly (readonly [f: string, key: string | number, value: unknown])[];
 
 /**
- * Infers the initial value of each register in a transactional history, as the first value that was
- * read from it before being written to it.
+ * Infers the initial value of each register in a history of transactions. The initial value is the
+ * first value that a read returned before that value had been written to the register.
  */
 function firstTable(events: readonly RecordedEvent[]): InitialValueCandidates {
   const origins = new ValueOrigins();
@@ -261,8 +264,9 @@ interface Transfer {
 }
 
 /**
- * Guesses the initial balances by undoing the transfers made before the first read. Concurrent transfers may or may not
- * count, so there are several guesses. Returns [null] if there would be too many.
+ * Guesses the initial balances by undoing the transfers made before the first read. A transfer that
+ * overlaps that read may or may not have taken effect, so there are several guesses. Returns [null]
+ * if there would be too many.
  */
 function firstBalances(events: readonly RecordedEvent[]): readonly unknown[] {
   const at = events.findIndex(({ type, f }) => type === 'ok' && f === 'read');

@@ -52,7 +52,10 @@ export class JsonHistoryParser implements HistoryParser {
   /** True if the lines are the items of one JSON array that could not be parsed as a whole. */
   private isInsideArray = false;
   private readonly operations = new PorcupineHistoryCollector(this.singleEventBuilder);
-  /** The first parse error. If the file has one event per line, an event may be missing, so its history is rejected. */
+  /**
+   * The first parse error. In a file with one event per line, such an error may mean a lost event,
+   * so the whole history is rejected.
+   */
   private firstError: ParsedHistoryRecord | null = null;
 
   constructor(options: HistoryReadOptions) {
@@ -167,8 +170,8 @@ export class JsonHistoryParser implements HistoryParser {
         items === value && !isEvent(value) && !items.some(isEvent) && items.some(isHistory);
       const isSpread = items === value && text!.includes('\n');
       const spans = isSpread || holdsHistories ? findJsonSpans(text!, 1, line) : [];
-      // A number or string among the items has no span, because spans cover only lists and objects.
-      // Such a list is rejected below.
+      // There are fewer spans than items if an item is a number or a string, because only lists and
+      // objects have spans. A list with such an item is rejected below.
       const hasSpans = spans.length > 0 && spans.length === items.length;
       const lineOf = (nth: number): number => (hasSpans ? spans[nth]!.line : line);
       if (items.length > 0 && items.every(isPorcupineItem)) {

@@ -85,8 +85,8 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
       readonly violationEvent?: number;
       readonly divergenceKind?: DivergenceKind;
       /**
-       * For a set or counter history not shown to be linearizable: the eventual consistency model that it satisfies
-       * instead. Otherwise null.
+       * The eventual consistency model that the history satisfies. It is set only for a history of
+       * a set or counter that was not shown to be linearizable, and is otherwise null.
        */
       readonly satisfiedEventualModel: RecordedModel | null;
       /**
@@ -97,8 +97,8 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
       /** The number of duplicate events that were dropped. Absent if there were none. */
       readonly duplicates?: number;
       /**
-       * The event fields that were not understood. Present only if the history would otherwise have
-       * passed.
+       * The event fields that the parser did not understand. Present only if these fields are what
+       * kept the history from passing.
        */
       readonly unreadFields?: readonly string[];
       readonly warnings: readonly HistoryWarning[];

@@ -14,8 +14,8 @@ export function historyTimelineLanes(
 ): LaneChart | null {
   if (record.kind !== 'history' || judged.kind !== 'history' || !record.timing) return null;
   const { verdict, firstBad } = judged.judgement;
-  // Mark anomalies only if the history was parsed without doubt, because the marks depend on the
-  // order of its events.
+  // Mark anomalies on the chart only if the history is complete and was parsed unambiguously,
+  // because the marks depend on the order of the events.
   const isTrusted =
     !record.excerpt &&
     (verdict !== 'unknown' || judged.counts !== undefined || judged.unknownBecause === 'nil-reads');

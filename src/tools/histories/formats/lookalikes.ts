@@ -47,8 +47,8 @@ const inEach =
   };
 
 /**
- * Returns a function that applies `replace` to each part of an operation's value that the checker
- * for `model` compares. `f` is the operation's name.
+ * Returns a function that transforms the value of an operation named `f`. The function applies
+ * `replace` only to the parts of the value that the checker for `model` compares.
  */
 function inOperation(model: RecordedModel, f: string, replace: Replace): Replace {
   if (f === 'txn')
@@ -64,8 +64,8 @@ function inOperation(model: RecordedModel, f: string, replace: Replace): Replace
 }
 
 /**
- * The data models that need no such treatment. They either hold only numbers or strings, whatever
- * the notation, or are not checked at all.
+ * The data models in which two different EDN values cannot be confused. Each of them either holds
+ * only numbers, holds only strings, or does not have its values checked.
  */
 const WITHOUT_LOOKALIKES: readonly RecordedModel[] = [
   'bank',
@@ -78,8 +78,9 @@ const WITHOUT_LOOKALIKES: readonly RecordedModel[] = [
 ];
 
 /**
- * Returns the events with EDN text in place of each value that would wrongly equal another value in
- * JSON. `exact` holds the same events, with their values in exact form.
+ * Finds the values that differ in EDN but would be equal in JSON, and replaces them with EDN text
+ * to keep them apart. Returns the resulting events. `exact` holds the same events, with their
+ * values in exact form.
  */
 export function disambiguateEdnValues(
   model: RecordedModel,

@@ -120,8 +120,9 @@ const FITS: Readonly<Record<ValueShape, (value: unknown) => boolean>> = {
 const isListOrNull = (value: unknown): boolean => value === null || Array.isArray(value);
 
 /**
- * Returns null if an event fits the data model. Otherwise returns the `expected` shape of the event's value, which is
- * null if the model has no such operation.
+ * Returns null if an event fits the data model. Otherwise returns an object whose `expected` is the
+ * shape that the event's value should have. `expected` is null if the model does not have the
+ * event's operation.
  */
 export function findModelMismatch(
   model: RecordedModel,
@@ -178,9 +179,10 @@ const REGISTER_NAMES: Readonly<Record<string, string>> = {
  * Converts `get` and `put` operations to a register's `read` and `write`, and returns the events
  * with their model.
  *
- * It does so if `named` is a register model, or if the events do not fit the `kv-append` model,
- * which allows only string values and has no `cas`. Otherwise, or if the events have operations
- * that a register lacks, it returns null.
+ * If the model is `named`, the conversion happens only if that is a register model. Otherwise it
+ * happens only if the events do not fit the `kv-append` model, which allows only string values and
+ * has no `cas`. Returns null if there is no conversion, or if the events have operations that a
+ * register lacks.
  */
 export function convertToRegisterEvents(
   events: readonly RecordedEvent[],
@@ -225,8 +227,8 @@ export function inferModel(events: readonly RecordedEvent[], origin: HistoryForm
   if (used.has('broadcast')) return 'eventual-set';
   const answers = events.filter(({ type, f }) => type === 'ok' && f === 'read');
   if (used.has('add')) return answers.some(({ value }) => isNumber(value)) ? 'counter' : 'set';
-  // Infer a bank from reads of balances only if nothing is written. A history with writes is a
-  // register's, whatever its values look like.
+  // A read that looks like a map of balances implies a bank only if the history has no writes. With
+  // writes, the history is that of a register, whatever its values look like.
   const isOnlyRead = !used.has('write') && !used.has('cas') && answers.length > 0;
   if (isOnlyRead && answers.every(({ value }) => FITS.balances(value))) return 'bank';
   if (origin === 'log') return 'cas-strict';

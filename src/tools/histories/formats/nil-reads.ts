@@ -19,8 +19,9 @@ const readsNil = ({ type, f, value }: RecordedEvent): boolean =>
     : f === 'read' && value === null);
 
 /**
- * Returns the history with the stricter model in which nil is an ordinary value. Returns null if
- * the history never reads nil, if its model was named, or if there is no stricter model.
+ * Returns the history with a stricter data model, in which a read of nil matches only nil. Returns
+ * null if the history never reads nil, if its model was named explicitly, or if there is no
+ * stricter model.
  */
 export function withLiteralNil({
   history,

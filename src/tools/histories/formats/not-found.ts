@@ -15,8 +15,9 @@ export function keysReportedNotFound(
 ): ReadonlySet<string | null> {
   const absent = new Set<string | null>();
   if (notFoundIndexes.size === 0) return absent;
-  // `existing` maps each key known to exist to the evidence: a write or a read. `before` records, per process,
-  // whether its operation's key was already known to exist at invocation.
+  // `existing` has the keys that are known to exist, each with the kind of operation that showed
+  // it. `before` has an entry for each process: the value that `existing` had for the key when the
+  // process invoked its current operation.
   const existing = new Map<string | null, 'write' | 'read'>();
   const before = new Map<number | string, 'write' | 'read' | undefined>();
   events.forEach(({ process, type, f, key, value }, at) => {

@@ -8,8 +8,9 @@ import { HistoryFileReader } from './reader.ts';
 
 interface OffenceStep {
   /**
-   * What the request did: an add was `confirmed` or `unconfirmed`, a read `shows` or `lacks` the
-   * number, or the `final` read lacks it.
+   * The request's part in the anomaly. For an addition of the number, it is `confirmed` or
+   * `unconfirmed`. For a read, it is `shows` or `lacks`, depending on whether the result has the
+   * number. `final` is the history's final read, which lacks the number.
    */
   readonly act: 'confirmed' | 'unconfirmed' | 'shows' | 'lacks' | 'final';
   readonly side: string | null;
@@ -30,8 +31,8 @@ const membersOf = ({ answered }: Operation) => answered as readonly unknown[];
 const lacks = (read: Operation, value: unknown): boolean => !membersOf(read).includes(value);
 
 /**
- * Returns an example of the most serious anomaly. In order, these are a lost write, a dirty read, a
- * stale read, and a read that lacks a number that an earlier read returned.
+ * Returns an example of the most serious anomaly. From most to least serious, the anomalies are a
+ * lost write, a dirty read, a stale read, and a number that disappears between two reads.
  */
 function worstIn({ operations, marked }: Marks): Found | null {
   const reads = operations.filter(({ f, type }) => f === 'read' && type === 'ok');

@@ -21,8 +21,8 @@ const WORDS = new RegExp(
   'i',
 );
 /**
- * Matches marks such as "20 lines removed". Logs also use these verbs for nodes and links, so the
- * line may not contain any other noun.
+ * Matches marks such as "20 lines removed". An ordinary log message can use the same verbs, as in
+ * "node removed", so only the nouns in `SUBJECT` are accepted.
  */
 const COMMON_WORDS = new RegExp(
   String.raw`^${SUBJECT}(?:removed|deleted|cut|left out)(?: here| for brevity| [\d,]+ lines)?[ .…]*$`,

@@ -1,7 +1,8 @@
 /**
- * Parses the user-defined `Input` and `Output` of an operation in a history from Porcupine, the Go
- * linearizability checker. It supports the structs of Porcupine's key-value example and of MIT
- * 6.5840's labs, and warns about any other fields.
+ * Parses the `Input` and `Output` fields of an operation in a history from Porcupine, the Go
+ * linearizability checker. Porcupine lets each user define these structs. This file supports the
+ * structs from Porcupine's key-value example and from the labs of the course MIT 6.5840, and warns
+ * about any other fields.
  */
 import { HistoryFileError, inputExcerpt, wrongTypeError } from './problem.ts';
 import { parseHttpStatus, isErrorText, parseStatusWord } from './status.ts';
@@ -105,8 +106,9 @@ export interface PorcupineResponse {
   readonly value: unknown;
   readonly version: number | undefined;
   /**
-   * The status to try as well if the status text was not recognised. Such a text may mean a
-   * timeout, but it may also mean that the server replied with this status.
+   * A second interpretation of a status text that was not recognised. Such a text is normally
+   * treated as a timeout. It could also be a real reply from the server, so the history is checked
+   * with this status too.
    */
   readonly alternativeStatus?: OperationStatus;
   /** Set if the status is `unknown` only because its text is not recognised. */
@@ -145,8 +147,8 @@ function parseStatusField(name: string, value: unknown, reads: boolean): readonl
   const isErrorField = name === 'err' || name === 'error';
   const isBoolean = typeof value === 'boolean';
   const understood = (): OperationStatus | null => {
-    // The status is unclear for `ok: false` on a read ("not found" or "no reply"?), and for any `found` field on a
-    // write.
+    // Two cases are ambiguous. On a read, `ok: false` can mean "not found" or "no reply". On a
+    // write, a `found` field has no clear meaning.
     if (reads ? flag[1] === 'fail' && value === false : flag[1] === 'absent') return null;
     if (isBoolean) return flag[value ? 0 : 1];
     if (isErrorField && value === 0) return 'ok';

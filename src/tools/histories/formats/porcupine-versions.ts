@@ -34,8 +34,9 @@ export function translateToCompareAndSet(
       .filter(({ answer }) => answer.status === status)
       .map(({ request: { key, value, version = 0 } }) => [key, version + 1, value ?? ''] as const);
   const seen = gets.map(({ request, answer }) => [request.key, answer.version, answer.value ?? '']);
-  // Maps each (key, version number) to its value. The value comes from an acknowledged put if there is one, else from a
-  // read, else from the first put whose outcome is unknown.
+  // The value that each version of each key holds. It is taken from an acknowledged put if there is
+  // one. Failing that, it is taken from a read, and then from the first put with an unknown
+  // outcome.
   const values = new Map<string, unknown>();
   for (const [key, version, value] of [...made('ok'), ...seen, ...made('unknown')]) {
     if (!values.has(nameOf(key, version))) values.set(nameOf(key, version), value);

@@ -188,8 +188,9 @@ export class PorcupineHistoryCollector {
   }
 
   /**
-   * Returns alternative interpretations of the history. Unrecognized statuses normally count as
-   * timeouts. In one copy they count as replies, and in another as failures.
+   * Returns two other interpretations of a history that has unrecognized statuses. Such statuses
+   * normally count as timeouts. One interpretation treats them as replies, and the other as
+   * failures.
    */
   otherReadings(): PorcupineHistoryCollector[] {
     const meanings = [
@@ -238,7 +239,10 @@ function asWritten({
 
 /** Splits a client's overlapping operations into processes that each run one operation at a time. */
 class ProcessAssigner {
-  /** Per client: how many processes it has been split into, and when each one's last operation ends. */
+  /**
+   * For each client, the number of processes that it has been split into, and the time at which
+   * each process finishes its last operation.
+   */
   private readonly clients = new Map<
     string,
     { count: number; lastEndByProcess: Map<string, Time> }

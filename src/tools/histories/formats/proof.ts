@@ -17,8 +17,9 @@ import { findShortSetProof } from './set-proof.ts';
 const MAX_SHORT_PROOF_OPERATIONS = 3;
 
 /**
- * Returns an explanation if the set's read that ends at event `firstBad` contains an element that
- * no client had started to add. Otherwise returns null.
+ * Explains a violation in which a read of a set returned an element that no client had started to
+ * add. `firstBad` is the position of that read's completion. Returns null if the read has no such
+ * element.
  */
 function inventedElement(
   { init }: RecordedHistory,

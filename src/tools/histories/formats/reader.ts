@@ -1,9 +1,10 @@
 /**
- * The entry point for parsing a history file. `HistoryFileReader` detects the format from the start of
- * the file, and streams the text to that format's parser.
+ * The entry point for parsing a history file. `HistoryFileReader` detects the format from the start
+ * of the file, and streams the text to that format's parser.
  *
- * Call `push` with each chunk of text, and then `end`. Both return the records that they completed,
- * one for each history. A malformed history yields a `toBrokenRecord` record, and is never partly checked.
+ * Call `push` with each chunk of text, and then `end`. Both return one record for each history that
+ * they finished parsing. A malformed history yields a record of the kind `broken`, and no part of
+ * it is checked.
  */
 import { looksLikeTextbook } from '../../model/textbook/parse.ts';
 import { EdnHistoryParser } from './edn-histories.ts';

@@ -74,8 +74,8 @@ export function judgeHistory(record: HistoryRecord, options: HistoryCheckOptions
   const undecided = lacksTimes ? 'untimed' : 'why' in judgement ? judgement.why : undefined;
   const proof =
     verdict === 'violated' ? explainHistoryViolation(history, judgement, options) : null;
-  // Do not look for a failed write in a counter's explanation, because a total does not show which
-  // additions it includes.
+  // Do not trace a counter's violation to a failed write. A read of a counter returns only a total,
+  // which does not show which additions it includes.
   const explanation =
     proof && !model.endsWith('counter')
       ? traceToFailedWrite(proof, operationsOf(history.events), init)
@@ -204,8 +204,9 @@ export function judgeWeaker(
   if (found === null) {
     return toBrokenRecord(new HistoryFileError('not-causal', line, { model: history.model }), id);
   }
-  // If the check ran out of its search budget, try linearizability instead. It can be checked one
-  // key at a time, and a linearizable history satisfies every weaker model.
+  // If the check of the weaker model ran out of its search budget, try linearizability instead.
+  // Linearizability can be checked one key at a time, which is cheaper, and it implies every weaker
+  // model.
   const isLinearizable =
     found.why === 'budget' && judgeLinearizable(history, { explained: false }).verdict === 'ok';
   const { verdict, why: unknownBecause, proof } = isLinearizable ? IMPLIED : found;

@@ -17,8 +17,8 @@ export type ParsedHistoryRecord = { readonly id: string; readonly line: number }
       /** The line number of each event, or null if the history is on a single line. */
       readonly eventLines: readonly number[] | null;
       /**
-       * The same history under each other meaning that its unrecognized status values may have.
-       * Present only if it has such statuses.
+       * Present only if the history has status values that the parser did not recognize. Each entry
+       * is the same history, parsed with another possible meaning for those statuses.
        */
       readonly otherReadings?: readonly ParsedHistoryRecord[];
       /** The history as it was written, if the file uses textbook notation. */

@@ -22,8 +22,8 @@ export interface RecordedOrder {
   /** The field by which the events were sorted. Present only if sorting changed their order. */
   readonly sortedBy?: 'index' | 'time';
   /**
-   * True if an invocation and another process's completion have the same time, and the order of the
-   * lines does not show which came first.
+   * True if the order of some events is ambiguous: one process's invocation has the same time as
+   * another's completion, and the order of the lines does not settle which came first.
    */
   readonly hasTies?: boolean;
   /** The number of duplicate events that were removed. */
@@ -44,9 +44,9 @@ export function eventIndexField({ otherFields }: RawEvent): number | null {
 }
 
 /**
- * Finds the first stamp that is lower than an earlier stamp, and returns its position. `isSlight`
- * is true if no stamp is out of place by more than a thousandth of the stamps' range. Returns null
- * if the stamps never decrease.
+ * Finds the first stamp that is lower than an earlier stamp, and returns its position. Returns null
+ * if the stamps never decrease. In the result, `isSlight` is true if no stamp is too low by more
+ * than a thousandth of the range of all stamps.
  */
 export function findBackwardStamp(stamps: readonly (number | null)[]) {
   let earliest = Infinity;
@@ -75,9 +75,9 @@ export function sortIntoRecordedOrder(events: readonly FileEvent[]): RecordedOrd
 }
 
 /**
- * Removes the duplicate events that overlapping rotated logs produce. Events can also be identical
- * by chance, if several logs each count from 0 or if the clock is coarse. So identical events are
- * removed only if the remaining events have a single consistent order.
+ * Removes duplicate events, which occur when rotated log files overlap. Two different events can
+ * also look identical, if several logs each count from 0 or if the clock is coarse. To be safe,
+ * identical events are removed only if the remaining events then have a single consistent order.
  */
 function withoutCopies(events: readonly FileEvent[]): readonly FileEvent[] {
   const byIndex = withoutIdentical(events, eventIndexField);

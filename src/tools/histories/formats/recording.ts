@@ -1,6 +1,6 @@
 /**
- * Computes the statistics of a recorded history of a real database, with the same code that the
- * `check` command and the page _Check a history_ use.
+ * Computes the statistics of a recording, which is a history captured from a real database. It uses
+ * the same code as the `check` command and the "Check a history" page.
  */
 import type { Verdict, LaneChart } from '../../../engine/internal.ts';
 import { judgeRecord } from './check.ts';
@@ -86,8 +86,8 @@ export function measureRecordingWaits(text: string) {
      */
     refusalMs: refusal ? (refusal.time - cut) / NANOS_PER_MS : null,
     /**
-     * How long the majority side's reads failed. They are sent at a fixed interval, so this is the
-     * number of failures times that interval.
+     * How long reads failed on the majority side. Reads are sent at a fixed interval, so this is
+     * the number of failed reads times that interval.
      */
     failedReadsMs:
       (failures.filter(isMajorityRead).length * (second!.from - first!.from)) / NANOS_PER_MS,

@@ -1,10 +1,11 @@
 /**
  * Finds a short proof that a set's history is not linearizable.
  *
- * A read of a set depends on every addition that it returns, so a proof over whole reads would list
- * all those additions. But if a set's history is linearizable, so is its restriction to any subset
- * of the elements. So this module removes elements for as long as the violation remains, and
- * explains the violation on the few that are left.
+ * A read of a set depends on the addition of every element that it returns, so a direct proof would
+ * list all those additions. Most elements can be left out, however. If a history is linearizable,
+ * it stays linearizable when elements are ignored, so a violation on a few elements proves a
+ * violation of the whole history. This module removes elements for as long as the violation
+ * remains, and explains the violation on those that are left.
  */
 import { judgeLinearizable, operationsOf } from '../../../engine/internal.ts';
 import type { JudgeOptions, RecordedEvent, RecordedHistory } from '../../../engine/internal.ts';
@@ -108,8 +109,8 @@ export function findShortSetProof(
     operations: proof.operations.map(({ at }) =>
       describe(indexByCall.get(clash.positions[at!.call]!)!),
     ),
-    // Omit the valid results, because they would be those of the restricted set and not of the real
-    // one.
+    // Do not list the results that the read could validly have returned. They were computed for the
+    // restricted set, and would be wrong for the real one.
     validResults: [],
     elements: clash.elements,
   };

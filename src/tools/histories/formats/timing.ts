@@ -8,8 +8,8 @@ import type { RawEvent } from './raw-event.ts';
 
 export interface FileEventStamp extends EventMetadata {
   /**
-   * The time exactly as it is written in the file. In `time`, a date has been converted to
-   * nanoseconds, and a very large number has been rounded.
+   * The time exactly as it is written in the file. The `time` field can differ, because it has
+   * dates converted to nanoseconds and very large numbers rounded.
    */
   readonly writtenTime: string | number | null;
 }
@@ -26,9 +26,9 @@ const CLOCK_TIME =
   /^(?:(\d{4}[-/]\d\d[-/]\d\d)[T ])?(\d\d:\d\d:\d\d)(?:[.,](\d+))? ?(?:Z|UTC|GMT|([+-]\d\d):?(\d\d)?(?: [A-Z]+)?)?$/;
 
 /**
- * Parses a time that is given as text, and returns NaN if it is invalid. The text is either a date,
- * which is converted to nanoseconds, or a number. The parsers keep integers beyond 2^53, such as
- * nanoseconds since 1970, as text.
+ * Parses a time that is given as text, and returns NaN if it is invalid. A date is converted to
+ * nanoseconds. The text can also be a number, because the parsers keep integers beyond 2^53 as text
+ * (nanoseconds since 1970, for example).
  */
 export function parseTimeText(text: string): number {
   if (/^\d+(\.\d+)?$/.test(text)) return Number(text);
@@ -62,7 +62,10 @@ export function extractEventStamp(raw: RawEvent): FileEventStamp {
   return { time, writtenTime, side: nameOf(side), node: nameOf(node), hasError };
 }
 
-/** Maps each Jepsen fault whose name is not `start-X` to the operations that end the fault. */
+/**
+ * For each Jepsen operation that starts a fault, the operations that end that fault. Operations
+ * named `start-X` are not listed.
+ */
 const ENDED_BY: ReadonlyMap<string, readonly string[]> = new Map([
   ['kill', ['start', 'restart']],
   ['pause', ['resume']],
@@ -77,8 +80,8 @@ export class NemesisFaultTracker {
   private readonly faults: { from: number; to: number }[] = [];
   private readonly open = new Map<string, { from: number; to: number }>();
   /**
-   * The nemesis operation whose second event has not been seen yet. Jepsen logs one event before
-   * the nemesis acts, and another afterwards.
+   * Jepsen logs two events for each nemesis operation, one before it acts and one afterwards.
+   * Between the two, this is the operation's name.
    */
   private acting: string | null = null;
   private justBegun: { from: number; to: number } | null = null;

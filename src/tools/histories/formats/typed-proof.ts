@@ -24,8 +24,9 @@ const isExpressible = ({ f, type, at }: ExplainedRecordOperation): boolean =>
   at !== null && ((f === 'read' && type === 'ok') || (f === 'write' && type !== 'fail'));
 
 /**
- * Returns a textbook history's own text, or else the proof of a history's violation in textbook
- * notation. Returns null if the notation cannot express the proof, for example because it has a
+ * Returns text in textbook notation for a checked history. If the history was written in that
+ * notation, this is its original text. Otherwise it is the proof of the history's violation.
+ * Returns null if the notation cannot express the proof, for example because the proof has a
  * compare-and-set.
  */
 export function toTextbookNotation(judged: JudgedRecord): string | null {

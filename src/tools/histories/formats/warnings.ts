@@ -53,7 +53,10 @@ export class HistoryWarningCollector {
   readonly all: HistoryWarning[] = [];
   private readonly subjects = new Map<HistoryWarningKind, Set<string | number>>();
 
-  /** Adds a warning, unless one with the same kind and first parameter exists or that kind is at its limit. */
+  /**
+   * Adds a warning. It is skipped if there is already a warning with the same kind and the same
+   * first parameter, or if its kind has reached `MAX_WARNINGS_PER_KIND`.
+   */
   add(
     kind: HistoryWarningKind,
     line: number | null,
@@ -61,8 +64,9 @@ export class HistoryWarningCollector {
   ) {
     const subjects = this.subjects.get(kind) ?? new Set();
     const [subject = ''] = Object.values(parameters);
-    // Do not limit the warnings about unknown fields here. The user may choose to ignore the first
-    // few fields, and the rest must still prevent a pass.
+    // Keep every warning about an unknown field, even beyond the limit. Such a warning prevents a
+    // pass. If the user chooses to ignore the first few fields, the warnings about the others must
+    // still be there.
     const isFull = subjects.size === MAX_WARNINGS_PER_KIND && kind !== 'unread-field';
     if (subjects.has(subject) || isFull) return;
     this.subjects.set(kind, subjects.add(subject));

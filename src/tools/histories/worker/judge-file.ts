@@ -100,8 +100,9 @@ export async function judgeFile(question: CheckFileRequest, ports: JudgePorts): 
         indexInFile: here,
         finding: recordVerdict(judged),
         judged,
-        // Build the timeline only for the requested history, or else for the file's first. The
-        // first is often the only one, and the page then shows it immediately.
+        // Build the timeline chart for only one history: the requested one, or the file's first if
+        // none was requested. A file often has just one history, which the page then shows
+        // immediately.
         lanes: here === (onlyIndex ?? 0) ? historyTimelineLanes(record, judged) : null,
         ...(here === (onlyIndex ?? 0) && { typedText: toTextbookNotation(judged) }),
         compatibleModels,

@@ -30,7 +30,10 @@ export interface CheckFileRequest {
   readonly file: Blob;
   readonly name: string;
   readonly choices: HistoryCheckChoices;
-  /** If set, only the history with this index is checked, but against every consistency model. */
+  /**
+   * If set, only the history with this index is checked. It is then checked in detail, against
+   * every consistency model.
+   */
   readonly onlyIndex: number | null;
 }
 
@@ -40,8 +43,9 @@ export interface JudgedHistory {
   readonly judged: JudgedRecord;
   readonly choices: HistoryCheckChoices;
   /**
-   * The data for the timeline chart. It is null if the history has no times. It is also null until
-   * the history is checked in detail, except for the file's first history.
+   * The data for the timeline chart, or null if the history has no times. It is computed at once
+   * for the file's first history. For any other history, it stays null until that history is
+   * checked in detail.
    */
   readonly lanes: LaneChart | null;
   /**
@@ -58,7 +62,10 @@ export type CheckFailure = 'unreadable' | 'broke';
 export type CheckFileResponse =
   | {
       readonly kind: 'judged';
-      /** The histories checked since the last message, up to a limit per verdict. `countByFinding` has the totals. */
+      /**
+       * The histories checked since the last message. Only a limited number are sent for each
+       * verdict, but `countByFinding` counts them all.
+       */
       readonly histories: readonly JudgedHistory[];
       readonly countByFinding: Readonly<Record<HistoryFinding, number>>;
       /**

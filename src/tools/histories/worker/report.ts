@@ -29,8 +29,8 @@ export function buildConsistencyModelReport(
   if (record.kind === 'broken' || judged.kind !== 'history') return null;
   const { judgement, explanation, init } = judged;
   const { model } = judgement;
-  // Skip a history in textbook notation, which may lack real times and whose models the whiteboard
-  // shows. Also skip a history that was not checked for linearizability.
+  // Skip a history in textbook notation. It may lack real times, and the whiteboard already shows
+  // which models it satisfies. Also skip a history that was not checked for linearizability.
   if (record.textbook || model === 'causal' || model === 'sequential' || isUncheckedModel(model))
     return null;
   const report = modelReportOfRecorded({ ...record.history, init }, { ...judgement, model });

@@ -37,8 +37,8 @@ export interface CalmPeriod {
 /** The usual length of a calm, as a multiple of the protocol's longest timeout. */
 export const TIMEOUTS_PER_CALM = 20;
 /**
- * The cap on a calm's `timeout`. It keeps even a calm from `prolongCalm` within the ten minutes that
- * the page can play.
+ * The maximum value of a calm's `timeout`. The page can play at most ten minutes of a run, and this
+ * cap keeps even a calm from `prolongCalm` within that limit.
  */
 export const CALM_TIMEOUT_MAX = 4 * SECOND;
 
@@ -48,8 +48,8 @@ export const CALM_TIMEOUT_MAX = 4 * SECOND;
  */
 export const prolongCalm = (calm: CalmPeriod): CalmPeriod => ({
   ...calm,
-  // Use at least 1.2 s, because code that counts the ticks of a short timer never sets a timer as
-  // long as its real election timeout.
+  // Assume a timeout of at least 1.2 s. Some code implements its election timeout by counting the
+  // ticks of a short timer, so the longest timer that it sets understates its real timeout.
   timeout: Math.max(calm.timeout, 1_200_000),
   timeouts: 5 * calm.timeouts,
 });
@@ -96,9 +96,9 @@ function repairsOf(simulation: Simulation, { members }: CalmPeriod): Interventio
 }
 
 /**
- * Sends a write to each member, from its first idle client. The client with the long deadline comes
- * first in the scenario, so the member's ordinary client is used only while that first client is
- * waiting.
+ * Sends a write to each member, from the first of its clients that is idle. Each member has a
+ * client with a long deadline, which the scenario lists first, and an ordinary client. The ordinary
+ * client is therefore used only while the other one is waiting for a reply.
  */
 function askMembers(simulation: Simulation, { members, change }: CalmPeriod): void {
   const { scenario, history, now } = simulation;

@@ -2,12 +2,14 @@
  * Selects the few steps of a run that explain why a user's protocol failed. A step is one call of
  * an event handler on one replica.
  *
- * The run is replayed with a `StepRecorder`. A shortest-path search then walks backwards from the
- * steps at which the failure appears, and from the step after which the run began to look unsafe.
- * It follows two kinds of edge: from a message's receiver to its sender, and from a step to the
- * same replica's previous relevant change of state. The nearest steps are kept. Two more groups are
- * added: the steps that last wrote the state that the failing steps saw, and the latest steps that
- * truncated a log or committed too early.
+ * The run is replayed with a `StepRecorder`. A shortest-path search then walks backwards through
+ * the steps, and keeps the nearest ones. It starts from the steps at which the failure appears, and
+ * from the step after which the run began to look unsafe. From a step, it can move to the step that
+ * sent the received message, or to the same replica's previous relevant change of state.
+ *
+ * Two more groups of steps are added:
+ * - The steps that last wrote the state that the failing steps saw.
+ * - The latest steps that truncated a log or committed too early.
  */
 import type { OperationId } from '../../../../engine/model.ts';
 import { getLoadedSandbox } from '../../../../engine/protocol/custom/load.ts';
@@ -28,12 +30,15 @@ import type { CauseStep, FailureExplanation } from './types.ts';
 import { isMajority } from '../../../../engine/quorum.ts';
 
 /**
- * The number of steps that the backward search selects. The last writers of the failing state and
- * the hazards (see `hazardsIn`) are shown in addition.
+ * The number of steps that the backward search selects. The two further groups of steps that the
+ * top of this file describes do not count towards this number.
  */
 const STEPS_SHOWN = 22;
 const HAZARDS_SHOWN = 8;
-/** The length of an edge in the backward search, by the reason that the earlier step matters. */
+/**
+ * The length of each kind of edge in the backward search. A shorter edge makes the earlier step
+ * more likely to be shown.
+ */
 const DISTANCE = { message: 1, restart: 1, log: 2, other: 3 };
 
 /** Replays the run up to `until`, and returns the recorder with its steps. */
@@ -67,8 +72,9 @@ function failingSteps({ steps }: StepRecorder, failure: GoalFailure | null): Cau
       const own = steps.filter((step) => step.replica === replica && step.at === at);
       return own.find(({ declared }) => declared?.role === role) ?? own;
     });
-  // For a stall, take each member's last step that did not handle a client's request. Requests keep
-  // arriving regardless, so they do not show what the member is waiting for.
+  // If the protocol stalled during a fault-free ("calm") period, take the last step of each replica
+  // that should have made progress. Skip steps that handled a client's request. Requests arrive in
+  // any case, so they do not show what the replica is waiting for.
   if (failure.calm)
     return failure.calm.members.map((member) =>
       steps.findLast(({ replica, trigger }) => replica === member && trigger.kind !== 'request')!,
@@ -99,7 +105,7 @@ function lastConsequences(steps: readonly CauseStep[], first: CauseStep): CauseS
 }
 
 /**
- * Returns the step from which the run looked unsafe without interruption until step `last`. The bug
+ * Returns the step at which the run began to look unsafe and stayed so until step `last`. The bug
  * is usually in that step, some time before the visible failure.
  */
 function firstSuspect({ steps, summaries }: StepRecorder, last: number): CauseStep | undefined {
@@ -143,8 +149,8 @@ function hazardsIn({ steps, summaries }: StepRecorder): number[] {
 }
 
 /**
- * Returns, for each step, the length of the edge that leads to it from a later step of the same
- * replica. The length is undefined if the step changed nothing that is worth showing.
+ * Returns, for each step, the cost for the backward search to reach it from a later step of the
+ * same replica. The cost is undefined if the step changed nothing that is worth showing.
  */
 function weightsOf({ steps, summaries }: StepRecorder): (number | undefined)[] {
   const latest: ReplicaSummary[] = [];

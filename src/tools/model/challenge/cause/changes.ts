@@ -15,8 +15,9 @@ const OUTLINED_MAX = 24;
 /** The most characters that are shown before the first difference in a long value. */
 const CONTEXT_MAX = 40;
 /**
- * The most changed members that are listed separately. With more, as when removing an array's first
- * item shifts all the others, a single excerpt is clearer.
+ * The maximum number of changed members (properties or array items) that are listed separately. If
+ * more have changed, a single excerpt is clearer. For example, removing an array's first item
+ * changes all the others.
  */
 const MEMBERS_MAX = 4;
 
@@ -43,8 +44,8 @@ const fieldsWithin = (field: string, json: string): Fields =>
   );
 
 /**
- * Splits the JSON of `node.state` or `node.disk` into its fields. If the whole value has no
- * members, such as a number or a Set, it becomes a single field named `owner`.
+ * Splits the JSON of `node.state` or `node.disk` into its fields. A value that has no fields, such
+ * as a number or a Set, is returned as a single field whose name is the `owner` argument.
  */
 export function topLevelFields(owner: string, json: string): Fields {
   const fields = fieldsWithin(owner, json);
@@ -71,8 +72,8 @@ function changedMembers(field: string, before: string, after: string): StateChan
 }
 
 /**
- * Returns the offset at which the excerpts of two long values start: the start of an item shortly
- * before their first difference.
+ * Returns the offset at which to start the excerpts of two long values. The excerpts start at the
+ * beginning of an item, shortly before the first difference between the values.
  */
 function excerptStart(before: string, after: string): number {
   let same = 0;
@@ -122,9 +123,9 @@ export function diffFields(before: Fields, after: Fields): StateChange[] {
 }
 
 /**
- * Returns the change to the first log entry that was overwritten, if any. The list's length alone
- * would not reveal it. Later entries are not reported, because they were truncated together with
- * the first.
+ * Returns the change to the first log entry that was overwritten, if any. The diff otherwise shows
+ * only the log's length, which would not reveal an overwrite. Later entries are not reported,
+ * because they were truncated together with the first.
  */
 export function diffOverwrittenEntry(
   before: readonly string[],

@@ -40,9 +40,9 @@ const EFFECTS = new Set([
 ]);
 
 /**
- * Returns the most informative line of a call stack: the line in the function that the event
- * handler called. The outermost function usually only dispatches, and the innermost is often a
- * helper that many events share.
+ * Picks the most informative line from a call stack. That is the line in the second outermost
+ * function, which the event handler called. The handler itself usually only dispatches, and the
+ * innermost function is often a helper that many events share.
  */
 const handlingLine = (stack: TracedCall['lines']): number | undefined => stack.at(-2) ?? stack[0];
 
@@ -60,11 +60,13 @@ export class StepRecorder implements RunObserver {
    */
   readonly summaries: ReplicaSummary[] = [];
   /**
-   * For each step, the ids of the earlier steps that last wrote some part of the replica's state.
+   * For each step, the ids of the earlier steps that produced the state it started from. Each of
+   * them was the last to write some part of that state.
    */
   readonly writersBefore: number[][] = [];
   /**
-   * For each intervention on a single message, in order, the kind of the message that it affected.
+   * The kinds of the messages that interventions acted on, for example by dropping or delaying
+   * them. There is one entry for each intervention that targets a single message, in order.
    */
   readonly touchedKinds: (string | undefined)[] = [];
   private isTouchDue = false;
@@ -161,8 +163,8 @@ export class StepRecorder implements RunObserver {
   sent({ id, from, to, payload, sentAt }: Flight): void {
     const step = this.steps.at(-1);
     if (from < 0 || !step) return;
-    // Record a reply to a client only if the last step sent it. A replica that is down refuses
-    // requests without running a handler.
+    // Attach a reply to a client to the last step only if that step really sent it. A replica that
+    // is down refuses requests without running a handler, so its replies belong to no step.
     if (to < 0) {
       if (step.replica === from && step.at === sentAt)
         step.answered.push((payload as ReplyMessage).id);

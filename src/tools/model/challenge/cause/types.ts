@@ -87,8 +87,8 @@ export interface FailureExplanation {
   /** Every step of the run, indexed by its id. */
   readonly trace: readonly CauseStep[];
   /**
-   * For each of the run's interventions on a single message, in order, the kind of that message
-   * (see `CauseMessage`).
+   * The kinds (see `CauseMessage`) of the messages that the run's interventions acted on. There is
+   * one entry for each intervention that targets a single message, in order.
    */
   readonly touchedKinds: readonly (string | undefined)[];
 }

@@ -2,8 +2,8 @@
 import type { CustomState } from '../../../../engine/protocol/custom/types.ts';
 
 /**
- * The most members of a nested object or array that are tracked separately, which is enough for a
- * table with one entry per replica. A larger value is tracked as a whole.
+ * A nested object or array with at most this many members has each member tracked separately. That
+ * is enough for a table with one entry per replica. A larger value is tracked as a whole.
  */
 const MEMBERS_MAX = 8;
 
@@ -24,15 +24,15 @@ function partsOf({ memory, disk, list, timers }: CustomState): Map<string, strin
 export class LastWriters {
   private parts = new Map<string, { readonly json: string; readonly step: number }>();
   /**
-   * For each timer that is no longer pending, the step after which it had fired or been cancelled
-   * without being set again.
+   * The timers that fired or were cancelled, and have not been set again. Each maps to the id of
+   * the step in which that happened.
    */
   private readonly lapsed = new Map<string, number>();
   private timers: string[] = [];
 
   /**
-   * Returns the ids of the steps that wrote the current state. They include the last writer of
-   * anything that the next step can read.
+   * Returns the ids of the steps that wrote the current state. Whatever part of the state the next
+   * step reads, the last step that wrote that part is among them.
    */
   get steps(): number[] {
     const lapsed = [...this.lapsed.values()].slice(-MEMBERS_MAX);

@@ -20,15 +20,16 @@ import { longestTimer } from './moves.ts';
 import { majorityOf } from '../../../../engine/quorum.ts';
 
 /**
- * The minimum of the timeout from which a calm's length is computed. Even a protocol without timers
- * needs a few round trips.
+ * A calm's length is a multiple of the protocol's longest timeout, and this is the lowest timeout
+ * that is assumed. Even a protocol without timers needs time for a few round trips.
  */
 const TIMEOUT_MIN = ms(300);
 
 /**
- * The percentage of calms that are preceded by a busy period, and the rounds of requests in that
- * period. A separately drawn majority serves those requests, which leaves the other replicas far
- * behind. The safety search alone produces only short logs.
+ * Some calms are preceded by a busy period, in which a randomly chosen majority serves requests
+ * while the other replicas fall far behind. This tests long logs, which the safety search alone
+ * does not produce. `percent` is the share of calms with a busy period, and `rounds` is its number
+ * of rounds of requests.
  */
 const BUSY_PERIOD = { percent: 6, rounds: 12 };
 
@@ -95,9 +96,9 @@ export class LivenessSearch {
   }
 
   /**
-   * Chooses the replicas that stay connected during the calm. Usually this is a bare majority,
-   * which exposes far more bugs than the full cluster because every member is needed. Sometimes it
-   * excludes the leader, to force an election.
+   * Chooses the members: the replicas that stay connected during the calm. Usually they are a bare
+   * majority. That exposes far more bugs than the full cluster, because progress then needs every
+   * member. Sometimes the leader is left out, to force an election.
    */
   private drawMembers({ simulation: { replicas }, coordinator }: SearchExecution): number[] {
     const { dice } = this;

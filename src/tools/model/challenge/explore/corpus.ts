@@ -1,8 +1,9 @@
 /**
- * The corpus of the coverage-guided search: saved executions from which new runs continue. It holds
- * the shortest known execution for each behaviour, which is a string that describes a step
- * abstractly (see `coverage.ts`). Behaviours come in several grains, or levels of abstraction, and
- * each grain has its own entries.
+ * The corpus of the coverage-guided search: saved executions from which new runs continue.
+ *
+ * A behaviour is a string that describes one step of a replica abstractly (see `coverage.ts`). The
+ * corpus holds the shortest known execution for each behaviour. Behaviours are computed at several
+ * levels of abstraction, called grains, and each grain has its own entries.
  *
  * Selection favours short executions whose behaviour was rarely reached and rarely chosen.
  */

@@ -12,11 +12,15 @@ import type { ReplicaSummary } from './views.ts';
 export interface ObservedStep {
   readonly replica: number;
   /**
-   * What triggered the step: a message's variant and how its term compares with the replica's, a
-   * request's kind, a timer's name, or a restart.
+   * What triggered the step. For a message, this is the message's variant, and how its term
+   * compares with the replica's term. Otherwise it is a request's kind, a timer's name, or a
+   * restart.
    */
   readonly trigger: string;
-  /** The variants of the messages, and the outcomes of the replies, that the step sent. */
+  /**
+   * What the step sent: the variant of each message to a replica, and the outcome of each reply to
+   * a client.
+   */
   readonly sent: string;
   /** True if the replica appears to have become the leader in this step. */
   readonly takesOver: boolean;
@@ -41,15 +45,15 @@ const rankIn = (values: readonly number[], value: number): number =>
   new Set(values.filter((other) => other < value)).size;
 
 /**
- * The most distinct terms in the diverging parts of the logs. Logs with more terms all count as the
- * same behaviour.
+ * The maximum number of distinct terms that are told apart in the parts where the logs diverge. All
+ * logs with more terms count as the same behaviour.
  */
 const TERMS_MAX = 3;
 
 /**
- * Describes each replica's log after the prefix that all logs share. Each run of entries with the
- * same term becomes the rank of that term, and a final `|` means that the replica has committed
- * beyond the prefix.
+ * Describes the part of each replica's log that comes after the prefix shared by all logs.
+ * Consecutive entries with the same term are written as one symbol, the rank of that term. A final
+ * `|` means that the replica has committed beyond the shared prefix.
  */
 function logShapes(all: readonly ReplicaSummary[]): string[] {
   const from = Math.min(...all.map(({ log }) => sharedPrefixLength(all[0]!.log, log)));

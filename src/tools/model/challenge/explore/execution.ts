@@ -1,7 +1,7 @@
 /**
- * An `SearchExecution` is a simulation that the search for bugs advances event by event. It also holds
- * the faults injected so far, a summary of each replica, and the state of the safety checks. It can
- * be cloned at any point, so that many runs can continue from the same prefix.
+ * A `SearchExecution` is a simulation that the search for bugs advances event by event. It also
+ * holds the faults injected so far, a summary of each replica, and the state of the safety checks.
+ * It can be cloned at any point, so that many runs can continue from the same prefix.
  *
  * All clones share one `SearchObserver`, so only one execution may advance at a time.
  */
@@ -99,8 +99,8 @@ export class SearchExecution {
   private readonly restartedInTerm: number[];
   private steps: Writable<ObservedStep>[] = [];
   /**
-   * The last step's replica and the replicas that it has sent to. It is null unless a message
-   * triggered that step.
+   * The replica that ran the last step, together with the replicas that the step has sent messages
+   * to. It is null unless a message triggered that step.
    */
   private recipients: Set<number> | null = null;
 
@@ -151,8 +151,8 @@ export class SearchExecution {
   }
 
   /**
-   * Returns a copy of the simulation whose events the search does not observe. Finish using the
-   * copy before any execution advances again, because they share the observer.
+   * Returns a copy of the simulation whose events the search ignores. The copy still shares the
+   * observer, so finish using it before any execution advances again.
    */
   unobservedCopy(): Simulation {
     this.observer.advancing = null;

@@ -57,7 +57,10 @@ export interface SearchPlan {
 export interface SearchFinding {
   /** The run without its interventions. */
   readonly run: Run;
-  /** The interventions that led to the failure, grouped as the shrinker removes them. */
+  /**
+   * The interventions that led to the failure, in groups. When the run is minimised, each group is
+   * kept or removed as a whole.
+   */
   readonly steps: readonly ScheduleStep[];
   /** The time by which the failure had appeared. */
   readonly until: number;
@@ -73,7 +76,8 @@ export const RUN_START_COST = 20;
 /** How many state changes to wait for after a move. Each wait is drawn at random from this list. */
 const WAITS = [0, 1, 1, 2, 2, 3, 4, 6, 10];
 /**
- * The number of events per replica without any state change after which the search stops waiting.
+ * The search stops waiting for a state change after this many events per replica have changed
+ * nothing.
  */
 const IDLE_EVENTS = 8;
 /**
@@ -202,8 +206,9 @@ export class SafetySearch {
     if (!this.observer.sendsUnasked) return dice.chance(30) ? interruptRequests : undefined;
     if (dice.chance(30)) return changeLeaders;
     if (!hasClients || suspicion > 0) return undefined;
-    // Use `reelectFormerLeader` only with five replicas. With three, the leader's minority is the
-    // leader alone, so it collects no acknowledgements that could later be stale.
+    // Use `reelectFormerLeader` only with five replicas. That sequence needs a leader that is cut
+    // off with a minority and collects acknowledgements, which later become stale. With three
+    // replicas, the minority is the leader alone.
     if (simulation.replicas.length > 3) return dice.chance(20) ? reelectFormerLeader : undefined;
     return dice.chance(4) ? askStaleLeader : undefined;
   }
