@@ -1,10 +1,10 @@
 /**
- * Coordinates the background simulations with which the page and the command line test a layout of
- * replicas.
+ * Coordinates the background simulations that test a layout of replicas, for both the page and the
+ * command line.
  *
- * The functions here do not wait. Each passes the tasks that it requires to `need`, which returns
- * the results that are already available, and then it returns as much as can be computed from
- * those. The caller calls it again when more results have arrived.
+ * The functions here never wait for a simulation. Each passes the tasks that it requires to the
+ * callback `need`, which returns the results that are already available. The function then returns
+ * as much as it can compute from those. Its caller calls it again when more results have arrived.
  */
 import { PRELIMINARY_RUNS, isUserSupplied } from './decision/decision.ts';
 import { gridTask, planGrid, summariseCell } from './decision/grid.ts';
@@ -36,9 +36,9 @@ const subjectsOf = ({ decision }: GridPlan) =>
   decision.levels.map((level) => survivalSubjectOf(decision, level));
 
 /**
- * Returns the grid's summarized cells, or null while runs are pending. The loss of a site is
- * simulated in separate tasks, so that if the user later asks for costs, which need those runs, the
- * other runs are not repeated.
+ * Returns the summarized results for each consistency level and failure, or null while runs are
+ * pending. The loss of a site gets separate tasks, because only the cost estimate needs it. If the
+ * user asks for costs later, the other tasks need not be repeated.
  */
 function cellsOf(need: RequestTaskResults, plan: GridPlan, runs: number): GridCells | null {
   const usual = plan.columns.filter(({ kind }) => kind !== 'siteLost').length;
@@ -107,9 +107,9 @@ function findLayoutChange(need: RequestTaskResults, today: Today, runs: number) 
 }
 
 /**
- * Compares the consistency levels of the plan `whole`, and returns the advice so far. If
- * `hasFirstLooks` is set, preliminary advice is computed from a few seeds: first without failures,
- * and then with all of them.
+ * Compares the consistency levels in the plan `whole`, and returns the advice so far. If
+ * `hasFirstLooks` is set, quick preliminary advice is computed from a few seeds. The first such
+ * advice uses only runs without failures, and the second uses every failure.
  */
 export function measureDecision(
   need: RequestTaskResults,
@@ -135,8 +135,8 @@ export function measureDecision(
       isComplete: change !== null && remedies !== null,
     };
   };
-  // Skip the advice without failures if the user gave hours of failure, because the ranking then
-  // depends on the runs with failures.
+  // Skip the first preliminary advice, which ignores failures, if the user gave hours of failure.
+  // The ranking then depends on the runs with failures.
   const calm =
     hasFirstLooks && !isUserSupplied(decision, 'hours')
       ? adviceOf(
@@ -153,9 +153,11 @@ export function measureDecision(
 }
 
 /**
- * Like `measureDecision`, but also measures `whole`, the plan that includes lost sites, which costs
- * and exports need. The results of `plan` are returned until those of `whole` are based on at least
- * as many runs. `priced` always holds the results of `whole`, however few their runs.
+ * Like `measureDecision`, but measures two plans. `plan` omits the permanent loss of a site.
+ * `whole` includes it, as the cost estimate and the exports require.
+ *
+ * The main results come from `plan` until `whole` has completed at least as many runs. The returned
+ * `priced` always comes from `whole`, however few runs it has completed.
  */
 export function measureWithCosts(
   need: RequestTaskResults,

@@ -14,10 +14,11 @@ import type { SHARED_TASKS } from './tasks.ts';
 type Tasks = typeof SHARED_TASKS;
 
 /**
- * Requests the task `name` for each of the `inputs`. Returns each task's results, or undefined for
- * a task that has not finished. Tasks run in the order in which they are requested. If `latest` is
- * given, only that many of a task's newest results are returned, and they are available before the
- * task ends.
+ * Requests the task `name` for each of the `inputs`. Tasks run in the order in which they are
+ * requested. Returns each task's results, or undefined for a task that has not finished.
+ *
+ * If `latest` is given, a task's results are returned even while it is still running, but only the
+ * newest `latest` of them.
  */
 export type RequestTaskResults = <Name extends keyof Tasks>(
   name: Name,
@@ -83,8 +84,8 @@ export function createTaskCache(remembered = 600) {
       record: (results: unknown[], nth: number, isDone = true): void => {
         const { key } = missing[nth]!;
         const count = results.length;
-        // Keep the stored results if they are further along. A task that was interrupted starts
-        // again from the beginning, and repeats results that are already shown.
+        // Do not overwrite stored results with fewer results. An interrupted task restarts from the
+        // beginning, so at first it only repeats results that the user can already see.
         if (count >= (known.get(key)?.count ?? 0))
           known.set(key, { results: results.slice(-batch.latest), count, isDone });
       },

@@ -67,8 +67,8 @@ export const checkAnswersLinearizable: ChallengeGoal = violationWhere(() => true
 const REPAIRS = { cut: 'heal', crash: 'restart', block: 'unblock' } as const;
 
 /**
- * Returns the faults that may have affected a request. A fault still counts for some time after its
- * repair, and `limit` selects that time.
+ * Returns the faults that may have affected a request. A fault still counts for a while after its
+ * repair. `limit` names the time limit of the scenario that gives this duration.
  */
 function faultsAround(
   { run, scenario }: Simulation,
@@ -136,8 +136,8 @@ export const checkReadsOwnWrites: ChallengeGoal = ({ history }) => {
 };
 
 /**
- * Fails if two reads disagree although both began at least the grace period (normally 3 s) after
- * the last fault, repair or write.
+ * Fails if two reads disagree although the replicas have had time to converge. This applies to
+ * reads that began at least one grace period (normally 3 s) after the last fault, repair or write.
  */
 export const checkReadsConverge: ChallengeGoal = ({ run, history, scenario }) => {
   const changes = run.interventions.filter(
@@ -150,8 +150,8 @@ export const checkReadsConverge: ChallengeGoal = ({ run, history, scenario }) =>
 };
 
 /**
- * Fails unless, at the end of the run, a majority follows one leader that was elected at least the
- * grace period (normally 3 s) earlier.
+ * Fails unless a majority follows the same leader at the end of the run. That leader must have been
+ * elected at least one grace period (normally 3 s) earlier.
  */
 export const checkStableLeader: ChallengeGoal = (simulation, { latest, leaderOfTerm }) => {
   const { now, replicas, faults, scenario } = simulation;

@@ -64,11 +64,12 @@ function observerOf(
 }
 
 /**
- * Returns the run's first violation of Raft's safety if the challenge counts it as a failure.
+ * Returns the run's first violation of Raft's safety, if the challenge counts it as a failure.
  *
- * The early stages of the Raft course do not yet require the rules that keep a committed entry in
- * every later leader's log. So a violation of a property outside `properties` is excused. It is not
- * excused if the entry was never on a majority, or if a replica dropped entries without a conflict.
+ * In the early stages of the Raft course, the user has not yet written the rules that keep a
+ * committed entry in every later leader's log. So a violation of a property that is not in
+ * `properties` is excused. There are two exceptions: the committed entry was never stored on a
+ * majority, or a replica dropped entries that conflicted with nothing.
  */
 export function raftFailureOf(safety: RaftSafetyChecker, properties: readonly RaftProperty[]) {
   const { violations, hasLostReplication } = safety;
@@ -189,8 +190,8 @@ export function shrinkTrial(
     smallest = played;
     return true;
   };
-  // Try without any steps first. Many stalls need no fault except the partition that the final
-  // liveness test creates itself.
+  // If the trial ends with a liveness test (`calm`), first try removing all steps. That test
+  // isolates some replicas itself, and many stalls need no other fault.
   if (trial.calm && stillFails([])) return smallest;
   const earlier = trial.steps.filter(([start]) => start!.at <= failureTimeOf(first));
   const fewer = shrinkList(stillFails(earlier) ? earlier : trial.steps, stillFails, limits.runs);

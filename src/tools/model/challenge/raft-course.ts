@@ -7,9 +7,9 @@
 export type RaftCourseStage = 1 | 2 | 3 | 4;
 
 /**
- * Returns the text for a gap that the learner fills in `stage`. That is `code` once the stage is
- * solved, and the placeholder `before` until then. The stage's own starter also gets the `toDo`
- * comments.
+ * Returns the source text for a gap that the learner fills in `stage`. Until that stage is solved,
+ * the text is the placeholder `before`; afterwards it is `code`. The starter code of `stage` itself
+ * also gets the `toDo` comments.
  */
 type Gap = (
   stage: RaftCourseStage,

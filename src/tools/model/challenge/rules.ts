@@ -33,21 +33,22 @@ export interface ChallengeRules {
   /** The goals of the fixed runs. */
   readonly goals: readonly ChallengeGoal[];
   /**
-   * The goals of the searched runs. The search can delay any reply, so it checks only the goals
-   * that no delay can break.
+   * The goals of the runs that the search for bugs generates. The search can delay any reply, so
+   * these are only the goals that must hold whatever the delays.
    */
   readonly searchGoals: readonly ChallengeGoal[];
   /** The goal that only the fixed runs check, or null if the search checks every goal. */
   readonly fixedOnly: 'availability' | 'convergence' | 'election' | null;
   /**
-   * Which replicas stay connected in the liveness test, where they must make progress after the
-   * faults end: all, or as few as a majority. If it is absent, the search does not test liveness.
+   * The liveness test checks that the replicas make progress after the faults end. This field says
+   * which replicas stay connected during that test: all of them, or as few as a majority. If it is
+   * absent, liveness is not tested.
    */
   readonly calm?: 'all' | 'majority';
   readonly faults: FaultModel;
   /**
-   * The Raft properties to check at every step if the code exports `raftState`. A run that first
-   * violates some other property is not judged any further.
+   * The Raft properties to check at every step, if the code exports `raftState`. If a run violates
+   * an unlisted property first, the rest of that run is not judged.
    */
   readonly properties: readonly RaftProperty[];
   /** Set if the code must export `raftState`. */
@@ -91,8 +92,9 @@ export const ANY_PROTOCOL_RULES: ChallengeRules = {
   faults: { ...BAD_NETWORK, crashes: true },
 };
 /**
- * The rules that the first three Raft stages share. They omit the properties about committed
- * entries, because only the last stage ensures that a new leader has them all.
+ * The rules that the first three stages of the Raft course share. They omit the properties about
+ * committed entries, because the code that gives a new leader every committed entry is written only
+ * in the last stage.
  */
 const EARLY_STAGE = {
   ...CP,

@@ -175,8 +175,8 @@ export const partitionSchedule = (dice: SeededRandom): ScheduleStep[] => [
 ];
 
 /**
- * Returns the host to crash. Only every second seed has a crash, so the seed is halved to give
- * every host its turn.
+ * Returns the host to crash, so that the hosts take turns. Only every second seed has a crash, so
+ * the seed is halved first.
  */
 const crashingHost = (seed: number): string => hostIds()[(seed >> 1) % MUMBAI_SITES.length]!;
 
@@ -186,8 +186,8 @@ export const partitionOrCrashSchedule = (dice: SeededRandom, seed: number): Sche
     : [...drawRounds(dice, 'pay'), drawCrash(dice, crashingHost(seed)), ...finalReads()];
 
 /**
- * Restarts all replicas at once between two rounds for every third seed, and otherwise draws a
- * partition or a crash.
+ * For every third seed, restarts all replicas at once between two rounds. For the other seeds,
+ * draws a partition or a crash.
  */
 export function restartSchedule(dice: SeededRandom, seed: number): ScheduleStep[] {
   if (seed % 3 !== 0) return partitionOrCrashSchedule(dice, seed);
@@ -200,8 +200,8 @@ export function restartSchedule(dice: SeededRandom, seed: number): ScheduleStep[
 }
 
 /**
- * The time at which a run without requests is judged. It allows for a few split votes after the
- * last fault, followed by `GRACE`.
+ * The time at which a run without requests is judged. It leaves time for a few split votes after
+ * the last fault, and then for the grace period (`GRACE`).
  */
 export const ELECTION_CHECK_TIME = 18 * SECOND;
 
@@ -220,9 +220,10 @@ export function electionSchedule(dice: SeededRandom, seed: number): ScheduleStep
 }
 
 /**
- * Draws a round in which a write reaches only one other replica, whose client then reads.
- * Afterwards the remaining three replicas read, while the messages of the first two are blocked. If
- * the first read did not write its value back to a majority, they return the older value.
+ * Draws a round that tests whether reads write their value back to a majority. A write reaches only
+ * one other replica, and that replica's client reads the new value. Then the messages of these two
+ * replicas are blocked, and clients read at the remaining three. Without the write-back, those
+ * reads return the older value.
  */
 function drawPartialWrite(dice: SeededRandom, round: number): ScheduleStep[] {
   const at = roundStart(round);

@@ -54,8 +54,9 @@ export interface SearchOptions {
   /** A factor by which the challenge's search budget is multiplied. */
   readonly effort?: number;
   /**
-   * Set to skip the liveness test, the slowed-down retries and the earlier stages' fixed runs.
-   * Homework that was set without those checks is graded this way.
+   * Set to skip three checks: the liveness test, the repetition of a run with longer time limits,
+   * and the fixed runs of earlier Raft stages. It is used to grade homework that was assigned
+   * without those checks.
    */
   readonly safetyOnly?: true;
 }
@@ -63,13 +64,13 @@ export interface SearchOptions {
 export interface ChallengeInput {
   readonly challenge: ChallengeId;
   /**
-   * The user's code. The field has the same shape as in a service's settings, which is how a worker
-   * detects that it must load the sandbox.
+   * The user's code. It is wrapped in `custom`, as in a service's settings, because a worker looks
+   * for that field to decide whether to load the sandbox.
    */
   readonly custom: { readonly source: string };
   /**
-   * The options of the search for bugs. If they are absent, only the fixed runs are played, as for
-   * homework that was set without a search.
+   * The options of the search for bugs. If they are absent, there is no search, and only the fixed
+   * runs are played. Some homework is graded that way.
    */
   readonly search?: SearchOptions;
 }
@@ -89,8 +90,9 @@ export interface FailingRun extends FailureExplanation {
 
 export interface Counterexample extends GoalFailure, FailingRun {
   /**
-   * Only for the challenge Beat CAP: the second execution of the CAP proof, and its read. The
-   * replica that serves the read sees the same in that execution and in `run`.
+   * Present only for the challenge "Beat CAP". The CAP proof uses two executions, which look
+   * identical to the replica that serves the read. `run` is one of them, and this is the other,
+   * together with its read.
    */
   readonly twin?: { readonly run: Run; readonly read: OperationRecord };
 }
@@ -112,8 +114,8 @@ export interface ChallengeCoverage {
    */
   readonly excusedRuns: number;
   /**
-   * The number of searched runs that were extended by a liveness test, and whether all replicas or
-   * as few as a majority stayed connected in it.
+   * Statistics on the liveness tests. `runs` is the number of searched runs that got such a test.
+   * `among` says whether all replicas stayed connected in the tests, or as few as a majority.
    */
   readonly calms?: { readonly runs: number; readonly among: NonNullable<ChallengeRules['calm']> };
   /** The goal that only the fixed runs checked, if any. */
@@ -185,8 +187,8 @@ function missingFields(source: string): DeclaredRaftState['missing'] {
 }
 
 /**
- * Returns true if `raftState` must report the log and the commit index. A Raft stage with clients
- * needs them to decide whether a lost entry is tolerated.
+ * Returns true if `raftState` must report the log and the commit index. That is the case in the
+ * Raft stages with clients, where the test uses both to decide whether to tolerate a lost entry.
  */
 const needsCommits = ({ needsDeclaration, faults }: ChallengeRules): boolean =>
   needsDeclaration === true && faults.change !== null;
@@ -200,8 +202,8 @@ function declarationError(source: string, cause: ProtocolProblem['cause'], detai
 }
 
 /**
- * Throws if a write was confirmed although `raftState` has never reported both a leader and a
- * committed entry.
+ * Checks that `raftState` reports enough for the test to work. Throws if a write was confirmed to a
+ * client, but `raftState` has never reported both a leader and a committed entry.
  */
 function checkCommitsShow(source: string, played: TrialResult, evidence: PropertyCoverage): void {
   if (hasConfirmedWrite(played) && !evidence.isTested('leader-completeness'))
@@ -228,8 +230,9 @@ function fixedTrial(source: string, { schedule, goals, faults }: ChallengeRules,
 }
 
 /**
- * Plays a fixed run. If `mayBeSlow` is set and a protocol with long timeouts misses a time limit,
- * the run is played again with all its times stretched, and that result counts.
+ * Plays a fixed run. A protocol with long timeouts may miss the run's time limits. If that happens
+ * and `mayBeSlow` is set, the run is played again with all its times stretched, and the second
+ * result counts.
  */
 function playFixed(fixed: ChallengeTrial, mayBeSlow: boolean) {
   const played = playTrial(fixed);
@@ -240,8 +243,9 @@ function playFixed(fixed: ChallengeTrial, mayBeSlow: boolean) {
 }
 
 /**
- * Returns the earlier Raft stages whose fixed runs differ from those of `rules`. Their faults and
- * properties are a subset of this stage's, so correct code passes them too.
+ * Returns the rules of the earlier Raft stages that have different fixed runs than the current
+ * stage, `rules`. Code that is correct for the current stage also passes those runs, because they
+ * use a subset of its faults and properties.
  */
 function earlierStages(rules: ChallengeRules): ChallengeRules[] {
   const stages = Object.values(RULES_BY_CHALLENGE).filter(
@@ -256,15 +260,15 @@ const fails = ({ failure, problem }: TrialResult): boolean =>
   failure !== undefined || problem !== undefined;
 
 /**
- * Returns false if the failure is a stall that resolves when the fault-free period is prolonged.
- * Any other failure is confirmed.
+ * Returns true if the failure is real. A stall is not real if the replicas do make progress when
+ * the fault-free period is made longer. Every other kind of failure is real.
  */
 function isConfirmed(trial: ChallengeTrial, { run, failure }: TrialResult): boolean {
   const { calm } = failure ?? {};
   if (!calm) return true;
   const steps = [run.interventions.filter(({ at }) => at <= calm.from)];
-  // Accept any failure, not only a stall. For example, the requests that pile up may exceed a limit
-  // of the sandbox first.
+  // Any failure in the longer run confirms the stall. For example, the waiting requests may pile up
+  // and exceed a limit of the sandbox before the run ends.
   return fails(playTrial({ ...trial, steps, calm: prolongCalm(calm) }));
 }
 
@@ -348,9 +352,9 @@ export function* testAgainstRules(
     Object.assign(done, { searched: explorer.runs, spent: explorer.spent });
     if (explorer.runs % RUNS_PER_REPORT === 0) yield { kind: 'searching', ...progress() };
     if (!finding) continue;
-    // Replay the finding from its interventions, and report it only if it fails again, so that
-    // anybody who opens the run sees the failure. A replay can differ from the search if an
-    // intervention falls in the same microsecond as the end of a delay.
+    // Replay the failing run from its recorded interventions, and report it only if it fails again.
+    // This ensures that anybody who opens the run sees the failure. The replay can differ from the
+    // search's run if an intervention falls in the same microsecond as the end of a delay.
     const trial = { ...finding, goals, properties };
     const failed = sandbox.using({ cache: unsafe ? cache : calms.cache }, () => {
       const played = playTrial(trial);

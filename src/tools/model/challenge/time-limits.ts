@@ -13,8 +13,9 @@ import type { TrialResult, ChallengeTrial } from './play.ts';
 const COURSE_TIMEOUT = { min: ms(600), max: ms(1200) };
 
 /**
- * Returns the factor by which to stretch the run's times, judging by the timers that the replicas
- * set when they start. It is 1 if they are no longer than the course's.
+ * Returns the factor by which to stretch the run's times. It compares the timers that the replicas
+ * set at startup with the timeouts in the course's starter code. The factor is 1 if the replicas'
+ * timers are no longer.
  */
 export function slowdownFactorOf(run: Run): number {
   const started = playTrial({ run, steps: [], until: 1, goals: [], properties: [] });

@@ -2,8 +2,8 @@ import { findCityByName } from '../../../engine/scenario/cities.ts';
 import type { DecisionSite } from './decision.ts';
 
 /**
- * Words in a data centre's name that show that it is in India, in addition to the cities that the
- * map knows.
+ * Words that show that a data centre is in India if they occur in its name. The names of the cities
+ * on the app's map are recognised too.
  */
 const INDIAN_WORDS = new Set(
   `india bharat भारत gurugram gurgaon manesar faridabad ghaziabad thane nashik surat vadodara gandhinagar chandigarh

@@ -1,8 +1,9 @@
 /**
- * Estimates in rupees what each consistency level costs in a year. The simulated shares of refused
- * requests, lost writes and timed-out writes are scaled to the user's real request rate and
- * multiplied by the user's prices, which gives a cost per hour for each failure. Those costs are
- * weighted by the hours a year that each failure lasts.
+ * Estimates in rupees what each consistency level costs in a year.
+ *
+ * The simulation gives the shares of refused requests, lost writes and timed-out writes during each
+ * failure. Multiplying those shares by the user's request rate and prices gives the cost of one
+ * hour of the failure. That cost is then multiplied by the hours a year that the failure lasts.
  *
  * Every cost is an `Estimate` with a range, and two levels are ranked only if their ranges do not
  * overlap.
@@ -23,8 +24,9 @@ import { columnHoursOf, hoursLeftFor } from './year.ts';
 import type { BreakEvenPoint } from './year.ts';
 
 /**
- * The minimum design effect (requests per independent sample) in a storm of flapping links. Such a
- * link fails several requests at once, even if the few simulated runs do not show that correlation.
+ * The minimum design effect for the `storm` failure, in which links keep going down and up. The
+ * design effect is the number of requests that count as one independent sample. A link that goes
+ * down fails several requests at once, even if the few simulated runs do not show that correlation.
  */
 const STORM_DESIGN_EFFECT = 4;
 
@@ -41,9 +43,10 @@ export interface OutcomeCosts {
 /**
  * Returns the money lost during one hour of a failure.
  *
- * A conflict causes a lost write at some consistency levels and a missed deadline at others. To
- * treat them alike, both are charged only to the share of traffic on busy keys. The remaining
- * traffic is priced like the simulated requests that had no conflict.
+ * A conflict between requests causes a lost write at some consistency levels, and a missed deadline
+ * at others. To compare the levels fairly, both effects are charged only for the share of the
+ * traffic that goes to busy keys. The rest of the traffic is priced like the simulated requests
+ * that had no conflict.
  */
 export function hourlyFailureCost(
   { decision, keyRateRatio }: GridPlan,
@@ -126,8 +129,9 @@ export interface YearCost extends OutcomeCosts {
    */
   readonly ranking: 'cheaper' | 'dearer' | null;
   /**
-   * The hours a year of data centre isolation at which the ranking against the baseline reverses.
-   * It is null if there is no reversal beyond the sampling error.
+   * How many hours a year a data centre must be cut off for this level to cost the same as the
+   * baseline level. It is null if the cheaper of the two never changes by more than the sampling
+   * error.
    */
   readonly breakEven: (BreakEvenPoint & { readonly range: readonly [number, number] }) | null;
 }
@@ -140,8 +144,9 @@ const isCheaper = (a: Estimate, b: Estimate): boolean =>
   roundToTwoFigures(Math.round(a.high)) < roundToTwoFigures(Math.round(b.low));
 
 /**
- * Finds the hours of isolation, between 0 and `most`, at which two levels cost the same. `gapAt`
- * returns the level's cost minus the baseline's, which is linear in those hours.
+ * Finds how many hours a year a data centre must be cut off for a level to cost the same as the
+ * baseline level. It searches from 0 to `most` hours. `gapAt` returns the level's cost minus the
+ * baseline's, and is linear in the hours.
  */
 function breakEvenOf(gapAt: (hours: number) => Estimate, most: number): YearCost['breakEven'] {
   const first = gapAt(0);

@@ -36,9 +36,9 @@ export type FailureKind =
 export type ActualFailureKind = Exclude<FailureKind, 'none'>;
 
 /**
- * The assumed hours per year of each kind of failure. Partitions total 5 hours, or two to three
- * 10-minute outages a month. The permanent loss of a data centre is too rare to have a typical
- * figure, so it defaults to 0.
+ * The assumed hours per year of each kind of failure. The two kinds of partition add up to 5 hours,
+ * which equals two or three 10-minute outages a month. The permanent loss of a data centre is too
+ * rare to have a typical figure, so it defaults to 0.
  */
 const DEFAULT_HOURS = { siteIsolated: 3, pairPartitioned: 2, slow: 10, storm: 5, siteLost: 0 };
 export const HOURS_A_YEAR = 8760;
@@ -66,7 +66,10 @@ export type Prices = Readonly<typeof DEFAULT_PRICES>;
 
 export const DECISION_LIMITS = {
   sites: 16,
-  /** Maximum number of replicas plus data centres. Each becomes a site, and a scenario allows 64 sites. */
+  /**
+   * The maximum number of replicas and data centres together. The simulated scenario needs one site
+   * for each of them, and a scenario can have at most 64 sites.
+   */
   nodes: 64,
   replicas: 9,
   rate: 1_000_000,
@@ -128,8 +131,9 @@ export interface DecisionInput {
   readonly survive?: FailureFamily;
   readonly hours: Readonly<Record<ActualFailureKind, number>>;
   /**
-   * The size of the layout for which the user gave `hours`, if the layout has changed since. A file
-   * keeps the hours as given, whereas a `DecisionInput` has them scaled to its current layout.
+   * The size of the layout at the time when the user entered `hours`. It is present only if the
+   * layout has changed since. A saved file has the hours as the user entered them, whereas a
+   * `DecisionInput` has them scaled to its current layout.
    */
   readonly hoursFor?: LayoutSize;
   readonly prices: Prices;
@@ -171,9 +175,10 @@ export const FAILURE_SPAN = { from: 5 * SECOND, to: 20 * SECOND };
  */
 export const MEASURE_FROM = 8 * SECOND;
 /**
- * The time at which the machines of a lost data centre are destroyed. Its links are cut earlier, at
- * the start of the failure. If both happened at once, only the writes in flight would be at risk,
- * and the sampled traffic would seldom contain such a write.
+ * The time at which the machines of a lost data centre are destroyed. The data centre is cut off
+ * earlier, at the start of the failure, so that unreplicated writes can accumulate. If both
+ * happened at once, only writes in flight could be lost, and the light simulated traffic seldom has
+ * one.
  */
 export const SITE_DESTROYED_AT = 8 * SECOND;
 /** A city counts as served if at least this share of its reads, and of its writes, is answered. */
@@ -186,8 +191,9 @@ export const DECISION_RUNS = 20;
 export const totalRateOf = ({ sites }: DecisionInput): number => sum(sites, ({ rate }) => rate);
 
 /**
- * Returns true if the user supplied this part of the input. A saved file also lists the defaults,
- * so a part counts as supplied only if it differs from them, or if `ownMachine` is set.
+ * Returns true if the user supplied this part of the input. Its presence proves nothing, because a
+ * saved file lists the defaults too. So a part counts as supplied if it differs from its default.
+ * The machine also counts as supplied if `ownMachine` is set.
  */
 export const isUserSupplied = (
   decision: Omit<DecisionInput, 'roundTripsMs'>,

@@ -30,11 +30,12 @@ export const subtractEstimates = (a: Estimate, b: Estimate): Estimate => ({
 export const roundToTwoFigures = (value: number): number => Number(value.toPrecision(2));
 
 /**
- * Returns a share that was measured on `samples` samples, with its Wilson score interval at two
- * standard errors.
+ * Returns an estimate for a share that was measured on `samples` samples. The range is the Wilson
+ * score interval at two standard errors.
  *
- * A share of 0 or 1 gets no interval unless `byChance` is true. For example, Raft never loses a
- * write however often it runs, whereas `QUORUM` may have lost none only by luck.
+ * A share of exactly 0 or 1 is taken as exact, unless `byChance` says that it may be due to luck.
+ * For example, Raft never loses a write, so its 0 is exact. `QUORUM` can lose writes, so its 0
+ * needs a range.
  */
 export function shareEstimate(value: number, samples: number, byChance: boolean): Estimate {
   if (samples === 0 || (!byChance && (value === 0 || value === 1))) return exactEstimate(value);
@@ -45,8 +46,8 @@ export function shareEstimate(value: number, samples: number, byChance: boolean)
 
 /**
  * Returns the design effect: the number of requests that carry as much information as one
- * independent sample. If requests fail in bursts, the `shares` of different runs vary more than
- * they would for independent requests, and the result exceeds 1.
+ * independent sample. `shares` has the measured share of each run. If requests fail in bursts,
+ * these shares vary more than they would for independent requests, and the result exceeds 1.
  */
 export function designEffectOf(shares: readonly number[], samplesPerRun: number): number {
   const mean = sum(shares, Number) / shares.length;

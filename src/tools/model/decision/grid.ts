@@ -113,8 +113,9 @@ export interface SiteSummary extends Counts {
   readonly readAvailability: number | null;
   readonly writeAvailability: number | null;
   /**
-   * The figure by which the data centre is judged. It is `availability`, unless most reads or most
-   * writes fail, in which case it is the availability of the worse kind.
+   * The availability figure by which the data centre is judged. It normally equals `availability`.
+   * If most reads fail, or most writes do, it is the lower of the read availability and the write
+   * availability.
    */
   readonly uptime: number | null;
   readonly designEffect: number;
@@ -128,8 +129,8 @@ export interface CellSummary extends Counts {
   readonly runs: number;
   readonly sites: readonly SiteSummary[];
   /**
-   * The index of the least available data centre. The next two fields are its `uptime`, and the
-   * range of that figure across runs.
+   * The index of the least available data centre. The next two fields are that data centre's
+   * `uptime`, and the range of its `uptime` across the runs.
    */
   readonly worstSite: number;
   readonly availability: number;

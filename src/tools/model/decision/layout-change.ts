@@ -1,10 +1,11 @@
 /**
- * Proposes the smallest change of layout (how many replicas each data centre has) with which a
- * consistency level survives more failures, and computes what the change costs and saves.
+ * Proposes the smallest change of layout with which a consistency level survives more failures, and
+ * computes what the change costs and saves. A layout is the number of replicas in each data centre.
  *
- * Candidates come from quorum arithmetic. They use the sites that have replicas first, then the
- * user's sites without replicas, and last an invented witness site. Each candidate is a grid with a
- * single row, which the caller simulates and passes to `evaluateLayoutChange`.
+ * The candidate layouts come from quorum arithmetic. They use the sites that already have replicas
+ * first, then the user's other sites, and as a last resort a new, hypothetical site (a witness).
+ * For each candidate, this module plans the runs of one consistency level. The caller simulates
+ * them, and passes the results to `evaluateLayoutChange`.
  */
 import { sum } from 'd3-array';
 import {
@@ -42,8 +43,9 @@ import { hoursLeftFor, scaleHoursToLayout, layoutSizeOf } from './year.ts';
 export const LAYOUT_CHANGE_RUNS = 4;
 
 /**
- * Appends a new site without replicas or clients. Its distance to each existing site is the median
- * distance from that site to the other sites with replicas.
+ * Appends a new site without replicas or clients. Its distances are unknown, so they are estimated.
+ * For each existing site, the estimate is the median of that site's distances to the other sites
+ * with replicas.
  */
 function withWitness(decision: DecisionInput): DecisionInput {
   const { sites, roundTripsMs } = decision;
@@ -129,8 +131,8 @@ export function planLayoutChange(
 
 /**
  * Returns the changes of layout that are worth simulating, in order of preference. Changes for the
- * recommended level come first. If that level misses the survival goal, changes for the levels that
- * come closest follow.
+ * recommended consistency level come first. If that level does not survive the failures that the
+ * user requires, the list continues with changes for the levels that come closest.
  */
 export function candidateLayoutChanges(
   decision: DecisionInput,
@@ -160,8 +162,9 @@ export interface LayoutChange {
   readonly row: readonly CellSummary[];
   readonly standing: LevelRanking;
   /**
-   * True if the simulation confirms that the change works: the level meets the requirements and the
-   * survival goal, and survives more than before.
+   * True if the simulation confirms that the change works. With the new layout, the level must meet
+   * the requirements, survive the failures that the user requires, and survive more failures than
+   * before.
    */
   readonly isCure: boolean;
   /** The extra cost of running the changed layout, in rupees a year. */
@@ -174,8 +177,8 @@ export interface LayoutChange {
    */
   readonly returnOnCost: number | null;
   /**
-   * The hours a year that a site must be lost for the saving to cover the cost, or null if it never
-   * does.
+   * How many hours a year a site must be lost for the saving to cover the cost of the change. It is
+   * null if the saving never covers the cost.
    */
   readonly paysFromLostHours: number | null;
   /**
@@ -225,8 +228,8 @@ export function evaluateLayoutChange(
   const yearlyCost =
     machineCostOf(plan.decision) - machineCostOf(today.plan.decision) + prices.changeYear;
   const known = today.recommendation.standings[levels.indexOf(level)]!.survival;
-  // Measure the slope from 1 hour, not from 0. With 0 hours the input may equal the default hours,
-  // which are not scaled with the layout.
+  // Measure the saving per hour starting from 1 hour instead of 0. With 0, the hours could equal
+  // the defaults, and default hours are treated differently: they are not scaled with the layout.
   const perHour = (savingAt(1 + SLOPE_HOURS).value - savingAt(1).value) / SLOPE_HOURS;
   const lostHours = Math.max(0, 1 + (yearlyCost - savingAt(1).value) / perHour);
   return {

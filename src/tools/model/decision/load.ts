@@ -35,8 +35,8 @@ export interface LoadPoint {
   /** The p99 latency of the answered writes, in ms. */
   readonly p99: number | null;
   /**
-   * The data centre of the busiest machine. `replica` is that machine's number there, from 1, and
-   * `busy` is its utilization.
+   * The index of the data centre that has the busiest machine. `replica` is that machine's number
+   * within the data centre, counted from 1. `busy` is the machine's utilization.
    */
   readonly site: number;
   readonly replica: number;

@@ -35,8 +35,9 @@ export interface SiteFigures {
   /** The number of unanswered writes whose outcome is unknown. */
   readonly timedOutWrites: number;
   /**
-   * The number of those reads and writes that conflicted with another request for the same key. The
-   * next two fields count the unanswered requests and the timed-out writes among them.
+   * The number of requests in `readMs` and `writeMs` that conflicted with another request for the
+   * same key. The next two fields count how many of these conflicting requests went unanswered, and
+   * how many were writes that timed out.
    */
   readonly contended: number;
   readonly contendedUnanswered: number;
@@ -81,8 +82,9 @@ export interface GridTask {
 function lostWritesIn(simulation: Simulation, { parentVersions }: MessageTally): OperationRecord[] {
   const surviving = new Set<VersionId>([INITIAL_VERSION_ID]);
   /**
-   * For each key, the time back to which its final version's ancestry can be traced. Earlier writes may be ancestors
-   * too, so they do not count as lost.
+   * For each key, the earliest time to which the ancestry of its final version can be traced.
+   * Whether a write before that time is an ancestor is unknown, so such a write does not count as
+   * lost.
    */
   const unknownBefore = new Map<string, Micros>();
   for (const key of Object.keys(simulation.scenario.services['main']!.initial)) {
@@ -139,9 +141,9 @@ const hasMergingKeys = ({ services }: Scenario): boolean =>
   Object.values(services['main']!.keys ?? {}).some(({ join }) => join);
 
 /**
- * Returns true if two writes can be based on the same version. A read can then miss a confirmed
- * write without being behind, and only the `Measurer` knows whether that write had already been
- * lost. This cannot happen under Raft or `SERIAL`, which put all writes in one order.
+ * Returns true if two writes can be based on the same version, so that one of them is lost. A read
+ * that misses a lost write is not stale, and only the `Measurer` can tell the two cases apart. Raft
+ * and `SERIAL` put all writes in one order, so they never fork.
  */
 function canFork(scenario: Scenario): boolean {
   const { dynamo, write } = scenario.services['main']!;
@@ -194,9 +196,9 @@ function workOf(
 }
 
 /**
- * Returns the time from which latency and availability are measured. It allows for two elections
- * after the failure, provided that enough of the failure remains to measure. The election's own
- * duration is reported separately, as the recovery time (RTO).
+ * Returns the time from which latency and availability are measured. It leaves time for two
+ * elections after the failure starts, as long as enough of the failure remains to be measured. The
+ * time that an election takes is reported separately, as the recovery time (RTO).
  */
 function settledAtOf({ services, clients }: Scenario): Micros {
   const elected = FAILURE_SPAN.from + 2 * (services['main']!.raft?.electionTimeoutMax ?? 0);

@@ -7,9 +7,9 @@ import type { DecisionInput, DecisionLevel } from './decision.ts';
 import { replicasNeededBy } from '../survival/layouts.ts';
 
 /**
- * Returns the data centres' indices, sorted by their traffic, replicas and distances instead of by
- * their position in the list. Random draws and tie-breaks follow this order, so renaming or
- * reordering the data centres changes no result.
+ * Returns the data centres' indices in an order that depends only on their traffic, replicas and
+ * distances. Random draws and tie-breaks follow this order, so the results stay the same if the
+ * user renames or reorders the data centres.
  */
 export function canonicalSiteOrder({ sites, roundTripsMs: trips }: DecisionInput): number[] {
   const bySize = (a: number, b: number): number =>

@@ -1,9 +1,13 @@
 /**
  * Recommends a consistency level from the simulated grid of levels and failures.
  *
- * Only levels that meet every requirement are eligible. They are narrowed down by these
- * preferences, in order: meeting the survival goal, a p99 write latency within the deadline, fewer
- * hours of downtime (only if the user gave hours of failure), and surviving more kinds of failure.
+ * Only levels that meet every requirement are eligible. These preferences then narrow them down, in
+ * order:
+ * - Surviving the kind of failure that the user named as the goal.
+ * - A p99 write latency within the deadline.
+ * - Fewer hours of downtime (only if the user said how many hours a year each failure lasts).
+ * - Surviving more kinds of failure.
+ *
  * The remaining level with the lowest write latency wins.
  */
 import { sum } from 'd3-array';
@@ -30,13 +34,14 @@ export interface Recommendation {
   /** The other levels that did equally well on every preference, and lost only on latency. */
   readonly tied: readonly LevelRanking[];
   /**
-   * The level that would win after the smallest change in the assumed hours of one kind of failure,
-   * or null if no such change alters the result.
+   * Shows how sensitive the choice is to the assumed hours of failure. It holds the smallest change
+   * to the hours of one kind of failure that makes another level win, and that level. It is null if
+   * no such change exists.
    */
   readonly closestRival: (BreakEvenPoint & { readonly level: DecisionLevel }) | null;
   /**
-   * The most available level that was ruled out only because it can lose writes. It is null unless
-   * that level is more available than the chosen level.
+   * Among the levels that were ruled out only because they can lose writes, the one with the
+   * highest availability. It is null unless that level is more available than the chosen one.
    */
   readonly mostAvailableUnsafe: LevelRanking | null;
   /**
@@ -90,8 +95,8 @@ export const missedRequirementScore = ({ requirements }: LevelRanking): number =
   );
 
 /**
- * Sorts levels by how close they come to meeting the requirements. Ties are broken much as eligible
- * levels are ranked.
+ * Sorts levels by how close they come to meeting the requirements. Ties are broken by preferences
+ * similar to those that rank the eligible levels.
  */
 export function sortByClosestFit(
   standings: readonly LevelRanking[],
@@ -137,9 +142,9 @@ function firstChange(
 }
 
 /**
- * Finds the smallest change in the hours of one kind of failure that makes another level win. It
- * searches numerically instead of solving an equation, because the worst city changes with the
- * hours.
+ * Finds the smallest change to the hours of one kind of failure that makes another level win. A
+ * level's downtime is that of its worst city, and which city is worst depends on the hours. So this
+ * searches numerically instead of solving an equation.
  */
 function rivalOf(
   plan: GridPlan,

@@ -1,7 +1,7 @@
 /**
- * Finds changes other than the layout that let a consistency level meet the requirements: a longer
- * deadline, more keys, faster machines, or a level that the user did not compare. A change is
- * advised only if it helped in a simulated run.
+ * Finds remedies: ways to meet the requirements without changing the layout of replicas. A remedy
+ * is a longer deadline, more keys, faster machines, or a consistency level that the user did not
+ * compare. A remedy is advised only if it helped in a simulated run.
  */
 import { DECISION_LIMITS, totalRateOf } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
@@ -23,15 +23,15 @@ export interface Remedy {
 }
 
 /**
- * The factor by which the remedy "more keys" lowers each key's request rate, compared with both the
- * user's current keys and the default runs.
+ * The remedy "more keys" lowers each key's request rate by this factor. The rate must be that much
+ * lower than both the rate of the user's keys and the rate in the default runs.
  */
 const MORE_KEYS_FACTOR = 20;
 
 /**
- * Returns the changes to try for a level that is too slow. Each list has increasingly large changes
- * of one kind. For Paxos, a last list combines more keys with a longer deadline, in case neither is
- * enough alone.
+ * Returns the changes to try for a level that is too slow, as several lists. Each list has
+ * increasingly large changes of one kind. For a Paxos level, the last list combines more keys with
+ * a longer deadline, in case neither is enough alone.
  */
 function stepsFor(plan: GridPlan, slow: LevelRanking): Remedy['change'][][] {
   const { decision } = plan;
@@ -60,8 +60,8 @@ function stepsFor(plan: GridPlan, slow: LevelRanking): Remedy['change'][][] {
 
 /**
  * Returns the remedies that helped in simulation, or null while a needed measurement is still
- * pending. `calmOf` must return the results of a single-level plan without failures, or null if
- * they are not available yet.
+ * pending. `calmOf` is called with a plan for one consistency level. It must return that level's
+ * results in a run without failures, or null if they are not available yet.
  */
 export function findRemedies(
   today: {

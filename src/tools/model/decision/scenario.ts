@@ -22,8 +22,8 @@ import type { SiteTraffic } from './traffic.ts';
 
 const KEY_PREFIX = { money: 'wallet-', stock: 'item-', merges: 'count-' };
 /**
- * Returns the coordinates of a site on an arc outside the map's land area. This is used unless all
- * sites are distinct, known cities.
+ * Returns map coordinates for the `nth` site, on an arc outside the land area. Sites are placed
+ * this way if their names do not all identify different cities that the map knows.
  */
 function inDiagram(nth: number, of: number) {
   const x = (2 * nth) / (of - 1) - 1;
@@ -63,9 +63,10 @@ function networkOf(decision: DecisionInput, order: readonly number[]) {
   const hostsAt = hubs.map(({ id }, i) =>
     Array.from({ length: sites[i]!.replicas }, (_, n) => `${id}-${n + 1}`),
   );
-  // Compute the one-way latency from a replica to its data centre's hub. It is a quarter of that
-  // data centre's shortest round trip, because a local round trip (replica, hub, replica and back)
-  // has four hops. A local round trip of 0 counts as 0.1 ms.
+  // Compute the one-way latency from a replica to its data centre's hub, the site through which its
+  // replicas are connected. A round trip between two local replicas has four such hops, so the
+  // latency is a quarter of the data centre's shortest round trip. A local round trip of 0 counts
+  // as 0.1 ms.
   const rackMs = trips.map((row, i) =>
     sites[i]!.replicas <= 1 ? 0 : Math.min(...row.with(i, row[i]! || 0.1)) / 4,
   );

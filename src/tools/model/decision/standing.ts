@@ -1,6 +1,6 @@
 /**
- * Assesses one consistency level from its simulated results: which requirements it meets, why it is
- * ruled out if it is, and its downtime, capacity and latency.
+ * Assesses one consistency level from its simulated results. The assessment says which requirements
+ * the level meets and whether it is ruled out, and gives its downtime, capacity and latency.
  */
 import { sum } from 'd3-array';
 import { SECOND } from '../../../engine/model.ts';
@@ -23,14 +23,14 @@ export interface LevelRanking {
   readonly level: DecisionLevel;
   readonly survival: SurvivalTable;
   /**
-   * True if the traffic exceeds the capacity of the default machine. Since the user did not specify
-   * that machine, this does not rule the level out.
+   * True if the traffic exceeds the capacity of the default machine. That capacity is only an
+   * assumption, which the user did not confirm, so exceeding it does not rule the level out.
    */
   readonly exceedsAssumedCeiling: boolean;
   /**
-   * The requirements and their status. The level is eligible only if it misses none. Mergeable data
-   * is meant to be written locally, so it needs only `replication` (a second replica) instead of
-   * `durability` (a second data centre).
+   * The requirements and their status. The level is eligible only if it misses none. Most data
+   * needs `durability`, which means a copy in a second data centre. Mergeable data is meant to be
+   * written locally, so it needs only `replication`, a copy on a second replica.
    */
   readonly requirements: readonly Requirement<
     'conflicts' | 'deadline' | 'capacity' | 'durability' | 'replication'
@@ -43,9 +43,9 @@ export interface LevelRanking {
     | 'one-replica'
     | LevelRanking['shortfall'];
   /**
-   * Why the level cannot serve the traffic even without a failure, regardless of safety. `too-slow`
-   * means that over half of some city's reads, or of its writes, miss the deadline. `hot-keys`
-   * means that a key gets requests faster than Paxos completes them.
+   * Why the level cannot serve the traffic even when nothing fails. Safety plays no part in this.
+   * `too-slow` means that in some city, over half of the reads or over half of the writes miss the
+   * deadline. `hot-keys` means that a key gets requests faster than Paxos completes them.
    */
   readonly shortfall: 'too-slow' | 'hot-keys' | 'over-capacity' | null;
   /**
@@ -94,8 +94,9 @@ function capacityOf(decision: DecisionInput, { sites }: CellSummary): number {
 }
 
 /**
- * Returns true if a real key gets requests faster than Paxos, which serves them one at a time, can
- * complete them. This is computed only for keys that are busier than a run can simulate.
+ * Returns true if a key in the real system gets requests faster than Paxos can complete them, given
+ * that Paxos serves one request per key at a time. This calculation is used only if the real keys
+ * are too busy to simulate.
  */
 function hasHotKeys(
   { requestsPerSecond, keyCount, keyRateRatio }: GridPlan,

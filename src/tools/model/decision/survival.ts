@@ -7,8 +7,8 @@ import { buildLevelRun } from './scenario.ts';
 import { raftTimersOf } from './timers.ts';
 
 /**
- * Returns the input from which the table of survived failures is computed for one consistency
- * level. The protocol's timers are known here, so each simulated failure can be kept short.
+ * Returns the input for testing which failures one consistency level survives. The input makes use
+ * of the protocol's known timers to keep each simulated failure short.
  */
 export function survivalSubjectOf(decision: DecisionInput, level: DecisionLevel): SurvivalInput {
   const { sites, deadline } = decision;

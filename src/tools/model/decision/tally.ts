@@ -17,8 +17,8 @@ export class MessageTally implements CloneableObserver {
   /** The requests that Paxos delayed because another request was using their key. */
   readonly contendedOperations = new Set<OperationId>();
   /**
-   * For each replica, the id of the request behind each message that it processed. Heartbeats and
-   * votes are left out, because they take no service time.
+   * For each replica, one entry per message that it processed: the id of the client request that
+   * caused the message. Heartbeats and votes are left out, because they take no service time.
    */
   readonly requestsByReplica: OperationId[][];
   /** The writes that had reached a second data centre by `SITE_DESTROYED_AT`. */

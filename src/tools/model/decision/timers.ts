@@ -2,8 +2,8 @@
 import type { DecisionInput } from './decision.ts';
 
 /**
- * The longest election timeout. With a longer timeout, an election would not finish within a run's
- * failure.
+ * The longest election timeout that is used. With a longer one, an election would not finish before
+ * the simulated failure ends.
  */
 const ELECTION_MAX_MS = 5000;
 

@@ -18,8 +18,8 @@ const MEAN_RATE_MAX = 10;
 /** Minimum simulated requests per second per data centre, so that a quiet one yields enough samples. */
 const RATE_MIN = 3;
 /**
- * The largest factor by which the sampled traffic may be increased so that a single key gets its
- * real request rate.
+ * If the real keys are very busy, even a single simulated key may get too few requests. The
+ * simulated traffic may then be increased by at most this factor.
  */
 const GROWTH_MAX = 4;
 const KEYS_MAX = 1000;

@@ -18,8 +18,9 @@ export const ACTUAL_FAILURE_KINDS: readonly ActualFailureKind[] = [
 ];
 
 /**
- * Returns the hours a year for each column. The columns of one kind of failure share that kind's
- * hours equally, and the first column, which has no failure, gets the rest of the year.
+ * Returns the hours a year for each column of the grid. The hours of one kind of failure are
+ * divided equally among the columns of that kind. The first column, which has no failure, gets the
+ * rest of the year.
  */
 export function columnHoursOf({ columns, decision }: GridPlan, hours = decision.hours): number[] {
   const hoursPerColumn = Object.fromEntries(
@@ -38,12 +39,14 @@ export const layoutSizeOf = (sites: DecisionInput['sites']): LayoutSize => ({
 });
 
 /**
- * Scales the user's hours of failure from the layout for which they were given, `hoursFor`, to the
- * current layout.
+ * Adjusts the user's hours of failure after a change of layout. `hoursFor` is the size of the
+ * layout for which the user entered them.
  *
- * Each site and each pair of sites keeps its own hours, because spreading the same total over more
- * sites would look like a saving. Default hours are not scaled. They would then differ from the
- * defaults, be mistaken for the user's figures, and affect the ranking.
+ * The hours per site, and per pair of sites, stay the same, so the total grows with the layout. If
+ * the total stayed the same, adding a site would wrongly look like a saving.
+ *
+ * Default hours are not scaled. Hours that differ from the defaults are taken to come from the
+ * user, and would affect the ranking.
  */
 export function scaleHoursToLayout(
   decision: Omit<DecisionInput, 'roundTripsMs'>,

@@ -1,8 +1,11 @@
 /**
  * Experiments that reproduce Bailis et al., "Probabilistically Bounded Staleness for Practical
- * Partial Quorums" (VLDB 2012): the probability of a fresh read, and read and write latency, with
- * delays measured at LinkedIn. In the paper, W is the delay of a replicated write, A of its
- * acknowledgement, R of a read request and S of its reply.
+ * Partial Quorums" (VLDB 2012). They measure the probability of a fresh read, and the latency of
+ * reads and writes, using message delays that were measured at LinkedIn.
+ *
+ * The paper names four delays: W for a replicated write, A for its acknowledgement, R for a read
+ * request and S for its reply. In "R = W = 1" below, the same letters stand for the read and write
+ * quorum sizes.
  */
 import type { LatencySpec } from '../../../engine/scenario/types.ts';
 import type { Experiment, PublishedResult } from './experiment.ts';
@@ -120,8 +123,8 @@ export const PBS_DISK_EXPERIMENT: Experiment = {
 };
 
 /**
- * A staleness experiment with an exact answer: two replicas, and only replication takes time (0 or 10 ms, equally
- * likely).
+ * A staleness experiment whose answer can be calculated exactly. It has two replicas. Replicating a
+ * write takes either 0 or 10 ms, with equal probability, and everything else is instant.
  */
 export const PBS_EXACT_EXPERIMENT: Experiment = {
   id: 'pbs-exact',

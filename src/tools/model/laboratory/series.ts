@@ -30,11 +30,19 @@ class Notes {
 
 /**
  * Simulates the scenario and returns named lists of measurements.
- * - With clients: `read` and `write` (latencies in ms) and `after-MICROS` (newer writes missed by each read made
- * that long after a write).
- * - For each scripted request: `answers-ID` (1 if it succeeded) and `past-ID-HOST` (its vector clock entry for
- * that host).
- * - Without clients: `leader` (ms until the first leader) and `split` (1 if the first election had no winner).
+ *
+ * A scenario with clients gives:
+ * - `read` and `write`: the latencies in ms.
+ * - `after-MICROS`: for each read that started MICROS µs after a write, how many newer writes it
+ *   missed.
+ *
+ * Each scripted request gives:
+ * - `answers-ID`: 1 if the request succeeded.
+ * - `past-ID-HOST`: the entry for HOST in the request's vector clock.
+ *
+ * A scenario without clients gives:
+ * - `leader`: the time in ms until the first leader.
+ * - `split`: 1 if the first election had no winner.
  */
 export function simulateSeries(scenario: Scenario, seed: number): Series {
   const run = {

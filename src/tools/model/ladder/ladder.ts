@@ -21,7 +21,10 @@ import type {
   ConsistencyModelVerdict,
 } from './types.ts';
 
-/** The search budget. For a history of n operations, one model may use this number divided by n² checks. */
+/**
+ * The search budget. For a history of n operations, the search for one consistency model may make
+ * `WORK_PER_MODEL / n²` checks.
+ */
 const WORK_PER_MODEL = 100_000;
 
 const implies = (stronger: ConsistencyModel, weaker: ConsistencyModel): boolean =>

@@ -43,9 +43,9 @@ function transactionsOf(
 }
 
 /**
- * Checks the model on the subset `members` of the operations. A read is included only if all the
- * writes that it may have read are members too. Therefore, if the subset violates the model, so
- * does the whole history.
+ * Checks the model on a subset of the operations, `members`. A read is left out unless every write
+ * that it may have read is also in the subset. This ensures that a violation in the subset is also
+ * a violation in the whole history.
  */
 export function findOrdersForSubset(
   model: LadderModel,

@@ -8,9 +8,11 @@ import type { ConsistencyModelVerdicts, LadderOperation } from './types.ts';
  * Checks a simulated history against every consistency model, with each client as a session. In
  * such a history, every reply identifies the version that it read.
  *
- * Requests without an effect or a reply are left out, so the indices in the result refer to the
- * returned `records`. `hasImpossibleValue` must return true for a reply whose value does not match
- * its version, which violates every model.
+ * Requests that had no effect, or got no reply, are left out. The indices in the result therefore
+ * refer to the returned `records`, and not to `all`.
+ *
+ * `hasImpossibleValue` must return true for a reply whose value does not match its version. Such a
+ * reply violates every model.
  */
 export function checkModelsOfRecords(
   all: readonly OperationRecord[],

@@ -3,13 +3,14 @@
  * `SessionChecker` compares the servers' versions to learn which of two writes is older, but a
  * history that a user typed has no servers.
  *
- * So here a guarantee holds if, for each session, the writes can be ordered so that no read returns
- * a write older than a write that the read must reflect. A read must reflect:
- * - read your writes: the session's own earlier writes
- * - monotonic reads: the writes that the session has read
- * - monotonic writes: for each write that the session has read, the earlier writes of its author
- * - writes follow reads: for each write that the session has read, the writes that its author had
- *   read before
+ * This module therefore searches for an order of the writes, separately for each session. Each
+ * guarantee requires a read to reflect certain writes. In a valid order, no read returns a write
+ * that is older than one of those. The required writes are:
+ * - Read your writes: the session's own earlier writes.
+ * - Monotonic reads: the writes that the session has read.
+ * - Monotonic writes: for each write that the session has read, the earlier writes of its author.
+ * - Writes follow reads: for each write that the session has read, the writes that its author had
+ *   read before.
  *
  * The order starts with the initial value, and keeps each author's writes in sequence. Under the
  * last two guarantees, a session must also not see a write first and one of its predecessors

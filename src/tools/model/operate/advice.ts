@@ -1,7 +1,7 @@
 /**
- * Recommends another setting, mode, consistency level or strategy for an incident. It lists the
- * alternatives, the caller reruns the incident with each of them, and those that did clearly better
- * become advice.
+ * Recommends how an incident could have gone better: with another setting, consistency mode,
+ * consistency level or strategy. This module lists the alternatives, and the caller simulates the
+ * incident again with each of them. The alternatives that did clearly better become advice.
  */
 import { MODES } from '../../../engine/protocol/modes.ts';
 import type { Mode } from '../../../engine/protocol/modes.ts';
@@ -25,8 +25,8 @@ type Harm = 'unanswered' | 'inconsistent';
 export interface Advice extends AlternativeRun, Readonly<Record<Harm, number>> {
   readonly helps: Harm;
   /**
-   * The guarantees that the original run has and this alternative lacks, even if the single rerun
-   * did not violate them.
+   * The guarantees that the original run has and this alternative lacks. They are listed even if
+   * the alternative's one simulated run happened not to violate them.
    */
   readonly givesUp: readonly string[];
 }
@@ -43,8 +43,8 @@ export function alternativeRunsFor(run: Run, scenario: Scenario) {
     run.settings.filter(({ path }) => !isDropped(path));
   const isBug = (path: string): boolean => path.endsWith('.bug');
   const switchable = Object.keys(services).filter((id) => services[id]!.switchable);
-  // If the scenario has no switchable service and no strategies, vary the mode of all its services
-  // instead.
+  // Normally only the mode of the services that are marked as switchable is varied. If the scenario
+  // has no such service, and no strategies either, vary the mode of all its services.
   const isFixed = switchable.length === 0 && Object.keys(strategies).length === 0;
   const varied = isFixed ? Object.keys(services) : switchable;
   const modes = varied.length > 0 ? MODES : [];

@@ -26,8 +26,8 @@ type Span = readonly [since: Micros, until: Micros | null];
 interface Signal {
   readonly valueAt: (tick: number) => number;
   /**
-   * Returns true while there has been no sign of recovery. A raised alert then stays raised,
-   * whatever its value.
+   * Returns true if, at this tick, there has been no sign of recovery yet. An alert that is already
+   * raised then stays raised, even if the signal is below its threshold.
    */
   readonly isHeldAt?: (tick: number) => boolean;
 }

@@ -39,9 +39,10 @@ function declares({ scenario, run }: Simulation, id: string, property: string): 
 }
 
 /**
- * Relabels each anomaly according to its request's outcome in the run's statistics, and drops those
- * that the statistics do not count. Overdrafts and money errors are kept regardless, because audits
- * find them in replies that no consistency checker covers.
+ * Makes the anomalies agree with the run's statistics. Each anomaly is relabelled with the outcome
+ * that the statistics give its request, and is dropped if the statistics do not count it.
+ * Overdrafts and money errors are always kept. They come from audits, which also cover replies that
+ * no consistency checker sees.
  */
 export function relabelByOutcome(
   simulation: Simulation,

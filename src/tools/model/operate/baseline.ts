@@ -38,8 +38,9 @@ export class LatencyBaseline {
    * fault-free p99 latency at the request's site if that is longer.
    */
   stallThreshold(request: AnyRequest, least: Micros): Micros {
-    // Skip the second simulation if the deadlines are short. The p99 covers only answers within
-    // their deadline, so it cannot exceed the longest deadline.
+    // If all deadlines are short, the threshold is `least` in any case, so the fault-free run need
+    // not be simulated. Its p99 counts only answers that met their deadline, and so cannot exceed
+    // the longest deadline.
     if (P99_TIMES * this.longestDeadline <= least) return least;
     const { now, run } = this.observedRun;
     if (this.p99Cache.at !== now || this.run !== run)
@@ -68,7 +69,8 @@ export class LatencyBaseline {
     const sent = () => simulation.history.filter(({ invokedAt }) => invokedAt <= now);
     if (simulation.now < now) simulation.runUntil(now);
     // Simulate ahead until the pending requests finish. Otherwise a slow system would have no
-    // latency yet: a blockchain has confirmed nothing when its first payment is 5 s old.
+    // latency to measure yet. For example, a blockchain has not confirmed any payment 5 s after the
+    // first was sent.
     for (const { id, deadline } of sent())
       while (simulation.operation(id)!.outcome === null && simulation.now <= deadline)
         simulation.runUntil(simulation.now + SECOND);

@@ -1,8 +1,8 @@
 /**
  * Plans the runs of the standard failure tests (the "battery") and of the checklist. The scenario's
  * own faults are removed, and traffic is added if there is too little. Each test case then injects
- * one kind of failure, such as a split brain, a latency spike or a cascade of crashes. Failures
- * that target the leader find it by simulating the run up to the time of the failure.
+ * one kind of failure, such as a split brain, a latency spike or a cascade of crashes. If a failure
+ * targets the leader, the run is first simulated up to that time to find out which replica leads.
  */
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
@@ -64,8 +64,8 @@ const shortestDeadlineOf = ({ clients }: Scenario): Micros =>
   Math.min(...clients.map(({ deadline }) => deadline));
 
 /**
- * Adds traffic if the run's request rate is below `RATE_MIN`: more background clients if possible, otherwise scripted
- * requests from the user's clients.
+ * Adds traffic if the run's request rate is below `RATE_MIN`. It adds background clients if
+ * possible. Otherwise it adds scripted requests for the clients that the user controls.
  */
 function withTraffic(calm: RunWithScenario, start: Micros): RunWithScenario {
   const { run, scenario } = calm;

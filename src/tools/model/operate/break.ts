@@ -1,10 +1,10 @@
 /**
  * Implements "Break my system": searches for the fewest and shortest faults that cause a violation,
- * a lost write or an outage in a scenario.
+ * a lost write or an outage in a scenario. The caller chooses one of these three as the goal.
  *
- * Each trial draws random faults and requests from its seed, and checks the run's incident report
- * for the goal. A successful trial is shrunk greedily, first to fewer faults and requests and then
- * to shorter faults. Later trials draw only fewer faults than the best result so far.
+ * Each trial draws random faults and requests from its seed. It succeeds if the run's incident
+ * report shows the goal. A successful trial is shrunk greedily, first to fewer faults and requests
+ * and then to shorter faults. Later trials must use fewer faults than the best trial so far.
  */
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
@@ -195,8 +195,9 @@ const clientOf = (intervention: Intervention): string =>
 /**
  * Shrinks a failing run to fewer requests and fewer, shorter faults.
  *
- * If `goal` is an outage, it removes whole clients instead of single requests, and shortens all
- * faults together. Otherwise idle time or two separate failovers could look like one long outage.
+ * If `goal` is an outage, two precautions keep the measured outage real. Whole clients are removed
+ * instead of single requests, because a gap between requests could look like an outage. All faults
+ * are shortened together, because two separate failovers could look like one long outage.
  */
 function shrunk(
   found: FaultTrial,

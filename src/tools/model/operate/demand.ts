@@ -1,6 +1,6 @@
 /**
  * Lists every request that a client was due to send, including those that it skipped or still has
- * queued, with the times from which alerts and outages are measured.
+ * queued. Each entry has the times that are needed to compute alerts and outages.
  */
 import { isServed } from '../../../engine/history/history.ts';
 import { isSent, settledAt } from '../../../engine/measure/outcomes/judge.ts';
@@ -18,7 +18,10 @@ export interface DueRequest {
    * waiting.
    */
   readonly settledAt: Micros;
-  /** Like `settledAt`, but extended by the backoff if the request is retried under a new id. */
+  /**
+   * The time until which the client waited. It equals `settledAt`, plus the backoff if the client
+   * retries the request under a new id.
+   */
   readonly waitedUntil: Micros;
   /**
    * The time at which the request failed, was skipped or passed its deadline, whichever came first.

@@ -1,4 +1,7 @@
-/** Finds when each fault was detected: the first alert or suspected failure that the fault could explain. */
+/**
+ * Finds when each fault was detected. That is the first time at which an alert fired, or a replica
+ * was suspected to be down, in a way that the fault could explain.
+ */
 import type { Measures } from '../../../engine/measure/measures.ts';
 import { isSent } from '../../../engine/measure/outcomes/judge.ts';
 import { SECOND } from '../../../engine/model.ts';
@@ -24,8 +27,8 @@ const VIOLATION_CAUSES: Partial<Record<Intervention['kind'], readonly string[]>>
 };
 
 /**
- * The reasons for a failed request that also occur without any fault, and so do not count as
- * detecting a fault.
+ * The reasons for which a request can fail even without a fault. A failure for one of these reasons
+ * does not count as detecting a fault.
  */
 const WITHOUT_FAULT = new Set<UnansweredReason>([
   'contention',

@@ -16,8 +16,8 @@ import type { MonitoredSimulation } from './watch.ts';
 type Reasons = readonly (UnansweredReason | null | undefined)[];
 
 /**
- * The reasons for an unanswered request which mean that the client could not reach a quorum. Lost
- * messages and an unreachable leader are not listed, because a quorum was still reachable then.
+ * The reasons for an unanswered request that amount to "no quorum was reachable". Lost messages and
+ * an unreachable leader are not listed, because in those cases a quorum was still reachable.
  */
 export const NO_QUORUM_REASONS: Reasons = [
   'replica-down',
@@ -28,9 +28,9 @@ export const NO_QUORUM_REASONS: Reasons = [
 ];
 
 /**
- * Returns the time from which the request's wait counts as downtime, which is when the last
- * `excluded` reason stopped applying. Returns null if such a reason applied until the end of the
- * wait.
+ * Returns the time from which a request's wait counts as downtime. Waiting for an `excluded` reason
+ * does not count, so this is the time at which the last such reason stopped applying. Returns null
+ * if one applied until the end of the wait.
  */
 function countedSince(
   watch: MonitoredSimulation,

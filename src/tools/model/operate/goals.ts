@@ -19,8 +19,9 @@ export interface BreakSearchInput {
   /** The first seed that the search tries. */
   readonly firstSeed?: number;
   /**
-   * The run's table of survived failures. If a failure in it loses a write, that failure is
-   * reported until the search finds a counterexample itself.
+   * The results of the systematic failure tests for this run (see `../survival/table.ts`). If one
+   * of those failures loses a write, it is reported as the counterexample until the random search
+   * finds its own.
    */
   readonly table?: SurvivalTable;
 }
@@ -39,7 +40,7 @@ export interface BreakFinding extends TimedRun {
   readonly faults: readonly BreakFault[];
   readonly addedRequestCount: number;
   readonly incident: IncidentReport;
-  /** Set if the finding comes from the table of survived failures instead of the random search. */
+  /** Set if the finding comes from `BreakSearchInput.table` instead of the random search. */
   readonly outcome?: FailureOutcome;
 }
 

@@ -11,9 +11,9 @@ import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import { SWARM_PROPERTIES } from '../swarm/properties.ts';
 
 /**
- * The names of the guarantees that hold in each scope. A scope is a service at the start, at the
- * end or throughout the run, or the scenario's invariants. Its name is the same in every rerun, so
- * reruns can be compared.
+ * The names of the guarantees that hold, keyed by scope. Each service has three scopes: the start
+ * of the run, its end, and the whole run. The scenario's invariants form one more scope. The keys
+ * are the same when a run is repeated with other settings, so the results can be compared.
  */
 export type Guarantees = Readonly<Record<string, readonly string[]>>;
 
@@ -63,8 +63,8 @@ export function guaranteesOf(simulation: Simulation): Guarantees {
 }
 
 /**
- * Returns the guarantees that `before` has and `after` lacks. If linearizability is among them,
- * fresh reads are omitted as redundant.
+ * Returns the guarantees that `before` has and `after` lacks. If linearizability is lost, the loss
+ * of fresh reads is not listed separately.
  */
 export function lostGuarantees(before: Guarantees, after: Guarantees): string[] {
   const lacking = new Set(

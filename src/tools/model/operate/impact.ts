@@ -49,8 +49,8 @@ export interface IncidentImpact {
   /** The number of answers that came after their deadline. */
   readonly lateAnswers: number;
   /**
-   * The number of late answers that were awaited during a stall, when their site got no answer at
-   * all.
+   * The number of late answers that were delayed by a stall, which is a period in which the
+   * client's site got no answers at all.
    */
   readonly stalled: number;
   /**

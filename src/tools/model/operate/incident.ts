@@ -1,8 +1,8 @@
 /**
- * Builds the incident report of a run: which requests went unanswered or got inconsistent answers
- * and why, which guarantees were violated, when faults were detected, and the resulting alerts and
- * KPIs. Its input is a `MonitoredSimulation`, which is a simulation together with the observers that record those
- * facts.
+ * Builds the incident report of a run. The report says which requests went unanswered or got
+ * inconsistent answers, and why. It also lists the violated guarantees, the times at which faults
+ * were detected, the alerts and the KPIs. The input is a `MonitoredSimulation`: a simulation
+ * together with the observers that record those facts.
  */
 
 import type { Measures } from '../../../engine/measure/measures.ts';
@@ -175,9 +175,9 @@ function suspicionsOf({
 }
 
 /**
- * Returns the promotions that caused harm. A split brain is attributed to the last promotion before
- * it. A rolled-back write is attributed to an earlier promotion that caused a split brain, or else
- * to the first promotion after the write was confirmed.
+ * Returns the forced promotions that caused harm. A split brain is blamed on the last promotion
+ * before it. For a rolled-back write, an earlier promotion that caused a split brain gets the
+ * blame. If there is none, the first promotion after the write's confirmation does.
  */
 function harmfulPromotionsOf(
   { simulation, rules, primaries, elections, connectivity }: MonitoredSimulation,
@@ -273,8 +273,8 @@ export function buildIncidentReport(
   const { wrong, breached: violatedInvariants } = anomaliesOf(watch, measures);
   const impact = impactOf(watch, due, stalls, relabelByOutcome(simulation, wrong));
   const { availability, anomalies, unchecked, lostWrite, notSent } = outcomes.wholeRun;
-  // Exclude the answers that no consistency checker covers, unless the audit of balances found
-  // errors in some of them.
+  // Count the answers whose consistency was checked. Answers that no consistency checker covers are
+  // normally left out. They are counted if the audit of balances found errors in some of them.
   const checked = availability.answered - (impact.inconsistent > anomalies ? 0 : unchecked);
   const alerts = alertsOf(watch, measures, due, thresholds);
   const events = eventsOf(watch, measures, due, alerts, thresholds.window);

@@ -16,9 +16,10 @@ export interface MinorityPartition {
 }
 
 /**
- * Returns the faults that cut off `leader`, a host of `service`, together with as many other places
- * as the remaining hosts can spare. `places` must start with the leader's place. In the result,
- * `failureTargets` names the places or hosts that are cut off.
+ * Returns the faults that cut off `leader`, which is a host of `service`. Other places (data
+ * centres) are cut off together with it, as long as the remaining hosts still form a quorum.
+ * `places` must start with the leader's place. In the result, `failureTargets` names the places or
+ * hosts that are cut off.
  */
 export function planSplitBrain(
   simulation: Simulation,
@@ -61,8 +62,8 @@ export function planSplitBrain(
   const cut = cutAround(side);
   const others = peers.filter((id) => id !== leader);
   if (cut.othersKeepQuorum || !isQuorum(others)) return cut;
-  // The leader's place is a network hub or holds too many replicas, so block only the leader's
-  // host. The other hosts then keep their routes.
+  // The leader's whole place cannot be cut off, because it is a network hub or holds too many
+  // replicas. Block only the leader's host, so that the other hosts keep their routes.
   const group = (hosts: string[]): FailureDomain => ({ id: '', sites: [], hosts });
   const faults = blockBetweenDataCentres(group([leader]), group(others), span);
   return { failureTargets: [leader], faults, minorityHosts: [leader], othersKeepQuorum: true };

@@ -1,7 +1,9 @@
 /**
- * Measures replication lag: how long a replica has lacked data that another replica has. Each
- * sample records the service's newest data as a target for every replica. A replica's lag is the
- * age of the oldest target that it has not reached yet.
+ * Measures replication lag: how long a replica has lacked data that another replica has.
+ *
+ * At regular intervals, the sampler records the newest data in the service. Each such record is a
+ * "target" that every replica must catch up with. A replica's lag is the age of the oldest target
+ * that it has not reached yet.
  */
 import { EMPTY_VERSION_VECTOR, dominates } from '../../../engine/causality/version-vector.ts';
 import type { RunObserver, ReplicaView, Slot } from '../../../engine/kernel/ports.ts';

@@ -1,7 +1,7 @@
 /**
  * Finds stalls: periods in which a site had requests due for a service, and got no answer at all.
- * Each gap between two consecutive answers is a stall if requests were waiting in it for longer
- * than the site's threshold.
+ * The gap between two consecutive answers is a stall if requests were waiting during that gap for
+ * longer than the site's threshold.
  */
 import { group } from 'd3-array';
 import type { Micros } from '../../../engine/model.ts';
@@ -33,8 +33,8 @@ function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Mi
   let previous = 0;
   let outstanding: DueRequest | null = null;
   for (const end of [...answers, Infinity]) {
-    // Of the requests that were still waiting at the previous answer, carry over only the request
-    // that waits longest.
+    // Some requests may already have been waiting when the previous answer arrived. Count only one
+    // of them towards this gap: the one that waits longest.
     const due: DueRequest[] =
       outstanding && outstanding.waitedUntil > previous ? [outstanding] : [];
     for (; next < requests.length && requests[next]!.dueAt <= end; next++) {
@@ -51,8 +51,9 @@ function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Mi
     let detectableAt = Infinity;
     let until = since;
     for (const dueRequest of due) {
-      // A request that is due after the threshold has passed counts only once it fails or stalls
-      // itself. Otherwise a single refusal followed by idle time would look like an outage.
+      // A request that becomes due after the threshold has passed reveals a stall only when it has
+      // failed, or has itself waited too long. Otherwise a single refusal followed by idle time
+      // would look like an outage.
       const showsAt =
         dueRequest.dueAt <= since + limit
           ? since + limit

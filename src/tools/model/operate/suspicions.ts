@@ -52,8 +52,8 @@ export class SuspicionObserver implements RunObserver {
       this.end(now, by, ({ suspect }) => suspect === this.peer(by, replica!));
     else if (kind === 'stepped-down' && why === 'lost-majority') this.begin(now, by, null);
     else if (kind === 'became-leader') this.end(now, by);
-    // Forget the old leader, so that the election timeout which a forced takeover triggers does not
-    // count as a suspicion.
+    // Forget the replica's old leader. A forced takeover triggers an election timeout, which would
+    // otherwise be recorded as a suspicion of that leader.
     else if (kind === 'took-over') this.lastLeaderOf.delete(by);
   }
 

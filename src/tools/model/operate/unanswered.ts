@@ -46,8 +46,8 @@ function slotOf({ connectivity }: RunObservers, { service, replica }: Attempt): 
 }
 
 /**
- * Returns whether replica `slot` is cut off from a quorum or from the leader in the network state
- * `epoch`, or null if it is cut off from neither.
+ * Returns what replica `slot` cannot reach in the network state `epoch`: a quorum or the leader.
+ * Returns null if it can reach both.
  */
 function lackOf(
   { simulation, connectivity }: RunObservers,
@@ -112,8 +112,8 @@ export function unreachableReasonOf(
 }
 
 /**
- * Like `unreachableReasonOf`, but for a single moment during a request's wait. The calls that operation
- * `id` made indicate which other services the request needs.
+ * Like `unreachableReasonOf`, but for a single moment during a request's wait. To learn which other
+ * services the request needs, it looks at the calls that operation `id` made.
  */
 export function unreachableReasonAt(
   watched: RunObservers,
@@ -134,8 +134,8 @@ export function unreachableReasonAt(
 }
 
 /**
- * Returns why a request was never sent. The cause is whatever was delaying `blocking`, the same
- * client's previous operation, when the request was due.
+ * Returns why a request was never sent. When the request was due, its client was still waiting for
+ * the operation `blocking`. So the reason is whatever was delaying that operation at the time.
  */
 export function whySkipped(
   watched: RunObservers,
@@ -155,8 +155,8 @@ const QUEUE_SHARE = 0.1;
 const AFTER_LOSS = 2_000_000;
 
 /**
- * Returns true if a replica that was reachable from one of the `involved` replicas ran for election
- * while the request was pending.
+ * Returns true if there was a relevant election while the request was pending. An election is
+ * relevant if one of the `involved` replicas could reach the candidate.
  */
 function hadElection(
   { connectivity, elections }: RunObservers,
@@ -230,9 +230,10 @@ export function reasonDespiteReachability(
   const isWhole = epochs.every((epoch) =>
     epoch.isLiveByReplica.every((_, peer) => connectivity.reaches(epoch, slot, peer)),
   );
-  // Returns true if messages with this fault can explain the failure, because some were dropped
-  // during or just before the request. If there was no leader while a replica was unreachable, the
-  // missing leader takes precedence as the cause.
+  // Returns true if messages that were dropped with this fault can explain the failure. They must
+  // have been dropped during the request or just before it. They do not count if a service had no
+  // leader while a replica was unreachable, because the missing leader is then the better
+  // explanation.
   const dropped = (messageFault: MessageFault): boolean =>
     hadFault(messageFault, from - AFTER_LOSS) && (isWhole || leaderless.length === 0);
   if (dropped('full')) return 'queue-full';

@@ -39,9 +39,11 @@ export interface BatteryPlan {
 }
 
 /**
- * The safety verdicts, worst first. `broken` means that a guarantee was violated, and
- * `not-promised` that there were anomalies which the settings allow. `untested` means that the
- * fault does not apply, or that the run could not have shown an anomaly.
+ * The safety verdicts, worst first:
+ * - `broken`: a guarantee was violated.
+ * - `not-promised`: there were anomalies, but the settings allow them.
+ * - `kept`: there were no anomalies.
+ * - `untested`: the fault does not apply, or the run could not have shown an anomaly.
  */
 const VERDICTS = ['broken', 'not-promised', 'kept', 'untested'] as const;
 export type BatteryVerdict = (typeof VERDICTS)[number];
@@ -57,8 +59,8 @@ export function whyUntested(
   { coverage, splitBrains }: IncidentReport,
 ) {
   const { askedHosts, hasConfirmedWrite, isChecked } = coverage;
-  // The restart test checks the writes made before it, so it needs no requests while the hosts are
-  // down.
+  // The restart test checks that earlier writes survive the restart, so it is valid even without
+  // requests while the hosts are down.
   if (askedHosts.length === 0 && test !== 'restart') return 'no-requests';
   if (!hasConfirmedWrite) return 'no-writes';
   if (!isChecked) return 'no-checker';
@@ -187,8 +189,9 @@ export const lowestAvailabilitySite = ({ sites }: IncidentReport) =>
     .sort((a, b) => a.share - b.share)[0];
 
 /**
- * Answers the checklist question about losing a site, from the table of survived failures. The
- * attached run only illustrates the worst site's loss with the scenario's own traffic.
+ * Answers the checklist question about losing a site. The answer comes from the table of survived
+ * failures. The `run` in the result is only an illustration: it shows the loss of the worst site
+ * under the scenario's own traffic.
  */
 function siteLossAnswerOf(
   table: SurvivalTable,

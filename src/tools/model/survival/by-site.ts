@@ -12,8 +12,9 @@ export interface SiteStop {
 }
 
 /**
- * Returns the failures under which `site` cannot write in time, including those that the table
- * tolerates because the site is in a minority. Failures of the whole site itself are left out.
+ * Returns the failures under which `site` cannot write in time. This includes failures that leave
+ * the site in an isolated minority, although the table counts those as survived. It excludes
+ * failures of the whole of `site` itself.
  */
 export const failuresThatStopSite = (table: SurvivalTable, site: string): SiteStop[] =>
   table.flatMap(({ family, outcomes }) =>
@@ -27,8 +28,9 @@ export const failuresThatStopSite = (table: SurvivalTable, site: string): SiteSt
   );
 
 /**
- * Returns the leader's site under which writes from `site` are slowest, with that latency. Returns
- * null if the protocol has no leader, or if only one site can lead.
+ * Finds the position of the leader that makes writes from `site` slowest. Returns the leader's site
+ * and the resulting latency. Returns null if the protocol has no leader, or if only one site can
+ * lead.
  */
 export const worstLeaderFor = (
   table: SurvivalTable,

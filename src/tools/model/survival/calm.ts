@@ -48,8 +48,8 @@ export function withScenarioFields(run: Run, fields: Partial<Scenario>): RunWith
 }
 
 /**
- * The most timeline entries that are disabled through settings. With more, the scenario is
- * rewritten instead.
+ * Up to this many timeline entries are removed by adding a setting that disables each of them. To
+ * remove more, the scenario itself is rewritten.
  */
 const OFF_MAX = 32;
 

@@ -1,7 +1,7 @@
 /**
- * Searches for the smallest change to a scenario that lets it survive a kind of failure that it
- * currently does not. Candidates are tried from least to most disruptive, and a change is proposed
- * only if simulation confirms that it works.
+ * Searches for the smallest change that lets a scenario survive one more kind of failure.
+ * Candidates are tried from least to most disruptive, and a change is proposed only if simulation
+ * confirms that it works.
  */
 import { saferSettingsOf, withoutTakeovers } from './safer-settings.ts';
 import { resolveWithSettings } from './calm.ts';
@@ -98,8 +98,8 @@ function candidatesOf(run: Run, scenario: Scenario, goal: FailureFamily): Candid
 }
 
 /**
- * Returns the first change that fixes the most important miss in `table`, or null if nothing is
- * missed or no change helps.
+ * Returns the first change that lets the system survive the most important failure that it does not
+ * survive in `table`. Returns null if it survives every failure, or if no change helps.
  */
 export function findSurvivalChange({
   table: before,
@@ -122,9 +122,10 @@ export function findSurvivalChange({
     const table = FAILURE_FAMILIES.map((family) =>
       family === missed.family ? cured : measure(family),
     );
-    // Accept a change that fails a previously survived kind of failure only if it is needed to meet
-    // the goal. Changes of voters are exempt, because spreading voters over sites always makes
-    // writes depend on the links.
+    // A change can make the system vulnerable to a kind of failure that it survived before. Accept
+    // that only if the change is needed to meet the user's goal. This rule does not apply to
+    // changes of voters, because spreading voters over sites always makes writes depend on the
+    // links between sites.
     const spoils = !candidate.promoted && extraSurvivedFamilies(before, table).length > 0;
     const isNeeded = goalStatusOf(before, subject.goal) === 'missed';
     if ((isNeeded || !spoils) && isSurvivalImproved(before, table, subject.goal))

@@ -4,8 +4,8 @@
  * unanswered.
  *
  * Ordinary simulated clients never react to replies, so the driver works from outside the
- * simulation. It records every request and failover in `script`, from which the run can be replayed
- * without it.
+ * simulation. It records every request and failover in `script`, so that the run can be replayed
+ * without the driver.
  */
 import type { OperationRecord } from '../../../engine/history/history.ts';
 import { ordinalOf } from '../../../engine/model.ts';
@@ -41,8 +41,9 @@ export class ProbeDriver {
   probes: readonly WriteProbe[];
   reach: MachineReachability;
   /**
-   * Returns true if a partial partition separates the probe from the host. A `block` intervention
-   * acts only between machines, so the driver itself drops such requests.
+   * Returns true if a partial partition separates the probe from the host. The driver must drop
+   * such requests itself, because the simulator's `block` intervention affects only messages
+   * between machines.
    */
   isApart?: ((probe: WriteProbe, host: string) => boolean) | undefined;
   readonly interval: Micros;

@@ -1,6 +1,7 @@
 /**
- * Lists the concrete failures of each family (a kind of failure, such as the loss of any one
- * machine or site) for a layout, and turns each failure into interventions.
+ * Lists the concrete failures that can happen to a layout of replicas, and turns each into
+ * interventions. Failures are grouped into families, such as "the loss of any one machine" or "the
+ * loss of any one site".
  */
 import type { Micros } from '../../../engine/model.ts';
 import {
@@ -13,9 +14,9 @@ import type { Intervention, Scenario } from '../../../engine/scenario/types.ts';
 import type { LayoutFailure, FailureFamily } from './table.ts';
 
 /**
- * Returns a failure for each cable between sites. Returns none if the sites form a full mesh and
- * all have machines, because a pair of sites losing contact is then the worse case and is tested
- * anyway.
+ * Returns a failure for each cable between sites. Returns none if every site has machines and a
+ * direct cable to every other site. In that case, two sites losing contact is worse than a cut
+ * cable, and is tested anyway.
  */
 function cablesOf(scenario: Scenario): LayoutFailure[] {
   const domains = failureDomainsOf(scenario);
@@ -31,8 +32,8 @@ function cablesOf(scenario: Scenario): LayoutFailure[] {
 }
 
 /**
- * The ways in which a site can fail. They are equivalent for a site without machines, so only the
- * first is used there.
+ * The ways in which a site can fail. For a site without machines they all have the same effect, so
+ * only the first is tested.
  */
 const SITE_FAILURES = ['lost', 'cut-off', 'cut-off-and-lost'] as const;
 
@@ -60,8 +61,8 @@ export function failuresInFamily(scenario: Scenario, family: FailureFamily): Lay
         return [both, { ...both, kind: 'one-way' }, { kind: 'one-way', sites: [other.id, id] }];
       });
     const others = places.toSpliced(nth, 1).flatMap((other) => other.hosts);
-    // If this site has every replica, there is no further machine to crash, so its loss alone is
-    // the worst case.
+    // If this site has every replica, no machine is left to crash after the site is lost. Test only
+    // the loss of the site.
     if (others.length === 0 && places.length > 1) return [{ kind: 'lost', sites }];
     return others.map((machine) => ({ kind: 'lost-and-crashed', sites, machine }));
   });
@@ -69,8 +70,8 @@ export function failuresInFamily(scenario: Scenario, family: FailureFamily): Lay
 }
 
 /**
- * The limit on failures times replicas up to which every failure of a family is simulated. Replicas
- * are included because the cost of a run grows with them.
+ * Every failure of a family is simulated if the number of failures times the number of replicas is
+ * at most this value. The replicas are a factor because each run costs more with more replicas.
  */
 const WORK_MAX = 2000;
 const SAMPLE_MAX = 40;

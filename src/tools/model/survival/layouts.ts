@@ -56,8 +56,8 @@ function keepsQuorum(sizes: Sizes, serving: Sizes, level: Level, family: Failure
 }
 
 /**
- * Removes `moved` replicas from the largest of the `usable` sites, and puts them and `added` new
- * replicas in the smallest.
+ * Evens out the number of replicas per site. It takes `moved` replicas from the largest of the
+ * `usable` sites. Those replicas, and `added` new ones, go to the smallest sites.
  */
 function evenedOut(sizes: Sizes, usable: Sizes, moved: number, added: number): Sizes {
   const counts = [...sizes];
@@ -70,8 +70,9 @@ function evenedOut(sizes: Sizes, usable: Sizes, moved: number, added: number): S
 }
 
 /**
- * Returns the number of voters for each site, followed by those for up to `spareCount` additional
- * sites. The layout survives `goal` and, if possible, also the loss of any site.
+ * Finds a layout that survives `goal` and, if possible, also the loss of any site. Returns the
+ * number of voters for each of the `sites`, followed by the numbers for up to `spareCount`
+ * additional sites.
  *
  * It prefers the fewest additional sites, and then the fewest replicas moved or added. Returns null
  * if no change is needed, or if none helps.

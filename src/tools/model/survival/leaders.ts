@@ -32,9 +32,11 @@ export const possibleLeaderSites = (scenario: Scenario): FailureDomain[] =>
   );
 
 /**
- * Returns true if the failure's outcome may depend on where the leader is. That is so if some
- * leader could be too distant to meet a deadline, could confirm writes in the failed site alone, or
- * could lose contact with all clients.
+ * Returns true if the failure's outcome may depend on where the leader is. That is the case if any
+ * possible leader could:
+ * - be too distant for writes to meet their deadline,
+ * - confirm writes using only replicas in the failed site, or
+ * - lose contact with all clients.
  */
 export function dependsOnLeader(
   { simulation: { scenario }, probes }: ProbeDriver,

@@ -42,9 +42,9 @@ const confirmedIn = ({ history }: Simulation): OperationRecord[] =>
   history.filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok');
 
 /**
- * Returns the confirmed writes that only the machines in `doomed` currently hold. `window` is the
- * longest time that a confirmed write has been held by those machines alone, or Infinity if it can
- * never leave them.
+ * Returns the confirmed writes that currently exist only on the machines in `doomed`. The result's
+ * `window` is the longest time for which a confirmed write has existed only there. It is Infinity
+ * if the write can never be replicated elsewhere.
  */
 export function writesHeldOnlyBy(simulation: Simulation, doomed: readonly string[]) {
   const log = simulation.observer(ArrivalLog)!;
@@ -83,9 +83,9 @@ export function writesHeldOnlyBy(simulation: Simulation, doomed: readonly string
 }
 
 /**
- * Returns how long a confirmed write can remain only on the machines in `doomed`. It advances a
- * clone without the failure until the writes are replicated, because the worst moment to lose a
- * site is just before that.
+ * Returns how long a confirmed write can exist only on the machines in `doomed`. To find out, it
+ * clones the simulation and runs the clone, with no failure, until the writes are replicated. Just
+ * before that is the worst moment to lose those machines.
  */
 export function lossWindowOf(simulation: Simulation, doomed: readonly string[]): Micros {
   const shipping = Object.values(simulation.scenario.services).map(
@@ -104,8 +104,8 @@ export function lossWindowOf(simulation: Simulation, doomed: readonly string[]):
 }
 
 /**
- * Returns the confirmed writes that a later write of the same probe was not based on. They reveal
- * that a log has lost entries.
+ * Returns the confirmed writes that disappeared from a replicated log. Such a write is recognised
+ * because a later write of the same probe was not based on it.
  */
 function skippedIn(simulation: Simulation): OperationRecord[] {
   const { services, clients } = simulation.scenario;
@@ -122,8 +122,9 @@ function skippedIn(simulation: Simulation): OperationRecord[] {
 }
 
 /**
- * Returns the number of confirmed writes that the failure lost. `destroyed` lists the writes that
- * only a destroyed site held, and is null if every machine has recovered.
+ * Returns the number of confirmed writes that the failure lost. If the failure destroyed a site,
+ * `destroyed` lists the writes that only this site held. If every machine has recovered,
+ * `destroyed` is null.
  */
 export function countWritesLostByFailure(
   simulation: Simulation,

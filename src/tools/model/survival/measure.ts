@@ -93,8 +93,8 @@ function intervalOf(probes: readonly WriteProbe[], { longest }: Timing): Micros 
 }
 
 /**
- * Returns the site's probe whose confirmed write stays unreplicated, in that site alone, for the
- * longest time.
+ * Returns the probe in `site` whose confirmed writes take the longest to be replicated to another
+ * site.
  */
 function mostExposedIn(calm: ProbeDriver, site?: FailureDomain): WriteProbe {
   const own = calm.probes.filter(({ client }) => site?.hosts.includes(client.host));
@@ -109,9 +109,11 @@ function mostExposedIn(calm: ProbeDriver, site?: FailureDomain): WriteProbe {
 }
 
 /**
- * Chooses stand-ins: probes in other sites that take over writing each kind of data whose clients
- * are all in the failed site `away`. The probe that reaches the most machines is chosen. Ties go to
- * the smaller site for a local quorum, and otherwise to the more central site.
+ * Chooses stand-ins for the failed site `away`. If all clients of some kind of data are in that
+ * site, a probe in another site must write the data instead.
+ *
+ * The stand-in is the probe that reaches the most machines. In a tie, the smaller site wins if the
+ * level is a local quorum, and the more central site wins otherwise.
  */
 function standInsFor(
   { probes, reach }: ProbeDriver,
@@ -144,9 +146,9 @@ interface Start {
 }
 
 /**
- * Returns a run that has kept writing until just before the next batch is shipped to a standby,
- * when the standby's lag is greatest. The wait is capped so that the replay's timeline stays within
- * its limit.
+ * Keeps the probes writing until just before the next batch of writes is shipped to a standby, and
+ * returns that run. The standby's lag is greatest at that moment. The wait is capped, so that the
+ * timeline for replaying the run does not exceed its length limit.
  */
 function beforeBatch(calm: ProbeDriver, { hosts }: FailureDomain, { longest }: Timing) {
   const { simulation, interval } = calm;
@@ -230,9 +232,9 @@ function tryFailure(
   let recovers: boolean | null = null;
   if (!isFinal) {
     driver.probes = calm.probes;
-    // Stop writing around the end of a pause. The resumed machine still serves the write that it
-    // received earlier, and a race with that write would be a conflict and not an effect of the
-    // failure.
+    // Stop sending writes around the end of a pause. When the machine resumes, it still serves the
+    // write that it received earlier. A new write could race with that one, and the resulting
+    // conflict would be mistaken for an effect of the failure.
     if (kind === 'paused') driver.rest();
     if (kind !== 'restart') repair();
     if (kind === 'paused') driver.rest();
@@ -287,8 +289,9 @@ function worstFirst(a: FailureOutcome, b: FailureOutcome): number {
 }
 
 /**
- * Returns the worst of one failure's outcomes under different leaders. The result names a leader
- * only if writes continue under some other leader.
+ * Returns the worst outcome of one failure, given its outcomes under different leaders. The
+ * result's `leader` is set only if the leader matters, because writes continue under some other
+ * leader.
  */
 function worstOf(outcomes: readonly FailureOutcome[]): FailureOutcome {
   const stopped = new Set(outcomes.flatMap(({ stoppedSites }) => stoppedSites));
@@ -311,8 +314,9 @@ const leads = ({ calm: { simulation } }: Start, { hosts }: FailureDomain): boole
   hosts.includes(leadersOf(simulation)[0]!);
 
 /**
- * Returns the runs in which to try a broken link. Such a failure stops the end that does not have
- * the leader, so each end leads in turn, and one further site represents all the other sites.
+ * Returns the runs, each with a different leader, in which to test a broken link. Which end of the
+ * link stops writing depends on where the leader is. So there is one run with the leader at each
+ * end, and one with the leader at a third site, which represents all other sites.
  */
 function startsAround(failure: LayoutFailure, working: Start, led: readonly Start[]): Start[] {
   const all = led.map(({ leader }, nth) => ({
@@ -340,8 +344,9 @@ function levelsIn(scenario: Scenario): string[] {
 }
 
 /**
- * Measures a row. If `late` is given, only those failures are tried, under every leader, and the
- * probes' deadlines are extended to allow for the round trips of any protocol.
+ * Measures one row of the table. `late` lists failures under which writes missed their deadline in
+ * an earlier measurement. If it is given, only those failures are tried, under every leader. The
+ * probes then get deadlines long enough for the round trips of any protocol.
  */
 function measureRow(task: FamilyTask, late?: readonly LayoutFailure[]): SurvivalRow {
   const { run, probes, coversAllData } = withProbes(task.run);
@@ -380,8 +385,8 @@ function measureRow(task: FamilyTask, late?: readonly LayoutFailure[]): Survival
   warmUp(first, timing.warmUp);
   const failures = task.family === task.goal ? all : sampleFailures(scenario, task.family, all);
   const dependent = late ?? failures.filter((failure) => dependsOnLeader(first, failure));
-  // If each site's traffic is known, try the leader at both ends of a broken link, because it then
-  // matters which end stops.
+  // If each site's traffic is known, it matters which end of a broken link stops writing. That
+  // depends on the leader, so try the leader at both ends.
   const weighsEnds = task.family === 'link' && task.rates !== undefined;
   const led = (dependent.length > 0 || weighsEnds ? possibleLeaderSites(scenario) : []).map(
     (leader): Start => {

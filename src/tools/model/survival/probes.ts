@@ -39,8 +39,8 @@ export interface WriteProbe {
   readonly isRemote: boolean;
   readonly callsServices: boolean;
   /**
-   * True if no real client writes this data from this site. Such a probe writes only after the site
-   * with all the real clients has failed.
+   * True if no real client writes this data from this site. Such a probe is a substitute: it starts
+   * to write only if all real clients are in one site and that site fails.
    */
   readonly isStandIn: boolean;
 }
@@ -52,8 +52,8 @@ const KEY_SEARCH_MAX = 2000;
 const NO_DELAY = { kind: 'constant', micros: 1 } as const;
 
 /**
- * Returns the client's deadline minus the round trip on its access link, because a probe connects
- * without that link's delay.
+ * Returns the deadline for a probe that replaces this client. A probe has no access link, so the
+ * round trip on the client's access link is subtracted from the client's deadline.
  */
 const timeLeftOf = ({ deadline, access }: ClientSettings): number =>
   Math.max(LIMITS.timerMin, deadline - Math.round(2 * expectedDelay(access)));
@@ -87,8 +87,9 @@ function keyGroupsOf(
 }
 
 /**
- * Adds a new key with the same kind and replicas as `model`, so that probes do not conflict, and
- * returns it. Returns `model` if no such key can be added.
+ * Adds a key for one probe, so that it does not conflict with other probes, and returns the key.
+ * The new key has the same kind and replicas as the existing key `model`. If no key can be added,
+ * returns `model`.
  */
 function addOwnKey(calm: Simulation, draft: Scenario, service: string, model: Key): Key {
   const settings = draft.services[service]!;
@@ -123,8 +124,9 @@ function originsOf(scenario: Scenario, service: string, clients: readonly Client
   const { distance } = reachabilityUnder(scenario, []);
   const placeOf = (site: string) => places.find(({ sites }) => sites.includes(site))!.id;
   const regionOf = (site: string) => scenario.sites.find(({ id }) => id === site)!.region;
-  // If the coordinators store no data, fail over only to the hosts that clients already use. Any
-  // other machine would become a coordinator too, and stop storing data.
+  // With `coordinator: 'outside'`, a host that receives clients' requests stores no data. So fail
+  // over only to the hosts that clients already use. Sending to any other machine would make it
+  // stop storing data.
   const asked =
     settings.dynamo?.coordinator === 'outside' ? clients.map(({ host }) => host) : settings.hosts;
   const machines = scenario.hosts.filter(({ id }) => asked.includes(id));

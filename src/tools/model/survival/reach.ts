@@ -57,8 +57,8 @@ export function longestRoundTripOf(scenario: Scenario, faults: readonly Interven
 
 /**
  * Returns the pairs of sites between which no message arrives, because their route includes a link
- * that loses every packet. Routing does not detect loss, so it does not avoid such a link as it
- * would a cut link. Each pair is encoded as `from * world.sites + to`.
+ * that loses every packet. Routing avoids cut links, but does not notice packet loss. Each pair is
+ * encoded as `from * world.sites + to`.
  */
 export function blackholedRoutes(
   world: Pick<World, 'sites' | 'fibres'>,

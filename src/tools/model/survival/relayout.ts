@@ -22,10 +22,12 @@ function addCable(fibres: Fibre[], a: string, b: string, oneWay: number): void {
 }
 
 /**
- * Returns the scenario with the smallest change of machines that could survive `goal`, or null if
- * there is none or the scenario has several services. A site's learners (non-voting replicas) are
- * promoted before it gets a new machine. If a further site is needed, `usesEmptySite` selects an
- * existing site without machines instead of a new site.
+ * Returns the scenario with the smallest change of machines that could let it survive `goal`.
+ * Returns null if there is no such change, or if the scenario has several services.
+ *
+ * To add a voter to a site, a learner (non-voting replica) there is promoted if possible; otherwise
+ * a machine is added. If the layout needs another site, a new site is created. With
+ * `usesEmptySite`, an existing site without machines is used instead.
  */
 export function withTolerantLayout(
   scenario: Scenario,

@@ -31,8 +31,9 @@ export function withoutTakeovers(
 }
 
 /**
- * For each protocol, the settings other than safeguards that give up no guarantee. Each value is
- * the default, so it is tried only if a scenario overrides it.
+ * For each protocol, further settings that can be applied without giving up a guarantee. The
+ * safeguards (see `safeguardSettingsOf`) are not listed here. Each value is the setting's default,
+ * so it is tried only if the scenario has changed the setting.
  */
 const SAFER: Readonly<Record<string, readonly Readonly<Record<string, Setting['value']>>[]>> = {
   raft: [{ reads: 'read-index' }, { diskStallsLeader: false }, raftTiming({})],
@@ -40,8 +41,9 @@ const SAFER: Readonly<Record<string, readonly Readonly<Record<string, Setting['v
 };
 
 /**
- * Returns, for each safeguard, the settings that switch it on wherever it is off. Injected bugs are
- * not removed here, because a separate rerun does that.
+ * Returns, for each safeguard (such as Raft's pre-vote), the settings that switch it on wherever it
+ * is off. These settings do not remove injected bugs, because removing those is tried in a separate
+ * run.
  */
 function safeguardSettingsOf(
   { services }: Pick<Scenario, 'services'>,

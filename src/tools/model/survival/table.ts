@@ -44,8 +44,8 @@ export interface FailureOutcome {
    * stops, while a quorum elsewhere keeps writing. `stalls` means that a quorum is reachable, but
    * writes are not confirmed in time.
    *
-   * For a restart of all machines, or if writes fail only after the repair, the value describes the
-   * time after the repair.
+   * In two cases the value describes the time after the repair instead: if the failure is a restart
+   * of all machines, and if writes start to fail only after the repair.
    */
   readonly writing: 'continues' | 'minority' | 'stalls' | 'stops';
   /**
@@ -55,8 +55,8 @@ export interface FailureOutcome {
   readonly stoppedSites: readonly string[];
   readonly writingSites: readonly string[];
   /**
-   * The share of the traffic outside the failed site that comes from `stoppedSites`, or null if the
-   * request rates are not known.
+   * The traffic of `stoppedSites`, as a share of all traffic outside the failed site. It is null if
+   * the request rates are not known.
    */
   readonly stoppedShare: number | null;
   /** The sites that stop under some of the leaders that were tried, but not under all. */
@@ -91,7 +91,8 @@ export interface FailureOutcome {
    */
   readonly failover: 'machine' | 'site' | null;
   /**
-   * The leader's site in this outcome, if writes stop under this leader but not under every leader.
+   * The site that had the leader in this outcome. It is set only if writes stop under this leader
+   * but continue under another.
    */
   readonly leader: string | null;
   /** A run that reproduces the outcome, and the time at which the failure begins. */
@@ -123,8 +124,9 @@ export interface SurvivalRow {
     readonly latency: Micros;
   }[];
   /**
-   * The latency of the slowest write under a longer deadline. It is set only if that deadline keeps
-   * writes succeeding.
+   * If writes missed their deadline, the row is measured again with a longer one. This is the
+   * latency of the slowest write in that measurement. It is set only if writes continue with the
+   * longer deadline.
    */
   readonly lateWrite?: Micros;
   /** Each service's write level, or its protocol if that has no levels. */
@@ -163,7 +165,8 @@ export const stopsWrites = ({ writing, stoppedShare }: FailureOutcome): boolean 
   writing === 'minority' ? (stoppedShare ?? 0) > 0.5 : writing !== 'continues';
 
 /**
- * Returns true if the row stops writes, but each of its failures does so only under some leaders.
+ * Returns true if some failures in the row stop writes, and none of them does so under every
+ * possible leader.
  */
 export const isMissLeaderDependent = (row: SurvivalRow | undefined): boolean => {
   const missed = row?.outcomes.filter(stopsWrites) ?? [];
@@ -208,8 +211,9 @@ export const goalStatusOf = (
   );
 
 /**
- * Returns the most important row that was missed. Rows of the goal come first, especially those
- * missed under every leader. Then come a restart, a site and a link.
+ * Returns the most important row whose failures the system does not survive. The rows that the goal
+ * requires come first, and among them the rows that fail under every leader. After those, the order
+ * is `restart`, `site`, `link`.
  */
 export const mostImportantMiss = (
   table: SurvivalTable,

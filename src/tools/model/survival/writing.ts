@@ -1,7 +1,8 @@
 /**
- * Decides from which sites writes continue during a failure, from the history of the probes (test
- * clients that write continuously). For the probes that stopped, it distinguishes an isolated
- * minority, which is allowed to stop, from missed deadlines and from the lack of a quorum.
+ * Decides which sites can still write during a failure. It uses the history of the probes, which
+ * are test clients that write continuously. If a probe stopped, this module also finds the reason.
+ * The probe may be in an isolated minority, which is allowed to stop, or it may have missed its
+ * deadlines, or there may be no quorum.
  */
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
@@ -61,9 +62,9 @@ function quorumViewOf(driver: ProbeDriver, probe: WriteProbe) {
 }
 
 /**
- * Returns the share of the traffic outside the failed site `away` that comes from the `stopped`
- * sites. If the failed site had all the traffic, the share is 1 or 0, depending on whether the
- * substitute probe stopped.
+ * Returns the traffic of the `stopped` sites, as a share of all traffic outside the failed site
+ * `away`. If the failed site had all the traffic, a substitute probe wrote from another site. The
+ * share is then 1 if that probe stopped, and 0 if it did not.
  */
 function shareOf(
   stopped: readonly string[],
@@ -117,8 +118,9 @@ export function judgeWriteAvailability(
   };
   const missed = stopped.filter((probe) => !isMinority(probe));
   const late = missed.filter((probe) => quorumViewOf(driver, probe).hasQuorum);
-  // Do not blame the quorum for a probe that would be an allowed minority if the late probes had
-  // written in time. The deadline is the real cause there.
+  // Find the probes that stopped for lack of a quorum. Leave out a probe that would be in an
+  // allowed minority if the `late` probes had met their deadline. The real problem in that case is
+  // the deadline.
   const withoutQuorum = missed.filter(
     (probe) => !late.includes(probe) && !isMinority(probe, [...steady, ...late]),
   );
@@ -139,8 +141,8 @@ export function judgeWriteAvailability(
         : 'site';
   });
   const verdicts = [
-    // Also count a probe with no successful write whose writes call another service, because that
-    // service may lack a quorum.
+    // A probe also counts as stopped if none of its writes succeeded and they call another service.
+    // That other service may lack a quorum.
     [
       'stops',
       withoutQuorum.length > 0 ||

@@ -54,8 +54,8 @@ export function adaptToBlockchain(
 }
 
 /**
- * Makes each link lose the fraction `share` of its messages. This disrupts rounds of voting, which are so short that
- * other faults rarely hit them.
+ * Makes each link lose the fraction `share` of its messages. Steady loss is needed to disrupt
+ * rounds of voting, because a round is so short that other faults rarely hit one.
  */
 function withLosses(scenario: Scenario, share: number): Scenario {
   const losses = scenario.fibres.map(

@@ -57,8 +57,8 @@ export function trySeedWithAssertions(
 }
 
 /**
- * Removes faults as long as the run still violates the same invariant, no later than it did
- * originally.
+ * Minimises a run that violates one of the engine's invariants. A fault is removed if the run still
+ * violates the same invariant without it, and no later than before.
  */
 export function shrinkBrokenInvariant(
   run: SwarmRun,

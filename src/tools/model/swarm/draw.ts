@@ -114,8 +114,8 @@ function drawHosts(
 ): Host[] {
   const slowest = disk ?? (dice.chance(50) ? 0 : dice.between(1, 10) * MS);
   const offClocks = clocks && dice.chance(30);
-  // Add clock drift only under Raft, where it tests leader leases. Some of Dynamo's properties cannot be checked if
-  // clocks drift.
+  // Add clock drift only under Raft, where drift tests the leader's leases. Under Dynamo, drift
+  // would make some properties impossible to check.
   const drifting = clocks && isLogged(mode) && more.chance(50);
   return sites.map(({ id }, place) => ({
     id,
@@ -290,8 +290,8 @@ function onBlocks(scenario: Scenario, dice: SeededRandom, profile: RandomRunProf
  */
 export function drawSwarmRun(seed: number, profile: RandomRunProfile): SwarmRun {
   const dice = new SeededRandom(seed);
-  // Use a separate random stream for clock drift, some Raft options and membership changes, so that
-  // these draws do not change the sites, clients or faults of a seed.
+  // Use a separate random stream for clock drift, some Raft options and membership changes.
+  // Changing these draws then leaves each seed's sites, clients and faults as they are.
   const more = new SeededRandom(seed, 2);
   const mode = dice.oneOf(profile.modes);
   const places = dice.oneOf(PLACES[modePreset(mode).agreesBy]);

@@ -30,8 +30,8 @@ function drawKind(dice: SeededRandom, weights: FaultWeights): FaultKind | null {
 }
 
 /**
- * Crashes one host, or all hosts as in a power failure. It often restarts them before their peers
- * can notice.
+ * Crashes one host, or all hosts as in a power failure. The crashed hosts are often restarted
+ * before their peers can notice.
  */
 function drawCrash(dice: SeededRandom, { hosts }: FaultTargets, at: number): Intervention[] {
   const down = dice.chance(20) ? hosts : [dice.oneOf(hosts)];
@@ -165,8 +165,8 @@ export function drawModeSwitches(
 }
 
 /**
- * The number of each client's first operations that message faults can target. Even the slowest
- * client finishes that many before the faults are repaired.
+ * Message faults target only this many of each client's first operations. Even the slowest client
+ * finishes that many before all faults are repaired.
  */
 const OPERATIONS = 22;
 /** The classes of message that replicas send to each other. */

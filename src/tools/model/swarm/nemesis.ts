@@ -1,6 +1,7 @@
 /**
- * Schedules random partitions right after elections, like Jepsen's nemesis. Some bugs need a partition before a new
- * leader's first entry, which random timing rarely hits.
+ * Schedules random partitions right after elections, like Jepsen's nemesis (its fault injector).
+ * Some bugs appear only if a partition starts between an election and the new leader's first log
+ * entry. Randomly timed faults rarely hit that short window.
  */
 import type { CloneableObserver } from '../../../engine/kernel/ports.ts';
 import type { Micros } from '../../../engine/model.ts';
@@ -31,8 +32,8 @@ function partition(dice: SeededRandom, hosts: readonly string[], at: Micros): In
 }
 
 /**
- * Returns the run's timeline with added partitions. Until `end`, a random partition follows each
- * election, and also each period of `patience` without an election.
+ * Returns the run's timeline with random partitions added, up to the time `end`. A partition starts
+ * after each election. One also starts whenever the time `patience` passes without an election.
  */
 export function withPartitionsAfterElections(
   run: Run & { readonly scenario: Scenario },

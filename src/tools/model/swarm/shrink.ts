@@ -1,6 +1,7 @@
 /**
- * Shrinks a failing list by removing groups of items, largest first, and keeping each removal after
- * which `stillFails` is true. It calls `stillFails` at most `most` times.
+ * Shrinks a list of items that together cause a failure. It tries to remove groups of items,
+ * largest groups first, and keeps a removal if `stillFails` is true for the remaining items. It
+ * calls `stillFails` at most `most` times.
  */
 export function shrinkList<Item>(
   all: readonly Item[],

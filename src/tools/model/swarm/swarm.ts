@@ -1,7 +1,8 @@
 /**
  * The entry point of swarm testing. Each seed generates a random system with random faults
- * (`draw.ts`), which is simulated and checked against the properties that its settings guarantee
- * (`properties.ts`). A failing run can then be shrunk to the few faults that it needs.
+ * (`draw.ts`). The system is simulated, and checked against the properties that its settings
+ * guarantee (`properties.ts`). A failing run can then be shrunk to the few faults that cause the
+ * failure.
  */
 
 import type { Micros } from '../../../engine/model.ts';
@@ -67,7 +68,10 @@ export interface SwarmViolation {
   readonly evidence: RaftEvidence | null;
 }
 
-/** Finds when the property was first violated, to within 20 ms. For liveness, that is the recovery deadline. */
+/**
+ * Finds when the property was first violated, to within 20 ms. A liveness property is violated at
+ * the time by which the system should have recovered.
+ */
 export function locateViolation({ run, property, kind }: SwarmFailure): SwarmViolation {
   const { properties, conditions } = applicableProperties(run.scenario);
   const asked = properties.find(({ name }) => name === property);

@@ -53,8 +53,8 @@ function movedLane(lane: readonly TextbookOperation[], move: OperationMove, marg
 
 /** Returns the text of `history` after a move. */
 export function textAfterMove(history: TextbookHistory, move: OperationMove): string {
-  // Print and parse the history first, so that the move uses the columns of the printed text. The
-  // printer's spelling may be wider than the user's.
+  // Print and parse the history first, so that the move uses the columns of the printed text. A
+  // printed operation may be wider than the text that the user typed for it.
   const reread = parseTextbookHistory(printTextbookHistory(history));
   const printed = reread.ok ? reread.value : history;
   const operations = printed.processes.flatMap((process) => {

@@ -38,9 +38,9 @@ export const textbookKeysOf = ({ operations }: TextbookHistory): string[] => [
 /**
  * Returns the value that `key` has before any write, or null for NIL.
  *
- * Books often start from 0 without saying so. So a key without a stated initial value starts at 0
- * if a read returns 0 before any write of 0. `isAssumed` is then true, and the caller must tell the
- * user.
+ * Textbooks often assume an initial value of 0 without saying so. If the history states no initial
+ * value, and a read returns 0 before any write of 0, the key is assumed to start at 0. The result's
+ * `isAssumed` is then true, and the caller must tell the user.
  */
 export function initialValueOf(history: TextbookHistory, key: string) {
   const stated = history.initial.get(key);
@@ -86,8 +86,8 @@ export function recordedHistoryOf(history: TextbookHistory, id: string): Recorde
       key,
       value: kind === 'read' && type === 'invoke' ? null : value,
     });
-    // Double the times and delay each start by one, so that an operation which ends in the column
-    // where another starts is ordered first.
+    // One operation may end in the same column in which another starts, and must then be ordered
+    // first. To achieve that, double all times and add 1 to each start.
     return [
       { time: 2 * start + 1, event: event('invoke') },
       { time: 2 * end, event: event(isOpen ? 'info' : 'ok') },

@@ -128,10 +128,13 @@ const skip = (pattern: RegExp, text: string, index: number): number =>
   index + (matchAt(pattern, text, index)?.[0].length ?? 0);
 
 /**
- * Returns the name of the process whose operation starts at `start`. A number in the operation, as
- * in `w1(x, a)`, names the process unless the line's label has a number, and then the two must
- * agree. An operation drawn as a bar, such as `|--Wx1--|`, on a line without a label belongs to a
- * process named after that line.
+ * Returns the name of the process whose operation starts at `start`.
+ *
+ * An operation can include its process's number, as in `w1(x, a)`. If the line's label has a number
+ * too, the two must agree; otherwise the operation's number names the process.
+ *
+ * An operation can also be drawn as a bar, such as `|--Wx1--|`. If its line has no label, the
+ * process is named after the line.
  */
 function processAt(
   line: Line,
@@ -166,8 +169,8 @@ function operationsOn(line: Line): {
       start = skip(SEPARATOR, text, start + nextLabel[0].length);
       continue;
     }
-    // Reject dashes before an operation, because they could mean either its duration or just the
-    // process's time line.
+    // Reject dashes before an operation, because they are ambiguous. They could show the
+    // operation's duration, or just be the process's time line.
     if (/[-–—─]/.test(text[start]!)) fail('leading-dashes', line, start);
     const at = skip(LEAD, text, start);
     const spelled =

@@ -11,8 +11,8 @@ export const firstOperationColumn = ({ processes }: TextbookHistory): number =>
 
 /**
  * Formats a history so that parsing the text gives the same operations in the same real-time order.
- * An operation keeps its columns if its text fits there. Otherwise everything from its end onwards
- * moves to the right.
+ * An operation keeps its columns if its text fits into them. If it does not fit, it is widened, and
+ * everything after it moves to the right.
  */
 export function printTextbookHistory(history: TextbookHistory): string {
   const { processes, operations, initial, isTimed, comments = [] } = history;
@@ -45,7 +45,7 @@ export function printTextbookHistory(history: TextbookHistory): string {
   ].join('\n');
 }
 
-/** The number of columns to which a period without any operation is shortened. */
+/** `textWithoutGaps` shortens each idle period to this many columns. */
 const GAP = 2;
 
 /**

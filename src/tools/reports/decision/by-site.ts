@@ -40,8 +40,8 @@ export function siteOutcomesOf(plan: GridPlan, { survival }: LevelRanking, calm:
 }
 
 /**
- * Lists the kinds of failure that stop a site, naming each kind once. The combined failure of a
- * site and a machine is omitted if either failure alone is enough.
+ * Lists the kinds of failure that stop a site's writes, naming each kind once. "A site and a
+ * machine" is left out if the loss of just a site, or of just a machine, already stops them.
  */
 function stopsText({ bySite }: DecideMessages, w: SurvivalWording, stops: readonly SiteStop[]) {
   const families = new Set(stops.map(({ family }) => family));

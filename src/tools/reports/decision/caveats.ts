@@ -14,8 +14,8 @@ import { NEAR_CEILING_SHARE, cellsOfLevel } from './verdict.ts';
 import type { MeasuredGrid, DecisionNote } from './text.ts';
 
 /**
- * Returns a warning for each consistency level that confirms writes while only one data centre has
- * them, if that level is recommended or was ruled out for this reason.
+ * Returns warnings about consistency levels that confirm a write while only one data centre has it.
+ * Such a level gets a warning if it is recommended, or if this weakness is why it was ruled out.
  */
 export const siteLossWarnings = ({ plan, recommendation }: MeasuredGrid): DecisionNote[] =>
   recommendation.standings
@@ -33,8 +33,8 @@ export const siteLossWarnings = ({ plan, recommendation }: MeasuredGrid): Decisi
     }));
 
 /**
- * Returns the caveats that apply to the consistency level that the report presents, which is the
- * recommended level or else the least unsafe one.
+ * Returns the caveats for the consistency level that the report presents. That is the recommended
+ * level or, if no level meets the requirements, the one that comes closest.
  */
 export function caveatsOf(outcome: MeasuredGrid) {
   const { plan, recommendation, runs } = outcome;

@@ -1,7 +1,7 @@
 /**
- * Finds reasons to doubt the recommended consistency level even though it met every requirement in
- * the simulated runs, such as unreliable input or a load near the level's capacity. With any such
- * doubt, the result is reported as undecided.
+ * Finds reasons to doubt the recommended consistency level, although it met every requirement in
+ * the simulated runs. Examples are unreliable input, and a load near the level's capacity. If there
+ * is any such doubt, the result is reported as undecided.
  */
 import {
   MAX_LOCAL_ROUND_TRIP_MS,
@@ -17,8 +17,9 @@ import type { MeasuredGrid, DecisionNote } from './text.ts';
 type DoubtOfRuns = 'capacity-untested' | keyof DecideMessages['verdict']['doubts'];
 
 /**
- * The share of a level's computed throughput ceiling above which its capacity is in doubt. The
- * ceiling is an upper bound: under load, levels stop keeping up at about 95% of it.
+ * A level's capacity is in doubt if the traffic exceeds this share of its computed maximum
+ * throughput (the "ceiling"). The ceiling is optimistic: under load, levels stop keeping up at
+ * about 95% of it.
  */
 const AT_CEILING = 0.9;
 
@@ -32,8 +33,9 @@ const isMisread = ({ kind, parameters }: DecisionNote): boolean =>
   (kind === 'slow-within' && Number(parameters['within']) > MAX_LOCAL_ROUND_TRIP_MS);
 
 /**
- * Returns the factor by which a real round trip could be longer than the value that was used. For a
- * range or an estimate the factor is 2, because a range cannot end above twice its midpoint.
+ * Given a warning about an imprecise round-trip time, returns the factor by which the real time
+ * could exceed the value that was used. The factor is 2 for a time that was estimated or given as a
+ * range. (A range's upper end is at most twice its midpoint.)
  */
 function marginOf({ kind, parameters }: DecisionNote): number {
   const { there, back, within, ms } = parameters;

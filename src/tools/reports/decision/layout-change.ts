@@ -33,8 +33,9 @@ function savingText(text: DecideMessages, { yearlySaving: { low, value, high } }
 }
 
 /**
- * Says whether the change pays for itself. If that depends on how many hours a year a site is lost,
- * gives the break-even number of hours instead of advising against the change.
+ * Says whether the change pays for itself. The answer may depend on how many hours a year a site is
+ * lost. In that case the text gives the break-even number of hours, and does not advise against the
+ * change.
  */
 function paybackText(text: DecideMessages, today: DecisionInput, change: LayoutChange): string {
   const { yearlyCost, yearlySaving, paysFromLostHours: from } = change;

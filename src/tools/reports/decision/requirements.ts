@@ -26,7 +26,8 @@ function capacityText(
   const { shortfall, maxRequestsPerSecond: most } = standing;
   if (shortfall === 'too-slow') return requirements.noCeiling;
   if (shortfall === 'hot-keys') return steps['hot-keys'];
-  // Show the exact ceiling if rounding would move it to the other side of the request rate.
+  // Show the maximum throughput unrounded if rounding would mislead, for example by making it look
+  // higher than the request rate when it is lower.
   const isOver = most <= rate;
   const isClear = isOver ? roundToTwoFigures(most) < rate : roundToTwoFigures(most) > rate;
   const figures = {
@@ -39,8 +40,8 @@ function capacityText(
 }
 
 /**
- * Says that the level's safety is guaranteed. For a counter the guarantee holds only without
- * retries, because an increment is not idempotent.
+ * Returns the sentence that says that the level guarantees safety. For a counter, the guarantee
+ * holds only if clients do not retry, because an increment is not idempotent.
  */
 export const guaranteeText = (
   { steps }: DecideMessages,

@@ -1,6 +1,6 @@
 /**
- * Generates the configuration for etcd or Cassandra, and for an application's client, that matches
- * the settings with which the recommended consistency level was simulated.
+ * Generates configuration for etcd or Cassandra, and for the application's client. The
+ * configuration reproduces the settings with which the recommended consistency level was simulated.
  */
 import { sum } from 'd3-array';
 import { dynamoTimersOf, raftTimersOf, servingSitesOf } from '../../model.ts';
@@ -100,9 +100,10 @@ const writeLevelOf = (level: DecisionLevel): string => level.replace('SERIAL', '
 const readLevelOf = (level: DecisionLevel): string => level.replace('EACH', 'LOCAL');
 
 /**
- * Returns the Java driver's heartbeat interval and timeout, in seconds. The driver counts the
- * interval in whole seconds, and the timeout must not be longer than the interval. Twice the
- * longest round trip leaves a distant node enough time to answer.
+ * Returns the number of seconds to use for both the heartbeat interval and the heartbeat timeout of
+ * Cassandra's Java driver. The driver counts the interval in whole seconds, and the timeout must
+ * not be longer than the interval. The value is twice the longest round trip, rounded up, so that a
+ * distant node has enough time to answer.
  */
 const heartbeatSecondsOf = ({ roundTripsMs }: DecisionInput): number =>
   Math.max(1, Math.ceil(Math.max(...roundTripsMs.flat()) / 500));
@@ -118,8 +119,8 @@ function cassandraCaveats(
     level.endsWith('SERIAL') && joinSentences(settings.conditional, settings.ordinaryColumn),
     readLevelOf(level) !== writeLevelOf(level) && settings.readProfile,
     usesCounters(decision, level) && settings.counters,
-    // Detecting a failure takes twice the setting: the connection is idle for one interval, and
-    // then the heartbeat has to time out.
+    // Detecting a failure takes twice the heartbeat interval. The connection must first be idle for
+    // one interval, and then the heartbeat has to time out.
     settings.heartbeat({ seconds: 2 * heartbeatSecondsOf(decision) }),
     settings.changedDefaults({
       names: [...changed.map(settings.timeout), settings.commitLog].join(', '),
@@ -199,8 +200,9 @@ function partsOf(decision: DecisionInput, level: DecisionLevel) {
 }
 
 /**
- * Returns the layouts for which to print settings: the current layout if some level meets the
- * requirements on it, and the changed layout if the simulation confirms that the change helps.
+ * Returns the layouts for which to print settings. The current layout is included if some level
+ * meets the requirements on it. The proposed new layout is included if the simulation confirms that
+ * it helps.
  */
 const layoutsOf = ({ plan, recommendation: { chosen }, change }: MeasuredGrid) => [
   ...(chosen ? [{ plan, level: chosen.level, isChanged: false }] : []),

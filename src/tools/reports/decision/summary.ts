@@ -30,9 +30,10 @@ import type { MeasuredGrid, DecisionNote } from './text.ts';
 import { cellsOfLevel } from './verdict.ts';
 
 /**
- * Returns the text context for the survival table, with a function that turns site and machine ids
- * into display names. The generated scenario's first sites are the data centres. Their ids are
- * shortened, and each machine's id begins with its site's id.
+ * Returns the wording for the table of survived failures, including a function that turns site and
+ * machine ids into display names. That function relies on how the scenario was generated. The
+ * scenario's first sites are the user's data centres, under shortened ids, and each machine's id
+ * begins with its site's id.
  */
 export function survivalWordingOf(
   text: DecideMessages,

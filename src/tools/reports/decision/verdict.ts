@@ -28,8 +28,8 @@ import { joinSentences, siteName, siteNames, writeP99Text } from './text.ts';
 import type { MeasuredGrid, DecisionNote } from './text.ts';
 
 /**
- * The share of a level's throughput ceiling above which the report warns about load. Beyond it,
- * queueing adds latency that the simulated runs do not include.
+ * The report warns about load if the traffic exceeds this share of a level's maximum throughput
+ * (its "ceiling"). At such a load, queueing adds latency that the simulated runs do not include.
  */
 export const NEAR_CEILING_SHARE = 0.7;
 
@@ -48,8 +48,9 @@ function fitText(text: DecideMessages, outcome: MeasuredGrid, standing: LevelRan
     return sole.length > 0
       ? text.steps.unlessLost({ names: siteNames(text, outcome.plan, sole) })
       : guaranteeText(text, outcome.plan, standing);
-  // If the level is too slow, its runs may have had no conflicts only because few requests were
-  // answered. So lead with the other misses, and add that its safety is not guaranteed either.
+  // A level that is too slow answers few requests, so the absence of conflicts in its runs proves
+  // little. List the other missed requirements first, and then add that its safety is not
+  // guaranteed either.
   if (ruledOutBecause === 'not-guaranteed' && shortfall === 'too-slow')
     return `${missedRequirementsText(lines.slice(1))}; ${text.steps.norGuaranteed}`;
   return missedRequirementsText(lines);
@@ -70,8 +71,8 @@ function staleText(text: DecideMessages, { plan }: MeasuredGrid, row: readonly C
 
 export interface VerdictText {
   /**
-   * A description of the layout that was evaluated, so that the user notices numbers that were
-   * entered in the wrong order.
+   * A description of the layout that was evaluated. It lets the user notice if they entered the
+   * numbers in the wrong order.
    */
   readonly layout: string;
   readonly reasoning: string;
@@ -129,8 +130,8 @@ function noFitText(text: DecideMessages, outcome: MeasuredGrid): VerdictText {
 }
 
 /**
- * States the data's safety requirement (what must never happen to it), and says if the level shown
- * treats the data as a counter.
+ * States what must never happen to the user's kind of data. If the presented consistency level
+ * treats the data as a counter, the text says that too.
  */
 export function safetyRequirementText(
   text: DecideMessages,
@@ -229,8 +230,9 @@ export const stepRows = (text: DecideMessages, outcome: MeasuredGrid): string[][
   ]);
 
 /**
- * Returns the notes with which a reader can reproduce the three steps from the grid: the yearly
- * hours of each failure, each city's total downtime, and the throughput ceilings.
+ * Returns the notes that let a reader verify the recommendation's three steps from the table of
+ * results. They give the yearly hours of each failure, each city's total downtime, and each level's
+ * maximum throughput.
  */
 export function stepNotes(text: DecideMessages, outcome: MeasuredGrid): string {
   const { plan, cells } = outcome;
@@ -251,8 +253,8 @@ export function stepNotes(text: DecideMessages, outcome: MeasuredGrid): string {
   const cities = (chosen?.downHoursByCity ?? []).flatMap((own, i) =>
     own === null ? [] : `${siteNames(text, plan, [i])} ${hoursText(text, own)}`,
   );
-  // Omit the ceiling of a level that fails to finish its requests, because its count of messages
-  // per request is meaningless.
+  // Omit the maximum throughput of a level that fails to finish its requests. That figure is
+  // computed from the messages per request, which unfinished requests make meaningless.
   const ceilings = standings
     .filter((_, row) => cells[row]![0]!.availability >= MIN_SERVED_SHARE)
     .map(

@@ -45,13 +45,16 @@ interface HeldMessage {
 
 /** For each fault, the kind of intervention that ends it. */
 const ENDS = { block: 'unblock', hold: 'release', crash: 'restart', pause: 'resume' } as const;
-/** The most single messages that are held at once. A further message is dropped instead. */
+/**
+ * The maximum number of individual messages that can be held at once. If the search tries to hold
+ * another, that message is dropped instead.
+ */
 const HELD_MAX = 6;
 
 /**
- * Returns the description by which an intervention refers to `flight`. If `all` has older messages
- * with the same sender, receiver, class and request, the description includes their number as
- * `nth`.
+ * Returns the selector by which an intervention identifies the message `flight`. The selector names
+ * the message's sender, receiver, class and request. If older messages in `all` match it too, `nth`
+ * says how many of them to skip.
  */
 export function messageSelectorFor(scenario: Scenario, flight: Flight, all: readonly Flight[]) {
   const { id, from, to, messageClass, serves } = flight;
@@ -68,7 +71,10 @@ export function messageSelectorFor(scenario: Scenario, flight: Flight, all: read
 }
 
 export class FaultInjector {
-  /** Every intervention so far, grouped as the shrinker removes them. */
+  /**
+   * Every intervention so far, in groups. When the run is minimised, each group is kept or removed
+   * as a whole.
+   */
   steps: readonly ScheduleStep[];
   filters: readonly MessageFilter[];
   held: readonly HeldMessage[];
@@ -170,8 +176,8 @@ export class FaultInjector {
   }
 
   /**
-   * Describes the kinds of message that are held for a replica, each with how its term compares
-   * with the replica's `term`.
+   * Describes the messages that are being held back from a replica. It gives each kind of message,
+   * and how the message's term compares with the replica's `term`.
    */
   heldFor(replica: number, term: number): string {
     if (this.held.length === 0) return this.pairs.hold((replica + 1) % 3, replica) ? 'held' : '';

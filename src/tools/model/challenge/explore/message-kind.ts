@@ -14,7 +14,10 @@ export const isLabel = (value: unknown): value is string =>
 export interface MessageShape {
   /** The first short string in the message or, if there is none, the names of its fields. */
   readonly kind: string;
-  /** The kind, followed by the value of each boolean field and by whether each array is empty. */
+  /**
+   * A finer classification than `kind`. It also includes the value of each boolean field, and
+   * whether each array is empty.
+   */
   readonly variant: string;
   /** The first number in the message, which is usually a term or a ballot. */
   readonly epoch: number | undefined;

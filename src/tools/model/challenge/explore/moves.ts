@@ -74,7 +74,9 @@ export function drawMinorityWith(
   return groupAround(turn, replica, size ? largest : turn.dice.between(1, largest));
 }
 
-/** Returns a predicate for the pairs of replicas that have exactly one end in `side`. */
+/**
+ * Returns a predicate that is true for a pair of replicas if exactly one of the two is in `side`.
+ */
 export const crossesPartition =
   (side: ReadonlySet<number>): ReplicaPairPredicate =>
   (from, to) =>
@@ -225,8 +227,8 @@ export function sendRequestTo(
     );
   const client = clients.findIndex(({ host }, at) => host === hosts[replica]!.id && !isBusy(at));
   if (client < 0 || change === null) return;
-  // Derive the amount only from the client and its number of earlier requests. Different runs then
-  // produce identical events, which the event cache can reuse.
+  // Compute the amount from the client and from how many requests it has sent, and not at random.
+  // Different runs then produce identical events, which the event cache can reuse.
   const ordinal = simulation.history.filter((operation) => operation.client === client).length;
   const amount = 1 + client + ordinal * clients.length;
   faults.invoke(
@@ -252,8 +254,8 @@ export const isolateLeader: Move = (turn) =>
 export const sendRequestToLeader: Move = (turn) => sendRequestTo(turn, presumedLeaderOf(turn), 10);
 
 /**
- * Stops dropping and delaying single messages, and at random keeps, repairs or replaces the
- * partition.
+ * Stops dropping and delaying individual messages. It then chooses at random whether to keep the
+ * current partition, repair it, or replace it with another.
  */
 export const settleNetwork: Move = (turn) => {
   const { faults } = turn.execution;
@@ -264,8 +266,9 @@ export const settleNetwork: Move = (turn) => {
 };
 
 /**
- * Sends a request to every replica, to expose any inconsistent state. Where payments are allowed
- * they are preferred, because a payment's reply also includes the version that it was applied to.
+ * Sends a request to every replica, to expose any inconsistent state. It prefers payments to reads
+ * if the challenge allows them. A payment reveals as much as a read, because its reply includes the
+ * version that it was applied to.
  */
 export const probeAllReplicas: Move = (turn) =>
   allReplicaIds(turn).forEach((replica) =>
@@ -301,9 +304,9 @@ const MOVES: readonly (readonly [Move, number])[] = [
 ];
 
 /**
- * Draws the subset of moves that one run may use, each repeated according to its weight. As in
- * swarm testing, some moves are left out, because one kind of fault often masks a bug that another
- * would expose.
+ * Draws the moves that one run may use. Each move is repeated in the list according to its weight.
+ * As in swarm testing, a random subset of the moves is left out, because one kind of fault often
+ * masks a bug that another kind would expose.
  */
 export function drawMoves(dice: SeededRandom): Move[] {
   const moves = MOVES.flatMap(([move, weight]) =>

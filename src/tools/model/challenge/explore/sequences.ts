@@ -45,8 +45,8 @@ function awaitTakeover({ execution, runFor }: SequenceContext): boolean {
 }
 
 /**
- * Waits until a client has received a successful reply. A request that is sent before that reply
- * may legally be ordered before the write, so it could not expose a stale read.
+ * Waits until a client has received a successful reply, which confirms its write. Only a read that
+ * starts after the confirmation can be stale. An earlier read may legally return the old value.
  */
 function awaitConfirmation({ execution: { simulation }, runFor }: SequenceContext): void {
   const confirmed = (): number =>

@@ -2,10 +2,10 @@
  * Summarizes the state of a user's replica in Raft's terms (role, term, vote, log and commit index)
  * for the search for bugs.
  *
- * If the code exports `raftState`, the summary uses that declaration. Otherwise the fields are
- * guessed from their behaviour over the whole search. A small number that never decreases is taken
- * for a commit index if it never exceeds the log's length, and for a term if it does. The guesses
- * only steer the search, and never decide a verdict.
+ * If the user's code exports `raftState`, the summary uses what that function reports. Otherwise
+ * the meaning of each field is guessed from how its value changes during the search. A small number
+ * that never decreases is either a term or a commit index. It is taken for a term if it ever
+ * exceeds the log's length. The guesses only steer the search, and never decide a verdict.
  */
 import { toDeclaredEntry } from '../../../../engine/protocol/custom/declaration.ts';
 import type { DeclaredLogEntry } from '../../../../engine/protocol/custom/declaration.ts';
@@ -55,8 +55,8 @@ function fieldsOf(json: string): Fields {
       else if (value.length > log.length) log = value;
     } else if (typeof value === 'object' && value && depth < 3)
       for (const [key, part] of Object.entries(value))
-        // A key with digits usually names a request or a client. There can be any number of those,
-        // so keep such keys out of the paths.
+        // Leave keys that contain digits out of the field paths. Such a key usually names a request
+        // or a client, so there could be any number of them.
         if (!/\d/.test(key)) visit(part, `${path}.${key}`, depth + 1);
         else if (typeof part === 'object' && depth === 0) visit(part, '', depth + 2);
   };

@@ -12,8 +12,8 @@ type Replicas = readonly ReplicaSummary[];
 type Confirmed = ReadonlySet<number>;
 
 /**
- * The term and vote that a replica had just before it changed that vote or went back to an earlier
- * term.
+ * A vote that a replica took back, either by changing it or by going back to an earlier term.
+ * `term` and `votedFor` are the values from just before that.
  */
 export interface VoteRetraction {
   readonly replica: number;
@@ -37,9 +37,9 @@ const lacksCommitted = (replica: ReplicaSummary, committer: ReplicaSummary): boo
   sharedPrefixLength(committer.log, replica.log) < committer.commitIndex;
 
 /**
- * Returns true if `replica` lacks an entry that `committer` has committed, and the test could
- * detect the loss of that entry. If the code does not export `raftState`, only the loss of an entry
- * that was confirmed to a client is detectable.
+ * Returns true if `replica` lacks an entry that `committer` has committed, and the test would
+ * notice if that entry were lost. When the user's code does not export `raftState`, the test
+ * notices only the loss of entries that were confirmed to a client.
  */
 const mattersIfLost = (replica: ReplicaSummary, committer: ReplicaSummary, confirmed: Confirmed) =>
   committer.log
@@ -99,8 +99,8 @@ const isUnsafe = (all: Replicas, confirmed: Confirmed): boolean =>
   });
 
 /**
- * Returns true if a majority holds only versions older than the newest version returned to a
- * client. This is the test for protocols without a log.
+ * Returns true if a majority of the replicas lack the newest version that a client has received. A
+ * later read could then miss that version. This heuristic is for protocols without a log.
  */
 const canMissAnswered = (all: Replicas, [latestAnswered]: ReplicaSummary['stamp']): boolean =>
   holdsForMost(all, ({ stamp }) => stamp[0] < latestAnswered);

@@ -1,7 +1,7 @@
 /**
- * The properties that random runs check for a user's own protocol. Such a protocol declares no
- * guarantees, so it must meet those of a CP system as clients see them: linearizability, and
- * answering again after recovery.
+ * The properties that random runs check for a user's own protocol. Such a protocol does not declare
+ * its guarantees, so it is tested as a CP system. Its replies to clients must be linearizable, and
+ * it must answer again once the faults are repaired.
  */
 import { DEFAULT_PROFILE } from '../../../../engine/bugs/profile.ts';
 import type { RandomRunProfile } from '../../../../engine/bugs/profile.ts';

@@ -1,6 +1,7 @@
 /**
  * The safety and liveness properties that random runs check for the Dynamo-style protocol. Most
- * depend on its settings, so each property's `given` states when it applies, and `holds` checks it.
+ * properties hold only under certain settings. In each property, the function `given` says whether
+ * it applies to a run, and the function `holds` checks it.
  */
 
 import { INITIAL_STAMP, compareStamps } from '../../../../engine/causality/stamp.ts';
@@ -66,7 +67,7 @@ function refusedHadNoEffect({ simulation }: SwarmObservation): boolean {
 }
 
 /**
- * Returns true if no read that began after an update completed returned the version that the update
+ * Returns true if, once an update has completed, no later read returns the version that the update
  * replaced.
  */
 function replacedWhatTheySaw({ simulation }: SwarmObservation): boolean {
@@ -108,7 +109,10 @@ function stampsByVersion({ replicas }: Simulation): ReadonlyMap<VersionId, reado
 const tookEffectOnce = ({ simulation }: SwarmObservation): boolean =>
   [...stampsByVersion(simulation).values()].every(({ length }) => length === 1);
 
-/** Returns true if no read returned an older version than a read that completed before it began. */
+/**
+ * Returns true if reads never went back in time: once a read has completed, no later read returns
+ * an older version.
+ */
 function neverWentBack({ simulation }: SwarmObservation): boolean {
   const dates = stampsByVersion(simulation);
   const reads = simulation.history.filter(({ op, outcome }) => op.f === 'read' && outcome === 'ok');
@@ -195,8 +199,8 @@ const canBeMet = (conditions: SwarmConditions): boolean => {
 
 /**
  * Returns true if a replica that missed a write is certain to be repaired. Anti-entropy always
- * ensures that. Hinted handoff does so only without crashes and mode switches, which can lose
- * hints.
+ * ensures that. Hinted handoff ensures it only if the run has no crashes and no mode switches,
+ * because both can lose hints.
  */
 const repairs = (conditions: SwarmConditions): boolean => {
   const { antiEntropyInterval = 1, hintedHandoff } = dynamoSettings(conditions);
@@ -278,8 +282,8 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
   }),
   safety('refused-had-no-effect', { given: noResends, holds: refusedHadNoEffect }),
   safety('changes-happen-once', {
-    // Writes are applied at most once only if retries are deduplicated: by Paxos, or by a fixed coordinator in a run
-    // without crashes.
+    // A write is applied at most once only if retries are deduplicated. Paxos does that. So does a
+    // fixed coordinator, as long as the run has no crashes.
     given: (conditions) =>
       hasOnePaxos(conditions) ||
       (!conditions.faults.has('crash') && dynamoSettings(conditions).coordinator !== 'member'),

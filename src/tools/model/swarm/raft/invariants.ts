@@ -2,10 +2,10 @@
  * Checks the five safety properties in Figure 3 of the Raft paper, each time a replica handles an
  * input.
  *
- * The checks are incremental. A snapshot of each replica from its last observation shows which
- * entries were appended, committed or applied since. Only those are compared with what all replicas
- * have shown so far: each term's leader, and the first entry that was seen, committed and applied
- * at each index.
+ * The checks are incremental. The checker remembers each replica's state from the previous check,
+ * and looks only at the entries that were appended, committed or applied since then. It compares
+ * them with what it has seen on all replicas so far. For that, it records the leader of each term,
+ * and the first entry that was seen, committed and applied at each index.
  */
 import type { CloneableObserver, ReplicaView } from '../../../../engine/kernel/ports.ts';
 import type { Micros, ReplicaId } from '../../../../engine/model.ts';

@@ -14,8 +14,8 @@ export const hasBankAccounts = ({ services }: Pick<Scenario, 'services'>): boole
   );
 
 /**
- * Returns whether the client finally sees the payment as paid, or null if the outcome is still
- * unknown.
+ * Returns true if the client finally sees the payment as paid, false if it sees it as failed, and
+ * null if the outcome is still unknown.
  */
 function reportedPaid({ flows }: Simulation, { id, outcome }: OperationRecord): boolean | null {
   const reported = outcome === 'unknown' ? (flows?.inquiry(id)?.outcome ?? null) : outcome;

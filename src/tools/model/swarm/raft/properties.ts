@@ -58,9 +58,9 @@ function appliedOnce(
 }
 
 /**
- * Returns the voters named by the scenario's last membership change. Returns null if the change may
- * have failed, because a host was down or paused at the time, or because a crash or leadership
- * transfer followed.
+ * Returns the voters that the scenario's last membership change asks for. Returns null if that
+ * change may have failed. It may fail if a host was down or paused at the time, or if a crash or a
+ * leadership transfer came after it.
  */
 function lastRequestedVoters({ scenario }: SwarmConditions): readonly string[] | null {
   const unavailable = new Set<string>();
