@@ -7,8 +7,8 @@ import './report.css';
 import './report-print.css';
 
 /**
- * Renders a report as React elements. `heading` is the tag to use instead of `h2`. If given, `linked` renders each
- * count of operations as a link.
+ * Renders a report as React elements. `heading` is the tag to use instead of `h2`. If the function
+ * `linked` is given, it is used to render each count of operations as a link.
  */
 export function renderReportNode(
   node: ReportNode,

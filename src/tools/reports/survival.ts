@@ -2,9 +2,9 @@
  * Presents the survival table as text, as report elements and as JSON. The table says which
  * failures a layout of machines survives.
  *
- * Each row is a family of failures, such as the loss of a machine, a site or a link. It holds the
- * outcome of every failure of that family that was simulated, worst first. The row's three cells
- * say whether writes continue, when they resume, and whether any are lost.
+ * Each row covers one family of failures, such as the loss of a machine, a site or a link. The row
+ * holds the outcome of each simulated failure, worst first. Its three cells say whether writes
+ * continue, when they resume, and whether any are lost.
  */
 import { majorityOf, SECOND } from '../../engine/internal.ts';
 import {
@@ -89,8 +89,8 @@ export const siteList = (
       );
 
 /**
- * Formats a share as a percentage. A value is never rounded to exactly 0%, 50% or 100%, because
- * those thresholds decide the verdict.
+ * Formats a share as a percentage. The verdict depends on whether a share is exactly 0%, 50% or
+ * 100%, so a nearby value is never rounded to one of those.
  */
 export function trafficShareText(share: number): string {
   const rounded = Math.round(1000 * share) / 10;
@@ -99,8 +99,8 @@ export function trafficShareText(share: number): string {
 }
 
 /**
- * Names the minority of sites at which writes stop, and gives their share of the traffic. That
- * share decides whether the failure counts as survived.
+ * Names the sites at which writes stop because they are in a minority, and gives their share of the
+ * traffic. That share decides whether the failure counts as survived.
  */
 function minorityOf(w: SurvivalWording, family: FailureFamily, outcome: FailureOutcome) {
   const names = siteList(w, outcome.stoppedSites);
@@ -121,8 +121,8 @@ function whereOf(w: SurvivalWording, family: FailureFamily, outcome: FailureOutc
 }
 
 /**
- * If the row's worst outcome depends on which machine is the leader, adds that condition to `harm`.
- * The condition names every leader under which a failure has the same effect.
+ * Adds a condition about the leader to the description `harm`, if the row's worst outcome occurs
+ * only under some leaders. The condition names every leader under which a failure has that effect.
  */
 function withLeader(
   { text, name }: SurvivalWording,
@@ -169,8 +169,8 @@ export function worstHarmText(
 }
 
 /**
- * Returns a clause such as "it survives …", which lists those of the failure `families` that the
- * layout survives. Returns '' if it survives none of them.
+ * Returns a clause such as "it survives …". The clause lists each of the given `families` of
+ * failures that the layout survives. Returns '' if the layout survives none of them.
  */
 export function survivesClause(
   { text }: SurvivalWording,
@@ -185,8 +185,9 @@ export function survivesClause(
 }
 
 /**
- * Summarizes the table. `whole` is a clause with what the layout survives and its most important
- * failure, `bad` is the failure alone, and `why` explains the result.
+ * Summarizes the table in three texts. `bad` describes the most important failure that the layout
+ * does not survive, and any lost writes. `whole` combines `bad` with what the layout does survive.
+ * `why` explains the result.
  */
 export function survivalFinding(
   w: SurvivalWording,
@@ -213,8 +214,8 @@ export function survivalFinding(
 }
 
 /**
- * Explains the result: which sites had clients, unless all did, and which quorum or leader was
- * missing in the worst failure.
+ * Explains the result. The text says which quorum or leader was missing in the worst failure. If
+ * only some sites had clients, it also names those sites.
  */
 function whyOf({ text, name }: SurvivalWording, row?: SurvivalRow, miss?: SurvivalRow): string {
   const { layout = [], clientSites = [], levels = [] } = row ?? {};
@@ -245,8 +246,9 @@ export const remoteNodesSetting = (machines: number): string =>
   `advanced.load-balancing-policy.dc-failover.max-nodes-per-remote-dc = ${machines}`;
 
 /**
- * Returns whether clients must fail over to another site or to another machine for writes to
- * continue. Returns undefined if they need not, or if writes stop anyway.
+ * Returns the kind of failover that clients need for writes to continue: `site` for another site,
+ * or `machine` for another machine. Returns undefined if no failover is needed, or if writes stop
+ * anyway.
  */
 export const requiredFailover = ({ outcomes }: SurvivalRow) =>
   (['site', 'machine'] as const).find(
@@ -336,8 +338,8 @@ function lostCell({ lost }: SurvivalMessages, row: SurvivalRow): Cell {
     .filter(({ failure }) => failure.kind !== 'cut-off-and-lost')
     .sort((a, b) => b.lossWindow - a.lossWindow);
   const cutFirst = losing.find(({ failure }) => failure.kind === 'cut-off-and-lost');
-  // Treat writes that were lost for another reason, such as a split brain, separately. Their number
-  // is not bounded by the replication lag.
+  // Report separately the writes that were not destroyed with a site but lost in some other way,
+  // such as in a split brain. The replication lag does not limit their number.
   const [other] = losing
     .filter((outcome) => outcome.lostWrites > outcome.destroyedWrites)
     .sort((a, b) => b.lostWrites - a.lostWrites);

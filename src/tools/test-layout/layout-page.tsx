@@ -1,6 +1,6 @@
 /**
  * The shared frame of the page "Test a layout". Its tabs choose the input: a table of round-trip
- * times, the run that is open on the map, or a file with either.
+ * times, the run that is open on the map, or a file that holds such a table or run.
  */
 import { useEffect } from 'react';
 import type { ReactNode } from 'react';

@@ -1,9 +1,10 @@
 /**
  * React hooks that run simulations in workers and cache their results.
  *
- * A view passes a `measure` function, which requests task results through `need` and computes a
- * value from those that are available. The hook runs the next batch of missing tasks, and calls
- * `measure` again as results arrive, until nothing is missing.
+ * A view passes a `measure` function to the hook. `measure` requests the results of tasks through
+ * its `need` argument, and computes a value from the results that are available. The hook runs the
+ * next batch of missing tasks, and calls `measure` again as results arrive, until nothing is
+ * missing.
  */
 
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';

@@ -70,8 +70,9 @@ function findingsOf(w: OperateWording, incident: IncidentReport): string[] {
 }
 
 /**
- * Returns a line of request counts for the whole run, and another for the named time window or the
- * latest fault. The counts match the dashboard's.
+ * Returns up to two lines of request counts, which match the dashboard's. The first covers the
+ * whole run. The second covers the run's named time window if it has one, and otherwise the latest
+ * fault.
  */
 function windowLines(
   { messages }: OperateWording,
@@ -117,8 +118,9 @@ export function incidentSummary(w: OperateWording, incident: IncidentReport): Re
     el('p', el('strong', headline)),
     findings.map((line) => el('p', line)),
     incident.harmfulPromotions.map((promotion) => el('p', promotionText(w, promotion))),
-    // Omit the general cause if it is "chosen availability" and a harmful promotion has been
-    // described above, because the promotion is the more specific explanation.
+    // If a harmful promotion has been described above, omit the general cause `chosen-availability`
+    // (the system chose availability over consistency). The promotion is the more specific
+    // explanation.
     causes.length > 0 &&
       (incident.harmfulPromotions.length === 0 || largest !== 'chosen-availability') &&
       el('p', report.mostly({ causeName: name, description })),
@@ -194,8 +196,8 @@ export function impactSection(w: OperateWording, { sites }: IncidentReport): Rep
 }
 
 /**
- * The maximum number of rows in an incident's timeline. Rule changes and alerts are dropped first,
- * because there can be dozens of them.
+ * The maximum number of rows in an incident's timeline. If there are more, rule changes and alerts
+ * are dropped first, because there can be dozens of them.
  */
 const ROWS_MAX = 30;
 const urgencyOf = ({ name }: Alert): number => Number(name === 'outage' || name === 'splitBrain');

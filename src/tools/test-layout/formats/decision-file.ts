@@ -96,8 +96,9 @@ export function withSitesFromTable(
     ...(file.sites.find((site) => normalizeName(site.id) === normalizeName(id)) ?? DEFAULT_SITE),
     id,
   }));
-  // Drop `hoursFor`, which would scale the hours of failure from the previous layout. A pasted
-  // table describes a different system, not a change to that layout.
+  // Drop `hoursFor`, the size of the layout for which the hours of failure were entered. Keeping it
+  // would scale those hours to the new layout. That would be wrong, because a pasted table
+  // describes a different system and not a change to the old one.
   const { hoursFor: _, ...rest } = file;
   return { ok: true, value: { ...rest, sites, roundTripsMs: read.value.matrix } };
 }

@@ -10,8 +10,7 @@ import type { DecisionNote, ResultWithNotes } from './decision-notes.ts';
 
 /**
  * Returns the layout with a warning about any replicas outside India. If `keepInIndia` is set,
- * those replicas are removed. A site abroad then stays only if it has clients, so a site that is
- * only a witness is dropped.
+ * those replicas are removed. A site abroad that has no clients is then removed too.
  */
 export function applyDataResidency(decision: DecisionInput): ResultWithNotes<{
   readonly decision: DecisionInput;

@@ -2,13 +2,13 @@
  * Parses a pasted table of round-trip times between sites, in any of the forms that docs/formats.md
  * lists.
  *
- * Parsing has two steps. `readRoundTripTable` splits the text or JSON into rows, reads them as a
- * list of pairs or else as a matrix, and merges different spellings of the same site.
- * `roundTripsAmong` then parses only the cells between the sites that the user chose, so that a bad
- * cell elsewhere does no harm.
+ * Parsing has two steps. First, `readRoundTripTable` splits the text or JSON into rows, and reads
+ * them as a list of pairs or as a matrix. It also merges different spellings of the same site.
+ * Second, `roundTripsAmong` parses the times, but only between the sites that the user chose. A bad
+ * cell elsewhere therefore does no harm.
  *
- * The parser accepts untidy input, but it refuses any text that could have two meanings. It reports
- * whatever it skips or converts as a note.
+ * The parser accepts untidy input, but refuses any text that could have two meanings. It adds a
+ * note for everything that it skips or converts.
  */
 import { LIMITS, normalizeName } from '../../../engine/internal.ts';
 import { MAX_LOCAL_ROUND_TRIP_MS, DECISION_LIMITS } from '../../model.ts';
@@ -59,8 +59,9 @@ function tableIn(text: string): ResultWithNotes<RoundTripTable> {
   if (!looksLikeJson(text)) return tableOf(splitIntoTableRows(text));
   const json = tableOf(jsonToTableRows(text));
   if (json.ok || json.problem.kind !== 'not-json') return json;
-  // The text starts with a bracket but is not JSON. The bracket may belong to a title, as in
-  // `{draft}`, so try it as a text table, unless the following lines look like JSON too.
+  // The text starts with a bracket but is not valid JSON. If the following lines look like JSON,
+  // report the JSON error. Otherwise the bracket may belong to a title, as in `{draft}`, so try the
+  // text as a plain table.
   if (JSON_SYNTAX.test(text.trimStart().replace(/.*/, ''))) return json;
   const titled = tableOf(splitIntoTableRows(text));
   return titled.ok ? titled : json;
@@ -95,8 +96,9 @@ function unreadTimes(
 }
 
 /**
- * Marks `NA`, `NaN` and `X` as site names where only a name can appear: in a matrix's headings, or
- * at the start of a pair's line. Elsewhere they mean "not measured".
+ * `NA`, `NaN` and `X` normally mean "not measured", but a site can also have such a name. This
+ * marks them as site names wherever only a name can appear: in a matrix's headings, and at the
+ * start of a line that gives a pair of sites.
  */
 function withNamesMarked(rows: readonly LatencyTableRow[]): LatencyTableRow[] {
   const wide = rows.filter(({ cells }) => cells.length > 1);
@@ -122,9 +124,10 @@ function withNamesMarked(rows: readonly LatencyTableRow[]): LatencyTableRow[] {
 }
 
 /**
- * Marks site names that look like labels, such as "Inter-City", so that they are not skipped. Such
- * a name counts as a site if it appears both at the start of one row and later in another, or if it
- * is paired with a time that is too long for a round trip within one site.
+ * Marks the site names that look like labels, such as "Inter-City", so that they are not skipped.
+ * Such a name counts as a site in two cases:
+ * - It is the first cell of one row, and a later cell of another row.
+ * - It is one of a pair of names whose time is too long for a round trip within one site.
  */
 function withLabelledSitesMarked(rows: readonly LatencyTableRow[]): LatencyTableRow[] {
   const wide = rows.filter(({ cells }) => cells.length > 1).map(({ cells }) => cells);
@@ -234,8 +237,8 @@ function chosenSites(
 }
 
 /**
- * Returns a note for each other name that was merged into a site. The obvious cases, where one name
- * contains the other, are not reported.
+ * Returns a note for each alias that was merged into a site. An obvious alias gets no note: one
+ * that contains the site's name, or is contained in it.
  */
 const aliasNotes = ({ name: a, aliases }: TableSite): DecisionNote[] =>
   aliases

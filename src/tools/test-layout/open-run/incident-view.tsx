@@ -48,7 +48,8 @@ const cache = createMeasurementCache(50);
  * user has asked for advice on this run.
  */
 function useAdvice({ advice, liveIncident }: OperateViewProps['state']) {
-  // Hide the advice if the user has rewound to before the time that it covers.
+  // The advice covers the run up to a certain time. Hide it if the user has rewound to an earlier
+  // time.
   const isDue =
     advice?.run === liveIncident?.run && advice && advice.before.at <= liveIncident!.incident.at;
   const asked = isDue ? advice : null;

@@ -56,8 +56,8 @@ function Verdicts(
 }
 
 /**
- * A button that opens the run of one fault test, just before the fault is repaired. If the test restarts replicas or
- * found a violation, the run opens at its end instead.
+ * A button that opens one fault test's run on the map, at the moment just before the fault is
+ * repaired. If the test restarts replicas or found a violation, the run opens at its end instead.
  */
 function OpenRunButton(
   props: OperateViewProps & { plan: BatteryPlan; batteryRun: BatteryRun; description: string },

@@ -40,8 +40,9 @@ function Operate({ text }: { readonly text: OperateMessages }) {
   const state = useStore(operate.store);
   const { goal, targets, watched } = state;
   const open = useApp((now) => now.run);
-  // If the open run is one of this page's own test cases, keep testing the original run. A test
-  // case may have replaced the system's clients with probes.
+  // The user may have opened one of this page's own test cases on the map. In that case, keep
+  // testing the original run, because the test case may have replaced the system's clients with
+  // test clients.
   const subject = watched?.seed === open.seed && isSameSystem(watched, open) ? state.tested! : open;
   const run = useMemo(() => ({ ...subject, interventions: [] }), [subject]);
   const subtitle = useRunTitle();

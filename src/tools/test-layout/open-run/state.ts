@@ -37,8 +37,8 @@ export interface OperateState {
   } | null;
   readonly goal: FailureFamily;
   /**
-   * The run that is being tested. `watched` is the test case derived from it that was last opened
-   * on the map.
+   * `tested` is the run that is being tested. The tests derive a run for each test case from it,
+   * and `watched` is the one that the user last opened on the map.
    */
   readonly tested: Run | null;
   readonly watched: Run | null;
@@ -89,8 +89,8 @@ function followRun(app: App, store: StoreApi<OperateState>): () => void {
       onResult: (incident) => store.setState({ liveIncident: { run, incident } }),
       onDone: scheduleRefresh,
       onError: () => {
-        // Leave `isBusy` set, so that no further requests are made. The panel shows the failure
-        // until it is opened again.
+        // Keep `isBusy` set after a failure, so that no further requests are made. The panel shows
+        // the failure until the user closes and reopens it.
         isBusy = true;
         clearTimeout(rest);
         store.setState({ failed: true });

@@ -67,8 +67,9 @@ function Decide({ text, gridText, problems }: DecideProps) {
   const grid = useDecisionGrid(typed, unread, hasCosts || hasExports);
   const { file, resolved, problem, plan } = grid;
   const { results = null, priced = null } = grid.value ?? {};
-  // Exports include costs, which are computed separately. Offer them only once the results with
-  // costs are the ones on screen, so that an export never differs from what is shown.
+  // Exports include costs, which need extra simulations whose results are in `priced`. Offer
+  // exports only once the screen shows those same results, so that an export never differs from the
+  // screen.
   const exported = priced === results ? results : null;
   const printed = hasCosts ? exported : results;
   const imported = useMemo(
@@ -172,8 +173,9 @@ function Warnings(props: {
 }
 
 /**
- * Shows the recommendation and the table of failures that it survives. Until the recommendation is
- * ready, it shows the first consistency level's table, row by row as it is measured.
+ * Shows the recommended consistency level, and the table of failures that it survives. Until the
+ * recommendation is ready, it shows the table of the first level instead, adding each row as soon
+ * as it is measured.
  */
 function Verdict(props: {
   readonly text: DecideMessages;

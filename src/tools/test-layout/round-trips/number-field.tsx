@@ -17,8 +17,8 @@ interface DecisionNumberProps extends NumberFieldProps {
  * A labelled number field of the decision form.
  *
  * If the text becomes invalid, the whole form is restored to its state before the user started
- * typing. Setting the old number again would not be enough, because that would turn an estimate or
- * a default into a value that the user entered.
+ * typing. Writing only the old number back would not be the same. The old number may have been an
+ * estimate or a default, and would then count as entered by the user.
  */
 export function DecisionNumberField({
   label,

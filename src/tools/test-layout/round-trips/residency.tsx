@@ -6,8 +6,8 @@ import { Checkbox } from '../../../ui/kit/inputs.tsx';
 import { decisionDraft } from './state/draft.ts';
 
 /**
- * The checkboxes that mark which sites are in India, and that keep all replicas there. They are
- * hidden as long as every site is recognised by its name as being in India.
+ * The checkboxes for data residency: they mark which sites are in India, and one keeps all replicas
+ * in India. They are hidden if the names of all sites already show that they are in India.
  */
 export function DataResidencyFields(props: {
   readonly text: DecideMessages;

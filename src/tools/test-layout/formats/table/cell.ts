@@ -48,8 +48,8 @@ const DIRECTION = /(?<=[\ds]) \(?(?:(one[- ]way)|rtt|round[- ]trip)\)?$/i;
 const PING_LABEL = /^(?:rtt |round-trip )?min\/avg\/max(?:\/\w+)? ?[=:] ?/i;
 const WINDOWS_PING = /^minimum = (\w+), maximum = (\w+), average = (\w+)$/i;
 /**
- * Matches text that is meant as a time, even if it cannot be parsed. A cell such as `>300` is then
- * reported as a bad cell instead of being taken for a name.
+ * Matches text that is meant as a time, even if it cannot be parsed. This lets a cell such as
+ * `>300` be reported as unreadable, instead of being taken for a site's name.
  */
 const LIKE_A_TIME = /^(?:[>≥]=? ?\d|\d[\d.,]* ?(?:ms)? ?(?:[(/+?]|[-–] ?[\d.]+$))/i;
 /** Matches a list of samples, as in `24.8, 26.2` or `24 ms and 26 ms`. */
@@ -110,8 +110,8 @@ export function isTimeCell(cell: string): boolean {
 }
 
 /**
- * Returns true if the cell is a single number. A cell such as `1-3` or `24/7` is not, and could
- * also be a remark.
+ * Returns true if the cell is a single number. Cells such as `1-3` and `24/7` do not count, because
+ * they could be remarks instead of times.
  */
 export const isPlainTime = (cell: string): boolean => SINGLE.test(plain(cell));
 
@@ -177,8 +177,8 @@ const HALF_TRIP = new RegExp(
   'g',
 );
 /**
- * Matches a phrase that names the direction that the times do not have, as in "not one-way" or
- * "double for the round trip".
+ * Matches a phrase that mentions a direction only for contrast, as in "not one-way" or "double for
+ * the round trip". Such a phrase names the opposite of the table's real direction.
  */
 const CONTRAST = new RegExp(
   String.raw`\b(?:not|(?:double|halve|by 2|by two)[a-z ]{0,12} for|to get|twice|2 ?[x×*]) ?(?:the |an? )?(?:${ONE_WAY}|${ROUND_TRIP})|${ONE_WAY} is (?:about )?half\b|measured each way`,
@@ -213,8 +213,9 @@ const AFTER_SUBJECT =
   /\b(?:is|are|was|were|in|between|from|measured|given|shown|expressed|reported)\b|[([]/;
 const LATENCY = /^(?:latenc(?:y|ies)|rtts?|owd|trips?|delays?|pings?)$/;
 /**
- * Matches general words that refer to the table's numbers unless another word qualifies them.
- * "Time" refers to the table, but "recovery time" does not.
+ * Matches general words, such as "time" or "values", with which a footnote can refer to the table's
+ * numbers. They do so only if no other word qualifies them: "time" refers to the table, but
+ * "recovery time" does not.
  */
 const GENERAL =
   /^(?:all|the|these|this|they|each|every(?:thing)?|above|here|nb|one|way|round|table|data|entries|avg|mean|p|(?:note|time|timing|value|number|figure|cell|result|measurement|unit|median|average)s?)$/;

@@ -8,8 +8,8 @@ import type { LatencyNotation } from './cell.ts';
 
 interface SourcePosition {
   /**
-   * The line number in the pasted text. Read it only for an error message, because for JSON it is
-   * computed by scanning the text.
+   * The line number in the pasted text. Read this property only when building an error message. For
+   * JSON input it is slow, because it is computed by scanning the text.
    */
   readonly line: number;
 }
@@ -51,8 +51,8 @@ export const MAX_TABLE_SITES = 1000;
 const SUMMARY = /^(?:(?:grand|sub)?total|sum|average|avg|mean|median|min|max|notes?|comments?)$/;
 
 /**
- * Matches a label such as "within one region". Before "DC", "site" and similar words, "in" must be
- * followed by an article, because "IN-DC" is the name of a site in India.
+ * Matches a label such as "within one region" or "in the DC". The word "in" directly before "DC",
+ * "site" or a similar word does not match, because "IN-DC" is the name of a site in India.
  */
 const WITHIN =
   /^(?:(?:within|inside) .|(?:in(?= (?:the|an?|one|each|any|same) |[- ]?(?:region|zone|az))|intra|same|cross|inter|between)[- ]?(?:(?:the|an?|one|each|any|same|single) )*(?:region|(?:availability )?zone|az|dc|data ?cent(?:er|re)|site|city|rack)s?(?:$|[ :(]))/i;

@@ -2,10 +2,11 @@
  * Parses a full or triangular matrix of round-trip times, with the site names in its first row and
  * first column.
  *
- * The pasted text may also hold titles, footnotes and several tables. So the names of the rows that
- * contain times are collected first, and a line without times that repeats those names is taken as
- * a header. The other lines are captions, which may give the unit and direction. Rows and columns
- * of totals or remarks are skipped and reported.
+ * The pasted text may also hold titles, footnotes and several tables. To find the headers, the
+ * parser first collects the site names from the rows that contain times. A header is a line that
+ * repeats those names and has no times. The remaining lines are captions, which may give the unit
+ * and say whether the times are one-way. Rows and columns of totals or remarks are skipped and
+ * reported.
  */
 import { findCityByName, normalizeName } from '../../../../engine/internal.ts';
 import { MAX_LOCAL_ROUND_TRIP_MS } from '../../../model.ts';
@@ -65,8 +66,9 @@ function blocksOf(rows: readonly LatencyTableRow[], labels: ReadonlySet<string>)
     const block = blocks.at(-1);
     const [first, ...others] = cells.filter(isNameCell);
     const hasTime = cells.some(isTimeCell);
-    // If the current header was only guessed, this row may be the real one. Check its first name
-    // too, because in a small triangular matrix that may be the only heading that matches a row.
+    // If the current header was only guessed, this row may be the real header. Include the row's
+    // first name when comparing it with the names of the rows. In a small triangular matrix, it may
+    // be the only heading that matches one.
     const mayBeHeader =
       block?.isHeaderGuessed &&
       cells[0] === '' &&
@@ -103,8 +105,8 @@ function blocksOf(rows: readonly LatencyTableRow[], labels: ReadonlySet<string>)
     top.header.slice(1).some((name) => parsePlaceTags(name).hasOnlyKnownParts)
   )
     return { blocks, footnotes, preamble: [] };
-  // The first header was only guessed and another follows, so the first block is a preamble. Drop
-  // it, but keep its title as a caption of the real table.
+  // The first block's header was only guessed, and another header follows. So the first block is
+  // just introductory text. Drop it, but keep its title as a caption of the real table.
   const titled = {
     ...next,
     captions: [...top.captions.slice(0, -1), top.header[0]!, ...next.captions],
@@ -135,8 +137,9 @@ function withoutSelfMarks(rows: readonly LatencyTableRow[]): LatencyTableRow[] {
 }
 
 /**
- * Returns the names of the rows and columns that hold remarks instead of times. In a table of plain
- * numbers, these have only cells such as `1-3`, and their name matches no site.
+ * Returns the names of the rows and columns that hold remarks instead of times. A remark such as
+ * `1-3` can look like a range of times. So in a table of plain numbers, a row or column counts as
+ * remarks if it has no plain number and its name matches no site.
  */
 function remarksAmong(entries: readonly LatencyEntry[], headings: ReadonlySet<string>): string[] {
   const times = entries.filter(({ text }) => isTimeCell(text));

@@ -73,8 +73,8 @@ function tableRows(value: unknown): JsonRow[] {
       (isTimeValue(inner) || isStatistics(inner) ? splitSitePair(key) : null) ?? [];
     return from && to ? [{ from, to, time: inner, path: key }] : [];
   });
-  // Detect an object that only wraps a map of pairs in a field such as `data`. It is not a table
-  // itself, and the caller finds the map one level down.
+  // An object such as `{"data": {"Mumbai-Delhi": 28}}` only wraps a map of pairs, and `data` is not
+  // a site. Do not treat the object as a table. The caller will find the map one level down.
   const isPair = (name: string) =>
     splitSitePair(name)?.every((end) => pairs.length > 1 || parsePlaceTags(end).hasOnlyKnownParts);
   const isWrapper = pairs.every(

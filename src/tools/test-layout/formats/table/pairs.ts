@@ -123,8 +123,8 @@ function layoutOf(rows: readonly LatencyTableRow[]) {
         !hasTime(row) &&
         row.cells.some((cell, at) => anyTimes.has(at) && !columns.includes(at) && isSite(cell)),
     );
-  // Also rule out a triangular matrix with a single cell. There, a row `dc-a` below a heading
-  // `dc-b` is one site, and not the pair of `dc` and `a`.
+  // Also rule out a triangular matrix with a single cell, such as a row `dc-a` below a heading
+  // `dc-b`. There, `dc-a` is one site's name, and not the pair of sites `dc` and `a`.
   const isHyphenated = (cell = ''): boolean => /^[^ ]+-\w+$/.test(cell);
   const isOneCell =
     pairs.length === 1 &&

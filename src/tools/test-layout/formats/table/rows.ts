@@ -1,9 +1,9 @@
 /**
  * Splits a pasted table into rows of cells.
  *
- * The separator is not known in advance. So the text is split in several ways (by tabs, semicolons,
- * commas, pipes or spaces, or as sentences), and the result with the most rows that have both a
- * name and a time is used.
+ * The separator is not known in advance, so the text is split in several ways: by tabs, semicolons,
+ * commas, pipes or spaces, and as sentences. Each result is scored by its number of rows that have
+ * both a name and a time, and the best one is used.
  */
 import { csvRows } from '../../../../formats/scenario/csv-rows.ts';
 import type { ResultWithNotes } from '../decision-notes.ts';
@@ -102,8 +102,8 @@ function sentenceCells(line: string): string[] {
 const NEXT_PAIR =
   /(?<=\d|\d ?m?s) ?(?:[;,|/·]|\. | and ) ?(?:and )?(?=\p{L})|(?<=\d ?m?s|[:=] ?[\d.]{1,9}) (?![mµμ]?s\b)(?=\p{L})/iu;
 /**
- * Matches the words before a line's first pair. They are kept as a caption, because they may give
- * the unit or the direction.
+ * Matches the introductory words before the first pair of sites on a line. They are kept as a
+ * caption, because they may give the unit or say whether the times are one-way.
  */
 const LEAD_IN =
   /^(?:[^:]*?\b(?:between|from) |[^:]*: (?=\p{L})|(?:rtt|latency|ping|round[- ]trip)s? )/iu;
@@ -160,7 +160,7 @@ export function splitIntoTableRows(text: string): ResultWithNotes<LatencyTableRo
   if (best.score > 0 && best.rows !== sentences)
     return { ok: true, value: rejoinSplitNames(best.rows) };
   const spaced = [sentences, linedUp(text), split(text, / +(?!m?s\b)/)];
-  // Prefer the sentence form if it found several rows. Splitting at every space could otherwise win
-  // by one row, by taking the year in a title for a time.
+  // Prefer splitting as sentences if that found several rows. Splitting at every space could
+  // otherwise score one row more, by mistaking the year in a title for a time.
   return { ok: true, value: best.score > 1 ? sentences : bestBy(spaced, isTimed).rows };
 }

@@ -91,8 +91,8 @@ export function buildTableSites({
 }
 
 /**
- * Maps each alias of a site to the entry with the site's first name. A name that could mean two
- * different sites is not merged with either.
+ * Finds the entries in `sites` that are just another name for an earlier entry, and maps each of
+ * them to that earlier entry. A name that could mean two different sites is not merged with either.
  */
 function aliasesAmong(sites: readonly TableSite[], isGrid: boolean): Map<TableSite, TableSite> {
   // In a triangular matrix without a diagonal, it is normal for one site to have only a row and
@@ -131,8 +131,8 @@ function areSpelledAlike(site: TableSite, other: TableSite): boolean {
 }
 
 /**
- * Looks for two `chosen` sites that are probably the same site under names that could not be
- * merged. Returns an error about them, or null.
+ * Checks whether two of the `chosen` sites are probably the same site, under names that were too
+ * different to merge. Returns an error about them, or null.
  */
 export function findSiteNameMismatch(
   chosen: readonly TableSite[],

@@ -2,9 +2,9 @@
  * Rebuilds a table that was copied from a web page, where the browser put each cell on a separate
  * line.
  *
- * The cells are grouped into runs of a name followed by its times, and each run becomes a row. The
- * names before the first row become the column headings. Empty cells are lost in copying, so all
- * rows must have the same length.
+ * Each name that is followed by times starts a row. The names before the first row become the
+ * column headings. Copying loses empty cells, and their positions are unknown, so all rows must
+ * have the same length.
  */
 import { decisionFailure } from '../decision-notes.ts';
 import type { ResultWithNotes } from '../decision-notes.ts';
@@ -58,8 +58,9 @@ export function rejoinSplitNames(rows: LatencyTableRow[]): LatencyTableRow[] {
       for (const cell of cells.slice(1)) above.push(cell);
     } else whole.push({ cells: [...cells], line });
   }
-  // Use the joined rows only if there were enough joins. If names span two lines, each is split
-  // twice, in its row and in its column. Fewer joins mean that these were ordinary line ends.
+  // Use the joined rows only if there were enough joins. In a table with two-line names, every name
+  // is split twice: in its row and in the header. If there were fewer joins, the line breaks were
+  // ordinary ends of rows.
   const breaks = rows.length - whole.length;
   return breaks > rows.filter(({ cells }) => cells.some(isTimeCell)).length + 1 ? whole : rows;
 }
@@ -116,8 +117,8 @@ export function rebuildStackedTable(
     first.names.length === NAME_LINES && heads.length >= NAME_LINES * width ? NAME_LINES : 1;
   const columns = heads.flatMap((_, at) => (at % size ? [] : [joined(heads.slice(at, at + size))]));
   if (columns.length === 0) return decisionFailure('no-table');
-  // Empty cells are lost in copying. They can be restored only for an empty diagonal, which makes
-  // every row one cell short.
+  // Copying loses empty cells. They can be restored in one case: if every row is one cell short,
+  // the missing cells are taken to be the diagonal.
   const diagonal = columns.length === width + 1 ? columns.map(rowNamed) : [];
   const grid = [rowOf([{ ...columns[0]!, text: '' }, ...columns])];
   for (const [i, { values }] of runs.entries()) {

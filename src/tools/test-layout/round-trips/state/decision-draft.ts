@@ -29,8 +29,8 @@ export { searchSites } from '../../formats/table/sites.ts';
 export { encodeDecision } from '../../formats/decision-link.ts';
 
 /**
- * The maximum number of sites for which a pasted table is imported whole. From a larger table, the
- * user picks the sites.
+ * A pasted table with at most this many sites is imported whole. If it has more, the user picks the
+ * sites.
  */
 export const MAX_AUTO_SELECTED_SITES = 6;
 
@@ -65,8 +65,9 @@ export function shownRoundTrip(file: DecisionFile, i: number, j: number): number
 }
 
 /**
- * Returns the file's sites with the replica counts from `measured`. With `keepInIndia`, a site
- * abroad keeps its count from the file, because it was measured without replicas.
+ * Returns the file's sites with the replica counts from `measured`. If `keepInIndia` is set, a site
+ * outside India keeps its count from the file. Its replicas were removed for the measurement, so
+ * `measured` does not have its real count.
  */
 const withReplicasOf = (measured: DecisionInput, { sites, keepInIndia }: DecisionFile) =>
   sites.map((site) => {
@@ -94,9 +95,9 @@ export function createDecisionDraft() {
     if (!read.ok) return store.setState({ problem: read.problem, ...more });
     const checked = parseDecisionFile(read.value);
     if (!checked.ok) return store.setState({ problem: checked.problem, ...more });
-    // Take only the sites from the validated copy, because validation normalises their names. The
-    // other fields must keep their object identity, which `decision-storage.ts` uses to distinguish
-    // an edit from an import.
+    // Validation normalises the sites' names, so take the sites from the validated copy. Take
+    // nothing else from it. The other fields must stay the same objects, because
+    // `decision-storage.ts` compares them by identity to tell an edit from an import.
     const { sites } = checked.value;
     const file = isEqualIgnoringKeyOrder(sites, read.value.sites)
       ? read.value

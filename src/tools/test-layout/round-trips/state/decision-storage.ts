@@ -35,8 +35,8 @@ const indexOf = ({ sites }: DecisionFile, id: string): number =>
   sites.findIndex((site) => site.id === id);
 
 /**
- * Returns the sites and round-trip times with a removed site restored. Each time comes from the
- * most recent version of the form that had both of its sites.
+ * Puts a removed site back, and returns the resulting sites and round-trip times. The time between
+ * two sites comes from the most recent version of the form that contained both.
  */
 function withSite(
   file: DecisionFile,
@@ -56,8 +56,8 @@ function withSite(
 }
 
 /**
- * Returns true if the whole form was replaced by a link or a file. An ordinary edit never changes
- * both the prices and the sites.
+ * Returns true if the whole form was replaced by opening a link or a file. That is recognised by
+ * the prices and the sites changing together, which no ordinary edit does.
  */
 const isReplaced = (now: DecisionFile, before: DecisionFile): boolean =>
   now.prices !== before.prices && now.sites !== before.sites;
@@ -69,8 +69,9 @@ export const getDecisionStorage = perApp((app, draft: ReturnType<typeof createDe
   let isOpening = false;
   let lastTable: DecisionDraft['table'] = null;
   /**
-   * True while the current item holds only an imported table. The table is parsed again on every
-   * keystroke in its field, and this flag prevents a new item from being created each time.
+   * True while the current saved item holds nothing but an imported table. Importing a table
+   * normally creates a new item, and every keystroke in the table's field imports it again. This
+   * flag prevents a new item for each keystroke.
    */
   let holdsOnlyTable = false;
   const switchTo = (item?: WorkItem): void => {

@@ -16,7 +16,7 @@ export const en = {
     'site-and-machine': 'A site and one more machine',
     restart: 'Every machine restarts',
   },
-  /** Each kind of failure, worded as the object of the sentence `survives`. */
+  /** Each kind of failure, worded so that it can be the object of the `survives` message. */
   survived: {
     machine: 'any one machine',
     site: 'any one site',
@@ -36,7 +36,7 @@ export const en = {
     'lost-and-crashed': (p: P<'a' | 'machine'>) => `${p.a} lost, ${p.machine} down`,
     restart: () => 'restart',
   },
-  /** Each kind of failure, worded as the subject of the sentence `harms`. */
+  /** Each kind of failure, worded so that it can be the subject of the `harms` messages. */
   causes: {
     machine: () => 'one machine down',
     site: (p: P<'a'>) => `losing ${p.a}`,
