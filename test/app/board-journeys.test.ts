@@ -15,10 +15,10 @@ import { Tab } from './simulated-browser.ts';
 const front = vi.hoisted(() => ({ ports: (): Tab['engine']['ports'] => null! }));
 front.ports = () => Tab.front.engine.ports;
 vi.mock('../../src/worker/client/channel.ts', () => ({
-  openWorker: (...given: [never, never]) => front.ports().openChannel(...given),
+  openRunWorker: (...given: [never, never]) => front.ports().openChannel(...given),
 }));
 vi.mock('../../src/app/frames.ts', () => ({
-  everyFrame: (tick: never) => front.ports().everyFrame(tick),
+  onEveryFrame: (tick: never) => front.ports().everyFrame(tick),
 }));
 
 /** A worker that never answers stands for one whose code is still being downloaded. */

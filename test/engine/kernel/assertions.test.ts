@@ -169,7 +169,7 @@ describe('Dynamo', () => {
     nodes.now += 1;
     nodes.invoke(1, write(400));
     const { applyVersion } = store;
-    vi.spyOn(store, 'apply').mockImplementation((step, version) =>
+    vi.spyOn(store, 'applyVersion').mockImplementation((step, version) =>
       applyVersion(step, version, true),
     );
     nodes.deliver(0, 1, 'copy');
@@ -254,7 +254,7 @@ describe('Dynamo', () => {
         const nodes = serial();
         nodes.invoke(0, pay(1));
         nodes.invoke(2, pay(1));
-        vi.spyOn(ballots, 'isHigher').mockReturnValue(false);
+        vi.spyOn(ballots, 'isHigherBallot').mockReturnValue(false);
         nodes.deliver(0, 2, 'paxos-prepare');
       },
     ],
